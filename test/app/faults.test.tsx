@@ -240,7 +240,7 @@ test('a broker that is mute may be stuck in one place only', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('button', { name: 'broker 1 black hole, from 0' }))
   await user.selectOptions(screen.getByRole('combobox', { name: 'What happens' }), 'mute')
-  await user.selectOptions(screen.getByRole('combobox', { name: 'It still answers' }), 'all but PRODUCE')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Still answered' }), 'all but PRODUCE')
   expect(faults()[0]).toEqual({ at: 0, kind: 'mute', node: 0, answers: 'all but PRODUCE', on: true })
   expect(screen.getByRole('button', { name: 'broker 1 mute to PRODUCE, from 0' })).toBeVisible()
 })

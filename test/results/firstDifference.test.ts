@@ -6,11 +6,11 @@ import { NO_RULE } from '../../src/core/trace/rules.ts'
 import type { Trace } from '../../src/core/trace/trace.ts'
 import { word } from '../../src/core/trace/words.ts'
 import { TraceWriter } from '../../src/core/trace/writer.ts'
-import { sentence } from '../../src/labs/client/explain/sentences.ts'
 import * as kind from '../../src/labs/client/trace/events.ts'
 import { Comparison, partingSaid } from '../../src/results/firstDifference.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { asked } from '../support/quorumPresets.ts'
+import { sentence } from '../support/results.ts'
 import { fault, presetScenario, question, tracesOf } from '../support/runs.ts'
 
 const names = ['broker 1', 'broker 2']

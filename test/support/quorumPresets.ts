@@ -2,8 +2,6 @@
 
 import { plain } from '../../src/core/text/richText.ts'
 import { atOf, kindOf, subjectOf, type Trace } from '../../src/core/trace/trace.ts'
-import { sentence } from '../../src/labs/client/explain/sentences.ts'
-import { answerOf } from '../../src/labs/client/results/presetAnswers.ts'
 import { quorumWhy } from '../../src/labs/quorum/explain/causes.ts'
 import { quorumWorldOf } from '../../src/labs/quorum/results/ofScenario.ts'
 import type { QuorumWorld } from '../../src/labs/quorum/scenario/quorumWorld.ts'
@@ -11,6 +9,7 @@ import { ROLE } from '../../src/labs/quorum/trace/events.ts'
 import { ordersOf } from '../../src/scenario/compile.ts'
 import { presetOfLink } from '../../src/scenario/presets.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
+import { answerOf, sentence } from './results.ts'
 import { run } from './run.ts'
 
 /** A question's variants, run. */

@@ -2,7 +2,7 @@
 
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
 import type { Trace } from '../../src/core/trace/trace.ts'
-import { labOf } from '../../src/labs/lab.ts'
+import { type Headlines, labOf } from '../../src/labs/lab.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { engineFor } from './run.ts'
 
@@ -14,3 +14,14 @@ export const gapIn = (scenario: Scenario, traces: readonly Trace[], first: numbe
 
 /** The lanes of a run, all at once. */
 export const lanesOfRun = (trace: Trace, order: object) => buildLanes(engineFor(order).lanes(trace, order).builder)
+
+export const sentence = (trace: Trace, row: number) => labOf(trace).events.sentence(trace, row)
+
+export const why = (trace: Trace, row: number, scenario?: Scenario, variant = 0) =>
+  labOf(trace).events.causes(trace, row, scenario as Scenario, variant)
+
+export const ownerOf = (trace: Trace, row: number, scenario: Scenario, variant: number) =>
+  labOf(trace).events.decided(trace, row, scenario, variant)
+
+export const answerOf = (preset: string, scenario: Scenario, traces: readonly Trace[], headlines?: Headlines) =>
+  labOf(scenario).results.answer(preset, scenario, traces, headlines)

@@ -1,5 +1,6 @@
 // The faults of a world, read from anything, and which of them a variant switches.
 
+import { labOf } from '../../labs/lab.ts'
 import { faultFields, faultKindsIn, fittingFault, hasField, kindsWith, lasts, messagesIn } from '../faultFields.ts'
 import {
   answeredStill,
@@ -99,6 +100,8 @@ function readTold(input: unknown, path: string, message: unknown, reader: Reader
 function noteOthers(fields: Fields, path: string, kind: FaultKind, lab: Lab, reader: Reader): void {
   if (!lasts({ lab }, kind) && fields.has('until'))
     reader.add(within(path, 'until'), `This takes no time: ${kind} has no end.`, 'Take it out.')
+  if (labOf({ lab }).faults.host === 'node' && fields.has('address'))
+    reader.add(within(path, 'address'), 'A node has one address.', 'Take it out.')
   for (const field of faultFields.filter((each) => fields.has(each) && !hasField({ lab }, kind, each))) {
     const kinds = kindsWith({ lab }, field)
     const what =

@@ -2,10 +2,10 @@
 
 import { describe, expect, test } from 'vitest'
 import { plain } from '../../../src/core/text/richText.ts'
-import { answerOf } from '../../../src/labs/client/results/presetAnswers.ts'
 import { setSetting, updateFault } from '../../../src/scenario/edit/edit.ts'
 import { allPresets } from '../../../src/scenario/presets.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { answerOf } from '../../support/results.ts'
 import { presetScenario, tracesOf } from '../../support/runs.ts'
 
 const presets = allPresets()

@@ -2,11 +2,11 @@
 
 import { expect, it } from 'vitest'
 import { atOf, kindOf } from '../../../src/core/trace/trace.ts'
-import { sentence } from '../../../src/labs/client/explain/sentences.ts'
 import { needReason } from '../../../src/labs/quorum/explain/circumstances.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { ROLE, SENT, SPIN } from '../../../src/labs/quorum/trace/events.ts'
 import { asked, because, type Ran, roleAt, variantOf } from '../../support/quorumPresets.ts'
+import { sentence } from '../../support/results.ts'
 
 /** The first row of a kind. */
 function first({ trace }: Ran, kind: number): number {

@@ -3,9 +3,9 @@
 import { expect, it } from 'vitest'
 import { plain } from '../../../src/core/text/richText.ts'
 import { kindOf, type Trace } from '../../../src/core/trace/trace.ts'
-import { ownerOf } from '../../../src/labs/client/explain/decidingSetting.ts'
 import { MISSED, SPIN } from '../../../src/labs/quorum/trace/events.ts'
 import { asked, roleAt, variantOf } from '../../support/quorumPresets.ts'
+import { ownerOf } from '../../support/results.ts'
 
 /** Who decided at a row of a preset's variant: `owner; lead; key = value; says`. */
 function decided(

@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest'
 import type { Run } from '../../../src/app/state/state.ts'
 import { openingRange, selectedIn } from '../../../src/app/state/view.ts'
-import { sentence } from '../../../src/labs/client/explain/sentences.ts'
 import { opensAt } from '../../../src/labs/quorum/results/openingView.ts'
 import { asked, variantOf } from '../../support/quorumPresets.ts'
+import { sentence } from '../../support/results.ts'
 
 /** `B 0-2000: n2's fetch timer runs out`; no part: all of the run. */
 function opened(link: string): string {

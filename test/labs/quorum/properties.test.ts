@@ -7,7 +7,6 @@ import { plain } from '../../../src/core/text/richText.ts'
 import { instant, ms, NEVER } from '../../../src/core/time.ts'
 import { LIMIT, RUN } from '../../../src/core/trace/eventKinds.ts'
 import { atOf, fieldOf, kindOf, subjectOf, type Trace } from '../../../src/core/trace/trace.ts'
-import { sentence } from '../../../src/labs/client/explain/sentences.ts'
 import { type QuorumBehaviourId, quorumBehaviours } from '../../../src/labs/quorum/behavior/behavior.ts'
 import { quorumWhy } from '../../../src/labs/quorum/explain/causes.ts'
 import { quorumArmedAt, statesAt } from '../../../src/labs/quorum/explain/timers.ts'
@@ -24,6 +23,7 @@ import {
 } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
 import { FETCH_TIMER, HAPPENED, ROLE } from '../../../src/labs/quorum/trace/events.ts'
 import { cut, leadershipOf, quorumWorld } from '../../support/quorumStory.ts'
+import { sentence } from '../../support/results.ts'
 import { runQuorum } from '../../support/run.ts'
 
 const UNTIL = 6_000

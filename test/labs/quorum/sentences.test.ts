@@ -2,12 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { NEVER } from '../../../src/core/time.ts'
 import { kinds, NONE } from '../../../src/core/trace/eventKinds.ts'
 import { type Word, word } from '../../../src/core/trace/words.ts'
-import { why } from '../../../src/labs/client/explain/causes.ts'
-import { sentence } from '../../../src/labs/client/explain/sentences.ts'
 import { quorumFaultKinds } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
 import * as rule from '../../../src/labs/quorum/trace/rules.ts'
 import { QuorumStory, steady } from '../../support/quorumStory.ts'
+import { sentence, why } from '../../support/results.ts'
 
 /** A sentence with ordinary spaces. */
 const plainly = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, ' ')

@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest'
 import { plain } from '../../../src/core/text/richText.ts'
-import { answerOf } from '../../../src/labs/client/results/presetAnswers.ts'
 import { partitionPresets } from '../../../src/labs/replication/presets.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
 import { setSetting } from '../../../src/scenario/edit/edit.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { answerOf } from '../../support/results.ts'
 import { presetScenario, tracesOf } from '../../support/runs.ts'
 
 const answer = (id: string, scenario: Scenario = presetScenario(id)): string =>

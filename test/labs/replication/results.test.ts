@@ -3,15 +3,11 @@
 import { describe, expect, test } from 'vitest'
 import { plain } from '../../../src/core/text/richText.ts'
 import { kindOf, type Trace } from '../../../src/core/trace/trace.ts'
-import { why } from '../../../src/labs/client/explain/causes.ts'
-import { ownerOf } from '../../../src/labs/client/explain/decidingSetting.ts'
-import { sentence } from '../../../src/labs/client/explain/sentences.ts'
-import { answerOf } from '../../../src/labs/client/results/presetAnswers.ts'
 import { ACKED_LOST, ACKNOWLEDGED, ELECTED, WRITE_REFUSED } from '../../../src/labs/replication/trace/events.ts'
 import { figureOf } from '../../../src/results/figures.ts'
 import { Comparison, partingSaid } from '../../../src/results/firstDifference.ts'
 import { presetOfLink } from '../../../src/scenario/presets.ts'
-import { gapIn, verdictIn } from '../../support/results.ts'
+import { answerOf, gapIn, ownerOf, sentence, verdictIn, why } from '../../support/results.ts'
 import { presetScenario, tracesOf } from '../../support/runs.ts'
 
 const asked = (id: string) => {

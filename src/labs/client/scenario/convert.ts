@@ -6,12 +6,14 @@ import { limits, type Node, type Scenario, type Workload, type World } from '../
 import { componentOf } from '../../lab.ts'
 import { isAboutRequests, isClientWorkload } from './types.ts'
 
+const ofClient: readonly string[] = ['client', 'requests']
+
 /**
  * Asks the same of the other lab of a client: brokers, faults and variants stay, and the application does what that lab is about. The
  * records of the client lab's question go one to each broker, or to the leader that it asks for. Of a quorum or a partition nothing is the same.
  */
 export function convertToLab(scenario: Scenario, lab: string): Scenario {
-  if (scenario.lab === lab || !isClientWorkload(scenario.world.workload)) return scenario
+  if (scenario.lab === lab || !ofClient.includes(lab) || !isClientWorkload(scenario.world.workload)) return scenario
   const { world } = scenario
   const workload = lab === 'requests' ? recordsLike(world) : callerLike(world)
   return setView(setWorld({ ...scenario, lab }, { workload }), undefined)

@@ -14,8 +14,6 @@ import {
   subjectOf,
   type Trace,
 } from '../../../../src/core/trace/trace.ts'
-import { sentence } from '../../../../src/labs/client/explain/sentences.ts'
-import { textOf } from '../../../../src/labs/client/trace/ruleTexts.ts'
 import {
   type ReplicationBehaviourId,
   replicationBehaviours,
@@ -34,6 +32,8 @@ import { impossible } from '../../../../src/labs/replication/simulation/possible
 import { isLed } from '../../../../src/labs/replication/simulation/state.ts'
 import { idsIn } from '../../../../src/labs/replication/simulation/stateText.ts'
 import * as kind from '../../../../src/labs/replication/trace/events.ts'
+import { textOf } from '../../../../src/labs/replication/trace/rules.ts'
+import { sentence } from '../../../support/results.ts'
 import { run } from '../../../support/run.ts'
 
 const stepsOf = (schedule: string) => {
