@@ -11,11 +11,11 @@ import { uniform } from '../src/core/random.ts'
 import { defaultPreset } from '../src/labs/client/presets/connections.ts'
 import { labs, loadAllLabs, loadEngine } from '../src/labs/index.ts'
 import type { LabEngine } from '../src/labs/lab.ts'
+import { packedStates, question, stringStates } from '../src/labs/replication/bench/checker.ts'
 import { ordersOf } from '../src/scenario/compile.ts'
 import { decode, encode } from '../src/scenario/link/link.ts'
 import { allPresets } from '../src/scenario/presets.ts'
 import type { Scenario } from '../src/scenario/scenario.ts'
-import { packedStates, question, stringStates } from './checker.ts'
 
 const ROUNDS = 9
 

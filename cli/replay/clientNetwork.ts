@@ -3,7 +3,7 @@
 
 import type { Chance } from '../../src/core/engine/draws.ts'
 import { FOREVER, type Instant, instant, type Ms, ms } from '../../src/core/time.ts'
-import { type FieldType } from '../../src/core/trace/eventKinds.ts'
+import type { FieldType } from '../../src/core/trace/eventKinds.ts'
 import { atOf, declarationOf, fieldOf, kindOf, restOf, subjectOf, type Trace } from '../../src/core/trace/trace.ts'
 import { words } from '../../src/core/trace/words.ts'
 import { clientKernel } from '../../src/kafka/kernel/timers.ts'
@@ -15,7 +15,7 @@ import {
 } from '../../src/labs/client/behavior/connections.ts'
 import type { Call, ClientConfig, ClientWorld, Condition, Host } from '../../src/labs/client/compile/clientWorld.ts'
 import { NOBODY } from '../../src/labs/client/compile/hostConditions.ts'
-import { runClient } from '../../src/labs/client/simulation/run.ts'
+import { runClient } from '../../src/labs/client/requests/run.ts'
 import type { ClientEnd } from '../../src/labs/client/simulation/simulation.ts'
 import * as kind from '../../src/labs/client/trace/events.ts'
 import { limits } from '../../src/scenario/scenario.ts'

@@ -24,7 +24,7 @@ import {
 } from '../../src/labs/client/behavior/connections.ts'
 import { producerBehaviours } from '../../src/labs/client/behavior/producer.ts'
 import type { ClientWorld, MemoryPlan, ProducerCall } from '../../src/labs/client/compile/clientWorld.ts'
-import { runClient } from '../../src/labs/client/simulation/run.ts'
+import { runClient } from '../../src/labs/client/requests/run.ts'
 import type { ClientEnd } from '../../src/labs/client/simulation/simulation.ts'
 import * as kind from '../../src/labs/client/trace/events.ts'
 import * as producing from '../../src/labs/client/trace/producerEvents.ts'

@@ -8,7 +8,7 @@ import '../timeline/faults/faults.css'
 import './styles/forms.css'
 import './timeline/overview.css'
 import './timeline/laneOpener.css'
-import './modelled/modelled.css'
+import './modeled/modeled.css'
 import { type CSSProperties, type KeyboardEvent, lazy, Suspense, useEffect, useRef, useState } from 'react'
 import { loadAllLabPages, panelsOf } from '../labs/index.ts'
 import { Sheet } from './controls/Dialog.tsx'
@@ -24,7 +24,7 @@ import { Verdicts } from './results/ResultCards.tsx'
 import ShortAnswer from './results/ShortAnswer.tsx'
 import Answers from './results/WhyAndEvents.tsx'
 import Question from './scenario/ScenarioPanel.tsx'
-import { useReading } from './state/modelledPage.ts'
+import { useReading } from './state/modeledDialog.ts'
 import { lab, useLab } from './state/state.ts'
 import { Transport } from './timeline/PlaybackBar.tsx'
 import { Timelines } from './timeline/Timelines.tsx'
@@ -34,7 +34,7 @@ const Help = lazy(() => import('./frame/Help.tsx'))
 /** It speaks of all labs. */
 const LazyModelled = lazy(async () => {
   await loadAllLabPages()
-  return import('./modelled/Modelled.tsx')
+  return import('./modeled/ModeledDialog.tsx')
 })
 
 /** The timeline, and what the lab shows beside it. */

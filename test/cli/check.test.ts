@@ -1,8 +1,8 @@
 // What `npm run check` reads and tells.
 
 import { expect, test } from 'vitest'
-import { readOrder } from '../../cli/check/order.ts'
-import { pointedAt, report } from '../../cli/check/report.ts'
+import { readOrder } from '../../src/labs/replication/cli/check/options.ts'
+import { pointedAt, report } from '../../src/labs/replication/cli/check/report.ts'
 import { PartitionCheck } from '../../src/labs/replication/promises/search.ts'
 
 const reading = (line: string) => readOrder(line.split(' '))

@@ -163,7 +163,7 @@ export const doubtedStretches = ${Object.keys(doubted).length}
 `
 
 test('what the page says of the recordings is what they are', async () =>
-  expect(written).toMatchFileSnapshot('../../src/app/modelled/evidence.ts'))
+  expect(written).toMatchFileSnapshot('../../src/app/modeled/recordingCounts.ts'))
 
 test('there is something to say', () => {
   expect(recordings.length).toBeGreaterThan(1000)

@@ -12,8 +12,8 @@ import type {
   ProducerConfig,
   ProducerWorld,
 } from '../../src/labs/client/compile/clientWorld.ts'
-import { compile } from '../../src/labs/client/compile/compile.ts'
-import { runClient } from '../../src/labs/client/simulation/run.ts'
+import { compile } from '../../src/labs/client/requests/compile/compile.ts'
+import { runClient } from '../../src/labs/client/requests/run.ts'
 import type { World } from '../../src/scenario/scenario.ts'
 import { question } from './runs.ts'
 

@@ -4,7 +4,7 @@ import { instant, ms } from '../../src/core/time.ts'
 import { producerBehaviours } from '../../src/labs/client/behavior/producer.ts'
 import { behaviourIdOf } from '../../src/labs/client/behavior/releases.ts'
 import type { ClientOrder, ProducerCall, ProducerWorld } from '../../src/labs/client/compile/clientWorld.ts'
-import { clientOrderOf } from '../../src/labs/client/compile/compile.ts'
+import { clientOrderOf } from '../../src/labs/client/requests/compile/compile.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 
 /** What of a producer differs from one record to the only partition of a topic that is known, as 2.1 and later have it by default. */

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../scenario/scenario.ts'
 import { Sheet } from '../controls/Dialog.tsx'
-import { readModelled } from '../state/modelledPage.ts'
+import { readModelled } from '../state/modeledDialog.ts'
 import { useLab } from '../state/state.ts'
 import { switchLetters } from '../state/theme.ts'
 

@@ -12,7 +12,7 @@ import { goToField } from '../controls/focus.ts'
 import { Slider } from '../controls/Slider.tsx'
 import { shownValue } from '../controls/values.ts'
 import { edit } from '../state/edits.ts'
-import { readModelled } from '../state/modelledPage.ts'
+import { readModelled } from '../state/modeledDialog.ts'
 import { useLab } from '../state/state.ts'
 import { unlessDefault, useBound, useComponent } from './SettingCell.tsx'
 

@@ -2,7 +2,7 @@
 
 import { changedSysctls } from '../../kafka/kernel/edit.ts'
 import { sysctlNames, sysctlsOf } from '../../kafka/kernel/sysctls.ts'
-import { type Kernel } from '../../kafka/kernel/types.ts'
+import type { Kernel } from '../../kafka/kernel/types.ts'
 import { namedRelease, releaseName } from '../../kafka/releases.ts'
 import { setVariantFault } from '../../scenario/edit/edit.ts'
 import { setOwn } from '../../scenario/edit/variantOverrides.ts'

@@ -1,8 +1,8 @@
 // Every change of the question by hand: what is accepted runs at once, texts that are no value stay beside the field.
 
-import { type Kernel } from '../../kafka/kernel/types.ts'
+import type { Kernel } from '../../kafka/kernel/types.ts'
 import { componentOf } from '../../labs/lab.ts'
-import { type Scenario, type Variant, type Workload } from '../../scenario/scenario.ts'
+import type { Scenario, Variant, Workload } from '../../scenario/scenario.ts'
 import { ask } from './run.ts'
 import { type Draft, lab, setLab } from './state.ts'
 import { take } from './undo.ts'

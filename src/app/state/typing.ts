@@ -1,10 +1,10 @@
 // Texts typed into fields: a value goes into the question, anything else stays beside the field.
 
 import { settingPath } from '../../kafka/settings/settings.ts'
-import { type Value } from '../../kafka/settings/types.ts'
+import type { Value } from '../../kafka/settings/types.ts'
 import { componentOf } from '../../labs/lab.ts'
 import { type FieldName, type Parsed, parseField, parseSetting } from '../../scenario/parse/fields.ts'
-import { type Scenario } from '../../scenario/scenario.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
 import { type Change, changed, without } from './edits.ts'
 import { lab } from './state.ts'
 import { take } from './undo.ts'

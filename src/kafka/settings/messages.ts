@@ -3,7 +3,7 @@
 import { releaseName } from '../releases.ts'
 import { settingAnywhere, whereFound } from './form.ts'
 import type { SettingRow } from './settings.ts'
-import { type Component, type Value } from './types.ts'
+import type { Component, Value } from './types.ts'
 import { type NoteId, type Properties, type RuledField, type Rules, rulesOn, rulingOfValue } from './validation.ts'
 
 export type FieldVerdict = RuledField & {

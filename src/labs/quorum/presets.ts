@@ -1,8 +1,8 @@
 // Questions about who leads a KRaft quorum, each a story of kraft.md's scenarios (G and a number). Dice cannot be scripted here: seeds and
 // settings are chosen so that the story's point holds.
 
-import { type Config } from '../../kafka/settings/types.ts'
-import { type Fault } from '../../scenario/faults.ts'
+import type { Config } from '../../kafka/settings/types.ts'
+import type { Fault } from '../../scenario/faults.ts'
 import { type Preset, preset } from '../../scenario/presets.ts'
 import { type Variant, type World, withoutClient } from '../../scenario/scenario.ts'
 import { freshQuorumNode, type Quorum } from './scenario/types.ts'

@@ -1,13 +1,13 @@
 // Questions about what a partition promises: the cases of KAFKA-1555 (G and a number in replication.md 4), and what was left to mend after
 // it (W, section 5). The schedules are those that were taken through real brokers, with a few steps behind them where that tells more.
 
-import { type Config } from '../../kafka/settings/types.ts'
+import type { Config } from '../../kafka/settings/types.ts'
 import { type Preset, preset } from '../../scenario/presets.ts'
 import { type Variant, withoutClient } from '../../scenario/scenario.ts'
 import { setReplication } from './scenario/edit.ts'
 import type { Assignment } from './scenario/partitionWorld.ts'
 import { endOfSchedule, replicas } from './scenario/read.ts'
-import { type Replication } from './scenario/types.ts'
+import type { Replication } from './scenario/types.ts'
 
 type Settings = NonNullable<Config['topic']>
 

@@ -4,10 +4,10 @@
 
 import { releaseName } from '../../kafka/releases.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
-import { type Component, type Config, type Value } from '../../kafka/settings/types.ts'
+import type { Component, Config, Value } from '../../kafka/settings/types.ts'
 import { componentOf, labOf } from '../../labs/lab.ts'
 import { fittingFault } from '../faultFields.ts'
-import { type Fault } from '../faults.ts'
+import type { Fault } from '../faults.ts'
 import { freshNode, limits, type Node, type Scenario, type Variant, type View, type World } from '../scenario.ts'
 
 /** Fields to set; undefined takes one away. */

@@ -2,10 +2,10 @@
 
 import { namedRelease, releaseName } from '../../kafka/releases.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
-import { type Component } from '../../kafka/settings/types.ts'
+import type { Component } from '../../kafka/settings/types.ts'
 import { componentOf, labOf } from '../../labs/lab.ts'
 import type { Preset } from '../presets.ts'
-import { type Scenario, type Variant } from '../scenario.ts'
+import type { Scenario, Variant } from '../scenario.ts'
 
 const namesIn = (some: readonly Preset[]): ReadonlySet<string> =>
   new Set(some.flatMap(({ scenario }) => scenario.variants.map(({ name }) => name)))

@@ -14,7 +14,7 @@ import {
   setProduce,
   updateCall,
 } from '../../../src/labs/client/scenario/editCalls.ts'
-import { type ProduceCall } from '../../../src/labs/client/scenario/types.ts'
+import type { ProduceCall } from '../../../src/labs/client/scenario/types.ts'
 import { limits, type Scenario } from '../../../src/scenario/scenario.ts'
 
 const three: readonly ProduceCall[] = [

@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest'
 import { sentence } from '../../../src/labs/client/explain/sentences.ts'
 import { clientFaultKinds } from '../../../src/labs/client/scenario/types.ts'
-import { type Fault } from '../../../src/scenario/faults.ts'
-import { type Scenario } from '../../../src/scenario/scenario.ts'
+import type { Fault } from '../../../src/scenario/faults.ts'
+import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { fault, question, traceOf } from '../../support/runs.ts'
 
 const sentences = (scenario: Scenario): string[] => {

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest'
 import type { ProducerBehaviour } from '../../../src/labs/client/behavior/producer.ts'
 import { variant, world } from '../../../src/labs/client/presets/world.ts'
+import { OWN_TIMEOUT, worstCaseOf } from '../../../src/labs/client/requests/timeSpent/worstCase.ts'
 import type { ApiWorkload } from '../../../src/labs/client/scenario/types.ts'
-import { OWN_TIMEOUT, worstCaseOf } from '../../../src/labs/client/timeSpent/worstCase.ts'
 import type { Variant } from '../../../src/scenario/scenario.ts'
 import { requests } from '../../support/requests.ts'
 

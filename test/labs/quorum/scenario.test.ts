@@ -21,7 +21,7 @@ import {
 import type { QuorumOrder, QuorumWorld } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
 import { orderOf } from '../../../src/scenario/compile.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
-import { type Fault } from '../../../src/scenario/faults.ts'
+import type { Fault } from '../../../src/scenario/faults.ts'
 import { decode, encode } from '../../../src/scenario/link/link.ts'
 import { parseSetting } from '../../../src/scenario/parse/fields.ts'
 import { parse, salvage } from '../../../src/scenario/parse/parse.ts'

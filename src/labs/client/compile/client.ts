@@ -4,7 +4,7 @@
 import { FOREVER, instant, type Ms, ms, START } from '../../../core/time.ts'
 import { clientKernel } from '../../../kafka/kernel/timers.ts'
 import { type InForce, lengthOf } from '../../../kafka/settings/effective.ts'
-import { type Component } from '../../../kafka/settings/types.ts'
+import type { Component } from '../../../kafka/settings/types.ts'
 import { limits, type memberships, type Scenario, type Workload, type World } from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import { componentOf } from '../../lab.ts'

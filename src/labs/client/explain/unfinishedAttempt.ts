@@ -7,7 +7,7 @@ import { fieldOf, kindOf, subjectOf, type Trace } from '../../../core/trace/trac
 import { wordAt } from '../../../results/names.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { type Attempt, attemptsWithin } from '../results/connectionAttempts.ts'
-import { enderOf } from '../timeSpent/waits.ts'
+import { enderOf } from '../results/waits.ts'
 import { CONNECT, SEND, STATE } from '../trace/events.ts'
 import { KERNEL_GAVE_UP, NOTHING_ENDS } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'

@@ -1,4 +1,4 @@
-import { Fact, Facts, placeOf } from '../../../app/modelled/Facts.tsx'
+import { Fact, Facts, placeOf } from '../../../app/modeled/Facts.tsx'
 import { sysctlNames, sysctls } from '../../../kafka/kernel/sysctls.ts'
 import type { Modeled } from '../../panels.ts'
 import {
@@ -9,7 +9,7 @@ import {
   modelledProducer,
   modelledSysctls,
   modelledTcp,
-} from '../modelled.ts'
+} from '../modeled.ts'
 import { workloadWords } from '../scenario/applicationTexts.ts'
 import { clientFaultKinds } from '../scenario/types.ts'
 

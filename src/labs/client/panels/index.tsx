@@ -1,10 +1,10 @@
 // The panels of the labs `client` and `requests`.
 
 import type { LabPanels } from '../../panels.ts'
-import Application from './Application.tsx'
+import Application from '../requests/panels/Application.tsx'
+import TimeSpent from '../requests/panels/TimeSpent.tsx'
 import { FaultFields } from './FaultFields.tsx'
 import { modeled } from './Modeled.tsx'
-import TimeSpent from './TimeSpent.tsx'
 import { World } from './World.tsx'
 
 export { labs } from '../lab.ts'

@@ -1,8 +1,8 @@
 // Questions about how a connection can fail, and who puts a bound to it: the network, the kernel, or a setting.
 
 import { freshKernel } from '../../../kafka/kernel/releases.ts'
-import { type Kernel } from '../../../kafka/kernel/types.ts'
-import { type Fault } from '../../../scenario/faults.ts'
+import type { Kernel } from '../../../kafka/kernel/types.ts'
+import type { Fault } from '../../../scenario/faults.ts'
 import { type Preset, preset } from '../../../scenario/presets.ts'
 import { freshNode, type Variant } from '../../../scenario/scenario.ts'
 import { variant, world } from './world.ts'

@@ -1,7 +1,7 @@
 // Questions about what changed between releases in how a client chooses its nodes.
 
 import { freshKernel } from '../../../kafka/kernel/releases.ts'
-import { type Fault } from '../../../scenario/faults.ts'
+import type { Fault } from '../../../scenario/faults.ts'
 import { type Preset, preset } from '../../../scenario/presets.ts'
 import { freshNode, type Variant } from '../../../scenario/scenario.ts'
 import { variant, world } from './world.ts'

@@ -12,10 +12,10 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import { worldOf } from '../../../scenario/variantWorld.ts'
 import { settingInForce } from '../explain/settingValue.ts'
 import { setupRule } from '../explain/sysctlValue.ts'
-import { type Waited, waitsSinceLost, waitsWithin } from '../timeSpent/waits.ts'
 import { SYN_RETRANSMITTED } from '../trace/rules.ts'
 import { type Attempt, attemptsWithin } from './connectionAttempts.ts'
 import { rowsOf, verdictOf } from './connections.ts'
+import { type Waited, waitsSinceLost, waitsWithin } from './waits.ts'
 
 /** One of the two: its verdict and where its time went. */
 type Side = {

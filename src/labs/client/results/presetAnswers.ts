@@ -10,9 +10,9 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import { worldOf } from '../../../scenario/variantWorld.ts'
 import { peerOf } from '../explain/peers.ts'
 import { lookedBy } from '../explain/previousPoll.ts'
+import { attemptsSaid, collateralSaid, expiriesSaid, recordsSaid } from '../requests/results/recordAnswers.ts'
+import { difference, resultOf } from '../requests/results/result.ts'
 import { type Attempt, attemptsWithin } from './connectionAttempts.ts'
-import { attemptsSaid, collateralSaid, expiriesSaid, recordsSaid } from './recordAnswers.ts'
-import { difference, resultOf } from './result.ts'
 
 /** Headlines by variant and seed, in ms; undefined where it never came. */
 type Headlines = readonly (readonly (number | undefined)[])[]

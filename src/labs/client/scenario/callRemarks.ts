@@ -8,7 +8,7 @@ import { limits, type Scenario } from '../../../scenario/scenario.ts'
 import { producerBehaviourOf } from '../behavior/producerOf.ts'
 import { recordsWithin } from './bufferMemory.ts'
 import { inOrder, produceOf } from './editCalls.ts'
-import { type Produce, type ProduceCall } from './types.ts'
+import type { Produce, ProduceCall } from './types.ts'
 
 export type CallRemark = {
   readonly path: string

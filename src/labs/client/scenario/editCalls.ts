@@ -2,7 +2,7 @@
 
 import { type Change, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Scenario } from '../../../scenario/scenario.ts'
-import { type Produce, type ProduceCall } from './types.ts'
+import type { Produce, ProduceCall } from './types.ts'
 
 /** A call with all that any kind of call may have; what its kind lacks is left out of the question. */
 export type CallParts = {

@@ -5,7 +5,7 @@ import { precise } from '../../../core/text/duration.ts'
 import { lasts } from '../../../scenario/faultFields.ts'
 import { type FaultRemark, lateSays } from '../../../scenario/faultRemarks.ts'
 import { type Fault, type FaultKind, linkWays } from '../../../scenario/faults.ts'
-import { type Scenario } from '../../../scenario/scenario.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
 import { weightOf } from '../compile/hostConditions.ts'
 
 /** A fault with its index, its end, what it weighs, and the variants in which it is on. */

@@ -1,6 +1,6 @@
-import { Fact, Facts } from '../../../app/modelled/Facts.tsx'
+import { Fact, Facts } from '../../../app/modeled/Facts.tsx'
 import type { Modeled } from '../../panels.ts'
-import { modelledQuorum, modelledQuorumFaults, quorumGaps } from '../modelled.ts'
+import { modelledQuorum, modelledQuorumFaults, quorumGaps } from '../modeled.ts'
 
 /** What is simulated of a quorum, and what is left out. */
 export const modeled: Modeled = {

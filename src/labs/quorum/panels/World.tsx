@@ -22,7 +22,7 @@ import {
   setVoters,
   votersIn,
 } from '../scenario/edit.ts'
-import { type Quorum } from '../scenario/types.ts'
+import type { Quorum } from '../scenario/types.ts'
 
 /** The world of a quorum: who votes, how far everybody is from everybody, how the run begins. */
 export default function QuorumWorld() {

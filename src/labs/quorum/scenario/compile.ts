@@ -26,7 +26,7 @@ import type {
   QuorumWorld,
 } from './quorumWorld.ts'
 import { quorumFaultKinds } from './quorumWorld.ts'
-import { type Quorum } from './types.ts'
+import type { Quorum } from './types.ts'
 
 /** KafkaRaftClient.MAX_FETCH_WAIT_MS: how long a Fetch asks to be parked. No release makes it a setting. */
 export const MAX_FETCH_WAIT: Ms = ms(500)

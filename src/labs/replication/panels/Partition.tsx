@@ -31,7 +31,7 @@ import { Ledger, ProducersView } from './Producers.tsx'
 import { Steps } from './Steps.tsx'
 import { goToStep, type Moment, type Shown, showPromises, showScenes, stepAt, usePicture } from './schedule.ts'
 
-const Promises = lazy(() => import('./Promises.tsx'))
+const Promises = lazy(() => import('./promises/Promises.tsx'))
 
 /** A partition as it stands at the cursor's step, in every variant: its logs, its producer, its ledger; and what may happen next. */
 export default function Partition() {

@@ -1,8 +1,8 @@
 // The panels of the lab `replication`.
 
-import { Facts } from '../../../app/modelled/Facts.tsx'
+import { Facts } from '../../../app/modeled/Facts.tsx'
 import type { LabPanels } from '../../panels.ts'
-import { modelledPartition, partitionGaps } from '../modelled.ts'
+import { modelledPartition, partitionGaps } from '../modeled.ts'
 import Partition from './Partition.tsx'
 import World from './World.tsx'
 

@@ -1,11 +1,11 @@
 // A cell of the table of promises as a question of its own: its release, its settings and the schedule that breaks the promise.
 
-import { type Config, type Value } from '../../../kafka/settings/types.ts'
+import type { Config, Value } from '../../../kafka/settings/types.ts'
 import { type Scenario, type Variant, withoutClient } from '../../../scenario/scenario.ts'
 import { type Assignment, type PartitionConfig, partitionDefaults, STEP } from '../scenario/partitionWorld.ts'
 import { endOfSchedule, replicas } from '../scenario/read.ts'
 import { nameIn } from '../scenario/settingNames.ts'
-import { type Replication } from '../scenario/types.ts'
+import type { Replication } from '../scenario/types.ts'
 import type { PromiseColumn, PromiseRow } from './table.ts'
 
 /** A cell of the table of promises whose promise is broken, and by what. */

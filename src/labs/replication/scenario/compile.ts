@@ -3,7 +3,7 @@
 import { assert } from '../../../core/assert.ts'
 import { instant } from '../../../core/time.ts'
 import { settingsInForce } from '../../../kafka/settings/effective.ts'
-import { type Value } from '../../../kafka/settings/types.ts'
+import type { Value } from '../../../kafka/settings/types.ts'
 import { limits, type Scenario, type Variant } from '../../../scenario/scenario.ts'
 import { variantOf } from '../../../scenario/variantWorld.ts'
 import type { ReplicationBehaviour } from '../behavior/behavior.ts'
@@ -12,7 +12,7 @@ import { switchNames } from '../behavior/switches.ts'
 import { replicationOf } from './edit.ts'
 import { type PartitionConfig, type PartitionOrder, type PartitionQuestion, unbounded } from './partitionWorld.ts'
 import { stepsIn } from './read.ts'
-import { type Replication } from './types.ts'
+import type { Replication } from './types.ts'
 
 /** What a run of a variant takes. The scenario has passed `parse`, and asks about a partition. */
 export function partitionOrderOf(scenario: Scenario, variant: number, rowLimit: number = limits.rows): PartitionOrder {

@@ -6,9 +6,9 @@ import { FOREVER, instant, ms } from '../../../../src/core/time.ts'
 import { clientKernel } from '../../../../src/kafka/kernel/timers.ts'
 import { type ClientBehaviour, clientBehaviours } from '../../../../src/labs/client/behavior/connections.ts'
 import type { ClientWorld } from '../../../../src/labs/client/compile/clientWorld.ts'
-import { clientOrderOf } from '../../../../src/labs/client/compile/compile.ts'
 import { healthy } from '../../../../src/labs/client/compile/hostConditions.ts'
-import { runClient } from '../../../../src/labs/client/simulation/run.ts'
+import { clientOrderOf } from '../../../../src/labs/client/requests/compile/compile.ts'
+import { runClient } from '../../../../src/labs/client/requests/run.ts'
 import {
   CLOSE,
   COMPLETED,

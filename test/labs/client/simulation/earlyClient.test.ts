@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest'
 import { below, type Chance } from '../../../../src/core/engine/draws.ts'
 import type { Config } from '../../../../src/kafka/settings/types.ts'
-import { compile } from '../../../../src/labs/client/compile/compile.ts'
-import { runClient } from '../../../../src/labs/client/simulation/run.ts'
+import { compile } from '../../../../src/labs/client/requests/compile/compile.ts'
+import { runClient } from '../../../../src/labs/client/requests/run.ts'
 import {
   CLOSE,
   CONNECT,

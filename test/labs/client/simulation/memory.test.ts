@@ -4,9 +4,9 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
 import { sentence } from '../../../../src/labs/client/explain/sentences.ts'
+import { lifeOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
 import { recordsOf, spanOf } from '../../../../src/labs/client/results/recordIndex.ts'
 import type { Produce, ProduceCall } from '../../../../src/labs/client/scenario/types.ts'
-import { lifeOf } from '../../../../src/labs/client/timeSpent/record.ts'
 import {
   APPEND,
   AWAITS_MEMORY,

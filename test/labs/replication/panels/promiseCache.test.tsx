@@ -1,7 +1,7 @@
 // What was found of promises outlives the page, and never the engine that found it.
 
 import { beforeEach, expect, test, vi } from 'vitest'
-import { foundBefore, keepFound } from '../../../../src/labs/replication/promises/cache.ts'
+import { foundBefore, keepFound } from '../../../../src/labs/replication/panels/promises/cache.ts'
 import type { PromiseVerdict } from '../../../../src/labs/replication/worker/messages.ts'
 
 const holds: PromiseVerdict = { verdict: 'holds', states: 870 }
@@ -84,6 +84,6 @@ test('a browser that refuses to keep it breaks nothing', () => {
 test('the table begins with what an earlier page found, and keeps what it finds', async () => {
   keepFound(new Map([['a', holds]]))
   vi.resetModules()
-  const { usePromises } = await import('../../../../src/labs/replication/promises/searches.ts')
+  const { usePromises } = await import('../../../../src/labs/replication/panels/promises/searches.ts')
   expect([...usePromises.getState().known.keys()]).toEqual(['a'])
 })

@@ -3,7 +3,7 @@
 import { act, cleanup, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test, vi } from 'vitest'
-import Promises from '../../../../src/labs/replication/panels/Promises.tsx'
+import Promises from '../../../../src/labs/replication/panels/promises/Promises.tsx'
 import {
   change,
   halt,
@@ -13,7 +13,7 @@ import {
   rooms,
   search,
   usePromises,
-} from '../../../../src/labs/replication/promises/searches.ts'
+} from '../../../../src/labs/replication/panels/promises/searches.ts'
 import { plainExtras } from '../../../../src/labs/replication/promises/table.ts'
 import { asked, openLab } from '../../../support/page.ts'
 import { soon, workHere } from '../../../support/partitionWorker.ts'

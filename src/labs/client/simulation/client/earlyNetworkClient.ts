@@ -12,8 +12,8 @@ import type { EarlyBehaviour } from '../../behavior/connections.ts'
 import type { ClientWorld } from '../../compile/clientWorld.ts'
 import { CHOSEN, EXPIRED, STATE } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
-import { apiWord } from '../calls/requestName.ts'
 import type { Answer } from '../network/channel.ts'
+import { apiWord } from '../network/requestName.ts'
 import { CLIENT_SUBJECT, type Ledger } from '../subjects.ts'
 import {
   blackedOut,

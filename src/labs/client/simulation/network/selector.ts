@@ -23,12 +23,12 @@ import {
   UNREACHABLE,
 } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
-import { apiWord } from '../calls/requestName.ts'
 import type { Request } from '../client/inFlightRequests.ts'
 import type { Ledger } from '../subjects.ts'
 import type { Answer, Channel } from './channel.ts'
 import { Exchange } from './exchange.ts'
 import { Hosts } from './hosts.ts'
+import { apiWord } from './requestName.ts'
 import { Unreachables } from './unreachable.ts'
 
 /** A connection that the selector reports gone. `row` tells of it. */

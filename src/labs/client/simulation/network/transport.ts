@@ -14,11 +14,11 @@ import type { KernelTimers } from '../../../../kafka/kernel/types.ts'
 import type { Condition } from '../../compile/clientWorld.ts'
 import { LOST, RETRANSMIT } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
-import { apiWord } from '../calls/requestName.ts'
 import type { Ledger } from '../subjects.ts'
 import type { Answer, Channel, Stream } from './channel.ts'
 import { freshStream } from './channel.ts'
 import type { Hosts } from './hosts.ts'
+import { apiWord } from './requestName.ts'
 import type { Unreachables } from './unreachable.ts'
 
 type Half = Stream['half']
