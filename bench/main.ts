@@ -8,10 +8,10 @@ import { EventQueue } from '../src/core/engine/eventQueue.ts'
 import { runToEnd } from '../src/core/engine/simulation.ts'
 import { buildLanes } from '../src/core/lanes/laneBuilder.ts'
 import { uniform } from '../src/core/random.ts'
-import { defaultPreset } from '../src/labs/client/presets/connections.ts'
-import { labs, loadAllLabs, loadEngine } from '../src/labs/index.ts'
+import { labs } from '../src/labs/index.ts'
 import type { LabEngine } from '../src/labs/lab.ts'
-import { packedStates, question, stringStates } from '../src/labs/replication/bench/checker.ts'
+import { loadEngine } from '../src/labs/loadEngine.ts'
+import { loadAllLabs } from '../src/labs/loadLabs.ts'
 import { ordersOf } from '../src/scenario/compile.ts'
 import { decode, encode } from '../src/scenario/link/link.ts'
 import { allPresets } from '../src/scenario/presets.ts'
@@ -76,6 +76,7 @@ await loadAllLabs()
 const engines = new Map<string, LabEngine>()
 for (const { name } of labs) engines.set(name, await loadEngine(name))
 const presets = allPresets()
+const [defaultPreset] = presets
 
 const answer = (scenario: Scenario): number =>
   ordersOf(scenario).reduce((rows, order) => {
@@ -153,32 +154,13 @@ function badLinks(): void {
   for (const [name, link] of bad) print(`  ${name.padEnd(50)}${fixed(median(() => void decode(link))).padStart(10)}`)
 }
 
-/** Processor time, not the wall's: a check is long enough to be disturbed. */
-function processorSeconds(work: () => void): number {
-  const before = process.cpuUsage()
-  work()
-  const { user, system } = process.cpuUsage(before)
-  return (user + system) / 1_000_000
-}
-
-function checks(): void {
-  print('\nall histories of a partition (0.8.1, 3 crashes)      states   packed, states/s   string keys    ratio')
-  packedStates(question(2))
-  for (const records of [2, 3]) {
-    let states = 0
-    const packed = processorSeconds(() => {
-      states = packedStates(question(records))
-    })
-    const strings = processorSeconds(() => void stringStates(question(records)))
-    print(
-      `  ${`${records} records`.padEnd(48)}${String(states).padStart(9)}${fixed(states / packed, 0).padStart(19)}${fixed(states / strings, 0).padStart(14)}${fixed(strings / packed, 1).padStart(9)}`,
-    )
-  }
-}
-
 queues()
 runs()
 replays()
 links()
 badLinks()
-checks()
+const reports = import.meta.glob<(print: (line: string) => void) => void>('../src/labs/*/bench/report.ts', {
+  eager: true,
+  import: 'report',
+})
+for (const report of Object.values(reports)) report(print)

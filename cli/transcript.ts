@@ -3,7 +3,8 @@
 
 import { readFileSync } from 'node:fs'
 import type { Problem } from '../src/core/problem.ts'
-import { loadAllLabs, loadEngine } from '../src/labs/index.ts'
+import { loadEngine } from '../src/labs/loadEngine.ts'
+import { loadAllLabs } from '../src/labs/loadLabs.ts'
 import { transcript } from '../src/results/transcript.ts'
 import { runScenario } from '../src/runs/runScenario.ts'
 import { fromFile } from '../src/scenario/file.ts'

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '..')
@@ -20,3 +20,12 @@ export function lastChange(...paths) {
 
 /** When a built file was made, or 0 where there is none. */
 export const builtAt = (path) => (existsSync(join(root, path)) ? statSync(join(root, path)).mtimeMs : 0)
+
+/** The TypeScript files of a folder (`cli` or `bench`) and of the labs' folders with that name, as a map from name to path. */
+export function entriesIn(folder) {
+  const folders = [folder, ...readdirSync(join(root, 'src/labs')).map((lab) => `src/labs/${lab}/${folder}`)]
+  const paths = folders
+    .filter((each) => existsSync(join(root, each)))
+    .flatMap((each) => readdirSync(join(root, each)).map((file) => `${each}/${file}`))
+  return new Map(paths.filter((path) => path.endsWith('.ts')).map((path) => [basename(path, '.ts'), path]))
+}

@@ -1,9 +1,10 @@
 // Reads the link, runs its scenario and mounts the page when the first result is there, so that it appears complete.
 
-import { StrictMode } from 'react'
+import { type ReactNode, StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/App.tsx'
-import { followAddress, openAddress, tellLost } from './app/state/addressBar.ts'
+import { LoadError } from './app/controls/ErrorBoundary.tsx'
+import { followAddress, openAddress } from './app/state/addressBar.ts'
 import { askFirst, firstResult, start } from './app/state/run.ts'
 import { startLetters, startTheme } from './app/state/theme.ts'
 
@@ -11,22 +12,19 @@ startTheme()
 startLetters()
 start()
 
-const root = document.getElementById('root')
-
-function mount(): void {
-  if (!root) return
-  createRoot(root).render(
-    <StrictMode>
-      <App />
-    </StrictMode>,
-  )
+async function firstScreen(): Promise<ReactNode> {
+  try {
+    await openAddress()
+  } catch (error) {
+    return <LoadError reason={error instanceof Error ? error.message : String(error)} />
+  }
+  askFirst()
+  followAddress()
+  await firstResult
+  return <App />
 }
 
-openAddress()
-  .then(() => {
-    askFirst()
-    followAddress()
-    return firstResult
-  })
-  .catch(tellLost)
-  .finally(mount)
+void firstScreen().then((screen) => {
+  const root = document.getElementById('root')
+  if (root) createRoot(root).render(<StrictMode>{screen}</StrictMode>)
+})

@@ -1,7 +1,8 @@
 // Every preset under Node, to stdout: the digest that the worker gives of it, by the preset's id.
 
 import { FNV_START, fnvBytes } from '../../src/core/fnv.ts'
-import { loadAllLabs, loadEngine } from '../../src/labs/index.ts'
+import { loadEngine } from '../../src/labs/loadEngine.ts'
+import { loadAllLabs } from '../../src/labs/loadLabs.ts'
 import { runScenario } from '../../src/runs/runScenario.ts'
 import { allPresets } from '../../src/scenario/presets.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'

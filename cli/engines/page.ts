@@ -1,6 +1,6 @@
 // Every preset in the lab's own worker, in whatever browser opens this page. What came of it goes to the server that sent the page.
 
-import { loadAllLabs } from '../../src/labs/index.ts'
+import { loadAllLabs } from '../../src/labs/loadLabs.ts'
 import { ordersOf } from '../../src/scenario/compile.ts'
 import { allPresets } from '../../src/scenario/presets.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'

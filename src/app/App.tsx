@@ -1,3 +1,4 @@
+import { loadAllLabPages, panelsOf } from '../labs/loadPage.ts'
 import './styles/theme.css'
 import './styles/layout.css'
 import './results/results.css'
@@ -10,7 +11,6 @@ import './timeline/overview.css'
 import './timeline/laneOpener.css'
 import './modeled/modeled.css'
 import { type CSSProperties, type KeyboardEvent, lazy, Suspense, useEffect, useRef, useState } from 'react'
-import { loadAllLabPages, panelsOf } from '../labs/index.ts'
 import { Sheet } from './controls/Dialog.tsx'
 import { Boundary } from './controls/ErrorBoundary.tsx'
 import Spoken from './frame/Announcements.tsx'
@@ -39,18 +39,21 @@ const LazyModelled = lazy(async () => {
 
 /** The timeline, and what the lab shows beside it. */
 function Centre() {
-  const section = useLab((state) => state.run && panelsOf(state.run.scenario)?.section)
+  const panels = useLab((state) => state.run && panelsOf(state.run.scenario))
   const variants = useLab((state) => state.run?.answers.length ?? 0)
-  const ofLab = section && (
-    <Boundary>
-      <section.Contents />
-    </Boundary>
-  )
   return (
     <div className="centre" style={{ '--variants': variants } as CSSProperties}>
-      {section?.comesFirst && ofLab}
+      {panels?.aboveTimeline && (
+        <Boundary>
+          <panels.aboveTimeline.Contents />
+        </Boundary>
+      )}
       <Timelines />
-      {!section?.comesFirst && ofLab}
+      {panels?.BelowTimeline && (
+        <Boundary>
+          <panels.BelowTimeline />
+        </Boundary>
+      )}
     </div>
   )
 }
@@ -102,26 +105,23 @@ export function App() {
   )
 }
 
-const stops = ['answer', 'partition', 'timelines', 'reasons', 'list', 'settings'] as const
-
 /** The first stops of the tab key: the way past all that stands before what one came for. */
 function Skips() {
-  const hasPartition = useLab((state) => state.run && panelsOf(state.run.scenario)?.section?.comesFirst)
+  const above = useLab((state) => state.run && panelsOf(state.run.scenario)?.aboveTimeline)
+  const stops = ['answer', ...(above ? [above.id] : []), 'timelines', 'reasons', 'list', 'settings']
   return (
     <nav className="skips" aria-label="Skip">
-      {stops.map((stop) =>
-        stop === 'partition' && !hasPartition ? null : (
-          <button key={stop} type="button" className="skip" onClick={() => skipTo(stop)}>
-            Skip to the {stop}
-          </button>
-        ),
-      )}
+      {stops.map((stop) => (
+        <button key={stop} type="button" className="skip" onClick={() => skipTo(stop)}>
+          Skip to the {stop}
+        </button>
+      ))}
     </nav>
   )
 }
 
 /** To the heading of a part, or to the tab that it stands behind, which opens. The settings stand in the question, wherever that is. */
-function skipTo(stop: (typeof stops)[number]): void {
+function skipTo(stop: string): void {
   const there = stop === 'answer' ? document.querySelector('main') : document.getElementById(stop)
   const tab = document.getElementById(`tab-${stop}`)
   if (tab) tab.click()

@@ -9,12 +9,14 @@ import type { Owner, RuleText } from '../core/trace/rules.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import type { Release } from '../kafka/releases.ts'
 import type { Component, Value } from '../kafka/settings/types.ts'
+import type { ResultCard } from '../results/card.ts'
 import type { ArmedTimer, Decided, Gap, Reason, Verdict } from '../results/result.ts'
 import type { FaultField } from '../scenario/faultFields.ts'
 import type { Fault, FaultKind, LosableMessage } from '../scenario/faults.ts'
 import type { Reader } from '../scenario/parse/reader.ts'
 import type { Preset } from '../scenario/presets.ts'
 import type { Node, Scenario, SwitchName, Variant, Workload } from '../scenario/scenario.ts'
+import { labs } from './index.ts'
 
 /** All that the page and the command line need of a lab, without React and without its simulation. */
 export type Lab = {
@@ -38,7 +40,7 @@ export type LabForm = {
   /** The kinds of `world.workload` that belong to it. */
   readonly workloads: readonly Workload['kind'][]
   /** What its scenarios have of the shared world: all that a client's run needs, only nodes and their latency, or nothing. */
-  readonly world: 'client' | 'nodes' | 'none'
+  readonly world: 'all' | 'nodes' | 'none'
   /** What a variant may have of its own, besides settings and behavior. */
   readonly variantWorld: readonly (keyof NonNullable<Variant['world']>)[]
   /** Whose settings count for a workload. */
@@ -63,6 +65,8 @@ export type LabForm = {
   untilOf?(workload: Workload): number
   /** A workload once nodes were removed. `moved`: where a node is now. */
   withNodesMoved?(workload: Workload, moved: (node: number) => number, nodes: readonly Node[]): Workload
+  /** The path prefixes of form fields that an edit has moved or removed. Invalid text in them is discarded. */
+  movedFields?(before: Workload, after: Workload): readonly string[]
   /** Writes a workload as pieces of a link, and reads it back. `named`: what stands behind the kind, as in `leader,2`. */
   putWorkload(workload: Workload, put: (key: string, value: Value | undefined) => void): void
   takeWorkload(kind: string, named: string | undefined, take: (key: string) => string | undefined): object
@@ -122,6 +126,8 @@ export type LabFaults = {
 
 /** What a run came to. */
 export type LabResults = {
+  /** How a result is shown, where that differs from `defaultCard`. */
+  readonly card?: Partial<ResultCard>
   resultOf(trace: Trace, scenario: Scenario, variant: number): Verdict
   /** The difference between two variants' runs. */
   difference(scenario: Scenario, traces: readonly Trace[], first: number, second: number): Gap
@@ -206,17 +212,15 @@ export type Opens = {
 
 const loaded = new Map<string, Lab>()
 
-/** Makes labs available to `labOf`. */
-export function addLabs(labs: readonly Lab[]): void {
-  for (const lab of labs) loaded.set(lab.name, lab)
+/** Makes a lab available to `labOf`. */
+export function addLab(lab: Lab): void {
+  loaded.set(lab.name, lab)
 }
 
-/** The labs that are loaded, in the order in which they were. */
-export const loadedLabs = (): readonly Lab[] => [...loaded.values()]
+/** The labs that are loaded, in the order of their tabs. */
+export const loadedLabs = (): readonly Lab[] => labs.flatMap(({ name }) => loaded.get(name) ?? [])
 
-export const isLoaded = (name: string): boolean => loaded.has(name)
-
-/** The lab of a scenario or a run. It must have been loaded (index.ts), as the page does before it opens a scenario. */
+/** The lab of a scenario or a trace. Throws if it has not been loaded (loadPage.ts, loadLabs.ts). */
 export function labOf({ lab }: { readonly lab: string }): Lab {
   const found = loaded.get(lab)
   assert(found !== undefined, `the lab ${lab} is not loaded`)
@@ -226,6 +230,10 @@ export function labOf({ lab }: { readonly lab: string }): Lab {
 /** The lab that a kind of workload belongs to, of those that are loaded. */
 export const labOfWorkload = (kind: string): Lab | undefined =>
   loadedLabs().find(({ form }) => form.workloads.some((each) => each === kind))
+
+/** The lab that reads unchecked input: the one that has its workload, else the one that it names, else the first. */
+export const labOfInput = (name: unknown, kind = ''): Lab =>
+  labOfWorkload(kind) ?? loadedLabs().find((lab) => lab.name === name) ?? loadedLabs()[0]
 
 /** Whose settings count for a workload. */
 export const componentOf = (workload: Workload): Component =>

@@ -13,10 +13,12 @@ export type LabPanels = {
   readonly FaultFields?: ComponentType<FaultFieldsProps>
   /** What its settings say before anything runs. */
   readonly Advice?: ComponentType
-  /** What it shows beside the timeline, and whether that comes first. */
-  readonly section?: { readonly title: string; readonly Contents: ComponentType; readonly comesFirst?: true }
-  /** What is simulated, chapter by chapter, and what is left out. */
-  readonly modeled?: Modeled
+  /** A note below the name of a setting in the settings table. */
+  readonly SettingNote?: ComponentType<{ readonly name: string }>
+  /** A section above the timeline. `id` is that of its heading, and names it in the skip links. */
+  readonly aboveTimeline?: { readonly id: string; readonly Contents: ComponentType }
+  readonly BelowTimeline?: ComponentType
+  readonly help: LabHelp
   /** What stands at the cursor, beside the armed timers. */
   readonly AtCursor?: ComponentType<{ readonly run: Run }>
 }
@@ -28,6 +30,22 @@ export type FaultFieldsProps = {
   readonly onChange: (part: Parameters<typeof updateFault>[2]) => void
 }
 
+/** A lab's part of the help dialog. */
+export type LabHelp = {
+  /** What the lab simulates: a sentence without its period. */
+  readonly subject: string
+  /** The legend: the name of a color in theme.css, and what it means. */
+  readonly colors: readonly (readonly [tint: string, meaning: string])[]
+  /** The keys of its own panels. */
+  readonly keys?: readonly KeyGroup[]
+}
+
+export type KeyGroup = readonly [
+  title: string,
+  ...keys: readonly (readonly [keys: readonly string[], action: string])[],
+]
+
+/** What a lab simulates and what it leaves out. Exported as `modeled` by its optional `panels/Modeled.tsx`. */
 export type Modeled = {
   readonly chapters: readonly { readonly title: string; readonly Contents: () => ReactNode }[]
   readonly gaps: readonly string[]

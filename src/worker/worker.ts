@@ -5,7 +5,7 @@ import type { Simulation } from '../core/engine/simulation.ts'
 import { FNV_START, fnvBytes } from '../core/fnv.ts'
 import { laneBuffers } from '../core/lanes/lane.ts'
 import { buffersOf, type Trace } from '../core/trace/trace.ts'
-import { loadEngine } from '../labs/index.ts'
+import { loadEngine } from '../labs/loadEngine.ts'
 import { headlinesOverSeeds } from '../runs/seeds.ts'
 import type { Answer, Question, Reply } from './messages.ts'
 

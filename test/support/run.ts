@@ -1,7 +1,7 @@
 // Runs of any lab, at once and in the thread of the test.
 
 import { runToEnd } from '../../src/core/engine/simulation.ts'
-import { engine as client } from '../../src/labs/client/engine.ts'
+import { engine as client } from '../../src/labs/client/requests/engine.ts'
 import { engine as quorum } from '../../src/labs/quorum/engine.ts'
 import { simulateQuorum } from '../../src/labs/quorum/simulation/quorum.ts'
 import { engine as replication } from '../../src/labs/replication/engine.ts'

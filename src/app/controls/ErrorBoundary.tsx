@@ -14,15 +14,19 @@ export class Boundary extends Component<Props, State> {
   override render(): ReactNode {
     const { lost } = this.state
     if (lost === undefined) return this.props.children
-    return (
-      <div className="notice fail" role="alert">
-        <p>
-          A part of the lab could not be loaded: {lost}; reload the page. The question stands in the address.{' '}
-          <button type="button" className="link" onClick={() => location.reload()}>
-            Reload
-          </button>
-        </p>
-      </div>
-    )
+    return <LoadError reason={lost} />
   }
+}
+
+export function LoadError({ reason }: { readonly reason: string }) {
+  return (
+    <div className="notice fail" role="alert">
+      <p>
+        A part of the lab could not be loaded: {reason}; reload the page. The question stands in the address.{' '}
+        <button type="button" className="link" onClick={() => location.reload()}>
+          Reload
+        </button>
+      </p>
+    </div>
+  )
 }

@@ -4,8 +4,8 @@ import { counted } from '../../core/text/words.ts'
 import { type SettingKey, settingKeys } from '../../kafka/settings/form.ts'
 import { modelledSettings } from '../../kafka/settings/modeled.ts'
 import { settingText } from '../../kafka/settings/texts.ts'
-import { panelsOf } from '../../labs/index.ts'
 import { type LabBehavior, loadedLabs } from '../../labs/lab.ts'
+import { modeledByLabs } from '../../labs/modeled.ts'
 import { Sheet } from '../controls/Dialog.tsx'
 import { closeModelled } from '../state/modeledDialog.ts'
 import { Evidence } from './Evidence.tsx'
@@ -49,11 +49,10 @@ type Chapter = { readonly title: string; readonly Contents: () => ReactNode }
 
 /** The chapters of all labs between what they share. */
 function chaptersOfAll(): readonly Chapter[] {
-  const modeled = loadedLabs().flatMap(({ name }) => panelsOf({ lab: name })?.modeled ?? [])
-  const gaps = modeled.flatMap((of) => of.gaps)
+  const gaps = modeledByLabs.flatMap((of) => of.gaps)
   return [
     { title: 'What holds it', Contents: Evidence },
-    ...modeled.flatMap(({ chapters }) => chapters),
+    ...modeledByLabs.flatMap(({ chapters }) => chapters),
     { title: 'Settings', Contents: SettingFacts },
     { title: 'Rules one by one', Contents: SwitchFacts },
     { title: 'Known gaps', Contents: () => <Gaps gaps={gaps} /> },

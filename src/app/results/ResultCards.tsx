@@ -1,15 +1,17 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { brief } from '../../core/text/duration.ts'
 import { letterOf } from '../../core/text/letter.ts'
-import { type Prose, plain } from '../../core/text/richText.ts'
+import type { Prose } from '../../core/text/richText.ts'
 import type { Trace } from '../../core/trace/trace.ts'
-import { figureOf, rangeWords } from '../../results/figures.ts'
+import { labOf } from '../../labs/lab.ts'
+import type { ResultCard, SeedRange } from '../../results/card.ts'
+import { defaultCard } from '../../results/card.ts'
+import { figureOf } from '../../results/figures.ts'
 import type { Gap, Verdict } from '../../results/result.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
 import { Badge } from '../controls/Badge.tsx'
 import { Sentence, unbroken } from '../controls/RichText.tsx'
 import { useSize } from '../frame/screenSize.ts'
-import { gapsOf, rangeOver, type SeedRange, verdictsOf } from '../state/results.ts'
+import { gapsOf, rangeOver, verdictsOf } from '../state/results.ts'
 import { type Run, useLab } from '../state/state.ts'
 import { select } from '../state/view.ts'
 import type { Changes } from './changes.ts'
@@ -23,8 +25,7 @@ export function Verdicts() {
   const run = useLab((state) => state.run)
   const spread = useLab((state) => state.spread)
   const count = useLab(({ run, draft }) => (run ?? draft).scenario.variants.length)
-  // The figures of these labs say in words what they count.
-  const inWords = useLab(({ run, draft }) => /quorum|replication/.test((run ?? draft).scenario.lab))
+  const { longFigure } = useCard()
   const size = useSize()
   const narrow = size === 'narrow'
   const [whole, setWhole] = useState(false)
@@ -39,7 +40,7 @@ export function Verdicts() {
   return (
     <>
       <section
-        className={`verdicts of-${count}${narrow || count > 2 || inWords ? ' stacked' : ''}`}
+        className={`verdicts of-${count}${narrow || count > 2 || longFigure ? ' stacked' : ''}`}
         aria-label="Verdicts"
         aria-busy={run === undefined || undefined}
       >
@@ -92,20 +93,16 @@ function Card({ card, figureOnly, short }: CardOnly) {
   )
 }
 
-/**
- * What came of it in a few words: how it came about stands with the sentences of the others. Of a partition a loss comes before what else is
- * bad, and that before what is good.
- */
+function useCard(): ResultCard {
+  return { ...defaultCard, ...useLab(({ run, draft }) => labOf((run ?? draft).scenario).results.card) }
+}
+
 function Outcome({ verdict }: { readonly verdict: Verdict }) {
-  const lab = useLab((state) => state.run?.scenario.lab)
-  const { sentence, caller, tone, callerTone, came } = verdict
-  const isCame = came !== undefined && (tone === 'bad' || callerTone === undefined)
-  const toned = lab === 'replication' && !isCame ? callerTone : tone
-  const outcome = isCame ? came : plain(lab === 'requests' ? sentence : caller).split(/[:;]/)[0]
+  const { text: outcome, tone } = useCard().outcome(verdict)
   if (!outcome) return null
   return (
-    <p className={`outcome ${toned ?? ''}`} title={outcome}>
-      {toned && <ToneMark tone={toned} />}
+    <p className={`outcome ${tone ?? ''}`} title={outcome}>
+      {tone && <ToneMark tone={tone} />}
       {unbroken(outcome)}
     </p>
   )
@@ -127,8 +124,8 @@ function Told(card: CardProps) {
 
 /** What came of a variant, what the last edit changed of it, and how it depends on chance. */
 function Said({ index, verdict, change, range, whole, onWhole }: CardProps) {
-  const ofQuorum = useLab((state) => state.run?.scenario.lab === 'quorum')
-  const seeds = range && verdict && overSeeds(range, verdict, ofQuorum)
+  const card = useCard()
+  const seeds = range && verdict && card.seeds(range, verdict)
   return (
     <>
       {change && (
@@ -146,19 +143,10 @@ function Said({ index, verdict, change, range, whole, onWhole }: CardProps) {
   )
 }
 
-/** What is good or bad there is first what became of records, not what a caller saw. */
-const isOfRecords = (lab: Scenario['lab'] | undefined): boolean => lab === 'requests' || lab === 'replication'
-
-/** Of a quorum, whose figure says what it counts, the outcome is told before how it came about. */
 function Story({ verdict, onRow }: { readonly verdict: Verdict; readonly onRow: (row: number) => void }) {
-  const lab = useLab((state) => state.run?.scenario.lab)
-  const { sentence, caller, tone, callerTone } = verdict
-  const ofRecords = isOfRecords(lab)
-  const told = [
-    <Toned key="sentence" tone={ofRecords ? tone : undefined} prose={sentence} onRow={onRow} />,
-    <Toned key="caller" tone={ofRecords ? callerTone : tone} prose={caller} onRow={onRow} />,
-  ]
-  return lab === 'quorum' ? told.reverse() : told
+  return useCard()
+    .paragraphs(verdict)
+    .map(({ text, tone }, index) => <Toned key={index} tone={tone} prose={text} onRow={onRow} />)
 }
 
 type ShortProps = Whole & { readonly className: string; readonly children: ReactNode }
@@ -268,19 +256,6 @@ function Word({ verdict: { word, of, row }, onClick }: Pick<FigureProps, 'verdic
       {says}
     </button>
   )
-}
-
-const LEADERLESS = 'without a working leader'
-
-/** `50 seeds: 6 ms to 20.3 s`, `50 seeds: 6 ms to over 150 s` where it did not always come, `the same for all 50 seeds`. */
-function overSeeds(range: SeedRange, { of }: Verdict, ofQuorum: boolean): string | undefined {
-  const { least, most, never, seeds, until } = range
-  // The headline of a quorum says it already where no seed differs.
-  if (ofQuorum && least === most) return undefined
-  if (ofQuorum) return `${seeds} seeds: ${rangeWords(least, most)}${of === LEADERLESS ? '' : ` ${LEADERLESS}`}`
-  if (least === most && never === 0) return `the same for all ${seeds} seeds`
-  const longest = of === undefined ? `over ${brief(until)}` : 'never'
-  return `${seeds} seeds: ${brief(least)} to ${never > 0 ? longest : brief(most)}`
 }
 
 type GapsProps = Whole & { readonly run: Run; readonly changes: Changes['gaps'] | undefined }

@@ -1,6 +1,6 @@
 import { letterOf } from '../../core/text/letter.ts'
-import { panelsOf } from '../../labs/index.ts'
 import { labOf } from '../../labs/lab.ts'
+import { panelsOf } from '../../labs/loadPage.ts'
 import { setVariantFault, updateFault } from '../../scenario/edit/edit.ts'
 import { faultKindsIn, lasts } from '../../scenario/faultFields.ts'
 import type { Fault } from '../../scenario/faults.ts'

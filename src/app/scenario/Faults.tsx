@@ -103,7 +103,7 @@ export function Faults() {
  * playhead, or in the middle of the view where that does not show it, and goes after a sixth of the view: a run goes on before and after.
  */
 function freshSpan({ lab: of, until: end }: Scenario): Pick<Fault, 'at' | 'until'> {
-  if (labOf({ lab: of }).form.world === 'client') return { at: 0 }
+  if (labOf({ lab: of }).form.world === 'all') return { at: 0 }
   const { from, to } = rangeIn(lab())
   const length = Math.max(Math.round((to - from) / 6), 1)
   const cursor = cursorIn(lab())

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react'
 import { plain } from '../../core/text/richText.ts'
-import { labs, panelsOf } from '../../labs/index.ts'
+import { labs } from '../../labs/index.ts'
 import { labOf } from '../../labs/lab.ts'
+import { panelsOf } from '../../labs/loadPage.ts'
 import { setTitle } from '../../scenario/edit/edit.ts'
-import { withFittingNames } from '../../scenario/edit/variantNames.ts'
 import { shownText } from '../../scenario/parse/reader.ts'
 import type { Preset } from '../../scenario/presets.ts'
 import { formerOf } from '../../scenario/presets.ts'
@@ -11,14 +11,13 @@ import { limits, type Scenario } from '../../scenario/scenario.ts'
 import { Sentence } from '../controls/RichText.tsx'
 import ShortAnswer, { changedOf, presetOf, sameWorld, useAnswer } from '../results/ShortAnswer.tsx'
 import { visit } from '../state/addressBar.ts'
-import { alsoChange, edit, settle } from '../state/edits.ts'
+import { edit, settle } from '../state/edits.ts'
 import { followEdits } from '../state/followEdits.ts'
 import { useLab } from '../state/state.ts'
+import { convertToSibling } from '../state/switchLab.ts'
 import { Faults } from './Faults.tsx'
 import { Settings } from './Settings.tsx'
 import { Variants } from './Variants.tsx'
-
-alsoChange(withFittingNames)
 
 /** What is asked, all of it to be changed. */
 export default function Question() {
@@ -71,7 +70,7 @@ function Asked() {
       {preset && <PresetsOwn preset={preset} scenario={scenario} />}
       {sibling && (
         <p className="quiet">
-          <button type="button" className="link" onClick={() => edit(sibling.convert)}>
+          <button type="button" className="link" onClick={() => void convertToSibling()}>
             Ask the same about {labs.find(({ name }) => name === sibling.name)?.about}
           </button>
         </p>

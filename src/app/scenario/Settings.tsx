@@ -5,6 +5,7 @@ import { formOf } from '../../kafka/settings/form.ts'
 import { settingOf, settingPath } from '../../kafka/settings/settings.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import { componentOf, labOf } from '../../labs/lab.ts'
+import { panelsOf } from '../../labs/loadPage.ts'
 import { resetSettings } from '../../scenario/edit/edit.ts'
 import type { Scenario, Variant } from '../../scenario/scenario.ts'
 import { Badge } from '../controls/Badge.tsx'
@@ -123,6 +124,7 @@ type RowsProps = {
 }
 
 function Rows({ name, variants, inHand, onChoose }: RowsProps) {
+  const Note = useLab(({ draft }) => panelsOf(draft.scenario)?.SettingNote)
   const here = inHand?.key === name ? inHand : undefined
   const variant = here && variants[here.variant]
   return (
@@ -132,7 +134,7 @@ function Rows({ name, variants, inHand, onChoose }: RowsProps) {
           <code>
             <Dotted text={name} />
           </code>
-          <NoEffect name={name} />
+          {Note && <Note name={name} />}
         </th>
         {variants.map((each, index) => (
           <td key={index}>
@@ -158,29 +160,6 @@ function Rows({ name, variants, inHand, onChoose }: RowsProps) {
     </>
   )
 }
-
-/** That a setting of memory does nothing yet, and the way to what makes it count. */
-function NoEffect({ name }: { readonly name: string }) {
-  const workload = useLab((state) => state.draft.scenario.world.workload)
-  if (workload.kind !== 'produce' || workload.recordSize !== undefined || !ofSize.includes(name)) return null
-  return (
-    <span className="in-force">
-      no effect:{' '}
-      <button
-        type="button"
-        className="link"
-        aria-label={`${name} has no effect: records have no size. Go to that field`}
-        title="Go to the size of a record"
-        onClick={() => goToField('world.workload.recordSize')}
-      >
-        records have no size
-      </button>
-    </span>
-  )
-}
-
-/** What bounds nothing while records take no room. */
-const ofSize: readonly string[] = ['batch.size', 'buffer.memory', 'block.on.buffer.full']
 
 type SlippedProps = { readonly name: string; readonly variant: number; readonly columns: number }
 

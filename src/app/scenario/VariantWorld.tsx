@@ -1,5 +1,4 @@
 import { letterOf } from '../../core/text/letter.ts'
-import { SeedDial } from '../../labs/client/panels/World.tsx'
 import { labOf } from '../../labs/lab.ts'
 import { resetOwn, setOwn, setOwnFault } from '../../scenario/edit/variantOverrides.ts'
 import type { Scenario, Variant } from '../../scenario/scenario.ts'
@@ -9,6 +8,7 @@ import { edit } from '../state/edits.ts'
 import { useLab } from '../state/state.ts'
 import { saidFault } from './faultTexts.ts'
 import { asItComes, KernelForm, type KernelPlace, Retries, saidKernel } from './Kernel.tsx'
+import { SeedDial } from './WorldFields.tsx'
 
 type Props = { readonly variant: Variant; readonly index: number }
 

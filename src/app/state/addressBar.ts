@@ -1,7 +1,8 @@
 // The address bar follows the page, and the page follows the address bar. A link carries the question and where its reader looks.
 
 import { partWithin, sameRange } from '../../core/range.ts'
-import { labOfPreset, labs, loadLabPage } from '../../labs/index.ts'
+import { labOfPreset, labs } from '../../labs/index.ts'
+import { loadAllLabPages, loadLabPage } from '../../labs/loadPage.ts'
 import { type Decoded, decode, encode, labsInLink } from '../../scenario/link/link.ts'
 import { allPresets } from '../../scenario/presets.ts'
 import { limits, type Scenario, type View } from '../../scenario/scenario.ts'
@@ -107,7 +108,12 @@ async function read(link: string): Promise<Decoded> {
   const [first] = labs
   const asked = [preset && labOfPreset(preset), named].filter((name) => labs.some((lab) => lab.name === name))
   for (const name of asked.length > 0 ? asked : [first?.name]) if (name !== undefined) await loadLabPage(name)
-  return link === '' ? { scenario: firstPreset() } : decode(link)
+  if (link === '') return { scenario: firstPreset() }
+  const decoded = decode(link)
+  if ('scenario' in decoded) return decoded
+  // A damaged link may not name its lab. What is reported and kept must not depend on which labs are loaded.
+  await loadAllLabPages()
+  return decode(link)
 }
 
 const firstPreset = (): Scenario => allPresets()[0]?.scenario as Scenario
@@ -128,7 +134,7 @@ async function loadAddress(): Promise<void> {
   clearTimeout(pause)
   written = asked
   const decoded = await read(asked).catch(tellLost)
-  if (decoded === undefined) return
+  if (decoded === undefined || asked !== written) return
   const scenario = 'scenario' in decoded ? decoded.scenario : decoded.kept
   if (scenario !== undefined) open(scenario)
   if ('problem' in decoded) tell(decoded.problem)

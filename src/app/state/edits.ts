@@ -1,7 +1,8 @@
 // Every change of the question by hand: what is accepted runs at once, texts that are no value stay beside the field.
 
 import type { Kernel } from '../../kafka/kernel/types.ts'
-import { componentOf } from '../../labs/lab.ts'
+import { componentOf, labOf } from '../../labs/lab.ts'
+import { withFittingNames } from '../../scenario/edit/variantNames.ts'
 import type { Scenario, Variant, Workload } from '../../scenario/scenario.ts'
 import { ask } from './run.ts'
 import { type Draft, lab, setLab } from './state.ts'
@@ -15,16 +16,10 @@ export function changed(scenario: Scenario, change: Change): Scenario {
   return after === scenario || JSON.stringify(after) === JSON.stringify(scenario) ? scenario : after
 }
 
-/** What an edit changes besides: it comes with the question's script. */
-let further = (_: Scenario, after: Scenario): Scenario => after
-export const alsoChange = (change: typeof further): void => {
-  further = change
-}
-
 /** Changes the question. `gesture` names a drag or a typed field whose edits belong together until `settle`. */
 export function edit(change: Change, gesture?: string): void {
   const { draft } = lab()
-  const scenario = further(draft.scenario, changed(draft.scenario, change))
+  const scenario = withFittingNames(draft.scenario, changed(draft.scenario, change))
   const slips = gesture === undefined ? draft.slips : without(draft.slips, gesture)
   if (scenario === draft.scenario && slips === draft.slips) return
   take({ scenario, slips: stillThere({ ...draft, slips }, scenario) }, gesture)
@@ -38,20 +33,17 @@ function stillThere({ scenario: before, slips }: Draft, after: Scenario): Draft[
     shape(before.world.kernel) !== shape(after.world.kernel) ? 'world.kernel.' : undefined,
     before.variants.length !== after.variants.length ? 'variants.' : undefined,
     ...goneFromWorkload(before.world.workload, after.world.workload),
+    ...(labOf(after).form.movedFields?.(before.world.workload, after.world.workload) ?? []),
     ...before.variants.flatMap((variant, index) => goneFromWorld(variant, after.variants[index], index)),
   ]
   const gone = Object.keys(slips).filter((path) => moved.some((start) => start !== undefined && path.startsWith(start)))
   return gone.reduce(without, slips)
 }
 
-/** What an application has fields for, where it is another, or where its calls came, went or changed places. */
+/** The fields that disappear when the workload becomes another kind. */
 function goneFromWorkload(before: Workload, after: Workload): string[] {
-  if (before.kind !== 'produce' || after.kind !== 'produce') {
-    if (before.kind === after.kind) return []
-    return componentOf(before) === componentOf(after) ? ['world.workload.'] : ['world.workload.', 'variants.']
-  }
-  const others = before.calls.filter((call, i) => call !== after.calls[i]).length
-  return before.calls.length !== after.calls.length || others > 1 ? ['world.workload.calls.'] : []
+  if (before.kind === after.kind) return []
+  return componentOf(before) === componentOf(after) ? ['world.workload.'] : ['world.workload.', 'variants.']
 }
 
 /** What a kernel has fields for. */

@@ -1,9 +1,9 @@
 // A question as a file: for those that are too long for a link.
 
-import { loadAllLabPages } from '../../labs/index.ts'
+import { loadAllLabPages } from '../../labs/loadPage.ts'
 import { fromFile, toFile } from '../../scenario/file.ts'
 import { limits } from '../../scenario/scenario.ts'
-import { asShown, visit } from './addressBar.ts'
+import { asShown, tellLost, visit } from './addressBar.ts'
 import { lab, setLab } from './state.ts'
 
 const tell = (what: string): void => setLab({ trouble: { kind: 'link', what } })
@@ -14,7 +14,11 @@ export async function openFile(file: File): Promise<void> {
     return tell(`This file holds ${file.size} bytes; ${limits.fileBytes} are possible. Nothing was opened.`)
   }
   // Its text alone tells which lab it is about.
-  await loadAllLabPages()
+  try {
+    await loadAllLabPages()
+  } catch (error) {
+    return tellLost(error)
+  }
   const read = fromFile(await file.text())
   if ('scenario' in read) return visit(read.scenario)
   const [first, ...more] = read.problems

@@ -2,6 +2,7 @@
 
 import { atOf } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
+import type { SeedRange } from '../../results/card.ts'
 import type { Gap, Verdict } from '../../results/result.ts'
 import { between, perRun } from './perRun.ts'
 import type { Run, Spread } from './state.ts'
@@ -22,15 +23,6 @@ export const headlinesAt = (run: Run): (number | undefined)[] =>
 export const gapsOf: (run: Run) => readonly Gap[] = perRun(({ answers, scenario }) =>
   between(answers, (traces, i) => labOf(scenario).results.difference(scenario, traces, i, i + 1)),
 )
-
-/** Headlines under many seeds, from least to greatest; `never`: how often it did not come within the run. */
-export type SeedRange = {
-  readonly least: number
-  readonly most: number
-  readonly never: number
-  readonly seeds: number
-  readonly until: number
-}
 
 /** The range of one variant's headlines, undefined where no seed has one. */
 export function rangeOver(spread: Spread, variant: number): SeedRange | undefined {

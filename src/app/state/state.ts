@@ -84,7 +84,7 @@ export type Lab = {
 
 const nothing: Scenario = {
   v: 1,
-  lab: 'client',
+  lab: '',
   title: '',
   seed: 1,
   until: 1,

@@ -1,9 +1,10 @@
 // From one lab to another: each keeps the question that was asked in it last.
 
-import { loadLabPage } from '../../labs/index.ts'
 import { labOf } from '../../labs/lab.ts'
+import { loadLabPage } from '../../labs/loadPage.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { asShown, tellLost, visit } from './addressBar.ts'
+import { edit } from './edits.ts'
 import { lab } from './state.ts'
 
 const left = new Map<string, Scenario>()
@@ -21,4 +22,10 @@ export async function goToLab(name: string): Promise<void> {
   if (next === undefined) return
   left.set(scenario.lab, asShown(lab()))
   visit(next)
+}
+
+/** Converts the scenario to its lab's sibling, as an edit that can be undone. */
+export async function convertToSibling(): Promise<void> {
+  const { sibling } = labOf(lab().draft.scenario)
+  if (sibling) await loadLabPage(sibling.name).then(() => edit(sibling.convert), tellLost)
 }

@@ -2,14 +2,14 @@
 
 import { brief } from '../../core/text/duration.ts'
 import { grouped } from '../../core/text/number.ts'
-import { isLoaded, labOf } from '../../labs/lab.ts'
+import { labOf } from '../../labs/lab.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 
 type Asked = Pick<Scenario, 'lab' | 'until'> | undefined
 
 /** True where a run is counted in steps. */
 export const isByStep = <T extends Pick<Scenario, 'lab'>>(asked: T | undefined): asked is T =>
-  asked !== undefined && isLoaded(asked.lab) && labOf(asked).events.steps !== undefined
+  asked !== undefined && labOf(asked).events.steps !== undefined
 
 /** The last step at an instant: `step 4`, `the start`. Behind the last one of a run there is room, and no other step. */
 const atStep = (asked: Pick<Scenario, 'lab' | 'until'>, at: number): string =>

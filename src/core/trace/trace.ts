@@ -25,6 +25,9 @@ export type Chunk = {
   readonly rule: Uint16Array
 }
 
+/** The first subject of every trace is the run itself. */
+export const RUN_SUBJECT = 0
+
 /** Who a row is about. `node`: the client's id of it (bootstrap servers are negative), or a quorum's; `host`: index of the machine in the world. */
 export type Subject = {
   readonly kind:

@@ -5,30 +5,21 @@ import type { Trace } from '../../core/trace/trace.ts'
 import type { LabEngine } from '../lab.ts'
 import type { ClientOrder, ClientWorld } from './compile/clientWorld.ts'
 import { clientLanes } from './lanes/client.ts'
-import { producerLanes } from './requests/lanes/producer.ts'
-import { headlineOf, sendHeadline } from './results/headlineEvent.ts'
-import { mayFill } from './scenario/bufferMemory.ts'
+import { headlineOf } from './results/headlineEvent.ts'
 import { simulate } from './simulation/simulation.ts'
 
 export const engine: LabEngine = {
   begin: ({ world, seed, jitter }: ClientOrder) => simulate(world, seededChance(seed, jitter)),
   lanes: (trace: Trace, { world }: ClientOrder) => ({
-    builder: clientLanes(trace, latencyOf(world), world.producer && producerLanes(trace, world.producer)),
+    builder: clientLanes(trace, latencyOf(world)),
   }),
-  headline: (trace: Trace, { world }: ClientOrder) =>
-    mayFillMemory(world) ? sendHeadline(trace).headline : headlineOf(trace, leaderOf(world)),
+  headline: (trace: Trace, { world }: ClientOrder) => headlineOf(trace, leaderOf(world)),
 }
 
 /** One way, in ms: the same to every broker whose link is not slow. */
-const latencyOf = ({ hosts }: ClientWorld): number =>
+export const latencyOf = ({ hosts }: ClientWorld): number =>
   Math.min(...hosts.map(({ conditions }) => conditions[0]?.[0]?.latencyOut ?? 0))
 
 /** The name of the broker that the caller keeps asking for, undefined where it waits for metadata. */
 const leaderOf = ({ caller, hosts }: ClientWorld): string | undefined =>
   caller.leader === undefined ? undefined : hosts.find(({ broker }) => broker === caller.leader)?.name
-
-/** Whether its question is about send() itself (asksOfSends), by what the run takes. */
-function mayFillMemory({ producer }: ClientWorld): boolean {
-  if (!producer?.memory) return false
-  return mayFill(producer.calls.filter(({ what }) => what === 'send').length, producer.memory)
-}

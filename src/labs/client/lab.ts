@@ -1,4 +1,4 @@
-// The labs `client` (connections) and `requests` (records and calls): one simulated client.
+// The lab `client`: a client's connections. The lab `requests` extends it (requests/lab.ts).
 
 import { ruleOf } from '../../core/trace/trace.ts'
 import { clientReleases, type Release } from '../../kafka/releases.ts'
@@ -6,7 +6,8 @@ import type { FaultKind } from '../../scenario/faults.ts'
 import { readNodes } from '../../scenario/parse/nodes.ts'
 import { freshNode, type Scenario, type Workload } from '../../scenario/scenario.ts'
 import type { Lab, LabEvents, LabForm, LabResults } from '../lab.ts'
-import { behavior, connectionBehavior } from './behavior/switches.ts'
+import { connectionBehavior } from './behavior/switches.ts'
+import { compileConnections } from './compile/compile.ts'
 import { why } from './explain/causes.ts'
 import { ownerOf } from './explain/decidingSetting.ts'
 import { notable, notableOf } from './explain/notable.ts'
@@ -23,16 +24,16 @@ import { requestPresets } from './presets/records.ts'
 import { eraPresets } from './presets/releases.ts'
 import { world } from './presets/world.ts'
 import { notOffered, releaseNotes } from './releaseNotes.ts'
-import { clientOrderOf } from './requests/compile/compile.ts'
-import { difference, resultOf } from './requests/results/result.ts'
+import { gapOf } from './results/compareConnections.ts'
+import { verdictOf } from './results/connections.ts'
 import { describe } from './results/describe.ts'
 import { firstEvent } from './results/firstEvent.ts'
 import { answerOf } from './results/presetAnswers.ts'
 import { convertToLab, withNodesMoved } from './scenario/convert.ts'
 import { putWorkload, takeWorkload } from './scenario/link.ts'
 import { readWorkload } from './scenario/readApplication.ts'
-import { connectionSettings, mainRequestSettings, requestSettings } from './scenario/settings.ts'
-import { type ClientWorkload, connectionWorkloads, requestWorkloads } from './scenario/types.ts'
+import { connectionSettings } from './scenario/settings.ts'
+import { type ClientWorkload, connectionWorkloads } from './scenario/types.ts'
 import { textOf } from './trace/ruleTexts.ts'
 
 /** Three healthy brokers. */
@@ -44,7 +45,7 @@ function newScenario(): Scenario {
 
 const form: LabForm = {
   workloads: connectionWorkloads,
-  world: 'client',
+  world: 'all',
   variantWorld: ['latency', 'seed', 'faults', 'kernel', 'jitter'],
   componentOf: ({ kind }) => (kind === 'consumer' || kind === 'admin' ? kind : 'producer'),
   releases: clientReleases,
@@ -58,12 +59,12 @@ const form: LabForm = {
   putWorkload: (workload: Workload, put) => putWorkload(workload as ClientWorkload, put),
   takeWorkload,
   newScenario,
-  compile: clientOrderOf,
+  compile: compileConnections,
 }
 
 const results: LabResults = {
-  resultOf,
-  difference,
+  resultOf: verdictOf,
+  difference: gapOf,
   answer: answerOf,
   describe,
   firstEvent,
@@ -93,36 +94,15 @@ const events: LabEvents = {
 const ofRecords: readonly FaultKind[] = ['take over', 'no leader', 'answer error']
 
 const ofConnections = [...connectionPresets, ...failurePresets, ...eraPresets]
-const ofRequests = [...requestPresets, ...callPresets]
-const linkPresets = [...ofConnections, ...ofRequests]
 
-const client: Lab = {
+export const lab: Lab = {
   name: 'client',
   form,
   behavior: connectionBehavior,
   faults: { ...faults, offered: (kind) => !ofRecords.includes(kind) },
   presets: ofConnections,
-  linkPresets,
+  linkPresets: [...ofConnections, ...requestPresets, ...callPresets],
   results,
   events,
   sibling: { name: 'requests', convert: (scenario) => convertToLab(scenario, 'requests') },
 }
-
-const requests: Lab = {
-  ...client,
-  name: 'requests',
-  form: {
-    ...form,
-    workloads: requestWorkloads,
-    settings: requestSettings,
-    mainSettings: mainRequestSettings,
-    newScenario: () => convertToLab({ ...newScenario(), title: 'My records' }, 'requests'),
-  },
-  behavior,
-  faults,
-  presets: ofRequests,
-  events: { ...events, topics },
-  sibling: { name: 'client', convert: (scenario) => convertToLab(scenario, 'client') },
-}
-
-export const labs: readonly Lab[] = [client, requests]

@@ -4,6 +4,8 @@ import { FAULT } from '../../core/trace/eventKinds.ts'
 import { rules } from '../../core/trace/rules.ts'
 import { kindOf, restOf, ruleOf, type Trace } from '../../core/trace/trace.ts'
 import { controllerReleases, type Release } from '../../kafka/releases.ts'
+import { defaultCard } from '../../results/card.ts'
+import { rangeWords } from '../../results/figures.ts'
 import { wordAt } from '../../results/names.ts'
 import { type Gap, type Verdict, withSetting } from '../../results/result.ts'
 import { settingValue } from '../../results/settingValue.ts'
@@ -67,7 +69,17 @@ const form: LabForm = {
   compile: quorumOrderOf,
 }
 
+const LEADERLESS = 'without a working leader'
+
 const results: LabResults = {
+  card: {
+    longFigure: true,
+    paragraphs: (result) => defaultCard.paragraphs(result).toReversed(),
+    seeds: ({ least, most, seeds }, { of }) =>
+      least === most
+        ? undefined
+        : `${seeds} seeds: ${rangeWords(least, most)}${of === LEADERLESS ? '' : ` ${LEADERLESS}`}`,
+  },
   resultOf: (trace, scenario, variant): Verdict =>
     quorumVerdict(trace, quorumWorldOf(scenario, variant) as QuorumWorld),
   difference: (...of): Gap => quorumGapIn(...of) as Gap,
@@ -115,7 +127,7 @@ function fetchFacts(trace: Trace, row: number): readonly number[] | undefined {
   return kindOf(trace, row) === SENT && wordAt(trace, row, 0) === 'Fetch' ? restOf(trace, row).slice(0, 2) : undefined
 }
 
-const lab: Lab = {
+export const lab: Lab = {
   name: 'quorum',
   form,
   behavior,
@@ -125,5 +137,3 @@ const lab: Lab = {
   results,
   events,
 }
-
-export const labs: readonly Lab[] = [lab]

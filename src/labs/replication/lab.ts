@@ -3,6 +3,7 @@
 import type { Rule } from '../../core/trace/rules.ts'
 import { causeOf, kindOf, ruleOf, type Trace } from '../../core/trace/trace.ts'
 import { partitionReleases, type Release } from '../../kafka/releases.ts'
+import { firstClause, recordParagraphs } from '../../results/card.ts'
 import { withSetting } from '../../results/result.ts'
 import { settingValue } from '../../results/settingValue.ts'
 import { type Scenario, type Workload, withoutClient } from '../../scenario/scenario.ts'
@@ -75,6 +76,15 @@ const faults: LabFaults = {
 }
 
 const results: LabResults = {
+  card: {
+    longFigure: true,
+    paragraphs: recordParagraphs,
+    // A lost record comes first, then any other failure, then success.
+    outcome: ({ came, caller, tone, callerTone }) =>
+      came !== undefined && (tone === 'bad' || callerTone === undefined)
+        ? { text: came, tone }
+        : { text: firstClause(caller), tone: callerTone },
+  },
   resultOf: (trace, scenario, variant) => partitionVerdict(scenario, variant, trace),
   difference: partitionGap,
   answer: partitionSaid,
@@ -121,7 +131,7 @@ function ruleOfStep(trace: Trace, row: number): Rule {
   return kindOf(trace, row) === ACKED_LOST && own.setting === undefined && cause >= 0 ? ruleOf(trace, cause) : own
 }
 
-const lab: Lab = {
+export const lab: Lab = {
   name: 'replication',
   form,
   behavior,
@@ -131,5 +141,3 @@ const lab: Lab = {
   results,
   events,
 }
-
-export const labs: readonly Lab[] = [lab]

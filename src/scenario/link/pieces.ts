@@ -25,7 +25,7 @@ import type { Kernel } from '../../kafka/kernel/types.ts'
 import { releaseName } from '../../kafka/releases.ts'
 import { settingKeys } from '../../kafka/settings/form.ts'
 import type { Component, Value } from '../../kafka/settings/types.ts'
-import { componentOf, type LabForm, labOf, labOfWorkload } from '../../labs/lab.ts'
+import { componentOf, type LabForm, labOf, labOfInput } from '../../labs/lab.ts'
 import type { Fault } from '../faults.ts'
 import { limits, type Scenario, type Variant, type Workload, type World, withoutClient } from '../scenario.ts'
 import { isYes, listIn, numeric, oneLess, type Put, present, type Take, yesNo } from './text.ts'
@@ -122,7 +122,7 @@ function putWorld(world: World, form: LabForm, put: Put): void {
     put(`n${i + 1}.membership`, membership)
     if (observer) put(`n${i + 1}.observer`, 'yes')
   })
-  const client = form.world === 'client' || !hasNoClient(world)
+  const client = form.world === 'all' || !hasNoClient(world)
   if (client) putKernel(world.kernel, 'kernel', put)
   put('latency', world.latency)
   if (client) putClient(world, put)
@@ -282,7 +282,7 @@ export function inputOf(pieces: Pieces): { readonly input: unknown; readonly str
 
 function worldIn(lab: string, take: Take): Input {
   const [kind = '', named] = take('workload')?.split(',') ?? []
-  const { form } = labOfWorkload(kind) ?? labOf({ lab })
+  const { form } = labOfInput(lab, kind)
   const workload = form.takeWorkload(kind, named, take)
   if (form.world === 'none') return { workload }
   const node = (n: number) => {

@@ -6,7 +6,7 @@ import { settingKeys } from '../../kafka/settings/form.ts'
 import { rulingOn } from '../../kafka/settings/messages.ts'
 import { clientMissing, settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
-import { componentOf, labOf, labOfWorkload, loadedLabs } from '../../labs/lab.ts'
+import { componentOf, labOf, labOfInput, loadedLabs } from '../../labs/lab.ts'
 import { limits, type Scenario, type Variant } from '../scenario.ts'
 import { switchNamed } from '../switches.ts'
 import type { Places } from './faults.ts'
@@ -38,7 +38,7 @@ function readScenario(input: unknown, reader: Reader): Scenario {
   const title = reader.text(get('title'), 'title', limits.titleLength, '')
   const seed = reader.whole(get('seed'), 'seed', fieldBounds.seed, 1)
   const kind = workloadKindIn(get('world'))
-  const lab = labIn(get('lab'), kind)
+  const lab = labOfInput(get('lab'), kind).name
   const { world, places } = readWorld(get('world'), 'world', lab, reader)
   const { workload } = world
   const { untilOf } = labOf({ lab }).form
@@ -49,13 +49,6 @@ function readScenario(input: unknown, reader: Reader): Scenario {
     .flatMap((variant, i) => readVariant(variant, `variants.${i}`, componentOf(workload), places, lab, reader) ?? [])
   const view = fields.has('view') ? readView(get('view'), 'view', until, variants.length, reader) : undefined
   return { v: 1, lab, title, seed, until, world, variants, ...(view && { view }) }
-}
-
-/** The lab of a scenario: that which its workload belongs to, else the one that it names. */
-function labIn(named: unknown, kind: string | undefined): string {
-  const ofKind = kind === undefined ? undefined : labOfWorkload(kind)
-  const [first] = loadedLabs()
-  return ofKind?.name ?? loadedLabs().find(({ name }) => name === named)?.name ?? first?.name ?? ''
 }
 
 /** Notes a lab that does not exist, or that has no such workload. */

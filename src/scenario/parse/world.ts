@@ -24,7 +24,7 @@ export function readWorld(input: unknown, path: string, lab: string, reader: Rea
   const hasWorld = form.world !== 'none'
   const latency =
     hasWorld || fields.has('latency') ? reader.whole(get('latency'), at('latency'), fieldBounds.latency, 1) : 0
-  const { kernel, ...client } = readClient(fields, path, form.world === 'client', reader)
+  const { kernel, ...client } = readClient(fields, path, form.world === 'all', reader)
   const { faults, places } = readFaults(hasWorld ? get('faults') : (get('faults') ?? []), at('faults'), lab, reader)
   const workload = form.readWorkload(get('workload'), at('workload'), nodes, reader) ?? usualWorkload(lab)
   return { world: { nodes, kernel, latency, ...client, faults, workload }, places }

@@ -2,10 +2,9 @@
 
 import { exact, said } from '../../../core/text/duration.ts'
 import { counted } from '../../../core/text/words.ts'
-import { atOf, fieldOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
+import { atOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { wordAt } from '../../../results/names.ts'
-import { attemptsBefore } from '../requests/results/apiCall.ts'
 import * as callKind from '../trace/callEvents.ts'
 import * as callRule from '../trace/callRules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
@@ -68,3 +67,11 @@ export const callWaits: readonly (readonly [rule: number, says: string])[] = [
   [callRule.WAIT_HEARTBEAT, 'no poll of a consumer is longer than heartbeat.interval.ms'],
   [callRule.WAIT_ATTEMPT, 'a call is not sent yet, so it looks again after retry.backoff.ms'],
 ]
+
+/** How many attempts at the call itself were made up to a row. */
+export function attemptsBefore(trace: Trace, end: number): number {
+  let attempts = 0
+  for (let row = 0; row < end; row++)
+    if (kindOf(trace, row) === callKind.ATTEMPT && wordAt(trace, row, 0) !== 'metadata') attempts++
+  return attempts
+}

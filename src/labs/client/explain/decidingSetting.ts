@@ -1,13 +1,12 @@
 // Who owned the wait that a row ended, and what the owner's value is in a variant.
 
+import type { Prose } from '../../../core/text/richText.ts'
 import { type Rule, rules } from '../../../core/trace/rules.ts'
 import { armedByOf, atOf, causeOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import type { Decided } from '../../../results/result.ts'
 import { withSetting } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { lifeSaid } from '../requests/results/recordEnds.ts'
-import { batchLifeOf } from '../requests/timeSpent/record.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { PRODUCE_SENT } from '../trace/producerRules.ts'
@@ -17,30 +16,30 @@ import { settingInForce } from './settingValue.ts'
 import { spent } from './timeBeforeReady.ts'
 import { goesOn } from './unfinishedAttempt.ts'
 
+/** What the requests lab adds: the rule that decided a batch's wait, and where a record's time went. */
+type RecordWaits = { ruleAt(row: number): Rule | undefined; readonly says: Prose | undefined }
+
 /** Who owned the wait that a row ended; of a connection that goes on at the end of the run, who would end it. */
-export function ownerOf(trace: Trace, row: number, scenario: Scenario, variant: number): Decided {
+export function ownerOf(
+  trace: Trace,
+  row: number,
+  scenario: Scenario,
+  variant: number,
+  records?: RecordWaits,
+): Decided {
   const found = goesOn(trace, row, scenario, variant) ?? spent(trace, row, scenario, variant)
   // A look begins a wait of its own, whoever ended the one before.
-  const own = kindOf(trace, row) === kind.POLL ? ruleOf(trace, row) : ownerRule(trace, row)
+  const own = kindOf(trace, row) === kind.POLL ? ruleOf(trace, row) : ownerRule(trace, row, records)
   const rule = found?.rule ?? own
-  const says = found?.says ?? lifeSaid(trace, row, scenario, variant) ?? seenLate(trace, row, scenario, variant)
+  const says = found?.says ?? records?.says ?? seenLate(trace, row, scenario, variant)
   return withSetting({ owner: rule.owner, rule, ...(says && { says }) }, (key) =>
     settingInForce(scenario, variant, key),
   )
 }
 
-/** Who owned the wait of a batch that goes out, or comes back; undefined: it had not waited, or the row tells of no such thing. */
-function waitOfBatch(trace: Trace, row: number): Rule | undefined {
-  if (kindOf(trace, row) !== producerKind.BATCH) return undefined
-  const to = wordAt(trace, row, 2)
-  if (to !== 'IN_FLIGHT' && to !== 'RETRYING') return undefined
-  const at = atOf(trace, row)
-  return batchLifeOf(trace, fieldOf(trace, row, 0)).find((stretch) => stretch.to === at)?.rule
-}
-
 /** The rule that names the owner: the row's own, or that of what it follows from at the same instant. */
-function ownerRule(trace: Trace, row: number): Rule {
-  const ofBatch = waitOfBatch(trace, row)
+function ownerRule(trace: Trace, row: number, records: RecordWaits | undefined): Rule {
+  const ofBatch = records?.ruleAt(row)
   if (ofBatch) return ofBatch
   const isLaterSyn = kindOf(trace, row) === kind.SYN && fieldOf(trace, row, 0) > 0
   if (isLaterSyn) return synRule(trace, row)
@@ -57,7 +56,7 @@ function ownerRule(trace: Trace, row: number): Rule {
   if (endsWait(trace, row) && own.setting !== undefined) return own
   const cause = causeOf(trace, row)
   if (cause < 0 || atOf(trace, cause) !== atOf(trace, row) || kindOf(trace, cause) === kind.FAULT) return own
-  return ownerRule(trace, cause)
+  return ownerRule(trace, cause, records)
 }
 
 /** Who sent a SYN again: the linear phase, in which each wait is the first one once more, or the doubling after it, which no sysctl owns. */

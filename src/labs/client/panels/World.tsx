@@ -1,15 +1,12 @@
-import { goToField } from '../../../app/controls/focus.ts'
-import { Icon } from '../../../app/controls/Icon.tsx'
 import { Dial, OneInHand } from '../../../app/controls/NumberControl.tsx'
 import { Row } from '../../../app/controls/Row.tsx'
 import { asItComes, KernelForm, type KernelPlace, Retries, saidKernel } from '../../../app/scenario/Kernel.tsx'
-import { type Change, edit } from '../../../app/state/edits.ts'
+import { FaultsWaiting, SeedDial, UntilDial } from '../../../app/scenario/WorldFields.tsx'
+import { edit } from '../../../app/state/edits.ts'
 import { useLab } from '../../../app/state/state.ts'
-import { undo } from '../../../app/state/undo.ts'
 import { brief } from '../../../core/text/duration.ts'
-import { setNodes, setSeed, setUntil, setWorld } from '../../../scenario/edit/edit.ts'
+import { setNodes, setSeed, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Workload, type World as WorldData } from '../../../scenario/scenario.ts'
-import { labOf } from '../../lab.ts'
 import { workloadWords } from '../scenario/applicationTexts.ts'
 import { isAboutRequests, isClientWorkload } from '../scenario/types.ts'
 import { Brokers } from './Brokers.tsx'
@@ -88,36 +85,6 @@ const commonKernel = ({ kernel, latency }: WorldData): KernelPlace => ({
   change: (of) => (scenario) => setWorld(scenario, { kernel: of(scenario.world.kernel) }),
 })
 
-/** Faults of brokers that are not there are kept, and do nothing. */
-export function FaultsWaiting() {
-  const waiting = useLab((state) => faultsWaiting(state.draft.scenario.world))
-  const before = useLab(({ past }) => past.at(-1)?.scenario.world)
-  const node = useLab(({ draft }) => labOf(draft.scenario).faults.host)
-  if (waiting === 0) return null
-  const justNow = before !== undefined && faultsWaiting(before) < waiting
-  return (
-    <p className="gone" role="status">
-      {waiting === 1 ? `1 fault waits for its ${node}` : `${waiting} faults wait for their ${node}s`}, which{' '}
-      {waiting === 1 ? 'is' : 'are'} not there.{' '}
-      {justNow && (
-        <button
-          type="button"
-          className="link"
-          onClick={() => {
-            goToField('world.nodes')
-            undo()
-          }}
-        >
-          undo
-        </button>
-      )}
-    </p>
-  )
-}
-
-const faultsWaiting = ({ faults, nodes }: WorldData): number =>
-  faults.filter(({ node, peer = 0 }) => Math.max(node, peer) >= nodes.length).length
-
 function Jitter({ jitter }: { readonly jitter: boolean }) {
   return (
     <label className="row">
@@ -131,49 +98,6 @@ function Jitter({ jitter }: { readonly jitter: boolean }) {
         }}
       />
     </label>
-  )
-}
-
-const DICE = 'Where the dice begin: which node is drawn first, and how jitter falls. The same seed gives the same run.'
-
-/** The next seed in an order that looks like none. */
-const STRIDE = 2_654_435_761
-
-type SeedProps = Pick<Parameters<typeof Dial>[0], 'path' | 'usual' | 'changed' | 'reset'> & {
-  readonly label?: string
-  readonly seed: number
-  readonly help?: string
-  readonly change: (seed: number) => Change
-}
-
-/** The seed of the dice, and the way to another one. */
-export function SeedDial({ seed, label = 'Seed', help = DICE, ...rest }: SeedProps) {
-  return (
-    <Dial {...rest} name="Seed" label={label} field="seed" value={seed} help={help}>
-      <button
-        type="button"
-        title="Draw another seed"
-        onClick={() => edit(rest.change((seed + STRIDE) % (limits.seed + 1)))}
-      >
-        <Icon name="reset" />
-        Re-roll
-      </button>
-    </Dial>
-  )
-}
-
-/** How long the run is. `most`: where its slider ends, in ms. */
-export function UntilDial({ until, most }: { readonly until: number; readonly most: number }) {
-  return (
-    <Dial
-      label="Length of the run"
-      field="until"
-      path="until"
-      value={until}
-      range={[1000, most]}
-      help="Where the simulation ends. What has not happened by then is said to be over it."
-      change={(next) => (before) => setUntil(before, next)}
-    />
   )
 }
 

@@ -1,26 +1,23 @@
-// The panels of the labs `client` and `requests`.
+// The panels of the lab `client`.
 
 import type { LabPanels } from '../../panels.ts'
-import Application from '../requests/panels/Application.tsx'
-import TimeSpent from '../requests/panels/TimeSpent.tsx'
 import { FaultFields } from './FaultFields.tsx'
-import { modeled } from './Modeled.tsx'
 import { World } from './World.tsx'
 
-export { labs } from '../lab.ts'
+export { lab } from '../lab.ts'
 
-const RequestWorld = () => (
-  <>
-    <Application />
-    <World />
-  </>
-)
-
-export const panels: { readonly [lab: string]: LabPanels } = {
-  client: { World, FaultFields, modeled },
-  requests: {
-    World: RequestWorld,
-    FaultFields,
-    section: { title: 'Where the time went', Contents: TimeSpent },
+export const panels: LabPanels = {
+  World,
+  FaultFields,
+  help: {
+    subject: 'The page runs a Kafka client against brokers that misbehave as you ask, millisecond by millisecond',
+    colors: [
+      ['kernel', 'dotted amber: the kernel decides how long this lasts'],
+      ['config', 'blue: a setting of Kafka decides'],
+      ['backoff', 'grey, hatched: the client waits before it tries again'],
+      ['ready', 'green: the connection carries requests'],
+      ['fail', 'red: a fault that you asked for, or what failed'],
+      ['fail', 'red, cross-hatched, and a diamond at its end: what the timeout of another request took along'],
+    ],
   },
 }

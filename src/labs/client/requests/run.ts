@@ -1,9 +1,21 @@
-// A whole run of a client at once.
+// Runs a client with any application: a producer, one API call, or the caller of the client lab.
 
 import type { Chance } from '../../../core/engine/draws.ts'
+import type { Simulation } from '../../../core/engine/simulation.ts'
 import { runToEnd } from '../../../core/engine/simulation.ts'
 import type { ClientWorld } from '../compile/clientWorld.ts'
-import { type ClientRun, simulate } from '../simulation/simulation.ts'
+import { apiCallOf } from '../simulation/calls/apiCall.ts'
+import { Producer } from '../simulation/producer/producer.ts'
+import type { ClientRun, CreateApplication } from '../simulation/simulation.ts'
+import { simulate } from '../simulation/simulation.ts'
+
+const createApplication: CreateApplication = (world, ...parts) => {
+  if (world.producer) return new Producer(world, world.producer, ...parts)
+  return world.apiCall && apiCallOf(world, world.apiCall, ...parts)
+}
+
+export const simulateRequests = (world: ClientWorld, chance: Chance): Simulation<ClientRun> =>
+  simulate(world, chance, createApplication)
 
 /** The random numbers come from `chance`: seeded in a run, as recorded in a replay. */
-export const runClient = (world: ClientWorld, chance: Chance): ClientRun => runToEnd(simulate(world, chance))
+export const runClient = (world: ClientWorld, chance: Chance): ClientRun => runToEnd(simulateRequests(world, chance))

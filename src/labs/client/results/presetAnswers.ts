@@ -8,16 +8,13 @@ import { scheduleOf } from '../../../kafka/kernel/timers.ts'
 import { variantName } from '../../../results/names.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { worldOf } from '../../../scenario/variantWorld.ts'
+import type { Headlines } from '../../lab.ts'
+import { labOf } from '../../lab.ts'
 import { peerOf } from '../explain/peers.ts'
 import { lookedBy } from '../explain/previousPoll.ts'
-import { attemptsSaid, collateralSaid, expiriesSaid, recordsSaid } from '../requests/results/recordAnswers.ts'
-import { difference, resultOf } from '../requests/results/result.ts'
 import { type Attempt, attemptsWithin } from './connectionAttempts.ts'
 
-/** Headlines by variant and seed, in ms; undefined where it never came. */
-type Headlines = readonly (readonly (number | undefined)[])[]
-
-type Answerer = (scenario: Scenario, traces: readonly Trace[], headlines: Headlines | undefined) => Prose[]
+export type Answerer = (scenario: Scenario, traces: readonly Trace[], headlines: Headlines | undefined) => Prose[]
 
 /** The answer to a preset's question, a paragraph a thought; none where the scenario is no preset's. `headlines`: over many seeds. */
 export const answerOf = (
@@ -25,7 +22,11 @@ export const answerOf = (
   scenario: Scenario,
   traces: readonly Trace[],
   headlines?: Headlines,
-): Prose[] => answers[preset]?.(scenario, traces, headlines) ?? []
+): Prose[] => {
+  // A preset of the requests lab can be converted to this lab.
+  const isPreset = labOf(scenario).linkPresets.some(({ id }) => id === preset)
+  return isPreset ? (answers[preset] ?? howLong)(scenario, traces, headlines) : []
+}
 
 const answers: { readonly [preset: string]: Answerer } = {
   'two-dead-of-three': howLong,
@@ -46,63 +47,30 @@ const answers: { readonly [preset: string]: Answerer } = {
   'fan-out': howLongAndWho,
   'backoff-growth': waitsBetween,
   'rolling-restart': outages,
-  'mute-broker': whatOfRecords(),
-  'exact-boundary': whatOfRecords(expiriesSaid),
-  'late-answer': whatOfRecords(collateralSaid),
-  'retries-add-up': whatOfRecords(attemptsSaid),
-  'delivery-budget': whatOfRecords(),
-  'batch-expiry': whatOfRecords(),
-  'dead-leader-record': whatOfRecords(),
-  'refused-leader': whatOfRecords(),
-  'leader-moves': whatOfRecords(),
-  'close-in-flight': whatOfRecords(),
-  'max-block': whatOfRecords(),
-  'network-or-timeout': whatOfRecords(),
-  duplicates: whatOfRecords(),
-  'mute-call': whatOfCalls,
-  'admin-attempts': whatOfCalls,
-  'buffer-full': whatOfCalls,
 }
 
-/** When each variant was done with its records, how, and what else the question is about. */
-function whatOfRecords(also?: (scenario: Scenario, traces: readonly Trace[]) => Prose[]): Answerer {
-  return (scenario, traces, over) => [
-    headlines(scenario, traces),
-    ...recordsSaid(scenario, traces),
-    ...(also ? also(scenario, traces) : []),
-    ...(over ? [rangeOver(scenario, over)] : []),
-  ]
-}
-
-/** How each variant's call ended, or what its calls of send() got, and which setting decided. */
-function whatOfCalls(scenario: Scenario, traces: readonly Trace[], over: Headlines | undefined): Prose[] {
-  const ends = traces.map((trace, i): Prose => [nameOf(scenario, i), ': ', ...resultOf(trace, scenario).sentence, '.'])
-  const owners = traces.slice(1).map((_, i) => difference(scenario, traces, i, i + 1).sentence)
-  return [headlines(scenario, traces), ...ends, ...owners, ...(over ? [rangeOver(scenario, over)] : [])]
-}
-
-const nameOf = (scenario: Scenario, variant: number): Part => strong(variantName(scenario, variant))
+export const nameOf = (scenario: Scenario, variant: number): Part => strong(variantName(scenario, variant))
 
 /** `131.11 s`, or `not within 150 s`. */
-function headlineWords(trace: Trace, scenario: Scenario): Part {
-  const { headline, row, word } = resultOf(trace, scenario)
+function headlineWords(trace: Trace, scenario: Scenario, variant: number): Part {
+  const { headline, row, word } = labOf(scenario).results.resultOf(trace, scenario, variant)
   if (word !== undefined) return row < 0 ? word : figure(word, row)
   return headline === undefined ? `not within ${brief(scenario.until)}` : figure(brief(headline), row)
 }
 
 /** Every variant's headline in one sentence. */
-function headlines(scenario: Scenario, traces: readonly Trace[]): Prose {
-  const parts = traces.map((trace, i): Part[] => [nameOf(scenario, i), ': ', headlineWords(trace, scenario)])
+export function headlines(scenario: Scenario, traces: readonly Trace[]): Prose {
+  const parts = traces.map((trace, i): Part[] => [nameOf(scenario, i), ': ', headlineWords(trace, scenario, i)])
   return [...joined(parts, '; '), '.']
 }
 
 function howLong(scenario: Scenario, traces: readonly Trace[], over: Headlines | undefined): Prose[] {
-  const owners = traces.slice(1).map((_, i) => difference(scenario, traces, i, i + 1).sentence)
+  const owners = traces.slice(1).map((_, i) => labOf(scenario).results.difference(scenario, traces, i, i + 1).sentence)
   return [headlines(scenario, traces), ...owners, ...(over ? [rangeOver(scenario, over)] : [])]
 }
 
 /** How far the headlines spread over seeds. */
-function rangeOver(scenario: Scenario, over: Headlines): Prose {
+export function rangeOver(scenario: Scenario, over: Headlines): Prose {
   const seeds = over[0]?.length ?? 0
   const parts = over.flatMap((column, i): Part[][] =>
     isRepeated(scenario, over, i) ? [] : [[nameOf(scenario, i), ' ', spread(column, scenario.until)]],
@@ -145,7 +113,7 @@ function claim(scenario: Scenario, traces: readonly Trace[], over: Headlines | u
 
 /** How one variant's run stands to the claim, and what it did instead. */
 function against(scenario: Scenario, variant: number, trace: Trace, claimed: number): Prose {
-  const { headline, sentence } = resultOf(trace, scenario)
+  const { headline, sentence } = labOf(scenario).results.resultOf(trace, scenario, variant)
   const took = headline ?? scenario.until
   const near = Math.abs(took - claimed) < claimed / 100
   const how = near ? 'what the claim says' : took > claimed ? 'more than the claim' : 'less than the claim'

@@ -6,19 +6,19 @@ import type { Simulation } from '../../../core/engine/simulation.ts'
 import { START } from '../../../core/time.ts'
 import { LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
 import type { Ended, Trace } from '../../../core/trace/trace.ts'
+import { RUN_SUBJECT } from '../../../core/trace/trace.ts'
 import { word } from '../../../core/trace/words.ts'
 import { eventsAnInstant } from '../../../scenario/scenario.ts'
 import type { ClientWorld } from '../compile/clientWorld.ts'
 import * as rule from '../trace/rules.ts'
 import type { AdminCall } from './calls/adminCall.ts'
-import { apiCallOf } from './calls/apiCall.ts'
 import type { ConsumerCall } from './calls/consumerCall.ts'
 import { Application } from './client/application.ts'
 import { EarlyClient } from './client/earlyNetworkClient.ts'
 import { Client } from './client/networkClient.ts'
 import type { ConnectionEnd, MetadataEnd, PollingClient } from './client/pollingClient.ts'
-import { Producer, type ProducerEnd } from './producer/producer.ts'
-import { type Ledger, ledgerOf, RUN_SUBJECT } from './subjects.ts'
+import type { Producer, ProducerEnd } from './producer/producer.ts'
+import { type Ledger, ledgerOf } from './subjects.ts'
 
 /** The client at the end of a run. `at`: the instant of its last select, or of the throw. */
 export type ClientEnd = {
@@ -30,8 +30,16 @@ export type ClientEnd = {
 
 export type ClientRun = { readonly trace: Trace; readonly end: ClientEnd }
 
+/** Creates the application that uses the client. undefined: the caller of the client lab. */
+export type CreateApplication = (
+  world: ClientWorld,
+  engine: Engine,
+  ledger: Ledger,
+  client: PollingClient,
+) => User | undefined
+
 /** Begins a run of one client's world. */
-export function simulate(world: ClientWorld, chance: Chance): Simulation<ClientRun> {
+export function simulate(world: ClientWorld, chance: Chance, create?: CreateApplication): Simulation<ClientRun> {
   const engine = new Engine(world.until, eventsAnInstant)
   let isFull = false
   const ledger = ledgerOf(world, () => {
@@ -39,9 +47,8 @@ export function simulate(world: ClientWorld, chance: Chance): Simulation<ClientR
     engine.stop()
   })
   const client = clientOf(world, engine, ledger, chance)
-  const producer = world.producer && new Producer(world, world.producer, engine, ledger, client)
-  const apiCall = world.apiCall && apiCallOf(world, world.apiCall, engine, ledger, client)
-  const application = producer ?? apiCall ?? new Application(world, engine, ledger, client)
+  const application = create?.(world, engine, ledger, client) ?? new Application(world, engine, ledger, client)
+  const producer = 'lastAt' in application ? application : undefined
   client.whenUpdated = (row) => application.metadataArrived(row)
   start(engine, ledger, client, application)
   let ended: Ended | undefined

@@ -5,7 +5,6 @@ import { TraceWriter } from '../../../core/trace/writer.ts'
 import type { ClientWorld } from '../compile/clientWorld.ts'
 
 /** Subjects that every client run has, by number. */
-export const RUN_SUBJECT = 0
 export const CALLER_SUBJECT = 1
 export const CLIENT_SUBJECT = 2
 
@@ -38,7 +37,7 @@ export function ledgerOf(world: ClientWorld, full: () => void): Ledger {
   for (let p = 0; p < (world.producer?.partitions ?? 0); p++)
     subjects.push({ kind: 'partition', name: `partition ${p}`, partition: p })
   return {
-    writer: new TraceWriter('client', subjects, world.rowLimit, full),
+    writer: new TraceWriter(world.producer || world.apiCall ? 'requests' : 'client', subjects, world.rowLimit, full),
     connection: (node) => connections.get(node) as number,
     broker: (host) => brokers[host] as number,
     partition: (partition) => partitions + partition,

@@ -4,12 +4,12 @@ import { useNextFocus } from '../../../app/controls/focus.ts'
 import { Icon } from '../../../app/controls/Icon.tsx'
 import { Dial, OneInHand } from '../../../app/controls/NumberControl.tsx'
 import { OptionalField } from '../../../app/controls/OptionalField.tsx'
+import { FaultsWaiting, SeedDial, UntilDial } from '../../../app/scenario/WorldFields.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { useLab } from '../../../app/state/state.ts'
 import { brief } from '../../../core/text/duration.ts'
 import { setSeed, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Node, type World } from '../../../scenario/scenario.ts'
-import { FaultsWaiting, SeedDial, UntilDial } from '../../client/panels/World.tsx'
 import {
   addNode,
   canRemoveNode,

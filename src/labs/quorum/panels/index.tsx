@@ -4,19 +4,30 @@ import type { LabPanels } from '../../panels.ts'
 import Advice from './Advice.tsx'
 import FaultFields from './FaultFields.tsx'
 import Margins from './Margins.tsx'
-import { modeled } from './Modeled.tsx'
 import NodeStates from './NodeStates.tsx'
 import World from './World.tsx'
 
-export { labs } from '../lab.ts'
+export { lab } from '../lab.ts'
 
-export const panels: { readonly [lab: string]: LabPanels } = {
-  quorum: {
-    World,
-    FaultFields,
-    Advice,
-    AtCursor: NodeStates,
-    modeled,
-    section: { title: 'Margins and elections', Contents: Margins },
+export const panels: LabPanels = {
+  World,
+  FaultFields,
+  Advice,
+  AtCursor: NodeStates,
+  BelowTimeline: Margins,
+  help: {
+    subject:
+      'The page runs the nodes of a KRaft quorum, which fail and lose messages as you ask, millisecond by millisecond',
+    colors: [
+      ['leads', 'violet: leads an epoch; an arrow: EndQuorumEpoch'],
+      ['ready', 'green: follows; an arrow: an answer to a Fetch'],
+      ['kernel', 'amber: stands for election; an arrow: Vote or PreVote, and its answer'],
+      [
+        'config',
+        'blue: a setting of Kafka decides, and the time left on a fetch timer; an arrow: Fetch or UpdateRaftVoter',
+      ],
+      ['edge', 'grey, dashed: BeginQuorumEpoch and its answer, which reset no timer'],
+      ['fail', 'red: a fault that you asked for, no leader, or what failed; a cross: a message that was lost'],
+    ],
   },
 }

@@ -1,20 +1,31 @@
 // The panels of the lab `replication`.
 
-import { Facts } from '../../../app/modeled/Facts.tsx'
 import type { LabPanels } from '../../panels.ts'
-import { modelledPartition, partitionGaps } from '../modeled.ts'
 import Partition from './Partition.tsx'
 import World from './World.tsx'
 
-export { labs } from '../lab.ts'
+export { lab } from '../lab.ts'
 
-export const panels: { readonly [lab: string]: LabPanels } = {
-  replication: {
-    World,
-    modeled: {
-      chapters: [{ title: 'The partition', Contents: () => <Facts facts={modelledPartition} /> }],
-      gaps: partitionGaps,
-    },
-    section: { title: 'The partition', Contents: Partition, comesFirst: true },
+export const panels: LabPanels = {
+  World,
+  aboveTimeline: { id: 'partition', Contents: Partition },
+  help: {
+    subject: 'The page takes one replicated partition through a schedule, step by step, as each release would',
+    colors: [
+      ['leads', 'violet, with a crown: leads; to be seen on real brokers is violet, too'],
+      ['ready', 'green: in the ISR, which a frame holds together; of a record: acknowledged, ✓'],
+      ['kernel', 'amber: out of the ISR, and an eligible leader replica (ELR)'],
+      ['backoff', 'grey, hatched: out of the ISR; of a record: its producer cannot know'],
+      ['config', 'blue: a record below the high watermark; in a dashed frame it is above, and no consumer reads it'],
+      ['fail', 'red: down, refused, blocked or lost; struck out: what a log held there once'],
+    ],
+    keys: [
+      [
+        'What happens next',
+        [['←', '→'], 'on a step: to the next one of that broker'],
+        [['↑', '↓'], 'on a step: to the same place of another broker'],
+        [['Enter'], 'takes it; what came after the cursor gives way to it'],
+      ],
+    ],
   },
 }

@@ -2,20 +2,18 @@
 
 import { settingsInForce } from '../../../../kafka/settings/effective.ts'
 import { limits, type Scenario } from '../../../../scenario/scenario.ts'
-import { seedOf, variantOf, worldOf } from '../../../../scenario/variantWorld.ts'
+import { variantOf, worldOf } from '../../../../scenario/variantWorld.ts'
 import { componentOf } from '../../../lab.ts'
 import { producerBehaviourOf } from '../../behavior/producerOf.ts'
 import { compileClient } from '../../compile/client.ts'
 import type { ClientOrder, ClientWorld } from '../../compile/clientWorld.ts'
+import { withRandomness } from '../../compile/compile.ts'
 import { apiCall } from './apiCall.ts'
 import { producerWorld } from './producer.ts'
 
 /** What a run of a variant takes. */
-export const clientOrderOf = (scenario: Scenario, variant: number, rowLimit?: number): ClientOrder => ({
-  world: compile(scenario, variant, rowLimit),
-  seed: seedOf(scenario, variant),
-  jitter: worldOf(scenario, variant).jitter,
-})
+export const clientOrderOf = (scenario: Scenario, variant: number, rowLimit?: number): ClientOrder =>
+  withRandomness(compile(scenario, variant, rowLimit), scenario, variant)
 
 /** A variant's world that has a client. The scenario has passed `parse`. */
 export function compile(scenario: Scenario, variant: number, rowLimit: number = limits.rows): ClientWorld {

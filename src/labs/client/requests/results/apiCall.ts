@@ -8,6 +8,7 @@ import { atOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../../core/trac
 import { variantName, wordAt } from '../../../../results/names.ts'
 import type { Gap, Verdict } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
+import { attemptsBefore } from '../../explain/callSentences.ts'
 import { settingInForce } from '../../explain/settingValue.ts'
 import { gapBetween } from '../../results/compareConnections.ts'
 import { callRow } from '../../results/headlineEvent.ts'
@@ -28,14 +29,6 @@ export function callVerdict(trace: Trace): Verdict {
   const sentence = returned ? tries(trace, row) : [...tries(trace, row), '; ', ...whoEnded(trace, row)]
   const caller = returned ? [what, ' returns after ', waited] : [what, ' throws a TimeoutException after ', waited]
   return { headline: atOf(trace, row), row, sentence, caller, tone: returned ? 'good' : 'bad' }
-}
-
-/** How many attempts at the call itself were made up to a row. */
-export function attemptsBefore(trace: Trace, end: number): number {
-  let attempts = 0
-  for (let row = 0; row < end; row++)
-    if (kindOf(trace, row) === callKind.ATTEMPT && wordAt(trace, row, 0) !== 'metadata') attempts++
-  return attempts
 }
 
 const callOf = (trace: Trace): string => {

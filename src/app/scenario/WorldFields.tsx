@@ -1,0 +1,84 @@
+// The parts of the "World" form that several labs use.
+
+import { labOf } from '../../labs/lab.ts'
+import { setUntil } from '../../scenario/edit/edit.ts'
+import { limits, type World as WorldData } from '../../scenario/scenario.ts'
+import { goToField } from '../controls/focus.ts'
+import { Icon } from '../controls/Icon.tsx'
+import { Dial } from '../controls/NumberControl.tsx'
+import { type Change, edit } from '../state/edits.ts'
+import { useLab } from '../state/state.ts'
+import { undo } from '../state/undo.ts'
+
+/** Faults of brokers that are not there are kept, and do nothing. */
+export function FaultsWaiting() {
+  const waiting = useLab((state) => faultsWaiting(state.draft.scenario.world))
+  const before = useLab(({ past }) => past.at(-1)?.scenario.world)
+  const node = useLab(({ draft }) => labOf(draft.scenario).faults.host)
+  if (waiting === 0) return null
+  const justNow = before !== undefined && faultsWaiting(before) < waiting
+  return (
+    <p className="gone" role="status">
+      {waiting === 1 ? `1 fault waits for its ${node}` : `${waiting} faults wait for their ${node}s`}, which{' '}
+      {waiting === 1 ? 'is' : 'are'} not there.{' '}
+      {justNow && (
+        <button
+          type="button"
+          className="link"
+          onClick={() => {
+            goToField('world.nodes')
+            undo()
+          }}
+        >
+          undo
+        </button>
+      )}
+    </p>
+  )
+}
+
+const faultsWaiting = ({ faults, nodes }: WorldData): number =>
+  faults.filter(({ node, peer = 0 }) => Math.max(node, peer) >= nodes.length).length
+
+const DICE = 'Where the dice begin: which node is drawn first, and how jitter falls. The same seed gives the same run.'
+
+/** The next seed in an order that looks like none. */
+const STRIDE = 2_654_435_761
+
+type SeedProps = Pick<Parameters<typeof Dial>[0], 'path' | 'usual' | 'changed' | 'reset'> & {
+  readonly label?: string
+  readonly seed: number
+  readonly help?: string
+  readonly change: (seed: number) => Change
+}
+
+/** The seed of the dice, and the way to another one. */
+export function SeedDial({ seed, label = 'Seed', help = DICE, ...rest }: SeedProps) {
+  return (
+    <Dial {...rest} name="Seed" label={label} field="seed" value={seed} help={help}>
+      <button
+        type="button"
+        title="Draw another seed"
+        onClick={() => edit(rest.change((seed + STRIDE) % (limits.seed + 1)))}
+      >
+        <Icon name="reset" />
+        Re-roll
+      </button>
+    </Dial>
+  )
+}
+
+/** How long the run is. `most`: where its slider ends, in ms. */
+export function UntilDial({ until, most }: { readonly until: number; readonly most: number }) {
+  return (
+    <Dial
+      label="Length of the run"
+      field="until"
+      path="until"
+      value={until}
+      range={[1000, most]}
+      help="Where the simulation ends. What has not happened by then is said to be over it."
+      change={(next) => (before) => setUntil(before, next)}
+    />
+  )
+}

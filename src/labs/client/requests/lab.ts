@@ -1,0 +1,51 @@
+// The lab `requests`: the client lab with a producer's records, or with one call of a consumer or an admin client.
+
+import { firstClause, recordParagraphs } from '../../../results/card.ts'
+import type { Lab } from '../../lab.ts'
+import type { Workload } from '../../../scenario/scenario.ts'
+import { behavior } from '../behavior/switches.ts'
+import { topics } from '../explain/topics.ts'
+import { faults } from '../faults.ts'
+import { lab as client } from '../lab.ts'
+import { callPresets } from '../presets/calls.ts'
+import { requestPresets } from '../presets/records.ts'
+import { convertToLab } from '../scenario/convert.ts'
+import { mainRequestSettings, requestSettings } from '../scenario/settings.ts'
+import { requestWorkloads } from '../scenario/types.ts'
+import { clientOrderOf } from './compile/compile.ts'
+import { decidedForRecords } from './decidingSetting.ts'
+import { requestAnswer } from './results/presetAnswers.ts'
+import { difference, resultOf } from './results/result.ts'
+
+/** The fields of calls move when a call is added, removed or reordered. */
+function movedFields(before: Workload, after: Workload): string[] {
+  if (before.kind !== 'produce' || after.kind !== 'produce') return []
+  const changed = before.calls.filter((call, i) => call !== after.calls[i]).length
+  return before.calls.length !== after.calls.length || changed > 1 ? ['world.workload.calls.'] : []
+}
+
+export const lab: Lab = {
+  ...client,
+  name: 'requests',
+  form: {
+    ...client.form,
+    workloads: requestWorkloads,
+    settings: requestSettings,
+    mainSettings: mainRequestSettings,
+    newScenario: () => convertToLab({ ...client.form.newScenario(), title: 'My records' }, 'requests'),
+    movedFields,
+    compile: clientOrderOf,
+  },
+  behavior,
+  faults,
+  presets: [...requestPresets, ...callPresets],
+  results: {
+    ...client.results,
+    card: { paragraphs: recordParagraphs, outcome: ({ sentence, tone }) => ({ text: firstClause(sentence), tone }) },
+    resultOf,
+    difference,
+    answer: requestAnswer,
+  },
+  events: { ...client.events, topics, decided: decidedForRecords },
+  sibling: { name: 'client', convert: (scenario) => convertToLab(scenario, 'client') },
+}

@@ -1,0 +1,8 @@
+import { Facts } from '../../../app/modeled/Facts.tsx'
+import type { Modeled } from '../../panels.ts'
+import { modelledPartition, partitionGaps } from '../modeled.ts'
+
+export const modeled: Modeled = {
+  chapters: [{ title: 'The partition', Contents: () => <Facts facts={modelledPartition} /> }],
+  gaps: partitionGaps,
+}
