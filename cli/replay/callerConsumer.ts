@@ -1,10 +1,10 @@
 // Layer client-producer-caller, as far as it is of consumers and admin clients: what their constructors say to a set of properties.
 
 import { clientReleases } from '../../src/kafka/releases.ts'
+import type { Properties } from '../../src/kafka/settings/crossValidation.ts'
 import { rulingOn } from '../../src/kafka/settings/messages.ts'
 import { hasClient, settingOf } from '../../src/kafka/settings/settings.ts'
 import type { Component } from '../../src/kafka/settings/types.ts'
-import type { Properties } from '../../src/kafka/settings/validation.ts'
 import { type Event, firstDifference, type NotBuilt, type Recording, type Replay } from './recording.ts'
 
 type Input = { readonly what: string; readonly config: Properties }

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { clientReleases } from '../../src/kafka/releases.ts'
+import { type Properties } from '../../src/kafka/settings/crossValidation.ts'
 import { rulingOn } from '../../src/kafka/settings/messages.ts'
 import { hasClient } from '../../src/kafka/settings/settings.ts'
 import type { Component, Value } from '../../src/kafka/settings/types.ts'
-import { type Properties, valueInForce } from '../../src/kafka/settings/validation.ts'
+import { valueInForce } from '../../src/kafka/settings/validation.ts'
 import { golden } from '../support/golden.ts'
 
 type Recorded = {

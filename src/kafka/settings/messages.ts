@@ -1,10 +1,12 @@
 // What Kafka would say to a set of properties, in sentences for a person.
 
 import { releaseName } from '../releases.ts'
+import { type Properties } from './crossValidation.ts'
 import { settingAnywhere, whereFound } from './form.ts'
 import type { SettingRow } from './settings.ts'
 import { type Component, type Value } from './types.ts'
-import { type NoteId, type Properties, type RuledField, type Rules, rulesOn, rulingOfValue } from './validation.ts'
+import { type Rules, rulesOn } from './validation.ts'
+import { type NoteId, type RuledField, rulingOfValue } from './valueValidation.ts'
 
 export type FieldVerdict = RuledField & {
   /** One sentence for a person; empty where there is nothing to say. */

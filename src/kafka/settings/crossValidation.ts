@@ -1,0 +1,312 @@
+// The rules that involve several settings: Kafka rejects the combination, adjusts a value or logs a warning.
+
+import { isFrom, namedRelease } from '../releases.ts'
+import { FETCH_WAIT_MAX, INT_MAX, replaces, settingOf } from './settings.ts'
+import type { Component, Value } from './types.ts'
+import { LONG_MAX, type Note, type NoteId, type RuledField, refused } from './valueValidation.ts'
+
+/** Values by Kafka's key, as numbers and words or as the text of a properties file. */
+export type Properties = { readonly [key: string]: Value }
+
+export type Warning = 'X1' | 'X2-raised' | 'X5-raised' | 'X6-off' | 'X7' | 'deprecated'
+
+const SETUP = 'socket.connection.setup.timeout.ms'
+const SETUP_MAX = 'socket.connection.setup.timeout.max.ms'
+const RECONNECT = 'reconnect.backoff.ms'
+const RECONNECT_MAX = 'reconnect.backoff.max.ms'
+const RETRY = 'retry.backoff.ms'
+const RETRY_MAX = 'retry.backoff.max.ms'
+const REQUEST = 'request.timeout.ms'
+const IN_FLIGHT = 'max.in.flight.requests.per.connection'
+const DRAFT_SETUP = 'connections.setup.timeout.ms'
+const DNS = 'client.dns.lookup'
+const DELIVERY = 'delivery.timeout.ms'
+const LINGER = 'linger.ms'
+const RETRIES = 'retries'
+const ACKS = 'acks'
+const IDEMPOTENCE = 'enable.idempotence'
+const API = 'default.api.timeout.ms'
+const SESSION = 'session.timeout.ms'
+const HEARTBEAT = 'heartbeat.interval.ms'
+const FETCH_WAIT = 'fetch.max.wait.ms'
+const BLOCK = 'block.on.buffer.full'
+const FETCH = 'metadata.fetch.timeout.ms'
+const LAG_TIME = 'replica.lag.time.max.ms'
+const MIN_ISR = 'min.insync.replicas'
+const UNCLEAN = 'unclean.leader.election.enable'
+
+/** What the rules across settings see, and where they put what they have to say. */
+export type Bench = {
+  readonly kafka: string
+  readonly component: Component
+  readonly given: Properties
+  readonly fields: RuledField[]
+  readonly effective: { [key: string]: Value }
+  readonly constant: { reconnect?: number; setup?: number; retry?: number }
+  readonly warns: Warning[]
+}
+
+const isSet = (bench: Bench, key: string): boolean => Object.hasOwn(bench.given, key)
+const knows = (bench: Bench, key: string): boolean => settingOf(bench.kafka, key, bench.component) !== undefined
+const from = (bench: Bench, first: string): boolean => {
+  const release = namedRelease(bench.kafka)
+  return release !== undefined && isFrom(release, first)
+}
+
+/** The number in force so far: adjusted, given or default. */
+function number(bench: Bench, key: string): number {
+  if (Object.hasOwn(bench.effective, key)) return Number(bench.effective[key])
+  return Number(isSet(bench, key) ? bench.given[key] : settingOf(bench.kafka, key, bench.component)?.default)
+}
+
+/** X1: a reconnect backoff that is set draws its maximum along. */
+function maximumFollows(bench: Bench): void {
+  if (!isSet(bench, RECONNECT) || isSet(bench, RECONNECT_MAX) || !knows(bench, RECONNECT_MAX)) return
+  const value = number(bench, RECONNECT)
+  if (value !== number(bench, RECONNECT_MAX)) bench.effective[RECONNECT_MAX] = value
+  if (from(bench, '3.7.0')) bench.warns.push('X1')
+  const note: Note = ['maximum follows', RECONNECT, value]
+  bench.fields.push({ key: RECONNECT_MAX, verdict: 'adjusted', value, note, rule: 'X1' })
+}
+
+/** KIP-19: the deprecated settings that its successors replaced still win in 0.9, where they are set. */
+function deprecatedWins(bench: Bench): void {
+  const set = Object.keys(replaces).filter(
+    (key) => isSet(bench, key) && settingOf(bench.kafka, key, bench.component)?.deprecated,
+  )
+  for (const key of set) {
+    if (!decides(bench, key)) continue
+    const successor = replaces[key] ?? key
+    const value = key === BLOCK ? String(LONG_MAX) : number(bench, key)
+    bench.effective[successor] = value
+    bench.fields.push({
+      key: successor,
+      verdict: 'adjusted',
+      value,
+      note: ['replaced', key, value],
+      rule: 'KIP-19',
+    })
+  }
+  if (set.length > 0) bench.warns.push('deprecated')
+}
+
+/** block.on.buffer.full=true stands before metadata.fetch.timeout.ms, and false says nothing (KafkaProducer's constructor). */
+function decides(bench: Bench, key: string): boolean {
+  const blocks = isSet(bench, BLOCK) && wordOf(bench, BLOCK) === 'true'
+  return key === BLOCK ? blocks : key !== FETCH || !blocks
+}
+
+/** X2: delivery.timeout.ms below linger.ms + request.timeout.ms is refused where it is set, and else raised to the sum. */
+function deliveryCoversAttempt(bench: Bench): void {
+  if (!knows(bench, DELIVERY)) return
+  lingerIsCapped(bench)
+  const sum = attemptLength(bench)
+  if (number(bench, DELIVERY) >= sum) return
+  if (isSet(bench, DELIVERY)) {
+    bench.fields.push({ ...refused(DELIVERY, 'X2', 'delivery too short', sum), rule: 'X2' })
+    return
+  }
+  bench.effective[DELIVERY] = sum
+  bench.warns.push('X2-raised')
+  bench.fields.push({ key: DELIVERY, verdict: 'adjusted', value: sum, note: ['delivery raised', sum], rule: 'X2' })
+  for (const key of [REQUEST, LINGER])
+    if (isSet(bench, key)) bench.fields.push({ key, verdict: 'accepted', note: ['raises delivery', sum], rule: 'X2' })
+}
+
+/** A linger.ms beyond an int counts as the largest one (KafkaProducer.lingerMs). */
+function lingerIsCapped(bench: Bench): void {
+  if (number(bench, LINGER) <= INT_MAX) return
+  bench.effective[LINGER] = INT_MAX
+  const note: Note = ['linger capped', INT_MAX]
+  bench.fields.push({ key: LINGER, verdict: 'adjusted', value: INT_MAX, note, rule: 'X2' })
+}
+
+/** linger.ms + request.timeout.ms as Kafka adds them: to 2.2.0 as ints, which may overflow. */
+function attemptLength(bench: Bench): number {
+  const sum = number(bench, LINGER) + number(bench, REQUEST)
+  if (sum <= INT_MAX) return sum
+  return from(bench, '2.2.1') ? INT_MAX : sum - 2 * (INT_MAX + 1)
+}
+
+/** A boolean as it is given or by default: `true` or `false`. */
+const wordOf = (bench: Bench, key: string): string =>
+  String(bench.given[key] ?? settingOf(bench.kafka, key, bench.component)?.default)
+    .trim()
+    .toLowerCase()
+
+/** The idempotence in force so far. */
+const isIdempotent = (bench: Bench): boolean => wordOf(bench, IDEMPOTENCE) === 'true'
+
+const wantsAll = (bench: Bench): boolean => ['all', '-1'].includes(String(bench.given[ACKS] ?? 'all').trim())
+
+/** X6: idempotence needs retries, acks=all and no more than 5 requests in flight. Who asked for it is refused; else it gives way. */
+function idempotenceAsks(bench: Bench): void {
+  if (!knows(bench, IDEMPOTENCE) || !isIdempotent(bench)) return
+  const broken = brokenForIdempotence(bench)
+  if (isSet(bench, IDEMPOTENCE)) idempotenceInsists(bench, broken[0])
+  else idempotenceGivesWay(bench, broken)
+}
+
+/** The settings that idempotence cannot go with, in the order in which the release looks at them. */
+function brokenForIdempotence(bench: Bench): readonly string[] {
+  const broken: { readonly [key: string]: boolean } = {
+    [RETRIES]: isSet(bench, RETRIES) && number(bench, RETRIES) === 0,
+    [ACKS]: !wantsAll(bench),
+    [IN_FLIGHT]: number(bench, IN_FLIGHT) > 5,
+  }
+  const order = from(bench, '2.5.0')
+    ? [RETRIES, ACKS, IN_FLIGHT]
+    : from(bench, '2.1.0')
+      ? [IN_FLIGHT, RETRIES, ACKS]
+      : [RETRIES, IN_FLIGHT, ACKS]
+  return order.filter((key) => broken[key])
+}
+
+/** Idempotence that is set refuses what it cannot go with, and draws what is not set along. */
+function idempotenceInsists(bench: Bench, broken: string | undefined): void {
+  if (broken !== undefined) {
+    bench.fields.push({ ...refused(broken, 'X6', 'idempotence needs', broken), rule: 'X6' })
+    return
+  }
+  const follows = (key: string, value: Value) => {
+    if (isSet(bench, key) || settingOf(bench.kafka, key, bench.component)?.default === value) return
+    bench.effective[key] = value
+    bench.fields.push({ key, verdict: 'adjusted', value, note: ['follows idempotence', value], rule: 'X6' })
+  }
+  follows(ACKS, 'all')
+  follows(RETRIES, INT_MAX)
+}
+
+/** Idempotence that is on by default is switched off; from 4.0 more than 5 requests in flight are refused. */
+function idempotenceGivesWay(bench: Bench, broken: readonly string[]): void {
+  if (broken.length === 0) return
+  const tooMany = broken.includes(IN_FLIGHT)
+  if (tooMany && from(bench, '4.0.0')) {
+    bench.fields.push({ ...refused(IN_FLIGHT, 'X6', 'idempotence is on'), rule: 'X6' })
+    return
+  }
+  bench.effective[IDEMPOTENCE] = 'false'
+  if (tooMany) bench.warns.push('X6-off')
+  const note: Note = ['switched off', broken.join(' and '), tooMany]
+  bench.fields.push({ key: IDEMPOTENCE, verdict: 'adjusted', value: 'false', note, rule: 'X6' })
+  for (const key of broken) bench.fields.push({ key, verdict: 'accepted', note: ['switches off', key], rule: 'X6' })
+}
+
+type Wait = 'reconnect' | 'setup' | 'retry'
+
+/** X7: where the maximum is no more than the base, the wait is constant: the base, or from 3.7 the smaller of the two. */
+function constantWait(bench: Bench, wait: Wait, key: string, maxKey: string): void {
+  const base = number(bench, key)
+  const max = number(bench, maxKey)
+  if (max > base) return
+  const capped = from(bench, '3.7.0')
+  const value = capped ? max : base
+  bench.constant[wait] = value
+  if (max === base) return
+  if (capped && wait !== 'reconnect') bench.warns.push('X7')
+  const [winner, loser] = capped ? [maxKey, key] : [key, maxKey]
+  // The raw reconnect backoff stays the step in which the metadata loop looks, whatever bounds the backoff itself.
+  const ticks = capped && wait === 'reconnect'
+  const note: Note = ['constant wait', maxKey, key, value, winner, ...(ticks ? [base] : [])]
+  bench.fields.push({
+    key: loser,
+    verdict: ticks ? 'accepted' : 'adjusted',
+    ...(!ticks && { value }),
+    note,
+    rule: 'X7',
+  })
+}
+
+/** X8: nothing checks a setup timeout. */
+function setupUnchecked(bench: Bench, key: string): void {
+  if (!isSet(bench, key) || number(bench, key) > 0) return
+  bench.fields.push({ key, verdict: 'accepted', note: ['setup unchecked'], rule: 'X8' })
+}
+
+/** X3: to 1.1 a consumer's request timeout must be longer than its session and its fetch wait. */
+function requestOutlastsSession(bench: Bench): void {
+  if (bench.component !== 'consumer' || from(bench, '2.0.0')) return
+  const longest = Math.max(number(bench, SESSION), number(bench, FETCH_WAIT))
+  if (number(bench, REQUEST) > longest) return
+  bench.fields.push({ ...refused(REQUEST, 'X3', 'request too short', longest), rule: 'X3' })
+}
+
+/** X4: a consumer's heartbeat must come sooner than its session ends. */
+function heartbeatWithinSession(bench: Bench): void {
+  if (bench.component !== 'consumer' || number(bench, HEARTBEAT) < number(bench, SESSION)) return
+  const key = isSet(bench, HEARTBEAT) ? HEARTBEAT : SESSION
+  bench.fields.push({ ...refused(key, 'X4', 'heartbeat too long', HEARTBEAT, SESSION), rule: 'X4' })
+}
+
+/** X5: an admin client's call must outlast one request: refused where its timeout is set, and else raised. */
+function callCoversRequest(bench: Bench): void {
+  if (bench.component !== 'admin' || !knows(bench, API)) return
+  const request = number(bench, REQUEST)
+  if (number(bench, API) >= request) return
+  if (isSet(bench, API)) {
+    bench.fields.push({ ...refused(API, 'X5', 'call too short', request), rule: 'X5' })
+    return
+  }
+  bench.effective[API] = request
+  bench.warns.push('X5-raised')
+  bench.fields.push({ key: API, verdict: 'adjusted', value: request, note: ['call raised', request], rule: 'X5' })
+  bench.fields.push({ key: REQUEST, verdict: 'accepted', note: ['raises call', request], rule: 'X5' })
+}
+
+/** A broker does not start whose followers may be silent for less than one fetch may be parked (KafkaConfig.validateValues). */
+function lagOutlastsFetch(bench: Bench): void {
+  if (!isSet(bench, LAG_TIME) || number(bench, LAG_TIME) >= FETCH_WAIT_MAX) return
+  bench.fields.push(refused(LAG_TIME, 'ordering', 'lag below wait', FETCH_WAIT_MAX))
+}
+
+const REPLICAS = 3
+
+/** What is taken as it is and does not do what one may think. */
+function uselessForReplication(bench: Bench): void {
+  const note = (key: string, id: NoteId, ...of: readonly Value[]) =>
+    bench.fields.push({ key, verdict: 'accepted', note: [id, ...of] })
+  if (isSet(bench, MIN_ISR) && number(bench, MIN_ISR) > REPLICAS)
+    note(MIN_ISR, from(bench, '3.7.0') ? 'counts as replicas' : 'more than replicas', REPLICAS)
+  if (isSet(bench, MIN_ISR) && number(bench, MIN_ISR) > 1 && !['all', '-1'].includes(acksIn(bench)))
+    note(MIN_ISR, 'only with all', acksIn(bench))
+  const isUnclean = isSet(bench, UNCLEAN) && wordOf(bench, UNCLEAN) === 'true'
+  if (isUnclean && from(bench, '3.0.0') && !from(bench, '3.9.0')) note(UNCLEAN, 'not with KRaft')
+}
+
+/** The acks in force. */
+const acksIn = (bench: Bench): string => wordOf(bench, ACKS)
+
+export function applyRules(bench: Bench): void {
+  if (bench.component === 'topic') {
+    lagOutlastsFetch(bench)
+    uselessForReplication(bench)
+    return
+  }
+  deprecatedWins(bench)
+  maximumFollows(bench)
+  if (knows(bench, RECONNECT_MAX)) constantWait(bench, 'reconnect', RECONNECT, RECONNECT_MAX)
+  if (knows(bench, SETUP)) constantWait(bench, 'setup', SETUP, SETUP_MAX)
+  if (knows(bench, RETRY_MAX)) constantWait(bench, 'retry', RETRY, RETRY_MAX)
+  deliveryCoversAttempt(bench)
+  idempotenceAsks(bench)
+  callCoversRequest(bench)
+  requestOutlastsSession(bench)
+  heartbeatWithinSession(bench)
+  if (knows(bench, SETUP)) setupUnchecked(bench, SETUP)
+  if (knows(bench, DRAFT_SETUP)) setupUnchecked(bench, DRAFT_SETUP)
+  if (isSet(bench, DNS) && bench.given[DNS] === 'default' && from(bench, '2.6.0')) bench.warns.push('deprecated')
+}
+
+/** Which setting decides in place of this one. */
+export function deciderOf(key: string, rule: Exclude<RuledField['rule'], 'KIP-19' | undefined>): string {
+  if (rule === 'X1') return RECONNECT
+  if (rule === 'X5') return REQUEST
+  if (rule === 'X2') return key === LINGER ? 'the largest int' : `${LINGER} + ${REQUEST}`
+  if (rule === 'X6') return key === IDEMPOTENCE ? [RETRIES, ACKS, IN_FLIGHT].join(', ') : IDEMPOTENCE
+  const pairs = [
+    [RECONNECT, RECONNECT_MAX],
+    [SETUP, SETUP_MAX],
+    [RETRY, RETRY_MAX],
+  ]
+  return pairs.flatMap(([base, max]) => (key === base ? [max] : key === max ? [base] : []))[0] ?? key
+}

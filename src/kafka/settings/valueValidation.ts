@@ -1,0 +1,116 @@
+// Validates one value against the type and range of its setting.
+
+import { INT_MAX, type SettingRow, SHORT_MAX } from './settings.ts'
+import type { Value } from './types.ts'
+
+/** Our word for a refusal. */
+export type Refusal =
+  | 'not-a-number'
+  | 'not-a-boolean'
+  | 'below-minimum'
+  | 'not-in-list'
+  | 'X2'
+  | 'X3'
+  | 'X4'
+  | 'X5'
+  | 'X6'
+  | 'ordering'
+
+/** What there is to say of a field, and of which values. */
+export type Note = readonly [id: NoteId, ...of: readonly Value[]]
+
+export type NoteId =
+  | 'not in list'
+  | 'not a number'
+  | 'too large'
+  | 'below minimum'
+  | 'unknown'
+  | 'maximum follows'
+  | 'replaced'
+  | 'delivery too short'
+  | 'delivery raised'
+  | 'raises delivery'
+  | 'linger capped'
+  | 'idempotence needs'
+  | 'idempotence is on'
+  | 'follows idempotence'
+  | 'switched off'
+  | 'switches off'
+  | 'constant wait'
+  | 'setup unchecked'
+  | 'request too short'
+  | 'heartbeat too long'
+  | 'call too short'
+  | 'call raised'
+  | 'raises call'
+  | 'lag below wait'
+  | 'more than replicas'
+  | 'counts as replicas'
+  | 'only with all'
+  | 'not with KRaft'
+
+export type RuledField = {
+  readonly key: string
+  readonly verdict: 'accepted' | 'adjusted' | 'rejected' | 'unknown'
+  /** Absent: there is nothing to say. */
+  readonly note?: Note
+  /** rejected: why. */
+  readonly refusal?: Refusal
+  /** adjusted: the value that Kafka uses instead. */
+  readonly value?: Value
+  /** The rule across several settings that speaks here. */
+  readonly rule?: 'X1' | 'X2' | 'X3' | 'X4' | 'X5' | 'X6' | 'X7' | 'X8' | 'KIP-19'
+}
+
+export const LONG_MAX = 9_223_372_036_854_775_807n
+const LONG_MIN = -LONG_MAX - 1n
+/** No number of Java is longer; longer texts are not even looked at. */
+const NUMBER_LENGTH = 40
+
+/** Of the types that are no long. */
+const bounds: { readonly [type in SettingRow['type']]?: readonly [bigint, bigint] } = {
+  int: [BigInt(-INT_MAX - 1), BigInt(INT_MAX)],
+  short: [BigInt(-SHORT_MAX - 1), BigInt(SHORT_MAX)],
+}
+
+/** A number as Java's Long.parseLong and Integer.parseInt read it from a trimmed text; undefined where they refuse. */
+function parsedNumber(type: SettingRow['type'], value: Value): bigint | undefined {
+  if (typeof value === 'boolean' || String(value).length > NUMBER_LENGTH) return undefined
+  const text = String(value).trim()
+  if (!/^[+-]?\d+$/.test(text)) return undefined
+  const number = BigInt(text.replace(/^\+/, ''))
+  const [least, greatest] = bounds[type] ?? [LONG_MIN, LONG_MAX]
+  return number < least || number > greatest ? undefined : number
+}
+
+/** The word of the row that a text stands for, undefined where Kafka knows none such. */
+function parsedWord(row: SettingRow, value: Value): string | undefined {
+  const text = String(value).trim()
+  return row.words?.find((word) => word === text || (row.anyCase && word.toLowerCase() === text.toLowerCase()))
+}
+
+export const refused = (key: string, refusal: Refusal, ...note: Note): RuledField => ({
+  key,
+  verdict: 'rejected',
+  refusal,
+  note,
+})
+
+/** What Kafka makes of one value by itself. */
+export function rulingOfValue(row: SettingRow, value: Value): RuledField {
+  const { key } = row
+  if (row.words) {
+    const known = parsedWord(row, value) !== undefined || (row.orInteger && parsedNumber('int', value) !== undefined)
+    if (known) return { key, verdict: 'accepted' }
+    const refusal = row.type === 'boolean' ? 'not-a-boolean' : 'not-in-list'
+    return refused(key, refusal, 'not in list', row.words.join(', '))
+  }
+  const number = parsedNumber(row.type, value)
+  if (number === undefined) {
+    const tooLarge = typeof value === 'number' && Number.isInteger(value)
+    if (!tooLarge) return refused(key, 'not-a-number', 'not a number')
+    return refused(key, 'not-a-number', 'too large', row.type, String(bounds[row.type]?.[1] ?? LONG_MAX))
+  }
+  if (row.min !== undefined && number < BigInt(row.min)) return refused(key, 'below-minimum', 'below minimum', row.min)
+  return { key, verdict: 'accepted' }
+}
