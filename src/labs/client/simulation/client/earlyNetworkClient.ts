@@ -2,21 +2,20 @@
 // Kafka       clients/NetworkClient 0.8.2 (requests go in with poll, which keeps its caller's clock) and 0.9.0 (KIP-19), and the draft of KIP-19.
 // Leaves out  0.10's throttling metrics.
 
-import { below, type Chance } from '../../../../core/engine/draws.ts'
+import type { Chance } from '../../../../core/engine/draws.ts'
 import type { Engine } from '../../../../core/engine/engine.ts'
 import { happen } from '../../../../core/engine/stateMachine.ts'
-import { FOREVER, type Instant, ms, plus, remaining } from '../../../../core/time.ts'
+import { FOREVER, type Instant, plus, remaining } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { word } from '../../../../core/trace/words.ts'
 import type { EarlyBehaviour } from '../../behavior/connections.ts'
 import type { ClientWorld } from '../../compile/clientWorld.ts'
-import { CHOSEN, EXPIRED, STATE } from '../../trace/events.ts'
+import { EXPIRED, STATE } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
 import { apiWord } from '../calls/requestName.ts'
 import type { Answer } from '../network/channel.ts'
-import { CLIENT_SUBJECT, type Ledger } from '../subjects.ts'
+import type { Ledger } from '../subjects.ts'
 import {
-  blackedOut,
   connectable,
   connectionDelay,
   type EarlyConnection,
@@ -25,6 +24,7 @@ import {
   type EarlyWishes,
   rules,
 } from './earlyConnection.ts'
+import { EarlyMetadataUpdater } from './earlyMetadataUpdater.ts'
 import { canSendMore, deadlineOf, expired, type Produce, type Request } from './inFlightRequests.ts'
 import {
   answered,
@@ -35,9 +35,6 @@ import {
   type Sending,
   type Wait,
 } from './pollingClient.ts'
-
-/** What Random.nextInt() is scaled to: 0.8 draws its scan offset once, from all positive ints. */
-const INT_MAX = 2_147_483_647
 
 const stateWords: { readonly [state in EarlyState]: number } = {
   ABSENT: word('ABSENT'),
@@ -50,29 +47,18 @@ export class EarlyClient extends PollingClient {
   private readonly connections = new Map<number, EarlyConnection>()
   /** Requests that go in with the next poll (0.8). */
   private readonly outgoing: { readonly sending: Sending; readonly correlation: number }[] = []
-  private order: readonly number[] = []
-  private requested = false
-  private lastRefreshAt = 0 as Instant
-  private lastSuccessAt = 0 as Instant
-  private fetchInProgress = false
-  private noNodeAvailableAt = Number.NEGATIVE_INFINITY as Instant
-  /** 0.8: one offset for all scans. */
-  private offset = 0
-  private scans = 0
+  private readonly updater: EarlyMetadataUpdater = new EarlyMetadataUpdater(this)
   /** The clock that poll's handlers read. */
   private clock = 0 as Instant
   /** What the last select waited for; undefined in a turn that something else woke. */
   private slept: { readonly rule: number; readonly until: Instant } | undefined
-  private scanOffset = 0
   private cause = 0
-  private metadataRow = 0
-  private fetchRow = -1
   private why = 0
   private readonly x: EarlyWishes & { now: Instant }
 
   constructor(
     world: ClientWorld,
-    private readonly behaviour: EarlyBehaviour,
+    readonly behaviour: EarlyBehaviour,
     engine: Engine,
     ledger: Ledger,
     chance: Chance,
@@ -83,13 +69,12 @@ export class EarlyClient extends PollingClient {
 
   protected begin(cause: number): void {
     this.cause = cause
-    this.order = this.world.metadata.order ?? this.shuffled(this.knownNodes())
-    if (this.behaviour.scanOffset === 'once') this.offset = this.drawOffset(INT_MAX)
+    this.updater.start()
   }
 
   ready(node: number, cause: number): boolean {
     const { now } = this.engine
-    if (!this.isUpdateDue(now) && this.sendable(node)) return true
+    if (!this.updater.isUpdateDue(now) && this.sendable(node)) return true
     const c = this.connection(node)
     if (connectable(c, now, this.world.config.reconnectBackoff))
       this.connect(c, rule.CONNECT_CALLER, cause, this.slept?.rule === rule.WAIT_RECONNECT ? c.row : -1)
@@ -101,11 +86,11 @@ export class EarlyClient extends PollingClient {
   }
 
   askForUpdate(_byCaller: boolean, why: number, cause: number): void {
-    this.request(why, cause)
+    this.updater.request(why, cause)
   }
 
   metadataTold(): number {
-    return this.metadataRow
+    return this.updater.metadataRow
   }
 
   override callbackClock(): Instant {
@@ -122,7 +107,7 @@ export class EarlyClient extends PollingClient {
 
   close(node: number, cause: number): void {
     const row = this.closeChannel(node, rule.CALLER_CLOSED, cause, -1)
-    for (const { api } of this.inFlight.get(node) ?? []) if (api === 'METADATA') this.fetchInProgress = false
+    for (const { api } of this.inFlight.get(node) ?? []) if (api === 'METADATA') this.updater.fetchInProgress = false
     this.inFlight.delete(node)
     this.happenTo(this.connection(node), 'removed', rule.CALLER_CLOSED, row)
     this.connections.delete(node)
@@ -140,7 +125,7 @@ export class EarlyClient extends PollingClient {
     if (this.slept && this.slept.until > now) this.slept = undefined
     const callerWait = caller.turn()
     if (!callerWait) return false
-    const update = this.maybeUpdate()
+    const update = this.updater.maybeUpdate()
     for (const { sending, correlation } of this.outgoing) this.sent(sending, correlation)
     this.outgoing.length = 0
     const least = this.leastWait(callerWait, update)
@@ -172,7 +157,7 @@ export class EarlyClient extends PollingClient {
 
   // What is due is done, and then there is less to do; but for a client that found nobody and waits for nothing.
   protected override wouldSpin(): boolean {
-    return this.noNodeAvailableAt === this.engine.now && this.world.config.retryBackoff <= 0
+    return this.updater.noNodeAvailableAt === this.engine.now && this.world.config.retryBackoff <= 0
   }
 
   protected selectReturned(): void {
@@ -195,35 +180,14 @@ export class EarlyClient extends PollingClient {
     if (requests?.[0] !== answer.request) return
     const request = requests.shift()
     this.cause = answer.row
-    if (answer.request.api === 'METADATA') this.handleMetadata(answer)
+    if (answer.request.api === 'METADATA') this.updater.handleMetadata(answer)
     else if (request) this.completions.push(answered(request, answer))
-  }
-
-  private handleMetadata(answer: Answer): void {
-    this.fetchInProgress = false
-    if (answer.brokers.length === 0) {
-      if (this.behaviour.emptyAnswer === 'fails') this.fail(answer.row)
-      return
-    }
-    this.lastRefreshAt = this.clock
-    this.lastSuccessAt = this.clock
-    this.requested = false
-    this.order = this.shuffled(answer.brokers)
-    this.topic?.take(answer.leaders)
-    this.metadataRow = this.tellMetadata(
-      'updated',
-      rule.UPDATE_ARRIVED,
-      answer.row,
-      this.clock + this.world.config.metadataMaxAge,
-      this.order,
-    )
-    this.whenUpdated(this.metadataRow)
   }
 
   private handleDisconnections(): void {
     const why = this.behaviour.backoffFrom === 'disconnect' ? rule.DISCONNECT_SEEN : rule.BACKOFF_FROM_START
     for (const { node, row } of this.network.disconnected) this.processDisconnection(node, row, why)
-    if (this.network.disconnected.length > 0) this.request(rule.UPDATE_ON_DISCONNECT, this.cause)
+    if (this.network.disconnected.length > 0) this.updater.request(rule.UPDATE_ON_DISCONNECT, this.cause)
   }
 
   /** KIP-19: only the oldest request of a connection is looked at. */
@@ -238,7 +202,7 @@ export class EarlyClient extends PollingClient {
       const row = this.closeChannel(node, rule.REQUEST_TIMED_OUT, oldest?.row ?? this.cause, oldest?.sentRow ?? -1)
       this.processDisconnection(node, row, rule.RECONNECT_BACKOFF)
     }
-    if (late.length > 0) this.request(rule.UPDATE_ON_DISCONNECT, this.cause)
+    if (late.length > 0) this.updater.request(rule.UPDATE_ON_DISCONNECT, this.cause)
   }
 
   /** Draft of KIP-19: a request whose time is over ends alone, oldest first. Like all handlers of 0.8.2 it has the clock of poll's caller. */
@@ -259,9 +223,7 @@ export class EarlyClient extends PollingClient {
       this.completions.push({ request: request ?? NONE, node, outcome, row, rule: rule.REQUEST_EXPIRED })
       return
     }
-    this.fetchInProgress = false
-    this.requested = true
-    this.fail(row)
+    this.updater.handleExpiry(row)
   }
 
   /** What was in flight is cancelled, the newest first. */
@@ -271,7 +233,7 @@ export class EarlyClient extends PollingClient {
     const requests = this.inFlight.get(node) ?? []
     this.inFlight.delete(node)
     for (const { api, request } of requests.toReversed()) {
-      if (api === 'METADATA') this.fetchInProgress = false
+      if (api === 'METADATA') this.updater.fetchInProgress = false
       else this.completions.push({ request: request ?? NONE, node, outcome: 'disconnected', row: c.row })
     }
   }
@@ -284,7 +246,7 @@ export class EarlyClient extends PollingClient {
     return fresh
   }
 
-  private sendable(node: number): boolean {
+  sendable(node: number): boolean {
     return (
       this.connection(node).state === 'CONNECTED' &&
       (!this.behaviour.awaitsChannel || this.network.isChannelReady(node)) &&
@@ -293,7 +255,7 @@ export class EarlyClient extends PollingClient {
     )
   }
 
-  private send(
+  send(
     node: number,
     api: 'METADATA' | 'USER' | 'PRODUCE',
     request: number | undefined,
@@ -312,121 +274,21 @@ export class EarlyClient extends PollingClient {
 
   private sent(sending: Sending, correlation: number): void {
     const row = this.dispatch(sending, correlation)
-    if (sending.api === 'METADATA') this.fetchRow = row
+    if (sending.api === 'METADATA') this.updater.fetchRow = row
   }
 
-  private connect(c: EarlyConnection, why: number, cause: number, armedBy: number): void {
+  connect(c: EarlyConnection, why: number, cause: number, armedBy: number): void {
     this.happenTo(c, 'connecting', why, cause, armedBy)
     this.network.connect(c.node, 0, FOREVER, c.row)
   }
 
-  /** timeToNextUpdate, without a floor: what is due has 0 or less. */
-  private timeToNextUpdate(now: Instant): number {
-    const { metadataMaxAge, retryBackoff } = this.world.config
-    const since = this.behaviour.emptyAnswer === 'fails' ? this.lastSuccessAt : this.lastRefreshAt
-    const toExpire = this.requested ? 0 : Math.max(since + metadataMaxAge - now, 0)
-    return Math.max(toExpire, this.lastRefreshAt + retryBackoff - now)
-  }
-
-  private isUpdateDue(now: Instant): boolean {
-    return !this.fetchInProgress && this.timeToNextUpdate(now) === 0
-  }
-
-  /** What is due is done at once, and the select that follows does not wait: so one turn after the other connects elsewhere. */
-  private maybeUpdate(): Wait {
-    const { now } = this.engine
-    const toNext = this.timeToNextUpdate(now)
-    const toNode = remaining((this.noNodeAvailableAt + this.world.config.retryBackoff) as Instant, now)
-    const wait = Math.max(toNext, toNode, this.fetchInProgress ? INT_MAX : 0)
-    if (wait === 0) {
-      this.update(now)
-      return { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: this.metadataRow }
-    }
-    if (this.fetchInProgress) return { wait: ms(wait), rule: rule.WAIT_ANSWER, armedBy: this.fetchRow }
-    const why = toNode > toNext ? rule.WAIT_NO_NODE : this.isHeldByRetry(now, toNext) ? rule.WAIT_RETRY : rule.WAIT_AGE
-    return { wait: ms(wait), rule: why, armedBy: this.metadataRow }
-  }
-
-  /** The next update has to wait for the retry backoff, and not for the metadata to age. */
-  private isHeldByRetry(now: Instant, toNext: number): boolean {
-    return this.requested || toNext === this.lastRefreshAt + this.world.config.retryBackoff - now
-  }
-
-  private update(now: Instant): void {
-    const node = this.leastLoadedNode(now)
-    if (node !== undefined && this.sendable(node)) {
-      this.fetchInProgress = true
-      this.send(node, 'METADATA', undefined, rule.METADATA_SENT, this.tellChoice(node))
-    } else if (node !== undefined && connectable(this.connection(node), now, this.world.config.reconnectBackoff)) {
-      const c = this.connection(node)
-      this.connect(c, rule.CONNECT_METADATA, this.tellChoice(node), -1)
-    } else {
-      this.noNodeAvailableAt = now
-    }
-  }
-
   leastLoaded(): number | undefined {
-    return this.leastLoadedNode(this.engine.now)
+    return this.updater.leastLoadedNode(this.engine.now)
   }
 
-  /** One pass: an idle connected node wins at once, else the one with the fewest requests in flight that is not blacked out. */
-  private leastLoadedNode(now: Instant): number | undefined {
-    const { order } = this
-    const offset = this.behaviour.scanOffset === 'once' ? this.offset : this.drawOffset(order.length)
-    this.scanOffset = offset % Math.max(order.length, 1)
-    let found: number | undefined
-    let fewest = Number.POSITIVE_INFINITY
-    for (let i = 0; i < order.length; i++) {
-      const node = order[(offset + i) % order.length] as number
-      const c = this.connection(node)
-      const inFlight = this.inFlight.get(node)?.length ?? 0
-      if (inFlight === 0 && c.state === 'CONNECTED') return node
-      if (inFlight < fewest && !blackedOut(c, now, this.world.config.reconnectBackoff)) {
-        fewest = inFlight
-        found = node
-      }
-    }
-    return found
-  }
-
-  /** Held back by what the last select waited for, if that ran to its end. */
-  private tellChoice(node: number): number {
-    const { writer } = this.ledger
-    const why = this.behaviour.scanOffset === 'once' ? rule.CHOSEN_FROM_ONE_PLACE : rule.CHOSEN_FROM_ANYWHERE
-    const row = writer.row(
-      this.engine.now,
-      CLIENT_SUBJECT,
-      CHOSEN,
-      why,
-      this.metadataRow,
-      this.slept ? this.pollRow : -1,
-    )
-    writer.field(node)
-    writer.field(this.scanOffset)
-    return row
-  }
-
-  private drawOffset(bound: number): number {
-    return this.chance.draw(this.engine.now, word('offset'), 0, this.scans++, bound, below, 0)
-  }
-
-  /** Metadata.requestUpdate, told only where it was not requested already. */
-  private request(why: number, cause: number): void {
-    if (this.requested) return
-    this.requested = true
-    this.metadataRow = this.tellMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
-  }
-
-  private fail(cause: number): void {
-    if (this.lastRefreshAt === this.clock) return
-    this.lastRefreshAt = this.clock
-    this.metadataRow = this.tellMetadata(
-      'failed',
-      rule.UPDATE_FAILED,
-      cause,
-      this.clock + this.world.config.retryBackoff,
-      [],
-    )
+  /** The POLL row of the last select if it waited for its full timeout, otherwise -1. */
+  elapsedPollRow(): number {
+    return this.slept ? this.pollRow : -1
   }
 
   private happenTo(c: EarlyConnection, event: EarlyEvent, why: number, cause: number, armedBy = -1): void {
@@ -465,7 +327,6 @@ export class EarlyClient extends PollingClient {
   }
 
   metadataEnd(): MetadataEnd {
-    const { order, lastRefreshAt, lastSuccessAt, requested } = this
-    return { order, lastRefresh: lastRefreshAt, lastSuccess: lastSuccessAt, attempts: 0, equivalent: 0, requested }
+    return this.updater.metadataEnd()
   }
 }

@@ -12,6 +12,7 @@ import * as rule from '../../trace/rules.ts'
 import type { Answer } from '../network/channel.ts'
 import type { Loss } from '../network/selector.ts'
 import type { Ledger } from '../subjects.ts'
+import { ApiVersions } from './apiVersions.ts'
 import {
   type Connection,
   type ConnectionEvent,
@@ -41,20 +42,14 @@ type Disconnection = { readonly outcome: Outcome; readonly rejected: boolean }
 
 const LOST: Disconnection = { outcome: 'disconnected', rejected: false }
 
-/** Newest API_VERSIONS version of the client: newer than any that a scripted broker refuses. */
-const NEWEST_API_VERSIONS = 3
-
 export class Client extends PollingClient {
   readonly connections: Connections
   readonly updater: MetadataUpdater
 
-  /** Nodes that still have to be asked for their API versions, with the newest version to ask in. */
-  private readonly versionsToFetch = new JavaHashMap<number>()
-  /** API_VERSIONS version learned from a node. */
-  private readonly versions = new Map<number, number>()
+  private readonly apiVersions: ApiVersions = new ApiVersions(this)
   private readonly abortedSends: Completion[] = []
   /** Why the present rows happen. */
-  private cause = 0
+  cause = 0
 
   constructor(
     world: ClientWorld,
@@ -183,7 +178,7 @@ export class Client extends PollingClient {
     this.cancelInFlight(node, 'disconnected', row, undefined)
     const c = this.connection(node)
     if (c.state !== 'ABSENT') this.connections.happen(c, 'removed', rule.CALLER_CLOSED, row)
-    if (this.behaviour.closeForgetsVersions) this.versions.delete(node)
+    if (this.behaviour.closeForgetsVersions) this.apiVersions.forgetVersion(node)
   }
 
   /** How long a caller that waits for this node would poll, and why (pollDelayMs). */
@@ -204,7 +199,7 @@ export class Client extends PollingClient {
     if (this.thrown) return
     this.handleDisconnections()
     this.handleConnections()
-    this.handleInitiateApiVersionRequests()
+    this.apiVersions.handleInitiateApiVersionRequests()
     this.handleTimedOutConnections()
     if (this.thrown) return
     this.handleTimedOutRequests()
@@ -239,7 +234,7 @@ export class Client extends PollingClient {
       if (request !== answer.request) continue
       this.cause = answer.row
       this.throttle(answer, request)
-      if (request.api === 'API_VERSIONS') this.handleApiVersions(answer, request)
+      if (request.api === 'API_VERSIONS') this.apiVersions.handleApiVersions(answer, request)
       else if (request.api === 'METADATA') this.updater.handleAnswer(answer)
       else this.completions.push(answered(request, answer))
       if (this.thrown) return
@@ -252,16 +247,6 @@ export class Client extends PollingClient {
     const c = this.connection(answer.channel.node)
     c.throttledUntil = later(c.throttledUntil, plus(this.engine.now, answer.throttle))
     for (const other of this.inFlight.get(c.node) ?? []) other.throttle = ms(other.throttle + answer.throttle)
-  }
-
-  private handleApiVersions(answer: Answer, request: Request): void {
-    const { node } = answer.channel
-    if (answer.unsupported && request.version > 0) {
-      this.versionsToFetch.set(node, answer.newestVersion)
-      return
-    }
-    this.versions.set(node, Math.min(answer.newestVersion, NEWEST_API_VERSIONS))
-    this.happenTo(this.connection(node), 'ready', rule.NOW_READY, answer.row)
   }
 
   private handleDisconnections(): void {
@@ -280,32 +265,10 @@ export class Client extends PollingClient {
       const c = this.connection(channel.node)
       if (this.world.asksApiVersions) {
         this.happenTo(c, 'tcpUp', rule.TCP_UP, channel.row)
-        this.versionsToFetch.set(c.node, NEWEST_API_VERSIONS)
+        this.apiVersions.queueRequest(c.node)
       } else {
         this.happenTo(c, 'ready', rule.NOW_READY, channel.row)
       }
-    }
-  }
-
-  private handleInitiateApiVersionRequests(): void {
-    for (const node of this.versionsToFetch.keys()) {
-      if (!this.network.isChannelReady(node) || !canSendMore(this.inFlight.get(node), this.world.config.maxInFlight))
-        continue
-      const cause = this.network.channelTo(node)?.row ?? this.cause
-      const c = this.connection(node)
-      this.happenTo(c, 'versionsQueued', rule.API_VERSIONS_QUEUED, cause)
-      const newest = this.versionsToFetch.get(node) ?? NEWEST_API_VERSIONS
-      const version = Math.min(newest, this.versions.get(node) ?? newest)
-      this.send(
-        node,
-        'API_VERSIONS',
-        undefined,
-        this.world.config.requestTimeout,
-        rule.API_VERSIONS_QUEUED,
-        c.row,
-        version,
-      )
-      this.versionsToFetch.delete(node)
     }
   }
 
@@ -361,8 +324,8 @@ export class Client extends PollingClient {
   private processDisconnection(node: number, why: number, cause: number, how: Disconnection = LOST): void {
     const c = this.connection(node)
     this.happenTo(c, 'disconnected', why, cause)
-    this.versions.delete(node)
-    this.versionsToFetch.delete(node)
+    this.apiVersions.forgetVersion(node)
+    this.apiVersions.cancelRequest(node)
     if (how.rejected) {
       this.happenTo(c, 'authenticationFailed', rule.AUTHENTICATION, c.row)
       this.updater.handleRejection(c.row)
@@ -383,7 +346,7 @@ export class Client extends PollingClient {
   }
 
   /** Lets an event happen to a connection, and remembers its cause for what follows. */
-  private happenTo(c: Connection, event: ConnectionEvent, why: number, cause: number): void {
+  happenTo(c: Connection, event: ConnectionEvent, why: number, cause: number): void {
     this.cause = cause
     this.connections.happen(c, event, why, cause)
   }

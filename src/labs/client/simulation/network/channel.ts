@@ -1,9 +1,9 @@
 // A socket of the client, and what is on its way over it.
 
-import { type Instant, type Ms, NEVER } from '../../../../core/time.ts'
+import { type Instant, later, type Ms, ms, NEVER } from '../../../../core/time.ts'
 import type { DataTimer } from '../../../../kafka/kernel/dataSchedule.ts'
 import type { SynSchedule } from '../../../../kafka/kernel/types.ts'
-import type { Leaders } from '../../compile/clientWorld.ts'
+import type { Condition, Leaders } from '../../compile/clientWorld.ts'
 import type { Request } from '../client/inFlightRequests.ts'
 
 /** One socket of the client, as its selector, the wire and the exchange on it know it (KafkaChannel). */
@@ -100,3 +100,66 @@ export const freshStream = (half: Stream['half']): Stream => ({
   armed: 0,
   lastArrivalAt: 0 as Instant,
 })
+
+/** A socket that has not sent its first SYN yet. `row` is its CONNECT row. */
+export const freshChannel = (
+  id: number,
+  node: number,
+  host: number,
+  address: number,
+  startedAt: Instant,
+  attempt: SynSchedule,
+  row: number,
+): Channel => ({
+  id,
+  node,
+  host,
+  address,
+  startedAt,
+  attempt,
+  open: true,
+  closedHere: false,
+  tcpUp: false,
+  acceptedAt: NEVER,
+  establishedAt: NEVER,
+  roundTrip: ms(0),
+  ready: false,
+  silent: false,
+  silencedBy: -1,
+  forgotten: undefined,
+  cutBy: -1,
+  lastAnswerAt: startedAt,
+  heardAt: startedAt,
+  probes: 0,
+  probesAt: 0,
+  softError: -1,
+  softErrorAt: NEVER,
+  out: undefined,
+  back: undefined,
+  connectRow: row,
+  row,
+})
+
+export type Half = Stream['half']
+
+export function streamOf(channel: Channel, half: Half): Stream {
+  if (half === 'request') {
+    channel.out ??= freshStream('request')
+    return channel.out
+  }
+  channel.back ??= freshStream('answer')
+  return channel.back
+}
+
+/** The sender waits for an acknowledgement, and its timer runs. */
+export const isAwaited = ({ timer, waiting, acknowledgedAt }: Stream, now: Instant): boolean =>
+  timer !== undefined && (waiting.length > 0 || now < acknowledgedAt)
+
+/** Something is heard of the host at an instant. */
+export function hears(channel: Channel, at: Instant): void {
+  channel.heardAt = later(at, channel.heardAt)
+  channel.probes = 0
+}
+
+export const latencyOf = ({ latencyOut, latencyBack }: Condition, half: Half): Ms =>
+  half === 'request' ? latencyOut : latencyBack

@@ -27,8 +27,10 @@ import { apiWord } from '../calls/requestName.ts'
 import type { Request } from '../client/inFlightRequests.ts'
 import type { Ledger } from '../subjects.ts'
 import type { Answer, Channel } from './channel.ts'
+import { freshChannel } from './channel.ts'
 import { Exchange } from './exchange.ts'
 import { Hosts } from './hosts.ts'
+import { answered, fateOfSyn, ignored, lost, refused, retransmission } from './syn.ts'
 import { Unreachables } from './unreachable.ts'
 
 /** A connection that the selector reports gone. `row` tells of it. */
@@ -37,18 +39,7 @@ export type Loss = { readonly node: number; readonly rejected: boolean; readonly
 /** A request and the socket it goes by. */
 export type Written = { readonly channel: Channel; readonly request: Request }
 
-const lost = word('lost')
-const answered = word('answered')
-const refused = word('refused')
-const ignored = word('ignored')
 const ECONNRESET = word('ECONNRESET')
-
-/** What becomes of a SYN that arrives. */
-const outcomes: { readonly [listener in Condition['listener']]: number } = {
-  accepts: answered,
-  refuses: refused,
-  ignores: ignored,
-}
 
 export class Network {
   /** What the select that returned last reports, in order. */
@@ -119,35 +110,7 @@ export class Network {
     ledger.writer.field(address)
     ledger.writer.field(setupTimeout)
     ledger.writer.field(plus(startedAt, attempt.givesUpAfter))
-    const channel: Channel = {
-      id: this.channels.length,
-      node,
-      host: this.hosts.of(node),
-      address,
-      startedAt,
-      attempt,
-      open: true,
-      closedHere: false,
-      tcpUp: false,
-      acceptedAt: NEVER,
-      establishedAt: NEVER,
-      roundTrip: ms(0),
-      ready: false,
-      silent: false,
-      silencedBy: -1,
-      forgotten: undefined,
-      cutBy: -1,
-      lastAnswerAt: startedAt,
-      heardAt: startedAt,
-      probes: 0,
-      probesAt: 0,
-      softError: -1,
-      softErrorAt: NEVER,
-      out: undefined,
-      back: undefined,
-      connectRow: row,
-      row,
-    }
+    const channel = freshChannel(this.channels.length, node, this.hosts.of(node), address, startedAt, attempt, row)
     this.channels.push(channel)
     this.byNode.set(node, channel)
     this.syn(channel, 0)
@@ -301,7 +264,7 @@ export class Network {
     const { engine, hosts, ledger, world } = this
     const { syns, givesUpAfter } = channel.attempt
     const leaving = hosts.at(channel, engine.now)
-    const { fate, fault, outcomeAt } = this.fateOfSyn(channel, leaving)
+    const { fate, fault, outcomeAt } = fateOfSyn(channel, leaving, engine.now, world, hosts, this.unreachables)
     const next = syns[nth + 1]
     const nextAt = next === undefined ? NEVER : plus(channel.startedAt, next)
     const why = fate === lost ? rule.SYN_LOST : fate === ignored ? rule.SYN_IGNORED : retransmission(syns, nth)
@@ -318,31 +281,6 @@ export class Network {
     // An answer that is slower than the timer does not stop it.
     if (timerAt < (world.scripted && fate !== lost ? START : outcomeAt))
       engine.schedule(timerAt, WIRE, timer, channel.id, nth + 1, channel.row)
-  }
-
-  /** What becomes of a SYN, by which fault, and when the client hears of it; NEVER: it does not. */
-  private fateOfSyn(channel: Channel, leaving: Condition): { fate: number; fault: number; outcomeAt: Instant } {
-    const { engine, hosts, world } = this
-    const { now } = engine
-    const lostBy = (fault: number) => ({ fate: lost, fault, outcomeAt: NEVER })
-    const lostAlone = hosts.loses(channel, 'SYN')
-    if (!leaving.reaches) return lostBy(leaving.by.out)
-    const arrivesAt = plus(now, leaving.latencyOut)
-    const arriving = hosts.at(channel, arrivesAt)
-    if (!arriving.reaches) return lostBy(arriving.by.out)
-    if (lostAlone >= 0) return lostBy(lostAlone)
-    this.unreachables.confirm(channel)
-    const fate = outcomes[arriving.listener]
-    if (fate === ignored) return { fate, fault: arriving.by.listener, outcomeAt: NEVER }
-    const backAt = plus(arrivesAt, arriving.latencyBack)
-    const outcomeAt = world.scripted ? plus(now, arriving.connect) : backAt
-    const back = hosts.at(channel, backAt)
-    if (!arriving.returns || !back.returns) return lostBy(arriving.returns ? back.by.back : arriving.by.back)
-    if (fate === refused) return { fate, fault: arriving.by.listener, outcomeAt }
-    const ackLost = hosts.loses(channel, 'SYN-ACK')
-    if (ackLost >= 0) return lostBy(ackLost)
-    if (channel.acceptedAt === NEVER) channel.acceptedAt = arrivesAt
-    return { fate, fault: -1, outcomeAt }
   }
 
   /** A SYN sets out to where nobody is. Linux takes each error as final while it opens a connection (tcp_v4_err). */
@@ -419,11 +357,4 @@ export class Network {
     channel.row = this.ledger.writer.row(this.engine.now, this.ledger.connection(channel.node), kind, why, cause, -1)
     return channel.row
   }
-}
-
-/** Which rule sends the n-th SYN: the first wait again is the linear phase, the first wait itself or a longer one is plain doubling. */
-function retransmission(syns: readonly Ms[], nth: number): number {
-  if (nth === 0) return rule.SYN_SENT
-  const wait = (n: number): number => (syns[n] ?? 0) - (syns[n - 1] ?? 0)
-  return nth > 1 && wait(nth) === wait(1) ? rule.SYN_RETRANSMITTED : rule.SYN_DOUBLED
 }

@@ -17,11 +17,9 @@ import * as rule from '../../trace/rules.ts'
 import { apiWord } from '../calls/requestName.ts'
 import type { Ledger } from '../subjects.ts'
 import type { Answer, Channel, Stream } from './channel.ts'
-import { freshStream } from './channel.ts'
+import { type Half, hears, isAwaited, latencyOf, streamOf } from './channel.ts'
 import type { Hosts } from './hosts.ts'
 import type { Unreachables } from './unreachable.ts'
-
-type Half = Stream['half']
 
 const halfWords: { readonly [half in Half]: number } = { request: word('request'), answer: word('answer') }
 const lost = word('lost')
@@ -363,25 +361,3 @@ export class Transport {
     return row
   }
 }
-
-function streamOf(channel: Channel, half: Half): Stream {
-  if (half === 'request') {
-    channel.out ??= freshStream('request')
-    return channel.out
-  }
-  channel.back ??= freshStream('answer')
-  return channel.back
-}
-
-/** The sender waits for an acknowledgement, and its timer runs. */
-const isAwaited = ({ timer, waiting, acknowledgedAt }: Stream, now: Instant): boolean =>
-  timer !== undefined && (waiting.length > 0 || now < acknowledgedAt)
-
-/** Something is heard of the host at an instant. */
-function hears(channel: Channel, at: Instant): void {
-  channel.heardAt = later(at, channel.heardAt)
-  channel.probes = 0
-}
-
-const latencyOf = ({ latencyOut, latencyBack }: Condition, half: Half): Ms =>
-  half === 'request' ? latencyOut : latencyBack

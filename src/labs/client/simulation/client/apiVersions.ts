@@ -1,0 +1,77 @@
+// Models      the API_VERSIONS exchange that makes a new connection ready.
+// Kafka       clients/NetworkClient.handleInitiateApiVersionRequests and handleApiVersionsResponse.
+
+import { JavaHashMap } from '../../../../core/javaHashMap.ts'
+import type { Ms } from '../../../../core/time.ts'
+import * as rule from '../../trace/rules.ts'
+import type { Answer } from '../network/channel.ts'
+import type { Connection, ConnectionEvent } from './connection.ts'
+import { type Api, canSendMore, type Request } from './inFlightRequests.ts'
+import type { PollingClient } from './pollingClient.ts'
+
+/** Newest API_VERSIONS version of the client: newer than any that a scripted broker refuses. */
+const NEWEST_API_VERSIONS = 3
+
+/** What the exchange needs from its network client. */
+interface NegotiatingClient extends PollingClient {
+  readonly cause: number
+  connection(node: number): Connection
+  happenTo(c: Connection, event: ConnectionEvent, why: number, cause: number): void
+  send(node: number, api: Api, request: undefined, timeout: Ms, why: number, cause: number, version: number): number
+}
+
+export class ApiVersions {
+  /** Nodes that still have to be asked for their API versions, with the newest version to ask in. */
+  private readonly versionsToFetch = new JavaHashMap<number>()
+  /** API_VERSIONS version learned from a node. */
+  private readonly versions = new Map<number, number>()
+
+  constructor(private readonly client: NegotiatingClient) {}
+
+  queueRequest(node: number): void {
+    this.versionsToFetch.set(node, NEWEST_API_VERSIONS)
+  }
+
+  cancelRequest(node: number): void {
+    this.versionsToFetch.delete(node)
+  }
+
+  forgetVersion(node: number): void {
+    this.versions.delete(node)
+  }
+
+  handleInitiateApiVersionRequests(): void {
+    for (const node of this.versionsToFetch.keys()) {
+      if (
+        !this.client.network.isChannelReady(node) ||
+        !canSendMore(this.client.inFlight.get(node), this.client.world.config.maxInFlight)
+      )
+        continue
+      const cause = this.client.network.channelTo(node)?.row ?? this.client.cause
+      const c = this.client.connection(node)
+      this.client.happenTo(c, 'versionsQueued', rule.API_VERSIONS_QUEUED, cause)
+      const newest = this.versionsToFetch.get(node) ?? NEWEST_API_VERSIONS
+      const version = Math.min(newest, this.versions.get(node) ?? newest)
+      this.client.send(
+        node,
+        'API_VERSIONS',
+        undefined,
+        this.client.world.config.requestTimeout,
+        rule.API_VERSIONS_QUEUED,
+        c.row,
+        version,
+      )
+      this.versionsToFetch.delete(node)
+    }
+  }
+
+  handleApiVersions(answer: Answer, request: Request): void {
+    const { node } = answer.channel
+    if (answer.unsupported && request.version > 0) {
+      this.versionsToFetch.set(node, answer.newestVersion)
+      return
+    }
+    this.versions.set(node, Math.min(answer.newestVersion, NEWEST_API_VERSIONS))
+    this.client.happenTo(this.client.connection(node), 'ready', rule.NOW_READY, answer.row)
+  }
+}

@@ -1,0 +1,58 @@
+// The outcome of one SYN (lost, ignored, refused or accepted), and the kernel rule that sends it.
+
+import { type Instant, type Ms, NEVER, plus } from '../../../../core/time.ts'
+import { word } from '../../../../core/trace/words.ts'
+import type { ClientWorld, Condition } from '../../compile/clientWorld.ts'
+import * as rule from '../../trace/rules.ts'
+import type { Channel } from './channel.ts'
+import type { Hosts } from './hosts.ts'
+import type { Unreachables } from './unreachable.ts'
+
+export const lost = word('lost')
+export const answered = word('answered')
+export const refused = word('refused')
+export const ignored = word('ignored')
+
+/** What becomes of a SYN that arrives. */
+const outcomes: { readonly [listener in Condition['listener']]: number } = {
+  accepts: answered,
+  refuses: refused,
+  ignores: ignored,
+}
+
+/** What becomes of a SYN, by which fault, and when the client hears of it; NEVER: it does not. */
+export function fateOfSyn(
+  channel: Channel,
+  leaving: Condition,
+  now: Instant,
+  world: ClientWorld,
+  hosts: Hosts,
+  unreachables: Unreachables,
+): { fate: number; fault: number; outcomeAt: Instant } {
+  const lostBy = (fault: number) => ({ fate: lost, fault, outcomeAt: NEVER })
+  const lostAlone = hosts.loses(channel, 'SYN')
+  if (!leaving.reaches) return lostBy(leaving.by.out)
+  const arrivesAt = plus(now, leaving.latencyOut)
+  const arriving = hosts.at(channel, arrivesAt)
+  if (!arriving.reaches) return lostBy(arriving.by.out)
+  if (lostAlone >= 0) return lostBy(lostAlone)
+  unreachables.confirm(channel)
+  const fate = outcomes[arriving.listener]
+  if (fate === ignored) return { fate, fault: arriving.by.listener, outcomeAt: NEVER }
+  const backAt = plus(arrivesAt, arriving.latencyBack)
+  const outcomeAt = world.scripted ? plus(now, arriving.connect) : backAt
+  const back = hosts.at(channel, backAt)
+  if (!arriving.returns || !back.returns) return lostBy(arriving.returns ? back.by.back : arriving.by.back)
+  if (fate === refused) return { fate, fault: arriving.by.listener, outcomeAt }
+  const ackLost = hosts.loses(channel, 'SYN-ACK')
+  if (ackLost >= 0) return lostBy(ackLost)
+  if (channel.acceptedAt === NEVER) channel.acceptedAt = arrivesAt
+  return { fate, fault: -1, outcomeAt }
+}
+
+/** Which rule sends the n-th SYN: the first wait again is the linear phase, the first wait itself or a longer one is plain doubling. */
+export function retransmission(syns: readonly Ms[], nth: number): number {
+  if (nth === 0) return rule.SYN_SENT
+  const wait = (n: number): number => (syns[n] ?? 0) - (syns[n - 1] ?? 0)
+  return nth > 1 && wait(nth) === wait(1) ? rule.SYN_RETRANSMITTED : rule.SYN_DOUBLED
+}
