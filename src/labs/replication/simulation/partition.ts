@@ -2,92 +2,22 @@
 // Kafka       cluster/Partition.scala, server/ReplicaManager, ReplicaFetcherThread; the controller's PartitionLeaderSelector, Election, PartitionChangeBuilder.
 // Leaves out  time, batches, retries, leaders that do not know they were deposed, controlled shutdown, followers caught up outside the ISR in the high watermark.
 
-import type { ReplicationBehaviour } from '../behavior/behavior.ts'
-import { knobsOf, type PartitionQuestion, partitionLimits } from '../scenario/partitionWorld.ts'
 import * as step from '../scenario/schedule.ts'
-import { EVERYBODY, has, joined, keptIn, listOf, NOBODY, sizeOf } from './brokerSet.ts'
+import { EVERYBODY, has, joined, keptIn, NOBODY, sizeOf } from './brokerSet.ts'
 import { appended, commonPrefix, continued, cutTo, endOf, idAt, idsOf } from './log.ts'
+import { PartitionRules } from './partitionRules.ts'
 import { epochOfRecord, forgetCutRecords, isLed, isRepaired, State } from './state.ts'
 import { keptEnd, keptWatermark } from './steps.ts'
 
 export type Step = step.Step
 
-/** No replica.lag.max.messages: no follower is ever so far behind. */
-export const NEVER_BEHIND = 1 << 29
 const UNKNOWN = -1
-const REPLICAS = 3
 
 /** The rules of one question, applied to a state in place. It holds no state of its own but the choice of the election under way. */
-export class Partition {
-  readonly knobs: ReplicationBehaviour
-  readonly acks: number
-  readonly minIsr: number
-  readonly unclean: boolean
-  readonly lagMax: number
-  /** Assignment order as a list (broker.ts). */
-  readonly order: number
-  readonly anyOrder: boolean
-  readonly records: number
-  readonly crashes: number
-  readonly downAtOnce: number
-  readonly restarts: boolean
-  readonly slowDrops: number
-  readonly moves: number
-  readonly losesLog: boolean
-  readonly repairs: boolean
-  readonly slowNeedsLag: boolean
+export class Partition extends PartitionRules {
   /** How many candidates the last step's elections had to choose from: 0 none held, 1 where the order decides. */
   candidates = 0
   private choice = 0
-  private readonly positionFirst: boolean
-  private readonly bySeniority: boolean
-  private readonly cutsToWatermark: boolean
-  private readonly asksOnce: boolean
-  private readonly comparesLogs: boolean
-  private readonly joinsAfterEpochStart: boolean
-  private readonly keepsLast: boolean
-  private readonly watermarkNeedsMinIsr: boolean
-  private readonly hasElr: boolean
-  private readonly forgetsPositions: boolean
-  private readonly cutsWithoutLeader: boolean
-
-  /** `tracksSeen`: whether states tell which records were ever visible to consumers. */
-  constructor(
-    readonly question: PartitionQuestion,
-    private readonly tracksSeen: boolean,
-  ) {
-    const { config, bounds, order } = question
-    const knobs = knobsOf(question)
-    this.knobs = knobs
-    this.acks = config.acks
-    const minIsr = config['min.insync.replicas']
-    // Since KAFKA-15583 (Partition.effectiveMinIsr) no more count than there are replicas; before, nothing is ever enough.
-    this.minIsr = knobs.watermarkNeedsMinIsr ? Math.min(minIsr, REPLICAS) : minIsr
-    this.unclean = config['unclean.leader.election.enable']
-    this.lagMax = Math.min(config['replica.lag.max.messages'] ?? NEVER_BEHIND, NEVER_BEHIND)
-    this.anyOrder = order === 'any'
-    this.order = listOf([...(order === 'any' ? 'ABC' : order)].map(step.brokerNamed))
-    this.records = Math.min(bounds.records, partitionLimits.records)
-    this.crashes = bounds.crashes
-    this.downAtOnce = bounds.downAtOnce
-    this.restarts = bounds.restarts
-    this.slowDrops = bounds.slowDrops
-    this.moves = bounds.preferredMoves
-    this.losesLog = bounds.crashMayLoseLog
-    this.repairs = bounds.repairBeforeNextCrash
-    this.slowNeedsLag = knobs.slowDropNeedsLag
-    this.positionFirst = knobs.fetch === 'position first'
-    this.bySeniority = knobs.electionOrder === 'ISR'
-    this.cutsToWatermark = knobs.truncation === 'high watermark'
-    this.asksOnce = knobs.truncation === 'one epoch round'
-    this.comparesLogs = knobs.truncation === 'common prefix'
-    this.joinsAfterEpochStart = knobs.join === 'high watermark and epoch start'
-    this.keepsLast = knobs.lastInSync === 'stays' || (knobs.lastInSync === 'stays unless unclean' && !this.unclean)
-    this.watermarkNeedsMinIsr = knobs.watermarkNeedsMinIsr
-    this.hasElr = knobs.eligibleLeaders
-    this.forgetsPositions = knobs.shrinkForgetsPositions
-    this.cutsWithoutLeader = knobs.cutsWithoutLeader
-  }
 
   /** A leads, whatever the order; all are in sync with empty logs, and both followers have fetched once. */
   start(): State {
