@@ -6,11 +6,12 @@ import { counted, listed } from '../../../core/text/words.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import { armedByOf, atOf, fieldOf, kindOf, restOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { limitReached, subjectAt, wordAt } from '../../../results/names.ts'
+import { limitReached, wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { callBlocks, callEnds, callTellers, callWaits, isOfCall } from './callSentences.ts'
+import { fault, healed } from './faultSentences.ts'
 import { nodeName, peerOf } from './peers.ts'
 import { carried, producedOf, producerAsks, recordTellers, senderWaits } from './recordSentences.ts'
 
@@ -21,65 +22,6 @@ export const sentence = (trace: Trace, row: number): string => tellers.get(kindO
 
 /** The rule of a row is this one. */
 const by = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]
-
-const faults: { readonly [what in Word]?: string } = {
-  'black hole': 'becomes a black hole: every packet to it and from it is lost',
-  refuse: 'closes its port: it answers every SYN with RST',
-  stop: 'stops: its open connections are reset, and it answers every SYN with RST',
-  pause: 'pauses: its kernel still accepts connections, and nothing is answered',
-  mute: 'falls mute: it accepts connections and requests, and answers nothing',
-  stall: 'stalls: TCP comes up, and TLS or SASL never ends',
-  'cut link': 'loses its link: packets on it are lost',
-  unreachable: 'becomes unreachable: an attempt fails by an ICMP error, or for want of an answer to ARP',
-  'backlog full': 'has a full backlog: its kernel ignores every SYN',
-  'slow link': 'gets a slow link: packets on it take longer',
-  'lose message': 'is about to lose one message on its link',
-  'forget connections': 'has its open connections forgotten: what is sent on them is reset, or lost',
-  'take over': 'takes over as the leader',
-  'no leader': 'gives its partitions up: they have no leader',
-  'answer error': 'answers every PRODUCE with an error',
-}
-
-function fault(trace: Trace, row: number): string {
-  const what = wordAt(trace, row, 1)
-  const until = fieldOf(trace, row, 2)
-  const does = what === 'mute' ? `${faults.mute}${stillAnswered(trace, row)}` : (faults[what] ?? what)
-  const ends = Number.isFinite(until) && until > atOf(trace, row) ? `, until ${exact(until)}` : ''
-  return `${peerOf(trace, row)} ${does}${ends}.`
-}
-
-/** What a broker that is mute answers all the same, as far as it was asked: it may be stuck in one place only. */
-function stillAnswered(trace: Trace, fault: number): string {
-  const { host } = subjectAt(trace, fault)
-  const answered = new Set<Word>()
-  const until = fieldOf(trace, fault, 2)
-  for (let row = fault + 1; row < trace.rows && atOf(trace, row) < until; row++) {
-    if (kindOf(trace, row) !== kind.REACHED || subjectAt(trace, row).host !== host) continue
-    if (wordAt(trace, row, 2) === 'answers') answered.add(wordAt(trace, row, 0))
-  }
-  return answered.size > 0 ? ` but ${listed([...answered])}` : ''
-}
-
-const ends: { readonly [what in Word]?: string } = {
-  'black hole': 'packets get through',
-  refuse: 'its port is open',
-  stop: 'it runs',
-  pause: 'it goes on',
-  mute: 'it answers',
-  stall: 'it ends its handshakes',
-  'cut link': 'its link is back',
-  unreachable: 'it can be reached',
-  'backlog full': 'there is room in its backlog',
-  'slow link': 'its link is as fast as before',
-  'lose message': 'messages get through',
-  'no leader': 'its partitions have a leader again',
-  'answer error': 'it answers PRODUCE without an error',
-}
-
-function healed(trace: Trace, row: number): string {
-  const what = wordAt(trace, row, 1)
-  return `${peerOf(trace, row)} is well again: ${ends[what] ?? `${what} ends`}.`
-}
 
 const calls: { readonly [what in Word]?: (node: string) => string } = {
   ready: (node) => `The caller asks whether ${node} is ready.`,
