@@ -5,21 +5,12 @@ import { labOf } from '../../labs/lab.ts'
 import { Badge } from '../controls/Badge.tsx'
 import { Fold } from '../controls/Fold.tsx'
 import { differingRows, useComparisons } from '../results/differences.ts'
-import { OnlyDifferences, SwitchDifferences } from '../results/FirstDifference.tsx'
+import { OnlyDifferences } from '../results/FirstDifference.tsx'
 import { type Place, type Run, setLab, useLab } from '../state/state.ts'
 import { select, selectedIn } from '../state/view.ts'
 import { instantExactly, isByStep } from '../timeline/instantText.ts'
-import {
-  type Events,
-  eventsOf,
-  type Filter,
-  lineAt,
-  lineOf,
-  linesWith,
-  noFilter,
-  onlyLines,
-  subjectNames,
-} from './eventList.ts'
+import { type Events, eventsOf, type Filter, lineAt, lineOf, linesWith, noFilter, onlyLines } from './eventList.ts'
+import { Filters } from './Filters.tsx'
 import { ListSearch } from './Search.tsx'
 
 /** The same run as sentences: searched, filtered, with the picture's own cursor. */
@@ -161,79 +152,6 @@ function Hidden({ count, onShow }: { readonly count: number; readonly onShow: ()
 function goTo(run: Run, events: Events, line: number): void {
   const { variant, row } = lineOf(run, events, line)
   select(variant, row)
-}
-
-type FiltersProps = {
-  readonly run: Run
-  readonly filter: Filter
-  readonly onFilter: (filter: Filter) => void
-  readonly onMarked: (limited: boolean) => void
-}
-
-function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
-  const names = useMemo(() => subjectNames(run), [run])
-  const marked = useLab((state) => state.brush !== undefined)
-  const limited = filter.within !== undefined
-  const active = filter.topic !== 'events' || filter.subject !== undefined || filter.variant !== undefined || limited
-  return (
-    <fieldset className={active ? 'filters active' : 'filters'}>
-      <legend className="unseen">Filter the list</legend>
-      <select
-        aria-label="What it is about"
-        value={filter.topic}
-        onChange={(event) => onFilter({ ...filter, topic: event.target.value })}
-      >
-        {labOf(run.scenario).events.topics.map((topic) => (
-          <option key={topic}>{topic}</option>
-        ))}
-      </select>
-      <select
-        aria-label="Who it is about"
-        value={filter.subject ?? ''}
-        onChange={(event) => onFilter({ ...filter, subject: event.target.value || undefined })}
-      >
-        <option value="">everyone</option>
-        {names.map((name) => (
-          <option key={name}>{name}</option>
-        ))}
-      </select>
-      {run.answers.length > 1 && (
-        <select
-          aria-label="Which variant"
-          value={filter.variant ?? ''}
-          onChange={(event) =>
-            onFilter({ ...filter, variant: event.target.value === '' ? undefined : Number(event.target.value) })
-          }
-        >
-          <option value="">all variants</option>
-          {run.scenario.variants.map((variant, index) => (
-            <option key={index} value={index}>
-              {variant.name}
-            </option>
-          ))}
-        </select>
-      )}
-      {run.answers.length > 1 && <SwitchDifferences />}
-      {marked && (
-        <label className="only-marked">
-          <input type="checkbox" checked={limited} onChange={(event) => onMarked(event.target.checked)} />
-          only in the marked stretch
-        </label>
-      )}
-      {active && (
-        <button
-          type="button"
-          className="link"
-          onClick={() => {
-            onFilter(noFilter)
-            onMarked(false)
-          }}
-        >
-          clear
-        </button>
-      )}
-    </fieldset>
-  )
 }
 
 /** How much larger than usual the reader's letters are. */

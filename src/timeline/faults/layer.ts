@@ -3,16 +3,16 @@
 
 import type { LaneGroup } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
-import { rounded, stepAt } from '../axis/snap.ts'
+import { rounded } from '../axis/snap.ts'
 import type { Grip, Point } from '../gestures.ts'
 import type { Layout } from '../layout.ts'
 import type { Spot } from '../marks/nearMarks.ts'
 import type { Layer, Under } from '../overlay/layer.ts'
 import type { FaultDoing } from './actions.ts'
 import { elementOf, FaultBand, HINT, type PictureFault } from './band.ts'
+import { FaultCommands, KEYS } from './commands.ts'
 import { FaultDrag } from './drag.ts'
 import { FaultAim, type Held, type Place } from './hit.ts'
-import { edgeOf, type Part, reshaped } from './shape.ts'
 import { FaultTools } from './toolbar.ts'
 
 /** Pixels of a fault that is put down without drawing it. */
@@ -21,10 +21,6 @@ const LENGTH = 80
 const LONG_PRESS = 500
 /** A finger that moved more does not rest. */
 const REST = 8
-
-const KEYS =
-  'Left and right arrow move it, with shift its end, with alt its start. Up and down go to another fault. ' +
-  'Space switches it, Delete removes it, control D copies it, Enter shows its parts.'
 
 export class FaultLayer implements Layer {
   private readonly under: Under
@@ -35,6 +31,7 @@ export class FaultLayer implements Layer {
   private readonly tools: FaultTools
   private readonly aim: FaultAim
   private readonly drag: FaultDrag
+  private readonly commands: FaultCommands
   private faults: readonly PictureFault[] = []
   private bands: FaultBand[] = []
   private builtFor: readonly LaneGroup[] = []
@@ -51,12 +48,18 @@ export class FaultLayer implements Layer {
   constructor(under: Under, doing: FaultDoing) {
     this.under = under
     this.doing = doing
+    this.commands = new FaultCommands(under, doing, {
+      nextGesture: () => this.nextGesture(),
+      choose: (fault, group) => this.choose(fault, group),
+      say: (words) => this.say(words),
+      wordsOf: (fault) => this.wordsOf(fault),
+    })
     this.tools = new FaultTools(doing.kinds, {
       become: (kind) => this.withChosen(({ of }) => doing.become(of.fault, kind)),
-      turn: () => this.withChosen((band) => this.turn(band)),
-      copy: () => this.withChosen((band) => this.copy(band)),
+      turn: () => this.withChosen((band) => this.commands.turn(band)),
+      copy: () => this.withChosen((band) => this.commands.copy(band)),
       open: () => this.withChosen(({ of }) => doing.open(of.fault)),
-      remove: () => this.withChosen((band) => this.remove(band)),
+      remove: () => this.withChosen((band) => this.commands.remove(band)),
       leave: () => this.withChosen(({ hold }) => hold.focus()),
     })
     this.status.setAttribute('role', 'status')
@@ -290,68 +293,11 @@ export class FaultLayer implements Layer {
 
   private keyed(event: KeyboardEvent): void {
     const band = this.bandOf(event.target)
-    const act = band && this.actOf(event, band)
+    const act = band && this.commands.actOf(event, band, this.bands)
     if (!act) return
     event.preventDefault()
     event.stopPropagation()
     act()
-  }
-
-  private actOf(event: KeyboardEvent, band: FaultBand): (() => void) | undefined {
-    const { key } = event
-    const { doing } = this
-    if (event.ctrlKey || event.metaKey) return key.toLowerCase() === 'd' ? () => this.copy(band) : undefined
-    const direction = key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : undefined
-    if (direction) return () => this.nudge(band, event.shiftKey ? 'end' : event.altKey ? 'start' : 'whole', direction)
-    if (event.altKey) return undefined
-    const index = this.bands.indexOf(band)
-    const goTo = (next: number) => () => this.bands[next]?.hold.focus()
-    const acts: { readonly [key: string]: (() => void) | undefined } = {
-      ArrowDown: goTo(Math.min(index + 1, this.bands.length - 1)),
-      ArrowUp: goTo(Math.max(index - 1, 0)),
-      Home: goTo(0),
-      End: goTo(this.bands.length - 1),
-      Delete: () => this.remove(band),
-      Backspace: () => this.remove(band),
-      Enter: () => doing.open(band.of.fault),
-      ' ': () => this.turn(band),
-      Escape: () => this.leaveBands(),
-    }
-    return Object.hasOwn(acts, key) ? acts[key] : undefined
-  }
-
-  private nudge(band: FaultBand, part: Part, direction: 1 | -1): void {
-    const { of } = band
-    if (part === 'end' && !of.lasts) return
-    const axis = this.under.axis()
-    const { until: end } = axis.stretch
-    const edge = edgeOf(of, part, end)
-    const step = stepAt(axis, edge)
-    // From an odd instant to the round one before or after it, then step by step.
-    const to = direction > 0 ? (Math.floor(edge / step) + 1) * step : (Math.ceil(edge / step) - 1) * step
-    this.doing.shape(of.fault, reshaped(of, part, to, end), `fault ${of.fault} ${part}`)
-    if (!band.extent(axis)) this.doing.bring(to)
-    this.say(this.wordsOf(of.fault))
-  }
-
-  private copy({ of, group }: FaultBand): void {
-    const fault = this.doing.copy(of.fault, undefined, this.nextGesture())
-    this.doing.settle()
-    if (fault === undefined) return this.say('there is no room for another fault')
-    this.choose(fault, group)
-    this.say(`copied: ${this.wordsOf(fault)}`)
-  }
-
-  private remove({ of }: FaultBand): void {
-    const { words } = of
-    this.doing.remove(of.fault)
-    this.say(`removed: ${words}`)
-  }
-
-  private turn({ of }: FaultBand): void {
-    const on = of.on.some(Boolean)
-    this.doing.turn(of.fault, !on)
-    this.say(`${on ? 'switched off' : 'switched on'}: ${of.words}`)
   }
 
   /** What would be dragged is shown before it is. */

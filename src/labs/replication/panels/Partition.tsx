@@ -1,4 +1,5 @@
 import './partition.css'
+import './logs.css'
 import {
   type CSSProperties,
   Fragment,

@@ -1,0 +1,84 @@
+// Commands on the selected fault (move, copy, remove, switch on or off) and their keyboard shortcuts.
+
+import { stepAt } from '../axis/snap.ts'
+import type { Under } from '../overlay/layer.ts'
+import type { FaultDoing } from './actions.ts'
+import type { FaultBand } from './band.ts'
+import { edgeOf, type Part, reshaped } from './shape.ts'
+
+export const KEYS =
+  'Left and right arrow move it, with shift its end, with alt its start. Up and down go to another fault. ' +
+  'Space switches it, Delete removes it, control D copies it, Enter shows its parts.'
+
+/** What the commands need from the fault layer. */
+type CommandLayer = {
+  nextGesture(): string
+  choose(fault: number, group: number): void
+  say(words: string): void
+  wordsOf(fault: number): string
+}
+
+export class FaultCommands {
+  constructor(
+    private readonly under: Under,
+    private readonly doing: FaultDoing,
+    private readonly layer: CommandLayer,
+  ) {}
+
+  actOf(event: KeyboardEvent, band: FaultBand, bands: readonly FaultBand[]): (() => void) | undefined {
+    const { key } = event
+    const { doing } = this
+    if (event.ctrlKey || event.metaKey) return key.toLowerCase() === 'd' ? () => this.copy(band) : undefined
+    const direction = key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : undefined
+    if (direction) return () => this.nudge(band, event.shiftKey ? 'end' : event.altKey ? 'start' : 'whole', direction)
+    if (event.altKey) return undefined
+    const index = bands.indexOf(band)
+    const goTo = (next: number) => () => bands[next]?.hold.focus()
+    const acts: { readonly [key: string]: (() => void) | undefined } = {
+      ArrowDown: goTo(Math.min(index + 1, bands.length - 1)),
+      ArrowUp: goTo(Math.max(index - 1, 0)),
+      Home: goTo(0),
+      End: goTo(bands.length - 1),
+      Delete: () => this.remove(band),
+      Backspace: () => this.remove(band),
+      Enter: () => doing.open(band.of.fault),
+      ' ': () => this.turn(band),
+      Escape: () => this.under.toPlayhead(),
+    }
+    return Object.hasOwn(acts, key) ? acts[key] : undefined
+  }
+
+  private nudge(band: FaultBand, part: Part, direction: 1 | -1): void {
+    const { of } = band
+    if (part === 'end' && !of.lasts) return
+    const axis = this.under.axis()
+    const { until: end } = axis.stretch
+    const edge = edgeOf(of, part, end)
+    const step = stepAt(axis, edge)
+    // From an odd instant to the round one before or after it, then step by step.
+    const to = direction > 0 ? (Math.floor(edge / step) + 1) * step : (Math.ceil(edge / step) - 1) * step
+    this.doing.shape(of.fault, reshaped(of, part, to, end), `fault ${of.fault} ${part}`)
+    if (!band.extent(axis)) this.doing.bring(to)
+    this.layer.say(this.layer.wordsOf(of.fault))
+  }
+
+  copy({ of, group }: FaultBand): void {
+    const fault = this.doing.copy(of.fault, undefined, this.layer.nextGesture())
+    this.doing.settle()
+    if (fault === undefined) return this.layer.say('there is no room for another fault')
+    this.layer.choose(fault, group)
+    this.layer.say(`copied: ${this.layer.wordsOf(fault)}`)
+  }
+
+  remove({ of }: FaultBand): void {
+    const { words } = of
+    this.doing.remove(of.fault)
+    this.layer.say(`removed: ${words}`)
+  }
+
+  turn({ of }: FaultBand): void {
+    const on = of.on.some(Boolean)
+    this.doing.turn(of.fault, !on)
+    this.layer.say(`${on ? 'switched off' : 'switched on'}: ${of.words}`)
+  }
+}
