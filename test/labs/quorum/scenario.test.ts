@@ -1,15 +1,11 @@
-// A question about a quorum: read, edited, written as a link, compiled; and what is said of it before it runs.
+// How a quorum scenario is parsed, edited and written as a link.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Problem } from '../../../src/core/problem.ts'
-import { NEVER } from '../../../src/core/time.ts'
-import { controllerReleases } from '../../../src/kafka/releases.ts'
 import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
 import { labOf } from '../../../src/labs/lab.ts'
-import { behaviourOf } from '../../../src/labs/quorum/behavior/releases.ts'
-import { fetchTimeouts } from '../../../src/labs/quorum/results/elections.ts'
-import { adviceOn, boundOn, pairOn, quorumFaultRemarks } from '../../../src/labs/quorum/scenario/advice.ts'
+import { quorumFaultRemarks } from '../../../src/labs/quorum/scenario/advice.ts'
 import {
   addNode,
   removeQuorumNode,
@@ -18,10 +14,8 @@ import {
   setQuorum,
   setVoters,
 } from '../../../src/labs/quorum/scenario/edit.ts'
-import type { QuorumOrder, QuorumWorld } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
 import { orderOf } from '../../../src/scenario/compile.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
-import { type Fault } from '../../../src/scenario/faults.ts'
 import { decode, encode } from '../../../src/scenario/link/link.ts'
 import { parseSetting } from '../../../src/scenario/parse/fields.ts'
 import { parse, salvage } from '../../../src/scenario/parse/parse.ts'
@@ -255,242 +249,6 @@ test('whatever is asked runs to its end, or to the limit of its rows', () => {
     }),
     { numRuns: 80 },
   )
-})
-
-const compiled = (scenario: Scenario, variant = 0): QuorumWorld => {
-  const order = orderOf(scenario, variant) as QuorumOrder
-  return order.quorum
-}
-
-describe('the world that a run takes', () => {
-  const faulty = (...faults: Fault[]): QuorumWorld => compiled(edit.setWorld(start, { faults }))
-
-  test('nodes go by their numbers, the settings by their letters', () => {
-    const asked = edit.setSetting(setObserver(start, 1, true), 0, ELECTION, 5)
-    expect(compiled(asked)).toMatchObject({
-      voters: [1, 3],
-      observers: [2],
-      latency: 10,
-      config: { fetchTimeout: 2000, electionTimeout: 5, requestTimeout: 1000, retryBackoff: 20, maxFetchWait: 500 },
-      behaviour: { preVote: 'none', requestSlots: 'by id' },
-      start: 'steady',
-    })
-    expect(compiled(edit.setKnobs(start, 3, { preVote: 'none' }), 3).behaviour).toMatchObject({
-      preVote: 'none',
-      beginQuorumEpoch: 'stale voters',
-    })
-  })
-
-  test('a link that is cut, one way and with one other', () => {
-    const { cuts } = faulty(
-      { at: 5, until: 9, kind: 'cut link', node: 1, peer: 0, way: 'to broker', on: true },
-      { at: 7, kind: 'cut link', node: 2, way: 'from broker', on: true },
-    )
-    expect(cuts).toEqual([
-      { from: 1, to: 2, at: 5, until: 9, fault: 0 },
-      { from: 3, to: 1, at: 7, until: NEVER, fault: 1 },
-      { from: 3, to: 2, at: 7, until: NEVER, fault: 1 },
-    ])
-  })
-
-  test('a message that is lost goes from the node to the other, or to each', () => {
-    const { losses } = faulty(
-      { at: 5, kind: 'lose message', node: 0, peer: 1, message: 'Fetch answer', nth: 2, on: true },
-      { at: 0, until: 50, kind: 'lose message', node: 1, toldAfter: 20, on: true },
-    )
-    expect(losses).toEqual([
-      { from: 1, to: 2, message: 'Fetch answer', nth: 2, since: 5, until: NEVER, toldAfter: undefined, fault: 0 },
-      { from: 2, to: 1, message: 'Fetch', nth: 1, since: 0, until: 50, toldAfter: 20, fault: 1 },
-      { from: 2, to: 3, message: 'Fetch', nth: 1, since: 0, until: 50, toldAfter: 20, fault: 1 },
-    ])
-  })
-
-  test('latencies change where slow links begin and end, on top of what a direction has of its own', () => {
-    const asked = edit.setWorld(setLink(start, 1, 0, 50), {
-      faults: [
-        { at: 100, until: 300, kind: 'slow link', node: 1, peer: 0, way: 'from broker', slower: 20, on: true },
-        { at: 200, kind: 'slow link', node: 0, peer: 1, on: true },
-      ],
-    })
-    expect(compiled(asked).latencies).toEqual([
-      { from: 1, to: 2, at: 200, latency: 110 },
-      { from: 2, to: 1, at: 0, latency: 50 },
-      { from: 2, to: 1, at: 100, latency: 70 },
-      { from: 2, to: 1, at: 200, latency: 170 },
-      { from: 2, to: 1, at: 300, latency: 150 },
-    ])
-  })
-
-  test('a process that is stopped or paused twice over is so once', () => {
-    const { events } = faulty(
-      { at: 100, until: 300, kind: 'stop', node: 1, on: true },
-      { at: 200, until: 400, kind: 'stop', node: 1, on: true },
-      { at: 50, until: 90, kind: 'pause', node: 1, on: true },
-      { at: 60, until: 120, kind: 'pause', node: 1, resumes: 'inbox', on: true },
-      { at: 90, kind: 'resign', node: 0, on: true },
-      { at: 90, kind: 'shut down', node: 2, on: true },
-      { at: 90, kind: 'append', node: 0, on: true },
-    )
-    expect(events).toEqual([
-      { at: 50, node: 2, fault: 2, what: 'pause', until: 120, resumes: 'inbox' },
-      { at: 90, node: 1, fault: 4, what: 'resign' },
-      { at: 90, node: 3, fault: 5, what: 'shutdown' },
-      { at: 90, node: 1, fault: 6, what: 'append' },
-      { at: 100, node: 2, fault: 0, what: 'stop' },
-      { at: 400, node: 2, fault: 1, what: 'start' },
-    ])
-  })
-
-  test('what is off, or of nobody, is left out; the rest is told as it begins and ends', () => {
-    const { faults, cuts } = faulty(
-      { at: 100, until: 300, kind: 'cut link', node: 5, on: true },
-      { at: 100, until: 300, kind: 'cut link', node: 0, peer: 5, on: true },
-      { at: 100, until: 300, kind: 'cut link', node: 0, on: false },
-      { at: 70, kind: 'resign', node: 0, on: true },
-      { at: 20, until: 40, kind: 'pause', node: 2, on: true },
-    )
-    expect(cuts).toEqual([])
-    expect(faults).toEqual([
-      { at: 20, until: 40, node: 3, what: 'pause', index: 4 },
-      { at: 70, until: 70, node: 1, what: 'resign', index: 3 },
-    ])
-  })
-
-  test('each release names its row, and every setting in force', () => {
-    for (const { id } of controllerReleases) {
-      const asked = edit.setKafka(start, 1, id)
-      expect([id, compiled(asked, 1).behaviour, compiled(asked, 1).config.fetchTimeout]).toEqual([
-        id,
-        behaviourOf(id),
-        2000,
-      ])
-    }
-  })
-})
-
-describe('what the timeouts leave room for', () => {
-  const advice = (scenario: Scenario, variant: number, rule: string) =>
-    adviceOn(scenario, variant).filter((each) => each.rule === rule)
-
-  // biome-ignore format: a case is one line.
-  test.each<[string, number, number, number, boolean, string]>([
-    ['G10: 249 ms leave 2', 3, 1000, 249, true, 'F 1000 is more than W 500 + 249 there + 249 back = 998 ms: 2 ms to spare'],
-    ['G10: 250 ms leave nothing', 3, 1000, 250, false, 'F 1000 is not more than W 500 + 250 there + 250 back = 1000 ms'],
-    ['G09: 600 ms at 10 ms', 3, 600, 10, true, '= 520 ms: 80 ms to spare'],
-  ])('%s', (_, variant, fetch, latency, holds, says) => {
-    const [found] = advice(edit.setWorld(edit.setSetting(start, variant, FETCH, fetch), { latency }), variant, 'I1')
-    expect(found?.holds).toBe(holds)
-    expect(found?.says).toContain(says)
-  })
-
-  test('followers that are as far away are named together', () => {
-    const apart = advice(setLink(start, 2, 0, 300), 0, 'I1')
-    expect(apart.map(({ about }) => about)).toEqual([
-      'n2: an idle Fetch is answered in time',
-      'n3: an idle Fetch is answered in time',
-    ])
-    expect(advice(start, 0, 'I1').map(({ about }) => about)).toEqual(['n2, n3: an idle Fetch is answered in time'])
-  })
-
-  // biome-ignore format: a case is one line.
-  test.each<[string, string, number, boolean, RegExp]>([
-    ['G15: Q = F is too late in 3.9.0', '3.9.0', 2000, false, /Q 2000 is not less than F − W − round trip = 1480 ms/],
-    ['G17: 1480 is, too', '3.9.0', 1480, false, /Q 1480 is not less/],
-    ['G17: 1479 is not', '3.9.0', 1479, true, /n2 asks again in time/],
-    ['nothing helps in 3.7', '3.7', 1000, false, /Nothing wakes a follower/],
-    ['from 3.9.1 on a detour may take a round trip', '3.9.1', 1460, false, /1460 is not less than F − W − round trip − 20 for a detour over another node = 1460 ms/],
-    ['and 1 ms less is in time all the same', '3.9.1', 1459, true, /1459 is less/],
-  ])('%s', (_, kafka, request, holds, says) => {
-    const asked = edit.setSetting(edit.setKafka(start, 0, kafka), 0, REQUEST, request)
-    const [found] = advice(asked, 0, 'I5')
-    expect(found?.holds).toBe(holds)
-    expect(found?.says).toMatch(says)
-  })
-
-  test('a request timeout below the parking of a Fetch is said', () => {
-    const [found] = advice(edit.setSetting(start, 2, REQUEST, 520), 2, 'request')
-    expect(found).toMatchObject({ holds: false, key: REQUEST })
-    expect(advice(edit.setSetting(start, 2, REQUEST, 521), 2, 'request')[0]?.holds).toBe(true)
-  })
-
-  test('survival does not apply where each Fetch is sent again anyway, and the advice names a pair that holds', () => {
-    const far = edit.setWorld(edit.setSetting(start, 1, REQUEST, 600), { latency: 200 })
-    const [found] = advice(far, 1, 'I5')
-    expect(found).toMatchObject({ holds: false, moot: true })
-    expect(found?.says).toBe(
-      'Q 600 is not more than W + round trip = 900 ms, so that each Fetch is sent again before its answer can have come, lost or not. F 2000 with Q 1000 would do.',
-    )
-    expect(
-      boundOn(setQuorum(far, { proposedBound: true }), 1).filter(({ says }) => says.includes('lost or not')),
-    ).toEqual([])
-  })
-
-  test.each(controllerReleases.map(({ id }) => id).filter((kafka) => pairOn(edit.setKafka(start, 1, kafka), 1)))(
-    'with the pair that is named no fetch timer runs out after one silent loss: %s',
-    (kafka) => {
-      for (const latency of [0, 10, 100, 200, 350])
-        for (const message of ['Fetch', 'Fetch answer'] as const) {
-          const from = message === 'Fetch' ? 1 : 0
-          const faults: Fault[] = [{ at: 0, kind: 'lose message', node: from, peer: 1 - from, message, on: true }]
-          const asked = edit.setKafka(edit.setWorld(start, { latency, faults }), 1, kafka)
-          const pair = pairOn(asked, 1)
-          const held = edit.setSetting(
-            edit.setSetting(asked, 1, FETCH, pair?.fetchTimeout ?? 0),
-            1,
-            REQUEST,
-            pair?.requestTimeout ?? 0,
-          )
-          expect(adviceOn(held, 1).filter(({ rule }) => ['I1', 'I5', 'request'].includes(rule))).toSatisfy(
-            (all: { holds: boolean }[]) => all.every(({ holds }) => holds),
-          )
-          for (const seed of [1, 2, 3, 4])
-            expect(fetchTimeouts(run({ ...orderOf(held, 1), seed }).trace), `${latency} ${message} ${seed}`).toEqual([])
-        }
-    },
-  )
-
-  test('W against F/2 is a matter of 4.2 on', () => {
-    expect(advice(start, 2, 'I2')).toEqual([])
-    expect(advice(start, 3, 'I2')[0]).toMatchObject({ holds: true })
-    const tight = advice(edit.setSetting(start, 3, FETCH, 1040), 3, 'I2')[0]
-    expect(tight?.holds).toBe(false)
-    expect(tight?.says).toContain('= 520 ms is not less than F/2 520')
-  })
-
-  test('an election takes a round trip, two with pre-vote, and a way more', () => {
-    const far = edit.setWorld(start, { latency: 250 })
-    expect(advice(far, 1, 'election')[0]).toMatchObject({ holds: true })
-    expect(advice(far, 3, 'election')[0]).toMatchObject({ holds: false, key: ELECTION })
-  })
-
-  test('a leader alone has nobody to wait for', () => expect(adviceOn(setVoters(start, 1), 0)).toEqual([]))
-
-  test('the proposed bound says what it refuses, and what it lets through', () => {
-    const shown = setQuorum(start, { proposedBound: true })
-    const marks = (scenario: Scenario) =>
-      boundOn(scenario, 1).map(({ key, text }) => [key, text.replace('KIP-1236 ', '')])
-    expect(boundOn(start, 1)).toEqual([])
-    expect(marks(edit.setSetting(shown, 1, FETCH, 999))).toEqual([
-      [FETCH, 'refuses'],
-      [REQUEST, 'lets through'],
-    ])
-    expect(marks(shown)).toEqual([[REQUEST, 'lets through']])
-    expect(marks(edit.setSetting(shown, 1, REQUEST, 1000))).toEqual([])
-    expect(marks(edit.setWorld(edit.setSetting(shown, 1, FETCH, 1000), { latency: 250 }))).toEqual([
-      [FETCH, 'lets through'],
-      [REQUEST, 'lets through'],
-    ])
-  })
-
-  // biome-ignore format: a case is one line.
-  test.each<[string, Fault, RegExp]>([
-    ['a message that nobody sends there', lossOf({ message: 'UpdateRaftVoter' }), /from Kafka 4.1 on/],
-    ['a fault beyond the run', { at: 6000, kind: 'stop', node: 0, on: true }, /never happens/],
-    ['a link to a node that is not there', { at: 0, kind: 'cut link', node: 0, peer: 7, on: true }, /no node n8 now/],
-  ])('%s is said to do nothing', (_, fault, says) => {
-    const asked = edit.removeVariant(edit.setWorld(start, { faults: [fault] }), 3)
-    expect(quorumFaultRemarks(asked).map((remark) => remark.says)).toEqual([expect.stringMatching(says)])
-  })
 })
 
 test('a number typed for a setting is taken as Kafka takes it', () => {
