@@ -10,8 +10,8 @@ import { labOf } from '../../src/labs/lab.ts'
 import { addVariant } from '../../src/scenario/edit/edit.ts'
 import type { SwitchName } from '../../src/scenario/scenario.ts'
 import { setSwitch, switchNamed } from '../../src/scenario/switches.ts'
+import { muteAt50, producerScenario, send } from '../support/client/producer.ts'
 import { asked, openLab, shown } from '../support/page.ts'
-import { mute, requests } from '../support/requests.ts'
 
 beforeEach(() => {
   openLab()
@@ -107,7 +107,7 @@ test('a producer’s rule that came from the lab of records can still be reset i
 describe('in the lab of records', () => {
   beforeEach(() => {
     const variants = [variant('Kafka 2.0', '2.0'), variant('Kafka 3.9', '3.9')]
-    act(() => void openLab(requests([{ at: 100, what: 'send' }], { variants, faults: [mute] })))
+    act(() => void openLab(producerScenario({ calls: [send(100)], variants, faults: [muteAt50] })))
   })
 
   test('the producer’s rules come first, under a name of their own', () => {

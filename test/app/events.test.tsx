@@ -14,8 +14,8 @@ import { TraceWriter } from '../../src/core/trace/writer.ts'
 import { convertToLab } from '../../src/labs/client/scenario/convert.ts'
 import { METADATA } from '../../src/labs/client/trace/events.ts'
 import { presetOf } from '../../src/scenario/presets.ts'
+import { producerScenario, send } from '../support/client/producer.ts'
 import { openLab, shown } from '../support/page.ts'
-import { requests } from '../support/requests.ts'
 
 beforeEach(() => {
   openLab()
@@ -56,14 +56,7 @@ test('a question about records has batches to ask for, which filter no more in t
   expect(within(topic()).queryByRole('option', { name: 'batches' })).toBeNull()
   const before = options().length
   act(() => edit((scenario) => convertToLab(scenario, 'requests')))
-  act(() =>
-    edit(() =>
-      requests([
-        { at: 0, what: 'send' },
-        { at: 500, what: 'close' },
-      ]),
-    ),
-  )
+  act(() => edit(() => producerScenario({ calls: [send(0), { at: 500, what: 'close' }] })))
   await within(topic()).findByRole('option', { name: 'batches' })
   await user.selectOptions(topic(), 'batches')
   expect(options().length).toBeGreaterThan(2)

@@ -9,11 +9,11 @@ import { look } from '../../src/app/state/view.ts'
 import { groupsIn } from '../../src/app/state/visibleLanes.ts'
 import Opener from '../../src/app/timeline/LaneOpener.tsx'
 import type { Lane } from '../../src/core/lanes/lane.ts'
+import { producerScenario, send } from '../support/client/producer.ts'
 import { openLab, shown } from '../support/page.ts'
-import { requests } from '../support/requests.ts'
 
 /** A hundred and twenty batches, one each 100 ms, to one partition. */
-const many = requests([{ at: 0, what: 'send', count: 120, every: 100 }], { until: 13_000 })
+const many = producerScenario({ calls: [send(0, { count: 120, every: 100 })], until: 13_000 })
 
 const ids = () => groupsIn(lab())[0]?.lanes.map(({ id }) => id) ?? []
 const batches = () => ids().filter((id) => id.startsWith('batch'))

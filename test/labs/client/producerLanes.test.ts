@@ -8,9 +8,10 @@ import { buildLanes } from '../../../src/core/lanes/laneBuilder.ts'
 import { ms } from '../../../src/core/time.ts'
 import { atOf, declarationOf, type Trace } from '../../../src/core/trace/trace.ts'
 import type { ClientOrder } from '../../../src/labs/client/compile/clientWorld.ts'
-import { type Calling, type Producing, producing } from '../../support/producing.ts'
+import type { ProduceCall } from '../../../src/labs/client/scenario/types.ts'
+import { close, flush, type ProducerOptions, producerOrder, send } from '../../support/client/producer.ts'
 import { engineFor, run } from '../../support/run.ts'
-import { type Asked, fault, question } from '../../support/runs.ts'
+import { fault } from '../../support/runs.ts'
 
 type Drawn = { readonly trace: Trace; readonly group: LaneGroup }
 
@@ -41,18 +42,16 @@ const marks = (group: LaneGroup, id: string, mark: Mark): string[] => marksOf(la
 
 const impatient = { 'request.timeout.ms': 1_000 }
 const mute = (from: number, until?: number) => fault(1, 'mute', from, until)
-const one = (asked: Asked, until: number, more: Producing, ...faults: ReturnType<typeof fault>[]): ClientOrder =>
-  producing(question(1, until, [asked], { faults }), more)
 
-/** A send makes the connection; the next ones meet a broker that has fallen mute. */
-const muteAt50 = (asked: Asked, config: Producing['config'], calls: readonly Calling[]): ClientOrder =>
-  one(asked, 6_000, { config: { ...config }, calls: [[0, 'send'], ...calls] }, mute(50))
+/** The first send() opens the connection. The broker stops responding before the calls that follow. */
+const muteAfterFirstSend = ({ calls = [], ...options }: ProducerOptions): ClientOrder =>
+  producerOrder({ ...options, until: 6_000, calls: [send(0), ...calls], faults: [mute(50)] })
 
 describe('a batch', () => {
   test.each<readonly [name: string, order: ClientOrder, id: string, spans: readonly string[]]>([
     [
       'lingers and waits for its connection before it is sent, once its records have waited for metadata',
-      one(['3.9'], 100, { topicKnown: false, config: { linger: ms(5) } }),
+      producerOrder({ kafka: '3.9', until: 100, topicKnown: false, producer: { linger: ms(5) } }),
       'batch 0',
       [
         '0-6 setting waits for metadata · max.block.ms',
@@ -63,7 +62,12 @@ describe('a batch', () => {
     ],
     [
       'whose request times out is backed off, and fails by its delivery timeout in the accumulator',
-      muteAt50(['3.9', impatient], { deliveryTimeout: ms(3_500) }, [[60, 'send']]),
+      muteAfterFirstSend({
+        kafka: '3.9',
+        settings: impatient,
+        producer: { deliveryTimeout: ms(3_500) },
+        calls: [send(60)],
+      }),
       'batch 1',
       [
         '60-1061 setting in flight, attempt 1 · request.timeout.ms',
@@ -73,22 +77,19 @@ describe('a batch', () => {
     ],
     [
       'waits for a connection that nobody answers',
-      one(['3.9'], 500, {}, fault(1, 'black hole')),
+      producerOrder({ kafka: '3.9', until: 500, faults: [fault(1, 'black hole')] }),
       'batch 0',
       ['0-500 plain waits for the connection'],
     ],
     [
       'that the broker refuses has an attempt that failed',
-      one(['3.9'], 100, { errors: [{ from: 0 as never, to: 99 as never, broker: 1, code: 17 }] }),
+      producerOrder({ kafka: '3.9', until: 100, errors: [{ from: 0 as never, to: 99 as never, broker: 1, code: 17 }] }),
       'batch 0',
       ['0-4 plain waits for the connection', '4-6 failed in flight, attempt 1 · INVALID_TOPIC_EXCEPTION'],
     ],
     [
       'times out alone in the draft of KIP-19',
-      muteAt50(['kip-19-draft', impatient], {}, [
-        [60, 'send'],
-        [700, 'send'],
-      ]),
+      muteAfterFirstSend({ kafka: 'kip-19-draft', settings: impatient, calls: [send(60), send(700)] }),
       'batch 2',
       [
         '700-1701 setting in flight, attempt 1 · request.timeout.ms',
@@ -104,26 +105,13 @@ describe('a batch', () => {
     ],
     [
       'that a forced close() gives up ends there',
-      muteAt50(['3.9'], {}, [
-        [60, 'send'],
-        [200, 'close', 300],
-      ]),
+      muteAfterFirstSend({ kafka: '3.9', calls: [send(60), close(200, 300)] }),
       'batch 1',
       ['60-500 failed in flight, attempt 1 · close() by force'],
     ],
     [
       'is in flight to the end of the run where nothing ends it (0.8.2)',
-      one(
-        ['0.8.2'],
-        900,
-        {
-          calls: [
-            [0, 'send'],
-            [300, 'send'],
-          ],
-        },
-        mute(290),
-      ),
+      producerOrder({ kafka: '0.8.2', until: 900, calls: [send(0), send(300)], faults: [mute(290)] }),
       'batch 1',
       ['300-900 healthy in flight, attempt 1'],
     ],
@@ -133,11 +121,7 @@ describe('a batch', () => {
   })
 
   test('that another request’s timeout takes along ends in a mark that leads there', async () => {
-    const order = muteAt50(['3.9', impatient], {}, [
-      [60, 'send'],
-      [700, 'send'],
-      [1_100, 'send'],
-    ])
+    const order = muteAfterFirstSend({ kafka: '3.9', settings: impatient, calls: [send(60), send(700), send(1_100)] })
     const { group, trace } = await drawn(order)
     const [own, taken] = [laneOf(group, 'batch 1'), laneOf(group, 'batch 2')]
     expect(marksOf(own, 'span')[0]).toMatch(/setting in flight, attempt 1 · request\.timeout\.ms$/)
@@ -153,9 +137,16 @@ describe('a batch', () => {
   // The recording of a mute broker whose API versions nobody asks for, on an exact clock.
   test('may go down with an older metadata request', async () => {
     const constant = { ...impatient, 'retry.backoff.max.ms': 100 }
-    const exact = question(1, 4_000, [['3.9', constant]], { latency: 0, selectOvershootMs: 0, faults: [mute(0)] })
-    const { world, ...order } = producing(exact, { config: { deliveryTimeout: ms(3_500) } })
-    const { group } = await drawn({ ...order, world: { ...world, asksApiVersions: false } })
+    const order = producerOrder({
+      kafka: '3.9',
+      settings: constant,
+      until: 4_000,
+      faults: [mute(0)],
+      world: { latency: 0, selectOvershootMs: 0 },
+      producer: { deliveryTimeout: ms(3_500) },
+      asksApiVersions: false,
+    })
+    const { group } = await drawn(order)
     expect(marks(group, 'batch 0', 'span')).toEqual([
       '0-2000 setting in flight, attempt 1 · request.timeout.ms',
       '2000-2100 backoff backing off · retry.backoff.ms',
@@ -171,7 +162,14 @@ describe('a batch', () => {
   })
 
   test('has one fuse over all its attempts since 2.1, and a request timeout under each', async () => {
-    const { group } = await drawn(muteAt50(['3.9', impatient], { deliveryTimeout: ms(3_500) }, [[60, 'send']]))
+    const { group } = await drawn(
+      muteAfterFirstSend({
+        kafka: '3.9',
+        settings: impatient,
+        producer: { deliveryTimeout: ms(3_500) },
+        calls: [send(60)],
+      }),
+    )
     const lane = laneOf(group, 'batch 1')
     const fuses = lane.tracks.filter(({ mark }) => mark === 'fuse')
     expect(fuses.filter(({ apart }) => !apart).flatMap((track) => linesOf(lane, track))).toEqual([
@@ -184,36 +182,36 @@ describe('a batch', () => {
   })
 
   test('of 1.1 has a fuse only while it lies unsent', async () => {
-    const { group } = await drawn(muteAt50(['1.1', impatient], { retries: 1 }, [[60, 'send']]))
+    const { group } = await drawn(
+      muteAfterFirstSend({ kafka: '1.1', settings: impatient, producer: { retries: 1 }, calls: [send(60)] }),
+    )
     const lane = laneOf(group, 'batch 1')
     const apart = lane.tracks.filter((track) => track.mark === 'fuse' && track.apart)
     expect(apart.flatMap((track) => linesOf(lane, track))[0]).toMatch(/setting unsent at most 1100 ms · request/)
   })
 
   test('is named after its number, and says its partition and how many records share it', async () => {
-    const { group } = await drawn(one(['3.9'], 100, { config: { linger: ms(5) }, calls: [[0, 'send', 3]] }))
+    const { group } = await drawn(
+      producerOrder({ kafka: '3.9', until: 100, producer: { linger: ms(5) }, calls: [send(0, { count: 3 })] }),
+    )
     expect(laneOf(group, 'batch 0')).toMatchObject({ name: 'batch 0', about: 'partition 0 · 3 records' })
   })
 
   test('is named beside the arrow of its request, and where the broker writes it', async () => {
-    const { group } = await drawn(one(['3.9'], 100, {}))
+    const { group } = await drawn(producerOrder({ kafka: '3.9', until: 100 }))
     expect(marks(group, 'broker 1', 'message')).toContain('4-5 plain PRODUCE · batch 0')
     expect(marks(group, 'broker 1', 'message')).toContain('5-6 plain PRODUCE answer')
     expect(marks(group, 'broker 1', 'dot')).toContain('5 healthy appended at offset 0')
   })
 
   test('that a broker writes again after a pause is a duplicate', async () => {
-    const order = one(
-      ['3.9', impatient],
-      6_000,
-      {
-        calls: [
-          [0, 'send'],
-          [60, 'send'],
-        ],
-      },
-      fault(1, 'pause', 50, 2_000),
-    )
+    const order = producerOrder({
+      kafka: '3.9',
+      settings: impatient,
+      until: 6_000,
+      calls: [send(0), send(60)],
+      faults: [fault(1, 'pause', 50, 2_000)],
+    })
     const appended = marks((await drawn(order)).group, 'broker 1', 'dot').filter((line) => line.includes('appended'))
     expect(appended.map((line) => line.replace(/^\d+ /, ''))).toEqual([
       'healthy appended at offset 0',
@@ -224,19 +222,14 @@ describe('a batch', () => {
 })
 
 describe('records without a batch', () => {
-  const order = one(
-    ['3.9'],
-    5_000,
-    {
-      topicKnown: false,
-      config: { maxBlock: ms(3_000) },
-      calls: [
-        [0, 'send', 3],
-        [60, 'send'],
-      ],
-    },
-    fault(1, 'black hole'),
-  )
+  const order = producerOrder({
+    kafka: '3.9',
+    until: 5_000,
+    topicKnown: false,
+    producer: { maxBlock: ms(3_000) },
+    calls: [send(0, { count: 3 }), send(60)],
+    faults: [fault(1, 'black hole')],
+  })
 
   test('have a lane for as long as they wait for metadata', async () => {
     const { group } = await drawn(order)
@@ -254,68 +247,67 @@ describe('records without a batch', () => {
 })
 
 describe('the application', () => {
-  test.each<readonly [name: string, calls: readonly Calling[], spans: readonly string[], about: string]>([
-    ['sends that share a batch are one mark', [[0, 'send', 3]], ['0-6 healthy send() ×3 · ok'], '3 sent, all ok'],
+  test.each<readonly [name: string, calls: readonly ProduceCall[], spans: readonly string[], about: string]>([
+    [
+      'sends that share a batch are one mark',
+      [send(0, { count: 3 })],
+      ['0-6 healthy send() ×3 · ok'],
+      '3 sent, all ok',
+    ],
     [
       'flush() returns when what it waits for is done',
-      [
-        [0, 'send'],
-        [1, 'flush'],
-      ],
+      [send(0), flush(1)],
       ['0-6 healthy send() · ok', '1-6 healthy flush() · returned'],
       '1 sent, all ok',
     ],
     [
       'close() returns when the Sender has ended',
-      [
-        [0, 'send'],
-        [2, 'close'],
-      ],
+      [send(0), close(2)],
       ['0-6 healthy send() · ok', '2-6 healthy close() · returned'],
       '1 sent, all ok',
     ],
     [
       'a send() after close() throws',
-      [
-        [0, 'close'],
-        [10, 'send'],
-      ],
+      [close(0), send(10)],
       ['0-0 healthy close() · returned', '10-10 failed send() · IllegalStateException'],
       '1 of 1 failed',
     ],
   ])('%s', async (_, calls, spans, about) => {
-    const { group } = await drawn(one(['3.9'], 100, { calls }))
+    const { group } = await drawn(producerOrder({ kafka: '3.9', until: 100, calls }))
     const caller = laneOf(group, 'caller')
     expect(marksOf(caller, 'span').sort()).toEqual([...spans].sort())
     expect(caller.about).toBe(about)
   })
 
   test('a close() whose time is up says so', async () => {
-    const { group } = await drawn(
-      muteAt50(['3.9'], {}, [
-        [60, 'send'],
-        [200, 'close', 300],
-      ]),
-    )
+    const { group } = await drawn(muteAfterFirstSend({ kafka: '3.9', calls: [send(60), close(200, 300)] }))
     expect(marks(group, 'caller', 'dot')).toContain('500 failed timeout of close() over at 500 ms')
   })
 
   test('more calls of flush() at once than can lie beside one another are stacked, too', async () => {
-    const flushes = [61, 62, 63, 64, 65, 66].map((at): Calling => [at, 'flush'])
-    const { group } = await drawn(muteAt50(['3.9'], {}, [[60, 'send', 8, 20], ...flushes]))
+    const flushes = [61, 62, 63, 64, 65, 66].map((at) => flush(at))
+    const { group } = await drawn(
+      muteAfterFirstSend({ kafka: '3.9', calls: [send(60, { count: 8, every: 20 }), ...flushes] }),
+    )
     const caller = laneOf(group, 'caller')
     expect(marksOf(caller, 'span').filter((line) => line.includes('flush()'))).toHaveLength(4)
     expect(marksOf(caller, 'density').filter((line) => line.includes('flush()'))).toHaveLength(2)
   })
 
   test('more sends at once than can lie beside one another are stacked', async () => {
-    const { group } = await drawn(muteAt50(['3.9'], {}, [[60, 'send', 8, 20]]))
+    const { group } = await drawn(muteAfterFirstSend({ kafka: '3.9', calls: [send(60, { count: 8, every: 20 })] }))
     expect(laneOf(group, 'caller').tracks.map(({ mark }) => mark)).toContain('density')
   })
 })
 
 describe('more than fifty batches', () => {
-  const order = producing(question(2, 4_000, [['3.9']]), { partitions: 2, calls: [[0, 'send', 160, 20]] })
+  const order = producerOrder({
+    kafka: '3.9',
+    brokers: 2,
+    until: 4_000,
+    partitions: 2,
+    calls: [send(0, { count: 160, every: 20 })],
+  })
 
   test('are one lane a partition, with every batch inside', async () => {
     const { group } = await drawn(order)
@@ -348,7 +340,9 @@ describe('more than fifty batches', () => {
   })
 
   test('fifty are still shown one by one', async () => {
-    const { group } = await drawn(producing(question(1, 4_000, [['3.9']]), { calls: [[0, 'send', 50, 20]] }))
+    const { group } = await drawn(
+      producerOrder({ kafka: '3.9', until: 4_000, calls: [send(0, { count: 50, every: 20 })] }),
+    )
     expect(group.lanes.filter(({ id }) => id.startsWith('batch'))).toHaveLength(50)
   })
 
@@ -363,11 +357,13 @@ describe('more than fifty batches', () => {
 
 const releases = ['0.8.2', 'kip-19-draft', '0.9', '0.10.2', '1.1', '2.0', '2.1', '2.4', '3.4', '3.9', '4.4'] as const
 
-const callings = fc.array(
+const anyCalls = fc.array(
   fc.oneof(
-    fc.tuple(fc.nat(4_000), fc.constant('send' as const), fc.integer({ min: 1, max: 30 }), fc.nat(60)),
-    fc.tuple(fc.nat(4_000), fc.constant('flush' as const)),
-    fc.tuple(fc.nat(9_000), fc.constant('close' as const), fc.nat(3_000)),
+    fc
+      .tuple(fc.nat(4_000), fc.integer({ min: 1, max: 30 }), fc.nat(60))
+      .map(([at, count, every]) => send(at, { count, every })),
+    fc.nat(4_000).map(flush),
+    fc.tuple(fc.nat(9_000), fc.nat(3_000)).map(([at, timeout]) => close(at, timeout)),
   ),
   { minLength: 1, maxLength: 4 },
 )
@@ -375,7 +371,7 @@ const callings = fc.array(
 const orders = fc
   .record({
     release: fc.constantFrom(...releases),
-    calls: callings,
+    calls: anyCalls,
     partitions: fc.integer({ min: 1, max: 4 }),
     topicKnown: fc.boolean(),
     linger: fc.nat(30),
@@ -386,17 +382,17 @@ const orders = fc
     kind: fc.constantFrom('mute' as const, 'black hole' as const, 'stop' as const, 'pause' as const),
   })
   .map(({ release, calls, partitions, topicKnown, linger, timeout, retries, muteFrom, muteFor, kind }) =>
-    producing(
-      question(2, 9_000, [[release, release === '0.8.2' ? {} : { 'request.timeout.ms': timeout }]], {
-        faults: [fault(1, kind, muteFrom, muteFrom + muteFor + 1)],
-      }),
-      {
-        partitions,
-        topicKnown,
-        calls,
-        config: { linger: ms(linger), retries, deliveryTimeout: ms(2 * timeout), maxBlock: ms(timeout) },
-      },
-    ),
+    producerOrder({
+      kafka: release,
+      settings: release === '0.8.2' ? {} : { 'request.timeout.ms': timeout },
+      brokers: 2,
+      until: 9_000,
+      faults: [fault(1, kind, muteFrom, muteFrom + muteFor + 1)],
+      partitions,
+      topicKnown,
+      calls,
+      producer: { linger: ms(linger), retries, deliveryTimeout: ms(2 * timeout), maxBlock: ms(timeout) },
+    }),
   )
 
 const batchLanes = ({ lanes }: LaneGroup): Lane[] =>

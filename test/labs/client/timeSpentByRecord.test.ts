@@ -10,13 +10,8 @@ import { sentence } from '../../../src/labs/client/explain/sentences.ts'
 import { outcomeOf, recordsOf, spanOf } from '../../../src/labs/client/results/recordIndex.ts'
 import { batchLifeOf, lifeOf, sharesOf } from '../../../src/labs/client/timeSpent/record.ts'
 import { DRAW, POLL, SEND } from '../../../src/labs/client/trace/events.ts'
-import type { Fault } from '../../../src/scenario/faults.ts'
-import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { type Producing, producing } from '../../support/producing.ts'
-import { run } from '../../support/run.ts'
-import { type Asked, fault, question } from '../../support/runs.ts'
-
-const produced = (scenario: Scenario, asked: Producing = {}): Trace => run(producing(scenario, asked)).trace
+import { close, flush, producerTrace, send } from '../../support/client/producer.ts'
+import { fault } from '../../support/runs.ts'
 
 /** A record's life as text: `0-2 connection latency`, with the setting instead of the rule where there is one. */
 const told = (trace: Trace, record: number): string[] =>
@@ -27,41 +22,39 @@ const told = (trace: Trace, record: number): string[] =>
 
 const SHORT = { 'request.timeout.ms': 1_000 }
 
-/** One broker, asked by so many records at these instants. */
-const one = (asked: Asked, until: number, faults: readonly Fault[] = []): Scenario =>
-  question(1, until, [asked], { faults })
-
-const at = (...instants: readonly number[]): Producing['calls'] => instants.map((each) => [each, 'send'] as const)
-
 describe('what the time of a record is spent on', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Trace, number, readonly string[]]>([
-    ['a healthy broker: the connection, and the way there and back', produced(one(['3.9'], 100)), 0,
+    ['a healthy broker: the connection, and the way there and back', producerTrace({ kafka: '3.9', until: 100 }), 0,
       ['0-4 connection latency', '4-6 in flight latency']],
-    ['linger.ms, and nothing else once the connection is up', produced(one(['3.9'], 200), { config: { linger: 20 as never }, calls: at(0, 100) }), 1,
+    ['linger.ms, and nothing else once the connection is up', producerTrace({ kafka: '3.9', until: 200, producer: { linger: 20 as never }, calls: [send(0), send(100)] }), 1,
       ['100-121 queued linger.ms', '121-123 in flight latency']],
-    ['metadata first: max.block.ms bounds it', produced(one(['3.9'], 100), { topicKnown: false }), 0,
+    ['metadata first: max.block.ms bounds it', producerTrace({ kafka: '3.9', until: 100, topicKnown: false }), 0,
       ['0-6 metadata max.block.ms', '6-10 connection latency', '10-12 in flight latency']],
-    ['0.8.2 and a mute broker: nothing ends the wait', produced(one(['0.8.2'], 9_000, [fault(1, 'mute', 50)]), { calls: at(0, 100) }), 1,
+    ['0.8.2 and a mute broker: nothing ends the wait', producerTrace({ kafka: '0.8.2', until: 9_000, faults: [fault(1, 'mute', 50)], calls: [send(0), send(100)] }), 1,
       ['100-9000 in flight nothing-ends']],
-    ['3.9 and a mute broker without retries: request.timeout.ms', produced(one(['3.9', SHORT], 9_000, [fault(1, 'mute', 50)]), { config: { retries: 0 }, calls: at(0, 100) }), 1,
+    ['3.9 and a mute broker without retries: request.timeout.ms', producerTrace({ kafka: '3.9', settings: SHORT, until: 9_000, faults: [fault(1, 'mute', 50)], producer: { retries: 0 }, calls: [send(0), send(100)] }), 1,
       ['100-1101 in flight request.timeout.ms']],
-    ['a refused leader: round trips and reconnect backoffs', produced(one(['2.6', { 'reconnect.backoff.max.ms': 50 }], 110, [fault(1, 'refuse')])), 0,
+    ['a refused leader: round trips and reconnect backoffs', producerTrace({ kafka: '2.6', settings: { 'reconnect.backoff.max.ms': 50 }, until: 110, faults: [fault(1, 'refuse')] }), 0,
       ['0-2 connection latency', '2-53 connection reconnect.backoff.ms', '53-55 connection latency', '55-106 connection reconnect.backoff.ms', '106-108 connection latency', '108-110 connection reconnect.backoff.ms']],
-    ['a silent leader in 2.6: the kernel ends the attempt, and nobody else', produced(one(['2.6'], 130_000, [fault(1, 'black hole')])), 0,
+    ['a silent leader in 2.6: the kernel ends the attempt, and nobody else', producerTrace({ kafka: '2.6', until: 130_000, faults: [fault(1, 'black hole')] }), 0,
       ['0-120001 connection tcp_syn_retries']],
-    ['a silent leader in 3.9: the setup timeout, and who looked late', produced(one(['3.9'], 10_500, [fault(1, 'black hole')])), 0,
+    ['a silent leader in 3.9: the setup timeout, and who looked late', producerTrace({ kafka: '3.9', until: 10_500, faults: [fault(1, 'black hole')] }), 0,
       ['0-10001 connection socket.connection.setup.timeout.ms', '10001-10052 connection reconnect.backoff.ms', '10052-10500 connection socket.connection.setup.timeout.ms']],
-    ['one request in flight: the next batch waits for its turn', produced(one(['3.9', { 'max.in.flight.requests.per.connection': 1 }], 300, [fault(1, 'slow link', 50)]), { calls: at(0, 100, 101) }), 2,
+    ['one request in flight: the next batch waits for its turn', producerTrace({ kafka: '3.9', settings: { 'max.in.flight.requests.per.connection': 1 }, until: 300, faults: [fault(1, 'slow link', 50)], calls: [send(0), send(100), send(101)] }), 2,
       ['101-300 queued max.in.flight.requests.per.connection']],
-    ['a slow broker: the world', produced({ ...one(['3.9'], 400), world: { ...one(['3.9'], 400).world, service: 50 } }), 0,
+    ['a slow broker: the world', producerTrace({ kafka: '3.9', until: 400, world: { service: 50 } }), 0,
       ['0-54 connection latency', '54-106 in flight service']],
   ])('%s', (_, trace, record, stretches) => expect(told(trace, record)).toEqual(stretches))
 
   test('one late answer kills its neighbours: a younger request goes down with the connection', () => {
-    const trace = produced(one(['3.9', SHORT], 4_000, [fault(1, 'mute', 50)]), {
-      config: { retries: 0 },
-      calls: at(0, 100, 900, 1_150),
+    const trace = producerTrace({
+      kafka: '3.9',
+      settings: SHORT,
+      until: 4_000,
+      faults: [fault(1, 'mute', 50)],
+      producer: { retries: 0 },
+      calls: [send(0), send(100), send(900), send(1_150)],
     })
     expect(told(trace, 2)).toEqual(['900-1150 in flight request.timeout.ms, collateral'])
     const [collateral] = lifeOf(trace, 2)
@@ -72,25 +65,29 @@ describe('what the time of a record is spent on', () => {
   })
 
   test('what the front of a partition waits for, all behind it wait for', () => {
-    const trace = produced(one(['3.9'], 5_000, [fault(1, 'black hole')]), {
+    const trace = producerTrace({
+      kafka: '3.9',
+      until: 5_000,
+      faults: [fault(1, 'black hole')],
       recordsPerBatch: 1,
-      calls: [[0, 'send', 3]],
+      calls: [send(0, { count: 3 })],
     })
     expect(told(trace, 2)).toEqual(['0-5000 connection socket.connection.setup.timeout.ms, behind batch 0'])
   })
 
   test('2.4 opens a connection that nothing bounds when close() ends the wait: the network had it', () => {
-    const trace = produced(one(['2.4'], 400), {
-      calls: [
-        [0, 'send'],
-        [2, 'close', 0],
-      ],
-    })
+    const trace = producerTrace({ kafka: '2.4', until: 400, calls: [send(0), close(2, 0)] })
     expect(told(trace, 0)).toEqual(['0-2 connection latency'])
   })
 
   test('a broker slower than request.timeout.ms has written what it is sent again', () => {
-    const trace = produced(one(['3.9', SHORT], 6_000, [fault(1, 'pause', 50, 1_500)]), { calls: at(0, 100) })
+    const trace = producerTrace({
+      kafka: '3.9',
+      settings: SHORT,
+      until: 6_000,
+      faults: [fault(1, 'pause', 50, 1_500)],
+      calls: [send(0), send(100)],
+    })
     const { copies, batch } = recordsOf(trace)
     expect(copies[batch[1] ?? 0]).toBeGreaterThan(1)
   })
@@ -145,16 +142,18 @@ const troubles = fc.record({
 function troubled(of: typeof troubles extends fc.Arbitrary<infer T> ? T : never): Trace {
   const requests = of.kafka === '0.8.2' ? {} : { 'request.timeout.ms': of.requestTimeout }
   const settings = { ...requests, 'max.in.flight.requests.per.connection': of.inFlight }
-  const scenario = question(of.brokers, 10_000, [[of.kafka, settings]], {
-    jitter: true,
+  const sends = of.sends.map(([from, count, every, to]) => send(from, { count, every, partition: to % of.partitions }))
+  return producerTrace({
+    kafka: of.kafka,
+    settings,
+    brokers: of.brokers,
+    until: 10_000,
+    world: { jitter: true },
     faults: of.faults.map(({ broker, kind, from, lasts }) => ({ ...fault(broker, kind, from, from + lasts) })),
-  })
-  const sends = of.sends.map(([from, count, every, to]) => [from, 'send', count, every, to % of.partitions] as const)
-  return produced(scenario, {
     partitions: of.partitions,
     recordsPerBatch: of.perBatch,
     topicKnown: of.known,
-    config: {
+    producer: {
       retries: of.retries,
       linger: of.linger as never,
       deliveryTimeout: of.deliveryTimeout as never,
@@ -162,14 +161,11 @@ function troubled(of: typeof troubles extends fc.Arbitrary<infer T> ? T : never)
     },
     calls: [
       ...sends,
-      ...(of.flushAt === undefined ? [] : [[of.flushAt, 'flush'] as const]),
-      ...(of.closeAt === undefined ? [] : [closing(of.closeAt)]),
+      ...(of.flushAt === undefined ? [] : [flush(of.flushAt)]),
+      ...(of.closeAt === undefined ? [] : [close(...of.closeAt)]),
     ],
   })
 }
-
-const closing = ([when, timeout]: readonly [number, number | undefined]) =>
-  timeout === undefined ? ([when, 'close'] as const) : ([when, 'close', timeout] as const)
 
 /** Checks a law on the run of many producers. */
 const always = (law: (trace: Trace) => void, runs = 40): void =>

@@ -8,7 +8,7 @@ import { LivesOfRun, piecesOf, sharesIn, TOLD_EXACTLY } from '../../../src/labs/
 import { HELD_BY_ORDER } from '../../../src/labs/client/trace/producerRules.ts'
 import { orderOf } from '../../../src/scenario/compile.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { mute, requests } from '../../support/requests.ts'
+import { muteAt50, producerScenario, send } from '../../support/client/producer.ts'
 import { run } from '../../support/run.ts'
 
 const traceOf = (scenario: Scenario) => run(orderOf(scenario, 0)).trace
@@ -20,13 +20,7 @@ function livesOf(scenario: Scenario): LivesOfRun {
 }
 
 test('of few records those that lived alike to the millisecond are one, and no others', () => {
-  const { groups, isDone } = livesOf(
-    requests([
-      { at: 0, what: 'send', count: 3 },
-      { at: 50, what: 'send' },
-      { at: 99, what: 'send' },
-    ]),
-  )
+  const { groups, isDone } = livesOf(producerScenario({ calls: [send(0, { count: 3 }), send(50), send(99)] }))
   expect(isDone).toBe(true)
   expect(groups.map(({ records, total, least }) => [records, total, least])).toEqual([
     [[0, 1, 2], 6, 6],
@@ -36,7 +30,7 @@ test('of few records those that lived alike to the millisecond are one, and no o
 
 test('of many records those that lived alike are one, which tells of the longest', () => {
   const { groups, count } = livesOf(
-    requests([{ at: 0, what: 'send', count: 2 * TOLD_EXACTLY, every: 1 }], { recordsPerBatch: 4 }),
+    producerScenario({ calls: [send(0, { count: 2 * TOLD_EXACTLY, every: 1 })], recordsPerBatch: 4 }),
   )
   expect(count).toBe(2 * TOLD_EXACTLY)
   expect(groups.flatMap(({ records }) => records).sort((a, b) => a - b)).toEqual(
@@ -48,14 +42,14 @@ test('of many records those that lived alike are one, which tells of the longest
 
 test('records that ended otherwise are never one', () => {
   const { groups } = livesOf(
-    requests([{ at: 0, what: 'send', count: 80, every: 10 }], { faults: [{ ...mute, at: 400 }] }),
+    producerScenario({ calls: [send(0, { count: 80, every: 10 })], faults: [{ ...muteAt50, at: 400 }] }),
   )
   expect(new Set(groups.map(({ outcome }) => outcome))).toEqual(new Set(['ok', 'TimeoutException']))
 })
 
 test('the shares of each life add up to it, to the millisecond', () => {
   const { groups } = livesOf(
-    requests([{ at: 0, what: 'send', count: 20, every: 7 }], { faults: [mute], topicKnown: false }),
+    producerScenario({ calls: [send(0, { count: 20, every: 7 })], faults: [muteAt50], topicKnown: false }),
   )
   for (const lives of groups) {
     expect(sharesIn(lives).reduce((sum, { total }) => sum + total, 0)).toBe(lives.total)
@@ -65,10 +59,10 @@ test('the shares of each life add up to it, to the millisecond', () => {
 
 test('each record that is told by itself lived as it did by itself, whichever batch it shares', () => {
   const calls = [{ at: 0, what: 'send', count: 45, every: 7 }] as const
-  const asking = { partitions: 3, recordsPerBatch: 4, faults: [{ ...mute, at: 100 }] }
+  const asking = { partitions: 3, recordsPerBatch: 4, faults: [{ ...muteAt50, at: 100 }] }
   const slow = variant('', '3.9', { 'linger.ms': 30, 'delivery.timeout.ms': 40_000 })
   for (const topicKnown of [true, false]) {
-    const scenario = requests(calls, { ...asking, topicKnown, variants: [slow] })
+    const scenario = producerScenario({ calls, ...asking, topicKnown, variants: [slow] })
     const trace = traceOf(scenario)
     for (const { record, stretches } of livesOf(scenario).groups) expect(stretches).toEqual(lifeOf(trace, record))
   }
@@ -95,7 +89,7 @@ test('a life of very many stretches is drawn in few pieces, which are as long as
 const rest = { what: 'queued', rule: rules[HELD_BY_ORDER] as Rule, row: 1, batch: 0, attempt: 1 } as const
 
 test('a run is read in pieces, to the same end', () => {
-  const scenario = requests([{ at: 0, what: 'send', count: 120, every: 3 }], { faults: [mute] })
+  const scenario = producerScenario({ calls: [send(0, { count: 120, every: 3 })], faults: [muteAt50] })
   const trace = traceOf(scenario)
   const pieces = new LivesOfRun(trace)
   for (let i = 0; i < 12; i++) {

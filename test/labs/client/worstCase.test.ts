@@ -6,10 +6,10 @@ import { variant, world } from '../../../src/labs/client/presets/world.ts'
 import type { ApiWorkload } from '../../../src/labs/client/scenario/types.ts'
 import { OWN_TIMEOUT, worstCaseOf } from '../../../src/labs/client/timeSpent/worstCase.ts'
 import type { Variant } from '../../../src/scenario/scenario.ts'
-import { requests } from '../../support/requests.ts'
+import { producerScenario } from '../../support/client/producer.ts'
 
 function told(asked: Variant, topicKnown = false): string {
-  const { terms, total, ends, alone } = worstCaseOf(requests([], { variants: [asked], topicKnown }), 0)
+  const { terms, total, ends, alone } = worstCaseOf(producerScenario({ calls: [], variants: [asked], topicKnown }), 0)
   const sum = terms.map(({ key, value, times }) => `${times > 1 ? `${times} × ` : ''}${value} ${key}`).join(' + ')
   return `${sum} = ${ends ? total : 'ever'}${alone ? ', alone' : ''}`
 }
@@ -44,7 +44,9 @@ test('a topic that is known is waited for by nobody', () => {
 
 test('memory is waited for max.block.ms, and in 0.8.2 for as long as it takes', () => {
   const terms = (kafka: string) =>
-    worstCaseOf(requests([], { variants: [variant('', kafka)], recordSize: 900 }), 0).terms.map(({ key }) => key)
+    worstCaseOf(producerScenario({ calls: [], variants: [variant('', kafka)], recordSize: 900 }), 0).terms.map(
+      ({ key }) => key,
+    )
   expect(terms('3.9')).toEqual(['max.block.ms', 'delivery.timeout.ms'])
   expect(terms('0.8.2')).toEqual([])
 })
@@ -58,7 +60,7 @@ test.each<[string, string, ApiWorkload, NonNullable<Variant['config']['consumer'
   ['where its client takes it', '1.1', { kind: 'consumer', known: false, timeout: 3000 }, {}, '305000 request.timeout.ms'],
 ])('%s', (_, kafka, workload, settings, expected) => {
   const asked = { ...variant('', kafka), config: { [workload.kind]: settings } }
-  const { terms, ends, each } = worstCaseOf({ ...requests([], { variants: [asked] }), world: world(1, 0, { workload }) }, 0)
+  const { terms, ends, each } = worstCaseOf({ ...producerScenario({ calls: [], variants: [asked] }), world: world(1, 0, { workload }) }, 0)
   expect(ends).toBe(true)
   expect([...terms, ...(each ? [each] : [])].map(({ key, value }) => `${value} ${key}`).join(', each ')).toBe(expected)
 })

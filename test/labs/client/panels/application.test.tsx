@@ -8,11 +8,11 @@ import { undo } from '../../../../src/app/state/undo.ts'
 import Application from '../../../../src/labs/client/panels/Application.tsx'
 import { World } from '../../../../src/labs/client/panels/World.tsx'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
+import { producerScenario, send } from '../../../support/client/producer.ts'
 import { asked, openLab, shown } from '../../../support/page.ts'
-import { requests } from '../../../support/requests.ts'
 import { presetScenario } from '../../../support/runs.ts'
 
-const records = requests([{ at: 0, what: 'send' }])
+const records = producerScenario({ calls: [send(0)] })
 
 function open(scenario: Scenario = records) {
   openLab(scenario)

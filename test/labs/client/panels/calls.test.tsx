@@ -4,8 +4,8 @@ import { beforeEach, expect, test } from 'vitest'
 import { undo } from '../../../../src/app/state/undo.ts'
 import Application from '../../../../src/labs/client/panels/Application.tsx'
 import type { ProduceCall } from '../../../../src/labs/client/scenario/types.ts'
+import { producerScenario } from '../../../support/client/producer.ts'
 import { asked, openLab, shown } from '../../../support/page.ts'
-import { requests } from '../../../support/requests.ts'
 
 const three: readonly ProduceCall[] = [
   { at: 3000, what: 'close', timeout: 500 },
@@ -14,7 +14,7 @@ const three: readonly ProduceCall[] = [
 ]
 
 beforeEach(() => {
-  openLab(requests(three))
+  openLab(producerScenario({ calls: three }))
   render(<Application />)
 })
 
@@ -146,7 +146,7 @@ test('the topic: records that fill a batch, whether the client knows it, how old
 
 test('of many calls some are listed, and all on request', async () => {
   const user = userEvent.setup()
-  openLab(requests(Array.from({ length: 60 }, (_, i) => ({ at: i, what: 'flush' }) as const)))
+  openLab(producerScenario({ calls: Array.from({ length: 60 }, (_, i) => ({ at: i, what: 'flush' }) as const) }))
   const list = screen.getByRole('list')
   expect(within(list).getAllByRole('listitem')).toHaveLength(24)
   await user.click(screen.getByRole('button', { name: 'Show all 60 calls' }))

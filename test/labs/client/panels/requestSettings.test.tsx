@@ -4,13 +4,13 @@ import { beforeEach, expect, test } from 'vitest'
 import { Settings } from '../../../../src/app/scenario/Settings.tsx'
 import { lab } from '../../../../src/app/state/state.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
+import { producerScenario, send } from '../../../support/client/producer.ts'
 import { asked, openLab, shown } from '../../../support/page.ts'
-import { requests } from '../../../support/requests.ts'
 
 const K39 = 'Kafka 3.9'
 
 beforeEach(() => {
-  openLab(requests([{ at: 0, what: 'send' }], { variants: [variant('Kafka 2.0', '2.0'), variant(K39, '3.9')] }))
+  openLab(producerScenario({ calls: [send(0)], variants: [variant('Kafka 2.0', '2.0'), variant(K39, '3.9')] }))
   render(<Settings />)
 })
 

@@ -12,21 +12,16 @@ import { CALLBACK } from '../../../../src/labs/client/trace/producerEvents.ts'
 import { setSetting, setWorld } from '../../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
+import { muteAt50, producerScenario, send } from '../../../support/client/producer.ts'
 import { openLab, shown } from '../../../support/page.ts'
-import { mute, requests } from '../../../support/requests.ts'
 import { presetScenario } from '../../../support/runs.ts'
 
 /** A record of a broker that falls mute, and one after that, in 2.0 and 3.9. */
-const both = requests(
-  [
-    { at: 0, what: 'send' },
-    { at: 100, what: 'send' },
-  ],
-  {
-    faults: [mute],
-    variants: [variant('Kafka 2.0', '2.0'), variant('Kafka 3.9', '3.9')],
-  },
-)
+const both = producerScenario({
+  calls: [send(0), send(100)],
+  faults: [muteAt50],
+  variants: [variant('Kafka 2.0', '2.0'), variant('Kafka 3.9', '3.9')],
+})
 
 function open(scenario: Scenario) {
   openLab(scenario)
@@ -133,7 +128,7 @@ test('as a table there are the same numbers', async () => {
 })
 
 test('what nothing ends is still open, and so is said', () => {
-  open(requests([{ at: 100, what: 'send' }], { faults: [mute], variants: [variant('Kafka 0.8.2', '0.8.2')] }))
+  open(producerScenario({ calls: [send(100)], faults: [muteAt50], variants: [variant('Kafka 0.8.2', '0.8.2')] }))
   expect(of('Kafka 0.8.2').getByText('still open')).toBeVisible()
   expect(of('Kafka 0.8.2').getByText('No setting bounds how long a record may take.')).toBeVisible()
 })
@@ -143,7 +138,7 @@ test('many records are told by what they have in common', async () => {
   const calls = [{ at: 0, what: 'send', count: 300, every: 1 }] as const
   // Those that come while the broker turns PRODUCE away try again.
   const faults: Fault[] = [{ at: 100, until: 200, kind: 'answer error', node: 0, on: true }]
-  open(requests(calls, { faults, until: 3000 }))
+  open(producerScenario({ calls, faults, until: 3000 }))
   const named = () => of('Kafka 3.9').getAllByRole('button', { name: /^(\d+ records,|records? \d)/ })
   await waitFor(() => expect(screen.queryByText('Still adding up …')).toBeNull())
   expect(named().length).toBeGreaterThan(1)
