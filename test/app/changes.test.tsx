@@ -21,8 +21,9 @@ import {
   setWorld,
   updateFault,
 } from '../../src/scenario/edit/edit.ts'
+import { fault } from '../support/client/scenario.ts'
 import { openLab, shown } from '../support/page.ts'
-import { fault, presetScenario } from '../support/runs.ts'
+import { presetScenario } from '../support/run.ts'
 
 beforeEach(() => {
   openLab()

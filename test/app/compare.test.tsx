@@ -18,13 +18,13 @@ import { type Word, word } from '../../src/core/trace/words.ts'
 import { TraceWriter } from '../../src/core/trace/writer.ts'
 import { METADATA } from '../../src/labs/client/trace/events.ts'
 import { presetOf } from '../../src/scenario/presets.ts'
+import { clientScenario, fault } from '../support/client/scenario.ts'
 import { openLab, shown } from '../support/page.ts'
-import { fault, question } from '../support/runs.ts'
 
 const dark = { faults: [fault(1, 'black hole')] }
 
 beforeEach(() => {
-  openLab(question(1, 20_000, [['2.6'], ['2.7']], dark))
+  openLab(clientScenario(1, 20_000, [['2.6'], ['2.7']], dark))
 })
 
 const options = () => screen.getAllByRole('option').filter((option) => option.id.startsWith('line-'))
@@ -76,7 +76,7 @@ test('a search that finds only what both have can show everything', async () => 
 })
 
 test('a single variant has no neighbour to differ from', () => {
-  openLab(question(1, 20_000, [['2.7']], dark))
+  openLab(clientScenario(1, 20_000, [['2.7']], dark))
   setLab({ only: 'differences' })
   render(<Transcript />)
   act(() => select(0, 0))
@@ -85,7 +85,7 @@ test('a single variant has no neighbour to differ from', () => {
 })
 
 test('runs that are equal have no difference to show', () => {
-  openLab(question(1, 20_000, [['2.7'], ['2.7']], dark))
+  openLab(clientScenario(1, 20_000, [['2.7'], ['2.7']], dark))
   setLab({ only: 'differences' })
   render(<Transcript />)
   expect(screen.getByText('Nothing passes the filter.')).toBeVisible()
@@ -110,7 +110,12 @@ test('X goes to the first difference, which is told there', () => {
 test('again it goes to the first difference of the next pair, and past pairs that do not differ', async () => {
   const user = userEvent.setup()
   openLab(
-    question(1, 20_000, [['2.7'], ['2.7'], ['2.6'], ['2.7', { 'socket.connection.setup.timeout.ms': 3000 }]], dark),
+    clientScenario(
+      1,
+      20_000,
+      [['2.7'], ['2.7'], ['2.6'], ['2.7', { 'socket.connection.setup.timeout.ms': 3000 }]],
+      dark,
+    ),
   )
   tools()
   const button = screen.getByRole('button', { name: 'First difference' })
@@ -150,7 +155,7 @@ test('long runs are compared in pieces, and every panel is told when that is don
 })
 
 test('where nothing differs there is nowhere to go', () => {
-  openLab(question(1, 20_000, [['2.7'], ['2.7']], dark))
+  openLab(clientScenario(1, 20_000, [['2.7'], ['2.7']], dark))
   tools()
   expect(screen.getByRole('button', { name: 'First difference' })).toBeDisabled()
 })
@@ -166,7 +171,7 @@ test('two variants can be overlaid and taken apart by one switch', async () => {
 
 test('of more variants, one pair of neighbours at a time can be overlaid; what a link overlaid stands beside them', async () => {
   const user = userEvent.setup()
-  openLab(question(1, 20_000, [['2.6'], ['2.7'], ['3.9']], dark))
+  openLab(clientScenario(1, 20_000, [['2.6'], ['2.7'], ['3.9']], dark))
   setLab({ overlay: [0, 2] })
   tools()
   const choice = screen.getByRole('combobox', { name: 'Overlay two variants' })
@@ -188,7 +193,7 @@ test.each<readonly [name: string, overlay: readonly [number, number], held: bool
 })
 
 test('of three variants the middle one differs where either neighbour does', () => {
-  openLab(question(1, 20_000, [['2.6'], ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3000 }]], dark))
+  openLab(clientScenario(1, 20_000, [['2.6'], ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3000 }]], dark))
   const comparisons = comparisonsOf(shown())
   const middle = differingRows(comparisons)?.[1] ?? new Uint8Array(0)
   const [before, after] = [comparisons[0]?.differs[1], comparisons[1]?.differs[0]]

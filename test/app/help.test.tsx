@@ -2,7 +2,7 @@ import { render, screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import Help from '../../src/app/frame/Help.tsx'
 import { openLab } from '../support/page.ts'
-import { presetScenario } from '../support/runs.ts'
+import { presetScenario } from '../support/run.ts'
 
 const dialog = () => screen.getByText(/, in one run for each variant\./)
 const heading = (name: string) => screen.queryByRole('heading', { name, hidden: true })

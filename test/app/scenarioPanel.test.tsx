@@ -22,7 +22,7 @@ import {
 } from '../../src/scenario/edit/edit.ts'
 import { allPresets, presetOfLink } from '../../src/scenario/presets.ts'
 import { asked, openLab, shown } from '../support/page.ts'
-import { presetScenario } from '../support/runs.ts'
+import { presetScenario } from '../support/run.ts'
 
 const presets = allPresets()
 

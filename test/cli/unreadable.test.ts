@@ -8,7 +8,7 @@ import type { Recording } from '../../cli/replay/recording.ts'
 import { casesOf } from '../../cli/replay/verdicts.ts'
 import { Partition } from '../../src/labs/replication/simulation/partition.ts'
 import { playWords } from '../../src/labs/replication/simulation/play.ts'
-import { asked } from '../support/partitions.ts'
+import { partitionInput } from '../support/replication/partition.ts'
 
 function firstOf(file: string, is: (recording: Recording) => boolean = () => true): Recording {
   const recordings = readRecordings(new URL(`../golden/${file}`, import.meta.url).pathname)
@@ -181,7 +181,7 @@ test('a schedule beyond what fits a state is not built, and says from where on',
   const bounds = { ...(model.input as { readonly bounds: object }).bounds, records: 8 }
   const steps = ['p', 'p', 'p', 'p', 'p', 'p', 'p']
   const knobs = { acks: 1, minIsr: 1, unclean: false, lagMaxMessages: null }
-  const partition = new Partition(asked('kafka-2.1', { acks: 1 }), true)
+  const partition = new Partition(partitionInput('kafka-2.1', { acks: 1 }), true)
   const { played } = playWords(partition, steps)
   const events = played.map(({ words, state, verdict }, n) => [n, words, recordedForm(state), verdict])
   const whole = { ...recorded(steps, bounds, events), variant: 'kafka-2.1' }

@@ -3,8 +3,7 @@
 import { expect, test } from 'vitest'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
 import { ordersOf } from '../../src/scenario/compile.ts'
-import { engineFor, run } from '../support/run.ts'
-import { presetScenario } from '../support/runs.ts'
+import { engineFor, presetScenario, run } from '../support/run.ts'
 
 test.each(['two-dead-of-three', 'one-lost-answer', 'kip-101-two-crashes'])('%s', (preset) => {
   const orders = ordersOf(presetScenario(preset))

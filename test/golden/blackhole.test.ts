@@ -6,7 +6,7 @@ import { atOf, kindOf, subjectOf, type Trace } from '../../src/core/trace/trace.
 import { CLOSE, CONNECT, KERNEL_TIMEOUT } from '../../src/labs/client/trace/events.ts'
 import { orderOf } from '../../src/scenario/compile.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { golden } from '../support/golden.ts'
+import { readGolden } from '../support/golden.ts'
 import { run } from '../support/run.ts'
 import doubted from './doubted.json' with { type: 'json' }
 
@@ -25,7 +25,7 @@ const releases: { readonly [client: string]: string } = {
   'kafka-clients (Java) 2.6.3': '2.6',
   'kafka-clients (Java) 2.7.2': '2.7',
 }
-const all: Recorded[] = JSON.parse(golden('clients-blackhole.json')).traces
+const all: Recorded[] = JSON.parse(readGolden('clients-blackhole.json')).traces
 const traces = all.filter(({ client }) => Object.hasOwn(releases, client))
 
 /** Sockets were sampled, and a JVM was starting. */

@@ -21,8 +21,9 @@ import {
 } from '../../src/labs/client/trace/events.ts'
 import type { Fault } from '../../src/scenario/faults.ts'
 import type { World } from '../../src/scenario/scenario.ts'
-import { golden } from '../support/golden.ts'
-import { type Asked, question, traceOf } from '../support/runs.ts'
+import { clientScenario, type VariantSpec } from '../support/client/scenario.ts'
+import { readGolden } from '../support/golden.ts'
+import { traceOf } from '../support/run.ts'
 
 type Params = { readonly [name: string]: number | string | boolean }
 type Repeat = { readonly ms: number; readonly all_ms?: number[]; readonly second?: { readonly ms: number } }
@@ -33,7 +34,7 @@ type Measured = {
   readonly ms: { readonly min: number; readonly max: number }
   readonly repeats: readonly Repeat[]
 }
-const measured: readonly Measured[] = JSON.parse(golden('tcp-syn.json')).faults
+const measured: readonly Measured[] = JSON.parse(readGolden('tcp-syn.json')).faults
 
 /** How late the measuring process woke up at worst, and the round trip that the model has and the measured hosts had not; in ms. */
 const WITHIN = 15 + 2
@@ -48,7 +49,7 @@ type Case = {
   readonly from: (trace: Trace) => number
   readonly to?: readonly number[]
   readonly outcome?: string
-  readonly asked?: Asked
+  readonly asked?: VariantSpec
 }
 
 const rowOf = (trace: Trace, kinds: readonly number[], from = 0): number => {
@@ -115,9 +116,9 @@ const replies: { readonly [reply: string]: Partial<Fault> } = {
 }
 
 /** No Kafka timeout is shorter than the kernel's. */
-const patient: Asked = ['2.6', { 'request.timeout.ms': 86_400_000, 'metadata.max.age.ms': 86_400_000 }]
+const patient: VariantSpec = ['2.6', { 'request.timeout.ms': 86_400_000, 'metadata.max.age.ms': 86_400_000 }]
 /** Nor here, and it asks for metadata every 300 ms: the second time on a connection that is open and was idle. */
-const often: Asked = ['2.6', { 'request.timeout.ms': 86_400_000, 'metadata.max.age.ms': 300 }]
+const often: VariantSpec = ['2.6', { 'request.timeout.ms': 86_400_000, 'metadata.max.age.ms': 300 }]
 
 /** By scenario: its case, or why it has none for some params. */
 const cases: { readonly [scenario: string]: (params: Params) => Case | string } = {
@@ -190,7 +191,7 @@ function traceAt({ faults, kernel = {}, asked = patient }: Case, phase: number, 
     faults: faults.map((fault): Fault => ({ at: 0, kind: 'black hole', node: 0, on: true, ...fault })),
     kernel: { release: '6.15', synRetries: 6, linearTimeouts: 4, ...kernel, wheel: { hz: 250, phase } } as Kernel,
   }
-  return traceOf(question(1, until, [asked], world))
+  return traceOf(clientScenario(1, until, [asked], world))
 }
 
 /** What a phase of the wheel makes of a case: how it ends, and after how many ms. */

@@ -5,7 +5,7 @@ import { rulingOn } from '../../src/kafka/settings/messages.ts'
 import { hasClient } from '../../src/kafka/settings/settings.ts'
 import type { Component, Value } from '../../src/kafka/settings/types.ts'
 import { valueInForce } from '../../src/kafka/settings/validation.ts'
-import { golden } from '../support/golden.ts'
+import { readGolden } from '../support/golden.ts'
 
 type Recorded = {
   from: string
@@ -20,9 +20,9 @@ type Recorded = {
 }
 type Case = { id: string; input: { component: Component; props: { [key: string]: string } }; verdicts: Recorded[] }
 
-const order: string[] = JSON.parse(golden('settings.json')).releases
+const order: string[] = JSON.parse(readGolden('settings.json')).releases
 const casesIn = (name: string): Case[] =>
-  golden(name)
+  readGolden(name)
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line))

@@ -6,7 +6,7 @@ import { defaultOf, settingOf } from '../../src/kafka/settings/settings.ts'
 import { settingText } from '../../src/kafka/settings/texts.ts'
 import { components } from '../../src/kafka/settings/types.ts'
 import { labOf } from '../../src/labs/lab.ts'
-import { golden } from '../support/golden.ts'
+import { readGolden } from '../support/golden.ts'
 
 type Recorded = {
   from: string
@@ -24,7 +24,7 @@ type Settings = {
   components: { producer: { [key: string]: Recorded[] } }
 }
 
-const recorded: Settings = JSON.parse(golden('settings.json'))
+const recorded: Settings = JSON.parse(readGolden('settings.json'))
 const kafkas = clientReleases.filter(({ draft }) => !draft)
 
 /** What the recording says about a key in an exact release. */

@@ -3,7 +3,7 @@ import { FOREVER } from '../../src/core/time.ts'
 import { synSchedule } from '../../src/kafka/kernel/synSchedule.ts'
 import { scheduleOf } from '../../src/kafka/kernel/timers.ts'
 import { timersOf } from '../../src/kafka/kernel/timerWheel.ts'
-import { golden } from '../support/golden.ts'
+import { readGolden } from '../support/golden.ts'
 
 type Measured = {
   params: { tcp_syn_retries: number; tcp_syn_linear_timeouts: number; tcp_rto_max_ms?: number }
@@ -17,7 +17,7 @@ type Window = {
   earliest_ms: number
   latest_ms: number
 }
-const recorded: { syn: Measured[]; wheel_model: { timeout_windows: Window[] } } = JSON.parse(golden('tcp-syn.json'))
+const recorded: { syn: Measured[]; wheel_model: { timeout_windows: Window[] } } = JSON.parse(readGolden('tcp-syn.json'))
 const { syn } = recorded
 const windows = recorded.wheel_model.timeout_windows
 

@@ -3,10 +3,11 @@
 import { describe, expect, test } from 'vitest'
 import { isMet, sameEvents } from '../../src/results/faultEffect.ts'
 import type { Fault } from '../../src/scenario/faults.ts'
-import { fault, question, traceOf } from '../support/runs.ts'
+import { clientScenario, fault } from '../support/client/scenario.ts'
+import { traceOf } from '../support/run.ts'
 
 /** A producer that gets its metadata within milliseconds, and then wants nothing. */
-const runWith = (...faults: readonly Fault[]) => traceOf(question(1, 60_000, [['2.7']], { faults }))
+const runWith = (...faults: readonly Fault[]) => traceOf(clientScenario(1, 60_000, [['2.7']], { faults }))
 
 describe('a fault is', () => {
   test.each<readonly [name: string, asked: Fault, met: boolean]>([

@@ -9,9 +9,10 @@ import { TraceWriter } from '../../src/core/trace/writer.ts'
 import * as kind from '../../src/labs/client/trace/events.ts'
 import { Comparison, partingSaid } from '../../src/results/firstDifference.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { asked } from '../support/quorumPresets.ts'
+import { clientScenario, fault } from '../support/client/scenario.ts'
+import { runPreset } from '../support/quorum/run.ts'
 import { sentence } from '../support/results.ts'
-import { fault, presetScenario, question, tracesOf } from '../support/runs.ts'
+import { presetScenario, tracesOf } from '../support/run.ts'
 
 const names = ['broker 1', 'broker 2']
 
@@ -196,19 +197,19 @@ describe('how two variants part', () => {
   test.each<readonly [name: string, scenario: Scenario, first: number, says: string]>([
     [
       'a setting ends what the kernel lets go on',
-      question(1, 20_000, [['2.6'], ['2.7']], dark),
+      clientScenario(1, 20_000, [['2.6'], ['2.7']], dark),
       0,
       'They part at 10 047 ms. 2.7: The client closes its connection to broker 1: it is 10 047 ms old, past its setup timeout of 10 000 ms. 2.6 goes on waiting; its next event comes at 11 000 ms.',
     ],
     [
       'nothing comes after in the one that waits',
-      question(1, 10_900, [['2.6'], ['2.7']], dark),
+      clientScenario(1, 10_900, [['2.6'], ['2.7']], dark),
       0,
       'They part at 10 047 ms. 2.7: The client closes its connection to broker 1: it is 10 047 ms old, past its setup timeout of 10 000 ms. 2.6 goes on waiting to the end of the run.',
     ],
     [
       'the first of two does more',
-      question(1, 20_000, [['2.7'], ['2.6']], dark),
+      clientScenario(1, 20_000, [['2.7'], ['2.6']], dark),
       0,
       'They part at 10 047 ms. 2.7: The client closes its connection to broker 1: it is 10 047 ms old, past its setup timeout of 10 000 ms. 2.6 goes on waiting; its next event comes at 11 000 ms.',
     ],
@@ -232,7 +233,7 @@ describe('how two variants part', () => {
     ],
     [
       'they do not part',
-      question(1, 20_000, [['2.6'], ['2.6']], dark),
+      clientScenario(1, 20_000, [['2.6'], ['2.6']], dark),
       0,
       '2.6 (A) and 2.6 (B) do not differ: in both the same happens at the same instants.',
     ],
@@ -240,7 +241,7 @@ describe('how two variants part', () => {
 })
 
 test('that a thread spins is no difference: two runs part where they do something else', () => {
-  const { traces } = asked('spin')
+  const { traces } = runPreset('spin')
   const [sleeps, spins] = traces as [Trace, Trace]
   const comparison = new Comparison(sleeps, spins)
   comparison.advance()

@@ -5,7 +5,8 @@ import { isQuiet } from '../../src/core/trace/eventKinds.ts'
 import { atOf, kindOf } from '../../src/core/trace/trace.ts'
 import { tellingRows } from '../../src/results/notableEvents.ts'
 import { saidWithin } from '../../src/results/rangeSummary.ts'
-import { fault, presetScenario, question, traceOf } from '../support/runs.ts'
+import { clientScenario, fault } from '../support/client/scenario.ts'
+import { presetScenario, traceOf } from '../support/run.ts'
 
 const dead = presetScenario('two-dead-of-three')
 const kernelBound = traceOf(dead, 0)
@@ -35,7 +36,7 @@ test('it says three kinds of things at most', () => {
 })
 
 test('refused connections are counted', () => {
-  const refused = traceOf(question(1, 300, [['2.7']], { faults: [fault(1, 'refuse')] }))
+  const refused = traceOf(clientScenario(1, 300, [['2.7']], { faults: [fault(1, 'refuse')] }))
   expect(saidWithin(refused, { from: 0, to: 300 })).toMatch(/ · \d+ refused/)
 })
 

@@ -4,9 +4,8 @@ import { expect, test } from 'vitest'
 import { verdictOf } from '../../src/labs/client/results/connections.ts'
 import { headlinesOverSeeds } from '../../src/runs/seeds.ts'
 import { ordersOf } from '../../src/scenario/compile.ts'
-import { verdictIn } from '../support/results.ts'
-import { engineFor } from '../support/run.ts'
-import { presetScenario, traceOf } from '../support/runs.ts'
+import { variantResult } from '../support/results.ts'
+import { engineFor, presetScenario, traceOf } from '../support/run.ts'
 
 const scenario = presetScenario('two-dead-of-three')
 
@@ -38,7 +37,7 @@ test('of records it is the end of the last one that counts', () => {
   const records = presetScenario('mute-broker')
   const fan = headlinesOverSeeds(ordersOf(records), 2, engineFor(ordersOf(records)[0] as object))
   while (!fan.advance(100_000));
-  const ends = records.variants.map((_, variant) => verdictIn(traceOf(records, variant), records, variant).headline)
+  const ends = records.variants.map((_, variant) => variantResult(traceOf(records, variant), records, variant).headline)
   expect(fan.headlines().map(([first]) => first)).toEqual(ends)
   expect(ends[0]).toBeUndefined()
 })

@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { controllerSettings, producerSettings, type Range } from '../../src/kafka/settings/recorded.ts'
 import doubted from '../golden/doubted.json' with { type: 'json' }
-import { golden } from '../support/golden.ts'
+import { readGolden } from '../support/golden.ts'
 
 type Recorded = {
   readonly id: string
@@ -26,12 +26,12 @@ const quorumVerdicts = linesOf<Verdict>('config-verdicts.quorum.jsonl')
 const quorums = linesLike<Pick<Recorded, 'id'> & { readonly source: { readonly what: string } }>(/^quorum\./)
 const schedules = linesLike(/^replication\.(schedules|random)\./)
 const realBrokers = linesLike<Pick<Recorded, 'id'> & { readonly agrees?: object }>(/^replication\.real\./)
-const searched: { readonly counts: readonly unknown[] } = JSON.parse(golden('replication.verdicts.json'))
-const releases: readonly string[] = JSON.parse(golden('settings.json')).releases
-const measured: Measured = JSON.parse(golden('tcp-syn.json'))
+const searched: { readonly counts: readonly unknown[] } = JSON.parse(readGolden('replication.verdicts.json'))
+const releases: readonly string[] = JSON.parse(readGolden('settings.json')).releases
+const measured: Measured = JSON.parse(readGolden('tcp-syn.json'))
 
 function linesOf<Line>(name: string): Line[] {
-  return golden(name)
+  return readGolden(name)
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line))
@@ -95,7 +95,7 @@ function byVerdict(): string[] {
 }
 
 /** Real producers in front of black holes: those of the eras that are offered, which blackhole.test.ts replays. */
-const producers: readonly { client: string }[] = JSON.parse(golden('clients-blackhole.json')).traces
+const producers: readonly { client: string }[] = JSON.parse(readGolden('clients-blackhole.json')).traces
 const replayed = producers.filter(({ client }) => /^kafka-clients \(Java\) 2\.[67]/.test(client))
 const clients = [...new Set(replayed.map(({ client }) => client.split(' ').at(-1) ?? ''))].sort(compare)
 

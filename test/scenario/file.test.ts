@@ -3,11 +3,11 @@ import { expect, test } from 'vitest'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { fromFile, toFile } from '../../src/scenario/file.ts'
 import { limits } from '../../src/scenario/scenario.ts'
-import { scenarios } from '../support/arbitrary.ts'
+import { anyClientScenario } from '../support/client/anyScenario.ts'
 
 test('a file gives back the scenario', () => {
   fc.assert(
-    fc.property(scenarios, (scenario) => void expect(fromFile(toFile(scenario))).toEqual({ scenario })),
+    fc.property(anyClientScenario, (scenario) => void expect(fromFile(toFile(scenario))).toEqual({ scenario })),
     { numRuns: 100 },
   )
 })

@@ -15,7 +15,7 @@ import { decode, encode, LONGEST_READ } from '../../src/scenario/link/link.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
 import { allPresets } from '../../src/scenario/presets.ts'
 import { limits, type Scenario } from '../../src/scenario/scenario.ts'
-import { scenarios } from '../support/arbitrary.ts'
+import { anyClientScenario } from '../support/client/anyScenario.ts'
 
 const presets = allPresets()
 
@@ -230,7 +230,7 @@ function widest(): Scenario {
 describe('laws', () => {
   test('what is decoded is what was encoded', () => {
     fc.assert(
-      fc.property(scenarios, (scenario) => void expect(decode(encode(scenario))).toEqual({ scenario })),
+      fc.property(anyClientScenario, (scenario) => void expect(decode(encode(scenario))).toEqual({ scenario })),
       { numRuns: 300 },
     )
   })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { setSetting, setWorld } from '../../src/scenario/edit/edit.ts'
 import { withFittingNames } from '../../src/scenario/edit/variantNames.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { presetScenario } from '../support/runs.ts'
+import { presetScenario } from '../support/run.ts'
 
 type Row = readonly [
   what: string,

@@ -4,7 +4,8 @@ import { expect, test } from 'vitest'
 import { transcript } from '../../src/results/transcript.ts'
 import { allPresets } from '../../src/scenario/presets.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { fault, question, tracesOf } from '../support/runs.ts'
+import { clientScenario, fault } from '../support/client/scenario.ts'
+import { tracesOf } from '../support/run.ts'
 
 const presets = allPresets()
 
@@ -18,17 +19,17 @@ const stories: readonly (readonly [name: string, file: string, scenario: Scenari
   [
     'a closed port costs a round trip and a backoff, whoever would have ended a silent attempt',
     'refused',
-    question(1, 3_000, [['2.6'], ['3.9']], { faults: [fault(1, 'refuse', 0, 1_000)] }),
+    clientScenario(1, 3_000, [['2.6'], ['3.9']], { faults: [fault(1, 'refuse', 0, 1_000)] }),
   ],
   [
     'an attempt succeeds only at a SYN: a path that heals at 7.5 s is seen at 11 s',
     'heal-in-mid-attempt',
-    question(1, 15_000, [['2.6'], ['2.7']], { faults: [fault(1, 'black hole', 0, 7_500)] }),
+    clientScenario(1, 15_000, [['2.6'], ['2.7']], { faults: [fault(1, 'black hole', 0, 7_500)] }),
   ],
   [
     'a broker that accepts and never answers is found by its request timeout',
     'mute',
-    question(
+    clientScenario(
       2,
       10_000,
       [
@@ -43,7 +44,7 @@ const stories: readonly (readonly [name: string, file: string, scenario: Scenari
   [
     'one dead node is tried for ever by 0.8.2, while 0.9 asks others before it is given up',
     'starvation',
-    question(3, 2_400, [['0.8.2'], ['0.9']], {
+    clientScenario(3, 2_400, [['0.8.2'], ['0.9']], {
       kernel: { giveUpAfter: 1_000 },
       faults: [fault(2, 'black hole'), fault(3, 'black hole')],
     }),

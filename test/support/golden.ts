@@ -4,5 +4,5 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 
 /** The text of a recording in test/golden. */
-export const golden = (name: string): string =>
+export const readGolden = (name: string): string =>
   gunzipSync(readFileSync(new URL(`../golden/${name}.gz`, import.meta.url))).toString()

@@ -3,18 +3,18 @@
 import { type Lane, type LaneGroup, type Mark, type Tone, type Track, tones } from '../../src/core/lanes/lane.ts'
 
 /** From, to, tone, label; a row is given or counted. */
-export type Line = readonly [from: number, to: number, tone?: Tone | undefined, label?: string, row?: number]
+export type MarkSpec = readonly [from: number, to: number, tone?: Tone | undefined, label?: string, row?: number]
 
 /** A lane and the tracks that it holds, as lines. */
-export type Strip = readonly [
+export type LaneSpec = readonly [
   name: string,
   about: string,
-  ...tracks: readonly (readonly [Mark | 'lost', ...(readonly Line[])])[],
+  ...tracks: readonly (readonly [Mark | 'lost', ...(readonly MarkSpec[])])[],
 ]
 
 let rows = 0
 
-function trackOf([mark, ...lines]: readonly [Mark | 'lost', ...(readonly Line[])], labels: string[]): Track {
+function trackOf([mark, ...lines]: readonly [Mark | 'lost', ...(readonly MarkSpec[])], labels: string[]): Track {
   const sorted = [...lines].sort((a, b) => a[0] - b[0])
   const labelled = (text = '') => {
     if (!labels.includes(text)) labels.push(text)
@@ -32,7 +32,7 @@ function trackOf([mark, ...lines]: readonly [Mark | 'lost', ...(readonly Line[])
 }
 
 /** Lanes from strips. */
-export function groupOf(...strips: readonly Strip[]): LaneGroup {
+export function laneGroupOf(...strips: readonly LaneSpec[]): LaneGroup {
   return {
     lanes: strips.map(([name, about, ...tracks]): Lane => {
       const labels: string[] = []
@@ -42,17 +42,22 @@ export function groupOf(...strips: readonly Strip[]): LaneGroup {
 }
 
 /** One lane with one track of spans of a length, one after another, as `count` polls of a loop. */
-export function busyGroup(lanes: number, count: number, length: number, names: readonly Tone[] = tones): LaneGroup {
-  const each = (lane: number): Strip => [
+export function busyLaneGroup(lanes: number, count: number, length: number, names: readonly Tone[] = tones): LaneGroup {
+  const each = (lane: number): LaneSpec => [
     `broker ${lane + 1}`,
     'busy',
     [
       'span',
       ...Array.from(
         { length: count },
-        (_, i): Line => [i * length, i * length + length * 0.8, names[(i * 7 + lane) % names.length], `n ${i % 10}`],
+        (_, i): MarkSpec => [
+          i * length,
+          i * length + length * 0.8,
+          names[(i * 7 + lane) % names.length],
+          `n ${i % 10}`,
+        ],
       ),
     ],
   ]
-  return groupOf(...Array.from({ length: lanes }, (_, lane) => each(lane)))
+  return laneGroupOf(...Array.from({ length: lanes }, (_, lane) => each(lane)))
 }

@@ -6,10 +6,10 @@ import { type Headlines, labOf } from '../../src/labs/lab.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { engineFor } from './run.ts'
 
-export const verdictIn = (trace: Trace, scenario: Scenario, variant: number) =>
+export const variantResult = (trace: Trace, scenario: Scenario, variant: number) =>
   labOf(scenario).results.resultOf(trace, scenario, variant)
 
-export const gapIn = (scenario: Scenario, traces: readonly Trace[], first: number, second: number) =>
+export const variantDifference = (scenario: Scenario, traces: readonly Trace[], first: number, second: number) =>
   labOf(scenario).results.difference(scenario, traces, first, second)
 
 /** The lanes of a run, all at once. */
@@ -17,10 +17,10 @@ export const lanesOfRun = (trace: Trace, order: object) => buildLanes(engineFor(
 
 export const sentence = (trace: Trace, row: number) => labOf(trace).events.sentence(trace, row)
 
-export const why = (trace: Trace, row: number, scenario?: Scenario, variant = 0) =>
+export const causesOf = (trace: Trace, row: number, scenario?: Scenario, variant = 0) =>
   labOf(trace).events.causes(trace, row, scenario as Scenario, variant)
 
-export const ownerOf = (trace: Trace, row: number, scenario: Scenario, variant: number) =>
+export const decidedBy = (trace: Trace, row: number, scenario: Scenario, variant: number) =>
   labOf(trace).events.decided(trace, row, scenario, variant)
 
 export const answerOf = (preset: string, scenario: Scenario, traces: readonly Trace[], headlines?: Headlines) =>

@@ -1,17 +1,48 @@
 // Runs of any lab, at once and in the thread of the test.
 
 import { runToEnd } from '../../src/core/engine/simulation.ts'
+import { atOf, declarationOf, fieldOf, kindOf, subjectOf, type Trace } from '../../src/core/trace/trace.ts'
+import { words } from '../../src/core/trace/words.ts'
 import { engine as client } from '../../src/labs/client/engine.ts'
 import { engine as quorum } from '../../src/labs/quorum/engine.ts'
-import { simulateQuorum } from '../../src/labs/quorum/simulation/quorum.ts'
 import { engine as replication } from '../../src/labs/replication/engine.ts'
+import { orderOf } from '../../src/scenario/compile.ts'
+import { presetOf } from '../../src/scenario/presets.ts'
+import type { Scenario } from '../../src/scenario/scenario.ts'
 
 export const engineFor = (order: object) => ('quorum' in order ? quorum : 'partition' in order ? replication : client)
 
-export const begin = (order: object) => engineFor(order).begin(order)
+export const beginRun = (order: object) => engineFor(order).begin(order)
 
 /** The whole run of an order. */
-export const run = (order: object): any => runToEnd(begin(order))
+export const run = (order: object): any => runToEnd(beginRun(order))
 
-/** The whole run of a quorum, by the random numbers that are handed in. */
-export const runQuorum = (...of: Parameters<typeof simulateQuorum>) => runToEnd(simulateQuorum(...of))
+/** The runs of a question's variants. */
+export const tracesOf = (scenario: Scenario): Trace[] => scenario.variants.map((_, i) => traceOf(scenario, i))
+
+/** The run of one variant. */
+export const traceOf = (scenario: Scenario, variant = 0): Trace => run(orderOf(scenario, variant)).trace
+
+/** A preset's question. */
+export function presetScenario(id: string): Scenario {
+  const preset = presetOf(id)
+  if (!preset) throw new Error(`no preset ${id}`)
+  return preset.scenario
+}
+
+/** The rows of some kinds as text: `10050 CLOSE broker 1`, with so many of their fields. */
+export function rowTexts(trace: Trace, kinds: readonly number[], fields = 0): string[] {
+  const rows = Array.from({ length: trace.rows }, (_, row) => row).filter((row) => kinds.includes(kindOf(trace, row)))
+  return rows.map((row) => {
+    const declared = declarationOf(trace, row).fields.slice(0, fields)
+    const values = declared.map(([, type], n) =>
+      type === 'word' ? words[fieldOf(trace, row, n)] : fieldOf(trace, row, n),
+    )
+    return [
+      atOf(trace, row),
+      declarationOf(trace, row).name,
+      trace.subjects[subjectOf(trace, row)]?.name,
+      ...values,
+    ].join(' ')
+  })
+}

@@ -6,19 +6,19 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { layoutOf } from '../../src/timeline/layout.ts'
 import type { Live, Shown } from '../../src/timeline/stage.ts'
 import { Timeline, type TimelineHandle, type TimelineProps } from '../../src/timeline/Timeline.tsx'
-import { groupOf } from '../support/lanes.ts'
+import { laneGroupOf } from '../support/lanes.ts'
 
 const RUN = 1000
 /** The plot is as wide in pixels as the run is long in milliseconds. */
 const WIDTH = layoutOf([], [], false).left + RUN + 14
 
-const caller = groupOf(['caller', 'waits', ['span', [0, 400, 'failed', 'blocked', 7]]])
+const caller = laneGroupOf(['caller', 'waits', ['span', [0, 400, 'failed', 'blocked', 7]]])
 const groups = [
   { name: 'Kafka 2.6', letter: 'A', group: caller },
   {
     name: 'Kafka 2.7',
     letter: 'B',
-    group: groupOf(['broker 1', 'healthy', ['span', [0, 10, 'healthy', 'READY', 3]]]),
+    group: laneGroupOf(['broker 1', 'healthy', ['span', [0, 10, 'healthy', 'READY', 3]]]),
   },
 ]
 
@@ -309,7 +309,7 @@ test.each<readonly [name: string, act: (root: HTMLElement) => void, told: string
 test('while something is dragged, a new run does not move the ground under it', async () => {
   const folded = groups.map((each) => ({
     ...each,
-    group: groupOf(['caller', 'waits', ['dot', [0, 0, 'failed', 'x', 1], [999, 999, 'failed', 'y', 2]]]),
+    group: laneGroupOf(['caller', 'waits', ['dot', [0, 0, 'failed', 'x', 1], [999, 999, 'failed', 'y', 2]]]),
   }))
   const { root, ref, again } = await mountWithLayer({ live: storeOf({ axis: 'elastic' }) })
   const x = () => Math.round(ref.current?.axis().x(300) ?? 0)
@@ -352,7 +352,7 @@ test('a timeline that is gone listens to nothing', async () => {
 })
 
 test('of several marks that lead to one row, the one that was pressed is outlined', async () => {
-  const group = groupOf(
+  const group = laneGroupOf(
     ['batch 0', '', ['span', [0, 400, 'failed', 'in flight', 7]]],
     ['broker 1', '', ['span', [0, 400, 'setting', 'READY', 7]]],
   )

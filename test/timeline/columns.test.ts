@@ -5,12 +5,12 @@ import { describe, expect, test } from 'vitest'
 import { type Track, tones } from '../../src/core/lanes/lane.ts'
 import { axisOf, stretchOf, type View } from '../../src/timeline/axis/axis.ts'
 import { anyLost, eachSeen, isDense, loudestTone, reaching } from '../../src/timeline/marks/visibleMarks.ts'
-import { groupOf, type Line } from '../support/lanes.ts'
+import { laneGroupOf, type MarkSpec } from '../support/lanes.ts'
 
 const RUN = 10_000
 
-function trackOf(...lines: readonly Line[]): Track {
-  const track = groupOf(['lane', '', ['span', ...lines]]).lanes[0]?.tracks[0]
+function trackOf(...lines: readonly MarkSpec[]): Track {
+  const track = laneGroupOf(['lane', '', ['span', ...lines]]).lanes[0]?.tracks[0]
   if (!track) throw new Error('no track')
   return track
 }
@@ -52,7 +52,7 @@ const tracks = fc
   .array(fc.tuple(fc.integer({ min: 0, max: RUN }), fc.integer({ min: 0, max: 3000 }), fc.constantFrom(...tones)), {
     maxLength: 300,
   })
-  .map((marks) => trackOf(...marks.map(([from, length, tone]): Line => [from, from + length, tone])))
+  .map((marks) => trackOf(...marks.map(([from, length, tone]): MarkSpec => [from, from + length, tone])))
 const views = fc
   .tuple(fc.integer({ min: 0, max: RUN }), fc.integer({ min: 0, max: RUN }))
   .map(([a, b]): View => ({ from: Math.min(a, b), to: Math.max(a, b) + 4 }))
@@ -92,13 +92,13 @@ test('the tone of a pile is that of its loudest mark', () => {
 })
 
 test('a pile of messages knows of a lost one', () => {
-  const track = groupOf(['lane', '', ['message', [0, 1], [1, 2], [2, 3]]]).lanes[0]?.tracks[0] as Track
+  const track = laneGroupOf(['lane', '', ['message', [0, 1], [1, 2], [2, 3]]]).lanes[0]?.tracks[0] as Track
   track.lost[1] = 1
   expect([anyLost(track, 0, 3), anyLost(track, 2, 3)]).toEqual([true, false])
 })
 
 test('marks are dense where there is no room for their shapes', () => {
-  const track = trackOf(...Array.from({ length: 100 }, (_, i): Line => [i * 100, i * 100 + 50]))
+  const track = trackOf(...Array.from({ length: 100 }, (_, i): MarkSpec => [i * 100, i * 100 + 50]))
   const dense = (width: number) => isDense(track, axisOf(stretchOf([], RUN), { from: 0, to: RUN }, width))
   expect([dense(400), dense(600)]).toEqual([true, false])
 })

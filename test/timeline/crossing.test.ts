@@ -11,7 +11,7 @@ import { type GroupBox, layoutOf } from '../../src/timeline/layout.ts'
 import { flightsOf } from '../../src/timeline/marks/arrow.ts'
 import { courseOf, gone } from '../../src/timeline/marks/arrowPath.ts'
 import { leastLeft } from '../../src/timeline/marks/leastTimeLeft.ts'
-import { groupOf, type Line } from '../support/lanes.ts'
+import { laneGroupOf, type MarkSpec } from '../support/lanes.ts'
 
 const RUN = 1000
 const axis = axisOf(stretchOf([], RUN), { from: 0, to: RUN }, RUN)
@@ -19,18 +19,18 @@ const axis = axisOf(stretchOf([], RUN), { from: 0, to: RUN }, RUN)
 /** A lane of a node that sends to another one, by its index in the group: from, to, and the row. */
 function node(
   name: string,
-  arrows: readonly (readonly [other: number, ...lines: Line[]])[],
+  arrows: readonly (readonly [other: number, ...lines: MarkSpec[]])[],
   more: Partial<Track> = {},
 ): Lane {
-  const [lane] = groupOf([name, '', ['span', [0, RUN, 'healthy', 'Follower', 900]]]).lanes
+  const [lane] = laneGroupOf([name, '', ['span', [0, RUN, 'healthy', 'Follower', 900]]]).lanes
   const sent = arrows.map(([other, ...lines]): Track => {
-    const [track] = groupOf([name, '', ['message', ...lines]]).lanes[0]?.tracks ?? []
+    const [track] = laneGroupOf([name, '', ['message', ...lines]]).lanes[0]?.tracks ?? []
     return { ...(track as Track), mark: 'arrow', other, lost: new Uint8Array(lines.length), ...more }
   })
   return { ...(lane as Lane), labels: ['Follower', ''], tracks: [...(lane?.tracks ?? []), ...sent] }
 }
 
-const strip: Lane = groupOf(['who leads', '', ['span', [0, RUN]]]).lanes[0] as Lane
+const strip: Lane = laneGroupOf(['who leads', '', ['span', [0, RUN]]]).lanes[0] as Lane
 const three: LaneGroup = {
   lanes: [
     strip,
@@ -72,7 +72,7 @@ describe('the course of an arrow', () => {
 
 describe('a lane of a node', () => {
   test('keeps fuses, what waits, what burns down and the words of arrows apart, within its height', () => {
-    const [saw] = groupOf(['', '', ['span', [0, 1]]]).lanes[0]?.tracks ?? []
+    const [saw] = laneGroupOf(['', '', ['span', [0, 1]]]).lanes[0]?.tracks ?? []
     const lane = node('n1', [[2, [0, 1]]])
     const parked: Track = { ...(saw as Track), within: true }
     const fuse: Track = { ...(saw as Track), mark: 'fuse' }
@@ -154,7 +154,7 @@ describe('the head of an arrow', () => {
 })
 
 describe('of many arrows', () => {
-  const every = (ms: number) => Array.from({ length: Math.floor(RUN / ms) }, (_, i): Line => [i * ms, i * ms + 5])
+  const every = (ms: number) => Array.from({ length: Math.floor(RUN / ms) }, (_, i): MarkSpec => [i * ms, i * ms + 5])
   const busy = [strip, node('n1', [[2, ...every(2)]]), node('n2', [[1, ...every(200)]])]
   const drawn = (view: Axis) => {
     const { apart, dense } = flightsOf(
@@ -180,7 +180,8 @@ describe('of many teeth', () => {
     fc.assert(
       fc.property(teeth, fc.nat(), fc.nat(), (left, a, b) => {
         const [first, last] = [a % left.length, b % left.length].sort((x, y) => x - y) as [number, number]
-        const [track] = groupOf(['', '', ['span', ...left.map((_, i): Line => [i, i + 1])]]).lanes[0]?.tracks ?? []
+        const [track] =
+          laneGroupOf(['', '', ['span', ...left.map((_, i): MarkSpec => [i, i + 1])]]).lanes[0]?.tracks ?? []
         const deadline = Float64Array.from(left, (ms, i) => i + 1 + ms)
         const saw: Track = { ...(track as Track), mark: 'saw', full: 500, deadline }
         expect(leastLeft(saw, first, last + 1)).toBe(Math.min(...left.slice(first, last + 1)))
@@ -189,13 +190,13 @@ describe('of many teeth', () => {
   })
 
   test('a timer that was overdue had nothing left', () => {
-    const [track] = groupOf(['', '', ['span', [0, 100]]]).lanes[0]?.tracks ?? []
+    const [track] = laneGroupOf(['', '', ['span', [0, 100]]]).lanes[0]?.tracks ?? []
     expect(leastLeft({ ...(track as Track), mark: 'saw', deadline: Float64Array.of(60) }, 0, 1)).toBe(0)
   })
 })
 
 test('no time is folded in which a timer is seen to burn down', () => {
-  const [lane] = groupOf(['n1', '', ['span', [0, 40_000], [60_000, 100_000]]]).lanes
+  const [lane] = laneGroupOf(['n1', '', ['span', [0, 40_000], [60_000, 100_000]]]).lanes
   const saw: Track = { ...(lane?.tracks[0] as Track), mark: 'saw', deadline: Float64Array.of(40_000, 100_000) }
   const folded = (tracks: readonly Track[]) => foldsOf([{ lanes: [{ ...(lane as Lane), tracks }] }], 200_000)
   expect(folded([...(lane as Lane).tracks]).some(({ from }) => from < 60_000)).toBe(true)

@@ -5,10 +5,10 @@ import { axisOf, stretchOf } from '../../src/timeline/axis/axis.ts'
 import { FaultBand, type PictureFault } from '../../src/timeline/faults/band.ts'
 import { FaultAim } from '../../src/timeline/faults/hit.ts'
 import { layoutOf } from '../../src/timeline/layout.ts'
-import { groupOf } from '../support/lanes.ts'
+import { laneGroupOf } from '../support/lanes.ts'
 
 const RUN = 1000
-const group = groupOf(['node 1', '', ['band', [0, 1, 'fault', 'pause', 0]]])
+const group = laneGroupOf(['node 1', '', ['band', [0, 1, 'fault', 'pause', 0]]])
 const groups = [group, group]
 const layout = layoutOf(groups, [false, false], false)
 const axis = axisOf(stretchOf([], RUN), { from: 0, to: RUN }, RUN)

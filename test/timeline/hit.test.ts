@@ -5,10 +5,10 @@ import type { Lane, LaneGroup } from '../../src/core/lanes/lane.ts'
 import { axisOf, stretchOf } from '../../src/timeline/axis/axis.ts'
 import { hit, spotOf } from '../../src/timeline/hit.ts'
 import { layoutOf } from '../../src/timeline/layout.ts'
-import { busyGroup, groupOf } from '../support/lanes.ts'
+import { busyLaneGroup, laneGroupOf } from '../support/lanes.ts'
 
 const RUN = 1000
-const group = groupOf(
+const group = laneGroupOf(
   ['caller', '', ['span', [0, 600, 'failed', 'blocked', 1]], ['dot', [600, 600, 'failed', 'timeout', 9]]],
   [
     'broker',
@@ -19,7 +19,7 @@ const group = groupOf(
     ['lost', [110, 111, 'plain', 'SYN', 4], [210, 211, 'plain', 'SYN', 5]],
   ],
 )
-const other = groupOf(['caller', '', ['span', [0, 200, 'setting', 'blocked', 1]]])
+const other = laneGroupOf(['caller', '', ['span', [0, 200, 'setting', 'blocked', 1]]])
 const groups = [group, other]
 const layout = layoutOf(groups, [false], false)
 const axis = axisOf(stretchOf([], RUN), { from: 0, to: RUN }, RUN)
@@ -49,7 +49,7 @@ describe('a point', () => {
   })
 
   test('finds its mark among very many', () => {
-    const busy = [busyGroup(1, 100_000, 20)]
+    const busy = [busyLaneGroup(1, 100_000, 20)]
     const wide = axisOf(stretchOf([], 2_000_000), { from: 1_000_000, to: 1_001_000 }, 1000)
     const found = hit(busy, layoutOf(busy, [], false), wide, 505, 40)
     expect(found?.index).toBe(50_025)
@@ -57,7 +57,7 @@ describe('a point', () => {
 })
 
 describe('a point in a stack', () => {
-  const stacked = groupOf([
+  const stacked = laneGroupOf([
     'partition 0',
     '',
     ['density', [0, 600, 'plain', 'waits', 1], [100, 300, 'healthy', 'in flight', 2], [100, 900, 'plain', 'waits', 3]],
@@ -76,7 +76,7 @@ describe('a point in a stack', () => {
 })
 
 test('a row is found where it is at home, and only else where another lane refers to it', () => {
-  const refers = groupOf(
+  const refers = laneGroupOf(
     ['batch 0', '', ['dot', [5, 5, 'failed', 'collateral', 8]]],
     ['broker', '', ['dot', [5, 5, 'failed', 'closed', 8]]],
   )

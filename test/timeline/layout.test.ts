@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest'
 import type { Lane, Mark } from '../../src/core/lanes/lane.ts'
 import { HEADER, layoutOf, overlayOf } from '../../src/timeline/layout.ts'
-import { groupOf, type Strip } from '../support/lanes.ts'
+import { type LaneSpec, laneGroupOf } from '../support/lanes.ts'
 
-const lane = (name: string, ...marks: readonly Mark[]): Strip => [
+const lane = (name: string, ...marks: readonly Mark[]): LaneSpec => [
   name,
   '',
   ...marks.map((mark) => [mark, [0, 1]] as const),
@@ -13,7 +13,10 @@ const lane = (name: string, ...marks: readonly Mark[]): Strip => [
 const broker = lane('broker', 'band', 'span', 'fuse', 'message', 'dot')
 
 describe.each([false, true])('a layout (narrow: %s)', (narrow) => {
-  const groups = [groupOf(lane('caller', 'span'), broker), groupOf(broker, lane('idle'), lane('two', 'span', 'span'))]
+  const groups = [
+    laneGroupOf(lane('caller', 'span'), broker),
+    laneGroupOf(broker, lane('idle'), lane('two', 'span', 'span')),
+  ]
   const layout = layoutOf(groups, [true], narrow)
 
   test('stacks groups, lanes and ribbons without a gap or an overlap', () => {
@@ -52,7 +55,7 @@ describe.each([false, true])('a layout (narrow: %s)', (narrow) => {
 })
 
 describe.each([false, true])('a lane of a batch (narrow: %s)', (narrow) => {
-  const [batch] = groupOf(lane('batch 0', 'span', 'fuse', 'fuse', 'dot', 'dot')).lanes
+  const [batch] = laneGroupOf(lane('batch 0', 'span', 'fuse', 'fuse', 'dot', 'dot')).lanes
   const tracks = (batch?.tracks ?? []).map((track, i) =>
     i === 2 || i === 4 ? { ...track, apart: true as const } : track,
   )
@@ -69,7 +72,7 @@ describe.each([false, true])('a lane of a batch (narrow: %s)', (narrow) => {
 })
 
 describe.each([false, true])('a lane of a stack (narrow: %s)', (narrow) => {
-  const groups = [groupOf(lane('partition 0', 'density', 'dot'), lane('caller', 'density', 'span', 'dot'))]
+  const groups = [laneGroupOf(lane('partition 0', 'density', 'dot'), lane('caller', 'density', 'span', 'dot'))]
   const [partition, caller] = layoutOf(groups, [], narrow).groups[0]?.lanes ?? []
 
   test('is higher than a span, with moments under it', () => {
@@ -90,13 +93,13 @@ test('names stand beside the lanes where there is room', () => {
 })
 
 test('without a ribbon, neighbouring groups are closer', () => {
-  const groups = [groupOf(broker), groupOf(broker)]
+  const groups = [laneGroupOf(broker), laneGroupOf(broker)]
   expect(layoutOf(groups, [false], false).height).toBeLessThan(layoutOf(groups, [true], false).height)
 })
 
 describe.each([false, true])('two groups in one place (narrow: %s)', (narrow) => {
-  const upper = groupOf(lane('caller', 'span'), lane('broker 1', 'span'), lane('only above', 'span'))
-  const lower = groupOf(lane('caller', 'span', 'dot'), lane('only below', 'span'), lane('broker 1', 'span', 'fuse'))
+  const upper = laneGroupOf(lane('caller', 'span'), lane('broker 1', 'span'), lane('only above', 'span'))
+  const lower = laneGroupOf(lane('caller', 'span', 'dot'), lane('only below', 'span'), lane('broker 1', 'span', 'fuse'))
   const [first, second] = overlayOf(upper, lower, 100, narrow)
 
   test('cover the same ground', () => {
@@ -145,7 +148,7 @@ test.each<readonly [name: string, overlay: readonly [number, number], order: num
 ])(
   'an overlay of %s takes the place of its first; each ribbon follows the upper of its two',
   (_, overlay, order, below) => {
-    const { groups, ribbons } = layoutOf(Array(4).fill(groupOf(broker)), [true, true, true], false, overlay)
+    const { groups, ribbons } = layoutOf(Array(4).fill(laneGroupOf(broker)), [true, true, true], false, overlay)
     const tops = [...new Set(groups.map(({ top }) => top))].sort((a, b) => a - b)
     expect(groups.map(({ top }) => tops.indexOf(top))).toEqual(order)
     const places = ribbons.map((box) => tops.findLastIndex((top) => top < (box?.top ?? 0)))

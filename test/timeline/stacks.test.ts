@@ -4,12 +4,12 @@ import { describe, expect, test } from 'vitest'
 import { type Tone, type Track, tones } from '../../src/core/lanes/lane.ts'
 import { type Axis, axisOf, stretchOf } from '../../src/timeline/axis/axis.ts'
 import { meansOf, pick, stackOf } from '../../src/timeline/marks/stacks.ts'
-import { groupOf, type Line } from '../support/lanes.ts'
+import { laneGroupOf, type MarkSpec } from '../support/lanes.ts'
 
 const UNTIL = 100
 
-const stack = (...lines: readonly Line[]): Track =>
-  groupOf(['partition 0', '', ['density', ...lines]]).lanes[0]?.tracks[0] as Track
+const stack = (...lines: readonly MarkSpec[]): Track =>
+  laneGroupOf(['partition 0', '', ['density', ...lines]]).lanes[0]?.tracks[0] as Track
 
 /** Ten milliseconds a pixel. */
 const axis = (from = 0, to = UNTIL, width = 10): Axis => axisOf(stretchOf([], UNTIL), { from, to }, width)
@@ -26,7 +26,9 @@ function shown(track: Track, on = axis()): { readonly [tone: string]: readonly n
 }
 
 describe('a pixel shows how many last, on average', () => {
-  test.each<readonly [name: string, lines: readonly Line[], shown: { readonly [tone in Tone]?: readonly number[] }]>([
+  test.each<
+    readonly [name: string, lines: readonly MarkSpec[], shown: { readonly [tone in Tone]?: readonly number[] }]
+  >([
     ['one that lasts', [[20, 50, 'healthy']], { healthy: [0, 0, 1, 1, 1, 0, 0, 0, 0, 0] }],
     ['a part of a pixel', [[25, 32, 'plain']], { plain: [0, 0, 0.5, 0.2, 0, 0, 0, 0, 0, 0] }],
     [
@@ -64,7 +66,7 @@ describe('a pixel shows how many last, on average', () => {
   })
 })
 
-test.each<readonly [name: string, lines: readonly Line[], most: number]>([
+test.each<readonly [name: string, lines: readonly MarkSpec[], most: number]>([
   ['none', [], 0],
   [
     'one after the other',

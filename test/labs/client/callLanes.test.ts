@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import type { Track } from '../../../src/core/lanes/lane.ts'
 import { lanesOf } from '../../../src/labs/client/lanes/client.ts'
-import { presetScenario, tracesOf } from '../../support/runs.ts'
+import { presetScenario, tracesOf } from '../../support/run.ts'
 
 function callerOf(preset: string, variant: number) {
   const trace = tracesOf(presetScenario(preset))[variant]

@@ -13,9 +13,9 @@ import { armedAt } from '../../../src/labs/client/explain/timers.ts'
 import * as kind from '../../../src/labs/client/trace/events.ts'
 import { ordersOf } from '../../../src/scenario/compile.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
-import { scenarios } from '../../support/arbitrary.ts'
-import { run } from '../../support/run.ts'
-import { fault, presetScenario, question, traceOf } from '../../support/runs.ts'
+import { anyClientScenario } from '../../support/client/anyScenario.ts'
+import { clientScenario, fault } from '../../support/client/scenario.ts'
+import { presetScenario, run, traceOf } from '../../support/run.ts'
 
 const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
 
@@ -33,7 +33,7 @@ const chain = (trace: Trace, row: number): string[] =>
   why(trace, row).map(({ at, link, says }) => ordinary(`${at} ${link}: ${plain(says)}`))
 
 const dark = (kafka: string, until: number): Scenario =>
-  question(1, until, [[kafka]], { faults: [fault(1, 'black hole')] })
+  clientScenario(1, until, [[kafka]], { faults: [fault(1, 'black hole')] })
 
 const FAULT = '0 happened: Your fault: broker 1 becomes a black hole: every packet to it and from it is lost.'
 
@@ -57,7 +57,7 @@ describe('why', () => {
   })
 
   const backlog = (until: number, world: Partial<World> = {}) =>
-    traceOf(question(1, until, [['2.6']], { faults: [fault(1, 'backlog full')], ...world }))
+    traceOf(clientScenario(1, until, [['2.6']], { faults: [fault(1, 'backlog full')], ...world }))
   const FULL = '0 happened: Your fault: broker 1 has a full backlog: its kernel ignores every SYN.'
 
   test('a full backlog: no SYN got through', () => {
@@ -82,7 +82,7 @@ describe('why', () => {
 
   test('a SYN that got through while the answer to an earlier one was on its way', () => {
     const kernel = { release: '3.7', synRetries: 1, linearTimeouts: 0 } as const
-    const trace = traceOf(question(1, 4000, [['2.6']], { latency: 2000, kernel }))
+    const trace = traceOf(clientScenario(1, 4000, [['2.6']], { latency: 2000, kernel }))
     expect(chain(trace, rowOf(trace, kind.KERNEL_TIMEOUT))[1]).toBe(
       '1000 happened: SYN 2 got through to broker 1 too: the answer to an earlier one was still on its way.',
     )
@@ -94,7 +94,7 @@ describe('why', () => {
     ['data', { at: 3 }, 2500, 'TCP_USER_TIMEOUT'],
   ])('TCP_USER_TIMEOUT owns the wait that it ended: %s', (_, at, userTimeout, owner) => {
     const kernel = { release: '3.7', synRetries: 2, linearTimeouts: 0, userTimeout } as const
-    const scenario = question(1, 20_000, [['2.6']], { kernel, faults: [{ ...fault(1, 'black hole'), ...at }] })
+    const scenario = clientScenario(1, 20_000, [['2.6']], { kernel, faults: [{ ...fault(1, 'black hole'), ...at }] })
     const trace = traceOf(scenario)
     const end = rowOf(trace, 'at' in at ? kind.DROPPED : kind.KERNEL_TIMEOUT)
     expect(ownerOf(trace, end, scenario, 0).setting?.key).toBe(owner)
@@ -102,7 +102,7 @@ describe('why', () => {
 
   test('data that ICMP said could not be delivered: the error of the kernel is that one', () => {
     const kernel = { release: '6.5', synRetries: 6, linearTimeouts: 4, dataRetries: 3 } as const
-    const trace = traceOf(question(1, 5000, [['2.6']], { kernel, faults: [fault(1, 'unreachable', 3)] }))
+    const trace = traceOf(clientScenario(1, 5000, [['2.6']], { kernel, faults: [fault(1, 'unreachable', 3)] }))
     expect(sentence(trace, rowOf(trace, kind.DROPPED))).toBe(
       'The kernel gives the connection to broker 1 up: EHOSTUNREACH, as nothing that it sent again was acknowledged, and that it cannot be reached was the last word of it.',
     )
@@ -145,9 +145,14 @@ describe('why', () => {
   })
 
   test('metadata that is fetched again by age: not the fault of long ago', () => {
-    const scenario = question(1, 5_000, [['2.6', { 'metadata.max.age.ms': 2_000, 'request.timeout.ms': 1_000 }]], {
-      faults: [fault(1, 'black hole', 0, 500)],
-    })
+    const scenario = clientScenario(
+      1,
+      5_000,
+      [['2.6', { 'metadata.max.age.ms': 2_000, 'request.timeout.ms': 1_000 }]],
+      {
+        faults: [fault(1, 'black hole', 0, 500)],
+      },
+    )
     const trace = traceOf(scenario)
     const rows = [...Array(trace.rows).keys()].filter((row) => kindOf(trace, row) === kind.CHOSEN)
     expect(chain(trace, rows.at(-1) ?? -1).slice(1)).toEqual([
@@ -159,7 +164,9 @@ describe('why', () => {
   })
 
   test('a request timeout: the request, and the broker that swallowed it', () => {
-    const scenario = question(1, 1_500, [['3.9', { 'request.timeout.ms': 1_000 }]], { faults: [fault(1, 'mute')] })
+    const scenario = clientScenario(1, 1_500, [['3.9', { 'request.timeout.ms': 1_000 }]], {
+      faults: [fault(1, 'mute')],
+    })
     const trace = traceOf(scenario)
     const reasons = chain(trace, rowOf(trace, kind.CLOSE))
     expect(reasons[0]).toContain('found a request to broker 1 older than its timeout of 1000 ms: 1001 ms')
@@ -168,22 +175,27 @@ describe('why', () => {
   })
 
   test.each<readonly [name: string, scenario: Scenario, what: number, fault: string]>([
-    ['a refused SYN', question(1, 900, [['3.9']], { faults: [fault(1, 'stop')] }), kind.REFUSED, 'broker 1 stops'],
+    [
+      'a refused SYN',
+      clientScenario(1, 900, [['3.9']], { faults: [fault(1, 'stop')] }),
+      kind.REFUSED,
+      'broker 1 stops',
+    ],
     [
       'a handshake that never ends',
-      question(1, 11_000, [['3.9']], { faults: [fault(1, 'stall')] }),
+      clientScenario(1, 11_000, [['3.9']], { faults: [fault(1, 'stall')] }),
       kind.CLOSE,
       'broker 1 stalls',
     ],
     [
       'an answer that comes too late',
-      question(1, 3_000, [['3.9', { 'request.timeout.ms': 1_000 }]], { faults: [fault(1, 'pause', 1, 5_000)] }),
+      clientScenario(1, 3_000, [['3.9', { 'request.timeout.ms': 1_000 }]], { faults: [fault(1, 'pause', 1, 5_000)] }),
       kind.CLOSE,
       'broker 1 pauses',
     ],
     [
       'a connection that is reset',
-      question(1, 900, [['3.9']], { faults: [fault(1, 'stop', 100)] }),
+      clientScenario(1, 900, [['3.9']], { faults: [fault(1, 'stop', 100)] }),
       kind.DROPPED,
       'broker 1 stops',
     ],
@@ -194,7 +206,7 @@ describe('why', () => {
 })
 
 test('a draw of the node list says who is first, and none a number that is no node', () => {
-  const trace = traceOf(question(3, 50, [['2.6']]))
+  const trace = traceOf(clientScenario(3, 50, [['2.6']]))
   expect(sentence(trace, rowOf(trace, kind.DRAW, 'shuffle'))).toMatch(
     /^Drawn: the order of the node list, broker \d first\.$/,
   )
@@ -239,7 +251,7 @@ describe('the owner of a wait', () => {
     ],
     [
       'a changed value',
-      question(1, 9_000, [['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]], {
+      clientScenario(1, 9_000, [['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]], {
         faults: [fault(1, 'black hole')],
       }),
       kind.CLOSE,
@@ -254,7 +266,7 @@ describe('the owner of a wait', () => {
       "kernel tcp_syn_linear_timeouts = 4 (the kernel's default)",
     ],
     ['a SYN after twice the wait before', dark('2.6', 9_000), kind.SYN, '6', 'kernel'],
-    ['a TCP handshake', question(1, 50, [['2.7']]), kind.CONNECTED, undefined, 'client'],
+    ['a TCP handshake', clientScenario(1, 50, [['2.7']]), kind.CONNECTED, undefined, 'client'],
   ])('%s', (_, scenario, what, word, expected) => {
     const trace = traceOf(scenario)
     const { owner, setting } = ownerOf(trace, rowOf(trace, what, word), scenario, 0)
@@ -285,7 +297,7 @@ describe('what the owner of a wait leaves open', () => {
   })
 
   test('metadata that comes at once waited for nobody', () => {
-    expect(says(question(1, 50, [['3.9']]), (trace) => rowOf(trace, kind.METADATA, 'updated'))).toBe('client : ')
+    expect(says(clientScenario(1, 50, [['3.9']]), (trace) => rowOf(trace, kind.METADATA, 'updated'))).toBe('client : ')
   })
 
   test('a timeout that is seen late: both settings', () => {
@@ -311,13 +323,13 @@ describe('what the owner of a wait leaves open', () => {
     ],
     [
       'nothing',
-      question(1, 9_000, [['2.7']], { faults: [fault(1, 'stall')] }),
+      clientScenario(1, 9_000, [['2.7']], { faults: [fault(1, 'stall')] }),
       'CHECKING_API_VERSIONS',
       'world : It goes on at the end of the run. Nothing that is modelled here would end it; from Kafka 0.9 on connections.max.idle.ms (9 min by default) would.',
     ],
     [
       'a request’s timeout',
-      question(1, 9_000, [['2.7']], { faults: [fault(1, 'mute')] }),
+      clientScenario(1, 9_000, [['2.7']], { faults: [fault(1, 'mute')] }),
       'CHECKING_API_VERSIONS',
       'setting request.timeout.ms: It goes on at the end of the run: its time would be over at 30 002 ms, which the first look after that would see.',
     ],
@@ -358,7 +370,7 @@ describe('armed timers', () => {
   })
 
   test('a request in flight, and the age of metadata once it is there', () => {
-    const healthy = question(1, 100, [['3.9']])
+    const healthy = clientScenario(1, 100, [['3.9']])
     expect(armed(healthy, 5)).toContain('request timeout, METADATA to broker 1: 29999 setting')
     expect(armed(healthy, 50)).toEqual([
       "poll's wait, request.timeout.ms: 29957 setting",
@@ -386,7 +398,7 @@ function faultsOf(trace: Trace, row: number): string[] {
 
 test('every row of every run has a sentence, and a chain that only goes back', () => {
   fc.assert(
-    fc.property(scenarios, (scenario) => {
+    fc.property(anyClientScenario, (scenario) => {
       for (const order of ordersOf(scenario, 600)) {
         const { trace } = run(order)
         const rows = Array.from({ length: trace.rows }, (_, row) => row)

@@ -5,7 +5,7 @@ import * as edit from '../../../src/scenario/edit/edit.ts'
 import { type Fault } from '../../../src/scenario/faults.ts'
 import { limits, type Scenario } from '../../../src/scenario/scenario.ts'
 import { worldOf } from '../../../src/scenario/variantWorld.ts'
-import { type Asked, question } from '../../support/runs.ts'
+import { clientScenario, type VariantSpec } from '../../support/client/scenario.ts'
 
 const produce = (change: Partial<Produce> = {}): Produce => ({
   kind: 'produce',
@@ -15,8 +15,8 @@ const produce = (change: Partial<Produce> = {}): Produce => ({
   ...change,
 })
 
-const asking = (asked: Asked, workload: Produce, faults: readonly Fault[] = [], brokers = 2): Scenario => ({
-  ...question(brokers, 10_000, [asked], { faults, workload }),
+const asking = (asked: VariantSpec, workload: Produce, faults: readonly Fault[] = [], brokers = 2): Scenario => ({
+  ...clientScenario(brokers, 10_000, [asked], { faults, workload }),
   lab: 'requests',
 })
 
@@ -30,7 +30,7 @@ describe('the producer’s settings in force', () => {
   const FOREVER = Number.POSITIVE_INFINITY
   const ALWAYS = 2_147_483_647
   // biome-ignore format: a case is one line.
-  test.each<[string, Asked, { retries: number; linger: number; deliveryTimeout: number; maxBlock: number; acknowledged: boolean; idempotent: boolean }]>([
+  test.each<[string, VariantSpec, { retries: number; linger: number; deliveryTimeout: number; maxBlock: number; acknowledged: boolean; idempotent: boolean }]>([
     ['0.8.2 tries once, and nothing bounds a record', ['0.8.2'], { retries: 0, linger: 0, deliveryTimeout: FOREVER, maxBlock: 60_000, acknowledged: true, idempotent: false }],
     ['its send() is bounded by metadata.fetch.timeout.ms', ['0.8.2', { 'metadata.fetch.timeout.ms': 700 }], { retries: 0, linger: 0, deliveryTimeout: FOREVER, maxBlock: 700, acknowledged: true, idempotent: false }],
     ['2.0 has no delivery timeout', ['2.0', { retries: 3 }], { retries: 3, linger: 0, deliveryTimeout: FOREVER, maxBlock: 60_000, acknowledged: true, idempotent: false }],
@@ -66,7 +66,7 @@ describe('the producer’s settings in force', () => {
   })
 
   test('the client lab’s world has no producer', () => {
-    expect(compile(question(2, 1000, [['2.7']]), 0).producer).toBeUndefined()
+    expect(compile(clientScenario(2, 1000, [['2.7']]), 0).producer).toBeUndefined()
   })
 
   test('a topic that is known comes with fresh metadata, one that is not with the bootstrap servers', () => {

@@ -5,15 +5,17 @@ import { type Prose, plain } from '../../../src/core/text/richText.ts'
 import { verdictOf } from '../../../src/labs/client/results/connections.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
-import { gapIn } from '../../support/results.ts'
-import { type Asked, fault, presetScenario, question, traceOf, tracesOf } from '../../support/runs.ts'
+import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
+import { variantDifference } from '../../support/results.ts'
+import { presetScenario, traceOf, tracesOf } from '../../support/run.ts'
 
 const text = (prose: Prose): string => plain(prose).replace(/\u202f/g, ' ')
 
-const dark = (until: number, ...variants: Asked[]) => question(1, until, variants, { faults: [fault(1, 'black hole')] })
+const dark = (until: number, ...variants: VariantSpec[]) =>
+  clientScenario(1, until, variants, { faults: [fault(1, 'black hole')] })
 
-const leader = (until: number, ...variants: Asked[]) =>
-  question(2, until, variants, { faults: [fault(1, 'black hole')], workload: { kind: 'leader', node: 0 } })
+const leader = (until: number, ...variants: VariantSpec[]) =>
+  clientScenario(2, until, variants, { faults: [fault(1, 'black hole')], workload: { kind: 'leader', node: 0 } })
 
 describe('the headline of send() is the first metadata', () => {
   test.each<
@@ -21,14 +23,14 @@ describe('the headline of send() is the first metadata', () => {
   >([
     [
       'a healthy cluster',
-      question(1, 100, [['3.9']]),
+      clientScenario(1, 100, [['3.9']]),
       6,
       'first metadata, from the first node tried',
       'send() goes on after 6 ms',
     ],
     [
       'a path that heals between two SYNs',
-      question(1, 9_000, [['2.6']], { faults: [fault(1, 'black hole', 0, 5_500)] }),
+      clientScenario(1, 9_000, [['2.6']], { faults: [fault(1, 'black hole', 0, 5_500)] }),
       7_006,
       'first metadata, from the first node tried; six SYNs lost before one got through',
       'send() goes on after 7006 ms',
@@ -49,14 +51,14 @@ describe('the headline of send() is the first metadata', () => {
     ],
     [
       'a closed port that opens',
-      question(1, 1_000, [['3.9']], { faults: [fault(1, 'refuse', 0, 50)] }),
+      clientScenario(1, 1_000, [['3.9']], { faults: [fault(1, 'refuse', 0, 50)] }),
       109,
       'first metadata; one node tried in vain, one connection refused',
       'send() goes on after 109 ms',
     ],
     [
       'a client of 4.0 that starts over',
-      question(2, 10_000, [['4.0', { 'metadata.recovery.rebootstrap.trigger.ms': 3_000 }]], {
+      clientScenario(2, 10_000, [['4.0', { 'metadata.recovery.rebootstrap.trigger.ms': 3_000 }]], {
         faults: [fault(1, 'black hole', 0, 4_000), fault(2, 'black hole', 0, 4_000)],
       }),
       4_116,
@@ -72,7 +74,7 @@ describe('the headline of send() is the first metadata', () => {
   })
 
   test('metadata that comes after max.block.ms is good for nobody', () => {
-    const scenario = question(1, 20_000, [['2.6', { 'max.block.ms': 1_000 }]], {
+    const scenario = clientScenario(1, 20_000, [['2.6', { 'max.block.ms': 1_000 }]], {
       faults: [fault(1, 'black hole', 0, 5_500)],
     })
     const { headline, tone, caller } = verdictOf(traceOf(scenario), scenario)
@@ -83,7 +85,7 @@ describe('the headline of send() is the first metadata', () => {
 })
 
 describe('the headline of a leader is when it was first given up', () => {
-  test.each<readonly [name: string, asked: Asked, headline: number | undefined, sentence: string]>([
+  test.each<readonly [name: string, asked: VariantSpec, headline: number | undefined, sentence: string]>([
     ['2.6: the kernel', ['2.6'], 131_000, 'gave broker 1 up; the kernel gave up once, eleven SYNs lost'],
     [
       'the draft: the kernel too',
@@ -126,7 +128,7 @@ describe('the headline of a leader is when it was first given up', () => {
       'broker 1 not ready within 2 s; one node tried in vain in six attempts, unreachable six times, six SYNs lost',
     ],
   ])('%s', (_, turnsAway, headline, sentence) => {
-    const scenario = question(2, 2_000, [['3.9']], { faults: [turnsAway], workload: { kind: 'leader', node: 0 } })
+    const scenario = clientScenario(2, 2_000, [['3.9']], { faults: [turnsAway], workload: { kind: 'leader', node: 0 } })
     const verdict = verdictOf(traceOf(scenario), scenario)
     expect(text(verdict.sentence)).toBe(sentence)
     expect(verdict.headline).toBe(headline)
@@ -143,7 +145,7 @@ describe('the headline of a leader is when it was first given up', () => {
 
   describe('or, where it was ready before, when it is ready again', () => {
     const away = (kind: Fault['kind'], until: number): Scenario =>
-      question(2, 20_000, [['3.9']], {
+      clientScenario(2, 20_000, [['3.9']], {
         faults: [fault(1, kind, 1_000, until)],
         workload: { kind: 'leader', node: 0 },
       })
@@ -165,19 +167,19 @@ describe('the headline of a leader is when it was first given up', () => {
     test('the gap of two that wait for a leader is theirs since it was lost', () => {
       const both = (until: number) => ({
         ...away('stop', until),
-        variants: question(2, 1, [['3.9'], ['3.9', { 'reconnect.backoff.max.ms': 5_000 }]]).variants,
+        variants: clientScenario(2, 1, [['3.9'], ['3.9', { 'reconnect.backoff.max.ms': 5_000 }]]).variants,
       })
-      expect(plain(gapIn(both(5_000), tracesOf(both(5_000)), 0, 1).sentence)).toMatch(
+      expect(plain(variantDifference(both(5_000), tracesOf(both(5_000)), 0, 1).sentence)).toMatch(
         /^In both a setting ends each wait \(reconnect\.backoff\.ms = 50\)/,
       )
-      expect(plain(gapIn(both(30_000), tracesOf(both(30_000)), 0, 1).sentence)).toMatch(
+      expect(plain(variantDifference(both(30_000), tracesOf(both(30_000)), 0, 1).sentence)).toMatch(
         /^Neither has its leader again within 20 s\./,
       )
     })
   })
 
   test('a healthy leader is no trouble', () => {
-    const scenario = question(2, 5_000, [['3.9']], { workload: { kind: 'leader', node: 0 } })
+    const scenario = clientScenario(2, 5_000, [['3.9']], { workload: { kind: 'leader', node: 0 } })
     const verdict = verdictOf(traceOf(scenario), scenario)
     expect(verdict).toMatchObject({ headline: 4, tone: 'good' })
     expect(text(verdict.sentence)).toBe('broker 1 ready after 4 ms; nothing to give up')
@@ -185,7 +187,7 @@ describe('the headline of a leader is when it was first given up', () => {
 })
 
 function gap(scenario: Scenario, first = 0) {
-  const found = gapIn(scenario, tracesOf(scenario), first, first + 1)
+  const found = variantDifference(scenario, tracesOf(scenario), first, first + 1)
   return { ...found, sentence: text(found.sentence) }
 }
 
@@ -243,11 +245,11 @@ describe('the gap names the owner of the difference', () => {
 
   test('the kernel without sysctls gives its plain length', () => {
     const change: Partial<World> = { kernel: { giveUpAfter: 5_000 }, faults: [fault(1, 'black hole')] }
-    expect(gap(question(1, 6_000, [['2.6'], ['2.6']], change)).sentence).toContain('(it gives up after 5 s)')
+    expect(gap(clientScenario(1, 6_000, [['2.6'], ['2.6']], change)).sentence).toContain('(it gives up after 5 s)')
   })
 
   test('a handshake that stalls in 2.7 is bound by nothing', () => {
-    const scenario = question(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] })
+    const scenario = clientScenario(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] })
     expect(gap(scenario).sentence).toBe(
       'Neither has metadata within 15 s. 2.7: nothing that is modelled here ends the wait; from Kafka 0.9 on connections.max.idle.ms (9 min by default) would. 3.9: a setting ends the wait (socket.connection.setup.timeout.ms = 10 000).',
     )
@@ -271,12 +273,15 @@ describe('the gap names the owner of the difference', () => {
     ],
     [
       'a kernel that never gives up ends nothing',
-      question(1, 20_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }),
+      clientScenario(1, 20_000, [['2.6'], ['2.7']], {
+        kernel: { giveUpAfter: null },
+        faults: [fault(1, 'black hole')],
+      }),
       'Neither has metadata within 20 s. 2.6: nothing that is modelled here ends the wait; from Kafka 0.9 on connections.max.idle.ms (9 min by default) would. 2.7: a setting ends the wait (socket.connection.setup.timeout.ms = 10 000).',
     ],
     [
       'requests that time out before an attempt that goes on',
-      question(1, 100_000, [['2.6'], ['2.7']], { service: 40_000, faults: [fault(1, 'black hole', 20_000)] }),
+      clientScenario(1, 100_000, [['2.6'], ['2.7']], { service: 40_000, faults: [fault(1, 'black hole', 20_000)] }),
       'Neither has metadata within 100 s. 2.6: the kernel would end the wait (tcp_syn_retries = 6); a setting ended the one before (request.timeout.ms = 30 000). 2.7: a setting ends the wait (socket.connection.setup.timeout.ms = 10 000).',
     ],
   ])('%s', (_, scenario, sentence) => {
@@ -286,12 +291,12 @@ describe('the gap names the owner of the difference', () => {
   })
 
   test('a leader that is ready in both leaves nobody to name', () => {
-    const scenario = question(2, 5_000, [['2.6'], ['3.9']], { workload: { kind: 'leader', node: 0 } })
+    const scenario = clientScenario(2, 5_000, [['2.6'], ['3.9']], { workload: { kind: 'leader', node: 0 } })
     expect(gap(scenario)).toEqual({ ms: 0, atLeast: false, none: false, sentence: 'In both nothing has to time out.' })
   })
 
   test('where nothing runs out there is nobody to name', () => {
-    expect(gap(question(1, 100, [['2.6'], ['3.9']])).sentence).toBe('In both nothing has to time out.')
+    expect(gap(clientScenario(1, 100, [['2.6'], ['3.9']])).sentence).toBe('In both nothing has to time out.')
   })
 })
 
@@ -299,8 +304,8 @@ test('a run that stopped at its limit says nothing of a difference', () => {
   // Refused in no time, and tried again in no time: all of it at one instant.
   const spinning = { 'reconnect.backoff.ms': 0, 'reconnect.backoff.max.ms': 0, 'retry.backoff.ms': 0 }
   const faults = [fault(1, 'refuse')]
-  const scenario = question(1, 150_000, [['2.6', spinning], ['2.7']], { latency: 0, faults })
-  const gap = gapIn(scenario, tracesOf(scenario), 0, 1)
+  const scenario = clientScenario(1, 150_000, [['2.6', spinning], ['2.7']], { latency: 0, faults })
+  const gap = variantDifference(scenario, tracesOf(scenario), 0, 1)
   expect(gap).toMatchObject({ ms: 0, none: true })
   expect(plain(gap.sentence)).toMatch(/^2\.6: its run stopped at .* before its end\./)
 })

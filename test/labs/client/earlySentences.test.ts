@@ -12,17 +12,20 @@ import { armedAt } from '../../../src/labs/client/explain/timers.ts'
 import { verdictOf } from '../../../src/labs/client/results/connections.ts'
 import * as kind from '../../../src/labs/client/trace/events.ts'
 import type { Scenario, Workload } from '../../../src/scenario/scenario.ts'
-import { gapIn } from '../../support/results.ts'
-import { type Asked, fault, question, traceOf, tracesOf } from '../../support/runs.ts'
+import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
+import { variantDifference } from '../../support/results.ts'
+import { traceOf, tracesOf } from '../../support/run.ts'
 
 const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
 
-const dark = (until: number, ...variants: Asked[]) => question(1, until, variants, { faults: [fault(1, 'black hole')] })
-const mute = (until: number, ...variants: Asked[]) => question(1, until, variants, { faults: [fault(1, 'mute')] })
+const dark = (until: number, ...variants: VariantSpec[]) =>
+  clientScenario(1, until, variants, { faults: [fault(1, 'black hole')] })
+const mute = (until: number, ...variants: VariantSpec[]) =>
+  clientScenario(1, until, variants, { faults: [fault(1, 'mute')] })
 
 const leads: Workload = { kind: 'leader', node: 0 }
-const leader = (until: number, ...variants: Asked[]) =>
-  question(2, until, variants, { faults: [fault(1, 'black hole')], workload: leads })
+const leader = (until: number, ...variants: VariantSpec[]) =>
+  clientScenario(2, until, variants, { faults: [fault(1, 'black hole')], workload: leads })
 
 /** The n-th row of a kind; of a change of state, to that state. */
 function rowOf(trace: Trace, what: number, nth = 0, state?: string): number {
@@ -49,7 +52,7 @@ describe('the sentence of a row', () => {
     ],
     [
       'or goes on for a little, where the port is closed',
-      question(1, 200, [['0.8.2']], { faults: [fault(1, 'refuse')] }),
+      clientScenario(1, 200, [['0.8.2']], { faults: [fault(1, 'refuse')] }),
       (trace) => rowOf(trace, kind.STATE, 0, 'DISCONNECTED'),
       'broker 1: CONNECTING → DISCONNECTED; it may be tried again from 111 ms on: its reconnect backoff counts from the start of the attempt.',
     ],
@@ -84,7 +87,7 @@ describe('the sentence of a row', () => {
     ],
     [
       'and a late answer says so',
-      question(1, 40_000, [['kip-19-draft', { 'request.timeout.ms': 1_000 }]], {
+      clientScenario(1, 40_000, [['kip-19-draft', { 'request.timeout.ms': 1_000 }]], {
         faults: [fault(1, 'pause', 0, 5_000)],
       }),
       (trace) => rowOf(trace, kind.RECEIVE),
@@ -108,7 +111,7 @@ describe('verdicts', () => {
   >([
     [
       'a healthy cluster: the first update waits for retry.backoff.ms, and the request for the next look',
-      question(1, 1_000, [['0.8.2']]),
+      clientScenario(1, 1_000, [['0.8.2']]),
       204,
       'first metadata, from the first node tried',
       'send() goes on after 204 ms',
@@ -136,14 +139,14 @@ describe('verdicts', () => {
     ],
     [
       'a handshake that stalls leaves an attempt open',
-      question(1, 5_000, [['0.9']], { faults: [fault(1, 'stall')] }),
+      clientScenario(1, 5_000, [['0.9']], { faults: [fault(1, 'stall')] }),
       undefined,
       'no metadata within 5 s; one node tried in vain, one attempt still open',
       'send() is still blocked at the end of the run',
     ],
     [
       '0.9 opens connections to others meanwhile',
-      question(3, 1_000, [['0.9']], { faults: [fault(2, 'black hole'), fault(3, 'black hole')] }),
+      clientScenario(3, 1_000, [['0.9']], { faults: [fault(2, 'black hole'), fault(3, 'black hole')] }),
       810,
       'first metadata, while two attempts at other nodes went on',
       'send() goes on after 810 ms',
@@ -157,7 +160,7 @@ describe('verdicts', () => {
     ],
     [
       'a leader that is CONNECTED is ready',
-      question(2, 100, [['0.9']], { workload: leads }),
+      clientScenario(2, 100, [['0.9']], { workload: leads }),
       2,
       'broker 1 ready after 2 ms; nothing to give up',
       '',
@@ -186,11 +189,11 @@ describe('differences', () => {
     ],
     [
       'the first update of 0.9 is held back, that of 2.6 is not',
-      question(1, 1_000, [['0.9'], ['2.6']]),
+      clientScenario(1, 1_000, [['0.9'], ['2.6']]),
       '0.9: a setting ends the wait (retry.backoff.ms = 100). 2.6: nothing has to time out.',
     ],
   ])('%s', (_, scenario, says) => {
-    expect(ordinary(plain(gapIn(scenario, tracesOf(scenario), 0, 1).sentence))).toBe(says)
+    expect(ordinary(plain(variantDifference(scenario, tracesOf(scenario), 0, 1).sentence))).toBe(says)
   })
 })
 

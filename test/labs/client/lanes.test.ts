@@ -7,9 +7,9 @@ import { atOf, declarationOf } from '../../../src/core/trace/trace.ts'
 import { lanesOf } from '../../../src/labs/client/lanes/client.ts'
 import { ordersOf } from '../../../src/scenario/compile.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { scenarios } from '../../support/arbitrary.ts'
-import { run } from '../../support/run.ts'
-import { type Asked, fault, presetScenario, question, traceOf } from '../../support/runs.ts'
+import { anyClientScenario } from '../../support/client/anyScenario.ts'
+import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
+import { presetScenario, run, traceOf } from '../../support/run.ts'
 
 const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
 
@@ -33,8 +33,8 @@ function marks(scenario: Scenario, id: string, mark: Mark, variant = 0): string[
   return lane.tracks.filter((track) => track.mark === mark).flatMap((track) => linesOf(lane, track))
 }
 
-const one = (asked: Asked, faults: Parameters<typeof fault>, until = 12_000) =>
-  question(1, until, [asked], { faults: [fault(...faults)] })
+const one = (asked: VariantSpec, faults: Parameters<typeof fault>, until = 12_000) =>
+  clientScenario(1, until, [asked], { faults: [fault(...faults)] })
 
 describe('a connection', () => {
   test.each<readonly [name: string, scenario: Scenario, spans: readonly string[]]>([
@@ -45,7 +45,7 @@ describe('a connection', () => {
     ],
     [
       'that not even the kernel gives up is nobody’s',
-      question(1, 9_000, [['2.6']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }),
+      clientScenario(1, 9_000, [['2.6']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }),
       ['0-9000 plain CONNECTING · nothing ends it'],
     ],
     [
@@ -79,7 +79,7 @@ describe('a connection', () => {
     ],
     [
       'is CONNECTED and not READY before 0.10.2',
-      question(1, 300, [['0.9']]),
+      clientScenario(1, 300, [['0.9']]),
       ['101-103 plain CONNECTING', '103-300 healthy CONNECTED'],
     ],
     [
@@ -158,7 +158,7 @@ describe('marks beside a connection', () => {
   })
 
   test('a request and its answer cross, and its fuse ends with the answer', () => {
-    const healthy = question(1, 100, [['3.9']])
+    const healthy = clientScenario(1, 100, [['3.9']])
     expect(marks(healthy, 'broker 1', 'message')).toEqual([
       '0-1 plain SYN',
       '2-3 plain API_VERSIONS',
@@ -171,7 +171,7 @@ describe('marks beside a connection', () => {
   })
 
   test('an answer that is lost on the way ends in a cross', () => {
-    const cut = question(1, 3_000, [['2.6', { 'request.timeout.ms': 1_000 }]], {
+    const cut = clientScenario(1, 3_000, [['2.6', { 'request.timeout.ms': 1_000 }]], {
       latency: 100,
       faults: [{ at: 250, kind: 'cut link', node: 0, way: 'from broker', on: true }],
     })
@@ -185,12 +185,12 @@ describe('marks beside a connection', () => {
 
 describe('what a lane is about', () => {
   test.each<readonly [name: string, scenario: Scenario, about: string]>([
-    ['a healthy broker', question(1, 50, [['2.6']]), 'healthy'],
-    ['a broker that was never tried', question(2, 50, [['2.6']]), 'healthy · never tried'],
+    ['a healthy broker', clientScenario(1, 50, [['2.6']]), 'healthy'],
+    ['a broker that was never tried', clientScenario(2, 50, [['2.6']]), 'healthy · never tried'],
     ['a black hole for ever', one(['2.6'], [1, 'black hole'], 50), 'black hole'],
     ['a fault for a while', one(['2.6'], [1, 'mute', 1_000, 2_500]), 'mute from 1 s until 2.5 s'],
     ['a fault of a moment', one(['2.6'], [1, 'forget connections', 1_000]), 'forget connections at 1 s'],
-    ['a caller that waits for metadata', question(1, 50, [['2.6']]), 'waits for metadata'],
+    ['a caller that waits for metadata', clientScenario(1, 50, [['2.6']]), 'waits for metadata'],
     ['a caller that asks for a leader', presetScenario('dead-leader'), 'asks for broker 1'],
   ])('%s', (_, scenario, about) => {
     expect(lanesOf(traceOf(scenario)).lanes.map((lane) => lane.about)).toContain(about)
@@ -205,7 +205,7 @@ describe('the caller', () => {
   })
 
   test('that gets its metadata goes on', () => {
-    const scenario = question(1, 50, [['2.6']])
+    const scenario = clientScenario(1, 50, [['2.6']])
     expect(marks(scenario, 'caller', 'span')).toEqual(['0-6 setting send() blocked'])
     expect(marks(scenario, 'caller', 'dot')).toEqual(['6-6 healthy metadata at 6 ms'])
   })
@@ -230,7 +230,7 @@ const ROWS = 3_000
 /** Checks a law on every lane of many runs. */
 function always(law: (lane: Lane, until: number) => void): void {
   fc.assert(
-    fc.property(scenarios, (scenario) => {
+    fc.property(anyClientScenario, (scenario) => {
       for (const order of ordersOf(scenario, ROWS)) {
         const { trace } = run(order)
         for (const lane of lanesOf(trace, scenario.world.latency).lanes) law(lane, trace.until)

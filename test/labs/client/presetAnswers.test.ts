@@ -6,7 +6,7 @@ import { setSetting, updateFault } from '../../../src/scenario/edit/edit.ts'
 import { allPresets } from '../../../src/scenario/presets.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { answerOf } from '../../support/results.ts'
-import { presetScenario, tracesOf } from '../../support/runs.ts'
+import { presetScenario, tracesOf } from '../../support/run.ts'
 
 const presets = allPresets()
 

@@ -15,7 +15,7 @@ import {
 } from '../../../src/labs/client/trace/events.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { presetScenario as of, told, traceOf, tracesOf } from '../../support/runs.ts'
+import { presetScenario as of, rowTexts, traceOf, tracesOf } from '../../support/run.ts'
 
 /** When the first metadata arrives in each variant, in ms; undefined: not within the run. */
 const firstMetadata = (scenario: Scenario) => tracesOf(scenario).map((trace) => headlineOf(trace, undefined))
@@ -44,7 +44,9 @@ describe('refused, unreachable, black hole', () => {
   })
 
   test('each variant meets the same broker in its own way, and then goes to the other', () => {
-    const ends = scenario.variants.map((_, i) => told(traceOf(scenario, i), [REFUSED, UNREACHABLE, KERNEL_TIMEOUT], 1))
+    const ends = scenario.variants.map((_, i) =>
+      rowTexts(traceOf(scenario, i), [REFUSED, UNREACHABLE, KERNEL_TIMEOUT], 1),
+    )
     expect(ends).toEqual([
       ['2 REFUSED broker 1'],
       ['2 UNREACHABLE broker 1 EHOSTUNREACH'],
@@ -105,7 +107,7 @@ describe('three addresses, the first one dead', () => {
 
   test('2.4.0 stays with the first; 2.6 needs the kernel’s time for the second, and 2.7 its setup timeout', () => {
     expect(firstMetadata(scenario)).toEqual([undefined, 131_107, 10_154])
-    const addresses = (variant: number) => told(traceOf(scenario, variant), [CONNECT], 1)
+    const addresses = (variant: number) => rowTexts(traceOf(scenario, variant), [CONNECT], 1)
     expect(addresses(0)).toEqual(['101 CONNECT broker 1 0', '131152 CONNECT broker 1 0', '262254 CONNECT broker 1 0'])
     expect(addresses(1).slice(0, 2)).toEqual(['0 CONNECT broker 1 0', '131101 CONNECT broker 1 1'])
     expect(addresses(2).slice(0, 2)).toEqual(['0 CONNECT broker 1 0', '10148 CONNECT broker 1 1'])
@@ -122,11 +124,11 @@ describe('TCP is up, and TLS never ends (G12)', () => {
 
   test('2.7 takes the open connection for set up and asks nobody else; 3.9 gives it up after its setup timeout', () => {
     expect(firstMetadata(scenario)).toEqual([undefined, 10_156])
-    expect(told(traceOf(scenario, 0), [CONNECT, CONNECTED, CLOSE])).toEqual([
+    expect(rowTexts(traceOf(scenario, 0), [CONNECT, CONNECTED, CLOSE])).toEqual([
       '0 CONNECT broker 1',
       '2 CONNECTED broker 1',
     ])
-    expect(told(traceOf(scenario, 1), [CONNECT, CLOSE])).toEqual([
+    expect(rowTexts(traceOf(scenario, 1), [CONNECT, CLOSE])).toEqual([
       '0 CONNECT broker 1',
       '10049 CLOSE broker 1',
       '10150 CONNECT broker 2',
@@ -141,7 +143,7 @@ describe('a stale connecting node (G7)', () => {
 
   test('nobody else is asked while it connects: for the kernel’s time, or for the setup timeout', () => {
     const connects = scenario.variants.map((_, i) =>
-      told(traceOf(scenario, i), [CONNECT]).map((row) => row.split(' ')[0]),
+      rowTexts(traceOf(scenario, i), [CONNECT]).map((row) => row.split(' ')[0]),
     )
     // 2.4.0 and the draft go on at once; 2.6 and 2.7 count the lost attempt as a failed update, and wait for retry.backoff.ms.
     expect(connects).toEqual([
@@ -205,7 +207,7 @@ describe('the draft against what shipped (G23)', () => {
       '30141-40188',
       '40188-',
     ])
-    expect(told(traceOf(scenario, 2), [CONNECT]).map((row) => row.split(' ')[0])).toEqual([
+    expect(rowTexts(traceOf(scenario, 2), [CONNECT]).map((row) => row.split(' ')[0])).toEqual([
       '0',
       '10148',
       '20296',
@@ -226,7 +228,7 @@ describe('0.8.2 starves (G1)', () => {
   test('it tries the one dead server again and again; 0.9 and 2.7 meet it first, too, and go on', () => {
     expect(firstMetadata(scenario)).toEqual([undefined, 204, 10_154])
     const exact = ofWorld('starved', { selectOvershootMs: 0 })
-    expect(told(traceOf(exact, 0), [CONNECT])).toEqual([
+    expect(rowTexts(traceOf(exact, 0), [CONNECT])).toEqual([
       '100 CONNECT broker 1',
       '127100 CONNECT broker 1',
       '254100 CONNECT broker 1',
@@ -238,7 +240,7 @@ describe('0.8.2 starves (G1)', () => {
   test('a closed port starves it as well, every 100 ms', () => {
     const refusing = edit.setUntil(edit.updateFault(scenario, 0, { kind: 'refuse' }), 1000)
     expect(firstMetadata(refusing)[0]).toBeUndefined()
-    expect(told(traceOf(refusing, 0), [CONNECT]).slice(0, 3)).toEqual([
+    expect(rowTexts(traceOf(refusing, 0), [CONNECT]).slice(0, 3)).toEqual([
       '101 CONNECT broker 1',
       '202 CONNECT broker 1',
       '303 CONNECT broker 1',
@@ -251,7 +253,7 @@ describe('0.9 fans out (G2)', () => {
 
   test('it connects to several within one millisecond, and the living one is among them', () => {
     expect(firstMetadata(scenario)).toEqual([204, 127_107, 20_302])
-    expect(told(traceOf(scenario, 0), [CONNECT, CONNECTED]).slice(0, 5)).toEqual([
+    expect(rowTexts(traceOf(scenario, 0), [CONNECT, CONNECTED]).slice(0, 5)).toEqual([
       '101 CONNECT broker 4',
       '101 CONNECT broker 2',
       '101 CONNECT broker 5',
@@ -272,7 +274,7 @@ describe('0.9 fans out (G2)', () => {
 describe('every known broker has gone (G16)', () => {
   const scenario = of('rebootstrap')
   const rebootstraps = (of: Scenario, variant: number): string[] =>
-    told(traceOf(of, variant), [METADATA], 1).filter((row) => row.endsWith('rebootstrap'))
+    rowTexts(traceOf(of, variant), [METADATA], 1).filter((row) => row.endsWith('rebootstrap'))
 
   test('refused, 3.9 goes back once both brokers are in their backoff, if it may; silent, only 4.0 does, after five minutes', () => {
     expect(firstMetadata(scenario)).toEqual([undefined, 11_548, undefined, 301_034])
@@ -287,7 +289,7 @@ describe('every known broker has gone (G16)', () => {
   test('with a backoff of 1 s both are in it after one refusal each', () => {
     const longer = edit.setSetting(scenario, 1, 'reconnect.backoff.ms', 1000)
     expect(rebootstraps(longer, 1)).toEqual(['306 METADATA client rebootstrap'])
-    expect(told(traceOf(longer, 1), [CONNECT]).slice(0, 3)).toEqual([
+    expect(rowTexts(traceOf(longer, 1), [CONNECT]).slice(0, 3)).toEqual([
       '0 CONNECT broker 1',
       '103 CONNECT broker 2',
       '306 CONNECT broker 3',

@@ -9,8 +9,8 @@ import { ms } from '../../../src/core/time.ts'
 import { atOf, declarationOf, type Trace } from '../../../src/core/trace/trace.ts'
 import type { ClientOrder } from '../../../src/labs/client/compile/clientWorld.ts'
 import { close, flush, producerOrder, send } from '../../support/client/producer.ts'
+import { fault } from '../../support/client/scenario.ts'
 import { engineFor, run } from '../../support/run.ts'
-import { fault } from '../../support/runs.ts'
 
 type Drawn = { readonly trace: Trace; readonly group: LaneGroup }
 

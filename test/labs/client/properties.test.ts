@@ -9,22 +9,32 @@ import type { ClientWorld } from '../../../src/labs/client/compile/clientWorld.t
 import { clientOrderOf } from '../../../src/labs/client/compile/compile.ts'
 import { ATTEMPTED } from '../../../src/labs/client/trace/callEvents.ts'
 import {
+  AUTH_FAILED,
+  CLOSE,
+  CONNECT,
   CONNECTED,
   DROPPED,
+  KERNEL_TIMEOUT,
   LOST,
+  POLL,
   REACHED,
   RECEIVE,
+  REFUSED,
   RETRANSMIT,
   SEND,
+  STATE,
   SYN,
+  UNREACHABLE,
 } from '../../../src/labs/client/trace/events.ts'
 import { ordersOf } from '../../../src/scenario/compile.ts'
 import { fittingFault } from '../../../src/scenario/faultFields.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { scenarios } from '../../support/arbitrary.ts'
-import { CLOSE, CONNECT, DISCONNECTS, POLL, STATE } from '../../support/rows.ts'
-import { begin, run } from '../../support/run.ts'
+import { anyClientScenario } from '../../support/client/anyScenario.ts'
+import { beginRun, run } from '../../support/run.ts'
+
+/** The events by which the selector reports a lost connection. */
+const DISCONNECTS: readonly number[] = [KERNEL_TIMEOUT, REFUSED, UNREACHABLE, DROPPED, AUTH_FAILED]
 
 const LAB = { lab: 'client' }
 
@@ -61,7 +71,7 @@ const near = fc
 /** Scenarios in which much crosses: near brokers, metadata that is asked for again and again, and a kernel that gives up. */
 const crowded = fc
   .record({
-    of: scenarios,
+    of: anyClientScenario,
     faults: fc.array(near, { minLength: 6, maxLength: 20 }),
     latency: fc.nat({ max: 120 }),
     service: fc.nat({ max: 120 }),
@@ -79,7 +89,7 @@ const crowded = fc
   })
 
 /** Checks a law on the trace of every variant of many scenarios. */
-function always(law: (trace: Trace, world: ClientWorld) => void, of = scenarios): void {
+function always(law: (trace: Trace, world: ClientWorld) => void, of = anyClientScenario): void {
   fc.assert(
     fc.property(of, (scenario) => {
       scenario.variants.forEach((_, variant) => {
@@ -97,7 +107,7 @@ function rowsOf(trace: Trace): number[] {
 
 test('the same question twice gives the same bytes', () => {
   fc.assert(
-    fc.property(scenarios, (scenario) => {
+    fc.property(anyClientScenario, (scenario) => {
       for (const order of ordersOf(scenario, ROWS)) expect(run(order).trace.digest).toBe(run(order).trace.digest)
     }),
     { numRuns: 40 },
@@ -106,9 +116,9 @@ test('the same question twice gives the same bytes', () => {
 
 test('a run done in slices is the run done at once', () => {
   fc.assert(
-    fc.property(scenarios, fc.integer({ min: 1, max: 700 }), (scenario, slice) => {
+    fc.property(anyClientScenario, fc.integer({ min: 1, max: 700 }), (scenario, slice) => {
       for (const order of ordersOf(scenario, ROWS)) {
-        const sliced = begin(order)
+        const sliced = beginRun(order)
         while (!sliced.advance(slice));
         expect(sliced.finish().trace.digest).toBe(run(order).trace.digest)
       }

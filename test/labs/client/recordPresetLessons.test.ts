@@ -10,21 +10,23 @@ import { APPENDED, CALLBACK, CLOSED, FORCE, KNOWN_AGAIN, THREW } from '../../../
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
-import { presetScenario as of, question, told, traceOf, tracesOf } from '../../support/runs.ts'
+import { clientScenario } from '../../support/client/scenario.ts'
+import { presetScenario as of, rowTexts, traceOf, tracesOf } from '../../support/run.ts'
 
 type Settings = NonNullable<Config['producer']>
 
 /** `120000 0 TimeoutException`: when each record of a run has its callback, and with what. */
 const callbacks = (trace: Trace): string[] =>
-  told(trace, [CALLBACK], 2).map((each) => each.replace('CALLBACK caller ', ''))
+  rowTexts(trace, [CALLBACK], 2).map((each) => each.replace('CALLBACK caller ', ''))
 
 /** The callbacks of each variant. */
 const outcomes = (scenario: Scenario): string[][] => tracesOf(scenario).map(callbacks)
 
-const timesOf = (trace: Trace, kind: number): number[] => told(trace, [kind]).map((each) => Number(each.split(' ')[0]))
+const timesOf = (trace: Trace, kind: number): number[] =>
+  rowTexts(trace, [kind]).map((each) => Number(each.split(' ')[0]))
 
 /** How many PRODUCE requests went out. */
-const attempts = (trace: Trace): number => told(trace, [SEND], 1).filter((each) => each.endsWith('PRODUCE')).length
+const attempts = (trace: Trace): number => rowTexts(trace, [SEND], 1).filter((each) => each.endsWith('PRODUCE')).length
 
 describe('on the recorder’s clock', () => {
   const mute: Fault = { at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }
@@ -47,7 +49,7 @@ describe('on the recorder’s clock', () => {
     change: Partial<World> = {},
   ): Trace {
     const known = Object.entries({ ...constant, ...settings }).filter(([key]) => settingOf(kafka, key))
-    const asked = question(1, until, [[kafka, Object.fromEntries(known)]], {
+    const asked = clientScenario(1, until, [[kafka, Object.fromEntries(known)]], {
       ...atOnce,
       faults: [fault],
       workload: record,
@@ -270,14 +272,14 @@ describe('the presets', () => {
 
   test('a broker that pauses longer than the timeout appends what failed, and twice what was retried, unless that is idempotent', () => {
     const scenario = of('duplicates')
-    const appended = (trace: Trace) => told(trace, [APPENDED], 4).filter((each) => !each.startsWith('5 '))
+    const appended = (trace: Trace) => rowTexts(trace, [APPENDED], 4).filter((each) => !each.startsWith('5 '))
     expect(tracesOf(scenario).map(appended)).toEqual([
       ['5000 APPENDED broker 1 1 0 1 1'],
       ['5000 APPENDED broker 1 1 0 1 1', '5002 APPENDED broker 1 1 0 2 2'],
       ['5000 APPENDED broker 1 1 0 1 1'],
       ['5000 APPENDED broker 1 1 0 1 1'],
     ])
-    expect(tracesOf(scenario).map((trace) => told(trace, [KNOWN_AGAIN], 3))).toEqual([
+    expect(tracesOf(scenario).map((trace) => rowTexts(trace, [KNOWN_AGAIN], 3))).toEqual([
       [],
       [],
       ['5002 KNOWN_AGAIN broker 1 1 0 1'],
@@ -297,7 +299,7 @@ describe('the presets', () => {
   test('a buffer that is full lets send() wait for ever, throw at once, or fail after max.block.ms', () => {
     const scenario = of('buffer-full')
     const failed = tracesOf(scenario).map((trace) =>
-      told(trace, [CALLBACK, THREW], 2).filter((each) => !each.endsWith('ok')),
+      rowTexts(trace, [CALLBACK, THREW], 2).filter((each) => !each.endsWith('ok')),
     )
     expect(failed.map((each) => each.length)).toEqual([0, 8, 8, 8])
     expect(failed.map(([first]) => first)).toEqual([

@@ -14,19 +14,20 @@ import { saidWithin } from '../../../src/results/rangeSummary.ts'
 import { transcript } from '../../../src/results/transcript.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
-import { gapIn, verdictIn } from '../../support/results.ts'
-import { type Asked, fault, question, traceOf, tracesOf } from '../../support/runs.ts'
+import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
+import { variantDifference, variantResult } from '../../support/results.ts'
+import { traceOf, tracesOf } from '../../support/run.ts'
 
 const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
 
 type Asking = Partial<Omit<Produce, 'kind' | 'calls'>> & { readonly faults?: readonly Fault[]; readonly until?: number }
 
 /** A broker and a producer that calls these. */
-function produce(calls: readonly ProduceCall[], variants: readonly Asked[], asking: Asking = {}): Scenario {
+function produce(calls: readonly ProduceCall[], variants: readonly VariantSpec[], asking: Asking = {}): Scenario {
   const { faults = [], until = 8_000, ...topic } = asking
   const workload: Produce = { kind: 'produce', partitions: 1, topicKnown: true, ...topic, calls }
   const change: Partial<World> = { faults, workload }
-  return { ...question(1, until, variants, change), lab: 'requests' }
+  return { ...clientScenario(1, until, variants, change), lab: 'requests' }
 }
 
 const sends = (...instants: readonly number[]): ProduceCall[] => instants.map((at) => ({ at, what: 'send' }))
@@ -66,7 +67,7 @@ describe('the verdict: when the last record was done, and what became of all', (
     ['nothing sent', produce([{ at: 5, what: 'flush' }], [['3.9']]), undefined, 'no record was sent', 'flush() returns after 0 ms'],
   ])('%s', (_, scenario, headline, sentence, caller) => {
     const trace = traceOf(scenario)
-    const verdict = verdictIn(trace, scenario, 0)
+    const verdict = variantResult(trace, scenario, 0)
     expect(verdict.headline).toBe(headline)
     expect(headlineOf(trace, undefined)).toBe(headline)
     expect(ordinary(plain(verdict.sentence))).toBe(sentence)
@@ -76,7 +77,8 @@ describe('the verdict: when the last record was done, and what became of all', (
 })
 
 describe('the gap: whose doing each end was', () => {
-  const gap = (scenario: Scenario): string => ordinary(plain(gapIn(scenario, tracesOf(scenario), 0, 1).sentence))
+  const gap = (scenario: Scenario): string =>
+    ordinary(plain(variantDifference(scenario, tracesOf(scenario), 0, 1).sentence))
 
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, number, string]>([
@@ -96,7 +98,7 @@ describe('the gap: whose doing each end was', () => {
       'In both the answer comes; it spent 4 ms of its 6 ms waiting for its connection and 2 ms in flight.'],
   ])('%s', (_, scenario, ms, says) => {
     expect(gap(scenario)).toBe(says)
-    expect(gapIn(scenario, tracesOf(scenario), 0, 1).ms).toBe(ms)
+    expect(variantDifference(scenario, tracesOf(scenario), 0, 1).ms).toBe(ms)
   })
 
   test('linger.ms counts where a batch of 0.9 grows too old', () => {
@@ -224,7 +226,10 @@ test('an attempt that fails names the error of each batch, before any callback h
     faults: [{ ...fault(1, 'take over', 0, 105), partition: 1 }],
     until: 1_000,
   })
-  const trace = traceOf({ ...scenario, world: { ...scenario.world, nodes: question(2, 1, [['3.9']]).world.nodes } })
+  const trace = traceOf({
+    ...scenario,
+    world: { ...scenario.world, nodes: clientScenario(2, 1, [['3.9']]).world.nodes },
+  })
   const says = Array.from({ length: trace.rows }, (_, row) => ordinary(sentence(trace, row)))
   expect(says.filter((each) => /is answered with|goes back/.test(each))).toEqual([
     'PRODUCE request 2 to broker 1 is answered with NOT_LEADER_OR_FOLLOWER for batch 2.',

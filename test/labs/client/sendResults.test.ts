@@ -8,8 +8,9 @@ import type { Produce, ProduceCall } from '../../../src/labs/client/scenario/typ
 import { updateFault } from '../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { gapIn, verdictIn } from '../../support/results.ts'
-import { type Asked, fault, presetScenario, question, traceOf, tracesOf } from '../../support/runs.ts'
+import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
+import { variantDifference, variantResult } from '../../support/results.ts'
+import { presetScenario, traceOf, tracesOf } from '../../support/run.ts'
 
 const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
 
@@ -18,13 +19,13 @@ const SMALL = { 'batch.size': 1_000, 'buffer.memory': 2_000 }
 
 function sends(
   calls: readonly ProduceCall[],
-  variants: readonly Asked[],
+  variants: readonly VariantSpec[],
   faults: readonly Fault[],
   until = 5_000,
 ): Scenario {
   const workload: Produce = { kind: 'produce', partitions: 1, topicKnown: true, recordSize: 900, calls }
-  const small = variants.map(([kafka, config]): Asked => [kafka, { ...SMALL, ...config }])
-  return { ...question(1, until, small, { faults, workload }), lab: 'requests' }
+  const small = variants.map(([kafka, config]): VariantSpec => [kafka, { ...SMALL, ...config }])
+  return { ...clientScenario(1, until, small, { faults, workload }), lab: 'requests' }
 }
 
 const send = (at: number, count = 1): ProduceCall => ({ at, what: 'send', ...(count > 1 && { count }) })
@@ -47,7 +48,7 @@ describe('the verdict: what send() got', () => {
     ['memory that might have been full and never was', sends(calls, [['3.9']], []), 'never send() fails', 'no send() has to wait for memory'],
     ['a record that is larger than all memory', sends(calls, [['3.9', { 'buffer.memory': 900 }]], []), 'at once send() fails', 'send() fails with a RecordTooLargeException at once, five times'],
   ])('%s', (_, scenario, headline, sentence) => {
-    const { word, headline: ms, of, ...verdict } = verdictIn(traceOf(scenario), scenario, 0)
+    const { word, headline: ms, of, ...verdict } = variantResult(traceOf(scenario), scenario, 0)
     expect(`${word ?? ms} ${of}`).toBe(headline)
     expect(ordinary(plain(verdict.sentence))).toBe(sentence)
     expect(plain(verdict.caller)).toMatch(/records? (is|are)? ?done|still open|fail/)
@@ -58,15 +59,15 @@ describe('the verdict: what send() got', () => {
     const of = (memory: number) => sends([send(0, 5)], [['3.9', { 'buffer.memory': memory }]], [])
     expect(asksOfSends(of(4_999))).toBe(true)
     expect(asksOfSends(of(5_000))).toBe(false)
-    expect(verdictIn(traceOf(of(5_000)), of(5_000), 0).of).toBeUndefined()
+    expect(variantResult(traceOf(of(5_000)), of(5_000), 0).of).toBeUndefined()
     expect(asksOfSends(presetScenario('mute-broker'))).toBe(false)
   })
 })
 
 describe('the gap: which setting lets send() wait, or ends it', () => {
-  const both = (a: Asked, b: Asked, faults = mute) => {
+  const both = (a: VariantSpec, b: VariantSpec, faults = mute) => {
     const scenario = sends(calls, [a, b], faults)
-    const { ms, atLeast, none, sentence } = gapIn(scenario, tracesOf(scenario), 0, 1)
+    const { ms, atLeast, none, sentence } = variantDifference(scenario, tracesOf(scenario), 0, 1)
     return [none ? 'none' : `${atLeast ? 'at least ' : ''}${ms}`, ordinary(plain(sentence))]
   }
 
@@ -89,7 +90,7 @@ test('the preset: when does send() itself begin to fail? Never, at once, after 2
     '0.8.2 waits for ever: never; 0.8.2 does not wait: at once; 2.5, 2 s to block: 2 s; 3.9, 2 s to block: 2 s.',
   )
   const healed = updateFault(scenario, 0, { until: 3_000 })
-  expect(tracesOf(healed).map((trace, i) => verdictIn(trace, healed, i).word)).toEqual([
+  expect(tracesOf(healed).map((trace, i) => variantResult(trace, healed, i).word)).toEqual([
     'never',
     'at once',
     'never',

@@ -5,7 +5,8 @@ import { sentence } from '../../../src/labs/client/explain/sentences.ts'
 import { clientFaultKinds } from '../../../src/labs/client/scenario/types.ts'
 import { type Fault } from '../../../src/scenario/faults.ts'
 import { type Scenario } from '../../../src/scenario/scenario.ts'
-import { fault, question, traceOf } from '../../support/runs.ts'
+import { clientScenario, fault } from '../../support/client/scenario.ts'
+import { traceOf } from '../../support/run.ts'
 
 const sentences = (scenario: Scenario): string[] => {
   const trace = traceOf(scenario)
@@ -14,7 +15,7 @@ const sentences = (scenario: Scenario): string[] => {
 
 /** One broker that is asked for metadata by 3.9, and what goes wrong with it. */
 const meets = (each: Fault, until = 20_000): Scenario =>
-  question(1, until, [['3.9', { 'request.timeout.ms': 5_000 }]], { faults: [each] })
+  clientScenario(1, until, [['3.9', { 'request.timeout.ms': 5_000 }]], { faults: [each] })
 
 describe('every row says something', () => {
   test.each(clientFaultKinds)('while there is %s, and after it', (kind) => {
@@ -36,7 +37,7 @@ describe('what TCP and the kernel do is told in their words', () => {
 
   test('a connection that falls silent in mid-request: each retransmission, and who ends it', () => {
     const silent = { ...fault(1, 'black hole', 3), on: true }
-    const patient = question(1, 60_000, [['3.9', { 'request.timeout.ms': 60_000 }]], { faults: [silent] })
+    const patient = clientScenario(1, 60_000, [['3.9', { 'request.timeout.ms': 60_000 }]], { faults: [silent] })
     const kernel = { release: '6.5', synRetries: 6, linearTimeouts: 4, dataRetries: 3 } as const
     const told = sentences({ ...patient, world: { ...patient.world, kernel } })
     const again = told.filter((each) => each.includes('again, retransmission'))

@@ -11,7 +11,8 @@ import { callIn, callLifeOf } from '../../../src/labs/client/timeSpent/apiCall.t
 import { sharesOf } from '../../../src/labs/client/timeSpent/record.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { fault, traceOf } from '../../support/runs.ts'
+import { fault } from '../../support/client/scenario.ts'
+import { traceOf } from '../../support/run.ts'
 
 type Settings = NonNullable<Config['consumer']>
 

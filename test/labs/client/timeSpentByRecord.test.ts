@@ -11,7 +11,7 @@ import { outcomeOf, recordsOf, spanOf } from '../../../src/labs/client/results/r
 import { batchLifeOf, lifeOf, sharesOf } from '../../../src/labs/client/timeSpent/record.ts'
 import { DRAW, POLL, SEND } from '../../../src/labs/client/trace/events.ts'
 import { close, flush, producerTrace, send } from '../../support/client/producer.ts'
-import { fault } from '../../support/runs.ts'
+import { fault } from '../../support/client/scenario.ts'
 
 /** A record's life as text: `0-2 connection latency`, with the setting instead of the rule where there is one. */
 const told = (trace: Trace, record: number): string[] =>

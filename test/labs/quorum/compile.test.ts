@@ -10,7 +10,7 @@ import { orderOf } from '../../../src/scenario/compile.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { type Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { presetScenario } from '../../support/runs.ts'
+import { presetScenario } from '../../support/run.ts'
 
 const ELECTION = 'controller.quorum.election.timeout.ms'
 

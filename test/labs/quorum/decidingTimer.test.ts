@@ -4,22 +4,22 @@ import { expect, it } from 'vitest'
 import { plain } from '../../../src/core/text/richText.ts'
 import { kindOf, type Trace } from '../../../src/core/trace/trace.ts'
 import { MISSED, SPIN } from '../../../src/labs/quorum/trace/events.ts'
-import { asked, roleAt, variantOf } from '../../support/quorumPresets.ts'
-import { ownerOf } from '../../support/results.ts'
+import { roleChangeRow, runPreset, variantRun } from '../../support/quorum/run.ts'
+import { decidedBy } from '../../support/results.ts'
 
 /** Who decided at a row of a preset's variant: `owner; lead; key = value; says`. */
 function decided(
   link: string,
   letter: 'A' | 'B' | 'C' | 'D',
-  rowOf: (ran: ReturnType<typeof variantOf>) => number,
+  rowOf: (ran: ReturnType<typeof variantRun>) => number,
 ): string {
-  const question = asked(link)
-  const ran = variantOf(question, letter)
-  const { owner, lead, setting, says } = ownerOf(ran.trace, rowOf(ran), question.scenario, 'ABCD'.indexOf(letter))
+  const question = runPreset(link)
+  const ran = variantRun(question, letter)
+  const { owner, lead, setting, says } = decidedBy(ran.trace, rowOf(ran), question.scenario, 'ABCD'.indexOf(letter))
   return [owner, lead, setting && `${setting.key} = ${setting.value}`, says && plain(says)].filter(Boolean).join('; ')
 }
 
-const role = (node: string, at: number) => (ran: ReturnType<typeof variantOf>) => roleAt(ran, node, at)
+const role = (node: string, at: number) => (ran: ReturnType<typeof variantRun>) => roleChangeRow(ran, node, at)
 const first =
   (kind: number) =>
   ({ trace }: { trace: Trace }) => {
@@ -30,7 +30,7 @@ const first =
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 
-it.each<[string, string, 'A' | 'B' | 'C' | 'D', (ran: ReturnType<typeof variantOf>) => number, string]>([
+it.each<[string, string, 'A' | 'B' | 'C' | 'D', (ran: ReturnType<typeof variantRun>) => number, string]>([
   [
     'EndQuorumEpoch, of a successor that it lets stand at once',
     'resign',

@@ -5,12 +5,14 @@ import { electionsOf, epochsBurnt, vainPreVotes } from '../../../src/labs/quorum
 import { lengthOf } from '../../../src/labs/quorum/results/history.ts'
 import type { QuorumWorld } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
 import { QUORUM_TIMER } from '../../../src/labs/quorum/trace/events.ts'
-import { cut, leadershipOf, QuorumStory, quorumWorld, steady } from '../../support/quorumStory.ts'
+import { addStableLeader, QuorumTraceBuilder } from '../../support/quorum/traceBuilder.ts'
+import { leadershipOf } from '../../support/quorum/traceQueries.ts'
+import { cut, worldWithVoters } from '../../support/quorum/worlds.ts'
 
 /** n2's fetch timer runs out at 2000 and n2 wins; what was done to n1 before, at 500. */
 function deposed(voters: number, done?: Word, back?: { at: number; what: Word }) {
-  const story = new QuorumStory(voters)
-  const timers = steady(story, voters)
+  const story = new QuorumTraceBuilder(voters)
+  const timers = addStableLeader(story, voters)
   story.at = 500
   if (done) story.happened(1, done)
   if (back) {
@@ -30,7 +32,7 @@ const needs = (trace: ReturnType<typeof deposed>, world: QuorumWorld) =>
 
 describe('an election is needless when a leader was in office, running, not paused, and open to a majority both ways', () => {
   it('is so where nothing was wrong with the leader but a lost message', () => {
-    expect(needs(deposed(3), quorumWorld(3))).toEqual(['needless'])
+    expect(needs(deposed(3), worldWithVoters(3))).toEqual(['needless'])
   })
 
   it.each<[string, Word, Word | undefined, string]>([
@@ -40,7 +42,7 @@ describe('an election is needless when a leader was in office, running, not paus
     ['is so where the leader went on just before', 'pause', 'resume', 'needless'],
   ])('%s', (_, done, back, need) => {
     const trace = deposed(3, done, back && { at: 1990, what: back })
-    expect(needs(trace, quorumWorld(3))).toEqual([need])
+    expect(needs(trace, worldWithVoters(3))).toEqual([need])
   })
 
   it.each<[string, QuorumWorld['cuts'], string]>([
@@ -57,24 +59,24 @@ describe('an election is needless when a leader was in office, running, not paus
     ['one that begins then is one', [cut(1, 2, 2000), cut(1, 3, 2000)], 'cut off'],
     ['links between followers do not matter', [cut(2, 3), cut(3, 2)], 'needless'],
   ])('with links cut: %s', (_, cuts, need) => {
-    expect(needs(deposed(3), quorumWorld(3, { cuts }))).toEqual([need])
+    expect(needs(deposed(3), worldWithVoters(3, { cuts }))).toEqual([need])
   })
 
   it('takes three of five for a majority', () => {
     const two = [cut(1, 4), cut(1, 5)]
-    expect(needs(deposed(5), quorumWorld(5, { cuts: two }))).toEqual(['needless'])
-    expect(needs(deposed(5), quorumWorld(5, { cuts: [...two, cut(3, 1)] }))).toEqual(['cut off'])
+    expect(needs(deposed(5), worldWithVoters(5, { cuts: two }))).toEqual(['needless'])
+    expect(needs(deposed(5), worldWithVoters(5, { cuts: [...two, cut(3, 1)] }))).toEqual(['cut off'])
   })
 
   it('does not count an observer as a voter', () => {
     const cuts = [cut(1, 2), cut(1, 3)]
-    expect(needs(deposed(3), { ...quorumWorld(3, { cuts }), observers: [4] })).toEqual(['cut off'])
+    expect(needs(deposed(3), { ...worldWithVoters(3, { cuts }), observers: [4] })).toEqual(['cut off'])
   })
 
   it('is not when the leader had resigned, as asked or by its check-quorum with all links open', () => {
     const resigns = (asked: boolean) => {
-      const story = new QuorumStory(3)
-      steady(story, 3)
+      const story = new QuorumTraceBuilder(3)
+      addStableLeader(story, 3)
       const armedBy = story.row(1, QUORUM_TIMER, [3000])
       story.at = 1000
       const cause = asked ? story.happened(1, 'resign') : -1
@@ -88,10 +90,10 @@ describe('an election is needless when a leader was in office, running, not paus
       story.role(2, 'Candidate', 'Leader', 2, 2)
       return story.finish()
     }
-    expect(electionsOf(resigns(true), quorumWorld(3))).toMatchObject([
+    expect(electionsOf(resigns(true), worldWithVoters(3))).toMatchObject([
       { need: 'resigned', trigger: { by: 'resignation', node: 1, at: 1000 }, won: { node: 2, at: 1030 } },
     ])
-    expect(electionsOf(resigns(false), quorumWorld(3))).toMatchObject([
+    expect(electionsOf(resigns(false), worldWithVoters(3))).toMatchObject([
       { need: 'gave up', trigger: { by: 'check-quorum', node: 1, at: 1000 } },
     ])
   })
@@ -99,15 +101,15 @@ describe('an election is needless when a leader was in office, running, not paus
 
 describe('elections', () => {
   it('are counted by epoch, with whose timer fired first, who won and when', () => {
-    const story = new QuorumStory(3)
-    const timers = steady(story, 3)
+    const story = new QuorumTraceBuilder(3)
+    const timers = addStableLeader(story, 3)
     story.at = 2000
     story.role(2, 'Follower', 'Candidate', 2, undefined, { armedBy: timers[2] as number })
     story.role(3, 'Follower', 'Candidate', 2, undefined, { armedBy: timers[3] as number })
     story.at = 2020
     story.role(2, 'Candidate', 'Leader', 2, 2)
     const trace = story.finish()
-    expect(electionsOf(trace, quorumWorld(3))).toMatchObject([
+    expect(electionsOf(trace, worldWithVoters(3))).toMatchObject([
       {
         epoch: 2,
         node: 2,
@@ -120,8 +122,8 @@ describe('elections', () => {
   })
 
   it('begin with the timer that led to the pre-vote, and a pre-vote in vain is none', () => {
-    const story = new QuorumStory(3)
-    const timers = steady(story, 3)
+    const story = new QuorumTraceBuilder(3)
+    const timers = addStableLeader(story, 3)
     story.at = 2000
     story.role(2, 'Follower', 'Prospective', 1, 1, { armedBy: timers[2] as number })
     story.role(3, 'Follower', 'Prospective', 1, 1, { armedBy: timers[3] as number })
@@ -131,7 +133,7 @@ describe('elections', () => {
     const yes = story.arrived(3, 'PreVote answer', 2)
     story.role(3, 'Prospective', 'Candidate', 2, undefined, { cause: yes })
     const trace = story.finish()
-    expect(electionsOf(trace, quorumWorld(3))).toMatchObject([
+    expect(electionsOf(trace, worldWithVoters(3))).toMatchObject([
       { epoch: 2, node: 3, at: 2020, trigger: { by: 'fetch timer', node: 3, at: 2000 }, won: undefined },
     ])
     expect(vainPreVotes(trace).map(({ node }) => node)).toEqual([2])
@@ -141,8 +143,8 @@ describe('elections', () => {
 
 describe('who leads', () => {
   it('tells the time without a leader, and with two at once', () => {
-    const story = new QuorumStory(3)
-    steady(story, 3)
+    const story = new QuorumTraceBuilder(3)
+    addStableLeader(story, 3)
     story.at = 1000
     story.role(1, 'Leader', 'Unattached', 2)
     story.at = 1030
@@ -158,7 +160,7 @@ describe('who leads', () => {
   })
 
   it('counts from the start, and to the end of the run', () => {
-    const story = new QuorumStory(1)
+    const story = new QuorumTraceBuilder(1)
     story.at = 100
     story.role(1, 'ABSENT', 'Leader', 1, 1)
     story.at = 700
@@ -170,13 +172,13 @@ describe('who leads', () => {
   })
 
   it('is nobody where no node ever was Leader', () => {
-    const story = new QuorumStory(1)
+    const story = new QuorumTraceBuilder(1)
     expect(leadershipOf(story.finish(1000)).none).toMatchObject([{ from: 0, to: 1000 }])
   })
 
   it('does not break where one leader follows another in the same ms', () => {
-    const story = new QuorumStory(2)
-    steady(story, 2)
+    const story = new QuorumTraceBuilder(2)
+    addStableLeader(story, 2)
     story.at = 500
     story.role(1, 'Leader', 'Unattached', 2)
     story.role(2, 'Follower', 'Leader', 2, 2)

@@ -7,8 +7,7 @@ import { isMet } from '../../../src/results/faultEffect.ts'
 import { orderOf } from '../../../src/scenario/compile.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { run } from '../../support/run.ts'
-import { presetScenario } from '../../support/runs.ts'
+import { presetScenario, run } from '../../support/run.ts'
 
 const quiet = presetScenario('thousand-at-200')
 

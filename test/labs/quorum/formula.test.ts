@@ -3,7 +3,7 @@ import { instant, ms } from '../../../src/core/time.ts'
 import type { QuorumBehaviour } from '../../../src/labs/quorum/behavior/behavior.ts'
 import { type Condition, conditionsOf } from '../../../src/labs/quorum/results/formula.ts'
 import type { QuorumWorld } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
-import { quorumWorld } from '../../support/quorumStory.ts'
+import { worldWithVoters } from '../../support/quorum/worlds.ts'
 
 /** A world of three voters with this F and one-way latency, and the knobs that the rules read. */
 const world = (
@@ -12,7 +12,7 @@ const world = (
   behaviour: Partial<QuorumBehaviour> = {},
   requestTimeout = 2000,
 ): QuorumWorld => {
-  const plain = quorumWorld(3)
+  const plain = worldWithVoters(3)
   const config = { ...plain.config, fetchTimeout: ms(fetchTimeout), requestTimeout: ms(requestTimeout) }
   const knobs = { beginQuorumEpoch: 'stale voters', requestSlots: 'by node', voterFetches: 'leader', ...behaviour }
   return { ...plain, config, latency: ms(latency), behaviour: knobs as QuorumBehaviour }

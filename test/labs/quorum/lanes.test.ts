@@ -14,8 +14,7 @@ import * as kind from '../../../src/labs/quorum/trace/events.ts'
 import { orderOf } from '../../../src/scenario/compile.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
-import { engineFor, run } from '../../support/run.ts'
-import { presetScenario } from '../../support/runs.ts'
+import { engineFor, presetScenario, run } from '../../support/run.ts'
 
 type Drawn = { readonly trace: Trace; readonly world: QuorumWorld; readonly group: LaneGroup }
 

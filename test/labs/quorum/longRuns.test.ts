@@ -8,12 +8,12 @@ import { quorumArmedAt } from '../../../src/labs/quorum/explain/timers.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { withoutWorkingLeader } from '../../../src/labs/quorum/results/workingLeader.ts'
 import type { QuorumWorld } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
-import { cut, quorumWorld } from '../../support/quorumStory.ts'
+import { cut, worldWithVoters } from '../../support/quorum/worlds.ts'
 import { run } from '../../support/run.ts'
 
 /** A quorum whose fetch timers run out at once, again and again. */
 function restless(voters: number, change: Partial<QuorumWorld> = {}): QuorumWorld {
-  const { config, ...plainly } = quorumWorld(voters)
+  const { config, ...plainly } = worldWithVoters(voters)
   return {
     ...plainly,
     config: { ...config, fetchTimeout: ms(0) },

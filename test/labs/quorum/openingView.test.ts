@@ -4,15 +4,15 @@ import { expect, test } from 'vitest'
 import type { Run } from '../../../src/app/state/state.ts'
 import { openingRange, selectedIn } from '../../../src/app/state/view.ts'
 import { opensAt } from '../../../src/labs/quorum/results/openingView.ts'
-import { asked, variantOf } from '../../support/quorumPresets.ts'
+import { runPreset, variantRun } from '../../support/quorum/run.ts'
 import { sentence } from '../../support/results.ts'
 
 /** `B 0-2000: n2's fetch timer runs out`; no part: all of the run. */
 function opened(link: string): string {
-  const question = asked(link)
+  const question = runPreset(link)
   const { scenario, traces } = question
   const answers = traces.map((trace, variant) => {
-    const { world } = variantOf(question, 'ABCD'.charAt(variant) as 'A')
+    const { world } = variantRun(question, 'ABCD'.charAt(variant) as 'A')
     return { trace, group: { lanes: [] }, opens: opensAt(trace, world) }
   })
   const run: Run = { scenario, answers, digest: 0, tookMs: 0, edits: 0 }

@@ -7,8 +7,8 @@ import { quorumVerdict } from '../../../src/labs/quorum/results/result.ts'
 import { equalWords } from '../../../src/results/figures.ts'
 import { setSetting } from '../../../src/scenario/edit/edit.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { answersOf, asked } from '../../support/quorumPresets.ts'
-import { gapIn } from '../../support/results.ts'
+import { answersOf, runPreset } from '../../support/quorum/run.ts'
+import { variantDifference } from '../../support/results.ts'
 
 const ordinary = (text: string | undefined): string => (text ?? '').replace(/\u202f/g, ' ')
 
@@ -91,7 +91,7 @@ it('is tested for every preset', () => {
 })
 
 test.each(told)('%s', (link, says) => {
-  expect(ordinary(answersOf(asked(link))[0])).toBe(says)
+  expect(ordinary(answersOf(runPreset(link))[0])).toBe(says)
 })
 
 /** The same question with none of its faults. */
@@ -152,12 +152,12 @@ test.each<[string, string, (scenario: Scenario) => Scenario, string]>([
     "It keeps the leader. A, B and C: 1300 ms are left on n2's fetch timer at the tightest moment.",
   ],
 ])('%s, %s is answered by what is so then', (_, link, edit, says) => {
-  expect(ordinary(answersOf(asked(link, edit))[0])).toBe(says)
+  expect(ordinary(answersOf(runPreset(link, edit))[0])).toBe(says)
 })
 
 it('is no good outcome that no leader works for a while, though nobody stands for election', () => {
   const tones = (link: string) => {
-    const { scenario, traces } = asked(link)
+    const { scenario, traces } = runPreset(link)
     return quorumAnswers(scenario, traces).map(({ trace, world }) => quorumVerdict(trace, world).tone)
   }
   expect(tones('pause')).toEqual(['bad', 'bad', 'bad', 'bad'])
@@ -168,7 +168,7 @@ it.each([
   ['update', 1],
   ['spin', 0],
 ] as const)('calls two of %s equal in margin only, as their runs differ', (link, first) => {
-  const { scenario, traces } = asked(link)
+  const { scenario, traces } = runPreset(link)
   expect(traces[first]?.digest).not.toBe(traces[first + 1]?.digest)
-  expect(equalWords(gapIn(scenario, traces, first, first + 1).equal)).toBe('equal in margin')
+  expect(equalWords(variantDifference(scenario, traces, first, first + 1).equal)).toBe('equal in margin')
 })

@@ -9,8 +9,16 @@ import * as edit from '../../../src/scenario/edit/edit.ts'
 import { setOwn } from '../../../src/scenario/edit/variantOverrides.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { setSwitch } from '../../../src/scenario/switches.ts'
-import { ends, epochs, margin, roles, sent, spins, ticks } from '../../support/quorum.ts'
-import { presetScenario as of, traceOf, tracesOf } from '../../support/runs.ts'
+import {
+  fetchTimerMargin,
+  finalRoles,
+  highestEpoch,
+  roleChanges,
+  sentMessages,
+  spinStarts,
+  tickTimes,
+} from '../../support/quorum/traceQueries.ts'
+import { presetScenario as of, traceOf, tracesOf } from '../../support/run.ts'
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 const REQUEST = 'controller.quorum.request.timeout.ms'
@@ -21,15 +29,15 @@ const inAll = (scenario: Scenario, key: string, value: number): Scenario =>
 /** `n2 leads epoch 2, margin 1480`: who leads at the end of each variant, and the tightest moment. */
 const outcomes = (scenario: Scenario): string[] =>
   tracesOf(scenario).map((trace) => {
-    const leaders = ends(trace).filter((end) => end.includes('Leader'))
+    const leaders = finalRoles(trace).filter((end) => end.includes('Leader'))
     const who = leaders.map((end) => end.replace(' Leader', ' leads epoch')).join(' and ')
-    return `${who || 'nobody leads'}, margin ${margin(trace)}`
+    return `${who || 'nobody leads'}, margin ${fetchTimerMargin(trace)}`
   })
 
-const burnt = (scenario: Scenario): number[] => tracesOf(scenario).map(epochs)
+const burnt = (scenario: Scenario): number[] => tracesOf(scenario).map(highestEpoch)
 
 /** When each leader after the first came, by variant. */
-const came = (scenario: Scenario): string[][] => tracesOf(scenario).map((trace) => roles(trace, 'Leader'))
+const came = (scenario: Scenario): string[][] => tracesOf(scenario).map((trace) => roleChanges(trace, 'Leader'))
 
 test('every preset is a lesson here', () => {
   const told = lessons.map(([id]) => id)
@@ -64,21 +72,22 @@ test.each(lessons)('%s: %s', (id, _, expected) => expect(outcomes(of(id))).toEqu
 
 describe('what each story turns on', () => {
   test('G03: with pre-vote a lost first Fetch costs two round trips, and no epoch', () =>
-    expect(roles(traceOf(of('kip-1236-pre-vote'), 3))).toEqual([
+    expect(roleChanges(traceOf(of('kip-1236-pre-vote'), 3))).toEqual([
       '100 n2 Follower 1',
       '1100 n2 Prospective 1',
       '1300 n2 Follower 1',
     ]))
 
   test('G11, G12: the leader is deposed once the lost one is back', () => {
-    const [old, newer, preVote] = tracesOf(of('return-of-a-node')).map((trace) => roles(trace))
+    const [old, newer, preVote] = tracesOf(of('return-of-a-node')).map((trace) => roleChanges(trace))
     expect(old?.filter((line) => line.includes('n1'))[0]).toBe('9530 n1 Unattached 6')
     expect(newer?.filter((line) => line.includes('n1'))[0]).toBe('9020 n1 Unattached 5')
     expect(preVote?.some((line) => line.includes('n1'))).toBe(false)
   })
 
   test('G13, G14: the old leader resigns after 1.5 F, the new one comes with the second election', () => {
-    for (const trace of tracesOf(of('leader-cut-off'))) expect(roles(trace, 'Resigned')).toEqual(['3000 n1 Resigned 1'])
+    for (const trace of tracesOf(of('leader-cut-off')))
+      expect(roleChanges(trace, 'Resigned')).toEqual(['3000 n1 Resigned 1'])
     expect(came(of('leader-cut-off')).map(([first]) => first)).toEqual([
       '3125 n2 Leader 3',
       '3125 n2 Leader 3',
@@ -92,14 +101,14 @@ describe('what each story turns on', () => {
 
   test('G25: two lead at once until the old one hears of it', () => {
     const trace = traceOf(of('one-way-cuts'), 2)
-    expect(roles(trace).filter((line) => /^(2020 n2|3020 n1)/.test(line))).toEqual([
+    expect(roleChanges(trace).filter((line) => /^(2020 n2|3020 n1)/.test(line))).toEqual([
       '2020 n2 Leader 2',
       '3020 n1 Follower 2',
     ])
   })
 
   test('G26: the leader of five resigns at 1500', () => {
-    const resigned = tracesOf(of('five-voters')).map((trace) => roles(trace, 'Resigned')[0])
+    const resigned = tracesOf(of('five-voters')).map((trace) => roleChanges(trace, 'Resigned')[0])
     expect(resigned).toEqual(['1500 n1 Resigned 1', undefined, '1500 n1 Resigned 1'])
   })
 
@@ -111,7 +120,7 @@ describe('what each story turns on', () => {
     ]))
 
   test('G28: needless BeginQuorumEpoch to the fast one', () =>
-    expect(sent(traceOf(of('one-slow-follower'), 2), 'BeginQuorumEpoch').slice(0, 6)).toEqual([
+    expect(sentMessages(traceOf(of('one-slow-follower'), 2), 'BeginQuorumEpoch').slice(0, 6)).toEqual([
       '700 n2',
       '1050 n3',
       '1400 n2',
@@ -121,21 +130,25 @@ describe('what each story turns on', () => {
     ]))
 
   test('G29: one dead bootstrap node costs the observer a request timeout, until 4540', () => {
-    const found = tracesOf(of('observer')).map((trace) => roles(trace).findLast((line) => line.includes('n4')))
+    const found = tracesOf(of('observer')).map((trace) => roleChanges(trace).findLast((line) => line.includes('n4')))
     expect(found).toEqual(['4580 n4 Follower 3', '4580 n4 Follower 3', '4560 n4 Follower 3'])
   })
 
   test('G02: UpdateRaftVoter stretches one gap, and a tick falls into it', () => {
     const [none, every, stale] = tracesOf(of('update-raft-voter'))
     if (!none || !every || !stale) throw new Error('three variants')
-    expect([none, every, stale].map((trace) => sent(trace, 'UpdateRaftVoter'))).toEqual([[], ['1400 n1'], ['1400 n1']])
-    expect(sent(stale, 'Fetch').slice(0, 4)).toEqual(['0 n1', '700 n1', '1600 n1', '2300 n1'])
-    expect(sent(stale, 'BeginQuorumEpoch')).toEqual(['1500 n2'])
-    expect(ticks(stale).slice(0, 4)).toEqual([500, 1000, 1500, 2000])
+    expect([none, every, stale].map((trace) => sentMessages(trace, 'UpdateRaftVoter'))).toEqual([
+      [],
+      ['1400 n1'],
+      ['1400 n1'],
+    ])
+    expect(sentMessages(stale, 'Fetch').slice(0, 4)).toEqual(['0 n1', '700 n1', '1600 n1', '2300 n1'])
+    expect(sentMessages(stale, 'BeginQuorumEpoch')).toEqual(['1500 n2'])
+    expect(tickTimes(stale).slice(0, 4)).toEqual([500, 1000, 1500, 2000])
   })
 
   test('only the thread of 4.1 spins', () =>
-    expect(tracesOf(of('spinning-follower')).map(spins)).toEqual([[], ['600 n2'], []]))
+    expect(tracesOf(of('spinning-follower')).map(spinStarts)).toEqual([[], ['600 n2'], []]))
 
   test('the bound refuses the stable one, and lets the broken one through', () => {
     const asked = of('below-the-bound')
@@ -155,10 +168,10 @@ describe('what the hints of the presets promise', () => {
     expect(outcomes(edit.setSetting(of('kip-1236-readings'), 1, FETCH, 701))[1]).toBe('n1 leads epoch 1, margin 1'))
 
   test('kip-1236-pre-vote: without pre-vote the fourth burns epochs', () =>
-    expect(epochs(traceOf(setSwitch(of('kip-1236-pre-vote'), 3, 'preVote', 'none'), 3))).toBeGreaterThan(2))
+    expect(highestEpoch(traceOf(setSwitch(of('kip-1236-pre-vote'), 3, 'preVote', 'none'), 3))).toBeGreaterThan(2))
 
   test('one-lost-answer (G17): a request timeout of 1479 is in time, 1480 is not', () => {
-    const least = (value: number) => epochs(traceOf(edit.setSetting(of('one-lost-answer'), 2, REQUEST, value), 2))
+    const least = (value: number) => highestEpoch(traceOf(edit.setSetting(of('one-lost-answer'), 2, REQUEST, value), 2))
     expect([least(1479), least(1480)]).toEqual([1, 2])
   })
 
@@ -213,6 +226,6 @@ describe('what the hints of the presets promise', () => {
 
   test('update-raft-voter: with a timer only, nobody needs to be told', () =>
     expect(
-      sent(traceOf(setSwitch(of('update-raft-voter'), 2, 'updateVoter', 'timer only'), 2), 'BeginQuorumEpoch'),
+      sentMessages(traceOf(setSwitch(of('update-raft-voter'), 2, 'updateVoter', 'timer only'), 2), 'BeginQuorumEpoch'),
     ).toEqual([]))
 })

@@ -22,9 +22,10 @@ import {
   type QuorumWorld,
 } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
 import { FETCH_TIMER, HAPPENED, ROLE } from '../../../src/labs/quorum/trace/events.ts'
-import { cut, leadershipOf, quorumWorld } from '../../support/quorumStory.ts'
+import { runQuorum } from '../../support/quorum/run.ts'
+import { leadershipOf } from '../../support/quorum/traceQueries.ts'
+import { cut, worldWithVoters } from '../../support/quorum/worlds.ts'
 import { sentence } from '../../support/results.ts'
-import { runQuorum } from '../../support/run.ts'
 
 const UNTIL = 6_000
 const eras = Object.keys(quorumBehaviours) as QuorumBehaviourId[]
@@ -71,7 +72,7 @@ const worlds: fc.Arbitrary<QuorumWorld> = fc.integer({ min: 1, max: 5 }).chain((
       events: fc.array(events(voters), { maxLength: 2 }),
     })
     .map(({ era, fetch, request, latency, start, cuts, losses: lost, events: done }): QuorumWorld => {
-      const plainly = quorumWorld(voters, { until: instant(UNTIL), rowLimit: 4_000 })
+      const plainly = worldWithVoters(voters, { until: instant(UNTIL), rowLimit: 4_000 })
       return {
         ...plainly,
         behaviour: quorumBehaviours[era],

@@ -9,8 +9,7 @@ import { orderOf } from '../../../src/scenario/compile.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { type Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { run } from '../../support/run.ts'
-import { presetScenario } from '../../support/runs.ts'
+import { presetScenario, run } from '../../support/run.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the input of parse is anything, and tests bend it in any way.
 type Any = any

@@ -21,9 +21,8 @@ import { parseSetting } from '../../../src/scenario/parse/fields.ts'
 import { parse, salvage } from '../../../src/scenario/parse/parse.ts'
 import { presetOf } from '../../../src/scenario/presets.ts'
 import { limits, type Scenario } from '../../../src/scenario/scenario.ts'
-import { quorums } from '../../support/arbitraryQuorum.ts'
-import { run } from '../../support/run.ts'
-import { presetScenario } from '../../support/runs.ts'
+import { anyQuorumScenario } from '../../support/quorum/anyScenario.ts'
+import { presetScenario, run } from '../../support/run.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the input of parse is anything, and tests bend it in any way.
 type Any = any
@@ -229,7 +228,7 @@ describe('links', () => {
 
   test('what is decoded is what was encoded', () => {
     fc.assert(
-      fc.property(quorums, (scenario) => {
+      fc.property(anyQuorumScenario, (scenario) => {
         const link = encode(scenario)
         expect(link.length).toBeLessThanOrEqual(limits.linkLength)
         expect(decode(link)).toEqual({ scenario })
@@ -242,7 +241,7 @@ describe('links', () => {
 
 test('whatever is asked runs to its end, or to the limit of its rows', () => {
   fc.assert(
-    fc.property(quorums, (scenario) => {
+    fc.property(anyQuorumScenario, (scenario) => {
       scenario.variants.forEach((_, variant) => {
         expect(run(orderOf(scenario, variant, 3000)).trace.rows).toBeGreaterThan(0)
       })

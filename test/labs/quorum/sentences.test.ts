@@ -5,15 +5,15 @@ import { type Word, word } from '../../../src/core/trace/words.ts'
 import { quorumFaultKinds } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
 import * as rule from '../../../src/labs/quorum/trace/rules.ts'
-import { QuorumStory, steady } from '../../support/quorumStory.ts'
-import { sentence, why } from '../../support/results.ts'
+import { addStableLeader, QuorumTraceBuilder } from '../../support/quorum/traceBuilder.ts'
+import { causesOf, sentence } from '../../support/results.ts'
 
 /** A sentence with ordinary spaces. */
 const plainly = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, ' ')
 
 /** The sentence of the last row that a story tells. */
-function said(tell: (story: QuorumStory) => number): string {
-  const story = new QuorumStory(3)
+function said(tell: (story: QuorumTraceBuilder) => number): string {
+  const story = new QuorumTraceBuilder(3)
   const row = tell(story)
   return plainly(sentence(story.finish(), row))
 }
@@ -108,7 +108,7 @@ describe('a fault of a node', () => {
 describe('a change of state', () => {
   it('by the fetch timer says how long there was no good answer, and by which setting', () => {
     const text = said((story) => {
-      const timers = steady(story, 3)
+      const timers = addStableLeader(story, 3)
       story.at = 2000
       return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
     })
@@ -119,7 +119,7 @@ describe('a change of state', () => {
 
   it('by a fetch timer that EndQuorumEpoch had set says so', () => {
     const text = said((story) => {
-      steady(story, 3)
+      addStableLeader(story, 3)
       const told = story.arrived(3, 'EndQuorumEpoch', 1)
       const timer = story.fetchTimer(3, 500, 1900, told)
       story.at = 500
@@ -130,7 +130,7 @@ describe('a change of state', () => {
 
   it('by check-quorum says that no majority has fetched', () => {
     const text = said((story) => {
-      steady(story, 3)
+      addStableLeader(story, 3)
       const timer = story.row(1, kind.QUORUM_TIMER, [3000])
       story.at = 3000
       return story.role(1, 'Leader', 'Resigned', 1, 1, { armedBy: timer })
@@ -176,7 +176,7 @@ describe('a change of state', () => {
   })
 
   it('tells a vote from a new epoch', () => {
-    const story = new QuorumStory(3)
+    const story = new QuorumTraceBuilder(3)
     const cause = story.arrived(2, 'Vote', 3)
     const first = story.role(2, 'Follower', 'Unattached', 2, NONE, { cause })
     const second = story.role(2, 'Unattached', 'Unattached', 2, NONE, { cause })
@@ -243,7 +243,7 @@ describe("the leader's books", () => {
   })
 
   it('say how long a Fetch may be parked, and why it is answered', () => {
-    const story = new QuorumStory(3)
+    const story = new QuorumTraceBuilder(3)
     const parked = story.row(1, kind.PARKED, [2, 4, 500])
     story.at = 500
     const answered = story.row(1, kind.UNPARKED, [2, 4], { armedBy: parked })
@@ -284,17 +284,17 @@ describe('a timer', () => {
 
 describe('why a timer ran out', () => {
   /** The chain of causes from the last row that a story tells, as kinds. */
-  const chainOf = (tell: (story: QuorumStory) => number): string[] => {
-    const story = new QuorumStory(3)
+  const chainOf = (tell: (story: QuorumTraceBuilder) => number): string[] => {
+    const story = new QuorumTraceBuilder(3)
     const row = tell(story)
-    return why(story.finish(), row).map(({ says }) =>
+    return causesOf(story.finish(), row).map(({ says }) =>
       plainly(says.map((part) => (typeof part === 'string' ? part : part.text)).join('')),
     )
   }
 
   it('leads to the answer that was lost, and to the fault that lost it', () => {
     const chain = chainOf((story) => {
-      const timers = steady(story, 3)
+      const timers = addStableLeader(story, 3)
       const fault = story.fault(1, 'lose message', NEVER, 2, 1, 'Fetch answer', 1)
       story.at = 510
       const answer = story.sent(1, 'Fetch answer', 2, [1, 0, 1], Number.POSITIVE_INFINITY)
@@ -314,7 +314,7 @@ describe('why a timer ran out', () => {
 
   it('leads to an answer that was under way too long, and ends there with the run', () => {
     const chain = chainOf((story) => {
-      const timers = steady(story, 3, 1000)
+      const timers = addStableLeader(story, 3, 1000)
       const fetch = story.sent(2, 'Fetch', 1, [1, 1, 1], 250)
       story.at = 250
       const got = story.arrived(1, 'Fetch', 2, fetch)
@@ -338,7 +338,7 @@ describe('why a timer ran out', () => {
 
   it('of a request leads to its answer that was lost', () => {
     const chain = chainOf((story) => {
-      steady(story, 3)
+      addStableLeader(story, 3)
       const fault = story.fault(1, 'cut link', NEVER, 2, 1, NONE, 1)
       const armedBy = story.sent(2, 'Fetch', 1, [1, 1, 1])
       story.at = 510
@@ -355,7 +355,7 @@ describe('why a timer ran out', () => {
 
   it('leads to the pause of its leader', () => {
     const chain = chainOf((story) => {
-      const timers = steady(story, 3)
+      const timers = addStableLeader(story, 3)
       story.at = 500
       const fault = story.fault(1, 'pause', 1990)
       story.row(1, kind.HAPPENED, [word('pause'), 0], { cause: fault })

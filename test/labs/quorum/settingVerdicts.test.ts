@@ -5,7 +5,7 @@ import { settingOf } from '../../../src/kafka/settings/settings.ts'
 import { rulesOn } from '../../../src/kafka/settings/validation.ts'
 import { labOf } from '../../../src/labs/lab.ts'
 import { settingProblem } from '../../../src/scenario/parse/fields.ts'
-import { golden } from '../../support/golden.ts'
+import { readGolden } from '../../support/golden.ts'
 
 type Recorded = {
   from: string
@@ -19,14 +19,14 @@ type Recorded = {
 type Case = { id: string; input: { props?: { [key: string]: string } }; verdicts: Recorded[] }
 type Range = { from: string; to: string; type: string; default: number; min?: number }
 
-const recorded = JSON.parse(golden('settings.json')) as {
+const recorded = JSON.parse(readGolden('settings.json')) as {
   releases: string[]
   components: { broker: { [key: string]: Range[] } }
 }
 const keys = labOf({ lab: 'quorum' }).form.settings
 
 /** Those cases that are about the lab's settings alone. */
-const cases: Case[] = golden('config-verdicts.quorum.jsonl')
+const cases: Case[] = readGolden('config-verdicts.quorum.jsonl')
   .trim()
   .split('\n')
   .map((line) => JSON.parse(line))

@@ -6,7 +6,7 @@ import { atOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace } from '../../../s
 import { words } from '../../../src/core/trace/words.ts'
 import type { QuorumWorld } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
-import { configOf, cut, type Era, eras, happens, pause, quorum } from '../../support/quorumWorlds.ts'
+import { configOf, cut, type Era, eras, nodeEvent, pause, worldOfEra } from '../../support/quorum/worlds.ts'
 import { run } from '../../support/run.ts'
 
 const traceOf = (world: QuorumWorld): Trace => run({ quorum: world, seed: 1 }).trace
@@ -38,7 +38,10 @@ describe('a follower of an idle leader', () => {
     [600, 10, 80],
     [701, 100, 1],
   ])('has F = %i less 500 and twice the latency of %i ms left: %i ms', (F, latency, margin) => {
-    const margins = marginsOf(traceOf(quorum('kraft-3.9', 8_000, { config: configOf({ F }), latency: ms(latency) })), 2)
+    const margins = marginsOf(
+      traceOf(worldOfEra('kraft-3.9', 8_000, { config: configOf({ F }), latency: ms(latency) })),
+      2,
+    )
     expect(margins.length).toBeGreaterThan(2)
     expect(new Set(margins)).toEqual(new Set([margin]))
   })
@@ -49,21 +52,23 @@ describe('a follower of an idle leader', () => {
     ['kraft-4.0', 'Prospective 1'],
     ['kraft-4.4', 'Prospective 1'],
   ])('at F = 1000 and 250 ms times out in %s and is %s', (era, role) => {
-    const world = quorum(era, 1_100, { config: configOf({ F: 1_000 }), latency: ms(250), voters: [1, 2] })
+    const world = worldOfEra(era, 1_100, { config: configOf({ F: 1_000 }), latency: ms(250), voters: [1, 2] })
     expect(rolesOf(traceOf(world), 2)[0]).toBe(`1000 ${role}`)
   })
 })
 
 test('a returning node deposes a healthy leader, unless it asks first', () => {
   const cuts = [1, 2].flatMap((other) => [cut(3, other, 0, 8_000), cut(other, 3, 0, 8_000)])
-  const led = (era: Era): string[] => rolesOf(traceOf(quorum(era, 12_000, { cuts })), 1)
+  const led = (era: Era): string[] => rolesOf(traceOf(worldOfEra(era, 12_000, { cuts })), 1)
   expect(led('kraft-3.9')[0]).toMatch(/Unattached/)
   expect(led('kraft-4.1')).toEqual([])
 })
 
 test('a slow link slows what is sent from its instant on', () => {
   const latencies = [{ from: 1, to: 2, at: instant(1_000), latency: ms(300) }]
-  expect(marginsOf(traceOf(quorum('kraft-3.9', 3_000, { latencies })), 2).slice(0, 3)).toEqual([1_480, 1_190, 1_190])
+  expect(marginsOf(traceOf(worldOfEra('kraft-3.9', 3_000, { latencies })), 2).slice(0, 3)).toEqual([
+    1_480, 1_190, 1_190,
+  ])
 })
 
 test('the nth message from an instant on is lost, and only while it may be', () => {
@@ -77,13 +82,14 @@ test('the nth message from an instant on is lost, and only while it may be', () 
     fault: -1,
   } as const
   const lost = (until: number) =>
-    rowsOf(traceOf(quorum('kraft-3.9', 2_000, { losses: [{ ...loss, until: instant(until) }] })), kind.MISSED, 2).length
+    rowsOf(traceOf(worldOfEra('kraft-3.9', 2_000, { losses: [{ ...loss, until: instant(until) }] })), kind.MISSED, 2)
+      .length
   expect([lost(NEVER), lost(1_000)]).toEqual([1, 0])
 })
 
 test('a fault of the visitor is a row, and arms what it loses', () => {
   const faults = [{ at: instant(100), until: instant(700), node: 1, what: 'cut link', index: 0 } as const]
-  const trace = traceOf(quorum('kraft-3.9', 900, { faults, cuts: [{ ...cut(1, 2, 100, 700), fault: 0 }] }))
+  const trace = traceOf(worldOfEra('kraft-3.9', 900, { faults, cuts: [{ ...cut(1, 2, 100, 700), fault: 0 }] }))
   const [missed] = rowsOf(trace, kind.MISSED, 1)
   expect(missed && trace.chunks[0]?.armedBy[missed]).toBe(
     Array.from({ length: trace.rows }, (_, row) => row).find((row) => ruleOf(trace, row).id === 'fault'),
@@ -92,15 +98,15 @@ test('a fault of the visitor is a row, and arms what it loses', () => {
 
 test('a lone voter that begins anew leads at once, in the next epoch', () => {
   for (const era of eras) {
-    const events = [happens(100, 1, 'stop'), happens(200, 1, 'start')]
-    const roles = rolesOf(traceOf(quorum(era, 1_000, { voters: [1], events })), 1)
+    const events = [nodeEvent(100, 1, 'stop'), nodeEvent(200, 1, 'start')]
+    const roles = rolesOf(traceOf(worldOfEra(era, 1_000, { voters: [1], events })), 1)
     expect([era, roles.at(-1)]).toEqual([era, '200 Leader 2'])
   }
 })
 
 test('messages of a pause are taken after it, timers first or last', () => {
   const handled = (resumes: 'timers' | 'inbox') => {
-    const trace = traceOf(quorum('kraft-3.9', 4_000, { events: [pause(100, 2, 3_000, resumes)] }))
+    const trace = traceOf(worldOfEra('kraft-3.9', 4_000, { events: [pause(100, 2, 3_000, resumes)] }))
     return [rowsOf(trace, kind.HANDLED, 2).length > 0, rolesOf(trace, 2)[0]]
   }
   expect([handled('timers'), handled('inbox')]).toEqual([
@@ -125,7 +131,7 @@ describe('a run comes to its end', () => {
   test.each(odd)('%s', (_, asked) => {
     for (const era of eras)
       for (const start of ['steady', 'elected'] as const) {
-        const { ended, rows } = traceOf(quorum(era, 5_000, { ...asked, start }))
+        const { ended, rows } = traceOf(worldOfEra(era, 5_000, { ...asked, start }))
         expect(['until', 'rows', 'events an instant']).toContain(ended)
         expect(rows).toBeGreaterThan(3)
       }
@@ -133,7 +139,7 @@ describe('a run comes to its end', () => {
 })
 
 test('a thread that spins says so once, and looks each millisecond', () => {
-  const world = quorum('kraft-4.1', 3_000, { config: configOf({ F: 1_000 }), latency: ms(100) })
+  const world = worldOfEra('kraft-4.1', 3_000, { config: configOf({ F: 1_000 }), latency: ms(100) })
   const spins = rowsOf(traceOf(world), kind.SPIN, 2)
   expect(spins.map((row) => atOf(traceOf(world), row))).toEqual([1_000])
 })

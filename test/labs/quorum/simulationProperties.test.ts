@@ -19,7 +19,7 @@ import { word } from '../../../src/core/trace/words.ts'
 import type { QuorumWorld } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
 import { simulateQuorum } from '../../../src/labs/quorum/simulation/quorum.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
-import { configOf, cut, quorum, worlds } from '../../support/quorumWorlds.ts'
+import { anyQuorumWorld, configOf, cut, worldOfEra } from '../../support/quorum/worlds.ts'
 import { run } from '../../support/run.ts'
 
 const RUNS = { numRuns: 100 }
@@ -29,7 +29,7 @@ const traceOf = (quorum: QuorumWorld, seed = 1): Trace => run({ quorum, seed }).
 /** Holds a law against every row of every run; a law gives what is wrong with a row, if anything is. */
 const everyRow = (law: (trace: Trace, row: number) => string | undefined): void =>
   fc.assert(
-    fc.property(worlds, fc.integer({ min: 1, max: 1_000 }), (world, seed) => {
+    fc.property(anyQuorumWorld, fc.integer({ min: 1, max: 1_000 }), (world, seed) => {
       const trace = traceOf(world, seed)
       for (let row = 0; row < trace.rows; row++) {
         const wrong = law(trace, row)
@@ -41,7 +41,7 @@ const everyRow = (law: (trace: Trace, row: number) => string | undefined): void 
 
 test('the same question gives the same bytes twice', () => {
   fc.assert(
-    fc.property(worlds, (world) => {
+    fc.property(anyQuorumWorld, (world) => {
       const { digest } = traceOf(world)
       expect(traceOf(world).digest).toBe(digest)
     }),
@@ -68,7 +68,7 @@ test('every row of a node has a cause and a rule', () => {
 
 test('an epoch has one leader at most', () => {
   fc.assert(
-    fc.property(worlds, fc.integer({ min: 1, max: 1_000 }), (world, seed) => {
+    fc.property(anyQuorumWorld, fc.integer({ min: 1, max: 1_000 }), (world, seed) => {
       const trace = traceOf(world, seed)
       const leaders = new Map<number, number>()
       for (let row = 0; row < trace.rows; row++) {
@@ -84,7 +84,7 @@ test('an epoch has one leader at most', () => {
 
 test('an epoch never falls, whatever a node lives through', () => {
   fc.assert(
-    fc.property(worlds, (world) => {
+    fc.property(anyQuorumWorld, (world) => {
       const trace = traceOf(world)
       const epochs = new Map<number, number>()
       for (let row = 0; row < trace.rows; row++) {
@@ -111,7 +111,7 @@ test('what arrives was sent, and arrives when it was said to', () => {
 
 test('a margin is the deadline before less the instant of the good answer', () => {
   fc.assert(
-    fc.property(worlds, (world) => {
+    fc.property(anyQuorumWorld, (world) => {
       const trace = traceOf(world)
       const deadlines = new Map<number, number>()
       for (let row = 0; row < trace.rows; row++) {
@@ -159,7 +159,7 @@ test('a tick tells voters other than the leader itself', () => {
 
 test('a thread that spins for a day does not look each millisecond of it', () => {
   const { advance, finish } = simulateQuorum(
-    quorum('kraft-4.2', 86_400_000, {
+    worldOfEra('kraft-4.2', 86_400_000, {
       voters: [1],
       observers: [2],
       start: 'elected',

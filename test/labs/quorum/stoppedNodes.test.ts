@@ -9,13 +9,13 @@ import { quorumBehaviours } from '../../../src/labs/quorum/behavior/behavior.ts'
 import { quorumSaid } from '../../../src/labs/quorum/results/presetAnswers.ts'
 import { quorumVerdict } from '../../../src/labs/quorum/results/result.ts'
 import type { QuorumConfig, QuorumWorld } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
-import { quorumWorld } from '../../support/quorumStory.ts'
+import { worldWithVoters } from '../../support/quorum/worlds.ts'
 import { run } from '../../support/run.ts'
 
 type Run = { readonly trace: Trace; readonly world: QuorumWorld }
 
 function ran(config: Partial<QuorumConfig>, change: Partial<QuorumWorld>): Run {
-  const plainly = quorumWorld(3)
+  const plainly = worldWithVoters(3)
   const behaviour = quorumBehaviours['kraft-3.9']
   const world = { ...plainly, behaviour, ...change, config: { ...plainly.config, ...config } }
   return { trace: run({ quorum: world, seed: 1 }).trace, world }

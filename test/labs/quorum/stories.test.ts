@@ -14,8 +14,9 @@ import { leastOf, lengthOf, marginsOf, quorumRun } from '../../../src/labs/quoru
 import { quorumVerdict } from '../../../src/labs/quorum/results/result.ts'
 import type { Latency, MessageLoss, QuorumConfig, QuorumWorld } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
 import { FETCH_TIMER } from '../../../src/labs/quorum/trace/events.ts'
-import { cut, leadershipOf, quorumWorld } from '../../support/quorumStory.ts'
-import { runQuorum } from '../../support/run.ts'
+import { runQuorum } from '../../support/quorum/run.ts'
+import { leadershipOf } from '../../support/quorum/traceQueries.ts'
+import { cut, worldWithVoters } from '../../support/quorum/worlds.ts'
 
 /** What a node rolls first of a name, by `node name`. */
 type Rolls = { readonly [who: string]: number }
@@ -43,7 +44,7 @@ type Asked = Partial<Omit<QuorumWorld, 'config' | 'behaviour'>> & {
 type Story = { readonly trace: Trace; readonly world: QuorumWorld }
 
 function play(era: QuorumBehaviourId, voters: number, { F = 2000, Q = 2000, rolls = {}, ...change }: Asked): Story {
-  const plainly = quorumWorld(voters)
+  const plainly = worldWithVoters(voters)
   const config: QuorumConfig = { ...plainly.config, fetchTimeout: ms(F), requestTimeout: ms(Q) }
   const world: QuorumWorld = { ...plainly, ...change, config, behaviour: quorumBehaviours[era] }
   return { trace: runQuorum(world, scripted(rolls)).trace, world }

@@ -6,12 +6,12 @@ import { electionSaid, electionsOf } from '../../../src/labs/quorum/results/elec
 import { quorumAnswers } from '../../../src/labs/quorum/results/ofScenario.ts'
 import { quorumGap, quorumVerdict } from '../../../src/labs/quorum/results/result.ts'
 import type { World } from '../../../src/scenario/scenario.ts'
-import { asked, because, type Ran, roleAt, variantOf } from '../../support/quorumPresets.ts'
+import { causeTexts, roleChangeRow, runPreset, type VariantRun, variantRun } from '../../support/quorum/run.ts'
 
-const needs = ({ trace, world }: Ran): string[] =>
+const needs = ({ trace, world }: VariantRun): string[] =>
   electionsOf(trace, world).map(({ need, isHeard }) => (isHeard ? need : `${need}, unheard`))
 
-const counted = ({ trace, world }: Ran): string => plain(quorumVerdict(trace, world).caller)
+const counted = ({ trace, world }: VariantRun): string => plain(quorumVerdict(trace, world).caller)
 
 it.each<[string, string, 'A' | 'B' | 'D', string[], string]>([
   [
@@ -50,7 +50,7 @@ it.each<[string, string, 'A' | 'B' | 'D', string[], string]>([
     'four elections, all needless, which nobody heard of, won by nobody',
   ],
 ])('%s (%s %s)', (_, link, letter, expected, says) => {
-  const ran = variantOf(asked(link), letter)
+  const ran = variantRun(runPreset(link), letter)
   expect(needs(ran)).toEqual(expected)
   expect(counted(ran)).toContain(says)
 })
@@ -65,19 +65,19 @@ it.each<[string, 'A' | 'D', string, number, string]>([
     'Needed, to repair: n1 had resigned, by its check-quorum at 1750 ms, and nobody led when the timer fired.',
   ],
 ])('the candidacy of %s %s tells what it repairs', (link, letter, node, at, says) => {
-  const ran = variantOf(asked(link), letter)
-  const reasons = because(ran, roleAt(ran, node, at)).join('\n')
+  const ran = variantRun(runPreset(link), letter)
+  const reasons = causeTexts(ran, roleChangeRow(ran, node, at)).join('\n')
   expect(reasons).toContain(says)
   expect(reasons).not.toContain('Needless')
 })
 
 it('tells of a pause that it was over when the timer fired', () => {
-  const ran = variantOf(asked('pause'), 'D')
-  expect(because(ran, roleAt(ran, 'n2', 2020)).join('\n')).toContain('ran again, was no longer paused')
+  const ran = variantRun(runPreset('pause'), 'D')
+  expect(causeTexts(ran, roleChangeRow(ran, 'n2', 2020)).join('\n')).toContain('ran again, was no longer paused')
 })
 
 it('says what each election was, with the instant at which the leader had left', () => {
-  const { trace, world } = variantOf(asked('first'), 'A')
+  const { trace, world } = variantRun(runPreset('first'), 'A')
   expect(electionsOf(trace, world).map((election) => electionSaid(trace, election))).toEqual([
     'needless: n1 led, was running and reachable when the timer fired, at 1519 ms',
     ...Array(4).fill('to repair: n1 had stepped down at 1529 ms, and nobody led'),
@@ -86,8 +86,8 @@ it('says what each election was, with the instant at which the leader had left',
 
 /** A quorum of the preset `enough`, one variant of it with its own release, F, links and faults. */
 const own = (change: Partial<World>, kafka: string, controller: Readonly<Record<string, number>>) =>
-  variantOf(
-    asked('enough', (scenario) => ({
+  variantRun(
+    runPreset('enough', (scenario) => ({
       ...scenario,
       world: { ...scenario.world, faults: [], ...change },
       variants: [{ name: 'own', kafka, config: { controller } }],
@@ -111,14 +111,14 @@ it('keeps the lost answer in the sentence where the Fetch after it is too late',
 })
 
 it('tells how much margin is gone where no leader was missed', () => {
-  const { scenario, traces } = asked('kip1236p')
+  const { scenario, traces } = runPreset('kip1236p')
   const [answer] = quorumAnswers(scenario, traces).map((a, i, all) => quorumGap(a, all[i + 1] ?? a))
   expect(answer).toMatchObject({ ms: -300, atLeast: true, none: false, words: ['more margin', 'less margin'] })
 })
 
 it('gives the reason for the time without a leader, and not what came to nothing before', () => {
   const says = (letter: 'A' | 'B') => {
-    const { trace, world } = variantOf(asked('return'), letter)
+    const { trace, world } = variantRun(runPreset('return'), letter)
     return plain(quorumVerdict(trace, world).sentence)
   }
   expect(says('B')).toBe("n1 steps down at 9020 ms, as n3's BeginQuorumEpoch answer is of epoch 5")
@@ -126,7 +126,7 @@ it('gives the reason for the time without a leader, and not what came to nothing
 })
 
 it('says that nobody can lead in the end where nobody stood for election', () => {
-  expect(counted(variantOf(asked('five'), 'C'))).toBe(
+  expect(counted(variantRun(runPreset('five'), 'C'))).toBe(
     'no election; ten rounds of pre-votes came to nothing; nobody can lead in the end; one epoch burnt',
   )
 })

@@ -3,7 +3,7 @@ import type { Lane, LaneGroup } from '../../../src/core/lanes/lane.ts'
 import { tones } from '../../../src/core/lanes/lane.ts'
 import { buildLanes } from '../../../src/core/lanes/laneBuilder.ts'
 import { partitionLanes } from '../../../src/labs/replication/lanes.ts'
-import { presetScenario, traceOf } from '../../support/runs.ts'
+import { presetScenario, traceOf } from '../../support/run.ts'
 
 const lanesOf = (preset: string, variant: number): LaneGroup =>
   buildLanes(partitionLanes(traceOf(presetScenario(preset), variant)))

@@ -7,7 +7,7 @@ import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
 import { setSetting } from '../../../src/scenario/edit/edit.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { answerOf } from '../../support/results.ts'
-import { presetScenario, tracesOf } from '../../support/runs.ts'
+import { presetScenario, tracesOf } from '../../support/run.ts'
 
 const answer = (id: string, scenario: Scenario = presetScenario(id)): string =>
   plain(answerOf(id, scenario, tracesOf(scenario))[0] ?? [])

@@ -9,7 +9,7 @@ import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { setSwitch } from '../../../src/scenario/switches.ts'
-import { presetScenario as of, tracesOf } from '../../support/runs.ts'
+import { presetScenario as of, tracesOf } from '../../support/run.ts'
 
 /** `m0 lost at 5`, `m0 kept`, `nothing acknowledged`, and `, blocked from 4` where writes stay so. */
 function outcome(trace: Trace): string {

@@ -7,8 +7,8 @@ import { ACKED_LOST, ACKNOWLEDGED, ELECTED, WRITE_REFUSED } from '../../../src/l
 import { figureOf } from '../../../src/results/figures.ts'
 import { Comparison, partingSaid } from '../../../src/results/firstDifference.ts'
 import { presetOfLink } from '../../../src/scenario/presets.ts'
-import { answerOf, gapIn, ownerOf, sentence, verdictIn, why } from '../../support/results.ts'
-import { presetScenario, tracesOf } from '../../support/runs.ts'
+import { answerOf, causesOf, decidedBy, sentence, variantDifference, variantResult } from '../../support/results.ts'
+import { presetScenario, tracesOf } from '../../support/run.ts'
 
 const asked = (id: string) => {
   const scenario = presetScenario(id)
@@ -23,7 +23,7 @@ const rowOf = (trace: Trace, kind: number): number =>
 
 const verdict = (id: string, variant: number) => {
   const { scenario, traces } = asked(id)
-  return verdictIn(traces[variant] as Trace, scenario, variant)
+  return variantResult(traces[variant] as Trace, scenario, variant)
 }
 
 describe('a verdict counts acknowledged records that are lost', () => {
@@ -90,7 +90,7 @@ describe('a verdict counts acknowledged records that are lost', () => {
 
 test('a difference counts records, and tells both', () => {
   const { scenario, traces } = asked('kip-101-two-crashes')
-  const gap = gapIn(scenario, traces, 2, 3)
+  const gap = variantDifference(scenario, traces, 2, 3)
   expect(gap).toMatchObject({ ms: 1, unit: 'fewer', words: ['lost', 'lost'] })
   expect(plain(gap.sentence)).toMatch(
     /^0\.9, the recipe: m0, acknowledged at step 5, is lost .* 0\.11, the recipe: m0 is acknowledged, by step 5, and kept/,
@@ -99,10 +99,10 @@ test('a difference counts records, and tells both', () => {
 
 test('writes that go on are a difference, too, and where both differ it counts more', () => {
   const { scenario, traces } = asked('eligible-leader-replicas')
-  expect(gapIn(scenario, traces, 2, 3)).toMatchObject({ ms: 0, word: 'writes go on', tells: 1 })
-  expect(gapIn(scenario, traces, 0, 1)).toMatchObject({ ms: 0, tells: 0 })
+  expect(variantDifference(scenario, traces, 2, 3)).toMatchObject({ ms: 0, word: 'writes go on', tells: 1 })
+  expect(variantDifference(scenario, traces, 0, 1)).toMatchObject({ ms: 0, tells: 0 })
   const { scenario: other, traces: others } = asked('kafka-1555-case-3-2')
-  expect(gapIn(other, others, 1, 2)).toMatchObject({
+  expect(variantDifference(other, others, 1, 2)).toMatchObject({
     ms: 2,
     words: ['lost, but writes stop', 'lost, but writes stop'],
     tells: 5,
@@ -111,16 +111,22 @@ test('writes that go on are a difference, too, and where both differ it counts m
 
 test('where nothing is lost and nothing stands still, a record more that is acknowledged is the difference', () => {
   const { scenario, traces } = asked('not-enough-after-append')
-  expect(gapIn(scenario, traces, 1, 2)).toMatchObject({ ms: -1, unit: 'more', words: ['acknowledged', 'acknowledged'] })
+  expect(variantDifference(scenario, traces, 1, 2)).toMatchObject({
+    ms: -1,
+    unit: 'more',
+    words: ['acknowledged', 'acknowledged'],
+  })
   const { scenario: blind, traces: sent } = asked('kafka-1555-case-1')
-  expect(gapIn(blind, sent, 0, 1)).toMatchObject({ ms: 0, words: ['lost', 'lost'] })
-  expect(gapIn(scenario, traces, 1, 2).tells).toBeGreaterThan(gapIn(scenario, traces, 0, 1).tells ?? 0)
+  expect(variantDifference(blind, sent, 0, 1)).toMatchObject({ ms: 0, words: ['lost', 'lost'] })
+  expect(variantDifference(scenario, traces, 1, 2).tells).toBeGreaterThan(
+    variantDifference(scenario, traces, 0, 1).tells ?? 0,
+  )
 })
 
 test('where real brokers came to another end, the verdict says so', () => {
   const scenario = presetOfLink('k1555-32', 1)!.scenario
   const [trace] = tracesOf(scenario)
-  expect(plain(verdictIn(trace!, scenario, 0).caller)).toBe('real Kafka 0.8.1.1 loses nothing here')
+  expect(plain(variantResult(trace!, scenario, 0).caller)).toBe('real Kafka 0.8.1.1 loses nothing here')
   expect(plain(verdict('kafka-1555-case-3-2', 0).caller)).toBe('')
   expect(plain(verdict('eligible-leader-replicas', 3).caller)).toMatch(
     /real Kafka 4\.3\.1: ELR = BC, B leads, at step 5$/,
@@ -145,7 +151,7 @@ describe('the setting that decides, by its name in the release', () => {
   ])('%s, variant %i, kind %i', (id, variant, kind, setting, value) => {
     const { scenario, traces } = asked(id)
     const trace = traces[variant]!
-    const found = ownerOf(trace, rowOf(trace, kind), scenario, variant)
+    const found = decidedBy(trace, rowOf(trace, kind), scenario, variant)
     expect([found.setting?.key, found.setting?.value]).toEqual([setting, value])
     expect(found.owner).toBe(setting === undefined ? 'client' : 'setting')
   })
@@ -175,7 +181,7 @@ test('the answer says what the schedule could not do', () => {
 describe('why', () => {
   test('a loss goes back to the election, the cut before it, the crash, and the promise', () => {
     const trace = asked('kip-101-two-crashes').traces[1] as Trace
-    const says = why(trace, rowOf(trace, ACKED_LOST)).map((reason) => plain(reason.says))
+    const says = causesOf(trace, rowOf(trace, ACKED_LOST)).map((reason) => plain(reason.says))
     const expected = [
       'm0 was acknowledged and is lost: C leads without it.',
       'C leads epoch 2 with an empty log.',
@@ -197,6 +203,7 @@ describe('why', () => {
   test('each link has a source', () => {
     const trace = asked('last-replica-standing').traces[3] as Trace
     for (let row = 0; row < trace.rows; row++)
-      for (const { source, says } of why(trace, row)) expect([plain(says) !== '', source !== '']).toEqual([true, true])
+      for (const { source, says } of causesOf(trace, row))
+        expect([plain(says) !== '', source !== '']).toEqual([true, true])
   })
 })

@@ -14,7 +14,7 @@ import { parseSetting } from '../../../src/scenario/parse/fields.ts'
 import { parse, salvage } from '../../../src/scenario/parse/parse.ts'
 import type { Scenario, Variant } from '../../../src/scenario/scenario.ts'
 import { changedSwitches, setSwitch, switchValue } from '../../../src/scenario/switches.ts'
-import { presetScenario } from '../../support/runs.ts'
+import { presetScenario } from '../../support/run.ts'
 
 const start = presetScenario('kip-101-two-crashes')
 

@@ -5,7 +5,7 @@ import { type CheckOrder, memoryOf, PartitionCheck } from '../../../src/labs/rep
 import { StateTable } from '../../../src/labs/replication/promises/stateTable.ts'
 import { historyClasses, type PartitionQuestion } from '../../../src/labs/replication/scenario/partitionWorld.ts'
 import { play } from '../../../src/labs/replication/simulation/play.ts'
-import { asked } from '../../support/partitions.ts'
+import { partitionInput } from '../../support/replication/partition.ts'
 
 const classNamed = (name: string) => historyClasses.find((known) => known.name === name)?.bounds
 
@@ -18,8 +18,8 @@ const orderOf = (question: PartitionQuestion, changes: Partial<CheckOrder> = {})
   ...changes,
 })
 
-const recipe = asked('kafka-2.1', { 'min.insync.replicas': 2 }, classNamed('H1R'))
-const slow = asked('kafka-2.1', { 'min.insync.replicas': 2 }, { ...classNamed('H1'), slowDrops: 2 })
+const recipe = partitionInput('kafka-2.1', { 'min.insync.replicas': 2 }, classNamed('H1R'))
+const slow = partitionInput('kafka-2.1', { 'min.insync.replicas': 2 }, { ...classNamed('H1'), slowDrops: 2 })
 
 function finished(order: CheckOrder, slice = 10_000): { check: PartitionCheck; slices: number } {
   const check = new PartitionCheck(order)
@@ -61,7 +61,7 @@ test('a break that is known ends a check that only asks for the first', () => {
 })
 
 test('the start is judged too', () => {
-  const question = asked('kafka-0.9', { 'min.insync.replicas': 3 }, classNamed('H1'))
+  const question = partitionInput('kafka-0.9', { 'min.insync.replicas': 3 }, classNamed('H1'))
   const { check } = finished(orderOf({ ...question, config: { ...question.config, acks: 4 } }))
   expect(check.result()).toMatchObject({ verdict: 'broken', states: 1, breaks: [{ property: 'blocked', steps: [] }] })
 })
@@ -74,7 +74,7 @@ test('a check that would keep too many states stays undecided, and keeps not man
   expect(states).toBeLessThan(200)
 })
 
-type Config = Parameters<typeof asked>[1]
+type Config = Parameters<typeof partitionInput>[1]
 const unclean: Config = { 'unclean.leader.election.enable': true }
 
 // Counted by another program, breadth first and with states as texts.
@@ -96,7 +96,7 @@ test.each<[variant: PartitionQuestion['variant'], config: Config, bounds: object
 )(
   '%s under %o: each election takes each candidate once, whatever is judged',
   (variant, config, bounds, states, transitions) => {
-    const question = asked(variant, config, bounds, 'any')
+    const question = partitionInput(variant, config, bounds, 'any')
     for (const properties of [['ackedLoss'], ['ackedLoss', 'blocked']] as const) {
       const { check } = finished(orderOf(question, { properties, until: 'end' }))
       expect(check.result()).toMatchObject({ states, transitions })

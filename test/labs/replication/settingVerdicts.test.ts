@@ -6,18 +6,18 @@ import { rulesOn } from '../../../src/kafka/settings/validation.ts'
 import { labOf } from '../../../src/labs/lab.ts'
 import { replicationRowOf } from '../../../src/labs/replication/behavior/ofRelease.ts'
 import { releaseValue } from '../../../src/scenario/switches.ts'
-import { golden } from '../../support/golden.ts'
+import { readGolden } from '../../support/golden.ts'
 
 type Range = { from: string; to: string; type: string; default: number; min?: number; in?: string[] }
 type Recorded = { from: string; to: string; verdict: string; keys: string[]; shape?: string; unknown?: string[] }
 type Case = { id: string; input: { component: string; props: { [key: string]: string } }; verdicts: Recorded[] }
 
-const recorded = JSON.parse(golden('settings.json')) as {
+const recorded = JSON.parse(readGolden('settings.json')) as {
   releases: string[]
   components: { [component: string]: { [key: string]: Range[] } }
 }
 
-const cases: Case[] = golden('config-verdicts.replication.jsonl')
+const cases: Case[] = readGolden('config-verdicts.replication.jsonl')
   .trim()
   .split('\n')
   .map((line) => JSON.parse(line))

@@ -10,7 +10,7 @@ import { World } from '../../../../src/labs/client/panels/World.tsx'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { producerScenario, send } from '../../../support/client/producer.ts'
 import { asked, openLab, shown } from '../../../support/page.ts'
-import { presetScenario } from '../../../support/runs.ts'
+import { presetScenario } from '../../../support/run.ts'
 
 const records = producerScenario({ calls: [send(0)] })
 

@@ -9,7 +9,7 @@ import { kindOf } from '../../../../src/core/trace/trace.ts'
 import { THREW } from '../../../../src/labs/client/trace/producerEvents.ts'
 import { setSetting } from '../../../../src/scenario/edit/edit.ts'
 import { openLab, shown } from '../../../support/page.ts'
-import { presetScenario } from '../../../support/runs.ts'
+import { presetScenario } from '../../../support/run.ts'
 
 beforeEach(async () => {
   openLab(presetScenario('buffer-full'))

@@ -14,7 +14,7 @@ import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { muteAt50, producerScenario, send } from '../../../support/client/producer.ts'
 import { openLab, shown } from '../../../support/page.ts'
-import { presetScenario } from '../../../support/runs.ts'
+import { presetScenario } from '../../../support/run.ts'
 
 /** A record of a broker that falls mute, and one after that, in 2.0 and 3.9. */
 const both = producerScenario({

@@ -11,7 +11,7 @@ import { ATTEMPT, ATTEMPTED } from '../../../../src/labs/client/trace/callEvents
 import { CLOSE, UNBLOCKED } from '../../../../src/labs/client/trace/events.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
-import { traceOf } from '../../../support/runs.ts'
+import { traceOf } from '../../../support/run.ts'
 
 type Settings = NonNullable<Config['consumer']>
 

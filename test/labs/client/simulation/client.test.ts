@@ -25,8 +25,8 @@ import {
 } from '../../../../src/labs/client/trace/events.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { World } from '../../../../src/scenario/scenario.ts'
-import { run } from '../../../support/run.ts'
-import { fault, question, told } from '../../../support/runs.ts'
+import { clientScenario, fault } from '../../../support/client/scenario.ts'
+import { rowTexts, run } from '../../../support/run.ts'
 
 describe('the draft of KIP-601, which never shipped', () => {
   /** N bootstrap servers of which the first are dark; one scan offset for all; no jitter. */
@@ -85,7 +85,7 @@ describe('the draft of KIP-601, which never shipped', () => {
       draw: (_at, _name, _node, _k, argument, compute) => (compute === below ? offset % argument : argument),
       order: (_at, _name, keys) => [...keys],
     }
-    return told(runClient(world, chance).trace, [CONNECT, CLOSE, SEND]).slice(0, 10)
+    return rowTexts(runClient(world, chance).trace, [CONNECT, CLOSE, SEND]).slice(0, 10)
   }
 
   test('G23: each late attempt is closed and the next begun in the same look', () => {
@@ -118,7 +118,7 @@ describe('the draft of KIP-601, which never shipped', () => {
 
 /** One client's run against brokers some of which are at fault, on an exact clock. */
 const against = (kafka: string, brokers: number, until: number, faults: Fault[], change: Partial<World> = {}) =>
-  run(clientOrderOf(question(brokers, until, [[kafka]], { selectOvershootMs: 0, faults, ...change }), 0))
+  run(clientOrderOf(clientScenario(brokers, until, [[kafka]], { selectOvershootMs: 0, faults, ...change }), 0))
 
 describe('what a fault does to a client', () => {
   const outcomes = [CONNECT, CONNECTED, REFUSED, KERNEL_TIMEOUT, DROPPED, CLOSE, LOST]
@@ -176,55 +176,55 @@ describe('what a fault does to a client', () => {
     ],
   ])('%s', (_, kafka, faults, until, lines) => {
     const { trace } = against(kafka, 1, until, faults)
-    expect(told(trace, outcomes)).toEqual(lines)
+    expect(rowTexts(trace, outcomes)).toEqual(lines)
   })
 
   test('a mute broker swallows the API versions request: its timeout is the only end', () => {
     const { trace } = against('3.9', 1, 61_000, [fault(1, 'mute')])
     // The exact clock looks at 30 002, when 30 000 is not yet past, and again a whole timeout later.
-    expect(told(trace, [CLOSE])).toEqual(['60002 CLOSE broker 1'])
+    expect(rowTexts(trace, [CLOSE])).toEqual(['60002 CLOSE broker 1'])
   })
 
   test('a paused broker answers when it goes on', () => {
     const { trace } = against('3.9', 1, 6_000, [fault(1, 'pause', 0, 5_000)])
-    expect(told(trace, [METADATA], 1).slice(0, 1)).toEqual(['5003 METADATA client updated'])
+    expect(rowTexts(trace, [METADATA], 1).slice(0, 1)).toEqual(['5003 METADATA client updated'])
   })
 
   test('an answer under way is lost with its link', () => {
     const { trace } = against('3.9', 1, 40, [{ ...fault(1, 'cut link', 6, 7), way: 'from broker' }], { latency: 3 })
-    expect(told(trace, [LOST], 3)).toEqual([])
+    expect(rowTexts(trace, [LOST], 3)).toEqual([])
     const cut = against('3.9', 1, 40, [{ ...fault(1, 'cut link', 10, 13), way: 'from broker' }], { latency: 3 })
-    expect(told(cut.trace, [LOST], 3)).toEqual(['12 LOST broker 1 API_VERSIONS 0 answer'])
+    expect(rowTexts(cut.trace, [LOST], 3)).toEqual(['12 LOST broker 1 API_VERSIONS 0 answer'])
   })
 })
 
 describe('what the caller of send() sees', () => {
   test('a TimeoutException at max.block.ms, while the client goes on trying', () => {
     const { trace, end } = against('2.6', 1, 140_000, [fault(1, 'black hole')])
-    expect(told(trace, [UNBLOCKED], 3)).toEqual(['60000 UNBLOCKED caller send() TimeoutException 60000'])
-    expect(told(trace, [KERNEL_TIMEOUT])).toEqual(['131000 KERNEL_TIMEOUT broker 1'])
+    expect(rowTexts(trace, [UNBLOCKED], 3)).toEqual(['60000 UNBLOCKED caller send() TimeoutException 60000'])
+    expect(rowTexts(trace, [KERNEL_TIMEOUT])).toEqual(['131000 KERNEL_TIMEOUT broker 1'])
     expect(end.connections.map((c: { state: string }) => c.state)).toEqual(['CONNECTING'])
   })
 
   test('nothing else where the metadata is there in time', () => {
     const { trace } = against('4.4', 2, 1_000, [])
-    expect(told(trace, [UNBLOCKED], 3)).toEqual(['6 UNBLOCKED caller send() metadata 6'])
-    expect(told(trace, [COMPLETED])).toEqual([])
+    expect(rowTexts(trace, [UNBLOCKED], 3)).toEqual(['6 UNBLOCKED caller send() metadata 6'])
+    expect(rowTexts(trace, [COMPLETED])).toEqual([])
   })
 })
 
 describe('limits', () => {
   test('a loop that would spin looks again a millisecond later', () => {
-    const asked = question(1, 20, [['2.7', { 'reconnect.backoff.ms': 0, 'reconnect.backoff.max.ms': 0 }]], {
+    const asked = clientScenario(1, 20, [['2.7', { 'reconnect.backoff.ms': 0, 'reconnect.backoff.max.ms': 0 }]], {
       faults: [fault(1, 'black hole')],
     })
-    const polls = told(run(clientOrderOf(asked, 0)).trace, [POLL])
+    const polls = rowTexts(run(clientOrderOf(asked, 0)).trace, [POLL])
     expect(polls.slice(0, 3)).toEqual(['0 POLL client', '1 POLL client', '2 POLL client'])
   })
 
   test('a run stops where everything happens at one instant, and says so', () => {
     const spinning = { 'reconnect.backoff.ms': 0, 'reconnect.backoff.max.ms': 0, 'retry.backoff.ms': 0 }
-    const asked = question(1, 86_400_000, [['2.6', spinning]], { latency: 0, faults: [fault(1, 'refuse')] })
+    const asked = clientScenario(1, 86_400_000, [['2.6', spinning]], { latency: 0, faults: [fault(1, 'refuse')] })
     const { trace } = run(clientOrderOf(asked, 0))
     expect(trace.ended).toBe('events an instant')
   })

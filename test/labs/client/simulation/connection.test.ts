@@ -8,7 +8,7 @@ import {
   connectionDelay,
   setupTimedOut,
 } from '../../../../src/labs/client/simulation/client/connection.ts'
-import { check, connection, NOW } from '../../../support/machines.ts'
+import { applyEvent, connection, NOW } from '../../../support/client/connectionStates.ts'
 
 const fresh = connection()
 const connecting = connection({ state: 'CONNECTING', attemptAt: instant(0), setupTimeout: ms(10_000), addresses: 1 })
@@ -93,11 +93,11 @@ describe('what happens to a connection', () => {
     ],
     ['a closed node is forgotten', 'current', ready, 'removed', ['READY -> ABSENT']],
   ])('%s', (_, era, from, event, asked) => {
-    expect(check(era, from, event).asked).toEqual(asked)
+    expect(applyEvent(era, from, event).asked).toEqual(asked)
   })
 
   test('a ready connection cannot be told that TCP came up', () => {
-    expect(() => check('current', ready, 'tcpUp')).toThrow('tcpUp cannot happen in READY')
+    expect(() => applyEvent('current', ready, 'tcpUp')).toThrow('tcpUp cannot happen in READY')
   })
 })
 
@@ -117,12 +117,12 @@ describe('which address an attempt takes', () => {
     ],
     ['from 3.6.2 not the one that was just dropped', 'client-3.6.2', three({ addresses: 0, addressTriedLast: 0 }), 1],
   ])('%s', (_, era, from, address) => {
-    expect(check(era, from, 'connecting').after.address).toBe(address)
+    expect(applyEvent(era, from, 'connecting').after.address).toBe(address)
   })
 
   test('from 2.8 a drop of an established connection forgets the addresses', () => {
-    expect(check('client-2.8.2', { ...ready, addresses: 3 }, 'disconnected').after.addresses).toBe(0)
-    expect(check('kip-601-shipped', { ...ready, addresses: 3 }, 'disconnected').after.addresses).toBe(3)
+    expect(applyEvent('client-2.8.2', { ...ready, addresses: 3 }, 'disconnected').after.addresses).toBe(0)
+    expect(applyEvent('kip-601-shipped', { ...ready, addresses: 3 }, 'disconnected').after.addresses).toBe(3)
   })
 })
 

@@ -17,7 +17,8 @@ import {
 } from '../../../../src/labs/client/trace/events.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Variant, Workload } from '../../../../src/scenario/scenario.ts'
-import { fault, question, told } from '../../../support/runs.ts'
+import { clientScenario, fault } from '../../../support/client/scenario.ts'
+import { rowTexts } from '../../../support/run.ts'
 
 /** Brokers in the order of their numbers; the i-th scan begins at the i-th offset, later ones at the last. */
 function frozen(offsets: readonly number[]): Chance {
@@ -42,7 +43,7 @@ type World = {
 /** What a client did, on an exact clock with a kernel that gives up after 127 s. */
 function did(kafka: string, faults: readonly Fault[], until: number, world: World = {}): string[] {
   const { brokers = 5, offsets = [0], workload = { kind: 'send' }, config = {}, knobs = {} } = world
-  const asked = question(brokers, until, [[kafka, config]], {
+  const asked = clientScenario(brokers, until, [[kafka, config]], {
     selectOvershootMs: 0,
     kernel: { giveUpAfter: 127_000 },
     faults,
@@ -50,7 +51,7 @@ function did(kafka: string, faults: readonly Fault[], until: number, world: Worl
   })
   const scenario = { ...asked, variants: asked.variants.map((variant) => ({ ...variant, knobs })) }
   const kinds = [CONNECT, REFUSED, KERNEL_TIMEOUT, DROPPED, CLOSE, SEND, UNBLOCKED]
-  return told(runClient(compile(scenario, 0), frozen(offsets)).trace, kinds)
+  return rowTexts(runClient(compile(scenario, 0), frozen(offsets)).trace, kinds)
 }
 
 const dead = (...brokers: number[]): Fault[] => brokers.map((broker) => fault(broker, 'black hole'))
@@ -176,7 +177,7 @@ describe('a knob of its own', () => {
 })
 
 test('a loop that would spin, without a retry backoff, looks again a millisecond later', () => {
-  const asked = question(1, 50, [['0.8.2', { 'retry.backoff.ms': 0 }]], { selectOvershootMs: 0, faults: dead(1) })
+  const asked = clientScenario(1, 50, [['0.8.2', { 'retry.backoff.ms': 0 }]], { selectOvershootMs: 0, faults: dead(1) })
   const { trace } = runClient(compile(asked, 0), frozen([0]))
-  expect([trace.ended, told(trace, [METADATA]).length]).toEqual(['until', 1])
+  expect([trace.ended, rowTexts(trace, [METADATA]).length]).toEqual(['until', 1])
 })

@@ -20,7 +20,8 @@ import {
 } from '../../../../src/labs/client/trace/events.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { World } from '../../../../src/scenario/scenario.ts'
-import { type Asked, question, told, traceOf } from '../../../support/runs.ts'
+import { clientScenario, type VariantSpec } from '../../../support/client/scenario.ts'
+import { rowTexts, traceOf } from '../../../support/run.ts'
 
 const WIRE = [
   SYN,
@@ -42,10 +43,20 @@ const faultOf = (fault: Partial<Fault>): Fault => ({ at: 0, kind: 'black hole', 
 /** What happens on the wire to the only broker, 10 ms away, that takes 10 ms to answer. */
 function wire(
   faults: readonly Partial<Fault>[],
-  { until = 1000, asked = ['3.9'] as Asked, world = {} as Partial<World>, kinds = WIRE as readonly number[] } = {},
+  {
+    until = 1000,
+    asked = ['3.9'] as VariantSpec,
+    world = {} as Partial<World>,
+    kinds = WIRE as readonly number[],
+  } = {},
 ): string[] {
-  const scenario = question(1, until, [asked], { latency: 10, service: 10, faults: faults.map(faultOf), ...world })
-  return told(traceOf(scenario), kinds, 6).map((row) => row.replace(' broker 1', ''))
+  const scenario = clientScenario(1, until, [asked], {
+    latency: 10,
+    service: 10,
+    faults: faults.map(faultOf),
+    ...world,
+  })
+  return rowTexts(traceOf(scenario), kinds, 6).map((row) => row.replace(' broker 1', ''))
 }
 
 //  0   SYN leaves          20  TCP is up, a request leaves       40  its answer leaves
@@ -189,7 +200,12 @@ describe('a broker at work', () => {
 
 /** The fault that a row of a kind was caused by, the first such row with so many fields of it. */
 function blamed(faults: readonly Partial<Fault>[], what: number, { until = 1000, world = {} as Partial<World> } = {}) {
-  const scenario = question(1, until, [patient], { latency: 10, service: 10, faults: faults.map(faultOf), ...world })
+  const scenario = clientScenario(1, until, [patient], {
+    latency: 10,
+    service: 10,
+    faults: faults.map(faultOf),
+    ...world,
+  })
   const trace = traceOf(scenario)
   const row = Array.from({ length: trace.rows }, (_, r) => r).find((r) => kindOf(trace, r) === what) ?? -1
   const cause = causesOf(trace, row).find((each) => kindOf(trace, each) === FAULT)
@@ -245,7 +261,7 @@ describe('what an open connection ends with', () => {
 })
 
 /** No Kafka timeout is shorter than the kernel's. */
-const patient: Asked = ['2.6', { 'request.timeout.ms': 86_400_000, 'metadata.max.age.ms': 86_400_000 }]
+const patient: VariantSpec = ['2.6', { 'request.timeout.ms': 86_400_000, 'metadata.max.age.ms': 86_400_000 }]
 const ends = [DROPPED, KERNEL_TIMEOUT, UNREACHABLE]
 
 describe('a kernel that gives up', () => {

@@ -5,25 +5,26 @@ import type { Trace } from '../../../../src/core/trace/trace.ts'
 import type { Produce } from '../../../../src/labs/client/scenario/types.ts'
 import { APPENDED, BATCH, CALLBACK, KNOWN_AGAIN } from '../../../../src/labs/client/trace/producerEvents.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
-import { type Asked, fault, question, told, traceOf } from '../../../support/runs.ts'
+import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
+import { rowTexts, traceOf } from '../../../support/run.ts'
 
 const SHORT = { 'request.timeout.ms': 1_000 }
 
-function ran([kafka, config]: Asked, faults: readonly Fault[], change: Partial<Produce> = {}): Trace {
+function ran([kafka, config]: VariantSpec, faults: readonly Fault[], change: Partial<Produce> = {}): Trace {
   const calls = [0, 100].map((at) => ({ at, what: 'send' }) as const)
   const workload: Produce = { kind: 'produce', partitions: 1, topicKnown: true, calls, ...change }
-  return traceOf(question(1, 8_000, [[kafka, { ...SHORT, ...config }]], { faults, workload }))
+  return traceOf(clientScenario(1, 8_000, [[kafka, { ...SHORT, ...config }]], { faults, workload }))
 }
 
 /** How often a broker wrote a batch, and how often it knew one again. */
-const counts = (trace: Trace) => [APPENDED, KNOWN_AGAIN].map((kind) => told(trace, [kind]).length)
+const counts = (trace: Trace) => [APPENDED, KNOWN_AGAIN].map((kind) => rowTexts(trace, [kind]).length)
 
 /** Longer than request.timeout.ms: the first attempt of the second record is given up, and written. */
 const slow = [fault(1, 'pause', 50, 2_500)]
 
 describe('what arrives twice', () => {
   // biome-ignore format: a case is one line.
-  test.each<[name: string, asked: Asked, expected: number[]]>([
+  test.each<[name: string, asked: VariantSpec, expected: number[]]>([
     ['0.9 knows nothing of it: written as often as it is sent', ['0.9', { retries: 5 }], [4, 0]],
     ['2.7 as it comes: written twice', ['2.7'], [3, 0]],
     ['2.7 with enable.idempotence: known again', ['2.7', { 'enable.idempotence': 'true' }], [2, 1]],
@@ -34,7 +35,7 @@ describe('what arrives twice', () => {
   ])('%s', (_, asked, expected) => {
     const trace = ran(asked, slow)
     expect(counts(trace)).toEqual(expected)
-    expect(told(trace, [CALLBACK], 2).map((line) => line.split(' ').at(-1))).toEqual(['ok', 'ok'])
+    expect(rowTexts(trace, [CALLBACK], 2).map((line) => line.split(' ').at(-1))).toEqual(['ok', 'ok'])
   })
 
   test('another partition, another sequence: only what was written is known', () => {
@@ -45,12 +46,12 @@ describe('what arrives twice', () => {
 
 describe('batches that come back together', () => {
   const calls = [0, 100, 110, 120].map((at) => ({ at, what: 'send' }) as const)
-  const drained = (asked: Asked): string[] =>
-    told(ran(asked, slow, { recordsPerBatch: 1, calls }), [BATCH], 3)
+  const drained = (asked: VariantSpec): string[] =>
+    rowTexts(ran(asked, slow, { recordsPerBatch: 1, calls }), [BATCH], 3)
       .filter((line) => line.endsWith('RETRYING IN_FLIGHT'))
       .map((line) => line.split(' ').at(-3) ?? '')
 
-  test.each<[name: string, asked: Asked, expected: string[]]>([
+  test.each<[name: string, asked: VariantSpec, expected: string[]]>([
     ['are sent again from the last one on', ['3.9', { 'enable.idempotence': 'false' }], ['3', '2', '1']],
     ['keep their order where the producer is idempotent', ['3.9'], ['1', '2', '3']],
   ])('%s', (_, asked, expected) => expect(drained(asked)).toEqual(expected))

@@ -13,7 +13,8 @@ import {
 } from '../../../../src/labs/client/trace/events.ts'
 import { APPENDED, CALLBACK, CLOSED } from '../../../../src/labs/client/trace/producerEvents.ts'
 import { close, idealProducerTrace, type ProducerOptions, send } from '../../../support/client/producer.ts'
-import { fault, told } from '../../../support/runs.ts'
+import { fault } from '../../../support/client/scenario.ts'
+import { rowTexts } from '../../../support/run.ts'
 
 const ROUND = [CONNECT, CLOSE, KERNEL_TIMEOUT, CALLBACK]
 const mute = [fault(1, 'mute')]
@@ -22,7 +23,7 @@ const second = { 'request.timeout.ms': 1_000 }
 
 /** The instants of CONNECT, CLOSE and CALLBACK rows, with what a record came to. */
 const did = (options: ProducerOptions, count = 12, kinds = ROUND): string[] =>
-  told(idealProducerTrace(options), kinds, 2)
+  rowTexts(idealProducerTrace(options), kinds, 2)
     .map((line) => line.replace(/ broker \d.*| caller/, '').replace(/-Infinity/g, ''))
     .slice(0, count)
 
@@ -35,7 +36,7 @@ describe('the draft of KIP-19', () => {
 
   /** What happened, with the fields that say to whom. */
   const all = (options: Omit<ProducerOptions, 'kafka'>, what: readonly number[]): string[] =>
-    told(idealProducerTrace({ ...draft, ...options }), what, 2).map((line) =>
+    rowTexts(idealProducerTrace({ ...draft, ...options }), what, 2).map((line) =>
       line.replace(/ (broker \d|caller|client)/, ''),
     )
 
@@ -120,7 +121,7 @@ describe('the draft of KIP-19', () => {
       producer: { retries: 1 },
       faults: [fault(1, 'pause', 0, 1_500)],
     })
-    expect(told(trace, [APPENDED, CALLBACK], 4)).toEqual([
+    expect(rowTexts(trace, [APPENDED, CALLBACK], 4)).toEqual([
       '1500 APPENDED broker 1 0 0 0 1',
       '1500 APPENDED broker 1 0 0 1 2',
       '1500 CALLBACK caller 0 ok',

@@ -18,27 +18,30 @@ import {
 } from '../../../../src/labs/client/trace/producerEvents.ts'
 import { wordAt } from '../../../../src/results/names.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
-import { type Asked, fault, question, told, traceOf } from '../../../support/runs.ts'
+import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
+import { rowTexts, traceOf } from '../../../support/run.ts'
 
 /** Batches of 1000 bytes, records of 900: one goes into each. */
 const SMALL = { 'batch.size': 1_000, 'buffer.memory': 2_000 }
 
 type Sent = { readonly faults?: readonly Fault[]; readonly calls: readonly ProduceCall[] } & Partial<Produce>
 
-function ran([kafka, config]: Asked, until: number, { faults = [], calls, ...topic }: Sent): Trace {
+function ran([kafka, config]: VariantSpec, until: number, { faults = [], calls, ...topic }: Sent): Trace {
   const workload: Produce = { kind: 'produce', partitions: 1, topicKnown: true, recordSize: 900, ...topic, calls }
-  return traceOf(question(1, until, [[kafka, { ...SMALL, ...config }]], { faults, workload, selectOvershootMs: 0 }))
+  return traceOf(
+    clientScenario(1, until, [[kafka, { ...SMALL, ...config }]], { faults, workload, selectOvershootMs: 0 }),
+  )
 }
 
 const send = (at: number, count = 1): ProduceCall => ({ at, what: 'send', ...(count > 1 && { count }) })
 
 /** Instants, with the record and what it came to. */
 const came = (trace: Trace): string[] =>
-  told(trace, [CALLBACK, THREW], 2).map((line) => line.replace(' CALLBACK caller', '').replace(' caller', ''))
+  rowTexts(trace, [CALLBACK, THREW], 2).map((line) => line.replace(' CALLBACK caller', '').replace(' caller', ''))
 
 /** `5 record 2`: when each record came into a batch. */
 const appends = (trace: Trace): string[] =>
-  told(trace, [APPEND], 1).map((line) => line.replace(/ APPEND .* (\d+)$/, ' record $1'))
+  rowTexts(trace, [APPEND], 1).map((line) => line.replace(/ APPEND .* (\d+)$/, ' record $1'))
 
 const mute = [fault(1, 'mute', 50)]
 
@@ -48,7 +51,7 @@ describe('what a send() gets that finds no memory', () => {
   const short = { 'max.block.ms': 400 }
 
   // biome-ignore format: a case is one line.
-  test.each<[name: string, asked: Asked, expected: string[]]>([
+  test.each<[name: string, asked: VariantSpec, expected: string[]]>([
     ['0.8.2 waits for ever', ['0.8.2'], []],
     ['unless block.on.buffer.full is false: it throws at once', ['0.8.2', { 'block.on.buffer.full': 'false' }], ['200 THREW 3 BufferExhaustedException']],
     ['0.9 waits for max.block.ms: TimeoutException', ['0.9', short], ['600 3 TimeoutException']],
@@ -64,7 +67,7 @@ describe('what a send() gets that finds no memory', () => {
     expect(lifeOf(trace, 3).map(({ what }) => what)).toEqual(expected[0]?.startsWith('200') ? [] : ['memory'])
   })
 
-  test.each<[name: string, config: NonNullable<Asked[1]>, recordSize: number, expected: string]>([
+  test.each<[name: string, config: NonNullable<VariantSpec[1]>, recordSize: number, expected: string]>([
     ['a batch that is more than all memory throws', { 'batch.size': 3_000 }, 900, '0 THREW 0 IllegalArgumentException'],
     ['a record that is more than all memory fails', {}, 1_940, '0 0 RecordTooLargeException'],
   ])('%s', (_, config, recordSize, expected) =>
@@ -114,9 +117,9 @@ describe('when memory comes back', () => {
   test('a retry keeps it', () => {
     const error: Fault = { ...fault(1, 'answer error', 50, 700), error: 'NOT_ENOUGH_REPLICAS' }
     const trace = ran(['3.9'], 2_000, { faults: [error], calls: [send(0), send(100, 2), send(200)] })
-    const retried = told(trace, [BATCH], 3).filter((line) => line.endsWith('RETRYING'))
+    const retried = rowTexts(trace, [BATCH], 3).filter((line) => line.endsWith('RETRYING'))
     expect(retried.length).toBeGreaterThan(2)
-    const [freed] = told(trace, [FREED], 1)
+    const [freed] = rowTexts(trace, [FREED], 1)
     expect(Number(freed?.split(' ')[0])).toBeGreaterThan(700)
   })
 
@@ -136,7 +139,7 @@ describe('when memory comes back', () => {
     const trace = inFlight(kafka)
     const at = (line: string | undefined) => Number(line?.split(' ')[0])
     const failed = at(came(trace).find((line) => line.endsWith('1 TimeoutException')))
-    const freed = at(told(trace, [FREED], 1)[0])
+    const freed = at(rowTexts(trace, [FREED], 1)[0])
     expect(failed).toBe(1_600)
     if (sameInstant) expect(freed).toBe(failed)
     else expect(freed).toBeGreaterThan(failed)
@@ -157,7 +160,7 @@ describe('close() while a send() waits for memory', () => {
   ])('%s', (_, kafka, expected) => {
     const trace = closed(kafka)
     expect(came(trace).filter((line) => / 3 /.test(line))).toEqual([expected])
-    expect(told(trace, [CLOSED])).toHaveLength(1)
+    expect(rowTexts(trace, [CLOSED])).toHaveLength(1)
   })
 })
 

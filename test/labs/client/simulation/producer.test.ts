@@ -21,7 +21,8 @@ import {
   type ProducerOptions,
   send,
 } from '../../../support/client/producer.ts'
-import { fault, told } from '../../../support/runs.ts'
+import { fault } from '../../../support/client/scenario.ts'
+import { rowTexts } from '../../../support/run.ts'
 
 const ROUND = [CONNECT, CLOSE, KERNEL_TIMEOUT, CALLBACK]
 const mute = [fault(1, 'mute')]
@@ -37,14 +38,14 @@ const none = (kafka: string): NonNullable<ProducerOptions['settings']> => ({
 
 /** The instants of CONNECT, CLOSE and CALLBACK rows, with what a record came to. */
 const did = (options: ProducerOptions, count = 12, kinds = ROUND): string[] =>
-  told(idealProducerTrace(options), kinds, 2)
+  rowTexts(idealProducerTrace(options), kinds, 2)
     .map((line) => line.replace(/ broker \d.*| caller/, '').replace(/-Infinity/g, ''))
     .slice(0, count)
 
 /** The instants at which a PRODUCE left, with its batch. */
 function sends(options: ProducerOptions): string[] {
   const trace = idealProducerTrace(options)
-  return told(trace, [SEND], 2).flatMap((line) => (line.includes('PRODUCE') ? [line.split(' ')[0] ?? ''] : []))
+  return rowTexts(trace, [SEND], 2).flatMap((line) => (line.includes('PRODUCE') ? [line.split(' ')[0] ?? ''] : []))
 }
 
 describe('golden scenarios', () => {
@@ -185,7 +186,7 @@ describe('what the brokers keep', () => {
       producer: { retries: 2 },
       world: { service: 1_500, selectOvershootMs: 1 },
     })
-    expect(told(trace, [APPENDED, CALLBACK], 4)).toEqual([
+    expect(rowTexts(trace, [APPENDED, CALLBACK], 4)).toEqual([
       '0 APPENDED broker 1 0 0 0 1',
       '1102 APPENDED broker 1 0 0 1 2',
       '2204 APPENDED broker 1 0 0 2 3',
@@ -202,7 +203,10 @@ describe('what the brokers keep', () => {
       leaders: [leadersFrom(0, 1, 1), leadersFrom(50, 2, 2)],
       calls: [send(60)],
     })
-    expect(told(trace, [APPENDED, CALLBACK], 4)).toEqual(['105 APPENDED broker 2 0 0 0 1', '106 CALLBACK caller 0 ok'])
+    expect(rowTexts(trace, [APPENDED, CALLBACK], 4)).toEqual([
+      '105 APPENDED broker 2 0 0 0 1',
+      '106 CALLBACK caller 0 ok',
+    ])
   })
 
   test('a batch that waits for a connection says so again when another broker leads', () => {
@@ -215,12 +219,12 @@ describe('what the brokers keep', () => {
       leaders: [leadersFrom(0, 1, 1), leadersFrom(50, 2, 3)],
       calls: [send(0)],
     })
-    expect(told(trace, [HELD], 1)).toEqual(['0 HELD partition 0 0', '20004 HELD partition 0 0'])
+    expect(rowTexts(trace, [HELD], 1)).toEqual(['0 HELD partition 0 0', '20004 HELD partition 0 0'])
   })
 
   test('what was on the wire when the client closed its connection is written all the same, unless the leader stops first', () => {
     const closing = (faults: readonly Fault[]): string[] =>
-      told(
+      rowTexts(
         idealProducerTrace({
           kafka: '3.9',
           until: 1_000,
@@ -246,7 +250,7 @@ describe('what the brokers keep', () => {
       faults: [fault(1, 'pause', 0, 3_000)],
       world: { selectOvershootMs: 1 },
     })
-    expect(told(trace, [APPENDED, CALLBACK], 2)).toEqual([
+    expect(rowTexts(trace, [APPENDED, CALLBACK], 2)).toEqual([
       '1001 CALLBACK caller 0 TimeoutException',
       '3000 APPENDED broker 1 0 0',
     ])
@@ -255,7 +259,7 @@ describe('what the brokers keep', () => {
 
 describe('what the application sees', () => {
   const app = (options: ProducerOptions): string[] =>
-    told(idealProducerTrace(options), [CALLBACK, THREW, FLUSHED, FORCE, CLOSED], 2).map((line) =>
+    rowTexts(idealProducerTrace(options), [CALLBACK, THREW, FLUSHED, FORCE, CLOSED], 2).map((line) =>
       line.replace(' caller', ''),
     )
   const unknown = { topicKnown: false } as const

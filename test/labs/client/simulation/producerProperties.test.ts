@@ -8,7 +8,7 @@ import { words } from '../../../../src/core/trace/words.ts'
 import { POLL } from '../../../../src/labs/client/trace/events.ts'
 import { ASKED, AWAITS, BATCH, CALLBACK, HELD, THREW } from '../../../../src/labs/client/trace/producerEvents.ts'
 import { close, idealProducerTrace, leadersFrom, type ProducerOptions, send } from '../../../support/client/producer.ts'
-import { fault } from '../../../support/runs.ts'
+import { fault } from '../../../support/client/scenario.ts'
 
 const second = { 'request.timeout.ms': 1_000 }
 

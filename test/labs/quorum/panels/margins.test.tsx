@@ -9,7 +9,7 @@ import { atOf, fieldOf, kindOf } from '../../../../src/core/trace/trace.ts'
 import MarginsOfQuorum from '../../../../src/labs/quorum/panels/Margins.tsx'
 import { FETCH_TIMER, ROLE } from '../../../../src/labs/quorum/trace/events.ts'
 import { openLab, shown } from '../../../support/page.ts'
-import { presetScenario } from '../../../support/runs.ts'
+import { presetScenario } from '../../../support/run.ts'
 
 // As on a page whose first picture stands.
 await import('../../../support/results.ts')

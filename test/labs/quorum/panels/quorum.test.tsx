@@ -11,7 +11,7 @@ import QuorumFaultRows from '../../../../src/labs/quorum/panels/FaultFields.tsx'
 import QuorumWorld from '../../../../src/labs/quorum/panels/World.tsx'
 import { updateFault } from '../../../../src/scenario/edit/edit.ts'
 import { asked, openLab, shown } from '../../../support/page.ts'
-import { presetScenario } from '../../../support/runs.ts'
+import { presetScenario } from '../../../support/run.ts'
 
 beforeEach(() => {
   openLab(presetScenario('one-lost-answer'))

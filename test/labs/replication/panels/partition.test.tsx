@@ -14,9 +14,9 @@ import { stepAt as stepOf } from '../../../../src/labs/replication/results/recor
 import { parse } from '../../../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { asked, openLab, shown } from '../../../support/page.ts'
-import { soon, workHere } from '../../../support/partitionWorker.ts'
+import { stubWorker, waitForWorker } from '../../../support/replication/workerStub.ts'
 
-beforeEach(workHere)
+beforeEach(stubWorker)
 
 // jsdom lays nothing out, so that nothing is ever resized.
 beforeEach(() => {
@@ -47,7 +47,9 @@ function scenario(schedule: string, ...variants: readonly (readonly [kafka: stri
 async function open(schedule: string, ...variants: readonly (readonly [kafka: string, topic: object])[]) {
   openLab(scenario(schedule, ...variants))
   render(<Partition />)
-  await soon(() => expect(screen.getAllByRole('region', { name: /^The partition, / })).toHaveLength(variants.length))
+  await waitForWorker(() =>
+    expect(screen.getAllByRole('region', { name: /^The partition, / })).toHaveLength(variants.length),
+  )
   await act(async () => {
     drawn(shown())
     goToStep(0)
@@ -130,7 +132,7 @@ test('a record that will be refused can be sent all the same', async () => {
   await open('p; s B; s C', ['2.1', fix])
   await on(3)
   await userEvent.click(screen.getByRole('button', { name: 'Produce a record' }))
-  await soon(() => expect(where()).toBe('after step 4 of 4, p'))
+  await waitForWorker(() => expect(where()).toBe('after step 4 of 4, p'))
   expect(knows('Kafka 2.1')).toEqual(['m0 ✕ failed', '✕ refused at step 4'])
 })
 
@@ -189,13 +191,13 @@ test('a step in the middle takes the place of what came after, which can be undo
   await on(2)
   expect(screen.getByText(/A step taken here takes the place of steps 3 to 9/)).toBeInTheDocument()
   await userEvent.click(screen.getByRole('button', { name: 'C: fetch' }))
-  await soon(() => expect(where()).toBe('after step 3 of 3, f C'))
+  await waitForWorker(() => expect(where()).toBe('after step 3 of 3, f C'))
   expect(steps()).toBe('p; f B; f C')
   act(undo)
   expect(steps()).toBe(twoCrashes)
   act(redo)
   await userEvent.click(screen.getByRole('button', { name: 'take back step 3' }))
-  await soon(() => expect(where()).toBe('after step 2 of 2, f B'))
+  await waitForWorker(() => expect(where()).toBe('after step 2 of 2, f B'))
   expect(steps()).toBe('p; f B')
 })
 
@@ -254,9 +256,9 @@ test('after an undo the reasons tell of the step at which the cursor stays', asy
   await open(twoCrashes, ['0.9', fix])
   await on(2)
   await userEvent.click(screen.getByRole('button', { name: 'C: fetch' }))
-  await soon(() => expect(where()).toBe('after step 3 of 3, f C'))
+  await waitForWorker(() => expect(where()).toBe('after step 3 of 3, f C'))
   act(undo)
-  await soon(() => expect(where()).toBe('after step 3 of 9, f B'))
+  await waitForWorker(() => expect(where()).toBe('after step 3 of 9, f B'))
   const place = selectedIn(lab())
   const trace = place && shown().answers[place.variant]?.trace
   expect(place && trace && stepOf(trace, place.row)).toBe(3)
@@ -274,7 +276,7 @@ test('a step that is played takes the place of a text that cannot be read', asyn
   expect(steps()).toBe('p; f B; p')
   expect(schedule).toHaveValue('p; f B; p')
   expect(schedule).toBeValid()
-  await soon(() => expect(where()).toBe('after step 3 of 3, p'))
+  await waitForWorker(() => expect(where()).toBe('after step 3 of 3, p'))
   await userEvent.click(screen.getByRole('button', { name: 'Produce a record' }))
   expect(steps()).toBe('p; f B; p; p')
   await act(async () => undo())

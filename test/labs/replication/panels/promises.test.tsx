@@ -16,10 +16,10 @@ import {
 } from '../../../../src/labs/replication/promises/searches.ts'
 import { plainExtras } from '../../../../src/labs/replication/promises/table.ts'
 import { asked, openLab } from '../../../support/page.ts'
-import { soon, workHere } from '../../../support/partitionWorker.ts'
+import { stubWorker, waitForWorker } from '../../../support/replication/workerStub.ts'
 
 beforeEach(() => {
-  workHere()
+  stubWorker()
   change({ extras: plainExtras, statesMax: rooms[0] })
   usePromises.setState({ known: new Map() })
 })
@@ -48,7 +48,7 @@ function show() {
 test('a cell that is not known is searched for by a click, and says how it came out, with its bounds', async () => {
   await open()
   await userEvent.click(chip('The fix: both', '4.0 with ELR', 'H1'))
-  await soon(() => expect(chip('The fix: both', '4.0 with ELR', 'H1')).toHaveAccessibleName(/holds, in/))
+  await waitForWorker(() => expect(chip('The fix: both', '4.0 with ELR', 'H1')).toHaveAccessibleName(/holds, in/))
   act(halt)
   expect(chip('The fix: both', '4.0 with ELR', 'H1')).toHaveAccessibleName(
     /Bounds: 1 crash, one down at once, no restart, 2 records\.$/,
@@ -58,11 +58,11 @@ test('a cell that is not known is searched for by a click, and says how it came 
 test('what is broken opens its story, which real brokers were seen to break as well', async () => {
   await open()
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
-  await soon(() => expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/is broken/))
+  await waitForWorker(() => expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/is broken/))
   act(halt)
   expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/Seen on real Kafka 0\.8\.1\.1 \(G2\)\./)
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
-  await soon(() => expect(asked().lab).toBe('replication'))
+  await waitForWorker(() => expect(asked().lab).toBe('replication'))
   const { variants, world } = asked()
   expect(variants).toMatchObject([{ kafka: '0.8.1', config: { topic: { 'request.required.acks': 1 } } }])
   expect(world.workload).toMatchObject({ kind: 'replication', schedule: 'p; c A; d A' })
@@ -71,21 +71,21 @@ test('what is broken opens its story, which real brokers were seen to break as w
 test('the search stops where it stands, says so, and goes on from there', async () => {
   await open()
   await userEvent.click(screen.getByText('Search all'))
-  await soon(() => expect(usePromises.getState().known.size).toBeGreaterThan(3))
+  await waitForWorker(() => expect(usePromises.getState().known.size).toBeGreaterThan(3))
   await userEvent.click(screen.getByText('Stop'))
   const known = usePromises.getState().known.size
   await new Promise((resolve) => setTimeout(resolve, 60))
   // What was on its way as it stopped may still arrive, one a search; nothing else is begun.
   expect(usePromises.getState().known.size).toBeLessThanOrEqual(known + roomFor(rooms[0]).searches)
   await userEvent.click(screen.getByText('Go on'))
-  await soon(() => expect(usePromises.getState().known.size).toBeGreaterThan(known + 4))
+  await waitForWorker(() => expect(usePromises.getState().known.size).toBeGreaterThan(known + 4))
   act(halt)
 })
 
 test('what is known stays for as long as the page does', async () => {
   await open()
   await userEvent.click(chip('Case 2, acks=2', '0.8.2', 'H2'))
-  await soon(() => expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/is broken/))
+  await waitForWorker(() => expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/is broken/))
   act(halt)
   cleanup()
   show()
@@ -109,7 +109,7 @@ test('a search with too little room is undecided, and asked again with more', as
   usePromises.setState({ statesMax: 50 as never })
   const first = promised.find(({ cell, history }) => history.name === 'H1a' && cell.column.variant === 'kafka-2.1')!
   search(first)
-  await soon(() => expect([...usePromises.getState().known.values()][0]?.verdict).toBeDefined())
+  await waitForWorker(() => expect([...usePromises.getState().known.values()][0]?.verdict).toBeDefined())
   act(halt)
   const [{ verdict } = {}] = [...usePromises.getState().known.values()]
   expect(['undecided', 'broken']).toContain(verdict)
@@ -126,7 +126,7 @@ test('the note says where the code disagrees with the argument', async () => {
 test('the words under the table follow what is found of the cell that they tell of', async () => {
   await open()
   await userEvent.click(chip('Case 1, acks=0', '0.8.1', 'H1'))
-  await soon(() =>
+  await waitForWorker(() =>
     expect(document.querySelector('.cell-told')).toHaveTextContent(/is broken: a record that was sent is lost/),
   )
   act(halt)
@@ -137,12 +137,12 @@ test('a finger that points at a broken cell opens nothing: its story has a butto
   await open()
   await userEvent.selectOptions(screen.getByLabelText('Release'), 'kafka-0.8.1')
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
-  await soon(() => expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/is broken/))
+  await waitForWorker(() => expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/is broken/))
   act(halt)
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
   expect(asked().lab).toBe('client')
   await userEvent.click(screen.getByText('Open its story'))
-  await soon(() => expect(asked().lab).toBe('replication'))
+  await waitForWorker(() => expect(asked().lab).toBe('replication'))
   vi.unstubAllGlobals()
 })
 
@@ -189,7 +189,7 @@ test('what was seen on real brokers says by which story, and where they denied i
 test('a click on one cell searches for that one alone', async () => {
   await open()
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
-  await soon(() => expect(usePromises.getState().phase).toBe('idle'))
+  await waitForWorker(() => expect(usePromises.getState().phase).toBe('idle'))
   expect(usePromises.getState().known.size).toBe(1)
   expect(screen.queryByText(/0 states/)).toBeNull()
 })

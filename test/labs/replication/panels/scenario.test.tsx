@@ -15,7 +15,7 @@ import PartitionWorld from '../../../../src/labs/replication/panels/World.tsx'
 import { partitionFates } from '../../../../src/labs/replication/results/recordFates.ts'
 import { ACKED_LOST } from '../../../../src/labs/replication/trace/events.ts'
 import { asked, openLab, shown } from '../../../support/page.ts'
-import { presetScenario } from '../../../support/runs.ts'
+import { presetScenario } from '../../../support/run.ts'
 
 beforeEach(() => {
   openLab(presetScenario('preferred-leader-move'))

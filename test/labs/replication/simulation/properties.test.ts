@@ -20,7 +20,7 @@ import {
 import { reasonsOf } from '../../../../src/labs/replication/simulation/reasons.ts'
 import { State, WORDS } from '../../../../src/labs/replication/simulation/state.ts'
 import { lineOf, told } from '../../../../src/labs/replication/simulation/stateText.ts'
-import { asked } from '../../../support/partitions.ts'
+import { partitionInput } from '../../../support/replication/partition.ts'
 
 const questions = fc
   .record({
@@ -33,7 +33,7 @@ const questions = fc
     losesLog: fc.boolean(),
   })
   .map(({ variant, acks, minIsr, unclean, lagMax, order, losesLog }) =>
-    asked(
+    partitionInput(
       variant,
       {
         acks,

@@ -5,12 +5,12 @@ import type { ReplicationBehaviourId } from '../../../../src/labs/replication/be
 import type { PartitionConfig } from '../../../../src/labs/replication/scenario/partitionWorld.ts'
 import { readSchedule } from '../../../../src/labs/replication/scenario/schedule.ts'
 import { sceneOf } from '../../../../src/labs/replication/simulation/scene.ts'
-import { asked } from '../../../support/partitions.ts'
+import { partitionInput } from '../../../support/replication/partition.ts'
 
 function scene(variant: ReplicationBehaviourId, config: Partial<PartitionConfig>, schedule: string) {
   const read = readSchedule(schedule)
   if ('what' in read) throw new Error(read.what)
-  return sceneOf(asked(variant, config), read.steps)
+  return sceneOf(partitionInput(variant, config), read.steps)
 }
 
 const all = { acks: -1, 'min.insync.replicas': 2, 'unclean.leader.election.enable': false }

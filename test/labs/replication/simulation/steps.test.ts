@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { readSchedule, readStep } from '../../../../src/labs/replication/scenario/schedule.ts'
 import { Partition } from '../../../../src/labs/replication/simulation/partition.ts'
 import { play } from '../../../../src/labs/replication/simulation/play.ts'
-import { asked, played } from '../../../support/partitions.ts'
+import { partitionInput, playSchedule } from '../../../support/replication/partition.ts'
 
 test.each([
   ['p'],
@@ -51,7 +51,7 @@ test('the places of steps are where their words begin', () => {
 })
 
 test('a crash that keeps all that it can is written without a word of it', () => {
-  const partition = new Partition(asked('kafka-2.1', {}, { crashMayLoseLog: true }), false)
+  const partition = new Partition(partitionInput('kafka-2.1', {}, { crashMayLoseLog: true }), false)
   const schedule = readSchedule('p; f B; c A[h=0,k=1]; c B[h=0,k=0]')
   if ('what' in schedule) throw new Error(schedule.what)
   const { played } = play(partition, schedule.steps)
@@ -60,9 +60,9 @@ test('a crash that keeps all that it can is written without a word of it', () =>
 
 test('what a schedule may take of crashes and drops has no end', () => {
   const crashing = Array.from({ length: 20 }, () => 'c C; d C; r C; f C; f C').join('; ')
-  expect(played(asked('kafka-2.1'), crashing).refused).toBeUndefined()
+  expect(playSchedule(partitionInput('kafka-2.1'), crashing).refused).toBeUndefined()
   const dropping = Array.from({ length: 20 }, () => 's C; f C').join('; ')
-  const { played: all, refused } = played(asked('kafka-0.9'), dropping)
+  const { played: all, refused } = playSchedule(partitionInput('kafka-0.9'), dropping)
   expect(refused).toBeUndefined()
   expect(all.at(-1)?.state.used.slowDrops).toBe(20)
 })

@@ -1,11 +1,11 @@
-// A worker for questions about partitions in the thread of the test: the same desk answers, and messages take a turn of their own.
+// Runs the replication worker in the thread of the test. Its responses are still asynchronous.
 
 import { waitFor } from '@testing-library/react'
 import { vi } from 'vitest'
-import { openDesk } from '../../src/labs/replication/worker/desk.ts'
-import type { PartitionQuestions, PartitionReply } from '../../src/labs/replication/worker/messages.ts'
+import { openDesk } from '../../../src/labs/replication/worker/desk.ts'
+import type { PartitionQuestions, PartitionReply } from '../../../src/labs/replication/worker/messages.ts'
 
-class DeskWorker {
+class InThreadWorker {
   onmessage: ((event: { readonly data: PartitionReply }) => void) | undefined
   private isOver = false
   private readonly answer = openDesk((reply) =>
@@ -25,7 +25,7 @@ class DeskWorker {
 }
 
 /** From now on workers answer in this thread. */
-export const workHere = (): void => void vi.stubGlobal('Worker', DeskWorker)
+export const stubWorker = (): void => void vi.stubGlobal('Worker', InThreadWorker)
 
 /** Waits for what a worker brings about, however busy the machine is. */
-export const soon = (check: () => void): Promise<void> => waitFor(check, { timeout: 20_000 })
+export const waitForWorker = (check: () => void): Promise<void> => waitFor(check, { timeout: 20_000 })

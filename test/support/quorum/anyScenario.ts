@@ -1,15 +1,15 @@
-// Any valid question about a quorum, for laws.
+// Generates valid quorum scenarios for property tests.
 
 import fc from 'fast-check'
-import { controllerReleases } from '../../src/kafka/releases.ts'
-import { labOf } from '../../src/labs/lab.ts'
-import { switchNames } from '../../src/labs/quorum/behavior/switches.ts'
-import { quorumStarts } from '../../src/labs/quorum/scenario/types.ts'
-import { faultKindsIn, fittingFault, messagesIn } from '../../src/scenario/faultFields.ts'
-import { type Fault, type FaultKind, linkWays, resumeOrders } from '../../src/scenario/faults.ts'
-import { parse } from '../../src/scenario/parse/parse.ts'
-import { limits, type Scenario } from '../../src/scenario/scenario.ts'
-import { switchNamed } from '../../src/scenario/switches.ts'
+import { controllerReleases } from '../../../src/kafka/releases.ts'
+import { labOf } from '../../../src/labs/lab.ts'
+import { switchNames } from '../../../src/labs/quorum/behavior/switches.ts'
+import { quorumStarts } from '../../../src/labs/quorum/scenario/types.ts'
+import { faultKindsIn, fittingFault, messagesIn } from '../../../src/scenario/faultFields.ts'
+import { type Fault, type FaultKind, linkWays, resumeOrders } from '../../../src/scenario/faults.ts'
+import { parse } from '../../../src/scenario/parse/parse.ts'
+import { limits, type Scenario } from '../../../src/scenario/scenario.ts'
+import { switchNamed } from '../../../src/scenario/switches.ts'
 
 const LAB = { lab: 'quorum' }
 
@@ -74,7 +74,7 @@ const variant = (faults: number) =>
     }))
 
 /** Any question about a quorum that parse takes, as parse writes it. */
-export const quorums: fc.Arbitrary<Scenario> = fc
+export const anyQuorumScenario: fc.Arbitrary<Scenario> = fc
   .record({
     voters: fc.integer({ min: 1, max: limits.voters }),
     observers: fc.nat({ max: 3 }),

@@ -1,17 +1,17 @@
-// Short notations for partitions and their schedules.
+// Builds a partition and plays a schedule on it.
 
-import { type ReplicationBehaviourId, replicationBehaviours } from '../../src/labs/replication/behavior/behavior.ts'
+import { type ReplicationBehaviourId, replicationBehaviours } from '../../../src/labs/replication/behavior/behavior.ts'
 import {
   type PartitionBounds,
   type PartitionConfig,
   type PartitionQuestion,
   unbounded,
-} from '../../src/labs/replication/scenario/partitionWorld.ts'
-import { Partition } from '../../src/labs/replication/simulation/partition.ts'
-import { type Played, playWords } from '../../src/labs/replication/simulation/play.ts'
+} from '../../../src/labs/replication/scenario/partitionWorld.ts'
+import { Partition } from '../../../src/labs/replication/simulation/partition.ts'
+import { type Played, playWords } from '../../../src/labs/replication/simulation/play.ts'
 
 /** acks=all, unclean election only where it cannot be turned off, and nothing is out of bounds, but for what is said. */
-export const asked = (
+export const partitionInput = (
   variant: ReplicationBehaviourId,
   config: Partial<PartitionConfig> = {},
   bounds: Partial<PartitionBounds> = {},
@@ -29,5 +29,5 @@ export const asked = (
 })
 
 /** Plays steps that are parted by `; `. */
-export const played = (question: PartitionQuestion, schedule: string): Played =>
+export const playSchedule = (question: PartitionQuestion, schedule: string): Played =>
   playWords(new Partition(question, true), schedule === '' ? [] : schedule.split('; '))

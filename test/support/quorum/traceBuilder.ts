@@ -1,60 +1,18 @@
-// Traces of raft nodes written by hand, a call a row: for what can be said of a run before, and besides, what an engine makes of it.
+// Builds a quorum trace row by row, to test results without the simulation.
 
-import { type Instant, instant, ms, NEVER } from '../../src/core/time.ts'
-import { FAULT, HEALED, NONE, RUN } from '../../src/core/trace/eventKinds.ts'
-import { NO_RULE } from '../../src/core/trace/rules.ts'
-import type { Subject, Trace } from '../../src/core/trace/trace.ts'
-import { type Word, word } from '../../src/core/trace/words.ts'
-import { TraceWriter } from '../../src/core/trace/writer.ts'
-import type { QuorumBehaviour } from '../../src/labs/quorum/behavior/behavior.ts'
-import { quorumRun, reignsOf, stretchesOf } from '../../src/labs/quorum/results/history.ts'
-import type { Cut, QuorumWorld } from '../../src/labs/quorum/scenario/quorumWorld.ts'
-import * as kind from '../../src/labs/quorum/trace/events.ts'
+import { NEVER } from '../../../src/core/time.ts'
+import { FAULT, HEALED, NONE, RUN } from '../../../src/core/trace/eventKinds.ts'
+import { NO_RULE } from '../../../src/core/trace/rules.ts'
+import type { Subject, Trace } from '../../../src/core/trace/trace.ts'
+import { type Word, word } from '../../../src/core/trace/words.ts'
+import { TraceWriter } from '../../../src/core/trace/writer.ts'
+import * as kind from '../../../src/labs/quorum/trace/events.ts'
 
 /** What brought a row about: a cause, what armed the timer that fired, and its rule. */
 type Because = { readonly cause?: number; readonly armedBy?: number; readonly rule?: number }
 
-/** When no node was Leader, and when several were at once. A leader that is paused or cut off is one until it knows better. */
-export const leadershipOf = (trace: Trace) => stretchesOf(trace, reignsOf(quorumRun(trace)))
-
-/** A world of so many voters, 10 ms apart, with F = 2000 and Kafka's other defaults. */
-export const quorumWorld = (voters: number, change: Partial<QuorumWorld> = {}): QuorumWorld => ({
-  lab: 'quorum',
-  until: instant(5000),
-  behaviour: { beginQuorumEpoch: 'every voter' } as QuorumBehaviour,
-  config: {
-    fetchTimeout: ms(2000),
-    electionTimeout: ms(1000),
-    electionBackoffMax: ms(1000),
-    requestTimeout: ms(2000),
-    retryBackoff: ms(20),
-    appendLinger: ms(25),
-    maxFetchWait: ms(500),
-  },
-  voters: Array.from({ length: voters }, (_, i) => i + 1),
-  observers: [],
-  latency: ms(10),
-  latencies: [],
-  cuts: [],
-  losses: [],
-  events: [],
-  faults: [],
-  start: 'steady',
-  rowLimit: 1_000_000,
-  ...change,
-})
-
-/** What `from` sends to `to` is lost, in a stretch. */
-export const cut = (from: number, to: number, at = 0, until: Instant = NEVER): Cut => ({
-  from,
-  to,
-  at: instant(at),
-  until,
-  fault: 0,
-})
-
 /** A run that is told row by row. Nodes are numbered from 1; `at` is the instant of the rows that follow. */
-export class QuorumStory {
+export class QuorumTraceBuilder {
   at = 0
   private readonly writer: TraceWriter
 
@@ -124,7 +82,7 @@ export class QuorumStory {
 }
 
 /** n1 leads epoch 1 of so many voters, and the others follow it with a fresh fetch timer; gives the row of each one's timer. */
-export function steady(story: QuorumStory, voters: number, length = 2000): number[] {
+export function addStableLeader(story: QuorumTraceBuilder, voters: number, length = 2000): number[] {
   story.role(1, 'ABSENT', 'Leader', 1, 1)
   const timers: number[] = [-1, -1]
   for (let node = 2; node <= voters; node++) {

@@ -1,21 +1,21 @@
-// Short notations for the worlds of quorums.
+// Builds quorum worlds, by hand or at random.
 
 import fc from 'fast-check'
-import { instant, ms, NEVER } from '../../src/core/time.ts'
-import { quorumBehaviours } from '../../src/labs/quorum/behavior/behavior.ts'
+import { instant, ms, NEVER } from '../../../src/core/time.ts'
+import { type QuorumBehaviour, quorumBehaviours } from '../../../src/labs/quorum/behavior/behavior.ts'
 import {
   type Cut,
   type MessageLoss,
   messageKinds,
   type NodeEvent,
   type QuorumWorld,
-} from '../../src/labs/quorum/scenario/quorumWorld.ts'
+} from '../../../src/labs/quorum/scenario/quorumWorld.ts'
 
 export type Era = keyof typeof quorumBehaviours
 export const eras = Object.keys(quorumBehaviours) as Era[]
 
 /** Kafka's defaults: three voters, 10 ms apart, in their steady state. */
-export function quorum(era: Era, until: number, asked: Partial<QuorumWorld> = {}): QuorumWorld {
+export function worldOfEra(era: Era, until: number, asked: Partial<QuorumWorld> = {}): QuorumWorld {
   return {
     lab: 'quorum',
     until: instant(until),
@@ -35,6 +35,15 @@ export function quorum(era: Era, until: number, asked: Partial<QuorumWorld> = {}
   }
 }
 
+/** The same defaults for any number of voters. The behavior is a stub: pass a real one to simulate this world. */
+export const worldWithVoters = (voters: number, change: Partial<QuorumWorld> = {}): QuorumWorld =>
+  worldOfEra('kraft-3.9', 5000, {
+    behaviour: { beginQuorumEpoch: 'every voter' } as QuorumBehaviour,
+    voters: Array.from({ length: voters }, (_, i) => i + 1),
+    rowLimit: 1_000_000,
+    ...change,
+  })
+
 /** The settings of a quorum by their letters; what is not given is Kafka's default. */
 export const configOf = (letters: { F?: number; E?: number; X?: number; Q?: number; B?: number; linger?: number }) => ({
   fetchTimeout: ms(letters.F ?? 2_000),
@@ -47,15 +56,15 @@ export const configOf = (letters: { F?: number; E?: number; X?: number; Q?: numb
 })
 
 /** What `from` sends to `to` is lost. */
-export const cut = (from: number, to: number, at: number, until = Number.POSITIVE_INFINITY): Cut => ({
+export const cut = (from: number, to: number, at = 0, until = Number.POSITIVE_INFINITY): Cut => ({
   from,
   to,
   at: instant(at),
   until: instant(until),
-  fault: -1,
+  fault: 0,
 })
 
-export const happens = (at: number, node: number, what: Exclude<NodeEvent['what'], 'pause'>): NodeEvent => ({
+export const nodeEvent = (at: number, node: number, what: Exclude<NodeEvent['what'], 'pause'>): NodeEvent => ({
   at: instant(at),
   node,
   what,
@@ -102,7 +111,7 @@ const events = fc.oneof(
       node: nodes,
       what: fc.constantFrom(...(['resign', 'append', 'shutdown', 'stop', 'start', 'start', 'append'] as const)),
     })
-    .map(({ at, node, what }) => happens(at, node, what)),
+    .map(({ at, node, what }) => nodeEvent(at, node, what)),
   fc
     .record({ at: time, node: nodes, lasts: fc.integer({ min: 1, max: 4_000 }), inbox: fc.boolean() })
     .map(({ at, node, lasts, inbox }) => pause(at, node, at + lasts, inbox ? 'inbox' : 'timers')),
@@ -114,7 +123,7 @@ const present =
     node <= voters + observers
 
 /** Quorums of every era in which much goes wrong. */
-export const worlds = fc
+export const anyQuorumWorld = fc
   .record({
     era: fc.constantFrom(...eras),
     voters: fc.integer({ min: 1, max: 4 }),
@@ -130,7 +139,7 @@ export const worlds = fc
   .map(({ era, voters, observers, letters, latency, links, start, ...wrong }) => {
     const here = present(voters, observers)
     const both = ({ from, to }: { from: number; to: number }): boolean => here(from) && here(to)
-    return quorum(era, UNTIL, {
+    return worldOfEra(era, UNTIL, {
       voters: Array.from({ length: voters }, (_, n) => n + 1),
       observers: Array.from({ length: observers }, (_, n) => voters + n + 1),
       config: configOf(letters),

@@ -1,16 +1,16 @@
-// Short notations for the machines' tables: a connection in some state, and what one event does to it.
+// Builds a connection in a given state and applies one event to it.
 
-import { happen } from '../../src/core/engine/stateMachine.ts'
-import { instant, ms } from '../../src/core/time.ts'
-import { type ClientBehaviourId, clientBehaviours } from '../../src/labs/client/behavior/connections.ts'
-import { backoff, nominal } from '../../src/labs/client/simulation/client/backoff.ts'
+import { happen } from '../../../src/core/engine/stateMachine.ts'
+import { instant, ms } from '../../../src/core/time.ts'
+import { type ClientBehaviourId, clientBehaviours } from '../../../src/labs/client/behavior/connections.ts'
+import { backoff, nominal } from '../../../src/labs/client/simulation/client/backoff.ts'
 import {
   absent,
   type Connection,
   type ConnectionEvent,
   type ConnectionWishes,
   rules,
-} from '../../src/labs/client/simulation/client/connection.ts'
+} from '../../../src/labs/client/simulation/client/connection.ts'
 
 export const NOW = 5_000
 
@@ -21,7 +21,7 @@ export const connection = (change: Partial<Connection> = {}): Connection => ({
 })
 
 /** What an event does: the state it leads to, and the draws and changes of state that it asks for, in order. */
-export function check(
+export function applyEvent(
   era: ClientBehaviourId,
   before: Connection,
   event: ConnectionEvent,

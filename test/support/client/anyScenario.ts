@@ -1,20 +1,20 @@
-// Any valid scenario, for laws.
+// Generates valid client scenarios for property tests.
 
 import fc from 'fast-check'
-import { kernelDefaults } from '../../src/kafka/kernel/releases.ts'
-import { kernelReleases, wheelHz } from '../../src/kafka/kernel/types.ts'
-import { clientReleases } from '../../src/kafka/releases.ts'
-import { formOf, settingAnywhere } from '../../src/kafka/settings/form.ts'
-import { clientMissing, settingOf } from '../../src/kafka/settings/settings.ts'
-import { type Component } from '../../src/kafka/settings/types.ts'
-import { fittingCall } from '../../src/labs/client/scenario/editCalls.ts'
-import { clientFaultKinds, losableMessages, type ProduceCall } from '../../src/labs/client/scenario/types.ts'
-import { componentOf, labOf, labOfWorkload } from '../../src/labs/lab.ts'
-import { fittingFault } from '../../src/scenario/faultFields.ts'
-import { answeredStill, type Fault, linkWays, produceErrors, unreachableBy } from '../../src/scenario/faults.ts'
-import { parse } from '../../src/scenario/parse/parse.ts'
-import { limits, memberships, type Scenario, type Workload } from '../../src/scenario/scenario.ts'
-import { switchNamed } from '../../src/scenario/switches.ts'
+import { kernelDefaults } from '../../../src/kafka/kernel/releases.ts'
+import { kernelReleases, wheelHz } from '../../../src/kafka/kernel/types.ts'
+import { clientReleases } from '../../../src/kafka/releases.ts'
+import { formOf, settingAnywhere } from '../../../src/kafka/settings/form.ts'
+import { clientMissing, settingOf } from '../../../src/kafka/settings/settings.ts'
+import { type Component } from '../../../src/kafka/settings/types.ts'
+import { fittingCall } from '../../../src/labs/client/scenario/editCalls.ts'
+import { clientFaultKinds, losableMessages, type ProduceCall } from '../../../src/labs/client/scenario/types.ts'
+import { componentOf, labOf, labOfWorkload } from '../../../src/labs/lab.ts'
+import { fittingFault } from '../../../src/scenario/faultFields.ts'
+import { answeredStill, type Fault, linkWays, produceErrors, unreachableBy } from '../../../src/scenario/faults.ts'
+import { parse } from '../../../src/scenario/parse/parse.ts'
+import { limits, memberships, type Scenario, type Workload } from '../../../src/scenario/scenario.ts'
+import { switchNamed } from '../../../src/scenario/switches.ts'
 
 const LAB = { lab: 'client' }
 
@@ -234,7 +234,7 @@ function ofClient(variant: Drawn, component: Component) {
 }
 
 /** Any scenario that parse takes, as parse writes it. */
-export const scenarios: fc.Arbitrary<Scenario> = fc
+export const anyClientScenario: fc.Arbitrary<Scenario> = fc
   .record({
     nodes: fc.integer({ min: 1, max: limits.nodes }),
     faults: fc.array(fault, { maxLength: 30 }),

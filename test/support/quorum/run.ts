@@ -1,0 +1,60 @@
+// Runs quorum worlds and presets, and reads their explanations.
+
+import { runToEnd } from '../../../src/core/engine/simulation.ts'
+import { plain } from '../../../src/core/text/richText.ts'
+import { atOf, kindOf, subjectOf, type Trace } from '../../../src/core/trace/trace.ts'
+import { quorumWhy } from '../../../src/labs/quorum/explain/causes.ts'
+import { quorumWorldOf } from '../../../src/labs/quorum/results/ofScenario.ts'
+import type { QuorumWorld } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
+import { simulateQuorum } from '../../../src/labs/quorum/simulation/quorum.ts'
+import { ROLE } from '../../../src/labs/quorum/trace/events.ts'
+import { ordersOf } from '../../../src/scenario/compile.ts'
+import { presetOfLink } from '../../../src/scenario/presets.ts'
+import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { answerOf, sentence } from '../results.ts'
+import { run } from '../run.ts'
+
+/** A question's variants, run. */
+export type PresetRun = { readonly id: string; readonly scenario: Scenario; readonly traces: readonly Trace[] }
+
+export type VariantRun = { readonly trace: Trace; readonly world: QuorumWorld }
+
+/** A preset's question with its runs. `edit`: what was changed of it. */
+export function runPreset(link: string, edit: (scenario: Scenario) => Scenario = (scenario) => scenario): PresetRun {
+  const preset = presetOfLink(link, 1)
+  if (!preset) throw new Error(`no preset ${link}`)
+  const scenario = edit(preset.scenario)
+  return { id: preset.id, scenario, traces: ordersOf(scenario).map((order) => run(order).trace) }
+}
+
+/** The run of one variant, by its letter. */
+export function variantRun({ scenario, traces }: PresetRun, letter: 'A' | 'B' | 'C' | 'D'): VariantRun {
+  const index = 'ABCD'.indexOf(letter)
+  const [trace, world] = [traces[index], quorumWorldOf(scenario, index)]
+  if (!trace || !world) throw new Error(`no variant ${letter}`)
+  return { trace, world }
+}
+
+/** What a preset says of its runs. */
+export const answersOf = ({ id, scenario, traces }: PresetRun): string[] => answerOf(id, scenario, traces).map(plain)
+
+/** The row at which a node changed its state at an instant, the last of that instant. */
+export function roleChangeRow({ trace }: VariantRun, name: string, at: number): number {
+  let found = -1
+  for (let row = 0; row < trace.rows; row++)
+    if (kindOf(trace, row) === ROLE && atOf(trace, row) === at && trace.subjects[subjectOf(trace, row)]?.name === name)
+      found = row
+  if (found < 0) throw new Error(`${name} changed nothing at ${at}`)
+  return found
+}
+
+/** A row and its reasons, in words. */
+export const causeTexts = ({ trace, world }: VariantRun, row: number): string[] => [
+  sentence(trace, row),
+  ...quorumWhy(trace, row, world)
+    .slice(1)
+    .map(({ at, says }) => `${at} ${plain(says)}`),
+]
+
+/** The whole run of a quorum, by the random numbers that are handed in. */
+export const runQuorum = (...of: Parameters<typeof simulateQuorum>) => runToEnd(simulateQuorum(...of))
