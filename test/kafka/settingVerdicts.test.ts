@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { clientReleases } from '../../src/kafka/releases.ts'
+import type { Properties } from '../../src/kafka/settings/crossValidation.ts'
 import { rulingOn } from '../../src/kafka/settings/messages.ts'
 import { hasClient } from '../../src/kafka/settings/settings.ts'
 import type { Component, Value } from '../../src/kafka/settings/types.ts'
-import { type Properties, valueInForce } from '../../src/kafka/settings/validation.ts'
-import { golden } from '../support/golden.ts'
+import { valueInForce } from '../../src/kafka/settings/validation.ts'
+import { readGolden } from '../support/golden.ts'
 
 type Recorded = {
   from: string
@@ -19,9 +20,9 @@ type Recorded = {
 }
 type Case = { id: string; input: { component: Component; props: { [key: string]: string } }; verdicts: Recorded[] }
 
-const order: string[] = JSON.parse(golden('settings.json')).releases
+const order: string[] = JSON.parse(readGolden('settings.json')).releases
 const casesIn = (name: string): Case[] =>
-  golden(name)
+  readGolden(name)
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line))

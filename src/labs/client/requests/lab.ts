@@ -1,8 +1,8 @@
 // The lab `requests`: the client lab with a producer's records, or with one call of a consumer or an admin client.
 
 import { firstClause, recordParagraphs } from '../../../results/card.ts'
-import type { Lab } from '../../lab.ts'
 import type { Workload } from '../../../scenario/scenario.ts'
+import type { Lab } from '../../lab.ts'
 import { behavior } from '../behavior/switches.ts'
 import { topics } from '../explain/topics.ts'
 import { faults } from '../faults.ts'
