@@ -1,7 +1,17 @@
-import { firstView } from './scripts/firstView.mjs'
+// Budgets of the built page, gzipped. The first screen is measured as a browser loads it, in test/browser/loading.spec.ts.
+
+import { readdirSync } from 'node:fs'
+
+/** `lab-quorum`, `dialog-Help`: what is loaded when it is opened. */
+const parts = new Set(readdirSync('dist/assets').flatMap((file) => /^(?:lab|dialog)-[a-z]+/i.exec(file) ?? []))
 
 export default [
-  { name: 'script of the first view', path: firstView(), gzip: true, limit: '130 kB' },
-  { name: 'worker', path: 'dist/assets/worker-*.js', gzip: true, limit: '25 kB' },
-  { name: 'styles', path: 'dist/assets/index-*.css', gzip: true, limit: '12 kB' },
-]
+  { name: 'shared script', path: 'dist/assets/index-*.js', limit: '185 kB' },
+  { name: 'workers', path: 'dist/assets/{shared-,}worker-*.js', limit: '25 kB' },
+  { name: 'styles', path: 'dist/assets/index-*.css', limit: '12 kB' },
+  ...[...parts].map((name) => ({
+    name,
+    path: `dist/assets/${name}-*.js`,
+    limit: name.startsWith('lab') ? '90 kB' : '40 kB',
+  })),
+].map((budget) => ({ ...budget, gzip: true }))

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import react from '@vitejs/plugin-react'
-import type { Plugin } from 'vite'
+import type { Plugin, Rolldown } from 'vite'
 import { defineConfig } from 'vitest/config'
 
 /**
@@ -49,9 +49,20 @@ const engine = (): Plugin => ({
   config: () => ({ define: { 'import.meta.env.ENGINE': JSON.stringify(engineName()) } }),
 })
 
-const isWorkerEntry = (id: string): boolean => id.replaceAll('\\', '/').endsWith('/src/worker/worker.ts')
+const inSource = (id: string): string => id.replaceAll('\\', '/').split('/src/').at(-1) ?? ''
 
-// The budgets (.size-limit.mjs) go by the page for the first view, which names all that its entry imports, and by the name for worker-*.
+/** The lab whose entry file is in a chunk, by the last part of its folder. */
+const labIn = (moduleIds: readonly string[]): string | undefined =>
+  moduleIds.map((id) => /^labs\/(?:\w+\/)?(\w+)\/(?:lab|engine)\.ts$/.exec(inSource(id))?.[1]).find(Boolean)
+
+/** `lab-quorum-page`, `lab-quorum-worker`, `dialog-Help`, `shared-page`. The budgets in .size-limit.mjs go by these names. */
+const chunkName =
+  (thread: 'page' | 'worker') =>
+  ({ moduleIds, isDynamicEntry }: Rolldown.PreRenderedChunk): string => {
+    const lab = labIn(moduleIds)
+    return `assets/${lab ? `lab-${lab}-${thread}` : isDynamicEntry ? 'dialog-[name]' : `shared-${thread}`}-[hash].js`
+  }
+
 export default defineConfig({
   // Relative, so that the built folder runs from any path of any static host.
   base: './',
@@ -63,33 +74,28 @@ export default defineConfig({
     rolldownOptions: {
       output: {
         entryFileNames: 'assets/worker-[hash].js',
-        chunkFileNames: ({ name }) => `assets/${name === 'core' ? '' : 'lazy-'}worker-[name]-[hash].js`,
-        // WebKit runs a worker's entry a second time where a later chunk imports from it, with a second copy of all that it holds: so
-        // the entry holds nothing that a later chunk needs. npm run engines builds its page with this, too.
-        codeSplitting: { groups: [{ name: 'core', tags: ['$initial'], test: (id) => !isWorkerEntry(id) }] },
+        chunkFileNames: chunkName('worker'),
+        // WebKit runs a worker's entry a second time if a later chunk imports from it. So the entry holds nothing that a lab needs.
+        codeSplitting: {
+          groups: [{ name: 'core', tags: ['$initial'], test: (id) => inSource(id) !== 'worker/worker.ts' }],
+        },
       },
     },
   },
   build: {
     target: 'es2022',
     sourcemap: true,
-    // One sheet for what App.tsx imports, as that packs better; the partition's comes with the scripts that draw it.
-    cssCodeSplit: true,
+    modulePreload: { polyfill: false },
+    // Sizes have their own check: npm run size.
+    chunkSizeWarningLimit: 600,
     rolldownOptions: {
       // A remark about a busy machine, which reads like a fault of the build.
       checks: { pluginTimings: false },
       output: {
         entryFileNames: 'assets/index-[hash].js',
-        chunkFileNames: ({ isDynamicEntry }) => `assets/${isDynamicEntry ? 'lazy-[name]' : 'shared'}-[hash].js`,
-        assetFileNames: 'assets/[name]-[hash][extname]',
-        codeSplitting: {
-          groups: [
-            // What the first view needs is one script: it comes at once, and packs better.
-            { name: 'first', tags: ['$initial'], priority: 1 },
-            // What later ones share lies in few scripts, since the first one has to name each.
-            { name: 'shared', minShareCount: 2, entriesAware: true, entriesAwareMergeThreshold: 15_000 },
-          ],
-        },
+        chunkFileNames: chunkName('page'),
+        // One script for all that the first screen needs of shared code: it compresses better.
+        codeSplitting: { groups: [{ name: 'page', tags: ['$initial'] }] },
       },
     },
   },

@@ -11,10 +11,9 @@ import type { Release } from '../kafka/releases.ts'
 import type { Component, Value } from '../kafka/settings/types.ts'
 import type { ResultCard } from '../results/card.ts'
 import type { ArmedTimer, Decided, Gap, Reason, Verdict } from '../results/result.ts'
-import type { FaultField } from '../scenario/faultFields.ts'
-import type { Fault, FaultKind, LosableMessage } from '../scenario/faults.ts'
+import type { Fault, FaultField, FaultKind, LosableMessage } from '../scenario/faults.ts'
 import type { Reader } from '../scenario/parse/reader.ts'
-import type { Preset } from '../scenario/presets.ts'
+import type { Preset } from '../scenario/preset.ts'
 import type { Node, Scenario, SwitchName, Variant, Workload } from '../scenario/scenario.ts'
 import { labs } from './index.ts'
 
@@ -27,8 +26,8 @@ export type Lab = {
   readonly faults: LabFaults
   /** Offered presets, the first of which the lab opens with. */
   readonly presets: readonly Preset[]
-  /** Presets that a link of this lab may say its difference from: the offered ones, those of labs in the same folder, former revisions. */
-  readonly linkPresets: readonly Preset[]
+  /** Earlier revisions of presets. Old links refer to them. */
+  readonly formerPresets?: readonly Preset[]
   readonly results: LabResults
   readonly events: LabEvents
   /** The same question in a neighboring lab, where there is one. */
@@ -94,12 +93,10 @@ export type LabBehavior = {
   counts?(name: SwitchName): boolean
 }
 
-export type BehaviorSwitch = SwitchTexts & { readonly values: readonly (string | boolean)[] }
+export type BehaviorSwitch<Value = string | boolean> = { readonly label: string; readonly values: readonly Value[] }
 
-/** What a switch is called and what it decides. */
+/** What a switch decides. */
 export type SwitchTexts = {
-  /** Short, in a form. */
-  readonly label: string
   /** One sentence. */
   readonly help: string
   /** Where Kafka decides it, and the change that brought it. */
@@ -197,6 +194,8 @@ export type LabEngine = {
   begin(order: RunOrder): Simulation
   /** Begins to make the lanes of a finished run. `opens`: what to see of it first. */
   lanes(trace: Trace, order: RunOrder): { readonly builder: LaneBuilder; readonly opens?: Opens }
+  /** Plain data for the lab's own panels. It reaches the page together with the trace. */
+  panelData?(order: RunOrder): unknown
   /** The figure that may vary with the seed, in ms; undefined: it never came. */
   headline(trace: Trace, order: RunOrder): number | undefined
 }

@@ -1,4 +1,4 @@
-// The labs' chapters of the dialog "What is modeled". They are loaded with that dialog, not with their labs.
+// The labs' texts for the dialogs on behavior switches and on what is modeled. They are loaded with these dialogs, not with their labs.
 
 import { labs } from './index.ts'
 import type { Modeled } from './panels.ts'
@@ -8,3 +8,6 @@ const files = import.meta.glob<Modeled>('./*/**/panels/Modeled.tsx', { eager: tr
 export const modeledByLabs: readonly Modeled[] = labs.flatMap(
   ({ folder }) => files[`./${folder}/panels/Modeled.tsx`] ?? [],
 )
+
+/** The texts of all labs' behavior switches, by name. */
+export const allSwitchTexts: Modeled['switches'] = Object.assign({}, ...modeledByLabs.map(({ switches }) => switches))

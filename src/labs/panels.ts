@@ -5,6 +5,7 @@ import type { Run } from '../app/state/state.ts'
 import type { updateFault } from '../scenario/edit/edit.ts'
 import type { Fault } from '../scenario/faults.ts'
 import type { Node } from '../scenario/scenario.ts'
+import type { SwitchTexts } from './lab.ts'
 
 export type LabPanels = {
   /** Its part of the scenario's form: what is simulated. */
@@ -48,5 +49,6 @@ export type KeyGroup = readonly [
 /** What a lab simulates and what it leaves out. Exported as `modeled` by its optional `panels/Modeled.tsx`. */
 export type Modeled = {
   readonly chapters: readonly { readonly title: string; readonly Contents: () => ReactNode }[]
+  readonly switches: { readonly [name: string]: SwitchTexts }
   readonly gaps: readonly string[]
 }

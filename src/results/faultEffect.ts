@@ -33,19 +33,23 @@ function isSame(a: Trace, rowA: number, b: Trace, rowB: number): boolean {
  * began in this run. `fault`: its index in the scenario.
  */
 export function isMet(trace: Trace, fault: number): boolean | undefined {
-  const events = tellingRows(trace)
-  const nth = events.findIndex((row) => kindOf(trace, row) === FAULT && fieldOf(trace, row, 0) === fault)
-  const began = events[nth]
+  const began = faultRow(trace, fault)
   if (began === undefined) return undefined
   const { isMet: met } = labOf(trace).events
   if (met) return met(trace, began)
   const until = fieldOf(trace, began, 2)
   const broker = nameOf(trace, began)
-  return events
-    .subarray(nth + 1)
-    .some(
-      (row) =>
-        !isAsked(trace, row) &&
-        (causeOf(trace, row) === began || (atOf(trace, row) <= until && nameOf(trace, row) === broker)),
-    )
+  return tellingRows(trace).some(
+    (row) =>
+      row > began &&
+      !isAsked(trace, row) &&
+      (causeOf(trace, row) === began || (atOf(trace, row) <= until && nameOf(trace, row) === broker)),
+  )
+}
+
+/** The event at which a fault began, or undefined if it never did. `fault`: its index in the scenario. */
+export function faultRow(trace: Trace, fault: number): number | undefined {
+  for (let row = 0; row < trace.rows; row++)
+    if (kindOf(trace, row) === FAULT && fieldOf(trace, row, 0) === fault) return row
+  return undefined
 }

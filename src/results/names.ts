@@ -27,3 +27,6 @@ export const instantOf = (trace: Trace, at: number): string => labOf(trace).even
 /** What the event of a limit says. */
 export const limitReached = (trace: Trace, row: number): string =>
   `The run ends here: it reached its limit of ${grouped(fieldOf(trace, row, 1))} ${wordAt(trace, row, 0)}.`
+
+/** What happened at an event, in the words of the trace's lab. */
+export const sentenceOf = (trace: Trace, row: number): string => labOf(trace).events.sentence(trace, row)

@@ -1,24 +1,8 @@
 // Which fields a fault has besides those of every fault: its lab says so, by its kind. For the parser, the edits, the link and the forms.
 
 import { labOf } from '../labs/lab.ts'
-import type { Fault, FaultKind, LosableMessage } from './faults.ts'
-
-/** The fields that only some kinds have, in the order in which they are written. */
-export const faultFields = [
-  'peer',
-  'way',
-  'by',
-  'slower',
-  'message',
-  'nth',
-  'toldAfter',
-  'resumes',
-  'resets',
-  'answers',
-  'partition',
-  'error',
-] as const
-export type FaultField = (typeof faultFields)[number]
+import type { Fault, FaultField, FaultKind, LosableMessage } from './faults.ts'
+import { faultFields } from './faults.ts'
 
 type InLab = { readonly lab: string }
 

@@ -73,3 +73,20 @@ export type Fault = {
 
 /** How much slower a slow link is that does not say so, one way, in ms. */
 export const SLOWER = 100
+
+/** The fields that only some kinds have, in the order in which they are written. */
+export const faultFields = [
+  'peer',
+  'way',
+  'by',
+  'slower',
+  'message',
+  'nth',
+  'toldAfter',
+  'resumes',
+  'resets',
+  'answers',
+  'partition',
+  'error',
+] as const
+export type FaultField = (typeof faultFields)[number]

@@ -1,15 +1,8 @@
 // Behavior switches: what a release does, each to be set by itself in a variant.
 
-import { type BehaviorSwitch, behaviorWith, type SwitchTexts } from '../labs/lab.ts'
+import { type BehaviorSwitch, behaviorWith } from '../labs/lab.ts'
 import { type Change, setKnobs } from './edit/edit.ts'
 import type { Scenario, SwitchName, Variant } from './scenario.ts'
-
-/** A lab's switches from their values and their texts. */
-export const switchesWith = <Name extends string>(
-  values: { readonly [name in Name]: readonly (string | boolean)[] },
-  texts: { readonly [name in Name]: SwitchTexts },
-): { readonly [name: string]: BehaviorSwitch } =>
-  Object.fromEntries((Object.keys(values) as Name[]).map((name) => [name, { ...texts[name], values: values[name] }]))
 
 /** What a switch is called, what it decides and what it can be set to. */
 export const switchNamed = (name: SwitchName): BehaviorSwitch => behaviorWith(name).switches[name] as BehaviorSwitch

@@ -11,7 +11,7 @@ export type Hatch = { ask(question: Question): void; close(): void }
 export type Port = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror' | 'onmessageerror'>
 
 /** A worker of its own. */
-export const freshWorker = (): Port =>
+const freshWorker = (): Port =>
   new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: 'timeout-lab' })
 
 /** A worker that has died so often without one answer is replaced again only when something new is asked. */

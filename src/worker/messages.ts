@@ -5,7 +5,12 @@ import type { Trace } from '../core/trace/trace.ts'
 import type { Opens, RunOrder } from '../labs/lab.ts'
 
 /** One variant's answer. `opens`: what to see of it first, where the lab says so. */
-export type Answer = { readonly trace: Trace; readonly group: LaneGroup; readonly opens?: Opens }
+export type Answer = {
+  readonly trace: Trace
+  readonly group: LaneGroup
+  readonly opens?: Opens
+  readonly panelData?: unknown
+}
 
 export type Question =
   /** Run these variants. A newer question cancels this one. */

@@ -45,7 +45,7 @@ async function answerRun({ id, lab, orders }: Question): Promise<void> {
     const trace = await traceOf(id, engine.begin(order))
     const { builder, opens } = engine.lanes(trace, order)
     await inSlices(id, (rows) => builder.advance(rows))
-    answers.push({ trace, group: builder.finish(), ...(opens && { opens }) })
+    answers.push({ trace, group: builder.finish(), panelData: engine.panelData?.(order), ...(opens && { opens }) })
   }
   const digest = digestOf(answers.map(({ trace }) => trace))
   const buffers = answers.flatMap(({ trace, group }) => [...buffersOf(trace), ...laneBuffers(group)])

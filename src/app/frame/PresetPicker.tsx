@@ -1,7 +1,6 @@
 import { lazy, Suspense, useId, useRef, useState } from 'react'
-import { labOf } from '../../labs/lab.ts'
 import { loadAllLabPages } from '../../labs/loadPage.ts'
-import { formerOf } from '../../scenario/presets.ts'
+import { formerOf, relatedPresets } from '../../scenario/findPreset.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { Boundary } from '../controls/ErrorBoundary.tsx'
 import { Icon } from '../controls/Icon.tsx'
@@ -59,7 +58,7 @@ export function PresetPicker() {
 /** Whether a preset's title stands over a question that is the preset's neither now nor in a former revision. */
 export function isEdited(scenario: Scenario): boolean {
   const former = formerOf(scenario)
-  const asked = labOf(scenario).linkPresets.find(({ title }) => title === scenario.title)?.scenario
+  const asked = relatedPresets(scenario).find(({ title }) => title === scenario.title)?.scenario
   if (asked === undefined || asked === scenario) return false
   return !same(asked, scenario) && !(former && same(former.scenario, scenario))
 }

@@ -5,7 +5,7 @@ import { type SettingKey, settingKeys } from '../../kafka/settings/form.ts'
 import { modelledSettings } from '../../kafka/settings/modeled.ts'
 import { settingText } from '../../kafka/settings/texts.ts'
 import { type LabBehavior, loadedLabs } from '../../labs/lab.ts'
-import { modeledByLabs } from '../../labs/modeled.ts'
+import { allSwitchTexts, modeledByLabs } from '../../labs/modeled.ts'
 import { Sheet } from '../controls/Dialog.tsx'
 import { closeModelled } from '../state/modeledDialog.ts'
 import { Evidence } from './Evidence.tsx'
@@ -49,13 +49,12 @@ type Chapter = { readonly title: string; readonly Contents: () => ReactNode }
 
 /** The chapters of all labs between what they share. */
 function chaptersOfAll(): readonly Chapter[] {
-  const gaps = modeledByLabs.flatMap((of) => of.gaps)
   return [
     { title: 'What holds it', Contents: Evidence },
     ...modeledByLabs.flatMap(({ chapters }) => chapters),
     { title: 'Settings', Contents: SettingFacts },
     { title: 'Rules one by one', Contents: SwitchFacts },
-    { title: 'Known gaps', Contents: () => <Gaps gaps={gaps} /> },
+    { title: 'Known gaps', Contents: Gaps },
   ]
 }
 
@@ -105,15 +104,16 @@ function SwitchFacts() {
         is set by itself is a what-if that no release ever was.
       </p>
       <dl>
-        {switches.map(([name, { label, help, source }]) => (
-          <Fact key={name} what={label} models={help} source={source} />
+        {switches.map(([name, { label }]) => (
+          <Fact key={name} what={label} models={allSwitchTexts[name].help} source={allSwitchTexts[name].source} />
         ))}
       </dl>
     </>
   )
 }
 
-function Gaps({ gaps }: { readonly gaps: readonly string[] }) {
+function Gaps() {
+  const gaps = modeledByLabs.flatMap((lab) => lab.gaps)
   return (
     <ul>
       {gaps.map((gap) => (

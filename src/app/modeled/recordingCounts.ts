@@ -1,4 +1,4 @@
-// How much stands behind the model: counted over the recordings by test/scenario/evidence.test.ts. Do not edit.
+// The number of recordings that the simulations are tested against. Written by test/scenario/evidence.test.ts. Do not edit.
 
 /** Recorded cases of Kafka's NetworkClient by the release that they were recorded from. */
 export const recordedCases: { readonly [release: string]: number } = {
@@ -41,10 +41,10 @@ export const senderCases: { readonly [release: string]: number } = {
 }
 export const callerCases = 130
 
-/** Schedules of a partition that were played to the end by two other models, each state of each step. */
+/** Replication schedules whose every state was recorded from two independent models. */
 export const playedSchedules = 334
 
-/** Schedules that real brokers were led through, by release. */
+/** Schedules that were run on real brokers, by release. */
 export const brokerCases: { readonly [release: string]: number } = {
   '0.8.1.1': 16,
   '0.8.2.2': 12,
@@ -56,10 +56,10 @@ export const brokerCases: { readonly [release: string]: number } = {
   '4.3.1': 13,
 }
 
-/** Searches through all histories of a partition whose numbers of states two other models had found. */
+/** Exhaustive searches whose state counts were recorded from two independent models. */
 export const countedSearches = 318
 
-/** In how many of the former, of releases that have a setting, it stood, and with how many values. */
+/** For each setting: the recorded NetworkClient cases that have it, and its number of distinct values. */
 export const settingCases: { readonly [key: string]: { readonly cases: number; readonly values: number } } = {
   'socket.connection.setup.timeout.ms': { cases: 1410, values: 8 },
   'socket.connection.setup.timeout.max.ms': { cases: 1410, values: 24 },
@@ -77,7 +77,7 @@ export const settingCases: { readonly [key: string]: { readonly cases: number; r
 /** Recorded cases in which a name has several addresses. */
 export const severalAddresses = 643
 
-/** How often Kafka's own configuration classes were asked about a setting with a value that tells something. */
+/** For each setting: the recorded validations by Kafka's configuration classes. */
 export const verdictCases: { readonly [key: string]: number } = {
   'socket.connection.setup.timeout.ms': 17,
   'socket.connection.setup.timeout.max.ms': 12,
@@ -109,16 +109,16 @@ export const verdictCases: { readonly [key: string]: number } = {
   'controller.quorum.append.linger.ms': 8,
 }
 
-/** Releases whose defaults, ranges and words were read out of their own configuration classes. */
+/** Releases whose defaults, ranges and allowed values were read from their configuration classes. */
 export const settingsReleases = 68
 
 /** Connection attempts that were measured on a Linux kernel, and under how many pairs of sysctls. */
 export const measuredAttempts = 264
 export const measuredKernels = 22
 
-/** Runs of real Java producers in front of black holes, and their releases. */
+/** Runs of real Java producers against servers that drop all packets, and their releases. */
 export const producerRuns = 24
 export const producerReleases: readonly string[] = ['2.6.3', '2.7.2']
 
-/** Recorded stretches that the recording itself contradicts; the test that leaves them out says why. */
+/** Recorded intervals that the recording itself contradicts; the test that leaves them out says why. */
 export const doubtedStretches = 2

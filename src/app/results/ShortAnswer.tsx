@@ -1,7 +1,8 @@
 import { useMemo } from 'react'
 import type { Prose } from '../../core/text/richText.ts'
 import { labOf } from '../../labs/lab.ts'
-import type { Preset } from '../../scenario/presets.ts'
+import { relatedPresets } from '../../scenario/findPreset.ts'
+import type { Preset } from '../../scenario/preset.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { Sentence } from '../controls/RichText.tsx'
 import { useLab } from '../state/state.ts'
@@ -28,7 +29,7 @@ export function useAnswer(preset: string | undefined): readonly Prose[] {
 
 /** The preset that a question comes from: another title alone makes no other question. Of presets with one world the releases tell. */
 export function presetOf(scenario: Scenario): Preset | undefined {
-  const presets = labOf(scenario).linkPresets
+  const presets = relatedPresets(scenario)
   const titled = presets.find(({ title }) => title === scenario.title)
   if (titled) return titled
   const alike = presets.filter((preset) => sameWorld(preset.scenario, scenario))

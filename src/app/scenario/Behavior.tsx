@@ -2,6 +2,7 @@ import { useRef, useState } from 'react'
 import { letterOf } from '../../core/text/letter.ts'
 import { namedRelease, releaseName } from '../../kafka/releases.ts'
 import { labOf } from '../../labs/lab.ts'
+import { allSwitchTexts } from '../../labs/modeled.ts'
 import type { Scenario, SwitchName, Variant } from '../../scenario/scenario.ts'
 import {
   changedSwitches,
@@ -121,7 +122,8 @@ type LineProps = {
 }
 
 function Line({ name, columns }: LineProps) {
-  const { label, help, source } = switchNamed(name)
+  const { label } = switchNamed(name)
+  const { help, source } = allSwitchTexts[name]
   return (
     <tr>
       <th scope="row">

@@ -1,10 +1,10 @@
 // The address bar follows the page, and the page follows the address bar. A link carries the question and where its reader looks.
 
 import { partWithin, sameRange } from '../../core/range.ts'
-import { labOfPreset, labs } from '../../labs/index.ts'
+import { labs } from '../../labs/index.ts'
 import { loadAllLabPages, loadLabPage } from '../../labs/loadPage.ts'
+import { allPresets } from '../../scenario/findPreset.ts'
 import { type Decoded, decode, encode, labsInLink } from '../../scenario/link/link.ts'
-import { allPresets } from '../../scenario/presets.ts'
 import { limits, type Scenario, type View } from '../../scenario/scenario.ts'
 import { arrive } from './run.ts'
 import { type Lab, lab, type Range, setLab, useLab } from './state.ts'
@@ -104,10 +104,8 @@ export function tellLost(error: unknown): void {
 
 /** What a link stands for, once the labs that it takes are loaded; an empty one for the first preset. */
 async function read(link: string): Promise<Decoded> {
-  const { preset, lab: named } = labsInLink(link)
-  const [first] = labs
-  const asked = [preset && labOfPreset(preset), named].filter((name) => labs.some((lab) => lab.name === name))
-  for (const name of asked.length > 0 ? asked : [first?.name]) if (name !== undefined) await loadLabPage(name)
+  const needed = labsInLink(link)
+  await Promise.all((needed.length > 0 ? needed : [labs[0].name]).map(loadLabPage))
   if (link === '') return { scenario: firstPreset() }
   const decoded = decode(link)
   if ('scenario' in decoded) return decoded

@@ -61,6 +61,6 @@ export type RuleTexts<Ids extends string> = { readonly [id in Exclude<Ids, keyof
 
 /** The text of a rule: one of the lab's own, or one that all labs share. */
 export function ruleTextsWith(own: { readonly [id: string]: RuleText }): (rule: Rule) => RuleText {
-  const texts: { readonly [id: string]: RuleText } = { ...shared, ...own }
-  return ({ id }) => texts[id] ?? shared.none
+  const texts: { readonly [id: string]: RuleText } = shared
+  return ({ id }) => own[id] ?? texts[id] ?? shared.none
 }

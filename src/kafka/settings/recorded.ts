@@ -7,7 +7,7 @@ export type Range = {
   readonly to: string
   readonly type: 'long' | 'int' | 'short' | 'string' | 'boolean'
   readonly default: number | string | boolean
-  /** Least value that the release's own validator takes; absent: only the type bounds it. */
+  /** The smallest value that the release's validator accepts; absent: only the type bounds it. */
   readonly min?: number
   readonly words?: readonly string[]
   /** Words are compared without regard to case. */
@@ -106,7 +106,7 @@ export const producerSettings: { readonly [key: string]: readonly Range[] } = {
   ],
 }
 
-/** The same of a controller. */
+/** The same for a controller. */
 export const controllerSettings: { readonly [key: string]: readonly Range[] } = {
   'controller.quorum.fetch.timeout.ms': [
     { from: '2.8.0', to: '2.8.2', type: 'int', default: 2000 },
@@ -140,7 +140,7 @@ export const controllerSettings: { readonly [key: string]: readonly Range[] } = 
   ],
 }
 
-/** The same of a replicated partition. */
+/** The same for a replicated partition. */
 export const topicSettings: { readonly [key: string]: readonly Range[] } = {
   acks: [
     { from: '0.8.2.0', to: '2.8.2', type: 'string', default: '1', words: ['all', '-1', '0', '1'] },

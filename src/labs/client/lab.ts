@@ -17,10 +17,8 @@ import { armedIn } from './explain/timers.ts'
 import { topicOf, topics } from './explain/topics.ts'
 import { transcript } from './explain/transcript.ts'
 import { faults } from './faults.ts'
-import { callPresets } from './presets/calls.ts'
 import { connectionPresets } from './presets/connections.ts'
 import { failurePresets } from './presets/failures.ts'
-import { requestPresets } from './presets/records.ts'
 import { eraPresets } from './presets/releases.ts'
 import { world } from './presets/world.ts'
 import { notOffered, releaseNotes } from './releaseNotes.ts'
@@ -72,7 +70,7 @@ const results: LabResults = {
 
 const events: LabEvents = {
   sentence,
-  causes: why,
+  causes: (trace, row) => why(trace, row),
   decided: ownerOf,
   ruleText: (trace, row) => textOf(ruleOf(trace, row)),
   deciders: {
@@ -101,7 +99,6 @@ export const lab: Lab = {
   behavior: connectionBehavior,
   faults: { ...faults, offered: (kind) => !ofRecords.includes(kind) },
   presets: ofConnections,
-  linkPresets: [...ofConnections, ...requestPresets, ...callPresets],
   results,
   events,
   sibling: { name: 'requests', convert: (scenario) => convertToLab(scenario, 'requests') },

@@ -133,7 +133,6 @@ export const lab: Lab = {
   behavior,
   faults,
   presets: quorumPresets,
-  linkPresets: quorumPresets,
   results,
   events,
 }

@@ -3,7 +3,8 @@
 
 import type { Config } from '../../kafka/settings/types.ts'
 import type { Fault } from '../../scenario/faults.ts'
-import { type Preset, preset } from '../../scenario/presets.ts'
+import type { Preset } from '../../scenario/preset.ts'
+import { preset } from '../../scenario/preset.ts'
 import { type Variant, type World, withoutClient } from '../../scenario/scenario.ts'
 import { freshQuorumNode, type Quorum } from './scenario/types.ts'
 

@@ -4,9 +4,11 @@ import type { LabEngine } from '../lab.ts'
 import { partitionLanes } from './lanes.ts'
 import type { PartitionOrder } from './scenario/partitionWorld.ts'
 import { simulatePartition } from './simulation/run.ts'
+import { sceneOf } from './simulation/scene.ts'
 
 export const engine: LabEngine = {
   begin: ({ partition }: PartitionOrder) => simulatePartition(partition),
+  panelData: ({ partition }: PartitionOrder) => sceneOf(partition.question, partition.steps),
   lanes: (trace) => ({ builder: partitionLanes(trace) }),
   // A partition leaves nothing to chance.
   headline: () => undefined,

@@ -137,7 +137,7 @@ export const lab: Lab = {
   behavior,
   faults,
   presets: partitionPresets,
-  linkPresets: [...partitionPresets, ...formerPartitionPresets],
+  formerPresets: formerPartitionPresets,
   results,
   events,
 }

@@ -2,7 +2,8 @@
 // it (W, section 5). The schedules are those that were taken through real brokers, with a few steps behind them where that tells more.
 
 import type { Config } from '../../kafka/settings/types.ts'
-import { type Preset, preset } from '../../scenario/presets.ts'
+import type { Preset } from '../../scenario/preset.ts'
+import { preset } from '../../scenario/preset.ts'
 import { type Variant, withoutClient } from '../../scenario/scenario.ts'
 import { setReplication } from './scenario/edit.ts'
 import type { Assignment } from './scenario/partitionWorld.ts'

@@ -3,8 +3,9 @@
 import { namedRelease, releaseName } from '../../kafka/releases.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import type { Component } from '../../kafka/settings/types.ts'
-import { componentOf, labOf } from '../../labs/lab.ts'
-import type { Preset } from '../presets.ts'
+import { componentOf } from '../../labs/lab.ts'
+import { relatedPresets } from '../findPreset.ts'
+import type { Preset } from '../preset.ts'
 import type { Scenario, Variant } from '../scenario.ts'
 
 const namesIn = (some: readonly Preset[]): ReadonlySet<string> =>
@@ -17,7 +18,7 @@ const ofFaults = (presets: readonly Preset[]): ReadonlySet<string> =>
 /** The question after an edit, each variant named after its release where its preset's name is not true of it any more. */
 export function withFittingNames(before: Scenario, after: Scenario): Scenario {
   if (before.lab !== after.lab || before.variants.length !== after.variants.length) return after
-  const given = namesIn(labOf(after).linkPresets)
+  const given = namesIn(relatedPresets(after))
   const variants = after.variants.map((variant, index) => {
     const was = before.variants[index]
     if (was?.name !== variant.name || !given.has(variant.name) || !isOutdated(before, was, after, variant))
@@ -31,7 +32,7 @@ export function withFittingNames(before: Scenario, after: Scenario): Scenario {
 function isOutdated(before: Scenario, was: Variant, after: Scenario, is: Variant): boolean {
   if (was.kafka !== is.kafka) return is.name.startsWith(namedRelease(was.kafka)?.label ?? was.kafka)
   if (latencyOf(before, was) !== latencyOf(after, is) && / ms\b/.test(is.name)) return true
-  if (ofFaults(labOf(after).linkPresets).has(is.name) && faultsOf(before, was) !== faultsOf(after, is)) return true
+  if (ofFaults(relatedPresets(after)).has(is.name) && faultsOf(before, was) !== faultsOf(after, is)) return true
   return changedValues(componentOf(after.world.workload), was, is).some(([key, value]) => quotes(is.name, key, value))
 }
 

@@ -9,14 +9,15 @@
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
 import { FNV_START, fnvText, hex32 } from '../../core/fnv.ts'
 import type { Problem } from '../../core/problem.ts'
-import { labOf } from '../../labs/lab.ts'
+import { labOfPreset, labs } from '../../labs/index.ts'
+import { presetOfLink, relatedPresets } from '../findPreset.ts'
 import { textIn } from '../parse/optional.ts'
 import { parse, salvage } from '../parse/parse.ts'
-import { type Preset, presetOfLink } from '../presets.ts'
+import type { Preset } from '../preset.ts'
 import type { Scenario } from '../scenario.ts'
 import { fromBase64url, toBase64url } from './base64url.ts'
 import { dictionaryText } from './dictionary.ts'
-import { difference, inputOf, merged, piecesOf } from './pieces.ts'
+import { difference, inputOf, merged, piecesOf, UNNAMED_LAB } from './pieces.ts'
 
 /** A scenario, or one that could be kept of a bad link with what failed, what was kept and how to go on, in plain sentences. */
 export type Decoded = { readonly scenario: Scenario } | { readonly problem: string; readonly kept?: Scenario }
@@ -40,7 +41,7 @@ export function encode(scenario: Scenario): string {
   const parsed = parse(scenario)
   // A question with problems travels too: whoever opens it is told them.
   if ('problems' in parsed) return packed(scenario)
-  const readable = shortest(labOf(scenario).linkPresets.map((preset) => edited(preset, parsed.scenario)))
+  const readable = shortest(relatedPresets(scenario).map((preset) => edited(preset, parsed.scenario)))
   return readable.length <= READABLE ? readable : shortest([readable, packed(parsed.scenario)])
 }
 
@@ -84,19 +85,21 @@ function readableForm(text: string): string | undefined {
 
 // Reading.
 
-/** What a link tells of the labs that it takes, before it is decoded: the preset that it begins with, and the lab that it names. */
-export function labsInLink(fragment: string): { readonly preset?: string; readonly lab?: string } {
-  if (fragment.length > LONGEST_READ) return {}
-  const text = fragment.slice(fragment.lastIndexOf('#') + 1).trim()
+/** The labs that must be loaded to decode a link: that of its preset, and that of its scenario. */
+export function labsInLink(fragment: string): readonly string[] {
+  const named = fragment.length > LONGEST_READ ? [] : labNamesIn(fragment.slice(fragment.lastIndexOf('#') + 1).trim())
+  return labs.map(({ name }) => name).filter((name) => named.includes(name))
+}
+
+function labNamesIn(text: string): readonly (string | undefined)[] {
   const [, packed] = /^c1\.z\.([^.]*)\./.exec(text) ?? []
   if (packed !== undefined) {
     const bytes = fromBase64url(packed)
-    const lab = textIn(jsonIn((bytes && inflated(bytes)) ?? ''), 'lab')
-    return lab === undefined ? {} : { lab }
+    return [textIn(jsonIn((bytes && inflated(bytes)) ?? ''), 'lab')]
   }
-  const [, preset] = /^c1\.(?:e\.)?([a-z0-9-]{1,32})\./.exec(text) ?? []
-  const [, lab] = /&lab=([a-z]{1,32})/.exec(text) ?? []
-  return { ...(preset && { preset }), ...(lab && { lab }) }
+  const [, preset = ''] = /^c1\.(?:e\.)?([a-z0-9-]{1,32})\./.exec(text) ?? []
+  const [, lab] = /&lab=([a-z]*)/.exec(text) ?? []
+  return [labOfPreset(preset), lab === '' ? UNNAMED_LAB : lab]
 }
 
 /** A scenario of a link, with or without its leading # and what stands before that. Whatever the text is, it takes a few milliseconds. */

@@ -34,7 +34,7 @@ import { isYes, listIn, numeric, oneLess, type Put, present, type Take, yesNo } 
 export type Pieces = ReadonlyMap<string, string>
 
 /** The lab that codec c1 does not name. */
-const UNNAMED_LAB = 'client'
+export const UNNAMED_LAB = 'client'
 
 type Input = { [key: string]: unknown }
 

@@ -1,11 +1,12 @@
 // The faults of a world, read from anything, and which of them a variant switches.
 
 import { labOf } from '../../labs/lab.ts'
-import { faultFields, faultKindsIn, fittingFault, hasField, kindsWith, lasts, messagesIn } from '../faultFields.ts'
+import { faultKindsIn, fittingFault, hasField, kindsWith, lasts, messagesIn } from '../faultFields.ts'
 import {
   answeredStill,
   type Fault,
   type FaultKind,
+  faultFields,
   linkWays,
   produceErrors,
   resumeOrders,

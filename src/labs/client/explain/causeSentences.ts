@@ -6,13 +6,12 @@ import { counted } from '../../../core/text/words.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import { armedByOf, atOf, causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
-import { wordAt } from '../../../results/names.ts'
+import { sentenceOf, wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
-import { nodeName, peerOf } from './peers.ts'
-import { isProducers } from './recordSentences.ts'
-import { retryWait, sentence } from './sentences.ts'
+import { isProducers, nodeName, peerOf } from './peers.ts'
+import { retryWait } from './sentences.ts'
 
 export const isMetadata = (trace: Trace, row: number, what: Word): boolean =>
   kindOf(trace, row) === kind.METADATA && wordAt(trace, row, 0) === what
@@ -28,7 +27,7 @@ export function whatHappened(trace: Trace, row: number): Prose {
     case kind.SYN:
       return synSent(trace, row)
     case kind.FAULT:
-      return [`Your fault: ${sentence(trace, row)}`]
+      return [`Your fault: ${sentenceOf(trace, row)}`]
     case kind.CHOSEN:
       return chosen(trace, row)
     case kind.METADATA:
@@ -36,15 +35,15 @@ export function whatHappened(trace: Trace, row: number): Prose {
     case kind.RUN:
       return ['The run begins.']
     case kind.STATE:
-      return [`${sentence(trace, row)} ${textOf(ruleOf(trace, row)).says}`]
+      return [`${sentenceOf(trace, row)} ${textOf(ruleOf(trace, row)).says}`]
     default:
-      return [sentence(trace, row)]
+      return [sentenceOf(trace, row)]
   }
 }
 
 function closed(trace: Trace, row: number): Prose {
   const armedBy = armedByOf(trace, row)
-  if (armedBy < 0) return [sentence(trace, row)]
+  if (armedBy < 0) return [sentenceOf(trace, row)]
   const age = figure(exact(atOf(trace, row) - atOf(trace, armedBy)), armedBy)
   if (kindOf(trace, armedBy) === kind.CONNECT) {
     const limit = exact(fieldOf(trace, armedBy, 1))
@@ -109,7 +108,7 @@ function chosen(trace: Trace, row: number): Prose {
 }
 
 function metadataThen(trace: Trace, row: number): Prose {
-  if (!isMetadata(trace, row, 'failed')) return [sentence(trace, row)]
+  if (!isMetadata(trace, row, 'failed')) return [sentenceOf(trace, row)]
   const wait = figure(retryWait(trace, row), row)
   return ['The metadata update failed, which held the next one back for ', wait, ' (', code('retry.backoff.ms'), ').']
 }
@@ -160,9 +159,9 @@ export function whatArmed(trace: Trace, row: number): Prose {
       return opened(trace, row)
     case kind.SEND:
       if (!Number.isFinite(fieldOf(trace, row, 3)))
-        return [`${sentence(trace, row).slice(0, -1)}, and no timeout bounds its answer.`]
+        return [`${sentenceOf(trace, row).slice(0, -1)}, and no timeout bounds its answer.`]
       return [
-        `${sentence(trace, row).slice(0, -1)}, to be answered within `,
+        `${sentenceOf(trace, row).slice(0, -1)}, to be answered within `,
         figure(exact(fieldOf(trace, row, 3) - atOf(trace, row)), row),
         '.',
       ]
@@ -177,7 +176,7 @@ export function whatArmed(trace: Trace, row: number): Prose {
     case kind.STATE:
       return backedOff(trace, row)
     default:
-      return [sentence(trace, row)]
+      return [sentenceOf(trace, row)]
   }
 }
 

@@ -4,7 +4,7 @@
 import type { Prose } from '../../../core/text/richText.ts'
 import { type Rule, rules } from '../../../core/trace/rules.ts'
 import { armedByOf, atOf, causeOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
+import { sentenceOf, wordAt } from '../../../results/names.ts'
 import type { Reason } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
@@ -13,17 +13,18 @@ import * as rule from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { aged, by, isLost, isMetadata, whatArmed, whatHappened, whyThen } from './causeSentences.ts'
 import { lookedBy } from './previousPoll.ts'
-import { recordCause } from './recordCause.ts'
-import { sentence } from './sentences.ts'
 
 /** No chain is much longer: then only its bottom follows. */
 const LONGEST = 40
 
+/** Finds a cause that explains `row` better than the recorded one, in the chain of `top`. undefined: there is none. */
+type CauseFinder = (trace: Trace, row: number, top: number) => number | undefined
+
 /** The chain of causes of a row, itself first. */
-export function why(trace: Trace, row: number): Reason[] {
+export function why(trace: Trace, row: number, betterCause?: CauseFinder): Reason[] {
   const chain = linksOf(trace, row, row)
   let bottom = row
-  for (let at = causeBehind(trace, row, row); at >= 0; at = causeBehind(trace, at, row)) {
+  for (let at = causeBehind(trace, row, row, betterCause); at >= 0; at = causeBehind(trace, at, row, betterCause)) {
     if (carriesAlong(trace, at)) continue
     bottom = at
     if (chain.length < LONGEST) chain.push(...linksOf(trace, at, row))
@@ -50,11 +51,11 @@ const withoutRepeats = (chain: readonly Reason[]): Reason[] =>
   chain.filter((reason, i) => chain.findIndex(({ row }) => row === reason.row) === i)
 
 /** The cause of a row on the way down from `top`, -1 at the bottom. */
-function causeBehind(trace: Trace, row: number, top: number): number {
+function causeBehind(trace: Trace, row: number, top: number, betterCause: CauseFinder | undefined): number {
   // Metadata that had come before is only old by then: what it took to come is another story.
   if (isOutOfDate(trace, row, top)) return startOf(trace)
   if (isGivenUp(trace, row)) return obstacle(trace, row)
-  return recordCause(trace, row, top) ?? causeOf(trace, row)
+  return betterCause?.(trace, row, top) ?? causeOf(trace, row)
 }
 
 /** Metadata on the way down from an update that is due by age. */
@@ -110,7 +111,7 @@ function linksOf(trace: Trace, row: number, top: number): Reason[] {
   const isTop = row === top
   const says =
     isTop && kindOf(trace, row) === kind.SYN
-      ? [sentence(trace, row)]
+      ? [sentenceOf(trace, row)]
       : isOutOfDate(trace, row, top)
         ? aged(trace, row)
         : whatHappened(trace, row)

@@ -38,3 +38,6 @@ function hostsUsedTwice(trace: Trace): ReadonlySet<number | undefined> {
   usedTwice.set(trace, twice)
   return twice
 }
+
+/** The client's caller is a producer's Sender. */
+export const isProducers = ({ subjects }: Trace): boolean => subjects.some((subject) => subject.kind === 'partition')

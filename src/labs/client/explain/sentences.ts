@@ -10,10 +10,8 @@ import { limitReached, wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
-import { callBlocks, callEnds, callTellers, callWaits, isOfCall } from './callSentences.ts'
 import { fault, healed } from './faultSentences.ts'
 import { nodeName, peerOf } from './peers.ts'
-import { carried, producedOf, producerAsks, recordTellers, senderWaits } from './recordSentences.ts'
 
 type Teller = (trace: Trace, row: number) => string
 
@@ -22,6 +20,13 @@ export const sentence = (trace: Trace, row: number): string => tellers.get(kindO
 
 /** The rule of a row is this one. */
 const by = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]
+
+/** The text that a table has for the rule of an event. */
+export const textByRule = (
+  table: readonly (readonly [rule: number, text: string])[],
+  trace: Trace,
+  row: number,
+): string | undefined => table.find(([number]) => by(trace, row, number))?.[1]
 
 const calls: { readonly [what in Word]?: (node: string) => string } = {
   ready: (node) => `The caller asks whether ${node} is ready.`,
@@ -37,12 +42,9 @@ function call(trace: Trace, row: number): string {
 }
 
 const blocked: Teller = (trace, row) =>
-  isOfCall(trace, row)
-    ? callBlocks(trace, row)
-    : `${wordAt(trace, row, 0)} blocks until metadata is there, for ${ruleOf(trace, row).setting} = ${grouped(fieldOf(trace, row, 1) - atOf(trace, row))} at most.`
+  `${wordAt(trace, row, 0)} blocks until metadata is there, for ${ruleOf(trace, row).setting} = ${grouped(fieldOf(trace, row, 1) - atOf(trace, row))} at most.`
 
 function unblocked(trace: Trace, row: number): string {
-  if (isOfCall(trace, row)) return callEnds(trace, row)
   const waited = said(fieldOf(trace, row, 2))
   const what = wordAt(trace, row, 0)
   if (wordAt(trace, row, 1) === 'metadata') return `${what} goes on: it waited ${waited} for its metadata.`
@@ -67,15 +69,13 @@ const waits: readonly (readonly [rule: number, says: string])[] = [
   [rule.WAIT_RECONNECT, 'its caller waits for a node in its reconnect backoff'],
   [rule.WAIT_THROTTLE, 'its caller waits out a throttle time'],
   [rule.WAIT_CALL, 'the caller wakes it for its next call'],
-  ...callWaits,
-  ...senderWaits,
 ]
 
-function poll(trace: Trace, row: number): string {
+/** `why`: what the poll waits for. */
+export function describePoll(trace: Trace, row: number, why: string = textByRule(waits, trace, row) ?? ''): string {
   if (by(trace, row, rule.WAIT_SPIN)) return 'The poll loop would spin, for its wait is 0: it looks again 1 ms later.'
   if (by(trace, row, rule.WAIT_NOTHING)) return 'The poll loop looks and has work at once.'
   const length = fieldOf(trace, row, 1)
-  const why = waits.find(([number]) => by(trace, row, number))?.[1] ?? ''
   const most =
     Number.isFinite(length) && !by(trace, row, rule.WAIT_ANSWER)
       ? `at most ${exact(length)}`
@@ -86,7 +86,6 @@ function poll(trace: Trace, row: number): string {
 const asked: readonly (readonly [rule: number, says: string])[] = [
   [rule.UPDATE_ON_DISCONNECT, 'A connection was lost: new metadata is wanted.'],
   [rule.REBOOTSTRAP_REQUIRED, 'The broker asks the client to start over from its bootstrap servers.'],
-  ...producerAsks,
 ]
 
 function metadata(trace: Trace, row: number): string {
@@ -101,7 +100,7 @@ function metadata(trace: Trace, row: number): string {
     case 'rebootstrap':
       return `The client goes back to its bootstrap servers: ${nodes}.`
     default:
-      return asked.find(([number]) => by(trace, row, number))?.[1] ?? 'New metadata is wanted.'
+      return textByRule(asked, trace, row) ?? 'New metadata is wanted.'
   }
 }
 
@@ -238,6 +237,13 @@ const requestOf = (trace: Trace, row: number): string => {
   return `${api === 'USER' ? "the caller's" : api} request ${fieldOf(trace, row, 1)}`
 }
 
+/** Which batches a PRODUCE carries: ` with batch 4`; nothing for other requests. */
+function carried(trace: Trace, row: number): string {
+  const batches = restOf(trace, row)
+  if (batches.length === 0) return ''
+  return batches.length === 1 ? `, with batch ${batches[0]}` : `, with batches ${listed(batches.map(String))}`
+}
+
 const send: Teller = (trace, row) =>
   `The client sends ${requestOf(trace, row)} to ${peerOf(trace, row)}${carried(trace, row)}.`
 
@@ -294,16 +300,12 @@ const outcomes: { readonly [outcome in Word]?: string } = {
 
 function completed(trace: Trace, row: number): string {
   const outcome = wordAt(trace, row, 1)
-  const ofProducer = producedOf(trace, row)
-  if (ofProducer !== undefined) return ofProducer
   if (by(trace, row, rule.REQUEST_EXPIRED))
     return `The caller's request ${fieldOf(trace, row, 0)} to ${peerOf(trace, row)} has timed out; its connection stays open.`
   return `The caller's request ${fieldOf(trace, row, 0)} to ${peerOf(trace, row)} ${outcomes[outcome] ?? `ends: ${outcome}`}.`
 }
 
 const tellers = new Map<number, Teller>([
-  ...recordTellers,
-  ...callTellers,
   [kind.RUN, () => 'The run begins.'],
   [kind.FAULT, fault],
   [kind.HEALED, healed],
@@ -311,7 +313,7 @@ const tellers = new Map<number, Teller>([
   [kind.CALL, call],
   [kind.BLOCKED, blocked],
   [kind.UNBLOCKED, unblocked],
-  [kind.POLL, poll],
+  [kind.POLL, describePoll],
   [kind.METADATA, metadata],
   [kind.CHOSEN, chosen],
   [kind.DRAW, draw],

@@ -13,7 +13,7 @@ import { firstOf, metadataRow } from '../results/headlineEvent.ts'
 import { type Waited, waitsWithin } from '../results/waits.ts'
 import { STATE } from '../trace/events.ts'
 import { AWAITS } from '../trace/producerEvents.ts'
-import { isProducers } from './recordSentences.ts'
+import { isProducers } from './peers.ts'
 import { settingInForce } from './settingValue.ts'
 import { setupRule } from './sysctlValue.ts'
 

@@ -4,12 +4,11 @@ import { exact } from '../../../core/text/duration.ts'
 import { grouped } from '../../../core/text/number.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import { atOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
-import { subjectAt } from '../../../results/names.ts'
+import { sentenceOf, subjectAt } from '../../../results/names.ts'
 import * as callKind from '../trace/callEvents.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { WAIT_NOTHING } from '../trace/rules.ts'
-import { sentence } from './sentences.ts'
 
 type Line = (at: number, who: string, says: string) => void
 
@@ -21,10 +20,10 @@ export function transcript(trace: Trace, line: Line): void {
     if (what === kind.POLL) looks.look(trace, row)
     else if (looks.rests(what)) {
       // What the world does while the loop sleeps does not end its series of looks.
-      line(atOf(trace, row), subjectAt(trace, row).name, sentence(trace, row))
+      line(atOf(trace, row), subjectAt(trace, row).name, sentenceOf(trace, row))
     } else {
       looks.end(atOf(trace, row))
-      line(atOf(trace, row), subjectAt(trace, row).name, sentence(trace, row))
+      line(atOf(trace, row), subjectAt(trace, row).name, sentenceOf(trace, row))
     }
   }
   looks.end(trace.until)
@@ -54,7 +53,7 @@ class Looks {
     this.from = atOf(trace, row)
     this.term = term
     this.length = length
-    this.line(this.from, sentence(trace, row))
+    this.line(this.from, sentenceOf(trace, row))
   }
 
   /** Rows of this kind come from outside of the process: the loop sleeps on. */

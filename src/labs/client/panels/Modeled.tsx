@@ -1,6 +1,7 @@
 import { Fact, Facts, placeOf } from '../../../app/modeled/Facts.tsx'
 import { sysctlNames, sysctls } from '../../../kafka/kernel/sysctls.ts'
 import type { Modeled } from '../../panels.ts'
+import { switchTexts } from '../behavior/switchTexts.ts'
 import {
   knownGaps,
   modelledCalls,
@@ -23,6 +24,7 @@ export const modeled: Modeled = {
     { title: 'Faults', Contents: FaultFacts },
     { title: 'TCP', Contents: Tcp },
   ],
+  switches: switchTexts,
   gaps: knownGaps,
 }
 

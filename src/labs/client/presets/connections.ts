@@ -1,6 +1,7 @@
 // Presets about connections: how long it takes to get metadata, and who decides when an attempt ends. The page opens with the first.
 
-import { type Preset, preset } from '../../../scenario/presets.ts'
+import type { Preset } from '../../../scenario/preset.ts'
+import { preset } from '../../../scenario/preset.ts'
 import { variant, world } from './world.ts'
 
 /** Nothing in a run lasts as long: 24.8 days. */
@@ -8,6 +9,7 @@ const ENDLESS = 2_147_483_647
 
 /** The preset that the page opens with. */
 export const defaultPreset: Preset = preset({
+  lab: 'client',
   id: 'two-dead-of-three',
   link: 'two-dead',
   title: 'Two dead bootstrap servers of three',
@@ -24,6 +26,7 @@ export const defaultPreset: Preset = preset({
 export const connectionPresets: readonly Preset[] = [
   defaultPreset,
   preset({
+    lab: 'client',
     id: 'claim-127-times-m',
     link: 'claim',
     title: 'The claim: 127 s for each dead server',
@@ -45,6 +48,7 @@ export const connectionPresets: readonly Preset[] = [
     ],
   }),
   preset({
+    lab: 'client',
     id: 'all-dead',
     link: 'all-dead',
     title: 'All dead: who is tried when',
@@ -58,6 +62,7 @@ export const connectionPresets: readonly Preset[] = [
     variants: [variant('Kafka 2.6', '2.6'), variant('Kafka 2.7', '2.7'), variant('Kafka 3.9', '3.9')],
   }),
   preset({
+    lab: 'client',
     id: 'dead-leader',
     link: 'leader',
     title: 'The dead leader that nobody looks at',
@@ -74,6 +79,7 @@ export const connectionPresets: readonly Preset[] = [
     ],
   }),
   preset({
+    lab: 'client',
     id: 'tick',
     link: 'tick',
     title: 'The tick that sees a timeout late',

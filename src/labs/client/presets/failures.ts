@@ -3,7 +3,8 @@
 import { freshKernel } from '../../../kafka/kernel/releases.ts'
 import type { Kernel } from '../../../kafka/kernel/types.ts'
 import type { Fault } from '../../../scenario/faults.ts'
-import { type Preset, preset } from '../../../scenario/presets.ts'
+import type { Preset } from '../../../scenario/preset.ts'
+import { preset } from '../../../scenario/preset.ts'
 import { freshNode, type Variant } from '../../../scenario/scenario.ts'
 import { variant, world } from './world.ts'
 
@@ -46,6 +47,7 @@ const watchful: Kernel = {
 
 export const failurePresets: readonly Preset[] = [
   preset({
+    lab: 'client',
     id: 'refused-unreachable-black-hole',
     link: 'fail',
     title: 'Refused, unreachable, black hole',
@@ -63,6 +65,7 @@ export const failurePresets: readonly Preset[] = [
     ],
   }),
   preset({
+    lab: 'client',
     id: 'old-kernel-new-kernel',
     link: 'kernels',
     title: 'Old kernel, new kernel',
@@ -85,6 +88,7 @@ export const failurePresets: readonly Preset[] = [
     ],
   }),
   preset({
+    lab: 'client',
     id: 'syn-retries',
     link: 'syn',
     title: 'tcp_syn_retries from 6 down to 2',
@@ -102,6 +106,7 @@ export const failurePresets: readonly Preset[] = [
     ],
   }),
   preset({
+    lab: 'client',
     id: 'client-limit-kernel-limit',
     link: 'limits',
     title: 'The shorter limit decides',
@@ -118,6 +123,7 @@ export const failurePresets: readonly Preset[] = [
     ],
   }),
   preset({
+    lab: 'client',
     id: 'three-addresses',
     link: 'dns',
     title: 'Three addresses, the first one dead',
@@ -132,6 +138,7 @@ export const failurePresets: readonly Preset[] = [
     variants: [variant('Kafka 2.4.0', '2.4.0'), variant('Kafka 2.6', '2.6'), variant('Kafka 2.7', '2.7')],
   }),
   preset({
+    lab: 'client',
     id: 'tls-stall',
     link: 'tls',
     title: 'TCP is up, and TLS never ends',
@@ -143,6 +150,7 @@ export const failurePresets: readonly Preset[] = [
     variants: [variant('Kafka 2.7', '2.7'), variant('Kafka 3.9', '3.9')],
   }),
   preset({
+    lab: 'client',
     id: 'stale-connecting-node',
     link: 'stale',
     title: 'One connecting node holds the others up',
@@ -160,6 +168,7 @@ export const failurePresets: readonly Preset[] = [
     ],
   }),
   preset({
+    lab: 'client',
     id: 'backoff-growth',
     link: 'backoff',
     title: 'Backoff: how it grows, and its jitter',
@@ -178,6 +187,7 @@ export const failurePresets: readonly Preset[] = [
     ],
   }),
   preset({
+    lab: 'client',
     id: 'rolling-restart',
     link: 'rolling',
     title: 'A rolling restart',

@@ -2,7 +2,8 @@
 
 import { freshKernel } from '../../../kafka/kernel/releases.ts'
 import type { Fault } from '../../../scenario/faults.ts'
-import { type Preset, preset } from '../../../scenario/presets.ts'
+import type { Preset } from '../../../scenario/preset.ts'
+import { preset } from '../../../scenario/preset.ts'
 import { freshNode, type Variant } from '../../../scenario/scenario.ts'
 import { variant, world } from './world.ts'
 
@@ -25,6 +26,7 @@ const withSilence = (of: Variant): Variant => ({
 
 export const eraPresets: readonly Preset[] = [
   preset({
+    lab: 'client',
     id: 'draft-against-shipped',
     link: 'draft',
     title: 'KIP-601: the draft and what shipped',
@@ -48,6 +50,7 @@ export const eraPresets: readonly Preset[] = [
     ],
   }),
   preset({
+    lab: 'client',
     id: 'starved',
     link: 'starve',
     title: 'Starved by one dead server of five',
@@ -60,6 +63,7 @@ export const eraPresets: readonly Preset[] = [
     variants: [variant('Kafka 0.8.2', '0.8.2'), variant('Kafka 0.9', '0.9'), variant('Kafka 2.7', '2.7')],
   }),
   preset({
+    lab: 'client',
     id: 'fan-out',
     link: 'fan-out',
     title: 'Several connections at once',
@@ -73,6 +77,7 @@ export const eraPresets: readonly Preset[] = [
     variants: [variant('Kafka 0.9', '0.9'), variant('Kafka 2.6', '2.6'), variant('Kafka 2.7', '2.7')],
   }),
   preset({
+    lab: 'client',
     id: 'rebootstrap',
     link: 'reboot',
     title: 'Every known broker has gone',

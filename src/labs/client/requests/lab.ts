@@ -4,18 +4,25 @@ import { firstClause, recordParagraphs } from '../../../results/card.ts'
 import type { Workload } from '../../../scenario/scenario.ts'
 import type { Lab } from '../../lab.ts'
 import { behavior } from '../behavior/switches.ts'
+import { why } from '../explain/causes.ts'
 import { topics } from '../explain/topics.ts'
 import { faults } from '../faults.ts'
 import { lab as client } from '../lab.ts'
-import { callPresets } from '../presets/calls.ts'
-import { requestPresets } from '../presets/records.ts'
 import { convertToLab } from '../scenario/convert.ts'
 import { mainRequestSettings, requestSettings } from '../scenario/settings.ts'
 import { requestWorkloads } from '../scenario/types.ts'
+import { addRuleTexts } from '../trace/ruleTexts.ts'
 import { clientOrderOf } from './compile/compile.ts'
-import { decidedForRecords } from './decidingSetting.ts'
+import { decidedForRecords } from './explain/decidingSetting.ts'
+import { recordCause } from './explain/recordCause.ts'
+import { requestRuleTexts } from './explain/ruleTexts.ts'
+import { requestSentence } from './explain/sentences.ts'
+import { callPresets } from './presets/calls.ts'
+import { requestPresets } from './presets/records.ts'
 import { requestAnswer } from './results/presetAnswers.ts'
 import { difference, resultOf } from './results/result.ts'
+
+addRuleTexts(requestRuleTexts)
 
 /** The fields of calls move when a call is added, removed or reordered. */
 function movedFields(before: Workload, after: Workload): string[] {
@@ -46,6 +53,12 @@ export const lab: Lab = {
     difference,
     answer: requestAnswer,
   },
-  events: { ...client.events, topics, decided: decidedForRecords },
+  events: {
+    ...client.events,
+    topics,
+    sentence: requestSentence,
+    causes: (trace, row) => why(trace, row, recordCause),
+    decided: decidedForRecords,
+  },
   sibling: { name: 'client', convert: (scenario) => convertToLab(scenario, 'client') },
 }

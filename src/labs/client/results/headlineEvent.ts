@@ -92,7 +92,7 @@ export function blockedRow(trace: Trace): number {
 }
 
 /** The row of the headline, -1 where it never came. `leader`: whom the workload asks for, if it does. */
-export function headlineRow(trace: Trace, leader: string | undefined): number {
+function headlineRow(trace: Trace, leader: string | undefined): number {
   if (trace.subjects.some((subject) => subject.kind === 'partition')) return recordsRow(trace)
   if (blockedRow(trace) >= 0) return callRow(trace)
   return leader === undefined ? metadataRow(trace) : leaderRow(trace, leader)

@@ -6,6 +6,7 @@ import { counted } from '../../../core/text/words.ts'
 import { ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import { scheduleOf } from '../../../kafka/kernel/timers.ts'
 import { variantName } from '../../../results/names.ts'
+import { relatedPresets } from '../../../scenario/findPreset.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { worldOf } from '../../../scenario/variantWorld.ts'
 import type { Headlines } from '../../lab.ts'
@@ -24,7 +25,7 @@ export const answerOf = (
   headlines?: Headlines,
 ): Prose[] => {
   // A preset of the requests lab can be converted to this lab.
-  const isPreset = labOf(scenario).linkPresets.some(({ id }) => id === preset)
+  const isPreset = relatedPresets(scenario).some(({ id }) => id === preset)
   return isPreset ? (answers[preset] ?? howLong)(scenario, traces, headlines) : []
 }
 

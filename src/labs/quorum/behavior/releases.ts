@@ -19,7 +19,7 @@ const rows: { readonly [id in ControllerReleaseId]: QuorumBehaviourId } = {
 const isOffered = (kafka: string): kafka is ControllerReleaseId => controllerReleases.some(({ id }) => id === kafka)
 
 /** The row of a release; the newest where the release is not offered. */
-export const behaviourIdOf = (kafka: string): QuorumBehaviourId => (isOffered(kafka) ? rows[kafka] : 'kraft-4.4')
+const behaviourIdOf = (kafka: string): QuorumBehaviourId => (isOffered(kafka) ? rows[kafka] : 'kraft-4.4')
 
 /** How a release behaves. */
 export const behaviourOf = (kafka: string): QuorumBehaviour => quorumBehaviours[behaviourIdOf(kafka)]

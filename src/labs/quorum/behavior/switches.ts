@@ -1,30 +1,37 @@
 // What each switch of a quorum can be set to.
 
-import { switchesWith } from '../../../scenario/switches.ts'
-import type { LabBehavior } from '../../lab.ts'
+import type { BehaviorSwitch, LabBehavior } from '../../lab.ts'
 import type { QuorumBehaviour } from './behavior.ts'
 import { behaviourOf } from './releases.ts'
-import { switchTexts } from './switchTexts.ts'
 
 /** Complete by its type, in the order of the form. */
-const values: { readonly [name in keyof QuorumBehaviour]: readonly QuorumBehaviour[name][] } = {
-  beginQuorumEpoch: ['until acknowledged', 'every voter', 'stale voters'],
-  preVote: ['none', 'asked'],
-  voterFetches: ['leader', 'best node'],
-  observerFetches: ['bootstrap once timed out', 'best node'],
-  requestSlots: ['by id', 'by node'],
-  earlyAnswer: ['records', 'records or mark'],
-  updateVoter: ['none', 'timer only', 'sent, bounds the wait', 'sent'],
-  candidateBackoff: ['hundreds', 'fifties', 'fifties less one', 'none'],
-  afterResigned: ['Candidate', 'Unattached'],
-  noSuccessor: ['at once', 'longest backoff'],
-  votedState: ['its own', 'Unattached'],
+const values: { readonly [name in keyof QuorumBehaviour]: BehaviorSwitch<QuorumBehaviour[name]> } = {
+  beginQuorumEpoch: {
+    label: 'BeginQuorumEpoch goes to',
+    values: ['until acknowledged', 'every voter', 'stale voters'],
+  },
+  preVote: { label: 'Pre-vote', values: ['none', 'asked'] },
+  voterFetches: { label: 'A voter fetches from', values: ['leader', 'best node'] },
+  observerFetches: {
+    label: 'An observer that timed out fetches from',
+    values: ['bootstrap once timed out', 'best node'],
+  },
+  requestSlots: { label: 'A request that goes unanswered', values: ['by id', 'by node'] },
+  earlyAnswer: { label: 'A Fetch is answered early for', values: ['records', 'records or mark'] },
+  updateVoter: { label: 'UpdateRaftVoter', values: ['none', 'timer only', 'sent, bounds the wait', 'sent'] },
+  candidateBackoff: {
+    label: 'Backoff of a candidate that lost',
+    values: ['hundreds', 'fifties', 'fifties less one', 'none'],
+  },
+  afterResigned: { label: 'Who resigned and hears of no leader', values: ['Candidate', 'Unattached'] },
+  noSuccessor: { label: 'EndQuorumEpoch to one who is no successor', values: ['at once', 'longest backoff'] },
+  votedState: { label: 'A voter that has granted its vote is', values: ['its own', 'Unattached'] },
 }
 
 export const switchNames = Object.keys(values) as readonly (keyof QuorumBehaviour)[]
 
 export const behavior: LabBehavior = {
-  switches: switchesWith(values, switchTexts),
+  switches: values,
   switchesOf: () => switchNames,
   valueIn: (kafka, name) => behaviourOf(kafka)[name as keyof QuorumBehaviour],
 }

@@ -13,8 +13,8 @@ import * as rule from '../trace/rules.ts'
 import { type Spin, spinOf } from './busyLoop.ts'
 import { causeBehind } from './causes.ts'
 import { originOf } from './epochOrigin.ts'
-import { nodeOf, type StateTimer, shortenedBy, timerBehind } from './events.ts'
-import { named, sentOf } from './messageSentences.ts'
+import { named, nodeOf, type StateTimer, shortenedBy, timerBehind } from './events.ts'
+import { sentOf } from './messageSentences.ts'
 
 /** Who decided, by the rule that says so. `lead`: in place of the usual words for that owner. */
 export type Decided = { readonly owner: Owner; readonly rule: Rule; readonly lead?: string; readonly says?: Prose }

@@ -6,9 +6,6 @@ import { subjectAt, wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 
-/** A run of raft nodes. */
-export const isQuorums = ({ subjects }: Trace): boolean => subjects.some((subject) => subject.kind === 'node')
-
 /** The number of the node that a row is about. */
 export const nodeOf = (trace: Trace, row: number): number => subjectAt(trace, row).node as number
 
@@ -64,3 +61,7 @@ export function shortenedBy(trace: Trace, fired: number): number {
 
 /** A message was lost with all others on its way. */
 export const isCut = (trace: Trace, missed: number): boolean => ruleOf(trace, missed) === rules[rule.LOST_BY_CUT]
+
+/** A raft node by its number. It has one only, whatever is asked about it: nothing of the run has to be read for it. */
+export const named = ({ subjects }: Trace, node: number): string =>
+  subjects.find((subject) => subject.node === node)?.name ?? `node ${node}`

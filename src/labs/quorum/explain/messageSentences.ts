@@ -18,11 +18,8 @@ import { type Word, words } from '../../../core/trace/words.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import { textOf } from '../trace/ruleTexts.ts'
+import { named } from './events.ts'
 import { whyRejected } from './votes.ts'
-
-/** A raft node by its number. It has one only, whatever is asked about it: nothing of the run has to be read for it. */
-export const named = ({ subjects }: Trace, node: number): string =>
-  subjects.find((subject) => subject.node === node)?.name ?? `node ${node}`
 
 const isAnswer = (message: Word): boolean => message.endsWith(' answer')
 const requestOf = (message: Word): string => message.replace(/ answer$/, '')

@@ -6,8 +6,8 @@ import { armedByOf, atOf, fieldOf, kindOf, subjectOf, type Trace } from '../../.
 import { subjectAt, wordAt } from '../../../results/names.ts'
 import { quorumRun, type Stay, stayBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
-import { isCut, nodeOf } from './events.ts'
-import { errorOf, named, sentOf } from './messageSentences.ts'
+import { isCut, named, nodeOf } from './events.ts'
+import { errorOf, sentOf } from './messageSentences.ts'
 
 /** The stay that a row ended. */
 export function stayEndedBy(trace: Trace, row: number): Stay | undefined {

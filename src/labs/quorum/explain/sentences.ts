@@ -11,9 +11,8 @@ import { type Hit, hitOf, type LinkWay } from '../trace/faultTarget.ts'
 import { VOTE_STORED } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { type Spin, spinOf } from './busyLoop.ts'
-import { isMessage, isShortened, shortenedBy, timerBehind } from './events.ts'
+import { isMessage, isShortened, named, shortenedBy, timerBehind } from './events.ts'
 import * as message from './messageSentences.ts'
-import { named } from './messageSentences.ts'
 import { refusalsOf } from './votes.ts'
 
 type Teller = (trace: Trace, row: number) => string

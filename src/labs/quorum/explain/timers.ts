@@ -9,7 +9,7 @@ import { subjectAt, wordAt } from '../../../results/names.ts'
 import type { ArmedTimer } from '../../../results/result.ts'
 import { outAt, quorumRun } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
-import { named } from './messageSentences.ts'
+import { named } from './events.ts'
 
 /** A timer of the run: armed by a row, until it fired, was set anew, or lost its reason. */
 type Timer = Pick<ArmedTimer, 'row' | 'armedAt' | 'deadline'> & { readonly until: number }

@@ -6,8 +6,7 @@ import { atOf, causeOf, fieldOf, kindOf, restOf, subjectOf, type Trace } from '.
 import { subjectAt, wordAt } from '../../../results/names.ts'
 import { quorumRun, stayBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
-import { nodeOf } from './events.ts'
-import { named } from './messageSentences.ts'
+import { named, nodeOf } from './events.ts'
 
 /** A vote or a pre-vote was refused by this answer, by the row that sent it. */
 const isRejection = (trace: Trace, sent: number): boolean =>

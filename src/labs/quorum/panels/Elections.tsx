@@ -2,7 +2,7 @@ import { useSize } from '../../../app/frame/screenSize.ts'
 import { select } from '../../../app/state/view.ts'
 import { exact } from '../../../core/text/duration.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
-import { named } from '../explain/messageSentences.ts'
+import { named } from '../explain/events.ts'
 import { type Election, electionSaid, electionsOf, type Trigger } from '../results/elections.ts'
 import type { QuorumWorld } from '../scenario/quorumWorld.ts'
 

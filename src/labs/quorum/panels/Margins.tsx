@@ -1,3 +1,4 @@
+import { named } from '../explain/events.ts'
 import './margins.css'
 import { useDeferredValue, useState } from 'react'
 import { Badge } from '../../../app/controls/Badge.tsx'
@@ -8,7 +9,6 @@ import { select } from '../../../app/state/view.ts'
 import { exact } from '../../../core/text/duration.ts'
 import { grouped } from '../../../core/text/number.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
-import { named } from '../explain/messageSentences.ts'
 import { fetchTimeouts } from '../results/elections.ts'
 import { type Margins, marginsOf, quorumRun, type Reset, reignsOf } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/quorumWorld.ts'
@@ -30,7 +30,7 @@ function OfRun({ run }: { readonly run: Run }) {
   const [table, setTable] = useState(false)
   const worlds = worldsOf(run)
   return (
-    <section className="column lives margins" aria-labelledby="margins">
+    <section className="column lab-section margins" aria-labelledby="margins">
       <header className="column-head">
         <h2 id="margins">
           <Fold open={open} onTurn={setOpen}>
@@ -197,7 +197,7 @@ const MOST_ROWS = 200
 
 function MarginTable({ variant, trace, all }: TableProps) {
   return (
-    <table className="lives-table">
+    <table className="lab-table">
       <caption className="unseen">What was left on each fetch timer at each good fetch, in ms</caption>
       <thead>
         <tr>

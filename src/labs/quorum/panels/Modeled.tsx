@@ -1,5 +1,6 @@
 import { Fact, Facts } from '../../../app/modeled/Facts.tsx'
 import type { Modeled } from '../../panels.ts'
+import { switchTexts } from '../behavior/switchTexts.ts'
 import { modelledQuorum, modelledQuorumFaults, quorumGaps } from '../modeled.ts'
 
 /** What is simulated of a quorum, and what is left out. */
@@ -8,6 +9,7 @@ export const modeled: Modeled = {
     { title: 'The quorum', Contents: () => <Facts facts={modelledQuorum} /> },
     { title: 'Faults of a quorum', Contents: QuorumFaultFacts },
   ],
+  switches: switchTexts,
   gaps: quorumGaps,
 }
 

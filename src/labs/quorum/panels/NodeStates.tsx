@@ -5,7 +5,7 @@ import { select } from '../../../app/state/view.ts'
 import { useCursor } from '../../../app/timeline/useCursor.ts'
 import { grouped } from '../../../core/text/number.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
-import { named } from '../explain/messageSentences.ts'
+import { named } from '../explain/events.ts'
 import { type NodeState, statesAt } from '../explain/timers.ts'
 
 /** In which state each node of a quorum is at the cursor. */
@@ -16,7 +16,7 @@ export default function NodesNow({ run }: { readonly run: Run }) {
       <h3>
         The nodes <span className="aside mono">at {grouped(at / 1000, 3)} s</span>
       </h3>
-      <table className="lives-table">
+      <table className="lab-table">
         <caption className="unseen">The state of each node at the cursor</caption>
         <thead>
           <tr>

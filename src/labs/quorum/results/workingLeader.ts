@@ -4,7 +4,8 @@
 import { countUpTo } from '../../../core/binarySearch.ts'
 import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
 import { atOf, firstRowFrom, kindOf, type Trace } from '../../../core/trace/trace.ts'
-import { isMet } from '../../../results/faultEffect.ts'
+import { faultRow } from '../../../results/faultEffect.ts'
+import { isMet } from '../explain/faultEffect.ts'
 import type { Cut, QuorumWorld } from '../scenario/quorumWorld.ts'
 import { HAPPENED } from '../trace/events.ts'
 import {
@@ -107,7 +108,10 @@ function read(trace: Trace, world: QuorumWorld): Work {
 /** A cut that no message ran into cost nobody anything: only those count that something met. */
 const withMetCuts = (trace: Trace, world: QuorumWorld): QuorumWorld => ({
   ...world,
-  cuts: world.cuts.filter(({ fault }) => isMet(trace, fault) !== false),
+  cuts: world.cuts.filter(({ fault }) => {
+    const began = faultRow(trace, fault)
+    return began === undefined || isMet(trace, began)
+  }),
 })
 
 /** Of several stretches that follow one another for one reason, one is made. */

@@ -256,4 +256,4 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
 }
 
 /** The sentence of a rule and its source. */
-export const textOf = ruleTextsWith(texts)
+export const textOf = /* @__PURE__ */ ruleTextsWith(texts)

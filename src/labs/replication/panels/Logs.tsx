@@ -1,8 +1,8 @@
 import type { CSSProperties } from 'react'
 import { letterOf } from '../../../core/text/letter.ts'
 import { stepName } from '../results/recordFates.ts'
+import type { Moment } from '../simulation/scene.ts'
 import { ghostsOf } from './cutRecords.ts'
-import type { Moment } from './schedule.ts'
 
 const BROKERS = [0, 1, 2].map(letterOf)
 

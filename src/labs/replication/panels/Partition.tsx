@@ -1,3 +1,6 @@
+import { useMemo } from 'react'
+import type { Moment } from '../simulation/scene.ts'
+import { placeCursor, shownOf } from './schedule.ts'
 import './partition.css'
 import './logs.css'
 import {
@@ -30,7 +33,7 @@ import type { PartitionQuestion } from '../scenario/partitionWorld.ts'
 import { Logs } from './Logs.tsx'
 import { Ledger, ProducersView } from './Producers.tsx'
 import { Steps } from './Steps.tsx'
-import { goToStep, type Moment, type Shown, showPromises, showScenes, stepAt, usePicture } from './schedule.ts'
+import { goToStep, type Shown, showPromises, stepAt, usePicture } from './schedule.ts'
 
 const Promises = lazy(() => import('./promises/Promises.tsx'))
 
@@ -42,9 +45,9 @@ export default function Partition() {
 }
 
 function OfRun({ run }: { readonly run: Run }) {
-  useEffect(() => showScenes(run), [run])
-  const shown = usePicture((state) => state.shown)
-  const trouble = usePicture((state) => state.trouble)
+  const shown = useMemo(() => shownOf(run), [run])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it reads the new run from the store.
+  useEffect(placeCursor, [run])
   const [open, setOpen] = useState(true)
   const promises = usePicture((state) => state.promises)
   const body = useRef<HTMLDivElement>(null)
@@ -56,22 +59,17 @@ function OfRun({ run }: { readonly run: Run }) {
             The partition
           </Fold>
         </h2>
-        {shown && open && <Where shown={shown} />}
+        {open && <Where shown={shown} />}
         <button type="button" className="promises-way" onClick={() => showPromises(true)}>
           What each release promises
         </button>
       </header>
       {open && (
-        <div className="column-body" aria-busy={shown === undefined} ref={body}>
-          {trouble && (
-            <p className="notice fail" role="alert">
-              The picture of the partition could not be worked out: {trouble}
-            </p>
-          )}
-          {shown && <Pictures shown={shown} body={body} />}
+        <div className="column-body" ref={body}>
+          <Pictures shown={shown} body={body} />
         </div>
       )}
-      {open && shown && <Next shown={shown} />}
+      {open && <Next shown={shown} />}
       {promises && (
         <Boundary>
           <Suspense>

@@ -4,7 +4,8 @@ import type { Trace } from '../../../core/trace/trace.ts'
 import { asksNobody, fatesAt, type RecordFate, stepAt } from '../results/recordFates.ts'
 import { lostBy } from '../results/result.ts'
 import { sentence } from '../results/sentences.ts'
-import { goToStep, type Moment } from './schedule.ts'
+import type { Moment } from '../simulation/scene.ts'
+import { goToStep } from './schedule.ts'
 
 type Props = {
   readonly name: string
@@ -96,7 +97,7 @@ export function Ledger({ name, trace, moments, step, onRow }: Props) {
   const isLostWith = (other: number | undefined, lost: number): boolean =>
     other !== undefined && stepAt(trace, other) === stepAt(trace, lost)
   return (
-    <table className="lives-table ledger">
+    <table className="lab-table ledger">
       <caption className="unseen">{name}: the ledger</caption>
       <thead>
         <tr>

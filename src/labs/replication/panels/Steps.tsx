@@ -4,7 +4,8 @@ import { Fold } from '../../../app/controls/Fold.tsx'
 import { Icon } from '../../../app/controls/Icon.tsx'
 import { letterOf } from '../../../core/text/letter.ts'
 import { limits } from '../../../scenario/scenario.ts'
-import { type Choice, type Shown, takeBack, takeStep } from './schedule.ts'
+import type { Choice } from '../simulation/play.ts'
+import { type Shown, takeBack, takeStep } from './schedule.ts'
 
 type Props = { readonly shown: Shown; readonly step: number; readonly last: number }
 

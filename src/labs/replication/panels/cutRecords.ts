@@ -1,6 +1,6 @@
 // What is missing where it was: records that a replica had once, at offsets where it has none now.
 
-import type { Moment } from './schedule.ts'
+import type { Moment } from '../simulation/scene.ts'
 
 type Ghosts = readonly (number | undefined)[]
 

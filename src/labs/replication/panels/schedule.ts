@@ -12,10 +12,7 @@ import { replicationOf, SCHEDULE_PATH, setReplication } from '../scenario/edit.t
 import type { PartitionOrder } from '../scenario/partitionWorld.ts'
 import { type PartitionQuestion, STEP } from '../scenario/partitionWorld.ts'
 import { readSchedule, type Step, textOfSchedule } from '../scenario/schedule.ts'
-import { openPartitionHatch, type PartitionHatch } from '../worker/client.ts'
-import type { Moment, PartitionReply } from '../worker/messages.ts'
-
-export type { Choice, Moment } from '../worker/messages.ts'
+import type { Moment } from '../simulation/scene.ts'
 
 /** What is shown of a run: for each variant what it asks, and its moments, the start and then one a step. */
 export type Shown = {
@@ -25,43 +22,28 @@ export type Shown = {
 }
 
 type Picture = {
-  readonly shown: Shown | undefined
-  readonly trouble: string | undefined
   /** The table of promises is open, whatever becomes of the panel that opened it. */
   readonly promises: boolean
 }
 
-export const usePicture = create<Picture>()(() => ({ shown: undefined, trouble: undefined, promises: false }))
+export const usePicture = create<Picture>()(() => ({ promises: false }))
 
 export const showPromises = (promises: boolean): void => usePicture.setState({ promises })
 
-let hatch: PartitionHatch | undefined
-let lastId = 0
-let pending: Omit<Shown, 'scenes'> | undefined
 /** The step that was taken last, until its scene is here: then the cursor goes to it. */
 let taken: number | undefined
 
-/** Has the moments of a run's variants worked out; the picture before it stands until they are here. */
-export function showScenes(run: Run): void {
-  if (pending?.run === run) return
-  const worlds = ordersOf(run.scenario).map((order) => (order as PartitionOrder).partition)
-  pending = { run, questions: worlds.map(({ question }) => question) }
-  hatch ??= openPartitionHatch(receive)
-  hatch.ask({ kind: 'scenes', id: ++lastId, plays: worlds.map(({ question, steps }) => ({ question, steps })) })
-}
+export const shownOf = (run: Run): Shown => ({
+  run,
+  questions: ordersOf(run.scenario).map((order) => (order as PartitionOrder).partition.question),
+  scenes: run.answers.map(({ panelData }) => panelData as readonly Moment[]),
+})
 
-function receive(reply: PartitionReply): void {
-  if (reply.id !== lastId || pending === undefined) return
-  if (reply.kind === 'failed') {
-    usePicture.setState({ trouble: reply.message })
-    hatch?.close()
-    hatch = pending = undefined
-  } else if (reply.kind === 'scenes') {
-    usePicture.setState({ shown: { ...pending, scenes: reply.scenes }, trouble: undefined })
-    if (taken !== undefined) seek(taken * STEP)
-    else keepTogether()
-    taken = undefined
-  }
+/** Call when a new run is shown. Moves the cursor to the step that was just taken, if there is one. */
+export function placeCursor(): void {
+  if (taken !== undefined) seek(taken * STEP)
+  else keepTogether()
+  taken = undefined
 }
 
 /** Where the cursor stays at its step, the reasons tell of that one too: what was told before may now be a row of another. */

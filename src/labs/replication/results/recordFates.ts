@@ -4,9 +4,6 @@ import { atOf, fieldOf, kindOf, restOf, ruleOf, type Trace } from '../../../core
 import { STEP } from '../scenario/partitionWorld.ts'
 import * as kind from '../trace/events.ts'
 
-/** A run of a replicated partition, whose instants are steps. */
-export const isPartitions = ({ subjects }: Trace): boolean => subjects.some((subject) => subject.kind === 'controller')
-
 /** What a producer and its consumers know of a record, each with its row; absent: it did not come to that. */
 export type RecordFate = {
   readonly id: number

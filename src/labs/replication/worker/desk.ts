@@ -2,7 +2,6 @@
 // stop within one and go on later.
 
 import { PromiseCheck } from '../promises/promise.ts'
-import { sceneOf } from '../simulation/scene.ts'
 import type { PartitionQuestions, PartitionReply } from './messages.ts'
 
 /** How long it works before it looks for a message. */
@@ -25,10 +24,6 @@ export function openDesk(
 
   function answer(question: PartitionQuestions): void {
     const { id } = question
-    if (question.kind === 'scenes') {
-      const scenes = question.plays.map((play) => sceneOf(play.question, play.steps))
-      return post({ kind: 'scenes', id, scenes })
-    }
     if (question.kind === 'promise') job = { id, promise: new PromiseCheck(question.order) }
     isHalted = question.kind === 'halt'
     if (!isWorking) void work()

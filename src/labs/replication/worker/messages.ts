@@ -2,26 +2,17 @@
 
 import type { PromiseOrder, PromiseVerdict } from '../promises/promise.ts'
 import type { CheckProgress } from '../promises/search.ts'
-import type { PartitionWorld } from '../scenario/partitionWorld.ts'
-import type { Moment } from '../simulation/scene.ts'
 
 export type { PromiseOrder, PromiseVerdict, Story } from '../promises/promise.ts'
 export type { CheckProgress } from '../promises/search.ts'
-export type { Choice } from '../simulation/play.ts'
-export type { Moment } from '../simulation/scene.ts'
-
-/** A schedule to be played under a question's settings. */
-export type Play = Pick<PartitionWorld, 'question' | 'steps'>
 
 export type PartitionQuestions =
-  | { readonly kind: 'scenes'; readonly id: number; readonly plays: readonly Play[] }
   /** Check a promise, in the place of what is checked. */
   | { readonly kind: 'promise'; readonly id: number; readonly order: PromiseOrder }
   /** Stop where it stands, and go on from there. */
   | { readonly kind: 'halt' | 'go on'; readonly id: number }
 
 export type PartitionReply =
-  | { readonly kind: 'scenes'; readonly id: number; readonly scenes: readonly (readonly Moment[])[] }
   | { readonly kind: 'progress'; readonly id: number; readonly progress: CheckProgress }
   | { readonly kind: 'promise'; readonly id: number; readonly verdict: PromiseVerdict }
   | { readonly kind: 'failed'; readonly id: number; readonly message: string }

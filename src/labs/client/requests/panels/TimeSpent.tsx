@@ -38,7 +38,7 @@ function OfRun({ run }: { readonly run: Run }) {
     if (run) point(undefined)
   }, [run])
   return (
-    <section className="column lives" aria-labelledby="lives">
+    <section className="column lab-section" aria-labelledby="lives">
       <header className="column-head">
         <h2 id="lives">
           <Fold open={open} onTurn={setOpen}>

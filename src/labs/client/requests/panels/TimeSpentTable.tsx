@@ -10,7 +10,7 @@ type Props = { readonly run: Run; readonly variant: number; readonly lives: Live
 export function LivesTable({ run, variant, lives }: Props) {
   const isCall = lives.groups.some(({ call }) => call !== undefined)
   return (
-    <table className="lives-table">
+    <table className="lab-table">
       <caption className="unseen">
         Where the time {isCall ? 'of the call' : 'of each record'} went, {run.scenario.variants[variant]?.name}, in ms
       </caption>

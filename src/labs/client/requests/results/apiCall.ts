@@ -8,13 +8,13 @@ import { atOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../../core/trac
 import { variantName, wordAt } from '../../../../results/names.ts'
 import type { Gap, Verdict } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
-import { attemptsBefore } from '../../explain/callSentences.ts'
 import { settingInForce } from '../../explain/settingValue.ts'
 import { gapBetween } from '../../results/compareConnections.ts'
 import { callRow } from '../../results/headlineEvent.ts'
 import * as callKind from '../../trace/callEvents.ts'
 import { API_RETRIES_EXHAUSTED, API_TIMED_OUT_GIVEN } from '../../trace/callRules.ts'
 import * as kind from '../../trace/events.ts'
+import { attemptsBefore } from '../explain/callSentences.ts'
 
 /** The verdict on the run of one call. */
 export function callVerdict(trace: Trace): Verdict {

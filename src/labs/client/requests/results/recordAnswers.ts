@@ -8,12 +8,12 @@ import { rules } from '../../../../core/trace/rules.ts'
 import { armedByOf, atOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../../core/trace/trace.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { lookedBy } from '../../explain/previousPoll.ts'
-import { recordsOf } from '../../results/recordIndex.ts'
 import { CLOSE, EXPIRED, SEND } from '../../trace/events.ts'
 import { REQUEST_TIMED_OUT } from '../../trace/rules.ts'
 import { lifeOf } from '../timeSpent/record.ts'
 import type { Stretch } from '../timeSpent/stretches.ts'
 import { whoEnds } from './recordEnds.ts'
+import { recordsOf } from './recordIndex.ts'
 import { recordVerdict } from './records.ts'
 
 const nameOf = (scenario: Scenario, variant: number): Part => strong(scenario.variants[variant]?.name ?? '')

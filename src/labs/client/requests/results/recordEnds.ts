@@ -9,13 +9,13 @@ import { wordAt } from '../../../../results/names.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { settingInForce } from '../../explain/settingValue.ts'
 import { batchBound } from '../../results/batchExpiry.ts'
-import { outcomeOf, recordsOf, spanOf } from '../../results/recordIndex.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
 import { lifeOf, type Share, sharesOf } from '../timeSpent/record.ts'
 import type { StretchKind } from '../timeSpent/stretches.ts'
+import { outcomeOf, recordsOf, spanOf } from './recordIndex.ts'
 
 type Ends = { readonly count: number; readonly ok: number[]; readonly failed: number[]; readonly open: number[] }
 

@@ -10,12 +10,12 @@ import type { Gap, Verdict } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { gapBetween } from '../../results/compareConnections.ts'
 import { recordsRow } from '../../results/headlineEvent.ts'
-import { outcomeOf, recordsOf } from '../../results/recordIndex.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import { lifeOf } from '../timeSpent/record.ts'
 import type { StretchKind } from '../timeSpent/stretches.ts'
 import { callsSaid } from './flushAndClose.ts'
 import { attemptsOf, decisive, ender, endsOf, textOf, whoEnds } from './recordEnds.ts'
+import { outcomeOf, recordsOf } from './recordIndex.ts'
 
 /** The verdict on a producer's run: when the last of its records was done or failed. */
 export function recordVerdict(trace: Trace): Verdict {

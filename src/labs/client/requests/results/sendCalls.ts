@@ -10,8 +10,8 @@ import type { Gap, Verdict } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { gapBetween } from '../../results/compareConnections.ts'
 import { type FailedSend, failedSends, sendHeadline } from '../../results/headlineEvent.ts'
-import { recordsOf, spanOf } from '../../results/recordIndex.ts'
 import { ender } from './recordEnds.ts'
+import { recordsOf, spanOf } from './recordIndex.ts'
 import { isSame, recordVerdict } from './records.ts'
 
 /** The verdict on such a run: how long after its call the first send() failed; then what became of the records. */

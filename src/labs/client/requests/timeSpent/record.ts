@@ -5,11 +5,11 @@ import { type Rule, rules } from '../../../../core/trace/rules.ts'
 import { atOf, causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace } from '../../../../core/trace/trace.ts'
 import { wordAt } from '../../../../results/names.ts'
 import { expiryRule } from '../../results/connectionAttempts.ts'
-import { type Front, recordsOf, spanOf } from '../../results/recordIndex.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
+import { type Front, recordsOf, spanOf } from '../results/recordIndex.ts'
 import { ruleNo, type Stretch, type StretchKind, type Tile, Tiles } from './stretches.ts'
 
 /** A record's life. Empty where it began and ended in the same millisecond. */

@@ -15,10 +15,10 @@ import {
 import { wordAt } from '../../../../results/names.ts'
 import { lookedBy } from '../../explain/previousPoll.ts'
 import { type Attempt, attemptsWithin } from '../../results/connectionAttempts.ts'
-import { closingOf } from '../../results/recordIndex.ts'
 import { enderOf } from '../../results/waits.ts'
 import * as kind from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
+import { closingOf } from '../results/recordIndex.ts'
 
 /**
  * metadata, memory: send() waits for it. queued: in the accumulator, held by the rule. connection: in the accumulator, for the connection to the

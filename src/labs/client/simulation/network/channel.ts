@@ -91,7 +91,7 @@ export type Answer = {
 }
 
 /** A direction that nothing has gone yet. */
-export const freshStream = (half: Stream['half']): Stream => ({
+const freshStream = (half: Stream['half']): Stream => ({
   half,
   waiting: [],
   unacknowledged: undefined,

@@ -1,13 +1,13 @@
 // What decided a wait in the requests lab: as in the client lab, plus the waits of batches and records.
 
-import type { Rule } from '../../../core/trace/rules.ts'
-import { atOf, fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
-import { wordAt } from '../../../results/names.ts'
-import type { LabEvents } from '../../lab.ts'
-import { ownerOf } from '../explain/decidingSetting.ts'
-import * as producerKind from '../trace/producerEvents.ts'
-import { lifeSaid } from './results/recordEnds.ts'
-import { batchLifeOf } from './timeSpent/record.ts'
+import type { Rule } from '../../../../core/trace/rules.ts'
+import { atOf, fieldOf, kindOf, type Trace } from '../../../../core/trace/trace.ts'
+import { wordAt } from '../../../../results/names.ts'
+import type { LabEvents } from '../../../lab.ts'
+import { ownerOf } from '../../explain/decidingSetting.ts'
+import * as producerKind from '../../trace/producerEvents.ts'
+import { lifeSaid } from '../results/recordEnds.ts'
+import { batchLifeOf } from '../timeSpent/record.ts'
 
 export const decidedForRecords: LabEvents['decided'] = (trace, row, scenario, variant) =>
   ownerOf(trace, row, scenario, variant, {

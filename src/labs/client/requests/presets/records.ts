@@ -1,10 +1,11 @@
 // Questions about what becomes of a record when its broker does not answer, and which setting puts an end to its waiting.
 
-import type { Fault } from '../../../scenario/faults.ts'
-import { type Preset, preset } from '../../../scenario/presets.ts'
-import type { Variant, World } from '../../../scenario/scenario.ts'
-import type { Produce, ProduceCall } from '../scenario/types.ts'
-import { variant, world } from './world.ts'
+import type { Fault } from '../../../../scenario/faults.ts'
+import type { Preset } from '../../../../scenario/preset.ts'
+import { preset } from '../../../../scenario/preset.ts'
+import type { Variant, World } from '../../../../scenario/scenario.ts'
+import { variant, world } from '../../presets/world.ts'
+import type { Produce, ProduceCall } from '../../scenario/types.ts'
 
 /** A topic of one partition that the producer knows, and what its application calls. */
 const sends = (calls: readonly ProduceCall[], change: Partial<Produce> = {}): Produce => ({

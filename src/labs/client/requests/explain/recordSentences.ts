@@ -1,18 +1,18 @@
 // The sentences of a producer's rows: its application, its batches, and what its brokers write.
 
-import { exact, said } from '../../../core/text/duration.ts'
-import { grouped } from '../../../core/text/number.ts'
-import { counted, listed, oneOf } from '../../../core/text/words.ts'
-import { rules } from '../../../core/trace/rules.ts'
-import { armedByOf, atOf, causeOf, fieldOf, kindOf, restOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
-import { type Word, words } from '../../../core/trace/words.ts'
-import { subjectAt, wordAt } from '../../../results/names.ts'
+import { exact, said } from '../../../../core/text/duration.ts'
+import { grouped } from '../../../../core/text/number.ts'
+import { counted, listed, oneOf } from '../../../../core/text/words.ts'
+import { rules } from '../../../../core/trace/rules.ts'
+import { armedByOf, atOf, causeOf, fieldOf, kindOf, restOf, ruleOf, type Trace } from '../../../../core/trace/trace.ts'
+import { type Word, words } from '../../../../core/trace/words.ts'
+import { subjectAt, wordAt } from '../../../../results/names.ts'
+import { isProducers, peerOf } from '../../explain/peers.ts'
+import * as kind from '../../trace/events.ts'
+import * as producerKind from '../../trace/producerEvents.ts'
+import * as producerRule from '../../trace/producerRules.ts'
+import { textOf } from '../../trace/ruleTexts.ts'
 import { closingOf, recordsOf } from '../results/recordIndex.ts'
-import * as kind from '../trace/events.ts'
-import * as producerKind from '../trace/producerEvents.ts'
-import * as producerRule from '../trace/producerRules.ts'
-import { textOf } from '../trace/ruleTexts.ts'
-import { peerOf } from './peers.ts'
 
 type Teller = (trace: Trace, row: number) => string
 
@@ -218,13 +218,6 @@ function hasFailed(trace: Trace, number: number, row: number): boolean {
 
 const isFailure = (state: Word): boolean => state === 'FAILED' || state === 'ABORTED'
 
-/** Which batches a PRODUCE carries: ` with batch 4`; nothing for other requests. */
-export function carried(trace: Trace, row: number): string {
-  const batches = restOf(trace, row)
-  if (batches.length === 0) return ''
-  return batches.length === 1 ? `, with batch ${batches[0]}` : `, with batches ${listed(batches.map(String))}`
-}
-
 /** How a PRODUCE ended. */
 function produced(trace: Trace, row: number): string {
   const what = `PRODUCE request ${fieldOf(trace, row, 0)} to ${peerOf(trace, row)}`
@@ -270,9 +263,6 @@ function sentOf(trace: Trace, completed: number): number {
     if (kindOf(trace, row) === kind.SEND && fieldOf(trace, row, 1) === correlation) return row
   return -1
 }
-
-/** The client's caller is a producer's Sender. */
-export const isProducers = ({ subjects }: Trace): boolean => subjects.some((subject) => subject.kind === 'partition')
 
 /** What a caller is told of its request, where it is a producer. */
 export const producedOf = (trace: Trace, row: number): string | undefined =>

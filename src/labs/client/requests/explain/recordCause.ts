@@ -1,13 +1,13 @@
 // What stood in the way of a record: the cause of a row where the row that it names only tells who looked, or who had asked.
 
-import { rules } from '../../../core/trace/rules.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
-import type { Word } from '../../../core/trace/words.ts'
-import { wordAt } from '../../../results/names.ts'
+import { rules } from '../../../../core/trace/rules.ts'
+import { armedByOf, causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace } from '../../../../core/trace/trace.ts'
+import type { Word } from '../../../../core/trace/words.ts'
+import { wordAt } from '../../../../results/names.ts'
+import * as kind from '../../trace/events.ts'
+import * as producerKind from '../../trace/producerEvents.ts'
+import * as producerRule from '../../trace/producerRules.ts'
 import { lastSent, recordsOf } from '../results/recordIndex.ts'
-import * as kind from '../trace/events.ts'
-import * as producerKind from '../trace/producerEvents.ts'
-import * as producerRule from '../trace/producerRules.ts'
 import { erred } from './recordSentences.ts'
 
 const by = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]

@@ -1,10 +1,11 @@
 // Questions about calls of consumers and admin clients: how long they block, and how many attempts fit in.
 
-import type { Config } from '../../../kafka/settings/types.ts'
-import type { Fault } from '../../../scenario/faults.ts'
-import { type Preset, preset } from '../../../scenario/presets.ts'
-import type { Variant } from '../../../scenario/scenario.ts'
-import { variant, world } from './world.ts'
+import type { Config } from '../../../../kafka/settings/types.ts'
+import type { Fault } from '../../../../scenario/faults.ts'
+import type { Preset } from '../../../../scenario/preset.ts'
+import { preset } from '../../../../scenario/preset.ts'
+import type { Variant } from '../../../../scenario/scenario.ts'
+import { variant, world } from '../../presets/world.ts'
 
 const called = (name: string, kafka: string, config: Config = {}): Variant => ({ ...variant(name, kafka), config })
 

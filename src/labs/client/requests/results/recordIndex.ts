@@ -1,13 +1,13 @@
 // The records of a producer's run by number: where each begins, is in a batch and ends; and what held the front of each partition.
 // A run is read once, into columns; what else is said of a record is worked out when somebody asks (life.ts).
 
-import { kinds } from '../../../core/trace/eventKinds.ts'
-import { rules } from '../../../core/trace/rules.ts'
-import { atOf, causeOf, fieldOf, kindOf, restOf, ruleOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
-import { type Word, word, words } from '../../../core/trace/words.ts'
-import * as kind from '../trace/events.ts'
-import * as producerKind from '../trace/producerEvents.ts'
-import { BATCH_RETRIED_IN_ORDER } from '../trace/producerRules.ts'
+import { kinds } from '../../../../core/trace/eventKinds.ts'
+import { rules } from '../../../../core/trace/rules.ts'
+import { atOf, causeOf, fieldOf, kindOf, restOf, ruleOf, subjectOf, type Trace } from '../../../../core/trace/trace.ts'
+import { type Word, word, words } from '../../../../core/trace/words.ts'
+import * as kind from '../../trace/events.ts'
+import * as producerKind from '../../trace/producerEvents.ts'
+import { BATCH_RETRIED_IN_ORDER } from '../../trace/producerRules.ts'
 
 /** What held the first batch of a partition, from each row on: that batch (-1: none is queued) and the row that says why. */
 export type Front = {

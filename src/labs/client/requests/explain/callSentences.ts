@@ -1,14 +1,14 @@
 // The sentences of a call of a consumer or an admin client: what bounds it, its attempts, and how it ends.
 
-import { exact, said } from '../../../core/text/duration.ts'
-import { counted } from '../../../core/text/words.ts'
-import { atOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
-import type { Word } from '../../../core/trace/words.ts'
-import { wordAt } from '../../../results/names.ts'
-import * as callKind from '../trace/callEvents.ts'
-import * as callRule from '../trace/callRules.ts'
-import { textOf } from '../trace/ruleTexts.ts'
-import { nodeName } from './peers.ts'
+import { exact, said } from '../../../../core/text/duration.ts'
+import { counted } from '../../../../core/text/words.ts'
+import { atOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../../core/trace/trace.ts'
+import type { Word } from '../../../../core/trace/words.ts'
+import { wordAt } from '../../../../results/names.ts'
+import { nodeName } from '../../explain/peers.ts'
+import * as callKind from '../../trace/callEvents.ts'
+import * as callRule from '../../trace/callRules.ts'
+import { textOf } from '../../trace/ruleTexts.ts'
 
 type Teller = (trace: Trace, row: number) => string
 
