@@ -17,8 +17,9 @@ const freePort = (): Promise<number> =>
 process.env.LAB_PORT ??= String(await freePort())
 const baseURL = `http://127.0.0.1:${process.env.LAB_PORT}`
 
-// Debian's Chromium where there is one, else the one that Playwright brings (scripts/setup.mjs --browser).
-const executablePath = process.env.CHROMIUM_PATH ?? (existsSync('/usr/bin/chromium') ? '/usr/bin/chromium' : undefined)
+// Debian's Chromium if it is installed, else Playwright's own (scripts/setup.mjs). The headless shell opens pages much faster.
+const executablePath =
+  process.env.CHROMIUM_PATH ?? ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'].find(existsSync)
 
 export default defineConfig({
   testDir: 'test/browser',

@@ -13,8 +13,8 @@ import type { LabEngine } from '../src/labs/lab.ts'
 import { loadEngine } from '../src/labs/loadEngine.ts'
 import { loadAllLabs } from '../src/labs/loadLabs.ts'
 import { ordersOf } from '../src/scenario/compile.ts'
+import { allPresets } from '../src/scenario/findPreset.ts'
 import { decode, encode } from '../src/scenario/link/link.ts'
-import { allPresets } from '../src/scenario/presets.ts'
 import type { Scenario } from '../src/scenario/scenario.ts'
 
 const ROUNDS = 9

@@ -8,8 +8,8 @@ import { loadAllLabs } from '../src/labs/loadLabs.ts'
 import { transcript } from '../src/results/transcript.ts'
 import { runScenario } from '../src/runs/runScenario.ts'
 import { fromFile } from '../src/scenario/file.ts'
+import { allPresets, presetOf } from '../src/scenario/findPreset.ts'
 import { decode } from '../src/scenario/link/link.ts'
-import { allPresets, presetOf } from '../src/scenario/presets.ts'
 import { limits, type Scenario } from '../src/scenario/scenario.ts'
 
 const UNREADABLE = 2

@@ -62,7 +62,12 @@ function versionOf({ binary, screen = [] }) {
 const browsers = [
   {
     name: 'Chromium',
-    binary: firstThere(process.env.CHROMIUM_PATH, '/usr/bin/chromium', chromium.executablePath()),
+    binary: firstThere(
+      process.env.CHROMIUM_PATH,
+      '/usr/bin/chromium',
+      '/usr/bin/chromium-headless-shell',
+      chromium.executablePath(),
+    ),
     get: 'npm test brings one; or name one in CHROMIUM_PATH',
     args: (home, url) => [
       '--headless',

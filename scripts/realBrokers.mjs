@@ -66,11 +66,11 @@ writeFileSync(
 
 import type { RealRun } from './realRun.ts'
 
-/** Where the step model and real brokers part, on purpose. */
+/** Known differences between the step model and real brokers. */
 export const realNotes: readonly string[] = [
 ${notes.map(sentence).join('')}]
 
-/** Schedules that real brokers were taken through, step by step. */
+/** Schedules that were run on real brokers. */
 export const realRuns: readonly RealRun[] = [
 ${played.map(entry).join('')}]
 `,

@@ -127,7 +127,7 @@ export type Range = {
   readonly to: string
   readonly type: 'long' | 'int' | 'short' | 'string' | 'boolean'
   readonly default: number | string | boolean
-  /** Least value that the release's own validator takes; absent: only the type bounds it. */
+  /** The smallest value that the release's validator accepts; absent: only the type bounds it. */
   readonly min?: number
   readonly words?: readonly string[]
   /** Words are compared without regard to case. */
@@ -143,12 +143,12 @@ export const producerSettings: { readonly [key: string]: readonly Range[] } = {
 ${keys.map((key) => setting(key)).join('\n')}
 }
 
-/** The same of a controller. */
+/** The same for a controller. */
 export const controllerSettings: { readonly [key: string]: readonly Range[] } = {
 ${controllerKeys.map((key) => setting(key, 'broker')).join('\n')}
 }
 
-/** The same of a replicated partition. */
+/** The same for a replicated partition. */
 export const topicSettings: { readonly [key: string]: readonly Range[] } = {
 ${partitionKeys.map(([key, component]) => setting(key, component)).join('\n')}
 }

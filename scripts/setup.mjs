@@ -87,8 +87,9 @@ function bringBrowser() {
         env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
       })
     console.log('Installing Chromium for the browser tests (apt-get) ...')
-    return apt('update') ?? apt('install', '-y', '--no-install-recommends', 'chromium')
+    return apt('update') ?? apt('install', '-y', '--no-install-recommends', 'chromium-headless-shell')
   }
+  if (existsSync('/usr/bin/chromium')) return undefined
   const cli = join(root, 'node_modules', '@playwright', 'test', 'cli.js')
   return trouble(process.execPath, [cli, 'install', ...(linux && superuser ? ['--with-deps'] : []), 'chromium'])
 }
@@ -99,7 +100,11 @@ if (failed !== undefined) {
   process.exit(1)
 }
 
-if (process.argv.includes('--browser') && !process.env.CHROMIUM_PATH && !existsSync('/usr/bin/chromium')) {
+if (
+  process.argv.includes('--browser') &&
+  !process.env.CHROMIUM_PATH &&
+  !existsSync('/usr/bin/chromium-headless-shell')
+) {
   const missing = await alone(bringBrowser)
   // Not an end: all other tests can run, and the browser tests will say for themselves that they could not.
   if (missing !== undefined) console.error(`${missing}\nThe browser tests need Chromium: name one in CHROMIUM_PATH.`)

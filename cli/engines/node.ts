@@ -4,7 +4,7 @@ import { FNV_START, fnvBytes } from '../../src/core/fnv.ts'
 import { loadEngine } from '../../src/labs/loadEngine.ts'
 import { loadAllLabs } from '../../src/labs/loadLabs.ts'
 import { runScenario } from '../../src/runs/runScenario.ts'
-import { allPresets } from '../../src/scenario/presets.ts'
+import { allPresets } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 
 /** FNV-1a over the digests of the variants, as the worker has it. */

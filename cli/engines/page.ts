@@ -2,7 +2,7 @@
 
 import { loadAllLabs } from '../../src/labs/loadLabs.ts'
 import { ordersOf } from '../../src/scenario/compile.ts'
-import { allPresets } from '../../src/scenario/presets.ts'
+import { allPresets } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { openHatch, type Reply } from '../../src/worker/client.ts'
 

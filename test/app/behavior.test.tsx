@@ -7,6 +7,7 @@ import { verdictsOf } from '../../src/app/state/results.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { variant } from '../../src/labs/client/presets/world.ts'
 import { labOf } from '../../src/labs/lab.ts'
+import { allSwitchTexts } from '../../src/labs/modeled.ts'
 import { addVariant } from '../../src/scenario/edit/edit.ts'
 import type { SwitchName } from '../../src/scenario/scenario.ts'
 import { setSwitch, switchNamed } from '../../src/scenario/switches.ts'
@@ -27,7 +28,8 @@ const rows = () => screen.getAllByRole('rowheader', { hidden: true })
 /** The rules that are listed, as they are worded. */
 const texts = () => rows().map(({ textContent }) => textContent)
 const wordsOf = (name: SwitchName) => {
-  const { label, help, source } = switchNamed(name)
+  const { label } = switchNamed(name)
+  const { help, source } = allSwitchTexts[name]
   return label + help + source
 }
 

@@ -17,7 +17,7 @@ import type { Trace } from '../../src/core/trace/trace.ts'
 import { type Word, word } from '../../src/core/trace/words.ts'
 import { TraceWriter } from '../../src/core/trace/writer.ts'
 import { METADATA } from '../../src/labs/client/trace/events.ts'
-import { presetOf } from '../../src/scenario/presets.ts'
+import { presetOf } from '../../src/scenario/findPreset.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
 import { openLab, shown } from '../support/page.ts'
 

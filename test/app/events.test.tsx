@@ -13,7 +13,7 @@ import { word } from '../../src/core/trace/words.ts'
 import { TraceWriter } from '../../src/core/trace/writer.ts'
 import { convertToLab } from '../../src/labs/client/scenario/convert.ts'
 import { METADATA } from '../../src/labs/client/trace/events.ts'
-import { presetOf } from '../../src/scenario/presets.ts'
+import { presetOf } from '../../src/scenario/findPreset.ts'
 import { producerScenario, send } from '../support/client/producer.ts'
 import { openLab, shown } from '../support/page.ts'
 

@@ -2,27 +2,16 @@ import { render, screen } from '@testing-library/react'
 import { lazy, Suspense } from 'react'
 import { expect, test, vi } from 'vitest'
 import { Boundary } from '../../src/app/controls/ErrorBoundary.tsx'
-import { openAddress, visit } from '../../src/app/state/addressBar.ts'
 import { openFile } from '../../src/app/state/files.ts'
 import { lab } from '../../src/app/state/state.ts'
-import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { asked, openLab } from '../support/page.ts'
+import * as loadPage from '../../src/labs/loadPage.ts'
+import { openLab } from '../support/page.ts'
 
-vi.mock('../../src/app/state/door.ts', () => ({ porch: () => Promise.reject(new Error('404')) }))
-
-test('a link whose reader does not arrive is said, and stays in the address', async () => {
+test('a file gets a message if the labs cannot be loaded', async () => {
+  const load = vi.spyOn(loadPage, 'loadAllLabPages').mockRejectedValue(new Error('404'))
   openLab()
-  history.replaceState(null, '', '#c1.leader.1')
-  await openAddress()
-  expect(lab().trouble).toMatchObject({ kind: 'link', what: expect.stringContaining('could not be loaded: 404') })
-  expect(asked()).toEqual(defaultPreset.scenario)
-  await visit(defaultPreset.scenario)
-  expect(location.hash).toBe('#c1.leader.1')
-})
-
-test('a file whose reader does not arrive is said', async () => {
-  openLab()
-  await openFile(new File(['{}'], 'question.json'))
+  await openFile(new File(['{}'], 'scenario.json'))
+  load.mockRestore()
   expect(lab().trouble).toMatchObject({ what: expect.stringContaining('could not be loaded: 404') })
 })
 

@@ -13,6 +13,7 @@ import { modelledCalls, modelledSysctls } from '../../src/labs/client/modeled.ts
 import { workloadWords } from '../../src/labs/client/scenario/applicationTexts.ts'
 import { clientFaultKinds } from '../../src/labs/client/scenario/types.ts'
 import { loadedLabs } from '../../src/labs/lab.ts'
+import { allSwitchTexts } from '../../src/labs/modeled.ts'
 import { modelledQuorumFaults, quorumGaps } from '../../src/labs/quorum/modeled.ts'
 import { modelledPartition, partitionGaps } from '../../src/labs/replication/modeled.ts'
 import { openLab } from '../support/page.ts'
@@ -80,8 +81,8 @@ describe('the page has a word on', () => {
 
   test('every rule that can be set by itself', () => {
     const said = facts()
-    for (const { label, help } of loadedLabs().flatMap(({ behavior }) => Object.values(behavior.switches))) {
-      expect(said.get(label)).toContain(help)
+    for (const [name, { label }] of loadedLabs().flatMap(({ behavior }) => Object.entries(behavior.switches))) {
+      expect(said.get(label)).toContain(allSwitchTexts[name].help)
     }
   })
 

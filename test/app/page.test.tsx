@@ -10,7 +10,7 @@ import { lab } from '../../src/app/state/state.ts'
 import { cursorIn } from '../../src/app/state/view.ts'
 import { Transport } from '../../src/app/timeline/PlaybackBar.tsx'
 import { setWorld } from '../../src/scenario/edit/edit.ts'
-import { asked, openLab, shown } from '../support/page.ts'
+import { asked, openLab, openPresetMenu, shown } from '../support/page.ts'
 
 let endKeys: () => void
 const help = vi.fn()
@@ -47,12 +47,14 @@ test('ctrl Z undoes, ctrl shift Z does again', () => {
 
 test('single letters are silent in fields, and everywhere once they are switched off', async () => {
   const user = userEvent.setup()
-  render(<Help onClose={() => undefined} />)
   const field = document.body.appendChild(document.createElement('input'))
   fireEvent.keyDown(field, { key: 'l', bubbles: true })
   expect(lab().axis).toBe('elastic')
   field.remove()
+  const { unmount } = render(<Help onClose={() => undefined} />)
   await user.click(screen.getByLabelText(/Single letters are keys/))
+  // An open dialog takes all keys.
+  unmount()
   press('l')
   expect(lab().axis).toBe('elastic')
   press('.')
@@ -113,7 +115,7 @@ test('the copy button tells the length of the link, and that names and settings 
 
 test('a preset is chosen from the list of questions', async () => {
   render(<Header onHelp={help} />)
-  drawn(shown())
+  openPresetMenu()
   await userEvent.click(await screen.findByText('The dead leader that nobody looks at'))
   await vi.waitFor(() => expect(asked().title).toBe('The dead leader that nobody looks at'))
   expect(asked().variants).toHaveLength(4)

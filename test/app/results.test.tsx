@@ -44,7 +44,9 @@ test('what did not come within the run says so with its length; where neither ca
   expect(screen.getByRole('article', { name: 'Kafka 2.6, kernel-bound' })).toHaveTextContent(/^not within 25 s/)
   expect(screen.getByRole('article', { name: 'The difference' })).toHaveTextContent(/^at least 4698 ms sooner/)
   act(() => edit((scenario) => setUntil(scenario, 5000)))
-  expect(screen.getByRole('article', { name: 'The difference' })).toHaveTextContent(/^Neither has metadata within 5 s/)
+  expect(screen.getByRole('article', { name: 'The difference' })).toHaveTextContent(
+    /^before: at least 4698 ms soonerNeither has metadata within 5 s/,
+  )
 })
 
 test('of more than two variants the visitor picks the pair that is compared', async () => {

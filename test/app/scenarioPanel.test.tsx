@@ -20,7 +20,7 @@ import {
   setWorld,
   updateFault,
 } from '../../src/scenario/edit/edit.ts'
-import { allPresets, presetOfLink } from '../../src/scenario/presets.ts'
+import { allPresets, presetOfLink } from '../../src/scenario/findPreset.ts'
 import { asked, openLab, shown } from '../support/page.ts'
 import { presetScenario } from '../support/run.ts'
 

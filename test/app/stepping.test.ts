@@ -8,7 +8,7 @@ import { stepBy } from '../../src/app/timeline/stepping.ts'
 import { isQuiet } from '../../src/core/trace/eventKinds.ts'
 import { atOf, kindOf, subjectOf } from '../../src/core/trace/trace.ts'
 import { CHOSEN, POLL } from '../../src/labs/client/trace/events.ts'
-import { presetOf } from '../../src/scenario/presets.ts'
+import { presetOf } from '../../src/scenario/findPreset.ts'
 import { openLab, shown } from '../support/page.ts'
 
 beforeEach(() => {

@@ -9,9 +9,9 @@ import { undo } from '../../src/app/state/undo.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { labOf as labNamed } from '../../src/labs/lab.ts'
 import { setSeed } from '../../src/scenario/edit/edit.ts'
+import { allPresets } from '../../src/scenario/findPreset.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
-import { allPresets } from '../../src/scenario/presets.ts'
-import { asked, openLab, shown } from '../support/page.ts'
+import { asked, openLab, openPresetMenu, shown } from '../support/page.ts'
 
 const presets = allPresets()
 
@@ -56,6 +56,7 @@ test('going to the other lab can be undone', async () => {
 
 test('questions to begin with stand by lab, those of the present one first', async () => {
   header()
+  openPresetMenu()
   await waitFor(() => expect(document.querySelectorAll('.presets li').length).toBe(presets.length))
   const labs = [...document.querySelectorAll('.presets section')].map((section) => section.getAttribute('aria-label'))
   expect(labs[0]).toBe('Questions about connections')
@@ -65,6 +66,7 @@ test('questions to begin with stand by lab, those of the present one first', asy
 test('the questions can be searched, and the present one is marked', async () => {
   const user = userEvent.setup()
   header()
+  openPresetMenu()
   // The menu opens as a popover, which jsdom has none of.
   const sought = await screen.findByRole('searchbox', { name: 'Search the questions', hidden: true })
   const offered = () => [...document.querySelectorAll('.presets li strong')].map((title) => title.textContent)
@@ -80,6 +82,7 @@ test('the questions can be searched, and the present one is marked', async () =>
 test('Enter opens the first question found, and arrows lead to the others and back', async () => {
   const user = userEvent.setup()
   header()
+  openPresetMenu()
   const sought = await screen.findByRole('searchbox', { name: 'Search the questions', hidden: true })
   const before = asked()
   await user.type(sought, '{Enter}')
@@ -100,6 +103,7 @@ test('Enter opens the first question found, and arrows lead to the others and ba
 test.each(['client', 'requests', 'quorum', 'replication'] as const)('%s has a start of one’s own', async (lab) => {
   const user = userEvent.setup()
   header()
+  openPresetMenu()
   await user.click(
     await screen.findByRole('button', {
       name: new RegExp(`^${labNamed({ lab: lab }).form.newScenario().title}: `),
@@ -118,7 +122,7 @@ test('a question is asked of the other lab with the same brokers, faults and var
   const user = userEvent.setup()
   render(<Question />)
   await user.click(screen.getByRole('button', { name: 'Ask the same about records' }))
-  expect(asked()).toMatchObject({ lab: 'requests', variants: defaultPreset.scenario.variants })
+  await waitFor(() => expect(asked()).toMatchObject({ lab: 'requests', variants: defaultPreset.scenario.variants }))
   expect(asked().world.faults).toEqual(defaultPreset.scenario.world.faults)
   expect(await screen.findByRole('heading', { name: /^The application/ }, { timeout: 10_000 })).toBeVisible()
   expect(screen.queryByRole('combobox', { name: 'Caller' })).toBeNull()

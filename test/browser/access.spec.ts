@@ -1,6 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { type Browser, type BrowserContextOptions, expect, type Page, test } from '@playwright/test'
-import { figure, NEW, openLab, pictured, SETUP, setting } from './lab.ts'
+import { expectAccessible, figure, NEW, openLab, pictured, SETUP, setting } from './lab.ts'
 
 /** A window of its own, as some device has it. */
 async function pageOf(browser: Browser, options: BrowserContextOptions): Promise<Page> {
@@ -16,22 +15,17 @@ const sizes = [
 
 for (const [name, viewport] of sizes) {
   for (const colorScheme of ['light', 'dark'] as const) {
-    test(`at ${name}, ${colorScheme}: no fault for assistive tools, nothing scrolls sideways`, async ({ browser }) => {
+    test(`at ${name}, ${colorScheme}: no fault for assistive tools, nothing scrolls sideways, targets have 24 px`, async ({
+      browser,
+    }) => {
       const page = await pageOf(browser, { viewport, colorScheme })
       await openLab(page)
       if (viewport.width < 500) await page.getByRole('button', { name: 'more', exact: true }).click()
       await expect(page.locator('.seeds').first()).toHaveText(/50 seeds/)
       await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
-      const { violations } = await new AxeBuilder({ page }).analyze()
-      expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([])
+      await expectAccessible(page)
       const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
       expect(wide).toBeLessThanOrEqual(0)
-      await page.context().close()
-    })
-
-    test(`at ${name}, ${colorScheme}: every button and field is 24 px or more`, async ({ browser }) => {
-      const page = await pageOf(browser, { viewport, colorScheme })
-      await openLab(page)
       const small = await page.evaluate(() => {
         // Links within sentences are as high as their line; all else has 24 px to itself, its margin counted.
         const targets = document.querySelectorAll('button:not(p button, .chain button), input, select, summary')
@@ -57,13 +51,11 @@ test('with the help, the questions, an error and an open fault on the screen the
   await page.getByRole('button', { name: 'broker 1 black hole, from 0', exact: true }).click()
   await page.getByText(/^More/).click()
   await page.getByRole('button', { name: /^Question:/ }).click()
-  const open = await new AxeBuilder({ page }).analyze()
-  expect(open.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([])
+  await expectAccessible(page)
   await page.keyboard.press('Escape')
   await page.getByRole('button', { name: 'Help and keys' }).click()
   await expect(page.getByRole('dialog')).toBeVisible()
-  const help = await new AxeBuilder({ page }).analyze()
-  expect(help.violations.map(({ id }) => id)).toEqual([])
+  await expectAccessible(page)
 })
 
 test('on a telephone the question opens as a sheet, and the verdicts stay in sight while one edits', async ({

@@ -1,8 +1,8 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { encode } from '../../src/scenario/link/link.ts'
 import { limits, type Scenario } from '../../src/scenario/scenario.ts'
 import { framesLater, openLab, pictured } from './lab.ts'
+import { linkTo } from './link.ts'
 
 // So tall that the lanes of all variants are in sight: they follow what is selected where they are not.
 test.use({ viewport: { width: 1280, height: 1100 } })
@@ -251,7 +251,7 @@ const crowd: Scenario = {
 
 test('200 faults can still be dragged, and the picture follows', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
-  await openLab(page, encode(crowd))
+  await openLab(page, linkTo(crowd))
   await expect(page.getByText(/^200 of at most 200/)).toBeVisible()
   await expect(page.getByRole('button', { name: 'Add a fault', exact: true })).toBeDisabled()
   const last = band(page, /^black hole on broker 2, 139\.3 s/)

@@ -1,5 +1,6 @@
 // What every browser test does with the page.
 
+import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 
 /** Opens the lab at a link and waits for its first finished picture. */
@@ -38,3 +39,12 @@ export const NEW = 'Kafka 2.7, KIP-601'
 /** The picture's pixels, as a text that changes when they do. */
 export const pixels = (page: Page) =>
   page.locator('canvas.timeline-marks').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL())
+
+/** Runs all axe rules on the page, or on the given parts of it. */
+export async function expectAccessible(page: Page, ...parts: string[]): Promise<void> {
+  // The page has no frames, so axe needs no second page. Describing each element that passes would take most of its time.
+  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] })
+  for (const part of parts) axe.include(part)
+  const { violations } = await axe.analyze()
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([])
+}

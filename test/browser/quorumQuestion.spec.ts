@@ -1,13 +1,10 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, test } from '@playwright/test'
-import { framesLater, openLab, pictured } from './lab.ts'
+import { expectAccessible, framesLater, openLab, pictured } from './lab.ts'
 
 // So tall that all of the form is in sight.
 test.use({ viewport: { width: 1280, height: 1100 } })
 
 const question = (page: Page) => page.getByRole('region', { name: 'The question' })
-const fault = ({ id, nodes }: { id: string; nodes: { html: string }[] }) =>
-  `${id}: ${nodes.map(({ html }) => html).join(' ')}`
 
 /** All that the question of a quorum has, unfolded, and a fault opened. */
 async function unfold(page: Page): Promise<void> {
@@ -35,8 +32,7 @@ for (const [name, viewport] of sizes) {
         await openLab(page, 'c1.answer.1')
         if (viewport.width < 500) await page.getByRole('button', { name: 'Question', exact: true }).click()
         await unfold(page)
-        const { violations } = await new AxeBuilder({ page }).include('.question').analyze()
-        expect(violations.map(fault)).toEqual([])
+        await expectAccessible(page, '.question')
         expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(
           0,
         )

@@ -1,7 +1,6 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { partitionPresets } from '../../src/labs/replication/presets.ts'
-import { openLab, pictured } from './lab.ts'
+import { expectAccessible, openLab, pictured } from './lab.ts'
 
 /** Presets of the replication lab: eligible leader replicas, four variants; one message behind, three. */
 const ELR = 'c1.elr.1'
@@ -152,8 +151,7 @@ for (const viewport of [
 
       test('no fault for assistive tools', async ({ page }) => {
         await open(page, 'c1.kip101.1')
-        const { violations } = await new AxeBuilder({ page }).analyze()
-        expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([])
+        await expectAccessible(page)
       })
     })
   }

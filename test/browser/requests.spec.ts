@@ -1,9 +1,8 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, test } from '@playwright/test'
 import { variant, world } from '../../src/labs/client/presets/world.ts'
-import { encode } from '../../src/scenario/link/link.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { openLab, pictured } from './lab.ts'
+import { expectAccessible, openLab, pictured } from './lab.ts'
+import { linkTo } from './link.ts'
 
 /** Goes from the page's first question to the first one about records. */
 async function openRequests(page: Page): Promise<void> {
@@ -17,8 +16,6 @@ async function openRequests(page: Page): Promise<void> {
 
 const time = (page: Page) => page.getByRole('region', { name: 'Where the time went', exact: true })
 const question = (page: Page) => page.getByRole('region', { name: 'The question' })
-const fault = ({ id, nodes }: { id: string; nodes: { html: string }[] }) =>
-  `${id}: ${nodes.map(({ html }) => html).join(' ')}`
 
 const sizes = [
   ['1440 × 900', { width: 1440, height: 900 }],
@@ -33,14 +30,13 @@ for (const [name, viewport] of sizes) {
 
       test('no fault for assistive tools, nothing scrolls sideways, every button is 24 px high', async ({ page }) => {
         await openRequests(page)
-        const { violations } = await new AxeBuilder({ page }).analyze()
-        expect(violations.map(fault)).toEqual([])
+        await expectAccessible(page)
         expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(
           0,
         )
         // A stretch is as wide as it lasted; what it tells can be had from the sum below it, too.
         const low = await page.evaluate(() =>
-          [...document.querySelectorAll('.lives button:not(p button), .labs button')].flatMap((button) => {
+          [...document.querySelectorAll('.lab-section button:not(p button), .labs button')].flatMap((button) => {
             const { height } = button.getBoundingClientRect()
             return height > 0 && height < 24 ? [button.outerHTML.slice(0, 120)] : []
           }),
@@ -57,8 +53,7 @@ test('as a table it has no fault for assistive tools either, nor has an open cal
   await question(page)
     .getByRole('button', { name: /^at 0: send/ })
     .click()
-  const { violations } = await new AxeBuilder({ page }).include('.lives').include('.question').analyze()
-  expect(violations.map(fault)).toEqual([])
+  await expectAccessible(page, '.lab-section', '.question')
 })
 
 test('from one lab to the other and back, by the header, the browser and undo', async ({ page }) => {
@@ -147,8 +142,7 @@ test('a rule of the producer is turned alone, and the link brings it back', asyn
   await expect(figure).toHaveText('120.00 s')
   await question(page).getByRole('button', { name: 'Rules of variant C' }).click()
   await expect(batches).toBeVisible()
-  const { violations } = await new AxeBuilder({ page }).include('dialog.rules').analyze()
-  expect(violations.map(fault)).toEqual([])
+  await expectAccessible(page, 'dialog.rules')
   await batches.selectOption('none')
   await pictured(page)
   await rules.getByRole('button', { name: 'Close' }).click()
@@ -185,7 +179,7 @@ const opened: Scenario = {
 }
 
 test('a link opens a partition batch by batch, where its sender had turned to', async ({ page }) => {
-  await openLab(page, encode(opened))
+  await openLab(page, linkTo(opened))
   await expect(page.getByText('51–100')).toBeVisible()
   await expect(page.getByText('batch 50', { exact: true })).toBeVisible()
   await page.getByRole('button', { name: 'Later batches' }).click()

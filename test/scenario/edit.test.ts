@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import * as edit from '../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../src/scenario/faults.ts'
+import { allPresets } from '../../src/scenario/findPreset.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
-import { allPresets } from '../../src/scenario/presets.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 
 const presets = allPresets()

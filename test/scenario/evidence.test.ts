@@ -105,7 +105,7 @@ const led = realBrokers.filter(({ agrees }) => agrees !== undefined)
 const several = recordings.filter(({ input }) => input.hosts.some(({ ips }) => ips > 1)).length
 const attempts = measured.syn.reduce((sum, { samples }) => sum + samples.length, 0)
 
-const written = `// How much stands behind the model: counted over the recordings by test/scenario/evidence.test.ts. Do not edit.
+const written = `// The number of recordings that the simulations are tested against. Written by test/scenario/evidence.test.ts. Do not edit.
 
 /** Recorded cases of Kafka's NetworkClient by the release that they were recorded from. */
 export const recordedCases: { readonly [release: string]: number } = {
@@ -123,18 +123,18 @@ ${byRelease(senders, releaseOf).join('\n')}
 }
 export const callerCases = ${callers.length}
 
-/** Schedules of a partition that were played to the end by two other models, each state of each step. */
+/** Replication schedules whose every state was recorded from two independent models. */
 export const playedSchedules = ${schedules.length}
 
-/** Schedules that real brokers were led through, by release. */
+/** Schedules that were run on real brokers, by release. */
 export const brokerCases: { readonly [release: string]: number } = {
 ${byRelease(led, releaseOf).join('\n')}
 }
 
-/** Searches through all histories of a partition whose numbers of states two other models had found. */
+/** Exhaustive searches whose state counts were recorded from two independent models. */
 export const countedSearches = ${searched.counts.length}
 
-/** In how many of the former, of releases that have a setting, it stood, and with how many values. */
+/** For each setting: the recorded NetworkClient cases that have it, and its number of distinct values. */
 export const settingCases: { readonly [key: string]: { readonly cases: number; readonly values: number } } = {
 ${bySetting().join('\n')}
 }
@@ -142,23 +142,23 @@ ${bySetting().join('\n')}
 /** Recorded cases in which a name has several addresses. */
 export const severalAddresses = ${several}
 
-/** How often Kafka's own configuration classes were asked about a setting with a value that tells something. */
+/** For each setting: the recorded validations by Kafka's configuration classes. */
 export const verdictCases: { readonly [key: string]: number } = {
 ${byVerdict().join('\n')}
 }
 
-/** Releases whose defaults, ranges and words were read out of their own configuration classes. */
+/** Releases whose defaults, ranges and allowed values were read from their configuration classes. */
 export const settingsReleases = ${releases.length}
 
 /** Connection attempts that were measured on a Linux kernel, and under how many pairs of sysctls. */
 export const measuredAttempts = ${attempts}
 export const measuredKernels = ${measured.syn.length}
 
-/** Runs of real Java producers in front of black holes, and their releases. */
+/** Runs of real Java producers against servers that drop all packets, and their releases. */
 export const producerRuns = ${replayed.length}
 export const producerReleases: readonly string[] = [${clients.map((client) => `'${client}'`).join(', ')}]
 
-/** Recorded stretches that the recording itself contradicts; the test that leaves them out says why. */
+/** Recorded intervals that the recording itself contradicts; the test that leaves them out says why. */
 export const doubtedStretches = ${Object.keys(doubted).length}
 `
 

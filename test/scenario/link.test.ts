@@ -9,11 +9,11 @@ import { addNode, removeQuorumNode, setLink, setObserver } from '../../src/labs/
 import { setReplication } from '../../src/labs/replication/scenario/edit.ts'
 import * as edit from '../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../src/scenario/faults.ts'
+import { allPresets } from '../../src/scenario/findPreset.ts'
 import { fromBase64url, toBase64url } from '../../src/scenario/link/base64url.ts'
 import { dictionaryText } from '../../src/scenario/link/dictionary.ts'
 import { decode, encode, LONGEST_READ } from '../../src/scenario/link/link.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
-import { allPresets } from '../../src/scenario/presets.ts'
 import { limits, type Scenario } from '../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
 

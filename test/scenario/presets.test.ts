@@ -7,8 +7,8 @@ import { CLOSE, CONNECT, KERNEL_TIMEOUT, METADATA } from '../../src/labs/client/
 import { quorumFaultRemarks } from '../../src/labs/quorum/scenario/advice.ts'
 import { orderOf } from '../../src/scenario/compile.ts'
 import * as edit from '../../src/scenario/edit/edit.ts'
+import { allPresets, presetOf, presetOfLink } from '../../src/scenario/findPreset.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
-import { allPresets, presetOf, presetOfLink } from '../../src/scenario/presets.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { run } from '../support/run.ts'
 

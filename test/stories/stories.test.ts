@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { transcript } from '../../src/results/transcript.ts'
-import { allPresets } from '../../src/scenario/presets.ts'
+import { allPresets } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
 import { tracesOf } from '../support/run.ts'

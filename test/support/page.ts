@@ -1,6 +1,6 @@
 // The lab without a browser: the same store and panels, with a worker that answers at once and in the same thread.
 
-import { act } from '@testing-library/react'
+import { act, fireEvent } from '@testing-library/react'
 import { askFirst, start } from '../../src/app/state/run.ts'
 import { blank, lab, type Run, setLab } from '../../src/app/state/state.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
@@ -17,7 +17,12 @@ function replyTo(question: Question): Reply {
     const answers = orders.map((order) => {
       const { trace } = run(order)
       const { builder, opens } = engineFor(order).lanes(trace, order)
-      return { trace, group: buildLanes(builder), ...(opens && { opens }) }
+      return {
+        trace,
+        group: buildLanes(builder),
+        panelData: engineFor(order).panelData?.(order),
+        ...(opens && { opens }),
+      }
     })
     return { kind: 'ran', id, answers, digest: 0, tookMs: 1 }
   }
@@ -54,4 +59,9 @@ export function shown(): Run {
   const { run } = lab()
   if (run === undefined) throw new Error('nothing has run')
   return run
+}
+
+/** Opens the menu of presets. jsdom has no popovers, so this sends the event that a browser would. */
+export function openPresetMenu(): void {
+  fireEvent(document.querySelector('.presets')!, Object.assign(new Event('toggle'), { newState: 'open' }))
 }

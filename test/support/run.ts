@@ -7,7 +7,7 @@ import { engine as client } from '../../src/labs/client/requests/engine.ts'
 import { engine as quorum } from '../../src/labs/quorum/engine.ts'
 import { engine as replication } from '../../src/labs/replication/engine.ts'
 import { orderOf } from '../../src/scenario/compile.ts'
-import { presetOf } from '../../src/scenario/presets.ts'
+import { presetOf } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 
 export const engineFor = (order: object) => ('quorum' in order ? quorum : 'partition' in order ? replication : client)
@@ -15,7 +15,7 @@ export const engineFor = (order: object) => ('quorum' in order ? quorum : 'parti
 export const beginRun = (order: object) => engineFor(order).begin(order)
 
 /** The whole run of an order. */
-export const run = (order: object): any => runToEnd(beginRun(order))
+export const run = (order: object) => runToEnd(beginRun(order))
 
 /** The runs of a question's variants. */
 export const tracesOf = (scenario: Scenario): Trace[] => scenario.variants.map((_, i) => traceOf(scenario, i))

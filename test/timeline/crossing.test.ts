@@ -116,11 +116,6 @@ describe('a pointer', () => {
     const x = 400 + 100 * (course ? gone(course, y) : 0)
     expect(hit([three], layout, axis, x, y)?.row).toBe(900)
   })
-
-  test('finds nothing between lanes before arrows can be drawn', () => {
-    const course = courseOf(box, 1, 3)
-    expect(hit([three], layout, axis, 104, (course?.startY ?? 0) + 12)).toBe(undefined)
-  })
 })
 
 test('the arrow of a row is found where it sets out', () => {

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { plain } from '../../../src/core/text/richText.ts'
 import { setSetting, updateFault } from '../../../src/scenario/edit/edit.ts'
-import { allPresets } from '../../../src/scenario/presets.ts'
+import { allPresets } from '../../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { answerOf } from '../../support/results.ts'
 import { presetScenario, tracesOf } from '../../support/run.ts'

@@ -2,20 +2,17 @@
 
 import { describe, expect, test } from 'vitest'
 import { plain } from '../../../src/core/text/richText.ts'
-import { why } from '../../../src/labs/client/explain/causes.ts'
-import { ownerOf } from '../../../src/labs/client/explain/decidingSetting.ts'
-import { sentence } from '../../../src/labs/client/explain/sentences.ts'
 import { armedAt } from '../../../src/labs/client/explain/timers.ts'
+import { recordsOf } from '../../../src/labs/client/requests/results/recordIndex.ts'
 import { batchBound } from '../../../src/labs/client/results/batchExpiry.ts'
 import { headlineOf } from '../../../src/labs/client/results/headlineEvent.ts'
-import { recordsOf } from '../../../src/labs/client/results/recordIndex.ts'
 import type { Produce, ProduceCall } from '../../../src/labs/client/scenario/types.ts'
 import { saidWithin } from '../../../src/results/rangeSummary.ts'
 import { transcript } from '../../../src/results/transcript.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { variantDifference, variantResult } from '../../support/results.ts'
+import { causesOf, decidedBy, sentence, variantDifference, variantResult } from '../../support/results.ts'
 import { traceOf, tracesOf } from '../../support/run.ts'
 
 const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
@@ -118,7 +115,7 @@ describe('the gap: whose doing each end was', () => {
 describe('why', () => {
   const chain = (scenario: Scenario, record: number): string[] => {
     const trace = traceOf(scenario)
-    return why(trace, recordsOf(trace).ended[record] ?? -1).map(({ at, link, says }) =>
+    return causesOf(trace, recordsOf(trace).ended[record] ?? -1).map(({ at, link, says }) =>
       ordinary(`${at} ${link}: ${plain(says)}`),
     )
   }
@@ -177,7 +174,7 @@ describe('why', () => {
   test('who owned a life: the end by its setting, and where the time went', () => {
     const scenario = produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] })
     const trace = traceOf(scenario)
-    const { rule, setting, says } = ownerOf(trace, recordsOf(trace).ended[1] ?? -1, scenario, 0)
+    const { rule, setting, says } = decidedBy(trace, recordsOf(trace).ended[1] ?? -1, scenario, 0)
     expect(rule.setting).toBe('delivery.timeout.ms')
     expect(setting?.value.replace(/\u202f/g, ' ')).toBe('3500')
     expect(ordinary(plain(says ?? []))).toMatch(

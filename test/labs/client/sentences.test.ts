@@ -1,11 +1,11 @@
 // What each row of a run says of itself.
 
 import { describe, expect, test } from 'vitest'
-import { sentence } from '../../../src/labs/client/explain/sentences.ts'
 import { clientFaultKinds } from '../../../src/labs/client/scenario/types.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
+import { sentence } from '../../support/results.ts'
 import { traceOf } from '../../support/run.ts'
 
 const sentences = (scenario: Scenario): string[] => {

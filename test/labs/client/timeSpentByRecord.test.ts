@@ -6,12 +6,12 @@ import { plain } from '../../../src/core/text/richText.ts'
 import { FAULT, RUN } from '../../../src/core/trace/eventKinds.ts'
 import { atOf, fieldOf, kindOf, type Trace } from '../../../src/core/trace/trace.ts'
 import { why } from '../../../src/labs/client/explain/causes.ts'
-import { sentence } from '../../../src/labs/client/explain/sentences.ts'
+import { outcomeOf, recordsOf, spanOf } from '../../../src/labs/client/requests/results/recordIndex.ts'
 import { batchLifeOf, lifeOf, sharesOf } from '../../../src/labs/client/requests/timeSpent/record.ts'
-import { outcomeOf, recordsOf, spanOf } from '../../../src/labs/client/results/recordIndex.ts'
 import { DRAW, POLL, SEND } from '../../../src/labs/client/trace/events.ts'
 import { close, flush, producerTrace, send } from '../../support/client/producer.ts'
 import { fault } from '../../support/client/scenario.ts'
+import { sentence } from '../../support/results.ts'
 
 /** A record's life as text: `0-2 connection latency`, with the setting instead of the rule where there is one. */
 const told = (trace: Trace, record: number): string[] =>

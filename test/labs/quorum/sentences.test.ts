@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest'
 import { NEVER } from '../../../src/core/time.ts'
 import { kinds, NONE } from '../../../src/core/trace/eventKinds.ts'
 import { type Word, word } from '../../../src/core/trace/words.ts'
+import { quorumWhy } from '../../../src/labs/quorum/explain/causes.ts'
 import { quorumFaultKinds } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
 import * as rule from '../../../src/labs/quorum/trace/rules.ts'
 import { addStableLeader, QuorumTraceBuilder } from '../../support/quorum/traceBuilder.ts'
-import { causesOf, sentence } from '../../support/results.ts'
+import { sentence } from '../../support/results.ts'
 
 /** A sentence with ordinary spaces. */
 const plainly = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, ' ')
@@ -287,7 +288,7 @@ describe('why a timer ran out', () => {
   const chainOf = (tell: (story: QuorumTraceBuilder) => number): string[] => {
     const story = new QuorumTraceBuilder(3)
     const row = tell(story)
-    return causesOf(story.finish(), row).map(({ says }) =>
+    return quorumWhy(story.finish(), row, undefined).map(({ says }) =>
       plainly(says.map((part) => (typeof part === 'string' ? part : part.text)).join('')),
     )
   }

@@ -6,7 +6,7 @@ import { kindOf, type Trace } from '../../../src/core/trace/trace.ts'
 import { ACKED_LOST, ACKNOWLEDGED, ELECTED, WRITE_REFUSED } from '../../../src/labs/replication/trace/events.ts'
 import { figureOf } from '../../../src/results/figures.ts'
 import { Comparison, partingSaid } from '../../../src/results/firstDifference.ts'
-import { presetOfLink } from '../../../src/scenario/presets.ts'
+import { presetOfLink } from '../../../src/scenario/findPreset.ts'
 import { answerOf, causesOf, decidedBy, sentence, variantDifference, variantResult } from '../../support/results.ts'
 import { presetScenario, tracesOf } from '../../support/run.ts'
 

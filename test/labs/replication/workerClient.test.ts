@@ -32,5 +32,7 @@ test('one that never came was not short of memory', () => {
 })
 
 test('one that worked before perhaps was', () => {
-  expect(stopped({ kind: 'scenes', id: 1, scenes: [] })).toContain('want of memory')
+  expect(
+    stopped({ kind: 'progress', id: 1, progress: { states: 1, transitions: 0, depth: 0, frontier: 1 } }),
+  ).toContain('want of memory')
 })

@@ -9,7 +9,7 @@ import type { QuorumWorld } from '../../../src/labs/quorum/scenario/quorumWorld.
 import { simulateQuorum } from '../../../src/labs/quorum/simulation/quorum.ts'
 import { ROLE } from '../../../src/labs/quorum/trace/events.ts'
 import { ordersOf } from '../../../src/scenario/compile.ts'
-import { presetOfLink } from '../../../src/scenario/presets.ts'
+import { presetOfLink } from '../../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { answerOf, sentence } from '../results.ts'
 import { run } from '../run.ts'

@@ -9,6 +9,7 @@ import type { ClientWorld } from '../../../../src/labs/client/compile/clientWorl
 import { healthy } from '../../../../src/labs/client/compile/hostConditions.ts'
 import { clientOrderOf } from '../../../../src/labs/client/requests/compile/compile.ts'
 import { runClient } from '../../../../src/labs/client/requests/run.ts'
+import type { ClientRun } from '../../../../src/labs/client/simulation/simulation.ts'
 import {
   CLOSE,
   COMPLETED,
@@ -118,7 +119,9 @@ describe('the draft of KIP-601, which never shipped', () => {
 
 /** One client's run against brokers some of which are at fault, on an exact clock. */
 const against = (kafka: string, brokers: number, until: number, faults: Fault[], change: Partial<World> = {}) =>
-  run(clientOrderOf(clientScenario(brokers, until, [[kafka]], { selectOvershootMs: 0, faults, ...change }), 0))
+  run(
+    clientOrderOf(clientScenario(brokers, until, [[kafka]], { selectOvershootMs: 0, faults, ...change }), 0),
+  ) as ClientRun
 
 describe('what a fault does to a client', () => {
   const outcomes = [CONNECT, CONNECTED, REFUSED, KERNEL_TIMEOUT, DROPPED, CLOSE, LOST]

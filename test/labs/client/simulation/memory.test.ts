@@ -3,9 +3,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
-import { sentence } from '../../../../src/labs/client/explain/sentences.ts'
+import { recordsOf, spanOf } from '../../../../src/labs/client/requests/results/recordIndex.ts'
 import { lifeOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
-import { recordsOf, spanOf } from '../../../../src/labs/client/results/recordIndex.ts'
 import type { Produce, ProduceCall } from '../../../../src/labs/client/scenario/types.ts'
 import {
   APPEND,
@@ -19,6 +18,7 @@ import {
 import { wordAt } from '../../../../src/results/names.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
+import { sentence } from '../../../support/results.ts'
 import { rowTexts, traceOf } from '../../../support/run.ts'
 
 /** Batches of 1000 bytes, records of 900: one goes into each. */

@@ -1,0 +1,52 @@
+import { gzipSync } from 'node:zlib'
+import { expect, test } from '@playwright/test'
+import { figure, OLD, openLab } from './lab.ts'
+
+test('the first screen takes at most 260 kB of script in 12 files, workers included', async ({ page }) => {
+  const sizes: Promise<number>[] = []
+  page.on('response', (response) => {
+    if (response.url().endsWith('.js')) sizes.push(response.body().then((body) => gzipSync(body, { level: 9 }).length))
+  })
+  await openLab(page)
+  await expect(page.locator('.seeds').first()).toHaveText(/50 seeds/)
+  expect(sizes.length).toBeLessThanOrEqual(12)
+  expect((await Promise.all(sizes)).reduce((sum, size) => sum + size)).toBeLessThanOrEqual(260_000)
+})
+
+for (const [link, ownPanel] of [
+  ['c1.two-dead.1', '.kernel'],
+  ['c1.mute.1', '.lab-section table, .lab-section li'],
+  ['c1.five.1', '.margins h2'],
+  ['c1.kip101.1', '.partition table'],
+])
+  test(`all panels of ${link} are filled in the first render`, async ({ page }) => {
+    await page.addInitScript(
+      (panels) => {
+        new MutationObserver((_, observer) => {
+          if (!document.querySelector('.page')) return
+          observer.disconnect()
+          document.documentElement.dataset.missing = panels.filter((panel) => !document.querySelector(panel)).join()
+        }).observe(document, { childList: true, subtree: true })
+      },
+      ['.verdict .figure', '.settings', '.chain li', '[role=option]', '.timeline canvas', ownPanel],
+    )
+    await openLab(page, link)
+    await expect(page.locator('html')).toHaveAttribute('data-missing', '')
+  })
+
+test.describe('when the script of a lab cannot be fetched', () => {
+  test.beforeEach(({ page }) => page.route('**/lab-quorum-page-*.js', (route) => route.fulfill({ status: 404 })))
+
+  test('its link gets a message and stays in the address', async ({ page }) => {
+    await page.goto('/#c1.five.1')
+    await expect(page.getByRole('alert')).toContainText('could not be loaded')
+    await expect(page).toHaveURL(/#c1.five.1$/)
+  })
+
+  test('its tab gets a message, and the open lab stays', async ({ page }) => {
+    await openLab(page)
+    await page.getByRole('button', { name: /^Quorum/ }).click()
+    await expect(page.getByRole('alert')).toContainText('could not be loaded')
+    await expect(figure(page, OLD)).toBeVisible()
+  })
+})
