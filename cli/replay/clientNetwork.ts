@@ -1,7 +1,7 @@
 // Layer client-network: compiles a recording of the real NetworkClient on a scripted network to a world, runs it through the same
 // core as the page, and says of the trace what the recorder would have said.
 
-import type { Chance } from '../../src/core/engine/draws.ts'
+import type { Chance } from '../../src/core/engine/randomSource.ts'
 import { FOREVER, type Instant, instant, type Ms, ms } from '../../src/core/time.ts'
 import type { FieldType } from '../../src/core/trace/eventKinds.ts'
 import { atOf, declarationOf, fieldOf, kindOf, restOf, subjectOf, type Trace } from '../../src/core/trace/trace.ts'
@@ -13,8 +13,8 @@ import {
   type EarlyBehaviour,
   earlyBehaviours,
 } from '../../src/labs/client/behavior/connections.ts'
-import type { Call, ClientConfig, ClientWorld, Condition, Host } from '../../src/labs/client/compile/clientWorld.ts'
 import { NOBODY } from '../../src/labs/client/compile/hostConditions.ts'
+import type { Call, ClientConfig, ClientWorld, Condition, Host } from '../../src/labs/client/compile/world.ts'
 import { runClient } from '../../src/labs/client/requests/run.ts'
 import type { ClientEnd } from '../../src/labs/client/simulation/simulation.ts'
 import * as kind from '../../src/labs/client/trace/events.ts'

@@ -1,7 +1,7 @@
 // Layer client-producer: compiles a recording of the real Sender on a scripted network to a world, runs it through the same core as the
 // page, and says of the trace what the recorder would have said.
 
-import type { Chance } from '../../src/core/engine/draws.ts'
+import type { Chance } from '../../src/core/engine/randomSource.ts'
 import { instant, ms } from '../../src/core/time.ts'
 import {
   armedByOf,
@@ -23,7 +23,7 @@ import {
   type EarlyBehaviour,
 } from '../../src/labs/client/behavior/connections.ts'
 import { producerBehaviours } from '../../src/labs/client/behavior/producer.ts'
-import type { ClientWorld, MemoryPlan, ProducerCall } from '../../src/labs/client/compile/clientWorld.ts'
+import type { ClientWorld, MemoryPlan, ProducerCall } from '../../src/labs/client/compile/world.ts'
 import { runClient } from '../../src/labs/client/requests/run.ts'
 import type { ClientEnd } from '../../src/labs/client/simulation/simulation.ts'
 import * as kind from '../../src/labs/client/trace/events.ts'

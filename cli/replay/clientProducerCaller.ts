@@ -1,7 +1,7 @@
 // Layer client-producer-caller: what the application sees of a real KafkaProducer in front of a broker that accepts and never answers,
 // and what constructors say to a set of properties.
 
-import { seededChance } from '../../src/core/engine/draws.ts'
+import { seededChance } from '../../src/core/engine/randomSource.ts'
 import { atOf, fieldOf, kindOf, type Trace } from '../../src/core/trace/trace.ts'
 import { words } from '../../src/core/trace/words.ts'
 import { clientReleases, isFrom } from '../../src/kafka/releases.ts'
@@ -9,7 +9,7 @@ import type { Properties } from '../../src/kafka/settings/crossValidation.ts'
 import { type FieldVerdict, rulingOn } from '../../src/kafka/settings/messages.ts'
 import { settingOf } from '../../src/kafka/settings/settings.ts'
 import type { BehaviourId } from '../../src/labs/client/behavior/connections.ts'
-import type { MemoryPlan } from '../../src/labs/client/compile/clientWorld.ts'
+import type { MemoryPlan } from '../../src/labs/client/compile/world.ts'
 import { runClient } from '../../src/labs/client/requests/run.ts'
 import { CALLBACK, PARTITIONS, THREW } from '../../src/labs/client/trace/producerEvents.ts'
 import { isOfOtherClient, replayCallerConsumer } from './callerConsumer.ts'

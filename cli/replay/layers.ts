@@ -1,6 +1,7 @@
 // Which replay a case goes to, and what its verdict is in a line.
 
 import doubted from '../../test/golden/doubted.json' with { type: 'json' }
+import { replayCell, replayCount } from './checkerResults.ts'
 import { unreadableCaller, unreadableNetwork, unreadableProducer } from './clientInput.ts'
 import { replayClientNetwork } from './clientNetwork.ts'
 import { replayClientProducer } from './clientProducer.ts'
@@ -11,7 +12,6 @@ import { replayQuorum } from './quorum.ts'
 import { unreadableQuorum } from './quorumInput.ts'
 import type { Difference, Layer, Recording } from './recording.ts'
 import { listOf, number, object, oneOf, text, tuple } from './shape.ts'
-import { replayCell, replayCount } from './verdicts.ts'
 
 const layers: { readonly [layer: string]: Layer } = {
   'client-network': { unreadable: unreadableNetwork, replay: replayClientNetwork },

@@ -7,7 +7,7 @@ import {
   type PartitionQuestion,
   partitionLimits,
   unbounded,
-} from '../../src/labs/replication/scenario/partitionWorld.ts'
+} from '../../src/labs/replication/scenario/world.ts'
 import { Partition } from '../../src/labs/replication/simulation/partition.ts'
 import { type PlayedVerdict, playWords } from '../../src/labs/replication/simulation/play.ts'
 import type { ToldState } from '../../src/labs/replication/simulation/stateText.ts'

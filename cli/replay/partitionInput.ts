@@ -2,8 +2,8 @@
 // passed over.
 
 import { replicationBehaviours } from '../../src/labs/replication/behavior/behavior.ts'
-import { assignments } from '../../src/labs/replication/scenario/partitionWorld.ts'
 import { readStep } from '../../src/labs/replication/scenario/schedule.ts'
+import { assignments } from '../../src/labs/replication/scenario/world.ts'
 import type { Property } from '../../src/labs/replication/simulation/properties.ts'
 import type { Recording } from './recording.ts'
 import {

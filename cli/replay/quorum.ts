@@ -1,7 +1,7 @@
 // Layer quorum: compiles a recording of real KafkaRaftClients on one virtual clock to a world, runs it through the same core as the page,
 // and says of the trace what the recorder would have said.
 
-import type { Chance } from '../../src/core/engine/draws.ts'
+import type { Chance } from '../../src/core/engine/randomSource.ts'
 import { runToEnd } from '../../src/core/engine/simulation.ts'
 import { instant, ms, NEVER } from '../../src/core/time.ts'
 import { rules } from '../../src/core/trace/rules.ts'
@@ -19,7 +19,7 @@ import type {
   NodeEvent,
   QuorumWorld,
   RecordedStart,
-} from '../../src/labs/quorum/scenario/quorumWorld.ts'
+} from '../../src/labs/quorum/scenario/world.ts'
 import type { NodeEnd, QuorumRun } from '../../src/labs/quorum/simulation/quorum.ts'
 import { simulateQuorum } from '../../src/labs/quorum/simulation/quorum.ts'
 import * as kind from '../../src/labs/quorum/trace/events.ts'

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
+import { casesOf, isVerdicts } from './checkerResults.ts'
 import type { Recording } from './recording.ts'
-import { casesOf, isVerdicts } from './verdicts.ts'
 
 /** The cases of a file, or a sentence that says why it cannot be read. */
 export function readRecordings(file: string): Recording[] | string {

@@ -17,14 +17,14 @@ import {
 import { assert } from '../core/assert.ts'
 import type { Lane, LaneGroup } from '../core/lanes/lane.ts'
 import type { Axis, View } from './axis/axis.ts'
-import { nudged } from './axis/nudge.ts'
+import { nudged } from './axis/sliderKeys.ts'
 import { type GroupBox, HEADER, layoutOf, NARROW } from './layout.ts'
+import type { Selected } from './overlay/highlight.ts'
 import type { MakeLayer } from './overlay/layer.ts'
 import type { Tip } from './overlay/overlay.ts'
-import type { Selected } from './overlay/pointing.ts'
 import { scrollFor } from './overlay/scrollTo.ts'
+import { type Content, type Live, Stage } from './renderer.ts'
 import type { Ribbon } from './scene.ts'
-import { type Content, type Live, Stage } from './stage.ts'
 
 export type TimelineGroup = {
   readonly name: string

@@ -1,7 +1,7 @@
 // The canvas as a sheet of paper: its size in device pixels, the theme that its pen draws with, and the widths of texts on it.
 
 import type { Paint } from './marks/mark.ts'
-import { Piles } from './marks/piles.ts'
+import { Piles } from './marks/pixelColumns.ts'
 import { type Theme, themeOf } from './theme.ts'
 
 /** Browsers give up on larger canvases. */

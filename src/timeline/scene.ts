@@ -9,11 +9,11 @@ import { drawArrows } from './marks/arrow.ts'
 import { drawBands } from './marks/band.ts'
 import { drawDensity } from './marks/density.ts'
 import { drawDots } from './marks/dot.ts'
-import { drawFuses } from './marks/fuse.ts'
 import { crisp, type DrawMark, middle, type Paint, type Saying } from './marks/mark.ts'
 import { drawMessages } from './marks/message.ts'
-import { drawSaws } from './marks/saw.ts'
+import { drawSaws } from './marks/sawtooth.ts'
 import { drawSpans } from './marks/span.ts'
+import { drawFuses } from './marks/timerLine.ts'
 
 /** What is said between two groups: how long the first goes on when the second has its answer. Open where one never came. */
 export type Ribbon = {

@@ -3,7 +3,7 @@
 import { act, render, screen, within } from '@testing-library/react'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import Spoken from '../../src/app/frame/Announcements.tsx'
-import { turnedInto } from '../../src/app/frame/undoneText.ts'
+import { turnedInto } from '../../src/app/frame/describeEdit.ts'
 import { changesOf } from '../../src/app/results/changes.ts'
 import { Verdicts } from '../../src/app/results/ResultCards.tsx'
 import { Faults } from '../../src/app/scenario/Faults.tsx'

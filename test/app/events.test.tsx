@@ -6,7 +6,7 @@ import { eventsOf, lineAt, linesWith, noFilter } from '../../src/app/events/even
 import { edit } from '../../src/app/state/edits.ts'
 import { lab, type Run } from '../../src/app/state/state.ts'
 import { undo } from '../../src/app/state/undo.ts'
-import { cursorIn, seek, select } from '../../src/app/state/view.ts'
+import { cursorIn, seek, select } from '../../src/app/state/view/view.ts'
 import { RUN } from '../../src/core/trace/eventKinds.ts'
 import { NO_RULE } from '../../src/core/trace/rules.ts'
 import { word } from '../../src/core/trace/words.ts'

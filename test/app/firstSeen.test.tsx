@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { lab } from '../../src/app/state/state.ts'
-import { seek, select, selectedIn } from '../../src/app/state/view.ts'
+import { seek, select, selectedIn } from '../../src/app/state/view/view.ts'
 import { letterOf } from '../../src/core/text/letter.ts'
 import { kinds } from '../../src/core/trace/eventKinds.ts'
 import { atOf, kindOf } from '../../src/core/trace/trace.ts'
 import { requestPresets } from '../../src/labs/client/requests/presets/records.ts'
 import { partitionPresets } from '../../src/labs/replication/presets.ts'
-import { STEP } from '../../src/labs/replication/scenario/partitionWorld.ts'
+import { STEP } from '../../src/labs/replication/scenario/world.ts'
 import { openLab } from '../support/page.ts'
 
 /** What the run of a preset opens on: kind and instant of the row. */

@@ -1,11 +1,11 @@
 // Cases that are broken somewhere: each is told by the place where it is, and none makes a replay stumble.
 
 import { expect, test } from 'vitest'
+import { casesOf } from '../../cli/replay/checkerResults.ts'
 import { verdictOf } from '../../cli/replay/layers.ts'
 import { recordedForm } from '../../cli/replay/partition.ts'
 import { readRecordings } from '../../cli/replay/read.ts'
 import type { Recording } from '../../cli/replay/recording.ts'
-import { casesOf } from '../../cli/replay/verdicts.ts'
 import { Partition } from '../../src/labs/replication/simulation/partition.ts'
 import { playWords } from '../../src/labs/replication/simulation/play.ts'
 import { partitionInput } from '../support/replication/partition.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { FOREVER, NEVER } from '../../src/core/time.ts'
 import type { Config } from '../../src/kafka/settings/types.ts'
-import type { ClientConfig, ClientWorld, Condition } from '../../src/labs/client/compile/clientWorld.ts'
+import type { ClientConfig, ClientWorld, Condition } from '../../src/labs/client/compile/world.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { compile } from '../../src/labs/client/requests/compile/compile.ts'
 import * as edit from '../../src/scenario/edit/edit.ts'

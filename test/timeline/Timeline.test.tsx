@@ -4,7 +4,7 @@ import { act, fireEvent, render, screen } from '@testing-library/react'
 import { createRef } from 'react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { layoutOf } from '../../src/timeline/layout.ts'
-import type { Live, Shown } from '../../src/timeline/stage.ts'
+import type { Live, Shown } from '../../src/timeline/renderer.ts'
 import { Timeline, type TimelineHandle, type TimelineProps } from '../../src/timeline/Timeline.tsx'
 import { laneGroupOf } from '../support/lanes.ts'
 

@@ -6,11 +6,11 @@ import { describe, expect, test } from 'vitest'
 import type { Lane, LaneGroup, Track } from '../../src/core/lanes/lane.ts'
 import { type Axis, axisOf, stretchOf } from '../../src/timeline/axis/axis.ts'
 import { foldsOf } from '../../src/timeline/axis/folds.ts'
-import { hit, spotOf } from '../../src/timeline/hit.ts'
+import { hit, spotOf } from '../../src/timeline/hitTest.ts'
 import { type GroupBox, layoutOf } from '../../src/timeline/layout.ts'
 import { flightsOf } from '../../src/timeline/marks/arrow.ts'
 import { courseOf, gone } from '../../src/timeline/marks/arrowPath.ts'
-import { leastLeft } from '../../src/timeline/marks/leastTimeLeft.ts'
+import { leastLeft } from '../../src/timeline/marks/minTimeLeft.ts'
 import { laneGroupOf, type MarkSpec } from '../support/lanes.ts'
 
 const RUN = 1000

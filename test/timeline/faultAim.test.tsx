@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { axisOf, stretchOf } from '../../src/timeline/axis/axis.ts'
 import { FaultBand, type PictureFault } from '../../src/timeline/faults/band.ts'
-import { FaultAim } from '../../src/timeline/faults/hit.ts'
+import { FaultAim } from '../../src/timeline/faults/hitTest.ts'
 import { layoutOf } from '../../src/timeline/layout.ts'
 import { laneGroupOf } from '../support/lanes.ts'
 

@@ -1,7 +1,7 @@
 // A fault moved and stretched by hand, and what of it is under the pointer.
 
 import { expect, test } from 'vitest'
-import { type BandBox, edgeOf, heldAt, type Part, reshaped } from '../../src/timeline/faults/shape.ts'
+import { type BandBox, edgeOf, heldAt, type Part, reshaped } from '../../src/timeline/faults/interval.ts'
 
 const END = 10_000
 const shape = (at: number, until?: number) => ({ at, until })

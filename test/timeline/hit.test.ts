@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Lane, LaneGroup } from '../../src/core/lanes/lane.ts'
 import { axisOf, stretchOf } from '../../src/timeline/axis/axis.ts'
-import { hit, spotOf } from '../../src/timeline/hit.ts'
+import { hit, spotOf } from '../../src/timeline/hitTest.ts'
 import { layoutOf } from '../../src/timeline/layout.ts'
 import { busyLaneGroup, laneGroupOf } from '../support/lanes.ts'
 

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { useChanges } from '../results/useChanges.ts'
 import { useLab } from '../state/state.ts'
-import { turnedInto } from './undoneText.ts'
+import { turnedInto } from './describeEdit.ts'
 
 /** So long the numbers must have stood still before they are spoken, in ms. */
 const QUIET_MS = 700

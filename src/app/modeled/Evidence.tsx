@@ -1,5 +1,5 @@
+import { counted } from '../../core/text/grammar.ts'
 import { grouped } from '../../core/text/number.ts'
-import { counted } from '../../core/text/words.ts'
 import type { Held } from '../../results/modeled.ts'
 import {
   brokerCases,

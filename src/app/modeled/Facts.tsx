@@ -1,5 +1,5 @@
 import type { ModeledFact } from '../../results/modeled.ts'
-import { Dotted } from '../controls/RichText.tsx'
+import { Dotted } from '../controls/RichTextView.tsx'
 import { heldBy } from './Evidence.tsx'
 
 /** Where a thing stands on this page. */

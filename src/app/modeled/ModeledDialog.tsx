@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect } from 'react'
+import { counted } from '../../core/text/grammar.ts'
 import { grouped } from '../../core/text/number.ts'
-import { counted } from '../../core/text/words.ts'
 import { type SettingKey, settingKeys } from '../../kafka/settings/form.ts'
 import { modelledSettings } from '../../kafka/settings/modeled.ts'
 import { settingText } from '../../kafka/settings/texts.ts'

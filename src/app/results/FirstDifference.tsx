@@ -2,9 +2,9 @@ import { letterOf } from '../../core/text/letter.ts'
 import { plain } from '../../core/text/richText.ts'
 import type { Comparison } from '../../results/firstDifference.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { Sentence } from '../controls/RichText.tsx'
+import { Sentence } from '../controls/RichTextView.tsx'
 import { type Place, type Run, setLab, useLab } from '../state/state.ts'
-import { instantExactly } from '../timeline/instantText.ts'
+import { instantExactly } from '../timeline/cursor/instantText.ts'
 import { goToParting, isParting, partingProse, useComparisons } from './differences.ts'
 
 const show = (on: boolean): void => setLab({ only: on ? 'differences' : undefined })

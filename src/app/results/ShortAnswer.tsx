@@ -4,7 +4,7 @@ import { labOf } from '../../labs/lab.ts'
 import { relatedPresets } from '../../scenario/findPreset.ts'
 import type { Preset } from '../../scenario/preset.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { Sentence } from '../controls/RichText.tsx'
+import { Sentence } from '../controls/RichTextView.tsx'
 import { useLab } from '../state/state.ts'
 
 /** What the run answers to its preset's question, in one sentence. */

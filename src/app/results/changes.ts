@@ -3,7 +3,7 @@
 
 import { brief } from '../../core/text/duration.ts'
 import { isMet, sameEvents } from '../../results/faultEffect.ts'
-import { equalWords, figureWords, wordWords } from '../../results/figures.ts'
+import { equalWords, figureWords, wordWords } from '../../results/headlineFormat.ts'
 import type { Gap } from '../../results/result.ts'
 import { spokenFault } from '../scenario/faultTexts.ts'
 import { gapsOf, verdictsOf } from '../state/results.ts'

@@ -5,7 +5,7 @@ import type { Prose } from '../../core/text/richText.ts'
 import { type Comparison, partingSaid } from '../../results/firstDifference.ts'
 import { comparisonsOf } from '../state/comparisons.ts'
 import { lab, type Place, type Run } from '../state/state.ts'
-import { select, selectedIn } from '../state/view.ts'
+import { select, selectedIn } from '../state/view/view.ts'
 import { bringToMiddle } from '../timeline/zoom.ts'
 
 /** Events that are compared between two breaths of the page. */

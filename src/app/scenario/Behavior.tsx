@@ -14,12 +14,12 @@ import {
 } from '../../scenario/switches.ts'
 import { Badge } from '../controls/Badge.tsx'
 import { Sheet } from '../controls/Dialog.tsx'
-import { Dotted } from '../controls/RichText.tsx'
+import { Dotted } from '../controls/RichTextView.tsx'
 import { useSize } from '../frame/screenSize.ts'
 import { History } from '../frame/UndoButtons.tsx'
 import { edit } from '../state/edits.ts'
 import { useLab } from '../state/state.ts'
-import { saidValue } from './variantDifferences.ts'
+import { saidValue } from './overrideChips.ts'
 
 type Props = {
   /** The variant from whose line it was opened: the one that a narrow screen shows. */

@@ -13,8 +13,8 @@ import { Icon } from '../controls/Icon.tsx'
 import { edit, settle } from '../state/edits.ts'
 import { useLab } from '../state/state.ts'
 import { undo } from '../state/undo.ts'
+import { differencesOf, suggestedName } from './overrideChips.ts'
 import { OwnWorld } from './VariantWorld.tsx'
-import { differencesOf, suggestedName } from './variantDifferences.ts'
 
 const Knobs = lazy(() => import('./Behavior.tsx'))
 

@@ -1,13 +1,13 @@
 // Between the question and the worker: asks at each accepted edit, takes the newest answer, and tells the page's root how far it is.
 
 import { ordersOf } from '../../scenario/compile.ts'
+import { refusalsOf } from '../../scenario/configRejections.ts'
 import { encode } from '../../scenario/link/link.ts'
-import { refusalsOf } from '../../scenario/refusals.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { openHatch, type Reply } from '../../worker/client.ts'
-import { landing } from './keepSelection.ts'
 import { lab, type Run, setLab } from './state.ts'
-import { openingRange } from './view.ts'
+import { landing } from './view/keepSelection.ts'
+import { openingRange } from './view/view.ts'
 
 /** How many seeds the range beside a headline covers. */
 const SEEDS = 50

@@ -1,7 +1,7 @@
 import { precise } from '../../core/text/duration.ts'
 import type { TimelineHandle } from '../../timeline/Timeline.tsx'
-import { goOutTo } from '../state/range.ts'
 import { useLab } from '../state/state.ts'
+import { goOutTo } from '../state/view/markedRange.ts'
 
 /** The way back out of a zoom: the whole run, then each stretch that was zoomed into, one within the other. */
 export function Crumbs({ picture }: { readonly picture: TimelineHandle }) {

@@ -6,7 +6,7 @@ import type { TimelineHandle } from '../../timeline/Timeline.tsx'
 import { goToParting, nextParting, partingProse, useComparisons } from '../results/differences.ts'
 import { verdictsOf } from '../state/results.ts'
 import { lab, type Overlay, type Run, setLab, useLab } from '../state/state.ts'
-import { overlayIn, select, selectedIn } from '../state/view.ts'
+import { overlayIn, select, selectedIn } from '../state/view/view.ts'
 import { ribbonsOf } from './ribbons.ts'
 
 export type CompareProps = {

@@ -1,7 +1,7 @@
 import { MOST_INSIDE, shownFrom } from '../../core/lanes/innerLanes.ts'
 import type { Lane } from '../../core/lanes/lane.ts'
-import { openLane, turnInside } from '../state/openLane.ts'
 import { useLab } from '../state/state.ts'
+import { openLane, turnInside } from '../state/view/openLane.ts'
 
 /** What is pressed here is not pressed on the picture behind it, which does not listen through React. */
 const keepPresses = (element: HTMLElement | null): void =>

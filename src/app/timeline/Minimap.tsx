@@ -4,12 +4,12 @@ import type { View } from '../../timeline/axis/axis.ts'
 import { fit } from '../../timeline/axis/view.ts'
 import { Overview, type OverviewContent, type OverviewParts } from '../../timeline/minimap/minimap.ts'
 import { shifted, zoomed } from '../../timeline/minimap/viewBox.ts'
-import type { Live } from '../../timeline/stage.ts'
-import { mark } from '../state/range.ts'
+import type { Live } from '../../timeline/renderer.ts'
 import { headlinesAt } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
-import { look, seek } from '../state/view.ts'
-import { instantInShort, lengthInShort } from './instantText.ts'
+import { mark } from '../state/view/markedRange.ts'
+import { look, seek } from '../state/view/view.ts'
+import { instantInShort, lengthInShort } from './cursor/instantText.ts'
 
 const parts = ['strip', 'canvas', 'before', 'after', 'box', 'marked', 'cursor'] as const
 

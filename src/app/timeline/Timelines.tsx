@@ -15,17 +15,27 @@ import { Icon, type IconName } from '../controls/Icon.tsx'
 import { useSize } from '../frame/screenSize.ts'
 import { drawn } from '../state/run.ts'
 import { lab, type Run, useLab } from '../state/state.ts'
-import { brushIn, cursorIn, look, overlayIn, rangeIn, seek, select, selectedIn, switchAxis } from '../state/view.ts'
-import { groupsIn } from '../state/visibleLanes.ts'
+import {
+  brushIn,
+  cursorIn,
+  look,
+  overlayIn,
+  rangeIn,
+  seek,
+  select,
+  selectedIn,
+  switchAxis,
+} from '../state/view/view.ts'
+import { groupsIn } from '../state/view/visibleLanes.ts'
 import Compare from './Compare.tsx'
-import { spokenAt } from './cursorText.ts'
+import { spokenAt } from './cursor/cursorText.ts'
+import { followPlayhead } from './cursor/followPlayhead.ts'
+import { isByStep } from './cursor/instantText.ts'
+import { stepBy } from './cursor/stepping.ts'
 import FaultTool from './FaultTool.tsx'
-import { followPlayhead } from './followPlayhead.ts'
-import { isByStep } from './instantText.ts'
 import Opener from './LaneOpener.tsx'
 import Overview from './Overview.tsx'
 import { ribbonsOf } from './ribbons.ts'
-import { stepBy } from './stepping.ts'
 import { tipOf } from './tooltip.ts'
 import { centreSelection, fitAll, holdPicture, showSelected, zoomBy } from './zoom.ts'
 

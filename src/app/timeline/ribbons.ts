@@ -2,7 +2,7 @@
 
 import { brief } from '../../core/text/duration.ts'
 import { letterOf } from '../../core/text/letter.ts'
-import { equalWords, figureWords } from '../../results/figures.ts'
+import { equalWords, figureWords } from '../../results/headlineFormat.ts'
 import type { Gap } from '../../results/result.ts'
 import type { Ribbon } from '../../timeline/scene.ts'
 import { gapsOf, headlinesAt } from '../state/results.ts'

@@ -6,8 +6,8 @@ import { atOf, kindOf, type Trace } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
 import type { Tip } from '../../timeline/overlay/overlay.ts'
 import { lab, type Run } from '../state/state.ts'
-import { lastEvent } from '../state/view.ts'
-import { instantExactly, isByStep } from './instantText.ts'
+import { lastEvent } from '../state/view/view.ts'
+import { instantExactly, isByStep } from './cursor/instantText.ts'
 
 export function tipOf(run: Run, variant: number, row: number): Tip {
   const trace = run.answers[variant]?.trace

@@ -3,7 +3,7 @@
 import { centre, pan, zoomAt } from '../../timeline/axis/view.ts'
 import type { TimelineHandle } from '../../timeline/Timeline.tsx'
 import { lab } from '../state/state.ts'
-import { cursorIn, look, selectedIn } from '../state/view.ts'
+import { cursorIn, look, selectedIn } from '../state/view/view.ts'
 
 let picture: TimelineHandle | undefined
 

@@ -1,9 +1,9 @@
 // The simulation of a client and the lanes of its runs, for a worker.
 
-import { seededChance } from '../../core/engine/draws.ts'
+import { seededChance } from '../../core/engine/randomSource.ts'
 import type { Trace } from '../../core/trace/trace.ts'
 import type { LabEngine } from '../lab.ts'
-import type { ClientOrder, ClientWorld } from './compile/clientWorld.ts'
+import type { ClientOrder, ClientWorld } from './compile/world.ts'
 import { clientLanes } from './lanes/client.ts'
 import { headlineOf } from './results/headlineEvent.ts'
 import { simulate } from './simulation/simulation.ts'

@@ -1,12 +1,12 @@
 // The simulation of a quorum and the lanes of its runs, for a worker.
 
-import { seededChance } from '../../core/engine/draws.ts'
+import { seededChance } from '../../core/engine/randomSource.ts'
 import type { Trace } from '../../core/trace/trace.ts'
 import type { LabEngine } from '../lab.ts'
 import { quorumLanes } from './lanes/quorum.ts'
-import { judgedOf } from './results/judgement.ts'
+import { judgedOf } from './results/analysis.ts'
 import { leaderless } from './results/workingLeader.ts'
-import type { QuorumOrder } from './scenario/quorumWorld.ts'
+import type { QuorumOrder } from './scenario/world.ts'
 import { simulateQuorum } from './simulation/quorum.ts'
 
 export const engine: LabEngine = {

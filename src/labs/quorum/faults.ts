@@ -4,7 +4,7 @@ import { brief } from '../../core/text/duration.ts'
 import { type Fault, SLOWER } from '../../scenario/faults.ts'
 import type { LabFaults } from '../lab.ts'
 import { quorumFaultRemarks } from './scenario/advice.ts'
-import { type MessageKind, messageKinds } from './scenario/quorumWorld.ts'
+import { type MessageKind, messageKinds } from './scenario/world.ts'
 
 /** What a fault is beyond its kind. A link has two ends: `Fetch answer 2 to n2`, `from n1`, `+100 ms with n3`. */
 function details({ kind, way, slower, message, nth, peer, toldAfter, resumes }: Fault): string {

@@ -2,9 +2,9 @@
 
 import type { LabEngine } from '../lab.ts'
 import { partitionLanes } from './lanes.ts'
-import type { PartitionOrder } from './scenario/partitionWorld.ts'
+import type { PartitionOrder } from './scenario/world.ts'
 import { simulatePartition } from './simulation/run.ts'
-import { sceneOf } from './simulation/scene.ts'
+import { sceneOf } from './simulation/snapshots.ts'
 
 export const engine: LabEngine = {
   begin: ({ partition }: PartitionOrder) => simulatePartition(partition),

@@ -7,7 +7,7 @@ import { type LaneBuilder, laneBuilderBy, type RowPass } from '../../core/lanes/
 import { letterOf } from '../../core/text/letter.ts'
 import { NONE } from '../../core/trace/eventKinds.ts'
 import { fieldOf, restOf, ruleOf, subjectOf, type Trace } from '../../core/trace/trace.ts'
-import { STEP } from './scenario/partitionWorld.ts'
+import { STEP } from './scenario/world.ts'
 import * as kind from './trace/events.ts'
 import { letters } from './trace/sentences.ts'
 

@@ -6,9 +6,9 @@ import type { Preset } from '../../scenario/preset.ts'
 import { preset } from '../../scenario/preset.ts'
 import { type Variant, withoutClient } from '../../scenario/scenario.ts'
 import { setReplication } from './scenario/edit.ts'
-import type { Assignment } from './scenario/partitionWorld.ts'
 import { endOfSchedule, replicas } from './scenario/read.ts'
 import type { Replication } from './scenario/types.ts'
+import type { Assignment } from './scenario/world.ts'
 
 type Settings = NonNullable<Config['topic']>
 

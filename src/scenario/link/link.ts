@@ -17,7 +17,7 @@ import type { Preset } from '../preset.ts'
 import type { Scenario } from '../scenario.ts'
 import { fromBase64url, toBase64url } from './base64url.ts'
 import { dictionaryText } from './dictionary.ts'
-import { difference, inputOf, merged, piecesOf, UNNAMED_LAB } from './pieces.ts'
+import { difference, inputOf, merged, piecesOf, UNNAMED_LAB } from './params.ts'
 
 /** A scenario, or one that could be kept of a bad link with what failed, what was kept and how to go on, in plain sentences. */
 export type Decoded = { readonly scenario: Scenario } | { readonly problem: string; readonly kept?: Scenario }

@@ -1,5 +1,5 @@
 import type { SnapsNear } from '../axis/snap.ts'
-import type { Shape } from './shape.ts'
+import type { Shape } from './interval.ts'
 
 /** What the page does with a fault. `gesture`: edits of one name are one step of undo, until `settle`. */
 export type FaultDoing = {

@@ -2,7 +2,7 @@
 
 import type { Axis } from '../axis/axis.ts'
 import type { Box, Layout } from '../layout.ts'
-import type { Shape } from './shape.ts'
+import type { Shape } from './interval.ts'
 
 /** One fault as the picture needs it. */
 export type PictureFault = Shape & {

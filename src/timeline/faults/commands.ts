@@ -4,7 +4,7 @@ import { stepAt } from '../axis/snap.ts'
 import type { Under } from '../overlay/layer.ts'
 import type { FaultDoing } from './actions.ts'
 import type { FaultBand } from './band.ts'
-import { edgeOf, type Part, reshaped } from './shape.ts'
+import { edgeOf, type Part, reshaped } from './interval.ts'
 
 export const KEYS =
   'Left and right arrow move it, with shift its end, with alt its start. Up and down go to another fault. ' +

@@ -6,8 +6,8 @@ import type { Grip, Point } from '../gestures.ts'
 import type { Under } from '../overlay/layer.ts'
 import type { FaultDoing } from './actions.ts'
 import { elementOf } from './band.ts'
-import type { Held, Place } from './hit.ts'
-import { edgeOf, type Part, reshaped, type Shape } from './shape.ts'
+import type { Held, Place } from './hitTest.ts'
+import { edgeOf, type Part, reshaped, type Shape } from './interval.ts'
 
 /** What the layer does around a drag. */
 type Around = {

@@ -12,7 +12,7 @@ import type { FaultDoing } from './actions.ts'
 import { elementOf, FaultBand, HINT, type PictureFault } from './band.ts'
 import { FaultCommands, KEYS } from './commands.ts'
 import { FaultDrag } from './drag.ts'
-import { FaultAim, type Held, type Place } from './hit.ts'
+import { FaultAim, type Held, type Place } from './hitTest.ts'
 import { FaultTools } from './toolbar.ts'
 
 /** Pixels of a fault that is put down without drawing it. */

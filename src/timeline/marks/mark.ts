@@ -5,7 +5,7 @@ import type { Axis } from '../axis/axis.ts'
 import type { Words } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import { PERIOD, type Theme } from '../theme.ts'
-import type { Piles } from './piles.ts'
+import type { Piles } from './pixelColumns.ts'
 
 export type Paint = {
   /** Its origin is the left edge of the plot and the top of the first group. */

@@ -5,7 +5,7 @@ import { formsOf, RANK, type Words } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import type { Look } from '../theme.ts'
 import { crisp, type DrawMark, edgesOf, fillFrom, labelOf, middle, type Paint } from './mark.ts'
-import type { Piles } from './piles.ts'
+import type { Piles } from './pixelColumns.ts'
 import { eachSeen, loudestTone } from './visibleMarks.ts'
 
 /** The least width, so that a millisecond stays visible. */

@@ -7,7 +7,7 @@ import type { View } from '../axis/axis.ts'
 import { clamped, fit } from '../axis/view.ts'
 import { Sheet } from '../canvas.ts'
 import { place } from '../overlay/overlay.ts'
-import type { Live } from '../stage.ts'
+import type { Live } from '../renderer.ts'
 import { drawSmall } from './draw.ts'
 import { atX, boxOf, centredOn, dragged, type Hold, holdAt, type Strip, xOf } from './viewBox.ts'
 

@@ -7,7 +7,7 @@ import type { Axis, View } from '../axis/axis.ts'
 import type { Covered } from '../axis/ticks.ts'
 import type { Grip, Point } from '../gestures.ts'
 import { type Layout, RIGHT } from '../layout.ts'
-import type { Live } from '../stage.ts'
+import type { Live } from '../renderer.ts'
 import type { Layer, MakeLayer, Under } from './layer.ts'
 import { place } from './overlay.ts'
 

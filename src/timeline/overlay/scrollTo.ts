@@ -1,10 +1,10 @@
 // The lanes scroll to what is chosen elsewhere: to its whole group where that has room, else to as much above the mark as has.
 
 import type { LaneGroup } from '../../core/lanes/lane.ts'
-import { spotOf } from '../hit.ts'
+import { spotOf } from '../hitTest.ts'
 import { type Box, HEADER, type Layout } from '../layout.ts'
 import { courseOf } from '../marks/arrowPath.ts'
-import type { Selected } from './pointing.ts'
+import type { Selected } from './highlight.ts'
 
 /** Between a mark and the edge that it came in over. */
 const EDGE = 10

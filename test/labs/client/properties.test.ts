@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { FAULT, kinds } from '../../../src/core/trace/eventKinds.ts'
 import { armedByOf, atOf, causeOf, fieldOf, kindOf, subjectOf, type Trace } from '../../../src/core/trace/trace.ts'
 import { word } from '../../../src/core/trace/words.ts'
-import type { ClientWorld } from '../../../src/labs/client/compile/clientWorld.ts'
+import type { ClientWorld } from '../../../src/labs/client/compile/world.ts'
 import { clientOrderOf } from '../../../src/labs/client/requests/compile/compile.ts'
 import { ATTEMPTED } from '../../../src/labs/client/trace/callEvents.ts'
 import {

@@ -7,7 +7,7 @@ import { quorumBehaviours } from '../../../src/labs/quorum/behavior/behavior.ts'
 import { quorumArmedAt } from '../../../src/labs/quorum/explain/timers.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { withoutWorkingLeader } from '../../../src/labs/quorum/results/workingLeader.ts'
-import type { QuorumWorld } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
+import type { QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import { cut, worldWithVoters } from '../../support/quorum/worlds.ts'
 import { run } from '../../support/run.ts'
 

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { seededChance } from '../../../src/core/engine/draws.ts'
+import { seededChance } from '../../../src/core/engine/randomSource.ts'
 import { plain } from '../../../src/core/text/richText.ts'
 import { instant, ms, NEVER } from '../../../src/core/time.ts'
 import { LIMIT, RUN } from '../../../src/core/trace/eventKinds.ts'
@@ -20,7 +20,7 @@ import {
   messageKinds,
   type NodeEvent,
   type QuorumWorld,
-} from '../../../src/labs/quorum/scenario/quorumWorld.ts'
+} from '../../../src/labs/quorum/scenario/world.ts'
 import { FETCH_TIMER, HAPPENED, ROLE } from '../../../src/labs/quorum/trace/events.ts'
 import { runQuorum } from '../../support/quorum/run.ts'
 import { leadershipOf } from '../../support/quorum/traceQueries.ts'

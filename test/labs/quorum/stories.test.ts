@@ -1,7 +1,7 @@
 // Scenarios of kraft.md section 8, run on the engine: what is said of them is what their text says. A draw that is not given is 0.
 
 import { describe, expect, it } from 'vitest'
-import type { Chance } from '../../../src/core/engine/draws.ts'
+import type { Chance } from '../../../src/core/engine/randomSource.ts'
 import { plain } from '../../../src/core/text/richText.ts'
 import { instant, ms, NEVER } from '../../../src/core/time.ts'
 import { atOf, causeOf, fieldOf, kindOf, subjectOf, type Trace } from '../../../src/core/trace/trace.ts'
@@ -12,7 +12,7 @@ import { electionsOf, fetchTimeouts, vainPreVotes } from '../../../src/labs/quor
 import { quorumHeadline } from '../../../src/labs/quorum/results/headline.ts'
 import { leastOf, lengthOf, marginsOf, quorumRun } from '../../../src/labs/quorum/results/history.ts'
 import { quorumVerdict } from '../../../src/labs/quorum/results/result.ts'
-import type { Latency, MessageLoss, QuorumConfig, QuorumWorld } from '../../../src/labs/quorum/scenario/quorumWorld.ts'
+import type { Latency, MessageLoss, QuorumConfig, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import { FETCH_TIMER } from '../../../src/labs/quorum/trace/events.ts'
 import { runQuorum } from '../../support/quorum/run.ts'
 import { leadershipOf } from '../../support/quorum/traceQueries.ts'

@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Trace } from '../../../src/core/trace/trace.ts'
 import { partitionPresets } from '../../../src/labs/replication/presets.ts'
-import { partitionFates, stepAt } from '../../../src/labs/replication/results/recordFates.ts'
+import { partitionFates, stepAt } from '../../../src/labs/replication/results/recordOutcomes.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'

@@ -5,7 +5,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import type { ReplicationBehaviourId } from '../../../src/labs/replication/behavior/behavior.ts'
 import { PromiseCheck, type PromiseOrder, type PromiseVerdict } from '../../../src/labs/replication/promises/promise.ts'
-import { type PartitionBounds, requiredBy, unbounded } from '../../../src/labs/replication/scenario/partitionWorld.ts'
+import { type PartitionBounds, requiredBy, unbounded } from '../../../src/labs/replication/scenario/world.ts'
 import { Partition } from '../../../src/labs/replication/simulation/partition.ts'
 import { playWords } from '../../../src/labs/replication/simulation/play.ts'
 

@@ -11,9 +11,9 @@ import {
   promiseRows,
   questionOf,
 } from '../../../src/labs/replication/promises/table.ts'
-import type { PartitionOrder } from '../../../src/labs/replication/scenario/partitionWorld.ts'
-import { historyClasses, knobsOf, type PartitionWorld } from '../../../src/labs/replication/scenario/partitionWorld.ts'
-import { sceneOf } from '../../../src/labs/replication/simulation/scene.ts'
+import type { PartitionOrder } from '../../../src/labs/replication/scenario/world.ts'
+import { historyClasses, knobsOf, type PartitionWorld } from '../../../src/labs/replication/scenario/world.ts'
+import { sceneOf } from '../../../src/labs/replication/simulation/snapshots.ts'
 import { orderOf } from '../../../src/scenario/compile.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { plainExtras, promiseColumns, promiseRows } from '../../../src/labs/replication/promises/table.ts'
 import { storyAsked, storyTitle } from '../../../src/labs/replication/promises/title.ts'
-import { historyClasses } from '../../../src/labs/replication/scenario/partitionWorld.ts'
+import { historyClasses } from '../../../src/labs/replication/scenario/world.ts'
 import { limits } from '../../../src/scenario/scenario.ts'
 
 const many = { records: 3, slowDrops: 2, preferredMoves: 1, crashMayLoseLog: true }

@@ -11,9 +11,9 @@ import {
 } from '../../../src/labs/replication/realBrokers/realBrokers.ts'
 import type { RealRun } from '../../../src/labs/replication/realBrokers/realRun.ts'
 import { realRuns } from '../../../src/labs/replication/realBrokers/recorded.ts'
-import { historyClasses, unbounded } from '../../../src/labs/replication/scenario/partitionWorld.ts'
 import { readSchedule } from '../../../src/labs/replication/scenario/schedule.ts'
-import { sceneOf } from '../../../src/labs/replication/simulation/scene.ts'
+import { historyClasses, unbounded } from '../../../src/labs/replication/scenario/world.ts'
+import { sceneOf } from '../../../src/labs/replication/simulation/snapshots.ts'
 
 const path = new URL('../../golden/replication.real.jsonl.gz', import.meta.url)
 const recorded = gunzipSync(readFileSync(path))

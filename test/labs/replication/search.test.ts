@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { type CheckOrder, memoryOf, PartitionCheck } from '../../../src/labs/replication/promises/search.ts'
 import { StateTable } from '../../../src/labs/replication/promises/stateTable.ts'
-import { historyClasses, type PartitionQuestion } from '../../../src/labs/replication/scenario/partitionWorld.ts'
+import { historyClasses, type PartitionQuestion } from '../../../src/labs/replication/scenario/world.ts'
 import { play } from '../../../src/labs/replication/simulation/play.ts'
 import { partitionInput } from '../../support/replication/partition.ts'
 

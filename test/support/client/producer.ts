@@ -3,12 +3,7 @@
 import { instant, ms } from '../../../src/core/time.ts'
 import type { Trace } from '../../../src/core/trace/trace.ts'
 import type { Config } from '../../../src/kafka/settings/types.ts'
-import type {
-  ClientOrder,
-  Leaders,
-  ProduceError,
-  ProducerConfig,
-} from '../../../src/labs/client/compile/clientWorld.ts'
+import type { ClientOrder, Leaders, ProduceError, ProducerConfig } from '../../../src/labs/client/compile/world.ts'
 import { variant, world } from '../../../src/labs/client/presets/world.ts'
 import { clientOrderOf } from '../../../src/labs/client/requests/compile/compile.ts'
 import type { Produce, ProduceCall } from '../../../src/labs/client/scenario/types.ts'

@@ -9,7 +9,7 @@ import {
   messageKinds,
   type NodeEvent,
   type QuorumWorld,
-} from '../../../src/labs/quorum/scenario/quorumWorld.ts'
+} from '../../../src/labs/quorum/scenario/world.ts'
 
 export type Era = keyof typeof quorumBehaviours
 export const eras = Object.keys(quorumBehaviours) as Era[]

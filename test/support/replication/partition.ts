@@ -6,7 +6,7 @@ import {
   type PartitionConfig,
   type PartitionQuestion,
   unbounded,
-} from '../../../src/labs/replication/scenario/partitionWorld.ts'
+} from '../../../src/labs/replication/scenario/world.ts'
 import { Partition } from '../../../src/labs/replication/simulation/partition.ts'
 import { type Played, playWords } from '../../../src/labs/replication/simulation/play.ts'
 

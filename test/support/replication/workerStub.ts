@@ -2,8 +2,8 @@
 
 import { waitFor } from '@testing-library/react'
 import { vi } from 'vitest'
-import { openDesk } from '../../../src/labs/replication/worker/desk.ts'
 import type { PartitionQuestions, PartitionReply } from '../../../src/labs/replication/worker/messages.ts'
+import { openDesk } from '../../../src/labs/replication/worker/requestHandler.ts'
 
 class InThreadWorker {
   onmessage: ((event: { readonly data: PartitionReply }) => void) | undefined

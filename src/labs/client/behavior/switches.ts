@@ -3,10 +3,10 @@
 import type { SwitchName } from '../../../scenario/scenario.ts'
 import type { BehaviorSwitch, LabBehavior } from '../../lab.ts'
 import { behaviours, type ClientBehaviour, type EarlyBehaviour } from './connections.ts'
-import { clientBehaviourOf, nameInProducer } from './connectionsOf.ts'
 import type { ProducerKnobs } from './producer.ts'
-import { producerBehaviourOf } from './producerOf.ts'
 import { behaviourIdOf } from './releases.ts'
+import { clientBehaviourOf, nameInProducer } from './resolveConnections.ts'
+import { producerBehaviourOf } from './resolveProducer.ts'
 
 type ConnectionSwitch = Exclude<keyof ClientBehaviour, 'procedure'>
 type EarlySwitch = Exclude<keyof EarlyBehaviour, 'procedure'>

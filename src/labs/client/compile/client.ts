@@ -9,10 +9,10 @@ import { limits, type memberships, type Scenario, type Workload, type World } fr
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import { componentOf } from '../../lab.ts'
 import type { ClientBehaviour, EarlyBehaviour } from '../behavior/connections.ts'
-import { clientBehaviourOf } from '../behavior/connectionsOf.ts'
+import { clientBehaviourOf } from '../behavior/resolveConnections.ts'
 import { isAboutRequests } from '../scenario/types.ts'
-import type { Call, ClientConfig, ClientWorld, Host } from './clientWorld.ts'
 import { fateOf, faultRowsOf, faultsOfNode, healthy } from './hostConditions.ts'
+import type { Call, ClientConfig, ClientWorld, Host } from './world.ts'
 
 /** A variant's world by its settings, without what a producer adds to it. The scenario has passed `parse`. */
 export function compileClient(

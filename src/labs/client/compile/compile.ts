@@ -4,7 +4,7 @@ import { settingsInForce } from '../../../kafka/settings/effective.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import { compileClient } from './client.ts'
-import type { ClientOrder, ClientWorld } from './clientWorld.ts'
+import type { ClientOrder, ClientWorld } from './world.ts'
 
 /** Adds a variant's seed and jitter to its compiled world. */
 export const withRandomness = (world: ClientWorld, scenario: Scenario, variant: number): ClientOrder => ({

@@ -8,7 +8,7 @@
 import { type Instant, instant, later, type Ms, ms, NEVER, plus, START } from '../../../core/time.ts'
 import { type Fault, SLOWER } from '../../../scenario/faults.ts'
 import { type ClientFault, clientFaultKinds, losableMessages } from '../scenario/types.ts'
-import type { Condition, Deciders, FaultRow, Host, Loss, Reset } from './clientWorld.ts'
+import type { Condition, Deciders, FaultRow, Host, Loss, Reset } from './world.ts'
 
 /** A fault with its index in the scenario, its end, and how much it decides: the least weight does. */
 type Numbered = ClientFault & { readonly index: number; readonly end: Instant; readonly weight: number }

@@ -1,8 +1,8 @@
 // The text of each step in a chain of causes.
 
 import { exact, said } from '../../../core/text/duration.ts'
+import { counted } from '../../../core/text/grammar.ts'
 import { code, figure, type Part, type Prose } from '../../../core/text/richText.ts'
-import { counted } from '../../../core/text/words.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import { armedByOf, atOf, causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'

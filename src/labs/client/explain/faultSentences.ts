@@ -1,7 +1,7 @@
 // The sentences for the start and the end of a fault.
 
 import { exact } from '../../../core/text/duration.ts'
-import { listed } from '../../../core/text/words.ts'
+import { listed } from '../../../core/text/grammar.ts'
 import { atOf, fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'

@@ -1,8 +1,8 @@
 // One clear sentence for each row of a trace, for the list, for screen readers and for the transcript. Kafka's and TCP's own words.
 
 import { exact, said } from '../../../core/text/duration.ts'
+import { counted, listed } from '../../../core/text/grammar.ts'
 import { grouped } from '../../../core/text/number.ts'
-import { counted, listed } from '../../../core/text/words.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import { armedByOf, atOf, fieldOf, kindOf, restOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'

@@ -2,8 +2,8 @@
 // it had to wait for is somebody else's.
 
 import { brief, said } from '../../../core/text/duration.ts'
+import { counted } from '../../../core/text/grammar.ts'
 import { code, type Part, type Prose } from '../../../core/text/richText.ts'
-import { counted } from '../../../core/text/words.ts'
 import { type Rule, rules } from '../../../core/trace/rules.ts'
 import { atOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { isUp } from '../../../core/trace/words.ts'

@@ -1,9 +1,9 @@
 // The simulation and the lanes of the requests lab, for a worker.
 
-import { seededChance } from '../../../core/engine/draws.ts'
+import { seededChance } from '../../../core/engine/randomSource.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import type { LabEngine } from '../../lab.ts'
-import type { ClientOrder, ClientWorld } from '../compile/clientWorld.ts'
+import type { ClientOrder, ClientWorld } from '../compile/world.ts'
 import { engine as client, latencyOf } from '../engine.ts'
 import { clientLanes } from '../lanes/client.ts'
 import { sendHeadline } from '../results/headlineEvent.ts'

@@ -19,7 +19,7 @@ import { requestRuleTexts } from './explain/ruleTexts.ts'
 import { requestSentence } from './explain/sentences.ts'
 import { callPresets } from './presets/calls.ts'
 import { requestPresets } from './presets/records.ts'
-import { requestAnswer } from './results/presetAnswers.ts'
+import { requestAnswer } from './results/presetSummaries.ts'
 import { difference, resultOf } from './results/result.ts'
 
 addRuleTexts(requestRuleTexts)

@@ -1,9 +1,9 @@
 // Runs a client with any application: a producer, one API call, or the caller of the client lab.
 
-import type { Chance } from '../../../core/engine/draws.ts'
+import type { Chance } from '../../../core/engine/randomSource.ts'
 import type { Simulation } from '../../../core/engine/simulation.ts'
 import { runToEnd } from '../../../core/engine/simulation.ts'
-import type { ClientWorld } from '../compile/clientWorld.ts'
+import type { ClientWorld } from '../compile/world.ts'
 import { apiCallOf } from '../simulation/calls/apiCall.ts'
 import { Producer } from '../simulation/producer/producer.ts'
 import type { ClientRun, CreateApplication } from '../simulation/simulation.ts'

@@ -3,7 +3,7 @@
 import { valueInForce } from '../../../kafka/settings/validation.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { ProducerBehaviour } from '../behavior/producer.ts'
-import { producerBehaviourOf } from '../behavior/producerOf.ts'
+import { producerBehaviourOf } from '../behavior/resolveProducer.ts'
 
 /** The setting that a batch grows too old by; undefined: none does. */
 export type BatchBound = 'delivery.timeout.ms' | 'request.timeout.ms' | undefined

@@ -2,8 +2,8 @@
 // are those that took most of each run up to its headline; nothing here knows a version.
 
 import { brief, said } from '../../../core/text/duration.ts'
+import { counted } from '../../../core/text/grammar.ts'
 import { code, type Part, type Prose, strong } from '../../../core/text/richText.ts'
-import { counted } from '../../../core/text/words.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { variantName } from '../../../results/names.ts'

@@ -1,8 +1,8 @@
 // A variant's headline: how long it took to what its workload is after, in one line, with what the caller saw.
 
 import { brief, said } from '../../../core/text/duration.ts'
+import { counted } from '../../../core/text/grammar.ts'
 import { code, figure, type Part, type Prose } from '../../../core/text/richText.ts'
-import { counted } from '../../../core/text/words.ts'
 import { atOf, fieldOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import type { Verdict } from '../../../results/result.ts'

@@ -1,7 +1,7 @@
 // What is simulated, in words: the head of a transcript.
 
 import { brief, exact } from '../../../core/text/duration.ts'
-import { counted, listed } from '../../../core/text/words.ts'
+import { counted, listed } from '../../../core/text/grammar.ts'
 import { kernelSaid } from '../../../kafka/kernel/text.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
 import type { Produce } from '../scenario/types.ts'

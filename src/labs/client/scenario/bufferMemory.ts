@@ -2,7 +2,7 @@
 
 import { settingOf } from '../../../kafka/settings/settings.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import type { MemoryPlan } from '../compile/clientWorld.ts'
+import type { MemoryPlan } from '../compile/world.ts'
 import type { ProduceCall } from './types.ts'
 
 /** How many records of a call come within a run. None, where its partition is not there. */

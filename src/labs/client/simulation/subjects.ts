@@ -2,7 +2,7 @@
 
 import type { Subject } from '../../../core/trace/trace.ts'
 import { TraceWriter } from '../../../core/trace/writer.ts'
-import type { ClientWorld } from '../compile/clientWorld.ts'
+import type { ClientWorld } from '../compile/world.ts'
 
 /** Subjects that every client run has, by number. */
 export const CALLER_SUBJECT = 1

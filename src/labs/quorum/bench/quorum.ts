@@ -1,7 +1,7 @@
 // npm run bench:quorum -- '<workload json>': the steady quorum of a workload, every event traced, and how many million of its events a
 // second. Prints one line of JSON. What counts as an event is what the workload itself counts, whatever else the trace tells.
 
-import type { QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
 import { simulateQuorum } from '../simulation/quorum.ts'
 import { firstVoter, realRows, type Workload, worldOf } from './workload.ts'
 

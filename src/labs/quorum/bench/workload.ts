@@ -2,13 +2,13 @@
 // are sent; at equal instants as they were asked for), which is not that of a quorum's instants: so they are rolled here, once, and the
 // world is told which message of each kind is lost on each way.
 
-import type { Chance } from '../../../core/engine/draws.ts'
 import { EventQueue } from '../../../core/engine/eventQueue.ts'
+import type { Chance } from '../../../core/engine/randomSource.ts'
 import { instant, ms, NEVER } from '../../../core/time.ts'
 import { fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { word } from '../../../core/trace/words.ts'
 import { quorumBehaviours } from '../behavior/behavior.ts'
-import type { MessageKind, MessageLoss, QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { MessageKind, MessageLoss, QuorumWorld } from '../scenario/world.ts'
 import { ARRIVED, REQUEST_TIMEOUT, TICK, UNPARKED } from '../trace/events.ts'
 
 /** Times in ms. Each follower has its one-way latencies to (`up`) and from (`down`) the leader; `loss`: the chance of a message. */

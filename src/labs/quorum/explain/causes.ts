@@ -16,7 +16,7 @@ import {
 import { wordAt } from '../../../results/names.ts'
 import type { Reason } from '../../../results/result.ts'
 import { quorumRun, stayBefore } from '../results/history.ts'
-import type { QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { lapseOf } from './checkQuorum.ts'

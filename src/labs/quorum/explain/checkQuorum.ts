@@ -5,7 +5,7 @@ import { armedByOf, atOf, fieldOf, kindOf, type Trace } from '../../../core/trac
 import type { Word } from '../../../core/trace/words.ts'
 import { wordAt } from '../../../results/names.ts'
 import { outAt, quorumRun } from '../results/history.ts'
-import type { QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { nodeOf } from './events.ts'
 

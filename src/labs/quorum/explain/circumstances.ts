@@ -1,16 +1,16 @@
 // Reasons beside the chain of causes of a raft node's row: what else was so, and decided.
 
 import { exact } from '../../../core/text/duration.ts'
+import { counted, listed } from '../../../core/text/grammar.ts'
 import { grouped } from '../../../core/text/number.ts'
 import { code, figure, type Prose } from '../../../core/text/richText.ts'
-import { counted, listed } from '../../../core/text/words.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
 import { armedByOf, atOf, fieldOf, kindOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'
 import type { Reason } from '../../../results/result.ts'
 import { electionsOf } from '../results/elections.ts'
 import { quorumRun, stayBefore } from '../results/history.ts'
-import type { QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
 import { MISSED, SENT, SPIN } from '../trace/events.ts'
 import { spinOf } from './busyLoop.ts'
 import { lapseOf, type Missed } from './checkQuorum.ts'

@@ -2,7 +2,7 @@
 
 import { atOf, kindOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
-import type { QuorumConfig } from '../scenario/quorumWorld.ts'
+import type { QuorumConfig } from '../scenario/world.ts'
 import { MISSED, SENT } from '../trace/events.ts'
 import { isCut } from './events.ts'
 

@@ -1,7 +1,7 @@
 // What happens to the messages of a quorum, one sentence a row. What a message brings about stands in the rows after it.
 
 import { exact } from '../../../core/text/duration.ts'
-import { counted, listed } from '../../../core/text/words.ts'
+import { counted, listed } from '../../../core/text/grammar.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import {
   armedByOf,

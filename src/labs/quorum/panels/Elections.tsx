@@ -1,10 +1,10 @@
 import { useSize } from '../../../app/frame/screenSize.ts'
-import { select } from '../../../app/state/view.ts'
+import { select } from '../../../app/state/view/view.ts'
 import { exact } from '../../../core/text/duration.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { named } from '../explain/events.ts'
 import { type Election, electionSaid, electionsOf, type Trigger } from '../results/elections.ts'
-import type { QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
 
 type Props = { readonly variant: number; readonly trace: Trace; readonly world: QuorumWorld }
 

@@ -6,7 +6,7 @@ import { hasField, messagesIn } from '../../../scenario/faultFields.ts'
 import type { FaultKind } from '../../../scenario/faults.ts'
 import { SLOWER } from '../../../scenario/faults.ts'
 import type { FaultFieldsProps } from '../../panels.ts'
-import type { QuorumFaultKind } from '../scenario/quorumWorld.ts'
+import type { QuorumFaultKind } from '../scenario/world.ts'
 
 const QUORUM = { lab: 'quorum' }
 

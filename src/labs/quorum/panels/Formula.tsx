@@ -1,13 +1,13 @@
 import { goToField } from '../../../app/controls/focus.ts'
 import { useSize } from '../../../app/frame/screenSize.ts'
-import { select } from '../../../app/state/view.ts'
+import { select } from '../../../app/state/view/view.ts'
 import { grouped } from '../../../core/text/number.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { settingPath } from '../../../kafka/settings/settings.ts'
 import { named } from '../explain/events.ts'
 import { type Condition, conditionsOf, sumOf, type Term } from '../results/formula.ts'
 import { marginsOf, quorumRun, reignsOf } from '../results/history.ts'
-import type { QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
 
 type Props = { readonly variant: number; readonly trace: Trace; readonly world: QuorumWorld }
 

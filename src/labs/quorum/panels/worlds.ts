@@ -1,8 +1,8 @@
 // What follows from a run of quorums, worked out when it is first asked for and remembered with the run.
 
 import { perRun } from '../../../app/state/perRun.ts'
-import { quorumWorldOf } from '../results/ofScenario.ts'
-import type { QuorumWorld } from '../scenario/quorumWorld.ts'
+import { quorumWorldOf } from '../results/variantRuns.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
 
 /** The world of each variant. */
 export const worldsOf = perRun(({ scenario }): readonly (QuorumWorld | undefined)[] =>

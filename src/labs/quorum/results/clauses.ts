@@ -1,15 +1,15 @@
 // What one variant of a quorum question has to say to it, in a clause: each read from the run, whatever was asked of it.
 
 import { exact } from '../../../core/text/duration.ts'
+import { counted } from '../../../core/text/grammar.ts'
 import { code, figure, joined, type Part, type Prose, phrase } from '../../../core/text/richText.ts'
-import { counted } from '../../../core/text/words.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { armedByOf, atOf, causeOf, fieldOf, kindOf, restOf, type Trace } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { wordAt } from '../../../results/names.ts'
 import { spinOf } from '../explain/busyLoop.ts'
 import { isMessage, named, nodeOf } from '../explain/events.ts'
-import type { QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { electionsOf, fetchTimeouts, vainPreVotes } from './elections.ts'
 import { quorumHeadline } from './headline.ts'

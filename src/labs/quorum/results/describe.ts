@@ -1,7 +1,7 @@
 // What is simulated, in words: the head of a transcript.
 
 import { brief, exact } from '../../../core/text/duration.ts'
-import { counted } from '../../../core/text/words.ts'
+import { counted } from '../../../core/text/grammar.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { quorumOf } from '../scenario/edit.ts'
 

@@ -1,7 +1,7 @@
 // The rules by which a follower's fetch timer never runs out, with the numbers of a run filled in (kraft.md 7.1). All of them for an idle
 // log, where each Fetch is parked for its whole maximum wait: records shorten it.
 
-import type { QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
 
 /** A summand: so many times a value, in ms. `key`: the setting that it is. */
 export type Term = {

@@ -1,7 +1,7 @@
 // The number that a quorum's run is known by.
 
 import type { Trace } from '../../../core/trace/trace.ts'
-import type { QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'
 import { leastOf, quorumRun, type Reset } from './history.ts'
 import { leaderless } from './workingLeader.ts'

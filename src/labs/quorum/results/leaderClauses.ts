@@ -1,14 +1,14 @@
 // What one variant of a quorum question has to say of its leaders, in a clause.
 
 import { brief, exact } from '../../../core/text/duration.ts'
+import { counted, listed } from '../../../core/text/grammar.ts'
 import { figure, type Part, type Prose, phrase } from '../../../core/text/richText.ts'
-import { counted, listed } from '../../../core/text/words.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { causeOf, fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import { lapseOf } from '../explain/checkQuorum.ts'
 import { isMessage, named, nodeOf, timerBehind } from '../explain/events.ts'
-import type { QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { firstRow, outcome, when } from './clauses.ts'
 import { electionsOf, vainPreVotes } from './elections.ts'

@@ -2,7 +2,7 @@
 
 import { armedByOf, atOf, kindOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
 import { spinOf } from '../explain/busyLoop.ts'
-import type { QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'
 import { quorumHeadline } from './headline.ts'

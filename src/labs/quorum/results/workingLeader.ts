@@ -6,7 +6,7 @@ import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
 import { atOf, firstRowFrom, kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { faultRow } from '../../../results/faultEffect.ts'
 import { isMet } from '../explain/faultEffect.ts'
-import type { Cut, QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { Cut, QuorumWorld } from '../scenario/world.ts'
 import { HAPPENED } from '../trace/events.ts'
 import {
   lengthOf,

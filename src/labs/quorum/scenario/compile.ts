@@ -12,6 +12,7 @@ import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import type { QuorumBehaviour } from '../behavior/behavior.ts'
 import { behaviourOf } from '../behavior/releases.ts'
 import { quorumOf } from './edit.ts'
+import type { Quorum } from './types.ts'
 import type {
   Cut,
   FaultHit,
@@ -24,9 +25,8 @@ import type {
   QuorumFaultRow,
   QuorumOrder,
   QuorumWorld,
-} from './quorumWorld.ts'
-import { quorumFaultKinds } from './quorumWorld.ts'
-import type { Quorum } from './types.ts'
+} from './world.ts'
+import { quorumFaultKinds } from './world.ts'
 
 /** KafkaRaftClient.MAX_FETCH_WAIT_MS: how long a Fetch asks to be parked. No release makes it a setting. */
 export const MAX_FETCH_WAIT: Ms = ms(500)

@@ -2,7 +2,7 @@
 
 import type { Node } from '../../../scenario/scenario.ts'
 import type { QuorumBehaviour } from '../behavior/behavior.ts'
-import type { MessageKind, QuorumFaultKind } from './quorumWorld.ts'
+import type { MessageKind, QuorumFaultKind } from './world.ts'
 
 declare module '../../../scenario/scenario.ts' {
   interface Workloads {

@@ -2,7 +2,7 @@
 // Kafka       nothing; the world takes them.
 // Leaves out  nothing.
 
-import type { MessageLoss } from '../scenario/quorumWorld.ts'
+import type { MessageLoss } from '../scenario/world.ts'
 import { MESSAGES } from './codes.ts'
 
 /** Losses that count the same messages, by the number of their message; `seen`: how many it has seen, `next`: the first loss not past. */

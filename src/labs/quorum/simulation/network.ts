@@ -5,7 +5,7 @@
 import { type Instant, NEVER } from '../../../core/time.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import type { TraceWriter } from '../../../core/trace/writer.ts'
-import { messageKinds, type QuorumWorld } from '../scenario/quorumWorld.ts'
+import { messageKinds, type QuorumWorld } from '../scenario/world.ts'
 import { MISSED, SENT } from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import type { Clock } from './clock.ts'

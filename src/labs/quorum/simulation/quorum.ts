@@ -3,7 +3,7 @@
 // Kafka       one raft/KafkaRaftClient a node, each with a thread of its own; here they share one clock.
 // Leaves out  the time that work takes.
 
-import type { Chance } from '../../../core/engine/draws.ts'
+import type { Chance } from '../../../core/engine/randomSource.ts'
 import type { Simulation } from '../../../core/engine/simulation.ts'
 import { type Instant, START } from '../../../core/time.ts'
 import { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../core/trace/eventKinds.ts'
@@ -13,19 +13,19 @@ import { RUN_SUBJECT } from '../../../core/trace/trace.ts'
 import { type Word, word } from '../../../core/trace/words.ts'
 import { TraceWriter } from '../../../core/trace/writer.ts'
 import { eventsAnInstant } from '../../../scenario/scenario.ts'
-import type { NodeEvent, QuorumFaultRow, QuorumWorld } from '../scenario/quorumWorld.ts'
+import type { NodeEvent, QuorumFaultRow, QuorumWorld } from '../scenario/world.ts'
 import { HAPPENED } from '../trace/events.ts'
 import { linkWays } from '../trace/faultTarget.ts'
 import { LOST_ASKER_GONE, LOST_NOT_RUNNING, WAIT_MESSAGE } from '../trace/rules.ts'
 import { Clock } from './clock.ts'
 import { ABSENT, ANSWER, LEADER, NOBODY, roles } from './codes.ts'
+import type { Hall } from './context.ts'
 import { type Message, Messages } from './messages.ts'
 import { Network } from './network.ts'
 import { endPark } from './node/fetches.ts'
 import { RaftNode } from './node/raftNode.ts'
 import { arrive, leave, takeInbox, tell, wake } from './node/raftThread.ts'
 import { beginElected, beginRecorded, beginSteady, initialize } from './node/start.ts'
-import type { Hall } from './shared.ts'
 
 /** A node at the end of a run; undefined where no process runs. */
 export type NodeEnd =

@@ -1,7 +1,7 @@
 // The checker of partitions, packed, beside the same rules with a string for each state's key: what packing and typed arrays bring.
 
 import { PartitionCheck } from '../promises/search.ts'
-import type { PartitionQuestion } from '../scenario/partitionWorld.ts'
+import type { PartitionQuestion } from '../scenario/world.ts'
 import { Partition } from '../simulation/partition.ts'
 import { MOST_STEPS, possibleSteps } from '../simulation/possibleSteps.ts'
 import { State } from '../simulation/state.ts'

@@ -1,8 +1,8 @@
 import type { CSSProperties } from 'react'
 import { letterOf } from '../../../core/text/letter.ts'
-import { stepName } from '../results/recordFates.ts'
-import type { Moment } from '../simulation/scene.ts'
-import { ghostsOf } from './cutRecords.ts'
+import { stepName } from '../results/recordOutcomes.ts'
+import type { Moment } from '../simulation/snapshots.ts'
+import { ghostsOf } from './removedRecords.ts'
 
 const BROKERS = [0, 1, 2].map(letterOf)
 

@@ -1,10 +1,10 @@
 import { Fragment } from 'react'
-import { Sentence } from '../../../app/controls/RichText.tsx'
+import { Sentence } from '../../../app/controls/RichTextView.tsx'
 import type { Trace } from '../../../core/trace/trace.ts'
-import { asksNobody, fatesAt, type RecordFate, stepAt } from '../results/recordFates.ts'
+import { asksNobody, fatesAt, type RecordFate, stepAt } from '../results/recordOutcomes.ts'
 import { lostBy } from '../results/result.ts'
 import { sentence } from '../results/sentences.ts'
-import type { Moment } from '../simulation/scene.ts'
+import type { Moment } from '../simulation/snapshots.ts'
 import { goToStep } from './schedule.ts'
 
 type Props = {

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { Badge } from '../../../app/controls/Badge.tsx'
-import { Fold } from '../../../app/controls/Fold.tsx'
+import { Fold } from '../../../app/controls/CollapseButton.tsx'
 import { Icon } from '../../../app/controls/Icon.tsx'
 import { letterOf } from '../../../core/text/letter.ts'
 import { limits } from '../../../scenario/scenario.ts'

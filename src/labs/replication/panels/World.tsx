@@ -4,7 +4,7 @@ import { edit } from '../../../app/state/edits.ts'
 import { useLab } from '../../../app/state/state.ts'
 import { storyAsked } from '../promises/title.ts'
 import { replicationOf, setReplication } from '../scenario/edit.ts'
-import { assignments } from '../scenario/partitionWorld.ts'
+import { assignments } from '../scenario/world.ts'
 import { ScheduleField } from './ScheduleField.tsx'
 
 /** The world of a replicated partition: how its replicas are assigned, and what happens to it: the steps of its schedule. */

@@ -7,7 +7,7 @@ import {
   type PartitionQuestion,
   type Requirement,
   requiredBy,
-} from '../scenario/partitionWorld.ts'
+} from '../scenario/world.ts'
 import { type Break, type CheckProgress, PartitionCheck } from './search.ts'
 
 export type PromiseOrder = {

@@ -2,10 +2,10 @@
 
 import type { Config, Value } from '../../../kafka/settings/types.ts'
 import { type Scenario, type Variant, withoutClient } from '../../../scenario/scenario.ts'
-import { type Assignment, type PartitionConfig, partitionDefaults, STEP } from '../scenario/partitionWorld.ts'
 import { endOfSchedule, replicas } from '../scenario/read.ts'
 import { nameIn } from '../scenario/settingNames.ts'
 import type { Replication } from '../scenario/types.ts'
+import { type Assignment, type PartitionConfig, partitionDefaults, STEP } from '../scenario/world.ts'
 import type { PromiseColumn, PromiseRow } from './table.ts'
 
 /** A cell of the table of promises whose promise is broken, and by what. */

@@ -3,8 +3,8 @@
 
 import { assert } from '../../../core/assert.ts'
 import { FNV_START, fnvAscii, hex32 } from '../../../core/fnv.ts'
-import type { PartitionQuestion } from '../scenario/partitionWorld.ts'
 import { choosing, FETCH, FETCH_LOST, kindOf, type Step, stepWords } from '../scenario/schedule.ts'
+import type { PartitionQuestion } from '../scenario/world.ts'
 import { Partition } from '../simulation/partition.ts'
 import { MOST_STEPS, possibleSteps } from '../simulation/possibleSteps.ts'
 import { Blockage, losesAcked, losesVisible, type Property } from '../simulation/properties.ts'

@@ -9,7 +9,7 @@ import {
   type PartitionConfig,
   type PartitionQuestion,
   partitionProblems,
-} from '../scenario/partitionWorld.ts'
+} from '../scenario/world.ts'
 
 export type PromiseColumn = {
   readonly variant: ReplicationBehaviourId

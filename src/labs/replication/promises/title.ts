@@ -1,6 +1,6 @@
 // What a story of the table of promises is called, and what was asked there: the title alone travels in a link, and says all of it.
 
-import { type HistoryClass, historyClasses, type Requirement } from '../scenario/partitionWorld.ts'
+import { type HistoryClass, historyClasses, type Requirement } from '../scenario/world.ts'
 import { boundsSaid, type PromiseExtras, type PromiseRow, plainExtras, promiseRows } from './table.ts'
 
 type Told = {

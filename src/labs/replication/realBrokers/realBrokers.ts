@@ -10,7 +10,7 @@ import {
   type PartitionBounds,
   type PartitionConfig,
   type PartitionQuestion,
-} from '../scenario/partitionWorld.ts'
+} from '../scenario/world.ts'
 import type { RealRun } from './realRun.ts'
 import { realNotes, realRuns } from './recorded.ts'
 

@@ -1,5 +1,5 @@
 import type { ReplicationBehaviourId } from '../behavior/behavior.ts'
-import type { Assignment } from '../scenario/partitionWorld.ts'
+import type { Assignment } from '../scenario/world.ts'
 
 /** A run of real brokers, as recorded. `differs`: in what the model's end is another, `note` (index in realNotes) says why. */
 export type RealRun = {

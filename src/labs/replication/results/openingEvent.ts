@@ -1,9 +1,9 @@
 // Where a partition's run tells most, for whoever comes to it first.
 
 import { firstRowFrom, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
-import { STEP } from '../scenario/partitionWorld.ts'
+import { STEP } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { partitionFates, type RecordFate, stepAt } from './recordFates.ts'
+import { partitionFates, type RecordFate, stepAt } from './recordOutcomes.ts'
 
 /** Rows of a run that tell of one thing, in order. */
 type Telling = (trace: Trace) => readonly number[]

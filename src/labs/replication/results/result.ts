@@ -1,17 +1,17 @@
 // What a partition's run came to, in words: how many of the acknowledged records are lost and by which step, what producers know of the
 // others, and whether writes go on.
 
+import { counted } from '../../../core/text/grammar.ts'
 import { figure, joined, type Part, type Prose, phrase, strong } from '../../../core/text/richText.ts'
-import { counted } from '../../../core/text/words.ts'
 import { armedByOf, causeOf, firstRowFrom, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import { subjectAt, variantName } from '../../../results/names.ts'
 import type { Gap, Verdict } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { otherEnds } from '../realBrokers/differences.ts'
-import { STEP } from '../scenario/partitionWorld.ts'
+import { STEP } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { records as named } from '../trace/sentences.ts'
-import { asksNobody, partitionFates, type RecordFate, stepAt, stepName } from './recordFates.ts'
+import { asksNobody, partitionFates, type RecordFate, stepAt, stepName } from './recordOutcomes.ts'
 import { sentence } from './sentences.ts'
 
 /** A record that was acknowledged and is lost. */

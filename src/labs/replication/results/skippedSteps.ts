@@ -1,7 +1,7 @@
 // Steps of a schedule that could not be taken, with the reason of each.
 
 import { atOf, type Trace } from '../../../core/trace/trace.ts'
-import { partitionFates } from './recordFates.ts'
+import { partitionFates } from './recordOutcomes.ts'
 import { sentence } from './sentences.ts'
 
 /** A step that was skipped for one reason, in one variant or more; `row` is of the first of them. */

@@ -10,9 +10,9 @@ import type { ReplicationBehaviour } from '../behavior/behavior.ts'
 import { behaviourIdOf, replicationRowOf } from '../behavior/ofRelease.ts'
 import { switchNames } from '../behavior/switches.ts'
 import { replicationOf } from './edit.ts'
-import { type PartitionConfig, type PartitionOrder, type PartitionQuestion, unbounded } from './partitionWorld.ts'
 import { stepsIn } from './read.ts'
 import type { Replication } from './types.ts'
+import { type PartitionConfig, type PartitionOrder, type PartitionQuestion, unbounded } from './world.ts'
 
 /** What a run of a variant takes. The scenario has passed `parse`, and asks about a partition. */
 export function partitionOrderOf(scenario: Scenario, variant: number, rowLimit: number = limits.rows): PartitionOrder {

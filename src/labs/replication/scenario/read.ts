@@ -3,9 +3,9 @@
 import { part, sound, word } from '../../../scenario/parse/optional.ts'
 import { type Reader, within } from '../../../scenario/parse/reader.ts'
 import { limits, type Node } from '../../../scenario/scenario.ts'
-import { assignments, STEP } from './partitionWorld.ts'
 import { readSchedule, type Schedule, textOfSchedule } from './schedule.ts'
 import { freshReplica, type Replication } from './types.ts'
+import { assignments, STEP } from './world.ts'
 
 const REPLICAS = 3
 

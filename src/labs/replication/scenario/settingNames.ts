@@ -3,7 +3,7 @@
 import { formerNames, settingOf } from '../../../kafka/settings/settings.ts'
 import type { ReplicationBehaviourId } from '../behavior/behavior.ts'
 import { firstReleaseOf } from '../behavior/ofRelease.ts'
-import type { PartitionConfig } from './partitionWorld.ts'
+import type { PartitionConfig } from './world.ts'
 
 /** The name of a setting in a release, undefined where it has none of that kind. */
 export function nameIn(kafka: string, key: keyof PartitionConfig): string | undefined {

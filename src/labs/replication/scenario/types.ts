@@ -3,7 +3,7 @@
 import { letterOf } from '../../../core/text/letter.ts'
 import type { Node } from '../../../scenario/scenario.ts'
 import type { ReplicationBehaviour } from '../behavior/behavior.ts'
-import type { Assignment } from './partitionWorld.ts'
+import type { Assignment } from './world.ts'
 
 declare module '../../../scenario/scenario.ts' {
   interface Workloads {

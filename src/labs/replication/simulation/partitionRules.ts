@@ -1,8 +1,8 @@
 // The settings, bounds and behavior switches of a partition as flat fields. Partition extends this class, so the hot path reads them directly.
 
 import type { ReplicationBehaviour } from '../behavior/behavior.ts'
-import { knobsOf, type PartitionQuestion, partitionLimits } from '../scenario/partitionWorld.ts'
 import * as step from '../scenario/schedule.ts'
+import { knobsOf, type PartitionQuestion, partitionLimits } from '../scenario/world.ts'
 import { listOf } from './brokerSet.ts'
 
 /** No replica.lag.max.messages: no follower is ever so far behind. */

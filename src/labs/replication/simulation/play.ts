@@ -4,9 +4,9 @@ import { CRASH, PRODUCE, readStep, type Step, stepOf, stepWords } from '../scena
 import type { Partition } from './partition.ts'
 import { enabledSteps, impossible, notEnabled } from './possibleSteps.ts'
 import { Blockage, losesAcked, losesVisible, type Property } from './properties.ts'
-import { type Reason, reasonsOf } from './reasons.ts'
 import { State } from './state.ts'
 import { type ToldState, told } from './stateText.ts'
+import { type Reason, reasonsOf } from './stepEvents.ts'
 import { wordsOf } from './steps.ts'
 
 export type PlayedVerdict = { readonly [property in Property]: boolean }

@@ -2,8 +2,8 @@
 
 import { letterOf } from '../../../core/text/letter.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { partitionLimits } from '../scenario/partitionWorld.ts'
 import * as step from '../scenario/schedule.ts'
+import { partitionLimits } from '../scenario/world.ts'
 import { refusalCodes as code, type Refusal, refusalSaid, refusals } from '../trace/refusals.ts'
 import { brokersIn, has, sizeOf } from './brokerSet.ts'
 import { endOf } from './log.ts'

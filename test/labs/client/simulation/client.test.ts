@@ -1,12 +1,12 @@
 // What a whole client does in a world like a visitor's: each a golden scenario of KIP-601 or a fault turned by hand.
 
 import { describe, expect, test } from 'vitest'
-import { below, type Chance } from '../../../../src/core/engine/draws.ts'
+import { below, type Chance } from '../../../../src/core/engine/randomSource.ts'
 import { FOREVER, instant, ms } from '../../../../src/core/time.ts'
 import { clientKernel } from '../../../../src/kafka/kernel/timers.ts'
 import { type ClientBehaviour, clientBehaviours } from '../../../../src/labs/client/behavior/connections.ts'
-import type { ClientWorld } from '../../../../src/labs/client/compile/clientWorld.ts'
 import { healthy } from '../../../../src/labs/client/compile/hostConditions.ts'
+import type { ClientWorld } from '../../../../src/labs/client/compile/world.ts'
 import { clientOrderOf } from '../../../../src/labs/client/requests/compile/compile.ts'
 import { runClient } from '../../../../src/labs/client/requests/run.ts'
 import type { ClientRun } from '../../../../src/labs/client/simulation/simulation.ts'

@@ -1,7 +1,7 @@
 // The clients before the API versions exchange, in a world like a visitor's: golden scenarios and what sets the two apart.
 
 import { describe, expect, test } from 'vitest'
-import { below, type Chance } from '../../../../src/core/engine/draws.ts'
+import { below, type Chance } from '../../../../src/core/engine/randomSource.ts'
 import type { Config } from '../../../../src/kafka/settings/types.ts'
 import { compile } from '../../../../src/labs/client/requests/compile/compile.ts'
 import { runClient } from '../../../../src/labs/client/requests/run.ts'

@@ -84,6 +84,6 @@ test('a browser that refuses to keep it breaks nothing', () => {
 test('the table begins with what an earlier page found, and keeps what it finds', async () => {
   keepFound(new Map([['a', holds]]))
   vi.resetModules()
-  const { usePromises } = await import('../../../../src/labs/replication/panels/promises/searches.ts')
+  const { usePromises } = await import('../../../../src/labs/replication/panels/promises/searchQueue.ts')
   expect([...usePromises.getState().known.keys()]).toEqual(['a'])
 })

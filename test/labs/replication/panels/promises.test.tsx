@@ -13,7 +13,7 @@ import {
   rooms,
   search,
   usePromises,
-} from '../../../../src/labs/replication/panels/promises/searches.ts'
+} from '../../../../src/labs/replication/panels/promises/searchQueue.ts'
 import { plainExtras } from '../../../../src/labs/replication/promises/table.ts'
 import { asked, openLab } from '../../../support/page.ts'
 import { stubWorker, waitForWorker } from '../../../support/replication/workerStub.ts'

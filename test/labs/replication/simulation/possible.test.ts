@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { PartitionQuestion } from '../../../../src/labs/replication/scenario/partitionWorld.ts'
 import { readSchedule } from '../../../../src/labs/replication/scenario/schedule.ts'
+import type { PartitionQuestion } from '../../../../src/labs/replication/scenario/world.ts'
 import { Partition } from '../../../../src/labs/replication/simulation/partition.ts'
 import { choicesAfter } from '../../../../src/labs/replication/simulation/play.ts'
 import { partitionInput, playSchedule } from '../../../support/replication/partition.ts'

@@ -6,8 +6,8 @@ import {
   type ReplicationBehaviourId,
   replicationBehaviours,
 } from '../../../../src/labs/replication/behavior/behavior.ts'
-import { assignments, partitionProblems } from '../../../../src/labs/replication/scenario/partitionWorld.ts'
 import { readStep, type Step } from '../../../../src/labs/replication/scenario/schedule.ts'
+import { assignments, partitionProblems } from '../../../../src/labs/replication/scenario/world.ts'
 import { has } from '../../../../src/labs/replication/simulation/brokerSet.ts'
 import { endOf, idsOf } from '../../../../src/labs/replication/simulation/log.ts'
 import { Partition } from '../../../../src/labs/replication/simulation/partition.ts'
@@ -17,9 +17,9 @@ import {
   MOST_STEPS,
   possibleSteps,
 } from '../../../../src/labs/replication/simulation/possibleSteps.ts'
-import { reasonsOf } from '../../../../src/labs/replication/simulation/reasons.ts'
 import { State, WORDS } from '../../../../src/labs/replication/simulation/state.ts'
 import { lineOf, told } from '../../../../src/labs/replication/simulation/stateText.ts'
+import { reasonsOf } from '../../../../src/labs/replication/simulation/stepEvents.ts'
 import { partitionInput } from '../../../support/replication/partition.ts'
 
 const questions = fc

@@ -1,8 +1,8 @@
 // By which rules a step goes; what the states are is held by recordings.
 
 import { expect, test } from 'vitest'
-import type { PartitionQuestion } from '../../../../src/labs/replication/scenario/partitionWorld.ts'
-import { sentenceOf } from '../../../../src/labs/replication/simulation/reasons.ts'
+import type { PartitionQuestion } from '../../../../src/labs/replication/scenario/world.ts'
+import { sentenceOf } from '../../../../src/labs/replication/simulation/stepEvents.ts'
 import { partitionInput, playSchedule } from '../../../support/replication/partition.ts'
 
 const min2 = { 'min.insync.replicas': 2 }

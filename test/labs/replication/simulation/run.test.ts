@@ -18,14 +18,14 @@ import {
   type ReplicationBehaviourId,
   replicationBehaviours,
 } from '../../../../src/labs/replication/behavior/behavior.ts'
-import { partitionFates } from '../../../../src/labs/replication/results/recordFates.ts'
+import { partitionFates } from '../../../../src/labs/replication/results/recordOutcomes.ts'
+import { readSchedule } from '../../../../src/labs/replication/scenario/schedule.ts'
 import {
   assignments,
   type PartitionQuestion,
   STEP,
   unbounded,
-} from '../../../../src/labs/replication/scenario/partitionWorld.ts'
-import { readSchedule } from '../../../../src/labs/replication/scenario/schedule.ts'
+} from '../../../../src/labs/replication/scenario/world.ts'
 import { idsOf } from '../../../../src/labs/replication/simulation/log.ts'
 import { Partition } from '../../../../src/labs/replication/simulation/partition.ts'
 import { impossible } from '../../../../src/labs/replication/simulation/possibleSteps.ts'

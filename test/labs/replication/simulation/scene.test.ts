@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest'
 import type { ReplicationBehaviourId } from '../../../../src/labs/replication/behavior/behavior.ts'
-import type { PartitionConfig } from '../../../../src/labs/replication/scenario/partitionWorld.ts'
 import { readSchedule } from '../../../../src/labs/replication/scenario/schedule.ts'
-import { sceneOf } from '../../../../src/labs/replication/simulation/scene.ts'
+import type { PartitionConfig } from '../../../../src/labs/replication/scenario/world.ts'
+import { sceneOf } from '../../../../src/labs/replication/simulation/snapshots.ts'
 import { partitionInput } from '../../../support/replication/partition.ts'
 
 function scene(variant: ReplicationBehaviourId, config: Partial<PartitionConfig>, schedule: string) {

@@ -5,7 +5,7 @@ import { lengthOf, settingsInForce } from '../../../../kafka/settings/effective.
 import type { Variant } from '../../../../scenario/scenario.ts'
 import type { BehaviourId } from '../../behavior/connections.ts'
 import { behaviourIdOf } from '../../behavior/releases.ts'
-import type { ApiCall, ClientWorld } from '../../compile/clientWorld.ts'
+import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import type { ApiWorkload } from '../../scenario/types.ts'
 
 /** The knobs of the two clients above the network layer. */

@@ -14,7 +14,7 @@ import type {
   ProducerCall,
   ProducerConfig,
   ProducerWorld,
-} from '../../compile/clientWorld.ts'
+} from '../../compile/world.ts'
 import type { Produce, ProduceCall } from '../../scenario/types.ts'
 
 /** The part of a world that a producer of records adds to a client's. `behaviour`: its rules; `value`: its settings in force. */

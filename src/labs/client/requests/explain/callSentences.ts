@@ -1,7 +1,7 @@
 // The sentences of a call of a consumer or an admin client: what bounds it, its attempts, and how it ends.
 
 import { exact, said } from '../../../../core/text/duration.ts'
-import { counted } from '../../../../core/text/words.ts'
+import { counted } from '../../../../core/text/grammar.ts'
 import { atOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
 import { wordAt } from '../../../../results/names.ts'

@@ -1,8 +1,8 @@
 // The sentences of a producer's rows: its application, its batches, and what its brokers write.
 
 import { exact, said } from '../../../../core/text/duration.ts'
+import { counted, listed, oneOf } from '../../../../core/text/grammar.ts'
 import { grouped } from '../../../../core/text/number.ts'
-import { counted, listed, oneOf } from '../../../../core/text/words.ts'
 import { rules } from '../../../../core/trace/rules.ts'
 import { armedByOf, atOf, causeOf, fieldOf, kindOf, restOf, ruleOf, type Trace } from '../../../../core/trace/trace.ts'
 import { type Word, words } from '../../../../core/trace/words.ts'

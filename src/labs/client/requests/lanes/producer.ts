@@ -15,7 +15,7 @@ import {
   type Trace,
 } from '../../../../core/trace/trace.ts'
 import { type Word, words } from '../../../../core/trace/words.ts'
-import type { ProducerWorld } from '../../compile/clientWorld.ts'
+import type { ProducerWorld } from '../../compile/world.ts'
 import type { ProducerLanes } from '../../lanes/client.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'

@@ -2,13 +2,13 @@
 
 import { type KeyboardEvent, useMemo, useState } from 'react'
 import { Icon } from '../../../../app/controls/Icon.tsx'
-import { Dotted } from '../../../../app/controls/RichText.tsx'
+import { Dotted } from '../../../../app/controls/RichTextView.tsx'
 import { type Run, useLab } from '../../../../app/state/state.ts'
-import { select, selectedIn } from '../../../../app/state/view.ts'
+import { select, selectedIn } from '../../../../app/state/view/view.ts'
 import { exact } from '../../../../core/text/duration.ts'
 import { grouped } from '../../../../core/text/number.ts'
 import type { Rule } from '../../../../core/trace/rules.ts'
-import { type Lives, type LivesOfRun, type Piece, piecesOf, sharesIn } from '../timeSpent/records.ts'
+import { type Lives, type LivesOfRun, type Piece, piecesOf, sharesIn } from '../timeSpent/lifetimes.ts'
 import {
   isGood,
   isUnbounded,

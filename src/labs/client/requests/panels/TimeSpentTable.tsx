@@ -1,7 +1,7 @@
 import type { Run } from '../../../../app/state/state.ts'
-import { select } from '../../../../app/state/view.ts'
+import { select } from '../../../../app/state/view/view.ts'
 import { grouped } from '../../../../core/text/number.ts'
-import { type LivesOfRun, sharesIn } from '../timeSpent/records.ts'
+import { type LivesOfRun, sharesIn } from '../timeSpent/lifetimes.ts'
 import { kindOf, namedLives, ownerName, saidOutcome, saidTotal } from './timeSpentTexts.ts'
 
 type Props = { readonly run: Run; readonly variant: number; readonly lives: LivesOfRun }

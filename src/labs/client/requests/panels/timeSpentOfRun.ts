@@ -2,7 +2,7 @@
 // goes on.
 
 import type { Run } from '../../../../app/state/state.ts'
-import { LivesOfRun } from '../timeSpent/records.ts'
+import { LivesOfRun } from '../timeSpent/lifetimes.ts'
 
 /** Records that are read in any case while the page waits. */
 const AT_ONCE = 20

@@ -3,9 +3,9 @@
 import { exact } from '../../../../core/text/duration.ts'
 import { grouped } from '../../../../core/text/number.ts'
 import type { Owner, Rule } from '../../../../core/trace/rules.ts'
+import type { Stretch, StretchKind } from '../timeSpent/intervals.ts'
+import type { Lives, Piece } from '../timeSpent/lifetimes.ts'
 import type { Share } from '../timeSpent/record.ts'
-import type { Lives, Piece } from '../timeSpent/records.ts'
-import type { Stretch, StretchKind } from '../timeSpent/stretches.ts'
 import { OWN_TIMEOUT } from '../timeSpent/worstCase.ts'
 
 const kinds: { readonly [what in StretchKind]: string } = {

@@ -1,8 +1,8 @@
 // The headline of a call of a consumer or an admin client: when it returned or threw, by whose doing, after how many attempts.
 
 import { brief, said } from '../../../../core/text/duration.ts'
+import { counted } from '../../../../core/text/grammar.ts'
 import { code, figure, type Part, strong } from '../../../../core/text/richText.ts'
-import { counted } from '../../../../core/text/words.ts'
 import { rules } from '../../../../core/trace/rules.ts'
 import { atOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../../core/trace/trace.ts'
 import { variantName, wordAt } from '../../../../results/names.ts'

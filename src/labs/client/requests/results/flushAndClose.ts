@@ -1,8 +1,8 @@
 // What the application of a producer saw of its calls besides send(): partitionsFor(), flush() and close().
 
 import { said } from '../../../../core/text/duration.ts'
+import { counted, oneOf } from '../../../../core/text/grammar.ts'
 import { code, figure, joined, type Part, type Prose } from '../../../../core/text/richText.ts'
-import { counted, oneOf } from '../../../../core/text/words.ts'
 import { atOf, causeOf, kindOf, type Trace } from '../../../../core/trace/trace.ts'
 import { wordAt } from '../../../../results/names.ts'
 import * as producerKind from '../../trace/producerEvents.ts'

@@ -1,8 +1,8 @@
 // Whose doing the end of a record was, and what its time went on: which setting ended it, or would.
 
 import { said } from '../../../../core/text/duration.ts'
+import { oneOf } from '../../../../core/text/grammar.ts'
 import { code, figure, joined, type Part, type Prose } from '../../../../core/text/richText.ts'
-import { oneOf } from '../../../../core/text/words.ts'
 import { type Rule, rules } from '../../../../core/trace/rules.ts'
 import { armedByOf, atOf, causeOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../../core/trace/trace.ts'
 import { wordAt } from '../../../../results/names.ts'
@@ -13,8 +13,8 @@ import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
+import type { StretchKind } from '../timeSpent/intervals.ts'
 import { lifeOf, type Share, sharesOf } from '../timeSpent/record.ts'
-import type { StretchKind } from '../timeSpent/stretches.ts'
 import { outcomeOf, recordsOf, spanOf } from './recordIndex.ts'
 
 type Ends = { readonly count: number; readonly ok: number[]; readonly failed: number[]; readonly open: number[] }

@@ -2,8 +2,8 @@
 // is, and who waits.
 
 import { said } from '../../../../core/text/duration.ts'
+import { counted, oneOf } from '../../../../core/text/grammar.ts'
 import { code, figure, joined, type Part, strong } from '../../../../core/text/richText.ts'
-import { counted, oneOf } from '../../../../core/text/words.ts'
 import { atOf, type Trace } from '../../../../core/trace/trace.ts'
 import { variantName, wordAt } from '../../../../results/names.ts'
 import type { Gap, Verdict } from '../../../../results/result.ts'

@@ -21,7 +21,7 @@ import { ATTEMPT, ATTEMPTED } from '../../trace/callEvents.ts'
 import * as callRule from '../../trace/callRules.ts'
 import * as kind from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
-import { ruleNo, type Stretch, type Tile, Tiles } from './stretches.ts'
+import { ruleNo, type Stretch, type Tile, Tiles } from './intervals.ts'
 
 /** The call that a run is about. */
 export type CallRows = {

@@ -10,7 +10,7 @@ import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
 import { type Front, recordsOf, spanOf } from '../results/recordIndex.ts'
-import { ruleNo, type Stretch, type StretchKind, type Tile, Tiles } from './stretches.ts'
+import { ruleNo, type Stretch, type StretchKind, type Tile, Tiles } from './intervals.ts'
 
 /** A record's life. Empty where it began and ended in the same millisecond. */
 export function lifeOf(trace: Trace, record: number): Stretch[] {

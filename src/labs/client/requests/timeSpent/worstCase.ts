@@ -3,7 +3,7 @@
 import { valueInForce } from '../../../../kafka/settings/validation.ts'
 import type { Scenario, Variant } from '../../../../scenario/scenario.ts'
 import type { ProducerBehaviour } from '../../behavior/producer.ts'
-import { producerBehaviourOf } from '../../behavior/producerOf.ts'
+import { producerBehaviourOf } from '../../behavior/resolveProducer.ts'
 import { batchBound } from '../../results/batchExpiry.ts'
 import { compile } from '../compile/compile.ts'
 

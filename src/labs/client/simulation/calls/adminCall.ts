@@ -5,7 +5,7 @@
 import type { Engine } from '../../../../core/engine/engine.ts'
 import { elapsed, FOREVER, type Instant, ms, NEVER, plus, remaining } from '../../../../core/time.ts'
 import type { Word } from '../../../../core/trace/words.ts'
-import type { ApiCall, ClientWorld } from '../../compile/clientWorld.ts'
+import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import * as callRule from '../../trace/callRules.ts'
 import * as rule from '../../trace/rules.ts'
 import type { Caller, Completion, PollingClient, Wait } from '../client/pollingClient.ts'

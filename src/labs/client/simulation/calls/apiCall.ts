@@ -1,7 +1,7 @@
 // Who makes a call: a consumer or an admin client.
 
 import type { Engine } from '../../../../core/engine/engine.ts'
-import type { ApiCall, ClientWorld } from '../../compile/clientWorld.ts'
+import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import type { PollingClient } from '../client/pollingClient.ts'
 import type { Ledger } from '../subjects.ts'
 import { AdminCall } from './adminCall.ts'

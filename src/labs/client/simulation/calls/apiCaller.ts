@@ -2,12 +2,12 @@
 // Kafka       KafkaConsumer (KIP-266), KafkaAdminClient (KIP-533): a budget over all attempts, retry.backoff.ms between them.
 // Leaves out  calls beside the one, and what an answer holds.
 
-import { jittered } from '../../../../core/engine/draws.ts'
 import type { Engine } from '../../../../core/engine/engine.ts'
+import { jittered } from '../../../../core/engine/randomSource.ts'
 import { type Instant, type Ms, ms, plus } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { type Word, word } from '../../../../core/trace/words.ts'
-import type { ApiCall, ClientWorld } from '../../compile/clientWorld.ts'
+import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import { ATTEMPT, ATTEMPTED } from '../../trace/callEvents.ts'
 import * as callRule from '../../trace/callRules.ts'
 import { BLOCKED, UNBLOCKED } from '../../trace/events.ts'

@@ -2,13 +2,13 @@
 // Kafka       clients/ClusterConnectionStates: its map of states and its set of connecting nodes.
 // Leaves out  nothing; the rules themselves are machines/connection.ts.
 
-import { jittered } from '../../../../core/engine/draws.ts'
+import { jittered } from '../../../../core/engine/randomSource.ts'
 import { happen } from '../../../../core/engine/stateMachine.ts'
 import { JavaHashMap } from '../../../../core/javaHashMap.ts'
 import { type Instant, type Ms, ms } from '../../../../core/time.ts'
 import { word } from '../../../../core/trace/words.ts'
 import type { ClientBehaviour } from '../../behavior/connections.ts'
-import type { ClientWorld } from '../../compile/clientWorld.ts'
+import type { ClientWorld } from '../../compile/world.ts'
 import { STATE } from '../../trace/events.ts'
 import { type Backoff, backoff, nominal } from './backoff.ts'
 import type { Connection, ConnectionEvent, ConnectionState, ConnectionWishes } from './connection.ts'

@@ -3,7 +3,7 @@
 // Leaves out  what an answer tells of topics: nodes/topic.ts.
 
 import { elapsed, type Instant, type Ms, ms } from '../../../../core/time.ts'
-import type { ClientConfig } from '../../compile/clientWorld.ts'
+import type { ClientConfig } from '../../compile/world.ts'
 import { type Backoff, nominal } from './backoff.ts'
 
 export type Metadata = {

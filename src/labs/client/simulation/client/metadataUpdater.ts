@@ -2,7 +2,7 @@
 // Kafka       clients/NetworkClient.DefaultMetadataUpdater; Metadata.rebootstrap (KIP-899, KIP-1102).
 // Leaves out  what an admin client does in its place (adminCall.ts).
 
-import { below, jittered } from '../../../../core/engine/draws.ts'
+import { below, jittered } from '../../../../core/engine/randomSource.ts'
 import { elapsed, FOREVER, type Instant, type Ms, ms } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { word } from '../../../../core/trace/words.ts'

@@ -2,12 +2,12 @@
 // Kafka       clients/NetworkClient.poll and its handlers.
 // Leaves out  telemetry, connections.max.idle.ms, the asynchronous DNS bootstrap of 4.4.
 
-import type { Chance } from '../../../../core/engine/draws.ts'
 import type { Engine } from '../../../../core/engine/engine.ts'
+import type { Chance } from '../../../../core/engine/randomSource.ts'
 import { JavaHashMap } from '../../../../core/javaHashMap.ts'
 import { FOREVER, later, type Ms, ms, plus, remaining } from '../../../../core/time.ts'
 import type { ClientBehaviour } from '../../behavior/connections.ts'
-import type { ClientWorld } from '../../compile/clientWorld.ts'
+import type { ClientWorld } from '../../compile/world.ts'
 import * as rule from '../../trace/rules.ts'
 import type { Answer } from '../network/channel.ts'
 import type { Loss } from '../network/selector.ts'

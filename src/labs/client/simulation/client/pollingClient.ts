@@ -2,14 +2,14 @@
 // Kafka       clients/NetworkClient: poll, doSend, completeResponses; KafkaClient is what callers see of it.
 // Leaves out  what each era's own procedure says.
 
-import type { Chance } from '../../../../core/engine/draws.ts'
 import { type Engine, PROCESS } from '../../../../core/engine/engine.ts'
+import type { Chance } from '../../../../core/engine/randomSource.ts'
 import { JavaHashMap } from '../../../../core/javaHashMap.ts'
 import { type Instant, type Ms, ms, plus } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { RUN_SUBJECT } from '../../../../core/trace/trace.ts'
 import { type Word, word } from '../../../../core/trace/words.ts'
-import type { ClientWorld } from '../../compile/clientWorld.ts'
+import type { ClientWorld } from '../../compile/world.ts'
 import { CLOSE, COMPLETED, DRAW, METADATA, POLL, SEND, THROWN } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
 import type { Answer } from '../network/channel.ts'

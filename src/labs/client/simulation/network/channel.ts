@@ -3,7 +3,7 @@
 import { type Instant, later, type Ms, ms, NEVER } from '../../../../core/time.ts'
 import type { DataTimer } from '../../../../kafka/kernel/dataSchedule.ts'
 import type { SynSchedule } from '../../../../kafka/kernel/types.ts'
-import type { Condition, Leaders } from '../../compile/clientWorld.ts'
+import type { Condition, Leaders } from '../../compile/world.ts'
 import type { Request } from '../client/inFlightRequests.ts'
 
 /** One socket of the client, as its selector, the wire and the exchange on it know it (KafkaChannel). */

@@ -8,7 +8,7 @@ import { word } from '../../../../core/trace/words.ts'
 import { attemptSchedule } from '../../../../kafka/kernel/synSchedule.ts'
 import { timersOf } from '../../../../kafka/kernel/timerWheel.ts'
 import type { SynSchedule } from '../../../../kafka/kernel/types.ts'
-import type { ClientWorld, Condition, Reset } from '../../compile/clientWorld.ts'
+import type { ClientWorld, Condition, Reset } from '../../compile/world.ts'
 import {
   AUTH_FAILED,
   CHANNEL_READY,

@@ -2,7 +2,7 @@
 
 import { type Instant, type Ms, NEVER, plus } from '../../../../core/time.ts'
 import { word } from '../../../../core/trace/words.ts'
-import type { ClientWorld, Condition } from '../../compile/clientWorld.ts'
+import type { ClientWorld, Condition } from '../../compile/world.ts'
 import * as rule from '../../trace/rules.ts'
 import type { Channel } from './channel.ts'
 import type { Hosts } from './hosts.ts'

@@ -6,7 +6,7 @@
 import { type Instant, instant, ms, plus } from '../../../../core/time.ts'
 import { word } from '../../../../core/trace/words.ts'
 import type { Timers } from '../../../../kafka/kernel/timerWheel.ts'
-import type { Condition } from '../../compile/clientWorld.ts'
+import type { Condition } from '../../compile/world.ts'
 import type { Place } from './hosts.ts'
 
 /** mcast_solicit probes, and as many unicast ones, each for retrans_time_ms. */

@@ -2,12 +2,12 @@
 // Kafka       producer/internals/RecordAccumulator: append, ready, drain, expiredBatches (abortExpiredBatches), reenqueue.
 // Leaves out  the partitioner, transactions.
 
-import { jittered } from '../../../../core/engine/draws.ts'
+import { jittered } from '../../../../core/engine/randomSource.ts'
 import { happen } from '../../../../core/engine/stateMachine.ts'
 import { FOREVER, type Instant, later, type Ms, ms, NEVER, plus } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { word } from '../../../../core/trace/words.ts'
-import type { ClientWorld, ProducerWorld } from '../../compile/clientWorld.ts'
+import type { ClientWorld, ProducerWorld } from '../../compile/world.ts'
 import { BATCH, HELD } from '../../trace/producerEvents.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'

@@ -5,7 +5,7 @@
 import type { Rules } from '../../../../core/engine/stateMachine.ts'
 import { elapsed, type Instant, later, type Ms, NEVER, plus } from '../../../../core/time.ts'
 import type { ProducerBehaviour } from '../../behavior/producer.ts'
-import type { ClientConfig, ProducerConfig } from '../../compile/clientWorld.ts'
+import type { ClientConfig, ProducerConfig } from '../../compile/world.ts'
 
 /** OPEN: never drained. RETRYING: back in the accumulator after a failed attempt. The last three are ProducerBatch.FinalState. */
 export type BatchState = 'OPEN' | 'IN_FLIGHT' | 'RETRYING' | 'SUCCEEDED' | 'FAILED' | 'ABORTED'

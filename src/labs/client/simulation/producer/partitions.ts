@@ -5,7 +5,7 @@
 
 import { type Engine, WIRE } from '../../../../core/engine/engine.ts'
 import type { Instant } from '../../../../core/time.ts'
-import type { ClientWorld, Leaders, ProducerWorld } from '../../compile/clientWorld.ts'
+import type { ClientWorld, Leaders, ProducerWorld } from '../../compile/world.ts'
 import { APPENDED, KNOWN_AGAIN } from '../../trace/producerEvents.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'

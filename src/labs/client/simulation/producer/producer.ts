@@ -7,7 +7,7 @@ import { CALLS, type Engine, WIRE } from '../../../../core/engine/engine.ts'
 import { type Instant, NEVER, plus } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { type Word, word } from '../../../../core/trace/words.ts'
-import type { ClientWorld, ProducerCall, ProducerWorld } from '../../compile/clientWorld.ts'
+import type { ClientWorld, ProducerCall, ProducerWorld } from '../../compile/world.ts'
 import {
   APPEND,
   ASKED,

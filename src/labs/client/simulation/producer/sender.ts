@@ -5,7 +5,7 @@
 import { type Instant, ms, NEVER, remaining } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import type { Word } from '../../../../core/trace/words.ts'
-import type { ClientWorld, ProducerWorld } from '../../compile/clientWorld.ts'
+import type { ClientWorld, ProducerWorld } from '../../compile/world.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
 import type { Completion, PollingClient, Wait } from '../client/pollingClient.ts'

@@ -4,7 +4,7 @@
 
 import { elapsed, type Instant } from '../../../../core/time.ts'
 import type { Word } from '../../../../core/trace/words.ts'
-import type { ClientConfig, Leaders, ProducerWorld } from '../../compile/clientWorld.ts'
+import type { ClientConfig, Leaders, ProducerWorld } from '../../compile/world.ts'
 import * as producing from '../../trace/producerRules.ts'
 import type { Metadata } from '../client/metadata.ts'
 

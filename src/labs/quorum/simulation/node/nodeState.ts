@@ -2,8 +2,8 @@
 
 import * as rule from '../../trace/rules.ts'
 import { ABSENT, NOBODY } from '../codes.ts'
+import type { Hall } from '../context.ts'
 import type { Message } from '../messages.ts'
-import type { Hall } from '../shared.ts'
 import { LeaderBooks } from './leaderState.ts'
 import { RaftLog } from './raftLog.ts'
 import { RequestSlots } from './requestSlots.ts'

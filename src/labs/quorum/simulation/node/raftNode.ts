@@ -4,7 +4,7 @@
 // Kafka       raft/QuorumState and its states (FollowerState, CandidateState, ...), KafkaRaftClient.
 // Leaves out  snapshots, dynamic voters, listeners.
 
-import { below } from '../../../../core/engine/draws.ts'
+import { below } from '../../../../core/engine/randomSource.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { word } from '../../../../core/trace/words.ts'
 import * as kind from '../../trace/events.ts'

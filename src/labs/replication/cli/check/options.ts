@@ -13,7 +13,7 @@ import {
   partitionDefaults,
   partitionProblems,
   unbounded,
-} from '../../scenario/partitionWorld.ts'
+} from '../../scenario/world.ts'
 
 const STATES_MAX = 10_000_000
 /** More than any memory here would hold. */

@@ -3,12 +3,12 @@
 import { grouped } from '../../../../core/text/number.ts'
 import { replicationBehaviours } from '../../behavior/behavior.ts'
 import type { Break, CheckOrder, CheckResult } from '../../promises/search.ts'
-import { knobsOf, type PartitionBounds, type PartitionQuestion } from '../../scenario/partitionWorld.ts'
 import { settingsSaid } from '../../scenario/settingNames.ts'
+import { knobsOf, type PartitionBounds, type PartitionQuestion } from '../../scenario/world.ts'
 import type { Partition } from '../../simulation/partition.ts'
 import { type PlayedStep, play } from '../../simulation/play.ts'
 import type { Property } from '../../simulation/properties.ts'
-import { sentenceOf } from '../../simulation/reasons.ts'
+import { sentenceOf } from '../../simulation/stepEvents.ts'
 
 type Words = { readonly [property in Property]: string }
 

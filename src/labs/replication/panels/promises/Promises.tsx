@@ -2,9 +2,19 @@ import './promises.css'
 import { Sheet } from '../../../../app/controls/Dialog.tsx'
 import { grouped } from '../../../../core/text/number.ts'
 import { boundsSaid, type PromiseExtras } from '../../promises/table.ts'
-import { historyClasses } from '../../scenario/partitionWorld.ts'
-import { PromiseTable } from './PromiseTable.tsx'
-import { type CheckProgress, change, halt, keyOf, promised, roomFor, rooms, search, usePromises } from './searches.ts'
+import { historyClasses } from '../../scenario/world.ts'
+import {
+  type CheckProgress,
+  change,
+  halt,
+  keyOf,
+  promised,
+  roomFor,
+  rooms,
+  search,
+  usePromises,
+} from './searchQueue.ts'
+import { PromiseTable } from './Table.tsx'
 
 /** The table of promises: what each release keeps of R1 and R2, searched for in this browser. */
 export default function Promises({ onClose }: { readonly onClose: () => void }) {

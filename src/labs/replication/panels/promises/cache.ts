@@ -1,7 +1,7 @@
 // What was found of promises stays with this browser, under the name of the engine that found it: another engine asks anew.
 
 import { remember, remembered } from '../../../../app/state/localStorage.ts'
-import { assignments } from '../../scenario/partitionWorld.ts'
+import { assignments } from '../../scenario/world.ts'
 import type { PromiseVerdict, Story } from '../../worker/messages.ts'
 
 export type Found = ReadonlyMap<string, PromiseVerdict>

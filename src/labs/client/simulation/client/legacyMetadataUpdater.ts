@@ -1,0 +1,189 @@
+// Models      metadata updates of a client before 0.10.2: when one is due and which node gets the request.
+// Kafka       clients/NetworkClient.maybeUpdateMetadata and leastLoadedNode, clients/Metadata (0.8.2 and 0.9.0).
+
+import { below } from '../../../../core/engine/randomSource.ts'
+import { type Instant, ms, remaining } from '../../../../core/time.ts'
+import { word } from '../../../../core/trace/words.ts'
+import type { EarlyBehaviour } from '../../behavior/connections.ts'
+import { CHOSEN } from '../../trace/events.ts'
+import * as rule from '../../trace/rules.ts'
+import type { Answer } from '../network/channel.ts'
+import { CLIENT_SUBJECT } from '../subjects.ts'
+import { blackedOut, connectable, type EarlyConnection } from './legacyConnection.ts'
+import type { MetadataEnd, PollingClient, Wait } from './pollingClient.ts'
+
+/** What Random.nextInt() is scaled to: 0.8 draws its scan offset once, from all positive ints. */
+const INT_MAX = 2_147_483_647
+
+/** What the updater needs from its network client. */
+interface EarlyUpdatingClient extends PollingClient {
+  readonly behaviour: EarlyBehaviour
+  connection(node: number): EarlyConnection
+  sendable(node: number): boolean
+  send(node: number, api: 'METADATA', request: undefined, why: number, cause: number): number
+  connect(c: EarlyConnection, why: number, cause: number, armedBy: number): void
+  elapsedPollRow(): number
+}
+
+export class EarlyMetadataUpdater {
+  fetchInProgress = false
+  metadataRow = 0
+  fetchRow = -1
+  private order: readonly number[] = []
+  private requested = false
+  private lastRefreshAt = 0 as Instant
+  private lastSuccessAt = 0 as Instant
+  noNodeAvailableAt = Number.NEGATIVE_INFINITY as Instant
+  /** 0.8: one offset for all scans. */
+  private offset = 0
+  private scans = 0
+  private scanOffset = 0
+
+  constructor(private readonly client: EarlyUpdatingClient) {}
+
+  start(): void {
+    this.order = this.client.world.metadata.order ?? this.client.shuffled(this.client.knownNodes())
+    if (this.client.behaviour.scanOffset === 'once') this.offset = this.drawOffset(INT_MAX)
+  }
+
+  handleMetadata(answer: Answer): void {
+    this.fetchInProgress = false
+    if (answer.brokers.length === 0) {
+      if (this.client.behaviour.emptyAnswer === 'fails') this.fail(answer.row)
+      return
+    }
+    this.lastRefreshAt = this.client.callbackClock()
+    this.lastSuccessAt = this.client.callbackClock()
+    this.requested = false
+    this.order = this.client.shuffled(answer.brokers)
+    this.client.topic?.take(answer.leaders)
+    this.metadataRow = this.client.tellMetadata(
+      'updated',
+      rule.UPDATE_ARRIVED,
+      answer.row,
+      this.client.callbackClock() + this.client.world.config.metadataMaxAge,
+      this.order,
+    )
+    this.client.whenUpdated(this.metadataRow)
+  }
+
+  /** timeToNextUpdate, without a floor: what is due has 0 or less. */
+  private timeToNextUpdate(now: Instant): number {
+    const { metadataMaxAge, retryBackoff } = this.client.world.config
+    const since = this.client.behaviour.emptyAnswer === 'fails' ? this.lastSuccessAt : this.lastRefreshAt
+    const toExpire = this.requested ? 0 : Math.max(since + metadataMaxAge - now, 0)
+    return Math.max(toExpire, this.lastRefreshAt + retryBackoff - now)
+  }
+
+  isUpdateDue(now: Instant): boolean {
+    return !this.fetchInProgress && this.timeToNextUpdate(now) === 0
+  }
+
+  /** What is due is done at once, and the select that follows does not wait: so one turn after the other connects elsewhere. */
+  maybeUpdate(): Wait {
+    const { now } = this.client.engine
+    const toNext = this.timeToNextUpdate(now)
+    const toNode = remaining((this.noNodeAvailableAt + this.client.world.config.retryBackoff) as Instant, now)
+    const wait = Math.max(toNext, toNode, this.fetchInProgress ? INT_MAX : 0)
+    if (wait === 0) {
+      this.update(now)
+      return { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: this.metadataRow }
+    }
+    if (this.fetchInProgress) return { wait: ms(wait), rule: rule.WAIT_ANSWER, armedBy: this.fetchRow }
+    const why = toNode > toNext ? rule.WAIT_NO_NODE : this.isHeldByRetry(now, toNext) ? rule.WAIT_RETRY : rule.WAIT_AGE
+    return { wait: ms(wait), rule: why, armedBy: this.metadataRow }
+  }
+
+  /** The next update has to wait for the retry backoff, and not for the metadata to age. */
+  private isHeldByRetry(now: Instant, toNext: number): boolean {
+    return this.requested || toNext === this.lastRefreshAt + this.client.world.config.retryBackoff - now
+  }
+
+  private update(now: Instant): void {
+    const node = this.leastLoadedNode(now)
+    if (node !== undefined && this.client.sendable(node)) {
+      this.fetchInProgress = true
+      this.client.send(node, 'METADATA', undefined, rule.METADATA_SENT, this.tellChoice(node))
+    } else if (
+      node !== undefined &&
+      connectable(this.client.connection(node), now, this.client.world.config.reconnectBackoff)
+    ) {
+      const c = this.client.connection(node)
+      this.client.connect(c, rule.CONNECT_METADATA, this.tellChoice(node), -1)
+    } else {
+      this.noNodeAvailableAt = now
+    }
+  }
+
+  /** One pass: an idle connected node wins at once, else the one with the fewest requests in flight that is not blacked out. */
+  leastLoadedNode(now: Instant): number | undefined {
+    const { order } = this
+    const offset = this.client.behaviour.scanOffset === 'once' ? this.offset : this.drawOffset(order.length)
+    this.scanOffset = offset % Math.max(order.length, 1)
+    let found: number | undefined
+    let fewest = Number.POSITIVE_INFINITY
+    for (let i = 0; i < order.length; i++) {
+      const node = order[(offset + i) % order.length] as number
+      const c = this.client.connection(node)
+      const inFlight = this.client.inFlight.get(node)?.length ?? 0
+      if (inFlight === 0 && c.state === 'CONNECTED') return node
+      if (inFlight < fewest && !blackedOut(c, now, this.client.world.config.reconnectBackoff)) {
+        fewest = inFlight
+        found = node
+      }
+    }
+    return found
+  }
+
+  /** Held back by what the last select waited for, if that ran to its end. */
+  private tellChoice(node: number): number {
+    const { writer } = this.client.ledger
+    const why = this.client.behaviour.scanOffset === 'once' ? rule.CHOSEN_FROM_ONE_PLACE : rule.CHOSEN_FROM_ANYWHERE
+    const row = writer.row(
+      this.client.engine.now,
+      CLIENT_SUBJECT,
+      CHOSEN,
+      why,
+      this.metadataRow,
+      this.client.elapsedPollRow(),
+    )
+    writer.field(node)
+    writer.field(this.scanOffset)
+    return row
+  }
+
+  private drawOffset(bound: number): number {
+    return this.client.chance.draw(this.client.engine.now, word('offset'), 0, this.scans++, bound, below, 0)
+  }
+
+  /** Metadata.requestUpdate, told only where it was not requested already. */
+  request(why: number, cause: number): void {
+    if (this.requested) return
+    this.requested = true
+    this.metadataRow = this.client.tellMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
+  }
+
+  private fail(cause: number): void {
+    if (this.lastRefreshAt === this.client.callbackClock()) return
+    this.lastRefreshAt = this.client.callbackClock()
+    this.metadataRow = this.client.tellMetadata(
+      'failed',
+      rule.UPDATE_FAILED,
+      cause,
+      this.client.callbackClock() + this.client.world.config.retryBackoff,
+      [],
+    )
+  }
+
+  /** The METADATA request in flight timed out (draft of KIP-19). */
+  handleExpiry(row: number): void {
+    this.fetchInProgress = false
+    this.requested = true
+    this.fail(row)
+  }
+
+  metadataEnd(): MetadataEnd {
+    const { order, lastRefreshAt, lastSuccessAt, requested } = this
+    return { order, lastRefresh: lastRefreshAt, lastSuccess: lastSuccessAt, attempts: 0, equivalent: 0, requested }
+  }
+}

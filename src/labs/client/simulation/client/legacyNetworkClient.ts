@@ -1,0 +1,332 @@
+// Models      one client's network layer before 0.10.2: no API versions exchange, a constant backoff, connects in parallel.
+// Kafka       clients/NetworkClient 0.8.2 (requests go in with poll, which keeps its caller's clock) and 0.9.0 (KIP-19), and the draft of KIP-19.
+// Leaves out  0.10's throttling metrics.
+
+import type { Engine } from '../../../../core/engine/engine.ts'
+import type { Chance } from '../../../../core/engine/randomSource.ts'
+import { happen } from '../../../../core/engine/stateMachine.ts'
+import { FOREVER, type Instant, plus, remaining } from '../../../../core/time.ts'
+import { NONE } from '../../../../core/trace/eventKinds.ts'
+import { word } from '../../../../core/trace/words.ts'
+import type { EarlyBehaviour } from '../../behavior/connections.ts'
+import type { ClientWorld } from '../../compile/world.ts'
+import { EXPIRED, STATE } from '../../trace/events.ts'
+import * as rule from '../../trace/rules.ts'
+import type { Answer } from '../network/channel.ts'
+import { apiWord } from '../network/requestName.ts'
+import type { Ledger } from '../subjects.ts'
+import { canSendMore, deadlineOf, expired, type Produce, type Request } from './inFlightRequests.ts'
+import {
+  connectable,
+  connectionDelay,
+  type EarlyConnection,
+  type EarlyEvent,
+  type EarlyState,
+  type EarlyWishes,
+  rules,
+} from './legacyConnection.ts'
+import { EarlyMetadataUpdater } from './legacyMetadataUpdater.ts'
+import {
+  answered,
+  type Caller,
+  type ConnectionEnd,
+  type MetadataEnd,
+  PollingClient,
+  type Sending,
+  type Wait,
+} from './pollingClient.ts'
+
+const stateWords: { readonly [state in EarlyState]: number } = {
+  ABSENT: word('ABSENT'),
+  DISCONNECTED: word('DISCONNECTED'),
+  CONNECTING: word('CONNECTING'),
+  CONNECTED: word('CONNECTED'),
+}
+
+export class EarlyClient extends PollingClient {
+  private readonly connections = new Map<number, EarlyConnection>()
+  /** Requests that go in with the next poll (0.8). */
+  private readonly outgoing: { readonly sending: Sending; readonly correlation: number }[] = []
+  private readonly updater: EarlyMetadataUpdater = new EarlyMetadataUpdater(this)
+  /** The clock that poll's handlers read. */
+  private clock = 0 as Instant
+  /** What the last select waited for; undefined in a turn that something else woke. */
+  private slept: { readonly rule: number; readonly until: Instant } | undefined
+  private cause = 0
+  private why = 0
+  private readonly x: EarlyWishes & { now: Instant }
+
+  constructor(
+    world: ClientWorld,
+    readonly behaviour: EarlyBehaviour,
+    engine: Engine,
+    ledger: Ledger,
+    chance: Chance,
+  ) {
+    super(world, engine, ledger, chance)
+    this.x = { now: engine.now, behaviour, became: (c, from) => this.became(c, from) }
+  }
+
+  protected begin(cause: number): void {
+    this.cause = cause
+    this.updater.start()
+  }
+
+  ready(node: number, cause: number): boolean {
+    const { now } = this.engine
+    if (!this.updater.isUpdateDue(now) && this.sendable(node)) return true
+    const c = this.connection(node)
+    if (connectable(c, now, this.world.config.reconnectBackoff))
+      this.connect(c, rule.CONNECT_CALLER, cause, this.slept?.rule === rule.WAIT_RECONNECT ? c.row : -1)
+    return false
+  }
+
+  sendUser(node: number, request: number): void {
+    this.send(node, 'USER', request, rule.USER_SENT, this.connection(node).row)
+  }
+
+  askForUpdate(_byCaller: boolean, why: number, cause: number): void {
+    this.updater.request(why, cause)
+  }
+
+  metadataTold(): number {
+    return this.updater.metadataRow
+  }
+
+  override callbackClock(): Instant {
+    return this.clock
+  }
+
+  sendProduce(node: number, produce: Produce, why: number): number {
+    return this.send(node, 'PRODUCE', undefined, why, this.connection(node).row, produce)
+  }
+
+  disconnect(): void {
+    // There is no such call before 0.11.
+  }
+
+  close(node: number, cause: number): void {
+    const row = this.closeChannel(node, rule.CALLER_CLOSED, cause, -1)
+    for (const { api } of this.inFlight.get(node) ?? []) if (api === 'METADATA') this.updater.fetchInProgress = false
+    this.inFlight.delete(node)
+    this.happenTo(this.connection(node), 'removed', rule.CALLER_CLOSED, row)
+    this.connections.delete(node)
+  }
+
+  pollDelay(node: number): Wait {
+    const c = this.connection(node)
+    const wait = connectionDelay(c, this.engine.now, this.world.config.reconnectBackoff)
+    return { wait, rule: rule.WAIT_RECONNECT, armedBy: c.row }
+  }
+
+  protected turn(caller: Caller): boolean {
+    const { now } = this.engine
+    this.clock = now
+    if (this.slept && this.slept.until > now) this.slept = undefined
+    const callerWait = caller.turn()
+    if (!callerWait) return false
+    const update = this.updater.maybeUpdate()
+    for (const { sending, correlation } of this.outgoing) this.sent(sending, correlation)
+    this.outgoing.length = 0
+    const least = this.leastWait(callerWait, update)
+    this.slept = least.wait > 0 ? { rule: least.rule, until: plus(now, least.wait) } : undefined
+    this.select(callerWait, least, caller.nextCallAt(), this.cause)
+    return true
+  }
+
+  private leastWait(caller: Wait, update: Wait): Wait {
+    const least = update.wait < caller.wait ? update : caller
+    const { requestTimeout } = this.world.config
+    const { requestExpiry } = this.behaviour
+    if (requestExpiry === 'each, at its deadline') return this.untilDeadline(least)
+    if (requestExpiry === 'none' || least.wait <= requestTimeout) return least
+    return { wait: requestTimeout, rule: rule.WAIT_REQUEST, armedBy: -1 }
+  }
+
+  /** Draft of KIP-19: the select looks at each deadline in flight. */
+  private untilDeadline(least: Wait): Wait {
+    let first = least
+    for (const requests of this.inFlight.values()) {
+      const [oldest] = requests
+      const wait = oldest ? remaining(deadlineOf(oldest), this.clock) : FOREVER
+      if (!oldest || wait >= first.wait) continue
+      first = { wait, rule: wait > 0 ? rule.WAIT_DEADLINE : rule.WAIT_NOTHING, armedBy: oldest.sentRow }
+    }
+    return first
+  }
+
+  // What is due is done, and then there is less to do; but for a client that found nobody and waits for nothing.
+  protected override wouldSpin(): boolean {
+    return this.updater.noNodeAvailableAt === this.engine.now && this.world.config.retryBackoff <= 0
+  }
+
+  protected selectReturned(): void {
+    if (!this.behaviour.requestsGoWithPoll) this.clock = this.engine.now
+    this.cause = this.pollRow
+    for (const answer of this.network.received) this.received(answer)
+    this.handleDisconnections()
+    for (const { node, row, open } of this.network.connected) {
+      if (open) this.happenTo(this.connection(node), 'connected', rule.TCP_UP, row)
+    }
+    if (this.behaviour.requestExpiry === 'oldest') this.handleTimedOutRequests()
+    if (this.behaviour.requestExpiry === 'each, at its deadline') this.expireRequests()
+    this.complete(this.completions)
+  }
+
+  private received(answer: Answer): void {
+    const { node } = answer.channel
+    const requests = this.inFlight.get(node)
+    // Its request has timed out meanwhile: the answer is taken from the connection in its turn, and discarded.
+    if (requests?.[0] !== answer.request) return
+    const request = requests.shift()
+    this.cause = answer.row
+    if (answer.request.api === 'METADATA') this.updater.handleMetadata(answer)
+    else if (request) this.completions.push(answered(request, answer))
+  }
+
+  private handleDisconnections(): void {
+    const why = this.behaviour.backoffFrom === 'disconnect' ? rule.DISCONNECT_SEEN : rule.BACKOFF_FROM_START
+    for (const { node, row } of this.network.disconnected) this.processDisconnection(node, row, why)
+    if (this.network.disconnected.length > 0) this.updater.request(rule.UPDATE_ON_DISCONNECT, this.cause)
+  }
+
+  /** KIP-19: only the oldest request of a connection is looked at. */
+  private handleTimedOutRequests(): void {
+    const { now } = this.engine
+    const late = this.inFlight.keys().filter((node) => {
+      const oldest = this.inFlight.get(node)?.[0]
+      return oldest !== undefined && expired({ ...oldest, timeout: this.world.config.requestTimeout }, now)
+    })
+    for (const node of late) {
+      const oldest = this.inFlight.get(node)?.[0]
+      const row = this.closeChannel(node, rule.REQUEST_TIMED_OUT, oldest?.row ?? this.cause, oldest?.sentRow ?? -1)
+      this.processDisconnection(node, row, rule.RECONNECT_BACKOFF)
+    }
+    if (late.length > 0) this.updater.request(rule.UPDATE_ON_DISCONNECT, this.cause)
+  }
+
+  /** Draft of KIP-19: a request whose time is over ends alone, oldest first. Like all handlers of 0.8.2 it has the clock of poll's caller. */
+  private expireRequests(): void {
+    for (const node of this.inFlight.keys()) {
+      const requests = this.inFlight.get(node) ?? []
+      while (requests[0] && deadlineOf(requests[0]) <= this.clock) this.expire(node, requests.shift() as Request)
+    }
+  }
+
+  private expire(node: number, { api, correlation, request, row: last, sentRow }: Request): void {
+    const { engine, ledger } = this
+    const row = ledger.writer.row(engine.now, ledger.connection(node), EXPIRED, rule.REQUEST_EXPIRED, last, sentRow)
+    ledger.writer.field(apiWord(api))
+    ledger.writer.field(correlation)
+    if (api !== 'METADATA') {
+      const outcome = 'timedOut'
+      this.completions.push({ request: request ?? NONE, node, outcome, row, rule: rule.REQUEST_EXPIRED })
+      return
+    }
+    this.updater.handleExpiry(row)
+  }
+
+  /** What was in flight is cancelled, the newest first. */
+  private processDisconnection(node: number, cause: number, why: number): void {
+    const c = this.connection(node)
+    this.happenTo(c, 'disconnected', why, cause)
+    const requests = this.inFlight.get(node) ?? []
+    this.inFlight.delete(node)
+    for (const { api, request } of requests.toReversed()) {
+      if (api === 'METADATA') this.updater.fetchInProgress = false
+      else this.completions.push({ request: request ?? NONE, node, outcome: 'disconnected', row: c.row })
+    }
+  }
+
+  connection(node: number): EarlyConnection {
+    const known = this.connections.get(node)
+    if (known) return known
+    const fresh: EarlyConnection = { node, state: 'ABSENT', attemptAt: 0 as Instant, row: -1 }
+    this.connections.set(node, fresh)
+    return fresh
+  }
+
+  sendable(node: number): boolean {
+    return (
+      this.connection(node).state === 'CONNECTED' &&
+      (!this.behaviour.awaitsChannel || this.network.isChannelReady(node)) &&
+      !this.outgoing.some(({ sending }) => sending.node === node) &&
+      canSendMore(this.inFlight.get(node), this.world.config.maxInFlight)
+    )
+  }
+
+  send(
+    node: number,
+    api: 'METADATA' | 'USER' | 'PRODUCE',
+    request: number | undefined,
+    why: number,
+    cause: number,
+    produce?: Produce,
+  ): number {
+    const timeout = this.behaviour.requestExpiry === 'none' ? FOREVER : this.world.config.requestTimeout
+    const correlation = this.nextCorrelation()
+    const number = produce ? correlation : request
+    const sending: Sending = { node, api, request: number, timeout, version: 0, produce, rule: why, cause, armedBy: -1 }
+    if (this.behaviour.requestsGoWithPoll) this.outgoing.push({ sending, correlation })
+    else this.sent(sending, correlation)
+    return correlation
+  }
+
+  private sent(sending: Sending, correlation: number): void {
+    const row = this.dispatch(sending, correlation)
+    if (sending.api === 'METADATA') this.updater.fetchRow = row
+  }
+
+  connect(c: EarlyConnection, why: number, cause: number, armedBy: number): void {
+    this.happenTo(c, 'connecting', why, cause, armedBy)
+    this.network.connect(c.node, 0, FOREVER, c.row)
+  }
+
+  leastLoaded(): number | undefined {
+    return this.updater.leastLoadedNode(this.engine.now)
+  }
+
+  /** The POLL row of the last select if it waited for its full timeout, otherwise -1. */
+  elapsedPollRow(): number {
+    return this.slept ? this.pollRow : -1
+  }
+
+  private happenTo(c: EarlyConnection, event: EarlyEvent, why: number, cause: number, armedBy = -1): void {
+    this.why = why
+    this.cause = cause
+    this.armedBy = armedBy
+    this.x.now = this.clock
+    happen(rules, c, event, this.x)
+  }
+
+  private armedBy = -1
+
+  private became(c: EarlyConnection, from: EarlyState): void {
+    const { engine, ledger } = this
+    c.row = ledger.writer.row(engine.now, ledger.connection(c.node), STATE, this.why, this.cause, this.armedBy)
+    ledger.writer.field(stateWords[from])
+    ledger.writer.field(stateWords[c.state])
+    ledger.writer.field(
+      c.state === 'DISCONNECTED' ? c.attemptAt + this.world.config.reconnectBackoff : Number.POSITIVE_INFINITY,
+    )
+    ledger.writer.field(0)
+  }
+
+  connectionEnds(): ConnectionEnd[] {
+    return [...this.connections.values()]
+      .filter((c) => c.state !== 'ABSENT')
+      .map(({ node, state, attemptAt }) => ({
+        node,
+        state,
+        lastAttempt: attemptAt,
+        failedAttempts: 0,
+        reconnectBackoff: this.world.config.reconnectBackoff,
+        failedConnectAttempts: 0,
+        setupTimeout: FOREVER,
+      }))
+  }
+
+  metadataEnd(): MetadataEnd {
+    return this.updater.metadataEnd()
+  }
+}
