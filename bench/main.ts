@@ -2,7 +2,7 @@
 
 import { deflateRawSync } from 'node:zlib'
 import TinyQueue from 'tinyqueue'
-import { verdictOf } from '../cli/replay/layers.ts'
+import { replayRecording } from '../cli/replay/layers.ts'
 import { readRecordings } from '../cli/replay/read.ts'
 import { EventQueue } from '../src/core/engine/eventQueue.ts'
 import { runToEnd } from '../src/core/engine/simulation.ts'
@@ -12,7 +12,7 @@ import { labs } from '../src/labs/index.ts'
 import type { LabEngine } from '../src/labs/lab.ts'
 import { loadEngine } from '../src/labs/loadEngine.ts'
 import { loadAllLabs } from '../src/labs/loadLabs.ts'
-import { ordersOf } from '../src/scenario/compile.ts'
+import { runInputsOf } from '../src/scenario/compile.ts'
 import { allPresets } from '../src/scenario/findPreset.ts'
 import { decode, encode } from '../src/scenario/link/link.ts'
 import type { Scenario } from '../src/scenario/scenario.ts'
@@ -34,19 +34,19 @@ const print = (text: string): void => void process.stdout.write(`${text}\n`)
 const fixed = (value: number, digits = 2): string => value.toFixed(digits)
 
 /** Take one, put one, n pending: millions a second. */
-function hold(pending: number, count: number, push: (at: number) => void, pop: () => number): number {
+function holdModelRate(pending: number, count: number, push: (at: number) => void, pop: () => number): number {
   for (let i = 0; i < pending; i++) push(Math.floor(uniform(1, 'hold', 'fill', i) * 1_000))
   const from = performance.now()
   for (let i = 0; i < count; i++) push(pop() + 1 + (i % 97))
   return count / (performance.now() - from) / 1_000
 }
 
-function queues(): void {
+function benchQueues(): void {
   print('queue, hold model (take one, put one), M/s          ours   tinyqueue 3.0.0, keeping order    ratio')
   for (const pending of [10, 100, 10_000]) {
     const rates = Array.from({ length: 5 }, () => {
       const queue = new EventQueue()
-      const ours = hold(
+      const ours = holdModelRate(
         pending,
         300_000,
         (at) => queue.push(at, 1, 0, 0, 0, 0, -1),
@@ -57,7 +57,7 @@ function queues(): void {
       )
       const tiny = new TinyQueue<{ at: number; nth: number }>([], (a, b) => a.at - b.at || a.nth - b.nth)
       let nth = 0
-      const theirs = hold(
+      const theirs = holdModelRate(
         pending,
         300_000,
         (at) => tiny.push({ at, nth: nth++ }),
@@ -78,18 +78,18 @@ for (const { name } of labs) engines.set(name, await loadEngine(name))
 const presets = allPresets()
 const [defaultPreset] = presets
 
-const answer = (scenario: Scenario): number =>
-  ordersOf(scenario).reduce((rows, order) => {
+const runAndBuildLanes = (scenario: Scenario): number =>
+  runInputsOf(scenario).reduce((rows, order) => {
     const engine = engines.get(scenario.lab) as LabEngine
     const { trace } = runToEnd(engine.begin(order))
     buildLanes(engine.lanes(trace, order).builder)
     return rows + trace.rows
   }, 0)
 
-function runs(): void {
+function benchRuns(): void {
   print('\na question answered (compile, run, record, lanes)   rows     ms     rows/ms')
   // The page's worker is kept alive, so it is warm after the first questions.
-  for (const { scenario } of presets) for (let i = 0; i < 3; i++) answer(scenario)
+  for (const { scenario } of presets) for (let i = 0; i < 3; i++) runAndBuildLanes(scenario)
   // About 2,000 events: the default question, cut short.
   const short: Scenario = { ...defaultPreset.scenario, until: 65_000 }
   for (const [name, scenario] of [
@@ -98,22 +98,22 @@ function runs(): void {
   ]) {
     let rows = 0
     const ms = median(() => {
-      rows = answer(scenario)
+      rows = runAndBuildLanes(scenario)
     })
     print(`  ${name.padEnd(48)}${String(rows).padStart(6)}${fixed(ms).padStart(8)}${fixed(rows / ms, 0).padStart(10)}`)
   }
 }
 
-function replays(): void {
+function benchReplays(): void {
   const recordings = readRecordings('test/golden/client-network.current.random.jsonl.gz')
   if (typeof recordings === 'string') return print(`\n${recordings}`)
-  const ms = median(() => recordings.forEach(verdictOf), 3)
+  const ms = median(() => recordings.forEach(replayRecording), 3)
   print(
     `\nreplay of ${recordings.length} recordings of 3.9: ${fixed(ms, 0)} ms, ${fixed(recordings.length / ms, 1)} a ms`,
   )
 }
 
-function links(): void {
+function benchLinks(): void {
   const crowded: Scenario = {
     ...defaultPreset.scenario,
     world: {
@@ -142,7 +142,7 @@ function links(): void {
 }
 
 /** Links that mean harm: none may hold the page up. */
-function badLinks(): void {
+function benchBadLinks(): void {
   const bomb = deflateRawSync(Buffer.alloc(20_000_000)).toString('base64url').slice(0, 15_000)
   const bad = [
     ['far too long', `c1.z.${'A'.repeat(50_000)}`],
@@ -154,11 +154,11 @@ function badLinks(): void {
   for (const [name, link] of bad) print(`  ${name.padEnd(50)}${fixed(median(() => void decode(link))).padStart(10)}`)
 }
 
-queues()
-runs()
-replays()
-links()
-badLinks()
+benchQueues()
+benchRuns()
+benchReplays()
+benchLinks()
+benchBadLinks()
 const reports = import.meta.glob<(print: (line: string) => void) => void>('../src/labs/*/bench/report.ts', {
   eager: true,
   import: 'report',

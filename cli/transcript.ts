@@ -12,23 +12,23 @@ import { allPresets, presetOf } from '../src/scenario/findPreset.ts'
 import { decode } from '../src/scenario/link/link.ts'
 import { limits, type Scenario } from '../src/scenario/scenario.ts'
 
-const UNREADABLE = 2
+const EXIT_UNREADABLE = 2
 
 /** The question that an argument stands for, or why it stands for none. */
-type Found = { readonly scenario: Scenario } | { readonly complaint: string }
+type ScenarioLookup = { readonly scenario: Scenario } | { readonly complaint: string }
 
 async function main(args: readonly string[]): Promise<number> {
   await loadAllLabs()
   const [asked, ...more] = args
-  if (asked === undefined || more.length > 0) return complain(`Name one preset, link or file.\n${presetList()}`)
-  const found = find(asked)
-  if ('complaint' in found) return complain(found.complaint)
+  if (asked === undefined || more.length > 0) return printError(`Name one preset, link or file.\n${presetList()}`)
+  const found = findScenario(asked)
+  if ('complaint' in found) return printError(found.complaint)
   const engine = await loadEngine(found.scenario.lab)
   process.stdout.write(transcript(found.scenario, runScenario(found.scenario, engine, limits.rowsHeadless)))
   return 0
 }
 
-function find(asked: string): Found {
+function findScenario(asked: string): ScenarioLookup {
   const preset = presetOf(asked) ?? allPresets().find(({ link }) => link === asked)
   if (preset) return { scenario: preset.scenario }
   if (/#|^c\d+\./.test(asked)) return fromLink(asked)
@@ -36,16 +36,16 @@ function find(asked: string): Found {
   return { complaint: `There is no preset '${asked}'.\n${presetList()}` }
 }
 
-function fromLink(link: string): Found {
+function fromLink(link: string): ScenarioLookup {
   const decoded = decode(link)
   return 'scenario' in decoded ? decoded : { complaint: decoded.problem }
 }
 
-function fromDisk(file: string): Found {
+function fromDisk(file: string): ScenarioLookup {
   const text = textOf(file)
   if (text === undefined) return { complaint: `The file '${file}' cannot be read.` }
   const read = fromFile(text)
-  return 'scenario' in read ? read : { complaint: complaintOf(file, read.problems) }
+  return 'scenario' in read ? read : { complaint: summarizeProblems(file, read.problems) }
 }
 
 /** The text of a file, undefined where it cannot be read. */
@@ -59,7 +59,7 @@ function textOf(file: string): string | undefined {
 }
 
 /** One sentence for all that is wrong with a file: its first problem, and how many more there are. */
-function complaintOf(file: string, problems: readonly Problem[]): string {
+function summarizeProblems(file: string, problems: readonly Problem[]): string {
   const [first] = problems
   const where = first?.path ? ` at ${first.path}` : ''
   const more = problems.length > 1 ? ` (and ${problems.length - 1} more)` : ''
@@ -71,9 +71,9 @@ const presetList = (): string =>
     .map(({ id, title }) => `  ${id.padEnd(20)} ${title}`)
     .join('\n')}`
 
-function complain(what: string): number {
+function printError(what: string): number {
   process.stderr.write(`${what}\n`)
-  return UNREADABLE
+  return EXIT_UNREADABLE
 }
 
 process.exitCode = await main(process.argv.slice(2))

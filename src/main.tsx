@@ -4,22 +4,22 @@ import { type ReactNode, StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/App.tsx'
 import { LoadError } from './app/controls/ErrorBoundary.tsx'
-import { followAddress, openAddress } from './app/state/addressBar.ts'
-import { askFirst, firstResult, start } from './app/state/run.ts'
-import { startLetters, startTheme } from './app/state/theme.ts'
+import { openInitialUrl, startUrlSync } from './app/state/addressBar.ts'
+import { firstResult, requestFirstRun, startWorker } from './app/state/run.ts'
+import { initLetterShortcuts, initTheme } from './app/state/theme.ts'
 
-startTheme()
-startLetters()
-start()
+initTheme()
+initLetterShortcuts()
+startWorker()
 
 async function firstScreen(): Promise<ReactNode> {
   try {
-    await openAddress()
+    await openInitialUrl()
   } catch (error) {
     return <LoadError reason={error instanceof Error ? error.message : String(error)} />
   }
-  askFirst()
-  followAddress()
+  requestFirstRun()
+  startUrlSync()
   await firstResult
   return <App />
 }

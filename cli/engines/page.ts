@@ -1,18 +1,18 @@
 // Every preset in the lab's own worker, in whatever browser opens this page. What came of it goes to the server that sent the page.
 
 import { loadAllLabs } from '../../src/labs/loadLabs.ts'
-import { ordersOf } from '../../src/scenario/compile.ts'
+import { runInputsOf } from '../../src/scenario/compile.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { openHatch, type Reply } from '../../src/worker/client.ts'
+import { createWorkerClient, type WorkerResponse } from '../../src/worker/client.ts'
 
-let answered: (reply: Reply) => void
-const hatch = openHatch((reply) => answered(reply))
+let resolveReply: (reply: WorkerResponse) => void
+const workerClient = createWorkerClient((reply) => resolveReply(reply))
 
 async function digestOf(scenario: Scenario, id: number): Promise<number> {
-  const reply = await new Promise<Reply>((resolve) => {
-    answered = resolve
-    hatch.ask({ kind: 'run', id, lab: scenario.lab, orders: ordersOf(scenario) })
+  const reply = await new Promise<WorkerResponse>((resolve) => {
+    resolveReply = resolve
+    workerClient.ask({ kind: 'run', id, lab: scenario.lab, orders: runInputsOf(scenario) })
   })
   if (reply.kind !== 'ran')
     throw new Error(reply.kind === 'crashed' ? reply.message : 'The worker answered something else.')
@@ -26,10 +26,10 @@ async function allDigests(): Promise<readonly (readonly [id: string, digest: num
   return digests
 }
 
-const tell = (outcome: object): Promise<Response> =>
+const postOutcome = (outcome: object): Promise<Response> =>
   fetch(`/told${location.search}`, { method: 'POST', body: JSON.stringify(outcome) })
 
 allDigests().then(
-  (digests) => tell({ digests }),
-  (error: unknown) => tell({ problem: String(error) }),
+  (digests) => postOutcome({ digests }),
+  (error: unknown) => postOutcome({ problem: String(error) }),
 )

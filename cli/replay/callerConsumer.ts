@@ -2,7 +2,7 @@
 
 import { clientReleases } from '../../src/kafka/releases.ts'
 import type { Properties } from '../../src/kafka/settings/crossValidation.ts'
-import { rulingOn } from '../../src/kafka/settings/messages.ts'
+import { validateWithMessages } from '../../src/kafka/settings/messages.ts'
 import { hasClient, settingOf } from '../../src/kafka/settings/settings.ts'
 import type { Component } from '../../src/kafka/settings/types.ts'
 import { type Event, firstDifference, type NotBuilt, type Recording, type Replay } from './recording.ts'
@@ -17,7 +17,7 @@ const constructors: { readonly [what: string]: Component } = {
 }
 
 /** True for a case of a consumer or an admin client. */
-export const isOfOtherClient = (what: string): boolean => /Consumer|Admin/.test(what)
+export const isConsumerOrAdminCase = (what: string): boolean => /Consumer|Admin/.test(what)
 
 /** Replays one such case. A call of theirs was recorded nowhere, so that none is held to the model here. */
 export const replayCallerConsumer: Replay = (recording) => {
@@ -27,27 +27,32 @@ export const replayCallerConsumer: Replay = (recording) => {
   const version = recording.id.split('/')[1] ?? ''
   const release = clientReleases.find(({ id, draft }) => !draft && `${version}.`.startsWith(`${id}.`))
   if (!release || !hasClient(release, component)) return notBuilt('this release is not offered.')
-  const returned = constructed(recording, release.id, component, config)
+  const returned = replayConstructor(recording, release.id, component, config)
   return 'what' in returned ? returned : firstDifference('events', recording.events, [returned])
 }
 
 const notBuilt = (reason: string): NotBuilt => ({ what: 'not built', reason })
 
 /** Rules that the constructor checks once its config class took each value: it wraps what they throw. */
-const wrapped: { readonly [rule: string]: string } = {
+const wrappedExceptions: { readonly [rule: string]: string } = {
   X3: 'ConfigException',
   X4: 'IllegalArgumentException',
   X5: 'ConfigException',
 }
 
 /** The constructor: what it refuses and how, or the settings in force of those that the recorder asked for. */
-function constructed({ events }: Recording, kafka: string, component: Component, config: Properties): Event | NotBuilt {
+function replayConstructor(
+  { events }: Recording,
+  kafka: string,
+  component: Component,
+  config: Properties,
+): Event | NotBuilt {
   const asked = (events[0] ?? []).slice(3).filter((_, i) => i % 2 === 0)
-  const { verdict, effective, fields } = rulingOn(kafka, config, component)
+  const { verdict, effective, fields } = validateWithMessages(kafka, config, component)
   if (verdict !== 'rejected') {
     const inForce = (key: string) => effective[key] ?? config[key] ?? settingOf(kafka, key, component)?.default
     return [0, 'RETURN', 'accepted', ...asked.flatMap((key) => [key, inForce(String(key))])]
   }
-  const cause = wrapped[fields.find((field) => field.verdict === 'rejected')?.refusal ?? '']
+  const cause = wrappedExceptions[fields.find((field) => field.verdict === 'rejected')?.refusal ?? '']
   return [0, 'RETURN', 'rejected', ...(cause ? ['KafkaException', cause] : ['ConfigException'])]
 }

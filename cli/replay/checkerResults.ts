@@ -1,25 +1,30 @@
 // Replays what other checkers found about the partition: state counts (layer `partition-count`) and verdicts over all orders (`partition-cell`),
 // both made of one document of verdicts.
 
-import type { ReplicationBehaviourId } from '../../src/labs/replication/behavior/behavior.ts'
-import { type CheckOrder, PartitionCheck } from '../../src/labs/replication/promises/search.ts'
-import { choosing, readStep } from '../../src/labs/replication/scenario/schedule.ts'
+import type { ReplicationBehaviorId } from '../../src/labs/replication/behavior/behavior.ts'
+import { type CheckInput, PartitionCheck } from '../../src/labs/replication/promises/search.ts'
+import { readStep, withChoice } from '../../src/labs/replication/scenario/schedule.ts'
 import {
   assignments,
   type PartitionBounds,
-  type PartitionQuestion,
+  type PartitionSpec,
   partitionProblems,
 } from '../../src/labs/replication/scenario/world.ts'
 import { Partition } from '../../src/labs/replication/simulation/partition.ts'
-import { impossible } from '../../src/labs/replication/simulation/possibleSteps.ts'
-import { Blockage, losesAcked, losesVisible, type Property } from '../../src/labs/replication/simulation/properties.ts'
+import { impossibleReason } from '../../src/labs/replication/simulation/possibleSteps.ts'
+import {
+  BlockedWritesCheck,
+  hasAckedLoss,
+  hasVisibleLoss,
+  type Property,
+} from '../../src/labs/replication/simulation/properties.ts'
 import { State } from '../../src/labs/replication/simulation/state.ts'
-import { configOf, type RecordedKnobs } from './partition.ts'
-import { canonical, type Difference, type NotBuilt, type Recording } from './recording.ts'
+import { configOf, type RecordedSettings } from './partition.ts'
+import { canonicalJson, type Difference, type NotBuilt, type Recording } from './recording.ts'
 import { isObject } from './shape.ts'
 
 type Bounds = PartitionBounds & { readonly trackSeen: boolean }
-type Input = { readonly knobs: RecordedKnobs; readonly order: PartitionQuestion['order']; readonly bounds: Bounds }
+type Input = { readonly knobs: RecordedSettings; readonly order: PartitionSpec['order']; readonly bounds: Bounds }
 
 type Shortest = { readonly length: number; readonly schedule: readonly string[] }
 type Count = {
@@ -34,17 +39,17 @@ type Count = {
   readonly shortest: { readonly [property in Property]?: Shortest }
 }
 
-type CellVerdict = {
+type CellResult = {
   readonly holds: boolean
   readonly holdsForFixedOrders: boolean
   readonly shortestByOrder: { readonly [order: string]: number | null }
   readonly length?: number
-  readonly order?: PartitionQuestion['order']
+  readonly order?: PartitionSpec['order']
   readonly schedule?: readonly string[]
   readonly lengthAny?: number
   readonly scheduleAny?: readonly string[]
 }
-type Cell = { readonly verdict: { readonly [property in Property]?: CellVerdict }; readonly statesAny?: number }
+type Cell = { readonly verdict: { readonly [property in Property]?: CellResult }; readonly statesAny?: number }
 
 type Document = { readonly [part in 'rows' | 'counts' | 'cells']: readonly unknown[] }
 type Fields = { readonly [field: string]: unknown }
@@ -52,7 +57,7 @@ type Fields = { readonly [field: string]: unknown }
 const partsOf = (entry: unknown): Fields => (isObject(entry) ? entry : {})
 
 /** Whether a file's whole text is a document of verdicts. */
-export const isVerdicts = (document: unknown): document is Document =>
+export const isCheckerResults = (document: unknown): document is Document =>
   typeof document === 'object' &&
   document !== null &&
   ['rows', 'counts', 'cells'].every((part) => Array.isArray((document as { readonly [part: string]: unknown })[part]))
@@ -77,30 +82,30 @@ export function casesOf(document: Document): Fields[] {
 }
 
 /** More than any recorded space has. */
-const STATES_MAX = 50_000_000
+const MAX_STATES = 50_000_000
 
 /** Bounds that fit no state here. */
-function tooMuch(question: PartitionQuestion): NotBuilt | undefined {
+function unsupportedBounds(question: PartitionSpec): NotBuilt | undefined {
   const unfit = partitionProblems(question).find(({ path }) => path.startsWith('bounds.'))
   return unfit && { what: 'not built', reason: `${unfit.path}: ${unfit.what} ${unfit.hint}` }
 }
 
 export function replayCount({ variant, input, end }: Recording): Difference | NotBuilt | undefined {
   const count = end as Count
-  const question = questionOf(variant, input as Input)
-  const unfit = tooMuch(question)
+  const question = specOf(variant, input as Input)
+  const unfit = unsupportedBounds(question)
   if (unfit) return unfit
   const properties = Object.keys(count.violating) as Property[]
-  const check = checked(question, properties, (input as Input).bounds.trackSeen, 'end')
+  const check = runCheck(question, properties, (input as Input).bounds.trackSeen, 'end')
   const { states, transitions, depth, levels, byAction, violating, breaks } = check.result()
   const none = Object.fromEntries(properties.map((property) => [property, 0]))
   const got = { states, transitions, depth, levels, byAction, violating: { ...none, ...violating } }
   for (const [key, value] of Object.entries(got)) {
     const expected: unknown = count[key as keyof typeof got]
-    if (canonical(expected) !== canonical(value)) return differs({ [key]: expected }, { [key]: value })
+    if (canonicalJson(expected) !== canonicalJson(value)) return endMismatch({ [key]: expected }, { [key]: value })
   }
   const digest = count.digest && check.digest()
-  if (digest !== count.digest) return differs({ digest: count.digest }, { digest })
+  if (digest !== count.digest) return endMismatch({ digest: count.digest }, { digest })
   for (const property of properties) {
     const length = breaks.find((found) => found.property === property)?.steps.length
     const difference = shortestDifference(check.partition, property, count.shortest[property], length)
@@ -116,27 +121,27 @@ function shortestDifference(
   shortest: Shortest | undefined,
   length: number | undefined,
 ): Difference | undefined {
-  if (shortest?.length !== length) return differs({ [property]: shortest?.length }, { [property]: length })
-  return shortest && !leadsTo(partition, shortest.schedule, property)
-    ? differs({ [property]: shortest.schedule }, `not ${property} there`)
+  if (shortest?.length !== length) return endMismatch({ [property]: shortest?.length }, { [property]: length })
+  return shortest && !reachesViolation(partition, shortest.schedule, property)
+    ? endMismatch({ [property]: shortest.schedule }, `not ${property} there`)
     : undefined
 }
 
 export function replayCell({ variant, input, end }: Recording): Difference | NotBuilt | undefined {
   const { verdict, statesAny } = end as Cell
-  const any = questionOf(variant, input as Input)
-  const unfit = tooMuch(any)
+  const any = specOf(variant, input as Input)
+  const unfit = unsupportedBounds(any)
   if (unfit) return unfit
   const properties = Object.keys(verdict) as Property[]
-  const inAnyOrder = checked(any, properties, false, 'all broken').result()
+  const inAnyOrder = runCheck(any, properties, false, 'all broken').result()
   const lengthIn = (breaks: typeof inAnyOrder.breaks, property: Property): number | null =>
     breaks.find((found) => found.property === property)?.steps.length ?? null
   const byOrder = assignments.map((order) => ({
     order,
-    breaks: checked({ ...any, order }, properties, false, 'all broken').result().breaks,
+    breaks: runCheck({ ...any, order }, properties, false, 'all broken').result().breaks,
   }))
   for (const property of properties) {
-    const expected = verdict[property] as CellVerdict
+    const expected = verdict[property] as CellResult
     const shortest = Object.fromEntries(byOrder.map(({ order, breaks }) => [order, lengthIn(breaks, property)]))
     const lengths = Object.values(shortest).filter((length) => length !== null)
     const lengthAny = lengthIn(inAnyOrder.breaks, property)
@@ -149,59 +154,60 @@ export function replayCell({ variant, input, end }: Recording): Difference | Not
     }
     for (const [key, value] of Object.entries(got)) {
       const wanted: unknown = expected[key as keyof typeof got]
-      if (canonical(wanted) !== canonical(value)) return differs({ [property]: { [key]: wanted } }, { [key]: value })
+      if (canonicalJson(wanted) !== canonicalJson(value))
+        return endMismatch({ [property]: { [key]: wanted } }, { [key]: value })
     }
     for (const [schedule, order] of [
       [expected.schedule, expected.order],
       [expected.scheduleAny, 'any'],
     ] as const) {
-      if (!schedule || !order || leadsTo(new Partition({ ...any, order }, false), schedule, property)) continue
-      return differs({ [property]: schedule }, `not ${property} there`)
+      if (!schedule || !order || reachesViolation(new Partition({ ...any, order }, false), schedule, property)) continue
+      return endMismatch({ [property]: schedule }, `not ${property} there`)
     }
   }
   if (statesAny !== undefined && inAnyOrder.breaks.length === 0 && inAnyOrder.states !== statesAny) {
-    return differs({ statesAny }, { statesAny: inAnyOrder.states })
+    return endMismatch({ statesAny }, { statesAny: inAnyOrder.states })
   }
   return undefined
 }
 
-const differs = (expected: unknown, got: unknown): Difference => ({ what: 'end', index: 0, expected, got })
+const endMismatch = (expected: unknown, got: unknown): Difference => ({ what: 'end', index: 0, expected, got })
 
-function questionOf(variant: string, { knobs, order, bounds }: Input): PartitionQuestion {
-  return { variant: variant as ReplicationBehaviourId, config: configOf(knobs), order, bounds }
+function specOf(variant: string, { knobs, order, bounds }: Input): PartitionSpec {
+  return { variant: variant as ReplicationBehaviorId, config: configOf(knobs), order, bounds }
 }
 
-function checked(
-  question: PartitionQuestion,
+function runCheck(
+  question: PartitionSpec,
   properties: readonly Property[],
   tracksSeen: boolean,
-  until: CheckOrder['until'],
+  until: CheckInput['until'],
 ): PartitionCheck {
-  const check = new PartitionCheck({ question, properties, tracksSeen, until, statesMax: STATES_MAX })
-  while (!check.advance(STATES_MAX));
+  const check = new PartitionCheck({ question, properties, tracksSeen, until, statesMax: MAX_STATES })
+  while (!check.advance(MAX_STATES));
   return check
 }
 
 /** Whether a schedule can be taken to a state that breaks a property; under `any` order each choice of an election is tried. */
-function leadsTo(partition: Partition, schedule: readonly string[], property: Property): boolean {
-  let states = [partition.start()]
+function reachesViolation(partition: Partition, schedule: readonly string[], property: Property): boolean {
+  let states = [partition.initialState()]
   for (const words of schedule) {
     const step = readStep(words)
     if (typeof step === 'object') return false
     states = states.flatMap((s) => {
       const reached: State[] = []
-      for (let choice = 0; impossible(partition, s, step) === undefined; ) {
+      for (let choice = 0; impossibleReason(partition, s, step) === undefined; ) {
         const after = new State()
         after.copy(s)
-        partition.apply(after, choosing(step, choice))
+        partition.apply(after, withChoice(step, choice))
         reached.push(after)
         if (++choice >= partition.candidates) break
       }
       return reached
     })
   }
-  const blockage = new Blockage(partition)
+  const blockage = new BlockedWritesCheck(partition)
   return states.some((s) =>
-    property === 'blocked' ? blockage.holds(s) : property === 'ackedLoss' ? losesAcked(s) : losesVisible(s),
+    property === 'blocked' ? blockage.isBlocked(s) : property === 'ackedLoss' ? hasAckedLoss(s) : hasVisibleLoss(s),
   )
 }

@@ -1,9 +1,9 @@
 // What a recorded client's input must hold to be a world (FORMAT.md, client-network and client-producer). What is not known there is told,
 // never passed over.
 
-import { isOfOtherClient } from './callerConsumer.ts'
-import { type Mode, networkRows, type TimelineEntry } from './clientNetwork.ts'
-import { producerRows } from './clientProducer.ts'
+import { isConsumerOrAdminCase } from './callerConsumer.ts'
+import { type Mode, networkBehaviors, type TimelineEntry } from './clientNetwork.ts'
+import { producerBehaviorIds } from './clientProducer.ts'
 import { recordedReleases } from './clientProducerCaller.ts'
 import type { Recording } from './recording.ts'
 import {
@@ -108,25 +108,25 @@ const producer = (node: Shape): Shape =>
 const end: Shape = (each, path) =>
   each === undefined ? undefined : object({ metadata: optional(object({})) })(each, path)
 
-const called = object({ what: text, config: fieldsOf(value) })
+const callerInput = object({ what: text, config: fieldsOf(value) })
 
 /** See Layer. */
-export const unreadableNetwork = (recording: Recording): string | undefined =>
-  oneOf(Object.keys(networkRows))(recording.variant, 'variant') ??
+export const validateNetworkCase = (recording: Recording): string | undefined =>
+  oneOf(Object.keys(networkBehaviors))(recording.variant, 'variant') ??
   hosts(recording.input, 'input') ??
   network(nodeOf((recording.input as { readonly hosts: readonly Ids[] }).hosts))(recording.input, 'input') ??
   end(recording.end, 'end')
 
 /** See Layer. */
-export const unreadableProducer = (recording: Recording): string | undefined =>
-  oneOf(Object.keys(producerRows))(recording.variant, 'variant') ??
+export const validateProducerCase = (recording: Recording): string | undefined =>
+  oneOf(Object.keys(producerBehaviorIds))(recording.variant, 'variant') ??
   brokers(recording.input, 'input') ??
   producer(nodeOf((recording.input as { readonly brokers: readonly Ids[] }).brokers))(recording.input, 'input') ??
   end(recording.end, 'end')
 
 /** See Layer. A consumer's case says its release in its id. */
-export const unreadableCaller = ({ variant, input }: Recording): string | undefined =>
-  called(input, 'input') ??
-  (isOfOtherClient((input as { readonly what: string }).what)
+export const validateCallerCase = ({ variant, input }: Recording): string | undefined =>
+  callerInput(input, 'input') ??
+  (isConsumerOrAdminCase((input as { readonly what: string }).what)
     ? undefined
     : oneOf(Object.keys(recordedReleases))(variant, 'variant'))

@@ -1,26 +1,34 @@
 // Layer client-network: compiles a recording of the real NetworkClient on a scripted network to a world, runs it through the same
 // core as the page, and says of the trace what the recorder would have said.
 
-import type { Chance } from '../../src/core/engine/randomSource.ts'
+import type { RandomSource } from '../../src/core/engine/randomSource.ts'
 import { FOREVER, type Instant, instant, type Ms, ms } from '../../src/core/time.ts'
 import type { FieldType } from '../../src/core/trace/eventKinds.ts'
-import { atOf, declarationOf, fieldOf, kindOf, restOf, subjectOf, type Trace } from '../../src/core/trace/trace.ts'
-import { words } from '../../src/core/trace/words.ts'
-import { clientKernel } from '../../src/kafka/kernel/timers.ts'
 import {
-  type ClientBehaviour,
-  clientBehaviours,
-  type EarlyBehaviour,
-  earlyBehaviours,
+  declarationOf,
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+} from '../../src/core/trace/trace.ts'
+import { words } from '../../src/core/trace/words.ts'
+import { compileKernel } from '../../src/kafka/kernel/timers.ts'
+import {
+  type ClientBehavior,
+  clientBehaviors,
+  type LegacyBehavior,
+  legacyBehaviors,
 } from '../../src/labs/client/behavior/connections.ts'
-import { NOBODY } from '../../src/labs/client/compile/hostConditions.ts'
-import type { Call, ClientConfig, ClientWorld, Condition, Host } from '../../src/labs/client/compile/world.ts'
+import { NO_CAUSES } from '../../src/labs/client/compile/hostConditions.ts'
+import type { Call, ClientConfig, ClientWorld, Host, HostCondition } from '../../src/labs/client/compile/world.ts'
 import { runClient } from '../../src/labs/client/requests/run.ts'
-import type { ClientEnd } from '../../src/labs/client/simulation/simulation.ts'
+import type { FinalClientState } from '../../src/labs/client/simulation/simulation.ts'
 import * as kind from '../../src/labs/client/trace/events.ts'
 import { limits } from '../../src/scenario/scenario.ts'
 import {
-  canonical,
+  canonicalJson,
   type Difference,
   type Draw,
   type Event,
@@ -72,33 +80,34 @@ type Input = {
 /** Kafka's error code that asks for a rebootstrap (KIP-1102). */
 const REBOOTSTRAP_REQUIRED = 129
 
-export const span = (value: number | string | null | undefined): Ms => (typeof value === 'number' ? ms(value) : FOREVER)
+export const msOrForever = (value: number | string | null | undefined): Ms =>
+  typeof value === 'number' ? ms(value) : FOREVER
 
 /** The row of knobs that a recording's variant stands for. */
-export const networkRows: { readonly [variant: string]: ClientBehaviour | EarlyBehaviour } = {
-  ...clientBehaviours,
-  ...earlyBehaviours,
+export const networkBehaviors: { readonly [variant: string]: ClientBehavior | LegacyBehavior } = {
+  ...clientBehaviors,
+  ...legacyBehaviors,
 }
 
-export const isEarly = (behaviour: ClientBehaviour | EarlyBehaviour): behaviour is EarlyBehaviour =>
+export const isEarly = (behaviour: ClientBehavior | LegacyBehavior): behaviour is LegacyBehavior =>
   behaviour.procedure === 'poll before 0.10.2'
 
 /** Replays one case of the layer. */
 export const replayClientNetwork: Replay = (recording) => {
   const input = recording.input as Input
-  const behaviour = networkRows[recording.variant] as ClientBehaviour | EarlyBehaviour
-  const { chance, difference } = recordedChance(recording.draws, input.offsets)
+  const behaviour = networkBehaviors[recording.variant] as ClientBehavior | LegacyBehavior
+  const { chance, difference } = recordedRandom(recording.draws, input.offsets)
   const run = runClient(worldOf(input, behaviour), chance)
   const events = eventsOf(run.trace, input.polls)
   return (
-    firstDifference('events', recording.events, isEarly(behaviour) ? watched(events) : events) ??
+    firstDifference('events', recording.events, isEarly(behaviour) ? reorderAsRecorded(events) : events) ??
     difference() ??
     endDifference(recording, run.end, isEarly(behaviour) ? undefined : behaviour)
   )
 }
 
 /** The world that a recording was made in. */
-function worldOf(input: Input, behaviour: ClientBehaviour | EarlyBehaviour): ClientWorld {
+function worldOf(input: Input, behaviour: ClientBehavior | LegacyBehavior): ClientWorld {
   return {
     until: instant(input.until),
     behaviour,
@@ -107,8 +116,8 @@ function worldOf(input: Input, behaviour: ClientBehaviour | EarlyBehaviour): Cli
     asksApiVersions: input.apiVersions,
     hosts: input.hosts.map(hostOf),
     kernel: {
-      ...clientKernel({ giveUpAfter: null }),
-      connect: { givesUpAfter: span(input.kernelTimeoutMs) },
+      ...compileKernel({ giveUpAfter: null }),
+      connect: { givesUpAfter: msOrForever(input.kernelTimeoutMs) },
     },
     scripted: true,
     faults: [],
@@ -125,7 +134,7 @@ function worldOf(input: Input, behaviour: ClientBehaviour | EarlyBehaviour): Cli
       draws: input.metadataDraws,
     },
     caller: {
-      pollTimeout: span(input.caller.pollTimeoutMs),
+      pollTimeout: msOrForever(input.caller.pollTimeoutMs),
       leader: input.caller.leader ?? undefined,
       maxBlock: undefined,
     },
@@ -136,16 +145,16 @@ function worldOf(input: Input, behaviour: ClientBehaviour | EarlyBehaviour): Cli
 
 export function configOf({ settings, maxInFlight }: Pick<Input, 'settings' | 'maxInFlight'>): ClientConfig {
   return {
-    reconnectBackoff: span(settings['reconnect.backoff.ms']),
-    reconnectBackoffMax: span(settings['reconnect.backoff.max.ms']),
-    setupTimeout: span(settings['socket.connection.setup.timeout.ms']),
-    setupTimeoutMax: span(settings['socket.connection.setup.timeout.max.ms']),
-    requestTimeout: span(settings['request.timeout.ms']),
-    retryBackoff: span(settings['retry.backoff.ms']),
-    retryBackoffMax: span(settings['retry.backoff.max.ms']),
-    metadataMaxAge: span(settings['metadata.max.age.ms']),
+    reconnectBackoff: msOrForever(settings['reconnect.backoff.ms']),
+    reconnectBackoffMax: msOrForever(settings['reconnect.backoff.max.ms']),
+    setupTimeout: msOrForever(settings['socket.connection.setup.timeout.ms']),
+    setupTimeoutMax: msOrForever(settings['socket.connection.setup.timeout.max.ms']),
+    requestTimeout: msOrForever(settings['request.timeout.ms']),
+    retryBackoff: msOrForever(settings['retry.backoff.ms']),
+    retryBackoffMax: msOrForever(settings['retry.backoff.max.ms']),
+    metadataMaxAge: msOrForever(settings['metadata.max.age.ms']),
     rebootstraps: settings['metadata.recovery.strategy'] === 'rebootstrap',
-    rebootstrapTrigger: span(settings['metadata.recovery.rebootstrap.trigger.ms']),
+    rebootstrapTrigger: msOrForever(settings['metadata.recovery.rebootstrap.trigger.ms']),
     maxInFlight,
     firstAddressOnly: false,
   }
@@ -167,20 +176,20 @@ export function hostOf(host: Input['hosts'][number], index: number): Host {
   }
 }
 
-const answering: { readonly [mode in Mode]?: Condition['answers'] } = {
+const responsesByMode: { readonly [mode in Mode]?: HostCondition['answers'] } = {
   up: 'all',
   deaf: 'API versions',
   hang: 'all but PRODUCE',
 }
 
-function conditionOf(entry: TimelineEntry, mode: Mode): Condition {
+function conditionOf(entry: TimelineEntry, mode: Mode): HostCondition {
   return {
     at: instant(entry.at),
     reaches: mode !== 'dark',
     returns: true,
     listener: mode === 'refuse' ? 'refuses' : 'accepts',
     channel: mode === 'stall' ? 'stalls' : mode === 'auth' ? 'rejects' : 'ready',
-    answers: answering[mode] ?? 'none',
+    answers: responsesByMode[mode] ?? 'none',
     pausedUntil: instant(0),
     connect: ms(entry.connectMs ?? 0),
     handshake: ms(entry.handshakeMs ?? 0),
@@ -191,18 +200,18 @@ function conditionOf(entry: TimelineEntry, mode: Mode): Condition {
     unreachable: undefined,
     throttle: ms(entry.throttleMs ?? 0),
     apiVersionsMax: entry.apiVersionsMax ?? Number.POSITIVE_INFINITY,
-    by: NOBODY,
+    by: NO_CAUSES,
   }
 }
 
 function callOf([at, what, node, timeout]: Input['calls'][number]): Call {
   const when: Instant = instant(at)
   if (what === 'update' || node === undefined) return { at: when, what: 'update' }
-  return what === 'send' ? { at: when, what, node, timeout: span(timeout) } : { at: when, what, node }
+  return what === 'send' ? { at: when, what, node, timeout: msOrForever(timeout) } : { at: when, what, node }
 }
 
 /** Hands out the recorded draws in their order; `difference` tells the first that was not asked for as recorded. */
-export function recordedChance(draws: readonly Draw[], offsets: readonly number[] | null) {
+export function recordedRandom(draws: readonly Draw[], offsets: readonly number[] | null) {
   const asked: Draw[] = []
   let scans = 0
   const next = (at: number, name: string, argument: unknown): unknown => {
@@ -210,7 +219,7 @@ export function recordedChance(draws: readonly Draw[], offsets: readonly number[
     asked.push([at, name, argument, value])
     return value
   }
-  const chance: Chance = {
+  const chance: RandomSource = {
     draw(at, name, node, k, argument) {
       const text = words[name] as string
       if (text === 'offset') {
@@ -230,7 +239,7 @@ export function recordedChance(draws: readonly Draw[], offsets: readonly number[
 }
 
 /** How many of a row's declared fields the recorder tells, by kind; a kind that is not here is ours alone. */
-export const toldFields: { readonly [kind: number]: number } = {
+export const recordedFieldCounts: { readonly [kind: number]: number } = {
   [kind.CALL]: 2,
   [kind.POLL]: 2,
   [kind.METADATA]: 1,
@@ -254,9 +263,9 @@ function eventsOf(trace: Trace, polls: boolean): Event[] {
   const events: Event[] = []
   for (let row = 0; row < trace.rows; row++) {
     const rowKind = kindOf(trace, row)
-    const told = toldFields[rowKind]
+    const told = recordedFieldCounts[rowKind]
     if (told === undefined || (rowKind === kind.POLL && !polls)) continue
-    events.push([atOf(trace, row), declarationOf(trace, row).name, ...argumentsOf(trace, row, told)])
+    events.push([timeOfRow(trace, row), declarationOf(trace, row).name, ...argumentsOf(trace, row, told)])
   }
   return events
 }
@@ -265,7 +274,7 @@ function eventsOf(trace: Trace, polls: boolean): Event[] {
  * Before 0.10.2 the recorder could only watch: it looked whenever the client did, at the metadata before the connections, so an update
  * requested after a lost connection stands before that connection's change of state.
  */
-function watched(events: Event[]): Event[] {
+function reorderAsRecorded(events: Event[]): Event[] {
   for (let i = 1; i < events.length; i++) {
     const [before, event] = [events[i - 1], events[i]]
     if (event?.[1] !== 'METADATA' || event[2] !== 'requested' || before?.[1] !== 'STATE' || before[0] !== event[0])
@@ -285,7 +294,7 @@ function argumentsOf(trace: Trace, row: number, told: number): unknown[] {
     case kind.CALL:
       return values[0] === 'update' ? values.slice(0, 1) : values
     case kind.METADATA:
-      return values[0] === 'updated' || values[0] === 'rebootstrap' ? [...values, restOf(trace, row)] : values
+      return values[0] === 'updated' || values[0] === 'rebootstrap' ? [...values, restFieldsOf(trace, row)] : values
     case kind.THROWN:
       return ['poll', ...values]
     case kind.POLL:
@@ -305,8 +314,8 @@ export function plainValue(value: number, type: FieldType): unknown {
 /** Compares what the recorded end names; what it does not name is not known for that variant. */
 function endDifference(
   recording: Recording,
-  end: ClientEnd,
-  behaviour: ClientBehaviour | undefined,
+  end: FinalClientState,
+  behaviour: ClientBehavior | undefined,
 ): Difference | undefined {
   const expected = recording.end as
     | { readonly nodes?: unknown; readonly metadata?: { readonly [key: string]: unknown } }
@@ -314,17 +323,17 @@ function endDifference(
   if (expected === undefined) return undefined
   const got = {
     t: end.at,
-    nodes: Object.fromEntries(end.connections.map((c) => [c.node, nodeEnd(c, behaviour)])),
+    nodes: Object.fromEntries(end.connections.map((c) => [c.node, nodeEndState(c, behaviour)])),
     order: end.metadata.order,
-    metadata: metadataEnd(end.metadata, behaviour, expected.metadata ?? {}),
+    metadata: metadataEndState(end.metadata, behaviour, expected.metadata ?? {}),
   }
-  return canonical(expected) === canonical(got) ? undefined : { what: 'end', index: 0, expected, got }
+  return canonicalJson(expected) === canonicalJson(got) ? undefined : { what: 'end', index: 0, expected, got }
 }
 
-const known = (value: number): number | null => (Number.isFinite(value) ? value : null)
+const finiteOrNull = (value: number): number | null => (Number.isFinite(value) ? value : null)
 
 /** Before 0.10.2 the recorder saw neither counters nor waits. */
-export function nodeEnd(c: ClientEnd['connections'][number], behaviour: ClientBehaviour | undefined) {
+export function nodeEndState(c: FinalClientState['connections'][number], behaviour: ClientBehavior | undefined) {
   return {
     state: c.state,
     lastAttempt: c.lastAttempt,
@@ -332,19 +341,19 @@ export function nodeEnd(c: ClientEnd['connections'][number], behaviour: ClientBe
     ...(behaviour && { failedAttempts: c.failedAttempts, reconnectBackoffMs: c.reconnectBackoff }),
     ...(behaviour?.setupTimeout === 'each poll' && {
       failedConnectAttempts: c.failedConnectAttempts,
-      setupTimeoutMs: known(c.setupTimeout),
+      setupTimeoutMs: finiteOrNull(c.setupTimeout),
     }),
   }
 }
 
-function metadataEnd(
-  end: ClientEnd['metadata'],
-  behaviour: ClientBehaviour | undefined,
+function metadataEndState(
+  end: FinalClientState['metadata'],
+  behaviour: ClientBehavior | undefined,
   expected: { readonly [key: string]: unknown },
 ) {
   return {
-    lastRefresh: known(end.lastRefresh),
-    ...('lastSuccess' in expected && { lastSuccess: known(end.lastSuccess) }),
+    lastRefresh: finiteOrNull(end.lastRefresh),
+    ...('lastSuccess' in expected && { lastSuccess: finiteOrNull(end.lastSuccess) }),
     ...('attempts' in expected && { attempts: end.attempts }),
     ...(behaviour?.retryBackoff === 'exponential' && { equivalent: end.equivalent }),
     requested: end.requested,

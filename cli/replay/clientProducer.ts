@@ -1,31 +1,31 @@
 // Layer client-producer: compiles a recording of the real Sender on a scripted network to a world, runs it through the same core as the
 // page, and says of the trace what the recorder would have said.
 
-import type { Chance } from '../../src/core/engine/randomSource.ts'
+import type { RandomSource } from '../../src/core/engine/randomSource.ts'
 import { instant, ms } from '../../src/core/time.ts'
 import {
   armedByOf,
-  atOf,
   declarationOf,
   fieldOf,
   kindOf,
-  restOf,
+  restFieldsOf,
   ruleOf,
   subjectOf,
   type Trace,
+  timeOfRow,
 } from '../../src/core/trace/trace.ts'
 import { words } from '../../src/core/trace/words.ts'
-import { clientKernel } from '../../src/kafka/kernel/timers.ts'
+import { compileKernel } from '../../src/kafka/kernel/timers.ts'
 import {
-  type BehaviourId,
-  behaviours,
-  type ClientBehaviour,
-  type EarlyBehaviour,
+  type BehaviorId,
+  type ClientBehavior,
+  type LegacyBehavior,
+  networkBehaviors,
 } from '../../src/labs/client/behavior/connections.ts'
-import { producerBehaviours } from '../../src/labs/client/behavior/producer.ts'
-import type { ClientWorld, MemoryPlan, ProducerCall } from '../../src/labs/client/compile/world.ts'
+import { producerBehaviors } from '../../src/labs/client/behavior/producer.ts'
+import type { ClientWorld, MemoryConfig, ProducerCall } from '../../src/labs/client/compile/world.ts'
 import { runClient } from '../../src/labs/client/requests/run.ts'
-import type { ClientEnd } from '../../src/labs/client/simulation/simulation.ts'
+import type { FinalClientState } from '../../src/labs/client/simulation/simulation.ts'
 import * as kind from '../../src/labs/client/trace/events.ts'
 import * as producing from '../../src/labs/client/trace/producerEvents.ts'
 import { limits } from '../../src/scenario/scenario.ts'
@@ -33,15 +33,15 @@ import {
   configOf,
   hostOf,
   isEarly,
-  nodeEnd,
+  msOrForever,
+  nodeEndState,
   plainValue,
-  recordedChance,
-  span,
+  recordedFieldCounts,
+  recordedRandom,
   type TimelineEntry,
-  toldFields,
 } from './clientNetwork.ts'
 import {
-  canonical,
+  canonicalJson,
   type Difference,
   type Draw,
   type Event,
@@ -78,7 +78,7 @@ export type Input = {
 }
 
 /** The row of knobs that a recording's variant stands for. */
-export const producerRows: { readonly [variant: string]: BehaviourId } = {
+export const producerBehaviorIds: { readonly [variant: string]: BehaviorId } = {
   'no-request-timeout': 'no-request-timeout',
   'kip-19-shipped': 'kip-19-shipped',
   'client-1.1.1': 'client-1.1.1',
@@ -93,8 +93,8 @@ export const producerRows: { readonly [variant: string]: BehaviourId } = {
 /** Replays one case of the layer. */
 export const replayClientProducer: Replay = (recording) => {
   const input = recording.input as Input
-  const id = producerRows[recording.variant] as BehaviourId
-  const { chance, difference } = watchedChance(recording.draws, input.offsets)
+  const id = producerBehaviorIds[recording.variant] as BehaviorId
+  const { chance, difference } = splitRecordedRandom(recording.draws, input.offsets)
   const world = worldOf(input, id)
   const run = runClient(world, chance)
   return (
@@ -105,24 +105,24 @@ export const replayClientProducer: Replay = (recording) => {
 }
 
 /** What the recorder of 0.8.2 drew its one offset below; no wait here is as long. */
-const ONCE = 1000
+const MAX_OFFSET_BOUND = 1000
 
 /**
  * The recorder saw a new node order when it next looked at the metadata, after the scan that a rebootstrap makes room for: shuffles and
  * other draws have an order each.
  */
-function watchedChance(draws: readonly Draw[], offsets: readonly number[] | null) {
-  const shuffles = recordedChance(
+function splitRecordedRandom(draws: readonly Draw[], offsets: readonly number[] | null) {
+  const shuffles = recordedRandom(
     draws.filter(([, name]) => name === 'shuffle'),
     offsets,
   )
-  const others = recordedChance(
+  const others = recordedRandom(
     draws.filter(([, name]) => name !== 'shuffle'),
     offsets,
   )
-  const chance: Chance = {
+  const chance: RandomSource = {
     draw(at, name, node, k, argument, ...how) {
-      const told = words[name] === 'offset' ? Math.min(argument, ONCE) : argument
+      const told = words[name] === 'offset' ? Math.min(argument, MAX_OFFSET_BOUND) : argument
       return others.chance.draw(at, name, node, k, told, ...how)
     },
     order: shuffles.chance.order,
@@ -131,8 +131,8 @@ function watchedChance(draws: readonly Draw[], offsets: readonly number[] | null
 }
 
 /** The world that a recording was made in. `memory`: the records of most have no size. */
-export function worldOf(input: Input, id: BehaviourId, memory?: MemoryPlan): ClientWorld {
-  const behaviour: ClientBehaviour | EarlyBehaviour = behaviours[id]
+export function worldOf(input: Input, id: BehaviorId, memory?: MemoryConfig): ClientWorld {
+  const behaviour: ClientBehavior | LegacyBehavior = networkBehaviors[id]
   const { settings } = input
   const early = behaviour.procedure === 'poll before 0.10.2'
   const noRequestTimeout = early && behaviour.requestExpiry === 'none'
@@ -145,7 +145,7 @@ export function worldOf(input: Input, id: BehaviourId, memory?: MemoryPlan): Cli
     selectOvershoot: ms(input.selectOvershootMs),
     asksApiVersions: input.apiVersions && !early,
     hosts: input.brokers.map(({ id: broker, boot, timeline }, i) => hostOf({ broker, boot, timeline, ips: 1 }, i)),
-    kernel: { ...clientKernel({ giveUpAfter: null }), connect: { givesUpAfter: span(input.kernelTimeoutMs) } },
+    kernel: { ...compileKernel({ giveUpAfter: null }), connect: { givesUpAfter: msOrForever(input.kernelTimeoutMs) } },
     scripted: true,
     faults: [],
     metadata: {
@@ -156,18 +156,18 @@ export function worldOf(input: Input, id: BehaviourId, memory?: MemoryPlan): Cli
       answers: [],
       draws: input.retryDraws,
     },
-    caller: { pollTimeout: span(null), leader: undefined, maxBlock: undefined },
+    caller: { pollTimeout: msOrForever(null), leader: undefined, maxBlock: undefined },
     calls: [],
     producer: {
-      behaviour: producerBehaviours[id],
+      behaviour: producerBehaviors[id],
       config: {
         acknowledged: number('acks') !== 0,
         // The recorder has it off, whatever the release's default is.
         idempotent: false,
         retries: number('retries'),
-        linger: span(settings['linger.ms']),
-        deliveryTimeout: span(settings['delivery.timeout.ms']),
-        maxBlock: span(settings[noRequestTimeout ? 'metadata.fetch.timeout.ms' : 'max.block.ms']),
+        linger: msOrForever(settings['linger.ms']),
+        deliveryTimeout: msOrForever(settings['delivery.timeout.ms']),
+        maxBlock: msOrForever(settings[noRequestTimeout ? 'metadata.fetch.timeout.ms' : 'max.block.ms']),
       },
       partitions: input.partitions,
       recordsPerBatch: input.recordsPerBatch ?? Number.POSITIVE_INFINITY,
@@ -190,7 +190,7 @@ export function worldOf(input: Input, id: BehaviourId, memory?: MemoryPlan): Cli
 function callOf([when, what, argument]: Input['calls'][number]): ProducerCall {
   const at = instant(when)
   if (what === 'send') return { at, what, partition: argument ?? 0 }
-  return what === 'close' ? { at, what, timeout: span(argument) } : { at, what }
+  return what === 'close' ? { at, what, timeout: msOrForever(argument) } : { at, what }
 }
 
 const producerKinds = new Set([
@@ -207,29 +207,29 @@ const producerKinds = new Set([
 /** The trace as the recorder tells it. */
 function eventsOf(trace: Trace, polls: boolean): Event[] {
   const events: Event[] = []
-  const seen = watcher()
+  const seen = metadataEventFilter()
   /** Batches drained since the last select. */
   let drained = new Set<number>()
   for (let row = 0; row < trace.rows; row++) {
     const rowKind = kindOf(trace, row)
-    if (rowKind === producing.BATCH && toOf(trace, row) === 'IN_FLIGHT') drained.add(fieldOf(trace, row, 0))
+    if (rowKind === producing.BATCH && newBatchState(trace, row) === 'IN_FLIGHT') drained.add(fieldOf(trace, row, 0))
     if (rowKind === kind.POLL) drained = new Set()
     if (rowKind === kind.METADATA) {
       if (!seen(trace, row)) continue
-    } else if (!producerKinds.has(rowKind) && toldFields[rowKind] === undefined) continue
+    } else if (!producerKinds.has(rowKind) && recordedFieldCounts[rowKind] === undefined) continue
     if (rowKind === kind.POLL && !polls) continue
     const told = producerKinds.has(rowKind) ? producerEvent(trace, row, drained) : networkEvent(trace, row)
-    if (told) events.push([atOf(trace, row), ...told])
+    if (told) events.push([timeOfRow(trace, row), ...told])
     // It asks for an update by itself.
-    if (told?.[1] === 'rebootstrap') events.push([atOf(trace, row), 'METADATA', 'requested'])
+    if (told?.[1] === 'rebootstrap') events.push([timeOfRow(trace, row), 'METADATA', 'requested'])
   }
   return events
 }
 
-const toOf = (trace: Trace, row: number): string => words[fieldOf(trace, row, 2)] as string
+const newBatchState = (trace: Trace, row: number): string => words[fieldOf(trace, row, 2)] as string
 
 /** What the recorder could see of the metadata: a request when the flag goes up, a failure when lastRefresh moves without an answer. */
-function watcher(): (trace: Trace, row: number) => boolean {
+function metadataEventFilter(): (trace: Trace, row: number) => boolean {
   let requested = false
   let failedAt = -1
   return (trace, row) => {
@@ -240,8 +240,8 @@ function watcher(): (trace: Trace, row: number) => boolean {
       return goesUp
     }
     if (what === 'failed') {
-      const moves = failedAt !== atOf(trace, row)
-      failedAt = atOf(trace, row)
+      const moves = failedAt !== timeOfRow(trace, row)
+      failedAt = timeOfRow(trace, row)
       return moves
     }
     requested = what === 'rebootstrap'
@@ -253,18 +253,18 @@ function networkEvent(trace: Trace, row: number): [string, ...unknown[]] {
   const rowKind = kindOf(trace, row)
   const { name, fields } = declarationOf(trace, row)
   const values = fields
-    .slice(0, toldFields[rowKind] ?? 0)
+    .slice(0, recordedFieldCounts[rowKind] ?? 0)
     .map(([, type], n) => plainValue(fieldOf(trace, row, n), type))
   const { node } = trace.subjects[subjectOf(trace, row)] ?? {}
   switch (rowKind) {
     case kind.METADATA:
       return values[0] === 'updated' || values[0] === 'rebootstrap'
-        ? [name, ...values, restOf(trace, row)]
+        ? [name, ...values, restFieldsOf(trace, row)]
         : [name, ...values]
     case kind.POLL:
       return [name, ...values]
     case kind.SEND: {
-      const batches = restOf(trace, row)
+      const batches = restFieldsOf(trace, row)
       return [name, node, values[0], values[1], batches.length > 0 ? batches : null]
     }
     case kind.COMPLETED:
@@ -285,7 +285,7 @@ function producerEvent(trace: Trace, row: number, drained: ReadonlySet<number>):
       if (what === 'send') return ['CALL', what, record, where]
       return what === 'flush'
         ? ['CALL', what]
-        : ['CALL', what, deadline === null ? null : Number(deadline) - atOf(trace, row)]
+        : ['CALL', what, deadline === null ? null : Number(deadline) - timeOfRow(trace, row)]
     }
     case producing.APPEND:
       return [name, values[0], partition, values[1]]
@@ -301,23 +301,23 @@ function producerEvent(trace: Trace, row: number, drained: ReadonlySet<number>):
 /** The changes of a batch that the recorder tells: it came back, grew too old, or was given up by a forced close. */
 function batchEvent(trace: Trace, row: number, drained: ReadonlySet<number>): [string, ...unknown[]] | undefined {
   const batch = fieldOf(trace, row, 0)
-  const to = toOf(trace, row)
+  const to = newBatchState(trace, row)
   if (to === 'RETRYING') return ['RETRY', batch, fieldOf(trace, row, 4)]
   const from = words[fieldOf(trace, row, 1)]
   const where = from !== 'IN_FLIGHT' ? 'queued' : drained.has(batch) ? 'drained' : 'inFlight'
   if (to === 'ABORTED') return ['ABORT', batch, where === 'queued' ? where : 'inFlight']
   const { id } = ruleOf(trace, row)
-  const isExpiry = armedHere(trace, row) && (id === 'batch-expired' || id === 'batch-expired-unsent')
+  const isExpiry = isCausedByTimer(trace, row) && (id === 'batch-expired' || id === 'batch-expired-unsent')
   return to === 'FAILED' && isExpiry ? ['EXPIRE', batch, where] : undefined
 }
 
 /** A look at its age ended it, and not an answer that came after its time. */
-const armedHere = (trace: Trace, row: number): boolean => armedByOf(trace, row) >= 0
+const isCausedByTimer = (trace: Trace, row: number): boolean => armedByOf(trace, row) >= 0
 
 function endDifference(
   recording: Recording,
-  end: ClientEnd,
-  behaviour: ClientBehaviour | EarlyBehaviour,
+  end: FinalClientState,
+  behaviour: ClientBehavior | LegacyBehavior,
 ): Difference | undefined {
   const expected = recording.end
   if (expected === undefined || !end.producer) return undefined
@@ -334,9 +334,9 @@ function endDifference(
       attempts,
     ]),
     nodes: Object.fromEntries(
-      end.connections.map((c) => [c.node, nodeEnd(c, isEarly(behaviour) ? undefined : behaviour)]),
+      end.connections.map((c) => [c.node, nodeEndState(c, isEarly(behaviour) ? undefined : behaviour)]),
     ),
     metadata: { requested: end.metadata.requested, lastRefresh: known(end.metadata.lastRefresh) },
   }
-  return canonical(expected) === canonical(got) ? undefined : { what: 'end', index: 0, expected, got }
+  return canonicalJson(expected) === canonicalJson(got) ? undefined : { what: 'end', index: 0, expected, got }
 }

@@ -1,19 +1,19 @@
 // Layer client-producer-caller: what the application sees of a real KafkaProducer in front of a broker that accepts and never answers,
 // and what constructors say to a set of properties.
 
-import { seededChance } from '../../src/core/engine/randomSource.ts'
-import { atOf, fieldOf, kindOf, type Trace } from '../../src/core/trace/trace.ts'
+import { seededRandomSource } from '../../src/core/engine/randomSource.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
 import { words } from '../../src/core/trace/words.ts'
-import { clientReleases, isFrom } from '../../src/kafka/releases.ts'
+import { clientReleases, isAtLeastVersion } from '../../src/kafka/releases.ts'
 import type { Properties } from '../../src/kafka/settings/crossValidation.ts'
-import { type FieldVerdict, rulingOn } from '../../src/kafka/settings/messages.ts'
+import { type ExplainedField, validateWithMessages } from '../../src/kafka/settings/messages.ts'
 import { settingOf } from '../../src/kafka/settings/settings.ts'
-import type { BehaviourId } from '../../src/labs/client/behavior/connections.ts'
-import type { MemoryPlan } from '../../src/labs/client/compile/world.ts'
+import type { BehaviorId } from '../../src/labs/client/behavior/connections.ts'
+import type { MemoryConfig } from '../../src/labs/client/compile/world.ts'
 import { runClient } from '../../src/labs/client/requests/run.ts'
 import { CALLBACK, PARTITIONS, THREW } from '../../src/labs/client/trace/producerEvents.ts'
-import { isOfOtherClient, replayCallerConsumer } from './callerConsumer.ts'
-import { type Input as ProducerInput, producerRows, worldOf } from './clientProducer.ts'
+import { isConsumerOrAdminCase, replayCallerConsumer } from './callerConsumer.ts'
+import { type Input as ProducerInput, producerBehaviorIds, worldOf } from './clientProducer.ts'
 import { type Event, firstDifference, type NotBuilt, type Recording, type Replay } from './recording.ts'
 
 type Input = { readonly what: string; readonly config: Properties }
@@ -36,16 +36,16 @@ export const recordedReleases: { readonly [variant: string]: string } = {
 
 /** What is asked of each kind of case, by how its `what` begins. */
 const replays: { readonly [what: string]: (recording: Recording, input: Input) => Event | NotBuilt } = {
-  'KafkaProducer.send()': sent,
-  'KafkaProducer.partitionsFor()': asked,
-  'BufferPool.allocate()': allocated,
-  'new KafkaProducer': constructed,
+  'KafkaProducer.send()': replaySend,
+  'KafkaProducer.partitionsFor()': replayPartitionsFor,
+  'BufferPool.allocate()': replayAllocate,
+  'new KafkaProducer': replayConstructor,
 }
 
 /** Replays one case of the layer. */
 export const replayClientProducerCaller: Replay = (recording) => {
   const input = recording.input as Input
-  if (isOfOtherClient(input.what)) return replayCallerConsumer(recording)
+  if (isConsumerOrAdminCase(input.what)) return replayCallerConsumer(recording)
   const replay = replays[Object.keys(replays).find((what) => input.what.startsWith(what)) ?? '']
   if (!replay) return { what: 'not built', reason: `${input.what} is not built.` }
   const returned = replay(recording, input)
@@ -53,28 +53,30 @@ export const replayClientProducerCaller: Replay = (recording) => {
 }
 
 /** send() without metadata, perhaps with a close(0) by another thread. */
-function sent(recording: Recording, input: Input): Event | NotBuilt {
+function replaySend(recording: Recording, input: Input): Event | NotBuilt {
   const closes = input.what.includes('close(0)') ? [[400, 'close', 0] as const] : []
-  return returnOf(traceOf(recording, input, { calls: [[0, 'send', 0], ...closes] }), 0)
+  return sendOutcome(traceOf(recording, input, { calls: [[0, 'send', 0], ...closes] }), 0)
 }
 
 /** partitionsFor() without metadata. */
-function asked(recording: Recording, input: Input): Event | NotBuilt {
+function replayPartitionsFor(recording: Recording, input: Input): Event | NotBuilt {
   const trace = traceOf(recording, input, { calls: [[0, 'partitionsFor']] })
   const row = rowsOf(trace).find((each) => kindOf(trace, each) === PARTITIONS)
-  if (row === undefined) return FOR_EVER
+  if (row === undefined) return BLOCKS_FOREVER
   const outcome = words[fieldOf(trace, row, 0)]
-  return outcome === 'ok' ? [atOf(trace, row), 'RETURN', 'ok'] : [atOf(trace, row), 'RETURN', 'thrown', outcome]
+  return outcome === 'ok'
+    ? [timeOfRow(trace, row), 'RETURN', 'ok']
+    : [timeOfRow(trace, row), 'RETURN', 'thrown', outcome]
 }
 
 /**
  * allocate() of all memory that there is, once that is taken, or of more. A batch of one record takes it each time; allocate() throws what
  * send() passes on in a future.
  */
-function allocated(recording: Recording, input: Input): Event | NotBuilt {
+function replayAllocate(recording: Recording, input: Input): Event | NotBuilt {
   const total = Number(input.config['buffer.memory'])
   const isMore = input.what.endsWith('of more than buffer.memory')
-  const memory: MemoryPlan = {
+  const memory: MemoryConfig = {
     total,
     batchSize: isMore ? total + 1 : total,
     recordSize: 1,
@@ -83,19 +85,19 @@ function allocated(recording: Recording, input: Input): Event | NotBuilt {
   }
   const calls: ProducerInput['calls'] = [[0, 'send', 0], ...(isMore ? [] : [[0, 'send', 0] as const])]
   const trace = traceOf(recording, input, { calls, recordsPerBatch: 1, start: 'fresh' }, memory)
-  const [at, , , ...outcome] = returnOf(trace, calls.length - 1)
-  return outcome.length === 0 ? FOR_EVER : [at, 'RETURN', 'thrown', ...outcome]
+  const [at, , , ...outcome] = sendOutcome(trace, calls.length - 1)
+  return outcome.length === 0 ? BLOCKS_FOREVER : [at, 'RETURN', 'thrown', ...outcome]
 }
 
-type Asking = Pick<ProducerInput, 'calls'> &
+type CallerOptions = Pick<ProducerInput, 'calls'> &
   Partial<Pick<ProducerInput, 'recordsPerBatch'>> & { readonly start?: ProducerInput['metadata']['start'] }
 
 /** The run of a producer whose one broker accepts and never answers. */
-function traceOf({ variant }: Recording, { config }: Input, asking: Asking, memory?: MemoryPlan): Trace {
-  const id = producerRows[variant] as BehaviourId
+function traceOf({ variant }: Recording, { config }: Input, asking: CallerOptions, memory?: MemoryConfig): Trace {
+  const id = producerBehaviorIds[variant] as BehaviorId
   const release = recordedReleases[variant] as string
   const { calls, recordsPerBatch = null, start = 'bootstrap' } = asking
-  const effective = { ...config, ...rulingOn(release, config).effective }
+  const effective = { ...config, ...validateWithMessages(release, config).effective }
   const maxBlock = Number(effective['max.block.ms'] ?? effective['metadata.fetch.timeout.ms'] ?? 60_000)
   const settings = { ...config, 'max.block.ms': maxBlock, 'metadata.fetch.timeout.ms': maxBlock }
   const world = worldOf(
@@ -120,7 +122,7 @@ function traceOf({ variant }: Recording, { config }: Input, asking: Asking, memo
     id,
     memory,
   )
-  return runClient(world, seededChance(1, true)).trace
+  return runClient(world, seededRandomSource(1, true)).trace
 }
 
 /** What a producer's network layer waits for in these cases. */
@@ -139,37 +141,38 @@ const defaults = {
 const numbers = (config: Properties): { [key: string]: number } =>
   Object.fromEntries(Object.entries(config).map(([key, value]) => [key, Number(value)]))
 
-const FOR_EVER: Event = [0, 'RETURN', 'blocks for ever']
+const BLOCKS_FOREVER: Event = [0, 'RETURN', 'blocks for ever']
 
 const rowsOf = (trace: Trace): number[] => Array.from({ length: trace.rows }, (_, row) => row)
 
 /** What came of a send(). */
-function returnOf(trace: Trace, record: number): Event {
+function sendOutcome(trace: Trace, record: number): Event {
   const row = rowsOf(trace).find(
     (each) => (isThrown(trace, each) || kindOf(trace, each) === CALLBACK) && fieldOf(trace, each, 0) === record,
   )
-  if (row === undefined) return FOR_EVER
-  return [atOf(trace, row), 'RETURN', isThrown(trace, row) ? 'thrown' : 'future', words[fieldOf(trace, row, 1)]]
+  if (row === undefined) return BLOCKS_FOREVER
+  return [timeOfRow(trace, row), 'RETURN', isThrown(trace, row) ? 'thrown' : 'future', words[fieldOf(trace, row, 1)]]
 }
 
 const isThrown = (trace: Trace, row: number): boolean => kindOf(trace, row) === THREW
 
 /** new KafkaProducer: the settings in force of those that the recorder asked for. */
-function constructed({ variant, events }: Recording, { config }: Input): Event | NotBuilt {
+function replayConstructor({ variant, events }: Recording, { config }: Input): Event | NotBuilt {
   const release = recordedReleases[variant] as string
   const odd = Object.keys(config).find((key) => !settingOf(release, key))
   if (odd) return { what: 'not built', reason: `${odd} is not a setting of the lab.` }
-  const { verdict, effective, fields } = rulingOn(release, config)
-  if (verdict === 'rejected') return [0, 'RETURN', 'rejected', ...refusals(release, fields)]
+  const { verdict, effective, fields } = validateWithMessages(release, config)
+  if (verdict === 'rejected') return [0, 'RETURN', 'rejected', ...exceptionChain(release, fields)]
   const asked = (events[0] ?? []).slice(3).filter((_, i) => i % 2 === 0)
   return [0, 'RETURN', 'accepted', ...asked.flatMap((key) => [key, effective[String(key)] ?? config[String(key)]])]
 }
 
 /** Exception and cause: what one value or word is wrong for is refused as it is read, and what several settings come to by the constructor. */
-function refusals(release: string, fields: readonly FieldVerdict[]): readonly (string | null)[] {
+function exceptionChain(release: string, fields: readonly ExplainedField[]): readonly (string | null)[] {
   const isReadFirst = fields.some(({ refusal }) => refusal !== undefined && refusal !== 'X2' && refusal !== 'X6')
   const asked = clientReleases.find(({ id }) => id === release)
   // Since 2.5 ProducerConfig itself looks at what idempotence goes with.
-  const byConfig = fields.some(({ refusal }) => refusal === 'X6') && asked !== undefined && isFrom(asked, '2.5.0')
+  const byConfig =
+    fields.some(({ refusal }) => refusal === 'X6') && asked !== undefined && isAtLeastVersion(asked, '2.5.0')
   return isReadFirst || byConfig ? ['ConfigException', null] : ['KafkaException', 'ConfigException']
 }

@@ -2,25 +2,25 @@
 
 import doubted from '../../test/golden/doubted.json' with { type: 'json' }
 import { replayCell, replayCount } from './checkerResults.ts'
-import { unreadableCaller, unreadableNetwork, unreadableProducer } from './clientInput.ts'
+import { validateCallerCase, validateNetworkCase, validateProducerCase } from './clientInput.ts'
 import { replayClientNetwork } from './clientNetwork.ts'
 import { replayClientProducer } from './clientProducer.ts'
 import { replayClientProducerCaller } from './clientProducerCaller.ts'
 import { replayPartition } from './partition.ts'
-import { unreadableCell, unreadableCount, unreadablePartition } from './partitionInput.ts'
+import { validateCellCase, validateCountCase, validatePartitionCase } from './partitionInput.ts'
 import { replayQuorum } from './quorum.ts'
-import { unreadableQuorum } from './quorumInput.ts'
+import { validateQuorumCase } from './quorumInput.ts'
 import type { Difference, Layer, Recording } from './recording.ts'
 import { listOf, number, object, oneOf, text, tuple } from './shape.ts'
 
 const layers: { readonly [layer: string]: Layer } = {
-  'client-network': { unreadable: unreadableNetwork, replay: replayClientNetwork },
-  'client-producer': { unreadable: unreadableProducer, replay: replayClientProducer },
-  'client-producer-caller': { unreadable: unreadableCaller, replay: replayClientProducerCaller },
-  partition: { unreadable: unreadablePartition, replay: replayPartition },
-  'partition-count': { unreadable: unreadableCount, replay: replayCount },
-  'partition-cell': { unreadable: unreadableCell, replay: replayCell },
-  quorum: { unreadable: unreadableQuorum, replay: replayQuorum },
+  'client-network': { unreadable: validateNetworkCase, replay: replayClientNetwork },
+  'client-producer': { unreadable: validateProducerCase, replay: replayClientProducer },
+  'client-producer-caller': { unreadable: validateCallerCase, replay: replayClientProducerCaller },
+  partition: { unreadable: validatePartitionCase, replay: replayPartition },
+  'partition-count': { unreadable: validateCountCase, replay: replayCount },
+  'partition-cell': { unreadable: validateCellCase, replay: replayCell },
+  quorum: { unreadable: validateQuorumCase, replay: replayQuorum },
 }
 
 export const layerNames = Object.keys(layers)
@@ -37,7 +37,7 @@ const anyCase = object({
 /** Recordings that were shown to be wrong, by id, with the proof in a sentence: named apart, never as passed. */
 const doubts = new Map(Object.entries<string>(doubted))
 
-export type Verdict =
+export type ReplayResult =
   | { readonly passed: true }
   /** `aside`: why it is in neither count. */
   | {
@@ -47,26 +47,26 @@ export type Verdict =
     }
 
 /** Replays a case; the line of one that is not met says where, what was expected and what came. */
-export function verdictOf(recording: Recording): Verdict {
+export function replayRecording(recording: Recording): ReplayResult {
   const doubt = doubts.get(recording.id)
   if (doubt !== undefined) return { passed: false, aside: 'doubted', line: `${recording.id}: doubted: ${doubt}` }
-  const aside = (why: 'not built' | 'unreadable', reason: string): Verdict => ({
+  const aside = (why: 'not built' | 'unreadable', reason: string): ReplayResult => ({
     passed: false,
     aside: why,
     line: `${recording.id}: ${why}: ${reason}`,
   })
-  const failed = (line: string): Verdict => ({ passed: false, aside: undefined, line: `${recording.id}: ${line}` })
+  const failed = (line: string): ReplayResult => ({ passed: false, aside: undefined, line: `${recording.id}: ${line}` })
   try {
     const layer = layers[recording.layer]
     const unreadable = anyCase(recording, '') ?? layer?.unreadable(recording)
     if (unreadable !== undefined) return aside('unreadable', unreadable)
     const difference = layer?.replay(recording)
     if (difference === undefined) return { passed: true }
-    return 'reason' in difference ? aside(difference.what, difference.reason) : failed(lineOf(difference))
+    return 'reason' in difference ? aside(difference.what, difference.reason) : failed(formatDifference(difference))
   } catch (slip) {
     return failed(`crashed: ${slip instanceof Error ? slip.message : String(slip)}`)
   }
 }
 
-const lineOf = ({ what, index, expected, got }: Difference): string =>
+const formatDifference = ({ what, index, expected, got }: Difference): string =>
   `${what} ${index}: expected ${JSON.stringify(expected)}, got ${JSON.stringify(got)}`

@@ -1,20 +1,20 @@
 // Replays layer `partition`: schedules of the step model state by state, and those of real brokers as far as they agree with it.
 
-import type { ReplicationBehaviourId } from '../../src/labs/replication/behavior/behavior.ts'
+import type { ReplicationBehaviorId } from '../../src/labs/replication/behavior/behavior.ts'
 import {
   type PartitionBounds,
   type PartitionConfig,
-  type PartitionQuestion,
+  type PartitionSpec,
   partitionLimits,
   unbounded,
 } from '../../src/labs/replication/scenario/world.ts'
 import { Partition } from '../../src/labs/replication/simulation/partition.ts'
-import { type PlayedVerdict, playWords } from '../../src/labs/replication/simulation/play.ts'
-import type { ToldState } from '../../src/labs/replication/simulation/stateText.ts'
-import { isObservation, isReal } from './partitionInput.ts'
-import { canonical, type Difference, type NotBuilt, type Recording } from './recording.ts'
+import { playStepTexts, type ViolatedProperties } from '../../src/labs/replication/simulation/play.ts'
+import type { PlainState } from '../../src/labs/replication/simulation/stateText.ts'
+import { isFromRealBrokers, isObservation } from './partitionInput.ts'
+import { canonicalJson, type Difference, type NotBuilt, type Recording } from './recording.ts'
 
-export type RecordedKnobs = {
+export type RecordedSettings = {
   readonly acks: number
   readonly minIsr: number
   readonly unclean: boolean
@@ -22,16 +22,16 @@ export type RecordedKnobs = {
 }
 
 type Input = {
-  readonly knobs: RecordedKnobs
-  readonly order: PartitionQuestion['order']
+  readonly knobs: RecordedSettings
+  readonly order: PartitionSpec['order']
   readonly bounds?: PartitionBounds
   readonly steps: readonly string[]
 }
 
 type RealEnd = { readonly loss: boolean; readonly blocked: boolean }
-type Agrees = { readonly loss: boolean; readonly blocked: boolean }
+type Agreement = { readonly loss: boolean; readonly blocked: boolean }
 
-export const configOf = ({ acks, minIsr, unclean, lagMaxMessages }: RecordedKnobs): PartitionConfig => ({
+export const configOf = ({ acks, minIsr, unclean, lagMaxMessages }: RecordedSettings): PartitionConfig => ({
   acks,
   'min.insync.replicas': minIsr,
   'unclean.leader.election.enable': unclean,
@@ -42,9 +42,11 @@ export function replayPartition(recording: Recording): Difference | NotBuilt | u
   if (isObservation(recording)) return { what: 'not built', reason: 'an observation without a schedule' }
   const input = recording.input as Input
   const { knobs, order, bounds = unbounded } = input
-  const variant = recording.variant as ReplicationBehaviourId
+  const variant = recording.variant as ReplicationBehaviorId
   const partition = new Partition({ variant, config: configOf(knobs), order, bounds }, true)
-  return isReal(recording) ? replayReal(recording, input, partition) : replayModel(recording, input, partition)
+  return isFromRealBrokers(recording)
+    ? replayReal(recording, input, partition)
+    : replayModel(recording, input, partition)
 }
 
 /** One state after another, each with its verdict and, where it was recorded, with the steps that are enabled. */
@@ -54,30 +56,31 @@ function replayModel(
   partition: Partition,
 ): Difference | NotBuilt | undefined {
   const { events, end } = recording
-  const { played, refused } = playWords(partition, steps)
+  const { played, refused } = playStepTexts(partition, steps)
   for (const [index, { words, state, verdict, enabled }] of played.entries()) {
     const event = [index, words, recordedForm(state), verdict]
     const expected = events[index]
     const difference = (got: readonly unknown[]): Difference => ({ what: 'events', index, expected, got })
-    if (canonical(expected?.slice(0, event.length)) !== canonical(event)) return difference(event)
+    if (canonicalJson(expected?.slice(0, event.length)) !== canonicalJson(event)) return difference(event)
     if (expected === undefined || expected.length === event.length) continue
     const whole = [...event, enabled]
-    if (canonical(expected) !== canonical(whole)) return beyond(state, index, bounds) ?? difference(whole)
+    if (canonicalJson(expected) !== canonicalJson(whole))
+      return exceededLimit(state, index, bounds) ?? difference(whole)
   }
   const index = played.length
   if (refused || events.length > index) {
     const last = played.at(-1)
-    const limit = last && beyond(last.state, index, bounds)
+    const limit = last && exceededLimit(last.state, index, bounds)
     return limit ?? { what: 'events', index, expected: events[index], got: refused }
   }
   const verdict = played.at(-1)?.verdict
-  return end === undefined || canonical(end) === canonical(verdict)
+  return end === undefined || canonicalJson(end) === canonicalJson(verdict)
     ? undefined
     : { what: 'end', index: 0, expected: end, got: verdict }
 }
 
 /** Where a case goes on beyond what fits a state here: more may be possible there than is known. */
-function beyond({ next, epoch }: ToldState, index: number, bounds = unbounded): NotBuilt | undefined {
+function exceededLimit({ next, epoch }: PlainState, index: number, bounds = unbounded): NotBuilt | undefined {
   const { records, epochs } = partitionLimits
   const limit =
     next >= records && (bounds === unbounded || bounds.records > records)
@@ -89,7 +92,7 @@ function beyond({ next, epoch }: ToldState, index: number, bounds = unbounded): 
 }
 
 /** A state as recordings write it. */
-export function recordedForm(state: ToldState): object {
+export function recordedForm(state: PlainState): object {
   return {
     term: state.epoch,
     leader: state.leader ?? null,
@@ -114,22 +117,26 @@ export function recordedForm(state: ToldState): object {
 /** What real brokers showed after each event, and at the end. */
 function replayReal(recording: Recording, { steps }: Input, partition: Partition): Difference | NotBuilt | undefined {
   const schedule = steps.filter((words) => !words.startsWith('wait '))
-  const { played, refused } = playWords(partition, schedule)
+  const { played, refused } = playStepTexts(partition, schedule)
   if (refused) {
     const index = played.length - 1
     const last = played[index]
-    return (last && beyond(last.state, index)) ?? { what: 'run', index, expected: schedule[index], got: refused }
+    return (last && exceededLimit(last.state, index)) ?? { what: 'run', index, expected: schedule[index], got: refused }
   }
-  for (const [taken, index] of placesOf(recording, schedule)) {
+  for (const [taken, index] of eventIndexByStep(recording, schedule)) {
     const state = played[taken]?.state
     const difference = state && realDifference(recording, index, state)
     if (difference) return difference
   }
-  return endDifference(recording, (recording as Recording & { readonly agrees: Agrees }).agrees, played.at(-1)?.verdict)
+  return endDifference(
+    recording,
+    (recording as Recording & { readonly agrees: Agreement }).agrees,
+    played.at(-1)?.verdict,
+  )
 }
 
 /** The event that shows the brokers after so many steps of the schedule. */
-function placesOf({ events }: Recording, schedule: readonly string[]): Map<number, number> {
+function eventIndexByStep({ events }: Recording, schedule: readonly string[]): Map<number, number> {
   const places = new Map<number, number>()
   let taken = 0
   for (const [index, event] of events.entries()) {
@@ -141,16 +148,16 @@ function placesOf({ events }: Recording, schedule: readonly string[]): Map<numbe
   return places
 }
 
-type Real = { readonly [field: string]: unknown; readonly hw: readonly (number | null)[] }
-type Differs = { readonly [field: string]: readonly [model: unknown, real: unknown] }
+type RealState = { readonly [field: string]: unknown; readonly hw: readonly (number | null)[] }
+type KnownDifferences = { readonly [field: string]: readonly [model: unknown, real: unknown] }
 
 /** Brokers and model after an event: equal in all but what the recording says to differ, and there the model as it says. */
-function realDifference({ events }: Recording, index: number, state: ToldState): Difference | undefined {
-  const real = events[index]?.[2] as Real
-  const differs = (events[index]?.[3] ?? {}) as Differs
-  const model: Real = {
+function realDifference({ events }: Recording, index: number, state: PlainState): Difference | undefined {
+  const real = events[index]?.[2] as RealState
+  const differs = (events[index]?.[3] ?? {}) as KnownDifferences
+  const model: RealState = {
     leader: state.leader ?? null,
-    isr: inOrder(state.isr),
+    isr: sortedIsr(state.isr),
     elr: state.elr,
     log: state.logs.map((log) => log.map(({ id }) => id).join(' ')),
     // A broker that is down, or tells nobody, shows none.
@@ -159,17 +166,21 @@ function realDifference({ events }: Recording, index: number, state: ToldState):
   }
   for (const field of Object.keys(model)) {
     const recorded: unknown = differs[field] ? differs[field][0] : real[field]
-    const expected = field === 'isr' ? inOrder(String(recorded)) : recorded
-    if (canonical(expected) === canonical(model[field])) continue
+    const expected = field === 'isr' ? sortedIsr(String(recorded)) : recorded
+    if (canonicalJson(expected) === canonicalJson(model[field])) continue
     return { what: 'events', index, expected: { [field]: expected }, got: { [field]: model[field] } }
   }
   return undefined
 }
 
 /** Real brokers list the ISR in no order that means anything. */
-const inOrder = (isr: string): string => [...isr].sort().join('')
+const sortedIsr = (isr: string): string => [...isr].sort().join('')
 
-function endDifference({ end }: Recording, agrees: Agrees, verdict: PlayedVerdict | undefined): Difference | undefined {
+function endDifference(
+  { end }: Recording,
+  agrees: Agreement,
+  verdict: ViolatedProperties | undefined,
+): Difference | undefined {
   const real = end as RealEnd
   const model = { loss: verdict?.ackedLoss, blocked: verdict?.blocked }
   for (const field of ['loss', 'blocked'] as const) {

@@ -1,7 +1,7 @@
 // What a case of the replication lab must hold to be replayed (FORMAT.md, partition and verdicts). What is not known there is told, never
 // passed over.
 
-import { replicationBehaviours } from '../../src/labs/replication/behavior/behavior.ts'
+import { replicationBehaviors } from '../../src/labs/replication/behavior/behavior.ts'
 import { readStep } from '../../src/labs/replication/scenario/schedule.ts'
 import { assignments } from '../../src/labs/replication/scenario/world.ts'
 import type { Property } from '../../src/labs/replication/simulation/properties.ts'
@@ -9,6 +9,7 @@ import type { Recording } from './recording.ts'
 import {
   fieldsOf,
   flag,
+  integerAtLeast,
   isObject,
   listOf,
   number,
@@ -20,21 +21,25 @@ import {
   text,
   tuple,
   value,
-  wholeFrom,
 } from './shape.ts'
 
-const variants = oneOf(Object.keys(replicationBehaviours))
+const variants = oneOf(Object.keys(replicationBehaviors))
 const orders = oneOf([...assignments, 'any'])
-const knobs = object({ acks: wholeFrom(-1), minIsr: wholeFrom(1), unclean: flag, lagMaxMessages: orNull(wholeFrom(0)) })
+const settingsShape = object({
+  acks: integerAtLeast(-1),
+  minIsr: integerAtLeast(1),
+  unclean: flag,
+  lagMaxMessages: orNull(integerAtLeast(0)),
+})
 
 const boundsAnd = (more: { readonly [key: string]: Shape }): Shape =>
   object({
-    records: wholeFrom(0),
-    crashes: wholeFrom(0),
-    downAtOnce: wholeFrom(0),
+    records: integerAtLeast(0),
+    crashes: integerAtLeast(0),
+    downAtOnce: integerAtLeast(0),
     restarts: flag,
-    slowDrops: wholeFrom(0),
-    preferredMoves: wholeFrom(0),
+    slowDrops: integerAtLeast(0),
+    preferredMoves: integerAtLeast(0),
     crashMayLoseLog: flag,
     repairBeforeNextCrash: flag,
     ...more,
@@ -50,18 +55,18 @@ const step: Shape = (value, path) => {
 /** Of a real run it is said too how long nothing was done. */
 const realStep: Shape = (value, path) => (/^wait \d+$/.test(String(value)) ? undefined : step(value, path))
 
-const verdict = object({ ackedLoss: flag, visibleLoss: flag, blocked: flag })
+const violationsShape = object({ ackedLoss: flag, visibleLoss: flag, blocked: flag })
 
 /** A schedule of the step model. */
 const model = object({
-  input: object({ knobs, order: orders, bounds: boundsAnd({}), steps: listOf(step) }),
-  events: listOf(tuple(number, text, object({}), verdict, optional(listOf(text)))),
-  end: optional(verdict),
+  input: object({ knobs: settingsShape, order: orders, bounds: boundsAnd({}), steps: listOf(step) }),
+  events: listOf(tuple(number, text, object({}), violationsShape, optional(listOf(text)))),
+  end: optional(violationsShape),
 })
 
 const outcome = object({ loss: flag, blocked: flag })
 /** What brokers showed; a text stands where one was asked for its high watermark and refused to tell. */
-const shown = {
+const observedFields = {
   leader: orNull(text),
   isr: text,
   elr: text,
@@ -72,32 +77,32 @@ const shown = {
 
 /** A schedule of real brokers, and how far the model agrees. */
 const real = object({
-  input: object({ knobs, order: orders, steps: listOf(realStep) }),
-  events: listOf(tuple(number, listOf(text), object(shown), fieldsOf(tuple(), Object.keys(shown)))),
+  input: object({ knobs: settingsShape, order: orders, steps: listOf(realStep) }),
+  events: listOf(tuple(number, listOf(text), object(observedFields), fieldsOf(tuple(), Object.keys(observedFields)))),
   end: outcome,
   agrees: outcome,
 })
 
-const asked = ['knobs', 'order', 'bounds', 'steps']
+const modelInputKeys = ['knobs', 'order', 'bounds', 'steps']
 
 /** Whether a case tells what real brokers did without a schedule: nothing was asked of the model, and no end is told. */
 export const isObservation = ({ input, end }: Recording): boolean =>
-  isObject(input) && end === undefined && asked.every((key) => input[key] === undefined)
+  isObject(input) && end === undefined && modelInputKeys.every((key) => input[key] === undefined)
 
 /** Whether a case is one of real brokers. */
-export const isReal = (recording: Recording): boolean =>
+export const isFromRealBrokers = (recording: Recording): boolean =>
   'agrees' in recording || (isObject(recording.input) && 'neighbourTopic' in recording.input)
 
 /** See Layer. */
-export const unreadablePartition = (recording: Recording): string | undefined =>
+export const validatePartitionCase = (recording: Recording): string | undefined =>
   variants(recording.variant, 'variant') ??
-  (isObservation(recording) ? undefined : (isReal(recording) ? real : model)(recording, ''))
+  (isObservation(recording) ? undefined : (isFromRealBrokers(recording) ? real : model)(recording, ''))
 
 const properties: readonly Property[] = ['ackedLoss', 'visibleLoss', 'blocked']
-const counted = object({ knobs, order: orders, bounds: boundsAnd({ trackSeen: flag }) })
+const checkInputShape = object({ knobs: settingsShape, order: orders, bounds: boundsAnd({ trackSeen: flag }) })
 
 const count = object({
-  input: counted,
+  input: checkInputShape,
   end: object({
     states: number,
     transitions: number,
@@ -111,7 +116,7 @@ const count = object({
 })
 
 const cell = object({
-  input: counted,
+  input: checkInputShape,
   end: object({
     verdict: fieldsOf(
       object({
@@ -131,11 +136,11 @@ const cell = object({
 })
 
 /** See Layer. */
-export const unreadableCount = (recording: Recording): string | undefined =>
+export const validateCountCase = (recording: Recording): string | undefined =>
   variants(recording.variant, 'variant') ?? count(recording, '')
 
 /** See Layer. A cell has its variant and knobs from the row that it names. */
-export const unreadableCell = (recording: Recording): string | undefined =>
+export const validateCellCase = (recording: Recording): string | undefined =>
   rowProblem(recording.input) ?? variants(recording.variant, 'variant') ?? cell(recording, '')
 
 const rowProblem = (input: unknown): string | undefined =>

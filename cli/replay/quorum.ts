@@ -1,17 +1,13 @@
 // Layer quorum: compiles a recording of real KafkaRaftClients on one virtual clock to a world, runs it through the same core as the page,
 // and says of the trace what the recorder would have said.
 
-import type { Chance } from '../../src/core/engine/randomSource.ts'
+import type { RandomSource } from '../../src/core/engine/randomSource.ts'
 import { runToEnd } from '../../src/core/engine/simulation.ts'
 import { instant, ms, NEVER } from '../../src/core/time.ts'
 import { rules } from '../../src/core/trace/rules.ts'
-import { atOf, fieldOf, kindOf, restOf, ruleOf, subjectOf, type Trace } from '../../src/core/trace/trace.ts'
+import { fieldOf, kindOf, restFieldsOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
 import { words } from '../../src/core/trace/words.ts'
-import {
-  type QuorumBehaviour,
-  type QuorumBehaviourId,
-  quorumBehaviours,
-} from '../../src/labs/quorum/behavior/behavior.ts'
+import { type QuorumBehavior, type QuorumBehaviorId, quorumBehaviors } from '../../src/labs/quorum/behavior/behavior.ts'
 import type {
   Cut,
   MessageKind,
@@ -20,14 +16,14 @@ import type {
   QuorumWorld,
   RecordedStart,
 } from '../../src/labs/quorum/scenario/world.ts'
-import type { NodeEnd, QuorumRun } from '../../src/labs/quorum/simulation/quorum.ts'
+import type { FinalNodeState, QuorumRun } from '../../src/labs/quorum/simulation/quorum.ts'
 import { simulateQuorum } from '../../src/labs/quorum/simulation/quorum.ts'
 import * as kind from '../../src/labs/quorum/trace/events.ts'
 import * as rule from '../../src/labs/quorum/trace/rules.ts'
 import { limits } from '../../src/scenario/scenario.ts'
 import { requestNames } from './quorumInput.ts'
 import {
-  canonical,
+  canonicalJson,
   type Difference,
   type Draw,
   type Event,
@@ -52,22 +48,22 @@ type Input = {
 /** Replays one case of the layer. */
 export const replayQuorum: Replay = (recording) => {
   const input = recording.input as Input
-  const behaviour = quorumBehaviours[recording.variant as QuorumBehaviourId]
-  const { chance, difference } = recordedRolls(recording.draws)
-  const seesLeaders = recording.variant !== blind
+  const behaviour = quorumBehaviors[recording.variant as QuorumBehaviorId]
+  const { chance, difference } = recordedRandomPerNode(recording.draws)
+  const seesLeaders = recording.variant !== VARIANT_WITHOUT_LEADER_ID
   const run = runToEnd(simulateQuorum(worldOf(input, behaviour), chance))
   return (
-    firstDifference('events', recording.events.filter(isTold), eventsOf(run.trace, seesLeaders)) ??
+    firstDifference('events', recording.events.filter(isCompared), eventsOf(run.trace, seesLeaders)) ??
     difference() ??
     endDifference(recording, run, seesLeaders)
   )
 }
 
 /** Of 3.8 the recorder could not see whom a follower follows. */
-const blind = 'kraft-3.8'
+const VARIANT_WITHOUT_LEADER_ID = 'kraft-3.8'
 
 /** Whether a loop spins is for information. */
-const isTold = ([, what]: Event): boolean => what !== 'SPIN'
+const isCompared = ([, what]: Event): boolean => what !== 'SPIN'
 
 const messageKind = (name: string): MessageKind =>
   (name.endsWith('.r') ? `${requestNames[name.slice(0, -2)]} answer` : requestNames[name]) as MessageKind
@@ -80,7 +76,7 @@ const recordedNames = new Map(
 )
 
 /** The world that a recording was made in. */
-function worldOf(input: Input, behaviour: QuorumBehaviour): QuorumWorld {
+function worldOf(input: Input, behaviour: QuorumBehavior): QuorumWorld {
   const { config } = input
   return {
     lab: 'quorum',
@@ -137,11 +133,11 @@ function eventOf([at, what, node, until, resumes]: Input['faults'][number]): Nod
 }
 
 /** Hands out the recorded rolls, each to its node and name in order; `difference` tells the first that was not asked for as recorded. */
-function recordedRolls(draws: readonly Draw[]) {
+function recordedRandomPerNode(draws: readonly Draw[]) {
   const asked: Draw[] = []
   const streams = new Map<string, Draw[]>()
   for (const draw of draws) streams.set(draw[1], [...(streams.get(draw[1]) ?? []), draw])
-  const chance: Chance = {
+  const chance: RandomSource = {
     draw(at, name, node, _k, bound) {
       const stream = `n${node}.${words[name]}`
       const value = Number(streams.get(stream)?.shift()?.[3] ?? 0)
@@ -162,14 +158,14 @@ function eventsOf(trace: Trace, seesLeaders: boolean): Event[] {
     if (ruleOf(trace, row) === rules[rule.AT_START]) continue
     const event = eventAt(trace, row)
     if (event?.[0] === 'ROLE' && event[3] === 'Follower' && !seesLeaders) event[5] = null
-    if (event) events.push([atOf(trace, row), ...event])
+    if (event) events.push([timeOfRow(trace, row), ...event])
   }
   return events
 }
 
-type Told = [kind: string, ...unknown[]]
+type EventBody = [kind: string, ...unknown[]]
 
-function eventAt(trace: Trace, row: number): Told | undefined {
+function eventAt(trace: Trace, row: number): EventBody | undefined {
   const node = trace.subjects[subjectOf(trace, row)]?.node
   const field = (n: number): number | null => orNull(fieldOf(trace, row, n))
   const text = (n: number): string => words[fieldOf(trace, row, n)] as string
@@ -194,7 +190,7 @@ function eventAt(trace: Trace, row: number): Told | undefined {
     case kind.HIGH_WATERMARK:
       return ['HW', node, field(0)]
     case kind.VOTES: {
-      const voters = restOf(trace, row)
+      const voters = restFieldsOf(trace, row)
       const granted = field(0) ?? 0
       return ['VOTES', node, voters.slice(0, granted), voters.slice(granted)]
     }
@@ -203,7 +199,7 @@ function eventAt(trace: Trace, row: number): Told | undefined {
     case kind.UNPARKED:
       return ['ANSWER', node, field(0), field(1), reasonOf(trace, row)]
     case kind.TICK:
-      return ['TICK', node, field(0), restOf(trace, row)]
+      return ['TICK', node, field(0), restFieldsOf(trace, row)]
     case kind.FETCH_TIMER:
       return ['FETCH_TIMER', node, field(0)]
     case kind.ELECTION_TIMER:
@@ -224,7 +220,7 @@ function payloadAt(trace: Trace, row: number): unknown[] {
   const name = words[fieldOf(trace, row, 0)] as string
   const epoch = orNull(fieldOf(trace, row, 3))
   const error = words[fieldOf(trace, row, 4)]
-  const rest = restOf(trace, row).map(orNull)
+  const rest = restFieldsOf(trace, row).map(orNull)
   switch (name) {
     case 'Fetch answer':
       return [epoch, error, ...rest.slice(0, 3), rest.length > 3 ? rest.slice(3) : null]
@@ -262,8 +258,8 @@ function endDifference(recording: Recording, { end }: QuorumRun, seesLeaders: bo
       node ? [node.role, node.epoch, leaderSeen(node, seesLeaders), node.logEnd, node.mark ?? null] : null,
     ]),
   )
-  return canonical(expected) === canonical(got) ? undefined : { what: 'end', index: 0, expected, got }
+  return canonicalJson(expected) === canonicalJson(got) ? undefined : { what: 'end', index: 0, expected, got }
 }
 
-const leaderSeen = ({ role, leader }: Exclude<NodeEnd, undefined>, seesLeaders: boolean): number | null =>
+const leaderSeen = ({ role, leader }: Exclude<FinalNodeState, undefined>, seesLeaders: boolean): number | null =>
   role === 'Follower' && !seesLeaders ? null : (leader ?? null)

@@ -1,7 +1,7 @@
 // What a recorded quorum's input must hold to be a world (FORMAT.md, quorum). What is not known there is told, never passed over: a fault of
 // another kind may be what the whole case is about.
 
-import { quorumBehaviours } from '../../src/labs/quorum/behavior/behavior.ts'
+import { quorumBehaviors } from '../../src/labs/quorum/behavior/behavior.ts'
 import { roles } from '../../src/labs/quorum/simulation/codes.ts'
 import type { Recording } from './recording.ts'
 import { flag, listOf, number, object, oneOf, optional, orNull, type Shape, tuple } from './shape.ts'
@@ -19,7 +19,7 @@ export const requestNames: { readonly [name: string]: string } = {
 const requests = Object.keys(requestNames)
 const message = oneOf([...requests, ...requests.map((name) => `${name}.r`)])
 
-const happenings = ['pause', 'resign', 'append', 'shutdown', 'stop', 'start']
+const faultKinds = ['pause', 'resign', 'append', 'shutdown', 'stop', 'start']
 
 const numbers = (...keys: readonly string[]): Shape => object(Object.fromEntries(keys.map((key) => [key, number])))
 
@@ -60,14 +60,14 @@ const nodeStart = (node: Shape): Shape => {
 const fault =
   (node: Shape): Shape =>
   (value, path) =>
-    tuple(number, oneOf(happenings), node)(value, path) ??
+    tuple(number, oneOf(faultKinds), node)(value, path) ??
     ((value as readonly unknown[])[1] === 'pause'
       ? tuple(number, oneOf(['pause']), node, number, optional(oneOf(['timers', 'inbox'])))(value, path)
       : undefined)
 
 /** See Layer. */
-export const unreadableQuorum = ({ variant, input }: Recording): string | undefined =>
-  oneOf(Object.keys(quorumBehaviours))(variant, 'variant') ?? inputProblem(input)
+export const validateQuorumCase = ({ variant, input }: Recording): string | undefined =>
+  oneOf(Object.keys(quorumBehaviors))(variant, 'variant') ?? inputProblem(input)
 
 function inputProblem(input: unknown): string | undefined {
   const nodes = object({ voters: listOf(number), observers: optional(listOf(number)) })(input, 'input')

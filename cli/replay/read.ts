@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
-import { casesOf, isVerdicts } from './checkerResults.ts'
+import { casesOf, isCheckerResults } from './checkerResults.ts'
 import type { Recording } from './recording.ts'
 
 /** The cases of a file, or a sentence that says why it cannot be read. */
@@ -10,19 +10,19 @@ export function readRecordings(file: string): Recording[] | string {
   try {
     const bytes = readFileSync(file)
     const text = new TextDecoder().decode(file.endsWith('.gz') ? gunzipSync(bytes) : bytes)
-    const document = documentIn(text)
-    const cases = isVerdicts(document) ? casesOf(document) : casesIn(text)
+    const document = parseDocument(text)
+    const cases = isCheckerResults(document) ? casesOf(document) : parseCases(text)
     const odd = cases.findIndex((entry) => !isRecording(entry))
     return odd < 0
       ? cases.filter(isRecording)
-      : `${file}: case ${odd + 1} lacks one of ${needed.slice(0, -1).join(', ')} and ${needed.at(-1)}.`
+      : `${file}: case ${odd + 1} lacks one of ${requiredKeys.slice(0, -1).join(', ')} and ${requiredKeys.at(-1)}.`
   } catch (slip) {
     return `${file} cannot be read: ${slip instanceof Error ? slip.message : String(slip)}`
   }
 }
 
 /** What a text is as a whole; undefined where it is none, as where each line is a case. */
-function documentIn(text: string): unknown {
+function parseDocument(text: string): unknown {
   // Many lines of many cases are not worth the try.
   if (!/^\s*\{\s*(?:\n|$)/.test(text) && text.trim().includes('\n')) return undefined
   try {
@@ -32,11 +32,11 @@ function documentIn(text: string): unknown {
   }
 }
 
-function casesIn(text: string): unknown[] {
-  return text.split('\n').flatMap((line, n) => (line.trim() === '' ? [] : [caseIn(line, n + 1)]))
+function parseCases(text: string): unknown[] {
+  return text.split('\n').flatMap((line, n) => (line.trim() === '' ? [] : [parseCase(line, n + 1)]))
 }
 
-function caseIn(line: string, nth: number): unknown {
+function parseCase(line: string, nth: number): unknown {
   try {
     return JSON.parse(line)
   } catch (slip) {
@@ -45,8 +45,8 @@ function caseIn(line: string, nth: number): unknown {
   }
 }
 
-const needed = ['id', 'layer', 'variant', 'input', 'draws', 'events']
+const requiredKeys = ['id', 'layer', 'variant', 'input', 'draws', 'events']
 
 function isRecording(entry: unknown): entry is Recording {
-  return entry !== null && typeof entry === 'object' && needed.every((key) => key in entry)
+  return entry !== null && typeof entry === 'object' && requiredKeys.every((key) => key in entry)
 }

@@ -35,7 +35,7 @@ export type Layer = {
 }
 
 /** The text form by which values are compared: keys in one order, -0 as 0. */
-export const canonical = (value: unknown): string =>
+export const canonicalJson = (value: unknown): string =>
   JSON.stringify(value, (_, inner: unknown) =>
     inner !== null && typeof inner === 'object' && !Array.isArray(inner)
       ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
@@ -50,7 +50,7 @@ export function firstDifference(
 ): Difference | undefined {
   const length = Math.max(expected.length, got.length)
   for (let index = 0; index < length; index++) {
-    if (canonical(expected[index]) !== canonical(got[index])) {
+    if (canonicalJson(expected[index]) !== canonicalJson(got[index])) {
       return { what, index, expected: expected[index], got: got[index] }
     }
   }

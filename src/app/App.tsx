@@ -18,103 +18,105 @@ import './modeled/modeled.css'
 import './styles/labSection.css'
 import './frame/menu.css'
 import { type CSSProperties, type KeyboardEvent, lazy, Suspense, useEffect, useRef, useState } from 'react'
-import { Sheet } from './controls/Dialog.tsx'
-import { Boundary } from './controls/ErrorBoundary.tsx'
-import Spoken from './frame/Announcements.tsx'
+import { Dialog } from './controls/Dialog.tsx'
+import { ErrorBoundary } from './controls/ErrorBoundary.tsx'
+import Announcements from './frame/Announcements.tsx'
 import { Computing } from './frame/Computing.tsx'
 import { Header } from './frame/Header.tsx'
 import { Notices } from './frame/Notices.tsx'
-import { useSize } from './frame/screenSize.ts'
-import { startKeys } from './frame/shortcuts.ts'
-import { History } from './frame/UndoButtons.tsx'
-import { Verdicts } from './results/ResultCards.tsx'
+import { useScreenSize } from './frame/screenSize.ts'
+import { listenForShortcuts } from './frame/shortcuts.ts'
+import { UndoButtons } from './frame/UndoButtons.tsx'
+import { ResultCards } from './results/ResultCards.tsx'
 import ShortAnswer from './results/ShortAnswer.tsx'
-import Answers from './results/WhyAndEvents.tsx'
-import Question from './scenario/ScenarioPanel.tsx'
-import { useReading } from './state/modeledDialog.ts'
-import { lab, useLab } from './state/state.ts'
-import { Transport } from './timeline/cursor/PlaybackBar.tsx'
+import WhyAndEvents from './results/WhyAndEvents.tsx'
+import ScenarioPanel from './scenario/ScenarioPanel.tsx'
+import { useModeledDialog } from './state/modeledDialog.ts'
+import { appState, useAppState } from './state/state.ts'
+import { PlaybackBar } from './timeline/cursor/PlaybackBar.tsx'
 import { Timelines } from './timeline/Timelines.tsx'
 
 const Help = lazy(() => import('./frame/Help.tsx'))
 
 /** It speaks of all labs. */
-const LazyModelled = lazy(async () => {
+const LazyModeled = lazy(async () => {
   await loadAllLabPages()
   return import('./modeled/ModeledDialog.tsx')
 })
 
 /** The timeline, and what the lab shows beside it. */
-function Centre() {
-  const panels = useLab((state) => state.run && panelsOf(state.run.scenario))
-  const variants = useLab((state) => state.run?.answers.length ?? 0)
+function CenterColumn() {
+  const panels = useAppState((state) => state.run && panelsOf(state.run.scenario))
+  const variants = useAppState((state) => state.run?.answers.length ?? 0)
   return (
     <div className="centre" style={{ '--variants': variants } as CSSProperties}>
       {panels?.aboveTimeline && (
-        <Boundary>
+        <ErrorBoundary>
           <panels.aboveTimeline.Contents />
-        </Boundary>
+        </ErrorBoundary>
       )}
       <Timelines />
       {panels?.BelowTimeline && (
-        <Boundary>
+        <ErrorBoundary>
           <panels.BelowTimeline />
-        </Boundary>
+        </ErrorBoundary>
       )}
     </div>
   )
 }
 
 /** What is modelled, for who asks. */
-function Modelled() {
-  const at = useReading((state) => state.modelled)
+function ModeledDialog() {
+  const at = useModeledDialog((state) => state.modelled)
   if (at === undefined) return null
   return (
-    <Boundary>
+    <ErrorBoundary>
       <Suspense>
-        <LazyModelled at={at} />
+        <LazyModeled at={at} />
       </Suspense>
-    </Boundary>
+    </ErrorBoundary>
   )
 }
 
 /** The page: the verdict first, then question, timelines and reasons; stacked where there is no room beside each other. */
 export function App() {
-  const size = useSize()
+  const size = useScreenSize()
   const [help, setHelp] = useState(false)
   const [sheet, setSheet] = useState(false)
-  useEffect(() => startKeys(() => setHelp(true)), [])
+  useEffect(() => listenForShortcuts(() => setHelp(true)), [])
   return (
     <div className={`page ${size}`}>
-      <Skips />
+      <SkipLinks />
       <Header onHelp={() => setHelp(true)} />
       <main tabIndex={-1}>
         <Notices />
         {size === 'narrow' && <ShortAnswer />}
-        <Verdicts />
-        {size === 'wide' && <Wide />}
-        {size === 'middle' && <Middle />}
-        {size === 'narrow' && <Narrow />}
+        <ResultCards />
+        {size === 'wide' && <WideLayout />}
+        {size === 'middle' && <MediumLayout />}
+        {size === 'narrow' && <NarrowLayout />}
       </main>
       <Computing />
-      <Spoken />
-      <Transport {...(size === 'narrow' && { onQuestion: () => setSheet(true), onReasons: () => skipTo('reasons') })} />
-      {size === 'narrow' && sheet && <QuestionSheet onClose={() => setSheet(false)} />}
+      <Announcements />
+      <PlaybackBar
+        {...(size === 'narrow' && { onQuestion: () => setSheet(true), onReasons: () => skipTo('reasons') })}
+      />
+      {size === 'narrow' && sheet && <ScenarioDialog onClose={() => setSheet(false)} />}
       {help && (
-        <Boundary>
+        <ErrorBoundary>
           <Suspense>
             <Help onClose={() => setHelp(false)} />
           </Suspense>
-        </Boundary>
+        </ErrorBoundary>
       )}
-      <Modelled />
+      <ModeledDialog />
     </div>
   )
 }
 
 /** The first stops of the tab key: the way past all that stands before what one came for. */
-function Skips() {
-  const above = useLab((state) => state.run && panelsOf(state.run.scenario)?.aboveTimeline)
+function SkipLinks() {
+  const above = useAppState((state) => state.run && panelsOf(state.run.scenario)?.aboveTimeline)
   const stops = ['answer', ...(above ? [above.id] : []), 'timelines', 'reasons', 'list', 'settings']
   return (
     <nav className="skips" aria-label="Skip">
@@ -148,34 +150,34 @@ function openSettings(): void {
     if (document.getElementById('settings')) skipTo('settings')
     else if (frames > 0) requestAnimationFrame(() => look(frames - 1))
   }
-  look(MOST_FRAMES)
+  look(MAX_WAIT_FRAMES)
 }
 
 /** So long a part that was opened is waited for. */
-const MOST_FRAMES = 120
+const MAX_WAIT_FRAMES = 120
 
-function Wide() {
+function WideLayout() {
   return (
     <div className="columns">
-      <Question />
-      <Centre />
+      <ScenarioPanel />
+      <CenterColumn />
       <div className="column answers">
-        <Answers />
+        <WhyAndEvents />
       </div>
     </div>
   )
 }
 
-const sides = ['question', 'reasons', 'list'] as const
-type Side = (typeof sides)[number]
+const sideTabs = ['question', 'reasons', 'list'] as const
+type SideTab = (typeof sideTabs)[number]
 
 /** Question, reasons and list share a column; whoever clicks a mark wants the reasons. */
-function Middle() {
-  const [side, setSide] = useState<Side>('question')
-  const selected = useLab((state) => state.selected)
+function MediumLayout() {
+  const [side, setSide] = useState<SideTab>('question')
+  const selected = useAppState((state) => state.selected)
   const known = useRef(selected)
   useEffect(() => {
-    const chosen = known.current !== selected && selected !== undefined && lab().gesture === undefined
+    const chosen = known.current !== selected && selected !== undefined && appState().gesture === undefined
     known.current = selected
     if (chosen && !isTyping()) setSide((now) => (now === 'question' ? 'reasons' : now))
   }, [selected])
@@ -184,26 +186,26 @@ function Middle() {
       <div className="column side">
         <Tabs side={side} onSide={setSide} />
         <div role="tabpanel" id="side" aria-labelledby={`tab-${side}`} className="side-panel">
-          {side === 'question' ? <Question /> : <Answers only={side} />}
+          {side === 'question' ? <ScenarioPanel /> : <WhyAndEvents only={side} />}
         </div>
       </div>
-      <Centre />
+      <CenterColumn />
     </div>
   )
 }
 
-function Tabs({ side, onSide }: { readonly side: Side; readonly onSide: (side: Side) => void }) {
+function Tabs({ side, onSide }: { readonly side: SideTab; readonly onSide: (side: SideTab) => void }) {
   const keyed = (event: KeyboardEvent) => {
     const direction = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0
     if (direction === 0) return
     event.preventDefault()
-    const next = sides[(sides.indexOf(side) + direction + sides.length) % sides.length] ?? side
+    const next = sideTabs[(sideTabs.indexOf(side) + direction + sideTabs.length) % sideTabs.length] ?? side
     onSide(next)
     document.getElementById(`tab-${next}`)?.focus()
   }
   return (
     <div className="tabs" role="tablist" aria-label="Beside the timelines" onKeyDown={keyed}>
-      {sides.map((name) => (
+      {sideTabs.map((name) => (
         <button
           key={name}
           type="button"
@@ -223,27 +225,27 @@ function Tabs({ side, onSide }: { readonly side: Side; readonly onSide: (side: S
 
 const isTyping = (): boolean => document.activeElement?.matches('input[type=text], select') ?? false
 
-function Narrow() {
+function NarrowLayout() {
   return (
     <>
-      <Centre />
+      <CenterColumn />
       <div className="column answers">
-        <Answers />
+        <WhyAndEvents />
       </div>
     </>
   )
 }
 
 /** The question on a narrow screen: it leaves the verdicts in sight, so that one sees what a change does. */
-function QuestionSheet({ onClose }: { readonly onClose: () => void }) {
+function ScenarioDialog({ onClose }: { readonly onClose: () => void }) {
   return (
-    <Sheet
+    <Dialog
       label="The question"
       kind="question-sheet"
       head={(close) => (
         <>
           <span className="grip" aria-hidden="true" />
-          <History />
+          <UndoButtons />
           <button type="button" className="primary" onClick={close}>
             Done
           </button>
@@ -251,7 +253,7 @@ function QuestionSheet({ onClose }: { readonly onClose: () => void }) {
       )}
       onClose={onClose}
     >
-      <Question />
-    </Sheet>
+      <ScenarioPanel />
+    </Dialog>
   )
 }

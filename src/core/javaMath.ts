@@ -34,7 +34,7 @@ function times(a: Pair, b: Pair): Pair {
   return sum(high, low + a[0] * b[1] + a[1] * b[0])
 }
 
-function over(a: Pair, b: Pair): Pair {
+function dividedBy(a: Pair, b: Pair): Pair {
   const first = a[0] / b[0]
   const left = plus(a, times([-first, 0], b))
   const second = left[0] / b[0]
@@ -51,10 +51,10 @@ function logPair(x: number): Pair {
   let exponent = 0
   for (; mantissa > 1.4142135623730951; mantissa /= 2) exponent++
   for (; mantissa < 0.7071067811865476; mantissa *= 2) exponent--
-  const s = over(sum(mantissa, -1), sum(mantissa, 1))
+  const s = dividedBy(sum(mantissa, -1), sum(mantissa, 1))
   const square = times(s, s)
   let series: Pair = [0, 0]
-  for (let n = 45; n >= 1; n -= 2) series = plus(times(series, square), over([1, 0], [n, 0]))
+  for (let n = 45; n >= 1; n -= 2) series = plus(times(series, square), dividedBy([1, 0], [n, 0]))
   return plus(times(LN2, [exponent, 0]), times([2, 0], times(s, series)))
 }
 
@@ -68,6 +68,6 @@ export function powerOfTwo(x: number): number {
   for (; rest >= 1; rest -= 1) whole *= 2
   const y = times(LN2, [rest, 0])
   let series: Pair = [1, 0]
-  for (let n = 30; n >= 1; n--) series = plus([1, 0], over(times(series, y), [n, 0]))
+  for (let n = 30; n >= 1; n--) series = plus([1, 0], dividedBy(times(series, y), [n, 0]))
   return series[0] * whole
 }

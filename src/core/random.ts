@@ -18,4 +18,4 @@ export function uniform(seed: number, subject: string, name: string, nth: number
 }
 
 /** A uniform whole number in [0, bound) from a uniform number in [0, 1). */
-export const scaled = (roll: number, bound: number): number => Math.floor(roll * bound)
+export const scaleToInt = (roll: number, bound: number): number => Math.floor(roll * bound)

@@ -23,7 +23,7 @@ const release = <Id extends string>(id: Id, settingsRelease: string): Release & 
   draft: false,
 })
 
-const ofClients = [
+const clientReleaseList = [
   release('0.8.2', '0.8.2.2'),
   {
     ...release('kip-19-draft', '0.8.2.2'),
@@ -61,10 +61,10 @@ const ofClients = [
 ]
 
 /** Releases whose clients can be simulated, oldest first. */
-export const clientReleases: readonly Release[] = ofClients
-export type ClientReleaseId = (typeof ofClients)[number]['id']
+export const clientReleases: readonly Release[] = clientReleaseList
+export type ClientReleaseId = (typeof clientReleaseList)[number]['id']
 
-const ofControllers = [
+const controllerReleaseList = [
   release('3.7', '3.7.2'),
   release('3.8', '3.8.1'),
   release('3.9.0', '3.9.0'),
@@ -77,10 +77,10 @@ const ofControllers = [
 ]
 
 /** Releases whose KRaft quorums can be simulated, oldest first. 3.9 is two here: 3.9.1 let voters without a leader fetch (KAFKA-17030). */
-export const controllerReleases: readonly Release[] = ofControllers
-export type ControllerReleaseId = (typeof ofControllers)[number]['id']
+export const controllerReleases: readonly Release[] = controllerReleaseList
+export type ControllerReleaseId = (typeof controllerReleaseList)[number]['id']
 
-const ofPartitions = [
+const partitionReleaseList = [
   release('0.8.1', '0.8.1.1'),
   release('0.8.2', '0.8.2.2'),
   release('0.9', '0.9.0.1'),
@@ -114,15 +114,15 @@ const ofPartitions = [
 ]
 
 /** Releases whose replication can be simulated, oldest first. */
-export const partitionReleases: readonly Release[] = ofPartitions
-export type PartitionReleaseId = (typeof ofPartitions)[number]['id']
+export const partitionReleases: readonly Release[] = partitionReleaseList
+export type PartitionReleaseId = (typeof partitionReleaseList)[number]['id']
 
 /** The release or draft of an id, undefined where nothing of it can be simulated. */
-export const namedRelease = (id: string): Release | undefined =>
+export const releaseById = (id: string): Release | undefined =>
   [...clientReleases, ...controllerReleases, ...partitionReleases].find((release) => release.id === id)
 
 /** The name of a release in a sentence; an id that is not offered stands for itself. */
-export const releaseName = (id: string): string => namedRelease(id)?.name ?? id
+export const releaseName = (id: string): string => releaseById(id)?.name ?? id
 
 /** Orders two exact releases: negative where a is older. */
 function compareReleases(a: string, b: string): number {
@@ -136,7 +136,9 @@ function compareReleases(a: string, b: string): number {
 }
 
 /** True where a release has the settings of an exact one, such as 3.0.1, or of a later one. */
-export const isFrom = (release: Release, exact: string): boolean => compareReleases(release.settingsRelease, exact) >= 0
+export const isAtLeastVersion = (release: Release, exact: string): boolean =>
+  compareReleases(release.settingsRelease, exact) >= 0
 
 /** True where a release has settings of a later one than this exact one. */
-export const isAfter = (release: Release, exact: string): boolean => compareReleases(release.settingsRelease, exact) > 0
+export const isAfterVersion = (release: Release, exact: string): boolean =>
+  compareReleases(release.settingsRelease, exact) > 0

@@ -4,13 +4,13 @@
 import { assert } from '../core/assert.ts'
 import type { Simulation } from '../core/engine/simulation.ts'
 import type { LaneBuilder } from '../core/lanes/laneBuilder.ts'
-import type { Prose } from '../core/text/richText.ts'
-import type { Owner, RuleText } from '../core/trace/rules.ts'
+import type { RichTextParts } from '../core/text/richText.ts'
+import type { DecidedBy, RuleText } from '../core/trace/rules.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import type { Release } from '../kafka/releases.ts'
 import type { Component, Value } from '../kafka/settings/types.ts'
 import type { ResultCard } from '../results/card.ts'
-import type { ArmedTimer, Decided, Gap, Reason, Verdict } from '../results/result.ts'
+import type { ArmedTimer, CauseLink, DecidingFactor, ResultDifference, VariantResult } from '../results/result.ts'
 import type { Fault, FaultField, FaultKind, LosableMessage } from '../scenario/faults.ts'
 import type { Reader } from '../scenario/parse/reader.ts'
 import type { Preset } from '../scenario/preset.ts'
@@ -72,10 +72,10 @@ export type LabForm = {
   /** A healthy scenario to begin with: one variant, the newest release at its defaults. */
   newScenario(): Scenario
   /** What the run of a variant takes: only the lab's own engine looks inside. The scenario has passed `parse`. */
-  compile(scenario: Scenario, variant: number, rowLimit?: number): RunOrder
+  compile(scenario: Scenario, variant: number, rowLimit?: number): RunInput
 }
 
-export type RunOrder = object
+export type RunInput = object
 
 export type SettingMark = { readonly key: string; readonly text: string; readonly says: string }
 
@@ -125,11 +125,11 @@ export type LabFaults = {
 export type LabResults = {
   /** How a result is shown, where that differs from `defaultCard`. */
   readonly card?: Partial<ResultCard>
-  resultOf(trace: Trace, scenario: Scenario, variant: number): Verdict
+  resultOf(trace: Trace, scenario: Scenario, variant: number): VariantResult
   /** The difference between two variants' runs. */
-  difference(scenario: Scenario, traces: readonly Trace[], first: number, second: number): Gap
+  difference(scenario: Scenario, traces: readonly Trace[], first: number, second: number): ResultDifference
   /** The answer to a preset's question, a paragraph a thought; none where the scenario is no preset's. `headlines`: over many seeds. */
-  answer(preset: string, scenario: Scenario, traces: readonly Trace[], headlines?: Headlines): readonly Prose[]
+  answer(preset: string, scenario: Scenario, traces: readonly Trace[], headlines?: Headlines): readonly RichTextParts[]
   /** What is simulated, in lines: the head of a transcript. */
   describe(scenario: Scenario): readonly string[]
   /** The event that a reader should see first. */
@@ -146,12 +146,12 @@ export type Headlines = readonly (readonly (number | undefined)[])[]
 export type LabEvents = {
   sentence(trace: Trace, row: number): string
   /** The chain of causes, the event itself first. */
-  causes(trace: Trace, row: number, scenario: Scenario, variant: number): readonly Reason[]
+  causes(trace: Trace, row: number, scenario: Scenario, variant: number): readonly CauseLink[]
   /** Who decided how long the wait was that ended with an event. */
-  decided(trace: Trace, row: number, scenario: Scenario, variant: number): Decided
+  decided(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor
   ruleText(trace: Trace, row: number): RuleText
   /** How it is said who decided. */
-  readonly deciders: { readonly [owner in Owner]: string }
+  readonly deciders: { readonly [owner in DecidedBy]: string }
   /** The timers that are armed at an instant, the first to fire first. */
   timers(trace: Trace, at: number, scenario: Scenario, variant: number): readonly ArmedTimer[]
   /** What the list of events can be limited to, and to which of it each kind of event belongs. */
@@ -163,7 +163,7 @@ export type LabEvents = {
   /** What the edge of a fault can be put to, in a word; undefined: not to this event. */
   snapText(trace: Trace, row: number): string | undefined
   /** What tells two runs apart, where that is not all facts of an event. */
-  readonly comparison?: Comparing
+  readonly comparison?: ComparisonRules
   /** Whether anything met a fault that began with an event, where that is not each event of its broker. */
   isMet?(trace: Trace, began: number): boolean
   /** Writes a run line by line, where that is not a line an event. */
@@ -179,7 +179,7 @@ export type LabEvents = {
   }
 }
 
-export type Comparing = {
+export type ComparisonRules = {
   /** Habits of a loop that nobody else acts on. */
   ignores(kind: number): boolean
   /** The further values of an event that count. */
@@ -191,17 +191,17 @@ export type Comparing = {
 /** The part of a lab that runs in a worker. */
 export type LabEngine = {
   /** Begins the run of an order that the lab has compiled. */
-  begin(order: RunOrder): Simulation
+  begin(order: RunInput): Simulation
   /** Begins to make the lanes of a finished run. `opens`: what to see of it first. */
-  lanes(trace: Trace, order: RunOrder): { readonly builder: LaneBuilder; readonly opens?: Opens }
+  lanes(trace: Trace, order: RunInput): { readonly builder: LaneBuilder; readonly opens?: InitialView }
   /** Plain data for the lab's own panels. It reaches the page together with the trace. */
-  panelData?(order: RunOrder): unknown
+  panelData?(order: RunInput): unknown
   /** The figure that may vary with the seed, in ms; undefined: it never came. */
-  headline(trace: Trace, order: RunOrder): number | undefined
+  headline(trace: Trace, order: RunInput): number | undefined
 }
 
 /** What a reader should see first: the event, the part of the run around it, and how much it tells beside what other variants have. */
-export type Opens = {
+export type InitialView = {
   readonly row: number
   readonly at: number
   readonly from: number

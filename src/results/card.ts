@@ -1,11 +1,11 @@
 // What the card of a variant says about its result. A lab overrides the parts that differ (`LabResults.card`).
 
-import { brief } from '../core/text/duration.ts'
-import type { Prose } from '../core/text/richText.ts'
-import { plain } from '../core/text/richText.ts'
-import type { Verdict } from './result.ts'
+import { formatDuration } from '../core/text/duration.ts'
+import type { RichTextParts } from '../core/text/richText.ts'
+import { toPlainText } from '../core/text/richText.ts'
+import type { VariantResult } from './result.ts'
 
-type Toned<Text> = { readonly text: Text; readonly tone?: Verdict['tone'] }
+type Toned<Text> = { readonly text: Text; readonly tone?: VariantResult['tone'] }
 
 /** The smallest and largest headline over random seeds, in ms. `never`: how many seeds had none before `until`. */
 export type SeedRange = {
@@ -19,14 +19,14 @@ export type SeedRange = {
 export type ResultCard = {
   /** The figure is followed by words, and needs a line of its own. */
   readonly longFigure: boolean
-  paragraphs(result: Verdict): readonly Toned<Prose>[]
+  paragraphs(result: VariantResult): readonly Toned<RichTextParts>[]
   /** The outcome in a few words, for narrow screens. */
-  outcome(result: Verdict): Toned<string>
+  outcome(result: VariantResult): Toned<string>
   /** How the result varies with the random seed, or undefined if that adds nothing. */
-  seeds(range: SeedRange, result: Verdict): string | undefined
+  seeds(range: SeedRange, result: VariantResult): string | undefined
 }
 
-export const firstClause = (text: Prose): string => plain(text).split(/[:;]/)[0] ?? ''
+export const firstClause = (text: RichTextParts): string => toPlainText(text).split(/[:;]/)[0] ?? ''
 
 export const defaultCard: ResultCard = {
   longFigure: false,
@@ -34,8 +34,8 @@ export const defaultCard: ResultCard = {
   outcome: ({ caller, tone }) => ({ text: firstClause(caller), tone }),
   seeds({ least, most, never, seeds, until }, { of }) {
     if (least === most && never === 0) return `the same for all ${seeds} seeds`
-    const longest = of === undefined ? `over ${brief(until)}` : 'never'
-    return `${seeds} seeds: ${brief(least)} to ${never > 0 ? longest : brief(most)}`
+    const longest = of === undefined ? `over ${formatDuration(until)}` : 'never'
+    return `${seeds} seeds: ${formatDuration(least)} to ${never > 0 ? longest : formatDuration(most)}`
   },
 }
 

@@ -1,16 +1,16 @@
 // What an edit of a fault came to: whether two runs tell the same events, and whether anything met a fault.
 
 import { FAULT, HEALED, kinds } from '../core/trace/eventKinds.ts'
-import { atOf, causeOf, fieldOf, kindOf, restOf, subjectOf, type Trace } from '../core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../core/trace/trace.ts'
 import { labOf } from '../labs/lab.ts'
-import { tellingRows } from './notableEvents.ts'
+import { notableRows } from './notableEvents.ts'
 
 const nameOf = (trace: Trace, row: number): string => trace.subjects[subjectOf(trace, row)]?.name ?? ''
 
 /** A fault that begins or ends is asked for; only what it does to others is an event of theirs. */
-const isAsked = (trace: Trace, row: number): boolean => [FAULT, HEALED].includes(kindOf(trace, row))
+const isFaultBoundary = (trace: Trace, row: number): boolean => [FAULT, HEALED].includes(kindOf(trace, row))
 
-const eventsOf = (trace: Trace): Int32Array => tellingRows(trace).filter((row) => !isAsked(trace, row))
+const eventsOf = (trace: Trace): Int32Array => notableRows(trace).filter((row) => !isFaultBoundary(trace, row))
 
 /** Whether two runs are the same, but for the beginning and end of faults, for polls and for draws. */
 export function sameEvents(a: Trace, b: Trace): boolean {
@@ -21,29 +21,30 @@ export function sameEvents(a: Trace, b: Trace): boolean {
 
 function isSame(a: Trace, rowA: number, b: Trace, rowB: number): boolean {
   const what = kindOf(a, rowA)
-  if (what !== kindOf(b, rowB) || atOf(a, rowA) !== atOf(b, rowB) || nameOf(a, rowA) !== nameOf(b, rowB)) return false
+  if (what !== kindOf(b, rowB) || timeOfRow(a, rowA) !== timeOfRow(b, rowB) || nameOf(a, rowA) !== nameOf(b, rowB))
+    return false
   const { fields = [], rest } = kinds[what] ?? {}
   // Where a row stands says nothing of what it is.
   const same = fields.every(([, type], n) => type === 'row' || fieldOf(a, rowA, n) === fieldOf(b, rowB, n))
-  return same && (rest === undefined || rest === 'row' || `${restOf(a, rowA)}` === `${restOf(b, rowB)}`)
+  return same && (rest === undefined || rest === 'row' || `${restFieldsOf(a, rowA)}` === `${restFieldsOf(b, rowB)}`)
 }
 
 /**
  * Whether anything met a fault: something it did, or an event of its broker while it was on, however it went. undefined: the fault never
  * began in this run. `fault`: its index in the scenario.
  */
-export function isMet(trace: Trace, fault: number): boolean | undefined {
+export function wasFaultEncountered(trace: Trace, fault: number): boolean | undefined {
   const began = faultRow(trace, fault)
   if (began === undefined) return undefined
   const { isMet: met } = labOf(trace).events
   if (met) return met(trace, began)
   const until = fieldOf(trace, began, 2)
   const broker = nameOf(trace, began)
-  return tellingRows(trace).some(
+  return notableRows(trace).some(
     (row) =>
       row > began &&
-      !isAsked(trace, row) &&
-      (causeOf(trace, row) === began || (atOf(trace, row) <= until && nameOf(trace, row) === broker)),
+      !isFaultBoundary(trace, row) &&
+      (causeOf(trace, row) === began || (timeOfRow(trace, row) <= until && nameOf(trace, row) === broker)),
   )
 }
 

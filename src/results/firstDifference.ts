@@ -6,16 +6,16 @@
 // the first difference for whoever asks no further, and never shifts: a longest common subsequence would call a whole run the same
 // that comes 50 ms later, where the question is who comes later.
 
-import { figure, type Part, type Prose, strong } from '../core/text/richText.ts'
-import { FAULT, HEALED, type Kind, kinds } from '../core/trace/eventKinds.ts'
-import { atOf, fieldOf, kindOf, restOf, subjectOf, type Trace } from '../core/trace/trace.ts'
+import { linkedNumber, type RichTextPart, type RichTextParts, strong } from '../core/text/richText.ts'
+import { type EventKind, FAULT, HEALED, kinds } from '../core/trace/eventKinds.ts'
+import { fieldOf, kindOf, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../core/trace/trace.ts'
 import { labOf } from '../labs/lab.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { instantOf, variantName } from './names.ts'
-import { countBefore, tellingRows } from './notableEvents.ts'
+import { formatTraceInstant, variantName } from './names.ts'
+import { countBefore, notableRows } from './notableEvents.ts'
 
 /** The instant at which two runs part, and the first row of each that the other lacks then; undefined where one has none. */
-export type Parting = {
+export type FirstDifference = {
   readonly at: number
   readonly rows: readonly [number | undefined, number | undefined]
   /** What they are given differs before, or it alone: their faults, or what stands there at the start. */
@@ -23,34 +23,36 @@ export type Parting = {
 }
 
 /** Numbers that only tell one exchange from another, and where a scan began; of a quorum's messages, the how-manieth each is. */
-const bookkeeping = ['correlation', 'offset', 'request']
-const isCounted = (fields: Kind['fields'], name: string): boolean =>
+const ignoredFields = ['correlation', 'offset', 'request']
+const isSequenceNumber = (fields: EventKind['fields'], name: string): boolean =>
   name === 'nth' && fields.some(([other]) => other === 'from' || other === 'to')
 
 /** The fields of each kind that are facts. Lengths and instants are plans (a deadline, an arrival): they differ when they come. */
-function factsOf(kind: number): readonly number[] {
+function comparedFields(kind: number): readonly number[] {
   const { fields = [] } = kinds[kind] ?? {}
-  facts[kind] ??= fields.flatMap(([name, type], n) =>
-    (type === 'word' || type === 'node' || type === 'count') && !bookkeeping.includes(name) && !isCounted(fields, name)
+  comparedFieldsCache[kind] ??= fields.flatMap(([name, type], n) =>
+    (type === 'word' || type === 'node' || type === 'count') &&
+    !ignoredFields.includes(name) &&
+    !isSequenceNumber(fields, name)
       ? [n]
       : [],
   )
-  return facts[kind]
+  return comparedFieldsCache[kind]
 }
-const facts: (readonly number[])[] = []
+const comparedFieldsCache: (readonly number[])[] = []
 
 /** The further values of an event that count, in an order of their own. */
-const furtherOf = (trace: Trace, row: number): readonly number[] =>
+const comparedRest = (trace: Trace, row: number): readonly number[] =>
   labOf(trace).events.comparison?.restOf?.(trace, row) ?? nodesOf(trace, row)
 
 /** What a run is given and does not do by itself, though it differs: faults, and how it stands at the start. */
-function givenAt(trace: Trace, row: number): Parting['given'] {
+function inputKindAt(trace: Trace, row: number): FirstDifference['given'] {
   const what = kindOf(trace, row)
   return what === FAULT || what === HEALED ? 'faults' : labOf(trace).events.comparison?.given(trace, row)
 }
 
 /** One of two runs, at its next row that is an event. */
-class Side {
+class EventCursor {
   row = -1
   /** The instant of that row; Infinity at the end. */
   at = Number.POSITIVE_INFINITY
@@ -60,7 +62,7 @@ class Side {
   private readonly ignores: ((kind: number) => boolean) | undefined
 
   /** How many of its events lie behind. */
-  get passed(): number {
+  get eventsRead(): number {
     return this.nextRow
   }
 
@@ -75,7 +77,7 @@ class Side {
       return names.get(text) as number
     })
     // What the client does by habit, and what it draws, is no event.
-    this.rows = tellingRows(trace)
+    this.rows = notableRows(trace)
     this.ignores = labOf(trace).events.comparison?.ignores
     this.next()
   }
@@ -83,7 +85,7 @@ class Side {
   next(): void {
     do this.row = this.rows[this.nextRow++] ?? this.trace.rows
     while (this.row < this.trace.rows && this.ignores?.(kindOf(this.trace, this.row)))
-    this.at = this.row < this.trace.rows ? atOf(this.trace, this.row) : Number.POSITIVE_INFINITY
+    this.at = this.row < this.trace.rows ? timeOfRow(this.trace, this.row) : Number.POSITIVE_INFINITY
   }
 
   subject(row: number): number {
@@ -91,7 +93,7 @@ class Side {
   }
 
   /** The rows from here on that are of an instant, which are passed by. */
-  restOf(at: number): number[] {
+  takeRowsAt(at: number): number[] {
     const rows: number[] = []
     for (; this.at === at; this.next()) rows.push(this.row)
     return rows
@@ -102,50 +104,50 @@ class Side {
     const { trace } = this
     const what = kindOf(trace, row)
     let key = `${this.subject(row)} ${what}`
-    for (const n of factsOf(what)) key += ` ${fieldOf(trace, row, n)}`
-    return kinds[what]?.rest === undefined ? key : `${key} ${furtherOf(trace, row)}`
+    for (const n of comparedFields(what)) key += ` ${fieldOf(trace, row, n)}`
+    return kinds[what]?.rest === undefined ? key : `${key} ${comparedRest(trace, row)}`
   }
 }
 
 /** The nodes that a row lists, in an order of their own: that in which the client has them is drawn. */
-const nodesOf = (trace: Trace, row: number): readonly number[] => restOf(trace, row).sort((a, b) => a - b)
+const nodesOf = (trace: Trace, row: number): readonly number[] => restFieldsOf(trace, row).sort((a, b) => a - b)
 
 /** Whether two runs have the same event next. */
-function isEqual(a: Side, b: Side): boolean {
+function isEqual(a: EventCursor, b: EventCursor): boolean {
   const what = kindOf(a.trace, a.row)
   if (what !== kindOf(b.trace, b.row) || a.subject(a.row) !== b.subject(b.row)) return false
-  for (const n of factsOf(what)) if (fieldOf(a.trace, a.row, n) !== fieldOf(b.trace, b.row, n)) return false
+  for (const n of comparedFields(what)) if (fieldOf(a.trace, a.row, n) !== fieldOf(b.trace, b.row, n)) return false
   return kinds[what]?.rest === undefined || a.keyOf(a.row) === b.keyOf(b.row)
 }
 
 /** Two runs side by side, compared an instant at a time: in as many pieces as the caller likes, and no further than it needs. */
 export class Comparison {
   /** Where they act differently first, and where they are first given something else, as far as they are compared. */
-  private acts: Parting | undefined
-  private given: Parting | undefined
+  private behaviorDifference: FirstDifference | undefined
+  private inputDifference: FirstDifference | undefined
   /** The rows of each that have no equal in the other, 1 each. */
   readonly differs: readonly [Uint8Array, Uint8Array]
   isDone = false
-  private readonly sides: readonly [Side, Side]
+  private readonly sides: readonly [EventCursor, EventCursor]
 
   constructor(first: Trace, second: Trace) {
     const names = new Map<string, number>()
-    this.sides = [new Side(first, names), new Side(second, names)]
+    this.sides = [new EventCursor(first, names), new EventCursor(second, names)]
     this.differs = [new Uint8Array(first.rows), new Uint8Array(second.rows)]
     // Equal column for column, plans and draws too.
     this.isDone = first.digest === second.digest
   }
 
   /** Where they part first by what they do, as far as they are compared; where they never do, by what they are given. */
-  get parting(): Parting | undefined {
-    return this.acts ?? (this.isDone ? this.given : undefined)
+  get firstDifference(): FirstDifference | undefined {
+    return this.behaviorDifference ?? (this.isDone ? this.inputDifference : undefined)
   }
 
   /** Compares so many events of both more, and those of their last instant, all by default; true when both runs are at their end. */
   advance(events = Number.POSITIVE_INFINITY): boolean {
     const [a, b] = this.sides
-    const end = a.passed + b.passed + events
-    while (a.passed + b.passed < end && !this.isDone) this.step()
+    const end = a.eventsRead + b.eventsRead + events
+    while (a.eventsRead + b.eventsRead < end && !this.isDone) this.step()
     return this.isDone
   }
 
@@ -157,37 +159,45 @@ export class Comparison {
       a.next()
       b.next()
     }
-    if (!this.isDone) this.note(at, ...unmatched(a, a.restOf(at), b, b.restOf(at)))
+    if (!this.isDone) this.recordUnmatched(at, ...unmatched(a, a.takeRowsAt(at), b, b.takeRowsAt(at)))
   }
 
-  private note(at: number, ofA: readonly number[], ofB: readonly number[]): void {
+  private recordUnmatched(at: number, ofA: readonly number[], ofB: readonly number[]): void {
     for (const row of ofA) this.differs[0][row] = 1
     for (const row of ofB) this.differs[1][row] = 1
-    if (this.acts || ofA.length + ofB.length === 0) return
+    if (this.behaviorDifference || ofA.length + ofB.length === 0) return
     const [a, b] = this.sides
-    const acted = [ofA.find((row) => !givenAt(a.trace, row)), ofB.find((row) => !givenAt(b.trace, row))] as const
+    const acted = [
+      ofA.find((row) => !inputKindAt(a.trace, row)),
+      ofB.find((row) => !inputKindAt(b.trace, row)),
+    ] as const
     if (acted.some((row) => row !== undefined)) {
-      const { given } = this.given ?? {}
-      this.acts = { at, rows: acted, ...(given && { given }) }
+      const { given } = this.inputDifference ?? {}
+      this.behaviorDifference = { at, rows: acted, ...(given && { given }) }
       return
     }
     const kindsOfGiven = [
-      this.given?.given,
-      ...ofA.map((row) => givenAt(a.trace, row)),
-      ...ofB.map((row) => givenAt(b.trace, row)),
+      this.inputDifference?.given,
+      ...ofA.map((row) => inputKindAt(a.trace, row)),
+      ...ofB.map((row) => inputKindAt(b.trace, row)),
     ].filter((given) => given !== undefined)
     const [given = 'faults'] = kindsOfGiven
-    this.given = {
+    this.inputDifference = {
       at,
       rows: [ofA[0], ofB[0]],
-      ...this.given,
+      ...this.inputDifference,
       given: kindsOfGiven.every((each) => each === given) ? given : 'both',
     }
   }
 }
 
 /** The rows of one instant that have no equal among the other's, in their order. */
-function unmatched(a: Side, ofA: readonly number[], b: Side, ofB: readonly number[]): [number[], number[]] {
+function unmatched(
+  a: EventCursor,
+  ofA: readonly number[],
+  b: EventCursor,
+  ofB: readonly number[],
+): [number[], number[]] {
   const waiting = new Map<string, number[]>()
   // What happens in one run only is by far the most frequent, and needs no look at what it is.
   if (ofA.length === 0 || ofB.length === 0) return [[...ofA], [...ofB]]
@@ -202,54 +212,60 @@ function unmatched(a: Side, ofA: readonly number[], b: Side, ofB: readonly numbe
 }
 
 /** How two variants' runs part, with what each does then: `They part at 10 047 ms. Kafka 2.7: …. Kafka 2.6 goes on waiting; …`. */
-export function partingSaid(
+export function describeFirstDifference(
   scenario: Scenario,
   traces: readonly Trace[],
   [first, second]: readonly [number, number],
-  parting: Parting | undefined,
-): Prose {
+  parting: FirstDifference | undefined,
+): RichTextParts {
   const nameOf = (variant: number) => strong(variantName(scenario, variant))
   if (!parting)
     return [nameOf(first), ' and ', nameOf(second), ' do not differ: in both the same happens at the same instants.']
   const { at, rows } = parting
-  const does = (variant: number, row: number | undefined): Part[] => [
+  const does = (variant: number, row: number | undefined): RichTextPart[] => [
     ' ',
     nameOf(variant),
-    doesThen(traces[variant] as Trace, row, at),
+    describeActivity(traces[variant] as Trace, row, at),
   ]
   const [ofFirst, ofSecond] = [does(first, rows[0]), does(second, rows[1])]
   // Whoever does something comes first; of two that do, the second, which is compared with the first.
   const both = rows[1] === undefined ? [...ofFirst, ...ofSecond] : [...ofSecond, ...ofFirst]
   return [
     'They part at ',
-    figure(instantOf(traces[first] as Trace, at), -1),
+    linkedNumber(formatTraceInstant(traces[first] as Trace, at), -1),
     '.',
     ...both,
-    ...givenSaid(traces[first], traces[second], parting),
+    ...describeInputDifference(traces[first], traces[second], parting),
   ]
 }
 
-const givenWords = { faults: 'faults differ', starts: 'beginnings differ', both: 'faults and beginnings differ' }
-
-/** That more differs than what they do, or nothing else: a fault may be on in one long before anything comes of it. */
-function givenSaid(
-  first: Trace | undefined,
-  second: Trace | undefined,
-  { rows: [a, b], given: what }: Parting,
-): Part[] {
-  if (what === undefined) return []
-  const isAlone = [a !== undefined && first && givenAt(first, a), b !== undefined && second && givenAt(second, b)].some(
-    Boolean,
-  )
-  return [isAlone ? ' They differ in nothing else.' : ` Before that only their ${givenWords[what]}.`]
+const inputDifferenceTexts = {
+  faults: 'faults differ',
+  starts: 'beginnings differ',
+  both: 'faults and beginnings differ',
 }
 
-function doesThen(trace: Trace, row: number | undefined, at: number): string {
+/** That more differs than what they do, or nothing else: a fault may be on in one long before anything comes of it. */
+function describeInputDifference(
+  first: Trace | undefined,
+  second: Trace | undefined,
+  { rows: [a, b], given: what }: FirstDifference,
+): RichTextPart[] {
+  if (what === undefined) return []
+  const isAlone = [
+    a !== undefined && first && inputKindAt(first, a),
+    b !== undefined && second && inputKindAt(second, b),
+  ].some(Boolean)
+  return [isAlone ? ' They differ in nothing else.' : ` Before that only their ${inputDifferenceTexts[what]}.`]
+}
+
+function describeActivity(trace: Trace, row: number | undefined, at: number): string {
   if (row !== undefined) return `: ${labOf(trace).events.sentence(trace, row)}`
-  const events = tellingRows(trace)
+  const events = notableRows(trace)
   const next = events[countBefore(trace, events, at + 1)]
-  if (next !== undefined) return ` goes on waiting; its next event comes at ${instantOf(trace, atOf(trace, next))}.`
+  if (next !== undefined)
+    return ` goes on waiting; its next event comes at ${formatTraceInstant(trace, timeOfRow(trace, next))}.`
   return trace.until < at
-    ? `: its run stopped at ${instantOf(trace, trace.until)}.`
+    ? `: its run stopped at ${formatTraceInstant(trace, trace.until)}.`
     : ' goes on waiting to the end of the run.'
 }

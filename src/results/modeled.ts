@@ -4,11 +4,11 @@ export type ModeledFact = {
   readonly title: string
   readonly models: string
   readonly leavesOut: string
-  readonly held: Held
+  readonly held: EvidenceKind
 }
 
 /** What holds a chapter to the real thing. */
-export type Held =
+export type EvidenceKind =
   | 'recordings of NetworkClient'
   | 'recordings of the Sender'
   | 'recordings of KafkaRaftClient'

@@ -1,8 +1,8 @@
 // What the things of a trace are called in sentences.
 
-import { exact } from '../core/text/duration.ts'
+import { formatMillis } from '../core/text/duration.ts'
 import { letterOf } from '../core/text/letter.ts'
-import { grouped } from '../core/text/number.ts'
+import { formatNumber } from '../core/text/number.ts'
 import { fieldOf, type Subject, subjectOf, type Trace } from '../core/trace/trace.ts'
 import { type Word, words } from '../core/trace/words.ts'
 import { labOf } from '../labs/lab.ts'
@@ -22,11 +22,12 @@ export const subjectAt = (trace: Trace, row: number): Subject => trace.subjects[
 export const wordAt = (trace: Trace, row: number, n: number): Word => words[fieldOf(trace, row, n)] as Word
 
 /** An instant of a run: `10 047 ms`, or of a partition, whose steps take no time, `step 4`. */
-export const instantOf = (trace: Trace, at: number): string => labOf(trace).events.steps?.nameOf(at) ?? exact(at)
+export const formatTraceInstant = (trace: Trace, at: number): string =>
+  labOf(trace).events.steps?.nameOf(at) ?? formatMillis(at)
 
 /** What the event of a limit says. */
-export const limitReached = (trace: Trace, row: number): string =>
-  `The run ends here: it reached its limit of ${grouped(fieldOf(trace, row, 1))} ${wordAt(trace, row, 0)}.`
+export const describeLimitReached = (trace: Trace, row: number): string =>
+  `The run ends here: it reached its limit of ${formatNumber(fieldOf(trace, row, 1))} ${wordAt(trace, row, 0)}.`
 
 /** What happened at an event, in the words of the trace's lab. */
 export const sentenceOf = (trace: Trace, row: number): string => labOf(trace).events.sentence(trace, row)

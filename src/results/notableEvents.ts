@@ -1,19 +1,19 @@
 // Which events of a run are worth telling. Polls, waits and draws are most of a run and tell only of the habits of a loop.
 
 import { isQuiet } from '../core/trace/eventKinds.ts'
-import { atOf, kindOf, type Trace } from '../core/trace/trace.ts'
+import { kindOf, type Trace, timeOfRow } from '../core/trace/trace.ts'
 
-const known = new WeakMap<Trace, Int32Array>()
+const cache = new WeakMap<Trace, Int32Array>()
 
 /** The rows of a run that tell of an event, in order; gathered once a run, so that a playhead that moves each frame finds its row by halving. */
-export function tellingRows(trace: Trace): Int32Array {
-  const found = known.get(trace)
+export function notableRows(trace: Trace): Int32Array {
+  const found = cache.get(trace)
   if (found) return found
   const rows = new Int32Array(trace.rows)
   let count = 0
   for (let row = 0; row < trace.rows; row++) if (!isQuiet(kindOf(trace, row))) rows[count++] = row
   const telling = rows.slice(0, count)
-  known.set(trace, telling)
+  cache.set(trace, telling)
   return telling
 }
 
@@ -23,7 +23,7 @@ export function countBefore(trace: Trace, rows: Int32Array, at: number): number 
   let high = rows.length
   while (low < high) {
     const middle = (low + high) >>> 1
-    if (atOf(trace, rows[middle] as number) < at) low = middle + 1
+    if (timeOfRow(trace, rows[middle] as number) < at) low = middle + 1
     else high = middle
   }
   return low

@@ -1,17 +1,17 @@
 // What happens within a stretch of a run, in a few words: `5 events · 2 SYNs lost`.
 
 import type { Range } from '../core/range.ts'
-import { grouped } from '../core/text/number.ts'
+import { formatNumber } from '../core/text/number.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import { labOf } from '../labs/lab.ts'
-import { countBefore, tellingRows } from './notableEvents.ts'
+import { countBefore, notableRows } from './notableEvents.ts'
 
 /** More than these would be no summary. */
-const MOST_SAID = 3
+const MAX_KINDS = 3
 
 /** Of one run, from the first instant to the last, both counted in: how many events, and the most telling kinds of them. */
-export function saidWithin(trace: Trace, { from, to }: Range): string {
-  const rows = tellingRows(trace)
+export function summarizeRange(trace: Trace, { from, to }: Range): string {
+  const rows = notableRows(trace)
   const first = countBefore(trace, rows, from)
   const end = countBefore(trace, rows, to + 1)
   if (first === end) return 'no events'
@@ -23,9 +23,10 @@ export function saidWithin(trace: Trace, { from, to }: Range): string {
   }
   const parts = notable.flatMap(([one, many]) => {
     const count = counts.get(one)
-    return count === undefined ? [] : [numbered(count, one, many)]
+    return count === undefined ? [] : [countWithNoun(count, one, many)]
   })
-  return [numbered(end - first, 'event', 'events'), ...parts.slice(0, MOST_SAID)].join(' · ')
+  return [countWithNoun(end - first, 'event', 'events'), ...parts.slice(0, MAX_KINDS)].join(' · ')
 }
 
-const numbered = (count: number, one: string, many: string): string => `${grouped(count)} ${count === 1 ? one : many}`
+const countWithNoun = (count: number, one: string, many: string): string =>
+  `${formatNumber(count)} ${count === 1 ? one : many}`

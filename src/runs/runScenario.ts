@@ -3,9 +3,9 @@
 import { runToEnd } from '../core/engine/simulation.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import type { LabEngine } from '../labs/lab.ts'
-import { ordersOf } from '../scenario/compile.ts'
+import { runInputsOf } from '../scenario/compile.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 
 /** A trace for each variant. The scenario has passed `parse`. `rowLimit`: events a run. */
 export const runScenario = (scenario: Scenario, engine: LabEngine, rowLimit?: number): Trace[] =>
-  ordersOf(scenario, rowLimit).map((order) => runToEnd(engine.begin(order)).trace)
+  runInputsOf(scenario, rowLimit).map((order) => runToEnd(engine.begin(order)).trace)

@@ -1,12 +1,12 @@
 // One question under many seeds: what is luck in a headline, and what is not. Done in slices, so that a newer question need not wait.
 
 import type { Simulation } from '../core/engine/simulation.ts'
-import type { LabEngine, RunOrder } from '../labs/lab.ts'
+import type { LabEngine, RunInput } from '../labs/lab.ts'
 
 /** Headlines by variant and seed, in ms; undefined where it never came. */
 export type Headlines = readonly (readonly (number | undefined)[])[]
 
-export type SeedFan = {
+export type SeedSweep = {
   /** Handles up to `entries` more of the event queue; true when every seed has run. */
   advance(entries: number): boolean
   /** Runs done, of how many. */
@@ -17,18 +17,18 @@ export type SeedFan = {
 }
 
 /** The variants of a question under the seeds 1 to `seeds`; their own seeds give way. */
-export function headlinesOverSeeds(orders: readonly RunOrder[], seeds: number, engine: LabEngine): SeedFan {
-  return new Fan(orders, seeds, engine)
+export function createSeedSweep(orders: readonly RunInput[], seeds: number, engine: LabEngine): SeedSweep {
+  return new IncrementalSeedSweep(orders, seeds, engine)
 }
 
-class Fan implements SeedFan {
+class IncrementalSeedSweep implements SeedSweep {
   done = 0
   readonly of: number
   private readonly found: (number | undefined)[][]
   private running: Simulation | undefined
 
   constructor(
-    private readonly orders: readonly RunOrder[],
+    private readonly orders: readonly RunInput[],
     seeds: number,
     private readonly engine: LabEngine,
   ) {
@@ -39,7 +39,7 @@ class Fan implements SeedFan {
   advance(entries: number): boolean {
     if (this.done === this.of) return true
     const variant = this.done % this.orders.length
-    const order = this.orders[variant] as RunOrder
+    const order = this.orders[variant] as RunInput
     this.running ??= this.engine.begin({ ...order, seed: Math.floor(this.done / this.orders.length) + 1 })
     if (!this.running.advance(entries)) return false
     const { trace } = this.running.finish()

@@ -11,10 +11,10 @@ export const faultKindsIn = (asked: InLab): readonly FaultKind[] =>
   Object.keys(labOf(asked).faults.kinds) as FaultKind[]
 
 /** What can be lost one by one in a lab. */
-export const messagesIn = (asked: InLab): readonly LosableMessage[] => labOf(asked).faults.messages
+export const losableMessagesIn = (asked: InLab): readonly LosableMessage[] => labOf(asked).faults.messages
 
 /** The kinds that have a field. */
-export const kindsWith = (asked: InLab, field: FaultField): readonly FaultKind[] =>
+export const faultKindsWith = (asked: InLab, field: FaultField): readonly FaultKind[] =>
   faultKindsIn(asked).filter((kind) => hasField(asked, kind, field))
 
 /** True where a kind has the field. */
@@ -22,17 +22,18 @@ export const hasField = (asked: InLab, kind: FaultKind, field: FaultField): bool
   labOf(asked).faults.kinds[kind]?.includes(field) ?? false
 
 /** True where a kind lasts; else it happens in a moment and has no end. */
-export const lasts = (asked: InLab, kind: FaultKind): boolean => !labOf(asked).faults.momentary.includes(kind)
+export const faultHasDuration = (asked: InLab, kind: FaultKind): boolean =>
+  !labOf(asked).faults.momentary.includes(kind)
 
 /** The fault without the fields that its kind does not have, in one order. */
-export function fittingFault(asked: InLab, fault: Fault): Fault {
+export function withApplicableFields(asked: InLab, fault: Fault): Fault {
   const { at, until, kind, node, address, on, ...own } = fault
   const kept = faultFields
     .filter((field) => own[field] !== undefined && hasField(asked, kind, field))
     .map((field) => [field, own[field]])
   return {
     at,
-    ...(until !== undefined && lasts(asked, kind) && { until }),
+    ...(until !== undefined && faultHasDuration(asked, kind) && { until }),
     kind,
     node,
     ...(address !== undefined && { address }),

@@ -1,6 +1,6 @@
 // What a person may not see at once about a fault.
 
-import { precise } from '../core/text/duration.ts'
+import { formatPreciseDuration } from '../core/text/duration.ts'
 
 export type FaultRemark = {
   readonly path: string
@@ -11,7 +11,10 @@ export type FaultRemark = {
 }
 
 /** Why a fault that begins so late cannot be seen; undefined: it can. */
-export function lateSays(at: number, until: number): string | undefined {
-  if (at > until) return `It never happens: it would begin at ${precise(at)}, and the run ends at ${precise(until)}.`
-  return at === until ? `It begins at ${precise(at)}, in the very millisecond in which the run ends.` : undefined
+export function lateFaultRemark(at: number, until: number): string | undefined {
+  if (at > until)
+    return `It never happens: it would begin at ${formatPreciseDuration(at)}, and the run ends at ${formatPreciseDuration(until)}.`
+  return at === until
+    ? `It begins at ${formatPreciseDuration(at)}, in the very millisecond in which the run ends.`
+    : undefined
 }

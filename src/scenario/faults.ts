@@ -11,7 +11,7 @@ export interface LosableMessages {}
 export type LosableMessage = LosableMessages[keyof LosableMessages]
 
 /** Which way a link is cut or slow, where it is not both: to the node of the fault, or from it. */
-export const linkWays = ['to broker', 'from broker'] as const
+export const linkDirections = ['to broker', 'from broker'] as const
 
 /** Who says that a host is unreachable: nobody answers ARP, or a router or firewall answers with an ICMP error. */
 export const unreachableBy = ['ARP', 'ICMP net', 'ICMP host', 'ICMP port'] as const
@@ -25,7 +25,7 @@ export const produceErrors = [
 ] as const
 
 /** Which requests a broker that is mute still answers, where there are such: it may be stuck in one place only. */
-export const answeredStill = ['API versions', 'all but PRODUCE'] as const
+export const stillServedRequests = ['API versions', 'all but PRODUCE'] as const
 
 /** What a paused raft thread takes first when it goes on. */
 export const resumeOrders = ['timers', 'inbox'] as const
@@ -45,7 +45,7 @@ export type Fault = {
   /** Only this address of the broker's name, counted from 1; absent: all of them. */
   readonly address?: number
   /** cut link, slow link: which way; absent: both. */
-  readonly way?: (typeof linkWays)[number]
+  readonly way?: (typeof linkDirections)[number]
   /** unreachable: by whose word; absent: ICMP host. */
   readonly by?: (typeof unreachableBy)[number]
   /** slow link: so much more latency, one way, in ms; absent: SLOWER. */
@@ -61,7 +61,7 @@ export type Fault = {
   /** pause: what the node of a quorum takes first when it goes on; absent: its timers. */
   readonly resumes?: (typeof resumeOrders)[number]
   /** mute: which requests it still answers; absent: none. */
-  readonly answers?: (typeof answeredStill)[number]
+  readonly answers?: (typeof stillServedRequests)[number]
   /** take over: the broker leads this partition from then on; absent: every partition. `no leader`: those that it leads have none. */
   readonly partition?: number
   /** answer error: with which; absent: NOT_ENOUGH_REPLICAS. */
@@ -72,7 +72,7 @@ export type Fault = {
 }
 
 /** How much slower a slow link is that does not say so, one way, in ms. */
-export const SLOWER = 100
+export const DEFAULT_EXTRA_LATENCY = 100
 
 /** The fields that only some kinds have, in the order in which they are written. */
 export const faultFields = [

@@ -18,7 +18,7 @@ export const presetOfLink = (link: string, revision: number): Preset | undefined
     .find((each) => each.link === link && each.revision === revision)
 
 /** The former revision of a preset that has a scenario's world, undefined where it is none's. */
-export function formerOf(scenario: Scenario): Preset | undefined {
+export function formerPresetOf(scenario: Scenario): Preset | undefined {
   return labOf(scenario).formerPresets?.find(
     (former) => JSON.stringify(former.scenario.world) === JSON.stringify(scenario.world),
   )

@@ -15,13 +15,13 @@ export type Preset = {
   readonly scenario: Scenario
 }
 
-type Question = Omit<Preset, 'scenario' | 'revision'> &
+type PresetDefinition = Omit<Preset, 'scenario' | 'revision'> &
   Pick<Scenario, 'lab' | 'seed' | 'until' | 'world' | 'variants'> & {
     /** Absent: 1. */
     readonly revision?: number
   }
 
-export function preset(of: Question): Preset {
+export function preset(of: PresetDefinition): Preset {
   const { id, link, revision = 1, lab, title, question, next, seed, until, world: asked, variants } = of
   const scenario: Scenario = { v: 1, lab, title, seed, until, world: asked, variants }
   return { id, link, revision, title, question, next, scenario }

@@ -5,7 +5,7 @@ import type { Config } from '../kafka/settings/types.ts'
 import type { Fault } from './faults.ts'
 
 /** How much may happen at one instant. Apart from the other limits, which no run needs. */
-export const eventsAnInstant = 10_000
+export const MAX_EVENTS_PER_INSTANT = 10_000
 
 /** How many of each thing a scenario may hold. `parse` says them; reaching one in a run is a row that is shown. */
 export const limits = {
@@ -17,7 +17,7 @@ export const limits = {
   untilMs: 24 * 3_600_000,
   rows: 1_000_000,
   rowsHeadless: 10_000_000,
-  eventsAnInstant,
+  eventsAnInstant: MAX_EVENTS_PER_INSTANT,
   nameLength: 32,
   titleLength: 120,
   latencyMs: 60_000,
@@ -74,10 +74,10 @@ export type Node = {
 export const memberships = ['left', 'joined'] as const
 
 /** The n-th broker, counted from 1, as it comes. */
-export const freshNode = (n: number): Node => ({ name: `broker ${n}`, bootstrap: true, addresses: 1 })
+export const defaultBrokerNode = (n: number): Node => ({ name: `broker ${n}`, bootstrap: true, addresses: 1 })
 
 /** What a world has that only clients know, where it has none of them. */
-export const withoutClient = {
+export const noClientDefaults = {
   kernel: defaultKernel,
   service: 0,
   jitter: false,

@@ -1,26 +1,26 @@
 // Behavior switches: what a release does, each to be set by itself in a variant.
 
 import { type BehaviorSwitch, behaviorWith } from '../labs/lab.ts'
-import { type Change, setKnobs } from './edit/edit.ts'
+import { type Change, setSwitchOverrides } from './edit/edit.ts'
 import type { Scenario, SwitchName, Variant } from './scenario.ts'
 
 /** What a switch is called, what it decides and what it can be set to. */
 export const switchNamed = (name: SwitchName): BehaviorSwitch => behaviorWith(name).switches[name] as BehaviorSwitch
 
 /** A switch as a release has it. */
-export const releaseValue = (kafka: string, name: SwitchName): string | boolean | undefined =>
+export const releaseSwitchValue = (kafka: string, name: SwitchName): string | boolean | undefined =>
   behaviorWith(name).valueIn(kafka, name)
 
-type Asked = Pick<Variant, 'kafka' | 'knobs'>
+type VariantSwitches = Pick<Variant, 'kafka' | 'knobs'>
 
 /** A switch as a variant has it. */
-export const switchValue = ({ kafka, knobs }: Asked, name: SwitchName): string | boolean | undefined =>
-  knobs?.[name] ?? releaseValue(kafka, name)
+export const switchValue = ({ kafka, knobs }: VariantSwitches, name: SwitchName): string | boolean | undefined =>
+  knobs?.[name] ?? releaseSwitchValue(kafka, name)
 
 /** The switches in which a variant differs from its release, in the order of the form. */
-export function changedSwitches({ kafka, knobs = {} }: Asked): SwitchName[] {
+export function changedSwitches({ kafka, knobs = {} }: VariantSwitches): SwitchName[] {
   const set = (Object.keys(knobs) as SwitchName[]).filter(
-    (name) => knobs[name] !== undefined && knobs[name] !== releaseValue(kafka, name),
+    (name) => knobs[name] !== undefined && knobs[name] !== releaseSwitchValue(kafka, name),
   )
   const place = (name: SwitchName): number => Object.keys(behaviorWith(name).switches).indexOf(name)
   return set.sort((a, b) => place(a) - place(b))
@@ -35,13 +35,13 @@ export function setSwitch(
 ): Scenario {
   const of = scenario.variants[variant]
   if (of === undefined) return scenario
-  const change = { [name]: value === releaseValue(of.kafka, name) ? undefined : value }
-  return setKnobs(scenario, variant, change as Change<NonNullable<Variant['knobs']>>)
+  const change = { [name]: value === releaseSwitchValue(of.kafka, name) ? undefined : value }
+  return setSwitchOverrides(scenario, variant, change as Change<NonNullable<Variant['knobs']>>)
 }
 
 /** Lets a variant behave as its release again. */
 export const resetSwitches = (scenario: Scenario, variant: number): Scenario =>
-  setKnobs(
+  setSwitchOverrides(
     scenario,
     variant,
     Object.fromEntries(Object.keys(scenario.variants[variant]?.knobs ?? {}).map((name) => [name, undefined])),

@@ -17,13 +17,13 @@ import {
 import { assert } from '../core/assert.ts'
 import type { Lane, LaneGroup } from '../core/lanes/lane.ts'
 import type { Axis, View } from './axis/axis.ts'
-import { nudged } from './axis/sliderKeys.ts'
-import { type GroupBox, HEADER, layoutOf, NARROW } from './layout.ts'
-import type { Selected } from './overlay/highlight.ts'
-import type { MakeLayer } from './overlay/layer.ts'
-import type { Tip } from './overlay/overlay.ts'
-import { scrollFor } from './overlay/scrollTo.ts'
-import { type Content, type Live, Stage } from './renderer.ts'
+import { instantAfterKey } from './axis/sliderKeys.ts'
+import { type GroupBox, HEADER_HEIGHT, layoutOf, NARROW_BREAKPOINT } from './layout.ts'
+import type { SelectedRow } from './overlay/highlight.ts'
+import type { LayerFactory } from './overlay/layer.ts'
+import type { TooltipContent } from './overlay/overlay.ts'
+import { scrollOffsetFor } from './overlay/scrollTo.ts'
+import { type TimelineContent, TimelineRenderer, type ViewStateSource } from './renderer.ts'
 import type { Ribbon } from './scene.ts'
 
 export type TimelineGroup = {
@@ -38,10 +38,10 @@ export type TimelineHandle = {
   /** The axis of the current view: what `zoomAt`, `pan` and `centre` go through. */
   readonly axis: () => Axis
   /** Scrolls to the mark of a row, unless it is in sight. `jumps`: at once, before the frame is drawn. */
-  readonly reveal: (chosen: Selected, jumps?: boolean) => void
+  readonly reveal: (chosen: SelectedRow, jumps?: boolean) => void
   readonly focus: () => void
   /** Lays something over the picture that can be pressed and dragged; the answer takes it away. */
-  readonly join: (make: MakeLayer) => () => void
+  readonly join: (make: LayerFactory) => () => void
   /** Brings what draws marks that few runs have. */
 }
 
@@ -55,8 +55,8 @@ export type TimelineProps = {
   readonly tool?: ((lane: Lane) => ReactNode) | undefined
   readonly until: number
   /** View, axis, playhead and selection: read in each frame, without a React render. */
-  readonly live: Live
-  readonly tooltip: (group: number, row: number) => Tip
+  readonly live: ViewStateSource
+  readonly tooltip: (group: number, row: number) => TooltipContent
   readonly spoken: (at: number) => string
   readonly onView: (view: View) => void
   readonly onCursor: (at: number) => void
@@ -70,12 +70,12 @@ export type TimelineProps = {
 }
 
 /** What stands over the foot of a page that scrolls as a whole: the transport. */
-const PAGE_FOOT = 64
+const PLAYBACK_BAR_HEIGHT = 64
 
 export function Timeline(props: TimelineProps) {
   const { groups, live, overlay } = props
   const root = useRef<HTMLElement>(null)
-  const stage = useRef<Stage>(undefined)
+  const stage = useRef<TimelineRenderer>(undefined)
   const narrow = useNarrow(root)
   const laneGroups = useMemo(() => groups.map(({ group }) => group), [groups])
   const layout = useMemo(
@@ -83,18 +83,18 @@ export function Timeline(props: TimelineProps) {
     () => layoutOf(laneGroups, Array(Math.max(laneGroups.length - 1, 0)).fill(true), narrow, overlay),
     [laneGroups, narrow, overlay],
   )
-  const content: Content = { ...props, groups: laneGroups, layout }
+  const content: TimelineContent = { ...props, groups: laneGroups, layout }
 
   const latest = useRef(content)
   latest.current = content
   useLayoutEffect(() => {
     if (!root.current) return undefined
-    const made = new Stage(root.current, live, latest.current)
+    const made = new TimelineRenderer(root.current, live, latest.current)
     stage.current = made
     return () => made.destroy()
   }, [live])
   useEffect(() => stage.current?.update(content))
-  useImperativeHandle(props.ref, () => handleOf(root, stage, latest), [])
+  useImperativeHandle(props.ref, () => createHandle(root, stage, latest), [])
 
   return (
     <section
@@ -109,7 +109,7 @@ export function Timeline(props: TimelineProps) {
       <div className="timeline-body" style={{ minHeight: layout.height }}>
         <canvas className="timeline-marks" role="img" aria-label="The lanes; the list of events tells the same run" />
         {groups.map((group, i) => (
-          <Names
+          <LaneNames
             key={i}
             group={group}
             box={layout.groups[i]}
@@ -139,7 +139,7 @@ export function Timeline(props: TimelineProps) {
   )
 }
 
-type NamesProps = {
+type LaneNamesProps = {
   readonly group: TimelineGroup
   readonly box: GroupBox | undefined
   /** The group that shares this one's place, above it or below it. */
@@ -148,7 +148,7 @@ type NamesProps = {
 } & Pick<TimelineProps, 'tool'>
 
 /** A group's header, and the names of its lanes beside or above them. Of two that share a place, each lane is named once. */
-const Names = memo(function Names({ group, box, over, under, tool }: NamesProps) {
+const LaneNames = memo(function Names({ group, box, over, under, tool }: LaneNamesProps) {
   const top = box?.top ?? 0
   const other = over ?? under
   return (
@@ -189,7 +189,7 @@ function useNarrow(root: RefObject<HTMLElement | null>): boolean {
   useLayoutEffect(() => {
     const element = root.current
     if (!element) return undefined
-    const look = () => setNarrow(element.clientWidth > 0 && element.clientWidth < NARROW)
+    const look = () => setNarrow(element.clientWidth > 0 && element.clientWidth < NARROW_BREAKPOINT)
     look()
     const resized = new ResizeObserver(look)
     resized.observe(element)
@@ -198,14 +198,14 @@ function useNarrow(root: RefObject<HTMLElement | null>): boolean {
   return narrow
 }
 
-function handleOf(
+function createHandle(
   root: RefObject<HTMLElement | null>,
-  stage: RefObject<Stage | undefined>,
-  latest: RefObject<Content>,
+  stage: RefObject<TimelineRenderer | undefined>,
+  latest: RefObject<TimelineContent>,
 ): TimelineHandle {
   return {
-    axis: () => mounted(stage).axis(),
-    join: (make) => mounted(stage).join(make),
+    axis: () => mountedRenderer(stage).axis(),
+    join: (make) => mountedRenderer(stage).addLayer(make),
     reveal: (chosen, jumps = false) => root.current && reveal(root.current, latest.current, chosen, jumps),
     focus: () => root.current?.querySelector<HTMLElement>('.timeline-slider')?.focus({ preventScroll: true }),
   }
@@ -215,32 +215,37 @@ function handleOf(
  * Where the lanes have a window of their own, it scrolls. Where the page is that window, it does so for who sees some of the picture, and
  * never by itself.
  */
-function reveal(root: HTMLElement, { groups, layout }: Content, chosen: Selected, jumps: boolean): void {
+function reveal(root: HTMLElement, { groups, layout }: TimelineContent, chosen: SelectedRow, jumps: boolean): void {
   const { parentElement: window, firstElementChild: axis } = root
   const body = root.querySelector('.timeline-body')?.getBoundingClientRect()
   if (!window || !axis || !body) return
   const own = window.scrollHeight > window.clientHeight && getComputedStyle(window).overflowY === 'auto'
   const [scroller, frame] = own
     ? [window, window.getBoundingClientRect()]
-    : [document.documentElement, { top: 0, bottom: innerHeight - PAGE_FOOT }]
-  const head = Number.parseFloat(getComputedStyle(axis).top) + axis.clientHeight + HEADER
+    : [document.documentElement, { top: 0, bottom: innerHeight - PLAYBACK_BAR_HEIGHT }]
+  const head = Number.parseFloat(getComputedStyle(axis).top) + axis.clientHeight + HEADER_HEIGHT
   const seen = { from: frame.top + head - body.top, to: frame.bottom - body.top }
   if (!own && (jumps || seen.to < 0 || seen.from > body.height)) return
-  const to = scrollFor(groups, layout, chosen, seen, jumps)
+  const to = scrollOffsetFor(groups, layout, chosen, seen, jumps)
   if (to === undefined) return
   const behavior = jumps || matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth'
   scroller.scrollBy({ top: to - seen.from, behavior })
 }
 
-function mounted(stage: RefObject<Stage | undefined>): Stage {
+function mountedRenderer(stage: RefObject<TimelineRenderer | undefined>): TimelineRenderer {
   assert(stage.current !== undefined, 'the timeline is not mounted')
   return stage.current
 }
 
 /** The slider's own keys. What they answer is marked as handled, so that the page's keys let it be. */
-function moveCursor(event: KeyboardEvent, stage: Stage | undefined, { until, onCursor }: Content, live: Live): void {
+function moveCursor(
+  event: KeyboardEvent,
+  stage: TimelineRenderer | undefined,
+  { until, onCursor }: TimelineContent,
+  live: ViewStateSource,
+): void {
   if (!stage || event.altKey || event.ctrlKey || event.metaKey) return
-  const next = nudged(stage.axis(), live.get().cursor, event.key, until)
+  const next = instantAfterKey(stage.axis(), live.get().cursor, event.key, until)
   if (next === undefined) return
   event.preventDefault()
   onCursor(next)

@@ -4,12 +4,12 @@ import type { Axis, View } from './axis/axis.ts'
 import { pan, zoomAt } from './axis/view.ts'
 
 /** What the gestures are about. Points are in pixels of the plot. */
-export type Ground = {
+export type GestureTarget = {
   /** The axis as it is now, with all that earlier gestures did. */
   readonly axis: () => Axis
   readonly point: (event: MouseEvent) => Point
   /** Whatever is pressed there and wants to be dragged in place of the view. */
-  readonly grab: (point: Point, event: PointerEvent) => Grip | undefined
+  readonly grab: (point: Point, event: PointerEvent) => DragHandler | undefined
   readonly onView: (view: View) => void
   /** A press and release on one spot. */
   readonly onClick: (point: Point, event: PointerEvent) => void
@@ -23,7 +23,7 @@ export type Point = { readonly x: number; readonly y: number }
  * What has a pointer for itself. A press that does not move is a click: then only `cancel` is called. `cancel` puts back what `move`
  * has done; Escape, undo, a second finger and the page's own scrolling call it too.
  */
-export type Grip = {
+export type DragHandler = {
   /** The look of the pointer while it drags, as CSS names it. */
   readonly cursor: string
   readonly move: (point: Point, event: PointerEvent) => void
@@ -32,20 +32,20 @@ export type Grip = {
 }
 
 /** A pointer that moved less has clicked. */
-const SLOP = 4
+const DRAG_THRESHOLD = 4
 /** A notch of 100 pixels zooms by about a fifth. */
 const ZOOM_PER_PIXEL = 0.0022
 /** The most that one wheel event may zoom: some mice send hundreds of pixels at once. */
-const MOST_ZOOM = 0.5
-const LINE = 16
+const MAX_ZOOM_PER_EVENT = 0.5
+const WHEEL_LINE_HEIGHT = 16
 
 /** Listens on an element; the answer ends it. */
-export function attachGestures(element: HTMLElement, ground: Ground): () => void {
+export function attachGestures(element: HTMLElement, ground: GestureTarget): () => void {
   const ending = new AbortController()
   const { signal } = ending
-  const drag = dragging(element, ground)
+  const drag = createPointerHandlers(element, ground)
   // React's own wheel listener is passive, and then the page would zoom as well.
-  element.addEventListener('wheel', (event) => wheeled(event, ground), { passive: false, signal })
+  element.addEventListener('wheel', (event) => handleWheel(event, ground), { passive: false, signal })
   element.addEventListener('pointerdown', drag.down, { signal })
   element.addEventListener('pointermove', drag.move, { signal })
   element.addEventListener('pointerup', drag.up, { signal })
@@ -54,13 +54,13 @@ export function attachGestures(element: HTMLElement, ground: Ground): () => void
   return () => ending.abort()
 }
 
-function wheeled(event: WheelEvent, ground: Ground): void {
-  const unit = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : LINE
+function handleWheel(event: WheelEvent, ground: GestureTarget): void {
+  const unit = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : WHEEL_LINE_HEIGHT
   const along = (event.shiftKey && event.deltaX === 0 ? event.deltaY : event.deltaX) * unit
   const axis = ground.axis()
   if (event.ctrlKey || event.metaKey) {
     event.preventDefault()
-    const amount = Math.min(Math.max(event.deltaY * unit * ZOOM_PER_PIXEL, -MOST_ZOOM), MOST_ZOOM)
+    const amount = Math.min(Math.max(event.deltaY * unit * ZOOM_PER_PIXEL, -MAX_ZOOM_PER_EVENT), MAX_ZOOM_PER_EVENT)
     ground.onView(zoomAt(axis, Math.exp(amount), axis.at(ground.point(event).x)))
   } else if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
     event.preventDefault()
@@ -68,15 +68,15 @@ function wheeled(event: WheelEvent, ground: Ground): void {
   }
 }
 
-type Held = { readonly startX: number; readonly startY: number; x: number }
+type ActivePointer = { readonly startX: number; readonly startY: number; x: number }
 
 /** A finger that goes up or down is about to scroll the page. */
 function hasMoved({ pointerType }: PointerEvent, x: number, y: number): boolean {
-  return Math.hypot(x, y) >= SLOP && (pointerType !== 'touch' || Math.abs(x) > Math.abs(y))
+  return Math.hypot(x, y) >= DRAG_THRESHOLD && (pointerType !== 'touch' || Math.abs(x) > Math.abs(y))
 }
 
 /** What can be pressed by itself hides the marks behind it. */
-const isOnTool = ({ target }: Event): boolean =>
+const isOnControl = ({ target }: Event): boolean =>
   target instanceof Element && target.closest('button, select, [role=toolbar]') !== null
 
 /** In the middle of a drag, what is taken back is the drag: its edits belong to a question that must not change under it. */
@@ -84,14 +84,14 @@ const isUndo = ({ key, ctrlKey, metaKey }: KeyboardEvent): boolean =>
   (ctrlKey || metaKey) && ['z', 'y'].includes(key.toLowerCase())
 
 /** One pointer drags the view or what it has gripped, two pinch. */
-function dragging(element: HTMLElement, ground: Ground) {
-  const held = new Map<number, Held>()
-  let grip: Grip | undefined
+function createPointerHandlers(element: HTMLElement, ground: GestureTarget) {
+  const held = new Map<number, ActivePointer>()
+  let grip: DragHandler | undefined
   let moved = false
   /** Nothing more comes of what is held. */
   let over = false
 
-  const letGo = (): Grip | undefined => {
+  const letGo = (): DragHandler | undefined => {
     const gripped = grip
     grip = undefined
     element.style.cursor = ''
@@ -107,7 +107,7 @@ function dragging(element: HTMLElement, ground: Ground) {
     letGo()?.cancel()
   }
 
-  const pinch = (pointer: Held, x: number) => {
+  const pinch = (pointer: ActivePointer, x: number) => {
     const other = [...held.values()].find((each) => each !== pointer)
     if (!other) return
     const before = Math.max(Math.abs(pointer.x - other.x), 1)
@@ -134,7 +134,7 @@ function dragging(element: HTMLElement, ground: Ground) {
   const move = (event: PointerEvent) => {
     const pointer = held.get(event.pointerId)
     const point = ground.point(event)
-    if (!pointer) return ground.onHover(event.pointerType === 'touch' || isOnTool(event) ? undefined : point)
+    if (!pointer) return ground.onHover(event.pointerType === 'touch' || isOnControl(event) ? undefined : point)
     if (over || (!moved && !hasMoved(event, point.x - pointer.startX, point.y - pointer.startY))) return
     if (!moved) {
       element.setPointerCapture(event.pointerId)

@@ -3,12 +3,12 @@
 import type { LaneGroup, Mark, Track } from '../core/lanes/lane.ts'
 import type { Axis } from './axis/axis.ts'
 import type { Box, Layout } from './layout.ts'
-import { candidates, NEAR, type Spot } from './marks/nearMarks.ts'
+import { HIT_TOLERANCE, type MarkRef, marksNear } from './marks/nearMarks.ts'
 import { pickArrow } from './marks/pickArrow.ts'
-import { pick } from './marks/stacks.ts'
+import { stackedMarkAt } from './marks/stacks.ts'
 
 /** Where several marks are equally near, the smaller one is meant; a fault only where nothing else is near. In eighths of a pixel. */
-const PREFERENCE: Record<Mark, number> = {
+const DISTANCE_PENALTY: Record<Mark, number> = {
   dot: 0,
   message: 1,
   fuse: 2,
@@ -23,7 +23,13 @@ const PREFERENCE: Record<Mark, number> = {
 const SOLID = new Set<Mark>(['span', 'band', 'saw'])
 
 /** The mark at a point of the plot, x from its left edge and y from the top of the first group. */
-export function hit(groups: readonly LaneGroup[], layout: Layout, axis: Axis, x: number, y: number): Spot | undefined {
+export function hitTest(
+  groups: readonly LaneGroup[],
+  layout: Layout,
+  axis: Axis,
+  x: number,
+  y: number,
+): MarkRef | undefined {
   for (const [group, groupBox] of layout.groups.entries()) {
     if (!within(groupBox, y, 0)) continue
     const lane = groupBox.lanes.findIndex((box) => within(box, y, 0))
@@ -31,7 +37,7 @@ export function hit(groups: readonly LaneGroup[], layout: Layout, axis: Axis, x:
     if (lane < 0) continue
     const lanes = groups[group]?.lanes ?? []
     const boxes = groupBox.lanes[lane]?.tracks ?? []
-    const found = nearest(lanes[lane]?.tracks ?? [], boxes, axis, x, y, { group, lane })
+    const found = nearestMark(lanes[lane]?.tracks ?? [], boxes, axis, x, y, { group, lane })
     if (found && lanes[lane]?.tracks[found.track]?.mark === 'dot') return found
     const arrow = pickArrow(lanes, groupBox, axis, x, y)
     return arrow ? { group, ...arrow } : found
@@ -41,24 +47,24 @@ export function hit(groups: readonly LaneGroup[], layout: Layout, axis: Axis, x:
 
 const within = (box: Box, y: number, slack: number): boolean => y >= box.top - slack && y < box.top + box.height + slack
 
-function nearest(
+function nearestMark(
   tracks: readonly Track[],
   boxes: readonly Box[],
   axis: Axis,
   x: number,
   y: number,
   place: { group: number; lane: number },
-): Spot | undefined {
-  let best: Spot | undefined
+): MarkRef | undefined {
+  let best: MarkRef | undefined
   let least = Number.POSITIVE_INFINITY
   for (const [track, columns] of tracks.entries()) {
     if (columns.mark === 'arrow') continue
     if (!within(boxes[track] as Box, y, SOLID.has(columns.mark) ? 0 : 3)) continue
-    const stacked = columns.mark === 'density' ? pick(columns, boxes[track] as Box, axis.at(x), y) : undefined
-    for (const index of stacked === undefined ? candidates(columns, axis, x) : [stacked]) {
+    const stacked = columns.mark === 'density' ? stackedMarkAt(columns, boxes[track] as Box, axis.at(x), y) : undefined
+    for (const index of stacked === undefined ? marksNear(columns, axis, x) : [stacked]) {
       const away = distance(columns, index, axis, x)
-      const score = away * 8 + PREFERENCE[columns.mark]
-      if (away > NEAR || score >= least) continue
+      const score = away * 8 + DISTANCE_PENALTY[columns.mark]
+      if (away > HIT_TOLERANCE || score >= least) continue
       least = score
       best = { ...place, track, index, row: columns.row[index] as number }
     }
@@ -74,14 +80,14 @@ function distance(track: Track, i: number, axis: Axis, x: number): number {
 }
 
 /** The first mark that leads to a row where it is at home, undefined where no lane shows it. Faults come last: they lie behind what happened. */
-export function spotOf(groups: readonly LaneGroup[], group: number, row: number): Spot | undefined {
-  let behind: Spot | undefined
+export function markOfRow(groups: readonly LaneGroup[], group: number, row: number): MarkRef | undefined {
+  let behind: MarkRef | undefined
   for (const [lane, { tracks }] of (groups[group]?.lanes ?? []).entries()) {
     for (const [track, columns] of tracks.entries()) {
       const own = columns.row.indexOf(row)
       const index = own < 0 ? (columns.arrival?.indexOf(row) ?? -1) : own
       if (index < 0) continue
-      const spot: Spot = { group, lane, track, index, row, ...(own < 0 && { head: true }) }
+      const spot: MarkRef = { group, lane, track, index, row, ...(own < 0 && { head: true }) }
       if (columns.mark !== 'band' && !columns.refers) return spot
       behind ??= spot
     }

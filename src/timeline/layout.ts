@@ -44,37 +44,37 @@ export type Layout = {
 }
 
 /** Below this width, names stand above their lane. */
-export const NARROW = 560
+export const NARROW_BREAKPOINT = 560
 /** Right of the plot. */
-export const RIGHT = 14
-export const HEADER = 24
-const NAMES = 140
-const NAMES_NARROW = 12
-const NAME_ROW = 20
-const LEAST_LANE = 36
+export const RIGHT_MARGIN = 14
+export const HEADER_HEIGHT = 24
+const NAME_COLUMN_WIDTH = 140
+const NARROW_LEFT_MARGIN = 12
+const NAME_ROW_HEIGHT = 20
+const MIN_LANE_HEIGHT = 36
 const PAD = 4
-const SPAN = 20
-const DENSITY = 36
-const SMALL_SPAN = 14
-const FUSE = 5
-const MESSAGE = 12
+const SPAN_HEIGHT = 20
+const DENSITY_HEIGHT = 36
+const SMALL_SPAN_HEIGHT = 14
+const TIMER_LINE_HEIGHT = 5
+const MESSAGE_HEIGHT = 12
 const ROW_GAP = 2
 /** Above a fuse that runs over several spans: dots of both rows fit. */
-const APART_GAP = 4
+const SEPARATE_ROW_GAP = 4
 /** A lane that can be opened has room for its name and a button. */
-const OPENABLE = 64
+const MIN_EXPANDABLE_HEIGHT = 64
 /** The time left on a timer. */
-const SAW = 40
+const SAWTOOTH_HEIGHT = 40
 /** From its upper and lower edge to the middle of a word in it. */
-export const SAW_WORD = 7
+export const SAWTOOTH_LABEL_INSET = 7
 /** From the fuses to it. */
-const SAW_GAP = 4
+const SAWTOOTH_GAP = 4
 /** Under a lane that arrows cross on their way to the next: two rows of words. The last one has one, for its dots. */
-const AIR = 34
-const AIR_ROWS = [10, 25]
-const LAST_AIR = 18
-const LAST_AIR_ROW = 9
-const RIBBON = 32
+const LABEL_AREA_HEIGHT = 34
+const LABEL_ROW_OFFSETS = [10, 25]
+const LAST_LABEL_AREA_HEIGHT = 18
+const LAST_LABEL_ROW_OFFSET = 9
+const RIBBON_HEIGHT = 32
 /** Above and below a ribbon, which is high enough for a finger. */
 const RIBBON_GAP = 4
 const GROUP_GAP = 8
@@ -104,18 +104,18 @@ export function layoutOf(
     top += box.height
     for (const pair of ribbons.keys()) {
       if (Math.min(placeOf(pair), placeOf(pair + 1)) !== i) continue
-      if (hasRibbon[pair]) ribbons[pair] = { top: top + RIBBON_GAP, height: RIBBON - 2 * RIBBON_GAP }
-      top += hasRibbon[pair] ? RIBBON : GROUP_GAP
+      if (hasRibbon[pair]) ribbons[pair] = { top: top + RIBBON_GAP, height: RIBBON_HEIGHT - 2 * RIBBON_GAP }
+      top += hasRibbon[pair] ? RIBBON_HEIGHT : GROUP_GAP
     }
   }
-  return { narrow, left: narrow ? NAMES_NARROW : NAMES, groups: boxes, ribbons, height: top }
+  return { narrow, left: narrow ? NARROW_LEFT_MARGIN : NAME_COLUMN_WIDTH, groups: boxes, ribbons, height: top }
 }
 
 /** Two groups in one place. A lane that both have is there twice under one name: the marks of the first above those of the second. */
 export function overlayOf(first: LaneGroup, second: LaneGroup, top: number, narrow: boolean): [GroupBox, GroupBox] {
   const upper: LaneBox[] = []
   const lower: LaneBox[] = []
-  let bottom = top + HEADER
+  let bottom = top + HEADER_HEIGHT
   const put = (boxes: LaneBox[], index: number, lane: Lane, isLast: boolean, half?: Half) => {
     const box = laneBox(lane, bottom, { narrow, half, isLast })
     boxes[index] = box
@@ -137,7 +137,7 @@ export function overlayOf(first: LaneGroup, second: LaneGroup, top: number, narr
 
 function groupBox(group: LaneGroup, top: number, narrow: boolean): GroupBox {
   const lanes: LaneBox[] = []
-  let bottom = top + HEADER
+  let bottom = top + HEADER_HEIGHT
   for (const [i, lane] of group.lanes.entries()) {
     const box = laneBox(lane, bottom, { narrow, isLast: i === group.lanes.length - 1 })
     lanes.push(box)
@@ -151,16 +151,20 @@ type Half = 'upper' | 'lower'
 type LaneOptions = { readonly narrow: boolean; readonly half?: Half | undefined; readonly isLast?: boolean }
 
 function laneBox(lane: Lane, top: number, { narrow, half, isLast = false }: LaneOptions): LaneBox {
-  const rowTop = top + (narrow && half !== 'lower' ? NAME_ROW : PAD)
-  const states = { top: rowTop, height: SPAN }
-  const { boxes, end, words, air, heights } = isCrossed(lane)
-    ? crossedRows(lane, rowTop, isLast)
+  const rowTop = top + (narrow && half !== 'lower' ? NAME_ROW_HEIGHT : PAD)
+  const states = { top: rowTop, height: SPAN_HEIGHT }
+  const { boxes, end, words, air, heights } = hasArrowsOrSawtooth(lane)
+    ? arrowLaneRows(lane, rowTop, isLast)
     : plainRows(lane, rowTop)
-  const height = Math.max(end + PAD - top, narrow || half ? 0 : LEAST_LANE, lane.inside ? OPENABLE : 0)
+  const height = Math.max(
+    end + PAD - top,
+    narrow || half ? 0 : MIN_LANE_HEIGHT,
+    lane.inside ? MIN_EXPANDABLE_HEIGHT : 0,
+  )
   const tracks = lane.tracks.map(({ mark }, i) =>
     mark === 'band' ? { top, height: height - 1 } : (boxes[i] ?? states),
   )
-  const rows = { span: rowTop + SPAN / 2, words }
+  const rows = { span: rowTop + SPAN_HEIGHT / 2, words }
   return { top, height, rows, states, air, heights, tracks, ...(half === 'upper' && { goesOn: true }) }
 }
 
@@ -174,36 +178,43 @@ type Rows = {
 }
 
 function plainRows(lane: Lane, rowTop: number): Rows {
-  const stack = lane.tracks.some(({ mark }) => mark === 'density') ? { top: rowTop, height: DENSITY } : undefined
-  const spans = spanRows(lane, stack ? rowTop + DENSITY + ROW_GAP : rowTop, stack === undefined)
-  const { under, apart, end } = rowsUnder(lane, rowTop, spans.end)
+  const stack = lane.tracks.some(({ mark }) => mark === 'density') ? { top: rowTop, height: DENSITY_HEIGHT } : undefined
+  const spans = spanRows(lane, stack ? rowTop + DENSITY_HEIGHT + ROW_GAP : rowTop, stack === undefined)
+  const { under, apart, end } = rowsBelowSpans(lane, rowTop, spans.end)
   const boxes = lane.tracks.map((track, i) => {
     if (stack && track.mark === 'density') return stack
     if (apart && track.apart) return apart
     return spans.boxes[i] ?? under[track.mark]
   })
-  return { boxes, end, words: under.message && under.message.top + MESSAGE / 2, air: [], heights: [] }
+  return { boxes, end, words: under.message && under.message.top + MESSAGE_HEIGHT / 2, air: [], heights: [] }
 }
 
 /** Arrows leave it, or a timer of it is a saw. */
-const isCrossed = ({ tracks }: Lane): boolean => tracks.some(({ mark }) => mark === 'arrow' || mark === 'saw')
+const hasArrowsOrSawtooth = ({ tracks }: Lane): boolean => tracks.some(({ mark }) => mark === 'arrow' || mark === 'saw')
 
-function crossedRows({ tracks }: Lane, rowTop: number, isLast: boolean): Rows {
-  const fuse = { top: rowTop + SPAN + ROW_GAP, height: FUSE }
-  const top = fuse.top + FUSE + SAW_GAP
-  const saw = { top, height: SAW }
-  const ground = { top: saw.top + SAW - FUSE / 2, height: FUSE }
+function arrowLaneRows({ tracks }: Lane, rowTop: number, isLast: boolean): Rows {
+  const fuse = { top: rowTop + SPAN_HEIGHT + ROW_GAP, height: TIMER_LINE_HEIGHT }
+  const top = fuse.top + TIMER_LINE_HEIGHT + SAWTOOTH_GAP
+  const saw = { top, height: SAWTOOTH_HEIGHT }
+  const ground = { top: saw.top + SAWTOOTH_HEIGHT - TIMER_LINE_HEIGHT / 2, height: TIMER_LINE_HEIGHT }
   const within = tracks.filter((track) => track.within)
   const boxes = tracks.map((track): Box | undefined => {
-    if (track.within) return { top: top + within.indexOf(track) * (SMALL_SPAN + ROW_GAP), height: SMALL_SPAN }
+    if (track.within)
+      return { top: top + within.indexOf(track) * (SMALL_SPAN_HEIGHT + ROW_GAP), height: SMALL_SPAN_HEIGHT }
     if (track.mark === 'saw') return saw
     if (track.mark === 'dot') return track.apart ? ground : fuse
     return track.mark === 'fuse' ? fuse : undefined
   })
   const bottom = Math.max(top, ...boxes.map((box) => (box ? box.top + box.height : 0)))
-  const air = isLast ? [bottom + LAST_AIR_ROW] : AIR_ROWS.map((y) => bottom + y)
-  const heights = [...air, saw.top + SAW_WORD, saw.top + SAW - SAW_WORD]
-  return { boxes, end: bottom + (isLast ? LAST_AIR : AIR), words: air[0], air: isLast ? [] : air, heights }
+  const air = isLast ? [bottom + LAST_LABEL_ROW_OFFSET] : LABEL_ROW_OFFSETS.map((y) => bottom + y)
+  const heights = [...air, saw.top + SAWTOOTH_LABEL_INSET, saw.top + SAWTOOTH_HEIGHT - SAWTOOTH_LABEL_INSET]
+  return {
+    boxes,
+    end: bottom + (isLast ? LAST_LABEL_AREA_HEIGHT : LABEL_AREA_HEIGHT),
+    words: air[0],
+    air: isLast ? [] : air,
+    heights,
+  }
 }
 
 /** A row for the first spans, a smaller one for each further track of spans. `always`: there is one even if nothing is to stand in it. */
@@ -211,27 +222,33 @@ function spanRows(lane: Lane, rowTop: number, always: boolean): { boxes: (Box | 
   const tracks = lane.tracks.filter(({ mark }) => mark === 'span')
   const boxOf = (nth: number): Box =>
     nth === 0
-      ? { top: rowTop, height: SPAN }
-      : { top: rowTop + SPAN + ROW_GAP + (nth - 1) * (SMALL_SPAN + ROW_GAP), height: SMALL_SPAN }
+      ? { top: rowTop, height: SPAN_HEIGHT }
+      : { top: rowTop + SPAN_HEIGHT + ROW_GAP + (nth - 1) * (SMALL_SPAN_HEIGHT + ROW_GAP), height: SMALL_SPAN_HEIGHT }
   const last = boxOf(Math.max(tracks.length - 1, 0))
   const boxes = lane.tracks.map((track) => (track.mark === 'span' ? boxOf(tracks.indexOf(track)) : undefined))
   return { boxes, end: always || tracks.length > 0 ? last.top + last.height : rowTop - ROW_GAP }
 }
 
-type Under = { readonly under: Partial<Record<Mark, Box>>; readonly apart: Box | undefined; readonly end: number }
+type RowsBelowSpans = {
+  readonly under: Partial<Record<Mark, Box>>
+  readonly apart: Box | undefined
+  readonly end: number
+}
 
 /** Under the spans: fuses with the dots where they fire, one apart from the others, then messages, whose row holds words as well. */
-function rowsUnder(lane: Lane, rowTop: number, top: number): Under {
+function rowsBelowSpans(lane: Lane, rowTop: number, top: number): RowsBelowSpans {
   const has = (mark: Mark) => lane.tracks.some((track) => track.mark === mark)
   const fuse = lane.tracks.some(({ mark, apart }) => mark === 'fuse' && !apart)
-    ? { top: top + ROW_GAP, height: FUSE }
+    ? { top: top + ROW_GAP, height: TIMER_LINE_HEIGHT }
     : undefined
   const upper = fuse ? fuse.top + fuse.height : top
-  const apart = lane.tracks.some((track) => track.apart) ? { top: upper + APART_GAP, height: FUSE } : undefined
+  const apart = lane.tracks.some((track) => track.apart)
+    ? { top: upper + SEPARATE_ROW_GAP, height: TIMER_LINE_HEIGHT }
+    : undefined
   const below = apart ? apart.top + apart.height : upper
   const message =
-    has('message') || (has('dot') && !fuse && !apart) ? { top: below + ROW_GAP, height: MESSAGE } : undefined
-  const dot = fuse ?? message ?? { top: rowTop, height: SPAN }
+    has('message') || (has('dot') && !fuse && !apart) ? { top: below + ROW_GAP, height: MESSAGE_HEIGHT } : undefined
+  const dot = fuse ?? message ?? { top: rowTop, height: SPAN_HEIGHT }
   return {
     under: { dot, ...(fuse && { fuse }), ...(message && { message }) },
     apart,

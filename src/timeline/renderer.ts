@@ -2,38 +2,41 @@
 // theme or the size has changed; React is not asked.
 
 import { assert } from '../core/assert.ts'
-import { type Axis, axisOf, type Stretch, stretchOf, type View } from './axis/axis.ts'
+import { type Axis, type AxisLayout, axisLayoutOf, axisOf, type View } from './axis/axis.ts'
 import { foldsOf } from './axis/folds.ts'
-import { type Marking, markingOf } from './axis/ticks.ts'
-import { Passage } from './axis/transition.ts'
-import { clamped } from './axis/view.ts'
-import { Sheet } from './canvas.ts'
-import { attachGestures, type Grip, type Ground, type Point } from './gestures.ts'
-import { RIGHT } from './layout.ts'
-import { type Picture, Pointing, type Selected } from './overlay/highlight.ts'
-import type { Layer, MakeLayer, Under } from './overlay/layer.ts'
-import { writeAxis } from './overlay/overlay.ts'
+import { type AxisLabels, axisLabelsOf } from './axis/ticks.ts'
+import { AxisTransition } from './axis/transition.ts'
+import { clampView } from './axis/view.ts'
+import { CanvasSurface } from './canvas.ts'
+import { attachGestures, type DragHandler, type GestureTarget, type Point } from './gestures.ts'
+import { RIGHT_MARGIN } from './layout.ts'
+import { MarkHighlighter, type SelectableContent, type SelectedRow } from './overlay/highlight.ts'
+import type { Layer, LayerFactory, LayerHost } from './overlay/layer.ts'
+import { renderAxis } from './overlay/overlay.ts'
 import { Playhead } from './overlay/playhead.ts'
 import { drawScene, type Ribbon } from './scene.ts'
 
 /** What moves without React: read anew in each frame. */
-export type Shown = {
+export type TimelineViewState = {
   readonly view: View
   readonly axis: 'elastic' | 'linear'
   /** The instant of the playhead. */
   readonly cursor: number
-  readonly selected: Selected | undefined
+  readonly selected: SelectedRow | undefined
   /** A stretch that is marked, to be measured or looked into. */
   readonly marked?: View | undefined
 }
 
 /** Where the shown state lives, such as a store. */
-export type Live = { readonly get: () => Shown; readonly subscribe: (changed: () => void) => () => void }
+export type ViewStateSource = {
+  readonly get: () => TimelineViewState
+  readonly subscribe: (changed: () => void) => () => void
+}
 
 /** What draws marks that few runs have, and finds them: it comes later (stacking.ts, crossing.ts). */
 
 /** What changes with a run. */
-export type Content = Picture & {
+export type TimelineContent = SelectableContent & {
   readonly ribbons: readonly (Ribbon | undefined)[]
   readonly until: number
   /** The playhead in words, such as `12.4 s, broker 2 stopped`. */
@@ -46,12 +49,23 @@ export type Content = Picture & {
 }
 
 /** The elements that the stage fills, by their class. */
-const NAMES = ['strip', 'body', 'marks', 'cursor', 'grip', 'slider', 'badge', 'selected', 'hovered', 'tip'] as const
+const PART_NAMES = [
+  'strip',
+  'body',
+  'marks',
+  'cursor',
+  'grip',
+  'slider',
+  'badge',
+  'selected',
+  'hovered',
+  'tip',
+] as const
 
-type Parts = Readonly<Record<(typeof NAMES)[number] | 'root', HTMLElement>>
+type Parts = Readonly<Record<(typeof PART_NAMES)[number] | 'root', HTMLElement>>
 
 function partsOf(root: HTMLElement): Parts {
-  const entries = NAMES.map((name) => {
+  const entries = PART_NAMES.map((name) => {
     const part = root.querySelector<HTMLElement>(`.timeline-${name}`)
     assert(part !== null, `the timeline has no ${name}`)
     return [name, part]
@@ -60,14 +74,14 @@ function partsOf(root: HTMLElement): Parts {
 }
 
 /** Lanes so far beyond the window are drawn too, so that scrolling finds them. */
-const MARGIN = 400
+const OVERSCAN = 400
 /** Where the theme has no font yet. */
-const ANY_FONT = '10.5px monospace'
+const FALLBACK_FONT = '10.5px monospace'
 
-const foldedOf = ({ groups, until }: Content): Stretch => stretchOf(foldsOf(groups, until), until)
+const foldedLayoutOf = ({ groups, until }: TimelineContent): AxisLayout => axisLayoutOf(foldsOf(groups, until), until)
 
 /** What the first layer that wants a press answers. */
-function firstGrip(layers: Iterable<Layer>, point: Point, event: PointerEvent): Grip | undefined {
+function firstDragHandler(layers: Iterable<Layer>, point: Point, event: PointerEvent): DragHandler | undefined {
   for (const layer of layers) {
     const grip = layer.grab(point, event)
     if (grip) return grip
@@ -75,32 +89,32 @@ function firstGrip(layers: Iterable<Layer>, point: Point, event: PointerEvent): 
   return undefined
 }
 
-export class Stage {
+export class TimelineRenderer {
   private readonly parts: Parts
-  private readonly live: Live
-  private readonly sheet: Sheet
-  private readonly pointing: Pointing
+  private readonly live: ViewStateSource
+  private readonly surface: CanvasSurface
+  private readonly highlighter: MarkHighlighter
   private readonly playhead: Playhead
-  private readonly passage = new Passage()
-  private readonly ending = new AbortController()
+  private readonly transition = new AxisTransition()
+  private readonly abortController = new AbortController()
   private readonly layers = new Set<Layer>()
-  private content: Content
-  private folded: Stretch
-  private plain: Stretch
+  private content: TimelineContent
+  private foldedLayout: AxisLayout
+  private linearLayout: AxisLayout
   private frame = 0
-  private fresh = true
+  private hasNewRun = true
   /** Something is being dragged: the ground must not move under it. */
-  private held = false
+  private isDragging = false
 
-  constructor(root: HTMLElement, live: Live, content: Content) {
+  constructor(root: HTMLElement, live: ViewStateSource, content: TimelineContent) {
     this.parts = partsOf(root)
     this.live = live
     this.content = content
-    this.sheet = new Sheet(this.parts.marks as HTMLCanvasElement)
-    this.pointing = new Pointing(this.parts)
+    this.surface = new CanvasSurface(this.parts.marks as HTMLCanvasElement)
+    this.highlighter = new MarkHighlighter(this.parts)
     this.playhead = new Playhead(this.parts)
-    this.folded = foldedOf(content)
-    this.plain = stretchOf([], content.until)
+    this.foldedLayout = foldedLayoutOf(content)
+    this.linearLayout = axisLayoutOf([], content.until)
     this.draw = this.draw.bind(this)
     this.schedule = this.schedule.bind(this)
     this.listen()
@@ -108,19 +122,19 @@ export class Stage {
   }
 
   /** Takes a new run, or new functions for the old one. */
-  update(content: Content): void {
+  update(content: TimelineContent): void {
     const { groups, until } = this.content
     this.content = content
     if (groups !== content.groups || until !== content.until) {
-      if (!this.held) this.stretch()
-      this.fresh = true
+      if (!this.isDragging) this.updateAxisLayouts()
+      this.hasNewRun = true
     }
     this.schedule()
   }
 
   /** Lays a layer over the picture; the answer takes it away. */
-  join(make: MakeLayer): () => void {
-    const layer = make(this.under())
+  addLayer(make: LayerFactory): () => void {
+    const layer = make(this.layerHost())
     this.layers.add(layer)
     this.schedule()
     return () => {
@@ -128,7 +142,7 @@ export class Stage {
     }
   }
 
-  private picture(): Picture {
+  private selectableContent(): SelectableContent {
     return this.content
   }
 
@@ -136,23 +150,23 @@ export class Stage {
     cancelAnimationFrame(this.frame)
     for (const layer of this.layers) layer.leave()
     this.layers.clear()
-    this.ending.abort()
+    this.abortController.abort()
   }
 
-  private stretch(): void {
-    this.folded = foldedOf(this.content)
-    this.plain = stretchOf([], this.content.until)
+  private updateAxisLayouts(): void {
+    this.foldedLayout = foldedLayoutOf(this.content)
+    this.linearLayout = axisLayoutOf([], this.content.until)
   }
 
   /** The axis of the view as it is asked for now, drawn or not. */
   axis(): Axis {
-    const view = clamped(this.live.get().view, this.content.until)
-    const width = Math.max(this.sheet.width - this.content.layout.left - RIGHT, 1)
-    const straight = this.passage.at(this.straightness())
-    return straight === 1 ? axisOf(this.plain, view, width) : axisOf(this.folded, view, width, straight)
+    const view = clampView(this.live.get().view, this.content.until)
+    const width = Math.max(this.surface.width - this.content.layout.left - RIGHT_MARGIN, 1)
+    const straight = this.transition.at(this.targetLinearity())
+    return straight === 1 ? axisOf(this.linearLayout, view, width) : axisOf(this.foldedLayout, view, width, straight)
   }
 
-  private straightness(): number {
+  private targetLinearity(): number {
     const straightened = [...this.layers].some((layer) => layer.straightens?.())
     return straightened || this.live.get().axis === 'linear' ? 1 : 0
   }
@@ -163,15 +177,15 @@ export class Stage {
 
   private listen(): void {
     const { root, body, slider, tip } = this.parts
-    const { signal } = this.ending
+    const { signal } = this.abortController
     const rethemed = new MutationObserver(() => {
-      this.sheet.forgetTheme()
+      this.surface.invalidateTheme()
       this.schedule()
     })
     rethemed.observe(document.documentElement, { attributeFilter: ['data-theme', 'class', 'style'] })
     const resized = new ResizeObserver(this.schedule)
     resized.observe(body)
-    const ends = [this.live.subscribe(this.schedule), attachGestures(root, this.ground())]
+    const ends = [this.live.subscribe(this.schedule), attachGestures(root, this.gestureTarget())]
     signal.addEventListener('abort', () => {
       for (const end of ends) end()
       rethemed.disconnect()
@@ -185,24 +199,24 @@ export class Stage {
     slider.addEventListener('blur', this.schedule, { signal })
     // What is pressed in the tooltip is not pressed on the marks behind it.
     tip.addEventListener('pointerdown', (event) => event.stopPropagation(), { signal })
-    root.addEventListener('keydown', (event) => this.keyed(event), { signal })
+    root.addEventListener('keydown', (event) => this.onKeyDown(event), { signal })
   }
 
-  private ground(): Ground {
+  private gestureTarget(): GestureTarget {
     return {
       axis: () => this.axis(),
       point: (event) => this.pointOf(event),
-      grab: (point, event) => this.grabbed(point, event),
+      grab: (point, event) => this.startDrag(point, event),
       onView: (view) => this.content.onView(view),
-      onClick: (point, event) => this.clicked(point, event),
+      onClick: (point, event) => this.onClick(point, event),
       onHover: (point) => {
-        this.pointing.hover(point)
+        this.highlighter.hover(point)
         this.schedule()
       },
     }
   }
 
-  private under(): Under {
+  private layerHost(): LayerHost {
     const { root, body } = this.parts
     return {
       root,
@@ -211,34 +225,34 @@ export class Stage {
       layout: () => this.content.layout,
       groups: () => this.content.groups,
       point: (event) => this.pointOf(event),
-      toPlayhead: () => this.pointing.toPlayhead(),
+      toPlayhead: () => this.highlighter.focusPlayhead(),
       redraw: this.schedule,
     }
   }
 
-  private isOnCursor(event: Event): boolean {
+  private isOnPlayhead(event: Event): boolean {
     const { cursor, grip } = this.parts
     return event.target === cursor || grip.contains(event.target as Node)
   }
 
   /** What the press takes hold of, undefined: the view. */
-  private grabbed(point: Point, event: PointerEvent): Grip | undefined {
+  private startDrag(point: Point, event: PointerEvent): DragHandler | undefined {
     const onBadge = this.parts.badge.contains(event.target as Node)
-    const over = onBadge ? undefined : firstGrip(this.layers, point, event)
+    const over = onBadge ? undefined : firstDragHandler(this.layers, point, event)
     // A line over all lanes: what stands out in one of them is meant rather than the line.
-    const grip = over ?? (this.isOnCursor(event) ? this.cursorGrip() : undefined)
+    const grip = over ?? (this.isOnPlayhead(event) ? this.playheadDragHandler() : undefined)
     if (!grip) return undefined
-    this.held = true
+    this.isDragging = true
     const released = (act: () => void) => () => {
       act()
-      this.held = false
-      this.stretch()
+      this.isDragging = false
+      this.updateAxisLayouts()
       this.schedule()
     }
     return { ...grip, end: released(grip.end), cancel: released(grip.cancel) }
   }
 
-  private cursorGrip(): Grip {
+  private playheadDragHandler(): DragHandler {
     const { cursor } = this.live.get()
     const to = (at: number) => this.content.onCursor(this.wholeInstant(at))
     return {
@@ -261,18 +275,18 @@ export class Stage {
   }
 
   /** A mark is selected; on empty ground the playhead comes. */
-  private clicked(point: Point, event: PointerEvent): void {
+  private onClick(point: Point, event: PointerEvent): void {
     if ((event.target as Element).closest('[role=slider]')) return
     const axis = this.axis()
-    const spot = this.pointing.click(this.picture(), axis, point)
+    const spot = this.highlighter.click(this.selectableContent(), axis, point)
     this.schedule()
     if (spot) this.content.onSelect(spot.group, spot.row)
     else if (point.x >= 0 && point.x <= axis.width) this.content.onCursor(this.wholeInstant(axis.at(point.x)))
     for (const layer of this.layers) layer.clicked?.(point, spot)
   }
 
-  private keyed(event: KeyboardEvent): void {
-    if (event.key !== 'Escape' || !this.pointing.dismiss()) return
+  private onKeyDown(event: KeyboardEvent): void {
+    if (event.key !== 'Escape' || !this.highlighter.dismiss()) return
     event.preventDefault()
     this.schedule()
   }
@@ -281,10 +295,10 @@ export class Stage {
     this.frame = 0
     const { body, strip } = this.parts
     const { layout, until, spoken } = this.content
-    this.sheet.resize(body.clientWidth, Math.max(body.clientHeight, layout.height))
-    if (this.passage.step(this.straightness(), now)) this.schedule()
+    this.surface.resize(body.clientWidth, Math.max(body.clientHeight, layout.height))
+    if (this.transition.step(this.targetLinearity(), now)) this.schedule()
     const axis = this.axis()
-    const font = this.sheet.theme?.axisFont ?? ANY_FONT
+    const font = this.surface.theme?.axisFont ?? FALLBACK_FONT
     const badge = this.playhead.show(this.live.get().cursor, axis, {
       until,
       spoken,
@@ -292,13 +306,13 @@ export class Stage {
       byStep: this.isByStep,
     })
     const covered = [badge, ...[...this.layers].flatMap((layer) => layer.covers?.(axis, layout) ?? [])]
-    const marking = markingOf(axis, (text) => this.sheet.widthOf(text, font), covered, this.isByStep)
+    const marking = axisLabelsOf(axis, (text) => this.surface.widthOf(text, font), covered, this.isByStep)
     this.paint(axis, marking)
-    writeAxis(strip, marking)
-    this.pointing.show(this.picture(), axis, this.live.get().selected)
+    renderAxis(strip, marking)
+    this.highlighter.show(this.selectableContent(), axis, this.live.get().selected)
     for (const layer of this.layers) layer.place(axis, layout)
-    if (!this.fresh || !this.sheet.isThere) return
-    this.fresh = false
+    if (!this.hasNewRun || !this.surface.isAvailable) return
+    this.hasNewRun = false
     this.content.onDrawn()
   }
 
@@ -310,25 +324,25 @@ export class Stage {
   /** Paper shows all of the picture, in its own colours; no frame comes before it does. */
   private print(): void {
     const axis = this.axis()
-    this.sheet.forgetTheme()
-    const widthOf = (text: string) => this.sheet.widthOf(text, this.sheet.theme?.axisFont ?? ANY_FONT)
-    const marking = markingOf(axis, widthOf, [], this.isByStep)
-    this.paint(axis, marking, { top: 0, bottom: this.sheet.height })
+    this.surface.invalidateTheme()
+    const widthOf = (text: string) => this.surface.widthOf(text, this.surface.theme?.axisFont ?? FALLBACK_FONT)
+    const marking = axisLabelsOf(axis, widthOf, [], this.isByStep)
+    this.paint(axis, marking, { top: 0, bottom: this.surface.height })
   }
 
   /** What of the picture the window shows, and some more. */
-  private inWindow(): { top: number; bottom: number } {
+  private rangeToDraw(): { top: number; bottom: number } {
     const { top: windowTop } = this.parts.body.getBoundingClientRect()
-    const bottom = Math.min(window.innerHeight - windowTop + MARGIN, this.sheet.height)
-    return { top: Math.max(-windowTop - MARGIN, 0), bottom }
+    const bottom = Math.min(window.innerHeight - windowTop + OVERSCAN, this.surface.height)
+    return { top: Math.max(-windowTop - OVERSCAN, 0), bottom }
   }
 
-  private paint(axis: Axis, marking: Marking, { top, bottom } = this.inWindow()): void {
+  private paint(axis: Axis, marking: AxisLabels, { top, bottom } = this.rangeToDraw()): void {
     const { groups, ribbons, layout } = this.content
-    const { height } = this.sheet
+    const { height } = this.surface
     const scene = { groups, ribbons, layout, marking, top, bottom, height }
-    this.sheet.draw({ top, bottom, left: layout.left, clip: layout.left - RIGHT / 2 }, (paint) =>
-      drawScene({ ...paint, axis }, scene, (text, font) => this.sheet.widthOf(text, font)),
+    this.surface.draw({ top, bottom, left: layout.left, clip: layout.left - RIGHT_MARGIN / 2 }, (paint) =>
+      drawScene({ ...paint, axis }, scene, (text, font) => this.surface.widthOf(text, font)),
     )
   }
 }

@@ -1,19 +1,19 @@
 // The whole picture on the canvas: what the axis cuts, gridlines, lanes with their marks and labels, ribbons between groups.
 
 import type { Lane, LaneGroup, Mark } from '../core/lanes/lane.ts'
-import type { Marking } from './axis/ticks.ts'
-import { formsOf, RANK, type WidthOf, Words } from './labels.ts'
+import type { AxisLabels } from './axis/ticks.ts'
+import { LABEL_RANK, LabelPlacer, labelFormsOf, type WidthOf } from './labels.ts'
 import type { Box, GroupBox, LaneBox, Layout } from './layout.ts'
-import type { Crossing } from './marks/arrow.ts'
+import type { GroupDrawing } from './marks/arrow.ts'
 import { drawArrows } from './marks/arrow.ts'
 import { drawBands } from './marks/band.ts'
 import { drawDensity } from './marks/density.ts'
 import { drawDots } from './marks/dot.ts'
-import { crisp, type DrawMark, middle, type Paint, type Saying } from './marks/mark.ts'
+import { centerY, type DrawContext, type DrawMark, type LaneLabels, snapToPixel } from './marks/mark.ts'
 import { drawMessages } from './marks/message.ts'
-import { drawSaws } from './marks/sawtooth.ts'
+import { drawSawtooth } from './marks/sawtooth.ts'
 import { drawSpans } from './marks/span.ts'
-import { drawFuses } from './marks/timerLine.ts'
+import { drawTimerLines } from './marks/timerLine.ts'
 
 /** What is said between two groups: how long the first goes on when the second has its answer. Open where one never came. */
 export type Ribbon = {
@@ -26,30 +26,30 @@ export type Ribbon = {
 }
 
 /** Pixels that the flag takes. */
-export const FLAG = 104
+export const FLAG_WIDTH = 104
 
 /** The left edge of a flag at a pixel of the plot: on the right side of it while there is room. */
-export const flagLeft = (x: number, width: number): number => (x + FLAG <= width ? x : x - FLAG)
+export const flagLeft = (x: number, width: number): number => (x + FLAG_WIDTH <= width ? x : x - FLAG_WIDTH)
 
 export type Scene = {
   readonly groups: readonly LaneGroup[]
   readonly ribbons: readonly (Ribbon | undefined)[]
   readonly layout: Layout
-  readonly marking: Marking
+  readonly marking: AxisLabels
   /** The part of the picture that is to be drawn, and its full height. */
   readonly top: number
   readonly bottom: number
   readonly height: number
 }
 
-const draw = {
+const drawByMark = {
   band: drawBands,
   span: drawSpans,
-  fuse: drawFuses,
+  fuse: drawTimerLines,
   message: drawMessages,
   dot: drawDots,
   density: drawDensity,
-  saw: drawSaws,
+  saw: drawSawtooth,
 } satisfies Partial<Record<Mark, DrawMark>>
 
 /** Of a ribbon: the line at its ends, and from there to its words. */
@@ -59,12 +59,12 @@ const INSET = 8
 const HALO = 4
 
 /** From back to front, what lies under the arrows between lanes and what lies over them. */
-const UNDER = ['band', 'saw'] as const
-const OVER = ['density', 'span', 'fuse', 'message', 'dot'] as const
+const UNDER_ARROWS = ['band', 'saw'] as const
+const OVER_ARROWS = ['density', 'span', 'fuse', 'message', 'dot'] as const
 
 /** Draws the scene; the canvas is clear, and its origin is the left edge of the plot. */
-export function drawScene(paint: Paint, scene: Scene, widthOf: WidthOf): void {
-  drawGround(paint, scene)
+export function drawScene(paint: DrawContext, scene: Scene, widthOf: WidthOf): void {
+  drawBackground(paint, scene)
   const shows = (box: Box) => box.top < scene.bottom && box.top + box.height > scene.top
   const drawings = scene.layout.groups.flatMap((box, g) =>
     shows(box) ? [drawingOf(scene.groups[g]?.lanes ?? [], box, shows)] : [],
@@ -76,13 +76,14 @@ export function drawScene(paint: Paint, scene: Scene, widthOf: WidthOf): void {
   }
 }
 
-function drawGround(paint: Paint, { marking, top, bottom, height, layout }: Scene): void {
+function drawBackground(paint: DrawContext, { marking, top, bottom, height, layout }: Scene): void {
   const { canvas, axis, theme } = paint
   const end = Math.min(bottom, height)
   canvas.fillStyle = theme.paper
   for (const { left, right } of marking.cuts) canvas.fillRect(left, top, right - left, end - top)
   canvas.fillStyle = theme.line
-  for (const { x } of marking.ticks) canvas.fillRect(crisp(paint, x), top, 1 / Math.min(paint.density, 1), end - top)
+  for (const { x } of marking.ticks)
+    canvas.fillRect(snapToPixel(paint, x), top, 1 / Math.min(paint.density, 1), end - top)
   canvas.fillStyle = theme.line2
   for (const group of layout.groups) {
     for (const lane of group.lanes) if (!lane.goesOn) canvas.fillRect(0, lane.top + lane.height - 1, axis.width, 1)
@@ -90,40 +91,40 @@ function drawGround(paint: Paint, { marking, top, bottom, height, layout }: Scen
 }
 
 /** A group while it is drawn: what each lane says, undefined for one that is out of sight. */
-const drawingOf = (lanes: readonly Lane[], box: GroupBox, shows: (box: Box) => boolean): Crossing => ({
+const drawingOf = (lanes: readonly Lane[], box: GroupBox, shows: (box: Box) => boolean): GroupDrawing => ({
   lanes,
   box,
-  sayings: box.lanes.map((lane) => (shows(lane) ? { words: new Words(), rows: lane.rows } : undefined)),
+  sayings: box.lanes.map((lane) => (shows(lane) ? { words: new LabelPlacer(), rows: lane.rows } : undefined)),
 })
 
 /** Layer by layer and not group by group: two groups may share one place. */
-function drawGroups(paint: Paint, drawings: readonly Crossing[], widthOf: WidthOf): void {
-  const drawLanes = (order: readonly Drawn[]) => {
+function drawGroups(paint: DrawContext, drawings: readonly GroupDrawing[], widthOf: WidthOf): void {
+  const drawLanes = (order: readonly LaneMark[]) => {
     for (const { lanes, box, sayings } of drawings)
       for (const [l, saying] of sayings.entries()) {
         const lane = lanes[l]
         if (lane && saying) drawTracks(paint, lane, box.lanes[l] as LaneBox, saying, order)
       }
   }
-  drawLanes(UNDER)
+  drawLanes(UNDER_ARROWS)
   const sayArrows = drawings.map((drawing) => drawArrows(paint, drawing))
-  drawLanes(OVER)
+  drawLanes(OVER_ARROWS)
   for (const say of sayArrows) say()
-  for (const { sayings } of drawings) for (const saying of sayings) if (saying) drawWords(paint, saying.words, widthOf)
+  for (const { sayings } of drawings) for (const saying of sayings) if (saying) drawLabels(paint, saying.words, widthOf)
 }
 
-type Drawn = (typeof UNDER | typeof OVER)[number]
+type LaneMark = (typeof UNDER_ARROWS | typeof OVER_ARROWS)[number]
 
-function drawTracks(paint: Paint, lane: Lane, box: LaneBox, saying: Saying, order: readonly Drawn[]) {
+function drawTracks(paint: DrawContext, lane: Lane, box: LaneBox, saying: LaneLabels, order: readonly LaneMark[]) {
   for (const mark of order) {
     for (const [i, track] of lane.tracks.entries())
-      if (track.mark === mark) draw[mark](paint, lane, track, box.tracks[i] as Box, saying)
+      if (track.mark === mark) drawByMark[mark](paint, lane, track, box.tracks[i] as Box, saying)
   }
 }
 
-function drawWords({ canvas, theme }: Paint, words: Words, widthOf: WidthOf): void {
+function drawLabels({ canvas, theme }: DrawContext, words: LabelPlacer, widthOf: WidthOf): void {
   canvas.textBaseline = 'middle'
-  for (const { text, x, y, font, ink, isOver } of words.placed(widthOf)) {
+  for (const { text, x, y, font, ink, isOver } of words.placeAll(widthOf)) {
     canvas.font = font
     if (isOver) {
       canvas.strokeStyle = theme.card
@@ -137,10 +138,10 @@ function drawWords({ canvas, theme }: Paint, words: Words, widthOf: WidthOf): vo
 }
 
 /** Between two groups, from one answer to the other; its words inside, else beside it. */
-function drawRibbon(paint: Paint, ribbon: Ribbon, box: Box, widthOf: WidthOf): void {
+function drawRibbon(paint: DrawContext, ribbon: Ribbon, box: Box, widthOf: WidthOf): void {
   const { canvas, axis, theme } = paint
   const { view, width } = axis
-  const inside = (at: number) => crisp(paint, Math.min(Math.max(axis.x(at), 0), width))
+  const inside = (at: number) => snapToPixel(paint, Math.min(Math.max(axis.x(at), 0), width))
   const left = inside(ribbon.from)
   const right = Math.max(inside(ribbon.to), left + 2)
   canvas.fillStyle = theme.actSoft
@@ -148,13 +149,13 @@ function drawRibbon(paint: Paint, ribbon: Ribbon, box: Box, widthOf: WidthOf): v
   canvas.fillStyle = theme.act
   if (ribbon.from >= view.from) canvas.fillRect(left, box.top, EDGE, box.height)
   if (ribbon.to <= view.to && !ribbon.open) canvas.fillRect(right - EDGE, box.top, EDGE, box.height)
-  const common = { y: middle(box), rank: RANK.inside, ink: theme.act, texts: formsOf(ribbon.text) }
-  const words = new Words()
+  const common = { y: centerY(box), rank: LABEL_RANK.inside, ink: theme.act, texts: labelFormsOf(ribbon.text) }
+  const words = new LabelPlacer()
   if (ribbon.parting !== undefined) {
     const flag = flagLeft(axis.x(ribbon.parting), width)
-    words.keepClear(common.y, flag, flag + FLAG)
+    words.keepClear(common.y, flag, flag + FLAG_WIDTH)
   }
-  words.wish(theme.strongFont, [
+  words.request(theme.strongFont, [
     ...(['middle', 'start', 'end'] as const).map((align) => ({
       ...common,
       align,
@@ -164,5 +165,5 @@ function drawRibbon(paint: Paint, ribbon: Ribbon, box: Box, widthOf: WidthOf): v
     { ...common, align: 'end', from: 0, to: left - INSET },
     { ...common, align: 'start', from: right + INSET, to: width },
   ])
-  drawWords(paint, words, widthOf)
+  drawLabels(paint, words, widthOf)
 }

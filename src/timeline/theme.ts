@@ -3,24 +3,24 @@
 
 import { type Tone, tones } from '../core/lanes/lane.ts'
 
-export type Paintable = string | CanvasPattern
+export type FillStyle = string | CanvasPattern
 
 /** How a tone looks: its surface, the text on it, an edge where the surface is faint, and a strong colour for thin strokes. */
-export type Look = {
-  readonly fill: Paintable
+export type ToneStyle = {
+  readonly fill: FillStyle
   readonly ink: string
   readonly edge: string | undefined
   readonly strong: string
   /** Its strong colour, dotted along a line. */
-  readonly dotted: Paintable
+  readonly dotted: FillStyle
   /** What many marks in a pixel are filled with. */
   readonly pile: string
 }
 
 export type Theme = {
   /** By index in `tones`. */
-  readonly looks: readonly Look[]
-  readonly fault: Paintable
+  readonly looks: readonly ToneStyle[]
+  readonly fault: FillStyle
   readonly paper: string
   readonly card: string
   readonly ink: string
@@ -44,7 +44,7 @@ export type Theme = {
 const DOTS = 7
 const HATCH = 8
 const DASH = 4
-export const PERIOD = DOTS * HATCH
+export const PATTERN_PERIOD = DOTS * HATCH
 
 /** Reads the tokens in force at an element. `density`: device pixels to a CSS pixel, for crisp patterns. */
 export function themeOf(element: Element, canvas: CanvasRenderingContext2D, density: number): Theme {
@@ -54,7 +54,7 @@ export function themeOf(element: Element, canvas: CanvasRenderingContext2D, dens
   const sans = token('sans', 'sans-serif')
   const fail = token('fail')
   return {
-    looks: tones.map((tone) => lookOf(tone, token, tile)),
+    looks: tones.map((tone) => toneStyleOf(tone, token, tile)),
     fault: tile(HATCH, (pen) => hatch(pen, fail, 1.25)),
     paper: token('paper'),
     card: token('card'),
@@ -77,11 +77,11 @@ export function themeOf(element: Element, canvas: CanvasRenderingContext2D, dens
 }
 
 type Token = (name: string) => string
-type Pen = CanvasRenderingContext2D
-type Tile = (size: number, draw: (pen: Pen) => void) => Paintable
+type Context2D = CanvasRenderingContext2D
+type Tile = (size: number, draw: (pen: Context2D) => void) => FillStyle
 
-function lookOf(tone: Tone, token: Token, tile: Tile): Look {
-  const plain = (fill: string, ink: string, strong = fill, pile = strong): Look => {
+function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
+  const plain = (fill: string, ink: string, strong = fill, pile = strong): ToneStyle => {
     const dotted = tile(DASH, (pen) => dash(pen, token(strong)))
     return { fill: token(fill), ink: token(ink), edge: undefined, strong: token(strong), dotted, pile: token(pile) }
   }
@@ -133,7 +133,7 @@ function tileMaker(canvas: CanvasRenderingContext2D, density: number): Tile {
   }
 }
 
-function dots(pen: Pen, surface: string, ink: string): void {
+function dots(pen: Context2D, surface: string, ink: string): void {
   pen.fillStyle = surface
   pen.fillRect(0, 0, DOTS, DOTS)
   pen.fillStyle = ink
@@ -143,13 +143,13 @@ function dots(pen: Pen, surface: string, ink: string): void {
   pen.fill()
 }
 
-function dash(pen: Pen, ink: string): void {
+function dash(pen: Context2D, ink: string): void {
   pen.fillStyle = ink
   pen.fillRect(0, 0, DASH / 2, DASH)
 }
 
 /** Two sets of thin strokes, across each other: what another one's end took along. */
-function crossHatch(pen: Pen, surface: string, ink: string): void {
+function crossHatch(pen: Context2D, surface: string, ink: string): void {
   pen.fillStyle = surface
   pen.fillRect(0, 0, HATCH, HATCH)
   pen.globalAlpha = 0.45
@@ -160,7 +160,7 @@ function crossHatch(pen: Pen, surface: string, ink: string): void {
 }
 
 /** Strokes that rise to the right, drawn past the corners so that neighbouring tiles meet. */
-function hatch(pen: Pen, ink: string, thickness: number): void {
+function hatch(pen: Context2D, ink: string, thickness: number): void {
   pen.strokeStyle = ink
   pen.lineWidth = thickness
   pen.beginPath()

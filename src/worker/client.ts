@@ -1,34 +1,37 @@
 // The page's side of the hatch: one worker, kept alive; a worker that died is replaced, and the page is told.
 
-import type { Question, Reply } from './messages.ts'
+import type { WorkerRequest, WorkerResponse } from './messages.ts'
 
-export type { Answer, Question, Reply } from './messages.ts'
+export type { VariantOutput, WorkerRequest, WorkerResponse } from './messages.ts'
 
 /** What the page holds: it asks, replies come to the function that was given. */
-export type Hatch = { ask(question: Question): void; close(): void }
+export type WorkerClient = { ask(question: WorkerRequest): void; close(): void }
 
 /** A worker as the hatch needs it, so that a test can stand in for it. */
-export type Port = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror' | 'onmessageerror'>
+export type WorkerPort = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror' | 'onmessageerror'>
 
 /** A worker of its own. */
-const freshWorker = (): Port =>
+const createWorker = (): WorkerPort =>
   new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: 'timeout-lab' })
 
 /** A worker that has died so often without one answer is replaced again only when something new is asked. */
-const TRIES = 3
+const MAX_FAILURES = 3
 /** The longest run that the limits allow takes a few seconds: a worker that says nothing for so long hangs. */
-const PATIENCE_MS = 30_000
+const RESPONSE_TIMEOUT_MS = 30_000
 
 /** Opens the hatch. `fresh` makes a worker, the first and any that replaces it. */
-export function openHatch(onReply: (reply: Reply) => void, fresh: () => Port = freshWorker): Hatch {
+export function createWorkerClient(
+  onReply: (reply: WorkerResponse) => void,
+  fresh: () => WorkerPort = createWorker,
+): WorkerClient {
   let asked = 0
   let deaths = 0
   let watch: ReturnType<typeof setTimeout> | undefined
   let port = connected()
 
-  function connected(): Port {
+  function connected(): WorkerPort {
     const made = fresh()
-    made.onmessage = (event: MessageEvent<Reply>) => {
+    made.onmessage = (event: MessageEvent<WorkerResponse>) => {
       deaths = 0
       if (event.data.id === asked) clearTimeout(watch)
       onReply(event.data)
@@ -42,7 +45,7 @@ export function openHatch(onReply: (reply: Reply) => void, fresh: () => Port = f
   function died(message: string): void {
     clearTimeout(watch)
     port.terminate()
-    if (++deaths < TRIES) port = connected()
+    if (++deaths < MAX_FAILURES) port = connected()
     onReply({ kind: 'crashed', id: asked, message: message || 'The worker stopped.', at: 0 })
   }
 
@@ -50,8 +53,8 @@ export function openHatch(onReply: (reply: Reply) => void, fresh: () => Port = f
     ask(question) {
       asked = question.id
       clearTimeout(watch)
-      if (deaths >= TRIES) port = connected()
-      watch = setTimeout(() => died('The worker does not answer.'), PATIENCE_MS)
+      if (deaths >= MAX_FAILURES) port = connected()
+      watch = setTimeout(() => died('The worker does not answer.'), RESPONSE_TIMEOUT_MS)
       port.postMessage(question)
     },
     close() {

@@ -2,33 +2,33 @@
 
 import type { LaneGroup } from '../core/lanes/lane.ts'
 import type { Trace } from '../core/trace/trace.ts'
-import type { Opens, RunOrder } from '../labs/lab.ts'
+import type { InitialView, RunInput } from '../labs/lab.ts'
 
 /** One variant's answer. `opens`: what to see of it first, where the lab says so. */
-export type Answer = {
+export type VariantOutput = {
   readonly trace: Trace
   readonly group: LaneGroup
-  readonly opens?: Opens
+  readonly opens?: InitialView
   readonly panelData?: unknown
 }
 
-export type Question =
+export type WorkerRequest =
   /** Run these variants. A newer question cancels this one. */
-  | { readonly kind: 'run'; readonly id: number; readonly lab: string; readonly orders: readonly RunOrder[] }
+  | { readonly kind: 'run'; readonly id: number; readonly lab: string; readonly orders: readonly RunInput[] }
   /** Run them under seeds 1 … seeds and give the headline of each variant and seed. Cancelled by any newer question. */
   | {
       readonly kind: 'seeds'
       readonly id: number
       readonly lab: string
-      readonly orders: readonly RunOrder[]
+      readonly orders: readonly RunInput[]
       readonly seeds: number
     }
 
-export type Reply =
+export type WorkerResponse =
   | {
       readonly kind: 'ran'
       readonly id: number
-      readonly answers: readonly Answer[]
+      readonly answers: readonly VariantOutput[]
       readonly digest: number
       readonly tookMs: number
     }

@@ -6,45 +6,46 @@ import { FNV_START, fnvBytes } from '../core/fnv.ts'
 import { laneBuffers } from '../core/lanes/lane.ts'
 import { buffersOf, type Trace } from '../core/trace/trace.ts'
 import { loadEngine } from '../labs/loadEngine.ts'
-import { headlinesOverSeeds } from '../runs/seeds.ts'
-import type { Answer, Question, Reply } from './messages.ts'
+import { createSeedSweep } from '../runs/seeds.ts'
+import type { VariantOutput, WorkerRequest, WorkerResponse } from './messages.ts'
 
 /** How long the worker runs before it looks for a newer question. */
 const SLICE_MS = 8
 /** Entries, or rows of a trace, between two looks at the clock. */
-const ENTRIES = 1024
+const ENTRIES_PER_CHECK = 1024
 
-let newest = 0
+let latestRequestId = 0
 /** The simulation under way, for the clock of a crash. */
 let running: Simulation | undefined
 
-self.onmessage = ({ data }: MessageEvent<Question>): void => {
-  newest = data.id
-  void answer(data)
+self.onmessage = ({ data }: MessageEvent<WorkerRequest>): void => {
+  latestRequestId = data.id
+  void handleRequest(data)
 }
 
 /** Work that stopped because nobody waits for it any more. */
-class Overtaken extends Error {}
+class SupersededError extends Error {}
 
-async function answer(question: Question): Promise<void> {
+async function handleRequest(question: WorkerRequest): Promise<void> {
   try {
-    if (question.kind === 'run') await answerRun(question)
-    else await answerSeeds(question)
+    if (question.kind === 'run') await handleRun(question)
+    else await handleSeeds(question)
   } catch (slip) {
-    if (!(slip instanceof Overtaken)) crashed(question, slip)
+    if (!(slip instanceof SupersededError)) reportCrash(question, slip)
   }
 }
 
-const post = (reply: Reply, buffers: ArrayBuffer[] = []): void => self.postMessage(reply, { transfer: buffers })
+const post = (reply: WorkerResponse, buffers: ArrayBuffer[] = []): void =>
+  self.postMessage(reply, { transfer: buffers })
 
-async function answerRun({ id, lab, orders }: Question): Promise<void> {
+async function handleRun({ id, lab, orders }: WorkerRequest): Promise<void> {
   const begun = performance.now()
   const engine = await loadEngine(lab)
-  const answers: Answer[] = []
+  const answers: VariantOutput[] = []
   for (const order of orders) {
     const trace = await traceOf(id, engine.begin(order))
     const { builder, opens } = engine.lanes(trace, order)
-    await inSlices(id, (rows) => builder.advance(rows))
+    await runInSlices(id, (rows) => builder.advance(rows))
     answers.push({ trace, group: builder.finish(), panelData: engine.panelData?.(order), ...(opens && { opens }) })
   }
   const digest = digestOf(answers.map(({ trace }) => trace))
@@ -54,27 +55,27 @@ async function answerRun({ id, lab, orders }: Question): Promise<void> {
 
 async function traceOf(id: number, simulation: Simulation): Promise<Trace> {
   running = simulation
-  await inSlices(id, (entries) => simulation.advance(entries))
+  await runInSlices(id, (entries) => simulation.advance(entries))
   running = undefined
   return simulation.finish().trace
 }
 
-async function answerSeeds({ id, lab, orders, seeds }: Extract<Question, { kind: 'seeds' }>): Promise<void> {
-  const fan = headlinesOverSeeds(orders, seeds, await loadEngine(lab))
-  await inSlices(id, (entries) => fan.advance(entries))
+async function handleSeeds({ id, lab, orders, seeds }: Extract<WorkerRequest, { kind: 'seeds' }>): Promise<void> {
+  const fan = createSeedSweep(orders, seeds, await loadEngine(lab))
+  await runInSlices(id, (entries) => fan.advance(entries))
   post({ kind: 'seeded', id, headlines: fan.headlines() })
 }
 
 /** Does some work slice by slice, with a breath between, until it says that it is done. */
-async function inSlices(id: number, advance: (entries: number) => boolean): Promise<void> {
-  while (!slice(advance)) await breath(id)
+async function runInSlices(id: number, advance: (entries: number) => boolean): Promise<void> {
+  while (!runSlice(advance)) await yieldToMessages(id)
 }
 
 /** Works for a slice; true when the work is done. */
-function slice(advance: (entries: number) => boolean): boolean {
+function runSlice(advance: (entries: number) => boolean): boolean {
   const end = performance.now() + SLICE_MS
   do {
-    if (advance(ENTRIES)) return true
+    if (advance(ENTRIES_PER_CHECK)) return true
   } while (performance.now() < end)
   return false
 }
@@ -82,12 +83,12 @@ function slice(advance: (entries: number) => boolean): boolean {
 const { port1: here, port2: there } = new MessageChannel()
 
 /** Lets messages in. Ends the work if a newer question was among them. */
-async function breath(id: number): Promise<void> {
+async function yieldToMessages(id: number): Promise<void> {
   await new Promise<void>((resolve) => {
     here.addEventListener('message', () => resolve(), { once: true })
     there.postMessage(0)
   })
-  if (id !== newest) throw new Overtaken()
+  if (id !== latestRequestId) throw new SupersededError()
 }
 
 here.start()
@@ -98,7 +99,7 @@ function digestOf(traces: readonly Trace[]): number {
   return fnvBytes(FNV_START, new Uint8Array(digests.buffer))
 }
 
-function crashed({ id }: Question, slip: unknown): void {
+function reportCrash({ id }: WorkerRequest, slip: unknown): void {
   const message = slip instanceof Error ? slip.message : String(slip)
   post({ kind: 'crashed', id, message, at: running?.now() ?? 0 })
   running = undefined

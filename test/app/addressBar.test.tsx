@@ -1,19 +1,25 @@
 import { act } from '@testing-library/react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { asShown, followAddress, linkOf, openAddress, visit } from '../../src/app/state/addressBar.ts'
+import {
+  linkOf,
+  navigateToScenario,
+  openInitialUrl,
+  scenarioWithView,
+  startUrlSync,
+} from '../../src/app/state/addressBar.ts'
 import { edit } from '../../src/app/state/edits.ts'
 import { fileText, openFile } from '../../src/app/state/files.ts'
-import { start } from '../../src/app/state/run.ts'
-import { blank, lab, setLab } from '../../src/app/state/state.ts'
+import { startWorker } from '../../src/app/state/run.ts'
+import { appState, initialAppState, setAppState } from '../../src/app/state/state.ts'
 import { undo } from '../../src/app/state/undo.ts'
-import { mark, zoomIntoMarked } from '../../src/app/state/view/markedRange.ts'
-import { look, rangeIn, seek, select, switchAxis } from '../../src/app/state/view/view.ts'
+import { setMarkedRange, zoomIntoMarked } from '../../src/app/state/view/markedRange.ts'
+import { seek, selectEvent, setVisibleRange, toggleAxis, visibleRange } from '../../src/app/state/view/view.ts'
 import { lanesOf } from '../../src/labs/client/lanes/client.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { setSetting, setUntil, setWorld } from '../../src/scenario/edit/edit.ts'
 import { presetOf } from '../../src/scenario/findPreset.ts'
 import { decode, encode } from '../../src/scenario/link/link.ts'
-import type { Answer, Question } from '../../src/worker/client.ts'
+import type { VariantOutput, WorkerRequest } from '../../src/worker/client.ts'
 import { asked, openLab, shown } from '../support/page.ts'
 import { run } from '../support/run.ts'
 
@@ -22,8 +28,8 @@ let stop: () => void
 beforeEach(async () => {
   history.replaceState(null, '', location.pathname)
   openLab()
-  await openAddress()
-  stop = followAddress()
+  await openInitialUrl()
+  stop = startUrlSync()
 })
 
 afterEach(() => stop())
@@ -37,7 +43,7 @@ function goTo(hash: string): void {
 /** From now on the worker answers only when it is told to. */
 function answerLate(): () => void {
   let reply = (): void => undefined
-  start((onReply) => ({
+  startWorker((onReply) => ({
     ask: ({ id, orders }) => {
       reply = () => onReply({ kind: 'ran', id, answers: orders.map(answerTo), digest: 0, tookMs: 1 })
     },
@@ -46,7 +52,7 @@ function answerLate(): () => void {
   return () => reply()
 }
 
-function answerTo(order: Question['orders'][number]): Answer {
+function answerTo(order: WorkerRequest['orders'][number]): VariantOutput {
   const { trace } = run(order)
   return { trace, group: lanesOf(trace) }
 }
@@ -55,7 +61,7 @@ const faster = () => edit((scenario) => setSetting(scenario, 1, 'socket.connecti
 
 test('an empty address opens the first preset, which nobody has edited', () => {
   expect(asked()).toEqual(defaultPreset.scenario)
-  expect(lab().past).toEqual([])
+  expect(appState().past).toEqual([])
 })
 
 test('the address follows an edit after a pause, and opening it again gives the same question', async () => {
@@ -63,8 +69,8 @@ test('the address follows an edit after a pause, and opening it again gives the 
   expect(location.hash).toBe('')
   await vi.waitFor(() => expect(location.hash).toContain('socket.connection.setup.timeout.ms=3000'))
   const before = asked()
-  setLab(blank, true)
-  await openAddress()
+  setAppState(initialAppState, true)
+  await openInitialUrl()
   expect(asked()).toEqual(before)
 })
 
@@ -81,52 +87,52 @@ test('an edit does not write over a link that was put into the address meanwhile
 })
 
 test('an edit is in the address while the run plays', async () => {
-  setLab({ playing: true })
+  setAppState({ playing: true })
   act(faster)
-  const ticks = setInterval(() => seek(lab().playhead === 5 ? 6 : 5), 20)
+  const ticks = setInterval(() => seek(appState().playhead === 5 ? 6 : 5), 20)
   await vi.waitFor(() => expect(location.hash).toContain('socket.connection.setup.timeout.ms=3000'))
   clearInterval(ticks)
 })
 
 test('a link carries where its reader looks, and brings it back', async () => {
   act(() => {
-    look({ from: 9000, to: 21_000 })
-    switchAxis()
-    select(1, 12)
-    mark({ from: 9500, to: 10_200 })
-    setLab({ overlay: [1, 0], only: 'differences' })
+    setVisibleRange({ from: 9000, to: 21_000 })
+    toggleAxis()
+    selectEvent(1, 12)
+    setMarkedRange({ from: 9500, to: 10_200 })
+    setAppState({ overlay: [1, 0], only: 'differences' })
   })
-  const link = await linkOf(lab())
-  setLab(blank, true)
+  const link = await linkOf(appState())
+  setAppState(initialAppState, true)
   history.replaceState(null, '', `#${link}`)
-  await openAddress()
-  expect(lab().range).toEqual({ from: 9000, to: 21_000 })
-  expect(lab().brush).toEqual({ from: 9500, to: 10_200 })
-  expect(lab().overlay).toEqual([1, 0])
-  expect(lab().only).toBe('differences')
-  expect(lab().axis).toBe('linear')
-  expect(lab().selected).toEqual({ variant: 1, row: 12 })
+  await openInitialUrl()
+  expect(appState().range).toEqual({ from: 9000, to: 21_000 })
+  expect(appState().brush).toEqual({ from: 9500, to: 10_200 })
+  expect(appState().overlay).toEqual([1, 0])
+  expect(appState().only).toBe('differences')
+  expect(appState().axis).toBe('linear')
+  expect(appState().selected).toEqual({ variant: 1, row: 12 })
   expect(asked()).toEqual(defaultPreset.scenario)
 })
 
 test('who is sent a look into what is marked can go out of it again', async () => {
   act(() => {
-    mark({ from: 9500, to: 10_200 })
+    setMarkedRange({ from: 9500, to: 10_200 })
     zoomIntoMarked()
   })
-  const link = await linkOf(lab())
-  setLab(blank, true)
+  const link = await linkOf(appState())
+  setAppState(initialAppState, true)
   history.replaceState(null, '', `#${link}`)
-  await openAddress()
-  expect(lab().trail).toEqual([{ from: 9500, to: 10_200 }])
+  await openInitialUrl()
+  expect(appState().trail).toEqual([{ from: 9500, to: 10_200 }])
 })
 
 test('a mark beyond the end of the run stays out of the link', async () => {
-  act(() => mark({ from: 100_000, to: 120_000 }))
+  act(() => setMarkedRange({ from: 100_000, to: 120_000 }))
   act(() => edit((scenario) => setUntil(scenario, 110_000)))
-  expect(asShown(lab()).view?.brush).toEqual([100_000, 110_000])
+  expect(scenarioWithView(appState()).view?.brush).toEqual([100_000, 110_000])
   act(() => edit((scenario) => setUntil(scenario, 50_000)))
-  expect(asShown(lab()).view).toBeUndefined()
+  expect(scenarioWithView(appState()).view).toBeUndefined()
 })
 
 test('a link put into the address bar is opened, and can be undone', async () => {
@@ -140,14 +146,14 @@ test('a link put into the address bar is opened, and can be undone', async () =>
 
 test('a bad link leaves the question as it is, and says so', async () => {
   goTo('#c1.z.cut')
-  await vi.waitFor(() => expect(lab().trouble?.kind).toBe('link'))
+  await vi.waitFor(() => expect(appState().trouble?.kind).toBe('link'))
   expect(asked()).toEqual(defaultPreset.scenario)
 })
 
 test('choosing another question is a place of its own in the history', async () => {
   const length = history.length
   const other = presetOf('tick')?.scenario ?? defaultPreset.scenario
-  await act(() => visit(other))
+  await act(() => navigateToScenario(other))
   expect(history.length).toBe(length + 1)
   expect(location.hash).toBe('#c1.tick.1')
 })
@@ -167,7 +173,7 @@ test.each([
   ['a newer version', '{"v":9}'],
 ])('a file with %s is said', async (_, text) => {
   await act(() => openFile(new File([text], 'question.json')))
-  expect(lab().trouble).toMatchObject({
+  expect(appState().trouble).toMatchObject({
     kind: 'link',
     what: expect.stringContaining('Nothing of this file was opened'),
   })
@@ -175,29 +181,29 @@ test.each([
 
 test('a link of what is on the screen needs no worker and no answer', async () => {
   act(() => edit((scenario) => setWorld(scenario, { latency: 30 })))
-  expect(await linkOf(lab())).toBe(encode(asked()))
+  expect(await linkOf(appState())).toBe(encode(asked()))
 })
 
 test('a link carries no view beyond the end of a run that was shortened', async () => {
   act(() => {
-    look({ from: 9000, to: 21_000 })
+    setVisibleRange({ from: 9000, to: 21_000 })
     seek(20_000)
     edit((scenario) => setUntil(scenario, 10_000))
   })
-  const { view } = asShown(lab())
+  const { view } = scenarioWithView(appState())
   expect(view).toMatchObject({ from: 9000, to: 10_000, playhead: 10_000 })
-  expect(rangeIn(lab())).toEqual({ from: 9000, to: 10_000 })
+  expect(visibleRange(appState())).toEqual({ from: 9000, to: 10_000 })
   act(() => edit((scenario) => setUntil(scenario, 5000)))
-  expect(asShown(lab()).view).not.toHaveProperty('from')
-  expect(decode(await linkOf(lab()))).not.toHaveProperty('problem')
+  expect(scenarioWithView(appState()).view).not.toHaveProperty('from')
+  expect(decode(await linkOf(appState()))).not.toHaveProperty('problem')
 })
 
 test('a link that is opened over another question selects its own row', async () => {
-  select(1, 12)
+  selectEvent(1, 12)
   const scenario = presetOf('dead-leader')?.scenario ?? defaultPreset.scenario
   const late = answerLate()
   goTo(`#${encode({ ...scenario, view: { selected: [1, 40] } })}`)
   await vi.waitFor(() => expect(asked()).toEqual(scenario))
   act(late)
-  expect(lab().selected).toEqual({ variant: 1, row: 40 })
+  expect(appState().selected).toEqual({ variant: 1, row: 40 })
 })

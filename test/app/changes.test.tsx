@@ -2,15 +2,15 @@
 
 import { act, render, screen, within } from '@testing-library/react'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import Spoken from '../../src/app/frame/Announcements.tsx'
-import { turnedInto } from '../../src/app/frame/describeEdit.ts'
+import Announcements from '../../src/app/frame/Announcements.tsx'
+import { describeEdit } from '../../src/app/frame/describeEdit.ts'
 import { changesOf } from '../../src/app/results/changes.ts'
-import { Verdicts } from '../../src/app/results/ResultCards.tsx'
+import { ResultCards } from '../../src/app/results/ResultCards.tsx'
 import { Faults } from '../../src/app/scenario/Faults.tsx'
-import { type Change, edit, settle } from '../../src/app/state/edits.ts'
-import { verdictsOf } from '../../src/app/state/results.ts'
-import { drawn } from '../../src/app/state/run.ts'
-import { lab } from '../../src/app/state/state.ts'
+import { type Change, edit, endGesture } from '../../src/app/state/edits.ts'
+import { variantResultsOf } from '../../src/app/state/results.ts'
+import { reportDrawn } from '../../src/app/state/run.ts'
+import { appState } from '../../src/app/state/state.ts'
 import { redo, undo } from '../../src/app/state/undo.ts'
 import {
   addFault,
@@ -30,7 +30,7 @@ beforeEach(() => {
 })
 
 const changes = () => {
-  const { before } = lab()
+  const { before } = appState()
   return before && changesOf(before, shown())
 }
 
@@ -47,8 +47,8 @@ describe('of a quorum', () => {
 
   beforeEach(async () => {
     openLab(presetScenario('thousand-at-200'))
-    drawn(shown())
-    await vi.waitFor(() => expect(verdictsOf(shown())).toHaveLength(4))
+    reportDrawn(shown())
+    await vi.waitFor(() => expect(variantResultsOf(shown())).toHaveLength(4))
   })
 
   test('a number of another kind comes with its kind, and no gap of another kind is told', () => {
@@ -69,7 +69,7 @@ describe('of a quorum', () => {
 test('of a drag, what is told is the number before the drag', () => {
   for (const latency of [5, 10, 20]) edit((scenario) => setWorld(scenario, { latency }), 'drag')
   const first = changes()?.verdicts
-  settle()
+  endGesture()
   edit((scenario) => setWorld(scenario, { latency: 21 }))
   expect(first?.[1]).toBe('before: 20.30 s')
   expect(changes()?.verdicts[1]).not.toBe(first?.[1])
@@ -80,7 +80,7 @@ test('undo is told like an edit', () => {
   edit((scenario) => updateFault(scenario, 1, { on: false }))
   const was = shown()
   undo()
-  expect(lab().before).toBe(was)
+  expect(appState().before).toBe(was)
 })
 
 test('once all is undone there is nothing to say, and once it is done again there is', () => {
@@ -119,12 +119,12 @@ test('the page shows it at the cards and at the fault, and speaks it', async () 
   vi.useFakeTimers({ shouldAdvanceTime: true })
   render(
     <>
-      <Verdicts />
+      <ResultCards />
       <Faults />
-      <Spoken />
+      <Announcements />
     </>,
   )
-  drawn(shown())
+  reportDrawn(shown())
   act(() => edit((scenario) => addFault(scenario, fault(3, 'black hole', 140_000, 141_000))))
   const cards = await screen.findAllByText('no change')
   expect(cards).toHaveLength(3)
@@ -136,7 +136,7 @@ test('the page shows it at the cards and at the fault, and speaks it', async () 
 })
 
 test('undo and redo are spoken, until the next edit', () => {
-  render(<Spoken />)
+  render(<Announcements />)
   const said = () => screen.getAllByRole('status')[0]?.textContent
   act(() => edit((scenario) => addFault(scenario, fault(3, 'black hole'))))
   expect(said()).toBe('')
@@ -159,6 +159,6 @@ test.each<readonly [name: string, change: Change, words: string]>([
   ['a variant that came', (scenario) => addVariant(scenario, '3.9'), 'Kafka 3.9 added'],
   ['the length of the run', (scenario) => setUntil(scenario, 90_000), 'length of the run'],
 ])('what was done again is named: %s', (_, change, words) => {
-  const { scenario } = lab().draft
-  expect(turnedInto(scenario, change(scenario))).toBe(words)
+  const { scenario } = appState().draft
+  expect(describeEdit(scenario, change(scenario))).toBe(words)
 })

@@ -1,12 +1,12 @@
 import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import { Transcript } from '../../src/app/events/Events.tsx'
-import { eventsOf, lineAt, linesWith, noFilter } from '../../src/app/events/eventList.ts'
+import { Events } from '../../src/app/events/Events.tsx'
+import { lineAt, listEvents, matchingLines, noFilter } from '../../src/app/events/eventList.ts'
 import { edit } from '../../src/app/state/edits.ts'
-import { lab, type Run } from '../../src/app/state/state.ts'
+import { appState, type Run } from '../../src/app/state/state.ts'
 import { undo } from '../../src/app/state/undo.ts'
-import { cursorIn, seek, select } from '../../src/app/state/view/view.ts'
+import { cursorTime, seek, selectEvent } from '../../src/app/state/view/view.ts'
 import { RUN } from '../../src/core/trace/eventKinds.ts'
 import { NO_RULE } from '../../src/core/trace/rules.ts'
 import { word } from '../../src/core/trace/words.ts'
@@ -26,15 +26,15 @@ const list = () => screen.getByRole('listbox', { name: 'Events' })
 const chosen = () => within(list()).getByRole('option', { selected: true })
 
 test('the list tells the run in sentences, without polls and draws', () => {
-  render(<Transcript />)
-  act(() => select(0, 0))
+  render(<Events />)
+  act(() => selectEvent(0, 0))
   expect(list()).not.toHaveTextContent(/poll loop/)
   expect(options()[0]).toHaveTextContent(/The run begins/)
 })
 
 test('polls are there for whoever asks for them', async () => {
   const user = userEvent.setup()
-  render(<Transcript />)
+  render(<Events />)
   await user.selectOptions(screen.getByRole('combobox', { name: 'What it is about' }), 'poll loop')
   expect(list()).toHaveTextContent(/The poll loop/)
   await user.click(screen.getByRole('button', { name: 'clear' }))
@@ -43,7 +43,7 @@ test('polls are there for whoever asks for them', async () => {
 
 test('a filter by subject and variant leaves only their events', async () => {
   const user = userEvent.setup()
-  render(<Transcript />)
+  render(<Events />)
   await user.selectOptions(screen.getByRole('combobox', { name: 'Who it is about' }), 'broker 3')
   await user.selectOptions(screen.getByRole('combobox', { name: 'Which variant' }), 'Kafka 2.7, KIP-601')
   for (const option of options()) expect(option).toHaveTextContent(/Kafka 2\.7.*broker 3/)
@@ -52,7 +52,7 @@ test('a filter by subject and variant leaves only their events', async () => {
 test('a question about records has batches to ask for, which filter no more in the other lab', async () => {
   const user = userEvent.setup()
   const topic = () => screen.getByRole('combobox', { name: 'What it is about' })
-  render(<Transcript />)
+  render(<Events />)
   expect(within(topic()).queryByRole('option', { name: 'batches' })).toBeNull()
   const before = options().length
   act(() => edit((scenario) => convertToLab(scenario, 'requests')))
@@ -72,28 +72,28 @@ test('a question about records has batches to ask for, which filter no more in t
 
 test('the search marks what it finds, and Enter goes from one find to the next', async () => {
   const user = userEvent.setup()
-  render(<Transcript />)
+  render(<Events />)
   const field = screen.getByRole('searchbox')
   await user.type(field, 'ready')
-  act(() => select(0, 0))
+  act(() => selectEvent(0, 0))
   await user.type(field, '{Enter}')
-  const first = cursorIn(lab())
+  const first = cursorTime(appState())
   expect(chosen()).toHaveTextContent(/READY/i)
   expect(within(chosen()).getByText(/ready/i, { selector: 'mark' })).toBeVisible()
   await user.type(field, '{Enter}')
-  expect(cursorIn(lab())).toBeGreaterThanOrEqual(first)
+  expect(cursorTime(appState())).toBeGreaterThanOrEqual(first)
   expect(screen.getByText(/^2 of \d+$/)).toBeVisible()
 })
 
 test('the list can show only what the search found, and goes on from find to find', async () => {
   const user = userEvent.setup()
-  render(<Transcript />)
+  render(<Events />)
   const all = options().length
   expect(screen.queryByRole('checkbox', { name: 'only what was found' })).toBeNull()
   await user.type(screen.getByRole('searchbox'), 'ready')
   await user.click(screen.getByRole('checkbox', { name: 'only what was found' }))
   for (const option of options()) expect(option).toHaveTextContent(/ready/i)
-  act(() => select(0, 0))
+  act(() => selectEvent(0, 0))
   await user.type(screen.getByRole('searchbox'), '{Enter}')
   expect(chosen()).toHaveTextContent(/ready/i)
   await user.clear(screen.getByRole('searchbox'))
@@ -102,12 +102,12 @@ test('the list can show only what the search found, and goes on from find to fin
 
 test('arrow keys go from event to event, and the cursor of the picture goes along', async () => {
   const user = userEvent.setup()
-  render(<Transcript />)
+  render(<Events />)
   act(() => list().focus())
   await user.keyboard('{Home}')
-  expect(cursorIn(lab())).toBe(0)
+  expect(cursorTime(appState())).toBe(0)
   await user.keyboard('{End}')
-  expect(cursorIn(lab())).toBeGreaterThan(100_000)
+  expect(cursorTime(appState())).toBeGreaterThan(100_000)
   const last = chosen()
   await user.keyboard('{ArrowUp}')
   expect(chosen()).not.toBe(last)
@@ -115,14 +115,14 @@ test('arrow keys go from event to event, and the cursor of the picture goes alon
 })
 
 test('the list follows the cursor of the picture', () => {
-  render(<Transcript />)
+  render(<Events />)
   act(() => seek(10_047))
   expect(chosen()).toHaveTextContent(/10.047/)
 })
 
 test('a search that finds only what the filter hides says so, and can show it', async () => {
   const user = userEvent.setup()
-  render(<Transcript />)
+  render(<Events />)
   await user.type(screen.getByRole('searchbox'), 'the poll loop looks')
   expect(screen.getByText(/hidden by the filter/)).toHaveTextContent(/^[\d\u202f ]+hidden by the filter/)
   await user.click(screen.getByRole('button', { name: 'Show everything' }))
@@ -132,7 +132,7 @@ test('a search that finds only what the filter hides says so, and can show it', 
 
 test('Escape leaves the search for where one was', async () => {
   const user = userEvent.setup()
-  render(<Transcript />)
+  render(<Events />)
   act(() => list().focus())
   act(() => screen.getByRole('searchbox').focus())
   await user.keyboard('ready{Escape}')
@@ -142,7 +142,7 @@ test('Escape leaves the search for where one was', async () => {
 
 test('the list folds away, and searching it brings it back', async () => {
   const user = userEvent.setup()
-  render(<Transcript />)
+  render(<Events />)
   await user.click(screen.getByRole('button', { name: 'The run as a list' }))
   expect(screen.queryByRole('listbox', { name: 'Events' })).toBeNull()
   await user.click(screen.getByRole('searchbox'))
@@ -173,19 +173,19 @@ function longRun(rows: number): Run {
 test('of 100,000 events only those in sight are in the page, and the list says how many there are', () => {
   const run = longRun(100_000)
   act(() => openLongRun(run))
-  render(<Transcript />)
+  render(<Events />)
   expect(options().length).toBeLessThan(60)
   expect(options()[0]).toHaveAttribute('aria-setsize', '100000')
 })
 
 function openLongRun(run: Run): void {
   openLab()
-  Object.assign(lab(), { run })
+  Object.assign(appState(), { run })
 }
 
 test('events of several variants stand in order of time, and a row is found again', () => {
   const run = shown()
-  const events = eventsOf(run, noFilter)
+  const events = listEvents(run, noFilter)
   const all = Array.from({ length: events.length }, (_, line) => line)
   const at = all.map((line) => {
     const { variant, row } = { variant: events.variant[line] ?? 0, row: events.row[line] ?? 0 }
@@ -193,5 +193,5 @@ test('events of several variants stand in order of time, and a row is found agai
     return row
   })
   expect(at.length).toBeGreaterThan(50)
-  expect(linesWith(run, events, 'TimeoutException').length).toBeGreaterThan(0)
+  expect(matchingLines(run, events, 'TimeoutException').length).toBeGreaterThan(0)
 })

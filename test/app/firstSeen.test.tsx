@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { lab } from '../../src/app/state/state.ts'
-import { seek, select, selectedIn } from '../../src/app/state/view/view.ts'
+import { appState } from '../../src/app/state/state.ts'
+import { seek, selectEvent, selectedEvent } from '../../src/app/state/view/view.ts'
 import { letterOf } from '../../src/core/text/letter.ts'
 import { kinds } from '../../src/core/trace/eventKinds.ts'
-import { atOf, kindOf } from '../../src/core/trace/trace.ts'
+import { kindOf, timeOfRow } from '../../src/core/trace/trace.ts'
 import { requestPresets } from '../../src/labs/client/requests/presets/records.ts'
 import { partitionPresets } from '../../src/labs/replication/presets.ts'
-import { STEP } from '../../src/labs/replication/scenario/world.ts'
+import { STEP_MS } from '../../src/labs/replication/scenario/world.ts'
 import { openLab } from '../support/page.ts'
 
 /** What the run of a preset opens on: kind and instant of the row. */
@@ -14,9 +14,9 @@ function opensOn(id: string): [string | undefined, number] | undefined {
   const preset = [...requestPresets, ...partitionPresets].find((each) => each.id === id)
   if (preset === undefined) throw new Error(id)
   openLab(preset.scenario)
-  const place = selectedIn(lab())
-  const trace = place && lab().run?.answers[place.variant]?.trace
-  return place && trace && [kinds[kindOf(trace, place.row)]?.name, atOf(trace, place.row)]
+  const place = selectedEvent(appState())
+  const trace = place && appState().run?.answers[place.variant]?.trace
+  return place && trace && [kinds[kindOf(trace, place.row)]?.name, timeOfRow(trace, place.row)]
 }
 
 test.each<[string, string, string, number]>([
@@ -32,7 +32,7 @@ test.each<[string, string, string, number]>([
 /** Variant, step and kind of the row that the run of a partition opens on. */
 function partitionOpensOn(id: string): string {
   const [kind, at = 0] = opensOn(id) ?? []
-  return `${letterOf(selectedIn(lab())?.variant ?? -1)} ${at / STEP} ${kind}`
+  return `${letterOf(selectedEvent(appState())?.variant ?? -1)} ${at / STEP_MS} ${kind}`
 }
 
 // biome-ignore format: a case is one line.
@@ -64,12 +64,12 @@ test.each<[says: string, id: string, opens: string]>([
 /** Variant, step and kind of what is told when the cursor comes to a step from a variant. */
 function toldAt(id: string, variant: number, step: number): string {
   opensOn(id)
-  select(variant, 0)
-  seek(step * STEP)
-  const place = selectedIn(lab())
-  const trace = place && lab().run?.answers[place.variant]?.trace
+  selectEvent(variant, 0)
+  seek(step * STEP_MS)
+  const place = selectedEvent(appState())
+  const trace = place && appState().run?.answers[place.variant]?.trace
   if (!place || !trace) return 'nothing'
-  return `${letterOf(place.variant)} ${atOf(trace, place.row) / STEP} ${kinds[kindOf(trace, place.row)]?.name}`
+  return `${letterOf(place.variant)} ${timeOfRow(trace, place.row) / STEP_MS} ${kinds[kindOf(trace, place.row)]?.name}`
 }
 
 // biome-ignore format: a case is one line.

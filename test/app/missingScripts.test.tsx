@@ -1,9 +1,9 @@
 import { render, screen } from '@testing-library/react'
 import { lazy, Suspense } from 'react'
 import { expect, test, vi } from 'vitest'
-import { Boundary } from '../../src/app/controls/ErrorBoundary.tsx'
+import { ErrorBoundary } from '../../src/app/controls/ErrorBoundary.tsx'
 import { openFile } from '../../src/app/state/files.ts'
-import { lab } from '../../src/app/state/state.ts'
+import { appState } from '../../src/app/state/state.ts'
 import * as loadPage from '../../src/labs/loadPage.ts'
 import { openLab } from '../support/page.ts'
 
@@ -12,7 +12,7 @@ test('a file gets a message if the labs cannot be loaded', async () => {
   openLab()
   await openFile(new File(['{}'], 'scenario.json'))
   load.mockRestore()
-  expect(lab().trouble).toMatchObject({ what: expect.stringContaining('could not be loaded: 404') })
+  expect(appState().trouble).toMatchObject({ what: expect.stringContaining('could not be loaded: 404') })
 })
 
 test('a part that does not arrive says so in its place, and the rest of the page stays', async () => {
@@ -21,11 +21,11 @@ test('a part that does not arrive says so in its place, and the rest of the page
   render(
     <>
       <p>The rest</p>
-      <Boundary>
+      <ErrorBoundary>
         <Suspense>
           <Lost />
         </Suspense>
-      </Boundary>
+      </ErrorBoundary>
     </>,
   )
   expect(await screen.findByRole('alert')).toHaveTextContent('A part of the lab could not be loaded: 404; reload')

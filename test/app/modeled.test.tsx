@@ -2,20 +2,20 @@ import { render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import Help from '../../src/app/frame/Help.tsx'
-import Modelled from '../../src/app/modeled/ModeledDialog.tsx'
+import Modeled from '../../src/app/modeled/ModeledDialog.tsx'
 import { quorumCases, recordedCases } from '../../src/app/modeled/recordingCounts.ts'
 import { Settings } from '../../src/app/scenario/Settings.tsx'
-import { closeModelled, useReading } from '../../src/app/state/modeledDialog.ts'
+import { closeModeledDialog, useModeledDialog } from '../../src/app/state/modeledDialog.ts'
 import { sysctlNames, sysctls } from '../../src/kafka/kernel/sysctls.ts'
 import { type SettingKey, settingKeys } from '../../src/kafka/settings/form.ts'
-import { modelledSettings } from '../../src/kafka/settings/modeled.ts'
-import { modelledCalls, modelledSysctls } from '../../src/labs/client/modeled.ts'
-import { workloadWords } from '../../src/labs/client/scenario/applicationTexts.ts'
+import { modeledSettings } from '../../src/kafka/settings/modeled.ts'
+import { modeledCalls, modeledSysctls } from '../../src/labs/client/modeled.ts'
+import { workloadTexts } from '../../src/labs/client/scenario/applicationTexts.ts'
 import { clientFaultKinds } from '../../src/labs/client/scenario/types.ts'
 import { loadedLabs } from '../../src/labs/lab.ts'
 import { allSwitchTexts } from '../../src/labs/modeled.ts'
-import { modelledQuorumFaults, quorumGaps } from '../../src/labs/quorum/modeled.ts'
-import { modelledPartition, partitionGaps } from '../../src/labs/replication/modeled.ts'
+import { modeledQuorumFaults, quorumLimitations } from '../../src/labs/quorum/modeled.ts'
+import { modeledPartition, partitionLimitations } from '../../src/labs/replication/modeled.ts'
 import { openLab } from '../support/page.ts'
 
 // jsdom has the element, and not what opens it.
@@ -29,10 +29,10 @@ beforeAll(() => {
 })
 
 beforeEach(() => openLab())
-afterEach(() => closeModelled())
+afterEach(() => closeModeledDialog())
 
 const pageAt = (at = '') => {
-  render(<Modelled at={at} />)
+  render(<Modeled at={at} />)
   return screen.getByRole('dialog', { name: 'What is modelled, and what is not' })
 }
 
@@ -46,7 +46,7 @@ describe('the page has a word on', () => {
   test('every setting, and on what holds it', () => {
     const said = facts()
     for (const key of settingKeys) {
-      expect(said.get(key)).toContain(modelledSettings[key as SettingKey])
+      expect(said.get(key)).toContain(modeledSettings[key as SettingKey])
       expect(said.get(key)).toMatch(/Held by: .*(recorded cases|verdicts?|tables)/)
     }
   })
@@ -60,23 +60,23 @@ describe('the page has a word on', () => {
 
   test('every fault of a quorum, and what a quorum is not', () => {
     const said = facts()
-    for (const { title, models } of Object.values(modelledQuorumFaults)) expect(said.get(title)).toContain(models)
-    for (const gap of quorumGaps) expect(screen.getByText(gap)).toBeVisible()
+    for (const { title, models } of Object.values(modeledQuorumFaults)) expect(said.get(title)).toContain(models)
+    for (const gap of quorumLimitations) expect(screen.getByText(gap)).toBeVisible()
     const cases = Object.values(quorumCases).reduce((sum, count) => sum + count, 0)
     expect(said.get('Roles and epochs')?.replace(/\s/g, ' ')).toContain(`Held by: ${cases} recorded quorums`)
   })
 
   test('calls and partitions, with what holds them', () => {
     const said = facts()
-    for (const { title, models } of [...modelledCalls, ...modelledPartition]) expect(said.get(title)).toContain(models)
-    for (const gap of partitionGaps) expect(screen.getByText(gap)).toBeVisible()
+    for (const { title, models } of [...modeledCalls, ...modeledPartition]) expect(said.get(title)).toContain(models)
+    for (const gap of partitionLimitations) expect(screen.getByText(gap)).toBeVisible()
     expect(said.get('Replicas and the high watermark')).toMatch(/Held by: \d+ schedules/)
   })
 
   test('every caller, in the words of the menu', () => {
     const said = facts()
     expect(said.get('asks for a broker, its leader')).toMatch(/the leader of its partition/)
-    for (const { choice, help } of Object.values(workloadWords)) expect(said.get(choice('a broker'))).toBe(help)
+    for (const { choice, help } of Object.values(workloadTexts)) expect(said.get(choice('a broker'))).toBe(help)
   })
 
   test('every rule that can be set by itself', () => {
@@ -88,7 +88,7 @@ describe('the page has a word on', () => {
 
   test('every sysctl', () => {
     const said = facts()
-    for (const sysctl of sysctls) expect(said.get(sysctlNames[sysctl])).toBe(modelledSysctls[sysctl])
+    for (const sysctl of sysctls) expect(said.get(sysctlNames[sysctl])).toBe(modeledSysctls[sysctl])
   })
 })
 
@@ -115,17 +115,17 @@ test('the help leads to it', async () => {
   const closed = vi.fn()
   render(<Help onClose={closed} />)
   await userEvent.click(screen.getByRole('button', { name: 'What is modelled, and what is not' }))
-  expect(useReading.getState().modelled).toBe('')
+  expect(useModeledDialog.getState().modelled).toBe('')
 })
 
 test('a setting in hand leads to what is modelled of it', async () => {
   render(<Settings />)
   await userEvent.click(screen.getByRole('button', { name: /^What is modelled: / }))
-  expect(settingKeys).toContain(useReading.getState().modelled)
+  expect(settingKeys).toContain(useModeledDialog.getState().modelled)
 })
 
 test('an address that opened it does so no more once it is closed', () => {
   history.replaceState(null, '', '/?modelled=tcp&x=1#c1.leader.1')
-  closeModelled()
+  closeModeledDialog()
   expect(location.search + location.hash).toBe('?x=1#c1.leader.1')
 })

@@ -3,12 +3,12 @@ import userEvent from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { Header } from '../../src/app/frame/Header.tsx'
 import Help from '../../src/app/frame/Help.tsx'
-import { startKeys } from '../../src/app/frame/shortcuts.ts'
+import { listenForShortcuts } from '../../src/app/frame/shortcuts.ts'
 import { edit } from '../../src/app/state/edits.ts'
-import { drawn } from '../../src/app/state/run.ts'
-import { lab } from '../../src/app/state/state.ts'
-import { cursorIn } from '../../src/app/state/view/view.ts'
-import { Transport } from '../../src/app/timeline/cursor/PlaybackBar.tsx'
+import { reportDrawn } from '../../src/app/state/run.ts'
+import { appState } from '../../src/app/state/state.ts'
+import { cursorTime } from '../../src/app/state/view/view.ts'
+import { PlaybackBar } from '../../src/app/timeline/cursor/PlaybackBar.tsx'
 import { setWorld } from '../../src/scenario/edit/edit.ts'
 import { asked, openLab, openPresetMenu, shown } from '../support/page.ts'
 
@@ -18,7 +18,7 @@ const help = vi.fn()
 beforeEach(() => {
   openLab()
   help.mockClear()
-  endKeys = startKeys(help)
+  endKeys = listenForShortcuts(help)
 })
 
 afterEach(() => endKeys())
@@ -27,9 +27,9 @@ const press = (key: string, more: KeyboardEventInit = {}) => fireEvent.keyDown(d
 
 test('L switches between the elastic and the true linear axis', () => {
   press('l')
-  expect(lab().axis).toBe('linear')
+  expect(appState().axis).toBe('linear')
   press('L')
-  expect(lab().axis).toBe('elastic')
+  expect(appState().axis).toBe('elastic')
 })
 
 test('the question mark asks for help', () => {
@@ -49,45 +49,45 @@ test('single letters are silent in fields, and everywhere once they are switched
   const user = userEvent.setup()
   const field = document.body.appendChild(document.createElement('input'))
   fireEvent.keyDown(field, { key: 'l', bubbles: true })
-  expect(lab().axis).toBe('elastic')
+  expect(appState().axis).toBe('elastic')
   field.remove()
   const { unmount } = render(<Help onClose={() => undefined} />)
   await user.click(screen.getByLabelText(/Single letters are keys/))
   // An open dialog takes all keys.
   unmount()
   press('l')
-  expect(lab().axis).toBe('elastic')
+  expect(appState().axis).toBe('elastic')
   press('.')
-  expect(lab().selected).toBeDefined()
+  expect(appState().selected).toBeDefined()
 })
 
 test('space on a button presses that button only', () => {
-  render(<Transport />)
+  render(<PlaybackBar />)
   fireEvent.keyDown(screen.getByRole('button', { name: 'Play' }), { key: ' ' })
-  expect(lab().playing).toBe(false)
+  expect(appState().playing).toBe(false)
   press(' ')
-  expect(lab().playing).toBe(true)
+  expect(appState().playing).toBe(true)
   press(' ')
-  expect(lab().playing).toBe(false)
+  expect(appState().playing).toBe(false)
 })
 
 test('the playhead says where it stands, and, once the sentences came, what happened last', async () => {
-  render(<Transport />)
+  render(<PlaybackBar />)
   const playhead = screen.getByRole('slider', { name: 'Playhead' })
   fireEvent.change(playhead, { target: { value: '10060' } })
   expect(playhead).toHaveAttribute('aria-valuetext', expect.stringMatching(/^10\.06 s/))
-  expect(cursorIn(lab())).toBe(10_060)
-  drawn(shown())
+  expect(cursorTime(appState())).toBe(10_060)
+  reportDrawn(shown())
   await vi.waitFor(() =>
     expect(playhead).toHaveAttribute('aria-valuetext', expect.stringMatching(/^10\.06 s, 13 ms after: Kafka 2\.7/)),
   )
 })
 
 test('the pace can be set from 1 ms to 10 s for a second of the run', async () => {
-  render(<Transport />)
+  render(<PlaybackBar />)
   const pace = screen.getByRole('combobox', { name: 'A second of the run takes' })
   await userEvent.selectOptions(pace, '10 s')
-  expect(lab().pace).toBe(10_000)
+  expect(appState().pace).toBe(10_000)
 })
 
 test('the header undoes, redoes, and switches the theme for good', async () => {
@@ -106,7 +106,7 @@ test('the header undoes, redoes, and switches the theme for good', async () => {
 
 test('the copy button tells the length of the link, and that names and settings travel in it', async () => {
   render(<Header onHelp={help} />)
-  drawn(shown())
+  reportDrawn(shown())
   expect(await screen.findByText('13 ch')).toBeVisible()
   const copy = screen.getByRole('button', { name: /^Copy link/ })
   expect(copy).toHaveAccessibleName('Copy link, 13 characters')

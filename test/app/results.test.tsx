@@ -1,13 +1,13 @@
 import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { Sentence } from '../../src/app/controls/RichTextView.tsx'
+import { RichTextView } from '../../src/app/controls/RichTextView.tsx'
 import { Notices } from '../../src/app/frame/Notices.tsx'
-import { Verdicts } from '../../src/app/results/ResultCards.tsx'
-import { Reasons } from '../../src/app/results/Why.tsx'
+import { ResultCards } from '../../src/app/results/ResultCards.tsx'
+import { Why } from '../../src/app/results/Why.tsx'
 import { edit } from '../../src/app/state/edits.ts'
-import { lab } from '../../src/app/state/state.ts'
-import { cursorIn, seek, select } from '../../src/app/state/view/view.ts'
+import { appState } from '../../src/app/state/state.ts'
+import { cursorTime, seek, selectEvent } from '../../src/app/state/view/view.ts'
 import { addVariant, setUntil, setWorld } from '../../src/scenario/edit/edit.ts'
 import { type Bench, openLab, shown } from '../support/page.ts'
 
@@ -23,7 +23,7 @@ afterEach(() => vi.useRealTimers())
 const user = () => userEvent.setup({ advanceTimers: vi.advanceTimersByTime })
 
 test('the verdict of each variant is a large figure and a sentence with what the caller saw', () => {
-  render(<Verdicts />)
+  render(<ResultCards />)
   const old = screen.getByRole('article', { name: 'Kafka 2.6, kernel-bound' })
   expect(within(old).getByTitle('Show the moment')).toHaveTextContent(/^131\.\d\d s$/)
   expect(old).toHaveTextContent(/TimeoutException after 60 s/)
@@ -32,14 +32,14 @@ test('the verdict of each variant is a large figure and a sentence with what the
 })
 
 test('the gap names how much sooner, the kernel and the setting', () => {
-  render(<Verdicts />)
+  render(<ResultCards />)
   const gap = screen.getByRole('article', { name: 'The difference' })
   expect(gap).toHaveTextContent(/110\.\d\d s sooner/)
   expect(gap).toHaveTextContent(/kernel.*tcp_syn_retries = 6.*socket\.connection\.setup\.timeout\.ms/)
 })
 
 test('what did not come within the run says so with its length; where neither came the gap has no figure', () => {
-  render(<Verdicts />)
+  render(<ResultCards />)
   act(() => edit((scenario) => setUntil(scenario, 25_000)))
   expect(screen.getByRole('article', { name: 'Kafka 2.6, kernel-bound' })).toHaveTextContent(/^not within 25 s/)
   expect(screen.getByRole('article', { name: 'The difference' })).toHaveTextContent(/^at least 4698 ms sooner/)
@@ -50,7 +50,7 @@ test('what did not come within the run says so with its length; where neither ca
 })
 
 test('of more than two variants the visitor picks the pair that is compared', async () => {
-  render(<Verdicts />)
+  render(<ResultCards />)
   act(() => edit((scenario) => addVariant(scenario, '3.9')))
   expect(screen.getByRole('button', { name: 'A → B' })).toHaveAttribute('aria-pressed', 'true')
   await user().click(screen.getByRole('button', { name: 'B → C' }))
@@ -59,7 +59,7 @@ test('of more than two variants the visitor picks the pair that is compared', as
 
 test('a figure and its unit stay in one line', () => {
   render(
-    <Sentence
+    <RichTextView
       prose={['it is 10 047 ms old, ', { text: '60', as: 'number', row: 1 }, ' s late; a = 5']}
       onRow={() => undefined}
     />,
@@ -68,14 +68,14 @@ test('a figure and its unit stay in one line', () => {
 })
 
 test('the figure leads to the moment at which it was reached', async () => {
-  render(<Verdicts />)
+  render(<ResultCards />)
   await user().click(within(screen.getByRole('article', { name: 'Kafka 2.7, KIP-601' })).getByTitle('Show the moment'))
-  expect(cursorIn(lab())).toBeGreaterThan(20_000)
-  expect(lab().selected?.variant).toBe(1)
+  expect(cursorTime(appState())).toBeGreaterThan(20_000)
+  expect(appState().selected?.variant).toBe(1)
 })
 
 test('after a pause the range over fifty seeds stands beside the figure', () => {
-  render(<Verdicts />)
+  render(<ResultCards />)
   expect(screen.queryByText(/50 seeds/)).toBeNull()
   act(() => void vi.advanceTimersByTime(1000))
   expect(screen.getAllByText(/50 seeds/)).toHaveLength(2)
@@ -83,7 +83,7 @@ test('after a pause the range over fifty seeds stands beside the figure', () => 
 })
 
 test('the reasons lead from the closed connection down to the fault, and say who owned the wait', () => {
-  render(<Reasons />)
+  render(<Why />)
   expect(screen.getByText(/setup timeout of 10.000 ms/)).toBeVisible()
   expect(screen.getByText(/A setting decides/)).toHaveTextContent(
     /socket\.connection\.setup\.timeout\.ms = 10.000 \(default of Kafka 2\.7\)/,
@@ -93,16 +93,16 @@ test('the reasons lead from the closed connection down to the fault, and say who
 })
 
 test('a link of the chain leads to its row', async () => {
-  render(<Reasons />)
+  render(<Why />)
   const last = within(screen.getByRole('list', { name: 'Because' }))
     .getAllByRole('button')
     .at(-1)
   if (last) await user().click(last)
-  expect(cursorIn(lab())).toBe(0)
+  expect(cursorTime(appState())).toBe(0)
 })
 
 test('armed timers stand in the order in which they fire, the first one lit', async () => {
-  render(<Reasons />)
+  render(<Why />)
   act(() => seek(5000))
   await user().click(screen.getByRole('button', { name: /that fire later/ }))
   const fuses = screen.getAllByTitle('Show what armed it')
@@ -113,8 +113,8 @@ test('armed timers stand in the order in which they fire, the first one lit', as
 })
 
 test('the selection stays with its event when the question changes', () => {
-  render(<Reasons />)
-  act(() => select(1, lab().run?.answers[1]?.trace.rows ? firstClose(1) : 0))
+  render(<Why />)
+  act(() => selectEvent(1, appState().run?.answers[1]?.trace.rows ? firstClose(1) : 0))
   act(() => edit((scenario) => setWorld(scenario, { latency: 20 })))
   expect(screen.getByText(/setup timeout of 10.000 ms/)).toBeVisible()
 })
@@ -124,7 +124,7 @@ function firstClose(variant: number): number {
   const trace = shown().answers[variant]?.trace
   if (trace === undefined) return 0
   act(() => seek(10_047))
-  return lab().selected?.row ?? 0
+  return appState().selected?.row ?? 0
 }
 
 test('a crash keeps the last good run, and offers the link that replays it', async () => {

@@ -2,9 +2,9 @@ import { act, render, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { Header } from '../../src/app/frame/Header.tsx'
-import Question from '../../src/app/scenario/ScenarioPanel.tsx'
+import ScenarioPanel from '../../src/app/scenario/ScenarioPanel.tsx'
 import { edit } from '../../src/app/state/edits.ts'
-import { drawn } from '../../src/app/state/run.ts'
+import { reportDrawn } from '../../src/app/state/run.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { labOf as labNamed } from '../../src/labs/lab.ts'
@@ -17,7 +17,7 @@ const presets = allPresets()
 
 beforeEach(() => {
   openLab()
-  act(() => drawn(shown()))
+  act(() => reportDrawn(shown()))
 })
 
 const header = () => render(<Header onHelp={() => undefined} />)
@@ -106,21 +106,21 @@ test.each(['client', 'requests', 'quorum', 'replication'] as const)('%s has a st
   openPresetMenu()
   await user.click(
     await screen.findByRole('button', {
-      name: new RegExp(`^${labNamed({ lab: lab }).form.newScenario().title}: `),
+      name: new RegExp(`^${labNamed({ lab }).form.newScenario().title}: `),
       hidden: true,
     }),
   )
-  await waitFor(() => expect(asked().title).toBe(labNamed({ lab: lab }).form.newScenario().title))
+  await waitFor(() => expect(asked().title).toBe(labNamed({ lab }).form.newScenario().title))
   expect(asked()).toMatchObject({ lab, variants: [{ config: {} }], world: { faults: [] } })
   // It parses as what a link carries, and is no preset's question.
   expect(parse(asked())).toEqual({ scenario: asked() })
-  render(<Question />)
+  render(<ScenarioPanel />)
   expect(document.querySelector('.short-answer')).toBeNull()
 })
 
 test('a question is asked of the other lab with the same brokers, faults and variants, and undo brings it back', async () => {
   const user = userEvent.setup()
-  render(<Question />)
+  render(<ScenarioPanel />)
   await user.click(screen.getByRole('button', { name: 'Ask the same about records' }))
   await waitFor(() => expect(asked()).toMatchObject({ lab: 'requests', variants: defaultPreset.scenario.variants }))
   expect(asked().world.faults).toEqual(defaultPreset.scenario.world.faults)

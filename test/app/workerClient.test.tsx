@@ -1,12 +1,17 @@
 import { expect, test, vi } from 'vitest'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { ordersOf } from '../../src/scenario/compile.ts'
-import { openHatch, type Port, type Question, type Reply } from '../../src/worker/client.ts'
+import { runInputsOf } from '../../src/scenario/compile.ts'
+import {
+  createWorkerClient,
+  type WorkerPort,
+  type WorkerRequest,
+  type WorkerResponse,
+} from '../../src/worker/client.ts'
 
 /** Workers that only note what they were told. */
 function stand() {
-  const made: (Port & { readonly told: unknown[]; ended: boolean })[] = []
-  const fresh = (): Port => {
+  const made: (WorkerPort & { readonly told: unknown[]; ended: boolean })[] = []
+  const fresh = (): WorkerPort => {
     const port = {
       told: [] as unknown[],
       ended: false,
@@ -26,17 +31,17 @@ function stand() {
   return { made, fresh }
 }
 
-const question = (id: number): Question => ({
+const question = (id: number): WorkerRequest => ({
   kind: 'run',
   lab: 'client',
   id,
-  orders: ordersOf(defaultPreset.scenario),
+  orders: runInputsOf(defaultPreset.scenario),
 })
 
 test('a worker that dies is replaced at once, and the page is told which question it died of', () => {
   const { made, fresh } = stand()
-  const replies: Reply[] = []
-  const hatch = openHatch((reply) => replies.push(reply), fresh)
+  const replies: WorkerResponse[] = []
+  const hatch = createWorkerClient((reply) => replies.push(reply), fresh)
   hatch.ask(question(7))
   made[0]?.onerror?.call(made[0] as unknown as Worker, { message: 'out of memory' } as ErrorEvent)
   expect(replies).toEqual([{ kind: 'crashed', id: 7, message: 'out of memory', at: 0 }])
@@ -47,7 +52,7 @@ test('a worker that dies is replaced at once, and the page is told which questio
 
 test('one worker answers all questions of a page', () => {
   const { made, fresh } = stand()
-  const hatch = openHatch(() => undefined, fresh)
+  const hatch = createWorkerClient(() => undefined, fresh)
   for (const id of [1, 2, 3]) hatch.ask(question(id))
   expect(made).toHaveLength(1)
   expect(made[0]?.told).toHaveLength(3)
@@ -57,7 +62,7 @@ test('one worker answers all questions of a page', () => {
 
 test('a worker whose script does not arrive is not started without end, but once more for each question', () => {
   const { made, fresh } = stand()
-  const hatch = openHatch(() => undefined, fresh)
+  const hatch = createWorkerClient(() => undefined, fresh)
   const die = () => made.at(-1)?.onerror?.call(made.at(-1) as unknown as Worker, { message: '' } as ErrorEvent)
   for (let i = 0; i < 5; i++) die()
   expect(made).toHaveLength(3)
@@ -71,8 +76,8 @@ test('a worker whose script does not arrive is not started without end, but once
 test('a worker that says nothing for long is replaced, and the page is told', () => {
   vi.useFakeTimers()
   const { made, fresh } = stand()
-  const replies: Reply[] = []
-  const hatch = openHatch((reply) => replies.push(reply), fresh)
+  const replies: WorkerResponse[] = []
+  const hatch = createWorkerClient((reply) => replies.push(reply), fresh)
   hatch.ask(question(3))
   vi.advanceTimersByTime(60_000)
   expect(replies).toEqual([{ kind: 'crashed', id: 3, message: 'The worker does not answer.', at: 0 }])

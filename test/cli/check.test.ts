@@ -1,18 +1,18 @@
 // What `npm run check` reads and tells.
 
 import { expect, test } from 'vitest'
-import { readOrder } from '../../src/labs/replication/cli/check/options.ts'
-import { pointedAt, report } from '../../src/labs/replication/cli/check/report.ts'
+import { parseCheckCommand } from '../../src/labs/replication/cli/check/options.ts'
+import { formatErrorAt, formatReport } from '../../src/labs/replication/cli/check/report.ts'
 import { PartitionCheck } from '../../src/labs/replication/promises/search.ts'
 
-const reading = (line: string) => readOrder(line.split(' '))
+const reading = (line: string) => parseCheckCommand(line.split(' '))
 
 function answer(line: string): string {
   const asked = reading(line)
   if (!('order' in asked)) throw new Error(asked.join(' '))
   const check = new PartitionCheck(asked.order)
   while (!check.advance(1_000));
-  return report(asked.order, check.partition, check.result())
+  return formatReport(asked.order, check.partition, check.result())
 }
 
 test('what is not given is the default of the release, and the class of histories sets the bounds', () => {
@@ -135,6 +135,6 @@ test('what is undecided at once is known of the start alone', () => {
 })
 
 test('a place is marked in its own line', () => {
-  expect(pointedAt('p\nf B\n xx\nd A', 7, 'No step.')).toBe('No step.\n   xx\n   ^')
-  expect(pointedAt('p; xx', 3, 'No step.')).toBe('No step.\n  p; xx\n     ^')
+  expect(formatErrorAt('p\nf B\n xx\nd A', 7, 'No step.')).toBe('No step.\n   xx\n   ^')
+  expect(formatErrorAt('p; xx', 3, 'No step.')).toBe('No step.\n  p; xx\n     ^')
 })

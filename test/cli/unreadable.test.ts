@@ -2,12 +2,12 @@
 
 import { expect, test } from 'vitest'
 import { casesOf } from '../../cli/replay/checkerResults.ts'
-import { verdictOf } from '../../cli/replay/layers.ts'
+import { replayRecording } from '../../cli/replay/layers.ts'
 import { recordedForm } from '../../cli/replay/partition.ts'
 import { readRecordings } from '../../cli/replay/read.ts'
 import type { Recording } from '../../cli/replay/recording.ts'
 import { Partition } from '../../src/labs/replication/simulation/partition.ts'
-import { playWords } from '../../src/labs/replication/simulation/play.ts'
+import { playStepTexts } from '../../src/labs/replication/simulation/play.ts'
 import { partitionInput } from '../support/replication/partition.ts'
 
 function firstOf(file: string, is: (recording: Recording) => boolean = () => true): Recording {
@@ -61,7 +61,7 @@ function changed<T>(whole: T, path: Path, to: unknown): T {
 }
 
 const lineOf = (recording: Recording): string => {
-  const verdict = verdictOf(recording)
+  const verdict = replayRecording(recording)
   return verdict.passed ? 'passed' : verdict.line
 }
 
@@ -158,7 +158,7 @@ test.each<[what: string, recording: Recording, says: string]>([
     'input.brokers: expected a list, got nothing.',
   ],
 ])('%s is told by its place, and what is known there', (_, recording, says) => {
-  const verdict = verdictOf(recording)
+  const verdict = replayRecording(recording)
   expect(verdict).toMatchObject({ passed: false, aside: 'unreadable' })
   expect('line' in verdict && verdict.line).toContain(`${recording.id}: unreadable: ${says}`)
 })
@@ -182,7 +182,7 @@ test('a schedule beyond what fits a state is not built, and says from where on',
   const steps = ['p', 'p', 'p', 'p', 'p', 'p', 'p']
   const knobs = { acks: 1, minIsr: 1, unclean: false, lagMaxMessages: null }
   const partition = new Partition(partitionInput('kafka-2.1', { acks: 1 }), true)
-  const { played } = playWords(partition, steps)
+  const { played } = playStepTexts(partition, steps)
   const events = played.map(({ words, state, verdict }, n) => [n, words, recordedForm(state), verdict])
   const whole = { ...recorded(steps, bounds, events), variant: 'kafka-2.1' }
   const asRecorded = { ...whole, input: { ...(whole.input as object), knobs } }
@@ -190,6 +190,6 @@ test('a schedule beyond what fits a state is not built, and says from where on',
   const short = { ...asRecorded, input: { ...asRecorded.input, steps: steps.slice(0, 6) } }
   expect(lineOf(short)).toBe('passed')
   const other = changed(short, ['events', 6, 2, 'next'], 7)
-  expect(verdictOf(other)).toMatchObject({ passed: false, aside: undefined })
+  expect(replayRecording(other)).toMatchObject({ passed: false, aside: undefined })
   expect(lineOf(withInput(count, { bounds: { ...bounds, trackSeen: false } }))).toContain('not built: bounds.records:')
 })

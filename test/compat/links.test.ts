@@ -8,7 +8,7 @@ import { runToEnd } from '../../src/core/engine/simulation.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
 import { labs } from '../../src/labs/index.ts'
 import { labOf } from '../../src/labs/lab.ts'
-import { ordersOf } from '../../src/scenario/compile.ts'
+import { runInputsOf } from '../../src/scenario/compile.ts'
 import { fromFile } from '../../src/scenario/file.ts'
 import { decode, encode, labsInLink } from '../../src/scenario/link/link.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
@@ -54,7 +54,7 @@ describe.each(labs)('with nothing but $name loaded', ({ name, folder, presets })
     vi.resetModules()
     const engine = await (await import('../../src/labs/loadEngine.ts')).loadEngine(name)
     for (const { link, scenario, rows } of entries) {
-      const digests = ordersOf(scenario, ROW_LIMIT).map((input) => {
+      const digests = runInputsOf(scenario, ROW_LIMIT).map((input) => {
         const { trace } = runToEnd(engine.begin(input))
         if (trace.rows < ROW_LIMIT) buildLanes(engine.lanes(trace, input).builder)
         return trace.digest

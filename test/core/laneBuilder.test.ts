@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
-import { ordersOf } from '../../src/scenario/compile.ts'
+import { runInputsOf } from '../../src/scenario/compile.ts'
 import { engineFor, presetScenario, run } from '../support/run.ts'
 
 test.each(['two-dead-of-three', 'one-lost-answer', 'kip-101-two-crashes'])('%s', (preset) => {
-  const orders = ordersOf(presetScenario(preset))
+  const orders = runInputsOf(presetScenario(preset))
   for (const order of orders) {
     const { trace } = run(order)
     const drawing = engineFor(order).lanes(trace, order).builder

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { between, partWithin, type Range } from '../../src/core/range.ts'
+import { clipRange, type Range, rangeBetween } from '../../src/core/range.ts'
 
 const RUN = 1000
 
@@ -14,16 +14,16 @@ describe('between', () => {
     ['it stays within the run', -50, 2000, { from: 0, to: RUN }],
     ['it is never empty', 400, 400, { from: 400, to: 401 }],
     ['not even at the end of the run', RUN, RUN + 5, { from: RUN - 1, to: RUN }],
-  ])('%s', (_, a, b, range) => expect(between(a, b, RUN)).toEqual(range))
+  ])('%s', (_, a, b, range) => expect(rangeBetween(a, b, RUN)).toEqual(range))
 
   test('a run of one millisecond can be marked, as a whole', () =>
-    expect(between(0.2, 0.4, 1)).toEqual({ from: 0, to: 1 }))
+    expect(rangeBetween(0.2, 0.4, 1)).toEqual({ from: 0, to: 1 }))
 
   test('whatever is dragged, it is a stretch of the run', () => {
     const at = fc.double({ min: -2e8, max: 2e8, noNaN: true })
     fc.assert(
       fc.property(at, at, fc.integer({ min: 1, max: 86_400_000 }), (a, b, until) => {
-        const { from, to } = between(a, b, until)
+        const { from, to } = rangeBetween(a, b, until)
         expect(from).toBeGreaterThanOrEqual(0)
         expect(to).toBeGreaterThan(from)
         expect(to).toBeLessThanOrEqual(until)
@@ -39,10 +39,10 @@ describe('partWithin', () => {
     ['one that begins before it is cut at its start', { from: -5, to: 20 }, { from: 0, to: 20 }],
     ['nothing is left of one that lies behind the end', { from: RUN, to: 1200 }, undefined],
     ['nor of one before the start', { from: -20, to: 0 }, undefined],
-  ])('%s', (_, range, part) => expect(partWithin(range, RUN)).toEqual(part))
+  ])('%s', (_, range, part) => expect(clipRange(range, RUN)).toEqual(part))
 
   test('the same object for what is whole, so that nothing is drawn again for it', () => {
     const range = { from: 10, to: 20 }
-    expect(partWithin(range, RUN)).toBe(range)
+    expect(clipRange(range, RUN)).toBe(range)
   })
 })

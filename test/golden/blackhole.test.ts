@@ -2,9 +2,9 @@
 // they waited for the next, lies between the least and the most of the model's over many seeds.
 
 import { expect, test } from 'vitest'
-import { atOf, kindOf, subjectOf, type Trace } from '../../src/core/trace/trace.ts'
+import { kindOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
 import { CLOSE, CONNECT, KERNEL_TIMEOUT } from '../../src/labs/client/trace/events.ts'
-import { orderOf } from '../../src/scenario/compile.ts'
+import { runInputOf } from '../../src/scenario/compile.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { readGolden } from '../support/golden.ts'
 import { run } from '../support/run.ts'
@@ -94,7 +94,7 @@ function stretchesOf(client: string, attempts: readonly Tried[]): Stretch[] {
 function modelled(trace: Trace): Tried[] {
   const attempts: Tried[] = []
   for (let row = 0; row < trace.rows; row++) {
-    const [kind, at, broker] = [kindOf(trace, row), atOf(trace, row), subjectOf(trace, row)]
+    const [kind, at, broker] = [kindOf(trace, row), timeOfRow(trace, row), subjectOf(trace, row)]
     if (kind === CONNECT) attempts.push({ broker, from: at, to: at, over: false })
     const last = attempts.at(-1)
     if (last && (kind === CLOSE || kind === KERNEL_TIMEOUT))
@@ -119,7 +119,7 @@ function rangesOf(traces: readonly Recorded[]): ReadonlyMap<string, Range> {
   const first = traces[0] as Recorded
   const ranges = new Map<string, Range>()
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const { trace } = run(orderOf(questionOf(first, until, seed), 0))
+    const { trace } = run(runInputOf(questionOf(first, until, seed), 0))
     for (const { what, kind, ms } of stretchesOf(first.client, modelled(trace))) {
       const { least, most } = ranges.get(`${what} ${kind}`) ?? { least: ms, most: ms }
       ranges.set(`${what} ${kind}`, { least: Math.min(least, ms), most: Math.max(most, ms) })

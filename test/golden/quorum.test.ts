@@ -2,22 +2,22 @@
 
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { verdictOf } from '../../cli/replay/layers.ts'
+import { replayRecording } from '../../cli/replay/layers.ts'
 import { readRecordings } from '../../cli/replay/read.ts'
 import type { Recording } from '../../cli/replay/recording.ts'
-import { quorumBehaviours } from '../../src/labs/quorum/behavior/behavior.ts'
+import { quorumBehaviors } from '../../src/labs/quorum/behavior/behavior.ts'
 
 const folder = new URL('.', import.meta.url).pathname
 const files = readdirSync(folder).filter((file) => /^quorum\..*\.jsonl\.gz$/.test(file))
 
 test('there are recordings of every row of knobs', () => {
   const variants = files.flatMap(recordingsOf).map(({ variant }) => variant)
-  expect([...new Set(variants)].sort()).toEqual(Object.keys(quorumBehaviours).sort())
+  expect([...new Set(variants)].sort()).toEqual(Object.keys(quorumBehaviors).sort())
 })
 
 test.each(files)('%s is met in everything', (file) => {
   const lines = recordingsOf(file).flatMap((recording) => {
-    const verdict = verdictOf(recording)
+    const verdict = replayRecording(recording)
     return verdict.passed ? [] : [verdict.line]
   })
   expect(lines).toEqual([])
@@ -28,16 +28,16 @@ if (!first) throw new Error('no recording')
 
 test('a recording of a quorum with one event moved is not met', () => {
   const [event, ...rest] = first.events
-  expect(verdictOf({ ...first, events: [...rest, event ?? [0, 'TICK']] }).passed).toBe(false)
+  expect(replayRecording({ ...first, events: [...rest, event ?? [0, 'TICK']] }).passed).toBe(false)
 })
 
 test('a recording with another end is not met', () => {
-  expect(verdictOf({ ...first, end: {} })).toMatchObject({ passed: false, aside: undefined })
+  expect(replayRecording({ ...first, end: {} })).toMatchObject({ passed: false, aside: undefined })
 })
 
 test('a recording with a roll that nobody asks for is not met', () => {
   const draws = [...first.draws, [1, 'n1.election', 1000, 1] as const]
-  expect(verdictOf({ ...first, draws })).toMatchObject({ passed: false, line: expect.stringContaining('draws') })
+  expect(replayRecording({ ...first, draws })).toMatchObject({ passed: false, line: expect.stringContaining('draws') })
 })
 
 test.each<[what: string, input: Record<string, unknown>, says: string]>([
@@ -73,7 +73,7 @@ test.each<[what: string, input: Record<string, unknown>, says: string]>([
   ['nothing that is needed', { until: undefined }, 'input.until: expected a number, got nothing.'],
   ['a setting that is missing', { config: { F: 2000 } }, 'input.config.E: expected a number, got nothing.'],
 ])('%s is told by its place, and what is known there', (_, change, says) => {
-  const verdict = verdictOf({ ...first, input: { ...(first.input as object), ...change } })
+  const verdict = replayRecording({ ...first, input: { ...(first.input as object), ...change } })
   expect(verdict).toMatchObject({ passed: false, aside: 'unreadable' })
   expect('line' in verdict && verdict.line).toContain(`${first.id}: unreadable: ${says}`)
 })

@@ -2,11 +2,11 @@
 
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { producerRows } from '../../cli/replay/clientProducer.ts'
-import { verdictOf } from '../../cli/replay/layers.ts'
+import { producerBehaviorIds } from '../../cli/replay/clientProducer.ts'
+import { replayRecording } from '../../cli/replay/layers.ts'
 import { readRecordings } from '../../cli/replay/read.ts'
 import type { Recording } from '../../cli/replay/recording.ts'
-import { behaviours } from '../../src/labs/client/behavior/connections.ts'
+import { networkBehaviors } from '../../src/labs/client/behavior/connections.ts'
 
 const folder = new URL('.', import.meta.url).pathname
 const layers = /^client-(?:network|producer)\./
@@ -14,20 +14,22 @@ const files = readdirSync(folder).filter((file) => file.endsWith('.jsonl.gz') &&
 
 test('there are recordings of every era but the drafts, which never shipped', () => {
   const recordings = files.flatMap(recordingsOf)
-  const eras = recordings.map(({ layer, variant }) => (layer === 'client-producer' ? producerRows[variant] : variant))
-  expect([...new Set([...eras, 'kip-19-draft', 'kip-601-draft'])].sort()).toEqual(Object.keys(behaviours).sort())
+  const eras = recordings.map(({ layer, variant }) =>
+    layer === 'client-producer' ? producerBehaviorIds[variant] : variant,
+  )
+  expect([...new Set([...eras, 'kip-19-draft', 'kip-601-draft'])].sort()).toEqual(Object.keys(networkBehaviors).sort())
 })
 
 test.each(files)('%s is met in everything', (file) => {
   const lines = recordingsOf(file).flatMap((recording) => {
-    const verdict = verdictOf(recording)
+    const verdict = replayRecording(recording)
     return verdict.passed ? [] : [verdict.line]
   })
   expect(lines).toEqual([])
 })
 
 test('what the caller of a producer sees is met, and consumers and admin clients say why they are not', () => {
-  const verdicts = recordingsOf('client-producer-caller.jsonl.gz').map(verdictOf)
+  const verdicts = recordingsOf('client-producer-caller.jsonl.gz').map(replayRecording)
   expect(
     verdicts.flatMap((verdict) => (verdict.passed || verdict.aside === 'not built' ? [] : [verdict.line])),
   ).toEqual([])
@@ -39,7 +41,7 @@ test.each(['network', 'producer'])('a recording of a %s with one event moved is 
   if (!recording) throw new Error('no recording')
   const [first, ...rest] = recording.events
   const moved = { ...recording, events: [...rest, first ?? [0, 'POLL']] }
-  expect(verdictOf(moved).passed).toBe(false)
+  expect(replayRecording(moved).passed).toBe(false)
 })
 
 function recordingsOf(file: string): Recording[] {

@@ -1,10 +1,10 @@
 // Schedules of the partition's step machine, state by state, and of real brokers as far as they agree.
 
 import { expect, test } from 'vitest'
-import { verdictOf } from '../../cli/replay/layers.ts'
+import { replayRecording } from '../../cli/replay/layers.ts'
 import { readRecordings } from '../../cli/replay/read.ts'
 import type { Recording } from '../../cli/replay/recording.ts'
-import { replicationBehaviours } from '../../src/labs/replication/behavior/behavior.ts'
+import { replicationBehaviors } from '../../src/labs/replication/behavior/behavior.ts'
 
 function recordingsOf(name: string): Recording[] {
   const recordings = readRecordings(new URL(`replication.${name}.jsonl.gz`, import.meta.url).pathname)
@@ -14,12 +14,12 @@ function recordingsOf(name: string): Recording[] {
 
 const linesOf = (name: string): string[] =>
   recordingsOf(name)
-    .map(verdictOf)
+    .map(replayRecording)
     .flatMap((verdict) => (verdict.passed ? [] : [verdict.line]))
 
 test('there are schedules of every row of knobs', () => {
   const variants = recordingsOf('random').map(({ variant }) => variant)
-  expect([...new Set(variants)].sort()).toEqual(Object.keys(replicationBehaviours).sort())
+  expect([...new Set(variants)].sort()).toEqual(Object.keys(replicationBehaviors).sort())
 })
 
 test.each(['schedules', 'random'])('replication.%s is met in every state', (name) => expect(linesOf(name)).toEqual([]))
@@ -45,14 +45,14 @@ test.each([
 ])('a recording with %s is not met', (_, part, value) => {
   const [recording] = recordingsOf('random')
   if (!recording) throw new Error('no recording')
-  expect(verdictOf(recording).passed).toBe(true)
-  expect(verdictOf(altered(recording, 3, part, value)).passed).toBe(false)
+  expect(replayRecording(recording).passed).toBe(true)
+  expect(replayRecording(altered(recording, 3, part, value)).passed).toBe(false)
 })
 
 test('real brokers that lost what the model keeps are not met', () => {
   const recording = recordingsOf('real').find(({ id }) => id.endsWith('2.1.1/W1'))
   if (!recording) throw new Error('no recording')
-  expect(verdictOf({ ...recording, end: { ...(recording.end as object), loss: true } }).passed).toBe(false)
+  expect(replayRecording({ ...recording, end: { ...(recording.end as object), loss: true } }).passed).toBe(false)
   const shown = { ...(recording.events[1]?.[2] as unknown as object), isr: 'AB' }
-  expect(verdictOf(altered(recording, 1, 2, shown)).passed).toBe(false)
+  expect(replayRecording(altered(recording, 1, 2, shown)).passed).toBe(false)
 })

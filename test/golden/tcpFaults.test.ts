@@ -3,11 +3,11 @@
 
 import { describe, expect, test } from 'vitest'
 import { instant } from '../../src/core/time.ts'
-import { atOf, fieldOf, kindOf, type Trace } from '../../src/core/trace/trace.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
 import { words } from '../../src/core/trace/words.ts'
 import { timersOf } from '../../src/kafka/kernel/timerWheel.ts'
 import type { Kernel } from '../../src/kafka/kernel/types.ts'
-import { IcmpLimit, Neighbour } from '../../src/labs/client/simulation/network/unreachable.ts'
+import { IcmpLimit, NeighborEntry } from '../../src/labs/client/simulation/network/unreachable.ts'
 import {
   CONNECT,
   CONNECTED,
@@ -57,7 +57,7 @@ const rowOf = (trace: Trace, kinds: readonly number[], from = 0): number => {
   return -1
 }
 
-const at = (trace: Trace, row: number): number => (row < 0 ? Number.NaN : atOf(trace, row))
+const at = (trace: Trace, row: number): number => (row < 0 ? Number.NaN : timeOfRow(trace, row))
 /** From the last connect() before the row that ends it. */
 const connect = (trace: Trace): number => at(trace, rowOf(trace, [CONNECT]))
 /** From the write of what is lost. */
@@ -67,7 +67,7 @@ const firstSend = (trace: Trace): number => at(trace, rowOf(trace, [SEND]))
 function heard(trace: Trace): number {
   const end = rowOf(trace, [DROPPED])
   let last = Number.NaN
-  for (let row = 0; row < end; row++) if (kindOf(trace, row) === RECEIVE) last = atOf(trace, row)
+  for (let row = 0; row < end; row++) if (kindOf(trace, row) === RECEIVE) last = timeOfRow(trace, row)
   return last
 }
 
@@ -199,7 +199,7 @@ function modelled(each: Case, phase: number, until: number): { readonly outcome:
   const trace = traceAt(each, phase, until)
   const from = each.from(trace)
   let end = rowOf(trace, each.to ?? ENDS)
-  while (end >= 0 && atOf(trace, end) < from) end = rowOf(trace, each.to ?? ENDS, end + 1)
+  while (end >= 0 && timeOfRow(trace, end) < from) end = rowOf(trace, each.to ?? ENDS, end + 1)
   return { outcome: each.outcome ?? errnoOf(trace, end), ms: at(trace, end) - from }
 }
 
@@ -232,7 +232,7 @@ describe('what Linux did', () => {
     measured.filter((each) => each.scenario === scenario).flatMap(({ repeats }) => repeats)
 
   test('a connect() two seconds after another one joins its resolution, and fails with it', () => {
-    const entry = new Neighbour(timersOf({ hz: 250, phase: 0 }))
+    const entry = new NeighborEntry(timersOf({ hz: 250, phase: 0 }))
     const first = entry.send(instant(0))
     expect(entry.send(instant(2000))).toEqual(first)
     for (const { ms, second } of repeatsOf('arp_silent_second_connect_joins')) {

@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { verdictOf } from '../../cli/replay/layers.ts'
+import { replayRecording } from '../../cli/replay/layers.ts'
 import { readRecordings } from '../../cli/replay/read.ts'
 import type { Recording } from '../../cli/replay/recording.ts'
 
@@ -21,7 +21,7 @@ const cells = recordings.filter(({ layer }) => layer === 'partition-cell')
 const smallCells = cells.filter((cell) => (endOf(cell).statesAny ?? SMALL) < SMALL || cell.id.endsWith('/H1'))
 
 const linesOf = (cases: readonly Recording[]): string[] =>
-  cases.map(verdictOf).flatMap((verdict) => (verdict.passed ? [] : [verdict.line]))
+  cases.map(replayRecording).flatMap((verdict) => (verdict.passed ? [] : [verdict.line]))
 
 test('there are counts of all rows, and verdicts of every row and class of histories', () => {
   expect(counts).toHaveLength(318)
@@ -50,8 +50,8 @@ test.each<[string, object]>([
 ])('a count with %s is not met', (_, change) => {
   const count = counts.find(({ id }) => id === 'gold/0.8.1/K1F1')
   if (!count) throw new Error('no such count')
-  expect(verdictOf(count).passed).toBe(true)
-  expect(verdictOf(changed(count, change)).passed).toBe(false)
+  expect(replayRecording(count).passed).toBe(true)
+  expect(replayRecording(changed(count, change)).passed).toBe(false)
 })
 
 test('a verdict turned round is not met', () => {
@@ -59,5 +59,5 @@ test('a verdict turned round is not met', () => {
   if (!cell) throw new Error('no cell')
   const { verdict } = cell.end as { readonly verdict: { readonly ackedLoss: object } }
   const turned = { verdict: { ...verdict, ackedLoss: { ...verdict.ackedLoss, holds: true } } }
-  expect(verdictOf(changed(cell, turned)).passed).toBe(false)
+  expect(replayRecording(changed(cell, turned)).passed).toBe(false)
 })

@@ -1,7 +1,13 @@
 // Golden scenarios of a connection that is established and then silent.
 
 import { expect, test } from 'vitest'
-import { dataSchedule, dataTimer, fires, isOver, retransmissionTimeout } from '../../src/kafka/kernel/dataSchedule.ts'
+import {
+  dataSchedule,
+  dataTimer,
+  fireDataTimer,
+  retransmissionTimeout,
+  timesOutNext,
+} from '../../src/kafka/kernel/dataSchedule.ts'
 import { keepaliveTimeout } from '../../src/kafka/kernel/keepalive.ts'
 import { timersOf } from '../../src/kafka/kernel/timerWheel.ts'
 
@@ -26,7 +32,7 @@ test('a loss probe goes first, then the timeout doubles', () =>
 test('while ICMP errors come back there is no doubling', () => {
   const timers = timersOf(undefined)
   const timer = dataTimer(0, 208, kernel(3), timers)
-  while (!isOver(timer, kernel(3))) fires(timer, kernel(3), timers, timer.at)
+  while (!timesOutNext(timer, kernel(3))) fireDataTimer(timer, kernel(3), timers, timer.at)
   expect(timer.at).toBe(3536)
 })
 
@@ -57,7 +63,7 @@ test('an error that comes late, as that of ARP does, still undoes the doubling',
   const at: number[] = []
   for (let n = 0; n < 4; n++) {
     at.push(timer.at)
-    fires(timer, kernel(15), timers, timer.at + 3000)
+    fireDataTimer(timer, kernel(15), timers, timer.at + 3000)
   }
   expect(at).toEqual([2000, 4000, 7000, 10_000])
 })

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { clientReleases } from '../../src/kafka/releases.ts'
 import type { Properties } from '../../src/kafka/settings/crossValidation.ts'
-import { rulingOn } from '../../src/kafka/settings/messages.ts'
+import { validateWithMessages } from '../../src/kafka/settings/messages.ts'
 import { hasClient } from '../../src/kafka/settings/settings.ts'
 import type { Component, Value } from '../../src/kafka/settings/types.ts'
-import { valueInForce } from '../../src/kafka/settings/validation.ts'
+import { effectiveValueOf } from '../../src/kafka/settings/validation.ts'
 import { readGolden } from '../support/golden.ts'
 
 type Recorded = {
@@ -34,7 +34,7 @@ const kafkas = clientReleases.filter(({ draft }) => !draft)
  * slips Kafka names the first, and logs nothing more; the lab says all of them.
  */
 function said(kafka: string, component: Component, props: Properties, named: string | undefined) {
-  const { verdict, fields, effective, constant, warns } = rulingOn(kafka, props, component)
+  const { verdict, fields, effective, constant, warns } = validateWithMessages(kafka, props, component)
   if (verdict === 'rejected') {
     // X4 names no setting.
     const isNamed = ({ key, refusal }: (typeof fields)[number]) => key === named || (!named && refusal === 'X4')
@@ -95,7 +95,7 @@ describe('what a person reads', () => {
     ['an int beyond its type is no number', '2.7', { 'request.timeout.ms': 2_147_483_648 }, 'request.timeout.ms', 'rejected'],
     ['six requests in flight are refused from 4.0', '4.0', { 'max.in.flight.requests.per.connection': 6 }, 'max.in.flight.requests.per.connection', 'rejected'],
   ])('%s', (_, kafka, props, key, verdict) => {
-    const field = rulingOn(kafka, props).fields.find((each) => each.key === key && each.says !== '')
+    const field = validateWithMessages(kafka, props).fields.find((each) => each.key === key && each.says !== '')
     expect(field?.verdict).toBe(verdict)
     expect(field?.says).toMatch(/^[A-Z].*\.$/)
   })
@@ -104,7 +104,7 @@ describe('what a person reads', () => {
 test.each([
   ['0.8.2 declares its bounds and applies none', '0.8.2', 'accepted'],
   ['0.9 applies them', '0.9', 'rejected'],
-])('%s', (_, kafka, verdict) => expect(rulingOn(kafka, { 'retry.backoff.ms': -1 }).verdict).toBe(verdict))
+])('%s', (_, kafka, verdict) => expect(validateWithMessages(kafka, { 'retry.backoff.ms': -1 }).verdict).toBe(verdict))
 
 describe('a value in force and where it comes from', () => {
   const SETUP = 'socket.connection.setup.timeout.ms'
@@ -125,7 +125,7 @@ describe('a value in force and where it comes from', () => {
     ['what a release has not is not in force', '2.6', {}, SETUP, undefined, undefined],
     ['a refused value is shown as it is', '2.6', { 'retry.backoff.ms': -1 }, 'retry.backoff.ms', -1, 'changed from 100'],
   ])('%s', (_, kafka, producer, key, value, origin) => {
-    const found = valueInForce({ kafka, config: { producer } }, key)
+    const found = effectiveValueOf({ kafka, config: { producer } }, key)
     expect([found?.value, found?.origin]).toEqual([value, origin])
   })
 })

@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { clientReleases } from '../../src/kafka/releases.ts'
-import { formOf, settingAnywhere, settingKeys, settingsOf, whereFound } from '../../src/kafka/settings/form.ts'
+import {
+  describeAvailability,
+  settingFormOf,
+  settingInAnyRelease,
+  settingKeys,
+  settingsOf,
+} from '../../src/kafka/settings/form.ts'
 import { controllerSettings, otherClients, producerSettings } from '../../src/kafka/settings/recorded.ts'
 import { defaultOf, settingOf } from '../../src/kafka/settings/settings.ts'
 import { settingText } from '../../src/kafka/settings/texts.ts'
@@ -106,13 +112,13 @@ describe('what a release has', () => {
   ])('%s', (_, kafka, key, value) => expect(defaultOf(kafka, key)).toBe(value))
 
   test('a key that is not there says where it is', () => {
-    expect(whereFound('socket.connection.setup.timeout.ms')).toBe('came with Kafka 2.7')
-    expect(whereFound('request.timeout.ms')).toBe('came with Kafka 0.9')
-    expect(whereFound('max.block.ms')).toBe('came with Kafka 0.9')
-    expect(whereFound('metadata.fetch.timeout.ms')).toBe('only up to Kafka 0.10.2')
-    expect(whereFound('connections.setup.timeout.ms')).toBe('only in the KIP-601 draft')
-    expect(whereFound('linger')).toBe('')
-    expect(settingAnywhere('metadata.recovery.strategy')?.default).toBe('rebootstrap')
+    expect(describeAvailability('socket.connection.setup.timeout.ms')).toBe('came with Kafka 2.7')
+    expect(describeAvailability('request.timeout.ms')).toBe('came with Kafka 0.9')
+    expect(describeAvailability('max.block.ms')).toBe('came with Kafka 0.9')
+    expect(describeAvailability('metadata.fetch.timeout.ms')).toBe('only up to Kafka 0.10.2')
+    expect(describeAvailability('connections.setup.timeout.ms')).toBe('only in the KIP-601 draft')
+    expect(describeAvailability('linger')).toBe('')
+    expect(settingInAnyRelease('metadata.recovery.strategy')?.default).toBe('rebootstrap')
   })
 
   test('a lab has the settings that its runs depend on, what decides first', () => {
@@ -124,14 +130,14 @@ describe('what a release has', () => {
       'retries',
     ])
     const clients = ['producer', 'consumer', 'admin'] as const
-    const ofClients = settingKeys.filter((key) => clients.some((client) => settingAnywhere(key, client)))
+    const ofClients = settingKeys.filter((key) => clients.some((client) => settingInAnyRelease(key, client)))
     expect([...labOf({ lab: 'requests' }).form.settings].sort()).toEqual(ofClients.sort())
   })
 
   // biome-ignore format: a case is one line.
   test.each(['__proto__', 'constructor', 'toString', ''])('no release has a setting called “%s”', (key) => {
     expect(settingOf('2.7', key)).toBeUndefined()
-    expect(settingAnywhere(key)).toBeUndefined()
+    expect(settingInAnyRelease(key)).toBeUndefined()
     expect(settingsOf(key)).toEqual([])
   })
 
@@ -143,10 +149,10 @@ describe('what a release has', () => {
 
   test('every row of the form has a line of help, a source, and a slider or words', () => {
     for (const key of settingKeys) {
-      const row = components.flatMap((component) => settingAnywhere(key, component) ?? [])[0]
+      const row = components.flatMap((component) => settingInAnyRelease(key, component) ?? [])[0]
       const text = settingText(key)
       expect([key, text?.help.endsWith('.'), text?.source !== '']).toEqual([key, true, true])
-      expect([key, row?.words ? row.words.length > 1 : formOf(key).slider[1] > 0]).toEqual([key, true])
+      expect([key, row?.words ? row.words.length > 1 : settingFormOf(key).slider[1] > 0]).toEqual([key, true])
     }
   })
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { FOREVER } from '../../src/core/time.ts'
 import { synSchedule } from '../../src/kafka/kernel/synSchedule.ts'
-import { scheduleOf } from '../../src/kafka/kernel/timers.ts'
+import { synScheduleOf } from '../../src/kafka/kernel/timers.ts'
 import { timersOf } from '../../src/kafka/kernel/timerWheel.ts'
 import { readGolden } from '../support/golden.ts'
 
@@ -109,7 +109,7 @@ test.each([
   ['a plain length sends one SYN', { giveUpAfter: 127_000 }, [0], 127_000],
   ['a kernel that never gives up', { giveUpAfter: null }, [0], FOREVER],
   ['a kernel before 6.5', { release: '3.7', synRetries: 3, linearTimeouts: 0 }, [0, 1000, 3000, 7000], 15_000],
-] as const)('%s', (_, kernel, syns, givesUpAfter) => expect(scheduleOf(kernel)).toEqual({ syns, givesUpAfter }))
+] as const)('%s', (_, kernel, syns, givesUpAfter) => expect(synScheduleOf(kernel)).toEqual({ syns, givesUpAfter }))
 
 test.each([100, 300])(
   'HZ %s: a timer that fires and is armed again stands on a whole jiffy, whatever its last digits',

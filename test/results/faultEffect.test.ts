@@ -1,7 +1,7 @@
 // Whether an edit of a fault came to anything.
 
 import { describe, expect, test } from 'vitest'
-import { isMet, sameEvents } from '../../src/results/faultEffect.ts'
+import { sameEvents, wasFaultEncountered } from '../../src/results/faultEffect.ts'
 import type { Fault } from '../../src/scenario/faults.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
 import { traceOf } from '../support/run.ts'
@@ -16,12 +16,12 @@ describe('a fault is', () => {
     ['met where it only makes all slower', fault(1, 'slow link', 0, 5_000), true],
     ['not met where nobody asks the broker any more', fault(1, 'black hole', 20_000, 30_000), false],
   ])('%s', (_, asked, met) => {
-    expect(isMet(runWith(asked), 0)).toBe(met)
+    expect(wasFaultEncountered(runWith(asked), 0)).toBe(met)
   })
 
   test('neither where it does not begin within the run', () => {
-    expect(isMet(runWith(fault(1, 'black hole', 70_000)), 0)).toBeUndefined()
-    expect(isMet(runWith({ ...fault(1, 'black hole'), on: false }), 0)).toBeUndefined()
+    expect(wasFaultEncountered(runWith(fault(1, 'black hole', 70_000)), 0)).toBeUndefined()
+    expect(wasFaultEncountered(runWith({ ...fault(1, 'black hole'), on: false }), 0)).toBeUndefined()
   })
 })
 

@@ -1,13 +1,13 @@
 // Where two runs part, and which of their rows have no equal in the other.
 
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../src/core/text/richText.ts'
+import { toPlainText } from '../../src/core/text/richText.ts'
 import { NO_RULE } from '../../src/core/trace/rules.ts'
 import type { Trace } from '../../src/core/trace/trace.ts'
 import { word } from '../../src/core/trace/words.ts'
 import { TraceWriter } from '../../src/core/trace/writer.ts'
 import * as kind from '../../src/labs/client/trace/events.ts'
-import { Comparison, partingSaid } from '../../src/results/firstDifference.ts'
+import { Comparison, describeFirstDifference } from '../../src/results/firstDifference.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
 import { runPreset } from '../support/quorum/run.ts'
@@ -70,7 +70,7 @@ type Row = readonly [
   name: string,
   a: readonly Event[],
   b: readonly Event[],
-  parting: Comparison['parting'],
+  parting: Comparison['firstDifference'],
   differs: readonly [number[], number[]],
 ]
 
@@ -150,13 +150,13 @@ describe('two runs', () => {
     ['differ by the nodes that are listed', [listed(1, 1, 2)], [listed(1, 1)], { at: 1, rows: [0, 0] }, [[0], [0]]],
   ])('%s', (_, a, b, parting, differs) => {
     const comparison = compared(runOf(a), runOf(b))
-    expect(comparison.parting).toEqual(parting)
+    expect(comparison.firstDifference).toEqual(parting)
     expect(comparison.differs.map(rowsIn)).toEqual(differs)
   })
 
   test('are told apart by names, not by the order of their subjects', () => {
     const events = [up(0, 1), gone(2, 2)]
-    expect(compared(runOf(events), runOf(events, true)).parting).toBeUndefined()
+    expect(compared(runOf(events), runOf(events, true)).firstDifference).toBeUndefined()
   })
 
   test('are compared an instant further than is asked for at most, however much happens at each', () => {
@@ -187,8 +187,8 @@ const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
 function said(scenario: Scenario, first = 0): string {
   const traces = tracesOf(scenario)
   const pair = [first, first + 1] as const
-  const { parting } = compared(traces[first] as Trace, traces[first + 1] as Trace)
-  return ordinary(plain(partingSaid(scenario, traces, pair, parting)))
+  const { firstDifference } = compared(traces[first] as Trace, traces[first + 1] as Trace)
+  return ordinary(toPlainText(describeFirstDifference(scenario, traces, pair, firstDifference)))
 }
 
 const dark = { faults: [fault(1, 'black hole')] }
@@ -245,7 +245,7 @@ test('that a thread spins is no difference: two runs part where they do somethin
   const [sleeps, spins] = traces as [Trace, Trace]
   const comparison = new Comparison(sleeps, spins)
   comparison.advance()
-  const { at, rows } = comparison.parting ?? {}
+  const { at, rows } = comparison.firstDifference ?? {}
   expect(at).toBe(1040)
   expect(sentence(spins, rows?.[1] ?? 0)).toContain('UpdateRaftVoter')
 })

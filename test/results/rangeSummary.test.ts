@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest'
 import { isQuiet } from '../../src/core/trace/eventKinds.ts'
-import { atOf, kindOf } from '../../src/core/trace/trace.ts'
-import { tellingRows } from '../../src/results/notableEvents.ts'
-import { saidWithin } from '../../src/results/rangeSummary.ts'
+import { kindOf, timeOfRow } from '../../src/core/trace/trace.ts'
+import { notableRows } from '../../src/results/notableEvents.ts'
+import { summarizeRange } from '../../src/results/rangeSummary.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
 import { presetScenario, traceOf } from '../support/run.ts'
 
@@ -26,28 +26,30 @@ test.each([
   ['what the caller got', kernelBound, 60_000, 60_000, /TimeoutException/],
   ['a connection that came to be ready', kernelBound, 131_100, 131_200, /1 connection ready/],
 ])('it names %s', (_, trace, from, to, said) => {
-  expect(saidWithin(trace, { from, to })).toMatch(said)
+  expect(summarizeRange(trace, { from, to })).toMatch(said)
 })
 
 test('it says three kinds of things at most', () => {
-  const all = saidWithin(setupBound, { from: 0, to: dead.until })
+  const all = summarizeRange(setupBound, { from: 0, to: dead.until })
   expect(all.split(' · ')).toHaveLength(4)
   expect(all).toMatch(/^\d+ events · 2 faults begin · 14 SYNs lost · 2 setup timeouts$/)
 })
 
 test('refused connections are counted', () => {
   const refused = traceOf(clientScenario(1, 300, [['2.7']], { faults: [fault(1, 'refuse')] }))
-  expect(saidWithin(refused, { from: 0, to: 300 })).toMatch(/ · \d+ refused/)
+  expect(summarizeRange(refused, { from: 0, to: 300 })).toMatch(/ · \d+ refused/)
 })
 
 test('both ends of the stretch count', () => {
-  const first = tellingRows(setupBound).find((row) => atOf(setupBound, row) > 100) ?? 0
-  const at = atOf(setupBound, first)
-  expect(saidWithin(setupBound, { from: at - 1, to: at })).toBe(saidWithin(setupBound, { from: at, to: at + 1 }))
+  const first = notableRows(setupBound).find((row) => timeOfRow(setupBound, row) > 100) ?? 0
+  const at = timeOfRow(setupBound, first)
+  expect(summarizeRange(setupBound, { from: at - 1, to: at })).toBe(
+    summarizeRange(setupBound, { from: at, to: at + 1 }),
+  )
 })
 
 test('polls and draws are no events', () => {
-  const rows = [...tellingRows(setupBound)]
+  const rows = [...notableRows(setupBound)]
   expect(rows.some((row) => isQuiet(kindOf(setupBound, row)))).toBe(false)
   const quiet = Array.from({ length: setupBound.rows }, (_, row) => row).filter((row) =>
     isQuiet(kindOf(setupBound, row)),

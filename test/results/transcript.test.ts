@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { transcript } from '../../src/results/transcript.ts'
-import { ordersOf } from '../../src/scenario/compile.ts'
+import { runInputsOf } from '../../src/scenario/compile.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
 import { run, tracesOf } from '../support/run.ts'
@@ -18,7 +18,7 @@ test('looks that repeat are told once, and what the world does meanwhile does no
 test('any question can be told, verdicts and differences too', () => {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {
-      const traces = ordersOf(scenario, 600).map((order) => run(order).trace)
+      const traces = runInputsOf(scenario, 600).map((order) => run(order).trace)
       const text = transcript(scenario, traces)
       expect(text).not.toMatch(/undefined|NaN|Infinity|\u202f/)
       expect(text.split('== Verdicts')).toHaveLength(2)

@@ -1,16 +1,16 @@
 // One question under many seeds, in slices.
 
 import { expect, test } from 'vitest'
-import { verdictOf } from '../../src/labs/client/results/connections.ts'
-import { headlinesOverSeeds } from '../../src/runs/seeds.ts'
-import { ordersOf } from '../../src/scenario/compile.ts'
+import { connectionResult } from '../../src/labs/client/results/connections.ts'
+import { createSeedSweep } from '../../src/runs/seeds.ts'
+import { runInputsOf } from '../../src/scenario/compile.ts'
 import { variantResult } from '../support/results.ts'
 import { engineFor, presetScenario, traceOf } from '../support/run.ts'
 
 const scenario = presetScenario('two-dead-of-three')
 
 function fanOf(seeds: number, entries: number) {
-  const fan = headlinesOverSeeds(ordersOf(scenario), seeds, engineFor(ordersOf(scenario)[0] as object))
+  const fan = createSeedSweep(runInputsOf(scenario), seeds, engineFor(runInputsOf(scenario)[0] as object))
   let slices = 1
   while (!fan.advance(entries)) slices++
   return { headlines: fan.headlines(), slices }
@@ -20,14 +20,14 @@ test('each seed gives what a run under that seed gives', () => {
   const { headlines } = fanOf(4, 100_000)
   const alone = (seed: number, variant: number) => {
     const seeded = { ...scenario, seed }
-    return verdictOf(traceOf(seeded, variant), seeded).headline
+    return connectionResult(traceOf(seeded, variant), seeded).headline
   }
   expect(headlines).toEqual([0, 1].map((variant) => [1, 2, 3, 4].map((seed) => alone(seed, variant))))
 })
 
 test('a release before 0.10.2 is searched like any other', () => {
   const early = { ...scenario, variants: [{ name: 'early', kafka: '0.8.2', config: {} }] }
-  const fan = headlinesOverSeeds(ordersOf(early), 6, engineFor(ordersOf(early)[0] as object))
+  const fan = createSeedSweep(runInputsOf(early), 6, engineFor(runInputsOf(early)[0] as object))
   while (!fan.advance(100_000));
   // One node in three is healthy, and the scan of 0.8.2 begins at one node for ever: now or not at all.
   expect(new Set(fan.headlines()[0])).toEqual(new Set([undefined, 204]))
@@ -35,7 +35,7 @@ test('a release before 0.10.2 is searched like any other', () => {
 
 test('of records it is the end of the last one that counts', () => {
   const records = presetScenario('mute-broker')
-  const fan = headlinesOverSeeds(ordersOf(records), 2, engineFor(ordersOf(records)[0] as object))
+  const fan = createSeedSweep(runInputsOf(records), 2, engineFor(runInputsOf(records)[0] as object))
   while (!fan.advance(100_000));
   const ends = records.variants.map((_, variant) => variantResult(traceOf(records, variant), records, variant).headline)
   expect(fan.headlines().map(([first]) => first)).toEqual(ends)
@@ -44,7 +44,7 @@ test('of records it is the end of the last one that counts', () => {
 
 test('where memory may be full it is the first send() that fails', () => {
   const sends = presetScenario('buffer-full')
-  const fan = headlinesOverSeeds(ordersOf(sends), 1, engineFor(ordersOf(sends)[0] as object))
+  const fan = createSeedSweep(runInputsOf(sends), 1, engineFor(runInputsOf(sends)[0] as object))
   while (!fan.advance(100_000));
   expect(fan.headlines()).toEqual([[undefined], [0], [2000], [2000]])
 })
@@ -57,7 +57,7 @@ test('slices change nothing', () => {
 
 test('a variant’s own seed gives way', () => {
   const claim = presetScenario('claim-127-times-m')
-  const fan = headlinesOverSeeds(ordersOf({ ...claim, variants: claim.variants.slice(0, 2) }), 3, engineFor({}))
+  const fan = createSeedSweep(runInputsOf({ ...claim, variants: claim.variants.slice(0, 2) }), 3, engineFor({}))
   while (!fan.advance(100_000));
   const [first, second] = fan.headlines()
   expect(first).toEqual(second)

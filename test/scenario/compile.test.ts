@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { FOREVER, NEVER } from '../../src/core/time.ts'
 import type { Config } from '../../src/kafka/settings/types.ts'
-import type { ClientConfig, ClientWorld, Condition } from '../../src/labs/client/compile/world.ts'
+import type { ClientConfig, ClientWorld, HostCondition } from '../../src/labs/client/compile/world.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { compile } from '../../src/labs/client/requests/compile/compile.ts'
 import * as edit from '../../src/scenario/edit/edit.ts'
@@ -17,7 +17,7 @@ function hostWith(faults: readonly Partial<Fault>[]): ClientWorld['hosts'][numbe
 }
 
 /** What a condition says that a healthy one does not, and which faults say so. */
-function unwell(condition: Condition): string {
+function unwell(condition: HostCondition): string {
   const { at, reaches, returns, listener, channel, answers, pausedUntil, by } = condition
   const faults = [...new Set(Object.values(by))].filter((fault) => fault >= 0).join(', ')
   const says = [
@@ -191,10 +191,10 @@ describe('what differs in a variant', () => {
   test('its seed', () => expect([seedOf(scenario, 0), seedOf(scenario, 1)]).toEqual([start.seed, 7]))
 
   test('its knobs, against its release', () => {
-    const asked = edit.setKnobs(start, 0, { nodeChoice: 'oldest attempt' })
+    const asked = edit.setSwitchOverrides(start, 0, { nodeChoice: 'oldest attempt' })
     expect(compile(asked, 0).behaviour).toMatchObject({ nodeChoice: 'oldest attempt', setupTimeout: 'none' })
     expect(compile(start, 0).behaviour).toMatchObject({ nodeChoice: 'last visited' })
-    const early = edit.setKnobs(edit.setKafka(start, 0, '0.8.2'), 0, { scanOffset: 'each scan' })
+    const early = edit.setSwitchOverrides(edit.setKafkaRelease(start, 0, '0.8.2'), 0, { scanOffset: 'each scan' })
     expect(compile(early, 0).behaviour).toMatchObject({ scanOffset: 'each scan', backoffFrom: 'connect start' })
   })
 })

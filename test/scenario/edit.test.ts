@@ -35,22 +35,23 @@ describe('settings', () => {
 
   test('another release parks what it lacks, and the old one has it back: nothing typed is lost', () => {
     const typed = edit.setSetting(edit.setSetting(start, 1, SETUP, 3000), 1, 'max.block.ms', 5)
-    const older = edit.setKafka(typed, 1, '2.6')
+    const older = edit.setKafkaRelease(typed, 1, '2.6')
     expect(older.variants[1]).toMatchObject({
       config: { producer: { 'max.block.ms': 5 } },
       parked: { producer: { [SETUP]: 3000 } },
     })
     expect('scenario' in parse(older)).toBe(true)
-    expect(edit.setKafka(older, 1, '2.7')).toEqual(edit.setVariantName(typed, 1, 'Kafka 2.7'))
+    expect(edit.setKafkaRelease(older, 1, '2.7')).toEqual(edit.setVariantName(typed, 1, 'Kafka 2.7'))
   })
 
   test('a variant keeps the name that somebody gave it, and changes one that begins with its release', () => {
-    const named = (name: string) => edit.setKafka(edit.setVariantName(start, 1, name), 1, '3.9').variants[1]?.name
+    const named = (name: string) =>
+      edit.setKafkaRelease(edit.setVariantName(start, 1, name), 1, '3.9').variants[1]?.name
     expect(named('mine, once Kafka 2.7')).toBe('mine, once Kafka 2.7')
     expect(named('Kafka 2.7.1, mine')).toBe('Kafka 2.7.1, mine')
     expect(named('Kafka 2.7, KIP-601')).toBe('Kafka 3.9')
     const added = edit.addVariant(start, '2.7')
-    expect(edit.setKafka(added, 2, '3.9').variants[2]?.name).toBe('Kafka 3.9')
+    expect(edit.setKafkaRelease(added, 2, '3.9').variants[2]?.name).toBe('Kafka 3.9')
   })
 })
 
@@ -66,11 +67,11 @@ describe('variants', () => {
     ['one gets a name', edit.setVariantName(start, 0, 'old'), (s) => s.variants[0]?.name, 'old'],
     ['one gets its own latency', edit.setVariantWorld(start, 0, { latency: 200 }), (s) => s.variants[0]?.world, { latency: 200 }],
     ['and gives it back', edit.setVariantWorld(edit.setVariantWorld(start, 0, { latency: 200 }), 0, { latency: undefined }), (s) => s, start],
-    ['one gets a knob of another release', edit.setKnobs(start, 0, { nodeChoice: 'oldest attempt' }), (s) => s.variants[0]?.knobs, { nodeChoice: 'oldest attempt' }],
-    ['a knob goes with the procedure that has it', edit.setKafka(edit.setKnobs(start, 0, { nodeChoice: 'oldest attempt' }), 0, '0.9'), (s) => s.variants[0]?.knobs, undefined],
-    ['and stays with a release of the same procedure', edit.setKafka(edit.setKnobs(start, 0, { nodeChoice: 'oldest attempt' }), 0, '3.9'), (s) => s.variants[0]?.knobs, { nodeChoice: 'oldest attempt' }],
-    ['the producer’s rules stay with any release but for the one that its procedure lacks', edit.setKafka(edit.setKnobs(start, 0, { 'producer.newTopic': 'in turn', 'producer.mutes': false }), 0, '0.9'), (s) => s.variants[0]?.knobs, { 'producer.mutes': false }],
-    ['and gives it back', edit.setKnobs(edit.setKnobs(start, 0, { nodeChoice: 'oldest attempt' }), 0, { nodeChoice: undefined }), (s) => s, start],
+    ['one gets a knob of another release', edit.setSwitchOverrides(start, 0, { nodeChoice: 'oldest attempt' }), (s) => s.variants[0]?.knobs, { nodeChoice: 'oldest attempt' }],
+    ['a knob goes with the procedure that has it', edit.setKafkaRelease(edit.setSwitchOverrides(start, 0, { nodeChoice: 'oldest attempt' }), 0, '0.9'), (s) => s.variants[0]?.knobs, undefined],
+    ['and stays with a release of the same procedure', edit.setKafkaRelease(edit.setSwitchOverrides(start, 0, { nodeChoice: 'oldest attempt' }), 0, '3.9'), (s) => s.variants[0]?.knobs, { nodeChoice: 'oldest attempt' }],
+    ['the producer’s rules stay with any release but for the one that its procedure lacks', edit.setKafkaRelease(edit.setSwitchOverrides(start, 0, { 'producer.newTopic': 'in turn', 'producer.mutes': false }), 0, '0.9'), (s) => s.variants[0]?.knobs, { 'producer.mutes': false }],
+    ['and gives it back', edit.setSwitchOverrides(edit.setSwitchOverrides(start, 0, { nodeChoice: 'oldest attempt' }), 0, { nodeChoice: undefined }), (s) => s, start],
   ])('%s', (_, edited, part, expected) => expect(part(edited)).toEqual(expected))
 })
 
@@ -78,13 +79,13 @@ describe('brokers', () => {
   const renamed = edit.setNode(start, 0, { name: 'broker 4' })
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, Part, unknown]>([
-    ['one is added, healthy and known', edit.setNodes(start, 4), (s) => s.world.nodes[3], { name: 'broker 4', bootstrap: true, addresses: 1 }],
-    ['under a name that is free', edit.setNodes(renamed, 4), names, ['broker 4', 'broker 2', 'broker 3', 'broker 5']],
-    ['no more than twenty', edit.setNodes(start, 1e9), (s) => s.world.nodes.length, 20],
-    ['never none', edit.setNodes(start, 0), (s) => s.world.nodes.length, 1],
-    ['not a number of them', edit.setNodes(start, Number.NaN), (s) => s.world.nodes.length, 1],
-    ['faults stay when their broker goes', edit.setNodes(start, 1), faults, start.world.faults],
-    ['and are its own when it comes back', edit.setNodes(edit.setNodes(start, 1), 3), (s) => s, start],
+    ['one is added, healthy and known', edit.setNodeCount(start, 4), (s) => s.world.nodes[3], { name: 'broker 4', bootstrap: true, addresses: 1 }],
+    ['under a name that is free', edit.setNodeCount(renamed, 4), names, ['broker 4', 'broker 2', 'broker 3', 'broker 5']],
+    ['no more than twenty', edit.setNodeCount(start, 1e9), (s) => s.world.nodes.length, 20],
+    ['never none', edit.setNodeCount(start, 0), (s) => s.world.nodes.length, 1],
+    ['not a number of them', edit.setNodeCount(start, Number.NaN), (s) => s.world.nodes.length, 1],
+    ['faults stay when their broker goes', edit.setNodeCount(start, 1), faults, start.world.faults],
+    ['and are its own when it comes back', edit.setNodeCount(edit.setNodeCount(start, 1), 3), (s) => s, start],
     ['the brokers behind one that goes move up with their faults, and its own wait behind the last', edit.removeNode(edit.addFault(start, cut), 0), (s) => s.world.faults.map(({ node }) => node), [2, 0, 1]],
     ['faults that wait already stay where they are', edit.removeNode(edit.addFault(start, { ...cut, node: 7 }), 1), (s) => s.world.faults.map(({ node }) => node), [0, 2, 7]],
     ['a busy broker that goes is followed by the last bootstrap server', edit.removeNode(edit.setNode(edit.setWorld(start, { workload: { kind: 'busy', node: 2 } }), 1, { bootstrap: false }), 2), (s) => s.world.workload, { kind: 'busy', node: 0 }],
@@ -92,7 +93,7 @@ describe('brokers', () => {
     ['and is listed again', edit.setNode(edit.setNode(start, 1, { membership: 'left' }), 1, { membership: undefined }), (s) => s, start],
     ['so does the leader', edit.removeNode(withLeader(2), 0), (s) => s.world.workload, { kind: 'leader', node: 1 }],
     ['a leader that goes is followed by the last broker', edit.removeNode(withLeader(2), 2), (s) => s.world.workload, { kind: 'leader', node: 1 }],
-    ['the last broker stays', edit.removeNode(edit.setNodes(start, 1), 0), names, ['broker 1']],
+    ['the last broker stays', edit.removeNode(edit.setNodeCount(start, 1), 0), names, ['broker 1']],
     ['somebody stays a bootstrap server', edit.removeNode(edit.setNode(edit.setNode(start, 0, { bootstrap: false }), 1, { bootstrap: false }), 2), (s) => s.world.nodes.every(({ bootstrap }) => bootstrap), true],
     ['one is changed', edit.setNode(start, 1, { addresses: 2 }), (s) => s.world.nodes[1]?.addresses, 2],
     ['one that is not there is left alone', edit.removeNode(start, 9), (s) => s, start],
@@ -176,7 +177,7 @@ describe('a view', () => {
 test('no edit changes the scenario that it was given', () => {
   const before = structuredClone(presets.map(({ scenario }) => scenario))
   for (const { scenario } of presets) {
-    edit.setNodes(edit.setKafka(edit.addFault(edit.setSetting(scenario, 0, SETUP, 1), cut), 0, '4.4'), 1)
+    edit.setNodeCount(edit.setKafkaRelease(edit.addFault(edit.setSetting(scenario, 0, SETUP, 1), cut), 0, '4.4'), 1)
     edit.removeVariant(edit.copyVariant(edit.setView(edit.setUntil(scenario, 5), { to: 4 }), 0), 1)
   }
   expect(presets.map(({ scenario }) => scenario)).toEqual(before)

@@ -5,14 +5,14 @@ import { describe, expect, test } from 'vitest'
 import { FNV_START, fnvText, hex32 } from '../../src/core/fnv.ts'
 import type { Kernel } from '../../src/kafka/kernel/types.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { addNode, removeQuorumNode, setLink, setObserver } from '../../src/labs/quorum/scenario/edit.ts'
+import { addNode, removeQuorumNode, setLinkLatency, setObserver } from '../../src/labs/quorum/scenario/edit.ts'
 import { setReplication } from '../../src/labs/replication/scenario/edit.ts'
 import * as edit from '../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../src/scenario/faults.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { fromBase64url, toBase64url } from '../../src/scenario/link/base64url.ts'
 import { dictionaryText } from '../../src/scenario/link/dictionary.ts'
-import { decode, encode, LONGEST_READ } from '../../src/scenario/link/link.ts'
+import { decode, encode, MAX_DECODE_LENGTH } from '../../src/scenario/link/link.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
 import { limits, type Scenario } from '../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
@@ -26,7 +26,7 @@ const packed = (json: string): string =>
   sealed(`c1.z.${toBase64url(deflateSync(strToU8(json), { level: 9, dictionary: strToU8(dictionaryText) }))}`)
 
 /** A scenario so large that its link must be packed. */
-const large = edit.setWorld(edit.setNodes(start, 20), {
+const large = edit.setWorld(edit.setNodeCount(start, 20), {
   faults: Array.from(
     { length: 200 },
     (_, i): Fault => ({ at: i * 997, until: i * 997 + 5003, kind: i % 2 ? 'stop' : 'pause', node: i % 20, on: true }),
@@ -54,11 +54,11 @@ const records = (of: Scenario): Scenario => ({
 
 const clientEdits = (scenario: Scenario): Scenario[] => [
   edit.setSetting(scenario, 0, 'reconnect.backoff.max.ms', 2_000_000_000),
-  edit.setNodes(scenario, 20),
+  edit.setNodeCount(scenario, 20),
   edit.removeNode(scenario, 0),
   edit.removeVariant(scenario, 0),
   edit.addVariant(scenario, 'kip-601-draft'),
-  edit.setKafka(scenario, 1, '2.4.0'),
+  edit.setKafkaRelease(scenario, 1, '2.4.0'),
   edit.setTitle(scenario, 'x'.repeat(limits.titleLength)),
   edit.removeFault(scenario, 0),
   edit.setWorld(scenario, { kernel: { giveUpAfter: null } }),
@@ -69,7 +69,7 @@ const partitionEdits = (scenario: Scenario): Scenario[] => [
   setReplication(scenario, { order: 'CBA', schedule: 'p; fl B; s C; c A[h=0,k=1]; d A; r A; pl C; f B; m B; p' }),
   edit.removeVariant(scenario, 0),
   edit.addVariant(scenario, '4.3'),
-  edit.setKafka(scenario, 1, '3.7'),
+  edit.setKafkaRelease(scenario, 1, '3.7'),
   edit.setTitle(scenario, 'x'.repeat(limits.titleLength)),
 ]
 
@@ -79,10 +79,10 @@ const quorumEdits = (scenario: Scenario): Scenario[] => [
   addNode(scenario, false),
   removeQuorumNode(scenario, 0),
   setObserver(scenario, 1, true),
-  setLink(scenario, 1, 0, 60_000),
+  setLinkLatency(scenario, 1, 0, 60_000),
   edit.removeVariant(scenario, 0),
   edit.addVariant(scenario, '4.3'),
-  edit.setKafka(scenario, 1, '3.9.0'),
+  edit.setKafkaRelease(scenario, 1, '3.9.0'),
   edit.setTitle(scenario, 'x'.repeat(limits.titleLength)),
   edit.removeFault(scenario, 0),
   edit.addFault(scenario, { at: 500, kind: 'lose message', node: 0, peer: 1, message: 'Fetch answer', on: true }),
@@ -98,17 +98,17 @@ describe('what a link looks like', () => {
   test.each<[string, Scenario, string]>([
     ['the preset that the page opens with', start, 'c1.two-dead.1'],
     ['a changed setting', edit.setSetting(start, 1, SETUP, 5000), 'c1.e.two-dead.1&v2.socket.connection.setup.timeout.ms=5000.'],
-    ['another release', edit.setKafka(start, 0, '3.9'), 'c1.e.two-dead.1&v1.kafka=3.9&v1.name=.'],
+    ['another release', edit.setKafkaRelease(start, 0, '3.9'), 'c1.e.two-dead.1&v1.kafka=3.9&v1.name=.'],
     ['another latency', edit.setWorld(start, { latency: 200 }), 'c1.e.two-dead.1&latency=200.'],
-    ['more brokers', edit.setNodes(start, 20), 'c1.e.two-dead.1&nodes=20.'],
+    ['more brokers', edit.setNodeCount(start, 20), 'c1.e.two-dead.1&nodes=20.'],
     ['a fault that ends', edit.updateFault(start, 0, { until: 60_000 }), 'c1.e.two-dead.1&f1=black-hole,1,0-60000.'],
     ['a fault less', edit.removeFault(start, 1), 'c1.e.two-dead.1&faults=1.'],
     ['a cut link', edit.addFault(start, { at: 5, kind: 'cut link', node: 2, way: 'to broker', on: false }), 'c1.e.two-dead.1&faults=3&f3=cut-link,3,5,to-broker,off.'],
     ['a variant more', edit.addVariant(start, '4.4'), 'c1.e.two-dead.1&variants=3&v3.kafka=4.4.'],
     ['a parked value', edit.setSetting(start, 0, SETUP, 5000), 'c1.e.two-dead.1&v1.parked.socket.connection.setup.timeout.ms=5000.'],
     ['a title', edit.setTitle(start, 'Why 131 s? & so on'), 'c1.e.two-dead.1&title=Why+131+s%3F+%26+so+on.'],
-    ['a knob', edit.setKnobs(start, 0, { nodeChoice: 'oldest attempt' }), 'c1.e.two-dead.1&v1.knob.nodeChoice=oldest+attempt.'],
-    ['rules of the producer', edit.setKnobs(start, 1, { 'producer.newTopic': 'at once, looked through', 'producer.mutes': false }), 'c1.e.two-dead.1&v2.knob.producer.mutes=false&v2.knob.producer.newTopic=at+once,+looked+through.'],
+    ['a knob', edit.setSwitchOverrides(start, 0, { nodeChoice: 'oldest attempt' }), 'c1.e.two-dead.1&v1.knob.nodeChoice=oldest+attempt.'],
+    ['rules of the producer', edit.setSwitchOverrides(start, 1, { 'producer.newTopic': 'at once, looked through', 'producer.mutes': false }), 'c1.e.two-dead.1&v2.knob.producer.mutes=false&v2.knob.producer.newTopic=at+once,+looked+through.'],
     ['a view', edit.setView(start, { from: 0, to: 20_300.5, playhead: 10_047, selected: [1, 31], axis: 'linear' }), 'c1.e.two-dead.1&from=0&to=20300.5&playhead=10047&selected=2,31&axis=linear.'],
     ['a loss of one message at one address', edit.addFault(start, { at: 5, until: 9, kind: 'lose message', node: 2, address: 3, message: 'SYN-ACK', nth: 2, on: true }), 'c1.e.two-dead.1&faults=3&f3=lose-message,3,5-9&f3.address=3&f3.message=SYN-ACK&f3.nth=2.'],
     ['a slow link', edit.addFault(start, { at: 5, kind: 'slow link', node: 2, way: 'from broker', slower: 250, on: true }), 'c1.e.two-dead.1&faults=3&f3=slow-link,3,5,from-broker&f3.slower=250.'],
@@ -163,7 +163,7 @@ describe('what a link looks like', () => {
   test('the largest question of all fits what is unpacked, and a link that can be read', () => {
     const most = widest()
     expect('scenario' in parse(most)).toBe(true)
-    expect(encode(most).length).toBeLessThanOrEqual(LONGEST_READ)
+    expect(encode(most).length).toBeLessThanOrEqual(MAX_DECODE_LENGTH)
     expect(decode(encode(most))).toEqual({ scenario: most })
   })
 })
@@ -290,7 +290,7 @@ describe('a bad link says what failed, what was kept, and how to go on', () => {
     ['a newer codec', 'c2.two-dead.1', /newer version of the lab.*Reload/, false],
     ['a preset that never was', 'c1.three-dead.1', /does not know.*Reload/, false],
     ['a revision to come', 'c1.two-dead.2', /does not know/, false],
-    ['one letter more than a link can have', `c1.z.${'A'.repeat(LONGEST_READ)}`, /16005 characters; 16000 are possible/, false],
+    ['one letter more than a link can have', `c1.z.${'A'.repeat(MAX_DECODE_LENGTH)}`, /16005 characters; 16000 are possible/, false],
     ['a readable link that was cut', edited.slice(0, -20), /end of this link is missing.*What stands before the cut was kept/, true],
     ['a readable link that somebody changed', edited.replace('=5000', '=6000'), /checksum is wrong.*What could be read was kept/, true],
     ['a link to whose end something was added', `${edited}x`, /Something was added to the end of this link.*was kept/, true],

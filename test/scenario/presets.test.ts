@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { atOf, kindOf, namedWord, subjectOf, type Trace } from '../../src/core/trace/trace.ts'
+import { kindOf, namedWord, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { remarksOn } from '../../src/labs/client/scenario/faultRemarks.ts'
+import { clientFaultRemarks } from '../../src/labs/client/scenario/faultRemarks.ts'
 import { CLOSE, CONNECT, KERNEL_TIMEOUT, METADATA } from '../../src/labs/client/trace/events.ts'
 import { quorumFaultRemarks } from '../../src/labs/quorum/scenario/advice.ts'
-import { orderOf } from '../../src/scenario/compile.ts'
+import { runInputOf } from '../../src/scenario/compile.ts'
 import * as edit from '../../src/scenario/edit/edit.ts'
 import { allPresets, presetOf, presetOfLink } from '../../src/scenario/findPreset.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
@@ -29,7 +29,7 @@ describe.each(presets.map((preset) => [preset.id, preset] as const))('%s', (id, 
 
   test('asks of no fault that does nothing', () => {
     const { scenario } = preset
-    expect(scenario.lab === 'quorum' ? quorumFaultRemarks(scenario) : remarksOn(scenario)).toEqual([])
+    expect(scenario.lab === 'quorum' ? quorumFaultRemarks(scenario) : clientFaultRemarks(scenario)).toEqual([])
   })
 
   test('is found by its id, and by its name in links', () => {
@@ -57,7 +57,7 @@ test('the page opens with two dead bootstrap servers of three, 2.6 against 2.7',
 })
 
 function traceOf(scenario: Scenario, variant: number): Trace {
-  return run(orderOf(scenario, variant)).trace
+  return run(runInputOf(scenario, variant)).trace
 }
 
 const rowsOf = (trace: Trace, kind: number): number[] =>
@@ -68,7 +68,7 @@ const firstMetadata = (scenario: Scenario): (number | undefined)[] =>
   scenario.variants.map((_, i) => {
     const trace = traceOf(scenario, i)
     const row = rowsOf(trace, METADATA).find((each) => namedWord(trace, each, 'what') === 'updated')
-    return row === undefined ? undefined : atOf(trace, row)
+    return row === undefined ? undefined : timeOfRow(trace, row)
   })
 
 /** When each variant first gives a connection attempt up. */
@@ -76,7 +76,7 @@ const firstGivenUp = (scenario: Scenario): (number | undefined)[] =>
   scenario.variants.map((_, i) => {
     const trace = traceOf(scenario, i)
     const [row] = [...rowsOf(trace, CLOSE), ...rowsOf(trace, KERNEL_TIMEOUT)]
-    return row === undefined ? undefined : atOf(trace, row)
+    return row === undefined ? undefined : timeOfRow(trace, row)
   })
 
 /** The brokers that a variant tries, in order. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { setSetting, setWorld } from '../../src/scenario/edit/edit.ts'
-import { withFittingNames } from '../../src/scenario/edit/variantNames.ts'
+import { renameOutdatedVariants } from '../../src/scenario/edit/variantNames.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { presetScenario } from '../support/run.ts'
 
@@ -22,5 +22,5 @@ test.each<Row>([
 ])('after another value the name of a preset goes if it spoke of the old one: %s', (_, preset, edit, name, after, variant) => {
   const asked = presetScenario(preset)
   expect(asked.variants[variant]?.name).toBe(name)
-  expect(withFittingNames(asked, edit(asked)).variants[variant]?.name).toBe(after)
+  expect(renameOutdatedVariants(asked, edit(asked)).variants[variant]?.name).toBe(after)
 })

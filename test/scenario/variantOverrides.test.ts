@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { ofLength, ofRelease } from '../../src/kafka/kernel/edit.ts'
+import { toFixedTimeoutKernel, withKernelRelease } from '../../src/kafka/kernel/edit.ts'
 import { setSysctl } from '../../src/kafka/kernel/sysctls.ts'
 import { setVariantWorld, setWorld } from '../../src/scenario/edit/edit.ts'
-import { resetOwn, setOwn, setOwnFault } from '../../src/scenario/edit/variantOverrides.ts'
+import { resetWorldOverrides, setFaultOverride, setWorldOverrides } from '../../src/scenario/edit/variantOverrides.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { changedSwitches, releaseValue, resetSwitches, setSwitch } from '../../src/scenario/switches.ts'
+import { changedSwitches, releaseSwitchValue, resetSwitches, setSwitch } from '../../src/scenario/switches.ts'
 
 const asked: Scenario = {
   v: 1,
@@ -31,13 +31,17 @@ const knobs = (scenario: Scenario) => scenario.variants[0]?.knobs
 
 type Case = [name: string, edited: Scenario, world: ReturnType<typeof world>]
 test.each<Case>([
-  ['another latency is named', setOwn(asked, 0, { latency: 5 }), { latency: 5 }],
-  ['the common latency is not', setOwn(setOwn(asked, 0, { latency: 5 }), 0, { latency: 1 }), undefined],
-  ['the common seed is not', setOwn(asked, 0, { seed: 3 }), undefined],
-  ['no jitter is named where the others have it', setOwn(asked, 0, { jitter: false }), { jitter: false }],
+  ['another latency is named', setWorldOverrides(asked, 0, { latency: 5 }), { latency: 5 }],
+  [
+    'the common latency is not',
+    setWorldOverrides(setWorldOverrides(asked, 0, { latency: 5 }), 0, { latency: 1 }),
+    undefined,
+  ],
+  ['the common seed is not', setWorldOverrides(asked, 0, { seed: 3 }), undefined],
+  ['no jitter is named where the others have it', setWorldOverrides(asked, 0, { jitter: false }), { jitter: false }],
   [
     'a kernel that comes to the same is not, however it is written',
-    setOwn(asked, 0, {
+    setWorldOverrides(asked, 0, {
       kernel: {
         linearTimeouts: 4,
         release: '6.5',
@@ -48,11 +52,23 @@ test.each<Case>([
     }),
     undefined,
   ],
-  ['a fault that is off here only is named', setOwnFault(asked, 0, 0, false), { faults: [[0, false]] }],
-  ['a fault that is on as everywhere is not', setOwnFault(setOwnFault(asked, 0, 0, false), 0, 0, true), undefined],
-  ['other parts stay', setOwn(setOwn(asked, 0, { latency: 5 }), 0, { seed: 9 }), { latency: 5, seed: 9 }],
-  ['nothing is left after a reset', resetOwn(setOwn(setOwnFault(asked, 0, 0, false), 0, { seed: 9 }), 0), undefined],
-  ['a variant that is not there has no world', setOwn(asked, 7, { latency: 5 }), undefined],
+  ['a fault that is off here only is named', setFaultOverride(asked, 0, 0, false), { faults: [[0, false]] }],
+  [
+    'a fault that is on as everywhere is not',
+    setFaultOverride(setFaultOverride(asked, 0, 0, false), 0, 0, true),
+    undefined,
+  ],
+  [
+    'other parts stay',
+    setWorldOverrides(setWorldOverrides(asked, 0, { latency: 5 }), 0, { seed: 9 }),
+    { latency: 5, seed: 9 },
+  ],
+  [
+    'nothing is left after a reset',
+    resetWorldOverrides(setWorldOverrides(setFaultOverride(asked, 0, 0, false), 0, { seed: 9 }), 0),
+    undefined,
+  ],
+  ['a variant that is not there has no world', setWorldOverrides(asked, 7, { latency: 5 }), undefined],
 ])('%s', (_, edited, expected) => {
   expect(world(edited)).toEqual(expected)
   expect(parse(edited)).toEqual({ scenario: edited })
@@ -66,7 +82,7 @@ test('what was named stays named when the common world comes to the same', () =>
 test('a knob that the release has anyway is not named', () => {
   const edited = setSwitch(asked, 0, 'nodeChoice', 'last visited')
   expect(knobs(edited)).toEqual({ nodeChoice: 'last visited' })
-  expect(knobs(setSwitch(edited, 0, 'nodeChoice', releaseValue('2.7', 'nodeChoice')))).toBeUndefined()
+  expect(knobs(setSwitch(edited, 0, 'nodeChoice', releaseSwitchValue('2.7', 'nodeChoice')))).toBeUndefined()
   expect(knobs(resetSwitches(edited, 0))).toBeUndefined()
   expect(parse(edited)).toEqual({ scenario: edited })
 })
@@ -75,7 +91,7 @@ test('a rule of the producer is another than the network layer’s of the same n
   const edited = setSwitch(asked, 0, 'producer.retryBackoff', 'exponential')
   expect(knobs(edited)).toEqual({ 'producer.retryBackoff': 'exponential' })
   expect(
-    knobs(setSwitch(edited, 0, 'producer.retryBackoff', releaseValue('2.7', 'producer.retryBackoff'))),
+    knobs(setSwitch(edited, 0, 'producer.retryBackoff', releaseSwitchValue('2.7', 'producer.retryBackoff'))),
   ).toBeUndefined()
   expect(changedSwitches({ kafka: '2.7', knobs: { 'producer.retryBackoff': 'exponential' } })).toEqual([
     'producer.retryBackoff',
@@ -89,13 +105,13 @@ test('a knob that a file names as the release has it is no change', () => {
 })
 
 test('a kernel of a whole release knows when it gave up', () => {
-  expect(ofLength({ release: '6.5', synRetries: 2, linearTimeouts: 4 })).toEqual({ giveUpAfter: 7000 })
-  expect(ofLength({ giveUpAfter: null })).toEqual({ giveUpAfter: 127_000 })
+  expect(toFixedTimeoutKernel({ release: '6.5', synRetries: 2, linearTimeouts: 4 })).toEqual({ giveUpAfter: 7000 })
+  expect(toFixedTimeoutKernel({ giveUpAfter: null })).toEqual({ giveUpAfter: 127_000 })
 })
 
 test('what is as a release comes turns to what the next one has', () => {
-  expect(ofRelease({ release: '3.0', synRetries: 5, linearTimeouts: 0 }, '6.5')).toEqual(asked.world.kernel)
+  expect(withKernelRelease({ release: '3.0', synRetries: 5, linearTimeouts: 0 }, '6.5')).toEqual(asked.world.kernel)
   const set = setSysctl({ release: '6.5', synRetries: 6, linearTimeouts: 9 }, 'dataRetries', 8)
-  expect(ofRelease(set, '6.15')).toEqual({ release: '6.15', synRetries: 6, linearTimeouts: 9, dataRetries: 8 })
-  expect(ofRelease(set, '3.7')).toEqual({ release: '3.7', synRetries: 6, linearTimeouts: 0, dataRetries: 8 })
+  expect(withKernelRelease(set, '6.15')).toEqual({ release: '6.15', synRetries: 6, linearTimeouts: 9, dataRetries: 8 })
+  expect(withKernelRelease(set, '3.7')).toEqual({ release: '3.7', synRetries: 6, linearTimeouts: 0, dataRetries: 8 })
 })

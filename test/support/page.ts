@@ -1,17 +1,17 @@
 // The lab without a browser: the same store and panels, with a worker that answers at once and in the same thread.
 
 import { act, fireEvent } from '@testing-library/react'
-import { askFirst, start } from '../../src/app/state/run.ts'
-import { blank, lab, type Run, setLab } from '../../src/app/state/state.ts'
+import { requestFirstRun, startWorker } from '../../src/app/state/run.ts'
+import { appState, initialAppState, type Run, setAppState } from '../../src/app/state/state.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
-import { headlinesOverSeeds } from '../../src/runs/seeds.ts'
+import { createSeedSweep } from '../../src/runs/seeds.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import type { Question, Reply } from '../../src/worker/client.ts'
+import type { WorkerRequest, WorkerResponse } from '../../src/worker/client.ts'
 import { engineFor, run } from './run.ts'
 
 /** The worker's reply to a question. */
-function replyTo(question: Question): Reply {
+function replyTo(question: WorkerRequest): WorkerResponse {
   const { id, orders } = question
   if (question.kind === 'run') {
     const answers = orders.map((order) => {
@@ -26,20 +26,20 @@ function replyTo(question: Question): Reply {
     })
     return { kind: 'ran', id, answers, digest: 0, tookMs: 1 }
   }
-  const fan = headlinesOverSeeds(orders, question.seeds, engineFor(orders[0] as object))
+  const fan = createSeedSweep(orders, question.seeds, engineFor(orders[0] as object))
   while (!fan.advance(100_000));
   return { kind: 'seeded', id, headlines: fan.headlines() }
 }
 
 /** What was asked of the worker since the lab was opened, and a way to make it fail. */
-export type Bench = { readonly asked: Question[]; crashes: string | undefined }
+export type Bench = { readonly asked: WorkerRequest[]; crashes: string | undefined }
 
 /** Opens a fresh lab on a question, which has its answer when this returns. */
 export function openLab(scenario: Scenario = defaultPreset.scenario): Bench {
   const bench: Bench = { asked: [], crashes: undefined }
   document.documentElement.removeAttribute('data-asked')
-  setLab({ ...blank, draft: { scenario, slips: {} } }, true)
-  start((onReply) => ({
+  setAppState({ ...initialAppState, draft: { scenario, slips: {} } }, true)
+  startWorker((onReply) => ({
     ask(question) {
       bench.asked.push(question)
       const { crashes } = bench
@@ -47,16 +47,16 @@ export function openLab(scenario: Scenario = defaultPreset.scenario): Bench {
     },
     close: () => undefined,
   }))
-  act(() => askFirst())
+  act(() => requestFirstRun())
   return bench
 }
 
 /** The question as it stands. */
-export const asked = (): Scenario => lab().draft.scenario
+export const asked = (): Scenario => appState().draft.scenario
 
 /** The last good run. */
 export function shown(): Run {
-  const { run } = lab()
+  const { run } = appState()
   if (run === undefined) throw new Error('nothing has run')
   return run
 }

@@ -1,12 +1,12 @@
 // Runs of any lab, at once and in the thread of the test.
 
 import { runToEnd } from '../../src/core/engine/simulation.ts'
-import { atOf, declarationOf, fieldOf, kindOf, subjectOf, type Trace } from '../../src/core/trace/trace.ts'
+import { declarationOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
 import { words } from '../../src/core/trace/words.ts'
 import { engine as client } from '../../src/labs/client/requests/engine.ts'
 import { engine as quorum } from '../../src/labs/quorum/engine.ts'
 import { engine as replication } from '../../src/labs/replication/engine.ts'
-import { orderOf } from '../../src/scenario/compile.ts'
+import { runInputOf } from '../../src/scenario/compile.ts'
 import { presetOf } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 
@@ -21,7 +21,7 @@ export const run = (order: object) => runToEnd(beginRun(order))
 export const tracesOf = (scenario: Scenario): Trace[] => scenario.variants.map((_, i) => traceOf(scenario, i))
 
 /** The run of one variant. */
-export const traceOf = (scenario: Scenario, variant = 0): Trace => run(orderOf(scenario, variant)).trace
+export const traceOf = (scenario: Scenario, variant = 0): Trace => run(runInputOf(scenario, variant)).trace
 
 /** A preset's question. */
 export function presetScenario(id: string): Scenario {
@@ -39,7 +39,7 @@ export function rowTexts(trace: Trace, kinds: readonly number[], fields = 0): st
       type === 'word' ? words[fieldOf(trace, row, n)] : fieldOf(trace, row, n),
     )
     return [
-      atOf(trace, row),
+      timeOfRow(trace, row),
       declarationOf(trace, row).name,
       trace.subjects[subjectOf(trace, row)]?.name,
       ...values,

@@ -4,7 +4,7 @@ import { act, fireEvent, render, screen } from '@testing-library/react'
 import { createRef } from 'react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { layoutOf } from '../../src/timeline/layout.ts'
-import type { Live, Shown } from '../../src/timeline/renderer.ts'
+import type { TimelineViewState, ViewStateSource } from '../../src/timeline/renderer.ts'
 import { Timeline, type TimelineHandle, type TimelineProps } from '../../src/timeline/Timeline.tsx'
 import { laneGroupOf } from '../support/lanes.ts'
 
@@ -76,8 +76,16 @@ afterEach(() => {
 const frame = () => act(() => new Promise((resolve) => requestAnimationFrame(resolve)))
 
 /** A page's store, as small as can be. */
-function storeOf(shown: Partial<Shown> = {}): Live & { set: (part: Partial<Shown>) => void } {
-  let state: Shown = { view: { from: 0, to: RUN }, axis: 'linear', cursor: 100, selected: undefined, ...shown }
+function storeOf(
+  shown: Partial<TimelineViewState> = {},
+): ViewStateSource & { set: (part: Partial<TimelineViewState>) => void } {
+  let state: TimelineViewState = {
+    view: { from: 0, to: RUN },
+    axis: 'linear',
+    cursor: 100,
+    selected: undefined,
+    ...shown,
+  }
   const listeners = new Set<() => void>()
   return {
     get: () => state,

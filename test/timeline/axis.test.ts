@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Axis, axisOf, FOLD_WIDTH, type Fold, stretchOf, type View } from '../../src/timeline/axis/axis.ts'
+import { type Axis, axisLayoutOf, axisOf, FOLD_WIDTH, type Fold, type View } from '../../src/timeline/axis/axis.ts'
 
 const RUN = 133_000
 const folds: readonly Fold[] = [
@@ -10,8 +10,8 @@ const folds: readonly Fold[] = [
   { from: 20_500, to: 130_950 },
 ]
 const whole: View = { from: 0, to: RUN }
-const elastic = (view: View = whole, width = 600) => axisOf(stretchOf(folds, RUN), view, width)
-const linear = (view: View = whole, width = 600) => axisOf(stretchOf([], RUN), view, width)
+const elastic = (view: View = whole, width = 600) => axisOf(axisLayoutOf(folds, RUN), view, width)
+const linear = (view: View = whole, width = 600) => axisOf(axisLayoutOf([], RUN), view, width)
 
 describe('a plain axis', () => {
   test.each<readonly [at: number, x: number]>([
@@ -66,7 +66,7 @@ describe('an elastic axis', () => {
   })
 
   test('blends into the plain axis', () => {
-    const blended = axisOf(stretchOf(folds, RUN), whole, 600, 1)
+    const blended = axisOf(axisLayoutOf(folds, RUN), whole, 600, 1)
     for (const at of [0, 5000, 10_000, 66_000, RUN]) expect(blended.x(at)).toBeCloseTo(linear().x(at), 6)
   })
 })
@@ -87,7 +87,7 @@ const axes = fc
       pairs.push({ from: bounds[i] as number, to: bounds[i + 1] as number })
     const from = Math.min(...edges) * (until - 4)
     const to = Math.min(Math.max(...edges) * until + 4, until)
-    return axisOf(stretchOf(pairs, until), { from, to: Math.max(to, from + 4) }, width, straight)
+    return axisOf(axisLayoutOf(pairs, until), { from, to: Math.max(to, from + 4) }, width, straight)
   })
 
 const within = ({ view }: Axis, share: number): number => view.from + share * (view.to - view.from)

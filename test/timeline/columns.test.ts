@@ -3,8 +3,14 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Track, tones } from '../../src/core/lanes/lane.ts'
-import { axisOf, stretchOf, type View } from '../../src/timeline/axis/axis.ts'
-import { anyLost, eachSeen, isDense, loudestTone, reaching } from '../../src/timeline/marks/visibleMarks.ts'
+import { axisLayoutOf, axisOf, type View } from '../../src/timeline/axis/axis.ts'
+import {
+  anyLost,
+  forEachVisibleMark,
+  isDense,
+  marksEndingAfter,
+  topPriorityTone,
+} from '../../src/timeline/marks/visibleMarks.ts'
 import { laneGroupOf, type MarkSpec } from '../support/lanes.ts'
 
 const RUN = 10_000
@@ -22,8 +28,8 @@ function seen(
 ): { ones: number[]; piles: [first: number, end: number, x: number][] } {
   const ones: number[] = []
   const piles: [number, number, number][] = []
-  const axis = axisOf(stretchOf([], RUN), view, width)
-  eachSeen(track, axis, { one: (i) => ones.push(i), pile: (first, end, x) => piles.push([first, end, x]) })
+  const axis = axisOf(axisLayoutOf([], RUN), view, width)
+  forEachVisibleMark(track, axis, { one: (i) => ones.push(i), pile: (first, end, x) => piles.push([first, end, x]) })
   return { ones, piles }
 }
 
@@ -79,15 +85,15 @@ test('what lasts into the view is found, also behind longer and shorter marks', 
       const end = track.from.findIndex((from) => from >= at)
       const before = end < 0 ? track.from.length : end
       const slow = Array.from({ length: before }, (_, i) => i).filter((i) => (track.to[i] as number) > at)
-      if (slow.length < 64) expect(reaching(track, before, at)).toEqual(slow)
-      else expect(reaching(track, before, at).length).toBeGreaterThanOrEqual(64)
+      if (slow.length < 64) expect(marksEndingAfter(track, before, at)).toEqual(slow)
+      else expect(marksEndingAfter(track, before, at).length).toBeGreaterThanOrEqual(64)
     }),
   )
 })
 
 test('the tone of a pile is that of its loudest mark', () => {
   const track = trackOf([0, 1, 'healthy'], [1, 2, 'failed'], [2, 3, 'kernel'], [3, 4, 'plain'])
-  const toneOf = (first: number, end: number) => tones[loudestTone(track, first, end)]
+  const toneOf = (first: number, end: number) => tones[topPriorityTone(track, first, end)]
   expect([toneOf(0, 4), toneOf(2, 4), toneOf(3, 4), toneOf(0, 1)]).toEqual(['failed', 'kernel', 'plain', 'healthy'])
 })
 
@@ -99,6 +105,6 @@ test('a pile of messages knows of a lost one', () => {
 
 test('marks are dense where there is no room for their shapes', () => {
   const track = trackOf(...Array.from({ length: 100 }, (_, i): MarkSpec => [i * 100, i * 100 + 50]))
-  const dense = (width: number) => isDense(track, axisOf(stretchOf([], RUN), { from: 0, to: RUN }, width))
+  const dense = (width: number) => isDense(track, axisOf(axisLayoutOf([], RUN), { from: 0, to: RUN }, width))
   expect([dense(400), dense(600)]).toEqual([true, false])
 })

@@ -4,17 +4,17 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Lane, LaneGroup, Track } from '../../src/core/lanes/lane.ts'
-import { type Axis, axisOf, stretchOf } from '../../src/timeline/axis/axis.ts'
+import { type Axis, axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
 import { foldsOf } from '../../src/timeline/axis/folds.ts'
-import { hit, spotOf } from '../../src/timeline/hitTest.ts'
+import { hitTest, markOfRow } from '../../src/timeline/hitTest.ts'
 import { type GroupBox, layoutOf } from '../../src/timeline/layout.ts'
-import { flightsOf } from '../../src/timeline/marks/arrow.ts'
-import { courseOf, gone } from '../../src/timeline/marks/arrowPath.ts'
-import { leastLeft } from '../../src/timeline/marks/minTimeLeft.ts'
+import { arrowTracksOf } from '../../src/timeline/marks/arrow.ts'
+import { arrowPathOf, pathFractionAt } from '../../src/timeline/marks/arrowPath.ts'
+import { minTimeLeft } from '../../src/timeline/marks/minTimeLeft.ts'
 import { laneGroupOf, type MarkSpec } from '../support/lanes.ts'
 
 const RUN = 1000
-const axis = axisOf(stretchOf([], RUN), { from: 0, to: RUN }, RUN)
+const axis = axisOf(axisLayoutOf([], RUN), { from: 0, to: RUN }, RUN)
 
 /** A lane of a node that sends to another one, by its index in the group: from, to, and the row. */
 function node(
@@ -48,24 +48,24 @@ const statesOf = (lane: number) => box.lanes[lane]?.states ?? { top: 0, height: 
 
 describe('the course of an arrow', () => {
   test('runs from the near edge of one row of states to that of the other', () => {
-    expect(courseOf(box, 1, 3)).toMatchObject({
+    expect(arrowPathOf(box, 1, 3)).toMatchObject({
       startY: statesOf(1).top + statesOf(1).height,
       endY: statesOf(3).top,
     })
-    expect(courseOf(box, 3, 1)).toMatchObject({
+    expect(arrowPathOf(box, 3, 1)).toMatchObject({
       startY: statesOf(3).top,
       endY: statesOf(1).top + statesOf(1).height,
     })
   })
 
   test('has its words in the first gap that it crosses', () => {
-    expect(courseOf(box, 1, 3)?.air).toBe(1)
-    expect(courseOf(box, 3, 1)?.air).toBe(2)
+    expect(arrowPathOf(box, 1, 3)?.air).toBe(1)
+    expect(arrowPathOf(box, 3, 1)?.air).toBe(2)
     for (const lane of [1, 2]) expect(box.lanes[lane]?.air.length).toBe(2)
   })
 
   test('to the lane that it came from is a hop under it', () => {
-    const course = courseOf(box, 2, 2)
+    const course = arrowPathOf(box, 2, 2)
     expect(course?.startY).toBe(course?.endY)
   })
 })
@@ -95,10 +95,10 @@ describe('a lane of a node', () => {
 
 /** The row of what is under the point where an arrow is after a share of its way, moved by some pixels. */
 function rowAlong(from: number, to: number, lane: number, other: number, share: number, by = 0): number | undefined {
-  const course = courseOf(box, lane, other)
+  const course = arrowPathOf(box, lane, other)
   if (!course) return undefined
   const y = course.startY + (course.endY - course.startY) * share
-  return hit([three], layout, axis, from + (to - from) * share + by, y)?.row
+  return hitTest([three], layout, axis, from + (to - from) * share + by, y)?.row
 }
 
 describe('a pointer', () => {
@@ -111,15 +111,15 @@ describe('a pointer', () => {
   ])('%s', (_, row, place) => expect(rowAlong(...place)).toBe(row))
 
   test('means the states of a lane that an arrow runs behind', () => {
-    const course = courseOf(box, 3, 1)
+    const course = arrowPathOf(box, 3, 1)
     const y = statesOf(2).top + 5
-    const x = 400 + 100 * (course ? gone(course, y) : 0)
-    expect(hit([three], layout, axis, x, y)?.row).toBe(900)
+    const x = 400 + 100 * (course ? pathFractionAt(course, y) : 0)
+    expect(hitTest([three], layout, axis, x, y)?.row).toBe(900)
   })
 })
 
 test('the arrow of a row is found where it sets out', () => {
-  expect(spotOf([three], 0, 30)).toMatchObject({ lane: 3, index: 0 })
+  expect(markOfRow([three], 0, 30)).toMatchObject({ lane: 3, index: 0 })
 })
 
 describe('the head of an arrow', () => {
@@ -130,10 +130,10 @@ describe('the head of an arrow', () => {
     ),
   }))
   const group: LaneGroup = { ...three, lanes: arriving }
-  const course = courseOf(box, 1, 3)
+  const course = arrowPathOf(box, 1, 3)
   const at = (share: number) => {
     const y = (course?.startY ?? 0) + ((course?.endY ?? 0) - (course?.startY ?? 0)) * share
-    return hit([group], layout, axis, 100 + 40 * share, y)
+    return hitTest([group], layout, axis, 100 + 40 * share, y)
   }
 
   test('leads to the arrival, and its tail to the departure', () => {
@@ -143,8 +143,8 @@ describe('the head of an arrow', () => {
   })
 
   test('is the mark of the arrival', () => {
-    expect(spotOf([group], 0, 1010)).toMatchObject({ lane: 1, head: true })
-    expect(spotOf([group], 0, 10)).not.toHaveProperty('head')
+    expect(markOfRow([group], 0, 1010)).toMatchObject({ lane: 1, head: true })
+    expect(markOfRow([group], 0, 10)).not.toHaveProperty('head')
   })
 })
 
@@ -152,7 +152,7 @@ describe('of many arrows', () => {
   const every = (ms: number) => Array.from({ length: Math.floor(RUN / ms) }, (_, i): MarkSpec => [i * ms, i * ms + 5])
   const busy = [strip, node('n1', [[2, ...every(2)]]), node('n2', [[1, ...every(200)]])]
   const drawn = (view: Axis) => {
-    const { apart, dense } = flightsOf(
+    const { apart, dense } = arrowTracksOf(
       { axis: view },
       busy,
       layoutOf([{ lanes: busy }], [], false).groups[0] as GroupBox,
@@ -165,7 +165,7 @@ describe('of many arrows', () => {
   })
 
   test('all are drawn from near', () => {
-    expect(drawn(axisOf(stretchOf([], RUN), { from: 0, to: 100 }, RUN))).toEqual([[1, 51], []])
+    expect(drawn(axisOf(axisLayoutOf([], RUN), { from: 0, to: 100 }, RUN))).toEqual([[1, 51], []])
   })
 })
 
@@ -179,14 +179,14 @@ describe('of many teeth', () => {
           laneGroupOf(['', '', ['span', ...left.map((_, i): MarkSpec => [i, i + 1])]]).lanes[0]?.tracks ?? []
         const deadline = Float64Array.from(left, (ms, i) => i + 1 + ms)
         const saw: Track = { ...(track as Track), mark: 'saw', full: 500, deadline }
-        expect(leastLeft(saw, first, last + 1)).toBe(Math.min(...left.slice(first, last + 1)))
+        expect(minTimeLeft(saw, first, last + 1)).toBe(Math.min(...left.slice(first, last + 1)))
       }),
     )
   })
 
   test('a timer that was overdue had nothing left', () => {
     const [track] = laneGroupOf(['', '', ['span', [0, 100]]]).lanes[0]?.tracks ?? []
-    expect(leastLeft({ ...(track as Track), mark: 'saw', deadline: Float64Array.of(60) }, 0, 1)).toBe(0)
+    expect(minTimeLeft({ ...(track as Track), mark: 'saw', deadline: Float64Array.of(60) }, 0, 1)).toBe(0)
   })
 })
 

@@ -1,9 +1,9 @@
 // What a pointer takes hold of where faults lie over one another, each of them on in some variants only.
 
 import { describe, expect, test } from 'vitest'
-import { axisOf, stretchOf } from '../../src/timeline/axis/axis.ts'
-import { FaultBand, type PictureFault } from '../../src/timeline/faults/band.ts'
-import { FaultAim } from '../../src/timeline/faults/hitTest.ts'
+import { axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
+import { FaultBand, type TimelineFault } from '../../src/timeline/faults/band.ts'
+import { FaultHitTester } from '../../src/timeline/faults/hitTest.ts'
 import { layoutOf } from '../../src/timeline/layout.ts'
 import { laneGroupOf } from '../support/lanes.ts'
 
@@ -11,10 +11,10 @@ const RUN = 1000
 const group = laneGroupOf(['node 1', '', ['band', [0, 1, 'fault', 'pause', 0]]])
 const groups = [group, group]
 const layout = layoutOf(groups, [false, false], false)
-const axis = axisOf(stretchOf([], RUN), { from: 0, to: RUN }, RUN)
+const axis = axisOf(axisLayoutOf([], RUN), { from: 0, to: RUN }, RUN)
 const under = { axis: () => axis, layout: () => layout, groups: () => groups }
 
-const pause = (fault: number, at: number, until: number, on: readonly boolean[]): PictureFault => ({
+const pause = (fault: number, at: number, until: number, on: readonly boolean[]): TimelineFault => ({
   fault,
   lanes: ['node 1'],
   kind: 'pause',
@@ -31,16 +31,16 @@ const bands = groups.flatMap((_, index) => faults.map((fault) => new FaultBand(f
 
 /** The fault that would be dragged from an instant (a pixel each) in a variant, and the one that a click there chooses. */
 function takenAt(x: number, variant: number, chosen?: FaultBand) {
-  const aim = new FaultAim(
+  const aim = new FaultHitTester(
     under,
     () => 'node',
     () => ({ bands, chosen }),
   )
   const { top = 0, height = 0 } = layout.groups[variant]?.lanes[0] ?? {}
   const point = { x, y: top + height - 2 }
-  const place = aim.placeAt(point)
+  const place = aim.laneAt(point)
   if (!place) throw new Error('no lane is there')
-  const held = aim.heldAt(point, place, false)
+  const held = aim.dragTargetAt(point, place, false)
   return { held: held && `${held.part} ${held.band.of.fault}`, clicked: aim.bandAt(point, place)?.of.fault }
 }
 

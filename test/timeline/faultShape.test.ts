@@ -1,12 +1,12 @@
 // A fault moved and stretched by hand, and what of it is under the pointer.
 
 import { expect, test } from 'vitest'
-import { type BandBox, edgeOf, heldAt, type Part, reshaped } from '../../src/timeline/faults/interval.ts'
+import { type BandBox, type BandPart, bandPartAt, edgeOf, moveBandPart } from '../../src/timeline/faults/interval.ts'
 
 const END = 10_000
 const shape = (at: number, until?: number) => ({ at, until })
 
-test.each<readonly [name: string, of: [number, number?], part: Part, to: number, becomes: [number, number?]]>([
+test.each<readonly [name: string, of: [number, number?], part: BandPart, to: number, becomes: [number, number?]]>([
   ['a fault that is moved keeps its length', [1000, 3000], 'whole', 4000, [4000, 6000]],
   ['a fault may be moved so that it ends after the run', [1000, 3000], 'whole', 9000, [9000, 11_000]],
   ['nothing begins before the run', [1000, 3000], 'whole', -500, [0, 2000]],
@@ -21,10 +21,10 @@ test.each<readonly [name: string, of: [number, number?], part: Part, to: number,
   ['an end that is pulled to the end of the run is none', [1000, 3000], 'end', 10_000, [1000]],
   ['an endless fault gets an end where its edge is pulled in', [1000], 'end', 8000, [1000, 8000]],
 ])('%s', (_, [at, until], part, to, [newAt, newUntil]) => {
-  expect(reshaped(shape(at, until), part, to, END)).toEqual(shape(newAt, newUntil))
+  expect(moveBandPart(shape(at, until), part, to, END)).toEqual(shape(newAt, newUntil))
 })
 
-test.each<readonly [of: [number, number?], part: Part, edge: number]>([
+test.each<readonly [of: [number, number?], part: BandPart, edge: number]>([
   [[1000, 3000], 'whole', 1000],
   [[1000, 3000], 'start', 1000],
   [[1000, 3000], 'end', 3000],
@@ -43,7 +43,7 @@ const box = (left: number, right: number, parts: Partial<BandBox> = {}): BandBox
   ...parts,
 })
 
-test.each<readonly [name: string, boxes: BandBox[], x: number, held: [number, Part] | undefined]>([
+test.each<readonly [name: string, boxes: BandBox[], x: number, held: [number, BandPart] | undefined]>([
   ['a start can be held from outside', [box(100, 300)], 88, [0, 'start']],
   ['a start can be held from inside', [box(100, 300)], 112, [0, 'start']],
   ['between its ends a fault is held as a whole', [box(100, 300)], 113, [0, 'whole']],
@@ -57,14 +57,14 @@ test.each<readonly [name: string, boxes: BandBox[], x: number, held: [number, Pa
   ['of two edges the nearer', [box(0, 110), box(120, 300)], 113, [0, 'end']],
   ['of two faults the narrower', [box(0, 500), box(100, 300)], 200, [1, 'whole']],
 ])('%s', (_, boxes, x, held) => {
-  const found = heldAt(boxes, x)
+  const found = bandPartAt(boxes, x)
   expect(found && [found.index, found.part]).toEqual(held)
 })
 
 test('every handle is at least 24 pixels wide', () => {
   for (const width of [0, 4, 40, 400]) {
     for (const part of ['start', 'end'] as const) {
-      const held = Array.from({ length: 1000 }, (_, x) => heldAt([box(300, 300 + width)], x)?.part)
+      const held = Array.from({ length: 1000 }, (_, x) => bandPartAt([box(300, 300 + width)], x)?.part)
       expect(held.filter((each) => each === part).length).toBeGreaterThanOrEqual(24)
     }
   }

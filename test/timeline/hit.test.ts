@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Lane, LaneGroup } from '../../src/core/lanes/lane.ts'
-import { axisOf, stretchOf } from '../../src/timeline/axis/axis.ts'
-import { hit, spotOf } from '../../src/timeline/hitTest.ts'
+import { axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
+import { hitTest, markOfRow } from '../../src/timeline/hitTest.ts'
 import { layoutOf } from '../../src/timeline/layout.ts'
 import { busyLaneGroup, laneGroupOf } from '../support/lanes.ts'
 
@@ -22,12 +22,12 @@ const group = laneGroupOf(
 const other = laneGroupOf(['caller', '', ['span', [0, 200, 'setting', 'blocked', 1]]])
 const groups = [group, other]
 const layout = layoutOf(groups, [false], false)
-const axis = axisOf(stretchOf([], RUN), { from: 0, to: RUN }, RUN)
+const axis = axisOf(axisLayoutOf([], RUN), { from: 0, to: RUN }, RUN)
 
 /** The row of the mark at an instant (a pixel each), in the middle of a track of a lane. */
 function rowAt(at: number, lane: number, track: number, of: readonly LaneGroup[] = groups): number | undefined {
   const box = layout.groups[0]?.lanes[lane]?.tracks[track]
-  return box && hit(of, layout, axis, at, box.top + box.height / 2)?.row
+  return box && hitTest(of, layout, axis, at, box.top + box.height / 2)?.row
 }
 
 describe('a point', () => {
@@ -44,14 +44,14 @@ describe('a point', () => {
   ])('%s', (_, at, lane, track, row) => expect(rowAt(at, lane, track)).toBe(row))
 
   test('on a header or below everything is nowhere', () => {
-    expect(hit(groups, layout, axis, 50, 5)).toBeUndefined()
-    expect(hit(groups, layout, axis, 50, layout.height + 5)).toBeUndefined()
+    expect(hitTest(groups, layout, axis, 50, 5)).toBeUndefined()
+    expect(hitTest(groups, layout, axis, 50, layout.height + 5)).toBeUndefined()
   })
 
   test('finds its mark among very many', () => {
     const busy = [busyLaneGroup(1, 100_000, 20)]
-    const wide = axisOf(stretchOf([], 2_000_000), { from: 1_000_000, to: 1_001_000 }, 1000)
-    const found = hit(busy, layoutOf(busy, [], false), wide, 505, 40)
+    const wide = axisOf(axisLayoutOf([], 2_000_000), { from: 1_000_000, to: 1_001_000 }, 1000)
+    const found = hitTest(busy, layoutOf(busy, [], false), wide, 505, 40)
     expect(found?.index).toBe(50_025)
   })
 })
@@ -65,7 +65,7 @@ describe('a point in a stack', () => {
   const place = layoutOf([stacked], [], false)
   const box = place.groups[0]?.lanes[0]?.tracks[0] ?? { top: 0, height: 0 }
   const rowUnder = (at: number, share: number) =>
-    hit([stacked], place, axis, at, box.top + box.height * (1 - share))?.row
+    hitTest([stacked], place, axis, at, box.top + box.height * (1 - share))?.row
 
   test.each<readonly [name: string, at: number, share: number, row: number]>([
     ['at its ground belongs to what is in flight', 200, 0.2, 2],
@@ -83,21 +83,21 @@ test('a row is found where it is at home, and only else where another lane refer
   const [batch, broker] = refers.lanes
   const from = (lane: typeof batch) => lane?.tracks.map((track) => ({ ...track, refers: true as const })) ?? []
   const both = { lanes: [{ ...(batch as Lane), tracks: from(batch) }, broker as Lane] }
-  expect(spotOf([both], 0, 8)?.lane).toBe(1)
-  expect(spotOf([{ lanes: both.lanes.slice(0, 1) }], 0, 8)?.lane).toBe(0)
+  expect(markOfRow([both], 0, 8)?.lane).toBe(1)
+  expect(markOfRow([{ lanes: both.lanes.slice(0, 1) }], 0, 8)?.lane).toBe(0)
 })
 
 test('a row is found where it is drawn, and before the fault behind it', () => {
-  expect(spotOf(groups, 0, 6)).toEqual({ group: 0, lane: 1, track: 1, index: 1, row: 6 })
-  expect(spotOf(groups, 0, 0)).toEqual({ group: 0, lane: 1, track: 0, index: 0, row: 0 })
-  expect(spotOf(groups, 1, 6)).toBeUndefined()
+  expect(markOfRow(groups, 0, 6)).toEqual({ group: 0, lane: 1, track: 1, index: 1, row: 6 })
+  expect(markOfRow(groups, 0, 0)).toEqual({ group: 0, lane: 1, track: 0, index: 0, row: 0 })
+  expect(markOfRow(groups, 1, 6)).toBeUndefined()
 })
 
 test('in an overlay, each half of a lane leads to the marks of its own group', () => {
   const over = layoutOf(groups, [false], false, [0, 1])
   const spotAt = (of: number) => {
     const box = over.groups[of]?.lanes[0]?.tracks[0]
-    return box && hit(groups, over, axis, 100, box.top + box.height / 2)
+    return box && hitTest(groups, over, axis, 100, box.top + box.height / 2)
   }
   expect(spotAt(0)).toMatchObject({ group: 0, lane: 0, row: 1 })
   expect(spotAt(1)).toMatchObject({ group: 1, lane: 0, row: 1 })

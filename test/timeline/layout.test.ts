@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Lane, Mark } from '../../src/core/lanes/lane.ts'
-import { HEADER, layoutOf, overlayOf } from '../../src/timeline/layout.ts'
+import { HEADER_HEIGHT, layoutOf, overlayOf } from '../../src/timeline/layout.ts'
 import { type LaneSpec, laneGroupOf } from '../support/lanes.ts'
 
 const lane = (name: string, ...marks: readonly Mark[]): LaneSpec => [
@@ -23,7 +23,7 @@ describe.each([false, true])('a layout (narrow: %s)', (narrow) => {
     let bottom = 0
     for (const [i, group] of layout.groups.entries()) {
       expect(group.top).toBeGreaterThanOrEqual(bottom)
-      bottom = group.top + HEADER
+      bottom = group.top + HEADER_HEIGHT
       for (const box of group.lanes) {
         expect(box.top).toBe(bottom)
         bottom = box.top + box.height
@@ -116,7 +116,7 @@ describe.each([false, true])('two groups in one place (narrow: %s)', (narrow) =>
       [first, 2],
       [second, 1],
     ] as const
-    let bottom = first.top + HEADER
+    let bottom = first.top + HEADER_HEIGHT
     for (const [group, index] of order) {
       const box = group.lanes[index]
       expect(box?.top).toBe(bottom)

@@ -1,13 +1,13 @@
 // Where a dragged edge comes to rest.
 
 import { describe, expect, test } from 'vitest'
-import { axisOf, stretchOf } from '../../src/timeline/axis/axis.ts'
-import { rounded, type Snap, snapOf, stepAt } from '../../src/timeline/axis/snap.ts'
+import { axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
+import { nearestSnapTarget, roundInstant, roundingStepAt, type SnapTarget } from '../../src/timeline/axis/snap.ts'
 
 /** A plain axis of a run, 1000 pixels wide. */
-const axis = (until: number, from = 0, to = until) => axisOf(stretchOf([], until), { from, to }, 1000)
+const axis = (until: number, from = 0, to = until) => axisOf(axisLayoutOf([], until), { from, to }, 1000)
 
-const SNAPS: readonly Snap[] = [
+const SNAPS: readonly SnapTarget[] = [
   { at: 7000, text: 'SYN 4' },
   { at: 7000, text: 'close' },
   { at: 7040, text: 'RST' },
@@ -24,14 +24,14 @@ test.each<readonly [name: string, at: number, word: string | undefined]>([
   ['between two equally near ones the first', 7020, 'SYN 4'],
   ['where nothing is near, nothing', 11_000, undefined],
 ])('%s', (_, at, word) => {
-  expect(snapOf(axis(10_000), at, near)?.text).toBe(word)
+  expect(nearestSnapTarget(axis(10_000), at, near)?.text).toBe(word)
 })
 
 test('within a fold, what is near on the screen may be seconds away', () => {
-  const folded = axisOf(stretchOf([{ from: 1000, to: 129_000 }], 130_000), { from: 0, to: 130_000 }, 1000)
+  const folded = axisOf(axisLayoutOf([{ from: 1000, to: 129_000 }], 130_000), { from: 0, to: 130_000 }, 1000)
   const at = folded.at(folded.x(15_000) + 3)
   expect(at).toBeGreaterThan(20_000)
-  expect(snapOf(folded, at, near)?.text).toBe('SYN 5')
+  expect(nearestSnapTarget(folded, at, near)?.text).toBe('SYN 5')
 })
 
 describe('a pixel is worth', () => {
@@ -45,11 +45,11 @@ describe('a pixel is worth', () => {
     [150_000, 100],
     [24 * 3_600_000, 50_000],
   ])('of %i ms on 1000 pixels: %i ms', (until, step) => {
-    expect(stepAt(axis(until), until / 2)).toBe(step)
+    expect(roundingStepAt(axis(until), until / 2)).toBe(step)
   })
 })
 
 test('an instant is as round as the screen can tell', () => {
-  expect(rounded(axis(150_000), 12_345)).toBe(12_300)
-  expect(rounded(axis(150_000, 12_000, 12_500), 12_345)).toBe(12_345)
+  expect(roundInstant(axis(150_000), 12_345)).toBe(12_300)
+  expect(roundInstant(axis(150_000, 12_000, 12_500), 12_345)).toBe(12_345)
 })

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { type Tone, type Track, tones } from '../../src/core/lanes/lane.ts'
-import { type Axis, axisOf, stretchOf } from '../../src/timeline/axis/axis.ts'
-import { meansOf, pick, stackOf } from '../../src/timeline/marks/stacks.ts'
+import { type Axis, axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
+import { meanCountsOf, stackedMarkAt, stackOf } from '../../src/timeline/marks/stacks.ts'
 import { laneGroupOf, type MarkSpec } from '../support/lanes.ts'
 
 const UNTIL = 100
@@ -12,13 +12,13 @@ const stack = (...lines: readonly MarkSpec[]): Track =>
   laneGroupOf(['partition 0', '', ['density', ...lines]]).lanes[0]?.tracks[0] as Track
 
 /** Ten milliseconds a pixel. */
-const axis = (from = 0, to = UNTIL, width = 10): Axis => axisOf(stretchOf([], UNTIL), { from, to }, width)
+const axis = (from = 0, to = UNTIL, width = 10): Axis => axisOf(axisLayoutOf([], UNTIL), { from, to }, width)
 
 /** By tone, what each pixel shows. */
 function shown(track: Track, on = axis()): { readonly [tone: string]: readonly number[] } {
   const of = stackOf(track)
   return Object.fromEntries(
-    meansOf(of, on).map((means, l) => [
+    meanCountsOf(of, on).map((means, l) => [
       tones[of.layers[l]?.tone ?? 0],
       Array.from(means, (mean) => Math.round(mean * 100) / 100),
     ]),
@@ -58,9 +58,9 @@ describe('a pixel shows how many last, on average', () => {
   })
 
   test('and a fold shows the mean of what it cuts', () => {
-    const folded = axisOf(stretchOf([{ from: 20, to: 80 }], UNTIL), { from: 0, to: UNTIL }, 200)
+    const folded = axisOf(axisLayoutOf([{ from: 20, to: 80 }], UNTIL), { from: 0, to: UNTIL }, 200)
     const of = stackOf(stack([0, 50, 'healthy']))
-    const means = meansOf(of, folded)[0] as Float64Array
+    const means = meanCountsOf(of, folded)[0] as Float64Array
     expect(means[0]).toBe(1)
     expect(means[199]).toBe(0)
   })
@@ -100,7 +100,7 @@ describe('the mark under a point', () => {
   const track = stack([0, 90, 'plain', 'a', 1], [10, 80, 'healthy', 'b', 2], [20, 70, 'plain', 'c', 3])
   /** The row of it, at a height above the ground. */
   const under = (at: number, above: number): number | undefined => {
-    const index = pick(track, box, at, box.top + box.height - above)
+    const index = stackedMarkAt(track, box, at, box.top + box.height - above)
     return index === undefined ? undefined : track.row[index]
   }
 

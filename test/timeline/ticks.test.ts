@@ -2,8 +2,14 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { axisOf, type Fold, stretchOf, type View } from '../../src/timeline/axis/axis.ts'
-import { type Covered, type Marking, markingOf, stamp, unitOf } from '../../src/timeline/axis/ticks.ts'
+import { axisLayoutOf, axisOf, type Fold, type View } from '../../src/timeline/axis/axis.ts'
+import {
+  type AxisLabels,
+  axisLabelsOf,
+  type CoveredRange,
+  formatTimestamp,
+  unitOf,
+} from '../../src/timeline/axis/ticks.ts'
 
 const widthOf = (text: string): number => text.length * 6.3
 const plain = (text: string): string => text.replace(/[\u00a0\u202f]/g, ' ')
@@ -11,12 +17,12 @@ const plain = (text: string): string => text.replace(/[\u00a0\u202f]/g, ' ')
 function marking(
   until: number,
   view: View = { from: 0, to: until },
-  { folds = [] as readonly Fold[], width = 600, covered = [] as readonly Covered[] } = {},
-): Marking {
-  return markingOf(axisOf(stretchOf(folds, until), view, width), widthOf, covered)
+  { folds = [] as readonly Fold[], width = 600, covered = [] as readonly CoveredRange[] } = {},
+): AxisLabels {
+  return axisLabelsOf(axisOf(axisLayoutOf(folds, until), view, width), widthOf, covered)
 }
 
-const labels = ({ ticks }: Marking): string[] => ticks.map(({ text }) => plain(text))
+const labels = ({ ticks }: AxisLabels): string[] => ticks.map(({ text }) => plain(text))
 
 describe('labels', () => {
   test.each<readonly [name: string, until: number, view: View, first: readonly string[]]>([
@@ -65,8 +71,8 @@ test.each<readonly [span: number, unit: string]>([
 ])('a view of %i ms is told in %s', (span, unit) => expect(unitOf(span)).toBe(unit))
 
 test('a moment is told to the millisecond', () => {
-  expect(plain(stamp(10_047, 's'))).toBe('10.047 s')
-  expect(plain(stamp(10_047, 'ms'))).toBe('10 047 ms')
+  expect(plain(formatTimestamp(10_047, 's'))).toBe('10.047 s')
+  expect(plain(formatTimestamp(10_047, 'ms'))).toBe('10 047 ms')
 })
 
 describe('folds', () => {
@@ -157,10 +163,10 @@ test('no label lies over another, over an edge or under what covers it, in one u
 
 test('of steps, which take no time, each label is the number of one, and none stands between two', () => {
   const stepped = (until: number, view: View = { from: 0, to: until }): string[] =>
-    labels(markingOf(axisOf(stretchOf([], until), view, 900), widthOf, [], true))
+    labels(axisLabelsOf(axisOf(axisLayoutOf([], until), view, 900), widthOf, [], true))
   // A run of four steps ends where the room of the fourth does.
   expect(stepped(5000)).toEqual(['start', 'step 1', 'step 2', 'step 3', 'step 4'])
   expect(stepped(100_000).slice(0, 3)).toEqual(['start', 'step 10', 'step 20'])
   expect(stepped(5000, { from: 1800, to: 2300 })).toEqual(['step 2'])
-  expect([stamp(3999, 'step'), stamp(0, 'step')].map(plain)).toEqual(['step 3', 'start'])
+  expect([formatTimestamp(3999, 'step'), formatTimestamp(0, 'step')].map(plain)).toEqual(['step 3', 'start'])
 })

@@ -1,7 +1,7 @@
 // Where a tooltip goes: by its mark, within the window, and clear of the tools of a fault.
 
 import { expect, test } from 'vitest'
-import { tipTop } from '../../src/timeline/overlay/overlay.ts'
+import { tooltipTop } from '../../src/timeline/overlay/overlay.ts'
 
 const WINDOW = 800
 const HEIGHT = 100
@@ -22,5 +22,5 @@ test.each<
   ['above the tools where the window ends below', [700, 740], [665, 695], 557],
 ])('a tooltip stands %s', (_, [top, bottom], tools, at) => {
   const kept = tools && { top: tools[0], bottom: tools[1] }
-  expect(tipTop({ top, bottom }, HEIGHT, WINDOW, kept)).toBe(at)
+  expect(tooltipTop({ top, bottom }, HEIGHT, WINDOW, kept)).toBe(at)
 })

@@ -2,15 +2,23 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Axis, axisOf, stretchOf, type View } from '../../src/timeline/axis/axis.ts'
-import { bring, centre, clamped, LEAST_SPAN, pan, fit as whole, zoomAt } from '../../src/timeline/axis/view.ts'
+import { type Axis, axisLayoutOf, axisOf, type View } from '../../src/timeline/axis/axis.ts'
+import {
+  clampView,
+  MIN_VIEW_SPAN,
+  pan,
+  panToCenter,
+  panToInstant,
+  wholeRunView as whole,
+  zoomAt,
+} from '../../src/timeline/axis/view.ts'
 
 const RUN = 133_000
 const folds = [
   { from: 1200, to: 9900 },
   { from: 20_500, to: 130_950 },
 ]
-const axis = (view: View, elastic = false): Axis => axisOf(stretchOf(elastic ? folds : [], RUN), view, 600)
+const axis = (view: View, elastic = false): Axis => axisOf(axisLayoutOf(elastic ? folds : [], RUN), view, 600)
 
 describe('clamped', () => {
   test.each<readonly [name: string, view: View, to: View]>([
@@ -19,9 +27,9 @@ describe('clamped', () => {
     ['one that ends too late moves', { from: RUN - 50, to: RUN + 50 }, { from: RUN - 100, to: RUN }],
     ['one that is too long is the run', { from: -9, to: 2 * RUN }, { from: 0, to: RUN }],
     ['one that is too short grows about its middle', { from: 100, to: 100 }, { from: 98, to: 102 }],
-  ])('%s', (_, view, to) => expect(clamped(view, RUN)).toEqual(to))
+  ])('%s', (_, view, to) => expect(clampView(view, RUN)).toEqual(to))
 
-  test('a run shorter than the least span can be seen', () => expect(whole(1)).toEqual({ from: 0, to: LEAST_SPAN }))
+  test('a run shorter than the least span can be seen', () => expect(whole(1)).toEqual({ from: 0, to: MIN_VIEW_SPAN }))
 })
 
 describe('zoomAt', () => {
@@ -42,7 +50,7 @@ describe('zoomAt', () => {
   test('never shows less than the least span', () => {
     let view: View = { from: 0, to: RUN }
     for (let i = 0; i < 200; i++) view = zoomAt(axis(view, true), 0.5, 10_047)
-    expect(view.to - view.from).toBeCloseTo(LEAST_SPAN, 6)
+    expect(view.to - view.from).toBeCloseTo(MIN_VIEW_SPAN, 6)
     expect(view.from).toBeLessThanOrEqual(10_047)
     expect(view.to).toBeGreaterThanOrEqual(10_047)
   })
@@ -76,7 +84,7 @@ describe('pan', () => {
 })
 
 test('centre puts an instant into the middle', () => {
-  const view = centre(axis({ from: 0, to: 20_000 }), 50_000)
+  const view = panToCenter(axis({ from: 0, to: 20_000 }), 50_000)
   expect((view.from + view.to) / 2).toBeCloseTo(50_000, 6)
 })
 
@@ -95,7 +103,7 @@ test('no gesture leaves the run', () => {
         view = kind === 'zoom' ? zoomAt(now, Math.exp(amount), seen) : pan(now, amount * 400)
         expect(view.from).toBeGreaterThanOrEqual(0)
         expect(view.to).toBeLessThanOrEqual(RUN)
-        expect(view.to - view.from).toBeGreaterThanOrEqual(LEAST_SPAN - 1e-6)
+        expect(view.to - view.from).toBeGreaterThanOrEqual(MIN_VIEW_SPAN - 1e-6)
       }
     }),
   )
@@ -103,7 +111,7 @@ test('no gesture leaves the run', () => {
 
 test.each([10_300, 131_100, 500])('brings what lies beyond the view to its place, over folds too (%d ms)', (at) => {
   const before = axis({ from: 9900, to: 10_200 }, true)
-  const after = axis(bring(before, at, 0.5), true)
+  const after = axis(panToInstant(before, at, 0.5), true)
   expect(after.x(at)).toBeGreaterThanOrEqual(0)
   expect(after.x(at)).toBeLessThanOrEqual(600)
 })

@@ -1,21 +1,21 @@
 // Labels: shortened, then moved, then dropped; never over one another.
 
 import { describe, expect, test } from 'vitest'
-import { formsOf, RANK, type Slot, Words } from '../../src/timeline/labels.ts'
+import { LABEL_RANK, LabelPlacer, type LabelSlot, labelFormsOf } from '../../src/timeline/labels.ts'
 
 const widthOf = (text: string): number => text.length * 6
-const slot = (from: number, to: number, texts: readonly string[], more: Partial<Slot> = {}): Slot => {
-  return { y: 0, from, to, align: 'start', rank: RANK.inside, ink: 'ink', texts, ...more }
+const slot = (from: number, to: number, texts: readonly string[], more: Partial<LabelSlot> = {}): LabelSlot => {
+  return { y: 0, from, to, align: 'start', rank: LABEL_RANK.inside, ink: 'ink', texts, ...more }
 }
 
-function said(build: (words: Words) => void): string[] {
-  const words = new Words()
+function said(build: (words: LabelPlacer) => void): string[] {
+  const words = new LabelPlacer()
   build(words)
-  return words.placed(widthOf).map(({ text, x, y }) => `${text} at ${x}${y ? `, row ${y}` : ''}`)
+  return words.placeAll(widthOf).map(({ text, x, y }) => `${text} at ${x}${y ? `, row ${y}` : ''}`)
 }
 
 describe('a label', () => {
-  test.each<readonly [name: string, slots: readonly Slot[], said: readonly string[]]>([
+  test.each<readonly [name: string, slots: readonly LabelSlot[], said: readonly string[]]>([
     ['stands where it fits', [slot(0, 60, ['CONNECTING', 'CONN'])], ['CONNECTING at 0']],
     [
       'is shortened before it is moved',
@@ -30,10 +30,10 @@ describe('a label', () => {
     ['is dropped where it fits nowhere', [slot(0, 20, ['CONNECTING'])], []],
     ['may keep to the end', [slot(0, 100, ['READY'], { align: 'end' })], ['READY at 70']],
     ['or to the middle', [slot(0, 100, ['READY'], { align: 'middle' })], ['READY at 35']],
-  ])('%s', (_, slots, expected) => expect(said((words) => words.wish('font', slots))).toEqual(expected))
+  ])('%s', (_, slots, expected) => expect(said((words) => words.request('font', slots))).toEqual(expected))
 
   test('does not lie over one that came before', () => {
-    const wish = (words: Words) => words.wish('font', [slot(0, 100, ['READY']), slot(60, 200, ['READY'])])
+    const wish = (words: LabelPlacer) => words.request('font', [slot(0, 100, ['READY']), slot(60, 200, ['READY'])])
     expect(said((words) => [wish, wish, wish].forEach((each) => each(words)))).toEqual(['READY at 0', 'READY at 60'])
   })
 
@@ -41,17 +41,17 @@ describe('a label', () => {
     expect(
       said((words) => {
         words.keepClear(0, 10, 14)
-        words.wish('font', [slot(0, 100, ['READY']), slot(0, 100, ['READY'], { y: 20 })])
+        words.request('font', [slot(0, 100, ['READY']), slot(0, 100, ['READY'], { y: 20 })])
       }),
     ).toEqual(['READY at 0, row 20'])
   })
 
   test('lies over a line that crosses its row only where it stands out from it', () => {
     const placed = (over: boolean) => {
-      const words = new Words()
-      words.cross(0, 20, 22)
-      words.wish('font', [slot(0, 100, ['READY'], { over })])
-      return words.placed(widthOf).map(({ text, isOver }) => [text, isOver])
+      const words = new LabelPlacer()
+      words.addLine(0, 20, 22)
+      words.request('font', [slot(0, 100, ['READY'], { over })])
+      return words.placeAll(widthOf).map(({ text, isOver }) => [text, isOver])
     }
     expect(placed(false)).toEqual([])
     expect(placed(true)).toEqual([['READY', true]])
@@ -60,9 +60,9 @@ describe('a label', () => {
   test('lies over a span only where it is said of it', () => {
     expect(
       said((words) => {
-        words.fill(0, 0, 50)
-        words.wish('font', [slot(0, 100, ['a dot'], { onGround: true })])
-        words.wish('font', [slot(0, 50, ['state'])])
+        words.addSpan(0, 0, 50)
+        words.request('font', [slot(0, 100, ['a dot'], { onGround: true })])
+        words.request('font', [slot(0, 50, ['state'])])
       }),
     ).toEqual(['state at 0'])
   })
@@ -70,8 +70,8 @@ describe('a label', () => {
   test('gives way to one of a lower rank, whichever came first', () => {
     expect(
       said((words) => {
-        words.wish('font', [slot(0, 100, ['black hole'], { rank: RANK.standing })])
-        words.wish('font', [slot(0, 100, ['fires'])])
+        words.request('font', [slot(0, 100, ['black hole'], { rank: LABEL_RANK.standing })])
+        words.request('font', [slot(0, 100, ['fires'])])
       }),
     ).toEqual(['fires at 0'])
   })
@@ -86,4 +86,4 @@ test.each<readonly [text: string, forms: readonly string[]]>([
   ],
   ['backoff 50', ['backoff 50']],
   ['send() blocked', ['send() blocked']],
-])('%s can be said as %j', (text, forms) => expect(formsOf(text)).toEqual(forms))
+])('%s can be said as %j', (text, forms) => expect(labelFormsOf(text)).toEqual(forms))

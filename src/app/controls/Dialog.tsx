@@ -16,7 +16,7 @@ type Props = {
 }
 
 /** A dialog over the page, open as long as it is there. Esc and a click beside it close it too. */
-export function Sheet({ title, label, kind, head = closing, onClose, children }: Props) {
+export function Dialog({ title, label, kind, head = closeButton, onClose, children }: Props) {
   const dialog = useRef<HTMLDialogElement>(null)
   const heading = useId()
   useEffect(() => dialog.current?.showModal?.(), [])
@@ -47,7 +47,7 @@ export function Sheet({ title, label, kind, head = closing, onClose, children }:
   )
 }
 
-const closing = (close: Close): ReactNode => (
+const closeButton = (close: Close): ReactNode => (
   <button type="button" onClick={close}>
     Close
   </button>

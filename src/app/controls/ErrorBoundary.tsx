@@ -4,7 +4,7 @@ type Props = { readonly children: ReactNode }
 type State = { readonly lost?: string }
 
 /** Keeps the rest of the page where a part of it does not arrive: it says so in its place, with a way on. */
-export class Boundary extends Component<Props, State> {
+export class ErrorBoundary extends Component<Props, State> {
   override state: State = {}
 
   static getDerivedStateFromError(error: unknown): State {

@@ -1,8 +1,8 @@
 import { type KeyboardEvent, useEffect, useId, useState } from 'react'
-import { dropSlip, settle } from '../state/edits.ts'
-import { useLab } from '../state/state.ts'
-import { goToField } from './focus.ts'
-import { nudged } from './values.ts'
+import { discardInvalidInput, endGesture } from '../state/edits.ts'
+import { useAppState } from '../state/state.ts'
+import { focusField } from './focus.ts'
+import { steppedValue } from './values.ts'
 
 type Props = {
   /** What a screen reader calls it. */
@@ -25,12 +25,12 @@ type Props = {
 const digitsOf = (text: string): string => text.replace(/(?<=\d)[ \u00a0\u202f]+(?=\d)/g, '')
 
 /** Longer figures are set smaller, so that all of them can be read. */
-const LONG = 8
+const LONG_VALUE_LENGTH = 8
 
 /** What is wrong with the text at a path, undefined: nothing. */
 function useProblem(path: string) {
-  const slip = useLab((state) => state.draft.slips[path]?.problem)
-  const refused = useLab((state) =>
+  const slip = useAppState((state) => state.draft.slips[path]?.problem)
+  const refused = useAppState((state) =>
     state.trouble?.kind === 'refused' ? state.trouble.problems.find((problem) => problem.path === path) : undefined,
   )
   return slip ?? refused
@@ -39,7 +39,7 @@ function useProblem(path: string) {
 /** A number typed by hand. What is no value stays as typed, with the reason beside it, while the last good value holds. */
 export function Field(props: Props) {
   const { label, path, shown, plain, changed, unit, placeholder, onText, onFocus, tellsProblem = true } = props
-  const slip = useLab((state) => state.draft.slips[path]?.text)
+  const slip = useAppState((state) => state.draft.slips[path]?.text)
   const problem = useProblem(path)
   const [typing, setTyping] = useState<string>()
   const id = useId()
@@ -58,17 +58,17 @@ export function Field(props: Props) {
     const direction = event.key === 'ArrowUp' ? 1 : event.key === 'ArrowDown' ? -1 : undefined
     const value = Number(digitsOf(typing ?? plain))
     if (event.key === 'Escape' && slip !== undefined) {
-      dropSlip(path)
+      discardInvalidInput(path)
       setTyping(undefined)
     } else if (direction !== undefined && Number.isFinite(value) && plain !== '') {
       event.preventDefault()
-      type(String(nudged(value, direction)))
+      type(String(steppedValue(value, direction)))
     }
   }
   return (
     <span className="field">
       <input
-        className={`number${changed ? ' changed' : ''}${shown.length > LONG ? ' long' : ''}`}
+        className={`number${changed ? ' changed' : ''}${shown.length > LONG_VALUE_LENGTH ? ' long' : ''}`}
         type="text"
         name={path}
         inputMode="numeric"
@@ -82,21 +82,21 @@ export function Field(props: Props) {
         onFocus={onFocus}
         onBlur={() => {
           setTyping(undefined)
-          settle()
+          endGesture()
         }}
         onChange={(event) => type(event.target.value)}
         onKeyDown={keyed}
       />
       {unit && <span className="unit">{unit}</span>}
-      {problem && tellsProblem && <Complaint id={id} path={path} />}
+      {problem && tellsProblem && <FieldError id={id} path={path} />}
     </span>
   )
 }
 
 /** What is wrong at a path, and a way back to the value in force. */
-export function Complaint({ id, path }: { readonly id?: string; readonly path: string }) {
+export function FieldError({ id, path }: { readonly id?: string; readonly path: string }) {
   const problem = useProblem(path)
-  const slipped = useLab((state) => state.draft.slips[path] !== undefined)
+  const slipped = useAppState((state) => state.draft.slips[path] !== undefined)
   if (problem === undefined) return null
   return (
     <span className="complaint" id={id} role="alert">
@@ -107,8 +107,8 @@ export function Complaint({ id, path }: { readonly id?: string; readonly path: s
           type="button"
           className="link"
           onClick={() => {
-            goToField(path)
-            dropSlip(path)
+            focusField(path)
+            discardInvalidInput(path)
           }}
         >
           Back to the last good value

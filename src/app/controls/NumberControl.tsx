@@ -1,22 +1,22 @@
 import { createContext, type ReactNode, useContext, useState } from 'react'
 import { boundsHint, type FieldName, fieldBounds } from '../../scenario/parse/fields.ts'
 import { type Change, edit } from '../state/edits.ts'
-import { useLab } from '../state/state.ts'
-import { typeField } from '../state/typing.ts'
+import { useAppState } from '../state/state.ts'
+import { applyFieldInput } from '../state/typing.ts'
 import { Field } from './Field.tsx'
-import { goToField } from './focus.ts'
+import { focusField } from './focus.ts'
 import { Row } from './Row.tsx'
 import { Slider } from './Slider.tsx'
-import { shownValue } from './values.ts'
+import { formatFieldValue } from './values.ts'
 
-type Hand = { readonly path: string | undefined; readonly take: (path: string) => void }
+type ActiveControl = { readonly path: string | undefined; readonly take: (path: string) => void }
 
-const HandContext = createContext<Hand>({ path: undefined, take: () => undefined })
+const ActiveControlContext = createContext<ActiveControl>({ path: undefined, take: () => undefined })
 
 /** Of the dials inside, the one that was turned last tells what it is for. */
-export function OneInHand({ children }: { readonly children: ReactNode }) {
+export function NumberControlGroup({ children }: { readonly children: ReactNode }) {
   const [path, take] = useState<string>()
-  return <HandContext value={{ path, take }}>{children}</HandContext>
+  return <ActiveControlContext value={{ path, take }}>{children}</ActiveControlContext>
 }
 
 type Props = {
@@ -42,8 +42,21 @@ type Props = {
 }
 
 /** A number of the world: its field, and once it is in hand its slider, what it does, its range, and the way back. */
-export function Dial({ name, label, field, path, value, help, range, usual, changed, change, reset, children }: Props) {
-  const hand = useContext(HandContext)
+export function NumberControl({
+  name,
+  label,
+  field,
+  path,
+  value,
+  help,
+  range,
+  usual,
+  changed,
+  change,
+  reset,
+  children,
+}: Props) {
+  const hand = useContext(ActiveControlContext)
   const { unit } = fieldBounds[field]
   return (
     <>
@@ -51,12 +64,12 @@ export function Dial({ name, label, field, path, value, help, range, usual, chan
         <Field
           label={label}
           path={path}
-          shown={shownValue(value)}
+          shown={formatFieldValue(value)}
           plain={String(value)}
           {...(unit && { unit })}
           {...(changed !== undefined && { changed })}
           onFocus={() => hand.take(path)}
-          onText={(text) => typeField(field, path, text, change)}
+          onText={(text) => applyFieldInput(field, path, text, change)}
         />
         {children}
       </Row>
@@ -73,7 +86,7 @@ export function Dial({ name, label, field, path, value, help, range, usual, chan
           )}
           <p>{help}</p>
           <p className="quiet">
-            {usual && `${shownValue(usual.value)}${unit && ` ${unit}`} ${usual.whose}. `}
+            {usual && `${formatFieldValue(usual.value)}${unit && ` ${unit}`} ${usual.whose}. `}
             {boundsHint(field)}
           </p>
           <Reset path={path} usual={usual} changed={changed} reset={reset} unit={unit} label={label} />
@@ -92,20 +105,20 @@ type ResetProps = Pick<Props, 'path' | 'label'> & {
 
 /** A wrong text that was typed over it goes, too. */
 function Reset({ path, label, unit, usual, changed, reset }: ResetProps) {
-  const slipped = useLab((state) => state.draft.slips[path] !== undefined)
+  const slipped = useAppState((state) => state.draft.slips[path] !== undefined)
   if (usual === undefined || reset === undefined || (!changed && !slipped)) return null
   return (
     <p>
       <button
         type="button"
         className="link"
-        aria-label={`Reset ${label} to ${shownValue(usual.value)}${unit && ` ${unit}`}`}
+        aria-label={`Reset ${label} to ${formatFieldValue(usual.value)}${unit && ` ${unit}`}`}
         onClick={() => {
-          goToField(path)
+          focusField(path)
           edit(reset, path)
         }}
       >
-        Reset to {shownValue(usual.value)}
+        Reset to {formatFieldValue(usual.value)}
         {unit && ` ${unit}`}
       </button>
     </p>

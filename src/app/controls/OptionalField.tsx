@@ -1,8 +1,8 @@
 import { type FieldName, fieldBounds, type Parsed, parseField } from '../../scenario/parse/fields.ts'
 import type { Change } from '../state/edits.ts'
-import { typeText } from '../state/typing.ts'
+import { applyInput } from '../state/typing.ts'
 import { Field } from './Field.tsx'
-import { shownValue } from './values.ts'
+import { formatFieldValue } from './values.ts'
 
 type Props = {
   readonly field: FieldName
@@ -31,10 +31,10 @@ export function OptionalField({ field, path, label, placeholder, value, change, 
       label={label}
       path={path}
       placeholder={placeholder}
-      shown={value === undefined ? '' : shownValue(value)}
+      shown={value === undefined ? '' : formatFieldValue(value)}
       plain={value === undefined ? '' : String(value)}
       {...(unit && { unit })}
-      onText={(text) => typeText(path, text, parsed(text), change)}
+      onText={(text) => applyInput(path, text, parsed(text), change)}
     />
   )
 }

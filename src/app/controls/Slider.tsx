@@ -1,6 +1,13 @@
 import type { KeyboardEvent } from 'react'
-import { settle } from '../state/edits.ts'
-import { fill, keyedValue, shownValue, TRAVEL, travelOf, valueAtTravel } from './values.ts'
+import { endGesture } from '../state/edits.ts'
+import {
+  formatFieldValue,
+  SLIDER_STEPS,
+  sliderPosition,
+  trackFillStyle,
+  valueAfterKey,
+  valueAtPosition,
+} from './values.ts'
 
 type Props = {
   readonly label: string
@@ -15,10 +22,10 @@ type Props = {
 /** A slider whose travel goes by ratio, and whose keys reach every value that a person would choose. */
 export function Slider({ label, unit = '', value, range, onValue }: Props) {
   const [from, to] = range
-  const travel = travelOf(value, from, to)
+  const travel = sliderPosition(value, from, to)
   // The browser's own steps are even in travel, and too small to reach the next value.
   const keyed = (event: KeyboardEvent) => {
-    const next = event.ctrlKey || event.altKey || event.metaKey ? undefined : keyedValue(event.key, value, from, to)
+    const next = event.ctrlKey || event.altKey || event.metaKey ? undefined : valueAfterKey(event.key, value, from, to)
     if (next === undefined) return
     event.preventDefault()
     if (next !== value) onValue(next)
@@ -27,15 +34,15 @@ export function Slider({ label, unit = '', value, range, onValue }: Props) {
     <input
       type="range"
       aria-label={label}
-      aria-valuetext={`${shownValue(value)} ${unit}`}
+      aria-valuetext={`${formatFieldValue(value)} ${unit}`}
       min={0}
-      max={TRAVEL}
+      max={SLIDER_STEPS}
       value={travel}
-      style={fill(travel / TRAVEL)}
-      onChange={(event) => onValue(valueAtTravel(Number(event.target.value), from, to))}
+      style={trackFillStyle(travel / SLIDER_STEPS)}
+      onChange={(event) => onValue(valueAtPosition(Number(event.target.value), from, to))}
       onKeyDown={keyed}
-      onPointerUp={settle}
-      onBlur={settle}
+      onPointerUp={endGesture}
+      onBlur={endGesture}
     />
   )
 }

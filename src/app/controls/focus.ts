@@ -7,7 +7,7 @@ import { type RefObject, useEffect, useRef } from 'react'
  * by default the first button of the section's head. The answer is called with the index that goes; what goes by undo while it has the
  * focus needs no call.
  */
-export function useNextFocus(
+export function useFocusAfterRemoval(
   section: RefObject<HTMLElement | null>,
   items: string,
   elsewhere = 'h3 button',
@@ -40,7 +40,7 @@ export function useNextFocus(
 }
 
 /** Goes to the field of a path of the scenario, and unfolds what hides it. */
-export function goToField(path: string): void {
+export function focusField(path: string): void {
   const [field] = document.getElementsByName(path)
   for (let fold = field?.closest('details') ?? null; fold; fold = fold.parentElement?.closest('details') ?? null)
     fold.open = true

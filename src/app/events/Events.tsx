@@ -1,35 +1,44 @@
 import { type KeyboardEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react'
 import type { Range } from '../../core/range.ts'
-import { grouped } from '../../core/text/number.ts'
+import { formatNumber } from '../../core/text/number.ts'
 import { labOf } from '../../labs/lab.ts'
 import { Badge } from '../controls/Badge.tsx'
-import { Fold } from '../controls/CollapseButton.tsx'
+import { CollapseButton } from '../controls/CollapseButton.tsx'
 import { differingRows, useComparisons } from '../results/differences.ts'
-import { OnlyDifferences } from '../results/FirstDifference.tsx'
-import { type Place, type Run, setLab, useLab } from '../state/state.ts'
-import { select, selectedIn } from '../state/view/view.ts'
-import { instantExactly, isByStep } from '../timeline/cursor/instantText.ts'
-import { type Events, eventsOf, type Filter, lineAt, lineOf, linesWith, noFilter, onlyLines } from './eventList.ts'
+import { DifferencesBanner } from '../results/FirstDifference.tsx'
+import { type EventRef, type Run, setAppState, useAppState } from '../state/state.ts'
+import { selectEvent, selectedEvent } from '../state/view/view.ts'
+import { formatExactInstant, isStepBased } from '../timeline/cursor/instantText.ts'
+import {
+  type EventFilter,
+  type EventList,
+  lineAt,
+  lineOf,
+  listEvents,
+  matchingLines,
+  noFilter,
+  onlyLines,
+} from './eventList.ts'
 import { Filters } from './Filters.tsx'
-import { ListSearch } from './Search.tsx'
+import { Search } from './Search.tsx'
 
 /** The same run as sentences: searched, filtered, with the picture's own cursor. */
-export function Transcript() {
+export function Events() {
   // The picture comes first; words may follow a moment later.
-  const run = useDeferredValue(useLab((state) => state.run))
+  const run = useDeferredValue(useAppState((state) => state.run))
   return (
     <section className="transcript" aria-labelledby="list">
-      {run && <Loaded run={run} />}
+      {run && <EventsOfRun run={run} />}
     </section>
   )
 }
 
-function Loaded({ run }: { readonly run: Run }) {
-  const [filter, setFilter] = useState<Filter>(noFilter)
+function EventsOfRun({ run }: { readonly run: Run }) {
+  const [filter, setFilter] = useState<EventFilter>(noFilter)
   const [text, setText] = useState('')
   const wanted = useDeferredValue(text)
   const variants = run.answers.length
-  const [marked, setMarked] = useMarked()
+  const [marked, setMarked] = useRangeFilter()
   const { lab } = run.scenario
   // A variant that is gone filters no more, nor does what only the other lab has.
   const held = useMemo(() => {
@@ -38,8 +47,8 @@ function Loaded({ run }: { readonly run: Run }) {
     return { ...filter, topic, variant, within: marked }
   }, [filter, lab, variants, marked])
   const { differing, only } = useDiffering(run)
-  const passing = useMemo(() => eventsOf(run, held, only), [run, held, only])
-  const marks = useMemo(() => linesWith(run, passing, wanted), [run, passing, wanted])
+  const passing = useMemo(() => listEvents(run, held, only), [run, held, only])
+  const marks = useMemo(() => matchingLines(run, passing, wanted), [run, passing, wanted])
   const [alone, setAlone] = useState(false)
   const isSearch = wanted.trim() !== ''
   const events = useMemo(
@@ -47,40 +56,33 @@ function Loaded({ run }: { readonly run: Run }) {
     [alone, isSearch, passing, marks],
   )
   const found = events === passing ? marks : [...marks.keys()]
-  const hidden = useMemo(() => hiddenLines(run, found, wanted), [run, found, wanted])
+  const hidden = useMemo(() => hiddenMatchCount(run, found, wanted), [run, found, wanted])
   const [open, setOpen] = useState(true)
-  const place = useDeferredValue(useLab((state) => selectedIn(state)))
+  const place = useDeferredValue(useAppState((state) => selectedEvent(state)))
   const here = place ? lineAt(run, events, place.variant, place.row) : -1
   const cycle = (direction: 1 | -1) => {
     // Enter means the words in the field, also while the list still shows what the last ones found.
     const list = wanted === text ? events : passing
-    const finds = wanted === text ? found : linesWith(run, passing, text)
+    const finds = wanted === text ? found : matchingLines(run, passing, text)
     const from = place ? lineAt(run, list, place.variant, place.row) : -1
     const next =
       direction === 1
         ? (finds.find((line) => line > from) ?? finds[0])
         : (finds.findLast((line) => line < from) ?? finds.at(-1))
-    if (next !== undefined) goTo(run, list, next)
+    if (next !== undefined) selectLine(run, list, next)
   }
   return (
     <>
       <header className="column-head">
         <h2 id="list">
-          <Fold open={open} onTurn={setOpen}>
+          <CollapseButton open={open} onTurn={setOpen}>
             The run as a list
-          </Fold>
+          </CollapseButton>
         </h2>
-        <ListSearch
-          text={text}
-          found={found}
-          here={here}
-          onText={setText}
-          onCycle={cycle}
-          onFocus={() => setOpen(true)}
-        />
+        <Search text={text} found={found} here={here} onText={setText} onCycle={cycle} onFocus={() => setOpen(true)} />
       </header>
       <p className="unseen" id="transcript">
-        The same run as a list of {grouped(events.length)} events, in words.
+        The same run as a list of {formatNumber(events.length)} events, in words.
       </p>
       {open && (
         <>
@@ -91,20 +93,22 @@ function Loaded({ run }: { readonly run: Run }) {
               only what was found
             </label>
           )}
-          <OnlyDifferences run={run} />
+          <DifferencesBanner run={run} />
           {hidden > 0 && (
-            <Hidden
+            <HiddenMatches
               count={hidden}
               onShow={() => {
                 setFilter(everything)
                 setMarked(false)
-                setLab({ only: undefined })
+                setAppState({ only: undefined })
               }}
             />
           )}
           <Lines run={run} events={events} differing={differing} here={here} place={place} wanted={wanted} />
           {events.more > 0 && (
-            <p className="quiet more-lines">{grouped(events.more)} later events are left out: filter to see them.</p>
+            <p className="quiet more-lines">
+              {formatNumber(events.more)} later events are left out: filter to see them.
+            </p>
           )}
         </>
       )}
@@ -113,8 +117,8 @@ function Loaded({ run }: { readonly run: Run }) {
 }
 
 /** The marked stretch while the list is limited to it, and a switch for that; with the mark its limit goes. */
-function useMarked(): [marked: Range | undefined, limit: (on: boolean) => void] {
-  const brush = useDeferredValue(useLab((state) => state.brush))
+function useRangeFilter(): [marked: Range | undefined, limit: (on: boolean) => void] {
+  const brush = useDeferredValue(useAppState((state) => state.brush))
   const [limited, setLimited] = useState(false)
   useEffect(() => {
     if (brush === undefined) setLimited(false)
@@ -127,21 +131,21 @@ function useDiffering(run: Run) {
   const comparisons = useComparisons(run)
   const done = comparisons.every(({ isDone }) => isDone)
   const differing = useMemo(() => (done ? differingRows(comparisons) : undefined), [comparisons, done])
-  const only = useLab((state) => state.only)
+  const only = useAppState((state) => state.only)
   return { differing, only: only && differing }
 }
 
 /** All rows of a run, polls and draws too. */
-const everything: Filter = { ...noFilter, topic: 'everything' }
+const everything: EventFilter = { ...noFilter, topic: 'everything' }
 
 /** Where a search finds nothing: how much of it the filter hides. */
-const hiddenLines = (run: Run, found: readonly number[], wanted: string): number =>
-  found.length > 0 || wanted.trim() === '' ? 0 : linesWith(run, eventsOf(run, everything), wanted).length
+const hiddenMatchCount = (run: Run, found: readonly number[], wanted: string): number =>
+  found.length > 0 || wanted.trim() === '' ? 0 : matchingLines(run, listEvents(run, everything), wanted).length
 
-function Hidden({ count, onShow }: { readonly count: number; readonly onShow: () => void }) {
+function HiddenMatches({ count, onShow }: { readonly count: number; readonly onShow: () => void }) {
   return (
     <p className="quiet more-lines" role="status">
-      {grouped(count)} hidden by the filter.{' '}
+      {formatNumber(count)} hidden by the filter.{' '}
       <button type="button" className="link" onClick={onShow}>
         Show everything
       </button>
@@ -149,26 +153,26 @@ function Hidden({ count, onShow }: { readonly count: number; readonly onShow: ()
   )
 }
 
-function goTo(run: Run, events: Events, line: number): void {
+function selectLine(run: Run, events: EventList, line: number): void {
   const { variant, row } = lineOf(run, events, line)
-  select(variant, row)
+  selectEvent(variant, row)
 }
 
 /** How much larger than usual the reader's letters are. */
-const scale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1
+const fontScale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1
 
 /** Every line is so high, so that a list of any length knows where each line stands. */
-const LINE = Math.round(36 * scale)
+const LINE_HEIGHT = Math.round(36 * fontScale)
 /** Lines drawn beyond the window on each side. */
-const SPARE = 6
+const OVERSCAN_LINES = 6
 
 type LinesProps = {
   readonly run: Run
-  readonly events: Events
+  readonly events: EventList
   /** For each variant, the rows that a neighbour lacks. */
   readonly differing: readonly Uint8Array[] | undefined
   readonly here: number
-  readonly place: Place | undefined
+  readonly place: EventRef | undefined
   readonly wanted: string
 }
 
@@ -190,15 +194,15 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
   const seen = useRef(top)
   seen.current = top
   useEffect(() => {
-    const to = here < 0 ? undefined : topFor(seen.current, height, here)
+    const to = here < 0 ? undefined : scrollTopFor(seen.current, height, here)
     if (box.current === null || to === undefined) return
     box.current.scrollTop = to
     setTop(to)
     // A list that was measured anew may have lost the line from sight.
   }, [here, height])
 
-  const first = Math.max(Math.floor(top / LINE) - SPARE, 0)
-  const last = Math.min(Math.ceil((top + height) / LINE) + SPARE, events.length)
+  const first = Math.max(Math.floor(top / LINE_HEIGHT) - OVERSCAN_LINES, 0)
+  const last = Math.min(Math.ceil((top + height) / LINE_HEIGHT) + OVERSCAN_LINES, events.length)
   const lines = Array.from({ length: Math.max(last - first, 0) }, (_, i) => first + i)
   return (
     <div
@@ -209,9 +213,9 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
       aria-activedescendant={here >= first && here < last ? `line-${here}` : undefined}
       ref={box}
       onScroll={(event) => setTop(event.currentTarget.scrollTop)}
-      onKeyDown={(event) => keyed(event, run, events, here, Math.max(Math.floor(height / LINE) - 1, 1))}
+      onKeyDown={(event) => handleListKey(event, run, events, here, Math.max(Math.floor(height / LINE_HEIGHT) - 1, 1))}
     >
-      <div className="lines-room" role="presentation" style={{ height: events.length * LINE }}>
+      <div className="lines-room" role="presentation" style={{ height: events.length * LINE_HEIGHT }}>
         {lines.map((line) => (
           <Line
             key={line}
@@ -230,16 +234,18 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
   )
 }
 
-const isExact = (events: Events, line: number, place: Place | undefined): boolean =>
+const isExact = (events: EventList, line: number, place: EventRef | undefined): boolean =>
   events.variant[line] === place?.variant && events.row[line] === place?.row
 
 /** How far the list must be scrolled to show a line, undefined where it is in sight. */
-function topFor(top: number, height: number, line: number): number | undefined {
-  const from = line * LINE
-  return from >= top && from + LINE <= top + height ? undefined : Math.max(from - height / 2 + LINE / 2, 0)
+function scrollTopFor(top: number, height: number, line: number): number | undefined {
+  const from = line * LINE_HEIGHT
+  return from >= top && from + LINE_HEIGHT <= top + height
+    ? undefined
+    : Math.max(from - height / 2 + LINE_HEIGHT / 2, 0)
 }
 
-function keyed(event: KeyboardEvent, run: Run, events: Events, here: number, page: number): void {
+function handleListKey(event: KeyboardEvent, run: Run, events: EventList, here: number, page: number): void {
   const steps: { readonly [key: string]: number } = {
     ArrowDown: 1,
     ArrowUp: -1,
@@ -251,12 +257,12 @@ function keyed(event: KeyboardEvent, run: Run, events: Events, here: number, pag
   const step = steps[event.key]
   if (step === undefined || event.ctrlKey || event.metaKey || event.altKey || events.length === 0) return
   event.preventDefault()
-  goTo(run, events, Math.min(Math.max(here + step, 0), events.length - 1))
+  selectLine(run, events, Math.min(Math.max(here + step, 0), events.length - 1))
 }
 
 type LineProps = {
   readonly run: Run
-  readonly events: Events
+  readonly events: EventList
   readonly line: number
   readonly differs: boolean
   readonly chosen: boolean
@@ -278,10 +284,12 @@ function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) 
       aria-posinset={line + 1}
       tabIndex={-1}
       title={says}
-      style={{ top: line * LINE }}
-      onClick={() => select(variant, row)}
+      style={{ top: line * LINE_HEIGHT }}
+      onClick={() => selectEvent(variant, row)}
     >
-      <span className="at mono">{isByStep(run.scenario) ? instantExactly(run.scenario, at) : grouped(at)}</span>{' '}
+      <span className="at mono">
+        {isStepBased(run.scenario) ? formatExactInstant(run.scenario, at) : formatNumber(at)}
+      </span>{' '}
       {asked && run.answers.length > 1 && <Badge index={variant} />}
       <span className="unseen">{run.answers.length > 1 && `${asked?.name}${differs ? ', differs' : ''}:`} </span>
       {run.answers.length > 1 && (
@@ -290,14 +298,14 @@ function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) 
         </span>
       )}
       <span className="says">
-        <Marked text={says} wanted={wanted} />
+        <Highlighted text={says} wanted={wanted} />
       </span>
     </div>
   )
 }
 
 /** A text with what was searched for marked in it. */
-function Marked({ text, wanted }: { readonly text: string; readonly wanted: string }) {
+function Highlighted({ text, wanted }: { readonly text: string; readonly wanted: string }) {
   const from = wanted.trim() === '' ? -1 : text.toLowerCase().indexOf(wanted.trim().toLowerCase())
   if (from < 0) return text
   const to = from + wanted.trim().length

@@ -2,20 +2,20 @@
 
 import { useMemo } from 'react'
 import { labOf } from '../../labs/lab.ts'
-import { SwitchDifferences } from '../results/FirstDifference.tsx'
-import { type Run, useLab } from '../state/state.ts'
-import { type Filter, noFilter, subjectNames } from './eventList.ts'
+import { DifferencesToggle } from '../results/FirstDifference.tsx'
+import { type Run, useAppState } from '../state/state.ts'
+import { type EventFilter, noFilter, subjectNames } from './eventList.ts'
 
 type FiltersProps = {
   readonly run: Run
-  readonly filter: Filter
-  readonly onFilter: (filter: Filter) => void
+  readonly filter: EventFilter
+  readonly onFilter: (filter: EventFilter) => void
   readonly onMarked: (limited: boolean) => void
 }
 
 export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
   const names = useMemo(() => subjectNames(run), [run])
-  const marked = useLab((state) => state.brush !== undefined)
+  const marked = useAppState((state) => state.brush !== undefined)
   const limited = filter.within !== undefined
   const active = filter.topic !== 'events' || filter.subject !== undefined || filter.variant !== undefined || limited
   return (
@@ -56,7 +56,7 @@ export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
           ))}
         </select>
       )}
-      {run.answers.length > 1 && <SwitchDifferences />}
+      {run.answers.length > 1 && <DifferencesToggle />}
       {marked && (
         <label className="only-marked">
           <input type="checkbox" checked={limited} onChange={(event) => onMarked(event.target.checked)} />

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useRef } from 'react'
-import { grouped } from '../../core/text/number.ts'
-import { searchCame } from './focusSearch.ts'
+import { formatNumber } from '../../core/text/number.ts'
+import { onSearchMounted } from './focusSearch.ts'
 
 type SearchProps = {
   readonly text: string
@@ -12,11 +12,15 @@ type SearchProps = {
 }
 
 /** The search of the list: how many lines have the words, and which of them one is at. */
-export function ListSearch({ text, found, here, onText, onCycle, onFocus }: SearchProps) {
+export function Search({ text, found, here, onText, onCycle, onFocus }: SearchProps) {
   const from = useRef<Element>(null)
   const nth = found.indexOf(here) + 1
   const count =
-    found.length === 0 ? 'none' : nth > 0 ? `${grouped(nth)} of ${grouped(found.length)}` : grouped(found.length)
+    found.length === 0
+      ? 'none'
+      : nth > 0
+        ? `${formatNumber(nth)} of ${formatNumber(found.length)}`
+        : formatNumber(found.length)
   const keyed = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.key === 'Enter') onCycle(event.shiftKey ? -1 : 1)
     if (event.key !== 'Escape') return
@@ -29,7 +33,7 @@ export function ListSearch({ text, found, here, onText, onCycle, onFocus }: Sear
       <input
         type="search"
         id="search"
-        ref={searchCame}
+        ref={onSearchMounted}
         aria-label="Search the list; Enter goes to the next find"
         placeholder="Search"
         value={text}

@@ -1,16 +1,18 @@
 import { useEffect, useState } from 'react'
-import { useLab } from '../state/state.ts'
+import { useAppState } from '../state/state.ts'
 
 /** A run that takes no longer is simply drawn. */
-const PATIENCE_MS = 400
+const NOTICE_DELAY_MS = 400
 
 /** Says that the picture is older than the question, where a run takes long: each further edit starts it over. */
 export function Computing() {
-  const waits = useLab(({ run, asked, trouble }) => run !== undefined && run.edits < asked && trouble?.kind !== 'crash')
+  const waits = useAppState(
+    ({ run, asked, trouble }) => run !== undefined && run.edits < asked && trouble?.kind !== 'crash',
+  )
   const [long, setLong] = useState(false)
   useEffect(() => {
     if (!waits) return
-    const timer = setTimeout(() => setLong(true), PATIENCE_MS)
+    const timer = setTimeout(() => setLong(true), NOTICE_DELAY_MS)
     return () => {
       clearTimeout(timer)
       setLong(false)

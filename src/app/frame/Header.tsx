@@ -1,31 +1,31 @@
 import { limits } from '../../scenario/scenario.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { addNext } from '../scenario/Variants.tsx'
-import { useLab } from '../state/state.ts'
-import { switchTheme } from '../state/theme.ts'
-import { LabSwitch } from './LabTabs.tsx'
+import { addNextVariant } from '../scenario/Variants.tsx'
+import { useAppState } from '../state/state.ts'
+import { toggleTheme } from '../state/theme.ts'
+import { LabTabs } from './LabTabs.tsx'
 import { PresetPicker } from './PresetPicker.tsx'
 import Share from './Share.tsx'
-import { useSize } from './screenSize.ts'
-import { History } from './UndoButtons.tsx'
+import { useScreenSize } from './screenSize.ts'
+import { UndoButtons } from './UndoButtons.tsx'
 
 /** Name, question, and what can be done with it. */
 export function Header({ onHelp }: { readonly onHelp: () => void }) {
-  const full = useLab((state) => state.draft.scenario.variants.length >= limits.variants)
-  const theme = useLab((state) => state.theme)
-  const narrow = useSize() === 'narrow'
+  const full = useAppState((state) => state.draft.scenario.variants.length >= limits.variants)
+  const theme = useAppState((state) => state.theme)
+  const narrow = useScreenSize() === 'narrow'
   const other = theme === 'dark' ? 'light' : 'dark'
   return (
     <header className="header">
       <h1>
         Timeout Lab <span className="for">for Apache Kafka</span>
       </h1>
-      <LabSwitch />
+      <LabTabs />
       <PresetPicker />
-      {narrow && <History />}
+      {narrow && <UndoButtons />}
       <div className="actions">
-        {!narrow && <History />}
-        <button type="button" className="add" aria-label="Add a variant" disabled={full} onClick={addNext}>
+        {!narrow && <UndoButtons />}
+        <button type="button" className="add" aria-label="Add a variant" disabled={full} onClick={addNextVariant}>
           <Icon name="add" />
           <span>
             <span className="verb">Add </span>variant
@@ -37,7 +37,7 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
           className="icon"
           aria-label={`Switch to the ${other} theme`}
           title={`Switch to the ${other} theme`}
-          onClick={switchTheme}
+          onClick={toggleTheme}
         >
           <Icon name="theme" />
         </button>

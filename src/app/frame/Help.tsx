@@ -1,10 +1,10 @@
 import { panelsOf } from '../../labs/loadPage.ts'
 import type { KeyGroup } from '../../labs/panels.ts'
 import { faultKindsIn } from '../../scenario/faultFields.ts'
-import { Sheet } from '../controls/Dialog.tsx'
-import { readModelled } from '../state/modeledDialog.ts'
-import { useLab } from '../state/state.ts'
-import { switchLetters } from '../state/theme.ts'
+import { Dialog } from '../controls/Dialog.tsx'
+import { openModeledDialog } from '../state/modeledDialog.ts'
+import { useAppState } from '../state/state.ts'
+import { setLetterShortcuts } from '../state/theme.ts'
 
 const timelineKeys: readonly KeyGroup[] = [
   [
@@ -67,7 +67,7 @@ const panelKeys: readonly KeyGroup[] = [
 ]
 
 /** What fingers do. Nobody has these keys on a telephone, so there they come first. */
-const touches: readonly (readonly [gesture: string, does: string, needsFaults?: true])[] = [
+const touchGestures: readonly (readonly [gesture: string, does: string, needsFaults?: true])[] = [
   ['tap a mark', 'what happened there; “why?” leads to its reasons'],
   ['tap beside', 'the playhead comes'],
   ['drag sideways', 'earlier and later, where the picture is zoomed in; up and down scrolls the page'],
@@ -79,12 +79,12 @@ const touches: readonly (readonly [gesture: string, does: string, needsFaults?: 
   ['swipe the cards', 'the difference first, then each variant’s answer'],
 ]
 
-function Touches({ hasFaults }: { readonly hasFaults: boolean }) {
+function TouchGestures({ hasFaults }: { readonly hasFaults: boolean }) {
   return (
     <section className="touches">
       <h3>By touch</h3>
       <dl>
-        {touches
+        {touchGestures
           .filter(([, , needsFaults]) => hasFaults || !needsFaults)
           .map(([gesture, does]) => (
             <div key={gesture}>
@@ -99,13 +99,13 @@ function Touches({ hasFaults }: { readonly hasFaults: boolean }) {
 
 /** Every key, and what the colours say. */
 export default function Help({ onClose }: { readonly onClose: () => void }) {
-  const letters = useLab((state) => state.letters)
-  const lab = useLab((state) => state.draft.scenario.lab)
+  const letters = useAppState((state) => state.letters)
+  const lab = useAppState((state) => state.draft.scenario.lab)
   const help = panelsOf({ lab })?.help
   const hasFaults = faultKindsIn({ lab }).length > 0
   const groups = [...timelineKeys, ...(hasFaults ? [faultKeys] : []), ...(help?.keys ?? []), ...panelKeys]
   return (
-    <Sheet title="Help and keys" kind="help" onClose={onClose}>
+    <Dialog title="Help and keys" kind="help" onClose={onClose}>
       {(close) => (
         <>
           <p>
@@ -116,7 +116,7 @@ export default function Help({ onClose }: { readonly onClose: () => void }) {
               className="link"
               onClick={() => {
                 close()
-                readModelled()
+                openModeledDialog()
               }}
             >
               What is modelled, and what is not
@@ -130,7 +130,7 @@ export default function Help({ onClose }: { readonly onClose: () => void }) {
             ))}
           </ul>
           <div className="keys">
-            <Touches hasFaults={hasFaults} />
+            <TouchGestures hasFaults={hasFaults} />
             {groups.map(([title, ...keys]) => (
               <section key={title}>
                 <h3>{title}</h3>
@@ -150,11 +150,11 @@ export default function Help({ onClose }: { readonly onClose: () => void }) {
             ))}
           </div>
           <label className="letters">
-            <input type="checkbox" checked={letters} onChange={(event) => switchLetters(event.target.checked)} /> Single
-            letters are keys
+            <input type="checkbox" checked={letters} onChange={(event) => setLetterShortcuts(event.target.checked)} />{' '}
+            Single letters are keys
           </label>
         </>
       )}
-    </Sheet>
+    </Dialog>
   )
 }

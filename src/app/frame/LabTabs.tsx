@@ -1,10 +1,10 @@
 import { labs } from '../../labs/index.ts'
-import { useLab } from '../state/state.ts'
+import { useAppState } from '../state/state.ts'
 import { goToLab } from '../state/switchLab.ts'
 
 /** Which lab is on the screen, and the way to the others. */
-export function LabSwitch() {
-  const now = useLab((state) => state.draft.scenario.lab)
+export function LabTabs() {
+  const now = useAppState((state) => state.draft.scenario.lab)
   return (
     <nav className="labs" aria-label="Labs">
       {labs.map(({ name, title, about }) => (

@@ -1,18 +1,18 @@
-import { grouped } from '../../core/text/number.ts'
+import { formatNumber } from '../../core/text/number.ts'
 import { limits, type Variant } from '../../scenario/scenario.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { askAgain } from '../state/run.ts'
-import { type Lab, type Run, setLab, type Trouble, useLab } from '../state/state.ts'
+import { retryRun } from '../state/run.ts'
+import { type AppError, type AppState, type Run, setAppState, useAppState } from '../state/state.ts'
 
 /** What went wrong outside the fields, as sentences with a way on; nothing where nothing did. */
 export function Notices() {
-  const trouble = useLab((state) => state.trouble)
-  const run = useLab((state) => state.run)
-  const ends = run === undefined ? [] : earlyEnds(run)
+  const trouble = useAppState((state) => state.trouble)
+  const run = useAppState((state) => state.run)
+  const ends = run === undefined ? [] : earlyEndMessages(run)
   if (trouble === undefined && ends.length === 0) return null
   return (
     <div className="notices">
-      {trouble && <TroubleNotice trouble={trouble} />}
+      {trouble && <ErrorNotice trouble={trouble} />}
       {ends.length > 0 && (
         <p className="notice warn" role="status">
           {ends.join(' ')}
@@ -22,9 +22,9 @@ export function Notices() {
   )
 }
 
-const dismiss = (): void => setLab({ trouble: undefined } satisfies Partial<Lab>)
+const dismiss = (): void => setAppState({ trouble: undefined } satisfies Partial<AppState>)
 
-function TroubleNotice({ trouble }: { readonly trouble: Trouble }) {
+function ErrorNotice({ trouble }: { readonly trouble: AppError }) {
   return (
     <div className="notice fail" role="alert">
       {trouble.kind === 'link' && <p>{trouble.what}</p>}
@@ -47,18 +47,20 @@ function TroubleNotice({ trouble }: { readonly trouble: Trouble }) {
 }
 
 /** Our own slip. All that is needed to see it again is here. */
-function Crash({ trouble }: { readonly trouble: Extract<Trouble, { kind: 'crash' }> }) {
+function Crash({ trouble }: { readonly trouble: Extract<AppError, { kind: 'crash' }> }) {
   const { message, at, link } = trouble
   return (
     <p>
-      <strong>The lab itself failed{at > 0 && ` at ${grouped(at)} ms of the run`}; that is our slip, not yours.</strong>{' '}
+      <strong>
+        The lab itself failed{at > 0 && ` at ${formatNumber(at)} ms of the run`}; that is our slip, not yours.
+      </strong>{' '}
       It said: “{message}”. Your question is kept and the last good run is still shown.{' '}
       {link !== '' && (
         <>
           <a href={`#${link}`}>This link replays it</a>; please send it along if you report the failure.{' '}
         </>
       )}
-      <button type="button" className="link" onClick={askAgain}>
+      <button type="button" className="link" onClick={retryRun}>
         Run it again
       </button>
     </p>
@@ -66,15 +68,15 @@ function Crash({ trouble }: { readonly trouble: Extract<Trouble, { kind: 'crash'
 }
 
 /** Variants whose run ended before its last instant, and why. */
-function earlyEnds({ answers, scenario }: Run): string[] {
+function earlyEndMessages({ answers, scenario }: Run): string[] {
   return answers.flatMap(({ trace }, index) => {
     const name = nameOf(scenario.variants[index])
-    const at = `${grouped(trace.until)} ms`
+    const at = `${formatNumber(trace.until)} ms`
     if (trace.ended === 'rows')
-      return [`${name}: the run was stopped at ${at}, at its limit of ${grouped(limits.rows)} rows.`]
+      return [`${name}: the run was stopped at ${at}, at its limit of ${formatNumber(limits.rows)} rows.`]
     if (trace.ended === 'events an instant')
       return [
-        `${name}: the run was stopped at ${at}: more than ${grouped(limits.eventsAnInstant)} events at one instant.`,
+        `${name}: the run was stopped at ${at}: more than ${formatNumber(limits.eventsAnInstant)} events at one instant.`,
       ]
     if (trace.ended === 'thrown')
       return [`${name}: Kafka’s own client threw an exception at ${at}, as it really did; the run ends there.`]

@@ -4,26 +4,28 @@ import { labOf } from '../../labs/lab.ts'
 import { allPresets } from '../../scenario/findPreset.ts'
 import type { Preset } from '../../scenario/preset.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { visit } from '../state/addressBar.ts'
+import { navigateToScenario } from '../state/addressBar.ts'
 import { openFile } from '../state/files.ts'
-import { lab, useLab } from '../state/state.ts'
+import { appState, useAppState } from '../state/state.ts'
 
 type Props = { readonly onDone: () => void }
 
 /** The questions to begin with, by what they are about, and those that somebody saved. */
 export default function PresetMenu({ onDone }: Props) {
-  const title = useLab((state) => state.draft.scenario.title)
+  const title = useAppState((state) => state.draft.scenario.title)
   const [sought, setSought] = useState('')
   const found = labs
-    .map(({ name, about }) => [name, about, offeredBy(name).filter((preset) => speaksOf(preset, sought))] as const)
+    .map(
+      ({ name, about }) => [name, about, presetsOfLab(name).filter((preset) => matchesSearch(preset, sought))] as const,
+    )
     .filter(([, , own]) => own.length > 0)
   const choose = (chosen: Scenario) => {
     onDone()
-    visit(chosen)
+    navigateToScenario(chosen)
   }
   return (
     <>
-      <div className="sought" ref={showPresent}>
+      <div className="sought" ref={scrollToCurrent}>
         <input
           type="search"
           name="sought"
@@ -32,7 +34,7 @@ export default function PresetMenu({ onDone }: Props) {
           autoComplete="off"
           value={sought}
           onChange={(event) => setSought(event.target.value)}
-          onKeyDown={searchKeyed}
+          onKeyDown={handleSearchKey}
         />
       </div>
       {found.map(([lab, about, own]) => (
@@ -40,12 +42,12 @@ export default function PresetMenu({ onDone }: Props) {
           <h2>Questions about {about}</h2>
           {sought === '' && (
             <p className="own">
-              <button type="button" className="link" onClick={() => choose(startOf(lab))}>
-                {startOf(lab).title}: one variant, all is well
+              <button type="button" className="link" onClick={() => choose(newScenarioOf(lab))}>
+                {newScenarioOf(lab).title}: one variant, all is well
               </button>
             </p>
           )}
-          <ul onKeyDown={listKeyed}>
+          <ul onKeyDown={handleListKey}>
             {own.map((preset) => (
               <li key={preset.id}>
                 <button
@@ -72,13 +74,13 @@ export default function PresetMenu({ onDone }: Props) {
 }
 
 /** The questions found, and the field above them that looks for them. */
-const stopsOf = (within: Element): HTMLElement[] => [
+const focusTargets = (within: Element): HTMLElement[] => [
   ...(within.closest('.menu')?.querySelectorAll<HTMLElement>('input[type=search], li > button') ?? []),
 ]
 
 /** Enter opens the first of what was looked for, the arrow goes down to it. */
-function searchKeyed(event: KeyboardEvent<HTMLInputElement>): void {
-  const first = stopsOf(event.currentTarget)[1]
+function handleSearchKey(event: KeyboardEvent<HTMLInputElement>): void {
+  const first = focusTargets(event.currentTarget)[1]
   if (event.key === 'Enter' && event.currentTarget.value.trim() !== '') first?.click()
   else if (event.key === 'ArrowDown') first?.focus()
   else return
@@ -86,16 +88,16 @@ function searchKeyed(event: KeyboardEvent<HTMLInputElement>): void {
 }
 
 /** To the next question or the one before; from the first one back to the search. */
-function listKeyed(event: KeyboardEvent): void {
+function handleListKey(event: KeyboardEvent): void {
   const way = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
   if (way === 0) return
   event.preventDefault()
-  const stops = stopsOf(event.currentTarget)
+  const stops = focusTargets(event.currentTarget)
   stops[stops.findIndex((stop) => stop === document.activeElement) + way]?.focus()
 }
 
 /** Whether title, question or name in a link have all the words that are looked for. */
-function speaksOf({ title, question, link }: Preset, sought: string): boolean {
+function matchesSearch({ title, question, link }: Preset, sought: string): boolean {
   const said = `${title} ${question} ${link}`.toLowerCase()
   return sought
     .toLowerCase()
@@ -104,19 +106,19 @@ function speaksOf({ title, question, link }: Preset, sought: string): boolean {
 }
 
 /** It opens at the present question, else at those of the lab that is on the screen, ready to type where that hides nothing. */
-function showPresent(within: HTMLElement | null): void {
+function scrollToCurrent(within: HTMLElement | null): void {
   const menu = within?.closest<HTMLElement>('.menu')
   if (!menu) return
   const present = menu.querySelector('[aria-current]')?.parentElement
-  const there = present ?? menu.querySelector(`[data-lab=${lab().draft.scenario.lab}]`)
+  const there = present ?? menu.querySelector(`[data-lab=${appState().draft.scenario.lab}]`)
   there?.scrollIntoView?.()
   if (window.matchMedia?.('(hover: hover)').matches) menu.querySelector('input')?.focus({ preventScroll: true })
 }
 
-const offeredBy = (name: string): readonly Preset[] => labOf({ lab: name }).presets
+const presetsOfLab = (name: string): readonly Preset[] => labOf({ lab: name }).presets
 
 /** A healthy scenario of a lab, to be made like one's own. */
-const startOf = (name: string): Scenario => labOf({ lab: name }).form.newScenario()
+const newScenarioOf = (name: string): Scenario => labOf({ lab: name }).form.newScenario()
 
 /** A question that somebody saved, because it was too long for a link. */
 function OpenFile({ onDone }: Props) {

@@ -1,10 +1,10 @@
 import { lazy, Suspense, useId, useRef, useState } from 'react'
 import { loadAllLabPages } from '../../labs/loadPage.ts'
-import { formerOf, relatedPresets } from '../../scenario/findPreset.ts'
+import { formerPresetOf, relatedPresets } from '../../scenario/findPreset.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { Boundary } from '../controls/ErrorBoundary.tsx'
+import { ErrorBoundary } from '../controls/ErrorBoundary.tsx'
 import { Icon } from '../controls/Icon.tsx'
-import { useLab } from '../state/state.ts'
+import { useAppState } from '../state/state.ts'
 
 /** The presets of all labs, which come when they are first asked for. */
 const PresetMenu = lazy(async () => {
@@ -14,7 +14,7 @@ const PresetMenu = lazy(async () => {
 
 /** Which question is on the screen, and the ones to begin with. */
 export function PresetPicker() {
-  const scenario = useLab((state) => state.draft.scenario)
+  const scenario = useAppState((state) => state.draft.scenario)
   const [open, setOpen] = useState(false)
   const menu = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
@@ -44,11 +44,11 @@ export function PresetPicker() {
         onToggle={({ newState }) => setOpen(newState === 'open')}
       >
         {open && (
-          <Boundary>
+          <ErrorBoundary>
             <Suspense fallback={<p className="quiet none">Loading …</p>}>
               <PresetMenu onDone={hide} />
             </Suspense>
-          </Boundary>
+          </ErrorBoundary>
         )}
       </div>
     </>
@@ -57,7 +57,7 @@ export function PresetPicker() {
 
 /** Whether a preset's title stands over a question that is the preset's neither now nor in a former revision. */
 export function isEdited(scenario: Scenario): boolean {
-  const former = formerOf(scenario)
+  const former = formerPresetOf(scenario)
   const asked = relatedPresets(scenario).find(({ title }) => title === scenario.title)?.scenario
   if (asked === undefined || asked === scenario) return false
   return !same(asked, scenario) && !(former && same(former.scenario, scenario))

@@ -1,17 +1,17 @@
 import { useEffect, useId, useState } from 'react'
-import { grouped } from '../../core/text/number.ts'
-import { Sheet } from '../controls/Dialog.tsx'
+import { formatNumber } from '../../core/text/number.ts'
+import { Dialog } from '../controls/Dialog.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { fitsLink, linkOf } from '../state/addressBar.ts'
 import { fileText } from '../state/files.ts'
-import { lab, useLab } from '../state/state.ts'
+import { appState, useAppState } from '../state/state.ts'
 
 /** Chat programs begin to cut or to refuse links about here. */
-const LONG = 1500
+const LONG_LINK_LENGTH = 1500
 /** How long the confirmation stands. */
 const CONFIRMED_MS = 4000
 /** A drag does not write a link for each of its steps. */
-const PAUSE_MS = 150
+const DEBOUNCE_MS = 150
 
 /** A lab that runs on the visitor's own machine: its address leads nobody else to it. */
 const isLocal = (): boolean => ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)
@@ -21,13 +21,13 @@ function useLinkLength(): number | undefined {
   const [length, setLength] = useState<number>()
   useEffect(() => {
     let later: ReturnType<typeof setTimeout> | undefined
-    const measure = () => setLength(linkOf(lab()).length)
+    const measure = () => setLength(linkOf(appState()).length)
     const follow = () => {
       clearTimeout(later)
-      later = setTimeout(measure, PAUSE_MS)
+      later = setTimeout(measure, DEBOUNCE_MS)
     }
     follow()
-    const stop = useLab.subscribe((now, before) => {
+    const stop = useAppState.subscribe((now, before) => {
       if (before.run === undefined) return
       if (!now.playing && now.run !== before.run) follow()
       else if (!now.playing && (now.range !== before.range || now.selected !== before.selected)) follow()
@@ -45,7 +45,7 @@ export default function Share() {
   const length = useLinkLength()
   const [state, setState] = useState<'idle' | 'copied' | 'refused'>('idle')
   const [tooLong, setTooLong] = useState(false)
-  const isUnread = useLab(({ draft }) => Object.keys(draft.slips).length > 0)
+  const isUnread = useAppState(({ draft }) => Object.keys(draft.slips).length > 0)
   const note = useId()
   useEffect(() => {
     if (state !== 'copied') return undefined
@@ -53,26 +53,26 @@ export default function Share() {
     return () => clearTimeout(later)
   }, [state])
   const copy = async () => {
-    const link = linkOf(lab())
+    const link = linkOf(appState())
     if (!fitsLink(link)) return setTooLong(true)
-    setState(await copied(`${location.href.split('#')[0]}#${link}`))
+    setState(await copyToClipboard(`${location.href.split('#')[0]}#${link}`))
   }
   const said =
     length === undefined
       ? ''
-      : `The link has ${grouped(length)} characters${length > LONG ? ', more than some chat programs let through' : ''}. `
+      : `The link has ${formatNumber(length)} characters${length > LONG_LINK_LENGTH ? ', more than some chat programs let through' : ''}. `
   return (
     <div className={state === 'idle' ? 'share' : 'share told'}>
       <button
         type="button"
         className="primary"
-        aria-label={length === undefined ? 'Copy link' : `Copy link, ${grouped(length)} characters`}
+        aria-label={length === undefined ? 'Copy link' : `Copy link, ${formatNumber(length)} characters`}
         aria-describedby={note}
         onClick={() => void copy()}
       >
         <Icon name={state === 'copied' ? 'done' : 'link'} />
         <span className="word">{state === 'copied' ? 'Copied' : 'Copy link'}</span>
-        <span className="length">{length === undefined ? '' : `${grouped(length)} ch`}</span>
+        <span className="length">{length === undefined ? '' : `${formatNumber(length)} ch`}</span>
       </button>
       <p className="share-note" id={note} role="status">
         {state === 'copied' && (
@@ -94,23 +94,23 @@ export default function Share() {
         )}
       </p>
       {tooLong && (
-        <Sheet title="Too long for a link" kind="small" onClose={() => setTooLong(false)}>
+        <Dialog title="Too long for a link" kind="small" onClose={() => setTooLong(false)}>
           <p>
-            This question needs {grouped(length ?? 0)} characters, too many for a link. Save it as a file and send that;
-            it opens from the list of questions.
+            This question needs {formatNumber(length ?? 0)} characters, too many for a link. Save it as a file and send
+            that; it opens from the list of questions.
           </p>
           <p className="buttons">
             <button type="button" className="primary" onClick={() => saveFile()}>
               Save as a file
             </button>
           </p>
-        </Sheet>
+        </Dialog>
       )}
     </div>
   )
 }
 
-async function copied(text: string): Promise<'copied' | 'refused'> {
+async function copyToClipboard(text: string): Promise<'copied' | 'refused'> {
   try {
     await navigator.clipboard.writeText(text)
     return 'copied'

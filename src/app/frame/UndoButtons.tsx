@@ -1,11 +1,11 @@
 import { Icon } from '../controls/Icon.tsx'
-import { useLab } from '../state/state.ts'
+import { useAppState } from '../state/state.ts'
 import { redo, undo } from '../state/undo.ts'
 
 /** Back to how the question was, and forward again. */
-export function History() {
-  const canUndo = useLab((state) => state.past.length > 0)
-  const canRedo = useLab((state) => state.future.length > 0)
+export function UndoButtons() {
+  const canUndo = useAppState((state) => state.past.length > 0)
+  const canRedo = useAppState((state) => state.future.length > 0)
   return (
     <span className="history">
       <button type="button" className="icon" aria-label="Undo" title="Undo (ctrl Z)" disabled={!canUndo} onClick={undo}>

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react'
 
-export type Size = 'wide' | 'middle' | 'narrow'
+export type ScreenSize = 'wide' | 'middle' | 'narrow'
 
 /** Three columns need so many letters; below, question and reasons share one; below that, everything stacks. */
 const WIDE = '(min-width: 75em)'
@@ -11,15 +11,15 @@ const PRINT = 'print'
 
 const matches = (query: string): boolean => window.matchMedia?.(query).matches ?? query === WIDE
 
-let onScreen: Size = 'wide'
+let lastScreenSize: ScreenSize = 'wide'
 
 /** Of the window, also while it is printed: what is drawn keeps its place on paper. */
-function size(): Size {
-  if (!matches(PRINT)) onScreen = sizeNow()
-  return onScreen
+function size(): ScreenSize {
+  if (!matches(PRINT)) lastScreenSize = sizeNow()
+  return lastScreenSize
 }
 
-function sizeNow(): Size {
+function sizeNow(): ScreenSize {
   if (matches(LOW)) return 'narrow'
   return matches(WIDE) ? 'wide' : matches(MIDDLE) ? 'middle' : 'narrow'
 }
@@ -33,4 +33,4 @@ function subscribe(changed: () => void): () => void {
 }
 
 /** How much room the window gives. */
-export const useSize = (): Size => useSyncExternalStore(subscribe, size)
+export const useScreenSize = (): ScreenSize => useSyncExternalStore(subscribe, size)

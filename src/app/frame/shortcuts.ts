@@ -1,25 +1,25 @@
 // The page's keys. Fields, buttons and lists keep the keys that are theirs; letters can be switched off.
 
-import { goToSearch } from '../events/focusSearch.ts'
-import { lab } from '../state/state.ts'
+import { focusSearch } from '../events/focusSearch.ts'
+import { appState } from '../state/state.ts'
 import { redo, undo } from '../state/undo.ts'
 import { playOrPause } from '../state/view/playback.ts'
-import { switchAxis } from '../state/view/view.ts'
+import { toggleAxis } from '../state/view/view.ts'
 import { stepBy } from '../timeline/cursor/stepping.ts'
-import { centreSelection, fitAll, panBy, zoomBy } from '../timeline/zoom.ts'
+import { centerSelection, fitAll, panBy, zoomBy } from '../timeline/zoom.ts'
 
 const ZOOM = 1.5
 const PAN = 0.15
 
-type Act = (event: KeyboardEvent) => void
+type KeyAction = (event: KeyboardEvent) => void
 
-const zoomIn: Act = () => zoomBy(1 / ZOOM)
-const zoomOut: Act = () => zoomBy(ZOOM)
-const earlier: Act = () => panBy(-PAN)
-const later: Act = () => panBy(PAN)
+const zoomIn: KeyAction = () => zoomBy(1 / ZOOM)
+const zoomOut: KeyAction = () => zoomBy(ZOOM)
+const panEarlier: KeyAction = () => panBy(-PAN)
+const panLater: KeyAction = () => panBy(PAN)
 
 /** Keys that are no letters. */
-const always: { readonly [key: string]: Act } = {
+const nonLetterShortcuts: { readonly [key: string]: KeyAction } = {
   '+': zoomIn,
   '=': zoomIn,
   '-': zoomOut,
@@ -31,64 +31,64 @@ const always: { readonly [key: string]: Act } = {
   ';': () => stepBy(-1, true),
   '>': () => stepBy(1, true),
   ':': () => stepBy(1, true),
-  '/': goToSearch,
+  '/': focusSearch,
   ' ': playOrPause,
   Enter: (event) => stepBy(event.shiftKey ? -1 : 1),
-  ArrowLeft: earlier,
-  ArrowRight: later,
+  ArrowLeft: panEarlier,
+  ArrowRight: panLater,
   ArrowUp: zoomIn,
   ArrowDown: zoomOut,
 }
 
-const letters: { readonly [key: string]: Act } = {
+const letterShortcuts: { readonly [key: string]: KeyAction } = {
   w: zoomIn,
   s: zoomOut,
-  a: earlier,
-  d: later,
-  l: switchAxis,
-  f: centreSelection,
+  a: panEarlier,
+  d: panLater,
+  l: toggleAxis,
+  f: centerSelection,
   // Scripts of their own, behind their buttons.
   x: () => document.getElementById('first-difference')?.click(),
   n: () => document.getElementById('add-fault')?.click(),
 }
 
 /** Keys of what comes behind the first picture. They act where they have something to do; else the key is what it was. */
-export type LateKeys = { readonly [key: string]: { readonly when: () => boolean; readonly act: Act } }
+export type ConditionalShortcuts = { readonly [key: string]: { readonly when: () => boolean; readonly act: KeyAction } }
 
-let late: LateKeys = {}
+let registeredShortcuts: ConditionalShortcuts = {}
 
 /** Adds them; the answer takes them away. */
-export function addKeys(keys: LateKeys): () => void {
-  late = keys
+export function registerShortcuts(keys: ConditionalShortcuts): () => void {
+  registeredShortcuts = keys
   return () => {
-    late = {}
+    registeredShortcuts = {}
   }
 }
 
 /** Where keys are typed or have a meaning of their own. */
-const FIELDS = 'input, select, textarea, [contenteditable], dialog, [role=listbox]'
+const FIELD_SELECTOR = 'input, select, textarea, [contenteditable], dialog, [role=listbox]'
 /** What space and Enter press. */
-const PRESSED = 'button, a, summary, label'
+const BUTTON_SELECTOR = 'button, a, summary, label'
 
-function belongsElsewhere(event: KeyboardEvent): boolean {
+function isHandledElsewhere(event: KeyboardEvent): boolean {
   const target = event.target instanceof Element ? event.target : undefined
   if (event.defaultPrevented || document.querySelector('dialog[open]') !== null) return true
   if (target?.closest('[popover]')) return true
   const pressed = event.key === ' ' || event.key === 'Enter'
-  if (pressed && target?.closest(PRESSED)) return true
+  if (pressed && target?.closest(BUTTON_SELECTOR)) return true
   const slider = target instanceof HTMLInputElement && target.type === 'range'
   if (slider) return event.key.startsWith('Arrow') || event.key === 'Home'
-  return target?.closest(FIELDS) !== null && target !== undefined && !isPlain(event, target)
+  return target?.closest(FIELD_SELECTOR) !== null && target !== undefined && !isIgnoredByList(event, target)
 }
 
 /** In a list, keys that are not the list's own still reach the page. */
-const isPlain = (event: KeyboardEvent, target: Element): boolean =>
+const isIgnoredByList = (event: KeyboardEvent, target: Element): boolean =>
   target.closest('[role=listbox]') !== null && !event.key.startsWith('Arrow') && event.key !== 'Home'
 
 /** Listens to the page's keys; the answer ends it. */
-export function startKeys(help: () => void): () => void {
+export function listenForShortcuts(help: () => void): () => void {
   const keyed = (event: KeyboardEvent) => {
-    const act = actFor(event, help)
+    const act = actionFor(event, help)
     if (act === undefined) return
     event.preventDefault()
     act(event)
@@ -97,20 +97,20 @@ export function startKeys(help: () => void): () => void {
   return () => window.removeEventListener('keydown', keyed)
 }
 
-function actFor(event: KeyboardEvent, help: () => void): Act | undefined {
+function actionFor(event: KeyboardEvent, help: () => void): KeyAction | undefined {
   // Many keyboards need AltGr or option for a bracket.
   const composed = event.altKey && (event.key === '[' || event.key === ']')
   if ((event.ctrlKey || event.metaKey) && !composed) return undoOrRedo(event)
-  if ((event.altKey && !composed) || belongsElsewhere(event)) return undefined
+  if ((event.altKey && !composed) || isHandledElsewhere(event)) return undefined
   if (event.key === '?') return help
-  const own = Object.hasOwn(late, event.key) ? late[event.key] : undefined
+  const own = Object.hasOwn(registeredShortcuts, event.key) ? registeredShortcuts[event.key] : undefined
   if (own?.when()) return own.act
-  const letter = lab().letters ? letters[event.key.toLowerCase()] : undefined
-  return letter ?? (Object.hasOwn(always, event.key) ? always[event.key] : undefined)
+  const letter = appState().letters ? letterShortcuts[event.key.toLowerCase()] : undefined
+  return letter ?? (Object.hasOwn(nonLetterShortcuts, event.key) ? nonLetterShortcuts[event.key] : undefined)
 }
 
 /** Ctrl Z and its kin, also in a field of ours: there is one history, and the field shows what it says. */
-function undoOrRedo(event: KeyboardEvent): Act | undefined {
+function undoOrRedo(event: KeyboardEvent): KeyAction | undefined {
   const key = event.key.toLowerCase()
   const target = event.target
   if (target instanceof HTMLInputElement && target.type === 'search') return undefined

@@ -1,16 +1,16 @@
 import type { ModeledFact } from '../../results/modeled.ts'
-import { Dotted } from '../controls/RichTextView.tsx'
-import { heldBy } from './Evidence.tsx'
+import { DottedName } from '../controls/RichTextView.tsx'
+import { describeEvidence } from './Evidence.tsx'
 
 /** Where a thing stands on this page. */
-export const placeOf = (what: string): string => `modelled-${what.replaceAll(' ', '-')}`
+export const anchorId = (what: string): string => `modelled-${what.replaceAll(' ', '-')}`
 
 /** Facts about a part of the simulation: what it models, what it leaves out, what holds it. */
 export function Facts({ facts }: { readonly facts: readonly ModeledFact[] }) {
   return (
     <dl>
       {facts.map(({ title, models, leavesOut, held }) => (
-        <Fact key={title} what={title} models={models} leavesOut={leavesOut} held={heldBy(held)} />
+        <Fact key={title} what={title} models={models} leavesOut={leavesOut} held={describeEvidence(held)} />
       ))}
     </dl>
   )
@@ -28,10 +28,10 @@ type FactProps = {
 export function Fact({ what, code = false, models, leavesOut, held, source }: FactProps) {
   return (
     <div className="fact">
-      <dt id={placeOf(what)} tabIndex={-1}>
+      <dt id={anchorId(what)} tabIndex={-1}>
         {code ? (
           <code>
-            <Dotted text={what} />
+            <DottedName text={what} />
           </code>
         ) : (
           what

@@ -1,71 +1,71 @@
 import { type ReactNode, useEffect } from 'react'
-import { counted } from '../../core/text/grammar.ts'
-import { grouped } from '../../core/text/number.ts'
+import { formatCount } from '../../core/text/grammar.ts'
+import { formatNumber } from '../../core/text/number.ts'
 import { type SettingKey, settingKeys } from '../../kafka/settings/form.ts'
-import { modelledSettings } from '../../kafka/settings/modeled.ts'
+import { modeledSettings } from '../../kafka/settings/modeled.ts'
 import { settingText } from '../../kafka/settings/texts.ts'
 import { type LabBehavior, loadedLabs } from '../../labs/lab.ts'
 import { allSwitchTexts, modeledByLabs } from '../../labs/modeled.ts'
-import { Sheet } from '../controls/Dialog.tsx'
-import { closeModelled } from '../state/modeledDialog.ts'
+import { Dialog } from '../controls/Dialog.tsx'
+import { closeModeledDialog } from '../state/modeledDialog.ts'
 import { Evidence } from './Evidence.tsx'
-import { Fact, placeOf } from './Facts.tsx'
+import { anchorId, Fact } from './Facts.tsx'
 import { settingCases, severalAddresses, verdictCases } from './recordingCounts.ts'
 
-function goTo(what: string): void {
-  const place = document.getElementById(placeOf(what))
+function scrollToEntry(what: string): void {
+  const place = document.getElementById(anchorId(what))
   place?.scrollIntoView?.({ block: 'start' })
   place?.focus({ preventScroll: true })
 }
 
 /** Chapter by chapter: what is simulated, what is left out, and what holds it to the real thing. `at`: what it opens at. */
-export default function Modelled({ at }: { readonly at: string }) {
+export default function Modeled({ at }: { readonly at: string }) {
   useEffect(() => {
-    if (at !== '') goTo(at)
+    if (at !== '') scrollToEntry(at)
   }, [at])
-  const chapters = chaptersOfAll()
+  const chapters = allChapters()
   return (
-    <Sheet title="What is modelled, and what is not" kind="modelled" onClose={closeModelled}>
+    <Dialog title="What is modelled, and what is not" kind="modelled" onClose={closeModeledDialog}>
       <nav aria-label="On this page">
         {chapters.map(({ title }) => (
-          <button key={title} type="button" className="link" onClick={() => goTo(title)}>
+          <button key={title} type="button" className="link" onClick={() => scrollToEntry(title)}>
             {title}
           </button>
         ))}
       </nav>
       {chapters.map(({ title, Contents }) => (
-        <section key={title} aria-labelledby={placeOf(title)}>
-          <h3 id={placeOf(title)} tabIndex={-1}>
+        <section key={title} aria-labelledby={anchorId(title)}>
+          <h3 id={anchorId(title)} tabIndex={-1}>
             {title}
           </h3>
           <Contents />
         </section>
       ))}
-    </Sheet>
+    </Dialog>
   )
 }
 
 type Chapter = { readonly title: string; readonly Contents: () => ReactNode }
 
 /** The chapters of all labs between what they share. */
-function chaptersOfAll(): readonly Chapter[] {
+function allChapters(): readonly Chapter[] {
   return [
     { title: 'What holds it', Contents: Evidence },
     ...modeledByLabs.flatMap(({ chapters }) => chapters),
     { title: 'Settings', Contents: SettingFacts },
     { title: 'Rules one by one', Contents: SwitchFacts },
-    { title: 'Known gaps', Contents: Gaps },
+    { title: 'Known gaps', Contents: KnownGaps },
   ]
 }
 
 /** `1,410 recorded cases with 8 values; 11 verdicts of Kafka’s own`. */
-function settingHeldBy(key: string): string {
+function describeSettingEvidence(key: string): string {
   const { cases: stood = 0, values = 0 } = settingCases[key] ?? {}
   const verdicts = verdictCases[key] ?? 0
   return [
-    stood > 0 && `${grouped(stood)} recorded cases with ${values} values of it`,
-    key === 'client.dns.lookup' && `${grouped(severalAddresses)} recorded cases with several addresses`,
-    verdicts > 0 && `${counted(verdicts, 'verdict')} of Kafka’s own configuration classes`,
+    stood > 0 && `${formatNumber(stood)} recorded cases with ${values} values of it`,
+    key === 'client.dns.lookup' && `${formatNumber(severalAddresses)} recorded cases with several addresses`,
+    verdicts > 0 && `${formatCount(verdicts, 'verdict')} of Kafka’s own configuration classes`,
     stood === 0 && verdicts === 0 && 'tables of tests',
   ]
     .filter(Boolean)
@@ -82,9 +82,9 @@ function SettingFacts() {
             key={key}
             what={key}
             code
-            models={modelledSettings[key as SettingKey]}
+            models={modeledSettings[key as SettingKey]}
             leavesOut={text?.leavesOut}
-            held={settingHeldBy(key)}
+            held={describeSettingEvidence(key)}
             source={text?.source ?? ''}
           />
         )
@@ -112,7 +112,7 @@ function SwitchFacts() {
   )
 }
 
-function Gaps() {
+function KnownGaps() {
   const gaps = modeledByLabs.flatMap((lab) => lab.gaps)
   return (
     <ul>

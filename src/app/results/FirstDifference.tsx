@@ -1,17 +1,17 @@
 import { letterOf } from '../../core/text/letter.ts'
-import { plain } from '../../core/text/richText.ts'
+import { toPlainText } from '../../core/text/richText.ts'
 import type { Comparison } from '../../results/firstDifference.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { Sentence } from '../controls/RichTextView.tsx'
-import { type Place, type Run, setLab, useLab } from '../state/state.ts'
-import { instantExactly } from '../timeline/cursor/instantText.ts'
-import { goToParting, isParting, partingProse, useComparisons } from './differences.ts'
+import { RichTextView } from '../controls/RichTextView.tsx'
+import { type EventRef, type Run, setAppState, useAppState } from '../state/state.ts'
+import { formatExactInstant } from '../timeline/cursor/instantText.ts'
+import { firstDifferenceText, goToFirstDifference, isFirstDifference, useComparisons } from './differences.ts'
 
-const show = (on: boolean): void => setLab({ only: on ? 'differences' : undefined })
+const setOnlyDifferences = (on: boolean): void => setAppState({ only: on ? 'differences' : undefined })
 
 /** Leaves of the list only where neighbouring variants differ. */
-export function SwitchDifferences() {
-  const on = useLab((state) => state.only === 'differences')
+export function DifferencesToggle() {
+  const on = useAppState((state) => state.only === 'differences')
   return (
     <button
       type="button"
@@ -19,7 +19,7 @@ export function SwitchDifferences() {
       aria-label="Only differences"
       aria-pressed={on}
       title="Only where neighbouring variants differ"
-      onClick={() => show(!on)}
+      onClick={() => setOnlyDifferences(!on)}
     >
       ≠
     </button>
@@ -27,8 +27,8 @@ export function SwitchDifferences() {
 }
 
 /** While the list shows only differences: that it does, the way to each pair's first one, and the way back. */
-export function OnlyDifferences({ run }: { readonly run: Run }) {
-  const on = useLab((state) => state.only === 'differences')
+export function DifferencesBanner({ run }: { readonly run: Run }) {
+  const on = useAppState((state) => state.only === 'differences')
   const comparisons = useComparisons(run)
   if (!on || comparisons.length === 0) return null
   return (
@@ -39,7 +39,7 @@ export function OnlyDifferences({ run }: { readonly run: Run }) {
         {comparisons.map((comparison, pair) => (
           <span key={pair}>
             {pair > 0 && ' · '}
-            <FirstOf run={run} comparison={comparison} pair={pair} among={comparisons.length} />
+            <FirstDifferenceLink run={run} comparison={comparison} pair={pair} among={comparisons.length} />
           </span>
         ))}
       </p>
@@ -48,7 +48,7 @@ export function OnlyDifferences({ run }: { readonly run: Run }) {
         className="icon bare"
         aria-label="Show more than differences"
         title="Show all"
-        onClick={() => show(false)}
+        onClick={() => setOnlyDifferences(false)}
       >
         <Icon name="remove" />
       </button>
@@ -56,7 +56,7 @@ export function OnlyDifferences({ run }: { readonly run: Run }) {
   )
 }
 
-type FirstOfProps = {
+type FirstDifferenceLinkProps = {
   readonly run: Run
   readonly comparison: Comparison
   readonly pair: number
@@ -65,30 +65,31 @@ type FirstOfProps = {
 }
 
 /** Where a pair parts, as a way there. */
-function FirstOf({ run, comparison: { parting, isDone }, pair, among }: FirstOfProps) {
+function FirstDifferenceLink({ run, comparison: { firstDifference, isDone }, pair, among }: FirstDifferenceLinkProps) {
   const between = among > 1 ? `${letterOf(pair)} → ${letterOf(pair + 1)} ` : ''
-  if (!parting) return `${between}${isDone ? 'none' : '…'}`
+  if (!firstDifference) return `${between}${isDone ? 'none' : '…'}`
   return (
     <button
       type="button"
       className="link"
-      title={plain(partingProse(run, pair))}
-      onClick={() => goToParting(run, pair)}
+      title={toPlainText(firstDifferenceText(run, pair))}
+      onClick={() => goToFirstDifference(run, pair)}
     >
-      {between}at {instantExactly(run.scenario, parting.at)}
+      {between}at {formatExactInstant(run.scenario, firstDifference.at)}
     </button>
   )
 }
 
 /** Where the selected row is the first difference of two neighbours: how they part there. */
-export function PartingHere({ run, place }: { readonly run: Run; readonly place: Place }) {
+export function FirstDifferenceNote({ run, place }: { readonly run: Run; readonly place: EventRef }) {
   const comparisons = useComparisons(run)
   return comparisons.map(
     (comparison, pair) =>
-      isParting(comparison, pair, place) && (
+      isFirstDifference(comparison, pair, place) && (
         <p key={pair} className="parting">
           <span>
-            First difference of {letterOf(pair)} and {letterOf(pair + 1)}. <Sentence prose={partingProse(run, pair)} />
+            First difference of {letterOf(pair)} and {letterOf(pair + 1)}.{' '}
+            <RichTextView prose={firstDifferenceText(run, pair)} />
           </span>
         </p>
       ),

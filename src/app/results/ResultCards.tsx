@@ -1,19 +1,19 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
-import { brief } from '../../core/text/duration.ts'
+import { formatDuration } from '../../core/text/duration.ts'
 import { letterOf } from '../../core/text/letter.ts'
-import type { Prose } from '../../core/text/richText.ts'
+import type { RichTextParts } from '../../core/text/richText.ts'
 import type { Trace } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
 import type { ResultCard, SeedRange } from '../../results/card.ts'
 import { defaultCard } from '../../results/card.ts'
-import { figureOf } from '../../results/headlineFormat.ts'
-import type { Gap, Verdict } from '../../results/result.ts'
+import { quantityParts } from '../../results/headlineFormat.ts'
+import type { ResultDifference, VariantResult } from '../../results/result.ts'
 import { Badge } from '../controls/Badge.tsx'
-import { Sentence, unbroken } from '../controls/RichTextView.tsx'
-import { useSize } from '../frame/screenSize.ts'
-import { gapsOf, rangeOver, verdictsOf } from '../state/results.ts'
-import { type Run, useLab } from '../state/state.ts'
-import { select } from '../state/view/view.ts'
+import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { useScreenSize } from '../frame/screenSize.ts'
+import { resultDifferencesOf, seedRangeOf, variantResultsOf } from '../state/results.ts'
+import { type Run, useAppState } from '../state/state.ts'
+import { selectEvent } from '../state/view/view.ts'
 import type { Changes } from './changes.ts'
 import { useChanges } from './useChanges.ts'
 
@@ -21,22 +21,22 @@ import { useChanges } from './useChanges.ts'
  * The headline: a figure a variant, a sentence each, and the gap with its owner. On a narrow screen the figures stay in sight by themselves;
  * below them is the gap, with the sentences for who asks.
  */
-export function Verdicts() {
-  const run = useLab((state) => state.run)
-  const spread = useLab((state) => state.spread)
-  const count = useLab(({ run, draft }) => (run ?? draft).scenario.variants.length)
+export function ResultCards() {
+  const run = useAppState((state) => state.run)
+  const spread = useAppState((state) => state.spread)
+  const count = useAppState(({ run, draft }) => (run ?? draft).scenario.variants.length)
   const { longFigure } = useCard()
-  const size = useSize()
+  const size = useScreenSize()
   const narrow = size === 'narrow'
   const [whole, setWhole] = useState(false)
   const changes = useChanges()
-  const verdicts = run ? verdictsOf(run) : []
+  const verdicts = run ? variantResultsOf(run) : []
   const cards = run?.scenario.variants.map(({ name }, index): CardProps => {
-    const range = spread?.scenario === run.scenario ? rangeOver(spread, index) : undefined
+    const range = spread?.scenario === run.scenario ? seedRangeOf(spread, index) : undefined
     const change = changes?.verdicts[index]
     return { name, index, verdict: verdicts[index], change, range, whole, onWhole: setWhole }
   })
-  const gap = run && <Gaps run={run} changes={changes?.gaps} whole={whole} onWhole={setWhole} />
+  const gap = run && <DifferenceCard run={run} changes={changes?.gaps} whole={whole} onWhole={setWhole} />
   return (
     <>
       <section
@@ -52,107 +52,109 @@ export function Verdicts() {
       {narrow && (
         <section className="came" aria-label="What came of it">
           {gap}
-          {whole && cards?.map((card) => <Told key={card.index} {...card} />)}
-          <More whole={whole} onWhole={setWhole} />
+          {whole && cards?.map((card) => <SummaryCard key={card.index} {...card} />)}
+          <MoreButton whole={whole} onWhole={setWhole} />
         </section>
       )}
     </>
   )
 }
 
-type Whole = {
+type ExpandProps = {
   /** What has too little room is shown all the same. */
   readonly whole: boolean
   readonly onWhole: (whole: boolean) => void
 }
 
-type CardProps = Whole & {
+type CardProps = ExpandProps & {
   readonly name: string
   readonly index: number
   /** undefined: the words for it are still on their way. */
-  readonly verdict: Verdict | undefined
+  readonly verdict: VariantResult | undefined
   readonly change: string | undefined
   readonly range: SeedRange | undefined
 }
 
-type CardOnly = { readonly card: CardProps; readonly figureOnly: boolean; readonly short: boolean }
+type CardLayoutProps = { readonly card: CardProps; readonly figureOnly: boolean; readonly short: boolean }
 
-function Card({ card, figureOnly, short }: CardOnly) {
+function Card({ card, figureOnly, short }: CardLayoutProps) {
   const { name, index, verdict, change } = card
-  const trace = useLab((state) => state.run?.answers[index]?.trace)
+  const trace = useAppState((state) => state.run?.answers[index]?.trace)
   return (
     <article className={change ? 'verdict changed' : 'verdict'} aria-label={name}>
       {verdict && trace && (
-        <Figure verdict={verdict} trace={trace} short={short} onClick={() => select(index, verdict.row)} />
+        <HeadlineNumber verdict={verdict} trace={trace} short={short} onClick={() => selectEvent(index, verdict.row)} />
       )}
       <h2>
         <Badge index={index} /> <span title={name}>{name}</span>
       </h2>
-      {figureOnly ? verdict && <Outcome verdict={verdict} /> : <Said {...card} />}
+      {figureOnly ? verdict && <Outcome verdict={verdict} /> : <CardBody {...card} />}
     </article>
   )
 }
 
 function useCard(): ResultCard {
-  return { ...defaultCard, ...useLab(({ run, draft }) => labOf((run ?? draft).scenario).results.card) }
+  return { ...defaultCard, ...useAppState(({ run, draft }) => labOf((run ?? draft).scenario).results.card) }
 }
 
-function Outcome({ verdict }: { readonly verdict: Verdict }) {
+function Outcome({ verdict }: { readonly verdict: VariantResult }) {
   const { text: outcome, tone } = useCard().outcome(verdict)
   if (!outcome) return null
   return (
     <p className={`outcome ${tone ?? ''}`} title={outcome}>
       {tone && <ToneMark tone={tone} />}
-      {unbroken(outcome)}
+      {withNonBreakingSpaces(outcome)}
     </p>
   )
 }
 
-const ToneMark = ({ tone }: Pick<Verdict, 'tone'>) => <span aria-hidden="true">{tone === 'bad' ? '✕ ' : '✓ '}</span>
+const ToneMark = ({ tone }: Pick<VariantResult, 'tone'>) => (
+  <span aria-hidden="true">{tone === 'bad' ? '✕ ' : '✓ '}</span>
+)
 
 /** The sentences of a variant whose figure stands elsewhere. */
-function Told(card: CardProps) {
+function SummaryCard(card: CardProps) {
   return (
     <article className="verdict" aria-label={`${card.name}, in words`}>
       <h2>
         <Badge index={card.index} /> <span>{card.name}</span>
       </h2>
-      <Said {...card} />
+      <CardBody {...card} />
     </article>
   )
 }
 
 /** What came of a variant, what the last edit changed of it, and how it depends on chance. */
-function Said({ index, verdict, change, range, whole, onWhole }: CardProps) {
+function CardBody({ index, verdict, change, range, whole, onWhole }: CardProps) {
   const card = useCard()
   const seeds = range && verdict && card.seeds(range, verdict)
   return (
     <>
       {change && (
         <p className="change" title={change}>
-          {unbroken(change)}
+          {withNonBreakingSpaces(change)}
         </p>
       )}
-      <Short className="story" whole={whole} onWhole={onWhole}>
-        {verdict && <Story verdict={verdict} onRow={(row) => select(index, row)} />}
-      </Short>
+      <Truncated className="story" whole={whole} onWhole={onWhole}>
+        {verdict && <ResultSummary verdict={verdict} onRow={(row) => selectEvent(index, row)} />}
+      </Truncated>
       <p className="seeds" title={seeds}>
-        {seeds && unbroken(seeds)}
+        {seeds && withNonBreakingSpaces(seeds)}
       </p>
     </>
   )
 }
 
-function Story({ verdict, onRow }: { readonly verdict: Verdict; readonly onRow: (row: number) => void }) {
+function ResultSummary({ verdict, onRow }: { readonly verdict: VariantResult; readonly onRow: (row: number) => void }) {
   return useCard()
     .paragraphs(verdict)
-    .map(({ text, tone }, index) => <Toned key={index} tone={tone} prose={text} onRow={onRow} />)
+    .map(({ text, tone }, index) => <OutcomeSentence key={index} tone={tone} prose={text} onRow={onRow} />)
 }
 
-type ShortProps = Whole & { readonly className: string; readonly children: ReactNode }
+type TruncatedProps = ExpandProps & { readonly className: string; readonly children: ReactNode }
 
 /** A text that is cut where it has little room, and the way to all of it. Who comes to a part that is cut by key gets it as well. */
-function Short({ className, whole, onWhole, children }: ShortProps) {
+function Truncated({ className, whole, onWhole, children }: TruncatedProps) {
   const text = useRef<HTMLDivElement>(null)
   const [cut, setCut] = useState(false)
   // At each render, as what is cut has one size whatever it says.
@@ -175,12 +177,12 @@ function Short({ className, whole, onWhole, children }: ShortProps) {
       <div className={whole ? undefined : 'cut'} ref={text}>
         {children}
       </div>
-      {cut && <More whole={whole} onWhole={onWhole} />}
+      {cut && <MoreButton whole={whole} onWhole={onWhole} />}
     </div>
   )
 }
 
-function More({ whole, onWhole }: Whole) {
+function MoreButton({ whole, onWhole }: ExpandProps) {
   return (
     <button type="button" className="link more-words" aria-expanded={whole} onClick={() => onWhole(!whole)}>
       {whole ? 'less' : 'more'}
@@ -188,26 +190,26 @@ function More({ whole, onWhole }: Whole) {
   )
 }
 
-type TonedProps = {
+type OutcomeSentenceProps = {
   /** undefined: it is neither. */
-  readonly tone: Verdict['tone'] | undefined
-  readonly prose: Prose
+  readonly tone: VariantResult['tone'] | undefined
+  readonly prose: RichTextParts
   readonly onRow: (row: number) => void
 }
 
 /** What became of the subject is good or bad: of the caller who waits for metadata, else of the records themselves. */
-function Toned({ tone, prose, onRow }: TonedProps) {
+function OutcomeSentence({ tone, prose, onRow }: OutcomeSentenceProps) {
   if (prose.length === 0) return null
   return (
     <p className={tone}>
       {tone && <ToneMark tone={tone} />}
-      <Sentence prose={prose} onRow={onRow} />
+      <RichTextView prose={prose} onRow={onRow} />
     </p>
   )
 }
 
-type FigureProps = {
-  readonly verdict: Verdict
+type HeadlineProps = {
+  readonly verdict: VariantResult
   readonly trace: Trace
   /** In fewer words, if it has any. */
   readonly short: boolean
@@ -215,17 +217,18 @@ type FigureProps = {
 }
 
 /** The figure leads to the row at which it was reached. What never came in a run says how long the run was: a longer one may have it. */
-function Figure({ verdict, trace, short, onClick }: FigureProps) {
+function HeadlineNumber({ verdict, trace, short, onClick }: HeadlineProps) {
   const { headline, unit: counts, of, word } = verdict
-  if (word !== undefined) return <Word verdict={verdict} onClick={onClick} />
+  if (word !== undefined) return <HeadlineWord verdict={verdict} onClick={onClick} />
   if (headline === undefined) {
     return (
       <p className="figure never">
-        <small>{trace.ended === 'until' ? 'not within' : 'stopped at'}</small> {unbroken(brief(trace.until))}
+        <small>{trace.ended === 'until' ? 'not within' : 'stopped at'}</small>{' '}
+        {withNonBreakingSpaces(formatDuration(trace.until))}
       </p>
     )
   }
-  const { figure, unit } = figureOf(headline, counts)
+  const { figure, unit } = quantityParts(headline, counts)
   const words = of === undefined ? unit : `${unit} ${of}`
   const fewer = short ? verdict.short : undefined
   return (
@@ -243,7 +246,7 @@ function Figure({ verdict, trace, short, onClick }: FigureProps) {
 }
 
 /** `never` or `at once` in place of a number; what did happen leads to its row. */
-function Word({ verdict: { word, of, row }, onClick }: Pick<FigureProps, 'verdict' | 'onClick'>) {
+function HeadlineWord({ verdict: { word, of, row }, onClick }: Pick<HeadlineProps, 'verdict' | 'onClick'>) {
   const says = (
     <>
       {word}
@@ -258,13 +261,13 @@ function Word({ verdict: { word, of, row }, onClick }: Pick<FigureProps, 'verdic
   )
 }
 
-type GapsProps = Whole & { readonly run: Run; readonly changes: Changes['gaps'] | undefined }
+type DifferenceCardProps = ExpandProps & { readonly run: Run; readonly changes: Changes['gaps'] | undefined }
 
 /** The pair of neighbours that lies furthest apart, or the one that the visitor picked. */
-function Gaps({ run, changes, whole, onWhole }: GapsProps) {
+function DifferenceCard({ run, changes, whole, onWhole }: DifferenceCardProps) {
   const [picked, pick] = useState<number>()
-  const gaps = gapsOf(run)
-  const tells = (gap: Gap | undefined): number => gap?.tells ?? Math.abs(gap?.ms ?? 0)
+  const gaps = resultDifferencesOf(run)
+  const tells = (gap: ResultDifference | undefined): number => gap?.tells ?? Math.abs(gap?.ms ?? 0)
   const widest = gaps.reduce((best, gap, index) => (tells(gap) > tells(gaps[best]) ? index : best), 0)
   const first = picked !== undefined && picked < gaps.length ? picked : widest
   const gap = gaps[first]
@@ -274,24 +277,24 @@ function Gaps({ run, changes, whole, onWhole }: GapsProps) {
   const change = changes?.[first]
   return (
     <article className="verdict gap" aria-label="The difference">
-      <GapFigure gap={gap} />
+      <DifferenceHeadline gap={gap} />
       {change && (
         <p className="change" title={change}>
-          {unbroken(change)}
+          {withNonBreakingSpaces(change)}
         </p>
       )}
-      {gaps.length > 1 && <Pairs count={gaps.length} first={first} onPick={pick} />}
-      <Short className="gap-sentence" whole={whole} onWhole={onWhole}>
+      {gaps.length > 1 && <PairPicker count={gaps.length} first={first} onPick={pick} />}
+      <Truncated className="gap-sentence" whole={whole} onWhole={onWhole}>
         <p>
-          <Sentence prose={gap.sentence} />
+          <RichTextView prose={gap.sentence} />
         </p>
-      </Short>
+      </Truncated>
     </article>
   )
 }
 
 /** `110.81 s sooner`, `equal`, `writes go on`; where neither got there, no figure: the sentence says so. */
-function GapFigure({ gap }: { readonly gap: Gap }) {
+function DifferenceHeadline({ gap }: { readonly gap: ResultDifference }) {
   if (gap.word !== undefined)
     return (
       <p className="figure">
@@ -300,7 +303,7 @@ function GapFigure({ gap }: { readonly gap: Gap }) {
     )
   if (gap.none) return null
   if (gap.ms === 0) return <p className="figure">equal {gap.equal && <small>{gap.equal}</small>}</p>
-  const { figure, unit } = figureOf(Math.abs(gap.ms), gap.unit)
+  const { figure, unit } = quantityParts(Math.abs(gap.ms), gap.unit)
   return (
     <p className="figure">
       {gap.atLeast && <small>at least </small>}
@@ -312,10 +315,10 @@ function GapFigure({ gap }: { readonly gap: Gap }) {
   )
 }
 
-type PairsProps = { readonly count: number; readonly first: number; readonly onPick: (first: number) => void }
+type PairPickerProps = { readonly count: number; readonly first: number; readonly onPick: (first: number) => void }
 
 /** Which two neighbours are compared. */
-function Pairs({ count, first, onPick }: PairsProps) {
+function PairPicker({ count, first, onPick }: PairPickerProps) {
   return (
     <fieldset className="pairs">
       <legend className="unseen">Which two are compared</legend>

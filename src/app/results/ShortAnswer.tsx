@@ -1,24 +1,26 @@
 import { useMemo } from 'react'
-import type { Prose } from '../../core/text/richText.ts'
+import type { RichTextParts } from '../../core/text/richText.ts'
 import { labOf } from '../../labs/lab.ts'
 import { relatedPresets } from '../../scenario/findPreset.ts'
 import type { Preset } from '../../scenario/preset.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { Sentence } from '../controls/RichTextView.tsx'
-import { useLab } from '../state/state.ts'
+import { RichTextView } from '../controls/RichTextView.tsx'
+import { useAppState } from '../state/state.ts'
 
 /** What the run answers to its preset's question, in one sentence. */
 export default function ShortAnswer() {
-  const preset = useLab((state) => presetOf(state.draft.scenario)?.id)
-  const [answer] = useAnswer(preset)
+  const preset = useAppState((state) => presetOf(state.draft.scenario)?.id)
+  const [answer] = usePresetAnswer(preset)
   if (preset === undefined) return null
-  return <p className="short-answer">{answer && <Sentence prose={answer} />}</p>
+  return <p className="short-answer">{answer && <RichTextView prose={answer} />}</p>
 }
 
 /** What the run that is shown answers to a preset's question, the answer itself before what it comes from. */
-export function useAnswer(preset: string | undefined): readonly Prose[] {
-  const run = useLab((state) => state.run)
-  const headlines = useLab(({ run, spread }) => (spread?.scenario === run?.scenario ? spread?.headlines : undefined))
+export function usePresetAnswer(preset: string | undefined): readonly RichTextParts[] {
+  const run = useAppState((state) => state.run)
+  const headlines = useAppState(({ run, spread }) =>
+    spread?.scenario === run?.scenario ? spread?.headlines : undefined,
+  )
   return useMemo(() => {
     const traces = run?.answers.map(({ trace }) => trace)
     return run && traces && preset !== undefined
@@ -43,7 +45,7 @@ export const sameWorld = (a: Scenario, b: Scenario): boolean =>
   a.world === b.world || JSON.stringify(a.world) === JSON.stringify(b.world)
 
 /** What of a preset's question was changed: its variants by more than their names, its world, or both; undefined: nothing. */
-export function changedOf(preset: Scenario, scenario: Scenario): string | undefined {
+export function describePresetChanges(preset: Scenario, scenario: Scenario): string | undefined {
   const unnamed = ({ variants }: Scenario) => JSON.stringify(variants.map(({ name: _, ...variant }) => variant))
   const releases = releasesOf(preset) !== releasesOf(scenario)
   const variants = unnamed(preset) === unnamed(scenario) ? [] : [releases ? 'its variants' : 'its settings']

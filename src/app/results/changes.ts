@@ -1,12 +1,12 @@
 // What an edit did to the answers, in words: the numbers before it, or that nothing changed, and which faults nothing met. It comes
 // behind the first picture.
 
-import { brief } from '../../core/text/duration.ts'
-import { isMet, sameEvents } from '../../results/faultEffect.ts'
-import { equalWords, figureWords, wordWords } from '../../results/headlineFormat.ts'
-import type { Gap } from '../../results/result.ts'
-import { spokenFault } from '../scenario/faultTexts.ts'
-import { gapsOf, verdictsOf } from '../state/results.ts'
+import { formatDuration } from '../../core/text/duration.ts'
+import { sameEvents, wasFaultEncountered } from '../../results/faultEffect.ts'
+import { formatEqual, formatQuantity, formatWordHeadline } from '../../results/headlineFormat.ts'
+import type { ResultDifference } from '../../results/result.ts'
+import { accessibleFaultLabel } from '../scenario/faultTexts.ts'
+import { resultDifferencesOf, variantResultsOf } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 
 export type Changes = {
@@ -22,34 +22,36 @@ export type Changes = {
 
 const NO_CHANGE = 'no change'
 
-const known = new WeakMap<Run, { readonly before: Run; readonly changes: Changes }>()
+const cache = new WeakMap<Run, { readonly before: Run; readonly changes: Changes }>()
 
 /** What changed from a run to the one after the edit. */
 export function changesOf(before: Run, run: Run): Changes {
-  const found = known.get(run)
+  const found = cache.get(run)
   if (found?.before === before) return found.changes
-  const changes = workOut(before, run)
-  known.set(run, { before, changes })
+  const changes = computeChanges(before, run)
+  cache.set(run, { before, changes })
   return changes
 }
 
-function workOut(before: Run, run: Run): Changes {
-  const were = run.scenario.variants.map((_, variant) => placeBefore(before, run, variant))
+function computeChanges(before: Run, run: Run): Changes {
+  const were = run.scenario.variants.map((_, variant) => previousIndex(before, run, variant))
   const same = were.map((was, variant) => was !== undefined && isSame(before, was, run, variant))
   const verdicts = were.map((was, variant) =>
-    was === undefined ? undefined : same[variant] ? NO_CHANGE : headlineBefore(before, was, run, variant),
+    was === undefined ? undefined : same[variant] ? NO_CHANGE : describePreviousHeadline(before, was, run, variant),
   )
   const gaps = were.slice(1).map((second, i) => {
     const first = were[i]
     if (first === undefined || second !== first + 1) return undefined
-    return same[i] && same[i + 1] ? NO_CHANGE : gapBefore(gapsOf(before)[first], gapsOf(run)[i])
+    return same[i] && same[i + 1]
+      ? NO_CHANGE
+      : describePreviousDifference(resultDifferencesOf(before)[first], resultDifferencesOf(run)[i])
   })
-  const unmet = unmetIn(before, run, same.every(Boolean))
-  return { verdicts, gaps, unmet, spoken: spokenOf(run, verdicts, unmet) }
+  const unmet = faultsWithoutEffect(before, run, same.every(Boolean))
+  return { verdicts, gaps, unmet, spoken: announcementOf(run, verdicts, unmet) }
 }
 
 /** Which variant of the run before is this one; where variants came or went, the one that was left as it was. */
-function placeBefore(before: Run, run: Run, variant: number): number | undefined {
+function previousIndex(before: Run, run: Run, variant: number): number | undefined {
   const [old, now] = [before.scenario.variants, run.scenario.variants]
   if (old.length === now.length) return variant
   const index = old.indexOf(now[variant] as (typeof now)[number])
@@ -61,58 +63,61 @@ function isSame(before: Run, was: number, run: Run, variant: number): boolean {
   return a !== undefined && b !== undefined && sameEvents(a, b)
 }
 
-function headlineWords(run: Run, variant: number): string {
-  const { headline, unit, word } = verdictsOf(run)[variant] ?? { headline: undefined }
+function formatHeadline(run: Run, variant: number): string {
+  const { headline, unit, word } = variantResultsOf(run)[variant] ?? { headline: undefined }
   if (word !== undefined) return word
-  return headline === undefined ? `not within ${brief(run.scenario.until)}` : figureWords(headline, unit)
+  return headline === undefined ? `not within ${formatDuration(run.scenario.until)}` : formatQuantity(headline, unit)
 }
 
 /** The headline before; where it was of another kind, its kind comes first, as the two numbers cannot be compared. */
-function headlineBefore(before: Run, was: number, run: Run, variant: number): string {
-  const words = headlineWords(before, was)
-  const [old, now] = [verdictsOf(before)[was], verdictsOf(run)[variant]]
-  if (old?.of === now?.of) return words === headlineWords(run, variant) ? 'before: the same' : `before: ${words}`
+function describePreviousHeadline(before: Run, was: number, run: Run, variant: number): string {
+  const words = formatHeadline(before, was)
+  const [old, now] = [variantResultsOf(before)[was], variantResultsOf(run)[variant]]
+  if (old?.of === now?.of) return words === formatHeadline(run, variant) ? 'before: the same' : `before: ${words}`
   if (old?.of === undefined) return `before: ${words}`
-  return `before: ${old.unit !== undefined && old.word !== undefined ? wordWords(old) : `${old.of}, ${words}`}`
+  return `before: ${old.unit !== undefined && old.word !== undefined ? formatWordHeadline(old) : `${old.of}, ${words}`}`
 }
 
 /** The gap before; of one that was of another kind nothing is said. */
-function gapBefore(old: Gap | undefined, now: Gap | undefined): string | undefined {
+function describePreviousDifference(
+  old: ResultDifference | undefined,
+  now: ResultDifference | undefined,
+): string | undefined {
   if (old?.words?.[0] !== now?.words?.[0] && old?.words !== undefined && now?.words !== undefined) return undefined
-  return gapWords(old) === gapWords(now) ? 'before: the same' : `before: ${gapWords(old)}`
+  return formatDifference(old) === formatDifference(now) ? 'before: the same' : `before: ${formatDifference(old)}`
 }
 
-function gapWords(gap: Gap | undefined): string {
+function formatDifference(gap: ResultDifference | undefined): string {
   if (gap?.word !== undefined) return gap.word
   if (gap === undefined || gap.none) return 'none to tell'
-  if (gap.ms === 0) return equalWords(gap.equal)
-  if (gap.words) return `${figureWords(Math.abs(gap.ms), gap.unit)} ${gap.words[gap.ms > 0 ? 0 : 1]}`
-  return `${gap.atLeast ? 'at least ' : ''}${figureWords(Math.abs(gap.ms))} ${gap.ms < 0 ? 'later' : 'sooner'}`
+  if (gap.ms === 0) return formatEqual(gap.equal)
+  if (gap.words) return `${formatQuantity(Math.abs(gap.ms), gap.unit)} ${gap.words[gap.ms > 0 ? 0 : 1]}`
+  return `${gap.atLeast ? 'at least ' : ''}${formatQuantity(Math.abs(gap.ms))} ${gap.ms < 0 ? 'later' : 'sooner'}`
 }
 
 /** `allSame`: the run is as it was, so that a fault which has come has done nothing. */
-function unmetIn(before: Run, run: Run, allSame: boolean): number[] {
+function faultsWithoutEffect(before: Run, run: Run, allSame: boolean): number[] {
   const [old, now] = [before.scenario.world.faults, run.scenario.world.faults]
   const came = now.length > old.length
   return now.flatMap((fault, index) => {
     if (old.includes(fault)) return []
-    const met = run.answers.map(({ trace }) => isMet(trace, index))
+    const met = run.answers.map(({ trace }) => wasFaultEncountered(trace, index))
     const began = met.some((each) => each !== undefined)
     return began && (met.every((each) => !each) || (came && allSame)) ? [index] : []
   })
 }
 
-function spokenOf(run: Run, verdicts: Changes['verdicts'], unmet: Changes['unmet']): string {
+function announcementOf(run: Run, verdicts: Changes['verdicts'], unmet: Changes['unmet']): string {
   const { scenario } = run
   const { nodes, faults } = scenario.world
   const told = verdicts.flatMap((text, variant) => {
     if (text === undefined) return []
-    const own = text === NO_CHANGE ? text : `${headlineWords(run, variant)}, ${text.replace(':', '')}`
+    const own = text === NO_CHANGE ? text : `${formatHeadline(run, variant)}, ${text.replace(':', '')}`
     return [`${scenario.variants[variant]?.name}: ${own}.`]
   })
   const nothing = unmet.flatMap((index) => {
     const fault = faults[index]
-    return fault ? [`Nothing met it: ${spokenFault(fault, nodes, scenario.lab)}.`] : []
+    return fault ? [`Nothing met it: ${accessibleFaultLabel(fault, nodes, scenario.lab)}.`] : []
   })
   return [...(verdicts.every((text) => text === NO_CHANGE) ? ['No change.'] : told), ...nothing].join(' ')
 }

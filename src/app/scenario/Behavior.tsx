@@ -1,25 +1,25 @@
 import { useRef, useState } from 'react'
 import { letterOf } from '../../core/text/letter.ts'
-import { namedRelease, releaseName } from '../../kafka/releases.ts'
+import { releaseById, releaseName } from '../../kafka/releases.ts'
 import { labOf } from '../../labs/lab.ts'
 import { allSwitchTexts } from '../../labs/modeled.ts'
 import type { Scenario, SwitchName, Variant } from '../../scenario/scenario.ts'
 import {
   changedSwitches,
-  releaseValue,
+  releaseSwitchValue,
   resetSwitches,
   setSwitch,
   switchNamed,
   switchValue,
 } from '../../scenario/switches.ts'
 import { Badge } from '../controls/Badge.tsx'
-import { Sheet } from '../controls/Dialog.tsx'
-import { Dotted } from '../controls/RichTextView.tsx'
-import { useSize } from '../frame/screenSize.ts'
-import { History } from '../frame/UndoButtons.tsx'
+import { Dialog } from '../controls/Dialog.tsx'
+import { DottedName } from '../controls/RichTextView.tsx'
+import { useScreenSize } from '../frame/screenSize.ts'
+import { UndoButtons } from '../frame/UndoButtons.tsx'
 import { edit } from '../state/edits.ts'
-import { useLab } from '../state/state.ts'
-import { saidValue } from './overrideChips.ts'
+import { useAppState } from '../state/state.ts'
+import { formatSwitchValue } from './overrideChips.ts'
 
 type Props = {
   /** The variant from whose line it was opened: the one that a narrow screen shows. */
@@ -29,25 +29,25 @@ type Props = {
 
 /** Every rule of each variant's release, to be changed by itself: "2.7's choice without its timeout". A row a rule, a column a variant. */
 export default function Behavior({ first, onClose }: Props) {
-  const { variants, lab } = useLab((state) => state.draft.scenario)
-  const narrow = useSize() === 'narrow'
+  const { variants, lab } = useAppState((state) => state.draft.scenario)
+  const narrow = useScreenSize() === 'narrow'
   const [only, setOnly] = useState(false)
   const [shown, setShown] = useState(first)
   const there = Math.min(shown, variants.length - 1)
   const columns = variants.flatMap((variant, index) => (narrow && index !== there ? [] : [{ variant, index }]))
-  const all = switchesOfAll(
+  const all = relevantSwitches(
     lab,
     columns.map(({ variant }) => variant),
   )
   const rows = only ? all.filter((name) => differs(name, variants, lab)) : all
   const groups = groupsOf(lab, rows)
   return (
-    <Sheet
+    <Dialog
       title="Rules of each release"
       kind="rules"
       head={(close) => (
         <>
-          <History />
+          <UndoButtons />
           <button type="button" onClick={close}>
             Close
           </button>
@@ -60,7 +60,7 @@ export default function Behavior({ first, onClose }: Props) {
         {'one of a release without the others'}, or the other way round. A release in brackets marks its own rule.
       </p>
       <div className="rules-tools">
-        {narrow && variants.length > 1 && <Picker variants={variants} shown={there} onShow={setShown} />}
+        {narrow && variants.length > 1 && <VariantPicker variants={variants} shown={there} onShow={setShown} />}
         <label>
           <input type="checkbox" checked={only} onChange={(event) => setOnly(event.target.checked)} /> Only rules in
           which variants differ, or that are changed
@@ -96,12 +96,12 @@ export default function Behavior({ first, onClose }: Props) {
         ))}
       </table>
       {rows.length === 0 && <p className="quiet">No rule differs.</p>}
-    </Sheet>
+    </Dialog>
   )
 }
 
 /** The switches of all releases that are followed, each once, as far as they count in the lab or somebody has changed them. */
-function switchesOfAll(lab: string, variants: readonly Variant[]): readonly SwitchName[] {
+function relevantSwitches(lab: string, variants: readonly Variant[]): readonly SwitchName[] {
   const { switchesOf, counts } = labOf({ lab }).behavior
   const changed = variants.flatMap(changedSwitches)
   const all = new Set(variants.flatMap(({ kafka }) => switchesOf(kafka)))
@@ -130,7 +130,7 @@ function Line({ name, columns }: LineProps) {
         {label}
         <p>{help}</p>
         <p className="source">
-          <Dotted text={source} />
+          <DottedName text={source} />
         </p>
       </th>
       {columns.map(({ variant, index }) => (
@@ -150,13 +150,13 @@ function differs(name: SwitchName, variants: readonly Variant[], lab: Scenario['
   return new Set(values).size > 1 || variants.some((variant) => changedSwitches(variant).includes(name))
 }
 
-type PickerProps = {
+type VariantPickerProps = {
   readonly variants: readonly Variant[]
   readonly shown: number
   readonly onShow: (index: number) => void
 }
 
-function Picker({ variants, shown, onShow }: PickerProps) {
+function VariantPicker({ variants, shown, onShow }: VariantPickerProps) {
   return (
     <select aria-label="Variant" value={shown} onChange={(event) => onShow(Number(event.target.value))}>
       {variants.map((variant, index) => (
@@ -194,12 +194,12 @@ function ResetAll({ variant, index }: VariantProps) {
 type CellProps = VariantProps & { readonly name: SwitchName }
 
 function Cell({ name, variant, index }: CellProps) {
-  const lab = useLab((state) => state.draft.scenario.lab)
+  const lab = useAppState((state) => state.draft.scenario.lab)
   const release = releaseName(variant.kafka)
   const select = useRef<HTMLSelectElement>(null)
   if (!labOf({ lab }).behavior.switchesOf(variant.kafka).includes(name))
     return <span className="not-there">no rule of {release}</span>
-  const [value, own] = [switchValue(variant, name), releaseValue(variant.kafka, name)]
+  const [value, own] = [switchValue(variant, name), releaseSwitchValue(variant.kafka, name)]
   const choose = (chosen: string) => {
     const next = switchNamed(name).values.find((each) => String(each) === chosen)
     edit((scenario) => setSwitch(scenario, index, name, next))
@@ -215,14 +215,14 @@ function Cell({ name, variant, index }: CellProps) {
       >
         {switchNamed(name).values.map((each) => (
           <option key={String(each)} value={String(each)}>
-            {saidValue(each)}
-            {each === own ? ` (${namedRelease(variant.kafka)?.label})` : ''}
+            {formatSwitchValue(each)}
+            {each === own ? ` (${releaseById(variant.kafka)?.label})` : ''}
           </option>
         ))}
       </select>
       {value !== own && (
         <p className="own-rule">
-          {release}: {saidValue(own)}{' '}
+          {release}: {formatSwitchValue(own)}{' '}
           <button
             type="button"
             className="link"

@@ -2,18 +2,18 @@ import { letterOf } from '../../core/text/letter.ts'
 import { labOf } from '../../labs/lab.ts'
 import { panelsOf } from '../../labs/loadPage.ts'
 import { setVariantFault, updateFault } from '../../scenario/edit/edit.ts'
-import { faultKindsIn, lasts } from '../../scenario/faultFields.ts'
+import { faultHasDuration, faultKindsIn } from '../../scenario/faultFields.ts'
 import type { Fault } from '../../scenario/faults.ts'
 import { type Parsed, parseField } from '../../scenario/parse/fields.ts'
 import type { Node, Variant } from '../../scenario/scenario.ts'
 import { Choice } from '../controls/Choice.tsx'
 import { Field } from '../controls/Field.tsx'
 import { Row } from '../controls/Row.tsx'
-import { shownValue } from '../controls/values.ts'
+import { formatFieldValue } from '../controls/values.ts'
 import { edit } from '../state/edits.ts'
-import { lab, useLab } from '../state/state.ts'
-import { typeText } from '../state/typing.ts'
-import { brokerOf, isOnIn } from './faultTexts.ts'
+import { appState, useAppState } from '../state/state.ts'
+import { applyInput } from '../state/typing.ts'
+import { faultBrokerName, isFaultEnabledIn } from './faultTexts.ts'
 
 type Props = {
   readonly fault: Fault
@@ -21,16 +21,16 @@ type Props = {
   readonly nodes: readonly Node[]
   readonly variants: readonly Variant[]
 }
-type Part = Parameters<typeof updateFault>[2]
+type FaultUpdate = Parameters<typeof updateFault>[2]
 
 /** All that can be said of one fault: whom it strikes, how, when, and in which variants. */
-export function FaultParts({ fault, index, nodes, variants }: Props) {
+export function FaultFields({ fault, index, nodes, variants }: Props) {
   const { kind } = fault
-  const lab = useLab((state) => state.draft.scenario.lab)
+  const lab = useAppState((state) => state.draft.scenario.lab)
   const { offered } = labOf({ lab }).faults
   const kinds = faultKindsIn({ lab }).filter((each) => each === kind || (offered?.(each) ?? true))
   const Own = panelsOf({ lab })?.FaultFields
-  const change = (part: Part) => edit((scenario) => updateFault(scenario, index, part))
+  const change = (part: FaultUpdate) => edit((scenario) => updateFault(scenario, index, part))
   return (
     <div className="fault-parts">
       <BrokerRow
@@ -46,10 +46,10 @@ export function FaultParts({ fault, index, nodes, variants }: Props) {
         onChoose={(next) => change({ kind: next })}
       />
       {Own && <Own fault={fault} index={index} nodes={nodes} onChange={change} />}
-      <Row name={lasts({ lab }, kind) ? 'From' : 'At'}>
+      <Row name={faultHasDuration({ lab }, kind) ? 'From' : 'At'}>
         <FromField fault={fault} index={index} />
       </Row>
-      {lasts({ lab }, kind) && (
+      {faultHasDuration({ lab }, kind) && (
         <Row name="Until">
           <UntilField fault={fault} index={index} />
         </Row>
@@ -67,7 +67,7 @@ type BrokerProps = Pick<Props, 'fault' | 'nodes'> & {
 /** One that is not there (any more) is named as such, until another is chosen or it comes back. */
 function BrokerRow({ name: called, fault, nodes, onChoose }: BrokerProps) {
   const all = nodes.map(({ name }, node): [string, string] => [String(node), name])
-  const gone: [string, string][] = nodes[fault.node] ? [] : [[String(fault.node), brokerOf(fault, nodes)]]
+  const gone: [string, string][] = nodes[fault.node] ? [] : [[String(fault.node), faultBrokerName(fault, nodes)]]
   return (
     <Choice
       name={called}
@@ -89,7 +89,7 @@ function VariantsRow({ fault, index, variants }: Omit<Props, 'nodes'>) {
           <input
             type="checkbox"
             aria-label={`On in variant ${letterOf(i)}`}
-            checked={isOnIn(variant, index, fault)}
+            checked={isFaultEnabledIn(variant, index, fault)}
             onChange={(event) => turn(i, event.target.checked)}
           />
           {letterOf(i)}
@@ -103,16 +103,16 @@ function FromField({ fault, index }: Pick<Props, 'fault' | 'index'>) {
   const path = `world.faults.${index}.at`
   return (
     <Field
-      label={fault.until === undefined && !lasts(lab().draft.scenario, fault.kind) ? 'At' : 'From'}
+      label={fault.until === undefined && !faultHasDuration(appState().draft.scenario, fault.kind) ? 'At' : 'From'}
       path={path}
       unit="ms"
-      shown={shownValue(fault.at)}
+      shown={formatFieldValue(fault.at)}
       plain={String(fault.at)}
       onText={(text) =>
-        typeText(
+        applyInput(
           path,
           text,
-          parsedFrom(text, path, fault.until),
+          parseStart(text, path, fault.until),
           (at) => (scenario) => updateFault(scenario, index, { at }),
         )
       }
@@ -120,7 +120,7 @@ function FromField({ fault, index }: Pick<Props, 'fault' | 'index'>) {
   )
 }
 
-function parsedFrom(text: string, path: string, until: number | undefined): Parsed<number> {
+function parseStart(text: string, path: string, until: number | undefined): Parsed<number> {
   const parsed = parseField('faultAt', text, path)
   if ('problem' in parsed || until === undefined || parsed.value < until) return parsed
   const what = 'A fault must begin before it ends.'
@@ -137,13 +137,13 @@ function UntilField({ fault, index }: Pick<Props, 'fault' | 'index'>) {
       path={path}
       unit="ms"
       placeholder="for ever"
-      shown={until === undefined ? '' : shownValue(until)}
+      shown={until === undefined ? '' : formatFieldValue(until)}
       plain={until === undefined ? '' : String(until)}
       onText={(text) =>
-        typeText(
+        applyInput(
           path,
           text,
-          parsedUntil(text, path, fault.at),
+          parseEnd(text, path, fault.at),
           (next) => (scenario) => updateFault(scenario, index, { until: next }),
         )
       }
@@ -151,7 +151,7 @@ function UntilField({ fault, index }: Pick<Props, 'fault' | 'index'>) {
   )
 }
 
-function parsedUntil(text: string, path: string, at: number): Parsed<number | undefined> {
+function parseEnd(text: string, path: string, at: number): Parsed<number | undefined> {
   if (text.trim() === '') return { value: undefined }
   const parsed = parseField('faultUntil', text, path)
   if ('problem' in parsed || parsed.value > at) return parsed

@@ -5,46 +5,46 @@ import { labOf } from '../../labs/lab.ts'
 import { addFault, copyFault, removeFault, updateFault } from '../../scenario/edit/edit.ts'
 import type { Fault } from '../../scenario/faults.ts'
 import { limits, type Node, type Scenario, type Variant } from '../../scenario/scenario.ts'
-import { useNextFocus } from '../controls/focus.ts'
+import { useFocusAfterRemoval } from '../controls/focus.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { useChanges } from '../results/useChanges.ts'
 import { edit } from '../state/edits.ts'
-import { lab, useLab } from '../state/state.ts'
-import { cursorIn, rangeIn } from '../state/view/view.ts'
-import { FaultParts } from './FaultFields.tsx'
-import { copyPlace, firstSound, isOnIn, saidFault } from './faultTexts.ts'
-import { faultsCame } from './showFault.ts'
+import { appState, useAppState } from '../state/state.ts'
+import { cursorTime, visibleRange } from '../state/view/view.ts'
+import { FaultFields } from './FaultFields.tsx'
+import { faultLabel, firstHealthyNode, isFaultEnabledIn, placementOfCopy } from './faultTexts.ts'
+import { registerFaultList } from './showFault.ts'
 
 /** So many faults are listed unasked. */
-const LISTED = 24
+const MAX_FAULTS_SHOWN = 24
 
-const UNMET = 'Nothing met it: no packet and no process, in any variant.'
+const NO_EFFECT_TEXT = 'Nothing met it: no packet and no process, in any variant.'
 
 /** What goes wrong, as a list: each fault in a line, its parts when it is opened. */
 export function Faults() {
-  const scenario = useLab((state) => state.draft.scenario)
+  const scenario = useAppState((state) => state.draft.scenario)
   const { faults, nodes } = scenario.world
   const [opened, setOpened] = useState<number>()
   const [all, setAll] = useState(false)
   const [sought, setSought] = useState<number>()
   const section = useRef<HTMLElement>(null)
-  const goToNext = useNextFocus(section, '.fault-name')
+  const goToNext = useFocusAfterRemoval(section, '.fault-name')
   const remarks = useMemo(() => remarksByFault(labOf(scenario).faults.remarks(scenario)), [scenario])
   const show = useCallback((index: number) => {
-    if (index >= LISTED) setAll(true)
+    if (index >= MAX_FAULTS_SHOWN) setAll(true)
     setOpened(index)
     setSought(index)
   }, [])
-  const acts = useRef<Acts>(undefined)
+  const acts = useRef<LineCallbacks>(undefined)
   acts.current ??= {
     open: (index) => setOpened((now) => (now === index ? undefined : index)),
     removed: (index) => {
       setOpened(undefined)
       goToNext(index)
     },
-    added: () => show(lab().draft.scenario.world.faults.length - 1),
+    added: () => show(appState().draft.scenario.world.faults.length - 1),
   }
-  useEffect(() => faultsCame(show), [show])
+  useEffect(() => registerFaultList(show), [show])
   useEffect(() => {
     if (sought === undefined) return
     const name = section.current?.querySelectorAll<HTMLElement>('.fault-name')[sought]
@@ -54,20 +54,25 @@ export function Faults() {
   }, [sought])
   const add = () => {
     edit((before) =>
-      addFault(before, { ...freshSpan(before), kind: labOf(before).faults.usual, node: firstSound(before), on: true }),
+      addFault(before, {
+        ...newFaultInterval(before),
+        kind: labOf(before).faults.usual,
+        node: firstHealthyNode(before),
+        on: true,
+      }),
     )
-    show(lab().draft.scenario.world.faults.length - 1)
+    show(appState().draft.scenario.world.faults.length - 1)
   }
   const changes = useChanges()
   // The numbers of faults are those of the run.
-  const isShown = useLab(({ run }) => run?.scenario === scenario)
-  const listed = all ? faults : faults.slice(0, LISTED)
+  const isShown = useAppState(({ run }) => run?.scenario === scenario)
+  const listed = all ? faults : faults.slice(0, MAX_FAULTS_SHOWN)
   return (
     <section className="part" aria-labelledby="faults" ref={section}>
       <h3 id="faults">
         Faults
         <span className="aside">
-          {faults.length > LISTED && `${faults.length} of at most ${limits.faults} · `}
+          {faults.length > MAX_FAULTS_SHOWN && `${faults.length} of at most ${limits.faults} · `}
           <button type="button" className="link" onClick={add} disabled={faults.length >= limits.faults}>
             + add a fault
           </button>
@@ -82,16 +87,16 @@ export function Faults() {
               nodes={nodes}
               variants={scenario.variants}
               lab={scenario.lab}
-              remarks={remarks.get(index) ?? (isShown && changes?.unmet.includes(index) ? UNMET : '')}
+              remarks={remarks.get(index) ?? (isShown && changes?.unmet.includes(index) ? NO_EFFECT_TEXT : '')}
               open={opened === index}
-              acts={acts.current as Acts}
+              acts={acts.current as LineCallbacks}
             />
           </li>
         ))}
       </ul>
-      {faults.length > LISTED && (
+      {faults.length > MAX_FAULTS_SHOWN && (
         <button type="button" className="link" aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? `Show the first ${LISTED} only` : `Show all ${faults.length} faults`}
+          {all ? `Show the first ${MAX_FAULTS_SHOWN} only` : `Show all ${faults.length} faults`}
         </button>
       )}
     </section>
@@ -102,17 +107,17 @@ export function Faults() {
  * When a new fault holds. A client's is there from the start, for good: that is where it looks for its brokers. A quorum's comes at the
  * playhead, or in the middle of the view where that does not show it, and goes after a sixth of the view: a run goes on before and after.
  */
-function freshSpan({ lab: of, until: end }: Scenario): Pick<Fault, 'at' | 'until'> {
+function newFaultInterval({ lab: of, until: end }: Scenario): Pick<Fault, 'at' | 'until'> {
   if (labOf({ lab: of }).form.world === 'all') return { at: 0 }
-  const { from, to } = rangeIn(lab())
+  const { from, to } = visibleRange(appState())
   const length = Math.max(Math.round((to - from) / 6), 1)
-  const cursor = cursorIn(lab())
+  const cursor = cursorTime(appState())
   const at = cursor >= from && cursor <= to ? cursor : Math.round((from + to) / 2)
   return { at: Math.max(Math.min(at, end - length), 0), until: Math.max(Math.min(at, end - length), 0) + length }
 }
 
 /** What the lines tell the list; the same object for as long as the list is there. */
-type Acts = {
+type LineCallbacks = {
   readonly open: (index: number) => void
   readonly removed: (index: number) => void
   readonly added: () => void
@@ -133,20 +138,20 @@ type LineProps = {
   readonly lab: Scenario['lab']
   readonly remarks: string
   readonly open: boolean
-  readonly acts: Acts
+  readonly acts: LineCallbacks
 }
 
 /** Remembered, so that an edit of one fault draws one line and not two hundred. */
 const FaultLine = memo(function FaultLine({ fault, index, nodes, variants, lab: of, remarks, open, acts }: LineProps) {
-  const text = saidFault(fault, nodes, of)
+  const text = faultLabel(fault, nodes, of)
   const remove = () => {
     acts.removed(index)
     edit((scenario) => removeFault(scenario, index))
   }
   const copy = () => {
-    const before = lab().draft.scenario.world.faults.length
-    edit((scenario) => copyFault(scenario, index, copyPlace(fault, scenario)))
-    if (lab().draft.scenario.world.faults.length > before) acts.added()
+    const before = appState().draft.scenario.world.faults.length
+    edit((scenario) => copyFault(scenario, index, placementOfCopy(fault, scenario)))
+    if (appState().draft.scenario.world.faults.length > before) acts.added()
   }
   const turn = (on: boolean) => edit((scenario) => updateFault(scenario, index, { on }))
   return (
@@ -175,16 +180,18 @@ const FaultLine = memo(function FaultLine({ fault, index, nodes, variants, lab: 
           <Icon name="remove" />
         </button>
       </div>
-      <Unlike fault={fault} index={index} variants={variants} />
+      <OverrideNote fault={fault} index={index} variants={variants} />
       {remarks !== '' && <p className="fault-remark">{remarks}</p>}
-      {open && <FaultParts fault={fault} index={index} nodes={nodes} variants={variants} />}
+      {open && <FaultFields fault={fault} index={index} nodes={nodes} variants={variants} />}
     </div>
   )
 })
 
 /** `off in B`: the variants in which it is not as in the common world. */
-function Unlike({ fault, index, variants }: Pick<LineProps, 'fault' | 'index' | 'variants'>) {
-  const unlike = variants.flatMap((variant, i) => (isOnIn(variant, index, fault) === fault.on ? [] : [letterOf(i)]))
+function OverrideNote({ fault, index, variants }: Pick<LineProps, 'fault' | 'index' | 'variants'>) {
+  const unlike = variants.flatMap((variant, i) =>
+    isFaultEnabledIn(variant, index, fault) === fault.on ? [] : [letterOf(i)],
+  )
   if (unlike.length === 0) return null
   return (
     <p className="fault-unlike">

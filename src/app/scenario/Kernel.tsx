@@ -1,23 +1,30 @@
-import { brief } from '../../core/text/duration.ts'
-import { grouped } from '../../core/text/number.ts'
+import { formatDuration } from '../../core/text/duration.ts'
+import { formatNumber } from '../../core/text/number.ts'
 import { dataSchedule, retransmissionTimeout } from '../../kafka/kernel/dataSchedule.ts'
-import { changedSysctls, hasSysctl, lostSysctls, ofLength, ofRelease, setWheel } from '../../kafka/kernel/edit.ts'
+import {
+  changedSysctls,
+  hasSysctl,
+  lostSysctls,
+  setWheel,
+  toFixedTimeoutKernel,
+  withKernelRelease,
+} from '../../kafka/kernel/edit.ts'
 import { keepaliveTimeout } from '../../kafka/kernel/keepalive.ts'
-import { freshKernel, kernelDefaults, kernels, type LinuxKernel } from '../../kafka/kernel/releases.ts'
+import { defaultKernelOf, kernelDefaults, kernels, type LinuxKernel } from '../../kafka/kernel/releases.ts'
 import { type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../kafka/kernel/sysctls.ts'
-import { clientKernel, scheduleOf } from '../../kafka/kernel/timers.ts'
+import { compileKernel, synScheduleOf } from '../../kafka/kernel/timers.ts'
 import { timersOf } from '../../kafka/kernel/timerWheel.ts'
 import { type Kernel, wheelHz } from '../../kafka/kernel/types.ts'
 import type { FieldName } from '../../scenario/parse/fields.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { Dial } from '../controls/NumberControl.tsx'
+import { NumberControl } from '../controls/NumberControl.tsx'
 import { Row } from '../controls/Row.tsx'
 import { type Change, edit } from '../state/edits.ts'
-import { useLab } from '../state/state.ts'
+import { useAppState } from '../state/state.ts'
 import { undo } from '../state/undo.ts'
 
 /** Whose kernel a form edits: where it stands, what it goes back to, and how an edit of it becomes one of the question. */
-export type KernelPlace = {
+export type KernelBinding = {
   /** `world.kernel`, `variants.1.world.kernel`. */
   readonly path: string
   /** Behind each name, for who hears it: `, variant B`; empty for the common world. */
@@ -33,27 +40,27 @@ export type KernelPlace = {
 }
 
 /** What the kernel of the common world goes back to: its release as it comes. */
-export const asItComes = (kernel: Kernel): Pick<KernelPlace, 'usual' | 'whose'> => ({
-  usual: 'release' in kernel ? freshKernel(kernel.release) : kernel,
+export const kernelResetValues = (kernel: Kernel): Pick<KernelBinding, 'usual' | 'whose'> => ({
+  usual: 'release' in kernel ? defaultKernelOf(kernel.release) : kernel,
   whose: 'release' in kernel ? `is how ${kernelDefaults(kernel.release).label} comes` : '',
 })
 
 /** `Linux 6.5 to 6.14, 2 changed`, `gives up after 127 s`. */
-export function saidKernel(kernel: Kernel): string {
+export function kernelSummary(kernel: Kernel): string {
   if (!('release' in kernel))
-    return kernel.giveUpAfter === null ? 'never gives up' : `gives up after ${brief(kernel.giveUpAfter)}`
+    return kernel.giveUpAfter === null ? 'never gives up' : `gives up after ${formatDuration(kernel.giveUpAfter)}`
   const changed = changedSysctls(kernel).length + (kernel.wheel ? 1 : 0)
   const { label } = kernelDefaults(kernel.release)
   return changed > 0 ? `${label}, ${changed} changed` : label
 }
 
 /** What most of all decides when the kernel gives up. */
-export function Retries({ place }: { readonly place: KernelPlace }) {
+export function ConnectTimeoutControl({ place }: { readonly place: KernelBinding }) {
   const { kernel, path, change } = place
-  if ('release' in kernel) return <SysctlDial sysctl="synRetries" place={place} kernel={kernel} prefix="Kernel" />
+  if ('release' in kernel) return <SysctlControl sysctl="synRetries" place={place} kernel={kernel} prefix="Kernel" />
   if (kernel.giveUpAfter === null) return <Row name="The kernel">never gives up</Row>
   return (
-    <Dial
+    <NumberControl
       name="The kernel gives up after"
       label={`The kernel gives up after${place.of}`}
       field="giveUpAfter"
@@ -67,15 +74,15 @@ export function Retries({ place }: { readonly place: KernelPlace }) {
 }
 
 /** Which kernel it is: a release and its sysctls, a plain length, or one that never gives up; and what that comes to. */
-export function KernelForm({ place }: { readonly place: KernelPlace }) {
+export function KernelForm({ place }: { readonly place: KernelBinding }) {
   const { kernel, usual, change } = place
-  const shape = shapeOf(kernel)
+  const shape = optionOf(kernel)
   return (
     <>
       <Row name="Kernel">
         <select
           aria-label={`Kernel${place.of}`}
-          className={shape === shapeOf(usual) ? undefined : 'changed'}
+          className={shape === optionOf(usual) ? undefined : 'changed'}
           value={shape}
           onChange={(event) => {
             const chosen = event.target.value
@@ -91,29 +98,29 @@ export function KernelForm({ place }: { readonly place: KernelPlace }) {
           <option value="never">never gives up</option>
         </select>
       </Row>
-      <Lost place={place} />
+      <DroppedSysctls place={place} />
       {'release' in kernel && <Sysctls place={place} kernel={kernel} />}
       <Schedule kernel={kernel} latency={place.latency} />
     </>
   )
 }
 
-const shapeOf = (kernel: Kernel): string =>
+const optionOf = (kernel: Kernel): string =>
   'release' in kernel ? kernel.release : kernel.giveUpAfter === null ? 'never' : 'after'
 
 function kernelOf(shape: string, before: Kernel): Kernel {
-  if (shape === shapeOf(before)) return before
+  if (shape === optionOf(before)) return before
   if (shape === 'never') return { giveUpAfter: null }
   const release = kernels.find(({ id }) => id === shape)?.id
-  return release === undefined ? ofLength(before) : ofRelease(before, release)
+  return release === undefined ? toFixedTimeoutKernel(before) : withKernelRelease(before, release)
 }
 
-const kernelBefore = (scenario: Scenario | undefined, { kernelIn }: KernelPlace): Kernel | undefined =>
+const kernelBefore = (scenario: Scenario | undefined, { kernelIn }: KernelBinding): Kernel | undefined =>
   scenario && kernelIn(scenario)
 
 /** What was set and has no place in the release that was chosen: said until the next edit. */
-function Lost({ place }: { readonly place: KernelPlace }) {
-  const before = useLab((state) => kernelBefore(state.past.at(-1)?.scenario, place))
+function DroppedSysctls({ place }: { readonly place: KernelBinding }) {
+  const before = useAppState((state) => kernelBefore(state.past.at(-1)?.scenario, place))
   const lost = before === undefined ? [] : lostSysctls(before, place.kernel)
   if (lost.length === 0) return null
   return (
@@ -127,35 +134,35 @@ function Lost({ place }: { readonly place: KernelPlace }) {
   )
 }
 
-type PartsProps = { readonly place: KernelPlace; readonly kernel: LinuxKernel }
+type LinuxKernelProps = { readonly place: KernelBinding; readonly kernel: LinuxKernel }
 
-function Sysctls({ place, kernel }: PartsProps) {
+function Sysctls({ place, kernel }: LinuxKernelProps) {
   const rest = sysctls.filter((sysctl) => sysctl !== 'synRetries' && hasSysctl(kernel.release, sysctl))
   return (
     <>
       {rest.map((sysctl) => (
-        <SysctlDial key={sysctl} sysctl={sysctl} place={place} kernel={kernel} />
+        <SysctlControl key={sysctl} sysctl={sysctl} place={place} kernel={kernel} />
       ))}
-      <Lateness place={place} kernel={kernel} />
+      <TimerWheelFields place={place} kernel={kernel} />
       <ResetKernel place={place} kernel={kernel} />
     </>
   )
 }
 
 /** The kernel that a number goes back to, where it is of the same release; else the release as it comes. */
-const usualOf = ({ usual }: KernelPlace, kernel: LinuxKernel): LinuxKernel =>
-  'release' in usual && usual.release === kernel.release ? usual : freshKernel(kernel.release)
+const resetValuesOf = ({ usual }: KernelBinding, kernel: LinuxKernel): LinuxKernel =>
+  'release' in usual && usual.release === kernel.release ? usual : defaultKernelOf(kernel.release)
 
-type SysctlProps = PartsProps & { readonly sysctl: Sysctl; readonly prefix?: string }
+type SysctlProps = LinuxKernelProps & { readonly sysctl: Sysctl; readonly prefix?: string }
 
-function SysctlDial({ sysctl, place, kernel, prefix }: SysctlProps) {
+function SysctlControl({ sysctl, place, kernel, prefix }: SysctlProps) {
   const name = sysctlNames[sysctl]
-  const usual = usualOf(place, kernel)
+  const usual = resetValuesOf(place, kernel)
   const [value, before] = [sysctlsOf(kernel)[sysctl], sysctlsOf(usual)[sysctl]]
-  const { help, range } = words[sysctl]
+  const { help, range } = sysctlHelp[sysctl]
   const change = (next: number) => place.change((of) => setSysctl(of, sysctl, next))
   return (
-    <Dial
+    <NumberControl
       name={
         <>
           {prefix} <code>{name}</code>
@@ -163,11 +170,11 @@ function SysctlDial({ sysctl, place, kernel, prefix }: SysctlProps) {
       }
       label={`${name}${place.of}`}
       field={sysctl}
-      path={`${place.path}.${pathOf[sysctl] ?? sysctl}`}
+      path={`${place.path}.${sysctlPaths[sysctl] ?? sysctl}`}
       value={value}
       help={help}
       range={range}
-      usual={{ value: before, whose: usual === place.usual ? place.whose : asItComes(kernel).whose }}
+      usual={{ value: before, whose: usual === place.usual ? place.whose : kernelResetValues(kernel).whose }}
       changed={value !== before}
       change={change}
       reset={change(before)}
@@ -176,15 +183,15 @@ function SysctlDial({ sysctl, place, kernel, prefix }: SysctlProps) {
 }
 
 /** Where a number does not stand under its own name. */
-const pathOf: { readonly [sysctl in Sysctl]?: string } = {
+const sysctlPaths: { readonly [sysctl in Sysctl]?: string } = {
   keepaliveIdle: 'keepalive.idle',
   keepaliveInterval: 'keepalive.interval',
   keepaliveProbes: 'keepalive.probes',
 }
 
-type Words = { readonly help: string; readonly range: readonly [from: number, to: number] }
+type SysctlHelp = { readonly help: string; readonly range: readonly [from: number, to: number] }
 
-const words: { readonly [sysctl in Sysctl & FieldName]: Words } = {
+const sysctlHelp: { readonly [sysctl in Sysctl & FieldName]: SysctlHelp } = {
   synRetries: {
     help: 'How often a SYN that nobody answers is sent again before the kernel gives the attempt up. The kernel refuses 0. It is set per network namespace: tuning the host does not reach a container.',
     range: [1, 10],
@@ -220,9 +227,9 @@ const words: { readonly [sysctl in Sysctl & FieldName]: Words } = {
 }
 
 /** How late the kernel's timers fire. */
-function Lateness({ place, kernel }: PartsProps) {
+function TimerWheelFields({ place, kernel }: LinuxKernelProps) {
   const { wheel } = kernel
-  const usual = usualOf(place, kernel).wheel
+  const usual = resetValuesOf(place, kernel).wheel
   const choose = (chosen: string) => {
     const hz = wheelHz.find((each) => String(each) === chosen)
     edit(place.change((of) => setWheel(of, hz && { hz, phase: wheel?.phase ?? 0 })))
@@ -245,7 +252,7 @@ function Lateness({ place, kernel }: PartsProps) {
         </select>
       </Row>
       {wheel && (
-        <Dial
+        <NumberControl
           name="Jiffies at 0"
           label={`Jiffies at 0${place.of}`}
           field="wheelPhase"
@@ -264,8 +271,8 @@ function Lateness({ place, kernel }: PartsProps) {
 }
 
 /** How many numbers are set, and the way back to the release as it comes. */
-function ResetKernel({ place, kernel }: PartsProps) {
-  const usual = usualOf(place, kernel)
+function ResetKernel({ place, kernel }: LinuxKernelProps) {
+  const usual = resetValuesOf(place, kernel)
   const late = kernel.wheel?.hz !== usual.wheel?.hz || kernel.wheel?.phase !== usual.wheel?.phase
   const count = changedSysctls(kernel, usual).length + (late ? 1 : 0)
   if (count < 2) return null
@@ -287,34 +294,35 @@ function ResetKernel({ place, kernel }: PartsProps) {
 }
 
 /** What the numbers come to: the SYNs of an attempt that nobody answers, and how long data and an idle connection last. */
-function Schedule({ kernel, latency }: Pick<KernelPlace, 'kernel' | 'latency'>) {
-  const { syns, givesUpAfter } = scheduleOf(kernel)
-  const { data, keepalive, wheel } = clientKernel(kernel)
+function Schedule({ kernel, latency }: Pick<KernelBinding, 'kernel' | 'latency'>) {
+  const { syns, givesUpAfter } = synScheduleOf(kernel)
+  const { data, keepalive, wheel } = compileKernel(kernel)
   const unacknowledged = dataSchedule(data, retransmissionTimeout(2 * latency, wheel), timersOf(wheel)).givesUpAfter
   const idle = keepaliveTimeout(keepalive, data.userTimeout)
   return (
     <div className="schedule" role="note">
       {'release' in kernel && (
         <p>
-          SYNs at {listed(syns)} s; {Number.isFinite(givesUpAfter) ? `gives up after ${seconds(givesUpAfter)} s.` : ''}
+          SYNs at {formatSynTimes(syns)} s;{' '}
+          {Number.isFinite(givesUpAfter) ? `gives up after ${formatAsSeconds(givesUpAfter)} s.` : ''}
         </p>
       )}
-      <p>Data that nobody acknowledges: given up after about {roughly(unacknowledged)}.</p>
-      <p>An idle connection whose probes nobody answers: given up after about {roughly(idle)}.</p>
+      <p>Data that nobody acknowledges: given up after about {formatRounded(unacknowledged)}.</p>
+      <p>An idle connection whose probes nobody answers: given up after about {formatRounded(idle)}.</p>
     </div>
   )
 }
 
 /** To a tenth of a second: the round trips that the kernel measures decide about the rest. */
-const roughly = (ms: number): string => brief(Math.round(ms / 100) * 100)
+const formatRounded = (ms: number): string => formatDuration(Math.round(ms / 100) * 100)
 
 /** More than these are counted, not listed. */
-const LISTED = 14
+const MAX_SYNS_SHOWN = 14
 
-function listed(syns: readonly number[]): string {
-  const said = syns.slice(0, LISTED).map(seconds).join(', ')
-  return syns.length > LISTED ? `${said}, … (${syns.length} in all)` : said
+function formatSynTimes(syns: readonly number[]): string {
+  const said = syns.slice(0, MAX_SYNS_SHOWN).map(formatAsSeconds).join(', ')
+  return syns.length > MAX_SYNS_SHOWN ? `${said}, … (${syns.length} in all)` : said
 }
 
 /** `131`, `133.82`: in seconds, as short as it is exact to 10 ms. */
-const seconds = (ms: number): string => grouped(ms / 1000, ms % 1000 === 0 ? 0 : 2)
+const formatAsSeconds = (ms: number): string => formatNumber(ms / 1000, ms % 1000 === 0 ? 0 : 2)

@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'react'
-import { plain } from '../../core/text/richText.ts'
+import { toPlainText } from '../../core/text/richText.ts'
 import { labs } from '../../labs/index.ts'
 import { labOf } from '../../labs/lab.ts'
 import { panelsOf } from '../../labs/loadPage.ts'
 import { setTitle } from '../../scenario/edit/edit.ts'
-import { formerOf } from '../../scenario/findPreset.ts'
-import { shownText } from '../../scenario/parse/reader.ts'
+import { formerPresetOf } from '../../scenario/findPreset.ts'
+import { sanitizeText } from '../../scenario/parse/reader.ts'
 import type { Preset } from '../../scenario/preset.ts'
 import { limits, type Scenario } from '../../scenario/scenario.ts'
-import { Sentence } from '../controls/RichTextView.tsx'
-import ShortAnswer, { changedOf, presetOf, sameWorld, useAnswer } from '../results/ShortAnswer.tsx'
-import { visit } from '../state/addressBar.ts'
-import { edit, settle } from '../state/edits.ts'
-import { useLab } from '../state/state.ts'
+import { RichTextView } from '../controls/RichTextView.tsx'
+import ShortAnswer, { describePresetChanges, presetOf, sameWorld, usePresetAnswer } from '../results/ShortAnswer.tsx'
+import { navigateToScenario } from '../state/addressBar.ts'
+import { edit, endGesture } from '../state/edits.ts'
+import { useAppState } from '../state/state.ts'
 import { convertToSibling } from '../state/switchLab.ts'
 import { followEdits } from '../state/view/followEdits.ts'
 import { Faults } from './Faults.tsx'
@@ -20,8 +20,8 @@ import { Settings } from './Settings.tsx'
 import { Variants } from './Variants.tsx'
 
 /** What is asked, all of it to be changed. */
-export default function Question() {
-  const lab = useLab((state) => state.draft.scenario.lab)
+export default function ScenarioPanel() {
+  const lab = useAppState((state) => state.draft.scenario.lab)
   const panels = panelsOf({ lab })
   useEffect(followEdits, [])
   return (
@@ -30,7 +30,7 @@ export default function Question() {
         <h2 id="question">The question</h2>
       </header>
       <div className="column-body">
-        <Asked />
+        <ScenarioIntro />
         {panels && <panels.World />}
         {labOf({ lab }).form.world !== 'none' && <Faults />}
         <Variants />
@@ -42,8 +42,8 @@ export default function Question() {
 }
 
 /** The question's title, and of a preset's question its own words and what to try next. */
-function Asked() {
-  const scenario = useLab((state) => state.draft.scenario)
+function ScenarioIntro() {
+  const scenario = useAppState((state) => state.draft.scenario)
   const { title } = scenario
   const { sibling } = labOf(scenario)
   const preset = presetOf(scenario)
@@ -60,14 +60,14 @@ function Asked() {
         title={title}
         value={title}
         onChange={(event) => retitle(event.target.value)}
-        onBlur={settle}
+        onBlur={endGesture}
         onKeyDown={(event) => {
           if (event.key !== 'Enter') return
           event.preventDefault()
           event.currentTarget.blur()
         }}
       />
-      {preset && <PresetsOwn preset={preset} scenario={scenario} />}
+      {preset && <PresetDescription preset={preset} scenario={scenario} />}
       {sibling && (
         <p className="quiet">
           <button type="button" className="link" onClick={() => void convertToSibling()}>
@@ -80,32 +80,32 @@ function Asked() {
 }
 
 /** Takes a typed title over, without the characters that a link may not carry. */
-const retitle = (title: string): void => edit((scenario) => setTitle(scenario, shownText(title)), 'title')
+const retitle = (title: string): void => edit((scenario) => setTitle(scenario, sanitizeText(title)), 'title')
 
 type PresetProps = { readonly preset: Preset; readonly scenario: Scenario }
 
-function PresetsOwn({ preset, scenario }: PresetProps) {
+function PresetDescription({ preset, scenario }: PresetProps) {
   const stands = sameWorld(preset.scenario, scenario)
   return (
     <>
       <p className={stands ? undefined : 'quiet'}>{preset.question}</p>
-      <Since preset={preset} scenario={scenario} />
+      <PresetChangeNote preset={preset} scenario={scenario} />
       <ShortAnswer />
-      <Answer preset={preset.id} next={preset.next} />
+      <Explanation preset={preset.id} next={preset.next} />
     </>
   )
 }
 
 /** Whose doing it is that a preset's question stands over something else: the visitor's, or that of a link which is older than the question. */
-function Since({ preset, scenario }: PresetProps) {
-  const changed = changedOf(preset.scenario, scenario)
+function PresetChangeNote({ preset, scenario }: PresetProps) {
+  const changed = describePresetChanges(preset.scenario, scenario)
   if (changed === undefined) return null
-  if (formerOf(scenario)?.id !== preset.id)
+  if (formerPresetOf(scenario)?.id !== preset.id)
     return <p className="quiet">That is the preset’s question; you have changed {changed} since.</p>
   return (
     <p className="quiet">
       As it was asked before, which the link says.{' '}
-      <button type="button" className="link" onClick={() => visit(preset.scenario)}>
+      <button type="button" className="link" onClick={() => navigateToScenario(preset.scenario)}>
         As it is asked now
       </button>
     </p>
@@ -113,22 +113,22 @@ function Since({ preset, scenario }: PresetProps) {
 }
 
 /** What the answer comes from, in words, and what one might change next. Worked out only for who opens it. */
-function Answer({ preset, next }: { readonly preset: string; readonly next: string }) {
+function Explanation({ preset, next }: { readonly preset: string; readonly next: string }) {
   const [open, setOpen] = useState(false)
   return (
     <details className="more" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>How it comes about, and what to try</summary>
-      {open && <Answered preset={preset} />}
+      {open && <ExplanationText preset={preset} />}
       <p className="quiet">Try: {next}</p>
     </details>
   )
 }
 
-function Answered({ preset }: { readonly preset: string }) {
-  const [, ...further] = useAnswer(preset)
+function ExplanationText({ preset }: { readonly preset: string }) {
+  const [, ...further] = usePresetAnswer(preset)
   return further.map((prose) => (
-    <p key={plain(prose)}>
-      <Sentence prose={prose} />
+    <p key={toPlainText(prose)}>
+      <RichTextView prose={prose} />
     </p>
   ))
 }

@@ -1,20 +1,20 @@
 import { useMemo } from 'react'
-import { namedRelease, releaseName } from '../../kafka/releases.ts'
-import { countsWhenSet, whereFound } from '../../kafka/settings/form.ts'
+import { releaseById, releaseName } from '../../kafka/releases.ts'
+import { describeAvailability, hasEffectWhenSet } from '../../kafka/settings/form.ts'
 import { type SettingRow, settingOf, settingPath } from '../../kafka/settings/settings.ts'
 import type { Component, Value } from '../../kafka/settings/types.ts'
-import { type ValueInForce, valueInForce } from '../../kafka/settings/validation.ts'
+import { type EffectiveValue, effectiveValueOf } from '../../kafka/settings/validation.ts'
 import { componentOf, labOf, type SettingMark } from '../../labs/lab.ts'
 import { setSetting } from '../../scenario/edit/edit.ts'
 import type { Variant } from '../../scenario/scenario.ts'
 import { Field } from '../controls/Field.tsx'
-import { shownValue } from '../controls/values.ts'
+import { formatFieldValue } from '../controls/values.ts'
 import { edit } from '../state/edits.ts'
-import { useLab } from '../state/state.ts'
-import { typeSetting } from '../state/typing.ts'
+import { useAppState } from '../state/state.ts'
+import { applySettingInput } from '../state/typing.ts'
 
 /** Whose settings they are. */
-export const useComponent = (): Component => useLab(({ draft }) => componentOf(draft.scenario.world.workload))
+export const useComponent = (): Component => useAppState(({ draft }) => componentOf(draft.scenario.world.workload))
 
 type CellProps = {
   readonly name: string
@@ -27,16 +27,16 @@ type CellProps = {
 export function SettingCell({ name, variant, index, onFocus }: CellProps) {
   const component = useComponent()
   const row = settingOf(variant.kafka, name, component)
-  if (row === undefined) return <NotThere name={name} variant={variant} />
-  const force = valueInForce(variant, name, component)
+  if (row === undefined) return <NotInRelease name={name} variant={variant} />
+  const force = effectiveValueOf(variant, name, component)
   const given = variant.config[component]?.[name]
   const value = given ?? row.default
   const label = `${name}, ${variant.name}`
   if (row.words)
     return (
       <>
-        <WordCell row={row} label={label} value={value} index={index} changed={given !== undefined} onFocus={onFocus} />
-        <ActsAs force={force} value={value} />
+        <EnumCell row={row} label={label} value={value} index={index} changed={given !== undefined} onFocus={onFocus} />
+        <EffectiveValueNote force={force} value={value} />
       </>
     )
   return (
@@ -44,13 +44,13 @@ export function SettingCell({ name, variant, index, onFocus }: CellProps) {
       <Field
         label={label}
         path={settingPath(index, name, component)}
-        shown={shownValue(value)}
+        shown={formatFieldValue(value)}
         plain={String(value)}
         changed={given !== undefined}
         tellsProblem={false}
         onFocus={onFocus}
         onText={(text) =>
-          typeSetting(
+          applySettingInput(
             index,
             name,
             text,
@@ -58,15 +58,15 @@ export function SettingCell({ name, variant, index, onFocus }: CellProps) {
           )
         }
       />
-      <ActsAs force={force} value={value} />
-      <Bound name={name} index={index} />
+      <EffectiveValueNote force={force} value={value} />
+      <SettingNote name={name} index={index} />
     </>
   )
 }
 
 /** What else is to be said of a value. */
-function Bound({ name, index }: { readonly name: string; readonly index: number }) {
-  const mark = useBound(name, index)
+function SettingNote({ name, index }: { readonly name: string; readonly index: number }) {
+  const mark = useSettingNote(name, index)
   if (mark === undefined) return null
   return (
     <span className="in-force" title={mark.says}>
@@ -76,8 +76,8 @@ function Bound({ name, index }: { readonly name: string; readonly index: number 
 }
 
 /** What else is to be said of a setting in a variant; undefined: nothing. */
-export function useBound(name: string, index: number): SettingMark | undefined {
-  const scenario = useLab((state) => state.draft.scenario)
+export function useSettingNote(name: string, index: number): SettingMark | undefined {
+  const scenario = useAppState((state) => state.draft.scenario)
   return useMemo(
     () =>
       labOf(scenario)
@@ -88,32 +88,32 @@ export function useBound(name: string, index: number): SettingMark | undefined {
 }
 
 /** What Kafka works with where that is another value than the one shown. */
-function ActsAs({ force, value }: { readonly force: ValueInForce | undefined; readonly value: Value }) {
+function EffectiveValueNote({ force, value }: { readonly force: EffectiveValue | undefined; readonly value: Value }) {
   if (!force?.rule || force.value === value) return null
   return (
     <span className="in-force" title={force.origin}>
-      acts as {shownValue(force.value)}
+      acts as {formatFieldValue(force.value)}
     </span>
   )
 }
 
 /** Kafka's own default, typed by hand, is no change. Where setting it at all has an effect, it stays. */
 export const unlessDefault = (row: SettingRow, value: Value): Value | undefined =>
-  value === row.default && !countsWhenSet(row) ? undefined : value
+  value === row.default && !hasEffectWhenSet(row) ? undefined : value
 
-function NotThere({ name, variant }: Pick<CellProps, 'name' | 'variant'>) {
+function NotInRelease({ name, variant }: Pick<CellProps, 'name' | 'variant'>) {
   const component = useComponent()
   const parked = variant.parked?.[component]?.[name]
-  const why = `${releaseName(variant.kafka)} does not have it: ${whereFound(name, component)}.`
-  const kept = parked === undefined ? '' : ` ${shownValue(parked)} is kept for a release that has it.`
+  const why = `${releaseName(variant.kafka)} does not have it: ${describeAvailability(name, component)}.`
+  const kept = parked === undefined ? '' : ` ${formatFieldValue(parked)} is kept for a release that has it.`
   return (
     <span className="not-there" title={why + kept}>
-      not in {shortLabel(variant)}
+      not in {shortReleaseLabel(variant)}
     </span>
   )
 }
 
-type WordProps = {
+type EnumCellProps = {
   readonly row: SettingRow
   readonly label: string
   readonly value: Value
@@ -122,9 +122,9 @@ type WordProps = {
   readonly onFocus: () => void
 }
 
-function WordCell({ row, label, value, index, changed, onFocus }: WordProps) {
+function EnumCell({ row, label, value, index, changed, onFocus }: EnumCellProps) {
   // Where to set a word counts, be it the default one, not to set it is a choice of its own.
-  const unset = countsWhenSet(row) ? '' : undefined
+  const unset = hasEffectWhenSet(row) ? '' : undefined
   return (
     <select
       aria-label={label}
@@ -139,7 +139,7 @@ function WordCell({ row, label, value, index, changed, onFocus }: WordProps) {
       }}
     >
       {unset !== undefined && <option value={unset}>{String(row.default)} (default)</option>}
-      {wordsFor(row, value).map((word) => (
+      {optionsFor(row, value).map((word) => (
         <option key={word}>{word}</option>
       ))}
     </select>
@@ -147,18 +147,18 @@ function WordCell({ row, label, value, index, changed, onFocus }: WordProps) {
 }
 
 /** Numbers of replicas, where a release takes them beside its words. */
-const NUMBERS = ['2', '3']
+const REPLICA_COUNTS = ['2', '3']
 
 /** What can be picked: the words, what else the release takes of a partition, and what is set already, be it refused. */
-function wordsFor({ words = [], orInteger, component }: SettingRow, value: Value): readonly string[] {
-  const offered = orInteger && component === 'topic' ? [...words, ...NUMBERS] : words
+function optionsFor({ words = [], orInteger, component }: SettingRow, value: Value): readonly string[] {
+  const offered = orInteger && component === 'topic' ? [...words, ...REPLICA_COUNTS] : words
   const set = String(value).trim()
   const isOffered = offered.some((word) => word.toLowerCase() === set.toLowerCase())
   return isOffered ? offered : [...offered, set]
 }
 
 /** `2.7`, `draft`. */
-export function shortLabel({ kafka }: Variant): string {
-  const release = namedRelease(kafka)
+export function shortReleaseLabel({ kafka }: Variant): string {
+  const release = releaseById(kafka)
   return release?.draft ? 'draft' : (release?.label ?? kafka)
 }

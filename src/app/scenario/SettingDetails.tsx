@@ -1,22 +1,22 @@
 import { letterOf } from '../../core/text/letter.ts'
 import { releaseName } from '../../kafka/releases.ts'
-import { formOf } from '../../kafka/settings/form.ts'
-import { rulingOn } from '../../kafka/settings/messages.ts'
+import { settingFormOf } from '../../kafka/settings/form.ts'
+import { validateWithMessages } from '../../kafka/settings/messages.ts'
 import { type SettingRow, settingOf, settingPath } from '../../kafka/settings/settings.ts'
 import { settingText } from '../../kafka/settings/texts.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import { resetSetting, setSetting } from '../../scenario/edit/edit.ts'
 import { rangeHint } from '../../scenario/parse/fields.ts'
 import type { Scenario, Variant } from '../../scenario/scenario.ts'
-import { goToField } from '../controls/focus.ts'
+import { focusField } from '../controls/focus.ts'
 import { Slider } from '../controls/Slider.tsx'
-import { shownValue } from '../controls/values.ts'
+import { formatFieldValue } from '../controls/values.ts'
 import { edit } from '../state/edits.ts'
-import { readModelled } from '../state/modeledDialog.ts'
-import { useLab } from '../state/state.ts'
-import { unlessDefault, useBound, useComponent } from './SettingCell.tsx'
+import { openModeledDialog } from '../state/modeledDialog.ts'
+import { useAppState } from '../state/state.ts'
+import { unlessDefault, useComponent, useSettingNote } from './SettingCell.tsx'
 
-type AboutProps = {
+type SettingDetailsProps = {
   readonly name: string
   readonly variant: Variant
   readonly index: number
@@ -24,14 +24,14 @@ type AboutProps = {
 }
 
 /** The setting in hand: slider, help, default, range, source, and what Kafka makes of the value. */
-export function AboutSetting({ name, variant, index, several }: AboutProps) {
+export function SettingDetails({ name, variant, index, several }: SettingDetailsProps) {
   const component = useComponent()
   const row = settingOf(variant.kafka, name, component)
   const text = settingText(name, component)
-  const bound = useBound(name, index)
+  const bound = useSettingNote(name, index)
   if (row === undefined) return null
   const given = variant.config[component]?.[name]
-  const { unit: counted, slider } = formOf(name)
+  const { unit: counted, slider } = settingFormOf(name)
   const unit = counted === 'ms' || counted === 'bytes' ? ` ${counted}` : ''
   return (
     <div className="setting-about">
@@ -41,19 +41,19 @@ export function AboutSetting({ name, variant, index, several }: AboutProps) {
       <p>{text?.help}</p>
       <p className="quiet">
         {several && `${letterOf(index)}: `}
-        default {shownValue(row.default)}
+        default {formatFieldValue(row.default)}
         {unit} of {releaseName(variant.kafka)}. {rangeHint(row)} <span className="source">{text?.source}</span>
         {text?.leavesOut && <span className="leaves-out"> Left out: {text.leavesOut}</span>}{' '}
         <button
           type="button"
           className="link"
           aria-label={`What is modelled: ${name}`}
-          onClick={() => readModelled(name)}
+          onClick={() => openModeledDialog(name)}
         >
           What is modelled
         </button>
       </p>
-      <Rulings variant={variant} name={name} />
+      <ValidationMessages variant={variant} name={name} />
       {bound && <p className={'ruling'}>{bound.says}</p>}
       <p>
         {given !== undefined && (
@@ -61,11 +61,11 @@ export function AboutSetting({ name, variant, index, several }: AboutProps) {
             type="button"
             className="link"
             onClick={() => {
-              goToField(settingPath(index, name, component))
+              focusField(settingPath(index, name, component))
               edit((scenario) => setSetting(scenario, index, name, undefined), settingPath(index, name, component))
             }}
           >
-            Reset {letterOf(index)} to {shownValue(row.default)}
+            Reset {letterOf(index)} to {formatFieldValue(row.default)}
             {unit}
           </button>
         )}
@@ -74,7 +74,7 @@ export function AboutSetting({ name, variant, index, several }: AboutProps) {
             type="button"
             className="link"
             onClick={() => {
-              goToField(settingPath(index, name, component))
+              focusField(settingPath(index, name, component))
               edit((scenario) => resetSetting(scenario, name))
             }}
           >
@@ -97,7 +97,7 @@ type InAllProps = {
 
 /** Takes the value in hand over into every variant whose release has the setting, as one step; nothing where all have it. */
 function SetInAll({ row: { key, component }, value, unit, index }: InAllProps) {
-  const scenario = useLab((state) => state.draft.scenario)
+  const scenario = useAppState((state) => state.draft.scenario)
   const inAll = (before: Scenario) =>
     before.variants.reduce((after, { kafka, config }, index) => {
       const row = settingOf(kafka, key, component)
@@ -110,23 +110,23 @@ function SetInAll({ row: { key, component }, value, unit, index }: InAllProps) {
       type="button"
       className="link"
       onClick={() => {
-        goToField(settingPath(index, key, component))
+        focusField(settingPath(index, key, component))
         edit(inAll)
       }}
     >
-      Set {shownValue(value)}
+      Set {formatFieldValue(value)}
       {unit} in all
     </button>
   )
 }
 
 /** What Kafka makes of the value, where it does not take it as it stands, and of other settings because of it. */
-function Rulings({ variant, name }: { readonly variant: Variant; readonly name: string }) {
+function ValidationMessages({ variant, name }: { readonly variant: Variant; readonly name: string }) {
   const component = useComponent()
-  const { fields } = rulingOn(variant.kafka, variant.config[component] ?? {}, component)
+  const { fields } = validateWithMessages(variant.kafka, variant.config[component] ?? {}, component)
   const own = fields.filter(({ key, says }) => key === name && says !== '')
   const others = fields.filter(
-    ({ key, says, verdict, rule }) => rule && verdict !== 'rejected' && key !== name && names(says, name),
+    ({ key, says, verdict, rule }) => rule && verdict !== 'rejected' && key !== name && mentionsSetting(says, name),
   )
   return [...own, ...others.filter(({ says }) => !own.some((each) => each.says === says))].map(
     ({ key, says, verdict }) => (
@@ -151,7 +151,7 @@ type SliderProps = {
 
 function SettingSlider({ row, variant, index, value }: SliderProps) {
   const path = settingPath(index, row.key, row.component)
-  const { unit, slider } = formOf(row.key)
+  const { unit, slider } = settingFormOf(row.key)
   const set = (next: number) => edit((scenario) => setSetting(scenario, index, row.key, unlessDefault(row, next)), path)
   return (
     <Slider
@@ -165,7 +165,7 @@ function SettingSlider({ row, variant, index, value }: SliderProps) {
 }
 
 /** Whether a sentence names a setting, and not only one whose key holds that key's letters. */
-export function names(sentence: string, key: string): boolean {
+export function mentionsSetting(sentence: string, key: string): boolean {
   const words = sentence.split(/[^\w.]+/).map((word) => word.replace(/\.$/, ''))
   return words.includes(key)
 }

@@ -1,7 +1,7 @@
 import { type MouseEvent, useState } from 'react'
 import type { Problem } from '../../core/problem.ts'
-import { counted } from '../../core/text/grammar.ts'
-import { formOf } from '../../kafka/settings/form.ts'
+import { formatCount } from '../../core/text/grammar.ts'
+import { settingFormOf } from '../../kafka/settings/form.ts'
 import { settingOf, settingPath } from '../../kafka/settings/settings.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import { componentOf, labOf } from '../../labs/lab.ts'
@@ -9,26 +9,26 @@ import { panelsOf } from '../../labs/loadPage.ts'
 import { resetSettings } from '../../scenario/edit/edit.ts'
 import type { Scenario, Variant } from '../../scenario/scenario.ts'
 import { Badge } from '../controls/Badge.tsx'
-import { Complaint } from '../controls/Field.tsx'
-import { goToField } from '../controls/focus.ts'
-import { Dotted } from '../controls/RichTextView.tsx'
+import { FieldError } from '../controls/Field.tsx'
+import { focusField } from '../controls/focus.ts'
+import { DottedName } from '../controls/RichTextView.tsx'
 import { edit } from '../state/edits.ts'
-import { useLab } from '../state/state.ts'
-import { SettingCell, shortLabel, useComponent } from './SettingCell.tsx'
-import { AboutSetting, names } from './SettingDetails.tsx'
+import { useAppState } from '../state/state.ts'
+import { SettingCell, shortReleaseLabel, useComponent } from './SettingCell.tsx'
+import { mentionsSetting, SettingDetails } from './SettingDetails.tsx'
 
 /** One cell of the table. */
 type Cell = { readonly key: string; readonly variant: number }
 
 /** A row a setting, a column a variant. The setting in hand shows its slider, its default, its range and what it is for. */
 export function Settings() {
-  const scenario = useLab((state) => state.draft.scenario)
+  const scenario = useAppState((state) => state.draft.scenario)
   const { variants } = scenario
   const [chosen, choose] = useState<Cell>()
   const component = componentOf(scenario.world.workload)
   const has = (key: string) => variants.some(({ kafka }) => settingOf(kafka, key, component))
   const keys = labOf(scenario).form.settings.filter(has)
-  const [common, rare] = parted(keys, scenario)
+  const [common, rare] = splitAdvanced(keys, scenario)
   const inHand =
     chosen && keys.includes(chosen.key) && chosen.variant < variants.length
       ? chosen
@@ -49,7 +49,7 @@ export function Settings() {
         <details className="more">
           <summary>
             {labOf(scenario).form.mainSettings ? 'Of connections and metadata' : 'Rarely turned'}{' '}
-            <span className="quiet">{counted(rare.length, 'setting')}</span>
+            <span className="quiet">{formatCount(rare.length, 'setting')}</span>
           </summary>
           <table className={variants.length > 2 ? 'settings many' : 'settings'}>
             <caption className="unseen">Rarely turned settings of each variant</caption>
@@ -63,11 +63,11 @@ export function Settings() {
 }
 
 /** What is always shown, and what is folded away until somebody has turned it. */
-function parted(keys: readonly string[], scenario: Scenario): [string[], string[]] {
+function splitAdvanced(keys: readonly string[], scenario: Scenario): [string[], string[]] {
   const { variants, world } = scenario
   const component = componentOf(world.workload)
   const isRare = (key: string) =>
-    (formOf(key).rare || !(labOf(scenario).form.mainSettings?.includes(key) ?? true)) &&
+    (settingFormOf(key).rare || !(labOf(scenario).form.mainSettings?.includes(key) ?? true)) &&
     !variants.some((variant) => variant.config[component]?.[key] !== undefined)
   return [keys.filter((key) => !isRare(key)), keys.filter(isRare)]
 }
@@ -89,7 +89,7 @@ function Head({ variants }: { readonly variants: readonly Variant[] }) {
         {variants.map((variant, index) => (
           <th key={index} scope="col" title={variant.name}>
             <Badge index={index} /> <span className="unseen">{variant.name}, </span>
-            {shortLabel(variant)}
+            {shortReleaseLabel(variant)}
           </th>
         ))}
       </tr>
@@ -124,7 +124,7 @@ type RowsProps = {
 }
 
 function Rows({ name, variants, inHand, onChoose }: RowsProps) {
-  const Note = useLab(({ draft }) => panelsOf(draft.scenario)?.SettingNote)
+  const Note = useAppState(({ draft }) => panelsOf(draft.scenario)?.SettingNote)
   const here = inHand?.key === name ? inHand : undefined
   const variant = here && variants[here.variant]
   return (
@@ -132,7 +132,7 @@ function Rows({ name, variants, inHand, onChoose }: RowsProps) {
       <tr className={here ? 'in-hand' : undefined}>
         <th scope="row">
           <code>
-            <Dotted text={name} />
+            <DottedName text={name} />
           </code>
           {Note && <Note name={name} />}
         </th>
@@ -148,12 +148,12 @@ function Rows({ name, variants, inHand, onChoose }: RowsProps) {
         ))}
       </tr>
       {variants.map((_, index) => (
-        <Slipped key={index} name={name} variant={index} columns={variants.length + 1} />
+        <SettingErrors key={index} name={name} variant={index} columns={variants.length + 1} />
       ))}
       {here && variant && (
         <tr className="about">
           <td colSpan={variants.length + 1}>
-            <AboutSetting name={name} variant={variant} index={here.variant} several={variants.length > 1} />
+            <SettingDetails name={name} variant={variant} index={here.variant} several={variants.length > 1} />
           </td>
         </tr>
       )}
@@ -161,27 +161,29 @@ function Rows({ name, variants, inHand, onChoose }: RowsProps) {
   )
 }
 
-type SlippedProps = { readonly name: string; readonly variant: number; readonly columns: number }
+type SettingErrorsProps = { readonly name: string; readonly variant: number; readonly columns: number }
 
 /** What is wrong with a value, and what Kafka refuses of another setting because of it. */
-function Slipped({ name, variant, columns }: SlippedProps) {
+function SettingErrors({ name, variant, columns }: SettingErrorsProps) {
   const component = useComponent()
   const path = settingPath(variant, name, component)
-  const slipped = useLab((state) => state.draft.slips[path] !== undefined)
-  const refused = useLab((state) => (state.trouble?.kind === 'refused' ? state.trouble.problems : none))
+  const slipped = useAppState((state) => state.draft.slips[path] !== undefined)
+  const refused = useAppState((state) => (state.trouble?.kind === 'refused' ? state.trouble.problems : noProblems))
   const others = refused.filter(
     (problem) =>
-      problem.path !== path && problem.path.startsWith(`variants.${variant}.config.`) && names(problem.what, name),
+      problem.path !== path &&
+      problem.path.startsWith(`variants.${variant}.config.`) &&
+      mentionsSetting(problem.what, name),
   )
   if (!slipped && others.length === 0 && !refused.some((problem) => problem.path === path)) return null
   return (
     <tr>
       <td colSpan={columns}>
-        <Complaint path={path} id={`problem ${path}`} />
+        <FieldError path={path} id={`problem ${path}`} />
         {others.map(({ path: other, what }) => (
           <span key={other} className="complaint" role="note">
             {what}{' '}
-            <button type="button" className="link" onClick={() => goToField(other)}>
+            <button type="button" className="link" onClick={() => focusField(other)}>
               Go to its field
             </button>
           </span>
@@ -191,4 +193,4 @@ function Slipped({ name, variant, columns }: SlippedProps) {
   )
 }
 
-const none: readonly Problem[] = []
+const noProblems: readonly Problem[] = []

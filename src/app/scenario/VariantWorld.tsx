@@ -1,34 +1,34 @@
 import { letterOf } from '../../core/text/letter.ts'
 import { labOf } from '../../labs/lab.ts'
-import { resetOwn, setOwn, setOwnFault } from '../../scenario/edit/variantOverrides.ts'
+import { resetWorldOverrides, setFaultOverride, setWorldOverrides } from '../../scenario/edit/variantOverrides.ts'
 import type { Scenario, Variant } from '../../scenario/scenario.ts'
-import { Dial, OneInHand } from '../controls/NumberControl.tsx'
+import { NumberControl, NumberControlGroup } from '../controls/NumberControl.tsx'
 import { Row } from '../controls/Row.tsx'
 import { edit } from '../state/edits.ts'
-import { useLab } from '../state/state.ts'
-import { saidFault } from './faultTexts.ts'
-import { asItComes, KernelForm, type KernelPlace, Retries, saidKernel } from './Kernel.tsx'
-import { SeedDial } from './WorldFields.tsx'
+import { useAppState } from '../state/state.ts'
+import { faultLabel } from './faultTexts.ts'
+import { ConnectTimeoutControl, type KernelBinding, KernelForm, kernelResetValues, kernelSummary } from './Kernel.tsx'
+import { SeedControl } from './WorldFields.tsx'
 
 type Props = { readonly variant: Variant; readonly index: number }
 
 /** What only one variant sees: whatever is set to something else than in the common world. */
-export function OwnWorld({ variant, index }: Props) {
-  const scenario = useLab((state) => state.draft.scenario)
+export function VariantWorld({ variant, index }: Props) {
+  const scenario = useAppState((state) => state.draft.scenario)
   const { world: common, seed } = scenario
   const ofClient = labOf(scenario).form.variantWorld.includes('kernel')
   const { world: own = {} } = variant
   const path = `variants.${index}.world`
   const letter = letterOf(index)
-  const place = kernelPlace(scenario, variant, index)
+  const place = variantKernelBinding(scenario, variant, index)
   return (
     <fieldset className="boxed" aria-label={`World of variant ${letter}`}>
       <div className="boxed-parts">
         <p className="quiet kind-help">
           What you change here holds for {letter} only; all else follows the world above.
         </p>
-        <OneInHand>
-          <Dial
+        <NumberControlGroup>
+          <NumberControl
             name="Latency, one way"
             label={`Latency, one way, variant ${letter}`}
             field="latency"
@@ -42,25 +42,26 @@ export function OwnWorld({ variant, index }: Props) {
             }
             usual={{ value: common.latency, whose: 'in the common world' }}
             changed={own.latency !== undefined}
-            change={(latency) => (before) => setOwn(before, index, { latency })}
-            reset={(before) => setOwn(before, index, { latency: undefined })}
+            change={(latency) => (before) => setWorldOverrides(before, index, { latency })}
+            reset={(before) => setWorldOverrides(before, index, { latency: undefined })}
           />
-          <SeedDial
+          <SeedControl
             label={`Seed, variant ${letter}`}
             path={`${path}.seed`}
             seed={own.seed ?? seed}
             usual={{ value: seed, whose: 'in the common world' }}
             changed={own.seed !== undefined}
-            change={(next) => (before) => setOwn(before, index, { seed: next })}
-            reset={(before) => setOwn(before, index, { seed: undefined })}
+            change={(next) => (before) => setWorldOverrides(before, index, { seed: next })}
+            reset={(before) => setWorldOverrides(before, index, { seed: undefined })}
           />
           {ofClient && (
             <>
-              <OwnJitter on={own.jitter ?? common.jitter} changed={own.jitter !== undefined} index={index} />
-              <Retries place={place} />
+              <JitterOverride on={own.jitter ?? common.jitter} changed={own.jitter !== undefined} index={index} />
+              <ConnectTimeoutControl place={place} />
               <details className="more kernel">
                 <summary>
-                  Kernel <span className="quiet">{own.kernel ? saidKernel(own.kernel) : 'as in the common world'}</span>
+                  Kernel{' '}
+                  <span className="quiet">{own.kernel ? kernelSummary(own.kernel) : 'as in the common world'}</span>
                 </summary>
                 <KernelForm place={place} />
                 {own.kernel && (
@@ -69,7 +70,7 @@ export function OwnWorld({ variant, index }: Props) {
                     className="link"
                     onClick={(event) => {
                       event.currentTarget.closest('details')?.querySelector('summary')?.focus()
-                      edit((before) => setOwn(before, index, { kernel: undefined }))
+                      edit((before) => setWorldOverrides(before, index, { kernel: undefined }))
                     }}
                   >
                     The kernel of the common world again
@@ -78,15 +79,15 @@ export function OwnWorld({ variant, index }: Props) {
               </details>
             </>
           )}
-        </OneInHand>
-        <OwnFaults scenario={scenario} variant={variant} index={index} />
+        </NumberControlGroup>
+        <FaultOverrides scenario={scenario} variant={variant} index={index} />
         {Object.keys(own).length > 1 && (
           <button
             type="button"
             className="link"
             onClick={(event) => {
               event.currentTarget.closest('fieldset')?.querySelector('input')?.focus()
-              edit((before) => resetOwn(before, index))
+              edit((before) => resetWorldOverrides(before, index))
             }}
           >
             Reset all: {letter} sees the common world
@@ -98,7 +99,7 @@ export function OwnWorld({ variant, index }: Props) {
 }
 
 /** The kernel of a variant, for its form: the common one until something is changed. */
-function kernelPlace(scenario: Scenario, variant: Variant, index: number): KernelPlace {
+function variantKernelBinding(scenario: Scenario, variant: Variant, index: number): KernelBinding {
   const { kernel: common, latency } = scenario.world
   const kernelIn = ({ variants, world }: Scenario) => variants[index]?.world?.kernel ?? world.kernel
   const kernel = variant.world?.kernel ?? common
@@ -109,15 +110,15 @@ function kernelPlace(scenario: Scenario, variant: Variant, index: number): Kerne
     latency: variant.world?.latency ?? latency,
     ...('release' in common
       ? { usual: common, whose: 'in the common world' }
-      : { ...asItComes(kernel), usual: common }),
+      : { ...kernelResetValues(kernel), usual: common }),
     kernelIn,
-    change: (of) => (before) => setOwn(before, index, { kernel: of(kernelIn(before)) }),
+    change: (of) => (before) => setWorldOverrides(before, index, { kernel: of(kernelIn(before)) }),
   }
 }
 
 type JitterProps = { readonly on: boolean; readonly changed: boolean; readonly index: number }
 
-function OwnJitter({ on, changed, index }: JitterProps) {
+function JitterOverride({ on, changed, index }: JitterProps) {
   return (
     <label className="row">
       <span className="row-name">
@@ -128,7 +129,7 @@ function OwnJitter({ on, changed, index }: JitterProps) {
         checked={on}
         onChange={(event) => {
           const jitter = event.target.checked
-          edit((scenario) => setOwn(scenario, index, { jitter }))
+          edit((scenario) => setWorldOverrides(scenario, index, { jitter }))
         }}
       />
     </label>
@@ -138,7 +139,7 @@ function OwnJitter({ on, changed, index }: JitterProps) {
 type FaultsProps = Props & { readonly scenario: Scenario }
 
 /** Each fault of the world, to be switched for this variant alone. */
-function OwnFaults({ scenario, variant, index }: FaultsProps) {
+function FaultOverrides({ scenario, variant, index }: FaultsProps) {
   const { faults, nodes } = scenario.world
   const switched = variant.world?.faults ?? []
   if (faults.length === 0) return null
@@ -156,11 +157,11 @@ function OwnFaults({ scenario, variant, index }: FaultsProps) {
                   checked={own ? own[1] : fault.on}
                   onChange={(event) => {
                     const on = event.target.checked
-                    edit((before) => setOwnFault(before, index, number, on))
+                    edit((before) => setFaultOverride(before, index, number, on))
                   }}
                 />
                 <span>
-                  {saidFault(fault, nodes, scenario.lab)}
+                  {faultLabel(fault, nodes, scenario.lab)}
                   {own && <span className="own-mark">only in {letterOf(index)}</span>}
                 </span>
               </label>

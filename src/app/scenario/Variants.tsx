@@ -2,34 +2,34 @@ import { lazy, type RefObject, Suspense, useRef, useState } from 'react'
 import { letterOf } from '../../core/text/letter.ts'
 import { releaseName } from '../../kafka/releases.ts'
 import { labOf } from '../../labs/lab.ts'
-import { addVariant, copyVariant, removeVariant, setKafka, setVariantName } from '../../scenario/edit/edit.ts'
-import { shownText } from '../../scenario/parse/reader.ts'
+import { addVariant, copyVariant, removeVariant, setKafkaRelease, setVariantName } from '../../scenario/edit/edit.ts'
+import { sanitizeText } from '../../scenario/parse/reader.ts'
 import { limits, type Variant } from '../../scenario/scenario.ts'
 import { changedSwitches, switchNamed } from '../../scenario/switches.ts'
 import { Badge } from '../controls/Badge.tsx'
-import { Boundary } from '../controls/ErrorBoundary.tsx'
-import { goToField, useNextFocus } from '../controls/focus.ts'
+import { ErrorBoundary } from '../controls/ErrorBoundary.tsx'
+import { focusField, useFocusAfterRemoval } from '../controls/focus.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { edit, settle } from '../state/edits.ts'
-import { useLab } from '../state/state.ts'
+import { edit, endGesture } from '../state/edits.ts'
+import { useAppState } from '../state/state.ts'
 import { undo } from '../state/undo.ts'
-import { differencesOf, suggestedName } from './overrideChips.ts'
-import { OwnWorld } from './VariantWorld.tsx'
+import { overrideChipsOf, suggestedName } from './overrideChips.ts'
+import { VariantWorld } from './VariantWorld.tsx'
 
-const Knobs = lazy(() => import('./Behavior.tsx'))
+const LazyBehavior = lazy(() => import('./Behavior.tsx'))
 
 /** The answers that stand side by side: their names, their releases, and what else sets them apart. */
 export function Variants() {
-  const variants = useLab((state) => state.draft.scenario.variants)
+  const variants = useAppState((state) => state.draft.scenario.variants)
   const section = useRef<HTMLElement>(null)
-  const goToNext = useNextFocus(section, '.variant > .name')
+  const goToNext = useFocusAfterRemoval(section, '.variant > .name')
   return (
     <section className="part" aria-labelledby="variants" ref={section}>
       <h3 id="variants">
         Variants
         {variants.length < limits.variants && (
           <span className="aside">
-            <button type="button" className="link" onClick={addNext}>
+            <button type="button" className="link" onClick={addNextVariant}>
               + add
             </button>
             ·
@@ -60,7 +60,7 @@ export function Variants() {
 }
 
 /** Adds the newest release that no variant is yet. */
-export function addNext(): void {
+export function addNextVariant(): void {
   edit((scenario) => {
     const taken = scenario.variants.map((variant) => variant.kafka)
     const next = labOf(scenario).form.releases.findLast((release) => !release.draft && !taken.includes(release.id))
@@ -90,7 +90,7 @@ function VariantLine({ variant, index, alone, onRemove }: LineProps) {
           title={variant.name}
           value={variant.name}
           onChange={(event) => rename(index, event.target.value)}
-          onBlur={settle}
+          onBlur={endGesture}
         />
         <ReleasePicker variant={variant} index={index} />
         <button
@@ -114,11 +114,11 @@ function VariantLine({ variant, index, alone, onRemove }: LineProps) {
 
 /** Takes a typed name over, without the characters that a link may not carry. */
 const rename = (index: number, name: string): void =>
-  edit((scenario) => setVariantName(scenario, index, shownText(name)), `name ${index}`)
+  edit((scenario) => setVariantName(scenario, index, sanitizeText(name)), `name ${index}`)
 
 /** Kafka's version as a switch. Releases that cannot be chosen are named all the same, with the reason. */
 function ReleasePicker({ variant, index }: Pick<LineProps, 'variant' | 'index'>) {
-  const lab = useLab((state) => state.draft.scenario.lab)
+  const lab = useAppState((state) => state.draft.scenario.lab)
   const { releases, releaseNotes, notOffered } = labOf({ lab }).form
   return (
     <select
@@ -127,7 +127,7 @@ function ReleasePicker({ variant, index }: Pick<LineProps, 'variant' | 'index'>)
       value={variant.kafka}
       onChange={(event) => {
         const kafka = event.target.value
-        edit((scenario) => setKafka(scenario, index, kafka))
+        edit((scenario) => setKafkaRelease(scenario, index, kafka))
       }}
     >
       {releases.map((release) => (
@@ -156,7 +156,7 @@ type ToolsProps = { readonly variant: Variant; readonly index: number }
 /** What a variant has besides its settings: the rules of its release, its own world, and both as chips where they differ. */
 function Tools({ variant, index }: ToolsProps) {
   const letter = letterOf(index)
-  const lab = useLab((state) => state.draft.scenario.lab)
+  const lab = useAppState((state) => state.draft.scenario.lab)
   const { variantWorld } = labOf({ lab }).form
   const [rules, setRules] = useState(false)
   const [own, setOwn] = useState(false)
@@ -190,27 +190,27 @@ function Tools({ variant, index }: ToolsProps) {
             own world
           </button>
         )}
-        <Suggestion variant={variant} index={index} />
+        <NameSuggestion variant={variant} index={index} />
       </div>
-      <RulesGone variant={variant} index={index} />
-      <Differences variant={variant} index={index} part={part} />
-      {own && <OwnWorld variant={variant} index={index} />}
+      <DroppedSwitches variant={variant} index={index} />
+      <OverrideChips variant={variant} index={index} part={part} />
+      {own && <VariantWorld variant={variant} index={index} />}
       {rules && (
-        <Boundary>
+        <ErrorBoundary>
           <Suspense>
-            <Knobs first={index} onClose={() => setRules(false)} />
+            <LazyBehavior first={index} onClose={() => setRules(false)} />
           </Suspense>
-        </Boundary>
+        </ErrorBoundary>
       )}
     </div>
   )
 }
 
 /** Changed rules that a release of another procedure does not have went with the one before: said until the next edit. */
-function RulesGone({ variant, index }: ToolsProps) {
-  const before = useLab((state) => state.past.at(-1)?.scenario.variants)
-  const count = useLab((state) => state.draft.scenario.variants.length)
-  const lab = useLab((state) => state.draft.scenario.lab)
+function DroppedSwitches({ variant, index }: ToolsProps) {
+  const before = useAppState((state) => state.past.at(-1)?.scenario.variants)
+  const count = useAppState((state) => state.draft.scenario.variants.length)
+  const lab = useAppState((state) => state.draft.scenario.lab)
   const was = before?.length === count ? before[index] : undefined
   if (was === undefined || was.kafka === variant.kafka) return null
   const gone = changedSwitches(was).filter((name) => !labOf({ lab }).behavior.switchesOf(variant.kafka).includes(name))
@@ -227,8 +227,8 @@ function RulesGone({ variant, index }: ToolsProps) {
 }
 
 /** A name that says what differs, for a variant whose name says nothing of it. */
-function Suggestion({ variant, index }: ToolsProps) {
-  const scenario = useLab((state) => state.draft.scenario)
+function NameSuggestion({ variant, index }: ToolsProps) {
+  const scenario = useAppState((state) => state.draft.scenario)
   const name = suggestedName(scenario, variant, index)
   if (name === undefined) return null
   return (
@@ -236,7 +236,7 @@ function Suggestion({ variant, index }: ToolsProps) {
       type="button"
       className="link"
       onClick={() => {
-        goToField(`variants.${index}.name`)
+        focusField(`variants.${index}.name`)
         edit((before) => setVariantName(before, index, name))
       }}
     >
@@ -245,13 +245,13 @@ function Suggestion({ variant, index }: ToolsProps) {
   )
 }
 
-type DifferencesProps = ToolsProps & { readonly part: RefObject<HTMLElement | null> }
+type OverrideChipsProps = ToolsProps & { readonly part: RefObject<HTMLElement | null> }
 
 /** What a variant changes besides its settings: its world, and rules of its release. */
-function Differences({ variant, index, part }: DifferencesProps) {
-  const scenario = useLab((state) => state.draft.scenario)
-  const goToNext = useNextFocus(part, '.differences button', '.variant-tools button')
-  const all = differencesOf(scenario, variant, index)
+function OverrideChips({ variant, index, part }: OverrideChipsProps) {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const goToNext = useFocusAfterRemoval(part, '.differences button', '.variant-tools button')
+  const all = overrideChipsOf(scenario, variant, index)
   if (all.length === 0) return null
   return (
     <ul className="differences" aria-label={`What only variant ${letterOf(index)} has`}>

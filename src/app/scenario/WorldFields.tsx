@@ -3,20 +3,20 @@
 import { labOf } from '../../labs/lab.ts'
 import { setUntil } from '../../scenario/edit/edit.ts'
 import { limits, type World as WorldData } from '../../scenario/scenario.ts'
-import { goToField } from '../controls/focus.ts'
+import { focusField } from '../controls/focus.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { Dial } from '../controls/NumberControl.tsx'
+import { NumberControl } from '../controls/NumberControl.tsx'
 import { type Change, edit } from '../state/edits.ts'
-import { useLab } from '../state/state.ts'
+import { useAppState } from '../state/state.ts'
 import { undo } from '../state/undo.ts'
 
 /** Faults of brokers that are not there are kept, and do nothing. */
-export function FaultsWaiting() {
-  const waiting = useLab((state) => faultsWaiting(state.draft.scenario.world))
-  const before = useLab(({ past }) => past.at(-1)?.scenario.world)
-  const node = useLab(({ draft }) => labOf(draft.scenario).faults.host)
+export function OrphanedFaultsNotice() {
+  const waiting = useAppState((state) => orphanedFaultCount(state.draft.scenario.world))
+  const before = useAppState(({ past }) => past.at(-1)?.scenario.world)
+  const node = useAppState(({ draft }) => labOf(draft.scenario).faults.host)
   if (waiting === 0) return null
-  const justNow = before !== undefined && faultsWaiting(before) < waiting
+  const justNow = before !== undefined && orphanedFaultCount(before) < waiting
   return (
     <p className="gone" role="status">
       {waiting === 1 ? `1 fault waits for its ${node}` : `${waiting} faults wait for their ${node}s`}, which{' '}
@@ -26,7 +26,7 @@ export function FaultsWaiting() {
           type="button"
           className="link"
           onClick={() => {
-            goToField('world.nodes')
+            focusField('world.nodes')
             undo()
           }}
         >
@@ -37,15 +37,16 @@ export function FaultsWaiting() {
   )
 }
 
-const faultsWaiting = ({ faults, nodes }: WorldData): number =>
+const orphanedFaultCount = ({ faults, nodes }: WorldData): number =>
   faults.filter(({ node, peer = 0 }) => Math.max(node, peer) >= nodes.length).length
 
-const DICE = 'Where the dice begin: which node is drawn first, and how jitter falls. The same seed gives the same run.'
+const SEED_HELP =
+  'Where the dice begin: which node is drawn first, and how jitter falls. The same seed gives the same run.'
 
 /** The next seed in an order that looks like none. */
-const STRIDE = 2_654_435_761
+const SEED_STRIDE = 2_654_435_761
 
-type SeedProps = Pick<Parameters<typeof Dial>[0], 'path' | 'usual' | 'changed' | 'reset'> & {
+type SeedProps = Pick<Parameters<typeof NumberControl>[0], 'path' | 'usual' | 'changed' | 'reset'> & {
   readonly label?: string
   readonly seed: number
   readonly help?: string
@@ -53,25 +54,25 @@ type SeedProps = Pick<Parameters<typeof Dial>[0], 'path' | 'usual' | 'changed' |
 }
 
 /** The seed of the dice, and the way to another one. */
-export function SeedDial({ seed, label = 'Seed', help = DICE, ...rest }: SeedProps) {
+export function SeedControl({ seed, label = 'Seed', help = SEED_HELP, ...rest }: SeedProps) {
   return (
-    <Dial {...rest} name="Seed" label={label} field="seed" value={seed} help={help}>
+    <NumberControl {...rest} name="Seed" label={label} field="seed" value={seed} help={help}>
       <button
         type="button"
         title="Draw another seed"
-        onClick={() => edit(rest.change((seed + STRIDE) % (limits.seed + 1)))}
+        onClick={() => edit(rest.change((seed + SEED_STRIDE) % (limits.seed + 1)))}
       >
         <Icon name="reset" />
         Re-roll
       </button>
-    </Dial>
+    </NumberControl>
   )
 }
 
 /** How long the run is. `most`: where its slider ends, in ms. */
-export function UntilDial({ until, most }: { readonly until: number; readonly most: number }) {
+export function RunLengthControl({ until, most }: { readonly until: number; readonly most: number }) {
   return (
-    <Dial
+    <NumberControl
       label="Length of the run"
       field="until"
       path="until"

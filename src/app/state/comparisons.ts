@@ -5,17 +5,17 @@ import { Comparison } from '../../results/firstDifference.ts'
 import type { Run } from './state.ts'
 
 /** Events that are compared while the page waits: a few milliseconds. */
-const AT_ONCE = 20_000
+const MAX_SYNC_EVENTS = 20_000
 
-const known = new WeakMap<Run, readonly Comparison[]>()
+const cache = new WeakMap<Run, readonly Comparison[]>()
 
 /** Each variant compared with the next. In a long run they may not be done yet. */
 export function comparisonsOf(run: Run): readonly Comparison[] {
-  const found = known.get(run)
+  const found = cache.get(run)
   if (found) return found
   const traces = run.answers.map(({ trace }) => trace)
   const comparisons = traces.slice(1).map((trace, i) => new Comparison(traces[i] as typeof trace, trace))
-  for (const comparison of comparisons) comparison.advance(AT_ONCE)
-  known.set(run, comparisons)
+  for (const comparison of comparisons) comparison.advance(MAX_SYNC_EVENTS)
+  cache.set(run, comparisons)
   return comparisons
 }

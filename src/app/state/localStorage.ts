@@ -3,7 +3,7 @@
 const prefix = 'timeout-lab.'
 
 /** What was remembered under a name, undefined where nothing was or the browser keeps nothing. */
-export function remembered(name: string): string | undefined {
+export function readStored(name: string): string | undefined {
   try {
     return localStorage.getItem(prefix + name) ?? undefined
   } catch {
@@ -12,7 +12,7 @@ export function remembered(name: string): string | undefined {
 }
 
 /** Keeps a text under a name, where the browser lets it. */
-export function remember(name: string, text: string): void {
+export function writeStored(name: string, text: string): void {
   try {
     localStorage.setItem(prefix + name, text)
   } catch {

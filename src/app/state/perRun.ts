@@ -4,7 +4,7 @@ import type { Trace } from '../../core/trace/trace.ts'
 import type { Run } from './state.ts'
 
 /** A function of a run that is worked out once a run. */
-export function perRun<T>(work: (run: Run) => T): (run: Run) => T {
+export function memoizePerRun<T>(work: (run: Run) => T): (run: Run) => T {
   const known = new WeakMap<Run, { readonly result: T }>()
   return (run) => {
     const found = known.get(run) ?? { result: work(run) }
@@ -14,7 +14,7 @@ export function perRun<T>(work: (run: Run) => T): (run: Run) => T {
 }
 
 /** Something for each pair of neighbouring variants. */
-export function between<T>(
+export function mapAdjacentVariants<T>(
   answers: Run['answers'],
   gap: (traces: readonly Trace[], first: number) => T | undefined,
 ): T[] {

@@ -4,18 +4,18 @@ import { create } from 'zustand'
 import type { Problem } from '../../core/problem.ts'
 import type { Range } from '../../core/range.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import type { Answer } from '../../worker/client.ts'
+import type { VariantOutput } from '../../worker/client.ts'
 
 /** A text in a field that stands for no value: kept as it was typed, while the last good value goes on to hold. */
-export type Slip = { readonly text: string; readonly problem: Problem }
+export type InvalidInput = { readonly text: string; readonly problem: Problem }
 
 /** What the visitor asks: a sound scenario, and by path the fields whose text is not a value yet. */
-export type Draft = { readonly scenario: Scenario; readonly slips: Readonly<Record<string, Slip>> }
+export type Draft = { readonly scenario: Scenario; readonly slips: Readonly<Record<string, InvalidInput>> }
 
 /** The last good run: the question as it was asked, and the whole answer. */
 export type Run = {
   readonly scenario: Scenario
-  readonly answers: readonly Answer[]
+  readonly answers: readonly VariantOutput[]
   readonly digest: number
   readonly tookMs: number
   /** The number of edits that it holds. */
@@ -23,13 +23,16 @@ export type Run = {
 }
 
 /** Headlines of the run's question under many seeds, by variant. */
-export type Spread = { readonly scenario: Scenario; readonly headlines: readonly (readonly (number | undefined)[])[] }
+export type SeedResults = {
+  readonly scenario: Scenario
+  readonly headlines: readonly (readonly (number | undefined)[])[]
+}
 
 /** A variant and a row of its trace. */
-export type Place = { readonly variant: number; readonly row: number }
+export type EventRef = { readonly variant: number; readonly row: number }
 
 /** What went wrong outside the fields, as sentences. */
-export type Trouble =
+export type AppError =
   | { readonly kind: 'link'; readonly what: string }
   | { readonly kind: 'refused'; readonly problems: readonly Problem[] }
   | { readonly kind: 'crash'; readonly message: string; readonly at: number; readonly link: string }
@@ -38,11 +41,11 @@ export type Trouble =
 export type Overlay = readonly [first: number, second: number]
 
 /** A lane that stands for many, opened: which, and from the how-manieth of those on. */
-export type Opened = { readonly lane: string; readonly first: number }
+export type ExpandedLane = { readonly lane: string; readonly first: number }
 
 export type { Range }
 
-export type Lab = {
+export type AppState = {
   readonly draft: Draft
   readonly past: readonly Draft[]
   readonly future: readonly Draft[]
@@ -53,8 +56,8 @@ export type Lab = {
   readonly run: Run | undefined
   /** The run as it was before the last edit, one gesture counting as one; undefined: nothing was edited since the question came. */
   readonly before: Run | undefined
-  readonly spread: Spread | undefined
-  readonly trouble: Trouble | undefined
+  readonly spread: SeedResults | undefined
+  readonly trouble: AppError | undefined
   /** What the timelines show; undefined: the whole run. */
   readonly range: Range | undefined
   /** The range that a run opened with by itself, which no link carries; to come: once the run is here; undefined: all of it, or a link's. */
@@ -66,12 +69,12 @@ export type Lab = {
   /** The one cursor of timelines, list and transport; undefined: where the selection is. */
   readonly playhead: number | undefined
   /** The row whose reasons are shown; undefined: the one that decides the last variant's answer. */
-  readonly selected: Place | undefined
+  readonly selected: EventRef | undefined
   readonly axis: 'elastic' | 'linear'
   /** Two variants that are drawn in one group of lanes. */
   readonly overlay: Overlay | undefined
   /** The lane that is open, in each variant that has it. */
-  readonly opened: Opened | undefined
+  readonly opened: ExpandedLane | undefined
   /** The list shows only where neighbouring variants differ. */
   readonly only: 'differences' | undefined
   readonly playing: boolean
@@ -82,7 +85,7 @@ export type Lab = {
   readonly letters: boolean
 }
 
-const nothing: Scenario = {
+const emptyScenario: Scenario = {
   v: 1,
   lab: '',
   title: '',
@@ -102,8 +105,8 @@ const nothing: Scenario = {
 }
 
 /** A lab in which nothing has been asked yet. */
-export const blank: Lab = {
-  draft: { scenario: nothing, slips: {} },
+export const initialAppState: AppState = {
+  draft: { scenario: emptyScenario, slips: {} },
   past: [],
   future: [],
   gesture: undefined,
@@ -129,7 +132,7 @@ export const blank: Lab = {
 }
 
 /** The store, as a hook for panels. Whatever changes it is a function of its own: edits.ts, running.ts, looking.ts, address.ts. */
-export const useLab = create<Lab>()(() => blank)
+export const useAppState = create<AppState>()(() => initialAppState)
 
-export const lab = useLab.getState
-export const setLab = useLab.setState
+export const appState = useAppState.getState
+export const setAppState = useAppState.setState

@@ -3,29 +3,29 @@
 import { labOf } from '../../labs/lab.ts'
 import { loadLabPage } from '../../labs/loadPage.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import { asShown, tellLost, visit } from './addressBar.ts'
+import { navigateToScenario, reportLoadError, scenarioWithView } from './addressBar.ts'
 import { edit } from './edits.ts'
-import { lab } from './state.ts'
+import { appState } from './state.ts'
 
-const left = new Map<string, Scenario>()
+const lastScenarioByLab = new Map<string, Scenario>()
 
 /** Goes to a lab: to what was asked there last, else to its first preset. The browser's way back and undo both lead here again. */
 export async function goToLab(name: string): Promise<void> {
-  const { scenario } = lab().draft
+  const { scenario } = appState().draft
   if (scenario.lab === name) return
   try {
     await loadLabPage(name)
   } catch (error) {
-    return tellLost(error)
+    return reportLoadError(error)
   }
-  const next = left.get(name) ?? labOf({ lab: name }).presets[0]?.scenario
+  const next = lastScenarioByLab.get(name) ?? labOf({ lab: name }).presets[0]?.scenario
   if (next === undefined) return
-  left.set(scenario.lab, asShown(lab()))
-  visit(next)
+  lastScenarioByLab.set(scenario.lab, scenarioWithView(appState()))
+  navigateToScenario(next)
 }
 
 /** Converts the scenario to its lab's sibling, as an edit that can be undone. */
 export async function convertToSibling(): Promise<void> {
-  const { sibling } = labOf(lab().draft.scenario)
-  if (sibling) await loadLabPage(sibling.name).then(() => edit(sibling.convert), tellLost)
+  const { sibling } = labOf(appState().draft.scenario)
+  if (sibling) await loadLabPage(sibling.name).then(() => edit(sibling.convert), reportLoadError)
 }

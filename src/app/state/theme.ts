@@ -1,49 +1,49 @@
 // Light or dark: as the system asks until the visitor chooses, then as chosen.
 
-import { remember, remembered } from './localStorage.ts'
-import { lab, setLab } from './state.ts'
+import { readStored, writeStored } from './localStorage.ts'
+import { appState, setAppState } from './state.ts'
 
 type Theme = 'light' | 'dark'
 
-function wear(theme: Theme): void {
+function applyTheme(theme: Theme): void {
   document.documentElement.dataset.theme = theme
-  setLab({ theme })
+  setAppState({ theme })
 }
 
 /** Puts the theme on before the first paint, and follows the system as long as nothing was chosen. */
-export function startTheme(): void {
-  startPaper()
-  const chosen = remembered('theme')
-  if (chosen === 'light' || chosen === 'dark') return wear(chosen)
+export function initTheme(): void {
+  initPrintTheme()
+  const chosen = readStored('theme')
+  if (chosen === 'light' || chosen === 'dark') return applyTheme(chosen)
   const system = window.matchMedia?.('(prefers-color-scheme: dark)')
   const follow = (): void => {
-    if (remembered('theme') === undefined) wear(system?.matches ? 'dark' : 'light')
+    if (readStored('theme') === undefined) applyTheme(system?.matches ? 'dark' : 'light')
   }
   system?.addEventListener('change', follow)
   follow()
 }
 
 /** Paper is light. */
-function startPaper(): void {
+function initPrintTheme(): void {
   window.addEventListener('beforeprint', () => {
     document.documentElement.dataset.theme = 'light'
   })
   window.addEventListener('afterprint', () => {
-    document.documentElement.dataset.theme = lab().theme
+    document.documentElement.dataset.theme = appState().theme
   })
 }
 
 /** The other theme, from now on. */
-export function switchTheme(): void {
-  const theme = lab().theme === 'dark' ? 'light' : 'dark'
-  remember('theme', theme)
-  wear(theme)
+export function toggleTheme(): void {
+  const theme = appState().theme === 'dark' ? 'light' : 'dark'
+  writeStored('theme', theme)
+  applyTheme(theme)
 }
 
 /** Whether single letters are keys, as it was left. */
-export const startLetters = (): void => setLab({ letters: remembered('letters') !== 'off' })
+export const initLetterShortcuts = (): void => setAppState({ letters: readStored('letters') !== 'off' })
 
-export function switchLetters(on: boolean): void {
-  remember('letters', on ? 'on' : 'off')
-  setLab({ letters: on })
+export function setLetterShortcuts(on: boolean): void {
+  writeStored('letters', on ? 'on' : 'off')
+  setAppState({ letters: on })
 }

@@ -1,20 +1,23 @@
-import { precise } from '../../core/text/duration.ts'
+import { formatPreciseDuration } from '../../core/text/duration.ts'
 import type { TimelineHandle } from '../../timeline/Timeline.tsx'
-import { useLab } from '../state/state.ts'
-import { goOutTo } from '../state/view/markedRange.ts'
+import { useAppState } from '../state/state.ts'
+import { zoomOutTo } from '../state/view/markedRange.ts'
 
 /** The way back out of a zoom: the whole run, then each stretch that was zoomed into, one within the other. */
-export function Crumbs({ picture }: { readonly picture: TimelineHandle }) {
-  const zoomed = useLab((state) => state.range !== undefined)
-  const trail = useLab((state) => state.trail)
-  const here = useLab((state) => (state.range === state.trail.at(-1) ? state.trail.length : -1))
+export function Breadcrumbs({ picture }: { readonly picture: TimelineHandle }) {
+  const zoomed = useAppState((state) => state.range !== undefined)
+  const trail = useAppState((state) => state.trail)
+  const here = useAppState((state) => (state.range === state.trail.at(-1) ? state.trail.length : -1))
   if (!zoomed) return undefined
   const goTo = (nth: number) => {
-    goOutTo(nth)
+    zoomOutTo(nth)
     // The button may be gone now; the keys of the picture are at hand.
     picture.focus()
   }
-  const steps = ['whole run', ...trail.map(({ from, to }) => `${precise(from)} to ${precise(to)}`)]
+  const steps = [
+    'whole run',
+    ...trail.map(({ from, to }) => `${formatPreciseDuration(from)} to ${formatPreciseDuration(to)}`),
+  ]
   return (
     <nav className="crumbs" aria-label="The way out of the zoom">
       <ol>

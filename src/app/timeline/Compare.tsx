@@ -1,12 +1,12 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { letterOf } from '../../core/text/letter.ts'
-import { plain } from '../../core/text/richText.ts'
-import { type Between, betweenLayer } from '../../timeline/overlay/betweenGroups.ts'
+import { toPlainText } from '../../core/text/richText.ts'
+import { createComparisonLayer, type GroupComparison } from '../../timeline/overlay/betweenGroups.ts'
 import type { TimelineHandle } from '../../timeline/Timeline.tsx'
-import { goToParting, nextParting, partingProse, useComparisons } from '../results/differences.ts'
-import { verdictsOf } from '../state/results.ts'
-import { lab, type Overlay, type Run, setLab, useLab } from '../state/state.ts'
-import { overlayIn, select, selectedIn } from '../state/view/view.ts'
+import { firstDifferenceText, goToFirstDifference, nextDifferingPair, useComparisons } from '../results/differences.ts'
+import { variantResultsOf } from '../state/results.ts'
+import { appState, type Overlay, type Run, setAppState, useAppState } from '../state/state.ts'
+import { activeOverlay, selectEvent, selectedEvent } from '../state/view/view.ts'
 import { ribbonsOf } from './ribbons.ts'
 
 export type CompareProps = {
@@ -19,22 +19,22 @@ export type CompareProps = {
 /** The tools by which neighbours are compared: the way to their first difference, and two of them in one group of lanes. */
 export default function Compare({ run, picture, onParted }: CompareProps) {
   const comparisons = useComparisons(run)
-  const instants = comparisons.map(({ parting }) => parting?.at)
+  const instants = comparisons.map(({ firstDifference }) => firstDifference?.at)
   const known = instants.join()
   const [told, tell] = useState('')
   // biome-ignore lint/correctness/useExhaustiveDependencies: the instants are new objects each time, and say no more than their text.
   useLayoutEffect(() => onParted({ run, instants }), [run, known, onParted])
   const go = (pair: number | undefined) => {
     if (pair === undefined) return
-    goToParting(run, pair)
-    tell(plain(partingProse(run, pair)))
+    goToFirstDifference(run, pair)
+    tell(toPlainText(firstDifferenceText(run, pair)))
   }
   useFlags(run, picture, instants, go)
   const none = instants.every((at) => at === undefined)
   const done = comparisons.every(({ isDone }) => isDone)
   return (
     <>
-      <Overlays count={run.answers.length} />
+      <OverlayPicker count={run.answers.length} />
       <button
         type="button"
         id="first-difference"
@@ -42,7 +42,7 @@ export default function Compare({ run, picture, onParted }: CompareProps) {
         disabled={none}
         aria-label="First difference"
         title={none && done ? 'Nothing differs' : 'Go to the first difference (X)'}
-        onClick={() => go(nextParting(run))}
+        onClick={() => go(nextDifferingPair(run))}
       >
         <span aria-hidden="true">≠</span>
         <kbd>X</kbd>
@@ -59,22 +59,22 @@ function useFlags(
   instants: readonly (number | undefined)[],
   onFlag: (pair: number) => void,
 ): void {
-  const now = { pairs: betweensOf(run, instants), onFlag, run }
+  const now = { pairs: labeledRibbons(run, instants), onFlag, run }
   const latest = useRef(now)
   latest.current = now
   useEffect(
     () =>
       picture?.join((under) =>
-        betweenLayer(under, () => latest.current.pairs, {
+        createComparisonLayer(under, () => latest.current.pairs, {
           onFlag: (pair) => latest.current.onFlag(pair),
-          onRibbon: (pair) => goToAnswer(latest.current.run, pair),
+          onRibbon: (pair) => goToHeadline(latest.current.run, pair),
         }),
       ),
     [picture],
   )
 }
 
-function betweensOf(run: Run, instants: readonly (number | undefined)[]): readonly Between[] {
+function labeledRibbons(run: Run, instants: readonly (number | undefined)[]): readonly GroupComparison[] {
   return ribbonsOf(run, instants).map((ribbon, pair) => {
     const [a, b] = [letterOf(pair), letterOf(pair + 1)]
     return {
@@ -86,24 +86,24 @@ function betweensOf(run: Run, instants: readonly (number | undefined)[]): readon
 }
 
 /** Goes to the answer of the second of a pair; from there, to that of the first. */
-function goToAnswer(run: Run, pair: number): void {
-  const verdicts = verdictsOf(run)
+function goToHeadline(run: Run, pair: number): void {
+  const verdicts = variantResultsOf(run)
   const places = [pair + 1, pair].map((variant) => ({ variant, row: verdicts[variant]?.row ?? -1 }))
   const there = places.filter(({ row }) => row >= 0)
-  const now = selectedIn(lab())
+  const now = selectedEvent(appState())
   const next = there.find(({ variant, row }) => variant !== now?.variant || row !== now.row)
-  if (next) select(next.variant, next.row)
+  if (next) selectEvent(next.variant, next.row)
 }
 
 const isSame = (a: Overlay | undefined, b: Overlay): boolean => a?.[0] === b[0] && a[1] === b[1]
 
-const overlayed = (overlay: Overlay | undefined): void => setLab({ overlay })
+const setOverlay = (overlay: Overlay | undefined): void => setAppState({ overlay })
 
 const lettersOf = ([a, b]: Overlay): string => `${letterOf(a)} + ${letterOf(b)}`
 
 /** Which two neighbours lie in one group of lanes: a switch where there are two variants, a choice where there are more. */
-function Overlays({ count }: { readonly count: number }) {
-  const overlay = useLab((state) => overlayIn(state))
+function OverlayPicker({ count }: { readonly count: number }) {
+  const overlay = useAppState((state) => activeOverlay(state))
   const neighbours = Array.from({ length: count - 1 }, (_, i): Overlay => [i, i + 1])
   // A link may overlay two that are no neighbours.
   const pairs = overlay && !neighbours.some((pair) => isSame(overlay, pair)) ? [...neighbours, overlay] : neighbours
@@ -115,7 +115,7 @@ function Overlays({ count }: { readonly count: number }) {
       aria-label="Overlay two variants"
       title="Two variants in one group of lanes"
       value={overlay?.join() ?? ''}
-      onChange={(event) => overlayed(pairs.find((pair) => pair.join() === event.target.value))}
+      onChange={(event) => setOverlay(pairs.find((pair) => pair.join() === event.target.value))}
     >
       <option value="">overlay</option>
       {pairs.map((pair) => (
@@ -135,7 +135,7 @@ function OverlaySwitch({ pair, on }: { readonly pair: Overlay; readonly on: bool
       aria-pressed={on}
       aria-label="Overlay A and B"
       title="Overlay A and B: both in one group of lanes"
-      onClick={() => overlayed(on ? undefined : pair)}
+      onClick={() => setOverlay(on ? undefined : pair)}
     >
       {lettersOf(pair)}
     </button>

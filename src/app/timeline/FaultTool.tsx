@@ -2,19 +2,19 @@ import { useEffect, useRef, useState } from 'react'
 import { labOf } from '../../labs/lab.ts'
 import type { TimelineHandle } from '../../timeline/Timeline.tsx'
 import { Icon } from '../controls/Icon.tsx'
-import { useLab } from '../state/state.ts'
-import { type FaultsOnPicture, faultsOnPicture, hasRoom } from './faultsOnTimeline.ts'
+import { useAppState } from '../state/state.ts'
+import { attachFaultLayer, canAddFault, type FaultLayerHandle } from './faultsOnTimeline.ts'
 
 type Props = { readonly picture: TimelineHandle | undefined }
 
 /** Faults by hand: it lays them over the picture, and its button begins a new one. */
 export default function FaultTool({ picture }: Props) {
   const [armed, setArmed] = useState(false)
-  const room = useLab((state) => hasRoom(state.draft.scenario))
-  const host = useLab((state) => labOf(state.draft.scenario).faults.host)
-  const hands = useRef<FaultsOnPicture>(undefined)
+  const room = useAppState((state) => canAddFault(state.draft.scenario))
+  const host = useAppState((state) => labOf(state.draft.scenario).faults.host)
+  const hands = useRef<FaultLayerHandle>(undefined)
   useEffect(() => {
-    hands.current = picture && faultsOnPicture(picture, setArmed)
+    hands.current = picture && attachFaultLayer(picture, setArmed)
     return () => hands.current?.leave()
   }, [picture])
   return (

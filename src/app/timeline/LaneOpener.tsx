@@ -1,43 +1,43 @@
-import { MOST_INSIDE, shownFrom } from '../../core/lanes/innerLanes.ts'
+import { innerPageStart, MAX_INNER_LANES } from '../../core/lanes/innerLanes.ts'
 import type { Lane } from '../../core/lanes/lane.ts'
-import { useLab } from '../state/state.ts'
-import { openLane, turnInside } from '../state/view/openLane.ts'
+import { useAppState } from '../state/state.ts'
+import { pageInnerLanes, toggleLane } from '../state/view/openLane.ts'
 
 /** What is pressed here is not pressed on the picture behind it, which does not listen through React. */
-const keepPresses = (element: HTMLElement | null): void =>
+const stopPointerPropagation = (element: HTMLElement | null): void =>
   element?.addEventListener('pointerdown', (event) => event.stopPropagation())
 
 /** Opens and closes a lane that stands for many; an open one shows so many at once, and the next ones are a press away. */
-export default function Opener({ lane }: { readonly lane: Lane }) {
-  const first = useLab(({ opened }) => (opened?.lane === lane.id ? shownFrom(lane, opened.first) : undefined))
+export default function LaneOpener({ lane }: { readonly lane: Lane }) {
+  const first = useAppState(({ opened }) => (opened?.lane === lane.id ? innerPageStart(lane, opened.first) : undefined))
   return (
-    <div className="opener" ref={keepPresses}>
+    <div className="opener" ref={stopPointerPropagation}>
       <button
         type="button"
         aria-expanded={first !== undefined}
         aria-label={`The batches of ${lane.name}, one by one`}
-        onClick={() => openLane(lane)}
+        onClick={() => toggleLane(lane)}
       >
         {first === undefined ? '▸ one by one' : '▾'}
       </button>
-      {first !== undefined && <Pages lane={lane} first={first} />}
+      {first !== undefined && <Pager lane={lane} first={first} />}
     </div>
   )
 }
 
 /** Larger numbers have no room for both ends. */
-const NARROW_COUNT = 1000
+const SHORT_LABEL_FROM = 1000
 
-function Pages({ lane, first }: { readonly lane: Lane; readonly first: number }) {
+function Pager({ lane, first }: { readonly lane: Lane; readonly first: number }) {
   const count = lane.inside?.names.length ?? 0
-  const last = Math.min(first + MOST_INSIDE, count)
+  const last = Math.min(first + MAX_INNER_LANES, count)
   const turn = (label: string, text: string, direction: 1 | -1, disabled: boolean) => (
     <button
       type="button"
       aria-label={label}
       title={label}
       disabled={disabled}
-      onClick={() => turnInside(lane, direction)}
+      onClick={() => pageInnerLanes(lane, direction)}
     >
       {text}
     </button>
@@ -46,7 +46,7 @@ function Pages({ lane, first }: { readonly lane: Lane; readonly first: number })
     <>
       {turn('Earlier batches', '‹', -1, first === 0)}
       <span title={`${first + 1} to ${last} of ${count}`}>
-        {last < NARROW_COUNT ? `${first + 1}–${last}` : `${first + 1}…`}
+        {last < SHORT_LABEL_FROM ? `${first + 1}–${last}` : `${first + 1}…`}
       </span>
       {turn('Later batches', '›', 1, last === count)}
     </>

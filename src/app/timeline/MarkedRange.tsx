@@ -1,33 +1,36 @@
 import { type KeyboardEvent, useDeferredValue, useEffect, useMemo, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { between, partWithin, type Range, sameRange } from '../../core/range.ts'
-import { precise } from '../../core/text/duration.ts'
-import { saidWithin } from '../../results/rangeSummary.ts'
-import { nudged } from '../../timeline/axis/sliderKeys.ts'
+import { clipRange, type Range, rangeBetween, sameRange } from '../../core/range.ts'
+import { formatPreciseDuration } from '../../core/text/duration.ts'
+import { summarizeRange } from '../../results/rangeSummary.ts'
+import { instantAfterKey } from '../../timeline/axis/sliderKeys.ts'
 import { brushLayer } from '../../timeline/overlay/brush.ts'
-import type { Live } from '../../timeline/renderer.ts'
+import type { ViewStateSource } from '../../timeline/renderer.ts'
 import type { TimelineHandle } from '../../timeline/Timeline.tsx'
 import { Badge } from '../controls/Badge.tsx'
 import { Icon } from '../controls/Icon.tsx'
-import { lab, type Run, useLab } from '../state/state.ts'
-import { mark, zoomIntoMarked } from '../state/view/markedRange.ts'
-import { brushIn, rangeIn } from '../state/view/view.ts'
+import { appState, type Run, useAppState } from '../state/state.ts'
+import { setMarkedRange, zoomIntoMarked } from '../state/view/markedRange.ts'
+import { markedRange, visibleRange } from '../state/view/view.ts'
 
-type Props = { readonly run: Run; readonly live: Live; readonly picture: TimelineHandle }
+type Props = { readonly run: Run; readonly live: ViewStateSource; readonly picture: TimelineHandle }
 
-const until = (): number => lab().run?.scenario.until ?? 0
+const until = (): number => appState().run?.scenario.until ?? 0
 
 /** What is marked on the axis: its ends over the picture; above it, how long it is, and what happens within it. */
-export function Marked({ run, live, picture }: Props) {
+export function MarkedRange({ run, live, picture }: Props) {
   const [host] = useState(() => {
     const element = document.createElement('div')
     element.className = 'marked'
     return element
   })
-  useEffect(() => picture.join(brushLayer({ host, live, until, spoken: precise, onMark: mark })), [picture, host, live])
+  useEffect(
+    () => picture.join(brushLayer({ host, live, until, spoken: formatPreciseDuration, onMark: setMarkedRange })),
+    [picture, host, live],
+  )
   return (
     <>
-      <Note run={run} picture={picture} />
+      <RangeCard run={run} picture={picture} />
       {createPortal(
         <>
           <div className="marked-before" hidden />
@@ -45,14 +48,14 @@ type EdgeProps = { readonly side: 'start' | 'end'; readonly picture: TimelineHan
 
 function Edge({ side, picture }: EdgeProps) {
   const keyed = (event: KeyboardEvent) => {
-    const marked = brushIn(lab())
+    const marked = markedRange(appState())
     if (marked === undefined || event.altKey || event.ctrlKey || event.metaKey) return
     const [moves, stays] = side === 'start' ? [marked.from, marked.to] : [marked.to, marked.from]
-    const next = nudged(picture.axis(), moves, event.key, until())
+    const next = instantAfterKey(picture.axis(), moves, event.key, until())
     if (next === undefined) return
     event.preventDefault()
     const passes = side === 'start' ? next >= stays : next <= stays
-    if (!passes) mark(between(next, stays, until()))
+    if (!passes) setMarkedRange(rangeBetween(next, stays, until()))
   }
   return (
     <div
@@ -69,10 +72,10 @@ function Edge({ side, picture }: EdgeProps) {
 }
 
 /** `3.2 s · 5 events · 2 SYNs lost`, each variant by itself. */
-function Note({ run, picture }: Omit<Props, 'live'>) {
-  const brush = useLab((state) => state.brush)
-  const range = useLab((state) => state.range)
-  const marked = brush && partWithin(brush, run.scenario.until)
+function RangeCard({ run, picture }: Omit<Props, 'live'>) {
+  const brush = useAppState((state) => state.brush)
+  const range = useAppState((state) => state.range)
+  const marked = brush && clipRange(brush, run.scenario.until)
   // The ends follow the pointer; words may follow a moment later.
   const told = useDeferredValue(marked)
   if (marked === undefined) return undefined
@@ -84,14 +87,14 @@ function Note({ run, picture }: Omit<Props, 'live'>) {
   return (
     <div className="marked-card">
       <span className="marked-words" role="status">
-        <strong>{precise(marked.to - marked.from)}</strong>
-        {told && <Within run={run} range={told} />}
+        <strong>{formatPreciseDuration(marked.to - marked.from)}</strong>
+        {told && <RangeSummary run={run} range={told} />}
       </span>
       <button
         type="button"
         className="link"
         title="Show the marked stretch alone (Enter)"
-        disabled={sameRange(marked, rangeIn({ run, range }))}
+        disabled={sameRange(marked, visibleRange({ run, range }))}
         onClick={then(zoomIntoMarked)}
       >
         zoom in
@@ -101,7 +104,7 @@ function Note({ run, picture }: Omit<Props, 'live'>) {
         className="icon bare"
         aria-label="Take the mark away"
         title="Take the mark away (Esc)"
-        onClick={then(() => mark(undefined))}
+        onClick={then(() => setMarkedRange(undefined))}
       >
         <Icon name="remove" />
       </button>
@@ -109,9 +112,9 @@ function Note({ run, picture }: Omit<Props, 'live'>) {
   )
 }
 
-function Within({ run, range }: { readonly run: Run; readonly range: Range }) {
+function RangeSummary({ run, range }: { readonly run: Run; readonly range: Range }) {
   const { from, to } = range
-  const said = useMemo(() => run.answers.map(({ trace }) => saidWithin(trace, { from, to })), [run, from, to])
+  const said = useMemo(() => run.answers.map(({ trace }) => summarizeRange(trace, { from, to })), [run, from, to])
   const several = said.length > 1
   return said.map((text, variant) => (
     <span key={variant} className="marked-variant">

@@ -1,19 +1,19 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
 import { assert } from '../../core/assert.ts'
 import type { View } from '../../timeline/axis/axis.ts'
-import { fit } from '../../timeline/axis/view.ts'
-import { Overview, type OverviewContent, type OverviewParts } from '../../timeline/minimap/minimap.ts'
-import { shifted, zoomed } from '../../timeline/minimap/viewBox.ts'
-import type { Live } from '../../timeline/renderer.ts'
-import { headlinesAt } from '../state/results.ts'
+import { wholeRunView } from '../../timeline/axis/view.ts'
+import { type MinimapContent, type MinimapElements, MinimapRenderer } from '../../timeline/minimap/minimap.ts'
+import { shiftView, zoomView } from '../../timeline/minimap/viewBox.ts'
+import type { ViewStateSource } from '../../timeline/renderer.ts'
+import { headlineTimes } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
-import { mark } from '../state/view/markedRange.ts'
-import { look, seek } from '../state/view/view.ts'
-import { instantInShort, lengthInShort } from './cursor/instantText.ts'
+import { setMarkedRange } from '../state/view/markedRange.ts'
+import { seek, setVisibleRange } from '../state/view/view.ts'
+import { formatRunLength, formatShortInstant } from './cursor/instantText.ts'
 
 const parts = ['strip', 'canvas', 'before', 'after', 'box', 'marked', 'cursor'] as const
 
-function partsOf(root: HTMLElement): OverviewParts {
+function partsOf(root: HTMLElement): MinimapElements {
   const entries = parts.map((name) => {
     const part = root.querySelector<HTMLElement>(`.minimap-${name}`)
     assert(part !== null, `the minimap has no ${name}`)
@@ -23,15 +23,15 @@ function partsOf(root: HTMLElement): OverviewParts {
 }
 
 /** The whole run in small, with what of it is in view. To those who hear the page it is the scroll bar of the picture. */
-export function Minimap({ run, live }: { readonly run: Run; readonly live: Live }) {
+export function Minimap({ run, live }: { readonly run: Run; readonly live: ViewStateSource }) {
   const root = useRef<HTMLDivElement>(null)
-  const overview = useRef<Overview>(undefined)
+  const overview = useRef<MinimapRenderer>(undefined)
   const content = useMemo(() => contentOf(run), [run])
   const latest = useRef(content)
   latest.current = content
   useLayoutEffect(() => {
     if (!root.current) return undefined
-    const made = new Overview(partsOf(root.current), live, latest.current)
+    const made = new MinimapRenderer(partsOf(root.current), live, latest.current)
     overview.current = made
     return () => made.destroy()
   }, [live])
@@ -48,7 +48,7 @@ export function Minimap({ run, live }: { readonly run: Run; readonly live: Live 
       tabIndex={0}
       title="Drag the box or its edges; drag beside it for another view; shift and drag marks a stretch"
       ref={root}
-      onKeyDown={(event) => keyed(event, overview.current, content.until)}
+      onKeyDown={(event) => handleKey(event, overview.current, content.until)}
     >
       <span className="minimap-name" aria-hidden="true">
         whole run
@@ -65,19 +65,19 @@ export function Minimap({ run, live }: { readonly run: Run; readonly live: Live 
   )
 }
 
-function contentOf(run: Run): OverviewContent {
+function contentOf(run: Run): MinimapContent {
   const { until } = run.scenario
-  const words = (at: number): string => instantInShort(run.scenario, Math.round(at))
+  const words = (at: number): string => formatShortInstant(run.scenario, Math.round(at))
   return {
     groups: run.answers.map(({ group }) => group),
-    headlines: headlinesAt(run),
+    headlines: headlineTimes(run),
     until,
     spoken: ({ from, to }) =>
-      to - from >= fit(until).to
-        ? `the whole run, ${lengthInShort(run.scenario, until)}`
-        : `${words(from)} to ${words(to)} of ${lengthInShort(run.scenario, until)}`,
-    onView: look,
-    onMark: mark,
+      to - from >= wholeRunView(until).to
+        ? `the whole run, ${formatRunLength(run.scenario, until)}`
+        : `${words(from)} to ${words(to)} of ${formatRunLength(run.scenario, until)}`,
+    onView: setVisibleRange,
+    onMark: setMarkedRange,
     onCursor: seek,
   }
 }
@@ -89,18 +89,18 @@ const PAGE = 0.9
 
 type Move = (view: View, until: number) => View | undefined
 
-const by = (share: number): Move => {
-  return (view, until) => shifted(view, share * (view.to - view.from), until)
+const panByFraction = (share: number): Move => {
+  return (view, until) => shiftView(view, share * (view.to - view.from), until)
 }
 const zoom = (factor: number): Move => {
-  return (view, until) => zoomed(view, factor, until)
+  return (view, until) => zoomView(view, factor, until)
 }
 
 const keys: { readonly [key: string]: Move } = {
-  ArrowLeft: by(-ARROW),
-  ArrowRight: by(ARROW),
-  PageUp: by(-PAGE),
-  PageDown: by(PAGE),
+  ArrowLeft: panByFraction(-ARROW),
+  ArrowRight: panByFraction(ARROW),
+  PageUp: panByFraction(-PAGE),
+  PageDown: panByFraction(PAGE),
   '+': zoom(1 / ZOOM),
   '=': zoom(1 / ZOOM),
   ArrowUp: zoom(1 / ZOOM),
@@ -110,9 +110,9 @@ const keys: { readonly [key: string]: Move } = {
 }
 
 /** The strip is linear, and so are its keys; what they answer is marked as handled, so that the page's keys let it be. */
-function keyed(event: KeyboardEvent, overview: Overview | undefined, until: number): void {
+function handleKey(event: KeyboardEvent, overview: MinimapRenderer | undefined, until: number): void {
   const move = Object.hasOwn(keys, event.key) ? keys[event.key] : undefined
   if (!overview || !move || event.altKey || event.ctrlKey || event.metaKey) return
   event.preventDefault()
-  look(move(overview.view(), until))
+  setVisibleRange(move(overview.view(), until))
 }

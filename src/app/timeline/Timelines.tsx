@@ -12,55 +12,55 @@ import type { Lane, LaneGroup } from '../../core/lanes/lane.ts'
 import { letterOf } from '../../core/text/letter.ts'
 import { Timeline, type TimelineGroup, type TimelineHandle } from '../../timeline/Timeline.tsx'
 import { Icon, type IconName } from '../controls/Icon.tsx'
-import { useSize } from '../frame/screenSize.ts'
-import { drawn } from '../state/run.ts'
-import { lab, type Run, useLab } from '../state/state.ts'
+import { useScreenSize } from '../frame/screenSize.ts'
+import { reportDrawn } from '../state/run.ts'
+import { appState, type Run, useAppState } from '../state/state.ts'
 import {
-  brushIn,
-  cursorIn,
-  look,
-  overlayIn,
-  rangeIn,
+  activeOverlay,
+  cursorTime,
+  markedRange,
   seek,
-  select,
-  selectedIn,
-  switchAxis,
+  selectEvent,
+  selectedEvent,
+  setVisibleRange,
+  toggleAxis,
+  visibleRange,
 } from '../state/view/view.ts'
-import { groupsIn } from '../state/view/visibleLanes.ts'
+import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
 import Compare from './Compare.tsx'
-import { spokenAt } from './cursor/cursorText.ts'
+import { describeCursor } from './cursor/cursorText.ts'
 import { followPlayhead } from './cursor/followPlayhead.ts'
-import { isByStep } from './cursor/instantText.ts'
+import { isStepBased } from './cursor/instantText.ts'
 import { stepBy } from './cursor/stepping.ts'
 import FaultTool from './FaultTool.tsx'
-import Opener from './LaneOpener.tsx'
+import LaneOpener from './LaneOpener.tsx'
 import Overview from './Overview.tsx'
 import { ribbonsOf } from './ribbons.ts'
-import { tipOf } from './tooltip.ts'
-import { centreSelection, fitAll, holdPicture, showSelected, zoomBy } from './zoom.ts'
+import { tooltipOf } from './tooltip.ts'
+import { centerSelection, fitAll, registerTimeline, scrollToSelection, zoomBy } from './zoom.ts'
 
 /** What stands with a lane's name, if it stands for many. */
-const openerOf = (lane: Lane): ReactNode => lane.inside && <Opener lane={lane} />
+const openerOf = (lane: Lane): ReactNode => lane.inside && <LaneOpener lane={lane} />
 
 /** Where neighbours part, as far as that is known of a run. */
-type Parted = { readonly run: Run; readonly instants: readonly (number | undefined)[] }
+type FirstDifferenceTimes = { readonly run: Run; readonly instants: readonly (number | undefined)[] }
 
 /** The picture with its tools. The run in small has its place from the start, so that nothing moves when it comes. */
 export function Timelines() {
-  const run = useLab((state) => state.run)
-  const [parted, part] = useState<Parted>()
-  const [picture, setPicture] = useHeld<TimelineHandle>()
-  const [way, setWay] = useHeld<HTMLElement>()
-  const [tool, setTool] = useHeld<HTMLElement>()
-  useEffect(() => holdPicture(picture), [picture])
+  const run = useAppState((state) => state.run)
+  const [parted, part] = useState<FirstDifferenceTimes>()
+  const [picture, setPicture] = useRefState<TimelineHandle>()
+  const [way, setWay] = useRefState<HTMLElement>()
+  const [tool, setTool] = useRefState<HTMLElement>()
+  useEffect(() => registerTimeline(picture), [picture])
   useEffect(() => picture && followPlayhead(picture), [picture])
   // A question that was not edited has just come: it opens where its reader should look first.
   useLayoutEffect(() => {
-    if (!run || !picture || !column.current || lab().before) return undefined
-    return whileItSettles(column.current, () => showSelected(picture, true))
+    if (!run || !picture || !column.current || appState().before) return undefined
+    return repeatUntilInteraction(column.current, () => scrollToSelection(picture, true))
   }, [run, picture])
   const column = useRef<HTMLElement>(null)
-  useEffect(() => keepWidthOnPaper(column), [])
+  useEffect(() => scaleForPrint(column), [])
   return (
     <section className="column timelines" aria-labelledby="timelines" ref={column}>
       <header className="column-head">
@@ -74,14 +74,16 @@ export function Timelines() {
         {run && picture && way && tool && <Overview {...{ run, live, picture, way, tool }} />}
       </div>
       <div className="column-body" id="picture">
-        {run && <Picture run={run} held={setPicture} partings={parted?.run === run ? parted.instants : undefined} />}
+        {run && (
+          <RunTimeline run={run} held={setPicture} partings={parted?.run === run ? parted.instants : undefined} />
+        )}
       </div>
     </section>
   )
 }
 
 /** Acts now and whenever something within changes its size, until somebody takes the page in hand, or the answer is called. */
-function whileItSettles(within: HTMLElement, act: () => void): () => void {
+function repeatUntilInteraction(within: HTMLElement, act: () => void): () => void {
   const ending = new AbortController()
   const settling = new ResizeObserver(act)
   for (const part of within.querySelectorAll('.column-body, .timeline-body')) settling.observe(part)
@@ -93,25 +95,28 @@ function whileItSettles(within: HTMLElement, act: () => void): () => void {
 }
 
 /** So wide, in pixels, is what is written on A4 and on Letter, upright. */
-const PAPER = 700
+const PRINT_WIDTH = 700
 
 /** Chromium prints a canvas in such steps of size, whatever the zoom around it is. */
-const STEP = 1 / 32
+const PRINT_ZOOM_STEP = 1 / 32
 
 /** Paper has a width of its own, but nothing is drawn anew for it: the picture is made smaller as it is. */
-function keepWidthOnPaper({ current: column }: RefObject<HTMLElement | null>): () => void {
+function scaleForPrint({ current: column }: RefObject<HTMLElement | null>): () => void {
   const keep = () => {
     if (!column) return
     const width = column.offsetWidth
     column.style.setProperty('--printed-width', `${width}px`)
-    column.style.setProperty('--printed-zoom', String(Math.min(Math.floor(PAPER / width / STEP) * STEP, 1)))
+    column.style.setProperty(
+      '--printed-zoom',
+      String(Math.min(Math.floor(PRINT_WIDTH / width / PRINT_ZOOM_STEP) * PRINT_ZOOM_STEP, 1)),
+    )
   }
   window.addEventListener('beforeprint', keep)
   return () => window.removeEventListener('beforeprint', keep)
 }
 
 /** What a ref holds, as a state: whoever needs it is drawn again when it comes. */
-function useHeld<T>(): [held: T | undefined, hold: (held: T | null) => void] {
+function useRefState<T>(): [held: T | undefined, hold: (held: T | null) => void] {
   const [held, setHeld] = useState<T>()
   return [held, useCallback((next: T | null) => setHeld(() => next ?? undefined), [])]
 }
@@ -119,31 +124,31 @@ function useHeld<T>(): [held: T | undefined, hold: (held: T | null) => void] {
 /** What the picture reads anew in each frame. */
 const live = {
   get: () => {
-    const state = lab()
-    const place = selectedIn(state)
+    const state = appState()
+    const place = selectedEvent(state)
     return {
-      view: rangeIn(state),
+      view: visibleRange(state),
       axis: state.axis,
-      cursor: cursorIn(state),
+      cursor: cursorTime(state),
       selected: place && { group: place.variant, row: place.row },
-      marked: brushIn(state),
+      marked: markedRange(state),
     }
   },
-  subscribe: (changed: () => void) => useLab.subscribe(changed),
+  subscribe: (changed: () => void) => useAppState.subscribe(changed),
 }
 
-type PictureProps = {
+type RunTimelineProps = {
   readonly run: Run
   readonly held: (picture: TimelineHandle | null) => void
-  readonly partings: Parted['instants'] | undefined
+  readonly partings: FirstDifferenceTimes['instants'] | undefined
 }
 
-function Picture({ run, held, partings }: PictureProps) {
-  const narrow = useSize() === 'narrow'
-  const lanes = useLab((state) => groupsIn({ run, opened: state.opened }))
+function RunTimeline({ run, held, partings }: RunTimelineProps) {
+  const narrow = useScreenSize() === 'narrow'
+  const lanes = useAppState((state) => visibleLaneGroups({ run, opened: state.opened }))
   const groups = useMemo(() => groupsOf(run, lanes), [run, lanes])
   const ribbons = useMemo(() => ribbonsOf(run, partings), [run, partings])
-  const overlay = useLab((state) => overlayIn(state))
+  const overlay = useAppState((state) => activeOverlay(state))
   return (
     <Timeline
       ref={held}
@@ -152,21 +157,21 @@ function Picture({ run, held, partings }: PictureProps) {
       overlay={overlay}
       until={run.scenario.until}
       live={live}
-      tooltip={(group, row) => tipOf(run, group, row)}
-      spoken={spokenAt}
-      onView={look}
+      tooltip={(group, row) => tooltipOf(run, group, row)}
+      spoken={describeCursor}
+      onView={setVisibleRange}
       onCursor={seek}
-      onSelect={select}
-      onDrawn={() => drawn(run)}
+      onSelect={selectEvent}
+      onDrawn={() => reportDrawn(run)}
       tool={openerOf}
-      onWhy={narrow ? goToReasons : undefined}
+      onWhy={narrow ? scrollToWhy : undefined}
       describedBy="transcript"
     />
   )
 }
 
 /** Below the picture, where everything stacks. */
-const goToReasons = (): void => document.getElementById('reasons')?.scrollIntoView({ block: 'start' })
+const scrollToWhy = (): void => document.getElementById('reasons')?.scrollIntoView({ block: 'start' })
 
 const groupsOf = (run: Run, lanes: readonly LaneGroup[]): readonly TimelineGroup[] =>
   lanes.flatMap((group, index) => {
@@ -181,10 +186,10 @@ type ToolsProps = {
 }
 
 function Tools({ picture, markTool, children }: ToolsProps) {
-  const axis = useLab((state) => state.axis)
-  const zoomed = useLab((state) => state.range !== undefined)
+  const axis = useAppState((state) => state.axis)
+  const zoomed = useAppState((state) => state.range !== undefined)
   // What goes wrong with a partition are steps of its schedule.
-  const byStep = useLab((state) => isByStep(state.draft.scenario))
+  const byStep = useAppState((state) => isStepBased(state.draft.scenario))
   return (
     <div className="tools" role="toolbar" aria-label="View of the timelines">
       {!byStep && <FaultTool picture={picture} />}
@@ -194,14 +199,14 @@ function Tools({ picture, markTool, children }: ToolsProps) {
         className="axis-switch"
         aria-pressed={axis === 'linear'}
         title="Elastic or true linear axis (L)"
-        onClick={switchAxis}
+        onClick={toggleAxis}
       >
         {axis === 'elastic' ? 'elastic' : 'linear'} <span className="axis-word">axis</span> <kbd>L</kbd>
       </button>
       <Tool name="zoomOut" label="Zoom out" keys="-" onClick={() => zoomBy(1.5)} />
       <Tool name="zoomIn" label="Zoom in" keys="+" onClick={() => zoomBy(1 / 1.5)} />
       <Tool name="fit" label="Show the whole run" keys="0" onClick={fitAll} disabled={!zoomed} />
-      <Tool name="centre" label="Show the selection in the middle" keys="F" onClick={centreSelection} />
+      <Tool name="centre" label="Show the selection in the middle" keys="F" onClick={centerSelection} />
       <span className="mark-tool" ref={markTool} />
       <Tool name="previous" label="Step to the previous event" keys="," onClick={() => stepBy(-1)} />
       <Tool name="next" label="Step to the next event" keys="." onClick={() => stepBy(1)} />

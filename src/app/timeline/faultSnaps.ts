@@ -1,26 +1,26 @@
 // What the edge of a fault can snap to: what happens in the run, the ends of other faults, and the ends of the run itself.
 
-import { atOf, firstRowFrom, type Trace } from '../../core/trace/trace.ts'
+import { firstRowFrom, type Trace, timeOfRow } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import type { Snap, SnapsNear } from '../../timeline/axis/snap.ts'
+import type { FindSnapTargets, SnapTarget } from '../../timeline/axis/snap.ts'
 import type { Run } from '../state/state.ts'
 
 /** Of a crowd of rows only so many are looked at. */
-const MOST_ROWS = 2000
+const MAX_SCANNED_ROWS = 2000
 
-function rowsNear(trace: Trace, from: number, to: number): Snap[] {
+function rowsNear(trace: Trace, from: number, to: number): SnapTarget[] {
   const first = firstRowFrom(trace, from)
-  const found: Snap[] = []
-  for (let row = first; row < Math.min(trace.rows, first + MOST_ROWS) && atOf(trace, row) <= to; row++) {
+  const found: SnapTarget[] = []
+  for (let row = first; row < Math.min(trace.rows, first + MAX_SCANNED_ROWS) && timeOfRow(trace, row) <= to; row++) {
     const text = labOf(trace).events.snapText(trace, row)
-    if (text !== undefined) found.push({ at: atOf(trace, row), text })
+    if (text !== undefined) found.push({ at: timeOfRow(trace, row), text })
   }
   return found
 }
 
 /** The ends of the run and of its faults but one. */
-function endsOf({ world, until }: Scenario, besides: number | undefined): Snap[] {
+function endsOf({ world, until }: Scenario, besides: number | undefined): SnapTarget[] {
   const ends = world.faults.flatMap((fault, index) => {
     if (index === besides) return []
     const text = (what: string) => `${world.nodes[fault.node]?.name ?? 'a broker'}: ${fault.kind} ${what}`
@@ -31,7 +31,7 @@ function endsOf({ world, until }: Scenario, besides: number | undefined): Snap[]
 }
 
 /** What a run holds near an instant. It stays that run's, whatever the question becomes while an edge is dragged. */
-export function snapsOf(run: Run, question: Scenario, besides: number | undefined): SnapsNear {
+export function snapTargetsOf(run: Run, question: Scenario, besides: number | undefined): FindSnapTargets {
   const ends = endsOf(question, besides)
   const traces = run.answers.map(({ trace }) => trace)
   return (from, to) => [

@@ -3,21 +3,21 @@
 import { subjectOf } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
 import { addFault, copyFault, removeFault, setVariantFault, updateFault } from '../../scenario/edit/edit.ts'
-import { faultKindsIn, lasts } from '../../scenario/faultFields.ts'
+import { faultHasDuration, faultKindsIn } from '../../scenario/faultFields.ts'
 import type { Fault, FaultKind } from '../../scenario/faults.ts'
 import { limits, type Scenario } from '../../scenario/scenario.ts'
-import { centre } from '../../timeline/axis/view.ts'
-import type { FaultDoing } from '../../timeline/faults/actions.ts'
-import type { PictureFault } from '../../timeline/faults/band.ts'
-import type { Shape } from '../../timeline/faults/interval.ts'
+import { panToCenter } from '../../timeline/axis/view.ts'
+import type { FaultActions } from '../../timeline/faults/actions.ts'
+import type { TimelineFault } from '../../timeline/faults/band.ts'
+import type { FaultInterval } from '../../timeline/faults/interval.ts'
 import { FaultLayer } from '../../timeline/faults/layer.ts'
 import type { TimelineHandle } from '../../timeline/Timeline.tsx'
-import { copyPlace, firstSound, isOnIn, spokenFault } from '../scenario/faultTexts.ts'
+import { accessibleFaultLabel, firstHealthyNode, isFaultEnabledIn, placementOfCopy } from '../scenario/faultTexts.ts'
 import { openFault } from '../scenario/showFault.ts'
-import { type Change, edit, settle, takeBack } from '../state/edits.ts'
-import { lab, useLab } from '../state/state.ts'
-import { cursorIn, look } from '../state/view/view.ts'
-import { snapsOf } from './faultSnaps.ts'
+import { type Change, cancelGesture, edit, endGesture } from '../state/edits.ts'
+import { appState, useAppState } from '../state/state.ts'
+import { cursorTime, setVisibleRange } from '../state/view/view.ts'
+import { snapTargetsOf } from './faultSnaps.ts'
 
 /** Lanes of brokers, and of the nodes of a quorum, are named by their number, from 1. */
 const laneOf = (scenario: Scenario, node: number): string => `${labOf(scenario).faults.host} ${node + 1}`
@@ -25,7 +25,7 @@ const nodeOf = (lane: string): number => Number(lane.slice(lane.lastIndexOf(' ')
 
 const faultsOf = (scenario: Scenario): readonly Fault[] => scenario.world.faults
 
-function pictured(scenario: Scenario): PictureFault[] {
+function timelineFaultsOf(scenario: Scenario): TimelineFault[] {
   const { world, variants } = scenario
   return world.faults.map((fault, index) => ({
     fault: index,
@@ -33,66 +33,66 @@ function pictured(scenario: Scenario): PictureFault[] {
     until: fault.until,
     lanes: [fault.node, ...(fault.peer === undefined ? [] : [fault.peer])].map((node) => laneOf(scenario, node)),
     kind: fault.kind,
-    lasts: lasts(scenario, fault.kind),
-    on: variants.map((variant) => isOnIn(variant, index, fault)),
-    words: spokenFault(fault, world.nodes, scenario.lab),
+    lasts: faultHasDuration(scenario, fault.kind),
+    on: variants.map((variant) => isFaultEnabledIn(variant, index, fault)),
+    words: accessibleFaultLabel(fault, world.nodes, scenario.lab),
   }))
 }
 
 /** The broker or node of the row that the visitor selected, undefined: none is, or it is of another lane. */
 function selectedHost(): number | undefined {
-  const { run, selected } = lab()
+  const { run, selected } = appState()
   const trace = selected && run?.answers[selected.variant]?.trace
   if (!trace || selected.row >= trace.rows) return undefined
   return trace.subjects[subjectOf(trace, selected.row)]?.host
 }
 
 /** Makes the edit, and answers the number of the fault that came with it; undefined: none did. */
-function added(change: Change, gesture: string): number | undefined {
-  const before = faultsOf(lab().draft.scenario).length
+function applyAddition(change: Change, gesture: string): number | undefined {
+  const before = faultsOf(appState().draft.scenario).length
   edit(change, gesture)
-  const after = faultsOf(lab().draft.scenario).length
+  const after = faultsOf(appState().draft.scenario).length
   return after > before ? after - 1 : undefined
 }
 
-function copied(scenario: Scenario, index: number, shape: Shape | undefined): Scenario {
+function withFaultCopy(scenario: Scenario, index: number, shape: FaultInterval | undefined): Scenario {
   const fault = faultsOf(scenario)[index]
   if (!fault) return scenario
-  return copyFault(scenario, index, shape ? { at: shape.at, until: shape.until } : copyPlace(fault, scenario))
+  return copyFault(scenario, index, shape ? { at: shape.at, until: shape.until } : placementOfCopy(fault, scenario))
 }
 
 /** Switched in every variant: what one of them had of its own goes. */
-const turned = (scenario: Scenario, fault: number, on: boolean): Scenario =>
+const withFaultEnabled = (scenario: Scenario, fault: number, on: boolean): Scenario =>
   scenario.variants.reduce(
     (edited, _, variant) => setVariantFault(edited, variant, fault, undefined),
     updateFault(scenario, fault, { on }),
   )
 
-const kinds = () => faultKindsIn(lab().draft.scenario)
+const kinds = () => faultKindsIn(appState().draft.scenario)
 const isKind = (kind: string): kind is FaultKind => kinds().some((each) => each === kind)
 
-const doingOf = (picture: TimelineHandle, onArmed: (armed: boolean) => void): FaultDoing => ({
+const faultActionsFor = (picture: TimelineHandle, onArmed: (armed: boolean) => void): FaultActions => ({
   kinds,
-  host: () => labOf(lab().draft.scenario).faults.host,
+  host: () => labOf(appState().draft.scenario).faults.host,
   shape: (fault, { at, until }, gesture) => edit((scenario) => updateFault(scenario, fault, { at, until }), gesture),
-  settle,
-  takeBack,
+  settle: endGesture,
+  takeBack: cancelGesture,
   add: (lane, { at, until }, gesture) =>
-    added((scenario) => addFault(scenario, fresh(scenario, nodeOf(lane), at, until)), gesture),
-  copy: (fault, shape, gesture) => added((scenario) => copied(scenario, fault, shape), gesture),
+    applyAddition((scenario) => addFault(scenario, newFault(scenario, nodeOf(lane), at, until)), gesture),
+  copy: (fault, shape, gesture) => applyAddition((scenario) => withFaultCopy(scenario, fault, shape), gesture),
   remove: (fault) => edit((scenario) => removeFault(scenario, fault)),
-  turn: (fault, on) => edit((scenario) => turned(scenario, fault, on)),
+  turn: (fault, on) => edit((scenario) => withFaultEnabled(scenario, fault, on)),
   become: (fault, kind) => isKind(kind) && edit((scenario) => updateFault(scenario, fault, { kind })),
   open: openFault,
-  bring: (at) => look(centre(picture.axis(), at)),
+  bring: (at) => setVisibleRange(panToCenter(picture.axis(), at)),
   snaps: (fault) => {
-    const { run, draft } = lab()
-    return run ? snapsOf(run, draft.scenario, fault) : () => []
+    const { run, draft } = appState()
+    return run ? snapTargetsOf(run, draft.scenario, fault) : () => []
   },
   onArmed,
 })
 
-const fresh = (scenario: Scenario, node: number, at: number, until: number | undefined): Fault => ({
+const newFault = (scenario: Scenario, node: number, at: number, until: number | undefined): Fault => ({
   at,
   ...(until !== undefined && { until }),
   kind: labOf(scenario).faults.usual,
@@ -100,7 +100,7 @@ const fresh = (scenario: Scenario, node: number, at: number, until: number | und
   on: true,
 })
 
-export type FaultsOnPicture = {
+export type FaultLayerHandle = {
   /** The next drag on the lane of a broker or node draws a fault; or it does not. */
   readonly arm: (armed: boolean) => void
   /** Puts a fault down at the cursor, on the broker or node whose lane is selected, else on the first that nothing happens to. */
@@ -109,26 +109,26 @@ export type FaultsOnPicture = {
 }
 
 /** Lays the faults over a picture. `onArmed` hears when drawing begins and ends. */
-export function faultsOnPicture(picture: TimelineHandle, onArmed: (armed: boolean) => void): FaultsOnPicture {
+export function attachFaultLayer(picture: TimelineHandle, onArmed: (armed: boolean) => void): FaultLayerHandle {
   let layer: FaultLayer | undefined
   const leave = picture.join((under) => {
-    layer = new FaultLayer(under, doingOf(picture, onArmed))
+    layer = new FaultLayer(under, faultActionsFor(picture, onArmed))
     return layer
   })
   let shown: Scenario | undefined
   const follow = () => {
-    const { scenario } = lab().draft
+    const { scenario } = appState().draft
     if (scenario === shown) return
     shown = scenario
-    layer?.show(pictured(scenario))
+    layer?.show(timelineFaultsOf(scenario))
   }
   follow()
-  const unfollow = useLab.subscribe(follow)
+  const unfollow = useAppState.subscribe(follow)
   return {
-    arm: (armed) => layer?.arm(armed),
+    arm: (armed) => layer?.setDrawingMode(armed),
     putDown: () => {
-      const { scenario } = lab().draft
-      layer?.putDown(laneOf(scenario, selectedHost() ?? firstSound(scenario)), cursorIn(lab()))
+      const { scenario } = appState().draft
+      layer?.addFaultAt(laneOf(scenario, selectedHost() ?? firstHealthyNode(scenario)), cursorTime(appState()))
     },
     leave: () => {
       unfollow()
@@ -138,4 +138,4 @@ export function faultsOnPicture(picture: TimelineHandle, onArmed: (armed: boolea
 }
 
 /** True where there is room for one more fault. */
-export const hasRoom = (scenario: Scenario): boolean => faultsOf(scenario).length < limits.faults
+export const canAddFault = (scenario: Scenario): boolean => faultsOf(scenario).length < limits.faults

@@ -7,12 +7,17 @@ import { EventQueue } from './eventQueue.ts'
  * What one instant holds, in this order: the world's own events, what arrives by wire, an application's calls, then the processes, then
  * who waits for them.
  */
-export const WORLD = 0
-export const WIRE = 1
-export const CALLS = 2
-export const PROCESS = 3
-export const CALLER = 4
-export type Rank = typeof WORLD | typeof WIRE | typeof CALLS | typeof PROCESS | typeof CALLER
+export const RANK_WORLD = 0
+export const RANK_NETWORK = 1
+export const RANK_CALLS = 2
+export const RANK_PROCESS = 3
+export const RANK_CALLER = 4
+export type Rank =
+  | typeof RANK_WORLD
+  | typeof RANK_NETWORK
+  | typeof RANK_CALLS
+  | typeof RANK_PROCESS
+  | typeof RANK_CALLER
 
 /** Handles one entry of its kind. `cause`: the row that scheduled it. */
 export type Handler = (a: number, b: number, cause: number) => void
@@ -24,12 +29,12 @@ export class Engine {
   now = 0 as Instant
   private readonly queue = new EventQueue()
   private readonly handlers: Handler[] = []
-  private atThisInstant = 0
+  private entriesAtThisInstant = 0
   private stopped = false
 
   constructor(
     private readonly until: Instant,
-    private readonly limitAnInstant: number,
+    private readonly maxEntriesPerInstant: number,
   ) {}
 
   /** Gives a kind of entry its handler, and the kind its number. */
@@ -53,9 +58,9 @@ export class Engine {
     for (let left = budget; left > 0; left--) {
       if (this.stopped || queue.size === 0) return 'done'
       queue.take()
-      if (queue.at > this.now) this.atThisInstant = 0
+      if (queue.at > this.now) this.entriesAtThisInstant = 0
       this.now = queue.at as Instant
-      if (++this.atThisInstant > this.limitAnInstant) return 'jammed'
+      if (++this.entriesAtThisInstant > this.maxEntriesPerInstant) return 'jammed'
       ;(handlers[queue.kind] as Handler)(queue.a, queue.b, queue.cause)
     }
     return 'more'

@@ -38,7 +38,7 @@ export class EventQueue {
     this.as[slot] = a
     this.bs[slot] = b
     this.causes[slot] = cause
-    this.rise(this.size++, at, (rank * KEYS + key) * SEQUENCES + this.sequence++, slot)
+    this.siftUp(this.size++, at, (rank * KEYS + key) * SEQUENCES + this.sequence++, slot)
   }
 
   /** The instant of the next entry, Infinity when there is none. */
@@ -56,10 +56,10 @@ export class EventQueue {
     this.cause = this.causes[slot] as number
     this.free[this.freeCount++] = slot
     const last = --this.size
-    if (last > 0) this.sink(this.times[last] as number, this.ranks[last] as number, this.slots[last] as number)
+    if (last > 0) this.siftDown(this.times[last] as number, this.ranks[last] as number, this.slots[last] as number)
   }
 
-  private rise(from: number, at: number, rank: number, slot: number): void {
+  private siftUp(from: number, at: number, rank: number, slot: number): void {
     const { times, ranks, slots } = this
     let i = from
     while (i > 0) {
@@ -76,14 +76,14 @@ export class EventQueue {
     slots[i] = slot
   }
 
-  private sink(at: number, rank: number, slot: number): void {
+  private siftDown(at: number, rank: number, slot: number): void {
     const { times, ranks, slots, size } = this
     let i = 0
     for (;;) {
       let child = 2 * i + 1
       if (child >= size) break
       const right = child + 1
-      if (right < size && this.before(right, child)) child = right
+      if (right < size && this.isBefore(right, child)) child = right
       const t = times[child] as number
       if (at < t || (at === t && rank < (ranks[child] as number))) break
       times[i] = t
@@ -96,7 +96,7 @@ export class EventQueue {
     slots[i] = slot
   }
 
-  private before(i: number, j: number): boolean {
+  private isBefore(i: number, j: number): boolean {
     const { times, ranks } = this
     const ti = times[i] as number
     const tj = times[j] as number

@@ -2,16 +2,16 @@
 
 import { type Mark, type Tone, type Track, tones } from './lane.ts'
 
-const FIRST = 32
+const INITIAL_CAPACITY = 32
 /** A label is the 16-bit index of its text. */
-const LABELS_MOST = 0xffff
+const MAX_LABELS = 0xffff
 
 const toneNumbers = new Map<Tone, number>(tones.map((tone, number) => [tone, number]))
 const toneNumber = (tone: Tone): number => toneNumbers.get(tone) as number
 
 type Column = Float64Array | Uint8Array | Uint16Array | Int32Array
 
-function grown<T extends Column>(fresh: T, old: T): T {
+function copyInto<T extends Column>(fresh: T, old: T): T {
   fresh.set(old)
   return fresh
 }
@@ -32,7 +32,7 @@ export class Labels {
 
   /** A number of its own for a text that its asker knows to be new. */
   add(write: () => string): number {
-    return this.texts.length === LABELS_MOST ? LABELS_MOST - 1 : this.texts.push(write()) - 1
+    return this.texts.length === MAX_LABELS ? MAX_LABELS - 1 : this.texts.push(write()) - 1
   }
 }
 
@@ -55,7 +55,7 @@ export class NumberedLabel {
 }
 
 /** A label that holds a number, written anew only where that is another than last time. */
-export class Phrase {
+export class MemoizedLabel {
   private last = Number.NaN
   private text = ''
 
@@ -72,12 +72,12 @@ export class Phrase {
 
 export class TrackColumns {
   length = 0
-  private from = new Float64Array(FIRST)
-  private to = new Float64Array(FIRST)
-  private tone = new Uint8Array(FIRST)
-  private label = new Uint16Array(FIRST)
-  private row = new Int32Array(FIRST)
-  private lost = new Uint8Array(FIRST)
+  private from = new Float64Array(INITIAL_CAPACITY)
+  private to = new Float64Array(INITIAL_CAPACITY)
+  private tone = new Uint8Array(INITIAL_CAPACITY)
+  private label = new Uint16Array(INITIAL_CAPACITY)
+  private row = new Int32Array(INITIAL_CAPACITY)
+  private lost = new Uint8Array(INITIAL_CAPACITY)
   /** Of arrows only. */
   private arrival = new Int32Array(0)
   private sorted = true
@@ -88,7 +88,7 @@ export class TrackColumns {
     readonly way?: 'out' | 'back',
     readonly traits: Pick<Track, 'apart' | 'refers' | 'says' | 'within' | 'other' | 'full'> = {},
   ) {
-    if (mark === 'arrow') this.arrival = new Int32Array(FIRST)
+    if (mark === 'arrow') this.arrival = new Int32Array(INITIAL_CAPACITY)
   }
 
   /** Adds an entry and gives its index, by which it can be changed until the next entry is dropped. `label`: a text, or the number of one. */
@@ -99,7 +99,7 @@ export class TrackColumns {
     this.from[i] = from
     this.to[i] = to
     this.tone[i] = toneNumber(tone)
-    this.label[i] = this.numberOf(label)
+    this.label[i] = this.labelIndexOf(label)
     this.row[i] = row
     this.lost[i] = 0
     if (this.mark === 'arrow') this.arrival[i] = -1
@@ -127,37 +127,37 @@ export class TrackColumns {
   }
 
   /** Moves the end of an entry. */
-  end(i: number, to: number): void {
+  setEnd(i: number, to: number): void {
     this.to[i] = to
   }
 
   /** Moves the end of an entry to an earlier point, if it is one. */
-  cut(i: number, to: number): void {
+  shortenTo(i: number, to: number): void {
     if (to < (this.to[i] as number)) this.to[i] = to
   }
 
   /** Gives an entry another tone and text. */
-  rename(i: number, tone: Tone, label: string | number): void {
+  setToneAndLabel(i: number, tone: Tone, label: string | number): void {
     this.tone[i] = toneNumber(tone)
-    this.label[i] = this.numberOf(label)
+    this.label[i] = this.labelIndexOf(label)
   }
 
-  private numberOf(label: string | number): number {
+  private labelIndexOf(label: string | number): number {
     return typeof label === 'number' ? label : this.labels.of(label)
   }
 
   /** Lets an entry lead to another row. */
-  lead(i: number, row: number): void {
+  setRow(i: number, row: number): void {
     this.row[i] = row
   }
 
   /** Appends to the text of every entry. */
-  qualify(suffix: string): void {
+  appendToLabels(suffix: string): void {
     for (let i = 0; i < this.length; i++) this.label[i] = this.labels.of(this.textOf(i) + suffix)
   }
 
   /** Marks an entry as lost: on the way, or where it arrived. */
-  lose(i: number, where: 'on the way' | 'there' = 'on the way'): void {
+  markLost(i: number, where: 'on the way' | 'there' = 'on the way'): void {
     this.lost[i] = where === 'there' ? 2 : 1
   }
 
@@ -167,12 +167,12 @@ export class TrackColumns {
   }
 
   /** Lets the head of an entry lead to a row of its own. */
-  arrive(i: number, row: number): void {
+  setArrivalRow(i: number, row: number): void {
     this.arrival[i] = row
   }
 
   /** Takes the entry added last away again. */
-  drop(): void {
+  dropLast(): void {
     this.length--
   }
 
@@ -216,16 +216,16 @@ export class TrackColumns {
 
   private grow(): void {
     const n = this.from.length * 2
-    this.from = grown(new Float64Array(n), this.from)
-    this.to = grown(new Float64Array(n), this.to)
-    this.tone = grown(new Uint8Array(n), this.tone)
-    this.label = grown(new Uint16Array(n), this.label)
-    this.row = grown(new Int32Array(n), this.row)
-    this.lost = grown(new Uint8Array(n), this.lost)
-    if (this.mark === 'arrow') this.arrival = grown(new Int32Array(n), this.arrival)
+    this.from = copyInto(new Float64Array(n), this.from)
+    this.to = copyInto(new Float64Array(n), this.to)
+    this.tone = copyInto(new Uint8Array(n), this.tone)
+    this.label = copyInto(new Uint16Array(n), this.label)
+    this.row = copyInto(new Int32Array(n), this.row)
+    this.lost = copyInto(new Uint8Array(n), this.lost)
+    if (this.mark === 'arrow') this.arrival = copyInto(new Int32Array(n), this.arrival)
   }
 }
 
 /** The tracks that have anything to show. */
-export const shown = (tracks: readonly TrackColumns[], until: number): Track[] =>
+export const finishTracks = (tracks: readonly TrackColumns[], until: number): Track[] =>
   tracks.filter((track) => track.length > 0).map((track) => track.finish(until))

@@ -1,26 +1,26 @@
 // The lanes that another one stands for, made from its columns: a few of many at a time.
 
-import type { Inside, Lane, Track } from './lane.ts'
+import type { InnerLaneColumns, Lane, Track } from './lane.ts'
 
-type Owned = Inside['tracks'][number]
+type InnerTrack = InnerLaneColumns['tracks'][number]
 
 /** So many at once: more could not be read. */
-export const MOST_INSIDE = 50
+export const MAX_INNER_LANES = 50
 
 /** From where on a lane's inside is shown: as it was asked for, or its last ones, where it does not reach so far. */
-export function shownFrom({ inside }: Lane, asked: number): number {
+export function innerPageStart({ inside }: Lane, asked: number): number {
   const count = inside?.names.length ?? 0
-  return asked < count ? asked : Math.max(count - MOST_INSIDE, 0)
+  return asked < count ? asked : Math.max(count - MAX_INNER_LANES, 0)
 }
 
 /** So many of the lanes inside one, from the `asked` on. */
-export function lanesInside(lane: Lane, asked: number, count = MOST_INSIDE): Lane[] {
+export function innerLanesOf(lane: Lane, asked: number, count = MAX_INNER_LANES): Lane[] {
   const { labels, inside } = lane
   if (!inside) return []
   const { names, abouts } = inside
-  const first = shownFrom(lane, asked)
+  const first = innerPageStart(lane, asked)
   const end = Math.min(first + count, names.length)
-  const tracks = inside.tracks.map((track) => parted(track, first, end))
+  const tracks = inside.tracks.map((track) => splitByLane(track, first, end))
   return Array.from({ length: end - first }, (_, i): Lane => {
     const at = first + i
     return {
@@ -34,7 +34,7 @@ export function lanesInside(lane: Lane, asked: number, count = MOST_INSIDE): Lan
 }
 
 /** Where a lane's inside is open: its marks from there on are what is seen. The first lane inside that lasts to an instant or begins after it. */
-export function firstInside({ inside }: Lane, at: number): number {
+export function firstInnerLaneAt({ inside }: Lane, at: number): number {
   const lives = inside?.tracks[0]
   if (!inside || !lives) return 0
   let first = inside.names.length - 1
@@ -45,7 +45,7 @@ export function firstInside({ inside }: Lane, at: number): number {
 }
 
 /** A track cut into those of lanes [first, end); undefined for a lane that has no such mark. */
-function parted(track: Owned, first: number, end: number): (Track | undefined)[] {
+function splitByLane(track: InnerTrack, first: number, end: number): (Track | undefined)[] {
   const indices: number[][] = Array.from({ length: end - first }, () => [])
   track.owner.forEach((owner, i) => {
     if (owner >= first && owner < end) indices[owner - first]?.push(i)

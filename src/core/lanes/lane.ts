@@ -77,11 +77,11 @@ export type Lane = {
   readonly labels: readonly string[]
   readonly tracks: readonly Track[]
   /** Lanes that this one stands for, and that can be had one by one (inside.ts). */
-  readonly inside?: Inside
+  readonly inside?: InnerLaneColumns
 }
 
 /** Many small lanes as columns: as many lanes as there are names, each mark with the index of the lane that it is in. */
-export type Inside = {
+export type InnerLaneColumns = {
   /** Their ids, too. */
   readonly names: readonly string[]
   readonly abouts: readonly string[]

@@ -19,7 +19,7 @@ export type LaneBuilder = {
 }
 
 /** Begins to draw a run. */
-export function laneBuilderBy(pass: RowPass, { chunks }: Trace): LaneBuilder {
+export function createLaneBuilder(pass: RowPass, { chunks }: Trace): LaneBuilder {
   let [chunk, slot, row] = [0, 0, 0]
   return {
     advance(rows) {

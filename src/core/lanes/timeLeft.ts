@@ -5,7 +5,7 @@ import type { Track } from './lane.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
 
-export class SawColumns {
+export class TimeLeftColumns {
   private readonly teeth: TrackColumns
   private readonly deadlines: number[] = []
   private readonly label: string
@@ -38,10 +38,10 @@ export class SawColumns {
     const { open, teeth } = this
     if (open < 0) return
     this.open = -1
-    if (teeth.startOf(open) === at) return teeth.drop()
-    teeth.end(open, at)
-    teeth.rename(open, 'setting', label)
-    teeth.lead(open, row)
+    if (teeth.startOf(open) === at) return teeth.dropLast()
+    teeth.setEnd(open, at)
+    teeth.setToneAndLabel(open, 'setting', label)
+    teeth.setRow(open, row)
   }
 
   finish(until: number): Track {

@@ -9,7 +9,7 @@ export type FieldType = 'ms' | 'instant' | 'count' | 'word' | 'node' | 'row'
 /** No such number. Not NaN, whose bits each engine may choose for itself. */
 export const NONE = Number.NEGATIVE_INFINITY
 
-export type Kind = {
+export type EventKind = {
   readonly name: string
   readonly fields: readonly (readonly [name: string, type: FieldType])[]
   /** The type of any further values after the declared ones. */
@@ -18,13 +18,13 @@ export type Kind = {
   readonly quiet?: true
 }
 
-const table: Kind[] = []
+const table: EventKind[] = []
 
 /**
  * Declares kinds, numbered one after the other from `first` on, and gives each its number. What only some runs write has a stretch of
  * numbers of its own, so that they are the same whatever is fetched first.
  */
-export function kindsFrom(first: number) {
+export function defineKindsFrom(first: number) {
   let next = first
   return (name: string, fields: Record<string, FieldType>, rest?: FieldType, quiet?: 'quiet'): number => {
     table[next] = { name, fields: Object.entries(fields), ...(rest && { rest }), ...(quiet && { quiet: true }) }
@@ -32,10 +32,10 @@ export function kindsFrom(first: number) {
   }
 }
 
-const kind = kindsFrom(0)
+const kind = defineKindsFrom(0)
 
 /** The declarations by number. */
-export const kinds: readonly Kind[] = table
+export const kinds: readonly EventKind[] = table
 
 export const isQuiet = (kind: number): boolean => table[kind]?.quiet === true
 

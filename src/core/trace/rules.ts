@@ -2,11 +2,11 @@
 // from a number on; a trace holds numbers only. What a rule says stands in the lab's texts.
 
 /** Who decides how long a wait is. */
-export type Owner = 'kernel' | 'setting' | 'world' | 'client'
+export type DecidedBy = 'kernel' | 'setting' | 'world' | 'client'
 
 export type Rule = {
   readonly id: string
-  readonly owner: Owner
+  readonly owner: DecidedBy
   /** The setting or sysctl that decides, by its exact name. */
   readonly setting?: string
 }
@@ -22,9 +22,9 @@ export type RuleIds<Module> = {
 const table: Rule[] = []
 
 /** Declares rules, numbered one after the other from `first` on (as kindsFrom does), and gives each its number. */
-export function rulesFrom(first: number) {
+export function defineRulesFrom(first: number) {
   let next = first
-  return <Id extends string>(id: Id, owner: Owner, setting?: string): RuleNumber<Id> => {
+  return <Id extends string>(id: Id, owner: DecidedBy, setting?: string): RuleNumber<Id> => {
     table[next] = { id, owner, ...(setting && { setting }) }
     return next++
   }
@@ -33,13 +33,13 @@ export function rulesFrom(first: number) {
 /** The rules by number. */
 export const rules: readonly Rule[] = table
 
-const rule = rulesFrom(0)
+const rule = defineRulesFrom(0)
 
 export const NO_RULE = rule('none', 'client')
-export const YOUR_FAULT = rule('fault', 'world')
+export const INJECTED_FAULT = rule('fault', 'world')
 export const LATENCY = rule('latency', 'world')
-export const SERVICE = rule('service', 'world')
-export const LIMIT_REACHED = rulesFrom(74)('limit', 'world')
+export const SERVICE_TIME = rule('service', 'world')
+export const LIMIT_REACHED = defineRulesFrom(74)('limit', 'world')
 
 /** What a rule says. */
 export type RuleText = {
@@ -48,7 +48,7 @@ export type RuleText = {
   readonly source: string
 }
 
-const shared = {
+const sharedRuleTexts = {
   none: { source: '', says: '' },
   fault: { source: 'the scenario', says: 'You asked for this fault.' },
   latency: { source: 'the scenario', says: 'A packet needs the latency of its link.' },
@@ -57,10 +57,10 @@ const shared = {
 } as const satisfies { readonly [id: string]: RuleText }
 
 /** The texts of a lab's own rules: complete by their type, without those that all labs share. */
-export type RuleTexts<Ids extends string> = { readonly [id in Exclude<Ids, keyof typeof shared>]: RuleText }
+export type RuleTexts<Ids extends string> = { readonly [id in Exclude<Ids, keyof typeof sharedRuleTexts>]: RuleText }
 
 /** The text of a rule: one of the lab's own, or one that all labs share. */
-export function ruleTextsWith(own: { readonly [id: string]: RuleText }): (rule: Rule) => RuleText {
-  const texts: { readonly [id: string]: RuleText } = shared
-  return ({ id }) => own[id] ?? texts[id] ?? shared.none
+export function createRuleTextLookup(own: { readonly [id: string]: RuleText }): (rule: Rule) => RuleText {
+  const texts: { readonly [id: string]: RuleText } = sharedRuleTexts
+  return ({ id }) => own[id] ?? texts[id] ?? sharedRuleTexts.none
 }

@@ -3,16 +3,16 @@
 //   row 70 001 = chunk 1, slot 4 465        at subject kind rule cause armedBy fieldsFrom
 //                                                                               └─> pool[fieldsFrom ..]
 
-import type { Kind } from './eventKinds.ts'
+import type { EventKind } from './eventKinds.ts'
 import { kinds } from './eventKinds.ts'
 import { type Rule, rules } from './rules.ts'
 import { type Word, words } from './words.ts'
 
 const CHUNK_BITS = 16
 /** Rows in a full chunk, and numbers in a full chunk of the pool. */
-export const CHUNK = 1 << CHUNK_BITS
+export const CHUNK_SIZE = 1 << CHUNK_BITS
 /** Which bits of a row, or of a number of the pool, are its slot. */
-export const SLOT = CHUNK - 1
+export const SLOT_MASK = CHUNK_SIZE - 1
 
 /** Up to CHUNK rows as columns. `at`: no run lasts a month; `cause` and `armedBy` are rows, -1 for none; `fieldsFrom` counts in the pool. */
 export type Chunk = {
@@ -47,7 +47,7 @@ export type Subject = {
 }
 
 /** How a run ended: at its last instant, by a limit, or because the simulated poll threw. */
-export type Ended = 'until' | 'rows' | 'events an instant' | 'thrown'
+export type RunEndReason = 'until' | 'rows' | 'events an instant' | 'thrown'
 
 /** Plain data, so that its buffers can be handed from thread to thread. */
 export type Trace = {
@@ -61,28 +61,29 @@ export type Trace = {
   readonly subjects: readonly Subject[]
   /** The last instant that the run covers. */
   readonly until: number
-  readonly ended: Ended
+  readonly ended: RunEndReason
   /** FNV-1a 32 over the columns in little-endian order, the pool and the words. */
   readonly digest: number
 }
 
 const chunkOf = (trace: Trace, row: number): Chunk => trace.chunks[row >>> CHUNK_BITS] as Chunk
 
-export const atOf = (trace: Trace, row: number): number => chunkOf(trace, row).at[row & SLOT] as number
-export const subjectOf = (trace: Trace, row: number): number => chunkOf(trace, row).subject[row & SLOT] as number
-export const kindOf = (trace: Trace, row: number): number => chunkOf(trace, row).kind[row & SLOT] as number
-export const causeOf = (trace: Trace, row: number): number => chunkOf(trace, row).cause[row & SLOT] as number
-export const armedByOf = (trace: Trace, row: number): number => chunkOf(trace, row).armedBy[row & SLOT] as number
-export const ruleOf = (trace: Trace, row: number): Rule => rules[chunkOf(trace, row).rule[row & SLOT] as number] as Rule
-export const declarationOf = (trace: Trace, row: number): Kind => kinds[kindOf(trace, row)] as Kind
+export const timeOfRow = (trace: Trace, row: number): number => chunkOf(trace, row).at[row & SLOT_MASK] as number
+export const subjectOf = (trace: Trace, row: number): number => chunkOf(trace, row).subject[row & SLOT_MASK] as number
+export const kindOf = (trace: Trace, row: number): number => chunkOf(trace, row).kind[row & SLOT_MASK] as number
+export const causeOf = (trace: Trace, row: number): number => chunkOf(trace, row).cause[row & SLOT_MASK] as number
+export const armedByOf = (trace: Trace, row: number): number => chunkOf(trace, row).armedBy[row & SLOT_MASK] as number
+export const ruleOf = (trace: Trace, row: number): Rule =>
+  rules[chunkOf(trace, row).rule[row & SLOT_MASK] as number] as Rule
+export const declarationOf = (trace: Trace, row: number): EventKind => kinds[kindOf(trace, row)] as EventKind
 
-const fieldsFromOf = (trace: Trace, row: number): number => chunkOf(trace, row).fieldsFrom[row & SLOT] as number
+const fieldsFromOf = (trace: Trace, row: number): number => chunkOf(trace, row).fieldsFrom[row & SLOT_MASK] as number
 
-const pooled = (trace: Trace, index: number): number =>
-  (trace.pool[index >>> CHUNK_BITS] as Float64Array)[index & SLOT] as number
+const poolValue = (trace: Trace, index: number): number =>
+  (trace.pool[index >>> CHUNK_BITS] as Float64Array)[index & SLOT_MASK] as number
 
 /** The n-th field of a row, as declared by its kind. */
-export const fieldOf = (trace: Trace, row: number, n: number): number => pooled(trace, fieldsFromOf(trace, row) + n)
+export const fieldOf = (trace: Trace, row: number, n: number): number => poolValue(trace, fieldsFromOf(trace, row) + n)
 
 /** A field of a row by its name, undefined where its kind declares none of that name. For readers that are not in a hurry. */
 function namedField(trace: Trace, row: number, name: string): number | undefined {
@@ -97,11 +98,11 @@ export function namedWord(trace: Trace, row: number, name: string): Word | undef
 }
 
 /** The values after the declared fields. */
-export function restOf(trace: Trace, row: number): number[] {
+export function restFieldsOf(trace: Trace, row: number): number[] {
   const from = fieldsFromOf(trace, row) + declarationOf(trace, row).fields.length
   const to = row + 1 < trace.rows ? fieldsFromOf(trace, row + 1) : trace.fields
   const rest: number[] = []
-  for (let i = from; i < to; i++) rest.push(pooled(trace, i))
+  for (let i = from; i < to; i++) rest.push(poolValue(trace, i))
   return rest
 }
 
@@ -111,7 +112,7 @@ export function firstRowFrom(trace: Trace, at: number): number {
   let high = trace.rows
   while (low < high) {
     const middle = (low + high) >>> 1
-    if (atOf(trace, middle) < at) low = middle + 1
+    if (timeOfRow(trace, middle) < at) low = middle + 1
     else high = middle
   }
   return low

@@ -162,4 +162,4 @@ const numbers = new Map<Word, number>(list.map((word, number) => [word, number])
 export const word = (text: Word): number => numbers.get(text) as number
 
 /** A state in which a connection may carry requests: READY, or before the API versions exchange of 0.10.2 CONNECTED. */
-export const isUp = (state: Word): boolean => state === 'READY' || state === 'CONNECTED'
+export const isReadyState = (state: Word): boolean => state === 'READY' || state === 'CONNECTED'

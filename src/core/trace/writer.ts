@@ -2,20 +2,20 @@
 // would cost more than a short run.
 
 import { FNV_START, fnvBytes, fnvText } from '../fnv.ts'
-import { CHUNK, type Chunk, type Ended, SLOT, type Subject, type Trace } from './trace.ts'
+import { CHUNK_SIZE, type Chunk, type RunEndReason, SLOT_MASK, type Subject, type Trace } from './trace.ts'
 import { words } from './words.ts'
 
 /** A chunk as it is written: its columns one behind the other in two arrays, so that a row need not look for seven. */
 class Page {
   /** at, cause, armedBy, fieldsFrom. */
-  readonly longs = new Int32Array(4 * CHUNK)
+  readonly longs = new Int32Array(4 * CHUNK_SIZE)
   /** subject, kind, rule. */
-  readonly shorts = new Uint16Array(3 * CHUNK)
+  readonly shorts = new Uint16Array(3 * CHUNK_SIZE)
 
   /** The columns of the first rows. */
   chunk(rows: number): Chunk {
-    const long = (n: number): Int32Array => this.longs.subarray(n * CHUNK, n * CHUNK + rows)
-    const short = (n: number): Uint16Array => this.shorts.subarray(n * CHUNK, n * CHUNK + rows)
+    const long = (n: number): Int32Array => this.longs.subarray(n * CHUNK_SIZE, n * CHUNK_SIZE + rows)
+    const short = (n: number): Uint16Array => this.shorts.subarray(n * CHUNK_SIZE, n * CHUNK_SIZE + rows)
     return {
       at: long(0),
       cause: long(1),
@@ -31,7 +31,7 @@ class Page {
 let sparePage: Page | undefined
 let sparePool: Float64Array | undefined
 
-const copied = (chunk: Chunk): Chunk => ({
+const copyChunk = (chunk: Chunk): Chunk => ({
   at: chunk.at.slice(),
   cause: chunk.cause.slice(),
   armedBy: chunk.armedBy.slice(),
@@ -49,7 +49,7 @@ export class TraceWriter {
   private page = sparePage ?? new Page()
   private longs = this.page.longs
   private shorts = this.page.shorts
-  private pool = sparePool ?? new Float64Array(CHUNK)
+  private pool = sparePool ?? new Float64Array(CHUNK_SIZE)
   private readonly pages: Page[] = []
   private readonly pools: Float64Array[] = []
 
@@ -71,22 +71,22 @@ export class TraceWriter {
   /** Begins a row and gives its number; its fields follow. `cause` and `armedBy`: -1 for none. */
   row(at: number, subject: number, kind: number, rule: number, cause: number, armedBy: number): number {
     const row = this.rows++
-    const slot = row & SLOT
-    if (slot === 0 && row > 0) this.turnPage()
+    const slot = row & SLOT_MASK
+    if (slot === 0 && row > 0) this.startNewPage()
     const { longs, shorts } = this
     longs[slot] = at
-    longs[slot + CHUNK] = cause
-    longs[slot + 2 * CHUNK] = armedBy
-    longs[slot + 3 * CHUNK] = this.fields
+    longs[slot + CHUNK_SIZE] = cause
+    longs[slot + 2 * CHUNK_SIZE] = armedBy
+    longs[slot + 3 * CHUNK_SIZE] = this.fields
     shorts[slot] = subject
-    shorts[slot + CHUNK] = kind
-    shorts[slot + 2 * CHUNK] = rule
+    shorts[slot + CHUNK_SIZE] = kind
+    shorts[slot + 2 * CHUNK_SIZE] = rule
     if (row === this.limit) this.full()
     return row
   }
 
   /** A row with its first three fields, at once: for those that a run writes by the million. */
-  rowOfThree(
+  rowWithThreeFields(
     at: number,
     subject: number,
     kind: number,
@@ -102,7 +102,7 @@ export class TraceWriter {
     return row
   }
 
-  private turnPage(): void {
+  private startNewPage(): void {
     this.pages.push(this.page)
     this.page = new Page()
     this.longs = this.page.longs
@@ -112,20 +112,20 @@ export class TraceWriter {
   /** The next field of the row begun last, in the order that its kind declares. */
   field(value: number): void {
     const field = this.fields++
-    const slot = field & SLOT
-    if (slot === 0 && field > 0) this.turnPool()
+    const slot = field & SLOT_MASK
+    if (slot === 0 && field > 0) this.startNewPool()
     this.pool[slot] = value
   }
 
-  private turnPool(): void {
+  private startNewPool(): void {
     this.pools.push(this.pool)
-    this.pool = new Float64Array(CHUNK)
+    this.pool = new Float64Array(CHUNK_SIZE)
   }
 
   /** The next two fields, at once. */
   twoFields(a: number, b: number): void {
-    const slot = this.fields & SLOT
-    if (slot === 0 || slot + 2 > CHUNK) {
+    const slot = this.fields & SLOT_MASK
+    if (slot === 0 || slot + 2 > CHUNK_SIZE) {
       this.field(a)
       this.field(b)
       return
@@ -138,8 +138,8 @@ export class TraceWriter {
 
   /** The next three fields, at once: for rows that a run writes by the million. */
   threeFields(a: number, b: number, c: number): void {
-    const slot = this.fields & SLOT
-    if (slot === 0 || slot + 3 > CHUNK) {
+    const slot = this.fields & SLOT_MASK
+    if (slot === 0 || slot + 3 > CHUNK_SIZE) {
       this.field(a)
       this.field(b)
       this.field(c)
@@ -153,11 +153,11 @@ export class TraceWriter {
   }
 
   /** Closes the ledger. The writer is of no use afterwards. */
-  finish(until: number, ended: Ended): Trace {
+  finish(until: number, ended: RunEndReason): Trace {
     const { rows, fields, subjects, pages, pools } = this
-    const chunks = pages.map((page) => page.chunk(CHUNK))
-    chunks.push(copied(this.page.chunk(rows - pages.length * CHUNK)))
-    const pool = [...pools, this.pool.slice(0, fields - pools.length * CHUNK)]
+    const chunks = pages.map((page) => page.chunk(CHUNK_SIZE))
+    chunks.push(copyChunk(this.page.chunk(rows - pages.length * CHUNK_SIZE)))
+    const pool = [...pools, this.pool.slice(0, fields - pools.length * CHUNK_SIZE)]
     sparePage = this.page
     sparePool = this.pool
     return { lab: this.lab, rows, chunks, pool, fields, subjects, until, ended, digest: digestOf(chunks, pool) }

@@ -36,7 +36,7 @@ export function dataTimer(sentAt: number, timeout: number, { rtoMax }: DataTimer
 }
 
 /** Whether the kernel gives the connection up when the timer fires next. */
-export function isOver({ at, first }: DataTimer, { retries, rtoMax, userTimeout }: DataTimers): boolean {
+export function timesOutNext({ at, first }: DataTimer, { retries, rtoMax, userTimeout }: DataTimers): boolean {
   const limit = userTimeout > 0 ? userTimeout : modelTimeout(retries, RTO_MIN, rtoMax)
   return at > first && at - first >= limit
 }
@@ -46,18 +46,18 @@ export function isOver({ at, first }: DataTimer, { retries, rtoMax, userTimeout 
  * @param errorAt when the kernel is told that what goes out now cannot be delivered; absent: it is not. Told before the timer fires
  *   again, it undoes the doubling (tcp_ld_RTO_revert)
  */
-export function fires(timer: DataTimer, kernel: DataTimers, timers: Timers, errorAt?: number): void {
+export function fireDataTimer(timer: DataTimer, kernel: DataTimers, timers: Timers, errorAt?: number): void {
   const { rtoMax, userTimeout } = kernel
   const { at } = timer
   timer.fired += 1
   if (timer.fired === 2) timer.first = at
-  const wait = timer.fired < 2 ? timer.rto : backedOff(timer, rtoMax, errorAt)
+  const wait = timer.fired < 2 ? timer.rto : backOffRto(timer, rtoMax, errorAt)
   const left = userTimeout > 0 ? timer.first + userTimeout - at : wait
   timer.at = timers(at, Math.min(wait, left))
 }
 
 /** How long until the timer fires again, and the timeout doubled, unless that is undone. */
-function backedOff(timer: DataTimer, rtoMax: number, errorAt: number | undefined): number {
+function backOffRto(timer: DataTimer, rtoMax: number, errorAt: number | undefined): number {
   const doubled = Math.min(2 * timer.rto, rtoMax)
   if (errorAt !== undefined && errorAt < timer.at + doubled) return Math.max(timer.rto, errorAt - timer.at)
   timer.rto = doubled
@@ -72,6 +72,6 @@ export function dataSchedule(
 ): { readonly sends: readonly Ms[]; readonly givesUpAfter: Ms } {
   const timer = dataTimer(0, rto, kernel, timers)
   const sends: Ms[] = []
-  for (; !isOver(timer, kernel); fires(timer, kernel, timers)) sends.push(ms(Math.round(timer.at)))
+  for (; !timesOutNext(timer, kernel); fireDataTimer(timer, kernel, timers)) sends.push(ms(Math.round(timer.at)))
   return { sends, givesUpAfter: ms(Math.round(timer.at)) }
 }

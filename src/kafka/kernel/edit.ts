@@ -1,8 +1,8 @@
 // A kernel in place of another one: what a release takes over of it, and what it has not.
 
-import { freshKernel, kernelDefaults, type LinuxKernel } from './releases.ts'
+import { defaultKernelOf, kernelDefaults, type LinuxKernel } from './releases.ts'
 import { kernelWith, type Sysctl, sysctlNames, sysctls, sysctlsOf } from './sysctls.ts'
-import { scheduleOf } from './timers.ts'
+import { synScheduleOf } from './timers.ts'
 import type { Kernel, KernelRelease } from './types.ts'
 
 /** Whether a release lets a number be set: tcp_syn_linear_timeouts since 6.5, tcp_rto_max_ms since 6.15. */
@@ -16,23 +16,23 @@ export const setWheel = (kernel: Kernel, wheel: LinuxKernel['wheel']): Kernel =>
   'release' in kernel ? kernelWith(kernel.release, sysctlsOf(kernel), wheel) : kernel
 
 /** The numbers in which a kernel differs from another one, or from its release as it comes. */
-export function changedSysctls(kernel: LinuxKernel, from: LinuxKernel = freshKernel(kernel.release)): Sysctl[] {
+export function changedSysctls(kernel: LinuxKernel, from: LinuxKernel = defaultKernelOf(kernel.release)): Sysctl[] {
   const [numbers, others] = [sysctlsOf(kernel), sysctlsOf(from)]
   return sysctls.filter((sysctl) => numbers[sysctl] !== others[sysctl])
 }
 
 /** A kernel of a release that keeps of another one what was set there and can be set here. */
-export function ofRelease(kernel: Kernel, release: KernelRelease): LinuxKernel {
-  if (!('release' in kernel)) return freshKernel(release)
+export function withKernelRelease(kernel: Kernel, release: KernelRelease): LinuxKernel {
+  if (!('release' in kernel)) return defaultKernelOf(release)
   const numbers = sysctlsOf(kernel)
   const kept = changedSysctls(kernel).filter((sysctl) => hasSysctl(release, sysctl))
   const set = Object.fromEntries(kept.map((sysctl) => [sysctl, numbers[sysctl]]))
-  return kernelWith(release, { ...sysctlsOf(freshKernel(release)), ...set }, kernel.wheel)
+  return kernelWith(release, { ...sysctlsOf(defaultKernelOf(release)), ...set }, kernel.wheel)
 }
 
 /** A kernel that gives up when another one does, and of which nothing else is known. One that never did gives up after 127 s. */
-export function ofLength(kernel: Kernel): Kernel {
-  const { givesUpAfter } = scheduleOf(kernel)
+export function toFixedTimeoutKernel(kernel: Kernel): Kernel {
+  const { givesUpAfter } = synScheduleOf(kernel)
   return { giveUpAfter: Number.isFinite(givesUpAfter) ? givesUpAfter : 127_000 }
 }
 

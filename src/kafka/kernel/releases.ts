@@ -61,7 +61,7 @@ export const kernelDefaults = (release: KernelRelease): KernelDefaults => ({ id:
 export const kernels: readonly KernelDefaults[] = kernelReleases.map(kernelDefaults)
 
 /** What holds in every release unless it is set: tcp_rto_max_ms, tcp_retries2, and tcp_keepalive_time, _intvl and _probes. */
-export const everyKernel = {
+export const commonKernelDefaults = {
   rtoMax: 120_000,
   dataRetries: 15,
   keepalive: { idle: 7_200_000, interval: 75_000, probes: 9 },
@@ -71,7 +71,7 @@ export const everyKernel = {
 export type LinuxKernel = Extract<Kernel, { readonly release: KernelRelease }>
 
 /** A kernel of a release as it comes. */
-export function freshKernel(release: KernelRelease): LinuxKernel {
+export function defaultKernelOf(release: KernelRelease): LinuxKernel {
   const { synRetries, linearTimeouts } = kernelDefaults(release)
   return { release, synRetries, linearTimeouts }
 }

@@ -30,14 +30,14 @@ export function synSchedule(kernel: SynTimers, timers: Timers, startedAt = 0): S
     const wait = userTimeout > 0 && fired > 0 ? Math.min(timeout, Math.max(userTimeout - passed, 0)) : timeout
     passed = timers(startedAt + passed, wait) - startedAt
     // The timer gives up in place of a retransmission, so the last wait is always spent in silence.
-    if (fired >= retries + linear || (fired > 0 && passed >= limit)) return { syns, givesUpAfter: whole(passed) }
-    syns.push(whole(passed))
+    if (fired >= retries + linear || (fired > 0 && passed >= limit)) return { syns, givesUpAfter: roundedMs(passed) }
+    syns.push(roundedMs(passed))
     fired += 1
     if (fired > linear) timeout = Math.min(2 * timeout, rtoMax)
   }
 }
 
-const whole = (length: number): Ms => ms(Math.round(length))
+const roundedMs = (length: number): Ms => ms(Math.round(length))
 
 /** The schedule of an attempt of a compiled kernel. Where only the length of an attempt is known, one SYN stands for all. */
 export function attemptSchedule({ connect, wheel }: KernelTimers, startedAt = 0): SynSchedule {

@@ -1,6 +1,6 @@
 // The numbers of a Linux kernel one by one, and what holds where nothing is set.
 
-import { everyKernel, type LinuxKernel } from './releases.ts'
+import { commonKernelDefaults, type LinuxKernel } from './releases.ts'
 import type { Kernel, KernelRelease } from './types.ts'
 
 /** Each number by the name of its bounds (fields.ts), and as Linux calls it. */
@@ -18,17 +18,17 @@ export const sysctlNames = {
 export type Sysctl = keyof typeof sysctlNames
 export const sysctls = Object.keys(sysctlNames) as readonly Sysctl[]
 
-type Numbers = { readonly [sysctl in Sysctl]: number }
+type SysctlValues = { readonly [sysctl in Sysctl]: number }
 
 /** Every number of a kernel, as it is set or as it comes. */
-export function sysctlsOf(kernel: LinuxKernel): Numbers {
+export function sysctlsOf(kernel: LinuxKernel): SysctlValues {
   const { synRetries, linearTimeouts, rtoMax, dataRetries, userTimeout, keepalive } = kernel
-  const { idle, interval, probes } = keepalive ?? everyKernel.keepalive
+  const { idle, interval, probes } = keepalive ?? commonKernelDefaults.keepalive
   return {
     synRetries,
     linearTimeouts,
-    rtoMax: rtoMax ?? everyKernel.rtoMax,
-    dataRetries: dataRetries ?? everyKernel.dataRetries,
+    rtoMax: rtoMax ?? commonKernelDefaults.rtoMax,
+    dataRetries: dataRetries ?? commonKernelDefaults.dataRetries,
     userTimeout: userTimeout ?? 0,
     keepaliveIdle: idle,
     keepaliveInterval: interval,
@@ -37,22 +37,22 @@ export function sysctlsOf(kernel: LinuxKernel): Numbers {
 }
 
 /** A kernel of these numbers. What is as it comes is not named, so that equal kernels are written alike. */
-export function kernelWith(release: KernelRelease, numbers: Numbers, wheel: LinuxKernel['wheel']): LinuxKernel {
+export function kernelWith(release: KernelRelease, numbers: SysctlValues, wheel: LinuxKernel['wheel']): LinuxKernel {
   const { synRetries, linearTimeouts, rtoMax, dataRetries, userTimeout } = numbers
   const keepalive = {
     idle: numbers.keepaliveIdle,
     interval: numbers.keepaliveInterval,
     probes: numbers.keepaliveProbes,
   }
-  const usual = everyKernel.keepalive
+  const usual = commonKernelDefaults.keepalive
   const asItComes =
     keepalive.idle === usual.idle && keepalive.interval === usual.interval && keepalive.probes === usual.probes
   return {
     release,
     synRetries,
     linearTimeouts,
-    ...(rtoMax !== everyKernel.rtoMax && { rtoMax }),
-    ...(dataRetries !== everyKernel.dataRetries && { dataRetries }),
+    ...(rtoMax !== commonKernelDefaults.rtoMax && { rtoMax }),
+    ...(dataRetries !== commonKernelDefaults.dataRetries && { dataRetries }),
     ...(userTimeout !== 0 && { userTimeout }),
     ...(!asItComes && { keepalive }),
     ...(wheel && { wheel }),

@@ -1,19 +1,19 @@
 // A kernel in words.
 
-import { said } from '../../core/text/duration.ts'
+import { formatSecondsOrMillis } from '../../core/text/duration.ts'
 import type { LinuxKernel } from './releases.ts'
 import type { Kernel } from './types.ts'
 
 /** `tcp_syn_retries 6, tcp_syn_linear_timeouts 4`, or `a kernel that gives up after 20 s`. */
-export function kernelSaid(kernel: Kernel): string {
-  if (!('giveUpAfter' in kernel)) return linuxWords(kernel)
+export function describeKernel(kernel: Kernel): string {
+  if (!('giveUpAfter' in kernel)) return describeLinuxKernel(kernel)
   return kernel.giveUpAfter === null
     ? 'a kernel that never gives up'
-    : `a kernel that gives up after ${said(kernel.giveUpAfter)}`
+    : `a kernel that gives up after ${formatSecondsOrMillis(kernel.giveUpAfter)}`
 }
 
 /** `tcp_syn_retries 6, tcp_syn_linear_timeouts 4`, and what else is set. */
-function linuxWords(kernel: LinuxKernel): string {
+function describeLinuxKernel(kernel: LinuxKernel): string {
   const { rtoMax, dataRetries, userTimeout, keepalive, wheel } = kernel
   const set: readonly (readonly [name: string, value: string | number | undefined])[] = [
     ['tcp_syn_retries', kernel.synRetries],
@@ -21,7 +21,11 @@ function linuxWords(kernel: LinuxKernel): string {
     ['tcp_rto_max_ms', rtoMax],
     ['tcp_retries2', dataRetries],
     ['TCP_USER_TIMEOUT', userTimeout],
-    ['keepalive', keepalive && `${said(keepalive.idle)} + ${keepalive.probes} × ${said(keepalive.interval)}`],
+    [
+      'keepalive',
+      keepalive &&
+        `${formatSecondsOrMillis(keepalive.idle)} + ${keepalive.probes} × ${formatSecondsOrMillis(keepalive.interval)}`,
+    ],
     ['late timers at', wheel && `${wheel.hz} HZ from jiffy ${wheel.phase}`],
   ]
   return set.flatMap(([name, value]) => (value === undefined ? [] : [`${name} ${value}`])).join(', ')

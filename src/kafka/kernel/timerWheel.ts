@@ -10,21 +10,21 @@ export type Timers = (at: number, wait: number) => number
 const onTime: Timers = (at, wait) => at + wait
 
 /** Buckets of a level, but for one: 63. The next level is 8 times as coarse. */
-const REACH = 63
-const COARSER = 8
+const LEVEL_RANGE = 63
+const LEVEL_FACTOR = 8
 
 /** Less than any part of a jiffy that counts: an instant that stands for a whole jiffy is one, whatever its last digits. */
-const SPECK = 1e-6
+const JIFFY_EPSILON = 1e-6
 
 /** The timers of a kernel: on time, or as late as its wheel makes them. */
 export function timersOf(wheel: Wheel | undefined): Timers {
   if (wheel === undefined) return onTime
   const { hz, phase } = wheel
   return (at, wait) => {
-    const armed = Math.floor(phase + (at * hz) / 1000 + SPECK)
-    const length = Math.ceil((wait * hz) / 1000 - SPECK)
+    const armed = Math.floor(phase + (at * hz) / 1000 + JIFFY_EPSILON)
+    const length = Math.ceil((wait * hz) / 1000 - JIFFY_EPSILON)
     let grain = 1
-    for (let reach = REACH; length >= reach; reach *= COARSER) grain *= COARSER
+    for (let reach = LEVEL_RANGE; length >= reach; reach *= LEVEL_FACTOR) grain *= LEVEL_FACTOR
     const fires = (Math.floor((armed + length) / grain) + 1) * grain
     return ((fires - phase) * 1000) / hz
   }

@@ -1,9 +1,9 @@
 // The rules that involve several settings: Kafka rejects the combination, adjusts a value or logs a warning.
 
-import { isFrom, namedRelease } from '../releases.ts'
-import { FETCH_WAIT_MAX, INT_MAX, replaces, settingOf } from './settings.ts'
+import { isAtLeastVersion, releaseById } from '../releases.ts'
+import { FETCH_WAIT_MAX, INT_MAX, settingOf, successorKeys } from './settings.ts'
 import type { Component, Value } from './types.ts'
-import { LONG_MAX, type Note, type NoteId, type RuledField, refused } from './valueValidation.ts'
+import { type FieldValidation, LONG_MAX, type Note, type NoteId, rejectedField } from './valueValidation.ts'
 
 /** Values by Kafka's key, as numbers and words or as the text of a properties file. */
 export type Properties = { readonly [key: string]: Value }
@@ -36,48 +36,49 @@ const MIN_ISR = 'min.insync.replicas'
 const UNCLEAN = 'unclean.leader.election.enable'
 
 /** What the rules across settings see, and where they put what they have to say. */
-export type Bench = {
+export type ValidationContext = {
   readonly kafka: string
   readonly component: Component
   readonly given: Properties
-  readonly fields: RuledField[]
+  readonly fields: FieldValidation[]
   readonly effective: { [key: string]: Value }
   readonly constant: { reconnect?: number; setup?: number; retry?: number }
   readonly warns: Warning[]
 }
 
-const isSet = (bench: Bench, key: string): boolean => Object.hasOwn(bench.given, key)
-const knows = (bench: Bench, key: string): boolean => settingOf(bench.kafka, key, bench.component) !== undefined
-const from = (bench: Bench, first: string): boolean => {
-  const release = namedRelease(bench.kafka)
-  return release !== undefined && isFrom(release, first)
+const isSet = (bench: ValidationContext, key: string): boolean => Object.hasOwn(bench.given, key)
+const releaseHasSetting = (bench: ValidationContext, key: string): boolean =>
+  settingOf(bench.kafka, key, bench.component) !== undefined
+const isReleaseAtLeast = (bench: ValidationContext, first: string): boolean => {
+  const release = releaseById(bench.kafka)
+  return release !== undefined && isAtLeastVersion(release, first)
 }
 
 /** The number in force so far: adjusted, given or default. */
-function number(bench: Bench, key: string): number {
+function effectiveNumber(bench: ValidationContext, key: string): number {
   if (Object.hasOwn(bench.effective, key)) return Number(bench.effective[key])
   return Number(isSet(bench, key) ? bench.given[key] : settingOf(bench.kafka, key, bench.component)?.default)
 }
 
 /** X1: a reconnect backoff that is set draws its maximum along. */
-function maximumFollows(bench: Bench): void {
-  if (!isSet(bench, RECONNECT) || isSet(bench, RECONNECT_MAX) || !knows(bench, RECONNECT_MAX)) return
-  const value = number(bench, RECONNECT)
-  if (value !== number(bench, RECONNECT_MAX)) bench.effective[RECONNECT_MAX] = value
-  if (from(bench, '3.7.0')) bench.warns.push('X1')
+function adjustReconnectBackoffMax(bench: ValidationContext): void {
+  if (!isSet(bench, RECONNECT) || isSet(bench, RECONNECT_MAX) || !releaseHasSetting(bench, RECONNECT_MAX)) return
+  const value = effectiveNumber(bench, RECONNECT)
+  if (value !== effectiveNumber(bench, RECONNECT_MAX)) bench.effective[RECONNECT_MAX] = value
+  if (isReleaseAtLeast(bench, '3.7.0')) bench.warns.push('X1')
   const note: Note = ['maximum follows', RECONNECT, value]
   bench.fields.push({ key: RECONNECT_MAX, verdict: 'adjusted', value, note, rule: 'X1' })
 }
 
 /** KIP-19: the deprecated settings that its successors replaced still win in 0.9, where they are set. */
-function deprecatedWins(bench: Bench): void {
-  const set = Object.keys(replaces).filter(
+function applyDeprecatedSettings(bench: ValidationContext): void {
+  const set = Object.keys(successorKeys).filter(
     (key) => isSet(bench, key) && settingOf(bench.kafka, key, bench.component)?.deprecated,
   )
   for (const key of set) {
-    if (!decides(bench, key)) continue
-    const successor = replaces[key] ?? key
-    const value = key === BLOCK ? String(LONG_MAX) : number(bench, key)
+    if (!overridesSuccessor(bench, key)) continue
+    const successor = successorKeys[key] ?? key
+    const value = key === BLOCK ? String(LONG_MAX) : effectiveNumber(bench, key)
     bench.effective[successor] = value
     bench.fields.push({
       key: successor,
@@ -91,19 +92,19 @@ function deprecatedWins(bench: Bench): void {
 }
 
 /** block.on.buffer.full=true stands before metadata.fetch.timeout.ms, and false says nothing (KafkaProducer's constructor). */
-function decides(bench: Bench, key: string): boolean {
-  const blocks = isSet(bench, BLOCK) && wordOf(bench, BLOCK) === 'true'
+function overridesSuccessor(bench: ValidationContext, key: string): boolean {
+  const blocks = isSet(bench, BLOCK) && normalizedValue(bench, BLOCK) === 'true'
   return key === BLOCK ? blocks : key !== FETCH || !blocks
 }
 
 /** X2: delivery.timeout.ms below linger.ms + request.timeout.ms is refused where it is set, and else raised to the sum. */
-function deliveryCoversAttempt(bench: Bench): void {
-  if (!knows(bench, DELIVERY)) return
-  lingerIsCapped(bench)
-  const sum = attemptLength(bench)
-  if (number(bench, DELIVERY) >= sum) return
+function checkDeliveryTimeout(bench: ValidationContext): void {
+  if (!releaseHasSetting(bench, DELIVERY)) return
+  capLinger(bench)
+  const sum = minDeliveryTimeout(bench)
+  if (effectiveNumber(bench, DELIVERY) >= sum) return
   if (isSet(bench, DELIVERY)) {
-    bench.fields.push({ ...refused(DELIVERY, 'X2', 'delivery too short', sum), rule: 'X2' })
+    bench.fields.push({ ...rejectedField(DELIVERY, 'X2', 'delivery too short', sum), rule: 'X2' })
     return
   }
   bench.effective[DELIVERY] = sum
@@ -114,58 +115,59 @@ function deliveryCoversAttempt(bench: Bench): void {
 }
 
 /** A linger.ms beyond an int counts as the largest one (KafkaProducer.lingerMs). */
-function lingerIsCapped(bench: Bench): void {
-  if (number(bench, LINGER) <= INT_MAX) return
+function capLinger(bench: ValidationContext): void {
+  if (effectiveNumber(bench, LINGER) <= INT_MAX) return
   bench.effective[LINGER] = INT_MAX
   const note: Note = ['linger capped', INT_MAX]
   bench.fields.push({ key: LINGER, verdict: 'adjusted', value: INT_MAX, note, rule: 'X2' })
 }
 
 /** linger.ms + request.timeout.ms as Kafka adds them: to 2.2.0 as ints, which may overflow. */
-function attemptLength(bench: Bench): number {
-  const sum = number(bench, LINGER) + number(bench, REQUEST)
+function minDeliveryTimeout(bench: ValidationContext): number {
+  const sum = effectiveNumber(bench, LINGER) + effectiveNumber(bench, REQUEST)
   if (sum <= INT_MAX) return sum
-  return from(bench, '2.2.1') ? INT_MAX : sum - 2 * (INT_MAX + 1)
+  return isReleaseAtLeast(bench, '2.2.1') ? INT_MAX : sum - 2 * (INT_MAX + 1)
 }
 
 /** A boolean as it is given or by default: `true` or `false`. */
-const wordOf = (bench: Bench, key: string): string =>
+const normalizedValue = (bench: ValidationContext, key: string): string =>
   String(bench.given[key] ?? settingOf(bench.kafka, key, bench.component)?.default)
     .trim()
     .toLowerCase()
 
 /** The idempotence in force so far. */
-const isIdempotent = (bench: Bench): boolean => wordOf(bench, IDEMPOTENCE) === 'true'
+const isIdempotent = (bench: ValidationContext): boolean => normalizedValue(bench, IDEMPOTENCE) === 'true'
 
-const wantsAll = (bench: Bench): boolean => ['all', '-1'].includes(String(bench.given[ACKS] ?? 'all').trim())
+const isAcksAllOrUnset = (bench: ValidationContext): boolean =>
+  ['all', '-1'].includes(String(bench.given[ACKS] ?? 'all').trim())
 
 /** X6: idempotence needs retries, acks=all and no more than 5 requests in flight. Who asked for it is refused; else it gives way. */
-function idempotenceAsks(bench: Bench): void {
-  if (!knows(bench, IDEMPOTENCE) || !isIdempotent(bench)) return
-  const broken = brokenForIdempotence(bench)
-  if (isSet(bench, IDEMPOTENCE)) idempotenceInsists(bench, broken[0])
-  else idempotenceGivesWay(bench, broken)
+function checkIdempotence(bench: ValidationContext): void {
+  if (!releaseHasSetting(bench, IDEMPOTENCE) || !isIdempotent(bench)) return
+  const broken = idempotenceConflicts(bench)
+  if (isSet(bench, IDEMPOTENCE)) checkExplicitIdempotence(bench, broken[0])
+  else checkDefaultIdempotence(bench, broken)
 }
 
 /** The settings that idempotence cannot go with, in the order in which the release looks at them. */
-function brokenForIdempotence(bench: Bench): readonly string[] {
+function idempotenceConflicts(bench: ValidationContext): readonly string[] {
   const broken: { readonly [key: string]: boolean } = {
-    [RETRIES]: isSet(bench, RETRIES) && number(bench, RETRIES) === 0,
-    [ACKS]: !wantsAll(bench),
-    [IN_FLIGHT]: number(bench, IN_FLIGHT) > 5,
+    [RETRIES]: isSet(bench, RETRIES) && effectiveNumber(bench, RETRIES) === 0,
+    [ACKS]: !isAcksAllOrUnset(bench),
+    [IN_FLIGHT]: effectiveNumber(bench, IN_FLIGHT) > 5,
   }
-  const order = from(bench, '2.5.0')
+  const order = isReleaseAtLeast(bench, '2.5.0')
     ? [RETRIES, ACKS, IN_FLIGHT]
-    : from(bench, '2.1.0')
+    : isReleaseAtLeast(bench, '2.1.0')
       ? [IN_FLIGHT, RETRIES, ACKS]
       : [RETRIES, IN_FLIGHT, ACKS]
   return order.filter((key) => broken[key])
 }
 
 /** Idempotence that is set refuses what it cannot go with, and draws what is not set along. */
-function idempotenceInsists(bench: Bench, broken: string | undefined): void {
+function checkExplicitIdempotence(bench: ValidationContext, broken: string | undefined): void {
   if (broken !== undefined) {
-    bench.fields.push({ ...refused(broken, 'X6', 'idempotence needs', broken), rule: 'X6' })
+    bench.fields.push({ ...rejectedField(broken, 'X6', 'idempotence needs', broken), rule: 'X6' })
     return
   }
   const follows = (key: string, value: Value) => {
@@ -178,11 +180,11 @@ function idempotenceInsists(bench: Bench, broken: string | undefined): void {
 }
 
 /** Idempotence that is on by default is switched off; from 4.0 more than 5 requests in flight are refused. */
-function idempotenceGivesWay(bench: Bench, broken: readonly string[]): void {
+function checkDefaultIdempotence(bench: ValidationContext, broken: readonly string[]): void {
   if (broken.length === 0) return
   const tooMany = broken.includes(IN_FLIGHT)
-  if (tooMany && from(bench, '4.0.0')) {
-    bench.fields.push({ ...refused(IN_FLIGHT, 'X6', 'idempotence is on'), rule: 'X6' })
+  if (tooMany && isReleaseAtLeast(bench, '4.0.0')) {
+    bench.fields.push({ ...rejectedField(IN_FLIGHT, 'X6', 'idempotence is on'), rule: 'X6' })
     return
   }
   bench.effective[IDEMPOTENCE] = 'false'
@@ -195,11 +197,11 @@ function idempotenceGivesWay(bench: Bench, broken: readonly string[]): void {
 type Wait = 'reconnect' | 'setup' | 'retry'
 
 /** X7: where the maximum is no more than the base, the wait is constant: the base, or from 3.7 the smaller of the two. */
-function constantWait(bench: Bench, wait: Wait, key: string, maxKey: string): void {
-  const base = number(bench, key)
-  const max = number(bench, maxKey)
+function checkConstantWait(bench: ValidationContext, wait: Wait, key: string, maxKey: string): void {
+  const base = effectiveNumber(bench, key)
+  const max = effectiveNumber(bench, maxKey)
   if (max > base) return
-  const capped = from(bench, '3.7.0')
+  const capped = isReleaseAtLeast(bench, '3.7.0')
   const value = capped ? max : base
   bench.constant[wait] = value
   if (max === base) return
@@ -218,33 +220,33 @@ function constantWait(bench: Bench, wait: Wait, key: string, maxKey: string): vo
 }
 
 /** X8: nothing checks a setup timeout. */
-function setupUnchecked(bench: Bench, key: string): void {
-  if (!isSet(bench, key) || number(bench, key) > 0) return
+function noteNonPositiveSetupTimeout(bench: ValidationContext, key: string): void {
+  if (!isSet(bench, key) || effectiveNumber(bench, key) > 0) return
   bench.fields.push({ key, verdict: 'accepted', note: ['setup unchecked'], rule: 'X8' })
 }
 
 /** X3: to 1.1 a consumer's request timeout must be longer than its session and its fetch wait. */
-function requestOutlastsSession(bench: Bench): void {
-  if (bench.component !== 'consumer' || from(bench, '2.0.0')) return
-  const longest = Math.max(number(bench, SESSION), number(bench, FETCH_WAIT))
-  if (number(bench, REQUEST) > longest) return
-  bench.fields.push({ ...refused(REQUEST, 'X3', 'request too short', longest), rule: 'X3' })
+function checkConsumerRequestTimeout(bench: ValidationContext): void {
+  if (bench.component !== 'consumer' || isReleaseAtLeast(bench, '2.0.0')) return
+  const longest = Math.max(effectiveNumber(bench, SESSION), effectiveNumber(bench, FETCH_WAIT))
+  if (effectiveNumber(bench, REQUEST) > longest) return
+  bench.fields.push({ ...rejectedField(REQUEST, 'X3', 'request too short', longest), rule: 'X3' })
 }
 
 /** X4: a consumer's heartbeat must come sooner than its session ends. */
-function heartbeatWithinSession(bench: Bench): void {
-  if (bench.component !== 'consumer' || number(bench, HEARTBEAT) < number(bench, SESSION)) return
+function checkHeartbeatInterval(bench: ValidationContext): void {
+  if (bench.component !== 'consumer' || effectiveNumber(bench, HEARTBEAT) < effectiveNumber(bench, SESSION)) return
   const key = isSet(bench, HEARTBEAT) ? HEARTBEAT : SESSION
-  bench.fields.push({ ...refused(key, 'X4', 'heartbeat too long', HEARTBEAT, SESSION), rule: 'X4' })
+  bench.fields.push({ ...rejectedField(key, 'X4', 'heartbeat too long', HEARTBEAT, SESSION), rule: 'X4' })
 }
 
 /** X5: an admin client's call must outlast one request: refused where its timeout is set, and else raised. */
-function callCoversRequest(bench: Bench): void {
-  if (bench.component !== 'admin' || !knows(bench, API)) return
-  const request = number(bench, REQUEST)
-  if (number(bench, API) >= request) return
+function checkAdminApiTimeout(bench: ValidationContext): void {
+  if (bench.component !== 'admin' || !releaseHasSetting(bench, API)) return
+  const request = effectiveNumber(bench, REQUEST)
+  if (effectiveNumber(bench, API) >= request) return
   if (isSet(bench, API)) {
-    bench.fields.push({ ...refused(API, 'X5', 'call too short', request), rule: 'X5' })
+    bench.fields.push({ ...rejectedField(API, 'X5', 'call too short', request), rule: 'X5' })
     return
   }
   bench.effective[API] = request
@@ -254,51 +256,53 @@ function callCoversRequest(bench: Bench): void {
 }
 
 /** A broker does not start whose followers may be silent for less than one fetch may be parked (KafkaConfig.validateValues). */
-function lagOutlastsFetch(bench: Bench): void {
-  if (!isSet(bench, LAG_TIME) || number(bench, LAG_TIME) >= FETCH_WAIT_MAX) return
-  bench.fields.push(refused(LAG_TIME, 'ordering', 'lag below wait', FETCH_WAIT_MAX))
+function checkReplicaLagTime(bench: ValidationContext): void {
+  if (!isSet(bench, LAG_TIME) || effectiveNumber(bench, LAG_TIME) >= FETCH_WAIT_MAX) return
+  bench.fields.push(rejectedField(LAG_TIME, 'ordering', 'lag below wait', FETCH_WAIT_MAX))
 }
 
 const REPLICAS = 3
 
 /** What is taken as it is and does not do what one may think. */
-function uselessForReplication(bench: Bench): void {
+function noteReplicationPitfalls(bench: ValidationContext): void {
   const note = (key: string, id: NoteId, ...of: readonly Value[]) =>
     bench.fields.push({ key, verdict: 'accepted', note: [id, ...of] })
-  if (isSet(bench, MIN_ISR) && number(bench, MIN_ISR) > REPLICAS)
-    note(MIN_ISR, from(bench, '3.7.0') ? 'counts as replicas' : 'more than replicas', REPLICAS)
-  if (isSet(bench, MIN_ISR) && number(bench, MIN_ISR) > 1 && !['all', '-1'].includes(acksIn(bench)))
+  if (isSet(bench, MIN_ISR) && effectiveNumber(bench, MIN_ISR) > REPLICAS)
+    note(MIN_ISR, isReleaseAtLeast(bench, '3.7.0') ? 'counts as replicas' : 'more than replicas', REPLICAS)
+  if (isSet(bench, MIN_ISR) && effectiveNumber(bench, MIN_ISR) > 1 && !['all', '-1'].includes(acksIn(bench)))
     note(MIN_ISR, 'only with all', acksIn(bench))
-  const isUnclean = isSet(bench, UNCLEAN) && wordOf(bench, UNCLEAN) === 'true'
-  if (isUnclean && from(bench, '3.0.0') && !from(bench, '3.9.0')) note(UNCLEAN, 'not with KRaft')
+  const isUnclean = isSet(bench, UNCLEAN) && normalizedValue(bench, UNCLEAN) === 'true'
+  if (isUnclean && isReleaseAtLeast(bench, '3.0.0') && !isReleaseAtLeast(bench, '3.9.0'))
+    note(UNCLEAN, 'not with KRaft')
 }
 
 /** The acks in force. */
-const acksIn = (bench: Bench): string => wordOf(bench, ACKS)
+const acksIn = (bench: ValidationContext): string => normalizedValue(bench, ACKS)
 
-export function applyRules(bench: Bench): void {
+export function applyRules(bench: ValidationContext): void {
   if (bench.component === 'topic') {
-    lagOutlastsFetch(bench)
-    uselessForReplication(bench)
+    checkReplicaLagTime(bench)
+    noteReplicationPitfalls(bench)
     return
   }
-  deprecatedWins(bench)
-  maximumFollows(bench)
-  if (knows(bench, RECONNECT_MAX)) constantWait(bench, 'reconnect', RECONNECT, RECONNECT_MAX)
-  if (knows(bench, SETUP)) constantWait(bench, 'setup', SETUP, SETUP_MAX)
-  if (knows(bench, RETRY_MAX)) constantWait(bench, 'retry', RETRY, RETRY_MAX)
-  deliveryCoversAttempt(bench)
-  idempotenceAsks(bench)
-  callCoversRequest(bench)
-  requestOutlastsSession(bench)
-  heartbeatWithinSession(bench)
-  if (knows(bench, SETUP)) setupUnchecked(bench, SETUP)
-  if (knows(bench, DRAFT_SETUP)) setupUnchecked(bench, DRAFT_SETUP)
-  if (isSet(bench, DNS) && bench.given[DNS] === 'default' && from(bench, '2.6.0')) bench.warns.push('deprecated')
+  applyDeprecatedSettings(bench)
+  adjustReconnectBackoffMax(bench)
+  if (releaseHasSetting(bench, RECONNECT_MAX)) checkConstantWait(bench, 'reconnect', RECONNECT, RECONNECT_MAX)
+  if (releaseHasSetting(bench, SETUP)) checkConstantWait(bench, 'setup', SETUP, SETUP_MAX)
+  if (releaseHasSetting(bench, RETRY_MAX)) checkConstantWait(bench, 'retry', RETRY, RETRY_MAX)
+  checkDeliveryTimeout(bench)
+  checkIdempotence(bench)
+  checkAdminApiTimeout(bench)
+  checkConsumerRequestTimeout(bench)
+  checkHeartbeatInterval(bench)
+  if (releaseHasSetting(bench, SETUP)) noteNonPositiveSetupTimeout(bench, SETUP)
+  if (releaseHasSetting(bench, DRAFT_SETUP)) noteNonPositiveSetupTimeout(bench, DRAFT_SETUP)
+  if (isSet(bench, DNS) && bench.given[DNS] === 'default' && isReleaseAtLeast(bench, '2.6.0'))
+    bench.warns.push('deprecated')
 }
 
 /** Which setting decides in place of this one. */
-export function deciderOf(key: string, rule: Exclude<RuledField['rule'], 'KIP-19' | undefined>): string {
+export function overridingSetting(key: string, rule: Exclude<FieldValidation['rule'], 'KIP-19' | undefined>): string {
   if (rule === 'X1') return RECONNECT
   if (rule === 'X5') return REQUEST
   if (rule === 'X2') return key === LINGER ? 'the largest int' : `${LINGER} + ${REQUEST}`

@@ -3,15 +3,15 @@
 import { FOREVER, type Ms, ms } from '../../core/time.ts'
 import { settingOf } from './settings.ts'
 import type { Component, Configured, Value } from './types.ts'
-import { propertiesOf, rulesOn } from './validation.ts'
+import { propertiesOf, validateProperties } from './validation.ts'
 
 /** A setting's value, undefined where the release has none of that key. */
-export type InForce = (key: string) => Value | undefined
+export type EffectiveSettings = (key: string) => Value | undefined
 
 /** Settings as given or by default, after the rules that set one by another (X1). */
-export function settingsInForce({ kafka, config }: Configured, component: Component = 'producer'): InForce {
+export function effectiveSettings({ kafka, config }: Configured, component: Component = 'producer'): EffectiveSettings {
   const given = propertiesOf(config, component)
-  const { effective } = rulesOn(kafka, given, component)
+  const { effective } = validateProperties(kafka, given, component)
   return (key) => {
     const row = settingOf(kafka, key, component)
     return row && (effective[key] ?? given[key] ?? row.default)
@@ -19,5 +19,5 @@ export function settingsInForce({ kafka, config }: Configured, component: Compon
 }
 
 /** A value as a length. What a release has no setting for is bound by nothing; nor is what takes longer than milliseconds can be counted. */
-export const lengthOf = (value: Value | undefined): Ms =>
+export const settingDuration = (value: Value | undefined): Ms =>
   value === undefined || Number(value) > Number.MAX_SAFE_INTEGER ? FOREVER : ms(Number(value))

@@ -159,7 +159,7 @@ export type SettingKey = keyof typeof table
 const forms: { readonly [key: string]: SettingForm } = table
 
 /** How the lab offers a key that it knows. */
-export function formOf(key: string): SettingForm {
+export function settingFormOf(key: string): SettingForm {
   const form = forms[key]
   assert(form !== undefined, `${key} is a setting that the lab does not offer`)
   return form
@@ -169,25 +169,31 @@ export function formOf(key: string): SettingForm {
 export const settingKeys: readonly string[] = Object.keys(forms)
 
 /** Setting them at all has an effect, be it to their default: others follow (X1), or Kafka refuses what it would have adjusted (X2, X6). */
-const countWhenSet = ['reconnect.backoff.ms', 'delivery.timeout.ms', 'enable.idempotence', 'default.api.timeout.ms']
+const keysWithEffectWhenSet = [
+  'reconnect.backoff.ms',
+  'delivery.timeout.ms',
+  'enable.idempotence',
+  'default.api.timeout.ms',
+]
 
 /** Setting it at all has an effect, be it to its default (X1, X2, X6, KIP-19). */
-export const countsWhenSet = ({ key, deprecated }: SettingRow): boolean => countWhenSet.includes(key) || deprecated
+export const hasEffectWhenSet = ({ key, deprecated }: SettingRow): boolean =>
+  keysWithEffectWhenSet.includes(key) || deprecated
 
 /** The settings that a client of a release or draft has, in the order of the form. None where the id is not offered. */
 export const settingsOf = (kafka: string, component: Component = 'producer'): readonly SettingRow[] =>
   settingKeys.flatMap((key) => settingOf(kafka, key, component) ?? [])
 
 /** A setting as the newest release that has it, undefined where no release of the lab knows the key for such a client. */
-export function settingAnywhere(key: string, component: Component = 'producer'): SettingRow | undefined {
+export function settingInAnyRelease(key: string, component: Component = 'producer'): SettingRow | undefined {
   const newest = releasesWith(component).findLast((release) => settingOf(release.id, key, component))
   return newest && settingOf(newest.id, key, component)
 }
 
 /** Why a release lacks a key: `came with Kafka 2.7`, `only up to Kafka 0.10.2`, `only in the KIP-601 draft`. Empty where no release of the lab knows it. */
-export function whereFound(key: string, component: Component = 'producer'): string {
+export function describeAvailability(key: string, component: Component = 'producer'): string {
   if (key === DRAFT_KEY) return 'only in the KIP-601 draft'
-  const last = settingAnywhere(key, component)?.until
+  const last = settingInAnyRelease(key, component)?.until
   if (last !== undefined) return `only up to Kafka ${last.split('.').slice(0, 3).join('.')}`
   const first = releasesWith(component).find((release) => !release.draft && settingOf(release.id, key, component))
   return first ? `came with ${first.name}` : ''

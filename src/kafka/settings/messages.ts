@@ -2,26 +2,26 @@
 
 import { releaseName } from '../releases.ts'
 import type { Properties } from './crossValidation.ts'
-import { settingAnywhere, whereFound } from './form.ts'
+import { describeAvailability, settingInAnyRelease } from './form.ts'
 import type { SettingRow } from './settings.ts'
 import type { Component, Value } from './types.ts'
-import { type Rules, rulesOn } from './validation.ts'
-import { type NoteId, type RuledField, rulingOfValue } from './valueValidation.ts'
+import { type ConfigValidation, validateProperties } from './validation.ts'
+import { type FieldValidation, type NoteId, validateValue } from './valueValidation.ts'
 
-export type FieldVerdict = RuledField & {
+export type ExplainedField = FieldValidation & {
   /** One sentence for a person; empty where there is nothing to say. */
   readonly says: string
 }
 
-export type Ruling = Omit<Rules, 'fields'> & { readonly fields: readonly FieldVerdict[] }
+export type ExplainedValidation = Omit<ConfigValidation, 'fields'> & { readonly fields: readonly ExplainedField[] }
 
-const whatIdempotenceNeeds: { readonly [key: string]: string } = {
+const idempotenceRejectedMessages: { readonly [key: string]: string } = {
   retries: 'Kafka refuses 0 with enable.idempotence=true: idempotence needs retries.',
   acks: 'Kafka refuses all but acks=all with enable.idempotence=true.',
   'max.in.flight.requests.per.connection': 'Kafka refuses more than 5 with enable.idempotence=true.',
 }
 
-const whatSwitchesItOff: { readonly [key: string]: string } = {
+const idempotenceDisabledMessages: { readonly [key: string]: string } = {
   retries: 'With 0, Kafka switches idempotence off without a word.',
   acks: 'With less than all, Kafka switches idempotence off without a word.',
   'max.in.flight.requests.per.connection': 'With more than 5, Kafka switches idempotence off and logs a warning.',
@@ -42,11 +42,11 @@ const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly
   'delivery raised': (sum) => `Raised to ${attempt}, ${sum}, and Kafka logs a warning.`,
   'raises delivery': (sum) => `Kafka raises delivery.timeout.ms to ${sum} with it, so that one attempt fits in.`,
   'linger capped': (max) => `Kafka works with ${max}, the largest int.`,
-  'idempotence needs': (key) => whatIdempotenceNeeds[String(key)] ?? '',
+  'idempotence needs': (key) => idempotenceRejectedMessages[String(key)] ?? '',
   'idempotence is on': () => 'Kafka refuses more than 5: idempotence, which is on by default, needs no more.',
   'follows idempotence': (value) => `Follows enable.idempotence, which is set: ${value}.`,
   'switched off': (by, warned) => `Switched off by ${by}${warned ? ', and Kafka logs a warning' : ', without a word'}.`,
-  'switches off': (key) => whatSwitchesItOff[String(key)] ?? '',
+  'switches off': (key) => idempotenceDisabledMessages[String(key)] ?? '',
   // The raw reconnect backoff stays the step in which the metadata loop looks, whatever bounds the backoff itself.
   'constant wait': (max, base, value, winner, tick) =>
     `Kafka takes ${max} below ${base}: the wait is always ${value} ms, as ${winner} says, without jitter.${tick === undefined ? '' : ` The metadata loop still looks every ${tick} ms.`}`,
@@ -69,28 +69,35 @@ const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly
   'raises call': (request) => `Kafka raises default.api.timeout.ms to ${request} with it, so that one attempt fits in.`,
 }
 
-function unknownSays(kafka: string, key: string, component: Component): string {
-  const found = settingAnywhere(key, component) ? whereFound(key, component) : 'this lab knows no release that has it'
+function unknownSettingMessage(kafka: string, key: string, component: Component): string {
+  const found = settingInAnyRelease(key, component)
+    ? describeAvailability(key, component)
+    : 'this lab knows no release that has it'
   return `${releaseName(kafka)} does not know this setting (${found}): it logs a warning and goes on without it.`
 }
 
 /** What there is to say of a field, in a sentence; empty: nothing. */
-function saysOf(kafka: string, { note, key }: RuledField, component: Component = 'producer'): string {
+function fieldMessage(kafka: string, { note, key }: FieldValidation, component: Component = 'producer'): string {
   const [id, ...of] = note ?? []
   if (id === undefined) return ''
-  return id === 'unknown' ? unknownSays(kafka, key, component) : sentences[id](...of)
+  return id === 'unknown' ? unknownSettingMessage(kafka, key, component) : sentences[id](...of)
 }
 
-const said = (kafka: string, field: RuledField, component?: Component): FieldVerdict => ({
+const withMessage = (kafka: string, field: FieldValidation, component?: Component): ExplainedField => ({
   ...field,
-  says: saysOf(kafka, field, component),
+  says: fieldMessage(kafka, field, component),
 })
 
 /** What Kafka says to one value by itself. */
-export const verdictOn = (row: SettingRow, value: Value): FieldVerdict => said('', rulingOfValue(row, value))
+export const validateValueWithMessage = (row: SettingRow, value: Value): ExplainedField =>
+  withMessage('', validateValue(row, value))
 
 /** What a client of a release or draft says to a set of properties. Each key's first refusal is said; rules across settings follow. */
-export function rulingOn(kafka: string, properties: Properties, component: Component = 'producer'): Ruling {
-  const rules = rulesOn(kafka, properties, component)
-  return { ...rules, fields: rules.fields.map((field) => said(kafka, field, component)) }
+export function validateWithMessages(
+  kafka: string,
+  properties: Properties,
+  component: Component = 'producer',
+): ExplainedValidation {
+  const rules = validateProperties(kafka, properties, component)
+  return { ...rules, fields: rules.fields.map((field) => withMessage(kafka, field, component)) }
 }

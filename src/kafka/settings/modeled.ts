@@ -3,7 +3,7 @@
 import type { SettingKey } from './form.ts'
 
 /** What the simulated client does with a setting. What of it is left out stands in settingTexts.ts. */
-export const modelledSettings: { readonly [key in SettingKey]: string } = {
+export const modeledSettings: { readonly [key in SettingKey]: string } = {
   'socket.connection.setup.timeout.ms':
     'Each poll closes every connection in setup that is older than its timeout, strictly. The timeout doubles with each attempt of a node in a row that failed, ±20 % where jitter is on. To 2.8 it covers TCP only, from 3.1 TLS and SASL too.',
   'socket.connection.setup.timeout.max.ms':

@@ -5,11 +5,11 @@ import type { Problem } from '../../core/problem.ts'
 import {
   clientReleases,
   controllerReleases,
-  isAfter,
-  isFrom,
-  namedRelease,
+  isAfterVersion,
+  isAtLeastVersion,
   partitionReleases,
   type Release,
+  releaseById,
 } from '../releases.ts'
 import { controllerSettings, otherClients, producerSettings, type Range, topicSettings, unchecked } from './recorded.ts'
 import type { Component, Value } from './types.ts'
@@ -79,22 +79,22 @@ export const releasesWith = (component: Component): readonly Release[] =>
 
 /** True where a release has such a component at all: a consumer since 0.9, an admin client since 0.11. */
 export const hasClient = (release: Release, component: Component): boolean =>
-  component === 'consumer' || component === 'admin' ? isFrom(release, otherClients[component].since) : true
+  component === 'consumer' || component === 'admin' ? isAtLeastVersion(release, otherClients[component].since) : true
 
 /** What is wrong with asking for such a client of a release, undefined where it has one. */
-export function clientMissing(kafka: string, component: Component): Pick<Problem, 'what' | 'hint'> | undefined {
-  const release = namedRelease(kafka)
+export function missingClientProblem(kafka: string, component: Component): Pick<Problem, 'what' | 'hint'> | undefined {
+  const release = releaseById(kafka)
   if (!release || hasClient(release, component)) return undefined
   const first = clientReleases.find((each) => !each.draft && hasClient(each, component))
   const client = component === 'admin' ? 'admin client' : 'Java consumer of this kind'
   return { what: `${release.name} has no ${client}.`, hint: `Pick ${first?.name ?? 'a later release'} or a later one.` }
 }
 
-const holds = (range: Pick<Range, 'from' | 'to'>, release: Release): boolean =>
-  isFrom(release, range.from) && !isAfter(release, range.to)
+const coversRelease = (range: Pick<Range, 'from' | 'to'>, release: Release): boolean =>
+  isAtLeastVersion(release, range.from) && !isAfterVersion(release, range.to)
 
 /** Deprecated settings of 0.9 that replace their successor where they are set (KIP-19), by that. */
-export const replaces: { readonly [key: string]: string } = {
+export const successorKeys: { readonly [key: string]: string } = {
   'metadata.fetch.timeout.ms': 'max.block.ms',
   'timeout.ms': 'request.timeout.ms',
   'block.on.buffer.full': 'max.block.ms',
@@ -104,17 +104,17 @@ export const replaces: { readonly [key: string]: string } = {
 export const formerNames: { readonly [key: string]: string } = { [ACKS_KEY]: 'request.required.acks' }
 
 const isDraftRequest = (key: string, release: Release): boolean =>
-  key === REQUEST_KEY && release.draft && holds(draftRequestTimeout, release)
+  key === REQUEST_KEY && release.draft && coversRelease(draftRequestTimeout, release)
 
 function rowOf(key: string, ranges: readonly Range[], release: Release, component: Component): SettingRow | undefined {
   if (key === DRAFT_KEY && !release.draft) return undefined
-  const range = isDraftRequest(key, release) ? draftRequestTimeout : ranges.find((each) => holds(each, release))
+  const range = isDraftRequest(key, release) ? draftRequestTimeout : ranges.find((each) => coversRelease(each, release))
   if (!range) return undefined
   const { type, default: fallback, min, deprecated = false } = range
   const isBoolean = type === 'boolean'
   const { words, anyCase = false } = isBoolean ? booleans : range
   // A broker checks what it is given; only the producer of 0.8.2 does not.
-  const isChecked = !holds(unchecked, release) || (component === 'topic' && key !== ACKS_KEY)
+  const isChecked = !coversRelease(unchecked, release) || (component === 'topic' && key !== ACKS_KEY)
   const last = ranges.at(-1)?.to ?? NEWEST
   return {
     key,
@@ -166,6 +166,6 @@ export const defaultOf = (kafka: string, key: string): Value | undefined => sett
 
 /** `default of Kafka 2.7`. */
 export const defaultOrigin = (kafka: string): string => {
-  const release = namedRelease(kafka)
+  const release = releaseById(kafka)
   return `default of ${release?.draft ? 'the ' : ''}${release?.name ?? kafka}`
 }

@@ -2,16 +2,22 @@
 // rules for several (X1 to X8 of the notes on its configuration); held to what its releases said when asked. What is said of
 // it to a person stands in verdicts.ts.
 
-import { grouped } from '../../core/text/number.ts'
-import { applyRules, type Bench, deciderOf, type Properties, type Warning } from './crossValidation.ts'
+import { formatNumber } from '../../core/text/number.ts'
+import {
+  applyRules,
+  overridingSetting,
+  type Properties,
+  type ValidationContext,
+  type Warning,
+} from './crossValidation.ts'
 import { defaultOrigin, settingOf } from './settings.ts'
 import type { Component, Config, Configured, Value } from './types.ts'
-import { type RuledField, rulingOfValue } from './valueValidation.ts'
+import { type FieldValidation, validateValue } from './valueValidation.ts'
 
-export type Rules = {
+export type ConfigValidation = {
   readonly verdict: 'accepted' | 'accepted-adjusted' | 'rejected'
   /** In the order of the properties given; then settings that were not given and follow others. Several may speak of one key. */
-  readonly fields: readonly RuledField[]
+  readonly fields: readonly FieldValidation[]
   /** Settings whose value in force differs from the one given or from the default. */
   readonly effective: Properties
   /** Waits that do not grow and have no jitter, with their length in ms. */
@@ -21,12 +27,24 @@ export type Rules = {
 }
 
 /** What a client or controller of a release or draft makes of a set of properties: of each key by itself, then the rules across settings. */
-export function rulesOn(kafka: string, properties: Properties, component: Component = 'producer'): Rules {
-  const fields = Object.entries(properties).map(([key, value]): RuledField => {
+export function validateProperties(
+  kafka: string,
+  properties: Properties,
+  component: Component = 'producer',
+): ConfigValidation {
+  const fields = Object.entries(properties).map(([key, value]): FieldValidation => {
     const row = settingOf(kafka, key, component)
-    return row ? rulingOfValue(row, value) : { key, verdict: 'unknown' as const, note: ['unknown'] as const }
+    return row ? validateValue(row, value) : { key, verdict: 'unknown' as const, note: ['unknown'] as const }
   })
-  const bench: Bench = { kafka, component, given: properties, fields, effective: {}, constant: {}, warns: [] }
+  const bench: ValidationContext = {
+    kafka,
+    component,
+    given: properties,
+    fields,
+    effective: {},
+    constant: {},
+    warns: [],
+  }
   if (!fields.some(({ verdict }) => verdict === 'rejected')) applyRules(bench)
   const { effective, constant, warns } = bench
   const adjusted = Object.keys(effective).length > 0
@@ -45,10 +63,10 @@ export const propertiesOf = (config: Config, component: Component = 'producer'):
 
 /** `changed from 2000`; one that is given as it is anyway is not changed. */
 const changedFrom = (usual: Value, value: Value): string =>
-  value === usual ? 'given, as its default' : `changed from ${typeof usual === 'number' ? grouped(usual) : usual}`
+  value === usual ? 'given, as its default' : `changed from ${typeof usual === 'number' ? formatNumber(usual) : usual}`
 
 /** A setting's value in a variant, and where it comes from. */
-export type ValueInForce = {
+export type EffectiveValue = {
   readonly key: string
   readonly value: Value
   /** `default of Kafka 2.7`, `changed from 2000`, or the setting and rule that Kafka lets decide. */
@@ -56,25 +74,25 @@ export type ValueInForce = {
   readonly default: Value
   /** The variant itself sets it. */
   readonly changed: boolean
-  readonly rule?: RuledField['rule']
+  readonly rule?: FieldValidation['rule']
 }
 
 /** The value that Kafka works with in a variant, undefined where the release has no such setting. A refused value is shown as it is. */
-export function valueInForce(
+export function effectiveValueOf(
   variant: Configured,
   key: string,
   component: Component = 'producer',
-): ValueInForce | undefined {
+): EffectiveValue | undefined {
   const row = settingOf(variant.kafka, key, component)
   if (!row) return undefined
   const given = propertiesOf(variant.config, component)
   const changed = Object.hasOwn(given, key)
-  const adjusted = rulesOn(variant.kafka, given, component).fields.find(
+  const adjusted = validateProperties(variant.kafka, given, component).fields.find(
     (field) => field.key === key && field.verdict === 'adjusted',
   )
   const { value = changed ? (given[key] ?? row.default) : row.default, rule, note } = adjusted ?? {}
   const origin = rule
-    ? `decided by ${rule === 'KIP-19' ? note?.[1] : deciderOf(key, rule)} (rule ${rule})`
+    ? `decided by ${rule === 'KIP-19' ? note?.[1] : overridingSetting(key, rule)} (rule ${rule})`
     : changed
       ? changedFrom(row.default, value)
       : defaultOrigin(variant.kafka)

@@ -4,7 +4,7 @@ import { INT_MAX, type SettingRow, SHORT_MAX } from './settings.ts'
 import type { Value } from './types.ts'
 
 /** Our word for a refusal. */
-export type Refusal =
+export type RejectionReason =
   | 'not-a-number'
   | 'not-a-boolean'
   | 'below-minimum'
@@ -49,13 +49,13 @@ export type NoteId =
   | 'only with all'
   | 'not with KRaft'
 
-export type RuledField = {
+export type FieldValidation = {
   readonly key: string
   readonly verdict: 'accepted' | 'adjusted' | 'rejected' | 'unknown'
   /** Absent: there is nothing to say. */
   readonly note?: Note
   /** rejected: why. */
-  readonly refusal?: Refusal
+  readonly refusal?: RejectionReason
   /** adjusted: the value that Kafka uses instead. */
   readonly value?: Value
   /** The rule across several settings that speaks here. */
@@ -65,7 +65,7 @@ export type RuledField = {
 export const LONG_MAX = 9_223_372_036_854_775_807n
 const LONG_MIN = -LONG_MAX - 1n
 /** No number of Java is longer; longer texts are not even looked at. */
-const NUMBER_LENGTH = 40
+const MAX_NUMBER_LENGTH = 40
 
 /** Of the types that are no long. */
 const bounds: { readonly [type in SettingRow['type']]?: readonly [bigint, bigint] } = {
@@ -75,7 +75,7 @@ const bounds: { readonly [type in SettingRow['type']]?: readonly [bigint, bigint
 
 /** A number as Java's Long.parseLong and Integer.parseInt read it from a trimmed text; undefined where they refuse. */
 function parsedNumber(type: SettingRow['type'], value: Value): bigint | undefined {
-  if (typeof value === 'boolean' || String(value).length > NUMBER_LENGTH) return undefined
+  if (typeof value === 'boolean' || String(value).length > MAX_NUMBER_LENGTH) return undefined
   const text = String(value).trim()
   if (!/^[+-]?\d+$/.test(text)) return undefined
   const number = BigInt(text.replace(/^\+/, ''))
@@ -89,7 +89,7 @@ function parsedWord(row: SettingRow, value: Value): string | undefined {
   return row.words?.find((word) => word === text || (row.anyCase && word.toLowerCase() === text.toLowerCase()))
 }
 
-export const refused = (key: string, refusal: Refusal, ...note: Note): RuledField => ({
+export const rejectedField = (key: string, refusal: RejectionReason, ...note: Note): FieldValidation => ({
   key,
   verdict: 'rejected',
   refusal,
@@ -97,20 +97,21 @@ export const refused = (key: string, refusal: Refusal, ...note: Note): RuledFiel
 })
 
 /** What Kafka makes of one value by itself. */
-export function rulingOfValue(row: SettingRow, value: Value): RuledField {
+export function validateValue(row: SettingRow, value: Value): FieldValidation {
   const { key } = row
   if (row.words) {
     const known = parsedWord(row, value) !== undefined || (row.orInteger && parsedNumber('int', value) !== undefined)
     if (known) return { key, verdict: 'accepted' }
     const refusal = row.type === 'boolean' ? 'not-a-boolean' : 'not-in-list'
-    return refused(key, refusal, 'not in list', row.words.join(', '))
+    return rejectedField(key, refusal, 'not in list', row.words.join(', '))
   }
   const number = parsedNumber(row.type, value)
   if (number === undefined) {
     const tooLarge = typeof value === 'number' && Number.isInteger(value)
-    if (!tooLarge) return refused(key, 'not-a-number', 'not a number')
-    return refused(key, 'not-a-number', 'too large', row.type, String(bounds[row.type]?.[1] ?? LONG_MAX))
+    if (!tooLarge) return rejectedField(key, 'not-a-number', 'not a number')
+    return rejectedField(key, 'not-a-number', 'too large', row.type, String(bounds[row.type]?.[1] ?? LONG_MAX))
   }
-  if (row.min !== undefined && number < BigInt(row.min)) return refused(key, 'below-minimum', 'below minimum', row.min)
+  if (row.min !== undefined && number < BigInt(row.min))
+    return rejectedField(key, 'below-minimum', 'below minimum', row.min)
   return { key, verdict: 'accepted' }
 }

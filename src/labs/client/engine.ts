@@ -1,19 +1,19 @@
 // The simulation of a client and the lanes of its runs, for a worker.
 
-import { seededChance } from '../../core/engine/randomSource.ts'
+import { seededRandomSource } from '../../core/engine/randomSource.ts'
 import type { Trace } from '../../core/trace/trace.ts'
 import type { LabEngine } from '../lab.ts'
-import type { ClientOrder, ClientWorld } from './compile/world.ts'
+import type { ClientInput, ClientWorld } from './compile/world.ts'
 import { clientLanes } from './lanes/client.ts'
 import { headlineOf } from './results/headlineEvent.ts'
 import { simulate } from './simulation/simulation.ts'
 
 export const engine: LabEngine = {
-  begin: ({ world, seed, jitter }: ClientOrder) => simulate(world, seededChance(seed, jitter)),
-  lanes: (trace: Trace, { world }: ClientOrder) => ({
+  begin: ({ world, seed, jitter }: ClientInput) => simulate(world, seededRandomSource(seed, jitter)),
+  lanes: (trace: Trace, { world }: ClientInput) => ({
     builder: clientLanes(trace, latencyOf(world)),
   }),
-  headline: (trace: Trace, { world }: ClientOrder) => headlineOf(trace, leaderOf(world)),
+  headline: (trace: Trace, { world }: ClientInput) => headlineOf(trace, leaderOf(world)),
 }
 
 /** One way, in ms: the same to every broker whose link is not slow. */

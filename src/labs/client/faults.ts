@@ -1,16 +1,16 @@
 // What can go wrong with a client's broker, and how it is said.
 
-import { brief } from '../../core/text/duration.ts'
-import { type Fault, SLOWER } from '../../scenario/faults.ts'
+import { formatDuration } from '../../core/text/duration.ts'
+import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../scenario/faults.ts'
 import type { LabFaults } from '../lab.ts'
-import { remarksOn } from './scenario/faultRemarks.ts'
+import { clientFaultRemarks } from './scenario/faultRemarks.ts'
 import { losableMessages } from './scenario/types.ts'
 
 /** What a fault is beyond its kind: `to broker`, `by ARP`, `partition 1`, `address 2`. */
 function details({ kind, way, by, slower, message, nth, resets, address, answers, partition, error }: Fault): string {
   const said = {
     'cut link': way,
-    'slow link': [`+${brief(slower ?? SLOWER)}`, way].filter(Boolean).join(' '),
+    'slow link': [`+${formatDuration(slower ?? DEFAULT_EXTRA_LATENCY)}`, way].filter(Boolean).join(' '),
     unreachable: by && `by ${by}`,
     'lose message': `${message ?? 'request'}${(nth ?? 1) > 1 ? ` ${nth}` : ''}`,
     'forget connections': resets ? 'and resets' : undefined,
@@ -48,5 +48,5 @@ export const faults: LabFaults = {
   usual: 'black hole',
   host: 'broker',
   details,
-  remarks: remarksOn,
+  remarks: clientFaultRemarks,
 }

@@ -4,35 +4,35 @@ import { ruleOf } from '../../core/trace/trace.ts'
 import { clientReleases, type Release } from '../../kafka/releases.ts'
 import type { FaultKind } from '../../scenario/faults.ts'
 import { readNodes } from '../../scenario/parse/nodes.ts'
-import { freshNode, type Scenario, type Workload } from '../../scenario/scenario.ts'
+import { defaultBrokerNode, type Scenario, type Workload } from '../../scenario/scenario.ts'
 import type { Lab, LabEvents, LabForm, LabResults } from '../lab.ts'
 import { connectionBehavior } from './behavior/switches.ts'
 import { compileConnections } from './compile/compile.ts'
-import { why } from './explain/causes.ts'
-import { ownerOf } from './explain/decidingSetting.ts'
+import { causeChainOf } from './explain/causes.ts'
+import { decidingSettingOf } from './explain/decidingSetting.ts'
 import { notable, notableOf } from './explain/notable.ts'
-import { sentence } from './explain/sentences.ts'
+import { describeClientEvent } from './explain/sentences.ts'
 import { snapText } from './explain/snapText.ts'
-import { armedIn } from './explain/timers.ts'
+import { armedTimersInVariant } from './explain/timers.ts'
 import { topicOf, topics } from './explain/topics.ts'
 import { transcript } from './explain/transcript.ts'
 import { faults } from './faults.ts'
 import { connectionPresets } from './presets/connections.ts'
 import { failurePresets } from './presets/failures.ts'
-import { eraPresets } from './presets/releases.ts'
+import { releasePresets } from './presets/releases.ts'
 import { world } from './presets/world.ts'
 import { notOffered, releaseNotes } from './releaseNotes.ts'
-import { gapOf } from './results/compareConnections.ts'
-import { verdictOf } from './results/connections.ts'
+import { connectionDifference } from './results/compareConnections.ts'
+import { connectionResult } from './results/connections.ts'
 import { describe } from './results/describe.ts'
 import { firstEvent } from './results/firstEvent.ts'
-import { answerOf } from './results/presetSummaries.ts'
+import { summarizeClientPreset } from './results/presetSummaries.ts'
 import { convertToLab, withNodesMoved } from './scenario/convert.ts'
 import { putWorkload, takeWorkload } from './scenario/link.ts'
 import { readWorkload } from './scenario/readApplication.ts'
 import { connectionSettings } from './scenario/settings.ts'
 import { type ClientWorkload, connectionWorkloads } from './scenario/types.ts'
-import { textOf } from './trace/ruleTexts.ts'
+import { clientRuleText } from './trace/ruleTexts.ts'
 
 /** Three healthy brokers. */
 function newScenario(): Scenario {
@@ -50,7 +50,7 @@ const form: LabForm = {
   releaseNotes,
   notOffered,
   settings: connectionSettings,
-  freshNode,
+  freshNode: defaultBrokerNode,
   readNodes,
   readWorkload,
   withNodesMoved,
@@ -61,25 +61,25 @@ const form: LabForm = {
 }
 
 const results: LabResults = {
-  resultOf: verdictOf,
-  difference: gapOf,
-  answer: answerOf,
+  resultOf: connectionResult,
+  difference: connectionDifference,
+  answer: summarizeClientPreset,
   describe,
   firstEvent,
 }
 
 const events: LabEvents = {
-  sentence,
-  causes: (trace, row) => why(trace, row),
-  decided: ownerOf,
-  ruleText: (trace, row) => textOf(ruleOf(trace, row)),
+  sentence: describeClientEvent,
+  causes: (trace, row) => causeChainOf(trace, row),
+  decided: decidingSettingOf,
+  ruleText: (trace, row) => clientRuleText(ruleOf(trace, row)),
   deciders: {
     kernel: 'The kernel decides',
     setting: 'A setting decides',
     world: 'The world decides: no timeout is at work',
     client: 'The client goes on at once: no timeout is at work',
   },
-  timers: armedIn,
+  timers: armedTimersInVariant,
   topics: topics.filter((topic) => topic !== 'batches'),
   topicOf,
   notable,
@@ -89,16 +89,16 @@ const events: LabEvents = {
 }
 
 /** What concerns only who sends records. */
-const ofRecords: readonly FaultKind[] = ['take over', 'no leader', 'answer error']
+const producerOnlyFaults: readonly FaultKind[] = ['take over', 'no leader', 'answer error']
 
-const ofConnections = [...connectionPresets, ...failurePresets, ...eraPresets]
+const clientLabPresets = [...connectionPresets, ...failurePresets, ...releasePresets]
 
 export const lab: Lab = {
   name: 'client',
   form,
   behavior: connectionBehavior,
-  faults: { ...faults, offered: (kind) => !ofRecords.includes(kind) },
-  presets: ofConnections,
+  faults: { ...faults, offered: (kind) => !producerOnlyFaults.includes(kind) },
+  presets: clientLabPresets,
   results,
   events,
   sibling: { name: 'requests', convert: (scenario) => convertToLab(scenario, 'requests') },

@@ -6,7 +6,7 @@ import type { ModeledFact } from '../../results/modeled.ts'
 import type { ClientFaultKind } from './scenario/types.ts'
 
 /** What the simulated kernel of the client does with a sysctl or socket option. */
-export const modelledSysctls: { readonly [sysctl in Sysctl]: string } = {
+export const modeledSysctls: { readonly [sysctl in Sysctl]: string } = {
   synRetries:
     'How often the first SYN is repeated, beside the linear ones; and the time that so many doublings would take bounds an attempt too.',
   linearTimeouts: 'So many of the first repetitions come without doubling. Since Linux 6.5.',
@@ -28,28 +28,28 @@ export type FaultEffect = {
   readonly leavesOut?: string
 }
 
-const asIs = 'as it is'
-const repeated = 'lost; sent again until it gets through or the kernel gives up'
+const unaffected = 'as it is'
+const retransmitted = 'lost; sent again until it gets through or the kernel gives up'
 
-export const modelledFaults: { readonly [kind in ClientFaultKind]: FaultEffect } = {
+export const modeledFaults: { readonly [kind in ClientFaultKind]: FaultEffect } = {
   'black hole': {
     syn: 'dropped; each repetition meets the world as it then is',
     connection: 'silent',
-    request: repeated,
-    answer: repeated,
+    request: retransmitted,
+    answer: retransmitted,
   },
   unreachable: {
     syn: 'by ARP: EHOSTUNREACH 3 s after the first question for the address, 8 s later where it was known; by ICMP: the error after a round trip, for six attempts at once and then one a second',
     connection: 'silent; ICMP errors undo the doubling of its timeouts',
-    request: repeated,
-    answer: repeated,
+    request: retransmitted,
+    answer: retransmitted,
     leavesOut: 'ICMP errors beyond net, host and port; the errno with which an established connection ends.',
   },
   'backlog full': {
     syn: 'ignored by the broker’s kernel, as if it had been lost',
-    connection: asIs,
-    request: asIs,
-    answer: asIs,
+    connection: unaffected,
+    request: unaffected,
+    answer: unaffected,
     leavesOut: 'A queue that overflows after the SYN-ACK.',
   },
   refuse: {
@@ -83,7 +83,7 @@ export const modelledFaults: { readonly [kind in ClientFaultKind]: FaultEffect }
     syn: 'accepted: TCP comes up',
     connection: 'one that comes up during the fault never gets through TLS or SASL; others as they are',
     request: 'none goes out on such a connection',
-    answer: asIs,
+    answer: unaffected,
   },
   'cut link': {
     syn: 'lost, or its SYN-ACK is, by the way that is cut',
@@ -104,23 +104,23 @@ export const modelledFaults: { readonly [kind in ClientFaultKind]: FaultEffect }
     answer: 'the chosen one is lost and sent again; later ones wait behind it',
   },
   'take over': {
-    syn: asIs,
-    connection: asIs,
+    syn: unaffected,
+    connection: unaffected,
     request: 'PRODUCE to who led before is answered with NOT_LEADER_OR_FOLLOWER',
-    answer: asIs,
+    answer: unaffected,
     leavesOut: 'The election itself: it leads from that instant, and gives the partition back when the fault ends.',
   },
   'no leader': {
-    syn: asIs,
-    connection: asIs,
+    syn: unaffected,
+    connection: unaffected,
     request: 'PRODUCE is answered with NOT_LEADER_OR_FOLLOWER, and metadata tells of no leader',
-    answer: asIs,
+    answer: unaffected,
   },
   'answer error': {
-    syn: asIs,
-    connection: asIs,
+    syn: unaffected,
+    connection: unaffected,
     request: 'PRODUCE is answered with the chosen error and not appended',
-    answer: asIs,
+    answer: unaffected,
   },
   'forget connections': {
     syn: 'new attempts are not concerned',
@@ -132,7 +132,7 @@ export const modelledFaults: { readonly [kind in ClientFaultKind]: FaultEffect }
 }
 
 /** TCP as the client’s kernel does it, Linux only. */
-export const modelledTcp: readonly ModeledFact[] = [
+export const modeledTcp: readonly ModeledFact[] = [
   {
     title: 'Opening a connection',
     models:
@@ -173,7 +173,7 @@ export const modelledTcp: readonly ModeledFact[] = [
 ]
 
 /** The client, chapter by chapter. */
-export const modelledClient: readonly ModeledFact[] = [
+export const modeledClient: readonly ModeledFact[] = [
   {
     title: 'Connections',
     models:
@@ -206,7 +206,7 @@ export const modelledClient: readonly ModeledFact[] = [
 ]
 
 /** What becomes of records, chapter by chapter. */
-export const modelledProducer: readonly ModeledFact[] = [
+export const modeledProducer: readonly ModeledFact[] = [
   {
     title: 'The application of a producer',
     models:
@@ -246,7 +246,7 @@ export const modelledProducer: readonly ModeledFact[] = [
 ]
 
 /** The calls of other clients, chapter by chapter. */
-export const modelledCalls: readonly ModeledFact[] = [
+export const modeledCalls: readonly ModeledFact[] = [
   {
     title: 'A call’s one budget',
     models:

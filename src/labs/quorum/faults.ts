@@ -1,7 +1,7 @@
 // What can go wrong with a node of a quorum, and how it is said.
 
-import { brief } from '../../core/text/duration.ts'
-import { type Fault, SLOWER } from '../../scenario/faults.ts'
+import { formatDuration } from '../../core/text/duration.ts'
+import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../scenario/faults.ts'
 import type { LabFaults } from '../lab.ts'
 import { quorumFaultRemarks } from './scenario/advice.ts'
 import { type MessageKind, messageKinds } from './scenario/world.ts'
@@ -11,10 +11,10 @@ function details({ kind, way, slower, message, nth, peer, toldAfter, resumes }: 
   const other = peer === undefined ? '' : `n${peer + 1}`
   const ways = { 'to broker': `from ${other || 'all'}`, 'from broker': `to ${other || 'all'}` }
   const link = way ? ways[way] : other && `with ${other}`
-  const told = toldAfter === undefined ? '' : `, told after ${brief(toldAfter)}`
+  const told = toldAfter === undefined ? '' : `, told after ${formatDuration(toldAfter)}`
   const said: { readonly [kind in Fault['kind']]?: string } = {
     'cut link': link,
-    'slow link': `+${brief(slower ?? SLOWER)} ${link}`,
+    'slow link': `+${formatDuration(slower ?? DEFAULT_EXTRA_LATENCY)} ${link}`,
     'lose message': `${message ?? 'Fetch'}${(nth ?? 1) > 1 ? ` ${nth}` : ''}${other && ` to ${other}`}${told}`,
     pause: resumes === 'inbox' ? 'then its inbox first' : '',
   }

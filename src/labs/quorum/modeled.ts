@@ -4,7 +4,7 @@ import type { ModeledFact } from '../../results/modeled.ts'
 import type { QuorumFaultKind } from './scenario/world.ts'
 
 /** The quorum, chapter by chapter. */
-export const modelledQuorum: readonly ModeledFact[] = [
+export const modeledQuorum: readonly ModeledFact[] = [
   {
     title: 'Roles and epochs',
     models:
@@ -46,7 +46,7 @@ export const modelledQuorum: readonly ModeledFact[] = [
 ]
 
 /** What happens to a node, or between two. */
-export const modelledQuorumFaults: {
+export const modeledQuorumFaults: {
   readonly [kind in QuorumFaultKind]: Pick<ModeledFact, 'title' | 'models' | 'leavesOut'>
 } = {
   'lose message': {
@@ -95,7 +95,7 @@ export const modelledQuorumFaults: {
 }
 
 /** What a quorum here is not. */
-export const quorumGaps: readonly string[] = [
+export const quorumLimitations: readonly string[] = [
   'A fetch timeout of 0, and lengths beyond a day, are run by the rules of the sources; no recording holds them.',
   'A quorum has no brokers and no clients: what a missing leader means to them is left out.',
   'A quorum that an observer of 3.7 polls while its fetch timer has ended rolls dice at every turn of its loop, as often as the machine can; here once a millisecond.',

@@ -5,8 +5,8 @@ import type { Config } from '../../kafka/settings/types.ts'
 import type { Fault } from '../../scenario/faults.ts'
 import type { Preset } from '../../scenario/preset.ts'
 import { preset } from '../../scenario/preset.ts'
-import { type Variant, type World, withoutClient } from '../../scenario/scenario.ts'
-import { freshQuorumNode, type Quorum } from './scenario/types.ts'
+import { noClientDefaults, type Variant, type World } from '../../scenario/scenario.ts'
+import { defaultQuorumNode, type Quorum } from './scenario/types.ts'
 
 type Settings = NonNullable<Config['controller']>
 
@@ -14,7 +14,7 @@ const FETCH = 'controller.quorum.fetch.timeout.ms'
 const REQUEST = 'controller.quorum.request.timeout.ms'
 
 /** So many voters, and then so many observers, each so far from each other. */
-export function quorum(
+export function worldWithQuorum(
   voters: number,
   latency: number,
   {
@@ -23,9 +23,9 @@ export function quorum(
     ...change
   }: Partial<Quorum> & Partial<Pick<World, 'faults'>> & { observers?: number } = {},
 ): World {
-  const { kernel, ...client } = withoutClient
+  const { kernel, ...client } = noClientDefaults
   const nodes = Array.from({ length: voters + observers }, (_, i) => ({
-    ...freshQuorumNode(i + 1),
+    ...defaultQuorumNode(i + 1),
     ...(i >= voters && { observer: true as const }),
   }))
   return { nodes, kernel, latency, ...client, faults, workload: { kind: 'quorum', start: 'steady', ...change } }
@@ -43,12 +43,19 @@ const withFaults = (of: Variant, on: readonly number[], faults: number): Variant
   world: { ...of.world, faults: Array.from({ length: faults }, (_, i) => [i, on.includes(i)] as const) },
 })
 
-const far = (of: Variant, latency: number): Variant => ({ ...of, world: { ...of.world, latency } })
+const withLatency = (of: Variant, latency: number): Variant => ({ ...of, world: { ...of.world, latency } })
 
-const asks = (question: Omit<Parameters<typeof preset>[0], 'lab'>): Preset => preset({ ...question, lab: 'quorum' })
+const quorumPreset = (question: Omit<Parameters<typeof preset>[0], 'lab'>): Preset =>
+  preset({ ...question, lab: 'quorum' })
 
 /** A message of one node to another that is lost: the first of its kind, or the nth. */
-const lost = (message: NonNullable<Fault['message']>, node: number, peer: number, on = true, nth?: number): Fault => ({
+const loseMessage = (
+  message: NonNullable<Fault['message']>,
+  node: number,
+  peer: number,
+  on = true,
+  nth?: number,
+): Fault => ({
   at: 0,
   kind: 'lose message',
   node,
@@ -58,7 +65,7 @@ const lost = (message: NonNullable<Fault['message']>, node: number, peer: number
   on,
 })
 
-const cut = (node: number, at: number, until?: number, on = true): Fault => ({
+const cutLinks = (node: number, at: number, until?: number, on = true): Fault => ({
   at,
   ...(until !== undefined && { until }),
   kind: 'cut link',
@@ -77,7 +84,7 @@ const cutOneWay = (way: NonNullable<Fault['way']>): Fault => ({
 })
 
 export const quorumPresets: readonly Preset[] = [
-  asks({
+  quorumPreset({
     id: 'thousand-at-200',
     link: 'enough',
     title: '1000 ms at 200 ms, and one lost answer',
@@ -86,7 +93,7 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Set the fetch timeout to 2000: the lost answer costs as much, for the request timeout is as long. A lost packet is another matter: TCP sends it again, and the answer is only late. Try a slow link for that.',
     seed: 1,
     until: 6000,
-    world: quorum(3, 200, { faults: [lost('Fetch answer', 0, 1, false)] }),
+    world: worldWithQuorum(3, 200, { faults: [loseMessage('Fetch answer', 0, 1, false)] }),
     variants: [
       release('3.9.1', { [FETCH]: 1000 }, '3.9.1, nothing is lost'),
       withFaults(release('3.9.1', { [FETCH]: 1000 }, '3.9.1, one answer lost'), [0], 1),
@@ -95,7 +102,7 @@ export const quorumPresets: readonly Preset[] = [
     ],
   }),
   // G01, G03, G07, G08, with the record that a new leader appends: each Fetch is answered 200 ms later than there.
-  asks({
+  quorumPreset({
     id: 'kip-1236-readings',
     link: 'kip1236',
     title: 'The story of KIP-1236, read in four ways',
@@ -103,7 +110,7 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Set controller.quorum.fetch.timeout.ms to 701 in the second reading: 1 ms more, and it is stable.',
     seed: 1,
     until: 4000,
-    world: quorum(2, 100, { start: 'elected', faults: [lost('Fetch', 1, 0, false)] }),
+    world: worldWithQuorum(2, 100, { start: 'elected', faults: [loseMessage('Fetch', 1, 0, false)] }),
     variants: [
       release('3.9.0', { [FETCH]: 1000 }, 'F = 1000, nothing is lost'),
       release('3.9.0', { [FETCH]: 700 }, 'F = 700, as T = 800 asks'),
@@ -112,7 +119,7 @@ export const quorumPresets: readonly Preset[] = [
     ],
   }),
   // G02, G03, G07, G08. From 3.9.1 on a follower fetches once before it is told who leads: the first Fetch to its leader is the second.
-  asks({
+  quorumPreset({
     id: 'kip-1236-pre-vote',
     link: 'kip1236p',
     title: 'The same story with pre-vote',
@@ -121,7 +128,7 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Turn Pre-vote off among the rules of the fourth reading: epochs are burnt again.',
     seed: 1,
     until: 4000,
-    world: quorum(2, 100, { start: 'elected', faults: [lost('Fetch', 1, 0, false, 2)] }),
+    world: worldWithQuorum(2, 100, { start: 'elected', faults: [loseMessage('Fetch', 1, 0, false, 2)] }),
     variants: [
       release('4.4', { [FETCH]: 1000 }, 'F = 1000, nothing is lost'),
       release('4.4', { [FETCH]: 700 }, 'F = 700, as T = 800 asks'),
@@ -130,7 +137,7 @@ export const quorumPresets: readonly Preset[] = [
     ],
   }),
   // G15 and G16.
-  asks({
+  quorumPreset({
     id: 'one-lost-answer',
     link: 'answer',
     title: 'One lost answer, and who asks again',
@@ -139,7 +146,7 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Set controller.quorum.request.timeout.ms to 1480 in the third variant: 1 ms too much.',
     seed: 1,
     until: 5000,
-    world: quorum(3, 10, { faults: [lost('Fetch answer', 0, 1)] }),
+    world: worldWithQuorum(3, 10, { faults: [loseMessage('Fetch answer', 0, 1)] }),
     variants: [
       release('3.7', { [REQUEST]: 1000 }, '3.7, Q = 1000'),
       release('3.9.0', undefined, '3.9.0, Q = F = 2000'),
@@ -148,7 +155,7 @@ export const quorumPresets: readonly Preset[] = [
     ],
   }),
   // G19, and beside it the answer that counts.
-  asks({
+  quorumPreset({
     id: 'begin-quorum-epoch',
     link: 'beacon',
     title: 'BeginQuorumEpoch keeps nobody alive',
@@ -156,7 +163,9 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Switch both faults off in every variant, and see that each fetch timer runs as in the first.',
     seed: 1,
     until: 5000,
-    world: quorum(3, 10, { faults: [lost('BeginQuorumEpoch', 0, 1, false), lost('Fetch answer', 0, 1, false)] }),
+    world: worldWithQuorum(3, 10, {
+      faults: [loseMessage('BeginQuorumEpoch', 0, 1, false), loseMessage('Fetch answer', 0, 1, false)],
+    }),
     variants: [
       withFaults(release('3.9.1', undefined, '3.9.1, it is lost'), [0], 2),
       withFaults(release('3.9.1', undefined, '3.9.1, an answer is lost'), [1], 2),
@@ -165,7 +174,7 @@ export const quorumPresets: readonly Preset[] = [
     ],
   }),
   // G20.
-  asks({
+  quorumPreset({
     id: 'begin-quorum-epoch-lost-first',
     link: 'first',
     title: 'Nobody told it who leads',
@@ -174,11 +183,11 @@ export const quorumPresets: readonly Preset[] = [
     // The second node waits for an election until 1519, so that a tick at 1000 would still be in time.
     seed: 2,
     until: 4000,
-    world: quorum(3, 10, { start: 'elected', faults: [lost('BeginQuorumEpoch', 0, 1)] }),
+    world: worldWithQuorum(3, 10, { start: 'elected', faults: [loseMessage('BeginQuorumEpoch', 0, 1)] }),
     variants: [release('3.7'), release('3.9.0'), release('3.9.1'), release('4.4')],
   }),
   // G11 and G12.
-  asks({
+  quorumPreset({
     id: 'return-of-a-node',
     link: 'return',
     title: 'The node that returns and deposes',
@@ -186,11 +195,11 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Turn Pre-vote on among the rules of 3.9.1, and leave all else as it was.',
     seed: 1,
     until: 12_000,
-    world: quorum(3, 10, { faults: [cut(2, 0, 8000)] }),
+    world: worldWithQuorum(3, 10, { faults: [cutLinks(2, 0, 8000)] }),
     variants: [release('3.7'), release('3.9.1'), release('4.1')],
   }),
   // G13 and G14.
-  asks({
+  quorumPreset({
     id: 'leader-cut-off',
     link: 'cutoff',
     title: 'The leader that is cut off for good',
@@ -199,11 +208,11 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Change the seed a few times: the voters stand at the same moment, and dice tell them apart.',
     seed: 1,
     until: 8000,
-    world: quorum(3, 10, { faults: [cut(0, 0)] }),
+    world: worldWithQuorum(3, 10, { faults: [cutLinks(0, 0)] }),
     variants: [release('3.7'), release('3.9.1'), release('4.0'), release('4.4')],
   }),
   // G10.
-  asks({
+  quorumPreset({
     id: 'bound-249-250',
     link: 'edge',
     title: '1000 ms, and one millisecond too far',
@@ -211,16 +220,16 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Switch the proposed bound on: it takes all four.',
     seed: 1,
     until: 10_000,
-    world: quorum(2, 249),
+    world: worldWithQuorum(2, 249),
     variants: [
       release('3.9.1', { [FETCH]: 1000 }, '3.9.1 at 249 ms'),
-      far(release('3.9.1', { [FETCH]: 1000 }, '3.9.1 at 250 ms'), 250),
+      withLatency(release('3.9.1', { [FETCH]: 1000 }, '3.9.1 at 250 ms'), 250),
       release('4.4', { [FETCH]: 1000 }, '4.4 at 249 ms'),
-      far(release('4.4', { [FETCH]: 1000 }, '4.4 at 250 ms'), 250),
+      withLatency(release('4.4', { [FETCH]: 1000 }, '4.4 at 250 ms'), 250),
     ],
   }),
   // G09, and G10 beside it.
-  asks({
+  quorumPreset({
     id: 'below-the-bound',
     link: 'below',
     title: 'Refused and stable, taken and broken',
@@ -228,14 +237,14 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Set 501 ms and a latency of 0 in the first variant: the least that can work.',
     seed: 1,
     until: 6000,
-    world: quorum(2, 10, { proposedBound: true }),
+    world: worldWithQuorum(2, 10, { proposedBound: true }),
     variants: [
       release('4.4', { [FETCH]: 600 }, 'F = 600 at 10 ms'),
-      far(release('4.4', { [FETCH]: 1000 }, 'F = 1000 at 250 ms'), 250),
+      withLatency(release('4.4', { [FETCH]: 1000 }, 'F = 1000 at 250 ms'), 250),
     ],
   }),
   // G21.
-  asks({
+  quorumPreset({
     id: 'asymmetric-latency',
     link: 'asym',
     title: 'There in 50 ms, and back in 450',
@@ -243,15 +252,15 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Turn the second variant round, 450 ms there and 50 back: each answer comes at the same moment.',
     seed: 1,
     until: 6000,
-    world: quorum(2, 300, { links: [{ from: 1, to: 0, latency: 50 }] }),
+    world: worldWithQuorum(2, 300, { links: [{ from: 1, to: 0, latency: 50 }] }),
     variants: [
       release('3.9.1', { [FETCH]: 1000 }, '3.9.1, 300 ms back'),
-      far(release('3.9.1', { [FETCH]: 1000 }, '3.9.1, 450 ms back'), 450),
-      far(release('4.4', { [FETCH]: 1000 }, '4.4, 450 ms back'), 450),
+      withLatency(release('3.9.1', { [FETCH]: 1000 }, '3.9.1, 450 ms back'), 450),
+      withLatency(release('4.4', { [FETCH]: 1000 }, '4.4, 450 ms back'), 450),
     ],
   }),
   // G22 (a) and (b).
-  asks({
+  quorumPreset({
     id: 'leader-pause',
     link: 'pause',
     title: 'The leader pauses for 1490 ms',
@@ -259,7 +268,7 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Let the pause last from 540 to 2500: the Fetches have just been parked, and there is more time.',
     seed: 1,
     until: 6000,
-    world: quorum(3, 10, {
+    world: worldWithQuorum(3, 10, {
       faults: [
         { at: 500, until: 1989, kind: 'pause', node: 0, on: false },
         { at: 500, until: 1990, kind: 'pause', node: 0, on: false },
@@ -273,7 +282,7 @@ export const quorumPresets: readonly Preset[] = [
     ],
   }),
   // G23.
-  asks({
+  quorumPreset({
     id: 'clean-resign',
     link: 'resign',
     title: 'A leader that resigns in order',
@@ -281,11 +290,11 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Add two voters: each waits a little longer than the one before it, and fetches in vain meanwhile.',
     seed: 1,
     until: 3000,
-    world: quorum(3, 10, { faults: [{ at: 100, kind: 'resign', node: 0, on: true }] }),
+    world: worldWithQuorum(3, 10, { faults: [{ at: 100, kind: 'resign', node: 0, on: true }] }),
     variants: [release('3.7'), release('3.9.1'), release('4.4')],
   }),
   // G24 and G25.
-  asks({
+  quorumPreset({
     id: 'one-way-cuts',
     link: 'oneway',
     title: 'Cut one way only',
@@ -293,7 +302,7 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Let the cut end at 5 s, and see who is at peace again and who is not.',
     seed: 1,
     until: 8000,
-    world: quorum(3, 10, { faults: [cutOneWay('to broker'), cutOneWay('from broker')] }),
+    world: worldWithQuorum(3, 10, { faults: [cutOneWay('to broker'), cutOneWay('from broker')] }),
     variants: [
       withFaults(release('3.9.1', undefined, '3.9.1, n2 hears nothing'), [0], 2),
       withFaults(release('4.4', undefined, '4.4, n2 hears nothing'), [0], 2),
@@ -302,7 +311,7 @@ export const quorumPresets: readonly Preset[] = [
     ],
   }),
   // G26.
-  asks({
+  quorumPreset({
     id: 'five-voters',
     link: 'five',
     title: 'Five voters, and who counts',
@@ -310,7 +319,7 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Let n3 fetch in the last variant, too: one more voter, and the leader stays.',
     seed: 1,
     until: 6000,
-    world: quorum(5, 10, { faults: [cut(2, 0, undefined, false), cut(3, 0), cut(4, 0)] }),
+    world: worldWithQuorum(5, 10, { faults: [cutLinks(2, 0, undefined, false), cutLinks(3, 0), cutLinks(4, 0)] }),
     variants: [
       withFaults(release('3.9.1', { [FETCH]: 1000 }, '3.9.1, three are cut off'), [0, 1, 2], 3),
       release('3.9.1', { [FETCH]: 1000 }, '3.9.1, two are cut off'),
@@ -318,7 +327,7 @@ export const quorumPresets: readonly Preset[] = [
     ],
   }),
   // G27.
-  asks({
+  quorumPreset({
     id: 'churn-with-pre-vote',
     link: 'churn',
     title: 'Leaders change in spite of pre-vote',
@@ -326,11 +335,11 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Set the fetch timeout to 701 in the last variant: it is at peace from then on.',
     seed: 1,
     until: 10_000,
-    world: quorum(3, 100),
+    world: worldWithQuorum(3, 100),
     variants: [release('3.9.1', { [FETCH]: 700 }), release('4.0', { [FETCH]: 700 }), release('4.4', { [FETCH]: 700 })],
   }),
   // G28.
-  asks({
+  quorumPreset({
     id: 'one-slow-follower',
     link: 'slow',
     title: 'One follower is too far away',
@@ -338,7 +347,7 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Set the fetch timeout to 701: the far one fetches too.',
     seed: 1,
     until: 8000,
-    world: quorum(3, 100, {
+    world: worldWithQuorum(3, 100, {
       links: [
         { from: 0, to: 2, latency: 10 },
         { from: 2, to: 0, latency: 10 },
@@ -347,7 +356,7 @@ export const quorumPresets: readonly Preset[] = [
     variants: [release('3.9.1', { [FETCH]: 700 }), release('4.0', { [FETCH]: 700 }), release('4.4', { [FETCH]: 700 })],
   }),
   // G29.
-  asks({
+  quorumPreset({
     id: 'observer',
     link: 'observer',
     title: 'An observer looks for the new leader',
@@ -355,11 +364,11 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Change the seed: it draws whom it asks, and each time it draws the dead one costs a request timeout.',
     seed: 1,
     until: 10_000,
-    world: quorum(3, 10, { observers: 1, faults: [cut(0, 600)] }),
+    world: worldWithQuorum(3, 10, { observers: 1, faults: [cutLinks(0, 600)] }),
     variants: [release('3.8'), release('3.9.1'), release('4.4')],
   }),
   // G02: what became of it when it was recorded.
-  asks({
+  quorumPreset({
     id: 'update-raft-voter',
     link: 'update',
     title: 'UpdateRaftVoter in place of a Fetch',
@@ -367,11 +376,11 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Set UpdateRaftVoter to timer only among the rules of 4.2: the needless BeginQuorumEpoch is gone.',
     seed: 1,
     until: 4000,
-    world: quorum(2, 100),
+    world: worldWithQuorum(2, 100),
     variants: [release('4.0', { [FETCH]: 1000 }), release('4.1', { [FETCH]: 1000 }), release('4.2', { [FETCH]: 1000 })],
   }),
   // kraft.md 2.1.
-  asks({
+  quorumPreset({
     id: 'spinning-follower',
     link: 'spin',
     title: 'The thread of 4.1 that spins',
@@ -380,7 +389,7 @@ export const quorumPresets: readonly Preset[] = [
     next: 'Set the fetch timeout to 1000: it begins later, and ends all the same when the Fetch in flight is answered.',
     seed: 1,
     until: 3000,
-    world: quorum(2, 10),
+    world: worldWithQuorum(2, 10),
     variants: [release('4.0', { [FETCH]: 600 }), release('4.1', { [FETCH]: 600 }), release('4.2', { [FETCH]: 600 })],
   }),
 ]

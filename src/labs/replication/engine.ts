@@ -2,13 +2,13 @@
 
 import type { LabEngine } from '../lab.ts'
 import { partitionLanes } from './lanes.ts'
-import type { PartitionOrder } from './scenario/world.ts'
+import type { PartitionInput } from './scenario/world.ts'
 import { simulatePartition } from './simulation/run.ts'
-import { sceneOf } from './simulation/snapshots.ts'
+import { snapshotsOf } from './simulation/snapshots.ts'
 
 export const engine: LabEngine = {
-  begin: ({ partition }: PartitionOrder) => simulatePartition(partition),
-  panelData: ({ partition }: PartitionOrder) => sceneOf(partition.question, partition.steps),
+  begin: ({ partition }: PartitionInput) => simulatePartition(partition),
+  panelData: ({ partition }: PartitionInput) => snapshotsOf(partition.question, partition.steps),
   lanes: (trace) => ({ builder: partitionLanes(trace) }),
   // A partition leaves nothing to chance.
   headline: () => undefined,

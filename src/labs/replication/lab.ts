@@ -6,35 +6,43 @@ import { partitionReleases, type Release } from '../../kafka/releases.ts'
 import { firstClause, recordParagraphs } from '../../results/card.ts'
 import { withSetting } from '../../results/result.ts'
 import { settingValue } from '../../results/settingValue.ts'
-import { type Scenario, type Workload, withoutClient } from '../../scenario/scenario.ts'
+import { noClientDefaults, type Scenario, type Workload } from '../../scenario/scenario.ts'
 import type { Lab, LabEvents, LabFaults, LabForm, LabResults } from '../lab.ts'
 import { behavior } from './behavior/switches.ts'
 import { formerPartitionPresets, partitionPresets } from './presets.ts'
 import { notOffered, releaseNotes } from './releaseNotes.ts'
-import { partitionWhy } from './results/causes.ts'
-import { tellingOf, tellingRow } from './results/openingEvent.ts'
-import { partitionSaid } from './results/presetSummaries.ts'
+import { partitionCauses } from './results/causes.ts'
+import { mainEventOfStep, openingEvent } from './results/openingEvent.ts'
+import { describePartitionPreset } from './results/presetSummaries.ts'
 import { stepName, stepOfInstant } from './results/recordOutcomes.ts'
-import { partitionGap, partitionVerdict } from './results/result.ts'
+import { partitionDifference, partitionResult } from './results/result.ts'
 import { sentence } from './results/sentences.ts'
 import { topicOf, topics } from './results/topics.ts'
-import { partitionOrderOf } from './scenario/compile.ts'
+import { partitionInputOf } from './scenario/compile.ts'
 import { replicationOf } from './scenario/edit.ts'
-import { putReplication, replicationIn } from './scenario/link.ts'
+import { decodeReplication, encodeReplication } from './scenario/link.ts'
 import { endOfSchedule, readReplicas, readReplication, replicas } from './scenario/read.ts'
-import { freshReplica, type Replication } from './scenario/types.ts'
+import { newReplica, type Replication } from './scenario/types.ts'
 import { ACKED_LOST } from './trace/events.ts'
-import { textOf } from './trace/rules.ts'
+import { partitionRuleText } from './trace/rules.ts'
 
 /** A record that all replicas fetch, and learn to be safe. */
-const started: Replication = { kind: 'replication', order: 'ABC', schedule: 'p; f B; f C; f B; f C' }
+const defaultWorkload: Replication = { kind: 'replication', order: 'ABC', schedule: 'p; f B; f C; f B; f C' }
 
 function newScenario(): Scenario {
   const { id, name } = partitionReleases.findLast(({ draft }) => !draft) as Release
-  const { kernel, ...client } = withoutClient
-  const world = { nodes: replicas, kernel, latency: 0, ...client, faults: [], workload: started }
+  const { kernel, ...client } = noClientDefaults
+  const world = { nodes: replicas, kernel, latency: 0, ...client, faults: [], workload: defaultWorkload }
   const variants = [{ name, kafka: id, config: {} }]
-  return { v: 1, lab: 'replication', title: 'My partition', seed: 1, until: endOfSchedule(started), world, variants }
+  return {
+    v: 1,
+    lab: 'replication',
+    title: 'My partition',
+    seed: 1,
+    until: endOfSchedule(defaultWorkload),
+    world,
+    variants,
+  }
 }
 
 const form: LabForm = {
@@ -54,14 +62,14 @@ const form: LabForm = {
     'replica.lag.max.messages',
     'replica.lag.time.max.ms',
   ],
-  freshNode: freshReplica,
+  freshNode: newReplica,
   readNodes: readReplicas,
   readWorkload: (input, path, _, reader) => readReplication(input, path, reader),
   untilOf: (workload: Workload) => endOfSchedule(workload as Replication),
-  putWorkload: (workload: Workload, put) => putReplication(workload as Replication, put),
-  takeWorkload: (_, __, take) => replicationIn(take),
+  putWorkload: (workload: Workload, put) => encodeReplication(workload as Replication, put),
+  takeWorkload: (_, __, take) => decodeReplication(take),
   newScenario,
-  compile: partitionOrderOf,
+  compile: partitionInputOf,
 }
 
 /** What goes wrong with a partition are steps of its schedule. */
@@ -85,9 +93,9 @@ const results: LabResults = {
         ? { text: came, tone }
         : { text: firstClause(caller), tone: callerTone },
   },
-  resultOf: (trace, scenario, variant) => partitionVerdict(scenario, variant, trace),
-  difference: partitionGap,
-  answer: partitionSaid,
+  resultOf: (trace, scenario, variant) => partitionResult(scenario, variant, trace),
+  difference: partitionDifference,
+  answer: describePartitionPreset,
   describe(scenario) {
     const { order = 'ABC', schedule = '' } = replicationOf(scenario) ?? {}
     return [
@@ -95,17 +103,17 @@ const results: LabResults = {
       `The schedule: ${schedule || 'no step'}.`,
     ]
   },
-  firstEvent: (_, traces) => tellingRow(traces),
+  firstEvent: (_, traces) => openingEvent(traces),
 }
 
 const events: LabEvents = {
   sentence,
-  causes: partitionWhy,
+  causes: partitionCauses,
   decided(trace, row, scenario, variant) {
-    const rule = ruleOfStep(trace, row)
+    const rule = decidingRule(trace, row)
     return withSetting({ owner: rule.owner, rule }, (key) => settingValue(scenario, variant, key))
   },
-  ruleText: (trace, row) => textOf(ruleOf(trace, row)),
+  ruleText: (trace, row) => partitionRuleText(ruleOf(trace, row)),
   deciders: {
     kernel: 'The kernel decides',
     setting: 'A setting decides',
@@ -121,12 +129,12 @@ const events: LabEvents = {
   snapText: () => undefined,
   steps: {
     nameOf: (at) => stepName(stepOfInstant(at)),
-    eventAt: (traces, at, variant) => tellingOf(traces, stepOfInstant(at), variant),
+    eventAt: (traces, at, variant) => mainEventOfStep(traces, stepOfInstant(at), variant),
   },
 }
 
 /** A loss with acks=all is the doing of the election that brought it. */
-function ruleOfStep(trace: Trace, row: number): Rule {
+function decidingRule(trace: Trace, row: number): Rule {
   const [own, cause] = [ruleOf(trace, row), causeOf(trace, row)]
   return kindOf(trace, row) === ACKED_LOST && own.setting === undefined && cause >= 0 ? ruleOf(trace, cause) : own
 }

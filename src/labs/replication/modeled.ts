@@ -3,7 +3,7 @@
 import type { ModeledFact } from '../../results/modeled.ts'
 
 /** The partition, chapter by chapter. */
-export const modelledPartition: readonly ModeledFact[] = [
+export const modeledPartition: readonly ModeledFact[] = [
   {
     title: 'Replicas and the high watermark',
     models:
@@ -38,7 +38,7 @@ export const modelledPartition: readonly ModeledFact[] = [
 ]
 
 /** What a partition here is not. */
-export const partitionGaps: readonly string[] = [
+export const partitionLimitations: readonly string[] = [
   'A producer of a partition sends each record once. A retry after an error is one more record here, though a log would hold the same one twice.',
   'The controllers of KRaft from 3.0 to 3.8 take unclean.leader.election.enable for false, whatever it says; here it counts as it stands.',
 ]

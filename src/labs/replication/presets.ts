@@ -4,7 +4,7 @@
 import type { Config } from '../../kafka/settings/types.ts'
 import type { Preset } from '../../scenario/preset.ts'
 import { preset } from '../../scenario/preset.ts'
-import { type Variant, withoutClient } from '../../scenario/scenario.ts'
+import { noClientDefaults, type Variant } from '../../scenario/scenario.ts'
 import { setReplication } from './scenario/edit.ts'
 import { endOfSchedule, replicas } from './scenario/read.ts'
 import type { Replication } from './scenario/types.ts'
@@ -12,7 +12,7 @@ import type { Assignment } from './scenario/world.ts'
 
 type Settings = NonNullable<Config['topic']>
 
-type Question = Pick<Preset, 'id' | 'link' | 'title' | 'question' | 'next'> & {
+type PresetDefinition = Pick<Preset, 'id' | 'link' | 'title' | 'question' | 'next'> & {
   /** Absent: 1. */
   readonly revision?: number
   readonly schedule: string
@@ -21,8 +21,8 @@ type Question = Pick<Preset, 'id' | 'link' | 'title' | 'question' | 'next'> & {
   readonly variants: readonly Variant[]
 }
 
-function asks({ schedule, order = 'ABC', ...question }: Question): Preset {
-  const { kernel, ...client } = withoutClient
+function replicationPreset({ schedule, order = 'ABC', ...question }: PresetDefinition): Preset {
+  const { kernel, ...client } = noClientDefaults
   const workload: Replication = { kind: 'replication', order, schedule }
   return preset({
     ...question,
@@ -33,7 +33,7 @@ function asks({ schedule, order = 'ABC', ...question }: Question): Preset {
   })
 }
 
-const release = (kafka: string, topic: Settings, name = `Kafka ${kafka}`): Variant => ({
+const releaseVariant = (kafka: string, topic: Settings, name = `Kafka ${kafka}`): Variant => ({
   name,
   kafka,
   config: { topic },
@@ -45,19 +45,19 @@ const UNCLEAN = 'unclean.leader.election.enable'
 const LAG_MAX = 'replica.lag.max.messages'
 
 /** acks=all by its name in the release. */
-const ALL: Settings = { acks: 'all' }
-const OLD_ALL: Settings = { [OLD_ACKS]: -1 }
+const ACKS_ALL: Settings = { acks: 'all' }
+const OLD_ACKS_ALL: Settings = { [OLD_ACKS]: -1 }
 
 /** The recipe of KAFKA-1555. Off is the default of unclean election since 0.11, all that of acks since 3.0. */
-const recipe: Settings = { acks: 'all', [MIN_ISR]: 2, [UNCLEAN]: 'false' }
-const recipeSince011: Settings = { acks: 'all', [MIN_ISR]: 2 }
-const recipeSince3: Settings = { [MIN_ISR]: 2 }
+const recommended: Settings = { acks: 'all', [MIN_ISR]: 2, [UNCLEAN]: 'false' }
+const recommendedSince011: Settings = { acks: 'all', [MIN_ISR]: 2 }
+const recommendedSince3: Settings = { [MIN_ISR]: 2 }
 
-const copied = 'p; f B; f B; f C; f C'
+const replicateOneRecord = 'p; f B; f B; f C; f C'
 
 export const partitionPresets: readonly Preset[] = [
   // G2, G3: G1 loses by the same steps.
-  asks({
+  replicationPreset({
     id: 'kafka-1555-case-1',
     link: 'k1555-1',
     title: 'KAFKA-1555, case 1: acks=0, 1 or 3',
@@ -65,14 +65,14 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Let B fetch twice before the crash, and see what acks=1 makes of it.',
     schedule: 'p; c A; d A; p; f C; f C',
     variants: [
-      release('0.8.1', { [OLD_ACKS]: 0 }, '0.8.1, acks=0'),
-      release('0.8.1', { [OLD_ACKS]: 1 }, '0.8.1, acks=1'),
-      release('0.8.1', { [OLD_ACKS]: 3 }, '0.8.1, acks=3'),
-      release('0.8.1', OLD_ALL, '0.8.1, acks=-1'),
+      releaseVariant('0.8.1', { [OLD_ACKS]: 0 }, '0.8.1, acks=0'),
+      releaseVariant('0.8.1', { [OLD_ACKS]: 1 }, '0.8.1, acks=1'),
+      releaseVariant('0.8.1', { [OLD_ACKS]: 3 }, '0.8.1, acks=3'),
+      releaseVariant('0.8.1', OLD_ACKS_ALL, '0.8.1, acks=-1'),
     ],
   }),
   // G4.
-  asks({
+  replicationPreset({
     id: 'kafka-1555-case-2',
     link: 'k1555-2',
     title: 'KAFKA-1555, case 2: acks=2 of 0.8',
@@ -80,13 +80,13 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Assign the replicas as A, C, B: the follower that has the record is the elder one, and leads.',
     schedule: 'p; f C; f C; c A; d A; f C',
     variants: [
-      release('0.8.1', { [OLD_ACKS]: 2 }, '0.8.1, acks=2'),
-      release('0.8.2', { acks: '2' }, '0.8.2, acks=2'),
-      release('0.8.1', OLD_ALL, '0.8.1, acks=-1'),
+      releaseVariant('0.8.1', { [OLD_ACKS]: 2 }, '0.8.1, acks=2'),
+      releaseVariant('0.8.2', { acks: '2' }, '0.8.2, acks=2'),
+      releaseVariant('0.8.1', OLD_ACKS_ALL, '0.8.1, acks=-1'),
     ],
   }),
   // G5: the one point where the code disagrees with the argument.
-  asks({
+  replicationPreset({
     id: 'kafka-1555-case-3-1',
     link: 'k1555-31',
     title: 'KAFKA-1555, case 3.1: some may lag',
@@ -95,13 +95,13 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Look at step 8: C fetches below the high watermark, and does not join. The lag is never asked.',
     schedule: 'c C; d C; p; p; f B; f B; r C; fl C; c A; d A',
     variants: [
-      release('0.8.1', { ...OLD_ALL, [LAG_MAX]: 2 }, '0.8.1, two may be missing'),
-      release('0.8.2', { ...ALL, [LAG_MAX]: 2 }, '0.8.2, two may be missing'),
-      release('2.1', ALL),
+      releaseVariant('0.8.1', { ...OLD_ACKS_ALL, [LAG_MAX]: 2 }, '0.8.1, two may be missing'),
+      releaseVariant('0.8.2', { ...ACKS_ALL, [LAG_MAX]: 2 }, '0.8.2, two may be missing'),
+      releaseVariant('2.1', ACKS_ALL),
     ],
   }),
   // G6 with a record more, without which 0.8.1.1 does not look at the one that waits, and acknowledges nothing.
-  asks({
+  replicationPreset({
     id: 'kafka-1555-case-3-2',
     link: 'k1555-32',
     revision: 2,
@@ -110,14 +110,14 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Set replica.lag.max.messages to 1: nobody is dropped, and nothing is acknowledged too early.',
     schedule: 'p; m B; m C; p; c A; d A',
     variants: [
-      release('0.8.1', { ...OLD_ALL, [LAG_MAX]: 0 }, '0.8.1'),
-      release('0.8.2', { ...ALL, [LAG_MAX]: 0 }, '0.8.2, unclean on'),
-      release('0.8.2', { ...ALL, [UNCLEAN]: 'false', [LAG_MAX]: 0 }, '0.8.2, unclean off'),
-      release('0.8.2', { ...recipe, [LAG_MAX]: 0 }, '0.8.2, the recipe'),
+      releaseVariant('0.8.1', { ...OLD_ACKS_ALL, [LAG_MAX]: 0 }, '0.8.1'),
+      releaseVariant('0.8.2', { ...ACKS_ALL, [LAG_MAX]: 0 }, '0.8.2, unclean on'),
+      releaseVariant('0.8.2', { ...ACKS_ALL, [UNCLEAN]: 'false', [LAG_MAX]: 0 }, '0.8.2, unclean off'),
+      releaseVariant('0.8.2', { ...recommended, [LAG_MAX]: 0 }, '0.8.2, the recipe'),
     ],
   }),
   // G8 with a record more.
-  asks({
+  replicationPreset({
     id: 'one-message-behind',
     link: 'lag-one',
     revision: 2,
@@ -126,13 +126,13 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Let both fetch twice before the second record: they are then behind by one, and nobody is dropped.',
     schedule: 'p; p; m B; m C; p; c A; d A',
     variants: [
-      release('0.8.1', { ...OLD_ALL, [LAG_MAX]: 1 }, '0.8.1'),
-      release('0.8.2', { ...ALL, [UNCLEAN]: 'false', [LAG_MAX]: 1 }, '0.8.2, unclean off'),
-      release('0.9', { ...ALL, [UNCLEAN]: 'false' }, '0.9, no such limit'),
+      releaseVariant('0.8.1', { ...OLD_ACKS_ALL, [LAG_MAX]: 1 }, '0.8.1'),
+      releaseVariant('0.8.2', { ...ACKS_ALL, [UNCLEAN]: 'false', [LAG_MAX]: 1 }, '0.8.2, unclean off'),
+      releaseVariant('0.9', { ...ACKS_ALL, [UNCLEAN]: 'false' }, '0.9, no such limit'),
     ],
   }),
   // G9 with a second record.
-  asks({
+  replicationPreset({
     id: 'kafka-1555-two-failures',
     link: 'k1555-r2',
     revision: 2,
@@ -141,14 +141,14 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Set min.insync.replicas to 1 in the recipe: it takes both records then, and keeps them only by waiting for A.',
     schedule: 'p; c B; c C; d B; d C; p; r B; c A; d A',
     variants: [
-      release('0.8.1', OLD_ALL, '0.8.1, acks=-1'),
-      release('0.8.2', ALL, '0.8.2, acks=all'),
-      release('0.8.2', recipe, '0.8.2, the recipe'),
-      release('4.1', recipeSince3, '4.1, min ISR 2'),
+      releaseVariant('0.8.1', OLD_ACKS_ALL, '0.8.1, acks=-1'),
+      releaseVariant('0.8.2', ACKS_ALL, '0.8.2, acks=all'),
+      releaseVariant('0.8.2', recommended, '0.8.2, the recipe'),
+      releaseVariant('4.1', recommendedSince3, '4.1, min ISR 2'),
     ],
   }),
   // G10.
-  asks({
+  replicationPreset({
     id: 'acks-three-two-crashes',
     link: 'acks3',
     title: 'All three have it, and it is lost',
@@ -156,12 +156,12 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Let the controller notice B first: C is then elected with its log whole.',
     schedule: 'p; f B; f B; f C; fl C; c A[h=0]; c B; d A; d B',
     variants: [
-      release('0.8.1', { [OLD_ACKS]: 3 }, '0.8.1, acks=3'),
-      release('0.8.1', OLD_ALL, '0.8.1, acks=-1'),
-      release('0.11', recipeSince011, '0.11, the recipe'),
+      releaseVariant('0.8.1', { [OLD_ACKS]: 3 }, '0.8.1, acks=3'),
+      releaseVariant('0.8.1', OLD_ACKS_ALL, '0.8.1, acks=-1'),
+      releaseVariant('0.11', recommendedSince011, '0.11, the recipe'),
     ],
   }),
-  asks({
+  replicationPreset({
     id: 'min-isr-rejects',
     link: 'min-isr',
     title: 'min.insync.replicas=2 refuses',
@@ -169,14 +169,14 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Set acks to 1 in the last variant: min.insync.replicas does not count then.',
     schedule: 'c B; d B; c C; d C; p; r B; c A; d A',
     variants: [
-      release('0.8.1', OLD_ALL, '0.8.1, acks=-1'),
-      release('0.8.2', ALL, '0.8.2, acks=all'),
-      release('0.8.2', recipe, '0.8.2, the recipe'),
-      release('3.7', recipeSince3, '3.7, min ISR 2'),
+      releaseVariant('0.8.1', OLD_ACKS_ALL, '0.8.1, acks=-1'),
+      releaseVariant('0.8.2', ACKS_ALL, '0.8.2, acks=all'),
+      releaseVariant('0.8.2', recommended, '0.8.2, the recipe'),
+      releaseVariant('3.7', recommendedSince3, '3.7, min ISR 2'),
     ],
   }),
   // W10.
-  asks({
+  replicationPreset({
     id: 'min-isr-is-not-enough',
     link: 'min-only',
     title: 'What min.insync.replicas=2 leaves out',
@@ -184,13 +184,13 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Turn unclean election off in the first variant: nothing is lost, and nothing can be written.',
     schedule: 'p; f C; p; f C; s B; s C; c A; d A',
     variants: [
-      release('0.8.2', { ...ALL, [MIN_ISR]: 2 }, '0.8.2, unclean on'),
-      release('2.1', { ...recipeSince011, [UNCLEAN]: 'true' }, '2.1, unclean on'),
-      release('2.1', recipeSince011, '2.1, unclean off'),
-      release('4.1', { ...recipeSince3, [UNCLEAN]: 'true' }, '4.1 with ELR, unclean on'),
+      releaseVariant('0.8.2', { ...ACKS_ALL, [MIN_ISR]: 2 }, '0.8.2, unclean on'),
+      releaseVariant('2.1', { ...recommendedSince011, [UNCLEAN]: 'true' }, '2.1, unclean on'),
+      releaseVariant('2.1', recommendedSince011, '2.1, unclean off'),
+      releaseVariant('4.1', { ...recommendedSince3, [UNCLEAN]: 'true' }, '4.1 with ELR, unclean on'),
     ],
   }),
-  asks({
+  replicationPreset({
     id: 'not-enough-after-append',
     link: 'appended',
     title: 'Not enough after the append: two copies',
@@ -199,12 +199,12 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Take the second p, the retry, out: in 3.7 the first copy was acknowledged by itself. From 3.0.1 on producers are idempotent by default, and their retry is no second copy.',
     schedule: 'p; s B; s C; f B; f B; p; f B; f B',
     variants: [
-      release('0.8.2', recipe, '0.8.2, the recipe'),
-      release('2.1', recipeSince011, '2.1, the recipe'),
-      release('3.7', recipeSince3, '3.7, min ISR 2'),
+      releaseVariant('0.8.2', recommended, '0.8.2, the recipe'),
+      releaseVariant('2.1', recommendedSince011, '2.1, the recipe'),
+      releaseVariant('3.7', recommendedSince3, '3.7, min ISR 2'),
     ],
   }),
-  asks({
+  replicationPreset({
     id: 'unclean-election',
     link: 'unclean',
     title: 'Unclean election, on and off',
@@ -212,75 +212,75 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Let A lose its log in the crash, c A[k=0]: then waiting for it has not helped.',
     schedule: 'p; s B; s C; c A; d A; p; f C; f C; r A; f A',
     variants: [
-      release('0.8.2', ALL, '0.8.2, on by default'),
-      release('0.8.2', { ...ALL, [UNCLEAN]: 'false' }, '0.8.2, off'),
-      release('2.1', { ...ALL, [UNCLEAN]: 'true' }, '2.1, on'),
-      release('2.1', ALL, '2.1, off by default'),
+      releaseVariant('0.8.2', ACKS_ALL, '0.8.2, on by default'),
+      releaseVariant('0.8.2', { ...ACKS_ALL, [UNCLEAN]: 'false' }, '0.8.2, off'),
+      releaseVariant('2.1', { ...ACKS_ALL, [UNCLEAN]: 'true' }, '2.1, on'),
+      releaseVariant('2.1', ACKS_ALL, '2.1, off by default'),
     ],
   }),
   // W1.
-  asks({
+  replicationPreset({
     id: 'kip-101-two-crashes',
     link: 'kip101',
     title: 'KIP-101: cut to the high watermark',
     question: 'All three replicas have an acknowledged record: how can two crashes lose it with the recipe on?',
     next: 'Let the controller notice B before A: C is then elected with its log whole.',
-    schedule: `${copied}; c A; c B; d A; d B`,
+    schedule: `${replicateOneRecord}; c A; c B; d A; d B`,
     variants: [
-      release('0.8.1', OLD_ALL, '0.8.1, acks=-1'),
-      release('0.8.2', recipe, '0.8.2, the recipe'),
-      release('0.9', recipe, '0.9, the recipe'),
-      release('0.11', recipeSince011, '0.11, the recipe'),
+      releaseVariant('0.8.1', OLD_ACKS_ALL, '0.8.1, acks=-1'),
+      releaseVariant('0.8.2', recommended, '0.8.2, the recipe'),
+      releaseVariant('0.9', recommended, '0.9, the recipe'),
+      releaseVariant('0.11', recommendedSince011, '0.11, the recipe'),
     ],
   }),
   // W2.
-  asks({
+  replicationPreset({
     id: 'preferred-leader-move',
     link: 'prefer',
     title: 'A move to the preferred leader',
     question: 'The leadership only moves to where it belongs: why is the crash after that one too many?',
     next: 'Let C fetch once more before the move: it then knows the high watermark, and cuts nothing.',
     order: 'BCA',
-    schedule: `${copied}; pl B; c B; d B`,
+    schedule: `${replicateOneRecord}; pl B; c B; d B`,
     variants: [
-      release('0.8.1', OLD_ALL, '0.8.1, acks=-1'),
-      release('0.8.2', recipe, '0.8.2, the recipe'),
-      release('0.9', recipe, '0.9, the recipe'),
-      release('0.11', recipeSince011, '0.11, the recipe'),
+      releaseVariant('0.8.1', OLD_ACKS_ALL, '0.8.1, acks=-1'),
+      releaseVariant('0.8.2', recommended, '0.8.2, the recipe'),
+      releaseVariant('0.9', recommended, '0.9, the recipe'),
+      releaseVariant('0.11', recommendedSince011, '0.11, the recipe'),
     ],
   }),
   // W3.
-  asks({
+  replicationPreset({
     id: 'rejoins-below-commit',
     link: 'rejoin',
     title: 'A leader joins again, with nothing',
     question: 'A comes back, is in sync at once and leads again: where is what it acknowledged?',
     next: 'Let B fetch once more before the crash: its high watermark is then 1, and A has to catch up to join.',
-    schedule: `${copied}; c A[h=0]; d A; r A; fl A; pl A`,
+    schedule: `${replicateOneRecord}; c A[h=0]; d A; r A; fl A; pl A`,
     variants: [
-      release('0.8.1', OLD_ALL, '0.8.1, acks=-1'),
-      release('0.8.2', recipe, '0.8.2, the recipe'),
-      release('0.9', recipe, '0.9, the recipe'),
-      release('0.11', recipeSince011, '0.11, the recipe'),
+      releaseVariant('0.8.1', OLD_ACKS_ALL, '0.8.1, acks=-1'),
+      releaseVariant('0.8.2', recommended, '0.8.2, the recipe'),
+      releaseVariant('0.9', recommended, '0.9, the recipe'),
+      releaseVariant('0.11', recommendedSince011, '0.11, the recipe'),
     ],
   }),
   // W4.
-  asks({
+  replicationPreset({
     id: 'kip-279-fast-failover',
     link: 'kip279',
     title: 'KIP-279: an epoch unknown to the leader',
     question: 'With KIP-101 a follower asks where its last epoch ends: what if its leader does not know that epoch?',
     next: 'Set the truncation of 0.11 to common prefix among its rules: that alone is enough here.',
-    schedule: `${copied}; c A[h=0]; d A; p; r A; fl A; pl A; f B; c A; d A`,
+    schedule: `${replicateOneRecord}; c A[h=0]; d A; p; r A; fl A; pl A; f B; c A; d A`,
     variants: [
-      release('0.11', recipeSince011, '0.11, the recipe'),
-      release('2.1', recipeSince011, '2.1, the recipe'),
-      release('3.7', recipeSince3, '3.7, min ISR 2'),
-      release('4.1', recipeSince3, '4.1, min ISR 2'),
+      releaseVariant('0.11', recommendedSince011, '0.11, the recipe'),
+      releaseVariant('2.1', recommendedSince011, '2.1, the recipe'),
+      releaseVariant('3.7', recommendedSince3, '3.7, min ISR 2'),
+      releaseVariant('4.1', recommendedSince3, '4.1, min ISR 2'),
     ],
   }),
   // W5.
-  asks({
+  replicationPreset({
     id: 'stale-watermark-join',
     link: 'k7128',
     title: 'KAFKA-7128: in sync too early',
@@ -289,14 +289,14 @@ export const partitionPresets: readonly Preset[] = [
     order: 'BCA',
     schedule: 'p; f B; f B; c C; d C; pl B; r C; fl C; c B; d B',
     variants: [
-      release('0.11', recipeSince011, '0.11, the recipe'),
-      release('2.1', recipeSince011, '2.1, the recipe'),
-      release('3.7', recipeSince3, '3.7, min ISR 2'),
-      release('4.1', recipeSince3, '4.1, min ISR 2'),
+      releaseVariant('0.11', recommendedSince011, '0.11, the recipe'),
+      releaseVariant('2.1', recommendedSince011, '2.1, the recipe'),
+      releaseVariant('3.7', recommendedSince3, '3.7, min ISR 2'),
+      releaseVariant('4.1', recommendedSince3, '4.1, min ISR 2'),
     ],
   }),
   // W6.
-  asks({
+  replicationPreset({
     id: 'last-replica-standing',
     link: 'last-one',
     title: 'The last replica standing',
@@ -304,14 +304,14 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Set eligible.leader.replicas.version to 0 in the last variant.',
     schedule: 'p; f B; p; f B; s C; s B; c A[k=0]; d A; r A',
     variants: [
-      release('2.1', ALL, '2.1, min ISR 1'),
-      release('2.1', recipeSince011, '2.1, the recipe'),
-      release('4.0', recipeSince3, '4.0 without ELR'),
-      release('4.1', recipeSince3, '4.1 with ELR'),
+      releaseVariant('2.1', ACKS_ALL, '2.1, min ISR 1'),
+      releaseVariant('2.1', recommendedSince011, '2.1, the recipe'),
+      releaseVariant('4.0', recommendedSince3, '4.0 without ELR'),
+      releaseVariant('4.1', recommendedSince3, '4.1 with ELR'),
     ],
   }),
   // W7.
-  asks({
+  replicationPreset({
     id: 'eligible-leader-replicas',
     link: 'elr',
     title: 'KIP-966: eligible leader replicas',
@@ -319,14 +319,14 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Turn the feature off in the last variant: all stands still until A is back.',
     schedule: 'p; s B; s C; c A; d A; f B; p; f B; f B',
     variants: [
-      release('0.8.2', recipe, '0.8.2, the recipe'),
-      release('2.1', recipeSince011, '2.1, the recipe'),
-      release('3.9', recipeSince3, '3.9, min ISR 2'),
-      release('4.1', recipeSince3, '4.1 with ELR'),
+      releaseVariant('0.8.2', recommended, '0.8.2, the recipe'),
+      releaseVariant('2.1', recommendedSince011, '2.1, the recipe'),
+      releaseVariant('3.9', recommendedSince3, '3.9, min ISR 2'),
+      releaseVariant('4.1', recommendedSince3, '4.1 with ELR'),
     ],
   }),
   // W8.
-  asks({
+  replicationPreset({
     id: 'rolling-crashes',
     link: 'crashes',
     title: 'Crashes faster than catching up',
@@ -334,13 +334,13 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Let each one that is back fetch twice before the next crash.',
     schedule: 'c A; d A; r A; c B; d B; r B; c C; d C',
     variants: [
-      release('0.8.2', recipe, '0.8.2, the recipe'),
-      release('2.1', recipeSince011, '2.1, the recipe'),
-      release('4.1', recipeSince3, '4.1 with ELR'),
+      releaseVariant('0.8.2', recommended, '0.8.2, the recipe'),
+      releaseVariant('2.1', recommendedSince011, '2.1, the recipe'),
+      releaseVariant('4.1', recommendedSince3, '4.1 with ELR'),
     ],
   }),
   // W9.
-  asks({
+  replicationPreset({
     id: 'elr-tolerance',
     link: 'elr-max',
     title: 'What ELR does not survive',
@@ -348,13 +348,13 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Let C fetch twice before it is dropped: it has the record then, and no variant loses it.',
     schedule: 'p; f B; f B; s C; c A[k=0]; d A; r A; c B[k=0]; d B; r B',
     variants: [
-      release('2.1', recipeSince011, '2.1, the recipe'),
-      release('4.1', recipeSince3, '4.1 with ELR'),
-      release('4.1', { [MIN_ISR]: 3 }, '4.1 with ELR, min ISR 3'),
+      releaseVariant('2.1', recommendedSince011, '2.1, the recipe'),
+      releaseVariant('4.1', recommendedSince3, '4.1 with ELR'),
+      releaseVariant('4.1', { [MIN_ISR]: 3 }, '4.1 with ELR, min ISR 3'),
     ],
   }),
   // W11.
-  asks({
+  replicationPreset({
     id: 'unclean-two-failures',
     link: 'unclean2',
     title: 'Unclean election, two failures',
@@ -362,24 +362,24 @@ export const partitionPresets: readonly Preset[] = [
     next: 'Turn unclean election off: nobody leads until A or B is back.',
     schedule: 'p; f B; f B; c B; c C; d C; d B; r C; c A; d A',
     variants: [
-      release('2.1', { ...recipeSince011, [UNCLEAN]: 'true' }, '2.1, unclean on'),
-      release('2.1', recipeSince011, '2.1, unclean off'),
-      release('4.1', { ...recipeSince3, [UNCLEAN]: 'true' }, '4.1 with ELR, unclean on'),
+      releaseVariant('2.1', { ...recommendedSince011, [UNCLEAN]: 'true' }, '2.1, unclean on'),
+      releaseVariant('2.1', recommendedSince011, '2.1, unclean off'),
+      releaseVariant('4.1', { ...recommendedSince3, [UNCLEAN]: 'true' }, '4.1 with ELR, unclean on'),
     ],
   }),
-  asks({
+  replicationPreset({
     id: 'zombie-leader',
     link: 'zombie',
     title: 'The zombie leader',
     question:
       'A is cut off and takes one more record that reaches nobody, told here as a crash right after it: what is it worth?',
     next: 'Let B fetch once after the second record: then acks=all has it, too.',
-    schedule: `${copied}; f B; f C; p; c A; d A; r A; f A; f A`,
+    schedule: `${replicateOneRecord}; f B; f C; p; c A; d A; r A; f A; f A`,
     variants: [
-      release('0.8.1', { [OLD_ACKS]: 1 }, '0.8.1, acks=1'),
-      release('2.1', { acks: '1' }, '2.1, acks=1'),
-      release('2.1', recipeSince011, '2.1, the recipe'),
-      release('4.1', recipeSince3, '4.1, min ISR 2'),
+      releaseVariant('0.8.1', { [OLD_ACKS]: 1 }, '0.8.1, acks=1'),
+      releaseVariant('2.1', { acks: '1' }, '2.1, acks=1'),
+      releaseVariant('2.1', recommendedSince011, '2.1, the recipe'),
+      releaseVariant('4.1', recommendedSince3, '4.1, min ISR 2'),
     ],
   }),
 ]

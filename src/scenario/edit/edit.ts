@@ -6,15 +6,23 @@ import { releaseName } from '../../kafka/releases.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
 import { componentOf, labOf } from '../../labs/lab.ts'
-import { fittingFault } from '../faultFields.ts'
+import { withApplicableFields } from '../faultFields.ts'
 import type { Fault } from '../faults.ts'
-import { freshNode, limits, type Node, type Scenario, type Variant, type View, type World } from '../scenario.ts'
+import {
+  defaultBrokerNode,
+  limits,
+  type Node,
+  type Scenario,
+  type Variant,
+  type View,
+  type World,
+} from '../scenario.ts'
 
 /** Fields to set; undefined takes one away. */
 export type Change<T> = { readonly [key in keyof T]?: T[key] | undefined }
 
 /** A copy with some fields set, and those that are undefined taken away. */
-function changed<T extends object>(of: T, change: Change<T>): T {
+function withChange<T extends object>(of: T, change: Change<T>): T {
   const entries = Object.entries({ ...of, ...change }).filter(([, value]) => value !== undefined)
   return Object.fromEntries(entries) as T
 }
@@ -37,7 +45,7 @@ export function setWorld(scenario: Scenario, change: Partial<World>): Scenario {
   return {
     ...scenario,
     world,
-    variants: scenario.variants.map((variant) => sortSettings(variant, after, withParked(variant, before))),
+    variants: scenario.variants.map((variant) => withSettingValues(variant, after, withParked(variant, before))),
   }
 }
 
@@ -49,8 +57,8 @@ export const setUntil = (scenario: Scenario, until: number): Scenario => fitView
 
 /** Where the reader looks; undefined: nowhere in particular. */
 export function setView(scenario: Scenario, view: View | undefined): Scenario {
-  return changed(scenario, {
-    view: view && Object.values(view).some((value) => value !== undefined) ? changed(view, {}) : undefined,
+  return withChange(scenario, {
+    view: view && Object.values(view).some((value) => value !== undefined) ? withChange(view, {}) : undefined,
   })
 }
 
@@ -62,7 +70,7 @@ function fitView(scenario: Scenario): Scenario {
   const cut = view.to !== undefined && view.to > until
   const range = cut ? { from: undefined, to: undefined } : { from: inside(view.from) }
   const brush = view.brush && view.brush[1] <= until ? view.brush : undefined
-  return setView(scenario, changed(view, { ...range, playhead: inside(view.playhead), brush }))
+  return setView(scenario, withChange(view, { ...range, playhead: inside(view.playhead), brush }))
 }
 
 /**
@@ -74,7 +82,7 @@ function withVariantsMoved(scenario: Scenario, moved: (variant: number) => numbe
   if (!view) return scenario
   const [first, second] = (view.overlay ?? []).map(moved)
   const overlay = first === undefined || second === undefined ? undefined : ([first, second] as const)
-  return setView(scenario, changed(view, { selected: undefined, overlay }))
+  return setView(scenario, withChange(view, { selected: undefined, overlay }))
 }
 
 // Variants.
@@ -90,13 +98,13 @@ const componentIn = ({ world }: Scenario): Component => componentOf(world.worklo
 export function setSetting(scenario: Scenario, variant: number, key: string, value: Value | undefined): Scenario {
   return editVariant(scenario, variant, (old) => {
     const component = componentIn(scenario)
-    return sortSettings(old, component, { ...withParked(old, component), [key]: value })
+    return withSettingValues(old, component, { ...withParked(old, component), [key]: value })
   })
 }
 
 /** Sets every setting of a variant back to Kafka's default; parked values go too. */
 export const resetSettings = (scenario: Scenario, variant: number): Scenario =>
-  editVariant(scenario, variant, (old) => sortSettings(old, componentIn(scenario), {}))
+  editVariant(scenario, variant, (old) => withSettingValues(old, componentIn(scenario), {}))
 
 /** Sets one key back to Kafka's default in every variant. */
 export const resetSetting = (scenario: Scenario, key: string): Scenario =>
@@ -108,7 +116,7 @@ const withParked = (variant: Variant, component: Component): Values => ({
 })
 
 /** The variant with these values: in force where its release has the setting, else parked, so that nothing typed is lost. */
-function sortSettings(
+function withSettingValues(
   variant: Variant,
   component: Component,
   values: { readonly [key: string]: Value | undefined },
@@ -117,7 +125,7 @@ function sortSettings(
   const applies = ([key]: [string, Value]) => settingOf(variant.kafka, key, component) !== undefined
   const parked = Object.fromEntries(set.filter((entry) => !applies(entry)))
   const config = configOf(Object.fromEntries(set.filter(applies)), component)
-  return changed(variant, {
+  return withChange(variant, {
     config,
     parked: Object.keys(parked).length > 0 ? configOf(parked, component) : undefined,
   })
@@ -127,13 +135,13 @@ function sortSettings(
  * Lets a variant be another release. Values for settings that it lacks are parked, and come back with a release that has them; knobs of
  * a procedure that it does not follow go.
  */
-export function setKafka(scenario: Scenario, variant: number, kafka: string): Scenario {
+export function setKafkaRelease(scenario: Scenario, variant: number, kafka: string): Scenario {
   return editVariant(scenario, variant, (whole) => {
     const old = withSwitchesOf(whole, kafka, scenario)
     const named = isNamedAfter(old.name, releaseName(old.kafka))
     const name = named ? releaseName(kafka) : old.name
     const component = componentIn(scenario)
-    return sortSettings({ ...old, kafka, name }, component, withParked(old, component))
+    return withSettingValues({ ...old, kafka, name }, component, withParked(old, component))
   })
 }
 
@@ -141,7 +149,7 @@ export function setKafka(scenario: Scenario, variant: number, kafka: string): Sc
 function withSwitchesOf(variant: Variant, kafka: string, scenario: Scenario): Variant {
   const there: readonly string[] = labOf(scenario).behavior.switchesOf(kafka)
   const kept = Object.entries(variant.knobs ?? {}).filter(([name]) => there.includes(name))
-  return changed(variant, {
+  return withChange(variant, {
     knobs: kept.length > 0 ? (Object.fromEntries(kept) as NonNullable<Variant['knobs']>) : undefined,
   })
 }
@@ -161,16 +169,20 @@ export function setVariantWorld(
   change: Change<NonNullable<Variant['world']>>,
 ): Scenario {
   return editVariant(scenario, variant, (old) => {
-    const world = changed(old.world ?? {}, change)
-    return changed(old, { world: Object.keys(world).length > 0 ? world : undefined })
+    const world = withChange(old.world ?? {}, change)
+    return withChange(old, { world: Object.keys(world).length > 0 ? world : undefined })
   })
 }
 
 /** Sets knobs of a variant against its release; undefined: as the release has it. */
-export function setKnobs(scenario: Scenario, variant: number, change: Change<NonNullable<Variant['knobs']>>): Scenario {
+export function setSwitchOverrides(
+  scenario: Scenario,
+  variant: number,
+  change: Change<NonNullable<Variant['knobs']>>,
+): Scenario {
   return editVariant(scenario, variant, (old) => {
-    const knobs = changed(old.knobs ?? {}, change)
-    return changed(old, { knobs: Object.keys(knobs).length > 0 ? knobs : undefined })
+    const knobs = withChange(old.knobs ?? {}, change)
+    return withChange(old, { knobs: Object.keys(knobs).length > 0 ? knobs : undefined })
   })
 }
 
@@ -202,32 +214,32 @@ export function removeVariant(scenario: Scenario, index: number): Scenario {
 export function setNode(scenario: Scenario, index: number, change: Change<Node>): Scenario {
   const node = scenario.world.nodes[index]
   const { nodes } = scenario.world
-  return node ? setWorld(scenario, { nodes: replaced(nodes, index, changed(node, change)) }) : scenario
+  return node ? setWorld(scenario, { nodes: replaced(nodes, index, withChange(node, change)) }) : scenario
 }
 
 /**
  * Sets the number of brokers. New ones are bootstrap servers; of fewer the last ones go. Their faults stay, and are theirs again when
  * they come back.
  */
-export function setNodes(scenario: Scenario, count: number): Scenario {
+export function setNodeCount(scenario: Scenario, count: number): Scenario {
   const { nodes } = scenario.world
   const wanted = Math.max(1, Math.min(limits.nodes, Math.trunc(count) || 1))
-  if (wanted >= nodes.length) return setWorld(scenario, { nodes: grown(nodes, wanted) })
+  if (wanted >= nodes.length) return setWorld(scenario, { nodes: withAddedNodes(nodes, wanted) })
   let edited = scenario
   for (let last = nodes.length - 1; last >= wanted; last--) edited = removeNode(edited, last)
   return edited
 }
 
-function grown(nodes: readonly Node[], count: number): readonly Node[] {
+function withAddedNodes(nodes: readonly Node[], count: number): readonly Node[] {
   const all = [...nodes]
-  while (all.length < count) all.push(freshNode(freeNumber(all)))
+  while (all.length < count) all.push(defaultBrokerNode(unusedNodeNumber(all)))
   return all
 }
 
 /** The n-th broker is called broker n, unless somebody else is. */
-function freeNumber(nodes: readonly Node[]): number {
+function unusedNodeNumber(nodes: readonly Node[]): number {
   let n = nodes.length + 1
-  while (nodes.some(({ name }) => name === freshNode(n).name)) n++
+  while (nodes.some(({ name }) => name === defaultBrokerNode(n).name)) n++
   return n
 }
 
@@ -255,12 +267,12 @@ export function removeNode(scenario: Scenario, index: number): Scenario {
 // Faults.
 
 /** A fault as the picture may leave it: whole numbers inside the possible, its end after its start, only fields that its kind has. */
-function settled(scenario: Scenario, fault: Fault): Fault {
+function normalizeFault(scenario: Scenario, fault: Fault): Fault {
   const whole = (n: number, least: number, most: number) => Math.max(least, Math.min(most, Math.round(n) || 0))
   const at = whole(fault.at, 0, limits.untilMs - 1)
   const { peer, toldAfter, ...rest } = fault
   const tells = !fault.message?.endsWith(' answer')
-  return fittingFault(scenario, {
+  return withApplicableFields(scenario, {
     ...rest,
     at,
     ...(fault.until !== undefined && { until: whole(fault.until, at + 1, limits.untilMs) }),
@@ -277,7 +289,7 @@ function settled(scenario: Scenario, fault: Fault): Fault {
 export function addFault(scenario: Scenario, fault: Fault): Scenario {
   const { faults } = scenario.world
   return faults.length < limits.faults
-    ? setWorld(scenario, { faults: [...faults, settled(scenario, fault)] })
+    ? setWorld(scenario, { faults: [...faults, normalizeFault(scenario, fault)] })
     : scenario
 }
 
@@ -289,7 +301,7 @@ export function copyFault(scenario: Scenario, index: number, change: Change<Faul
   const { faults } = scenario.world
   const fault = faults[index]
   if (!fault || faults.length >= limits.faults) return scenario
-  return withSwitches(addFault(scenario, changed(fault, change)), (switches) => {
+  return editFaultOverrides(addFault(scenario, withChange(fault, change)), (switches) => {
     const own = switches.find(([switched]) => switched === index)
     return own ? [...switches, [faults.length, own[1]]] : switches
   })
@@ -300,7 +312,7 @@ export function updateFault(scenario: Scenario, index: number, change: Change<Fa
   const { faults } = scenario.world
   const fault = faults[index]
   return fault
-    ? setWorld(scenario, { faults: replaced(faults, index, settled(scenario, changed(fault, change))) })
+    ? setWorld(scenario, { faults: replaced(faults, index, normalizeFault(scenario, withChange(fault, change))) })
     : scenario
 }
 
@@ -319,7 +331,7 @@ export function moveFault(scenario: Scenario, index: number, at: number): Scenar
 export function removeFault(scenario: Scenario, index: number): Scenario {
   const { faults } = scenario.world
   if (!faults[index]) return scenario
-  return withSwitches(setWorld(scenario, { faults: without(faults, index) }), (switches) =>
+  return editFaultOverrides(setWorld(scenario, { faults: without(faults, index) }), (switches) =>
     switches
       .filter(([switched]) => switched !== index)
       .map(([switched, on]) => [switched > index ? switched - 1 : switched, on]),
@@ -334,10 +346,10 @@ export function setVariantFault(scenario: Scenario, variant: number, fault: numb
   return setVariantWorld(scenario, variant, { faults: all.length > 0 ? all : undefined })
 }
 
-type Switches = NonNullable<NonNullable<Variant['world']>['faults']>
+type FaultOverrides = NonNullable<NonNullable<Variant['world']>['faults']>
 
 /** The scenario with the switched faults of every variant edited. */
-function withSwitches(scenario: Scenario, edit: (switches: Switches) => Switches): Scenario {
+function editFaultOverrides(scenario: Scenario, edit: (switches: FaultOverrides) => FaultOverrides): Scenario {
   return scenario.variants.reduce((edited, { world }, i) => {
     if (!world?.faults) return edited
     const switches = edit(world.faults)

@@ -1,6 +1,6 @@
 // A variant's name that a preset gave says what was true of the preset.
 
-import { namedRelease, releaseName } from '../../kafka/releases.ts'
+import { releaseById, releaseName } from '../../kafka/releases.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import { componentOf } from '../../labs/lab.ts'
@@ -12,11 +12,11 @@ const namesIn = (some: readonly Preset[]): ReadonlySet<string> =>
   new Set(some.flatMap(({ scenario }) => scenario.variants.map(({ name }) => name)))
 
 /** Those of variants that are told apart by their faults. */
-const ofFaults = (presets: readonly Preset[]): ReadonlySet<string> =>
+const faultVariantNames = (presets: readonly Preset[]): ReadonlySet<string> =>
   namesIn(presets.filter(({ scenario }) => scenario.variants.some(({ world }) => world?.faults)))
 
 /** The question after an edit, each variant named after its release where its preset's name is not true of it any more. */
-export function withFittingNames(before: Scenario, after: Scenario): Scenario {
+export function renameOutdatedVariants(before: Scenario, after: Scenario): Scenario {
   if (before.lab !== after.lab || before.variants.length !== after.variants.length) return after
   const given = namesIn(relatedPresets(after))
   const variants = after.variants.map((variant, index) => {
@@ -30,10 +30,13 @@ export function withFittingNames(before: Scenario, after: Scenario): Scenario {
 
 /** Another release than its name begins with, other faults, or another value of what it quotes. */
 function isOutdated(before: Scenario, was: Variant, after: Scenario, is: Variant): boolean {
-  if (was.kafka !== is.kafka) return is.name.startsWith(namedRelease(was.kafka)?.label ?? was.kafka)
+  if (was.kafka !== is.kafka) return is.name.startsWith(releaseById(was.kafka)?.label ?? was.kafka)
   if (latencyOf(before, was) !== latencyOf(after, is) && / ms\b/.test(is.name)) return true
-  if (ofFaults(relatedPresets(after)).has(is.name) && faultsOf(before, was) !== faultsOf(after, is)) return true
-  return changedValues(componentOf(after.world.workload), was, is).some(([key, value]) => quotes(is.name, key, value))
+  if (faultVariantNames(relatedPresets(after)).has(is.name) && faultsOf(before, was) !== faultsOf(after, is))
+    return true
+  return changedValues(componentOf(after.world.workload), was, is).some(([key, value]) =>
+    mentionsSetting(is.name, key, value),
+  )
 }
 
 /** Settings that are others now, with what they were. */
@@ -47,7 +50,7 @@ function changedValues(component: Component, was: Variant, is: Variant): [key: s
 }
 
 /** What names call settings whose values they do not quote as they are written. */
-const called: { readonly [key: string]: RegExp } = {
+const settingAliases: { readonly [key: string]: RegExp } = {
   'eligible.leader.replicas.version': /ELR/,
   'unclean.leader.election.enable': /unclean|recipe/,
   'min.insync.replicas': /min ISR|recipe/,
@@ -56,8 +59,8 @@ const called: { readonly [key: string]: RegExp } = {
 }
 
 /** Whether a name speaks of a setting that had a value: by a word for it, or by the value itself, `F = 600`. */
-const quotes = (name: string, key: string, value: string): boolean =>
-  called[key]?.test(name) || name.split(/[\s,=]+/).includes(value)
+const mentionsSetting = (name: string, key: string, value: string): boolean =>
+  settingAliases[key]?.test(name) || name.split(/[\s,=]+/).includes(value)
 
 const latencyOf = ({ world }: Scenario, variant: Variant): number => variant.world?.latency ?? world.latency
 

@@ -5,17 +5,21 @@ import type { Kernel } from '../../kafka/kernel/types.ts'
 import type { Scenario, Variant } from '../scenario.ts'
 import { type Change, setVariantFault, setVariantWorld } from './edit.ts'
 
-type Own = NonNullable<Variant['world']>
+type WorldOverrides = NonNullable<Variant['world']>
 
 /** Parts of a variant's world that are one value; its switched faults are set one by one. */
-export type OwnPart = Exclude<keyof Own, 'faults'>
+export type OverrideField = Exclude<keyof WorldOverrides, 'faults'>
 
 /** Sets parts of a variant's own world. What is as in the common world is not named, so that it goes on to follow that. */
-export function setOwn(scenario: Scenario, variant: number, change: Change<Pick<Own, OwnPart>>): Scenario {
+export function setWorldOverrides(
+  scenario: Scenario,
+  variant: number,
+  change: Change<Pick<WorldOverrides, OverrideField>>,
+): Scenario {
   const { seed, world } = scenario
   const common = { ...world, seed }
   const { kernel } = change
-  const named = Object.entries(change).filter(([part, value]) => value !== common[part as OwnPart])
+  const named = Object.entries(change).filter(([part, value]) => value !== common[part as OverrideField])
   const own = {
     ...Object.fromEntries(Object.keys(change).map((part) => [part, undefined])),
     ...Object.fromEntries(named),
@@ -35,11 +39,11 @@ function sameKernel(a: Kernel, b: Kernel): boolean {
 }
 
 /** Switches a fault in one variant; as in the common world it is not named. */
-export const setOwnFault = (scenario: Scenario, variant: number, fault: number, on: boolean): Scenario =>
+export const setFaultOverride = (scenario: Scenario, variant: number, fault: number, on: boolean): Scenario =>
   setVariantFault(scenario, variant, fault, on === scenario.world.faults[fault]?.on ? undefined : on)
 
 /** Lets a variant see the common world again. */
-export const resetOwn = (scenario: Scenario, variant: number): Scenario =>
+export const resetWorldOverrides = (scenario: Scenario, variant: number): Scenario =>
   setVariantWorld(scenario, variant, {
     kernel: undefined,
     latency: undefined,

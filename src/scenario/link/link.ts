@@ -11,26 +11,26 @@ import { FNV_START, fnvText, hex32 } from '../../core/fnv.ts'
 import type { Problem } from '../../core/problem.ts'
 import { labOfPreset, labs } from '../../labs/index.ts'
 import { presetOfLink, relatedPresets } from '../findPreset.ts'
-import { textIn } from '../parse/optional.ts'
+import { stringFieldIn } from '../parse/optional.ts'
 import { parse, salvage } from '../parse/parse.ts'
 import type { Preset } from '../preset.ts'
 import type { Scenario } from '../scenario.ts'
 import { fromBase64url, toBase64url } from './base64url.ts'
 import { dictionaryText } from './dictionary.ts'
-import { difference, inputOf, merged, piecesOf, UNNAMED_LAB } from './params.ts'
+import { DEFAULT_LAB, diffParams, inputFromParams, linkParamsOf, mergeParams } from './params.ts'
 
 /** A scenario, or one that could be kept of a bad link with what failed, what was kept and how to go on, in plain sentences. */
 export type Decoded = { readonly scenario: Scenario } | { readonly problem: string; readonly kept?: Scenario }
 
 const CODEC = 'c1.'
 /** Longer links are refused before anything is read. */
-export const LONGEST_READ = 16_000
+export const MAX_DECODE_LENGTH = 16_000
 /** Up to here a readable link is preferred to a packed one, even where that is shorter. */
-const READABLE = 300
+const MAX_READABLE_LENGTH = 300
 /** No scenario within the limits packs as much. */
-const LARGEST_JSON = 65_536
+const MAX_JSON_BYTES = 65_536
 /** Bytes inflated at a time: what one slice can grow to is bounded. */
-const SLICE = 512
+const INFLATE_CHUNK_BYTES = 512
 
 const dictionary = strToU8(dictionaryText)
 
@@ -40,31 +40,33 @@ const dictionary = strToU8(dictionaryText)
 export function encode(scenario: Scenario): string {
   const parsed = parse(scenario)
   // A question with problems travels too: whoever opens it is told them.
-  if ('problems' in parsed) return packed(scenario)
-  const readable = shortest(relatedPresets(scenario).map((preset) => edited(preset, parsed.scenario)))
-  return readable.length <= READABLE ? readable : shortest([readable, packed(parsed.scenario)])
+  if ('problems' in parsed) return encodeCompressed(scenario)
+  const readable = shortest(relatedPresets(scenario).map((preset) => encodeEdits(preset, parsed.scenario)))
+  return readable.length <= MAX_READABLE_LENGTH ? readable : shortest([readable, encodeCompressed(parsed.scenario)])
 }
 
 const shortest = (links: readonly string[]): string => links.reduce((a, b) => (b.length < a.length ? b : a))
 
 const checksum = (text: string): string => hex32(fnvText(FNV_START, text))
-const sealed = (text: string): string => `${text}.${checksum(text)}`
+const withChecksum = (text: string): string => `${text}.${checksum(text)}`
 
-function edited(preset: Preset, scenario: Scenario): string {
+function encodeEdits(preset: Preset, scenario: Scenario): string {
   const name = `${preset.link}.${preset.revision}`
-  const pieces = [...difference(piecesOf(scenario), piecesOf(preset.scenario))]
+  const pieces = [...diffParams(linkParamsOf(scenario), linkParamsOf(preset.scenario))]
   if (pieces.length === 0) return CODEC + name
   // The seal is over the text as it reads, so that it holds where a comma travels as %2C.
-  const link = [`${CODEC}e.${name}`, ...pieces.map(([key, value]) => `${key}=${escaped(value)}`)].join('&')
-  return `${link}.${checksum(readableForm(link) ?? link)}`
+  const link = [`${CODEC}e.${name}`, ...pieces.map(([key, value]) => `${key}=${escapeValue(value)}`)].join('&')
+  return `${link}.${checksum(percentDecode(link) ?? link)}`
 }
 
-function packed(scenario: Scenario): string {
-  return sealed(`${CODEC}z.${toBase64url(deflateSync(strToU8(JSON.stringify(scenario)), { level: 9, dictionary }))}`)
+function encodeCompressed(scenario: Scenario): string {
+  return withChecksum(
+    `${CODEC}z.${toBase64url(deflateSync(strToU8(JSON.stringify(scenario)), { level: 9, dictionary }))}`,
+  )
 }
 
 /** A value as a link may hold it: letters, digits and - . , : as they are, a blank as +. */
-const escaped = (value: string): string =>
+const escapeValue = (value: string): string =>
   encodeURIComponent(value)
     .replace(/[!~*'()]/g, percent)
     .replaceAll('%20', '+')
@@ -74,7 +76,7 @@ const escaped = (value: string): string =>
 const percent = (letter: string): string => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`
 
 /** The text with its percent signs resolved, undefined where they are broken. */
-function readableForm(text: string): string | undefined {
+function percentDecode(text: string): string | undefined {
   try {
     return decodeURIComponent(text)
   } catch (error) {
@@ -87,7 +89,8 @@ function readableForm(text: string): string | undefined {
 
 /** The labs that must be loaded to decode a link: that of its preset, and that of its scenario. */
 export function labsInLink(fragment: string): readonly string[] {
-  const named = fragment.length > LONGEST_READ ? [] : labNamesIn(fragment.slice(fragment.lastIndexOf('#') + 1).trim())
+  const named =
+    fragment.length > MAX_DECODE_LENGTH ? [] : labNamesIn(fragment.slice(fragment.lastIndexOf('#') + 1).trim())
   return labs.map(({ name }) => name).filter((name) => named.includes(name))
 }
 
@@ -95,44 +98,44 @@ function labNamesIn(text: string): readonly (string | undefined)[] {
   const [, packed] = /^c1\.z\.([^.]*)\./.exec(text) ?? []
   if (packed !== undefined) {
     const bytes = fromBase64url(packed)
-    return [textIn(jsonIn((bytes && inflated(bytes)) ?? ''), 'lab')]
+    return [stringFieldIn(tryParseJson((bytes && inflated(bytes)) ?? ''), 'lab')]
   }
   const [, preset = ''] = /^c1\.(?:e\.)?([a-z0-9-]{1,32})\./.exec(text) ?? []
   const [, lab] = /&lab=([a-z]*)/.exec(text) ?? []
-  return [labOfPreset(preset), lab === '' ? UNNAMED_LAB : lab]
+  return [labOfPreset(preset), lab === '' ? DEFAULT_LAB : lab]
 }
 
 /** A scenario of a link, with or without its leading # and what stands before that. Whatever the text is, it takes a few milliseconds. */
 export function decode(fragment: string): Decoded {
-  if (fragment.length > LONGEST_READ) return nothing(tooLong(fragment.length))
+  if (fragment.length > MAX_DECODE_LENGTH) return decodeFailure(tooLong(fragment.length))
   const text = fragment.slice(fragment.lastIndexOf('#') + 1).trim()
-  if (links(fragment) > 1) return nothing('There are two links here, one behind the other.', ONE)
+  if (linkCount(fragment) > 1) return decodeFailure('There are two links here, one behind the other.', OPEN_ONE_LINK)
   const [, version] = /^c(\d{1,6})\./.exec(text) ?? []
-  if (version === undefined) return nothing('This is not a link of this lab, or only a part of one.', COPY_AGAIN)
+  if (version === undefined) return decodeFailure('This is not a link of this lab, or only a part of one.', COPY_AGAIN)
   if (version !== '1') {
     const which = Number(version) > 1 ? 'A newer' : 'Another'
-    return nothing(`${which} version of the lab made this link (codec c${version}).`, RELOAD)
+    return decodeFailure(`${which} version of the lab made this link (codec c${version}).`, RELOAD)
   }
   const [, form, rest = ''] = /^c1\.(?:([ez])\.)?(.*)$/s.exec(text) ?? []
-  if (form === 'z') return unpacked(text, rest)
-  return form === 'e' ? withEdits(text) : plainPreset(rest)
+  if (form === 'z') return decodeCompressed(text, rest)
+  return form === 'e' ? decodeEdits(text) : decodePreset(rest)
 }
 
 /** How many of the parts between # begin as a link does. */
-const links = (text: string): number => text.split('#').filter((part) => /^\s*c\d{1,6}\./.test(part)).length
+const linkCount = (text: string): number => text.split('#').filter((part) => /^\s*c\d{1,6}\./.test(part)).length
 
-const ONE = 'Open one of them alone.'
+const OPEN_ONE_LINK = 'Open one of them alone.'
 const COPY_AGAIN = 'Copy the whole link again, or ask its sender for the scenario as a file.'
 const RELOAD = 'Reload the page to get the newest version, then open the link again.'
-const LOOK = 'Look at the question on the left before you trust the answer.'
-const tooLong = (length: number): string => `This link has ${length} characters; ${LONGEST_READ} are possible.`
+const CHECK_SCENARIO = 'Look at the question on the left before you trust the answer.'
+const tooLong = (length: number): string => `This link has ${length} characters; ${MAX_DECODE_LENGTH} are possible.`
 
-const nothing = (what: string, next = 'Ask its sender for the scenario as a file.'): Decoded => ({
+const decodeFailure = (what: string, next = 'Ask its sender for the scenario as a file.'): Decoded => ({
   problem: `${what} Nothing of it was kept. ${next}`,
 })
 
-const kept = (what: string, scenario: Scenario | undefined, of: string): Decoded =>
-  scenario ? { problem: `${what} ${of} was kept. ${LOOK}`, kept: scenario } : nothing(what, COPY_AGAIN)
+const partialRecovery = (what: string, scenario: Scenario | undefined, of: string): Decoded =>
+  scenario ? { problem: `${what} ${of} was kept. ${CHECK_SCENARIO}`, kept: scenario } : decodeFailure(what, COPY_AGAIN)
 
 /** `two-dead.1` */
 function namedPreset(name: string): Preset | undefined {
@@ -140,74 +143,83 @@ function namedPreset(name: string): Preset | undefined {
   return presetOfLink(link, Number(revision))
 }
 
-function plainPreset(name: string): Decoded {
+function decodePreset(name: string): Decoded {
   const preset = namedPreset(name)
-  return preset ? { scenario: preset.scenario } : unnamed(name)
+  return preset ? { scenario: preset.scenario } : unknownPresetFailure(name)
 }
 
 /** A name without its revision was cut. */
-const unnamed = (name: string): Decoded =>
+const unknownPresetFailure = (name: string): Decoded =>
   /\.\d/.test(name)
-    ? nothing('This link names a question that this version of the lab does not know.', RELOAD)
-    : nothing(CUT, COPY_AGAIN)
+    ? decodeFailure('This link names a question that this version of the lab does not know.', RELOAD)
+    : decodeFailure(TRUNCATED_LINK, COPY_AGAIN)
 
-const CUT = 'The end of this link is missing.'
+const TRUNCATED_LINK = 'The end of this link is missing.'
 
 /** What became of the end of a link that has no checksum where it should stand: what looks like one may stand before. */
-const endLost = (text: string): string =>
-  /\.[0-9a-f]{8}[^.]{1,40}$/.test(text) ? 'Something was added to the end of this link.' : CUT
+const missingChecksumMessage = (text: string): string =>
+  /\.[0-9a-f]{8}[^.]{1,40}$/.test(text) ? 'Something was added to the end of this link.' : TRUNCATED_LINK
 
 /** The text before a checksum, and whether that holds; undefined: there is no checksum. */
-function unsealed(text: string): { readonly body: string; readonly sound: boolean } | undefined {
+function splitChecksum(text: string): { readonly body: string; readonly sound: boolean } | undefined {
   const [, body, seal] = /^(.*)\.([0-9a-f]{8})$/s.exec(text) ?? []
   return body === undefined ? undefined : { body, sound: checksum(body) === seal }
 }
 
-function withEdits(text: string): Decoded {
+function decodeEdits(text: string): Decoded {
   // Where the percent signs are broken the checksum cannot hold either.
-  const seal = unsealed(readableForm(text) ?? text)
+  const seal = splitChecksum(percentDecode(text) ?? text)
   const raw = seal ? text.slice(0, text.lastIndexOf('.')) : text
   const [head = '', ...edits] = raw.split('&')
   const preset = namedPreset(head.slice('c1.e.'.length))
-  if (!preset) return unnamed(head.slice('c1.e.'.length))
+  if (!preset) return unknownPresetFailure(head.slice('c1.e.'.length))
   // Of a link that was cut the last piece may be half of one.
-  const change = new Map((seal ? edits : edits.slice(0, -1)).map(pieceOf))
-  const { input, strange } = inputOf(merged(piecesOf(preset.scenario), change))
+  const change = new Map((seal ? edits : edits.slice(0, -1)).map(parseParam))
+  const { input, strange } = inputFromParams(mergeParams(linkParamsOf(preset.scenario), change))
   const parsed = parse(input)
-  if (!seal) return kept(endLost(text), salvage(input), 'What stands before the cut')
+  if (!seal) return partialRecovery(missingChecksumMessage(text), salvage(input), 'What stands before the cut')
   if (!seal.sound)
-    return kept('This link was changed on its way: its checksum is wrong.', salvage(input), 'What could be read')
+    return partialRecovery(
+      'This link was changed on its way: its checksum is wrong.',
+      salvage(input),
+      'What could be read',
+    )
   if ('scenario' in parsed && strange.length === 0) return parsed
   const what =
-    'problems' in parsed ? said(parsed.problems) : `This link holds something unknown: ${strange[0]?.slice(0, 40)}.`
-  return kept(what, salvage(input), 'What is sound')
+    'problems' in parsed
+      ? summarizeProblems(parsed.problems)
+      : `This link holds something unknown: ${strange[0]?.slice(0, 40)}.`
+  return partialRecovery(what, salvage(input), 'What is sound')
 }
 
 /** A blank where the + stands for one; a value that is broken stays as it is, and is refused later. */
-function pieceOf(piece: string): readonly [string, string] {
+function parseParam(piece: string): readonly [string, string] {
   const [key = '', ...value] = piece.split('=')
   const text = value.join('=').replaceAll('+', ' ')
-  return [key, readableForm(text) ?? text]
+  return [key, percentDecode(text) ?? text]
 }
 
 /** The first problem, and how many more there are. */
-function said(problems: readonly Problem[]): string {
+function summarizeProblems(problems: readonly Problem[]): string {
   const [first] = problems
   const others = problems.length - 1
   const more = others === 0 ? '' : others === 1 ? ' There is one more problem.' : ` There are ${others} more problems.`
   return first ? `This link asks for what cannot be, at ${first.path || 'its start'}: ${first.what}${more}` : ''
 }
 
-function unpacked(text: string, rest: string): Decoded {
-  const seal = unsealed(text)
-  if (!seal) return nothing(endLost(text), COPY_AGAIN)
-  if (!seal.sound) return nothing('This link was damaged on its way: its checksum is wrong.', COPY_AGAIN)
+function decodeCompressed(text: string, rest: string): Decoded {
+  const seal = splitChecksum(text)
+  if (!seal) return decodeFailure(missingChecksumMessage(text), COPY_AGAIN)
+  if (!seal.sound) return decodeFailure('This link was damaged on its way: its checksum is wrong.', COPY_AGAIN)
   const bytes = fromBase64url(rest.slice(0, rest.lastIndexOf('.')))
   const json = bytes && inflated(bytes)
-  if (json === undefined) return nothing('This link cannot be unpacked: it is damaged, or holds too much.', COPY_AGAIN)
-  const input = jsonIn(json)
+  if (json === undefined)
+    return decodeFailure('This link cannot be unpacked: it is damaged, or holds too much.', COPY_AGAIN)
+  const input = tryParseJson(json)
   const parsed = parse(input)
-  return 'scenario' in parsed ? parsed : kept(said(parsed.problems), salvage(input), 'What is sound')
+  return 'scenario' in parsed
+    ? parsed
+    : partialRecovery(summarizeProblems(parsed.problems), salvage(input), 'What is sound')
 }
 
 /** The text of some packed bytes, undefined where they are damaged or hold more than any scenario. */
@@ -219,16 +231,16 @@ function inflated(bytes: Uint8Array): string | undefined {
     size += part.length
   })
   try {
-    for (let from = 0; from < bytes.length && size <= LARGEST_JSON; from += SLICE) {
-      inflate.push(bytes.subarray(from, from + SLICE), from + SLICE >= bytes.length)
+    for (let from = 0; from < bytes.length && size <= MAX_JSON_BYTES; from += INFLATE_CHUNK_BYTES) {
+      inflate.push(bytes.subarray(from, from + INFLATE_CHUNK_BYTES), from + INFLATE_CHUNK_BYTES >= bytes.length)
     }
   } catch {
     return undefined
   }
-  return size > LARGEST_JSON ? undefined : strFromU8(joined(parts, size))
+  return size > MAX_JSON_BYTES ? undefined : strFromU8(concatBytes(parts, size))
 }
 
-function joined(parts: readonly Uint8Array[], size: number): Uint8Array {
+function concatBytes(parts: readonly Uint8Array[], size: number): Uint8Array {
   const whole = new Uint8Array(size)
   let at = 0
   for (const part of parts) {
@@ -239,7 +251,7 @@ function joined(parts: readonly Uint8Array[], size: number): Uint8Array {
 }
 
 /** The data of a JSON text, undefined where it is none. */
-function jsonIn(text: string): unknown {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {

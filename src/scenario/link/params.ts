@@ -27,14 +27,23 @@ import { settingKeys } from '../../kafka/settings/form.ts'
 import type { Component, Value } from '../../kafka/settings/types.ts'
 import { componentOf, type LabForm, labOf, labOfInput } from '../../labs/lab.ts'
 import type { Fault } from '../faults.ts'
-import { limits, type Scenario, type Variant, type Workload, type World, withoutClient } from '../scenario.ts'
-import { isYes, listIn, numeric, oneLess, type Put, present, type Take, yesNo } from './text.ts'
+import { limits, noClientDefaults, type Scenario, type Variant, type Workload, type World } from '../scenario.ts'
+import {
+  definedFields,
+  listFromCount,
+  numberOrText,
+  type PutParam,
+  parseYesNo,
+  type TakeParam,
+  toZeroBased,
+  yesNo,
+} from './text.ts'
 
 /** Pieces by key, in order. No value is empty: what is empty, or as it would be anyway, is not written. */
-export type Pieces = ReadonlyMap<string, string>
+export type LinkParams = ReadonlyMap<string, string>
 
 /** The lab that codec c1 does not name. */
-export const UNNAMED_LAB = 'client'
+export const DEFAULT_LAB = 'client'
 
 type Input = { [key: string]: unknown }
 
@@ -49,7 +58,7 @@ const kernelText = (kernel: Kernel): string =>
     ? `${kernel.release}-${kernel.synRetries}-${kernel.linearTimeouts}`
     : String(kernel.giveUpAfter ?? 'never')
 
-function putKernel(kernel: Kernel, key: string, put: Put): void {
+function putKernel(kernel: Kernel, key: string, put: PutParam): void {
   put(key, kernelText(kernel))
   if (!('release' in kernel)) return
   const { rtoMax, dataRetries, userTimeout, keepalive, wheel } = kernel
@@ -60,7 +69,7 @@ function putKernel(kernel: Kernel, key: string, put: Put): void {
   put(`${key}.wheel`, wheel && `${wheel.hz}-${wheel.phase}`)
 }
 
-function putFault(fault: Fault, key: string, put: Put): void {
+function putFault(fault: Fault, key: string, put: PutParam): void {
   const { peer, address, by, slower, message, nth, toldAfter, resumes, resets, answers, partition, error } = fault
   put(key, faultText(fault))
   put(`${key}.peer`, peer === undefined ? undefined : peer + 1)
@@ -77,7 +86,7 @@ function putFault(fault: Fault, key: string, put: Put): void {
   put(`${key}.error`, error)
 }
 
-const switchText = ([fault, on]: readonly [number, boolean]): string => `${fault + 1}-${onOff(on)}`
+const faultOverrideText = ([fault, on]: readonly [number, boolean]): string => `${fault + 1}-${onOff(on)}`
 
 const faultText = ({ kind, node, at, until, way, on }: Fault): string =>
   [dashed(kind), node + 1, until === undefined ? at : `${at}-${until}`, way && dashed(way), on ? undefined : 'off']
@@ -85,13 +94,13 @@ const faultText = ({ kind, node, at, until, way, on }: Fault): string =>
     .join(',')
 
 /** The pieces of a scenario. */
-export function piecesOf(scenario: Scenario): Pieces {
+export function linkParamsOf(scenario: Scenario): LinkParams {
   const pieces = new Map<string, string>()
   const put = (key: string, value: Value | undefined) => {
     if (value !== undefined && value !== '') pieces.set(key, String(value))
   }
   const { lab, title, seed, until, world, variants, view } = scenario
-  if (lab !== UNNAMED_LAB) put('lab', lab)
+  if (lab !== DEFAULT_LAB) put('lab', lab)
   put('title', title)
   put('seed', seed)
   const { form } = labOf(scenario)
@@ -113,7 +122,7 @@ export function piecesOf(scenario: Scenario): Pieces {
   return pieces
 }
 
-function putWorld(world: World, form: LabForm, put: Put): void {
+function putWorld(world: World, form: LabForm, put: PutParam): void {
   put('nodes', world.nodes.length)
   world.nodes.forEach(({ name, bootstrap, addresses, membership, observer }, i) => {
     if (name !== form.freshNode(i + 1).name) put(`n${i + 1}.name`, name)
@@ -122,7 +131,7 @@ function putWorld(world: World, form: LabForm, put: Put): void {
     put(`n${i + 1}.membership`, membership)
     if (observer) put(`n${i + 1}.observer`, 'yes')
   })
-  const client = form.world === 'all' || !hasNoClient(world)
+  const client = form.world === 'all' || !hasDefaultClientFields(world)
   if (client) putKernel(world.kernel, 'kernel', put)
   put('latency', world.latency)
   if (client) putClient(world, put)
@@ -131,17 +140,17 @@ function putWorld(world: World, form: LabForm, put: Put): void {
   world.faults.forEach((fault, i) => putFault(fault, `f${i + 1}`, put))
 }
 
-function putClient({ service, jitter, selectOvershootMs }: World, put: Put): void {
+function putClient({ service, jitter, selectOvershootMs }: World, put: PutParam): void {
   put('service', service)
   put('jitter', onOff(jitter))
   put('overshoot', selectOvershootMs)
 }
 
 /** What concerns a client is as it is read where nothing is said of it. */
-const hasNoClient = ({ kernel, service, jitter, selectOvershootMs }: World): boolean =>
-  JSON.stringify({ kernel, service, jitter, selectOvershootMs }) === JSON.stringify(withoutClient)
+const hasDefaultClientFields = ({ kernel, service, jitter, selectOvershootMs }: World): boolean =>
+  JSON.stringify({ kernel, service, jitter, selectOvershootMs }) === JSON.stringify(noClientDefaults)
 
-function putVariant({ name, kafka, knobs, config, parked, world }: Variant, at: string, put: Put): void {
+function putVariant({ name, kafka, knobs, config, parked, world }: Variant, at: string, put: PutParam): void {
   put(`${at}kafka`, kafka)
   if (name !== releaseName(kafka)) put(`${at}name`, name)
   for (const [knob, value] of Object.entries(knobs ?? {})) put(`${at}knob.${knob}`, value)
@@ -152,26 +161,26 @@ function putVariant({ name, kafka, knobs, config, parked, world }: Variant, at: 
   put(`${at}latency`, world?.latency)
   put(`${at}jitter`, world?.jitter === undefined ? undefined : onOff(world.jitter))
   put(`${at}seed`, world?.seed)
-  put(`${at}faults`, world?.faults?.map(switchText).join(','))
+  put(`${at}faults`, world?.faults?.map(faultOverrideText).join(','))
 }
 
 /** What differs from other pieces: what is new or changed, and, with an empty value, what is gone. */
-export function difference(pieces: Pieces, from: Pieces): Pieces {
+export function diffParams(pieces: LinkParams, from: LinkParams): LinkParams {
   const changed = [...pieces].filter(([key, value]) => from.get(key) !== value)
-  const gone = [...from.keys()].filter((key) => !pieces.has(key) && isCounted(key, pieces))
+  const gone = [...from.keys()].filter((key) => !pieces.has(key) && isWithinCount(key, pieces))
   return new Map([...changed, ...gone.map((key) => [key, ''] as const)])
 }
 
 /** Pieces with what differs from them put in place. */
-export function merged(pieces: Pieces, change: Pieces): Pieces {
+export function mergeParams(pieces: LinkParams, change: LinkParams): LinkParams {
   const all = new Map([...pieces, ...change])
-  return new Map([...all].filter(([key, value]) => value !== '' && (change.has(key) || isCounted(key, all))))
+  return new Map([...all].filter(([key, value]) => value !== '' && (change.has(key) || isWithinCount(key, all))))
 }
 
 const counters: { readonly [letter: string]: string } = { n: 'nodes', f: 'faults', v: 'variants', c: 'calls' }
 
 /** False for what belongs to a broker, fault, variant or call beyond the count of them: nobody needs to say that it is gone. */
-function isCounted(key: string, pieces: Pieces): boolean {
+function isWithinCount(key: string, pieces: LinkParams): boolean {
   const [, letter = '', n] = /^([nfvc])(\d+)(?:\.|$)/.exec(key) ?? []
   const counter = counters[letter]
   return counter === undefined || Number(n) <= Number(pieces.get(counter))
@@ -179,93 +188,93 @@ function isCounted(key: string, pieces: Pieces): boolean {
 
 // Reading. The result is as unchecked as its input: `parse` has the last word, and says what is wrong.
 
-const isOn = (text: string | undefined): unknown => (text === 'on' ? true : text === 'off' ? false : text)
-function kernelIn(key: string, take: Take): unknown {
+const parseOnOff = (text: string | undefined): unknown => (text === 'on' ? true : text === 'off' ? false : text)
+function kernelIn(key: string, take: TakeParam): unknown {
   const text = take(key)
-  const [idle, interval, probes] = take(`${key}.keepalive`)?.split('-').map(numeric) ?? []
-  const [hz, phase] = take(`${key}.wheel`)?.split('-').map(numeric) ?? []
-  const further = present({
-    rtoMax: numeric(take(`${key}.rtoMax`)),
-    dataRetries: numeric(take(`${key}.dataRetries`)),
-    userTimeout: numeric(take(`${key}.userTimeout`)),
-    keepalive: idle === undefined ? undefined : present({ idle, interval, probes }),
-    wheel: hz === undefined ? undefined : present({ hz, phase }),
+  const [idle, interval, probes] = take(`${key}.keepalive`)?.split('-').map(numberOrText) ?? []
+  const [hz, phase] = take(`${key}.wheel`)?.split('-').map(numberOrText) ?? []
+  const further = definedFields({
+    rtoMax: numberOrText(take(`${key}.rtoMax`)),
+    dataRetries: numberOrText(take(`${key}.dataRetries`)),
+    userTimeout: numberOrText(take(`${key}.userTimeout`)),
+    keepalive: idle === undefined ? undefined : definedFields({ idle, interval, probes }),
+    wheel: hz === undefined ? undefined : definedFields({ hz, phase }),
   })
   if (text === undefined) return Object.keys(further).length > 0 ? further : undefined
   if (text === 'never') return { giveUpAfter: null, ...further }
-  if (!text.includes('-')) return { giveUpAfter: numeric(text), ...further }
+  if (!text.includes('-')) return { giveUpAfter: numberOrText(text), ...further }
   const [release, synRetries, linearTimeouts] = text.split('-')
-  return { release, synRetries: numeric(synRetries), linearTimeouts: numeric(linearTimeouts), ...further }
+  return { release, synRetries: numberOrText(synRetries), linearTimeouts: numberOrText(linearTimeouts), ...further }
 }
 
-function faultIn(key: string, take: Take): unknown {
+function faultIn(key: string, take: TakeParam): unknown {
   const text = take(key)
   if (text === undefined) return undefined
   const [kind = '', node, time = '', ...rest] = text.split(',')
   const [at, until] = time.split('-')
   const way = rest.find((part) => part !== 'off')
   const by = take(`${key}.by`)
-  return present({
-    at: numeric(at),
-    until: numeric(until),
+  return definedFields({
+    at: numberOrText(at),
+    until: numberOrText(until),
     kind: spaced(kind),
-    node: oneLess(numeric(node)),
-    peer: oneLess(numeric(take(`${key}.peer`))),
-    address: numeric(take(`${key}.address`)),
+    node: toZeroBased(numberOrText(node)),
+    peer: toZeroBased(numberOrText(take(`${key}.peer`))),
+    address: numberOrText(take(`${key}.address`)),
     way: way && spaced(way),
     by: by && spaced(by),
-    slower: numeric(take(`${key}.slower`)),
+    slower: numberOrText(take(`${key}.slower`)),
     message: take(`${key}.message`),
-    nth: numeric(take(`${key}.nth`)),
-    toldAfter: numeric(take(`${key}.toldAfter`)),
+    nth: numberOrText(take(`${key}.nth`)),
+    toldAfter: numberOrText(take(`${key}.toldAfter`)),
     resumes: take(`${key}.resumes`),
-    resets: isYes(take(`${key}.resets`)),
-    answers: answered(take(`${key}.answers`)),
-    partition: numeric(take(`${key}.partition`)),
+    resets: parseYesNo(take(`${key}.resets`)),
+    answers: servedRequestsIn(take(`${key}.answers`)),
+    partition: numberOrText(take(`${key}.partition`)),
     error: take(`${key}.error`),
     on: !rest.includes('off'),
   })
 }
 
-const answered = (text: string | undefined): unknown => text && spaced(text)
+const servedRequestsIn = (text: string | undefined): unknown => text && spaced(text)
 
 /** `1-off,2-on` */
-const switchesIn = (text: string | undefined): unknown =>
+const faultOverridesIn = (text: string | undefined): unknown =>
   text?.split(',').map((pair) => {
     const [fault, on] = pair.split('-')
-    return [oneLess(numeric(fault)), isOn(on)]
+    return [toZeroBased(numberOrText(fault)), parseOnOff(on)]
   })
 
 /** `1,2` */
-const numbersIn = (text: string | undefined): unknown[] | undefined => text?.split(',').map(numeric)
+const numbersIn = (text: string | undefined): unknown[] | undefined => text?.split(',').map(numberOrText)
 
 /** `partition 0,51` */
 function openedIn(text: string | undefined): unknown {
   if (text === undefined) return undefined
   const [, lane, first] = /^(.*),([^,]*)$/s.exec(text) ?? []
-  return [lane, oneLess(numeric(first))]
+  return [lane, toZeroBased(numberOrText(first))]
 }
 
 /** The input for `parse` that some pieces stand for, and the keys among them that mean nothing. */
-export function inputOf(pieces: Pieces): { readonly input: unknown; readonly strange: readonly string[] } {
+export function inputFromParams(pieces: LinkParams): { readonly input: unknown; readonly strange: readonly string[] } {
   const left = new Map(pieces)
   const take = (key: string): string | undefined => {
     const value = left.get(key)
     left.delete(key)
     return value
   }
-  const lab = take('lab') ?? UNNAMED_LAB
+  const lab = take('lab') ?? DEFAULT_LAB
   const world = worldIn(lab, take)
-  const variants = listIn(take('variants'), limits.variants, (n) => variantIn(left, `v${n}.`, clientIn(world)))
+  const variants = listFromCount(take('variants'), limits.variants, (n) => variantIn(left, `v${n}.`, clientIn(world)))
   const [variant, row] = take('selected')?.split(',') ?? []
-  const view = present({
-    from: numeric(take('from')),
-    to: numeric(take('to')),
-    playhead: numeric(take('playhead')),
-    selected: variant && [oneLess(numeric(variant)), numeric(row)],
+  const view = definedFields({
+    from: numberOrText(take('from')),
+    to: numberOrText(take('to')),
+    playhead: numberOrText(take('playhead')),
+    selected: variant && [toZeroBased(numberOrText(variant)), numberOrText(row)],
     axis: take('axis'),
     brush: numbersIn(take('brush')),
-    overlay: numbersIn(take('overlay'))?.map(oneLess),
+    overlay: numbersIn(take('overlay'))?.map(toZeroBased),
     only: take('only'),
     opened: openedIn(take('opened')),
   })
@@ -273,37 +282,37 @@ export function inputOf(pieces: Pieces): { readonly input: unknown; readonly str
     v: 1,
     lab,
     title: take('title') ?? '',
-    seed: numeric(take('seed')),
-    until: numeric(take('until')),
+    seed: numberOrText(take('seed')),
+    until: numberOrText(take('until')),
   }
   const input = { ...head, world, variants, ...(Object.keys(view).length > 0 && { view }) }
   return { input, strange: [...left.keys()] }
 }
 
-function worldIn(lab: string, take: Take): Input {
+function worldIn(lab: string, take: TakeParam): Input {
   const [kind = '', named] = take('workload')?.split(',') ?? []
   const { form } = labOfInput(lab, kind)
   const workload = form.takeWorkload(kind, named, take)
   if (form.world === 'none') return { workload }
   const node = (n: number) => {
     const boot = take(`n${n}.boot`)
-    const addresses = numeric(take(`n${n}.addresses`) ?? '1')
-    return present({
+    const addresses = numberOrText(take(`n${n}.addresses`) ?? '1')
+    return definedFields({
       name: take(`n${n}.name`) ?? form.freshNode(n).name,
       bootstrap: boot === undefined ? true : boot === 'no' ? false : boot,
       addresses,
       membership: take(`n${n}.membership`),
-      observer: isYes(take(`n${n}.observer`)),
+      observer: parseYesNo(take(`n${n}.observer`)),
     })
   }
   return {
-    nodes: listIn(take('nodes'), limits.nodes, node),
+    nodes: listFromCount(take('nodes'), limits.nodes, node),
     kernel: kernelIn('kernel', take),
-    latency: numeric(take('latency')),
-    service: numeric(take('service')),
-    jitter: isOn(take('jitter')),
-    selectOvershootMs: numeric(take('overshoot')),
-    faults: listIn(take('faults'), limits.faults, (n) => faultIn(`f${n}`, take)),
+    latency: numberOrText(take('latency')),
+    service: numberOrText(take('service')),
+    jitter: parseOnOff(take('jitter')),
+    selectOvershootMs: numberOrText(take('overshoot')),
+    faults: listFromCount(take('faults'), limits.faults, (n) => faultIn(`f${n}`, take)),
     workload,
   }
 }
@@ -327,21 +336,21 @@ function variantIn(left: Map<string, string>, at: string, component: Component):
   const under = (prefix: string) =>
     own.filter(([key]) => key.startsWith(prefix)).map(([key, value]) => [key.slice(prefix.length), value] as const)
   const settings = (of: readonly (readonly [string, string])[]) =>
-    of.map(([key, value]) => [key, numeric(value)] as const)
+    of.map(([key, value]) => [key, numberOrText(value)] as const)
   const knobs = under('knob.').map(
     ([knob, value]) => [knob, value === 'true' ? true : value === 'false' ? false : value] as const,
   )
   const parked = settings(under('parked.'))
   const config = settings(own.filter(([key]) => looksLikeSetting(key) && !notSettings.test(key)))
-  const world = present({
+  const world = definedFields({
     kernel: kernelIn('kernel', (key) => flat.get(key)),
-    latency: numeric(flat.get('latency')),
-    jitter: isOn(flat.get('jitter')),
-    seed: numeric(flat.get('seed')),
-    faults: switchesIn(flat.get('faults')),
+    latency: numberOrText(flat.get('latency')),
+    jitter: parseOnOff(flat.get('jitter')),
+    seed: numberOrText(flat.get('seed')),
+    faults: faultOverridesIn(flat.get('faults')),
   })
   const words = own.filter(([key]) => !looksLikeSetting(key) && !['kafka', 'name', ...Object.keys(world)].includes(key))
-  return present({
+  return definedFields({
     ...Object.fromEntries(words),
     name: flat.get('name'),
     kafka: flat.get('kafka'),

@@ -1,36 +1,43 @@
 // The faults of a world, read from anything, and which of them a variant switches.
 
 import { labOf } from '../../labs/lab.ts'
-import { faultKindsIn, fittingFault, hasField, kindsWith, lasts, messagesIn } from '../faultFields.ts'
 import {
-  answeredStill,
+  faultHasDuration,
+  faultKindsIn,
+  faultKindsWith,
+  hasField,
+  losableMessagesIn,
+  withApplicableFields,
+} from '../faultFields.ts'
+import {
   type Fault,
   type FaultKind,
   faultFields,
-  linkWays,
+  linkDirections,
   produceErrors,
   resumeOrders,
+  stillServedRequests,
   unreachableBy,
 } from '../faults.ts'
 import { limits } from '../scenario.ts'
 import { fieldBounds } from './fields.ts'
-import { part, sound, wholeNumber, word } from './optional.ts'
-import { type Fields, type Reader, within } from './reader.ts'
+import { enumReader, integerReader, optionalField, readIfValid } from './optional.ts'
+import { childPath, type Fields, type Reader } from './reader.ts'
 
 type Lab = string
 
 /** Where each fault of the input now stands among those that were kept; undefined: it was left out. */
-export type Places = readonly (number | undefined)[]
+export type FaultIndexMap = readonly (number | undefined)[]
 
 export function readFaults(
   input: unknown,
   path: string,
   lab: Lab,
   reader: Reader,
-): { readonly faults: readonly Fault[]; readonly places: Places } {
+): { readonly faults: readonly Fault[]; readonly places: FaultIndexMap } {
   const faults: Fault[] = []
   const places = reader.list(input, path, 0, limits.faults, 'faults').map((each, i) => {
-    const fault = readFault(each, within(path, i), lab, reader)
+    const fault = readFault(each, childPath(path, i), lab, reader)
     return fault && faults.push(fault) - 1
   })
   return { faults, places }
@@ -38,35 +45,37 @@ export function readFaults(
 
 /** Its node need not be there: the fault then waits for it. */
 function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Fault | undefined {
-  return sound(reader, () => {
+  return readIfValid(reader, () => {
     const fields = reader.fields(input, path, ['at', 'until', 'kind', 'node', 'address', ...faultFields, 'on'])
     if (!fields) return undefined
-    const field = (key: string) => within(path, key)
-    const at = reader.whole(fields.get('at'), field('at'), fieldBounds.faultAt, 0)
-    const until = part(fields, path, 'until', (value, where) => readUntil(value, where, at, reader))
+    const field = (key: string) => childPath(path, key)
+    const at = reader.integer(fields.get('at'), field('at'), fieldBounds.faultAt, 0)
+    const until = optionalField(fields, path, 'until', (value, where) => readUntil(value, where, at, reader))
     const kind = reader.oneOf<FaultKind>(fields.get('kind'), field('kind'), faultKindsIn({ lab }))
-    if (kind) noteOthers(fields, path, kind, lab, reader)
-    const node = reader.whole(fields.get('node'), field('node'), fieldBounds.faultNode, 0)
-    return fittingFault(
+    if (kind) reportInapplicableFields(fields, path, kind, lab, reader)
+    const node = reader.integer(fields.get('node'), field('node'), fieldBounds.faultNode, 0)
+    return withApplicableFields(
       { lab },
       {
         at,
         ...until,
         kind: kind ?? 'cut link',
         node,
-        ...part(fields, path, 'peer', (value, where) => readPeer(value, where, node, reader)),
-        ...part(fields, path, 'address', wholeNumber(reader, fieldBounds.faultAddress)),
-        ...part(fields, path, 'way', word(reader, linkWays)),
-        ...part(fields, path, 'by', word(reader, unreachableBy)),
-        ...part(fields, path, 'slower', wholeNumber(reader, fieldBounds.slower)),
-        ...part(fields, path, 'message', word(reader, messagesIn({ lab }))),
-        ...part(fields, path, 'nth', wholeNumber(reader, fieldBounds.nth)),
-        ...part(fields, path, 'toldAfter', (value, where) => readTold(value, where, fields.get('message'), reader)),
-        ...part(fields, path, 'resumes', word(reader, resumeOrders)),
-        ...part(fields, path, 'resets', (value, where) => reader.flag(value, where, false)),
-        ...part(fields, path, 'answers', word(reader, answeredStill)),
-        ...part(fields, path, 'partition', wholeNumber(reader, fieldBounds.faultPartition)),
-        ...part(fields, path, 'error', word(reader, produceErrors)),
+        ...optionalField(fields, path, 'peer', (value, where) => readPeer(value, where, node, reader)),
+        ...optionalField(fields, path, 'address', integerReader(reader, fieldBounds.faultAddress)),
+        ...optionalField(fields, path, 'way', enumReader(reader, linkDirections)),
+        ...optionalField(fields, path, 'by', enumReader(reader, unreachableBy)),
+        ...optionalField(fields, path, 'slower', integerReader(reader, fieldBounds.slower)),
+        ...optionalField(fields, path, 'message', enumReader(reader, losableMessagesIn({ lab }))),
+        ...optionalField(fields, path, 'nth', integerReader(reader, fieldBounds.nth)),
+        ...optionalField(fields, path, 'toldAfter', (value, where) =>
+          readToldAfter(value, where, fields.get('message'), reader),
+        ),
+        ...optionalField(fields, path, 'resumes', enumReader(reader, resumeOrders)),
+        ...optionalField(fields, path, 'resets', (value, where) => reader.flag(value, where, false)),
+        ...optionalField(fields, path, 'answers', enumReader(reader, stillServedRequests)),
+        ...optionalField(fields, path, 'partition', integerReader(reader, fieldBounds.faultPartition)),
+        ...optionalField(fields, path, 'error', enumReader(reader, produceErrors)),
         on: reader.flag(fields.get('on'), field('on'), true),
       },
     )
@@ -74,7 +83,7 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
 }
 
 function readUntil(input: unknown, path: string, at: number, reader: Reader): number {
-  const until = reader.whole(input, path, fieldBounds.faultUntil, at + 1)
+  const until = reader.integer(input, path, fieldBounds.faultUntil, at + 1)
   if (until <= at) {
     const hint = `Any later instant than ${at} ms, or none for a fault that stays.`
     reader.add(path, 'The fault ends before it begins.', hint)
@@ -84,44 +93,44 @@ function readUntil(input: unknown, path: string, at: number, reader: Reader): nu
 
 /** The node at the other end of a link: another one. */
 function readPeer(input: unknown, path: string, node: number, reader: Reader): number {
-  const peer = reader.whole(input, path, fieldBounds.peer, node)
+  const peer = reader.integer(input, path, fieldBounds.peer, node)
   if (peer === node && input === node)
     reader.add(path, 'A node has no link to itself that could fail.', 'Another node, or none for all others.')
   return peer
 }
 
 /** Only who asked can be told that a message is lost. */
-function readTold(input: unknown, path: string, message: unknown, reader: Reader): number {
+function readToldAfter(input: unknown, path: string, message: unknown, reader: Reader): number {
   if (typeof message === 'string' && message.endsWith(' answer'))
     reader.add(path, 'Nobody is told that an answer is lost.', 'Take it out, or lose the request.')
-  return reader.whole(input, path, fieldBounds.toldAfter, 0)
+  return reader.integer(input, path, fieldBounds.toldAfter, 0)
 }
 
 /** Notes the fields that the kind of a fault does not have. */
-function noteOthers(fields: Fields, path: string, kind: FaultKind, lab: Lab, reader: Reader): void {
-  if (!lasts({ lab }, kind) && fields.has('until'))
-    reader.add(within(path, 'until'), `This takes no time: ${kind} has no end.`, 'Take it out.')
+function reportInapplicableFields(fields: Fields, path: string, kind: FaultKind, lab: Lab, reader: Reader): void {
+  if (!faultHasDuration({ lab }, kind) && fields.has('until'))
+    reader.add(childPath(path, 'until'), `This takes no time: ${kind} has no end.`, 'Take it out.')
   if (labOf({ lab }).faults.host === 'node' && fields.has('address'))
-    reader.add(within(path, 'address'), 'A node has one address.', 'Take it out.')
+    reader.add(childPath(path, 'address'), 'A node has one address.', 'Take it out.')
   for (const field of faultFields.filter((each) => fields.has(each) && !hasField({ lab }, kind, each))) {
-    const kinds = kindsWith({ lab }, field)
+    const kinds = faultKindsWith({ lab }, field)
     const what =
       kinds.length > 0 ? `Only ${kinds.join(' and ')} can have this.` : `No fault of this lab has a ${field}.`
-    reader.add(within(path, field), what, 'Take it out.')
+    reader.add(childPath(path, field), what, 'Take it out.')
   }
 }
 
 /** Faults that are on or off in one variant, by index, each once; undefined: none. */
-export function readSwitches(
+export function readFaultOverrides(
   input: unknown,
   path: string,
-  places: Places,
+  places: FaultIndexMap,
   reader: Reader,
 ): readonly (readonly [number, boolean])[] | undefined {
   const seen = new Set<number>()
   const pairs = reader.list(input, path, 0, limits.faults, 'pairs').flatMap((each, i) => {
-    const where = within(path, i)
-    const pair = sound(reader, () => readSwitch(each, where, places.length, reader))
+    const where = childPath(path, i)
+    const pair = readIfValid(reader, () => readFaultOverride(each, where, places.length, reader))
     if (!pair) return []
     if (seen.has(pair[0])) reader.add(where, `Fault ${pair[0] + 1} is switched twice.`, 'Name each fault once.')
     const place = seen.has(pair[0]) ? undefined : places[pair[0]]
@@ -131,12 +140,12 @@ export function readSwitches(
   return pairs.length > 0 ? pairs.sort(([a], [b]) => a - b) : undefined
 }
 
-function readSwitch(input: unknown, path: string, faults: number, reader: Reader): readonly [number, boolean] {
+function readFaultOverride(input: unknown, path: string, faults: number, reader: Reader): readonly [number, boolean] {
   const pair = reader.list(input, path, 2, 2, 'parts')
-  const fault = reader.whole(pair[0], within(path, 0), fieldBounds.fault, 0)
+  const fault = reader.integer(pair[0], childPath(path, 0), fieldBounds.fault, 0)
   if (fault >= faults) {
     const there = faults === 0 ? 'There are no faults.' : `Faults are counted from 0; the last is ${faults - 1}.`
-    reader.add(within(path, 0), `There is no fault ${fault + 1}.`, there)
+    reader.add(childPath(path, 0), `There is no fault ${fault + 1}.`, there)
   }
-  return [fault, reader.flag(pair[1], within(path, 1), true)]
+  return [fault, reader.flag(pair[1], childPath(path, 1), true)]
 }

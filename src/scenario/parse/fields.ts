@@ -2,8 +2,8 @@
 
 import type { Problem } from '../../core/problem.ts'
 import { releaseName } from '../../kafka/releases.ts'
-import { settingAnywhere, whereFound } from '../../kafka/settings/form.ts'
-import { type FieldVerdict, rulingOn, verdictOn } from '../../kafka/settings/messages.ts'
+import { describeAvailability, settingInAnyRelease } from '../../kafka/settings/form.ts'
+import { type ExplainedField, validateValueWithMessage, validateWithMessages } from '../../kafka/settings/messages.ts'
 import { FETCH_WAIT_MAX, type SettingRow, settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Value } from '../../kafka/settings/types.ts'
 import { propertiesOf } from '../../kafka/settings/validation.ts'
@@ -68,12 +68,12 @@ export type FieldName = keyof typeof fieldBounds
 export type Parsed<T> = { readonly value: T; readonly note?: string } | { readonly problem: Problem }
 
 /** Nobody types a longer number. */
-const TEXT_LENGTH = 64
+const MAX_TEXT_LENGTH = 64
 
-const shown = (bounds: Bounds, n: number): string => (bounds.unit === '' ? String(n) : `${n} ${bounds.unit}`)
+const formatWithUnit = (bounds: Bounds, n: number): string => (bounds.unit === '' ? String(n) : `${n} ${bounds.unit}`)
 
 /** `from 0 to 60000 ms`. */
-const rangeOf = (bounds: Bounds): string => `from ${bounds.min} to ${shown(bounds, bounds.max)}`
+const rangeOf = (bounds: Bounds): string => `from ${bounds.min} to ${formatWithUnit(bounds, bounds.max)}`
 
 /** `Any whole number from 0 to 60000 ms.` */
 export const boundsHint = (field: FieldName): string => `Any whole number ${rangeOf(fieldBounds[field])}.`
@@ -86,15 +86,15 @@ export function outOfBounds(bounds: Bounds, n: number, path: string): Problem | 
   if (!Number.isInteger(n))
     return { path, what: `${name} is counted in whole ${bounds.unit === 'ms' ? 'milliseconds' : 'numbers'}.`, hint }
   if (n < 0 && min >= 0) return { path, what: `${name} cannot be negative.`, hint }
-  if (n < min) return { path, what: `${name} must be at least ${shown(bounds, min)}.`, hint }
-  if (n > max) return { path, what: `${name} can be at most ${shown(bounds, max)}.`, hint }
+  if (n < min) return { path, what: `${name} must be at least ${formatWithUnit(bounds, min)}.`, hint }
+  if (n > max) return { path, what: `${name} can be at most ${formatWithUnit(bounds, max)}.`, hint }
   return undefined
 }
 
 const units: { readonly [unit: string]: number } = { ms: 1, s: 1000, sec: 1000, m: 60_000, min: 60_000, h: 3_600_000 }
 
 /** A number that somebody seems to mean who writes `30 000`, `30,000` or `30 s`: as digits, undefined where it is anyone's guess. */
-function meant(text: string): string | undefined {
+function guessNumber(text: string): string | undefined {
   if (/^[+-]?\d{1,3}([ ,_'\u00a0\u202f]\d{3})+$/.test(text)) return text.replace(/[^\d-]/g, '')
   const [, digits, unit] = /^(\d+(?:\.\d+)?) *([a-z]+)$/i.exec(text) ?? []
   const factor = unit === undefined ? undefined : units[unit.toLowerCase()]
@@ -104,11 +104,11 @@ function meant(text: string): string | undefined {
 /** A number in a text, or what is wrong with the text. */
 function numberIn(text: string, path: string, name: string): number | Problem {
   const hint = 'Write a whole number, digits only.'
-  if (text.length > TEXT_LENGTH) return { path, what: `${name}: this text is too long for a number.`, hint }
+  if (text.length > MAX_TEXT_LENGTH) return { path, what: `${name}: this text is too long for a number.`, hint }
   const trimmed = text.trim()
   if (trimmed === '') return { path, what: `${name} is empty.`, hint }
   if (/^[+-]?\d+$/.test(trimmed)) return Number(trimmed)
-  const guess = meant(trimmed)
+  const guess = guessNumber(trimmed)
   const better = guess === undefined ? hint : `Write ${guess}, if that is what you mean.`
   if (/^[+-]?\d*\.\d+$/.test(trimmed)) return { path, what: `${name} must be whole, without a fraction.`, hint: better }
   return { path, what: `${name}: this is not a number.`, hint: better }
@@ -133,7 +133,7 @@ export function rangeHint(row: SettingRow): string {
 
 /** A setting's value as Kafka and the lab take it, or what is wrong with it. */
 export function settingProblem(row: SettingRow, value: Value, path: string): Problem | undefined {
-  const { says, verdict } = verdictOn(row, value)
+  const { says, verdict } = validateValueWithMessage(row, value)
   if (verdict === 'rejected') return { path, what: says, hint: rangeHint(row), kafka: 'refuses' }
   // In the requests lab nobody could tell one number from another; a partition of the replication lab counts its replicas.
   if (row.orInteger && row.component !== 'topic' && !row.words?.includes(String(value).trim())) {
@@ -141,16 +141,16 @@ export function settingProblem(row: SettingRow, value: Value, path: string): Pro
     return { path, what, hint: `The lab shows ${rangeHint(row).replace(/^O/, 'o')}`, kafka: 'accepts' }
   }
   if (typeof value === 'number' && !Number.isSafeInteger(value)) return tooLargeForTheLab(path)
-  const least = leastOf(row)
+  const least = labMinimumOf(row)
   if (least === undefined || Number(value) >= least.value) return undefined
   const what = `Kafka itself would take this number; ${least.because}.`
   return { path, what, hint: `The lab shows any from ${least.value} on.`, kafka: 'accepts' }
 }
 
-type Least = { readonly value: number; readonly because: string }
+type LabMinimum = { readonly value: number; readonly because: string }
 
 /** Least values that the lab shows of a client's settings, where Kafka checks none. */
-const leastOfClient: { readonly [key: string]: Least } = {
+const clientMinimums: { readonly [key: string]: LabMinimum } = {
   // It expires when now is not before its deadline, so with 0 in the poll that sends it.
   'request.timeout.ms': { value: 1, because: 'with 0 each request would time out in the poll that sends it' },
   // Object.wait takes 0 for ever, and throws below it (fixed by KAFKA-1836).
@@ -161,22 +161,22 @@ const leastOfClient: { readonly [key: string]: Least } = {
 }
 
 /** To 4.0 no validator stands before the timers of a quorum (KAFKA-18837). */
-const leastOfQuorum: Least = {
+const quorumMinimum: LabMinimum = {
   value: 0,
   because: 'below 0 it starts no timer: whoever builds one throws an IllegalArgumentException, and its thread ends',
 }
 
 /** And where nothing stands before what decides over a partition. */
-const leastOfPartition: { readonly [key: string]: Least } = {
+const partitionMinimums: { readonly [key: string]: LabMinimum } = {
   // KafkaApis.handleProduceRequest of 0.8.
   'request.required.acks': { value: -1, because: 'every number below 0 means the same as -1' },
   'replica.lag.max.messages': { value: 0, because: 'below 0 a follower that lacks nothing is dropped at every look' },
 }
 
-function leastOf({ key, component, min }: SettingRow): Least | undefined {
+function labMinimumOf({ key, component, min }: SettingRow): LabMinimum | undefined {
   if (min !== undefined) return undefined
-  if (component === 'topic') return leastOfPartition[key]
-  return component === 'controller' ? leastOfQuorum : leastOfClient[key]
+  if (component === 'topic') return partitionMinimums[key]
+  return component === 'controller' ? quorumMinimum : clientMinimums[key]
 }
 
 function tooLargeForTheLab(path: string): Problem {
@@ -186,9 +186,9 @@ function tooLargeForTheLab(path: string): Problem {
 
 /** The problem of a setting that a release does not have. */
 export function notInRelease(kafka: string, key: string, path: string, component?: Component): Problem {
-  const row = settingAnywhere(key, component)
+  const row = settingInAnyRelease(key, component)
   const what = row
-    ? `${key} is not in ${releaseName(kafka)}: ${whereFound(key, component)}.`
+    ? `${key} is not in ${releaseName(kafka)}: ${describeAvailability(key, component)}.`
     : `This lab has no setting of that name.`
   const hint = row ? 'Take it out, or pick a release that has it.' : 'Settings are named as in Kafka, letter by letter.'
   return { path, what, hint }
@@ -213,12 +213,12 @@ export function parseSetting(
   const problem = settingProblem(row, exact(row, text, value), path)
   if (problem) return { problem }
   const given = { ...propertiesOf(variant.config, component), [key]: value }
-  const { fields } = rulingOn(variant.kafka, given, component)
+  const { fields } = validateWithMessages(variant.kafka, given, component)
   return withNote(key, value, fields, path)
 }
 
 /** What would be right where Kafka refuses a value because of others. */
-export function refusalHint({ refusal, key }: Pick<FieldVerdict, 'refusal' | 'key'>): string {
+export function rejectionHint({ refusal, key }: Pick<ExplainedField, 'refusal' | 'key'>): string {
   if (refusal === 'ordering') return `Any whole number from ${FETCH_WAIT_MAX} on.`
   if (refusal === 'X3') return 'Choose a larger value, or lower session.timeout.ms or fetch.max.wait.ms.'
   if (refusal === 'X4') return 'Let heartbeat.interval.ms be lower than session.timeout.ms.'
@@ -231,7 +231,7 @@ export function refusalHint({ refusal, key }: Pick<FieldVerdict, 'refusal' | 'ke
 
 /** The word as Kafka's documentation spells it, or the text as it is. */
 function wordIn(row: SettingRow, text: string): string {
-  const trimmed = text.slice(0, TEXT_LENGTH).trim()
+  const trimmed = text.slice(0, MAX_TEXT_LENGTH).trim()
   return row.words?.find((word) => word === trimmed || (row.anyCase && word === trimmed.toLowerCase())) ?? trimmed
 }
 
@@ -239,11 +239,11 @@ function wordIn(row: SettingRow, text: string): string {
 const exact = (row: SettingRow, text: string, value: Value): Value =>
   !row.words && typeof value === 'number' && !Number.isSafeInteger(value) ? text.trim() : value
 
-function withNote(key: string, value: Value, fields: readonly FieldVerdict[], path: string): Parsed<Value> {
+function withNote(key: string, value: Value, fields: readonly ExplainedField[], path: string): Parsed<Value> {
   if (typeof value === 'number' && !Number.isSafeInteger(value)) return { problem: tooLargeForTheLab(path) }
   const own = fields.filter((field) => field.key === key && field.says !== '')
   const rejected = own.find((field) => field.verdict === 'rejected')
-  if (rejected) return { problem: { path, what: rejected.says, hint: refusalHint(rejected), kafka: 'refuses' } }
+  if (rejected) return { problem: { path, what: rejected.says, hint: rejectionHint(rejected), kafka: 'refuses' } }
   const others = fields.filter((field) => field.key !== key && field.rule === 'X1')
   const note = [...own, ...others].map(({ says }) => says).join(' ')
   return note === '' ? { value } : { value, note }

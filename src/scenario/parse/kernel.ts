@@ -3,8 +3,8 @@
 import { kernelDefaults } from '../../kafka/kernel/releases.ts'
 import { defaultKernel, type Keepalive, type Kernel, kernelReleases, wheelHz } from '../../kafka/kernel/types.ts'
 import { type Bounds, fieldBounds } from './fields.ts'
-import { part, sound, wholeNumber } from './optional.ts'
-import { type Fields, type Reader, within } from './reader.ts'
+import { integerReader, optionalField, readIfValid } from './optional.ts'
+import { childPath, type Fields, type Reader } from './reader.ts'
 
 const kernelFields = [
   'release',
@@ -20,32 +20,32 @@ const kernelFields = [
 /** undefined: it has problems. */
 export function readKernel(input: unknown, path: string, reader: Reader): Kernel | undefined {
   const plain = typeof input === 'object' && input !== null && Object.hasOwn(input, 'giveUpAfter')
-  return sound(reader, () => {
+  return readIfValid(reader, () => {
     const fields = reader.fields(input, path, plain ? ['giveUpAfter'] : kernelFields)
     if (!fields) return undefined
-    return plain ? readPlainKernel(fields, path, reader) : readLinux(fields, path, reader)
+    return plain ? readFixedTimeoutKernel(fields, path, reader) : readLinux(fields, path, reader)
   })
 }
 
-function readPlainKernel(fields: Fields, path: string, reader: Reader): Kernel {
+function readFixedTimeoutKernel(fields: Fields, path: string, reader: Reader): Kernel {
   const length = fields.get('giveUpAfter')
   if (length === null) return { giveUpAfter: null }
-  return { giveUpAfter: reader.whole(length, within(path, 'giveUpAfter'), fieldBounds.giveUpAfter, 1) }
+  return { giveUpAfter: reader.integer(length, childPath(path, 'giveUpAfter'), fieldBounds.giveUpAfter, 1) }
 }
 
 function readLinux(fields: Fields, path: string, reader: Reader): Kernel {
-  const at = (key: string) => within(path, key)
+  const at = (key: string) => childPath(path, key)
   const { get } = fields
   const release = reader.oneOf(get('release'), at('release'), kernelReleases) ?? defaultKernel.release
-  const synRetries = reader.whole(get('synRetries'), at('synRetries'), fieldBounds.synRetries, 6)
-  const linearTimeouts = reader.whole(get('linearTimeouts'), at('linearTimeouts'), fieldBounds.linearTimeouts, 0)
+  const synRetries = reader.integer(get('synRetries'), at('synRetries'), fieldBounds.synRetries, 6)
+  const linearTimeouts = reader.integer(get('linearTimeouts'), at('linearTimeouts'), fieldBounds.linearTimeouts, 0)
   const { hasLinear, hasRtoMax } = kernelDefaults(release)
   if (!hasLinear && linearTimeouts > 0)
     reader.add(at('linearTimeouts'), 'tcp_syn_linear_timeouts came with Linux 6.5.', 'Write 0, or pick 6.5.')
   if (!hasRtoMax && fields.has('rtoMax'))
     reader.add(at('rtoMax'), 'tcp_rto_max_ms came with Linux 6.15.', 'Take it out, or pick 6.15.')
   const number = (key: 'rtoMax' | 'dataRetries' | 'userTimeout') =>
-    part(fields, path, key, wholeNumber(reader, fieldBounds[key]))
+    optionalField(fields, path, key, integerReader(reader, fieldBounds[key]))
   return {
     release,
     synRetries,
@@ -53,15 +53,16 @@ function readLinux(fields: Fields, path: string, reader: Reader): Kernel {
     ...number('rtoMax'),
     ...number('dataRetries'),
     ...number('userTimeout'),
-    ...part(fields, path, 'keepalive', (value, where) => readKeepalive(value, where, reader)),
-    ...part(fields, path, 'wheel', (value, where) => readWheel(value, where, reader)),
+    ...optionalField(fields, path, 'keepalive', (value, where) => readKeepalive(value, where, reader)),
+    ...optionalField(fields, path, 'wheel', (value, where) => readWheel(value, where, reader)),
   }
 }
 
 function readKeepalive(input: unknown, path: string, reader: Reader): Keepalive | undefined {
   const fields = reader.fields(input, path, ['idle', 'interval', 'probes'])
   if (!fields) return undefined
-  const number = (key: string, bounds: Bounds) => reader.whole(fields.get(key), within(path, key), bounds, bounds.min)
+  const number = (key: string, bounds: Bounds) =>
+    reader.integer(fields.get(key), childPath(path, key), bounds, bounds.min)
   return {
     idle: number('idle', fieldBounds.keepaliveIdle),
     interval: number('interval', fieldBounds.keepaliveInterval),
@@ -76,7 +77,7 @@ function readWheel(
 ): { hz: (typeof wheelHz)[number]; phase: number } | undefined {
   const fields = reader.fields(input, path, ['hz', 'phase'])
   if (!fields) return undefined
-  const hz = reader.oneOf(fields.get('hz'), within(path, 'hz'), wheelHz)
-  const phase = reader.whole(fields.get('phase'), within(path, 'phase'), fieldBounds.wheelPhase, 0)
+  const hz = reader.oneOf(fields.get('hz'), childPath(path, 'hz'), wheelHz)
+  const phase = reader.integer(fields.get('phase'), childPath(path, 'phase'), fieldBounds.wheelPhase, 0)
   return hz && { hz, phase }
 }

@@ -3,16 +3,16 @@
 import type { Problem } from '../../core/problem.ts'
 import { releaseName } from '../../kafka/releases.ts'
 import { settingKeys } from '../../kafka/settings/form.ts'
-import { rulingOn } from '../../kafka/settings/messages.ts'
-import { clientMissing, settingOf } from '../../kafka/settings/settings.ts'
+import { validateWithMessages } from '../../kafka/settings/messages.ts'
+import { missingClientProblem, settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
 import { componentOf, labOf, labOfInput, loadedLabs } from '../../labs/lab.ts'
 import { limits, type Scenario, type Variant } from '../scenario.ts'
 import { switchNamed } from '../switches.ts'
-import type { Places } from './faults.ts'
-import { fieldBounds, notInRelease, refusalHint, settingProblem } from './fields.ts'
+import type { FaultIndexMap } from './faults.ts'
+import { fieldBounds, notInRelease, rejectionHint, settingProblem } from './fields.ts'
 import { workloadKindIn } from './optional.ts'
-import { Reader, within } from './reader.ts'
+import { childPath, Reader } from './reader.ts'
 import { readView } from './view.ts'
 import { readVariantWorld, readWorld } from './world.ts'
 
@@ -36,13 +36,13 @@ function readScenario(input: unknown, reader: Reader): Scenario {
   const { get } = fields
   readVersion(get('v'), reader)
   const title = reader.text(get('title'), 'title', limits.titleLength, '')
-  const seed = reader.whole(get('seed'), 'seed', fieldBounds.seed, 1)
+  const seed = reader.integer(get('seed'), 'seed', fieldBounds.seed, 1)
   const kind = workloadKindIn(get('world'))
   const lab = labOfInput(get('lab'), kind).name
   const { world, places } = readWorld(get('world'), 'world', lab, reader)
   const { workload } = world
   const { untilOf } = labOf({ lab }).form
-  const until = untilOf?.(workload) ?? reader.whole(get('until'), 'until', fieldBounds.until, 150_000)
+  const until = untilOf?.(workload) ?? reader.integer(get('until'), 'until', fieldBounds.until, 150_000)
   checkLab(get('lab'), lab, kind, reader)
   const variants = reader
     .list(get('variants'), 'variants', 1, limits.variants, 'variants')
@@ -72,19 +72,19 @@ function readVariant(
   input: unknown,
   path: string,
   component: Component,
-  places: Places,
+  places: FaultIndexMap,
   lab: string,
   reader: Reader,
 ): Variant | undefined {
   const fields = reader.fields(input, path, ['name', 'kafka', 'knobs', 'config', 'parked', 'world'])
   if (!fields) return undefined
-  const part = (key: string) => within(path, key)
+  const part = (key: string) => childPath(path, key)
   const kafka = readKafka(fields.get('kafka'), part('kafka'), lab, reader)
-  if (kafka === undefined || !isThere(kafka, component, part('kafka'), reader)) return undefined
+  if (kafka === undefined || !checkClientExists(kafka, component, part('kafka'), reader)) return undefined
   const of = { kafka, component }
   const read = <T>(key: string, of: (input: unknown, path: string) => T | undefined): T | undefined =>
     fields.has(key) ? of(fields.get(key), part(key)) : undefined
-  const knobsSet = read('knobs', (value, at) => readKnobs(value, at, kafka, lab, reader))
+  const knobsSet = read('knobs', (value, at) => readSwitchOverrides(value, at, kafka, lab, reader))
   const config = fields.has('config') ? readConfig(fields.get('config'), part('config'), of, reader) : {}
   const parked = read('parked', (value, at) => readParked(value, at, of, reader))
   const world = read('world', (value, at) => readVariantWorld(value, at, places, lab, reader))
@@ -116,20 +116,26 @@ function readKafka(input: unknown, path: string, lab: string, reader: Reader): s
 type Client = { readonly kafka: string; readonly component: Component }
 
 /** Before 0.9 there is no consumer of this kind, and before 0.11 no admin client. */
-function isThere(kafka: string, component: Component, path: string, reader: Reader): boolean {
-  const missing = clientMissing(kafka, component)
+function checkClientExists(kafka: string, component: Component, path: string, reader: Reader): boolean {
+  const missing = missingClientProblem(kafka, component)
   if (missing) reader.add(path, missing.what, missing.hint)
   return missing === undefined
 }
 
 /** undefined: none is set. */
-function readKnobs(input: unknown, path: string, kafka: string, lab: string, reader: Reader): Variant['knobs'] {
+function readSwitchOverrides(
+  input: unknown,
+  path: string,
+  kafka: string,
+  lab: string,
+  reader: Reader,
+): Variant['knobs'] {
   const names = labOf({ lab }).behavior.switchesOf(kafka)
   const fields = reader.fields(input, path, names)
   const set = names
     .filter((name) => fields?.has(name))
     .flatMap((name) => {
-      const value = reader.oneOf(fields?.get(name), within(path, name), switchNamed(name).values)
+      const value = reader.oneOf(fields?.get(name), childPath(path, name), switchNamed(name).values)
       return value === undefined ? [] : [[name, value] as const]
     })
   return set.length > 0 ? (Object.fromEntries(set) as NonNullable<Variant['knobs']>) : undefined
@@ -139,9 +145,9 @@ function readKnobs(input: unknown, path: string, kafka: string, lab: string, rea
 function readSettings(input: unknown, path: string, component: Component, reader: Reader): [string, Value, string][] {
   const fields = reader.fields(input, path, [component])
   if (!fields?.has(component)) return []
-  const client = within(path, component)
+  const client = childPath(path, component)
   return reader.pairs(fields.get(component), client, settingKeys.length).flatMap(([key, value]) => {
-    const at = within(client, key.slice(0, 80))
+    const at = childPath(client, key.slice(0, 80))
     if (typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean') return [[key, value, at]]
     reader.add(at, 'A setting must be a number or a word.', 'Leave it out for the default.')
     return []
@@ -171,26 +177,26 @@ function readConfig(input: unknown, path: string, of: Client, reader: Reader): C
     return []
   })
   return configOf(
-    pairs.filter(([key]) => !refusedTogether(of, pairs, key, path, reader)),
+    pairs.filter(([key]) => !reportIfConflicting(of, pairs, key, path, reader)),
     component,
   )
 }
 
 /** Where Kafka refuses a value because of its other settings. */
-function refusedTogether(
+function reportIfConflicting(
   { kafka, component }: Client,
   pairs: readonly [string, Value][],
   key: string,
   path: string,
   reader: Reader,
 ): boolean {
-  const { fields } = rulingOn(kafka, Object.fromEntries(pairs), component)
+  const { fields } = validateWithMessages(kafka, Object.fromEntries(pairs), component)
   const refusal = fields.find((field) => field.key === key && field.verdict === 'rejected')
   if (refusal)
     reader.problems.push({
       path: `${path}.${component}.${key}`,
       what: refusal.says,
-      hint: refusalHint(refusal),
+      hint: rejectionHint(refusal),
       kafka: 'refuses',
     })
   return refusal !== undefined

@@ -7,13 +7,13 @@ import { type Bounds, outOfBounds } from './fields.ts'
 /** The own fields of an object. */
 export type Fields = { has(key: string): boolean; get(key: string): unknown }
 
-const NAMED_AT_MOST = 5
+const MAX_REPORTED_FIELDS = 5
 
 /** Control characters, halves of surrogate pairs, and marks that turn the direction of the text around them. */
-const UNFIT = /[\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069]/u
+const FORBIDDEN_CHARACTERS = /[\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069]/u
 
 /** A typed text without the characters that no text of a scenario may have. */
-export const shownText = (text: string): string => text.replace(new RegExp(UNFIT, 'gu'), '')
+export const sanitizeText = (text: string): string => text.replace(new RegExp(FORBIDDEN_CHARACTERS, 'gu'), '')
 
 const kindOf = (value: unknown): string => {
   if (value === undefined) return 'nothing'
@@ -25,7 +25,7 @@ const kindOf = (value: unknown): string => {
 const excerpt = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text)
 
 /** The path of a part. */
-export const within = (path: string, key: string | number): string => (path === '' ? String(key) : `${path}.${key}`)
+export const childPath = (path: string, key: string | number): string => (path === '' ? String(key) : `${path}.${key}`)
 
 export class Reader {
   readonly problems: Problem[] = []
@@ -35,7 +35,7 @@ export class Reader {
   }
 
   /** True where `read` noted no problem. */
-  clean(read: () => void): boolean {
+  succeeds(read: () => void): boolean {
     const before = this.problems.length
     read()
     return this.problems.length === before
@@ -46,11 +46,11 @@ export class Reader {
     const plain = this.object(input, path)
     if (!plain) return undefined
     const others = Object.keys(plain).filter((key) => !keys.includes(key))
-    for (const key of others.slice(0, NAMED_AT_MOST)) {
-      this.add(within(path, excerpt(key)), 'There is no such field.', `Known here: ${keys.join(', ')}.`)
+    for (const key of others.slice(0, MAX_REPORTED_FIELDS)) {
+      this.add(childPath(path, excerpt(key)), 'There is no such field.', `Known here: ${keys.join(', ')}.`)
     }
-    if (others.length > NAMED_AT_MOST)
-      this.add(path, `There are ${others.length - NAMED_AT_MOST} more unknown fields.`, 'Take them out.')
+    if (others.length > MAX_REPORTED_FIELDS)
+      this.add(path, `There are ${others.length - MAX_REPORTED_FIELDS} more unknown fields.`, 'Take them out.')
     const has = (key: string) => Object.hasOwn(plain, key)
     return { has, get: (key) => (has(key) ? plain[key] : undefined) }
   }
@@ -92,7 +92,7 @@ export class Reader {
   }
 
   /** A whole number within bounds. */
-  whole(input: unknown, path: string, bounds: Bounds, fallback: number): number {
+  integer(input: unknown, path: string, bounds: Bounds, fallback: number): number {
     if (typeof input !== 'number') {
       const what =
         input === undefined ? `${bounds.name} is missing.` : `${bounds.name} must be a number, not ${kindOf(input)}.`
@@ -146,7 +146,7 @@ export class Reader {
     // The first test spares a huge text the work of the others.
     const text = input.length > 2 * longest ? input : input.trim()
     if (text.length > longest) this.add(path, `This text has ${text.length} characters; ${longest} are possible.`, hint)
-    else if (UNFIT.test(text))
+    else if (FORBIDDEN_CHARACTERS.test(text))
       this.add(path, 'This text has characters that cannot be shown.', 'Letters, digits, signs and spaces.')
     else return text === '' ? fallback : text
     return fallback

@@ -2,36 +2,36 @@
 
 import { defaultKernel, type Kernel } from '../../kafka/kernel/types.ts'
 import { labOf } from '../../labs/lab.ts'
-import { type Variant, type Workload, type World, withoutClient } from '../scenario.ts'
-import { type Places, readFaults, readSwitches } from './faults.ts'
+import { noClientDefaults, type Variant, type Workload, type World } from '../scenario.ts'
+import { type FaultIndexMap, readFaultOverrides, readFaults } from './faults.ts'
 import { fieldBounds } from './fields.ts'
 import { readKernel } from './kernel.ts'
-import { part, type Read, word } from './optional.ts'
-import { type Fields, Reader, within } from './reader.ts'
+import { enumReader, optionalField, type Read } from './optional.ts'
+import { childPath, type Fields, Reader } from './reader.ts'
 
 const worldFields = ['nodes', 'kernel', 'latency', 'service', 'jitter', 'selectOvershootMs', 'faults', 'workload']
 
 /** A world, and where each fault of the input now stands in it. */
-export type WorldRead = { readonly world: World; readonly places: Places }
+export type WorldRead = { readonly world: World; readonly places: FaultIndexMap }
 
 export function readWorld(input: unknown, path: string, lab: string, reader: Reader): WorldRead {
   const fields = reader.fields(input, path, worldFields)
   if (!fields) return readWorld({}, path, lab, new Reader())
   const { get } = fields
   const { form } = labOf({ lab })
-  const at = (key: string) => within(path, key)
+  const at = (key: string) => childPath(path, key)
   const nodes = form.readNodes(get('nodes'), at('nodes'), reader)
   const hasWorld = form.world !== 'none'
   const latency =
-    hasWorld || fields.has('latency') ? reader.whole(get('latency'), at('latency'), fieldBounds.latency, 1) : 0
+    hasWorld || fields.has('latency') ? reader.integer(get('latency'), at('latency'), fieldBounds.latency, 1) : 0
   const { kernel, ...client } = readClient(fields, path, form.world === 'all', reader)
   const { faults, places } = readFaults(hasWorld ? get('faults') : (get('faults') ?? []), at('faults'), lab, reader)
-  const workload = form.readWorkload(get('workload'), at('workload'), nodes, reader) ?? usualWorkload(lab)
+  const workload = form.readWorkload(get('workload'), at('workload'), nodes, reader) ?? fallbackWorkload(lab)
   return { world: { nodes, kernel, latency, ...client, faults, workload }, places }
 }
 
 /** What stands for a workload that cannot be read. */
-const usualWorkload = (lab: string): Workload => labOf({ lab }).form.newScenario().world.workload
+const fallbackWorkload = (lab: string): Workload => labOf({ lab }).form.newScenario().world.workload
 
 /** What concerns the client; a world without one need not say it. */
 function readClient(
@@ -40,13 +40,13 @@ function readClient(
   hasClient: boolean,
   reader: Reader,
 ): Pick<World, 'kernel' | 'service' | 'jitter' | 'selectOvershootMs'> {
-  const read = <T>(key: keyof typeof withoutClient, usual: T, of: Read<T>): T =>
-    !hasClient && fields.get(key) === undefined ? usual : (of(fields.get(key), within(path, key)) ?? usual)
+  const read = <T>(key: keyof typeof noClientDefaults, usual: T, of: Read<T>): T =>
+    !hasClient && fields.get(key) === undefined ? usual : (of(fields.get(key), childPath(path, key)) ?? usual)
   return {
     kernel: read<Kernel>('kernel', defaultKernel, (value, where) => readKernel(value, where, reader)),
-    service: read('service', 0, (value, where) => reader.whole(value, where, fieldBounds.service, 0)),
-    jitter: read('jitter', withoutClient.jitter, (value, where) => reader.flag(value, where, true)),
-    selectOvershootMs: read('selectOvershootMs', hasClient ? 1 : 0, word(reader, [0, 1] as const)),
+    service: read('service', 0, (value, where) => reader.integer(value, where, fieldBounds.service, 0)),
+    jitter: read('jitter', noClientDefaults.jitter, (value, where) => reader.flag(value, where, true)),
+    selectOvershootMs: read('selectOvershootMs', hasClient ? 1 : 0, enumReader(reader, [0, 1] as const)),
   }
 }
 
@@ -54,18 +54,18 @@ function readClient(
 export function readVariantWorld(
   input: unknown,
   path: string,
-  places: Places,
+  places: FaultIndexMap,
   lab: string,
   reader: Reader,
 ): Variant['world'] {
   const fields = reader.fields(input, path, labOf({ lab }).form.variantWorld)
   if (!fields) return undefined
   const world = {
-    ...part(fields, path, 'kernel', (value, where) => readKernel(value, where, reader)),
-    ...part(fields, path, 'latency', (value, where) => reader.whole(value, where, fieldBounds.latency, 1)),
-    ...part(fields, path, 'jitter', (value, where) => reader.flag(value, where, true)),
-    ...part(fields, path, 'seed', (value, where) => reader.whole(value, where, fieldBounds.seed, 1)),
-    ...part(fields, path, 'faults', (value, where) => readSwitches(value, where, places, reader)),
+    ...optionalField(fields, path, 'kernel', (value, where) => readKernel(value, where, reader)),
+    ...optionalField(fields, path, 'latency', (value, where) => reader.integer(value, where, fieldBounds.latency, 1)),
+    ...optionalField(fields, path, 'jitter', (value, where) => reader.flag(value, where, true)),
+    ...optionalField(fields, path, 'seed', (value, where) => reader.integer(value, where, fieldBounds.seed, 1)),
+    ...optionalField(fields, path, 'faults', (value, where) => readFaultOverrides(value, where, places, reader)),
   }
   return Object.keys(world).length > 0 ? world : undefined
 }

@@ -15,7 +15,7 @@ export type View = { readonly from: number; readonly to: number }
 export type Fold = { readonly from: number; readonly to: number }
 
 /** How the run is stretched, before any zoom: knots, with the busy weight and the number of folds up to each. */
-export type Stretch = {
+export type AxisLayout = {
   readonly until: number
   readonly at: readonly number[]
   readonly busy: readonly number[]
@@ -23,7 +23,7 @@ export type Stretch = {
 }
 
 /** One visible piece between two knots, in pixels. */
-export type Piece = {
+export type AxisSegment = {
   readonly from: number
   readonly to: number
   readonly left: number
@@ -35,12 +35,12 @@ export type Piece = {
 export type Axis = {
   readonly view: View
   readonly width: number
-  readonly stretch: Stretch
+  readonly stretch: AxisLayout
   /** Pixels for one unit of busy weight; undefined where the view lies within one fold. */
   readonly scale: number | undefined
   /** Pixels for one fold. */
   readonly foldWidth: number
-  readonly pieces: readonly Piece[]
+  readonly pieces: readonly AxisSegment[]
   /** The pixel of an instant, from the left edge of the plot. */
   readonly x: (at: number) => number
   /** The instant of a pixel. */
@@ -52,15 +52,15 @@ export type Axis = {
 /** Pixels that a fold takes: room for `… 126.9 s …`. */
 export const FOLD_WIDTH = 64
 /** All folds in view take at most this share of the width. */
-const FOLDS_SHARE = 0.5
+const MAX_FOLDS_FRACTION = 0.5
 /** A busy piece gets at least this share of an even split, however short it is. */
-const LEAST_SHARE = 0.5
+const MIN_WEIGHT_FRACTION = 0.5
 
 /**
  * A run without folds is stretched evenly. With folds, a busy piece weighs the root of its length, so that 2 ms of packets can be
  * seen beside seconds of them. Folds are sorted, apart, and within the run.
  */
-export function stretchOf(folds: readonly Fold[], until: number): Stretch {
+export function axisLayoutOf(folds: readonly Fold[], until: number): AxisLayout {
   const at = [0]
   const isFold: boolean[] = []
   for (const fold of folds) {
@@ -75,25 +75,25 @@ export function stretchOf(folds: readonly Fold[], until: number): Stretch {
     at.push(until)
     isFold.push(false)
   }
-  return { until, at, busy: sums(weightsOf(at, isFold)), cut: sums(isFold.map(Number)) }
+  return { until, at, busy: prefixSums(weightsOf(at, isFold)), cut: prefixSums(isFold.map(Number)) }
 }
 
 function weightsOf(at: readonly number[], isFold: readonly boolean[]): number[] {
   const roots = isFold.map((fold, i) => (fold ? 0 : Math.sqrt((at[i + 1] as number) - (at[i] as number))))
   const busy = roots.filter((root) => root > 0)
-  const least = (LEAST_SHARE * busy.reduce((a, b) => a + b, 0)) / busy.length
+  const least = (MIN_WEIGHT_FRACTION * busy.reduce((a, b) => a + b, 0)) / busy.length
   return roots.map((root) => root && Math.max(root, least))
 }
 
-function sums(values: readonly number[]): number[] {
+function prefixSums(values: readonly number[]): number[] {
   let sum = 0
   return [0, ...values.map((value) => (sum += value))]
 }
 
-type Line = (value: number) => number
+type Interpolator = (value: number) => number
 
 /** Straight lines between knots, which ascend; beyond the last knots they go on. */
-function lines(from: readonly number[], to: readonly number[]): Line {
+function piecewiseLinear(from: readonly number[], to: readonly number[]): Interpolator {
   return (value) => {
     const i = Math.max(upperBound(from, value, 1, from.length - 1) - 1, 0)
     const [x0, x1] = [from[i] as number, from[i + 1] as number]
@@ -103,33 +103,38 @@ function lines(from: readonly number[], to: readonly number[]): Line {
 }
 
 /** The axis for a view. `straight` blends from the stretched axis (0) to a plain one (1), for the passage between the two. */
-export function axisOf(stretch: Stretch, view: View, width: number, straight = 0): Axis {
-  const busy = lines(stretch.at, stretch.busy)
-  const cut = lines(stretch.at, stretch.cut)
-  const { scale, foldWidth } = sizes(busy(view.to) - busy(view.from), cut(view.to) - cut(view.from), width)
+export function axisOf(stretch: AxisLayout, view: View, width: number, straight = 0): Axis {
+  const busy = piecewiseLinear(stretch.at, stretch.busy)
+  const cut = piecewiseLinear(stretch.at, stretch.cut)
+  const { scale, foldWidth } = scaleAndFoldWidth(busy(view.to) - busy(view.from), cut(view.to) - cut(view.from), width)
   const knots = [view.from, ...stretch.at.filter((at) => at > view.from && at < view.to), view.to]
-  const bent: Line = (at) => (scale ?? 0) * (busy(at) - busy(view.from)) + foldWidth * (cut(at) - cut(view.from))
-  const plain: Line = (at) => ((at - view.from) / (view.to - view.from)) * width
+  const bent: Interpolator = (at) =>
+    (scale ?? 0) * (busy(at) - busy(view.from)) + foldWidth * (cut(at) - cut(view.from))
+  const plain: Interpolator = (at) => ((at - view.from) / (view.to - view.from)) * width
   const xs = knots.map((at) => bent(at) * (1 - straight) + plain(at) * straight)
-  const pieces = piecesOf(stretch, knots, xs)
-  const [x, at] = [lines(knots, xs), lines(xs, knots)]
+  const pieces = segmentsOf(stretch, knots, xs)
+  const [x, at] = [piecewiseLinear(knots, xs), piecewiseLinear(xs, knots)]
   return { view, width, stretch, scale, foldWidth, pieces, x, at, columns: columnsOf(pieces, width) }
 }
 
-function sizes(busy: number, cuts: number, width: number): { scale: number | undefined; foldWidth: number } {
+function scaleAndFoldWidth(
+  busy: number,
+  cuts: number,
+  width: number,
+): { scale: number | undefined; foldWidth: number } {
   if (busy <= 0) return { scale: undefined, foldWidth: width / cuts }
-  const foldWidth = cuts > 0 ? Math.min(FOLD_WIDTH, (FOLDS_SHARE * width) / cuts) : FOLD_WIDTH
+  const foldWidth = cuts > 0 ? Math.min(FOLD_WIDTH, (MAX_FOLDS_FRACTION * width) / cuts) : FOLD_WIDTH
   return { scale: (width - foldWidth * cuts) / busy, foldWidth }
 }
 
-function piecesOf(stretch: Stretch, knots: readonly number[], xs: readonly number[]): Piece[] {
+function segmentsOf(stretch: AxisLayout, knots: readonly number[], xs: readonly number[]): AxisSegment[] {
   return knots.slice(1).map((to, i) => {
     const from = knots[i] as number
     return { from, to, left: xs[i] as number, right: xs[i + 1] as number, cut: foldAround(stretch, (from + to) / 2) }
   })
 }
 
-function columnsOf(pieces: readonly Piece[], width: number): Float64Array {
+function columnsOf(pieces: readonly AxisSegment[], width: number): Float64Array {
   const columns = new Float64Array(Math.ceil(width) + 1).fill(pieces.at(-1)?.to ?? 0)
   for (const { from, to, left, right } of pieces) {
     const rate = (to - from) / (right - left)
@@ -138,14 +143,18 @@ function columnsOf(pieces: readonly Piece[], width: number): Float64Array {
   return columns
 }
 
-function foldAround(stretch: Stretch, at: number): Fold | undefined {
+function foldAround(stretch: AxisLayout, at: number): Fold | undefined {
   const next = stretch.at.findIndex((knot) => knot > at)
   if (next < 1 || stretch.cut[next] === stretch.cut[next - 1]) return undefined
   return { from: stretch.at[next - 1] as number, to: stretch.at[next] as number }
 }
 
 /** The whole run on one strip at some scale, in pixels from its start: what zoom and pan move along. */
-export function strip(stretch: Stretch, scale: number, foldWidth: number): { x: Line; at: Line } {
+export function wholeRunScale(
+  stretch: AxisLayout,
+  scale: number,
+  foldWidth: number,
+): { x: Interpolator; at: Interpolator } {
   const along = stretch.at.map((_, i) => scale * (stretch.busy[i] as number) + foldWidth * (stretch.cut[i] as number))
-  return { x: lines(stretch.at, along), at: lines(along, stretch.at) }
+  return { x: piecewiseLinear(stretch.at, along), at: piecewiseLinear(along, stretch.at) }
 }

@@ -3,7 +3,7 @@
 import type { Axis } from './axis.ts'
 
 /** Pixels that a key moves. */
-const KEYS: Readonly<Record<string, number>> = {
+const PIXELS_PER_KEY: Readonly<Record<string, number>> = {
   ArrowLeft: -4,
   ArrowDown: -4,
   ArrowRight: 4,
@@ -13,8 +13,8 @@ const KEYS: Readonly<Record<string, number>> = {
 }
 
 /** Where a key moves an instant to, within the run; undefined: the key is none of a slider. */
-export function nudged(axis: Axis, at: number, key: string, until: number): number | undefined {
-  const pixels = KEYS[key]
+export function instantAfterKey(axis: Axis, at: number, key: string, until: number): number | undefined {
+  const pixels = PIXELS_PER_KEY[key]
   if (pixels === undefined) return undefined
   const moved = Math.round(axis.at(axis.x(at) + pixels))
   const next = moved === at ? at + Math.sign(pixels) : moved

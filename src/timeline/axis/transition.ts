@@ -1,10 +1,10 @@
 // The passage from the elastic to the plain axis and back: 150 ms, none where less motion is wished for.
 
-const LENGTH = 150
+const DURATION_MS = 150
 /** After a pause the first step is that of one frame, or two. */
-const MOST_A_FRAME = 32
+const MAX_FRAME_MS = 32
 
-export class Passage {
+export class AxisTransition {
   private straight: number | undefined
   private lastAt = 0
 
@@ -18,7 +18,7 @@ export class Passage {
   step(target: number, now: number): boolean {
     const still = this.straight === undefined || window.matchMedia('(prefers-reduced-motion: reduce)').matches
     const from = this.straight ?? target
-    const most = still ? 1 : Math.min(now - this.lastAt, MOST_A_FRAME) / LENGTH
+    const most = still ? 1 : Math.min(now - this.lastAt, MAX_FRAME_MS) / DURATION_MS
     this.lastAt = now
     this.straight = from + Math.min(Math.max(target - from, -most), most)
     return this.straight !== target

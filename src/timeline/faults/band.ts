@@ -2,10 +2,10 @@
 
 import type { Axis } from '../axis/axis.ts'
 import type { Box, Layout } from '../layout.ts'
-import type { Shape } from './interval.ts'
+import type { FaultInterval } from './interval.ts'
 
 /** One fault as the picture needs it. */
-export type PictureFault = Shape & {
+export type TimelineFault = FaultInterval & {
   /** Its number in the scenario. */
   readonly fault: number
   /** The lanes it belongs to in every group, as lanes are named: `broker 1`; its own first, then that of its peer. */
@@ -20,28 +20,28 @@ export type PictureFault = Shape & {
 }
 
 /** Of what happens in a moment. */
-const MOMENT = 6
+const INSTANT_WIDTH = 6
 
 /** Elements for one fault in one group. */
 export class FaultBand {
-  readonly element = elementOf('div', 'timeline-fault')
-  readonly hold = elementOf('div', 'timeline-fault-hold')
-  private readonly ends = [
-    elementOf('i', 'timeline-fault-end start'),
-    elementOf('i', 'timeline-fault-end end'),
+  readonly element = createElementWithClass('div', 'timeline-fault')
+  readonly focusTarget = createElementWithClass('div', 'timeline-fault-hold')
+  private readonly handles = [
+    createElementWithClass('i', 'timeline-fault-end start'),
+    createElementWithClass('i', 'timeline-fault-end end'),
   ] as const
-  private placed = ''
+  private lastPlacement = ''
 
   constructor(
-    public of: PictureFault,
+    public of: TimelineFault,
     readonly group: number,
     readonly lane: number,
   ) {
-    this.hold.setAttribute('role', 'button')
-    this.hold.setAttribute('aria-roledescription', 'fault')
-    this.hold.setAttribute('aria-describedby', HINT)
-    this.hold.tabIndex = -1
-    this.element.append(this.hold, ...this.ends)
+    this.focusTarget.setAttribute('role', 'button')
+    this.focusTarget.setAttribute('aria-roledescription', 'fault')
+    this.focusTarget.setAttribute('aria-describedby', KEY_HINT_ID)
+    this.focusTarget.tabIndex = -1
+    this.element.append(this.focusTarget, ...this.handles)
     this.show(of)
   }
 
@@ -49,9 +49,9 @@ export class FaultBand {
     return this.of.on[this.group] ?? false
   }
 
-  show(of: PictureFault): void {
+  show(of: TimelineFault): void {
     this.of = of
-    this.hold.setAttribute('aria-label', `${of.words}${this.on ? '' : ', off'}`)
+    this.focusTarget.setAttribute('aria-label', `${of.words}${this.on ? '' : ', off'}`)
     this.element.classList.toggle('off', !this.on)
   }
 
@@ -63,7 +63,7 @@ export class FaultBand {
   extent(axis: Axis): { left: number; right: number; start: boolean; end: boolean } | undefined {
     const { at, until, lasts } = this.of
     const left = axis.x(at)
-    const right = lasts ? axis.x(Math.min(until ?? axis.stretch.until, axis.stretch.until)) : left + MOMENT
+    const right = lasts ? axis.x(Math.min(until ?? axis.stretch.until, axis.stretch.until)) : left + INSTANT_WIDTH
     if (right < 0 || left > axis.width) return undefined
     const shows = (x: number) => x >= -1 && x <= axis.width + 1
     const inside = (x: number) => Math.min(Math.max(x, 0), axis.width)
@@ -79,11 +79,11 @@ export class FaultBand {
         ? [layout.left + extent.left, extent.right - extent.left, box.top, box.height].map(Math.round).join()
         : ''
     if (box && extent) {
-      this.ends[0].hidden = !extent.start
-      this.ends[1].hidden = !extent.end
+      this.handles[0].hidden = !extent.start
+      this.handles[1].hidden = !extent.end
     }
-    if (now === this.placed) return
-    this.placed = now
+    if (now === this.lastPlacement) return
+    this.lastPlacement = now
     this.element.classList.toggle('away', now === '')
     if (!box || !extent) return
     style.transform = `translate(${Math.round(layout.left + extent.left)}px, ${Math.round(box.top)}px)`
@@ -93,9 +93,12 @@ export class FaultBand {
 }
 
 /** The id of the text that tells the keys of a band. */
-export const HINT = 'fault-keys'
+export const KEY_HINT_ID = 'fault-keys'
 
-export function elementOf<K extends keyof HTMLElementTagNameMap>(tag: K, className: string): HTMLElementTagNameMap[K] {
+export function createElementWithClass<K extends keyof HTMLElementTagNameMap>(
+  tag: K,
+  className: string,
+): HTMLElementTagNameMap[K] {
   const element = document.createElement(tag)
   element.className = className
   return element

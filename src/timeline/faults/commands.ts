@@ -1,12 +1,12 @@
 // Commands on the selected fault (move, copy, remove, switch on or off) and their keyboard shortcuts.
 
-import { stepAt } from '../axis/snap.ts'
-import type { Under } from '../overlay/layer.ts'
-import type { FaultDoing } from './actions.ts'
+import { roundingStepAt } from '../axis/snap.ts'
+import type { LayerHost } from '../overlay/layer.ts'
+import type { FaultActions } from './actions.ts'
 import type { FaultBand } from './band.ts'
-import { edgeOf, type Part, reshaped } from './interval.ts'
+import { type BandPart, edgeOf, moveBandPart } from './interval.ts'
 
-export const KEYS =
+export const KEY_HINT =
   'Left and right arrow move it, with shift its end, with alt its start. Up and down go to another fault. ' +
   'Space switches it, Delete removes it, control D copies it, Enter shows its parts.'
 
@@ -20,8 +20,8 @@ type CommandLayer = {
 
 export class FaultCommands {
   constructor(
-    private readonly under: Under,
-    private readonly doing: FaultDoing,
+    private readonly under: LayerHost,
+    private readonly doing: FaultActions,
     private readonly layer: CommandLayer,
   ) {}
 
@@ -33,7 +33,7 @@ export class FaultCommands {
     if (direction) return () => this.nudge(band, event.shiftKey ? 'end' : event.altKey ? 'start' : 'whole', direction)
     if (event.altKey) return undefined
     const index = bands.indexOf(band)
-    const goTo = (next: number) => () => bands[next]?.hold.focus()
+    const goTo = (next: number) => () => bands[next]?.focusTarget.focus()
     const acts: { readonly [key: string]: (() => void) | undefined } = {
       ArrowDown: goTo(Math.min(index + 1, bands.length - 1)),
       ArrowUp: goTo(Math.max(index - 1, 0)),
@@ -48,16 +48,16 @@ export class FaultCommands {
     return Object.hasOwn(acts, key) ? acts[key] : undefined
   }
 
-  private nudge(band: FaultBand, part: Part, direction: 1 | -1): void {
+  private nudge(band: FaultBand, part: BandPart, direction: 1 | -1): void {
     const { of } = band
     if (part === 'end' && !of.lasts) return
     const axis = this.under.axis()
     const { until: end } = axis.stretch
     const edge = edgeOf(of, part, end)
-    const step = stepAt(axis, edge)
+    const step = roundingStepAt(axis, edge)
     // From an odd instant to the round one before or after it, then step by step.
     const to = direction > 0 ? (Math.floor(edge / step) + 1) * step : (Math.ceil(edge / step) - 1) * step
-    this.doing.shape(of.fault, reshaped(of, part, to, end), `fault ${of.fault} ${part}`)
+    this.doing.shape(of.fault, moveBandPart(of, part, to, end), `fault ${of.fault} ${part}`)
     if (!band.extent(axis)) this.doing.bring(to)
     this.layer.say(this.layer.wordsOf(of.fault))
   }

@@ -1,16 +1,16 @@
 // A fault under the pointer's hand: moved, stretched, copied or drawn, snapped to what is near, with a thin line where it has snapped.
 
-import { brief } from '../../core/text/duration.ts'
-import { rounded, type Snap, type SnapsNear, snapOf } from '../axis/snap.ts'
-import type { Grip, Point } from '../gestures.ts'
-import type { Under } from '../overlay/layer.ts'
-import type { FaultDoing } from './actions.ts'
-import { elementOf } from './band.ts'
-import type { Held, Place } from './hitTest.ts'
-import { edgeOf, type Part, reshaped, type Shape } from './interval.ts'
+import { formatDuration } from '../../core/text/duration.ts'
+import { type FindSnapTargets, nearestSnapTarget, roundInstant, type SnapTarget } from '../axis/snap.ts'
+import type { DragHandler, Point } from '../gestures.ts'
+import type { LayerHost } from '../overlay/layer.ts'
+import type { FaultActions } from './actions.ts'
+import { createElementWithClass } from './band.ts'
+import type { FaultDragTarget, FaultLane } from './hitTest.ts'
+import { type BandPart, edgeOf, type FaultInterval, moveBandPart } from './interval.ts'
 
 /** What the layer does around a drag. */
-type Around = {
+type DragCallbacks = {
   readonly nextGesture: () => string
   /** Gives a fault the focus, in a group where it is shown there, and in a lane. */
   readonly choose: (fault: number, group: number, lane: number) => void
@@ -22,72 +22,72 @@ type Around = {
   readonly toTools: () => void
 }
 
-type Doing = Pick<FaultDoing, 'shape' | 'copy' | 'add' | 'takeBack' | 'snaps'>
+type DragActions = Pick<FaultActions, 'shape' | 'copy' | 'add' | 'takeBack' | 'snaps'>
 
 export class FaultDrag {
-  private readonly line = elementOf('div', 'timeline-snap')
+  private readonly snapLine = createElementWithClass('div', 'timeline-snap')
 
   constructor(
-    private readonly under: Under,
-    private readonly doing: Doing,
-    private readonly around: Around,
+    private readonly timeline: LayerHost,
+    private readonly actions: DragActions,
+    private readonly callbacks: DragCallbacks,
   ) {
-    this.line.hidden = true
-    this.line.append(elementOf('span', ''))
-    under.body.append(this.line)
+    this.snapLine.hidden = true
+    this.snapLine.append(createElementWithClass('span', ''))
+    timeline.body.append(this.snapLine)
   }
 
-  leave(): void {
-    this.line.remove()
+  destroy(): void {
+    this.snapLine.remove()
   }
 
   /** Of what is held, from where it was pressed. */
-  dragging({ band, part }: Held, pressed: Point, copies: boolean): Grip {
-    const { under, doing, around } = this
+  startDrag({ band, part }: FaultDragTarget, pressed: Point, copies: boolean): DragHandler {
+    const { timeline, actions, callbacks } = this
     const { of, group, lane } = band
-    const offset = pressed.x - under.axis().x(edgeOf(of, part, under.axis().stretch.until))
-    const gesture = around.nextGesture()
+    const offset = pressed.x - timeline.axis().x(edgeOf(of, part, timeline.axis().stretch.until))
+    const gesture = callbacks.nextGesture()
     let { fault } = of
-    let snaps: SnapsNear | undefined
+    let snaps: FindSnapTargets | undefined
     return {
       cursor: part !== 'whole' ? 'ew-resize' : copies ? 'copy' : 'move',
       move: ({ x }, event) => {
         if (!snaps) {
-          snaps = doing.snaps(of.fault)
-          if (copies) fault = doing.copy(of.fault, of, gesture) ?? fault
-          else around.choose(fault, group, lane)
+          snaps = actions.snaps(of.fault)
+          if (copies) fault = actions.copy(of.fault, of, gesture) ?? fault
+          else callbacks.choose(fault, group, lane)
           this.start()
         }
         const free = event.ctrlKey || event.metaKey || (event.altKey && !copies)
-        const { shape, snap } = this.aimed(of, part, x - offset, free ? undefined : snaps)
-        doing.shape(fault, shape, gesture)
+        const { shape, snap } = this.snappedInterval(of, part, x - offset, free ? undefined : snaps)
+        actions.shape(fault, shape, gesture)
         this.showSnap(snap)
       },
       end: () => {
         this.stop()
-        around.ended(fault, group, lane)
+        callbacks.ended(fault, group, lane)
       },
       cancel: () => {
-        if (snaps) doing.takeBack(gesture)
+        if (snaps) actions.takeBack(gesture)
         this.stop()
-        if (snaps) around.choose(of.fault, group, lane)
+        if (snaps) callbacks.choose(of.fault, group, lane)
       },
     }
   }
 
   /** A new fault from where the press was to where the pointer is, either way round. */
-  drawing(place: Place, pressed: Point): Grip {
-    const { under, doing, around } = this
-    const gesture = around.nextGesture()
-    const snaps = doing.snaps(undefined)
-    const from = this.aimed({ at: 0, until: undefined }, 'start', pressed.x, snaps).shape.at
+  startDrawing(place: FaultLane, pressed: Point): DragHandler {
+    const { timeline, actions, callbacks } = this
+    const gesture = callbacks.nextGesture()
+    const snaps = actions.snaps(undefined)
+    const from = this.snappedInterval({ at: 0, until: undefined }, 'start', pressed.x, snaps).shape.at
     let fault: number | undefined
     return {
       cursor: 'crosshair',
       move: ({ x }, event) => {
         const free = event.ctrlKey || event.metaKey || event.altKey
-        const forward = from === 0 || under.axis().at(x) > from
-        const { shape, snap } = this.aimed(
+        const forward = from === 0 || timeline.axis().at(x) > from
+        const { shape, snap } = this.snappedInterval(
           forward ? { at: from, until: undefined } : { at: 0, until: from },
           forward ? 'end' : 'start',
           x,
@@ -95,21 +95,21 @@ export class FaultDrag {
         )
         if (fault === undefined) {
           this.start()
-          fault = doing.add(place.name, shape, gesture)
-        } else doing.shape(fault, shape, gesture)
+          fault = actions.add(place.name, shape, gesture)
+        } else actions.shape(fault, shape, gesture)
         this.showSnap(snap)
       },
       end: () => {
-        around.unarm()
+        callbacks.unarm()
         this.stop()
         if (fault === undefined) return
-        around.ended(fault, place.group)
-        around.toTools()
+        callbacks.ended(fault, place.group)
+        callbacks.toTools()
       },
       cancel: () => {
         if (fault !== undefined) {
-          doing.takeBack(gesture)
-          around.unarm()
+          actions.takeBack(gesture)
+          callbacks.unarm()
         }
         this.stop()
       },
@@ -117,44 +117,44 @@ export class FaultDrag {
   }
 
   /** The shape that a part makes at a pixel: snapped to what is near either edge that moves, else as round as the screen can tell. */
-  private aimed(
-    shape: Shape,
-    part: Part,
+  private snappedInterval(
+    shape: FaultInterval,
+    part: BandPart,
     x: number,
-    snaps: SnapsNear | undefined,
-  ): { shape: Shape; snap: Snap | undefined } {
-    const axis = this.under.axis()
+    snaps: FindSnapTargets | undefined,
+  ): { shape: FaultInterval; snap: SnapTarget | undefined } {
+    const axis = this.timeline.axis()
     const { until: end } = axis.stretch
     const at = axis.at(x)
     const length = part === 'whole' && shape.until !== undefined ? shape.until - shape.at : 0
     const found =
       snaps &&
       [0, ...(length > 0 ? [length] : [])].flatMap((ahead) => {
-        const snap = snapOf(axis, at + ahead, snaps)
+        const snap = nearestSnapTarget(axis, at + ahead, snaps)
         return snap ? [{ snap, to: snap.at - ahead, away: Math.abs(axis.x(snap.at) - axis.x(at + ahead)) }] : []
       })
     const best = found?.sort((a, b) => a.away - b.away)[0]
-    return { shape: reshaped(shape, part, best?.to ?? rounded(axis, at), end), snap: best?.snap }
+    return { shape: moveBandPart(shape, part, best?.to ?? roundInstant(axis, at), end), snap: best?.snap }
   }
 
   private start(): void {
-    this.under.root.classList.add('dragging')
+    this.timeline.root.classList.add('dragging')
   }
 
   private stop(): void {
-    this.under.root.classList.remove('dragging')
+    this.timeline.root.classList.remove('dragging')
     this.showSnap(undefined)
   }
 
   /** A thin line where an edge has snapped, and what is there. */
-  private showSnap(snap: Snap | undefined): void {
-    const { line, under } = this
-    line.hidden = !snap
+  private showSnap(snap: SnapTarget | undefined): void {
+    const { snapLine, timeline } = this
+    snapLine.hidden = !snap
     if (!snap) return
-    const x = under.axis().x(snap.at)
-    line.style.transform = `translate(${Math.round(under.layout().left + x)}px, 0)`
-    line.classList.toggle('late', x > under.axis().width / 2)
-    const word = line.firstElementChild
-    if (word) word.textContent = snap.at > 0 ? `${snap.text} at ${brief(snap.at)}` : snap.text
+    const x = timeline.axis().x(snap.at)
+    snapLine.style.transform = `translate(${Math.round(timeline.layout().left + x)}px, 0)`
+    snapLine.classList.toggle('late', x > timeline.axis().width / 2)
+    const word = snapLine.firstElementChild
+    if (word) word.textContent = snap.at > 0 ? `${snap.text} at ${formatDuration(snap.at)}` : snap.text
   }
 }

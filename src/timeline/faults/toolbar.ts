@@ -1,16 +1,16 @@
 // What can be done with the chosen fault, on the picture itself: a small bar above its band.
 
 import type { Axis } from '../axis/axis.ts'
-import { elementOf, type FaultBand } from './band.ts'
+import { createElementWithClass, type FaultBand } from './band.ts'
 
 /** What its buttons do to the chosen fault. */
-type Acts = Readonly<Record<'turn' | 'copy' | 'open' | 'remove' | 'leave', () => void>> & {
+type ToolbarActions = Readonly<Record<'turn' | 'copy' | 'open' | 'remove' | 'leave', () => void>> & {
   readonly become: (kind: string) => void
 }
 
-export class FaultTools {
-  private readonly bar = elementOf('div', 'timeline-fault-tools')
-  private readonly kind = elementOf('select', '')
+export class FaultToolbar {
+  private readonly bar = createElementWithClass('div', 'timeline-fault-tools')
+  private readonly kind = createElementWithClass('select', '')
   private readonly switch: HTMLButtonElement
   private width = 0
   private offered: readonly string[] = []
@@ -18,7 +18,7 @@ export class FaultTools {
   /** @param kinds that can be had now; the same list as long as they are the same */
   constructor(
     private readonly kinds: () => readonly string[],
-    acts: Acts,
+    acts: ToolbarActions,
   ) {
     this.kind.setAttribute('aria-label', 'What happens')
     this.switch = button('', 'Switches it off or on in every variant (space)', acts.turn)
@@ -48,7 +48,7 @@ export class FaultTools {
     if (!band) return this.bar.remove()
     const { of, element } = band
     this.bar.setAttribute('aria-label', of.words)
-    this.offer()
+    this.updateKindOptions()
     if (this.kind.value !== of.kind) this.kind.value = of.kind
     this.switch.textContent = of.on.some(Boolean) ? 'off' : 'on'
     if (this.bar.parentElement !== element) {
@@ -57,7 +57,7 @@ export class FaultTools {
     }
   }
 
-  private offer(): void {
+  private updateKindOptions(): void {
     const kinds = this.kinds()
     if (kinds === this.offered) return
     this.offered = kinds
@@ -77,13 +77,13 @@ export class FaultTools {
     this.kind.focus({ preventScroll: true })
   }
 
-  holds(target: EventTarget | null): boolean {
+  contains(target: EventTarget | null): boolean {
     return this.bar.contains(target as Node)
   }
 }
 
 function button(text: string, title: string, act: () => void, label?: string): HTMLButtonElement {
-  const made = elementOf('button', '')
+  const made = createElementWithClass('button', '')
   made.type = 'button'
   made.textContent = text
   made.title = title

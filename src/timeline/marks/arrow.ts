@@ -6,39 +6,39 @@
 
 import { lowerBound, upperBound } from '../../core/binarySearch.ts'
 import { type Lane, type Track, tones } from '../../core/lanes/lane.ts'
-import { formsOf, RANK, type Rank, type Slot } from '../labels.ts'
+import { LABEL_RANK, type LabelRank, type LabelSlot, labelFormsOf } from '../labels.ts'
 import type { Box, GroupBox } from '../layout.ts'
 import type { Theme } from '../theme.ts'
-import { type Course, courseOf, gone } from './arrowPath.ts'
-import { labelOf, type Paint, type Saying } from './mark.ts'
-import { anyLost, eachSeen, loudestTone } from './visibleMarks.ts'
+import { type ArrowPath, arrowPathOf, pathFractionAt } from './arrowPath.ts'
+import { type DrawContext, type LaneLabels, labelOf } from './mark.ts'
+import { anyLost, forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
 
 /** A group of lanes and what each of them says; undefined for one that is out of sight. */
-export type Crossing = {
+export type GroupDrawing = {
   readonly lanes: readonly Lane[]
   readonly box: GroupBox
-  readonly sayings: readonly (Saying | undefined)[]
+  readonly sayings: readonly (LaneLabels | undefined)[]
 }
 
 /** Draws them; the answer wishes for their words, once the lanes have wished for theirs. */
-export type DrawArrows = (paint: Paint, crossing: Crossing) => () => void
+export type DrawArrows = (paint: DrawContext, crossing: GroupDrawing) => () => void
 
 /** Pixels that an arrow must have for itself, over all of a group, and in its own track. */
-const ROOM = 4
-const OWN_ROOM = 12
+const MIN_GROUP_SPACING = 4
+const MIN_TRACK_SPACING = 12
 /** Nearer than this to the one before it in its track, only the line is drawn, and nearer than that nothing. */
-const CROWDED = 6
-const LEAST_APART = 2
+const CROWDED_DISTANCE = 6
+const MIN_DISTANCE = 2
 const HALF_WAY = 0.5
 const CROSS = 3
 /** From a cross to the states of a lane. */
-const CLEAR = 7
+const CROSS_CLEARANCE = 7
 const HEAD = 6
 const EDGE = 3
 /** How far a node's message to itself hops. */
-const HOP = 9
+const SELF_ARROW_HEIGHT = 9
 /** Half the height of a word, and from an arrow to its own. */
-const HALF_WORD = 6
+const HALF_LABEL_HEIGHT = 6
 const INSET = 5
 
 const SETTING = tones.indexOf('setting')
@@ -48,7 +48,7 @@ const LEADS = tones.indexOf('leads')
 const FAILED = tones.indexOf('failed')
 
 /** Colours for lines as thin as these, and for words. */
-const inkOf = (theme: Theme, tone: number): string =>
+const colorOf = (theme: Theme, tone: number): string =>
   tone === SETTING
     ? theme.act
     : tone === HEALTHY
@@ -62,27 +62,27 @@ const inkOf = (theme: Theme, tone: number): string =>
             : theme.ink3
 
 /** One track on its course, and how many of it the view shows. */
-type Flight = {
+type ArrowTrack = {
   readonly lane: Lane
   readonly track: Track
-  readonly course: Course
+  readonly course: ArrowPath
   readonly count: number
   /** It begins and ends in one lane. */
   readonly hops: boolean
 }
 
 /** The tracks that are drawn as arrows, the rarest first, and those that are too many. */
-export function flightsOf(
-  paint: Pick<Paint, 'axis'>,
+export function arrowTracksOf(
+  paint: Pick<DrawContext, 'axis'>,
   lanes: readonly Lane[],
   box: GroupBox,
-): { readonly apart: Flight[]; readonly dense: Flight[] } {
+): { readonly apart: ArrowTrack[]; readonly dense: ArrowTrack[] } {
   const { view, width } = paint.axis
-  const flights: Flight[] = []
+  const flights: ArrowTrack[] = []
   for (const [l, lane] of lanes.entries())
     for (const track of lane.tracks) {
       if (track.mark !== 'arrow' || track.other === undefined) continue
-      const course = courseOf(box, l, track.other)
+      const course = arrowPathOf(box, l, track.other)
       const first = lowerBound(track.from, view.from)
       const count = upperBound(track.from, view.to, first) - first
       if (course) flights.push({ lane, track, course, count, hops: track.other === l })
@@ -92,17 +92,17 @@ export function flightsOf(
   let apart = 0
   for (const { count } of flights) {
     all += count
-    if (all * ROOM <= width && count * OWN_ROOM <= width) apart++
+    if (all * MIN_GROUP_SPACING <= width && count * MIN_TRACK_SPACING <= width) apart++
   }
   return { apart: flights.slice(0, apart), dense: flights.slice(apart) }
 }
 
 export const drawArrows: DrawArrows = (paint, { lanes, box, sayings }) => {
-  const { apart, dense } = flightsOf(paint, lanes, box)
-  for (const [top, flights] of byEdge(dense)) drawEdge(paint, flights, top)
-  const strokes = new Strokes(box)
+  const { apart, dense } = arrowTracksOf(paint, lanes, box)
+  for (const [top, flights] of groupByEdge(dense)) drawDenseEdge(paint, flights, top)
+  const strokes = new ArrowBatch(box)
   const wishes: (() => void)[] = []
-  for (const flight of apart) drawFlight(paint, flight, { lanes, box, sayings }, strokes, wishes)
+  for (const flight of apart) drawArrowTrack(paint, flight, { lanes, box, sayings }, strokes, wishes)
   strokes.draw(paint)
   return () => {
     for (const wish of wishes) wish()
@@ -110,12 +110,12 @@ export const drawArrows: DrawArrows = (paint, { lanes, box, sayings }) => {
 }
 
 /** The columns in which one leaves, along one edge of their sender's states. */
-function drawEdge({ canvas, axis, theme, piles }: Paint, flights: readonly Flight[], top: number): void {
+function drawDenseEdge({ canvas, axis, theme, piles }: DrawContext, flights: readonly ArrowTrack[], top: number): void {
   piles.begin(axis.columns.length - 1)
   for (const { track } of flights) {
     const pile = (first: number, end: number, x: number) =>
-      piles.add(x, anyLost(track, first, end) ? theme.fail : inkOf(theme, loudestTone(track, first, end)))
-    eachSeen(track, axis, {
+      piles.add(x, anyLost(track, first, end) ? theme.fail : colorOf(theme, topPriorityTone(track, first, end)))
+    forEachVisibleMark(track, axis, {
       one: (i) => {
         const x = Math.floor(axis.x(track.from[i] as number))
         if (x >= 0) pile(i, i + 1, x)
@@ -129,8 +129,8 @@ function drawEdge({ canvas, axis, theme, piles }: Paint, flights: readonly Fligh
 }
 
 /** By the edge that they leave from. */
-function byEdge(flights: readonly Flight[]): Map<number, Flight[]> {
-  const edges = new Map<number, Flight[]>()
+function groupByEdge(flights: readonly ArrowTrack[]): Map<number, ArrowTrack[]> {
+  const edges = new Map<number, ArrowTrack[]>()
   for (const flight of flights) {
     const { startY, endY } = flight.course
     const top = endY > startY ? startY : startY - EDGE
@@ -142,19 +142,19 @@ function byEdge(flights: readonly Flight[]): Map<number, Flight[]> {
 }
 
 /** An arrow as it is drawn. */
-type Ends = {
+type ArrowGeometry = {
   readonly startX: number
   readonly endX: number
-  readonly course: Course
+  readonly course: ArrowPath
   /** The part of its way that it goes. */
   readonly part: number
 }
 
-function drawFlight(
-  { axis, theme }: Paint,
-  { lane, track, course, hops }: Flight,
-  crossing: Crossing,
-  strokes: Strokes,
+function drawArrowTrack(
+  { axis, theme }: DrawContext,
+  { lane, track, course, hops }: ArrowTrack,
+  crossing: GroupDrawing,
+  strokes: ArrowBatch,
   wishes: (() => void)[],
 ): void {
   const halfWay = halfWayOf(course, crossing.box)
@@ -165,15 +165,15 @@ function drawFlight(
   const named = new Set<number>()
   const draw = (i: number, lost: number) => {
     const startX = axis.x(track.from[i] as number)
-    if (startX - lastLine < LEAST_APART) return
+    if (startX - lastLine < MIN_DISTANCE) return
     lastLine = startX
-    const crowded = startX - lastWhole < CROWDED
+    const crowded = startX - lastWhole < CROWDED_DISTANCE
     if (!crowded) lastWhole = startX
     const ends = { startX, endX: axis.x(track.to[i] as number), course, part: lost === 1 ? halfWay : 1 }
     const tone = track.tone[i] as number
-    strokes.add(inkOf(theme, tone), ends, { lost: lost > 0, crowded, hops, quiet: isQuiet(tone) })
+    strokes.add(colorOf(theme, tone), ends, { lost: lost > 0, crowded, hops, quiet: isDashed(tone) })
     if (hops) return
-    keepClear(crossing, ends)
+    addLabelObstacles(crossing, ends)
     const label = track.label[i] as number
     if (crowded || said.has(label) || (lost === 0 && ROUTINE.has(tone) && named.has(tone))) return
     if (startX >= 0) {
@@ -181,7 +181,7 @@ function drawFlight(
       named.add(tone)
     }
     wishes.push(() =>
-      wish(crossing, ends, labelOf(lane, track, i), {
+      requestLabel(crossing, ends, labelOf(lane, track, i), {
         rank: rankOf(tone, lost),
         tone,
         lost: lost > 0,
@@ -190,7 +190,7 @@ function drawFlight(
       }),
     )
   }
-  eachSeen(track, axis, {
+  forEachVisibleMark(track, axis, {
     one: (i) => draw(i, track.lost[i] as number),
     // One arrow stands for all that leave in its pixel.
     pile: (first, end) => draw(first, anyLost(track, first, end) ? 1 : 0),
@@ -198,42 +198,44 @@ function drawFlight(
 }
 
 /** Half of a way, or a little less where that would lie behind the states of a lane between. */
-function halfWayOf(course: Course, { lanes }: GroupBox): number {
+function halfWayOf(course: ArrowPath, { lanes }: GroupBox): number {
   const { startY, endY } = course
   const y = startY + (endY - startY) * HALF_WAY
-  const behind = lanes.find(({ states }) => y > states.top - CLEAR && y < states.top + states.height + CLEAR)
+  const behind = lanes.find(
+    ({ states }) => y > states.top - CROSS_CLEARANCE && y < states.top + states.height + CROSS_CLEARANCE,
+  )
   if (!behind) return HALF_WAY
   const { top, height } = behind.states
-  return gone(course, endY > startY ? top - CLEAR : top + height + CLEAR)
+  return pathFractionAt(course, endY > startY ? top - CROSS_CLEARANCE : top + height + CROSS_CLEARANCE)
 }
 
 const ROUTINE = new Set([SETTING, HEALTHY, tones.indexOf('plain')])
 
 /** What changes nothing by itself is dashed. */
-const isQuiet = (tone: number): boolean => ![SETTING, HEALTHY, SEEKS, LEADS, FAILED].includes(tone)
+const isDashed = (tone: number): boolean => ![SETTING, HEALTHY, SEEKS, LEADS, FAILED].includes(tone)
 
 /** What changes nothing is said last. */
-const rankOf = (tone: number, lost: number): Rank =>
-  lost > 0 || tone === FAILED ? RANK.moment : isQuiet(tone) ? RANK.standing : RANK.beside
+const rankOf = (tone: number, lost: number): LabelRank =>
+  lost > 0 || tone === FAILED ? LABEL_RANK.moment : isDashed(tone) ? LABEL_RANK.standing : LABEL_RANK.beside
 
 /** No word lies over it in the lanes that it crosses. */
-function keepClear({ box, sayings }: Crossing, ends: Ends): void {
+function addLabelObstacles({ box, sayings }: GroupDrawing, ends: ArrowGeometry): void {
   const { startY, endY } = ends.course
   const [top, bottom] = startY < endY ? [startY, endY] : [endY, startY]
   const slope = Math.abs((ends.endX - ends.startX) / (endY - startY))
   for (const [i, { heights, top: laneTop, height }] of box.lanes.entries()) {
     if (laneTop > bottom || laneTop + height < top) continue
     for (const y of heights) {
-      const share = gone(ends.course, y)
+      const share = pathFractionAt(ends.course, y)
       if (share < 0 || share > ends.part) continue
       const x = ends.startX + (ends.endX - ends.startX) * share
-      sayings[i]?.words.cross(y, x - slope * HALF_WORD - 1, x + slope * HALF_WORD + 1)
+      sayings[i]?.words.addLine(y, x - slope * HALF_LABEL_HEIGHT - 1, x + slope * HALF_LABEL_HEIGHT + 1)
     }
   }
 }
 
-type Manner = {
-  readonly rank: Rank
+type LabelOptions = {
+  readonly rank: LabelRank
   readonly tone: number
   readonly lost: boolean
   readonly theme: Theme
@@ -241,16 +243,21 @@ type Manner = {
 }
 
 /** Beside it in the first gap that it crosses, on either side. */
-function wish({ box, sayings }: Crossing, ends: Ends, text: string, { rank, tone, lost, theme, width }: Manner): void {
+function requestLabel(
+  { box, sayings }: GroupDrawing,
+  ends: ArrowGeometry,
+  text: string,
+  { rank, tone, lost, theme, width }: LabelOptions,
+): void {
   const { words } = sayings[ends.course.air] ?? {}
   if (!words) return
   const slope = Math.abs((ends.endX - ends.startX) / (ends.course.endY - ends.course.startY))
-  const aside = slope * HALF_WORD + INSET + 2
+  const aside = slope * HALF_LABEL_HEIGHT + INSET + 2
   // Of a loss all or nothing is said: what was lost is the point. And of a refusal, its error.
-  const texts = lost ? [text] : tone === FAILED ? [text, text.split(' · ')[1] ?? text] : formsOf(text)
-  const common = { rank, ink: inkOf(theme, tone), texts }
-  const slots = (box.lanes[ends.course.air]?.air ?? []).flatMap((y): Slot[] => {
-    const share = gone(ends.course, y)
+  const texts = lost ? [text] : tone === FAILED ? [text, text.split(' · ')[1] ?? text] : labelFormsOf(text)
+  const common = { rank, ink: colorOf(theme, tone), texts }
+  const slots = (box.lanes[ends.course.air]?.air ?? []).flatMap((y): LabelSlot[] => {
+    const share = pathFractionAt(ends.course, y)
     if (share < 0 || share > 1) return []
     const x = ends.startX + (ends.endX - ends.startX) * Math.min(share, ends.part)
     return [
@@ -260,40 +267,40 @@ function wish({ box, sayings }: Crossing, ends: Ends, text: string, { rank, tone
   })
   // Words of votes are many where many stand for election: they give way to what they would lie over.
   const over = tone === SEEKS && !lost ? [] : slots.map((slot) => ({ ...slot, over: true }))
-  words.wish(ROUTINE.has(tone) && !lost ? theme.quietFont : theme.strongFont, [...slots, ...over])
+  words.request(ROUTINE.has(tone) && !lost ? theme.quietFont : theme.strongFont, [...slots, ...over])
 }
 
-type Traits = { readonly lost: boolean; readonly crowded: boolean; readonly hops: boolean; readonly quiet: boolean }
-type Pens = { readonly lines: Path2D; readonly crowd: Path2D; readonly heads: Path2D; quiet: boolean }
+type ArrowStyle = { readonly lost: boolean; readonly crowded: boolean; readonly hops: boolean; readonly quiet: boolean }
+type ColorPaths = { readonly lines: Path2D; readonly crowd: Path2D; readonly heads: Path2D; quiet: boolean }
 
 /** All arrows of one colour in three paths, and all crosses in one: a call costs more than a line. */
-class Strokes {
-  private readonly pens = new Map<string, Pens>()
+class ArrowBatch {
+  private readonly pathsByColor = new Map<string, ColorPaths>()
   private readonly crosses = new Path2D()
 
   constructor(private readonly box: Box) {}
 
-  add(ink: string, { startX, endX, course, part }: Ends, { lost, crowded, hops, quiet }: Traits): void {
-    const pens = this.penOf(ink, quiet)
+  add(ink: string, { startX, endX, course, part }: ArrowGeometry, { lost, crowded, hops, quiet }: ArrowStyle): void {
+    const pens = this.pathsOf(ink, quiet)
     const { startY, endY } = course
     const x = startX + (endX - startX) * part
     const y = startY + (endY - startY) * part
     const line = crowded ? pens.crowd : pens.lines
     line.moveTo(startX, startY)
-    if (hops) line.lineTo((startX + endX) / 2, startY + HOP)
+    if (hops) line.lineTo((startX + endX) / 2, startY + SELF_ARROW_HEIGHT)
     line.lineTo(x, y)
     if (crowded && !lost) return
     if (lost) addCross(this.crosses, x, part === 1 ? y - Math.sign(endY - startY) * CROSS : y)
-    else if (hops) addHead(pens.heads, (startX + endX) / 2, startY + HOP, x, y)
+    else if (hops) addHead(pens.heads, (startX + endX) / 2, startY + SELF_ARROW_HEIGHT, x, y)
     else addHead(pens.heads, startX, startY, x, y)
   }
 
-  draw({ canvas, axis, theme }: Paint): void {
+  draw({ canvas, axis, theme }: DrawContext): void {
     canvas.save()
     canvas.beginPath()
     canvas.rect(0, this.box.top, axis.width, this.box.height)
     canvas.clip()
-    for (const [ink, { lines, crowd, heads, quiet }] of this.pens) {
+    for (const [ink, { lines, crowd, heads, quiet }] of this.pathsByColor) {
       canvas.strokeStyle = ink
       canvas.lineWidth = 0.75
       canvas.globalAlpha = 0.7
@@ -312,9 +319,9 @@ class Strokes {
     canvas.restore()
   }
 
-  private penOf(ink: string, quiet: boolean): Pens {
-    const pens = this.pens.get(ink) ?? { lines: new Path2D(), crowd: new Path2D(), heads: new Path2D(), quiet }
-    this.pens.set(ink, pens)
+  private pathsOf(ink: string, quiet: boolean): ColorPaths {
+    const pens = this.pathsByColor.get(ink) ?? { lines: new Path2D(), crowd: new Path2D(), heads: new Path2D(), quiet }
+    this.pathsByColor.set(ink, pens)
     return pens
   }
 }

@@ -2,21 +2,21 @@
 // in a cross.
 
 import type { Track } from '../../core/lanes/lane.ts'
-import { RANK, type Words } from '../labels.ts'
+import { LABEL_RANK, type LabelPlacer } from '../labels.ts'
 import type { Box } from '../layout.ts'
-import { type DrawMark, edgesOf, labelOf, middle, type Paint, type Saying } from './mark.ts'
-import { anyLost, eachSeen, isDense } from './visibleMarks.ts'
+import { centerY, type DrawContext, type DrawMark, edgesOf, type LaneLabels, labelOf } from './mark.ts'
+import { anyLost, forEachVisibleMark, isDense } from './visibleMarks.ts'
 
 /** The least slant in pixels: a millisecond on the wire must still lean. */
-const LEAST_SLANT = 6
+const MIN_SLANT = 6
 /** Where a lost one ends; a little beyond the half, for its cross to stand clear of its start. */
 const HALF_WAY = 0.6
 const CROSS = 2.5
 const HEAD = 4
 /** Nearer than this to the one before, only the line is drawn. */
-const CROWDED = 7
+const CROWDED_DISTANCE = 7
 /** Nearer than this, nothing. */
-const LEAST_APART = 2
+const MIN_DISTANCE = 2
 
 export const drawMessages: DrawMark = (paint, lane, track, box, saying) => {
   if (isDense(track, paint.axis)) drawDense(paint, track, box, saying)
@@ -24,11 +24,16 @@ export const drawMessages: DrawMark = (paint, lane, track, box, saying) => {
 }
 
 /** Too many for arrows: the columns in which one sets out, red where one is lost. */
-function drawDense({ canvas, axis, theme, piles }: Paint, track: Track, box: Box, { words, rows }: Saying): void {
+function drawDense(
+  { canvas, axis, theme, piles }: DrawContext,
+  track: Track,
+  box: Box,
+  { words, rows }: LaneLabels,
+): void {
   const pile = (first: number, end: number, x: number) =>
     piles.add(x, anyLost(track, first, end) ? theme.fail : theme.ink3)
   piles.begin(axis.columns.length - 1)
-  eachSeen(track, axis, {
+  forEachVisibleMark(track, axis, {
     one: (i) => {
       const x = Math.floor(axis.x(track.from[i] as number))
       if (x >= 0) pile(i, i + 1, x)
@@ -43,26 +48,26 @@ function drawDense({ canvas, axis, theme, piles }: Paint, track: Track, box: Box
       : { ...box, height: box.height / 2 },
   )
   canvas.globalAlpha = 1
-  words.keepClear(rows.words ?? middle(box), 0, axis.width)
+  words.keepClear(rows.words ?? centerY(box), 0, axis.width)
 }
 
 const drawArrows: DrawMark = (paint, lane, track, box, { words, rows }) => {
-  const strokes = new Strokes()
-  const y = rows.words ?? middle(box)
+  const strokes = new MessageBatch()
+  const y = rows.words ?? centerY(box)
   let lastWhole = Number.NEGATIVE_INFINITY
   let lastLine = Number.NEGATIVE_INFINITY
   const draw = (i: number, lost: boolean) => {
     const [left, right] = edgesOf(paint, track, i)
-    if (left - lastLine < LEAST_APART) return
+    if (left - lastLine < MIN_DISTANCE) return
     lastLine = left
     const ends = endsOf(track, box, lost, left, right)
-    const crowded = left - lastWhole < CROWDED
+    const crowded = left - lastWhole < CROWDED_DISTANCE
     if (!crowded) lastWhole = left
     strokes.add(ends, { lost, crowded })
     words.keepClear(y, ends.startX, ends.x + CROSS)
-    if (!crowded) wish(paint, words, y, labelOf(lane, track, i), ends.x)
+    if (!crowded) requestLabel(paint, words, y, labelOf(lane, track, i), ends.x)
   }
-  eachSeen(track, paint.axis, {
+  forEachVisibleMark(track, paint.axis, {
     one: (i) => draw(i, track.lost[i] === 1),
     // One arrow stands for all that set out in its pixel.
     pile: (first, end) => draw(first, anyLost(track, first, end)),
@@ -71,7 +76,7 @@ const drawArrows: DrawMark = (paint, lane, track, box, { words, rows }) => {
 }
 
 /** All messages of a track in four paths: a call costs more than a line. */
-class Strokes {
+class MessageBatch {
   private readonly lines = new Path2D()
   private readonly crowd = new Path2D()
   private readonly heads = new Path2D()
@@ -86,7 +91,7 @@ class Strokes {
     else addHead(this.heads, ends)
   }
 
-  draw({ canvas, theme }: Paint): void {
+  draw({ canvas, theme }: DrawContext): void {
     stroke(canvas, this.crowd, theme.ink3, 0.75)
     stroke(canvas, this.lines, theme.ink2, 1.25)
     stroke(canvas, this.crosses, theme.fail, 1.6)
@@ -123,7 +128,7 @@ type Ends = { readonly startX: number; readonly startY: number; readonly x: numb
  */
 function endsOf(track: Track, { top, height }: Box, lost: boolean, left: number, right: number): Ends {
   const back = track.way === 'back'
-  const missing = Math.max(LEAST_SLANT - (right - left), 0)
+  const missing = Math.max(MIN_SLANT - (right - left), 0)
   const startX = back ? left + missing : left
   const startY = back ? top + height : top
   const part = lost ? HALF_WAY : 1
@@ -131,16 +136,16 @@ function endsOf(track: Track, { top, height }: Box, lost: boolean, left: number,
   return { startX, startY, x: startX + across, y: startY + (back ? -height : height) * part }
 }
 
-function wish({ axis, theme }: Paint, words: Words, y: number, text: string, x: number): void {
+function requestLabel({ axis, theme }: DrawContext, words: LabelPlacer, y: number, text: string, x: number): void {
   if (!text) return
   const slot = {
     y,
     from: x + 8,
     to: axis.width,
     align: 'start',
-    rank: RANK.beside,
+    rank: LABEL_RANK.beside,
     ink: theme.ink3,
     texts: [text],
   } as const
-  words.wish(theme.quietFont, [slot])
+  words.request(theme.quietFont, [slot])
 }

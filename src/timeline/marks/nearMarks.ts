@@ -3,10 +3,10 @@
 import { lowerBound, upperBound } from '../../core/binarySearch.ts'
 import type { Track } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
-import { reaching } from './visibleMarks.ts'
+import { marksEndingAfter } from './visibleMarks.ts'
 
 /** One mark of the picture. */
-export type Spot = {
+export type MarkRef = {
   readonly group: number
   readonly lane: number
   readonly track: number
@@ -17,17 +17,17 @@ export type Spot = {
 }
 
 /** How far beside a mark a pointer may be. */
-export const NEAR = 6
+export const HIT_TOLERANCE = 6
 /** At most so many marks on each side of the pointer are looked at. */
-const LOOK = 32
+const MAX_CANDIDATES_PER_SIDE = 32
 
 /** Marks that begin near the pointer, and those that last over it. */
-export function candidates(track: Track, axis: Axis, x: number): number[] {
+export function marksNear(track: Track, axis: Axis, x: number): number[] {
   const at = axis.at(x)
   const middle = upperBound(track.from, at)
-  const first = Math.max(lowerBound(track.from, axis.at(x - NEAR)), middle - LOOK)
-  const end = Math.min(upperBound(track.from, axis.at(x + NEAR)), middle + LOOK)
-  const found = reaching(track, first, axis.at(x - NEAR))
+  const first = Math.max(lowerBound(track.from, axis.at(x - HIT_TOLERANCE)), middle - MAX_CANDIDATES_PER_SIDE)
+  const end = Math.min(upperBound(track.from, axis.at(x + HIT_TOLERANCE)), middle + MAX_CANDIDATES_PER_SIDE)
+  const found = marksEndingAfter(track, first, axis.at(x - HIT_TOLERANCE))
   for (let i = first; i < end; i++) found.push(i)
   return found
 }

@@ -3,15 +3,15 @@
 import type { Lane } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { GroupBox } from '../layout.ts'
-import { flightsOf } from './arrow.ts'
-import { gone } from './arrowPath.ts'
-import { candidates, type Spot } from './nearMarks.ts'
+import { arrowTracksOf } from './arrow.ts'
+import { pathFractionAt } from './arrowPath.ts'
+import { type MarkRef, marksNear } from './nearMarks.ts'
 
 /** How far beside an arrow a pointer may be. */
-const NEAR = 4
+const HIT_TOLERANCE = 4
 
 /** The last part of an arrow's way is its head: a pointer there means the arrival. */
-const HEAD = 2 / 3
+const HEAD_FRACTION = 2 / 3
 
 /** The arrow at a point; behind the states of a lane it is out of reach. */
 export function pickArrow(
@@ -20,21 +20,21 @@ export function pickArrow(
   axis: Axis,
   x: number,
   y: number,
-): Omit<Spot, 'group'> | undefined {
+): Omit<MarkRef, 'group'> | undefined {
   if (box.lanes.some(({ states }) => y >= states.top && y <= states.top + states.height)) return undefined
-  let best: Omit<Spot, 'group'> | undefined
-  let least = NEAR
-  for (const { lane, track, course, hops } of flightsOf({ axis }, lanes, box).apart) {
-    const share = gone(course, y)
+  let best: Omit<MarkRef, 'group'> | undefined
+  let least = HIT_TOLERANCE
+  for (const { lane, track, course, hops } of arrowTracksOf({ axis }, lanes, box).apart) {
+    const share = pathFractionAt(course, y)
     if (hops || share < 0 || share > 1) continue
-    for (const index of candidates(track, axis, x)) {
+    for (const index of marksNear(track, axis, x)) {
       const start = axis.x(track.from[index] as number)
       const end = axis.x(track.to[index] as number)
       const away = Math.abs(start + (end - start) * share - x)
       if (away > least || (track.lost[index] === 1 && share > 0.55)) continue
       least = away
       const place = { lane: lanes.indexOf(lane), track: lane.tracks.indexOf(track), index }
-      const arrival = share >= HEAD ? (track.arrival?.[index] ?? -1) : -1
+      const arrival = share >= HEAD_FRACTION ? (track.arrival?.[index] ?? -1) : -1
       best = arrival < 0 ? { ...place, row: track.row[index] as number } : { ...place, row: arrival, head: true }
     }
   }

@@ -3,48 +3,48 @@
 
 import type { Box } from '../layout.ts'
 
-export class Piles {
-  private readonly sheet = document.createElement('canvas')
-  private readonly pen = this.sheet.getContext('2d', { willReadFrequently: true }) ?? undefined
-  private readonly colours = new Map<string, number>()
-  private picture: ImageData | undefined
+export class PixelColumns {
+  private readonly rowCanvas = document.createElement('canvas')
+  private readonly context = this.rowCanvas.getContext('2d', { willReadFrequently: true }) ?? undefined
+  private readonly colors = new Map<string, number>()
+  private image: ImageData | undefined
   private pixels = new Uint32Array(0)
   private used = false
 
   /** Fills the pixel column [x, x + 1) of the present row. */
   add(x: number, colour: string): void {
-    this.pixels[x] = this.colours.get(colour) ?? this.read(colour)
+    this.pixels[x] = this.colors.get(colour) ?? this.parseColor(colour)
     this.used = true
   }
 
   /** Starts a row of so many columns. */
   begin(width: number): void {
-    if (!this.pen) return
-    if (this.picture?.width !== width) {
-      this.sheet.width = width
-      this.sheet.height = 1
-      this.picture = this.pen.createImageData(width, 1)
-      this.pixels = new Uint32Array(this.picture.data.buffer)
+    if (!this.context) return
+    if (this.image?.width !== width) {
+      this.rowCanvas.width = width
+      this.rowCanvas.height = 1
+      this.image = this.context.createImageData(width, 1)
+      this.pixels = new Uint32Array(this.image.data.buffer)
     } else if (this.used) this.pixels.fill(0)
     this.used = false
   }
 
   /** Draws the row over a box of the plot. */
   draw(canvas: CanvasRenderingContext2D, { top, height }: Box): void {
-    if (!this.used || !this.pen || !this.picture) return
-    this.pen.putImageData(this.picture, 0, 0)
+    if (!this.used || !this.context || !this.image) return
+    this.context.putImageData(this.image, 0, 0)
     canvas.imageSmoothingEnabled = false
-    canvas.drawImage(this.sheet, 0, 0, this.picture.width, 1, 0, top, this.picture.width, height)
+    canvas.drawImage(this.rowCanvas, 0, 0, this.image.width, 1, 0, top, this.image.width, height)
   }
 
   /** A CSS colour as the bytes that a picture holds. */
-  private read(colour: string): number {
+  private parseColor(colour: string): number {
     const pot = new OffscreenCanvas(1, 1).getContext('2d')
     if (!pot) return 0
     pot.fillStyle = colour
     pot.fillRect(0, 0, 1, 1)
     const value = new Uint32Array(pot.getImageData(0, 0, 1, 1).data.buffer)[0] ?? 0
-    this.colours.set(colour, value)
+    this.colors.set(colour, value)
     return value
   }
 }

@@ -7,19 +7,19 @@
 
 import type { Track } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
-import { RANK } from '../labels.ts'
-import { type Box, SAW_WORD } from '../layout.ts'
-import { crisp, type DrawMark, edgesOf, labelOf, type Paint, type Saying } from './mark.ts'
-import { leastLeft } from './minTimeLeft.ts'
-import { eachSeen, isDense } from './visibleMarks.ts'
+import { LABEL_RANK } from '../labels.ts'
+import { type Box, SAWTOOTH_LABEL_INSET } from '../layout.ts'
+import { type DrawContext, type DrawMark, edgesOf, type LaneLabels, labelOf, snapToPixel } from './mark.ts'
+import { minTimeLeft } from './minTimeLeft.ts'
+import { forEachVisibleMark, isDense } from './visibleMarks.ts'
 
 const INSET = 4
 /** Narrower teeth are lines that fall, without the jumps between them. */
-const CROWDED = 10
+const MIN_WIDTH_FOR_EDGE = 10
 /** Pixels that a word takes. */
-const ROOM = 84
+const LABEL_WIDTH = 84
 
-export const drawSaws: DrawMark = (paint, lane, track, box, saying) => {
+export const drawSawtooth: DrawMark = (paint, lane, track, box, saying) => {
   if (isDense(track, paint.axis)) drawDense(paint, track, box)
   else drawTeeth(paint, lane, track, box, saying)
 }
@@ -29,12 +29,12 @@ const drawTeeth: DrawMark = (paint, lane, track, box, saying) => {
   const area = new Path2D()
   const edge = new Path2D()
   const ground = box.top + box.height
-  const y = heightsOf(track, box)
+  const y = yScaleOf(track, box)
   const add = (i: number) => addTooth(paint, track, i, y, ground, area, edge)
-  eachSeen(track, axis, {
+  forEachVisibleMark(track, axis, {
     one: (i) => {
       add(i)
-      wish(paint, track, i, box, y, labelOf(lane, track, i), saying)
+      requestLabel(paint, track, i, box, y, labelOf(lane, track, i), saying)
     },
     // The rest of a pile lies in one pixel: its first tooth stands for it.
     pile: (first) => add(first),
@@ -47,9 +47,9 @@ const drawTeeth: DrawMark = (paint, lane, track, box, saying) => {
 }
 
 /** Too many for teeth: of each column how little was left, solid, and from there how much, lighter. Columns that are alike are one. */
-function drawDense({ canvas, axis, theme }: Paint, track: Track, box: Box): void {
+function drawDense({ canvas, axis, theme }: DrawContext, track: Track, box: Box): void {
   const { least, most } = levelsOf(track, axis)
-  const y = heightsOf(track, box)
+  const y = yScaleOf(track, box)
   const ground = box.top + box.height
   const area = new Path2D()
   const spread = new Path2D()
@@ -84,7 +84,7 @@ function levelsOf(track: Track, axis: Axis): { readonly least: Float64Array; rea
     most[x] = Math.max(most[x] as number, high, 0)
   }
   const deadlineOf = (i: number) => track.deadline?.[i] ?? 0
-  eachSeen(track, axis, {
+  forEachVisibleMark(track, axis, {
     one: (i) => {
       const from = Math.max(track.from[i] as number, axis.view.from)
       const to = Math.min(track.to[i] as number, axis.view.to)
@@ -95,19 +95,19 @@ function levelsOf(track: Track, axis: Axis): { readonly least: Float64Array; rea
           deadlineOf(i) - Math.max(from, columns[x] as number),
         )
     },
-    pile: (first, end, x) => add(x, leastLeft(track, first, end), deadlineOf(first) - (track.from[first] as number)),
+    pile: (first, end, x) => add(x, minTimeLeft(track, first, end), deadlineOf(first) - (track.from[first] as number)),
   })
   return { least, most }
 }
 
 /** From a time left to its height in the picture. */
-function heightsOf({ full = 1 }: Track, { top, height }: Box): (left: number) => number {
+function yScaleOf({ full = 1 }: Track, { top, height }: Box): (left: number) => number {
   return (left) => top + height - (Math.min(Math.max(left, 0), full) / full) * height
 }
 
 /** One tooth, as far as the view shows it. The axis may bend within it. */
 function addTooth(
-  paint: Paint,
+  paint: DrawContext,
   track: Track,
   i: number,
   y: (left: number) => number,
@@ -120,8 +120,8 @@ function addTooth(
   const deadline = track.deadline?.[i] ?? 0
   const from = Math.max(track.from[i] as number, axis.view.from)
   const to = Math.min(track.to[i] as number, axis.view.to)
-  const start = crisp(paint, left)
-  const isJump = from === track.from[i] && right - left >= CROWDED
+  const start = snapToPixel(paint, left)
+  const isJump = from === track.from[i] && right - left >= MIN_WIDTH_FOR_EDGE
   if (isJump) edge.moveTo(start, ground)
   edge[isJump ? 'lineTo' : 'moveTo'](start, y(deadline - from))
   area.moveTo(start, ground)
@@ -137,26 +137,26 @@ function addTooth(
 }
 
 /** At the end of its tooth, over the line or under it: it says what was left there. */
-function wish(
-  paint: Paint,
+function requestLabel(
+  paint: DrawContext,
   track: Track,
   i: number,
   { top, height }: Box,
   y: (left: number) => number,
   text: string,
-  { words }: Saying,
+  { words }: LaneLabels,
 ): void {
   const { axis, theme } = paint
   const [left, right] = edgesOf(paint, track, i)
   const lineAt = (x: number) => y((track.deadline?.[i] ?? 0) - axis.at(x))
-  const over = lineAt(Math.max(right - ROOM, left)) > top + 2 * SAW_WORD
-  const under = lineAt(right) < top + height - 2 * SAW_WORD
+  const over = lineAt(Math.max(right - LABEL_WIDTH, left)) > top + 2 * SAWTOOTH_LABEL_INSET
+  const under = lineAt(right) < top + height - 2 * SAWTOOTH_LABEL_INSET
   if (!over && !under) return
   const slot = {
-    y: over ? top + SAW_WORD : top + height - SAW_WORD,
+    y: over ? top + SAWTOOTH_LABEL_INSET : top + height - SAWTOOTH_LABEL_INSET,
     from: left + INSET,
     to: right - INSET,
     align: 'end',
   } as const
-  words.wish(theme.quietFont, [{ ...slot, rank: RANK.standing, ink: theme.ink2, texts: [text] }])
+  words.request(theme.quietFont, [{ ...slot, rank: LABEL_RANK.standing, ink: theme.ink2, texts: [text] }])
 }

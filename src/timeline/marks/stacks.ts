@@ -7,7 +7,7 @@ import type { Axis } from '../axis/axis.ts'
 import type { Box } from '../layout.ts'
 
 /** From the ground up: what is on its way, then what stands still. */
-const UPWARDS = [
+const STACK_ORDER = [
   'leads',
   'seeks',
   'healthy',
@@ -32,18 +32,18 @@ type Stack = {
   readonly most: number
 }
 
-const known = new WeakMap<Track, Stack>()
+const stackCache = new WeakMap<Track, Stack>()
 
 /** Worked out once a track. */
 export function stackOf(track: Track): Stack {
-  const found = known.get(track) ?? stacked(track)
-  known.set(track, found)
+  const found = stackCache.get(track) ?? buildStack(track)
+  stackCache.set(track, found)
   return found
 }
 
-function stacked({ from, to, tone }: Track): Stack {
+function buildStack({ from, to, tone }: Track): Stack {
   const at = instantsOf(from, to)
-  const layers = UPWARDS.map((name) => tones.indexOf(name))
+  const layers = STACK_ORDER.map((name) => tones.indexOf(name))
     .filter((number) => tone.includes(number))
     .map((number) => {
       const own = (_: number, i: number) => tone[i] === number
@@ -84,13 +84,13 @@ function instantsOf(from: Float64Array, to: Float64Array): Float64Array {
 }
 
 /** For each layer, how many marks a pixel column shows on average: what lasts a tenth of it counts as a tenth. */
-export function meansOf({ at, layers }: Stack, { columns }: Axis): Float64Array[] {
+export function meanCountsOf({ at, layers }: Stack, { columns }: Axis): Float64Array[] {
   const means = layers.map(() => new Float64Array(columns.length - 1))
   const before = new Float64Array(layers.length)
   let last = -1
   for (let x = 0; x < columns.length; x++) {
     const now = columns[x] as number
-    last = placeOf(at, now, last)
+    last = lastIndexUpTo(at, now, last)
     const length = now - (columns[x - 1] ?? now)
     for (const [l, { count, area }] of layers.entries()) {
       const sum = last < 0 ? 0 : (area[last] as number) + (count[last] as number) * (now - (at[last] as number))
@@ -103,7 +103,7 @@ export function meansOf({ at, layers }: Stack, { columns }: Axis): Float64Array[
 }
 
 /** The last instant until now, not before a known one: a few steps that double, then halving. */
-function placeOf(at: Float64Array, now: number, last: number): number {
+function lastIndexUpTo(at: Float64Array, now: number, last: number): number {
   let low = Math.max(last, 0)
   let high = low
   for (let step = 1; high < at.length && (at[high] as number) <= now; step *= 2) {
@@ -114,22 +114,22 @@ function placeOf(at: Float64Array, now: number, last: number): number {
 }
 
 /** Pixels for one mark. */
-export const unitOf = ({ most }: Stack, box: Box): number => box.height / Math.max(most, 1)
+export const heightPerMark = ({ most }: Stack, box: Box): number => box.height / Math.max(most, 1)
 
 /** The mark under a point: by its height the layer, and in that the how-manieth of those that last then, the oldest at the ground. */
-export function pick(track: Track, box: Box, at: number, y: number): number | undefined {
+export function stackedMarkAt(track: Track, box: Box, at: number, y: number): number | undefined {
   const stack = stackOf(track)
-  let left = Math.floor((box.top + box.height - y) / unitOf(stack, box))
+  let left = Math.floor((box.top + box.height - y) / heightPerMark(stack, box))
   const place = upperBound(stack.at, at) - 1
   for (const { tone, count } of stack.layers) {
     const here = place < 0 ? 0 : (count[place] as number)
-    if (left < here) return nth(track, tone, at, left)
+    if (left < here) return nthActiveMark(track, tone, at, left)
     left -= here
   }
   return undefined
 }
 
-function nth({ from, to, tone }: Track, wanted: number, at: number, n: number): number | undefined {
+function nthActiveMark({ from, to, tone }: Track, wanted: number, at: number, n: number): number | undefined {
   const end = upperBound(from, at)
   let left = n
   for (let i = 0; i < end; i++) if (tone[i] === wanted && (to[i] as number) > at && left-- === 0) return i

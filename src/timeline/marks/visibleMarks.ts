@@ -5,7 +5,7 @@ import { lowerBound, upperBound } from '../../core/binarySearch.ts'
 import { type Track, tones } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 
-export type Seen = {
+export type MarkVisitor = {
   /** A mark that is drawn by itself. */
   readonly one: (index: number) => void
   /** Marks [first, end) that begin in the pixel column [x, x + 1). The longest has been reported by itself if it fills the next column too. */
@@ -13,11 +13,11 @@ export type Seen = {
 }
 
 /** Walks what the axis shows of a track, from left to right. */
-export function eachSeen(track: Track, axis: Axis, { one, pile }: Seen): void {
+export function forEachVisibleMark(track: Track, axis: Axis, { one, pile }: MarkVisitor): void {
   const { from, to } = track
   const { columns } = axis
   let i = lowerBound(from, axis.view.from)
-  for (const index of reaching(track, i, axis.view.from)) one(index)
+  for (const index of marksEndingAfter(track, i, axis.view.from)) one(index)
   const end = upperBound(from, axis.view.to, i)
   const lastColumn = columns.length - 2
   for (let column = 0; i < end; ) {
@@ -51,15 +51,15 @@ function endOfColumn({ from }: Track, at: number, i: number, end: number): numbe
 
 const BLOCK = 64
 /** Of the marks that began before the view and reach into it, the latest so many are drawn. */
-const MOST_REACHING = 64
+const MAX_EARLIER_MARKS = 64
 
 /** What is remembered of a track: whether its marks are apart, as states are, else the latest end in each block of 64 marks. */
 type Ends = { readonly apart: boolean; readonly latest: Float64Array }
 
-const known = new WeakMap<Track, Ends>()
+const endsCache = new WeakMap<Track, Ends>()
 
 function endsOf(track: Track): Ends {
-  const found = known.get(track)
+  const found = endsCache.get(track)
   if (found) return found
   const { from, to } = track
   const latest = new Float64Array(Math.ceil(to.length / BLOCK)).fill(Number.NEGATIVE_INFINITY)
@@ -70,17 +70,17 @@ function endsOf(track: Track): Ends {
     if (i > 0 && (to[i - 1] as number) > (from[i] as number)) apart = false
   }
   const ends = { apart, latest }
-  known.set(track, ends)
+  endsCache.set(track, ends)
   return ends
 }
 
 /** The marks before `end` that last beyond an instant, in their order. */
-export function reaching(track: Track, end: number, at: number): number[] {
+export function marksEndingAfter(track: Track, end: number, at: number): number[] {
   const { apart, latest } = endsOf(track)
   const lasts = (i: number) => (track.to[i] as number) > at
   if (apart) return end > 0 && lasts(end - 1) ? [end - 1] : []
   const found: number[] = []
-  for (let block = Math.floor((end - 1) / BLOCK); block >= 0 && found.length < MOST_REACHING; block--) {
+  for (let block = Math.floor((end - 1) / BLOCK); block >= 0 && found.length < MAX_EARLIER_MARKS; block--) {
     if ((latest[block] as number) <= at) continue
     for (let i = Math.min((block + 1) * BLOCK, end) - 1; i >= block * BLOCK; i--) if (lasts(i)) found.push(i)
   }
@@ -104,7 +104,7 @@ function longestOf(track: Track, first: number, end: number): number {
 }
 
 /** Of a pile, the tone that must not go unseen. */
-const LOUDEST = [
+const TONE_PRIORITY = [
   'failed',
   'collateral',
   'fault',
@@ -116,34 +116,34 @@ const LOUDEST = [
   'healthy',
   'plain',
 ] as const
-const rank = Uint8Array.from(tones, (tone) => LOUDEST.indexOf(tone))
-const byRank = Uint8Array.from(LOUDEST, (tone) => tones.indexOf(tone))
+const rank = Uint8Array.from(tones, (tone) => TONE_PRIORITY.indexOf(tone))
+const byRank = Uint8Array.from(TONE_PRIORITY, (tone) => tones.indexOf(tone))
 
-const counted = new WeakMap<Track, readonly (Uint32Array | undefined)[]>()
+const toneCountCache = new WeakMap<Track, readonly (Uint32Array | undefined)[]>()
 
 /** How many marks of each tone come before each index. */
-function tallies(track: Track): readonly (Uint32Array | undefined)[] {
-  const found = counted.get(track)
+function toneCountsOf(track: Track): readonly (Uint32Array | undefined)[] {
+  const found = toneCountCache.get(track)
   if (found) return found
-  const counts: (Uint32Array | undefined)[] = LOUDEST.map(() => undefined)
+  const counts: (Uint32Array | undefined)[] = TONE_PRIORITY.map(() => undefined)
   for (let i = 0; i < track.tone.length; i++) {
     const place = rank[track.tone[i] as number] as number
     counts[place] ??= new Uint32Array(track.tone.length + 1)
   }
-  for (const [place, tally] of counts.entries()) if (tally) fillTally(tally, track, place)
-  counted.set(track, counts)
+  for (const [place, tally] of counts.entries()) if (tally) fillToneCounts(tally, track, place)
+  toneCountCache.set(track, counts)
   return counts
 }
 
-function fillTally(tally: Uint32Array, track: Track, place: number): void {
+function fillToneCounts(tally: Uint32Array, track: Track, place: number): void {
   for (let i = 0; i < track.tone.length; i++) {
     tally[i + 1] = (tally[i] as number) + (rank[track.tone[i] as number] === place ? 1 : 0)
   }
 }
 
 /** The loudest tone among the marks [first, end), as an index in `tones`. */
-export function loudestTone(track: Track, first: number, end: number): number {
-  const counts = tallies(track)
+export function topPriorityTone(track: Track, first: number, end: number): number {
+  const counts = toneCountsOf(track)
   for (let place = 0; place < counts.length; place++) {
     const tally = counts[place]
     if (tally && (tally[end] as number) > (tally[first] as number)) return byRank[place] as number
@@ -152,12 +152,12 @@ export function loudestTone(track: Track, first: number, end: number): number {
 }
 
 /** Pixels for a mark, on average, below which marks of their own shape would only cover each other. */
-const LEAST_ROOM = 5
+const MIN_PIXELS_PER_MARK = 5
 
 /** Whether a track's marks stand too close for their shapes: then each pixel column that has one is filled instead. */
 export function isDense(track: Track, { view, width }: Axis): boolean {
   const first = lowerBound(track.from, view.from)
-  return (upperBound(track.from, view.to, first) - first) * LEAST_ROOM > width
+  return (upperBound(track.from, view.to, first) - first) * MIN_PIXELS_PER_MARK > width
 }
 
 const lostBefore = new WeakMap<Track, Uint32Array>()

@@ -1,14 +1,14 @@
 // The whole run in small: a band a variant, in it a line a lane that has spans, with its faults, and a flag where its headline came.
 
 import type { Lane, LaneGroup, Track } from '../../core/lanes/lane.ts'
-import { type Axis, axisOf, stretchOf } from '../axis/axis.ts'
-import { fit } from '../axis/view.ts'
+import { type Axis, axisLayoutOf, axisOf } from '../axis/axis.ts'
+import { wholeRunView } from '../axis/view.ts'
 import type { Box } from '../layout.ts'
-import type { Paint } from '../marks/mark.ts'
-import { eachSeen, loudestTone } from '../marks/visibleMarks.ts'
-import type { Look, Theme } from '../theme.ts'
+import type { DrawContext } from '../marks/mark.ts'
+import { forEachVisibleMark, topPriorityTone } from '../marks/visibleMarks.ts'
+import type { Theme, ToneStyle } from '../theme.ts'
 
-export type Small = {
+export type MinimapScene = {
   readonly groups: readonly LaneGroup[]
   /** When each variant had its headline, undefined: never. */
   readonly headlines: readonly (number | undefined)[]
@@ -20,9 +20,9 @@ export type Small = {
 /** Between two variants, and above the first and under the last. */
 const GAP = 2
 /** Lines as high as this are set apart. */
-const APART_FROM = 3
+const MIN_HEIGHT_FOR_GAP = 3
 /** The least width, so that a millisecond of a day is seen. */
-const LEAST = 1
+const MIN_WIDTH = 1
 const FLAG = 5
 const POLE = 1.5
 
@@ -33,13 +33,13 @@ export function bandsOf(groups: number, height: number): Box[] {
 }
 
 /** Draws it; the canvas is clear. */
-export function drawSmall(paint: Omit<Paint, 'axis'>, small: Small): void {
-  const axis = axisOf(stretchOf([], fit(small.until).to), fit(small.until), small.width)
+export function drawMinimap(paint: Omit<DrawContext, 'axis'>, small: MinimapScene): void {
+  const axis = axisOf(axisLayoutOf([], wholeRunView(small.until).to), wholeRunView(small.until), small.width)
   for (const [i, band] of bandsOf(small.groups.length, small.height).entries()) {
     const lanes = (small.groups[i]?.lanes ?? []).filter(hasSpans)
     const each = band.height / lanes.length
     for (const [l, { tracks }] of lanes.entries()) {
-      const height = each >= APART_FROM ? each - 1 : each
+      const height = each >= MIN_HEIGHT_FOR_GAP ? each - 1 : each
       drawLine(paint, axis, tracks, { top: band.top + l * each, height })
     }
     drawFlag(paint, axis, band, small.headlines[i])
@@ -47,23 +47,28 @@ export function drawSmall(paint: Omit<Paint, 'axis'>, small: Small): void {
 }
 
 /** A machine that was never tried takes no room from the others. */
-const hasSpans = ({ tracks }: Lane): boolean => tracks.some((track) => isLine(track) && track.from.length > 0)
+const hasSpans = ({ tracks }: Lane): boolean => tracks.some((track) => isShownInMinimap(track) && track.from.length > 0)
 
 /** What waits within a state would hide it. */
-const isLine = ({ mark, within }: Track): boolean => (mark === 'span' && !within) || mark === 'density'
+const isShownInMinimap = ({ mark, within }: Track): boolean => (mark === 'span' && !within) || mark === 'density'
 
-type Pen = Omit<Paint, 'axis'>
+type MinimapDrawContext = Omit<DrawContext, 'axis'>
 
-function drawLine({ canvas, theme }: Pen, axis: Axis, tracks: readonly Track[], { top, height }: Box): void {
+function drawLine(
+  { canvas, theme }: MinimapDrawContext,
+  axis: Axis,
+  tracks: readonly Track[],
+  { top, height }: Box,
+): void {
   const fill = (ink: string, left: number, right: number) => {
     canvas.fillStyle = ink
-    canvas.fillRect(left, top, Math.max(right - left, LEAST), height)
+    canvas.fillRect(left, top, Math.max(right - left, MIN_WIDTH), height)
   }
   for (const track of tracks) if (track.mark === 'band') fillTrack(track, axis, () => theme.failSoft, fill)
-  for (const track of tracks) if (isLine(track)) fillTrack(track, axis, (tone) => inkOf(theme, tone), fill)
+  for (const track of tracks) if (isShownInMinimap(track)) fillTrack(track, axis, (tone) => colorOf(theme, tone), fill)
 }
 
-const inkOf = (theme: Theme, tone: number): string => (theme.looks[tone] as Look).pile
+const colorOf = (theme: Theme, tone: number): string => (theme.looks[tone] as ToneStyle).pile
 
 function fillTrack(
   track: Track,
@@ -72,14 +77,19 @@ function fillTrack(
   fill: (ink: string, left: number, right: number) => void,
 ): void {
   const { from, to, tone } = track
-  eachSeen(track, axis, {
+  forEachVisibleMark(track, axis, {
     one: (i) => fill(ink(tone[i] as number), axis.x(from[i] as number), axis.x(to[i] as number)),
-    pile: (first, end, x) => fill(ink(loudestTone(track, first, end)), x, x + 1),
+    pile: (first, end, x) => fill(ink(topPriorityTone(track, first, end)), x, x + 1),
   })
 }
 
 /** A pole over its band with a flag on top, so that it is told from a span by its shape. It flies inwards at the end of the run. */
-function drawFlag({ canvas, theme }: Pen, axis: Axis, { top, height }: Box, at: number | undefined): void {
+function drawFlag(
+  { canvas, theme }: MinimapDrawContext,
+  axis: Axis,
+  { top, height }: Box,
+  at: number | undefined,
+): void {
   if (at === undefined) return
   const x = Math.min(axis.x(at), axis.width - POLE)
   const side = x + FLAG > axis.width ? -1 : 1

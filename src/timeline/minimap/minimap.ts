@@ -2,16 +2,25 @@
 // marked are moved, at most once a frame.
 
 import type { LaneGroup } from '../../core/lanes/lane.ts'
-import { between } from '../../core/range.ts'
+import { rangeBetween } from '../../core/range.ts'
 import type { View } from '../axis/axis.ts'
-import { clamped, fit } from '../axis/view.ts'
-import { Sheet } from '../canvas.ts'
-import { place } from '../overlay/overlay.ts'
-import type { Live } from '../renderer.ts'
-import { drawSmall } from './draw.ts'
-import { atX, boxOf, centredOn, dragged, type Hold, holdAt, type Strip, xOf } from './viewBox.ts'
+import { clampView, wholeRunView } from '../axis/view.ts'
+import { CanvasSurface } from '../canvas.ts'
+import { placeElement } from '../overlay/overlay.ts'
+import type { ViewStateSource } from '../renderer.ts'
+import { drawMinimap } from './draw.ts'
+import {
+  centerViewOn,
+  instantAtX,
+  type MinimapScale,
+  type ViewBoxPart,
+  viewAfterDrag,
+  viewBoxOf,
+  viewBoxPartAt,
+  xOf,
+} from './viewBox.ts'
 
-export type OverviewContent = {
+export type MinimapContent = {
   readonly groups: readonly LaneGroup[]
   readonly headlines: readonly (number | undefined)[]
   readonly until: number
@@ -23,13 +32,13 @@ export type OverviewContent = {
 }
 
 /** The elements that it moves, by their class. */
-export type OverviewParts = Readonly<
+export type MinimapElements = Readonly<
   Record<'root' | 'strip' | 'canvas' | 'before' | 'after' | 'box' | 'marked' | 'cursor', HTMLElement>
 >
 
 type Drag = {
   readonly pointer: number
-  readonly hold: Hold
+  readonly hold: ViewBoxPart
   readonly marks: boolean
   readonly startX: number
   readonly view: View
@@ -38,26 +47,26 @@ type Drag = {
 }
 
 /** A pointer that moved less has clicked. */
-const SLOP = 3
-const CURSORS: Record<Hold, string> = { start: 'ew-resize', end: 'ew-resize', box: 'grab', ground: 'crosshair' }
+const DRAG_THRESHOLD = 3
+const CURSORS: Record<ViewBoxPart, string> = { start: 'ew-resize', end: 'ew-resize', box: 'grab', ground: 'crosshair' }
 
-export class Overview {
-  private readonly parts: OverviewParts
-  private readonly live: Live
-  private readonly sheet: Sheet
-  private readonly ending = new AbortController()
-  private content: OverviewContent
+export class MinimapRenderer {
+  private readonly parts: MinimapElements
+  private readonly live: ViewStateSource
+  private readonly surface: CanvasSurface
+  private readonly abortController = new AbortController()
+  private content: MinimapContent
   private frame = 0
   private stale = true
   private width = 1
   private height = 1
   private drag: Drag | undefined
 
-  constructor(parts: OverviewParts, live: Live, content: OverviewContent) {
+  constructor(parts: MinimapElements, live: ViewStateSource, content: MinimapContent) {
     this.parts = parts
     this.live = live
     this.content = content
-    this.sheet = new Sheet(parts.canvas as HTMLCanvasElement)
+    this.surface = new CanvasSurface(parts.canvas as HTMLCanvasElement)
     this.draw = this.draw.bind(this)
     this.schedule = this.schedule.bind(this)
     this.measure()
@@ -65,7 +74,7 @@ export class Overview {
     this.schedule()
   }
 
-  update(content: OverviewContent): void {
+  update(content: MinimapContent): void {
     const before = this.content
     this.content = content
     this.stale ||= before.groups !== content.groups || before.until !== content.until
@@ -74,15 +83,15 @@ export class Overview {
 
   destroy(): void {
     cancelAnimationFrame(this.frame)
-    this.ending.abort()
+    this.abortController.abort()
   }
 
   /** What is in view, of an allowed length. */
   view(): View {
-    return clamped(this.live.get().view, this.content.until)
+    return clampView(this.live.get().view, this.content.until)
   }
 
-  private strip(): Strip {
+  private strip(): MinimapScale {
     return { until: this.content.until, width: this.width }
   }
 
@@ -103,9 +112,9 @@ export class Overview {
 
   private listen(): void {
     const { strip } = this.parts
-    const { signal } = this.ending
+    const { signal } = this.abortController
     const rethemed = new MutationObserver(() => {
-      this.sheet.forgetTheme()
+      this.surface.invalidateTheme()
       this.redraw()
     })
     rethemed.observe(document.documentElement, { attributeFilter: ['data-theme', 'class', 'style'] })
@@ -122,70 +131,70 @@ export class Overview {
     })
     // On paper it has the colours of paper; no frame comes before that.
     const print = () => {
-      this.sheet.forgetTheme()
+      this.surface.invalidateTheme()
       this.drawRun()
     }
     window.addEventListener('beforeprint', print, { signal })
-    strip.addEventListener('pointerdown', (event) => this.down(event), { signal })
-    strip.addEventListener('pointermove', (event) => this.move(event), { signal })
-    strip.addEventListener('pointerup', (event) => this.up(event), { signal })
-    strip.addEventListener('pointercancel', () => this.takeBack(), { signal })
-    window.addEventListener('keydown', (event) => this.keyed(event), { signal, capture: true })
+    strip.addEventListener('pointerdown', (event) => this.onPointerDown(event), { signal })
+    strip.addEventListener('pointermove', (event) => this.onPointerMove(event), { signal })
+    strip.addEventListener('pointerup', (event) => this.onPointerUp(event), { signal })
+    strip.addEventListener('pointercancel', () => this.cancelDrag(), { signal })
+    window.addEventListener('keydown', (event) => this.onKeyDown(event), { signal, capture: true })
   }
 
   private xOfEvent(event: PointerEvent): number {
     return event.clientX - this.parts.strip.getBoundingClientRect().left
   }
 
-  private down(event: PointerEvent): void {
+  private onPointerDown(event: PointerEvent): void {
     if (event.button !== 0 || this.drag) return
     const startX = this.xOfEvent(event)
     const view = this.view()
     const strip = this.strip()
-    const hold = holdAt(strip, boxOf(strip, view), startX)
+    const hold = viewBoxPartAt(strip, viewBoxOf(strip, view), startX)
     const marked = this.live.get().marked
     this.drag = { pointer: event.pointerId, hold, marks: event.shiftKey, startX, view, marked, moved: false }
   }
 
-  private move(event: PointerEvent): void {
+  private onPointerMove(event: PointerEvent): void {
     const x = this.xOfEvent(event)
     const strip = this.strip()
     const { drag } = this
     if (!drag) {
-      const hold = event.shiftKey ? 'ground' : holdAt(strip, boxOf(strip, this.view()), x)
+      const hold = event.shiftKey ? 'ground' : viewBoxPartAt(strip, viewBoxOf(strip, this.view()), x)
       this.parts.strip.style.cursor = CURSORS[hold]
       return
     }
-    if (drag.pointer !== event.pointerId || (!drag.moved && Math.abs(x - drag.startX) < SLOP)) return
+    if (drag.pointer !== event.pointerId || (!drag.moved && Math.abs(x - drag.startX) < DRAG_THRESHOLD)) return
     if (!drag.moved) this.parts.strip.setPointerCapture(event.pointerId)
     drag.moved = true
-    if (drag.marks) this.content.onMark(between(atX(strip, drag.startX), atX(strip, x), strip.until))
-    else this.content.onView(dragged(strip, drag.hold, drag.view, drag.startX, x))
+    if (drag.marks) this.content.onMark(rangeBetween(instantAtX(strip, drag.startX), instantAtX(strip, x), strip.until))
+    else this.content.onView(viewAfterDrag(strip, drag.hold, drag.view, drag.startX, x))
   }
 
-  private up(event: PointerEvent): void {
+  private onPointerUp(event: PointerEvent): void {
     const { drag } = this
     if (drag?.pointer !== event.pointerId) return
     this.drag = undefined
-    if (!drag.moved) this.clicked(drag)
+    if (!drag.moved) this.onClick(drag)
   }
 
   /** The view comes to where the click was; where all is in view there is nothing to move, and the playhead comes. */
-  private clicked({ startX, view }: Drag): void {
+  private onClick({ startX, view }: Drag): void {
     const { until, onView, onCursor } = this.content
-    const at = atX(this.strip(), startX)
-    if (view.to - view.from >= fit(until).to) onCursor(Math.min(Math.round(at), until))
-    else onView(centredOn(view, at, until))
+    const at = instantAtX(this.strip(), startX)
+    if (view.to - view.from >= wholeRunView(until).to) onCursor(Math.min(Math.round(at), until))
+    else onView(centerViewOn(view, at, until))
   }
 
-  private keyed(event: KeyboardEvent): void {
+  private onKeyDown(event: KeyboardEvent): void {
     if (event.key !== 'Escape' || !this.drag?.moved) return
     event.preventDefault()
     event.stopPropagation()
-    this.takeBack()
+    this.cancelDrag()
   }
 
-  private takeBack(): void {
+  private cancelDrag(): void {
     const { drag } = this
     this.drag = undefined
     if (!drag?.moved) return
@@ -202,31 +211,31 @@ export class Overview {
     const view = this.view()
     this.placeBox(strip, view)
     const from = marked && xOf(strip, marked.from)
-    place(
+    placeElement(
       this.parts.marked,
       marked && from !== undefined ? { x: from, width: Math.max(xOf(strip, marked.to) - from, 2) } : undefined,
     )
-    place(this.parts.cursor, { x: Math.min(xOf(strip, cursor), strip.width - 1) })
+    placeElement(this.parts.cursor, { x: Math.min(xOf(strip, cursor), strip.width - 1) })
     root.setAttribute('aria-valuemax', String(this.content.until))
     root.setAttribute('aria-valuenow', String(Math.round(Math.min(view.from, this.content.until))))
     root.setAttribute('aria-valuetext', this.content.spoken(view))
   }
 
-  private placeBox(strip: Strip, view: View): void {
+  private placeBox(strip: MinimapScale, view: View): void {
     const { before, after, box } = this.parts
-    const { left, right } = boxOf(strip, view)
-    place(box, { x: left, width: right - left })
-    place(before, { x: 0, width: left })
-    place(after, { x: right, width: Math.max(strip.width - right, 0) })
+    const { left, right } = viewBoxOf(strip, view)
+    placeElement(box, { x: left, width: right - left })
+    placeElement(before, { x: 0, width: left })
+    placeElement(after, { x: right, width: Math.max(strip.width - right, 0) })
   }
 
   private drawRun(): void {
     this.stale = false
     const { width, height } = this
     const { groups, headlines, until } = this.content
-    this.sheet.resize(width, height)
-    this.sheet.draw({ top: 0, bottom: height, left: 0, clip: 0 }, (paint) =>
-      drawSmall(paint, { groups, headlines, until, width, height }),
+    this.surface.resize(width, height)
+    this.surface.draw({ top: 0, bottom: height, left: 0, clip: 0 }, (paint) =>
+      drawMinimap(paint, { groups, headlines, until, width, height }),
     )
   }
 }

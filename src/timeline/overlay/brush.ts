@@ -2,38 +2,38 @@
 // elements come from the page.
 
 import { assert } from '../../core/assert.ts'
-import { between } from '../../core/range.ts'
+import { rangeBetween } from '../../core/range.ts'
 import type { Axis, View } from '../axis/axis.ts'
-import type { Covered } from '../axis/ticks.ts'
-import type { Grip, Point } from '../gestures.ts'
-import { type Layout, RIGHT } from '../layout.ts'
-import type { Live } from '../renderer.ts'
-import type { Layer, MakeLayer, Under } from './layer.ts'
-import { place } from './overlay.ts'
+import type { CoveredRange } from '../axis/ticks.ts'
+import type { DragHandler, Point } from '../gestures.ts'
+import { type Layout, RIGHT_MARGIN } from '../layout.ts'
+import type { ViewStateSource } from '../renderer.ts'
+import type { Layer, LayerFactory, LayerHost } from './layer.ts'
+import { placeElement } from './overlay.ts'
 
-const NAMES = ['before', 'after', 'start', 'end'] as const
-type Parts = Readonly<Record<(typeof NAMES)[number], HTMLElement>>
+const PART_NAMES = ['before', 'after', 'start', 'end'] as const
+type Parts = Readonly<Record<(typeof PART_NAMES)[number], HTMLElement>>
 
-export type Brushing = {
+export type BrushOptions = {
   /** Holds an element for each part, by its class: `marked-before`. It stands in the picture as long as the layer lies there. */
   readonly host: HTMLElement
-  readonly live: Live
+  readonly live: ViewStateSource
   readonly until: () => number
   readonly spoken: (at: number) => string
   readonly onMark: (marked: View | undefined) => void
 }
 
 /** The width of the tab that an end is held by. It stands outside of what is marked, inside where the picture ends. */
-const TAB = 24
+const HANDLE_WIDTH = 24
 
 /** The layer of what is marked. */
 export const brushLayer =
-  (brushing: Brushing): MakeLayer =>
+  (brushing: BrushOptions): LayerFactory =>
   (under) =>
     new BrushLayer(brushing, under)
 
 function partsOf(host: HTMLElement): Parts {
-  const entries = NAMES.map((name) => {
+  const entries = PART_NAMES.map((name) => {
     const part = host.querySelector<HTMLElement>(`.marked-${name}`)
     assert(part !== null, `what is marked has no ${name}`)
     return [name, part]
@@ -42,34 +42,34 @@ function partsOf(host: HTMLElement): Parts {
 }
 
 class BrushLayer implements Layer {
-  private readonly brushing: Brushing
+  private readonly options: BrushOptions
   private readonly parts: Parts
-  private readonly under: Under
+  private readonly timeline: LayerHost
 
-  constructor(brushing: Brushing, under: Under) {
-    this.brushing = brushing
-    this.under = under
+  constructor(brushing: BrushOptions, under: LayerHost) {
+    this.options = brushing
+    this.timeline = under
     this.parts = partsOf(brushing.host)
     under.root.append(brushing.host)
   }
 
-  grab(point: Point, event: PointerEvent): Grip | undefined {
+  grab(point: Point, event: PointerEvent): DragHandler | undefined {
     const { parts } = this
-    const { live } = this.brushing
+    const { live } = this.options
     const { marked } = live.get()
     const target = event.target as Node
-    if (marked && parts.start.contains(target)) return this.grip(marked.to)
-    if (marked && parts.end.contains(target)) return this.grip(marked.from)
-    return event.shiftKey ? this.grip(this.under.axis().at(point.x)) : undefined
+    if (marked && parts.start.contains(target)) return this.dragFrom(marked.to)
+    if (marked && parts.end.contains(target)) return this.dragFrom(marked.from)
+    return event.shiftKey ? this.dragFrom(this.timeline.axis().at(point.x)) : undefined
   }
 
   /** Marks from an instant that stays to where the pointer is. */
-  private grip(stays: number): Grip {
-    const { live, onMark, until } = this.brushing
+  private dragFrom(stays: number): DragHandler {
+    const { live, onMark, until } = this.options
     const { marked } = live.get()
     return {
       cursor: 'ew-resize',
-      move: ({ x }) => onMark(between(stays, this.under.axis().at(x), until())),
+      move: ({ x }) => onMark(rangeBetween(stays, this.timeline.axis().at(x), until())),
       // Its keys are at hand now: arrows move the end.
       end: () => this.parts.end.focus({ preventScroll: true }),
       cancel: () => {
@@ -80,15 +80,15 @@ class BrushLayer implements Layer {
 
   place(axis: Axis, layout: Layout): void {
     const { parts } = this
-    const { live, until, spoken } = this.brushing
+    const { live, until, spoken } = this.options
     const { marked } = live.get()
     if (!marked) return hideAll(parts)
     const { from, to, startInside, endInside } = endsOf(marked, axis, layout)
     const { left } = layout
-    place(parts.before, { x: left, width: from })
-    place(parts.after, { x: left + to, width: axis.width - to })
-    place(parts.start, { x: left + from })
-    place(parts.end, { x: left + to })
+    placeElement(parts.before, { x: left, width: from })
+    placeElement(parts.after, { x: left + to, width: axis.width - to })
+    placeElement(parts.start, { x: left + from })
+    placeElement(parts.end, { x: left + to })
     for (const [part, at] of [
       [parts.start, marked.from],
       [parts.end, marked.to],
@@ -103,18 +103,18 @@ class BrushLayer implements Layer {
   }
 
   /** Its tabs stand on the axis. */
-  covers(axis: Axis, layout: Layout): readonly Covered[] {
-    const { marked } = this.brushing.live.get()
+  covers(axis: Axis, layout: Layout): readonly CoveredRange[] {
+    const { marked } = this.options.live.get()
     if (!marked) return []
     const { from, to, startInside, endInside } = endsOf(marked, axis, layout)
     return [
-      { from: startInside ? from : from - TAB, to: startInside ? from + TAB : from },
-      { from: endInside ? to - TAB : to, to: endInside ? to : to + TAB },
+      { from: startInside ? from : from - HANDLE_WIDTH, to: startInside ? from + HANDLE_WIDTH : from },
+      { from: endInside ? to - HANDLE_WIDTH : to, to: endInside ? to : to + HANDLE_WIDTH },
     ]
   }
 
   leave(): void {
-    this.brushing.host.remove()
+    this.options.host.remove()
   }
 }
 
@@ -122,9 +122,9 @@ class BrushLayer implements Layer {
 function endsOf(marked: View, axis: Axis, { left }: Layout) {
   const inside = (at: number) => Math.min(Math.max(Math.round(axis.x(at)), 0), axis.width)
   const [from, to] = [inside(marked.from), inside(marked.to)]
-  return { from, to, startInside: left + from < TAB, endInside: axis.width + RIGHT - to < TAB }
+  return { from, to, startInside: left + from < HANDLE_WIDTH, endInside: axis.width + RIGHT_MARGIN - to < HANDLE_WIDTH }
 }
 
 function hideAll(parts: Parts): void {
-  for (const part of Object.values(parts)) place(part, undefined)
+  for (const part of Object.values(parts)) placeElement(part, undefined)
 }

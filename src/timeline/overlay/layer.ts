@@ -2,13 +2,13 @@
 
 import type { LaneGroup } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
-import type { Covered } from '../axis/ticks.ts'
-import type { Grip, Point } from '../gestures.ts'
+import type { CoveredRange } from '../axis/ticks.ts'
+import type { DragHandler, Point } from '../gestures.ts'
 import type { Layout } from '../layout.ts'
-import type { Spot } from '../marks/nearMarks.ts'
+import type { MarkRef } from '../marks/nearMarks.ts'
 
 /** The picture that a layer lies on. */
-export type Under = {
+export type LayerHost = {
   readonly root: HTMLElement
   /** What holds the lanes: its origin is the top of the first group and the left edge of their names. */
   readonly body: HTMLElement
@@ -25,11 +25,11 @@ export type Under = {
 
 export type Layer = {
   /** What is pressed and wants to be dragged in place of the view. Until it is let go, the axis is stretched as it was. */
-  readonly grab: (point: Point, event: PointerEvent) => Grip | undefined
+  readonly grab: (point: Point, event: PointerEvent) => DragHandler | undefined
   /** A press and release on one spot, after the picture has taken it; the mark there, if one is. */
-  readonly clicked?: (point: Point, spot: Spot | undefined) => void
+  readonly clicked?: (point: Point, spot: MarkRef | undefined) => void
   /** The stretches of the axis that its elements cover, in pixels of the plot: no label stands there. */
-  readonly covers?: (axis: Axis, layout: Layout) => readonly Covered[]
+  readonly covers?: (axis: Axis, layout: Layout) => readonly CoveredRange[]
   /** While it answers true, the axis is plain: no fold lies between two places of the picture. */
   readonly straightens?: () => boolean
   /** Puts its elements where the axis has them now: once a frame. */
@@ -37,4 +37,4 @@ export type Layer = {
   readonly leave: () => void
 }
 
-export type MakeLayer = (under: Under) => Layer
+export type LayerFactory = (under: LayerHost) => Layer

@@ -1,13 +1,13 @@
 // What lies over the canvas as elements: the labels of the axis, outlines, and the tooltip. They are placed by hand each frame, without
 // React, and written only where something changed.
 
-import type { Marking } from '../axis/ticks.ts'
+import type { AxisLabels } from '../axis/ticks.ts'
 
 /** Where an element goes, from the left edge and the top of what holds it. */
-export type Placing = { x: number; y?: number; width?: number; height?: number }
+export type Placement = { x: number; y?: number; width?: number; height?: number }
 
 /** Shows and moves an element, or hides it. */
-export function place(element: HTMLElement, box: Placing | undefined): void {
+export function placeElement(element: HTMLElement, box: Placement | undefined): void {
   element.hidden = !box
   if (!box) return
   const { style } = element
@@ -17,7 +17,7 @@ export function place(element: HTMLElement, box: Placing | undefined): void {
 }
 
 /** Writes the axis: a strip for each fold, then a label for each tick that has room for one. Elements are used again. */
-export function writeAxis(strip: HTMLElement, { ticks, cuts }: Marking): void {
+export function renderAxis(strip: HTMLElement, { ticks, cuts }: AxisLabels): void {
   let used = 0
   const next = (kind: string, text: string): HTMLElement => {
     const element = (strip.children[used++] ?? strip.appendChild(document.createElement('span'))) as HTMLElement
@@ -25,22 +25,22 @@ export function writeAxis(strip: HTMLElement, { ticks, cuts }: Marking): void {
     if (element.textContent !== text) element.textContent = text
     return element
   }
-  for (const { left, right } of cuts) place(next('timeline-cut', ''), { x: left, width: right - left })
+  for (const { left, right } of cuts) placeElement(next('timeline-cut', ''), { x: left, width: right - left })
   for (const { text, textX } of cuts) placeText(next('timeline-cut-text', text), textX)
   for (const { text, textX } of ticks) placeText(next('timeline-tick', text), textX)
-  for (; used < strip.children.length; used++) place(strip.children[used] as HTMLElement, undefined)
+  for (; used < strip.children.length; used++) placeElement(strip.children[used] as HTMLElement, undefined)
 }
 
 function placeText(element: HTMLElement, x: number): void {
   element.style.width = ''
-  place(element, { x })
+  placeElement(element, { x })
 }
 
 /** What a tooltip says of a row: a title and some lines, such as the instant and what has passed since the fault. */
-export type Tip = { readonly title: string; readonly lines: readonly string[] }
+export type TooltipContent = { readonly title: string; readonly lines: readonly string[] }
 
 /** Fills the tooltip. `onWhy`: with a button that leads to the reasons. */
-export function writeTip(element: HTMLElement, { title, lines }: Tip, onWhy?: () => void): void {
+export function renderTooltip(element: HTMLElement, { title, lines }: TooltipContent, onWhy?: () => void): void {
   const text = [title, ...lines, onWhy ? WHY : ''].join('\n')
   if (element.dataset.text === text) return
   element.dataset.text = text
@@ -66,28 +66,37 @@ function whyButton(onWhy: () => void): HTMLElement {
 const GAP = 8
 
 /** A place in the window that tooltips keep clear of. */
-export type Kept = { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number }
+export type AvoidedArea = {
+  readonly left: number
+  readonly right: number
+  readonly top: number
+  readonly bottom: number
+}
 
 /**
  * Puts a tooltip under a mark, or above it where the window ends; never over the mark, never outside, never over what is kept. Window
  * coordinates.
  */
-export function placeTip(element: HTMLElement, mark: { x: number; top: number; bottom: number }, kept?: Kept): void {
+export function placeTooltip(
+  element: HTMLElement,
+  mark: { x: number; top: number; bottom: number },
+  kept?: AvoidedArea,
+): void {
   element.hidden = false
   const { offsetWidth: width, offsetHeight: height } = element
   const x = Math.max(GAP, Math.min(mark.x, window.innerWidth - width - GAP))
-  const y = tipTop(mark, height, window.innerHeight, kept && isBeside(kept, x, x + width) ? undefined : kept)
+  const y = tooltipTop(mark, height, window.innerHeight, kept && isBeside(kept, x, x + width) ? undefined : kept)
   element.style.transform = `translate(${Math.round(x)}px, ${Math.round(y)}px)`
 }
 
-const isBeside = ({ left, right }: Kept, from: number, to: number): boolean => to <= left || from >= right
+const isBeside = ({ left, right }: AvoidedArea, from: number, to: number): boolean => to <= left || from >= right
 
 /** The top of a tooltip: under the mark or above it, else under or above both the mark and what is kept. */
-export function tipTop(
+export function tooltipTop(
   { top, bottom }: { readonly top: number; readonly bottom: number },
   height: number,
   windowHeight: number,
-  kept?: Pick<Kept, 'top' | 'bottom'>,
+  kept?: Pick<AvoidedArea, 'top' | 'bottom'>,
 ): number {
   const [under, above] = [bottom + GAP, top - GAP - height]
   const further = kept ? [Math.max(bottom, kept.bottom) + GAP, Math.min(top, kept.top) - GAP - height] : []

@@ -1,13 +1,13 @@
 // The playhead: a line over all lanes with its instant in a badge, and for those who hear the page a slider that speaks.
 
 import type { Axis } from '../axis/axis.ts'
-import { type Covered, stamp, unitIn } from '../axis/ticks.ts'
-import { place } from './overlay.ts'
+import { axisUnitOf, type CoveredRange, formatTimestamp } from '../axis/ticks.ts'
+import { placeElement } from './overlay.ts'
 
 type Parts = Readonly<Record<'cursor' | 'grip' | 'slider' | 'badge', HTMLElement>>
 
 /** What the playhead says and where the plot begins. */
-export type Saying = {
+export type PlayheadOptions = {
   readonly until: number
   readonly left: number
   readonly spoken: (at: number) => string
@@ -27,16 +27,16 @@ export class Playhead {
   }
 
   /** Stands at an instant; at the edge and pale where the view does not show it. The answer: what its badge covers of the axis. */
-  show(at: number, axis: Axis, { until, left, spoken, byStep }: Saying): Covered {
+  show(at: number, axis: Axis, { until, left, spoken, byStep }: PlayheadOptions): CoveredRange {
     const { cursor, grip, slider } = this.parts
     const x = axis.x(at)
     const shown = Math.min(Math.max(Math.round(x), 0), axis.width)
     for (const part of [cursor, grip]) {
       part.classList.toggle('away', x < -0.5 || x > axis.width + 0.5)
-      place(part, { x: left + shown })
+      placeElement(part, { x: left + shown })
     }
     // Where the room of the last step ends, it is that step still.
-    this.write(stamp(byStep ? Math.min(at, until - 1) : at, unitIn(axis, byStep)))
+    this.setBadgeText(formatTimestamp(byStep ? Math.min(at, until - 1) : at, axisUnitOf(axis, byStep)))
     const middle = this.keepBadgeInside(left + shown, left + axis.width) - left
     slider.setAttribute('aria-valuemin', '0')
     slider.setAttribute('aria-valuemax', String(until))
@@ -45,7 +45,7 @@ export class Playhead {
     return { from: middle - this.badgeWidth / 2, to: middle + this.badgeWidth / 2 }
   }
 
-  private write(text: string): void {
+  private setBadgeText(text: string): void {
     const { badge } = this.parts
     const before = badge.textContent
     if (before === text) return

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import Behavior from '../../../src/app/scenario/Behavior.tsx'
 import { edit } from '../../../src/app/state/edits.ts'
-import { verdictsOf } from '../../../src/app/state/results.ts'
+import { variantResultsOf } from '../../../src/app/state/results.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { variant } from '../../../src/labs/client/presets/world.ts'
 import { labOf } from '../../../src/labs/lab.ts'
@@ -122,7 +122,7 @@ describe('in the lab of records', () => {
 
   test('one is turned alone, is marked, runs, is reset, and undo brings it back', async () => {
     const user = userEvent.setup()
-    const ended = () => verdictsOf(shown())[1]?.headline
+    const ended = () => variantResultsOf(shown())[1]?.headline
     expect(ended()).toBe(120_101)
     const select = choice('When a batch is too old, variant B')
     expect(select).toHaveDisplayValue('delivery timeout (3.9)')

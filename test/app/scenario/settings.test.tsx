@@ -1,12 +1,18 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import { keyedValue, nudged, TRAVEL, travelOf, valueAtTravel } from '../../../src/app/controls/values.ts'
+import {
+  SLIDER_STEPS,
+  sliderPosition,
+  steppedValue,
+  valueAfterKey,
+  valueAtPosition,
+} from '../../../src/app/controls/values.ts'
 import { Settings } from '../../../src/app/scenario/Settings.tsx'
 import { Variants } from '../../../src/app/scenario/Variants.tsx'
-import { lab } from '../../../src/app/state/state.ts'
+import { appState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
-import { formOf, settingKeys } from '../../../src/kafka/settings/form.ts'
+import { settingFormOf, settingKeys } from '../../../src/kafka/settings/form.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
 import { asked, openLab, shown } from '../../support/page.ts'
 
@@ -104,9 +110,9 @@ test('a value that Kafka refuses stays, with the reason, and the last good run s
 test('a drag of the slider runs at each step and is one step of undo', () => {
   for (const travel of [600, 500, 400]) fireEvent.change(slider(), { target: { value: String(travel) } })
   fireEvent.pointerUp(slider())
-  expect(lab().asked).toBe(3)
+  expect(appState().asked).toBe(3)
   expect(slider()).toHaveAttribute('aria-valuetext', expect.stringMatching(/^[\d\u202f]+ ms$/))
-  expect(lab().past).toHaveLength(1)
+  expect(appState().past).toHaveLength(1)
   act(undo)
   expect(producer(1)).toBeUndefined()
 })
@@ -118,37 +124,41 @@ test('arrow keys move a slider from any value, one press of keys is one step of 
   expect(producer(1)).toEqual({ [SETUP]: 11_000 })
   await user.keyboard('{ArrowLeft}{ArrowDown}{ArrowDown}')
   expect(producer(1)).toEqual({ [SETUP]: 9800 })
-  expect(lab().past).toHaveLength(1)
+  expect(appState().past).toHaveLength(1)
   await user.keyboard('{End}{ArrowRight}{PageUp}')
   expect(producer(1)).toEqual({ [SETUP]: 120_000 })
-  expect(lab().past).toHaveLength(1)
+  expect(appState().past).toHaveLength(1)
   await user.tab()
   act(() => slider().focus())
   await user.keyboard('{ArrowRight}')
-  expect(lab().past).toHaveLength(1)
+  expect(appState().past).toHaveLength(1)
 })
 
 const sliders = settingKeys
   .flatMap((key) => settingOf('3.9', key) ?? [])
-  .map((row) => ({ ...row, slider: formOf(row.key).slider }))
+  .map((row) => ({ ...row, slider: settingFormOf(row.key).slider }))
   .filter(({ slider: [from, to] }) => to > from)
 
 test.each(sliders)('the slider of $key moves by each key, both ways', ({ slider: [from, to], default: value }) => {
   const inside = Math.min(Math.max(Number(value), from + 1), to - 1)
-  for (const key of ['ArrowRight', 'PageUp']) expect(keyedValue(key, inside, from, to)).toBeGreaterThan(inside)
-  for (const key of ['ArrowLeft', 'PageDown']) expect(keyedValue(key, inside, from, to)).toBeLessThan(inside)
+  for (const key of ['ArrowRight', 'PageUp']) expect(valueAfterKey(key, inside, from, to)).toBeGreaterThan(inside)
+  for (const key of ['ArrowLeft', 'PageDown']) expect(valueAfterKey(key, inside, from, to)).toBeLessThan(inside)
 })
 
 test('a slider goes by ratio, ends where its range ends, and finds a value again', () => {
-  expect(valueAtTravel(0, 0, 60_000)).toBe(0)
-  expect(valueAtTravel(TRAVEL, 0, 60_000)).toBe(60_000)
+  expect(valueAtPosition(0, 0, 60_000)).toBe(0)
+  expect(valueAtPosition(SLIDER_STEPS, 0, 60_000)).toBe(60_000)
   for (const value of [100, 1000, 10_000, 120_000]) {
-    expect(Math.abs(valueAtTravel(travelOf(value, 100, 120_000), 100, 120_000) - value)).toBeLessThanOrEqual(value / 50)
+    expect(Math.abs(valueAtPosition(sliderPosition(value, 100, 120_000), 100, 120_000) - value)).toBeLessThanOrEqual(
+      value / 50,
+    )
   }
 })
 
 test('a nudge is a tenth of the number’s size', () => {
-  expect([nudged(10_000, 1), nudged(10_000, -1), nudged(50, 1), nudged(5, -1)]).toEqual([11_000, 9_900, 51, 4])
+  expect([steppedValue(10_000, 1), steppedValue(10_000, -1), steppedValue(50, 1), steppedValue(5, -1)]).toEqual([
+    11_000, 9_900, 51, 4,
+  ])
 })
 
 test('another release keeps what was typed for a setting that it lacks', async () => {

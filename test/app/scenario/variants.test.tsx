@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { Variants } from '../../../src/app/scenario/Variants.tsx'
 import { edit } from '../../../src/app/state/edits.ts'
-import { lab } from '../../../src/app/state/state.ts'
+import { appState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { removeFault } from '../../../src/scenario/edit/edit.ts'
 import { setSwitch } from '../../../src/scenario/switches.ts'
@@ -91,7 +91,7 @@ test('what is no value stays beside its field and goes with a reset', async () =
   expect(latency()).toBeInvalid()
   expect(screen.getByRole('alert')).toHaveTextContent(/not a number/)
   await userEvent.setup().click(screen.getByRole('button', { name: 'Drop: latency 40 ms' }))
-  expect(lab().draft.slips).toEqual({})
+  expect(appState().draft.slips).toEqual({})
   expect(latency()).toHaveValue('1')
 })
 

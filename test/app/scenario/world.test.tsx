@@ -1,7 +1,7 @@
 import { act, fireEvent, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import { lab } from '../../../src/app/state/state.ts'
+import { appState } from '../../../src/app/state/state.ts'
 import { redo, undo } from '../../../src/app/state/undo.ts'
 import { World } from '../../../src/labs/client/panels/World.tsx'
 import type { Workload } from '../../../src/scenario/scenario.ts'
@@ -24,7 +24,7 @@ test('a number typed into a field runs at once', async () => {
   await typeLatency('250')
   expect(asked().world.latency).toBe(250)
   expect(shown().scenario.world.latency).toBe(250)
-  expect(document.documentElement.dataset.asked).toBe(String(lab().asked))
+  expect(document.documentElement.dataset.asked).toBe(String(appState().asked))
 })
 
 test.each([

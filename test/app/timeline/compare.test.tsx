@@ -3,13 +3,13 @@
 import { act, render, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import { Transcript } from '../../../src/app/events/Events.tsx'
-import { startKeys } from '../../../src/app/frame/shortcuts.ts'
+import { Events } from '../../../src/app/events/Events.tsx'
+import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
 import { differingRows } from '../../../src/app/results/differences.ts'
-import { Reasons } from '../../../src/app/results/Why.tsx'
+import { Why } from '../../../src/app/results/Why.tsx'
 import { comparisonsOf } from '../../../src/app/state/comparisons.ts'
-import { lab, setLab } from '../../../src/app/state/state.ts'
-import { overlayIn, select } from '../../../src/app/state/view/view.ts'
+import { appState, setAppState } from '../../../src/app/state/state.ts'
+import { activeOverlay, selectEvent } from '../../../src/app/state/view/view.ts'
 import Compare from '../../../src/app/timeline/Compare.tsx'
 import { ribbonsOf } from '../../../src/app/timeline/ribbons.ts'
 import { NO_RULE } from '../../../src/core/trace/rules.ts'
@@ -34,23 +34,23 @@ const ordinary = (text: string | null): string => (text ?? '').replace(/\u202f/g
 
 test('the list can show only where neighbours differ, and says that it does', async () => {
   const user = userEvent.setup()
-  render(<Transcript />)
-  act(() => select(0, 0))
+  render(<Events />)
+  act(() => selectEvent(0, 0))
   expect(list()).toHaveTextContent(/The run begins/)
   await user.click(toggle())
   expect(toggle()).toHaveAttribute('aria-pressed', 'true')
-  expect(lab().only).toBe('differences')
+  expect(appState().only).toBe('differences')
   expect(list()).not.toHaveTextContent(/The run begins/)
   expect(options()[0]).toHaveTextContent(/2\.7, differs:.*closes its connection/)
   await user.click(screen.getByRole('button', { name: 'Show more than differences' }))
-  expect(lab().only).toBeUndefined()
+  expect(appState().only).toBeUndefined()
   expect(list()).toHaveTextContent(/The run begins/)
 })
 
 test('the filter is the store’s, so that a link can bring it along, and goes with the other filters', async () => {
   const user = userEvent.setup()
-  setLab({ only: 'differences' })
-  render(<Transcript />)
+  setAppState({ only: 'differences' })
+  render(<Events />)
   const all = options().length
   await user.selectOptions(screen.getByRole('combobox', { name: 'Which variant' }), '2.6')
   expect(options().length).toBeGreaterThan(0)
@@ -59,35 +59,35 @@ test('the filter is the store’s, so that a link can bring it along, and goes w
 })
 
 test('without the filter, lines that differ are marked, and others are not', () => {
-  render(<Transcript />)
-  act(() => select(1, 0))
+  render(<Events />)
+  act(() => selectEvent(1, 0))
   expect(options()[0]).not.toHaveTextContent(/differs/)
-  act(() => select(1, comparisonsOf(shown())[0]?.parting?.rows[1] ?? -1))
+  act(() => selectEvent(1, comparisonsOf(shown())[0]?.firstDifference?.rows[1] ?? -1))
   expect(within(list()).getByRole('option', { selected: true })).toHaveTextContent(/2\.7, differs:/)
 })
 
 test('a search that finds only what both have can show everything', async () => {
   const user = userEvent.setup()
-  setLab({ only: 'differences' })
-  render(<Transcript />)
+  setAppState({ only: 'differences' })
+  render(<Events />)
   await user.type(screen.getByRole('searchbox'), 'the run begins')
   await user.click(screen.getByRole('button', { name: 'Show everything' }))
-  expect(lab().only).toBeUndefined()
+  expect(appState().only).toBeUndefined()
 })
 
 test('a single variant has no neighbour to differ from', () => {
   openLab(clientScenario(1, 20_000, [['2.7']], dark))
-  setLab({ only: 'differences' })
-  render(<Transcript />)
-  act(() => select(0, 0))
+  setAppState({ only: 'differences' })
+  render(<Events />)
+  act(() => selectEvent(0, 0))
   expect(screen.queryByRole('button', { name: 'Only differences' })).toBeNull()
   expect(list()).toHaveTextContent(/The run begins/)
 })
 
 test('runs that are equal have no difference to show', () => {
   openLab(clientScenario(1, 20_000, [['2.7'], ['2.7']], dark))
-  setLab({ only: 'differences' })
-  render(<Transcript />)
+  setAppState({ only: 'differences' })
+  render(<Events />)
   expect(screen.getByText('Nothing passes the filter.')).toBeVisible()
   expect(screen.getByRole('region', { name: 'Only differences' })).toHaveTextContent(/The first: none/)
 })
@@ -95,14 +95,14 @@ test('runs that are equal have no difference to show', () => {
 const tools = () => render(<Compare run={shown()} picture={undefined} onParted={() => undefined} />)
 
 test('X goes to the first difference, which is told there', () => {
-  const end = startKeys(() => undefined)
+  const end = listenForShortcuts(() => undefined)
   tools()
-  render(<Reasons />)
+  render(<Why />)
   act(() => {
     document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'x', bubbles: true }))
   })
   end()
-  expect(lab().selected).toEqual({ variant: 1, row: comparisonsOf(shown())[0]?.parting?.rows[1] })
+  expect(appState().selected).toEqual({ variant: 1, row: comparisonsOf(shown())[0]?.firstDifference?.rows[1] })
   expect(ordinary(screen.getByRole('status').textContent)).toMatch(/^They part at 10 047 ms\. 2\.7: /)
   expect(screen.getByText(/^First difference of A and B/)).toBeVisible()
 })
@@ -122,7 +122,7 @@ test('again it goes to the first difference of the next pair, and past pairs tha
   const visited: (number | undefined)[] = []
   for (let i = 0; i < 3; i++) {
     await user.click(button)
-    visited.push(lab().selected?.variant)
+    visited.push(appState().selected?.variant)
   }
   expect(visited).toEqual([1, 3, 1])
 })
@@ -143,10 +143,10 @@ test('long runs are compared in pieces, and every panel is told when that is don
     trace,
     group: { lanes: [] },
   }))
-  setLab({ run: { ...shown(), answers } })
-  setLab({ only: 'differences' })
+  setAppState({ run: { ...shown(), answers } })
+  setAppState({ only: 'differences' })
   tools()
-  render(<Transcript />)
+  render(<Events />)
   expect(screen.getByRole('button', { name: 'First difference' })).toBeDisabled()
   expect(screen.getByRole('region', { name: 'Only differences' })).toHaveTextContent(/still being looked for/)
   await waitFor(() => expect(screen.getByRole('button', { name: 'First difference' })).toBeEnabled())
@@ -164,22 +164,22 @@ test('two variants can be overlaid and taken apart by one switch', async () => {
   const user = userEvent.setup()
   tools()
   await user.click(screen.getByRole('button', { name: 'Overlay A and B', pressed: false }))
-  expect(lab().overlay).toEqual([0, 1])
+  expect(appState().overlay).toEqual([0, 1])
   await user.click(screen.getByRole('button', { name: 'Overlay A and B', pressed: true }))
-  expect(lab().overlay).toBeUndefined()
+  expect(appState().overlay).toBeUndefined()
 })
 
 test('of more variants, one pair of neighbours at a time can be overlaid; what a link overlaid stands beside them', async () => {
   const user = userEvent.setup()
   openLab(clientScenario(1, 20_000, [['2.6'], ['2.7'], ['3.9']], dark))
-  setLab({ overlay: [0, 2] })
+  setAppState({ overlay: [0, 2] })
   tools()
   const choice = screen.getByRole('combobox', { name: 'Overlay two variants' })
   expect(within(choice).getByRole('option', { selected: true })).toHaveTextContent('A + C')
   await user.selectOptions(choice, 'B + C')
-  expect(lab().overlay).toEqual([1, 2])
+  expect(appState().overlay).toEqual([1, 2])
   await user.selectOptions(choice, 'overlay')
-  expect(lab().overlay).toBeUndefined()
+  expect(appState().overlay).toBeUndefined()
 })
 
 test.each<readonly [name: string, overlay: readonly [number, number], held: boolean]>([
@@ -188,8 +188,8 @@ test.each<readonly [name: string, overlay: readonly [number, number], held: bool
   ['of one with itself', [1, 1], false],
   ['in the other order', [1, 0], true],
 ])('an overlay %s', (_, overlay, held) => {
-  setLab({ overlay })
-  expect(overlayIn(lab()) !== undefined).toBe(held)
+  setAppState({ overlay })
+  expect(activeOverlay(appState()) !== undefined).toBe(held)
 })
 
 test('of three variants the middle one differs where either neighbour does', () => {

@@ -1,7 +1,7 @@
 // What a fault's edge can snap to, and in which words.
 
 import { expect, test } from 'vitest'
-import { snapsOf } from '../../../src/app/timeline/faultSnaps.ts'
+import { snapTargetsOf } from '../../../src/app/timeline/faultSnaps.ts'
 import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { asked, openLab, shown } from '../../support/page.ts'
@@ -18,7 +18,7 @@ const question: Scenario = {
 /** What lies near an instant, each word once. */
 function near(at: number, besides?: number): string[] {
   openLab(question)
-  const found = snapsOf(shown(), asked(), besides)(at - 1, at + 1)
+  const found = snapTargetsOf(shown(), asked(), besides)(at - 1, at + 1)
   return [...new Set(found.map(({ text }) => text))]
 }
 

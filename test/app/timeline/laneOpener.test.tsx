@@ -3,11 +3,11 @@
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import { asShown, linkOf, openAddress, visit } from '../../../src/app/state/addressBar.ts'
-import { blank, lab, setLab } from '../../../src/app/state/state.ts'
-import { look } from '../../../src/app/state/view/view.ts'
-import { groupsIn } from '../../../src/app/state/view/visibleLanes.ts'
-import Opener from '../../../src/app/timeline/LaneOpener.tsx'
+import { linkOf, navigateToScenario, openInitialUrl, scenarioWithView } from '../../../src/app/state/addressBar.ts'
+import { appState, initialAppState, setAppState } from '../../../src/app/state/state.ts'
+import { setVisibleRange } from '../../../src/app/state/view/view.ts'
+import { visibleLaneGroups } from '../../../src/app/state/view/visibleLanes.ts'
+import LaneOpener from '../../../src/app/timeline/LaneOpener.tsx'
 import type { Lane } from '../../../src/core/lanes/lane.ts'
 import { producerScenario, send } from '../../support/client/producer.ts'
 import { openLab, shown } from '../../support/page.ts'
@@ -15,7 +15,7 @@ import { openLab, shown } from '../../support/page.ts'
 /** A hundred and twenty batches, one each 100 ms, to one partition. */
 const many = producerScenario({ calls: [send(0, { count: 120, every: 100 })], until: 13_000 })
 
-const ids = () => groupsIn(lab())[0]?.lanes.map(({ id }) => id) ?? []
+const ids = () => visibleLaneGroups(appState())[0]?.lanes.map(({ id }) => id) ?? []
 const batches = () => ids().filter((id) => id.startsWith('batch'))
 const press = (name: string | RegExp) => userEvent.click(screen.getByRole('button', { name }))
 const opener = () => screen.getByRole('button', { name: 'The batches of partition 0, one by one' })
@@ -23,7 +23,7 @@ const opener = () => screen.getByRole('button', { name: 'The batches of partitio
 beforeEach(() => {
   openLab(many)
   const lane = shown().answers[0]?.group.lanes.find(({ inside }) => inside)
-  render(<Opener lane={lane as Lane} />)
+  render(<LaneOpener lane={lane as Lane} />)
 })
 
 test('closed, a partition is one lane', () => {
@@ -54,17 +54,17 @@ test('the later ones are a press away, to the last, and back', async () => {
 test('open, and turned over, it travels in the link; a visitor of another run sees the last ones', async () => {
   await press(/one by one/)
   await press('Later batches')
-  expect(asShown(lab()).view).toEqual({ opened: ['partition 0', 50] })
-  const link = await linkOf(lab())
+  expect(scenarioWithView(appState()).view).toEqual({ opened: ['partition 0', 50] })
+  const link = await linkOf(appState())
   expect(link).toContain('opened=partition+0,51')
   history.replaceState(null, '', `#${link}`)
-  act(() => setLab({ ...blank, run: lab().run }, true))
+  act(() => setAppState({ ...initialAppState, run: appState().run }, true))
   expect(batches()).toEqual([])
-  await act(openAddress)
+  await act(openInitialUrl)
   // The script that opens lanes came with the lane.
   expect(batches()[0]).toBe('batch 50')
   expect(screen.getByText('51–100')).toBeVisible()
-  act(() => setLab({ opened: { lane: 'partition 0', first: 9_000 } }))
+  act(() => setAppState({ opened: { lane: 'partition 0', first: 9_000 } }))
   expect(batches()[0]).toBe('batch 70')
   await press('Earlier batches')
   expect(batches()[0]).toBe('batch 20')
@@ -72,12 +72,12 @@ test('open, and turned over, it travels in the link; a visitor of another run se
 
 test('another question begins with its lanes closed', async () => {
   await press(/one by one/)
-  await act(() => visit(many))
+  await act(() => navigateToScenario(many))
   expect(batches()).toEqual([])
 })
 
 test('it opens where one looks, and closes again', async () => {
-  look({ from: 6_050, to: 7_000 })
+  setVisibleRange({ from: 6_050, to: 7_000 })
   await press(/one by one/)
   expect(batches()[0]).toBe('batch 61')
   await press(/one by one/)

@@ -3,19 +3,19 @@
 import { act, fireEvent, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { Transcript } from '../../../src/app/events/Events.tsx'
-import { startKeys } from '../../../src/app/frame/shortcuts.ts'
+import { Events } from '../../../src/app/events/Events.tsx'
+import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
 import { edit } from '../../../src/app/state/edits.ts'
-import { lab, setLab } from '../../../src/app/state/state.ts'
-import { goOutTo, mark, zoomIntoMarked } from '../../../src/app/state/view/markedRange.ts'
+import { appState, setAppState } from '../../../src/app/state/state.ts'
+import { setMarkedRange, zoomIntoMarked, zoomOutTo } from '../../../src/app/state/view/markedRange.ts'
 import { playOrPause, setPace } from '../../../src/app/state/view/playback.ts'
-import { brushIn, cursorIn, look, rangeIn, seek } from '../../../src/app/state/view/view.ts'
-import { Crumbs } from '../../../src/app/timeline/Breadcrumbs.tsx'
+import { cursorTime, markedRange, seek, setVisibleRange, visibleRange } from '../../../src/app/state/view/view.ts'
+import { Breadcrumbs } from '../../../src/app/timeline/Breadcrumbs.tsx'
 import { followPlayhead } from '../../../src/app/timeline/cursor/followPlayhead.ts'
 import Overview from '../../../src/app/timeline/Overview.tsx'
 import { setUntil } from '../../../src/scenario/edit/edit.ts'
-import { axisOf, stretchOf } from '../../../src/timeline/axis/axis.ts'
-import type { Layer, Under } from '../../../src/timeline/overlay/layer.ts'
+import { axisLayoutOf, axisOf } from '../../../src/timeline/axis/axis.ts'
+import type { Layer, LayerHost } from '../../../src/timeline/overlay/layer.ts'
 import type { TimelineHandle } from '../../../src/timeline/Timeline.tsx'
 import { openLab, shown } from '../../support/page.ts'
 
@@ -30,7 +30,7 @@ beforeEach(() => {
   vi.stubGlobal('ResizeObserver', Nothing)
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null)
   openLab()
-  endKeys = startKeys(() => undefined)
+  endKeys = listenForShortcuts(() => undefined)
 })
 
 afterEach(() => {
@@ -40,13 +40,13 @@ afterEach(() => {
 })
 
 const until = () => shown().scenario.until
-const axis = () => axisOf(stretchOf([], until()), rangeIn(lab()), 1000)
+const axis = () => axisOf(axisLayoutOf([], until()), visibleRange(appState()), 1000)
 const layout = { narrow: false, left: 140, groups: [], ribbons: [], height: 100 }
 
 /** A picture that layers can join; `place` lets them do what they do in a frame. */
 function pictureOf(root: HTMLElement): TimelineHandle & { place: () => void } {
   const layers = new Set<Layer>()
-  const under: Under = {
+  const under: LayerHost = {
     root,
     body: root,
     axis,
@@ -76,11 +76,11 @@ function pictureOf(root: HTMLElement): TimelineHandle & { place: () => void } {
 
 const live = {
   get: () => ({
-    view: rangeIn(lab()),
+    view: visibleRange(appState()),
     axis: 'linear' as const,
-    cursor: cursorIn(lab()),
+    cursor: cursorTime(appState()),
     selected: undefined,
-    marked: brushIn(lab()),
+    marked: markedRange(appState()),
   }),
   subscribe: () => () => undefined,
 }
@@ -105,7 +105,7 @@ afterEach(() => {
 })
 
 const press = (key: string, more: KeyboardEventInit = {}) => fireEvent.keyDown(document.body, { key, ...more })
-const brush = () => brushIn(lab())
+const brush = () => markedRange(appState())
 
 test('the brackets set its ends at the playhead', () => {
   mount()
@@ -136,7 +136,7 @@ test('at the ends of the run, too, something is marked', () => {
   act(() => seek(until()))
   press('[')
   expect(brush()).toEqual({ from: until() - 1, to: until() })
-  act(() => mark(undefined))
+  act(() => setMarkedRange(undefined))
   act(() => seek(0))
   press(']')
   expect(brush()).toEqual({ from: 0, to: 1 })
@@ -144,21 +144,21 @@ test('at the ends of the run, too, something is marked', () => {
 
 test('Enter looks into it, and then steps as ever; Escape takes it away', () => {
   mount()
-  act(() => mark({ from: 10_000, to: 14_000 }))
+  act(() => setMarkedRange({ from: 10_000, to: 14_000 }))
   press('Enter')
-  expect(lab().range).toEqual({ from: 10_000, to: 14_000 })
-  const before = cursorIn(lab())
+  expect(appState().range).toEqual({ from: 10_000, to: 14_000 })
+  const before = cursorTime(appState())
   press('Enter')
-  expect(cursorIn(lab())).toBeGreaterThanOrEqual(before)
-  expect(lab().selected).toBeDefined()
+  expect(cursorTime(appState())).toBeGreaterThanOrEqual(before)
+  expect(appState().selected).toBeDefined()
   press('Escape')
   expect(brush()).toBeUndefined()
-  expect(lab().range).toEqual({ from: 10_000, to: 14_000 })
+  expect(appState().range).toEqual({ from: 10_000, to: 14_000 })
 })
 
 test('it says how long it is and what happens in each variant', () => {
   const { root } = mount()
-  act(() => mark({ from: 900, to: 4100 }))
+  act(() => setMarkedRange({ from: 900, to: 4100 }))
   const card = document.querySelector('.marked-card')
   expect(card).toHaveTextContent('3.2 s')
   expect(card).toHaveTextContent(/Kafka 2\.7, KIP-601: 4 events · 4 SYNs lost/)
@@ -167,7 +167,7 @@ test('it says how long it is and what happens in each variant', () => {
 
 test('its ends are sliders: arrows move them, and they do not pass each other', () => {
   const { picture } = mount()
-  act(() => mark({ from: 10_000, to: 14_000 }))
+  act(() => setMarkedRange({ from: 10_000, to: 14_000 }))
   act(() => picture.place())
   const end = screen.getByRole('slider', { name: 'End of the marked stretch' })
   expect(end).toHaveAttribute('aria-valuetext', '14 s')
@@ -194,11 +194,11 @@ test('the tool marks what stands in the middle of the view, and takes the mark a
 test('one leads out of a zoom by the stretches that one came in by', async () => {
   const user = userEvent.setup()
   const picture = pictureOf(document.body)
-  render(<Crumbs picture={picture} />)
+  render(<Breadcrumbs picture={picture} />)
   expect(screen.queryByRole('navigation')).toBeNull()
   const into = (from: number, to: number) =>
     act(() => {
-      mark({ from, to })
+      setMarkedRange({ from, to })
       zoomIntoMarked()
     })
   into(10_000, 14_000)
@@ -206,68 +206,68 @@ test('one leads out of a zoom by the stretches that one came in by', async () =>
   const steps = () => screen.getAllByRole('button').map(({ textContent }) => textContent)
   expect(steps()).toEqual(['whole run', '10 s to 14 s', '11 s to 11.5 s'])
   expect(screen.getByRole('button', { current: 'location' })).toHaveTextContent('11 s to 11.5 s')
-  act(() => look({ from: 11_100, to: 11_300 }))
+  act(() => setVisibleRange({ from: 11_100, to: 11_300 }))
   expect(screen.queryByRole('button', { current: 'location' })).toBeNull()
   await user.click(screen.getByRole('button', { name: '10 s to 14 s' }))
-  expect(rangeIn(lab())).toEqual({ from: 10_000, to: 14_000 })
+  expect(visibleRange(appState())).toEqual({ from: 10_000, to: 14_000 })
   expect(steps()).toEqual(['whole run', '10 s to 14 s'])
   expect(picture.focus).toHaveBeenCalled()
   await user.click(screen.getByRole('button', { name: 'whole run' }))
-  expect(lab().range).toBeUndefined()
+  expect(appState().range).toBeUndefined()
   expect(screen.queryByRole('navigation')).toBeNull()
 })
 
 test('a stretch that does not lie within the last one begins the way anew', () => {
   act(() => {
-    mark({ from: 10_000, to: 14_000 })
+    setMarkedRange({ from: 10_000, to: 14_000 })
     zoomIntoMarked()
-    mark({ from: 20_000, to: 21_000 })
+    setMarkedRange({ from: 20_000, to: 21_000 })
     zoomIntoMarked()
   })
-  expect(lab().trail).toEqual([{ from: 20_000, to: 21_000 }])
-  act(() => goOutTo(0))
-  expect(lab().trail).toEqual([])
+  expect(appState().trail).toEqual([{ from: 20_000, to: 21_000 }])
+  act(() => zoomOutTo(0))
+  expect(appState().trail).toEqual([])
 })
 
 test('the minimap is the scroll bar of the picture: keys pan, zoom and show all', () => {
   mount()
   const minimap = screen.getByRole('scrollbar', { name: /Minimap/ })
   fireEvent.keyDown(minimap, { key: '+' })
-  expect(rangeIn(lab())).toEqual({ from: 25_000, to: 125_000 })
+  expect(visibleRange(appState())).toEqual({ from: 25_000, to: 125_000 })
   fireEvent.keyDown(minimap, { key: 'ArrowRight' })
-  expect(rangeIn(lab())).toEqual({ from: 35_000, to: 135_000 })
+  expect(visibleRange(appState())).toEqual({ from: 35_000, to: 135_000 })
   fireEvent.keyDown(minimap, { key: 'PageUp' })
-  expect(rangeIn(lab())).toEqual({ from: 0, to: 100_000 })
+  expect(visibleRange(appState())).toEqual({ from: 0, to: 100_000 })
   fireEvent.keyDown(minimap, { key: 'Home' })
-  expect(lab().range).toBeUndefined()
+  expect(appState().range).toBeUndefined()
 })
 
 test('the end of the run moves before the mark: nothing is marked, until it moves back', () => {
   mount()
-  act(() => mark({ from: 100_000, to: 120_000 }))
+  act(() => setMarkedRange({ from: 100_000, to: 120_000 }))
   act(() => edit((scenario) => setUntil(scenario, 110_000)))
   expect(brush()).toEqual({ from: 100_000, to: 110_000 })
   act(() => edit((scenario) => setUntil(scenario, 50_000)))
   expect(brush()).toBeUndefined()
-  expect(rangeIn(lab())).toEqual({ from: 0, to: 50_000 })
+  expect(visibleRange(appState())).toEqual({ from: 0, to: 50_000 })
   act(() => edit((scenario) => setUntil(scenario, 150_000)))
   expect(brush()).toEqual({ from: 100_000, to: 120_000 })
 })
 
 test('the list can be limited to the mark, and says so', async () => {
   const user = userEvent.setup()
-  render(<Transcript />)
+  render(<Events />)
   const count = () => Number(screen.getByText(/The same run as a list of/).textContent?.replace(/\D/g, ''))
   const all = count()
   expect(screen.queryByRole('checkbox')).toBeNull()
-  act(() => mark({ from: 900, to: 2100 }))
+  act(() => setMarkedRange({ from: 900, to: 2100 }))
   await user.click(screen.getByRole('checkbox', { name: 'only in the marked stretch' }))
   expect(count()).toBeLessThan(all)
   expect(count()).toBeGreaterThan(0)
   await user.click(screen.getByRole('button', { name: 'clear' }))
   expect(count()).toBe(all)
   await user.click(screen.getByRole('checkbox', { name: 'only in the marked stretch' }))
-  act(() => mark(undefined))
+  act(() => setMarkedRange(undefined))
   expect(count()).toBe(all)
 })
 
@@ -291,19 +291,19 @@ test('playing goes round and round within the mark', () => {
   const frame = framesByHand()
   act(() => {
     setPace(1000)
-    mark({ from: 10_000, to: 10_100 })
+    setMarkedRange({ from: 10_000, to: 10_100 })
     seek(50_000)
     playOrPause()
   })
   frame(0)
-  expect(cursorIn(lab())).toBe(10_000)
+  expect(cursorTime(appState())).toBe(10_000)
   frame(60)
-  expect(cursorIn(lab())).toBe(10_060)
+  expect(cursorTime(appState())).toBe(10_060)
   frame(60)
-  expect(cursorIn(lab())).toBe(10_020)
+  expect(cursorTime(appState())).toBe(10_020)
   frame(1010)
-  expect(cursorIn(lab())).toBe(10_030)
-  expect(lab().playing).toBe(true)
+  expect(cursorTime(appState())).toBe(10_030)
+  expect(appState().playing).toBe(true)
 })
 
 test('who takes the playhead elsewhere is followed, and the run ends the playing', () => {
@@ -317,10 +317,10 @@ test('who takes the playhead elsewhere is followed, and the run ends the playing
   frame(40)
   act(() => seek(until() - 10))
   frame(5)
-  expect(cursorIn(lab())).toBe(until() - 5)
+  expect(cursorTime(appState())).toBe(until() - 5)
   frame(100)
-  expect(cursorIn(lab())).toBe(until())
-  expect(lab().playing).toBe(false)
+  expect(cursorTime(appState())).toBe(until())
+  expect(appState().playing).toBe(false)
 })
 
 test('a slow pace loses no fraction of a millisecond', () => {
@@ -332,7 +332,7 @@ test('a slow pace loses no fraction of a millisecond', () => {
   })
   frame(0)
   for (let i = 0; i < 100; i++) frame(3)
-  expect(cursorIn(lab())).toBe(30)
+  expect(cursorTime(appState())).toBe(30)
 })
 
 test('with less motion wished for, the playhead goes from event to event', () => {
@@ -347,7 +347,7 @@ test('with less motion wished for, the playhead goes from event to event', () =>
   const seen = new Set<number>()
   for (let i = 0; i < 100; i++) {
     frame(50)
-    seen.add(cursorIn(lab()))
+    seen.add(cursorTime(appState()))
   }
   const events = new Set([1500, ...lossesUntil(6500)])
   expect([...seen].every((at) => events.has(at))).toBe(true)
@@ -361,28 +361,28 @@ function lossesUntil(at: number): number[] {
 }
 
 test('a zoom that shows all is none', () => {
-  act(() => look({ from: 100, to: 200 }))
-  setLab({ trail: [{ from: 100, to: 200 }] })
-  act(() => look({ from: 0, to: until() }))
-  expect(lab().range).toBeUndefined()
-  expect(lab().trail).toEqual([])
+  act(() => setVisibleRange({ from: 100, to: 200 }))
+  setAppState({ trail: [{ from: 100, to: 200 }] })
+  act(() => setVisibleRange({ from: 0, to: until() }))
+  expect(appState().range).toBeUndefined()
+  expect(appState().trail).toEqual([])
 })
 
 test('a step out of the view brings what it leads to into the middle; a new run and a drag move nothing', () => {
   mount()
-  act(() => look({ from: 500, to: 1100 }))
+  act(() => setVisibleRange({ from: 500, to: 1100 }))
   act(() => seek(1050))
   press('.')
   press('.')
-  const at = cursorIn(lab())
+  const at = cursorTime(appState())
   expect(at).toBeGreaterThan(1100)
-  const { from, to } = rangeIn(lab())
+  const { from, to } = visibleRange(appState())
   expect((from + to) / 2).toBeCloseTo(at, 0)
-  act(() => look({ from: 500, to: 1100 }))
+  act(() => setVisibleRange({ from: 500, to: 1100 }))
   fireEvent.pointerDown(document.body)
   act(() => seek(50_000))
-  expect(rangeIn(lab())).toEqual({ from: 500, to: 1100 })
+  expect(visibleRange(appState())).toEqual({ from: 500, to: 1100 })
   fireEvent.pointerUp(document.body)
   act(() => edit((scenario) => setUntil(scenario, 140_000)))
-  expect(rangeIn(lab())).toEqual({ from: 500, to: 1100 })
+  expect(visibleRange(appState())).toEqual({ from: 500, to: 1100 })
 })

@@ -1,12 +1,12 @@
 // From event to event: each once, in the order of the list, at its own instant.
 
 import { beforeEach, describe, expect, test } from 'vitest'
-import { eventsOf, lineAt, lineOf, noFilter } from '../../../src/app/events/eventList.ts'
-import { lab } from '../../../src/app/state/state.ts'
-import { cursorIn, seek, select, selectedIn } from '../../../src/app/state/view/view.ts'
+import { lineAt, lineOf, listEvents, noFilter } from '../../../src/app/events/eventList.ts'
+import { appState } from '../../../src/app/state/state.ts'
+import { cursorTime, seek, selectEvent, selectedEvent } from '../../../src/app/state/view/view.ts'
 import { stepBy } from '../../../src/app/timeline/cursor/stepping.ts'
 import { isQuiet } from '../../../src/core/trace/eventKinds.ts'
-import { atOf, kindOf, subjectOf } from '../../../src/core/trace/trace.ts'
+import { kindOf, subjectOf, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { CHOSEN, POLL } from '../../../src/labs/client/trace/events.ts'
 import { presetOf } from '../../../src/scenario/findPreset.ts'
 import { openLab, shown } from '../../support/page.ts'
@@ -17,11 +17,11 @@ beforeEach(() => {
 
 /** The selected row, and what the page shows with it. */
 function here() {
-  const { variant, row } = selectedIn(lab()) ?? { variant: -1, row: -1 }
+  const { variant, row } = selectedEvent(appState()) ?? { variant: -1, row: -1 }
   const trace = shown().answers[variant]?.trace
   if (trace === undefined) throw new Error('nothing is selected')
   const name = trace.subjects[subjectOf(trace, row)]?.name
-  return { variant, row, at: atOf(trace, row), kind: kindOf(trace, row), name, cursor: cursorIn(lab()) }
+  return { variant, row, at: timeOfRow(trace, row), kind: kindOf(trace, row), name, cursor: cursorTime(appState()) }
 }
 
 /** Steps until it stays. */
@@ -40,14 +40,14 @@ const line = ({ variant, row }: { variant: number; row: number }) => `${variant}
 
 /** The lines of the list. */
 function listed(): string[] {
-  const events = eventsOf(shown(), noFilter)
+  const events = listEvents(shown(), noFilter)
   return Array.from({ length: events.length }, (_, i) => line(lineOf(shown(), events, i)))
 }
 
 describe.each(['two-dead-of-three', 'starved'])('in the preset %s', (id) => {
   beforeEach(() => {
     openLab(presetOf(id)?.scenario)
-    select(0, 0)
+    selectEvent(0, 0)
   })
 
   test('steps forward meet every event of the list once, in its order', () => {
@@ -71,7 +71,7 @@ describe.each(['two-dead-of-three', 'starved'])('in the preset %s', (id) => {
 })
 
 test('from an instant between two events, steps lead to the ones before and after it', () => {
-  select(0, 0)
+  selectEvent(0, 0)
   seek(5_500)
   stepBy(1)
   expect(here().at).toBe(7_000)
@@ -93,15 +93,15 @@ test('with shift, from a poll they lead to the next poll', () => {
   const poll = Array.from({ length: trace?.rows ?? 0 }, (_, row) => row).find(
     (row) => trace && kindOf(trace, row) === POLL,
   )
-  select(0, poll ?? -1)
+  selectEvent(0, poll ?? -1)
   stepBy(1, true)
   expect(here()).toMatchObject({ variant: 0, kind: POLL })
   expect(here().row).toBeGreaterThan(poll ?? 0)
 })
 
 test('the list goes along and never back', () => {
-  select(0, 0)
-  const events = eventsOf(shown(), noFilter)
+  selectEvent(0, 0)
+  const events = listEvents(shown(), noFilter)
   const lines = walk(1).map(({ variant, row }) => lineAt(shown(), events, variant, row))
   expect(lines).toEqual([...lines].sort((a, b) => a - b))
 })

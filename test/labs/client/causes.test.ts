@@ -2,15 +2,15 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../src/core/text/richText.ts'
+import { toPlainText } from '../../../src/core/text/richText.ts'
 import { kinds } from '../../../src/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, type Trace } from '../../../src/core/trace/trace.ts'
 import { words } from '../../../src/core/trace/words.ts'
-import { why } from '../../../src/labs/client/explain/causes.ts'
-import { ownerOf } from '../../../src/labs/client/explain/decidingSetting.ts'
-import { armedAt } from '../../../src/labs/client/explain/timers.ts'
+import { causeChainOf } from '../../../src/labs/client/explain/causes.ts'
+import { decidingSettingOf } from '../../../src/labs/client/explain/decidingSetting.ts'
+import { armedTimersAt } from '../../../src/labs/client/explain/timers.ts'
 import * as kind from '../../../src/labs/client/trace/events.ts'
-import { ordersOf } from '../../../src/scenario/compile.ts'
+import { runInputsOf } from '../../../src/scenario/compile.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
@@ -30,7 +30,7 @@ function rowOf(trace: Trace, what: number, word?: string): number {
 }
 
 const chain = (trace: Trace, row: number): string[] =>
-  why(trace, row).map(({ at, link, says }) => ordinary(`${at} ${link}: ${plain(says)}`))
+  causeChainOf(trace, row).map(({ at, link, says }) => ordinary(`${at} ${link}: ${toPlainText(says)}`))
 
 const dark = (kafka: string, until: number): Scenario =>
   clientScenario(1, until, [[kafka]], { faults: [fault(1, 'black hole')] })
@@ -97,7 +97,7 @@ describe('why', () => {
     const scenario = clientScenario(1, 20_000, [['2.6']], { kernel, faults: [{ ...fault(1, 'black hole'), ...at }] })
     const trace = traceOf(scenario)
     const end = rowOf(trace, 'at' in at ? kind.DROPPED : kind.KERNEL_TIMEOUT)
-    expect(ownerOf(trace, end, scenario, 0).setting?.key).toBe(owner)
+    expect(decidingSettingOf(trace, end, scenario, 0).setting?.key).toBe(owner)
   })
 
   test('data that ICMP said could not be delivered: the error of the kernel is that one', () => {
@@ -269,7 +269,7 @@ describe('the owner of a wait', () => {
     ['a TCP handshake', clientScenario(1, 50, [['2.7']]), kind.CONNECTED, undefined, 'client'],
   ])('%s', (_, scenario, what, word, expected) => {
     const trace = traceOf(scenario)
-    const { owner, setting } = ownerOf(trace, rowOf(trace, what, word), scenario, 0)
+    const { owner, setting } = decidingSettingOf(trace, rowOf(trace, what, word), scenario, 0)
     expect(ordinary(setting ? `${owner} ${setting.key} = ${setting.value} (${setting.origin})` : owner)).toBe(expected)
   })
 })
@@ -277,8 +277,8 @@ describe('the owner of a wait', () => {
 describe('what the owner of a wait leaves open', () => {
   const says = (scenario: Scenario, row: (trace: Trace) => number, variant = 0): string => {
     const trace = traceOf(scenario, variant)
-    const { owner, setting, says: more = [] } = ownerOf(trace, row(trace), scenario, variant)
-    return ordinary(`${owner} ${setting?.key ?? ''}: ${plain(more)}`)
+    const { owner, setting, says: more = [] } = decidingSettingOf(trace, row(trace), scenario, variant)
+    return ordinary(`${owner} ${setting?.key ?? ''}: ${toPlainText(more)}`)
   }
   const state = (to: string) => (trace: Trace) =>
     [...Array(trace.rows).keys()].findLast(
@@ -344,7 +344,9 @@ describe('what the owner of a wait leaves open', () => {
 
 describe('armed timers', () => {
   const armed = (scenario: Scenario, at: number, variant = 0): string[] =>
-    armedAt(traceOf(scenario, variant), at).map(({ name, deadline, owner }) => `${name}: ${deadline - at} ${owner}`)
+    armedTimersAt(traceOf(scenario, variant), at).map(
+      ({ name, deadline, owner }) => `${name}: ${deadline - at} ${owner}`,
+    )
 
   test('in an attempt of 2.7, the first to fire first', () => {
     expect(armed(dark('2.7', 11_000), 5_500)).toEqual([
@@ -384,10 +386,10 @@ const bottoms = new Set([kind.FAULT, kind.HEALED, kind.RUN, kind.LIMIT, kind.DRA
 
 /** What is wrong with a row's sentence or chain. */
 function faultsOf(trace: Trace, row: number): string[] {
-  const reasons = why(trace, row)
+  const reasons = causeChainOf(trace, row)
   const rows = reasons.filter(({ link }) => link !== 'looked').map((reason) => reason.row)
   const above = rows.slice(0, -1)
-  const texts = [sentence(trace, row), ...reasons.map(({ says }) => plain(says))]
+  const texts = [sentence(trace, row), ...reasons.map(({ says }) => toPlainText(says))]
   return [
     ...(rows[0] === row ? [] : ['the chain does not begin with its row']),
     ...(above.every((r, i) => i === 0 || r < (above[i - 1] as number)) ? [] : ['the chain does not only go back']),
@@ -399,7 +401,7 @@ function faultsOf(trace: Trace, row: number): string[] {
 test('every row of every run has a sentence, and a chain that only goes back', () => {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {
-      for (const order of ordersOf(scenario, 600)) {
+      for (const order of runInputsOf(scenario, 600)) {
         const { trace } = run(order)
         const rows = Array.from({ length: trace.rows }, (_, row) => row)
         expect(rows.flatMap((row) => faultsOf(trace, row))).toEqual([])

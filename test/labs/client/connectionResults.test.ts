@@ -1,15 +1,15 @@
 // Headlines, and the sentences that name their owners: read off a run, whatever was asked.
 
 import { describe, expect, test } from 'vitest'
-import { type Prose, plain } from '../../../src/core/text/richText.ts'
-import { verdictOf } from '../../../src/labs/client/results/connections.ts'
+import { type RichTextParts, toPlainText } from '../../../src/core/text/richText.ts'
+import { connectionResult } from '../../../src/labs/client/results/connections.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
 import { variantDifference } from '../../support/results.ts'
 import { presetScenario, traceOf, tracesOf } from '../../support/run.ts'
 
-const text = (prose: Prose): string => plain(prose).replace(/\u202f/g, ' ')
+const text = (prose: RichTextParts): string => toPlainText(prose).replace(/\u202f/g, ' ')
 
 const dark = (until: number, ...variants: VariantSpec[]) =>
   clientScenario(1, until, variants, { faults: [fault(1, 'black hole')] })
@@ -66,7 +66,7 @@ describe('the headline of send() is the first metadata', () => {
       'send() goes on after 4116 ms',
     ],
   ])('%s', (_, scenario, headline, sentence, caller) => {
-    const verdict = verdictOf(traceOf(scenario), scenario)
+    const verdict = connectionResult(traceOf(scenario), scenario)
     expect(verdict.headline).toBe(headline)
     expect(text(verdict.sentence)).toBe(sentence)
     expect(text(verdict.caller)).toBe(caller)
@@ -77,7 +77,7 @@ describe('the headline of send() is the first metadata', () => {
     const scenario = clientScenario(1, 20_000, [['2.6', { 'max.block.ms': 1_000 }]], {
       faults: [fault(1, 'black hole', 0, 5_500)],
     })
-    const { headline, tone, caller } = verdictOf(traceOf(scenario), scenario)
+    const { headline, tone, caller } = connectionResult(traceOf(scenario), scenario)
     expect(headline).toBe(7_006)
     expect(tone).toBe('bad')
     expect(text(caller)).toBe('send() fails with a TimeoutException after 1 s, 6.01 s before the metadata came')
@@ -108,7 +108,7 @@ describe('the headline of a leader is when it was first given up', () => {
     ['3.9: seen at once', ['3.9'], 10_001, 'gave broker 1 up; one setup timed out at 10 s, seven SYNs lost'],
   ])('%s', (_, asked, headline, sentence) => {
     const scenario = leader(140_000, asked)
-    const verdict = verdictOf(traceOf(scenario), scenario)
+    const verdict = connectionResult(traceOf(scenario), scenario)
     expect(verdict.headline).toBe(headline)
     expect(text(verdict.sentence)).toBe(sentence)
     expect(verdict.caller).toEqual([])
@@ -129,14 +129,14 @@ describe('the headline of a leader is when it was first given up', () => {
     ],
   ])('%s', (_, turnsAway, headline, sentence) => {
     const scenario = clientScenario(2, 2_000, [['3.9']], { faults: [turnsAway], workload: { kind: 'leader', node: 0 } })
-    const verdict = verdictOf(traceOf(scenario), scenario)
+    const verdict = connectionResult(traceOf(scenario), scenario)
     expect(text(verdict.sentence)).toBe(sentence)
     expect(verdict.headline).toBe(headline)
   })
 
   test('not within the run', () => {
     const scenario = leader(5_000, ['3.9'])
-    const verdict = verdictOf(traceOf(scenario), scenario)
+    const verdict = connectionResult(traceOf(scenario), scenario)
     expect(verdict).toMatchObject({ headline: undefined, row: -1, tone: 'bad' })
     expect(text(verdict.sentence)).toMatch(
       /^broker 1 not given up within 5 s; one node tried in vain, one attempt still open/,
@@ -151,16 +151,18 @@ describe('the headline of a leader is when it was first given up', () => {
       })
 
     test('after a stop', () => {
-      const { headline, sentence, tone } = verdictOf(traceOf(away('stop', 5_000)), away('stop', 5_000))
-      expect(plain(sentence)).toBe('broker 1 ready again; lost at 1 s, seven connections refused')
+      const { headline, sentence, tone } = connectionResult(traceOf(away('stop', 5_000)), away('stop', 5_000))
+      expect(toPlainText(sentence)).toBe('broker 1 ready again; lost at 1 s, seven connections refused')
       expect(headline).toBeGreaterThan(5_000)
       expect(tone).toBe('good')
     })
 
     test('not within the run', () => {
-      const { headline, sentence, tone } = verdictOf(traceOf(away('stop', 30_000)), away('stop', 30_000))
+      const { headline, sentence, tone } = connectionResult(traceOf(away('stop', 30_000)), away('stop', 30_000))
       expect(headline).toBeUndefined()
-      expect(plain(sentence)).toMatch(/^broker 1 not ready again within 20 s; lost at 1 s, \d+ connections refused$/)
+      expect(toPlainText(sentence)).toMatch(
+        /^broker 1 not ready again within 20 s; lost at 1 s, \d+ connections refused$/,
+      )
       expect(tone).toBe('bad')
     })
 
@@ -169,10 +171,10 @@ describe('the headline of a leader is when it was first given up', () => {
         ...away('stop', until),
         variants: clientScenario(2, 1, [['3.9'], ['3.9', { 'reconnect.backoff.max.ms': 5_000 }]]).variants,
       })
-      expect(plain(variantDifference(both(5_000), tracesOf(both(5_000)), 0, 1).sentence)).toMatch(
+      expect(toPlainText(variantDifference(both(5_000), tracesOf(both(5_000)), 0, 1).sentence)).toMatch(
         /^In both a setting ends each wait \(reconnect\.backoff\.ms = 50\)/,
       )
-      expect(plain(variantDifference(both(30_000), tracesOf(both(30_000)), 0, 1).sentence)).toMatch(
+      expect(toPlainText(variantDifference(both(30_000), tracesOf(both(30_000)), 0, 1).sentence)).toMatch(
         /^Neither has its leader again within 20 s\./,
       )
     })
@@ -180,7 +182,7 @@ describe('the headline of a leader is when it was first given up', () => {
 
   test('a healthy leader is no trouble', () => {
     const scenario = clientScenario(2, 5_000, [['3.9']], { workload: { kind: 'leader', node: 0 } })
-    const verdict = verdictOf(traceOf(scenario), scenario)
+    const verdict = connectionResult(traceOf(scenario), scenario)
     expect(verdict).toMatchObject({ headline: 4, tone: 'good' })
     expect(text(verdict.sentence)).toBe('broker 1 ready after 4 ms; nothing to give up')
   })
@@ -307,5 +309,5 @@ test('a run that stopped at its limit says nothing of a difference', () => {
   const scenario = clientScenario(1, 150_000, [['2.6', spinning], ['2.7']], { latency: 0, faults })
   const gap = variantDifference(scenario, tracesOf(scenario), 0, 1)
   expect(gap).toMatchObject({ ms: 0, none: true })
-  expect(plain(gap.sentence)).toMatch(/^2\.6: its run stopped at .* before its end\./)
+  expect(toPlainText(gap.sentence)).toMatch(/^2\.6: its run stopped at .* before its end\./)
 })

@@ -1,14 +1,14 @@
 // What is said of the clients before the API versions exchange: CONNECTED for READY, waits without an end, a choice with its reason.
 
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../src/core/text/richText.ts'
-import { atOf, fieldOf, kindOf, type Trace } from '../../../src/core/trace/trace.ts'
+import { toPlainText } from '../../../src/core/text/richText.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { words } from '../../../src/core/trace/words.ts'
-import { why } from '../../../src/labs/client/explain/causes.ts'
-import { ownerOf } from '../../../src/labs/client/explain/decidingSetting.ts'
-import { lookedBy } from '../../../src/labs/client/explain/previousPoll.ts'
-import { armedAt } from '../../../src/labs/client/explain/timers.ts'
-import { verdictOf } from '../../../src/labs/client/results/connections.ts'
+import { causeChainOf } from '../../../src/labs/client/explain/causes.ts'
+import { decidingSettingOf } from '../../../src/labs/client/explain/decidingSetting.ts'
+import { previousPoll } from '../../../src/labs/client/explain/previousPoll.ts'
+import { armedTimersAt } from '../../../src/labs/client/explain/timers.ts'
+import { connectionResult } from '../../../src/labs/client/results/connections.ts'
 import * as kind from '../../../src/labs/client/trace/events.ts'
 import type { Scenario, Workload } from '../../../src/scenario/scenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
@@ -81,7 +81,7 @@ describe('the sentence of a row', () => {
     [
       'and its select waits for the first deadline',
       mute(40_000, ['kip-19-draft']),
-      (trace) => lookedBy(trace, lookedBy(trace, rowOf(trace, kind.EXPIRED))),
+      (trace) => previousPoll(trace, previousPoll(trace, rowOf(trace, kind.EXPIRED))),
       'The poll loop waits at most 30 000 ms: then the first request in flight would time out, by request.timeout.ms.',
     ],
     [
@@ -165,8 +165,8 @@ describe('verdicts', () => {
       '',
     ],
   ])('%s', (_, scenario, headline, says, caller) => {
-    const found = verdictOf(traceOf(scenario), scenario)
-    expect([found.headline, ordinary(plain(found.sentence)), ordinary(plain(found.caller))]).toEqual([
+    const found = connectionResult(traceOf(scenario), scenario)
+    expect([found.headline, ordinary(toPlainText(found.sentence)), ordinary(toPlainText(found.caller))]).toEqual([
       headline,
       says,
       caller,
@@ -192,15 +192,15 @@ describe('differences', () => {
       '0.9: a setting ends the wait (retry.backoff.ms = 100). 2.6: nothing has to time out.',
     ],
   ])('%s', (_, scenario, says) => {
-    expect(ordinary(plain(variantDifference(scenario, tracesOf(scenario), 0, 1).sentence))).toBe(says)
+    expect(ordinary(toPlainText(variantDifference(scenario, tracesOf(scenario), 0, 1).sentence))).toBe(says)
   })
 })
 
 describe('who owned a wait, and why a row is there', () => {
   const owner = (scenario: Scenario, row: (trace: Trace) => number): string => {
     const trace = traceOf(scenario)
-    const found = ownerOf(trace, row(trace), scenario, 0)
-    return `${found.owner} ${found.setting?.key ?? ''}: ${found.says ? ordinary(plain(found.says)) : ''}`
+    const found = decidingSettingOf(trace, row(trace), scenario, 0)
+    return `${found.owner} ${found.setting?.key ?? ''}: ${found.says ? ordinary(toPlainText(found.says)) : ''}`
   }
 
   test.each<readonly [name: string, scenario: Scenario, row: (trace: Trace) => number, says: string]>([
@@ -239,8 +239,8 @@ describe('who owned a wait, and why a row is there', () => {
   test('the one node that 0.8.2 chooses again: the scan, the look, what asked for it', () => {
     const trace = traceOf(dark(140_000, ['0.8.2']))
     const row = rowOf(trace, kind.CHOSEN, 1)
-    expect(atOf(trace, row)).toBeGreaterThan(131_000)
-    expect(why(trace, row).map(({ link, says }) => `${link}: ${ordinary(plain(says))}`)).toEqual([
+    expect(timeOfRow(trace, row)).toBeGreaterThan(131_000)
+    expect(causeChainOf(trace, row).map(({ link, says }) => `${link}: ${ordinary(toPlainText(says))}`)).toEqual([
       'happened: leastLoadedNode chose broker 1: a metadata update was due. The scan begins at the same place for the whole life of the client, and the first node wins that has least in flight and no backoff to wait for.',
       'looked: It sleeps in steps of retry.backoff.ms here, so it looks up to 98 ms late.',
       'happened: The caller asks for new metadata.',
@@ -257,6 +257,8 @@ describe('who owned a wait, and why a row is there', () => {
       ['request timeout, METADATA to broker 1: 25202', "poll's wait, request.timeout.ms: 25203", 'max.block.ms: 55000'],
     ],
   ])('%s', (_, scenario, at, timers) => {
-    expect(armedAt(traceOf(scenario), at).map(({ name, deadline }) => `${name}: ${deadline - at}`)).toEqual(timers)
+    expect(armedTimersAt(traceOf(scenario), at).map(({ name, deadline }) => `${name}: ${deadline - at}`)).toEqual(
+      timers,
+    )
   })
 })

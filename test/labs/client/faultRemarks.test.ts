@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
 import { callRemarksOn } from '../../../src/labs/client/scenario/callRemarks.ts'
-import { remarksOn } from '../../../src/labs/client/scenario/faultRemarks.ts'
-import type { Produce, ProduceCall } from '../../../src/labs/client/scenario/types.ts'
+import { clientFaultRemarks } from '../../../src/labs/client/scenario/faultRemarks.ts'
+import type { ProduceCall, ProduceWorkload } from '../../../src/labs/client/scenario/types.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Fault, FaultKind } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
@@ -21,15 +21,16 @@ const fault = (kind: FaultKind, at: number, until?: number, more: Partial<Fault>
 const withFaults = (faults: readonly Fault[]): Scenario => edit.setWorld(defaultPreset.scenario, { faults })
 
 /** `1: ...`, with faults counted as people do. */
-const said = (scenario: Scenario): string[] => remarksOn(scenario).map((each) => `${each.fault + 1}: ${each.says}`)
+const said = (scenario: Scenario): string[] =>
+  clientFaultRemarks(scenario).map((each) => `${each.fault + 1}: ${each.says}`)
 
 const hole = fault('black hole', 0)
 const cutTo = (at: number, until?: number) => fault('cut link', at, until, { way: 'to broker' })
 const cutFrom = (at: number, until?: number) => fault('cut link', at, until, { way: 'from broker' })
 const lose = (message: NonNullable<Fault['message']>) => fault('lose message', 1000, 2000, { message })
 
-const asking = (workload: Partial<Produce>, faults: readonly Fault[] = [], kafka = '3.9'): Scenario => ({
-  ...edit.setKafka(
+const asking = (workload: Partial<ProduceWorkload>, faults: readonly Fault[] = [], kafka = '3.9'): Scenario => ({
+  ...edit.setKafkaRelease(
     edit.setWorld(withFaults(faults), {
       workload: { kind: 'produce', partitions: 2, topicKnown: true, calls: [], ...workload },
     }),
@@ -77,7 +78,9 @@ describe('what is said of calls', () => {
   })
 
   test('a newer release that is to do without them is named as the variant is', () => {
-    const asked = edit.setKnobs(asking({ calls: [{ at: 5, what: 'flush' }] }), 0, { 'producer.boundedClose': false })
+    const asked = edit.setSwitchOverrides(asking({ calls: [{ at: 5, what: 'flush' }] }), 0, {
+      'producer.boundedClose': false,
+    })
     const named = edit.setVariantName(asked, 0, 'no flush')
     expect(callRemarksOn(named).map(({ says }) => says)).toEqual(['no flush has no flush(): nothing is called there.'])
   })
@@ -136,7 +139,7 @@ describe('a fault that cannot happen', () => {
     ['it begins with the end', fault('stop', 150_000), 'It begins at 150 s, in the very millisecond in which the run ends.'],
     ['nothing is connected yet', fault('forget connections', 0), 'At 0 nothing is connected yet: there is nothing to forget.'],
   ])('%s', (_, only, says) => {
-    expect(remarksOn(withFaults([only]))).toEqual([{ path: 'world.faults.0', fault: 0, says }])
+    expect(clientFaultRemarks(withFaults([only]))).toEqual([{ path: 'world.faults.0', fault: 0, says }])
   })
 })
 
@@ -179,7 +182,7 @@ describe('of two that overlap', () => {
   test('two hundred on one broker say no more of each than can be read', () => {
     const all = Array.from({ length: 200 }, (_, i) => fault(i % 2 ? 'stop' : 'mute', i * 10, 100_000 + i * 10))
     const counts = new Map<number, number>()
-    for (const { fault: of } of remarksOn(withFaults(all))) counts.set(of, (counts.get(of) ?? 0) + 1)
+    for (const { fault: of } of clientFaultRemarks(withFaults(all))) counts.set(of, (counts.get(of) ?? 0) + 1)
     expect(Math.max(...counts.values())).toBe(3)
   })
 })

@@ -3,9 +3,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Lane, type LaneGroup, type Mark, type Track, tones } from '../../../src/core/lanes/lane.ts'
-import { atOf, declarationOf } from '../../../src/core/trace/trace.ts'
+import { declarationOf, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { lanesOf } from '../../../src/labs/client/lanes/client.ts'
-import { ordersOf } from '../../../src/scenario/compile.ts'
+import { runInputsOf } from '../../../src/scenario/compile.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
@@ -127,7 +127,7 @@ describe('a span leads to what ended it, and one that goes on to what began it',
     const trace = traceOf(scenario)
     const lane = laneOf(lanesOf(trace), 'broker 1')
     const spans = lane.tracks.filter(({ mark }) => mark === 'span')
-    return spans.flatMap(({ row }) => Array.from(row, (r) => `${atOf(trace, r)} ${declarationOf(trace, r).name}`))
+    return spans.flatMap(({ row }) => Array.from(row, (r) => `${timeOfRow(trace, r)} ${declarationOf(trace, r).name}`))
   }
 
   test.each<readonly [name: string, scenario: Scenario, rows: readonly string[]]>([
@@ -231,7 +231,7 @@ const ROWS = 3_000
 function always(law: (lane: Lane, until: number) => void): void {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {
-      for (const order of ordersOf(scenario, ROWS)) {
+      for (const order of runInputsOf(scenario, ROWS)) {
         const { trace } = run(order)
         for (const lane of lanesOf(trace, scenario.world.latency).lanes) law(lane, trace.until)
       }

@@ -1,7 +1,7 @@
 // Each preset's question is answered from its run; a changed setting changes the answer.
 
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../src/core/text/richText.ts'
+import { toPlainText } from '../../../src/core/text/richText.ts'
 import { setSetting, updateFault } from '../../../src/scenario/edit/edit.ts'
 import { allPresets } from '../../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
@@ -11,7 +11,7 @@ import { presetScenario, tracesOf } from '../../support/run.ts'
 const presets = allPresets()
 
 const answer = (id: string, scenario: Scenario, headlines?: (number | undefined)[][]): string[] =>
-  answerOf(id, scenario, tracesOf(scenario), headlines).map((prose) => plain(prose).replace(/\u202f/g, ' '))
+  answerOf(id, scenario, tracesOf(scenario), headlines).map((prose) => toPlainText(prose).replace(/\u202f/g, ' '))
 
 /** A preset with one more setting in each variant. */
 function changed(id: string, key: string, value: number): Scenario {

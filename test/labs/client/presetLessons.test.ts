@@ -2,7 +2,7 @@
 // the recording, moved by what a preset has and that had not: 1 ms of latency each way, a select that returns 1 ms late, Linux 6.5.
 
 import { describe, expect, test } from 'vitest'
-import { attemptsWithin } from '../../../src/labs/client/results/connectionAttempts.ts'
+import { connectionAttemptsIn } from '../../../src/labs/client/results/connectionAttempts.ts'
 import { headlineOf } from '../../../src/labs/client/results/headlineEvent.ts'
 import {
   CLOSE,
@@ -23,7 +23,7 @@ const firstMetadata = (scenario: Scenario) => tracesOf(scenario).map((trace) => 
 /** `0-10050 broker 1 setup timeout`: each attempt of a variant, and how it ended. */
 const attempts = (scenario: Scenario, variant: number): string[] => {
   const trace = traceOf(scenario, variant)
-  return attemptsWithin(trace, trace.rows).map(
+  return connectionAttemptsIn(trace, trace.rows).map(
     ({ at, end, endAt, name, readyAt }) => `${at}-${end === 'open' ? '' : endAt} ${name} ${readyAt ? 'ready' : end}`,
   )
 }
@@ -135,7 +135,8 @@ describe('TCP is up, and TLS never ends (G12)', () => {
     ])
   })
 
-  test('3.1 does as 3.9', () => expect(firstMetadata(edit.setKafka(scenario, 0, '3.1'))).toEqual([10_156, 10_156]))
+  test('3.1 does as 3.9', () =>
+    expect(firstMetadata(edit.setKafkaRelease(scenario, 0, '3.1'))).toEqual([10_156, 10_156]))
 })
 
 describe('a stale connecting node (G7)', () => {
@@ -164,7 +165,7 @@ describe('a stale connecting node (G7)', () => {
 describe('backoff growth (G14)', () => {
   const waits = (scenario: Scenario, variant: number): number[] => {
     const trace = traceOf(scenario, variant)
-    const all = attemptsWithin(trace, trace.rows)
+    const all = connectionAttemptsIn(trace, trace.rows)
     return all.slice(1, 11).map(({ at }, i) => at - (all[i]?.endAt ?? 0))
   }
 
@@ -265,7 +266,7 @@ describe('0.9 fans out (G2)', () => {
   test('2.6 and 2.7 open one connection at a time', () => {
     for (const variant of [1, 2]) {
       const trace = traceOf(scenario, variant)
-      const all = attemptsWithin(trace, trace.rows)
+      const all = connectionAttemptsIn(trace, trace.rows)
       for (const [i, { at }] of all.slice(1).entries()) expect(at).toBeGreaterThan(all[i]?.endAt ?? 0)
     }
   })
@@ -322,7 +323,9 @@ describe('a rolling restart', () => {
   test('after silence it is found by the kernel’s next SYN', () => {
     const silent = edit.addFault(scenario, { at: 15_000, until: 25_000, kind: 'black hole', node: 0, on: true })
     const trace = traceOf(silent, 0)
-    const back = attemptsWithin(trace, trace.rows).filter(({ name, readyAt }) => name === 'broker 1' && readyAt)[1]
+    const back = connectionAttemptsIn(trace, trace.rows).filter(
+      ({ name, readyAt }) => name === 'broker 1' && readyAt,
+    )[1]
     expect(back?.syns).toBeGreaterThan(1)
     expect(back?.readyAt).toBe(26_595)
   })

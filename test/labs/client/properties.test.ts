@@ -3,10 +3,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { FAULT, kinds } from '../../../src/core/trace/eventKinds.ts'
-import { armedByOf, atOf, causeOf, fieldOf, kindOf, subjectOf, type Trace } from '../../../src/core/trace/trace.ts'
+import { armedByOf, causeOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { word } from '../../../src/core/trace/words.ts'
 import type { ClientWorld } from '../../../src/labs/client/compile/world.ts'
-import { clientOrderOf } from '../../../src/labs/client/requests/compile/compile.ts'
+import { clientInputOf } from '../../../src/labs/client/requests/compile/compile.ts'
 import { ATTEMPTED } from '../../../src/labs/client/trace/callEvents.ts'
 import {
   AUTH_FAILED,
@@ -26,8 +26,8 @@ import {
   SYN,
   UNREACHABLE,
 } from '../../../src/labs/client/trace/events.ts'
-import { ordersOf } from '../../../src/scenario/compile.ts'
-import { fittingFault } from '../../../src/scenario/faultFields.ts'
+import { runInputsOf } from '../../../src/scenario/compile.ts'
+import { withApplicableFields } from '../../../src/scenario/faultFields.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
@@ -66,7 +66,7 @@ const near = fc
     nth: fc.integer({ min: 1, max: 3 }),
     resets: fc.boolean(),
   })
-  .map(({ lasts, ...fault }): Fault => fittingFault(LAB, { ...fault, until: fault.at + lasts, on: true }))
+  .map(({ lasts, ...fault }): Fault => withApplicableFields(LAB, { ...fault, until: fault.at + lasts, on: true }))
 
 /** Scenarios in which much crosses: near brokers, metadata that is asked for again and again, and a kernel that gives up. */
 const crowded = fc
@@ -93,7 +93,7 @@ function always(law: (trace: Trace, world: ClientWorld) => void, of = anyClientS
   fc.assert(
     fc.property(of, (scenario) => {
       scenario.variants.forEach((_, variant) => {
-        const order = clientOrderOf(scenario, variant, ROWS)
+        const order = clientInputOf(scenario, variant, ROWS)
         law(run(order).trace, order.world)
       })
     }),
@@ -108,7 +108,7 @@ function rowsOf(trace: Trace): number[] {
 test('the same question twice gives the same bytes', () => {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {
-      for (const order of ordersOf(scenario, ROWS)) expect(run(order).trace.digest).toBe(run(order).trace.digest)
+      for (const order of runInputsOf(scenario, ROWS)) expect(run(order).trace.digest).toBe(run(order).trace.digest)
     }),
     { numRuns: 40 },
   )
@@ -117,7 +117,7 @@ test('the same question twice gives the same bytes', () => {
 test('a run done in slices is the run done at once', () => {
   fc.assert(
     fc.property(anyClientScenario, fc.integer({ min: 1, max: 700 }), (scenario, slice) => {
-      for (const order of ordersOf(scenario, ROWS)) {
+      for (const order of runInputsOf(scenario, ROWS)) {
         const sliced = beginRun(order)
         while (!sliced.advance(slice));
         expect(sliced.finish().trace.digest).toBe(run(order).trace.digest)
@@ -130,7 +130,7 @@ test('a run done in slices is the run done at once', () => {
 test('time never runs backwards, and no effect comes before its cause', () => {
   // An expect a row would take most of the time.
   const isBroken = (trace: Trace, row: number): boolean =>
-    (row > 0 && atOf(trace, row) < atOf(trace, row - 1)) ||
+    (row > 0 && timeOfRow(trace, row) < timeOfRow(trace, row - 1)) ||
     !(causeOf(trace, row) < row) ||
     !(armedByOf(trace, row) < row)
   always((trace) => expect(rowsOf(trace).find((row) => isBroken(trace, row))).toBeUndefined())
@@ -171,7 +171,7 @@ test('a select returns when it said, or earlier; a consumer may sleep out a back
     for (const row of rowsOf(trace)) {
       if (sleeps && kindOf(trace, row) === ATTEMPTED) wakesAt = Math.max(wakesAt, fieldOf(trace, row, 3))
       if (kindOf(trace, row) !== POLL) continue
-      expect(atOf(trace, row)).toBeLessThanOrEqual(wakesAt)
+      expect(timeOfRow(trace, row)).toBeLessThanOrEqual(wakesAt)
       wakesAt = fieldOf(trace, row, 2)
     }
   })
@@ -262,10 +262,11 @@ test('nothing crosses faster than its link', () => {
     const back = Math.min(...conditions.map(({ latencyBack }) => latencyBack))
     const at = new Map<string, number>()
     const since = (what: number, row: number, id: number | string) =>
-      atOf(trace, row) - (at.get(`${subjectOf(trace, row)} ${what} ${id}`) ?? Number.NaN)
+      timeOfRow(trace, row) - (at.get(`${subjectOf(trace, row)} ${what} ${id}`) ?? Number.NaN)
     socketRows(trace, (_, what, row) => {
       const id = what === CONNECT ? '' : fieldOf(trace, row, 1)
-      if ([CONNECT, SEND, REACHED].includes(what)) at.set(`${subjectOf(trace, row)} ${what} ${id}`, atOf(trace, row))
+      if ([CONNECT, SEND, REACHED].includes(what))
+        at.set(`${subjectOf(trace, row)} ${what} ${id}`, timeOfRow(trace, row))
       if (what === CONNECTED) expect(since(CONNECT, row, '')).toBeGreaterThanOrEqual(out + back)
       if (what === REACHED) expect(since(SEND, row, id), `row ${row}`).toBeGreaterThanOrEqual(out)
       if (what === RECEIVE) expect(since(REACHED, row, id), `row ${row}`).toBeGreaterThanOrEqual(back)
@@ -280,14 +281,14 @@ test('a connection that a firewall forgot delivers nothing any more', () => {
     socketRows(trace, (_, what, row) => {
       const subject = subjectOf(trace, row)
       if (what === CONNECT) address.set(subject, fieldOf(trace, row, 0))
-      if (what === CONNECTED) upAt.set(subject, atOf(trace, row))
+      if (what === CONNECTED) upAt.set(subject, timeOfRow(trace, row))
       if (what !== REACHED && what !== RECEIVE) return
       const forgotten = hosts[trace.subjects[subject]?.host ?? -1]?.resets.find(
         (reset) =>
           reset.what === 'forgotten by the path' &&
           (reset.address ?? address.get(subject)) === address.get(subject) &&
           reset.at > (upAt.get(subject) ?? 0) &&
-          reset.at <= atOf(trace, row),
+          reset.at <= timeOfRow(trace, row),
       )
       expect(forgotten, `row ${row}`).toBeUndefined()
     })

@@ -1,8 +1,8 @@
 // The reasons of a raft node's rows in the presets: what counts, what was lost, and what did not help.
 
 import { expect, it } from 'vitest'
-import { atOf, kindOf } from '../../../src/core/trace/trace.ts'
-import { needReason } from '../../../src/labs/quorum/explain/circumstances.ts'
+import { kindOf, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { electionNecessityReason } from '../../../src/labs/quorum/explain/circumstances.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { ROLE, SENT, SPIN } from '../../../src/labs/quorum/trace/events.ts'
 import { causeTexts, roleChangeRow, runPreset, type VariantRun, variantRun } from '../../support/quorum/run.ts'
@@ -17,7 +17,7 @@ function first({ trace }: VariantRun, kind: number): number {
 
 const sentences = ({ trace }: VariantRun, kind: number, at: number): string[] =>
   Array.from({ length: trace.rows }, (_, row) => row)
-    .filter((row) => kindOf(trace, row) === kind && atOf(trace, row) === at)
+    .filter((row) => kindOf(trace, row) === kind && timeOfRow(trace, row) === at)
     .map((row) => sentence(trace, row))
 
 it('names the Fetches that check-quorum missed, when one was last heard, and how many it takes', () => {
@@ -92,7 +92,7 @@ it('says what a thread spins for, and until when, whatever comes in between', ()
 
 it('judges by the run, and not by the scenario, that an election was needless or repairs one', () => {
   const { trace, world } = variantRun(runPreset('edge'), 'B')
-  const reasons = electionsOf(trace, world).flatMap(({ row }) => needReason(trace, row, world))
+  const reasons = electionsOf(trace, world).flatMap(({ row }) => electionNecessityReason(trace, row, world))
   expect(new Set(reasons.map(({ source }) => source))).toEqual(
     new Set(['judged from the run: who led, ran and could be reached']),
   )

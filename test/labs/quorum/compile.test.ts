@@ -3,10 +3,10 @@
 import { describe, expect, test } from 'vitest'
 import { NEVER } from '../../../src/core/time.ts'
 import { controllerReleases } from '../../../src/kafka/releases.ts'
-import { behaviourOf } from '../../../src/labs/quorum/behavior/releases.ts'
-import { setLink, setObserver } from '../../../src/labs/quorum/scenario/edit.ts'
-import type { QuorumOrder, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
-import { orderOf } from '../../../src/scenario/compile.ts'
+import { behaviorOf } from '../../../src/labs/quorum/behavior/releases.ts'
+import { setLinkLatency, setObserver } from '../../../src/labs/quorum/scenario/edit.ts'
+import type { QuorumInput, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
+import { runInputOf } from '../../../src/scenario/compile.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
@@ -17,7 +17,7 @@ const ELECTION = 'controller.quorum.election.timeout.ms'
 const start = presetScenario('one-lost-answer')
 
 const compiled = (scenario: Scenario, variant = 0): QuorumWorld => {
-  const order = orderOf(scenario, variant) as QuorumOrder
+  const order = runInputOf(scenario, variant) as QuorumInput
   return order.quorum
 }
 
@@ -34,7 +34,7 @@ describe('the world that a run takes', () => {
       behaviour: { preVote: 'none', requestSlots: 'by id' },
       start: 'steady',
     })
-    expect(compiled(edit.setKnobs(start, 3, { preVote: 'none' }), 3).behaviour).toMatchObject({
+    expect(compiled(edit.setSwitchOverrides(start, 3, { preVote: 'none' }), 3).behaviour).toMatchObject({
       preVote: 'none',
       beginQuorumEpoch: 'stale voters',
     })
@@ -65,7 +65,7 @@ describe('the world that a run takes', () => {
   })
 
   test('latencies change where slow links begin and end, on top of what a direction has of its own', () => {
-    const asked = edit.setWorld(setLink(start, 1, 0, 50), {
+    const asked = edit.setWorld(setLinkLatency(start, 1, 0, 50), {
       faults: [
         { at: 100, until: 300, kind: 'slow link', node: 1, peer: 0, way: 'from broker', slower: 20, on: true },
         { at: 200, kind: 'slow link', node: 0, peer: 1, on: true },
@@ -117,10 +117,10 @@ describe('the world that a run takes', () => {
 
   test('each release names its row, and every setting in force', () => {
     for (const { id } of controllerReleases) {
-      const asked = edit.setKafka(start, 1, id)
+      const asked = edit.setKafkaRelease(start, 1, id)
       expect([id, compiled(asked, 1).behaviour, compiled(asked, 1).config.fetchTimeout]).toEqual([
         id,
-        behaviourOf(id),
+        behaviorOf(id),
         2000,
       ])
     }

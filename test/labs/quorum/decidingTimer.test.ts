@@ -1,7 +1,7 @@
 // Who decided when something happened to a raft node: the timer that ended, however many messages before.
 
 import { expect, it } from 'vitest'
-import { plain } from '../../../src/core/text/richText.ts'
+import { toPlainText } from '../../../src/core/text/richText.ts'
 import { kindOf, type Trace } from '../../../src/core/trace/trace.ts'
 import { MISSED, SPIN } from '../../../src/labs/quorum/trace/events.ts'
 import { roleChangeRow, runPreset, variantRun } from '../../support/quorum/run.ts'
@@ -16,7 +16,9 @@ function decided(
   const question = runPreset(link)
   const ran = variantRun(question, letter)
   const { owner, lead, setting, says } = decidedBy(ran.trace, rowOf(ran), question.scenario, 'ABCD'.indexOf(letter))
-  return [owner, lead, setting && `${setting.key} = ${setting.value}`, says && plain(says)].filter(Boolean).join('; ')
+  return [owner, lead, setting && `${setting.key} = ${setting.value}`, says && toPlainText(says)]
+    .filter(Boolean)
+    .join('; ')
 }
 
 const role = (node: string, at: number) => (ran: ReturnType<typeof variantRun>) => roleChangeRow(ran, node, at)

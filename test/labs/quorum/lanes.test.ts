@@ -4,14 +4,14 @@ import { describe, expect, test } from 'vitest'
 import { type Lane, type LaneGroup, laneBuffers, type Mark, type Track, tones } from '../../../src/core/lanes/lane.ts'
 import { buildLanes } from '../../../src/core/lanes/laneBuilder.ts'
 import { LIMIT } from '../../../src/core/trace/eventKinds.ts'
-import { atOf, causeOf, fieldOf, kindOf, subjectOf, type Trace } from '../../../src/core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { quorumLanes } from '../../../src/labs/quorum/lanes/quorum.ts'
 import { quorumPresets } from '../../../src/labs/quorum/presets.ts'
-import { judgedOf } from '../../../src/labs/quorum/results/analysis.ts'
-import { leaderless } from '../../../src/labs/quorum/results/workingLeader.ts'
-import type { QuorumOrder, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
+import { analyzeRun } from '../../../src/labs/quorum/results/analysis.ts'
+import { leaderlessTime } from '../../../src/labs/quorum/results/workingLeader.ts'
+import type { QuorumInput, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
-import { orderOf } from '../../../src/scenario/compile.ts'
+import { runInputOf } from '../../../src/scenario/compile.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
 import { engineFor, presetScenario, run } from '../../support/run.ts'
@@ -19,9 +19,9 @@ import { engineFor, presetScenario, run } from '../../support/run.ts'
 type Drawn = { readonly trace: Trace; readonly world: QuorumWorld; readonly group: LaneGroup }
 
 function drawn(scenario: Scenario, variant = 0): Drawn {
-  const order = orderOf(scenario, variant) as QuorumOrder
+  const order = runInputOf(scenario, variant) as QuorumInput
   const { trace } = run(order)
-  const judged = judgedOf(trace, order.quorum)
+  const judged = analyzeRun(trace, order.quorum)
   return { trace, world: order.quorum, group: buildLanes(quorumLanes(trace, order.quorum, judged)) }
 }
 
@@ -150,7 +150,7 @@ describe('who can lead nobody', () => {
     expect(marks(cutOff.group, 'leader', 'span', true)[0]).toBe(
       '0-3000 backoff n1 leads epoch 1 in name only · cut off',
     )
-    expect(leaderless(cutOff.trace, cutOff.world)).toBe(3393)
+    expect(leaderlessTime(cutOff.trace, cutOff.world)).toBe(3393)
     expect(laneOf(cutOff.group, 'leader').about).toBe('2 leaders, gap 3.39 s')
   })
 
@@ -175,7 +175,7 @@ test.each(quorumPresets.map(({ id, scenario }) => [id, scenario] as const))(
       const gaps = Array.from(spans?.from ?? [], (from, i) =>
         tones[spans?.tone[i] as number] === 'failed' ? (spans?.to[i] as number) - from : 0,
       )
-      expect(gaps.reduce((sum, gap) => sum + gap, 0)).toBe(leaderless(trace, world))
+      expect(gaps.reduce((sum, gap) => sum + gap, 0)).toBe(leaderlessTime(trace, world))
     }
   },
 )
@@ -229,7 +229,7 @@ describe.each(quorumPresets.map(({ id, scenario }) => [id, scenario] as const))(
           for (const [i, row] of track.row.entries()) {
             expect(kindOf(trace, row)).toBe(kind.SENT)
             expect(subjectOf(trace, row)).toBe(l)
-            expect(track.from[i]).toBe(atOf(trace, row))
+            expect(track.from[i]).toBe(timeOfRow(trace, row))
             expect(trace.subjects[track.other ?? 0]?.node).toBe(fieldOf(trace, row, 1))
             if (track.lost[i] !== 1) expect(track.to[i]).toBe(fieldOf(trace, row, 5))
           }
@@ -276,7 +276,7 @@ test('every arrow that arrives leads to its arrival at its head, and one that no
 
 test('a run that a limit stopped says so where the rest of it would be', () => {
   const { until, ...scenario } = asked('one-lost-answer', '3.9.0', {}, 60_000)
-  const order = orderOf({ ...scenario, until }, 0, 200) as QuorumOrder
+  const order = runInputOf({ ...scenario, until }, 0, 200) as QuorumInput
   const { trace } = run(order)
   const group = buildLanes(quorumLanes(trace, order.quorum))
   expect(trace.until).toBeLessThan(until)
@@ -288,7 +288,7 @@ test('a run that a limit stopped says so where the rest of it would be', () => {
 
 test('lanes are fetched for an order, and all their buffers can be handed over', async () => {
   const scenario = presetScenario('one-lost-answer')
-  const order = orderOf(scenario, 0)
+  const order = runInputOf(scenario, 0)
   const group = buildLanes(engineFor(order).lanes(run(order).trace, order).builder)
   expect(group.lanes.map(({ id }) => id)).toEqual(['leader', 'node 1', 'node 2', 'node 3'])
   const buffers = laneBuffers(group)

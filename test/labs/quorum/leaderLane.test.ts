@@ -4,8 +4,8 @@ import { LeaderLane } from '../../../src/labs/quorum/lanes/leader.ts'
 test('a leader that resigns in the millisecond in which it was elected is no leader afterwards', () => {
   const lane = new LeaderLane()
   for (let epoch = 1; epoch < 4; epoch++) {
-    lane.leads(epoch * 10, epoch, 0, 'n1', epoch)
-    lane.yields(epoch * 10, epoch, 0)
+    lane.startLeadership(epoch * 10, epoch, 0, 'n1', epoch)
+    lane.endLeadership(epoch * 10, epoch, 0)
   }
   const { tracks, about } = lane.finish(100, { needless: [], inNameOnly: [] })
   expect(tracks).toHaveLength(1)

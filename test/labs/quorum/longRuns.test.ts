@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest'
 import { instant, ms } from '../../../src/core/time.ts'
-import { CHUNK } from '../../../src/core/trace/trace.ts'
-import { quorumBehaviours } from '../../../src/labs/quorum/behavior/behavior.ts'
-import { quorumArmedAt } from '../../../src/labs/quorum/explain/timers.ts'
+import { CHUNK_SIZE } from '../../../src/core/trace/trace.ts'
+import { quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
+import { quorumTimersAt } from '../../../src/labs/quorum/explain/timers.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { withoutWorkingLeader } from '../../../src/labs/quorum/results/workingLeader.ts'
 import type { QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
@@ -17,8 +17,8 @@ function restless(voters: number, change: Partial<QuorumWorld> = {}): QuorumWorl
   return {
     ...plainly,
     config: { ...config, fetchTimeout: ms(0) },
-    behaviour: quorumBehaviours['kraft-3.9'],
-    rowLimit: 2 * CHUNK,
+    behaviour: quorumBehaviors['kraft-3.9'],
+    rowLimit: 2 * CHUNK_SIZE,
     ...change,
   }
 }
@@ -52,6 +52,6 @@ test('what is armed at the beginning of a long run is known without its end', ()
   expect(trace.chunks.length).toBeGreaterThan(1)
   const beginning = { ...trace, chunks: trace.chunks.slice(0, 1) }
   const q = world.config.requestTimeout
-  expect(quorumArmedAt(beginning, 1000, q)).toEqual(quorumArmedAt(trace, 1000, q))
-  expect(() => quorumArmedAt(beginning, trace.until, q)).toThrow()
+  expect(quorumTimersAt(beginning, 1000, q)).toEqual(quorumTimersAt(trace, 1000, q))
+  expect(() => quorumTimersAt(beginning, trace.until, q)).toThrow()
 })

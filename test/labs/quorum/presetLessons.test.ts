@@ -3,10 +3,10 @@
 
 import { describe, expect, test } from 'vitest'
 import { quorumPresets } from '../../../src/labs/quorum/presets.ts'
-import { boundOn } from '../../../src/labs/quorum/scenario/advice.ts'
-import { addNode, setLink, setQuorum } from '../../../src/labs/quorum/scenario/edit.ts'
+import { proposedBoundMarks } from '../../../src/labs/quorum/scenario/advice.ts'
+import { addNode, setLinkLatency, setQuorum } from '../../../src/labs/quorum/scenario/edit.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
-import { setOwn } from '../../../src/scenario/edit/variantOverrides.ts'
+import { setWorldOverrides } from '../../../src/scenario/edit/variantOverrides.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { setSwitch } from '../../../src/scenario/switches.ts'
 import {
@@ -152,11 +152,11 @@ describe('what each story turns on', () => {
 
   test('the bound refuses the stable one, and lets the broken one through', () => {
     const asked = of('below-the-bound')
-    const [refused] = boundOn(asked, 0)
-    const [taken] = boundOn(asked, 1)
+    const [refused] = proposedBoundMarks(asked, 0)
+    const [taken] = proposedBoundMarks(asked, 1)
     expect(refused).toMatchObject({ key: FETCH, text: 'KIP-1236 refuses' })
     expect(taken).toMatchObject({ key: FETCH, text: 'KIP-1236 lets through' })
-    expect(boundOn(setQuorum(asked, { proposedBound: undefined }), 0)).toEqual([])
+    expect(proposedBoundMarks(setQuorum(asked, { proposedBound: undefined }), 0)).toEqual([])
   })
 })
 
@@ -178,7 +178,7 @@ describe('what the hints of the presets promise', () => {
   test('begin-quorum-epoch: without any fault every timer runs as in the first', () => {
     const asked = of('begin-quorum-epoch')
     const sound = asked.variants.reduce(
-      (edited, _, i) => setOwn(edit.setVariantWorld(edited, i, { faults: undefined }), i, {}),
+      (edited, _, i) => setWorldOverrides(edit.setVariantWorld(edited, i, { faults: undefined }), i, {}),
       asked,
     )
     expect(outcomes(sound)).toEqual(Array(4).fill('n1 leads epoch 1, margin 1480'))
@@ -191,12 +191,12 @@ describe('what the hints of the presets promise', () => {
     expect(burnt(setSwitch(of('return-of-a-node'), 1, 'preVote', 'asked'))).toEqual([6, 1, 1]))
 
   test('below-the-bound: 501 ms and no latency is the least that works', () => {
-    const least = edit.setSetting(setOwn(of('below-the-bound'), 0, { latency: 0 }), 0, FETCH, 501)
+    const least = edit.setSetting(setWorldOverrides(of('below-the-bound'), 0, { latency: 0 }), 0, FETCH, 501)
     expect(outcomes(least)[0]).toBe('n1 leads epoch 1, margin 1')
   })
 
   test('asymmetric-latency: turned round it is the same', () => {
-    const turned = setOwn(setLink(of('asymmetric-latency'), 1, 0, 450), 1, { latency: 50 })
+    const turned = setWorldOverrides(setLinkLatency(of('asymmetric-latency'), 1, 0, 450), 1, { latency: 50 })
     expect(came(turned)[1]?.[0]).toBe('1500 n2 Leader 2')
   })
 

@@ -2,19 +2,19 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { seededChance } from '../../../src/core/engine/randomSource.ts'
-import { plain } from '../../../src/core/text/richText.ts'
+import { seededRandomSource } from '../../../src/core/engine/randomSource.ts'
+import { toPlainText } from '../../../src/core/text/richText.ts'
 import { instant, ms, NEVER } from '../../../src/core/time.ts'
 import { LIMIT, RUN } from '../../../src/core/trace/eventKinds.ts'
-import { atOf, fieldOf, kindOf, subjectOf, type Trace } from '../../../src/core/trace/trace.ts'
-import { type QuorumBehaviourId, quorumBehaviours } from '../../../src/labs/quorum/behavior/behavior.ts'
-import { quorumWhy } from '../../../src/labs/quorum/explain/causes.ts'
-import { quorumArmedAt, statesAt } from '../../../src/labs/quorum/explain/timers.ts'
-import { electionSaid, electionsOf, epochsBurnt } from '../../../src/labs/quorum/results/elections.ts'
+import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { type QuorumBehaviorId, quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
+import { quorumCauses } from '../../../src/labs/quorum/explain/causes.ts'
+import { nodeStatesAt, quorumTimersAt } from '../../../src/labs/quorum/explain/timers.ts'
+import { describeElectionReason, electionsOf, skippedEpochCount } from '../../../src/labs/quorum/results/elections.ts'
 import { conditionsOf } from '../../../src/labs/quorum/results/formula.ts'
-import { lengthOf, quorumRun, reignsOf } from '../../../src/labs/quorum/results/history.ts'
-import { quorumVerdict } from '../../../src/labs/quorum/results/result.ts'
-import { leaderless, withoutWorkingLeader } from '../../../src/labs/quorum/results/workingLeader.ts'
+import { leadershipsOf, quorumHistory, totalDuration } from '../../../src/labs/quorum/results/history.ts'
+import { quorumResult } from '../../../src/labs/quorum/results/result.ts'
+import { leaderlessTime, withoutWorkingLeader } from '../../../src/labs/quorum/results/workingLeader.ts'
 import {
   type MessageLoss,
   messageKinds,
@@ -28,7 +28,7 @@ import { cut, worldWithVoters } from '../../support/quorum/worlds.ts'
 import { sentence } from '../../support/results.ts'
 
 const UNTIL = 6_000
-const eras = Object.keys(quorumBehaviours) as QuorumBehaviourId[]
+const eras = Object.keys(quorumBehaviors) as QuorumBehaviorId[]
 
 const node = (voters: number) => fc.integer({ min: 1, max: voters })
 const soon = fc.nat({ max: 4_000 })
@@ -75,7 +75,7 @@ const worlds: fc.Arbitrary<QuorumWorld> = fc.integer({ min: 1, max: 5 }).chain((
       const plainly = worldWithVoters(voters, { until: instant(UNTIL), rowLimit: 4_000 })
       return {
         ...plainly,
-        behaviour: quorumBehaviours[era],
+        behaviour: quorumBehaviors[era],
         config: { ...plainly.config, fetchTimeout: ms(fetch), requestTimeout: ms(request) },
         latency: ms(latency),
         start,
@@ -89,7 +89,7 @@ const worlds: fc.Arbitrary<QuorumWorld> = fc.integer({ min: 1, max: 5 }).chain((
 const check = (law: (trace: Trace, world: QuorumWorld) => void, runs = 60): void =>
   fc.assert(
     fc.property(worlds, fc.nat({ max: 99 }), (world, seed) => {
-      law(runQuorum(world, seededChance(seed, true)).trace, world)
+      law(runQuorum(world, seededRandomSource(seed, true)).trace, world)
     }),
     { numRuns: runs },
   )
@@ -97,7 +97,7 @@ const check = (law: (trace: Trace, world: QuorumWorld) => void, runs = 60): void
 test('a margin is the deadline before minus the arrival of a good answer, and more than 0', () => {
   check((trace) => {
     const deadlines = new Map<number, number>()
-    const resets = new Map(quorumRun(trace).resets.map((reset) => [reset.row, reset]))
+    const resets = new Map(quorumHistory(trace).resets.map((reset) => [reset.row, reset]))
     for (let row = 0; row < trace.rows; row++) {
       if (kindOf(trace, row) !== FETCH_TIMER) continue
       const reset = resets.get(row)
@@ -119,9 +119,9 @@ test('an election is of an epoch of its own, set off no later than it begins, an
       expect(trigger.at).toBeLessThanOrEqual(at)
       if (won) expect([won.epoch, won.role]).toEqual([epoch, 'Leader'])
     }
-    const led = reignsOf(quorumRun(trace)).map(({ epoch }) => epoch)
+    const led = leadershipsOf(quorumHistory(trace)).map(({ epoch }) => epoch)
     expect(new Set(led).size).toBe(led.length)
-    expect(epochsBurnt(trace)).toBeGreaterThanOrEqual(0)
+    expect(skippedEpochCount(trace)).toBeGreaterThanOrEqual(0)
   })
 })
 
@@ -137,8 +137,8 @@ test('the times without a leader and with several lie inside the run, and apart'
     // Who leads nobody works for nobody: the time without a working leader holds that without any.
     const idle = withoutWorkingLeader(trace, world)
     for (const { from, to } of none) expect(idle.some((each) => each.from <= from && to <= each.to)).toBe(true)
-    expect(leaderless(trace, world)).toBeGreaterThanOrEqual(lengthOf(none))
-    expect(leaderless(trace, world)).toBeLessThanOrEqual(trace.until)
+    expect(leaderlessTime(trace, world)).toBeGreaterThanOrEqual(totalDuration(none))
+    expect(leaderlessTime(trace, world)).toBeLessThanOrEqual(trace.until)
   })
 })
 
@@ -151,12 +151,12 @@ test('each row has a whole sentence, and each cause lies before what it explains
     for (let row = 0; row < trace.rows; row++) {
       expect(sentence(trace, row)).toSatisfy(isWhole)
       if (kindOf(trace, row) !== ROLE && row % 23 > 0) continue
-      const chain = quorumWhy(trace, row, world)
+      const chain = quorumCauses(trace, row, world)
       const last = kindOf(trace, chain.at(-1)?.row ?? row)
       expect([RUN, HAPPENED, LIMIT]).toContain(last)
       for (const { says, at } of chain) {
-        expect(plain(says)).toSatisfy(isWhole)
-        expect(at).toBeLessThanOrEqual(atOf(trace, row))
+        expect(toPlainText(says)).toSatisfy(isWhole)
+        expect(at).toBeLessThanOrEqual(timeOfRow(trace, row))
       }
     }
   }, 15)
@@ -164,24 +164,24 @@ test('each row has a whole sentence, and each cause lies before what it explains
 
 test('the verdict, the elections and the rules are whole, and what is armed at an instant began before it', () => {
   check((trace, world) => {
-    const { headline, sentence: says, caller, row } = quorumVerdict(trace, world)
+    const { headline, sentence: says, caller, row } = quorumResult(trace, world)
     if (headline === undefined) expect(trace.ended).not.toBe('until')
     else expect(headline).toBeGreaterThanOrEqual(0)
     expect(row).toBeLessThan(trace.rows)
     for (const text of [
-      plain(says),
-      plain(caller),
-      ...electionsOf(trace, world).map((each) => electionSaid(trace, each)),
+      toPlainText(says),
+      toPlainText(caller),
+      ...electionsOf(trace, world).map((each) => describeElectionReason(trace, each)),
     ])
       expect(text).toSatisfy(isWhole)
     for (const voter of world.voters)
       for (const { spare } of conditionsOf(world, 1, voter)) expect(Number.isFinite(spare)).toBe(true)
     for (const at of [0, 1_000, 2_500, UNTIL]) {
-      for (const { armedAt, name } of quorumArmedAt(trace, at, world.config.requestTimeout)) {
+      for (const { armedAt, name } of quorumTimersAt(trace, at, world.config.requestTimeout)) {
         expect(armedAt).toBeLessThanOrEqual(at)
         expect(name).toSatisfy(isWhole)
       }
-      expect(statesAt(trace, at).map(({ node: id }) => id)).toEqual(world.voters)
+      expect(nodeStatesAt(trace, at).map(({ node: id }) => id)).toEqual(world.voters)
     }
   })
 })

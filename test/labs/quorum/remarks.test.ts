@@ -3,9 +3,14 @@
 import { describe, expect, test } from 'vitest'
 import { controllerReleases } from '../../../src/kafka/releases.ts'
 import { fetchTimeouts } from '../../../src/labs/quorum/results/elections.ts'
-import { adviceOn, boundOn, pairOn, quorumFaultRemarks } from '../../../src/labs/quorum/scenario/advice.ts'
-import { setLink, setQuorum, setVoters } from '../../../src/labs/quorum/scenario/edit.ts'
-import { orderOf } from '../../../src/scenario/compile.ts'
+import {
+  proposedBoundMarks,
+  quorumFaultRemarks,
+  suggestedTimeoutsFor,
+  timeoutAdviceFor,
+} from '../../../src/labs/quorum/scenario/advice.ts'
+import { setLinkLatency, setQuorum, setVoters } from '../../../src/labs/quorum/scenario/edit.ts'
+import { runInputOf } from '../../../src/scenario/compile.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
@@ -24,7 +29,7 @@ const lossOf = (more: Any) => ({ at: 0, kind: 'lose message', node: 0, peer: 1, 
 
 describe('what the timeouts leave room for', () => {
   const advice = (scenario: Scenario, variant: number, rule: string) =>
-    adviceOn(scenario, variant).filter((each) => each.rule === rule)
+    timeoutAdviceFor(scenario, variant).filter((each) => each.rule === rule)
 
   // biome-ignore format: a case is one line.
   test.each<[string, number, number, number, boolean, string]>([
@@ -38,7 +43,7 @@ describe('what the timeouts leave room for', () => {
   })
 
   test('followers that are as far away are named together', () => {
-    const apart = advice(setLink(start, 2, 0, 300), 0, 'I1')
+    const apart = advice(setLinkLatency(start, 2, 0, 300), 0, 'I1')
     expect(apart.map(({ about }) => about)).toEqual([
       'n2: an idle Fetch is answered in time',
       'n3: an idle Fetch is answered in time',
@@ -55,7 +60,7 @@ describe('what the timeouts leave room for', () => {
     ['from 3.9.1 on a detour may take a round trip', '3.9.1', 1460, false, /1460 is not less than F − W − round trip − 20 for a detour over another node = 1460 ms/],
     ['and 1 ms less is in time all the same', '3.9.1', 1459, true, /1459 is less/],
   ])('%s', (_, kafka, request, holds, says) => {
-    const asked = edit.setSetting(edit.setKafka(start, 0, kafka), 0, REQUEST, request)
+    const asked = edit.setSetting(edit.setKafkaRelease(start, 0, kafka), 0, REQUEST, request)
     const [found] = advice(asked, 0, 'I5')
     expect(found?.holds).toBe(holds)
     expect(found?.says).toMatch(says)
@@ -75,33 +80,36 @@ describe('what the timeouts leave room for', () => {
       'Q 600 is not more than W + round trip = 900 ms, so that each Fetch is sent again before its answer can have come, lost or not. F 2000 with Q 1000 would do.',
     )
     expect(
-      boundOn(setQuorum(far, { proposedBound: true }), 1).filter(({ says }) => says.includes('lost or not')),
+      proposedBoundMarks(setQuorum(far, { proposedBound: true }), 1).filter(({ says }) => says.includes('lost or not')),
     ).toEqual([])
   })
 
-  test.each(controllerReleases.map(({ id }) => id).filter((kafka) => pairOn(edit.setKafka(start, 1, kafka), 1)))(
-    'with the pair that is named no fetch timer runs out after one silent loss: %s',
-    (kafka) => {
-      for (const latency of [0, 10, 100, 200, 350])
-        for (const message of ['Fetch', 'Fetch answer'] as const) {
-          const from = message === 'Fetch' ? 1 : 0
-          const faults: Fault[] = [{ at: 0, kind: 'lose message', node: from, peer: 1 - from, message, on: true }]
-          const asked = edit.setKafka(edit.setWorld(start, { latency, faults }), 1, kafka)
-          const pair = pairOn(asked, 1)
-          const held = edit.setSetting(
-            edit.setSetting(asked, 1, FETCH, pair?.fetchTimeout ?? 0),
-            1,
-            REQUEST,
-            pair?.requestTimeout ?? 0,
+  test.each(
+    controllerReleases
+      .map(({ id }) => id)
+      .filter((kafka) => suggestedTimeoutsFor(edit.setKafkaRelease(start, 1, kafka), 1)),
+  )('with the pair that is named no fetch timer runs out after one silent loss: %s', (kafka) => {
+    for (const latency of [0, 10, 100, 200, 350])
+      for (const message of ['Fetch', 'Fetch answer'] as const) {
+        const from = message === 'Fetch' ? 1 : 0
+        const faults: Fault[] = [{ at: 0, kind: 'lose message', node: from, peer: 1 - from, message, on: true }]
+        const asked = edit.setKafkaRelease(edit.setWorld(start, { latency, faults }), 1, kafka)
+        const pair = suggestedTimeoutsFor(asked, 1)
+        const held = edit.setSetting(
+          edit.setSetting(asked, 1, FETCH, pair?.fetchTimeout ?? 0),
+          1,
+          REQUEST,
+          pair?.requestTimeout ?? 0,
+        )
+        expect(timeoutAdviceFor(held, 1).filter(({ rule }) => ['I1', 'I5', 'request'].includes(rule))).toSatisfy(
+          (all: { holds: boolean }[]) => all.every(({ holds }) => holds),
+        )
+        for (const seed of [1, 2, 3, 4])
+          expect(fetchTimeouts(run({ ...runInputOf(held, 1), seed }).trace), `${latency} ${message} ${seed}`).toEqual(
+            [],
           )
-          expect(adviceOn(held, 1).filter(({ rule }) => ['I1', 'I5', 'request'].includes(rule))).toSatisfy(
-            (all: { holds: boolean }[]) => all.every(({ holds }) => holds),
-          )
-          for (const seed of [1, 2, 3, 4])
-            expect(fetchTimeouts(run({ ...orderOf(held, 1), seed }).trace), `${latency} ${message} ${seed}`).toEqual([])
-        }
-    },
-  )
+      }
+  })
 
   test('W against F/2 is a matter of 4.2 on', () => {
     expect(advice(start, 2, 'I2')).toEqual([])
@@ -117,13 +125,13 @@ describe('what the timeouts leave room for', () => {
     expect(advice(far, 3, 'election')[0]).toMatchObject({ holds: false, key: ELECTION })
   })
 
-  test('a leader alone has nobody to wait for', () => expect(adviceOn(setVoters(start, 1), 0)).toEqual([]))
+  test('a leader alone has nobody to wait for', () => expect(timeoutAdviceFor(setVoters(start, 1), 0)).toEqual([]))
 
   test('the proposed bound says what it refuses, and what it lets through', () => {
     const shown = setQuorum(start, { proposedBound: true })
     const marks = (scenario: Scenario) =>
-      boundOn(scenario, 1).map(({ key, text }) => [key, text.replace('KIP-1236 ', '')])
-    expect(boundOn(start, 1)).toEqual([])
+      proposedBoundMarks(scenario, 1).map(({ key, text }) => [key, text.replace('KIP-1236 ', '')])
+    expect(proposedBoundMarks(start, 1)).toEqual([])
     expect(marks(edit.setSetting(shown, 1, FETCH, 999))).toEqual([
       [FETCH, 'refuses'],
       [REQUEST, 'lets through'],

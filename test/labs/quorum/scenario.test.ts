@@ -9,12 +9,12 @@ import { quorumFaultRemarks } from '../../../src/labs/quorum/scenario/advice.ts'
 import {
   addNode,
   removeQuorumNode,
-  setLink,
+  setLinkLatency,
   setObserver,
   setQuorum,
   setVoters,
 } from '../../../src/labs/quorum/scenario/edit.ts'
-import { orderOf } from '../../../src/scenario/compile.ts'
+import { runInputOf } from '../../../src/scenario/compile.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { presetOf } from '../../../src/scenario/findPreset.ts'
 import { decode, encode } from '../../../src/scenario/link/link.ts'
@@ -126,7 +126,7 @@ describe('odd numbers run, and end', () => {
       const asked = setQuorum(change(every), { start: begins })
       expect(problemsOf(asked)).toEqual([])
       asked.variants.forEach((_variant, i) => {
-        const { trace } = run(orderOf(asked, i, 20_000))
+        const { trace } = run(runInputOf(asked, i, 20_000))
         expect(trace.rows).toBeGreaterThan(0)
       })
     }
@@ -153,7 +153,7 @@ describe('edits', () => {
   })
 
   test('the nodes behind one that goes take the numbers before theirs, with links and faults', () => {
-    const asked = setLink(setLink(start, 2, 0, 50), 1, 0, 70)
+    const asked = setLinkLatency(setLinkLatency(start, 2, 0, 50), 1, 0, 70)
     const less = removeQuorumNode(edit.addFault(asked, { at: 5, kind: 'cut link', node: 2, peer: 0, on: true }), 1)
     expect(less.world.workload).toEqual({ kind: 'quorum', start: 'steady', links: [{ from: 1, to: 0, latency: 50 }] })
     expect(less.world.faults.map(({ node, peer }) => [node, peer])).toEqual([
@@ -193,8 +193,8 @@ describe('edits', () => {
   })
 
   test('another release keeps the rules that were turned and parks no setting', () => {
-    const asked = edit.setKnobs(edit.setSetting(start, 1, FETCH, 900), 1, { preVote: 'asked' })
-    const { variants } = edit.setKafka(asked, 1, '4.2')
+    const asked = edit.setSwitchOverrides(edit.setSetting(start, 1, FETCH, 900), 1, { preVote: 'asked' })
+    const { variants } = edit.setKafkaRelease(asked, 1, '4.2')
     expect(variants[1]).toEqual({
       name: '3.9.0, Q = F = 2000',
       kafka: '4.2',
@@ -215,12 +215,12 @@ describe('links', () => {
     ['a preset', start, 'c1.answer.1'],
     ['a setting', edit.setSetting(start, 1, FETCH, 1000), `c1.e.answer.1&v2.${FETCH}=1000.`],
     ['an observer', addNode(start, true), 'c1.e.answer.1&nodes=4&n4.observer=yes.'],
-    ['a slow way', setLink(start, 1, 0, 300), 'c1.e.answer.1&links=2-1-300.'],
+    ['a slow way', setLinkLatency(start, 1, 0, 300), 'c1.e.answer.1&links=2-1-300.'],
     ['another start', setQuorum(start, { start: 'elected' }), 'c1.e.answer.1&start=elected.'],
     ['the proposed bound', setQuorum(start, { proposedBound: true }), 'c1.e.answer.1&proposedBound=yes.'],
     ['a message', edit.updateFault(start, 0, { message: 'BeginQuorumEpoch', peer: 2, toldAfter: 20 }), 'c1.e.answer.1&f1.peer=3&f1.message=BeginQuorumEpoch&f1.toldAfter=20.'],
     ['a pause', edit.updateFault(start, 0, { kind: 'pause', until: 900, resumes: 'inbox' }), 'c1.e.answer.1&f1=pause,1,0-900&f1.resumes=inbox&f1.peer=&f1.message=.'],
-    ['a rule', edit.setKnobs(start, 0, { preVote: 'asked' }), 'c1.e.answer.1&v1.knob.preVote=asked.'],
+    ['a rule', edit.setSwitchOverrides(start, 0, { preVote: 'asked' }), 'c1.e.answer.1&v1.knob.preVote=asked.'],
   ])('%s', (_, scenario, link) => {
     expect(encode(scenario).startsWith(link)).toBe(true)
     expect(decode(encode(scenario))).toEqual({ scenario })
@@ -243,7 +243,7 @@ test('whatever is asked runs to its end, or to the limit of its rows', () => {
   fc.assert(
     fc.property(anyQuorumScenario, (scenario) => {
       scenario.variants.forEach((_, variant) => {
-        expect(run(orderOf(scenario, variant, 3000)).trace.rows).toBeGreaterThan(0)
+        expect(run(runInputOf(scenario, variant, 3000)).trace.rows).toBeGreaterThan(0)
       })
     }),
     { numRuns: 80 },

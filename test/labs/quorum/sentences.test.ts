@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { NEVER } from '../../../src/core/time.ts'
 import { kinds, NONE } from '../../../src/core/trace/eventKinds.ts'
 import { type Word, word } from '../../../src/core/trace/words.ts'
-import { quorumWhy } from '../../../src/labs/quorum/explain/causes.ts'
+import { quorumCauses } from '../../../src/labs/quorum/explain/causes.ts'
 import { quorumFaultKinds } from '../../../src/labs/quorum/scenario/world.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
 import * as rule from '../../../src/labs/quorum/trace/rules.ts'
@@ -288,7 +288,7 @@ describe('why a timer ran out', () => {
   const chainOf = (tell: (story: QuorumTraceBuilder) => number): string[] => {
     const story = new QuorumTraceBuilder(3)
     const row = tell(story)
-    return quorumWhy(story.finish(), row, undefined).map(({ says }) =>
+    return quorumCauses(story.finish(), row, undefined).map(({ says }) =>
       plainly(says.map((part) => (typeof part === 'string' ? part : part.text)).join('')),
     )
   }

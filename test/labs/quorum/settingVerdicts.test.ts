@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { controllerReleases } from '../../../src/kafka/releases.ts'
 import { controllerSettings } from '../../../src/kafka/settings/recorded.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
-import { rulesOn } from '../../../src/kafka/settings/validation.ts'
+import { validateProperties } from '../../../src/kafka/settings/validation.ts'
 import { labOf } from '../../../src/labs/lab.ts'
 import { settingProblem } from '../../../src/scenario/parse/fields.ts'
 import { readGolden } from '../../support/golden.ts'
@@ -70,7 +70,7 @@ describe('each offered release says what it said when asked', () => {
   test.each(cases.map((each) => [each.id, each] as const))('%s', (_, { input, verdicts }) => {
     for (const { id, settingsRelease } of controllerReleases) {
       const said = holding(verdicts, settingsRelease)
-      const { verdict, fields } = rulesOn(id, input.props ?? {}, 'controller')
+      const { verdict, fields } = validateProperties(id, input.props ?? {}, 'controller')
       expect([id, verdict]).toEqual([id, said?.verdict])
       if (said?.verdict === 'rejected') {
         const refusal = fields.find((field) => field.verdict === 'rejected' && field.key === said.keys?.[0])

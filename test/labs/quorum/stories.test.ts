@@ -1,17 +1,17 @@
 // Scenarios of kraft.md section 8, run on the engine: what is said of them is what their text says. A draw that is not given is 0.
 
 import { describe, expect, it } from 'vitest'
-import type { Chance } from '../../../src/core/engine/randomSource.ts'
-import { plain } from '../../../src/core/text/richText.ts'
+import type { RandomSource } from '../../../src/core/engine/randomSource.ts'
+import { toPlainText } from '../../../src/core/text/richText.ts'
 import { instant, ms, NEVER } from '../../../src/core/time.ts'
-import { atOf, causeOf, fieldOf, kindOf, subjectOf, type Trace } from '../../../src/core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { words } from '../../../src/core/trace/words.ts'
-import { type QuorumBehaviourId, quorumBehaviours } from '../../../src/labs/quorum/behavior/behavior.ts'
-import { quorumWhy } from '../../../src/labs/quorum/explain/causes.ts'
-import { electionsOf, fetchTimeouts, vainPreVotes } from '../../../src/labs/quorum/results/elections.ts'
+import { type QuorumBehaviorId, quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
+import { quorumCauses } from '../../../src/labs/quorum/explain/causes.ts'
+import { electionsOf, failedPreVotes, fetchTimeouts } from '../../../src/labs/quorum/results/elections.ts'
 import { quorumHeadline } from '../../../src/labs/quorum/results/headline.ts'
-import { leastOf, lengthOf, marginsOf, quorumRun } from '../../../src/labs/quorum/results/history.ts'
-import { quorumVerdict } from '../../../src/labs/quorum/results/result.ts'
+import { marginsOf, quorumHistory, tightestReset, totalDuration } from '../../../src/labs/quorum/results/history.ts'
+import { quorumResult } from '../../../src/labs/quorum/results/result.ts'
 import type { Latency, MessageLoss, QuorumConfig, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import { FETCH_TIMER } from '../../../src/labs/quorum/trace/events.ts'
 import { runQuorum } from '../../support/quorum/run.ts'
@@ -21,7 +21,7 @@ import { cut, worldWithVoters } from '../../support/quorum/worlds.ts'
 /** What a node rolls first of a name, by `node name`. */
 type Rolls = { readonly [who: string]: number }
 
-function scripted(rolls: Rolls): Chance {
+function scripted(rolls: Rolls): RandomSource {
   const seen = new Set<string>()
   return {
     draw(_at, name, node) {
@@ -43,10 +43,10 @@ type Asked = Partial<Omit<QuorumWorld, 'config' | 'behaviour'>> & {
 
 type Story = { readonly trace: Trace; readonly world: QuorumWorld }
 
-function play(era: QuorumBehaviourId, voters: number, { F = 2000, Q = 2000, rolls = {}, ...change }: Asked): Story {
+function play(era: QuorumBehaviorId, voters: number, { F = 2000, Q = 2000, rolls = {}, ...change }: Asked): Story {
   const plainly = worldWithVoters(voters)
   const config: QuorumConfig = { ...plainly.config, fetchTimeout: ms(F), requestTimeout: ms(Q) }
-  const world: QuorumWorld = { ...plainly, ...change, config, behaviour: quorumBehaviours[era] }
+  const world: QuorumWorld = { ...plainly, ...change, config, behaviour: quorumBehaviors[era] }
   return { trace: runQuorum(world, scripted(rolls)).trace, world }
 }
 
@@ -113,19 +113,19 @@ describe('G15: one lost answer where Q = F = 2000', () => {
   it('costs no epoch in 4.2, and its verdict says so', () => {
     const story = play('kraft-4.2', 3, { losses: [lostAnswer], until: instant(2500) })
     expect(elections(story)).toEqual([])
-    expect(vainPreVotes(story.trace)).toMatchObject([{ node: 2, at: 2020, role: 'Follower', epoch: 1 }])
-    const { headline: ms, of, sentence, caller, tone } = quorumVerdict(story.trace, story.world)
+    expect(failedPreVotes(story.trace)).toMatchObject([{ node: 2, at: 2020, role: 'Follower', epoch: 1 }])
+    const { headline: ms, of, sentence, caller, tone } = quorumResult(story.trace, story.world)
     expect([ms, of, tone]).toEqual([0, 'without a working leader', 'good'])
-    expect(plain(sentence)).toBe(
+    expect(toPlainText(sentence)).toBe(
       "n2's fetch timer runs out at 2000 ms: n1's answer to its Fetch was lost, and controller.quorum.request.timeout.ms = 2000 let no other out in time",
     )
-    expect(plain(caller)).toBe('no election; one round of pre-votes came to nothing')
+    expect(toPlainText(caller)).toBe('no election; one round of pre-votes came to nothing')
   })
 })
 
 describe('why a fetch timer ran out after one lost answer', () => {
   const because = ({ trace, world }: Story, row = fetchTimeouts(trace)[0]?.row ?? -1) =>
-    quorumWhy(trace, row, world).map(({ at, says }) => `${at} ${plain(says)}`)
+    quorumCauses(trace, row, world).map(({ at, says }) => `${at} ${toPlainText(says)}`)
   const lost = play('kraft-3.9.0', 3, { losses: [lostAnswer], until: instant(2500) })
 
   it('names the Fetch that held the slot, its setting, and that the election was needless', () => {
@@ -139,7 +139,7 @@ describe('why a fetch timer ran out after one lost answer', () => {
   })
 
   it('says so of no row that sets off no election, and of no timer that ran out for something else', () => {
-    const [reset] = quorumRun(lost.trace).resets
+    const [reset] = quorumHistory(lost.trace).resets
     expect(because(lost, reset?.row).join()).not.toMatch(/slot|Needless/)
     const slow = play('kraft-3.9', 2, { F: 1000, latency: ms(250), until: instant(1600) })
     expect(because(slow).join()).not.toContain('slot')
@@ -171,7 +171,7 @@ describe('G16: the same loss where Q = 1000', () => {
   it('wakes nobody in 3.7', () => {
     const story = play('kraft-3.7', 3, { Q: 1000, losses: [lostAnswer], until: instant(2500) })
     expect(elections(story)).toMatchObject([{ trigger: { by: 'fetch timer', node: 2, at: 2000 } }])
-    expect(plain(quorumVerdict(story.trace, story.world).sentence)).toContain(
+    expect(toPlainText(quorumResult(story.trace, story.world).sentence)).toContain(
       'and nothing woke it at controller.quorum.request.timeout.ms = 1000',
     )
   })
@@ -233,7 +233,7 @@ describe('G24: the way from the leader to n2 is cut', () => {
   it('leaves the leader where it is in 4.2', () => {
     const story = play('kraft-4.2', 3, { cuts: [cut(1, 2)], until: instant(5500) })
     expect(elections(story)).toEqual([])
-    expect(lengthOf(leadershipOf(story.trace).none)).toBe(0)
+    expect(totalDuration(leadershipOf(story.trace).none)).toBe(0)
     expect(fetchTimeouts(story.trace).map(({ at }) => at)).toEqual([2000, 5000])
   })
 })
@@ -241,13 +241,16 @@ describe('G24: the way from the leader to n2 is cut', () => {
 describe('G26: five voters', () => {
   it('lose their leader at 1500 where three are cut off, and no election is needless', () => {
     const story = play('kraft-3.9.0', 5, { F: 1000, cuts: cutOff(3, 4, 5), until: instant(1600) })
-    expect(quorumRun(story.trace).stays.find(({ role }) => role === 'Resigned')).toMatchObject({ node: 1, at: 1500 })
+    expect(quorumHistory(story.trace).stays.find(({ role }) => role === 'Resigned')).toMatchObject({
+      node: 1,
+      at: 1500,
+    })
     expect(new Set(elections(story).map(({ need }) => need))).toEqual(new Set(['cut off']))
   })
 
   it('keep it where two are', () => {
     const story = play('kraft-3.9.0', 5, { F: 1000, cuts: cutOff(4, 5), until: instant(2500) })
-    expect(lengthOf(leadershipOf(story.trace).none)).toBe(0)
+    expect(totalDuration(leadershipOf(story.trace).none)).toBe(0)
     expect(elections(story).every(({ need, won }) => need === 'needless' && won === undefined)).toBe(true)
   })
 })
@@ -265,15 +268,15 @@ describe('a margin', () => {
     for (let row = 0; row < trace.rows; row++) {
       if (kindOf(trace, row) !== FETCH_TIMER) continue
       const subject = subjectOf(trace, row)
-      left.set(row, (deadline.get(subject) ?? Number.NaN) - atOf(trace, row))
+      left.set(row, (deadline.get(subject) ?? Number.NaN) - timeOfRow(trace, row))
       deadline.set(subject, fieldOf(trace, row, 0))
     }
-    const { resets } = quorumRun(trace)
+    const { resets } = quorumHistory(trace)
     expect(resets.length).toBeGreaterThan(3)
     for (const reset of resets) {
       expect(reset.left).toBe(left.get(reset.row))
       expect(reset.left).toBeGreaterThan(0)
-      expect(atOf(trace, causeOf(trace, reset.row))).toBe(reset.at)
+      expect(timeOfRow(trace, causeOf(trace, reset.row))).toBe(reset.at)
     }
   })
 
@@ -281,7 +284,7 @@ describe('a margin', () => {
     const { trace } = play('kraft-3.9', 3, { F: 1500, latency: ms(100) })
     for (const { resets, least } of marginsOf(trace, [2, 3])) {
       expect(new Set(resets.map(({ left }) => left))).toEqual(new Set([800]))
-      expect(least).toBe(leastOf(resets))
+      expect(least).toBe(tightestReset(resets))
     }
   })
 })
@@ -292,6 +295,6 @@ describe('a voter that nobody can follow', () => {
     ['stop', 'n1 dies at 100 ms, and nobody stands for election'],
   ] as const)('who is alone and does not run is named: %s', (what, says) => {
     const { trace, world } = play('kraft-4.2', 1, { events: [{ at: instant(100), node: 1, fault: 0, what }] })
-    expect(plain(quorumVerdict(trace, world).sentence).replace(/\s/g, ' ')).toBe(says)
+    expect(toPlainText(quorumResult(trace, world).sentence).replace(/\s/g, ' ')).toBe(says)
   })
 })

@@ -1,7 +1,7 @@
 // Each question about a partition, answered in its own terms from its runs.
 
 import { expect, test } from 'vitest'
-import { plain } from '../../../src/core/text/richText.ts'
+import { toPlainText } from '../../../src/core/text/richText.ts'
 import { partitionPresets } from '../../../src/labs/replication/presets.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
 import { setSetting } from '../../../src/scenario/edit/edit.ts'
@@ -10,7 +10,7 @@ import { answerOf } from '../../support/results.ts'
 import { presetScenario, tracesOf } from '../../support/run.ts'
 
 const answer = (id: string, scenario: Scenario = presetScenario(id)): string =>
-  plain(answerOf(id, scenario, tracesOf(scenario))[0] ?? [])
+  toPlainText(answerOf(id, scenario, tracesOf(scenario))[0] ?? [])
 
 // biome-ignore format: a case is one line.
 test.each<[id: string, says: string]>([
@@ -40,7 +40,7 @@ test.each<[id: string, says: string]>([
 
 test('no question about a partition is answered by figures alone', () => {
   for (const { id, scenario } of partitionPresets)
-    expect(answer(id), id).not.toBe(plain(answerOf('', scenario, tracesOf(scenario))[0] ?? []))
+    expect(answer(id), id).not.toBe(toPlainText(answerOf('', scenario, tracesOf(scenario))[0] ?? []))
 })
 
 test('another world and another setting have another answer', () => {

@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Trace } from '../../../src/core/trace/trace.ts'
 import { partitionPresets } from '../../../src/labs/replication/presets.ts'
-import { partitionFates, stepAt } from '../../../src/labs/replication/results/recordOutcomes.ts'
+import { partitionOutcomes, stepAt } from '../../../src/labs/replication/results/recordOutcomes.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
@@ -13,7 +13,7 @@ import { presetScenario as of, tracesOf } from '../../support/run.ts'
 
 /** `m0 lost at 5`, `m0 kept`, `nothing acknowledged`, and `, blocked from 4` where writes stay so. */
 function outcome(trace: Trace): string {
-  const { records, blocked } = partitionFates(trace)
+  const { records, blocked } = partitionOutcomes(trace)
   const acked = records.filter((record) => record.acked !== undefined)
   const told = acked.map(({ id, lost }) => `m${id} ${lost === undefined ? 'kept' : `lost at ${stepAt(trace, lost)}`}`)
   const stop = blocked === undefined ? '' : `, blocked from ${stepAt(trace, blocked)}`

@@ -3,11 +3,11 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import type { ReplicationBehaviourId } from '../../../src/labs/replication/behavior/behavior.ts'
-import { PromiseCheck, type PromiseOrder, type PromiseVerdict } from '../../../src/labs/replication/promises/promise.ts'
-import { type PartitionBounds, requiredBy, unbounded } from '../../../src/labs/replication/scenario/world.ts'
+import type { ReplicationBehaviorId } from '../../../src/labs/replication/behavior/behavior.ts'
+import { PromiseCheck, type PromiseInput, type PromiseResult } from '../../../src/labs/replication/promises/promise.ts'
+import { forbiddenBy, type PartitionBounds, unbounded } from '../../../src/labs/replication/scenario/world.ts'
 import { Partition } from '../../../src/labs/replication/simulation/partition.ts'
-import { playWords } from '../../../src/labs/replication/simulation/play.ts'
+import { playStepTexts } from '../../../src/labs/replication/simulation/play.ts'
 
 type Verdict = { readonly holds: boolean; readonly holdsForFixedOrders: boolean; readonly length?: number }
 type Cell = {
@@ -19,7 +19,7 @@ type Cell = {
 type Row = {
   readonly row: number
   readonly name: string
-  readonly variant: ReplicationBehaviourId
+  readonly variant: ReplicationBehaviorId
   readonly knobs: {
     readonly acks: number
     readonly minIsr: number
@@ -34,7 +34,7 @@ const recorded = JSON.parse(gunzipSync(readFileSync(path)).toString()) as {
   readonly cells: readonly Cell[]
 }
 
-function orderOf({ bounds, row, verdict }: Cell): PromiseOrder {
+function orderOf({ bounds, row, verdict }: Cell): PromiseInput {
   const of = recorded.rows.find((known) => known.row === row)!
   const { acks, minIsr, unclean, lagMaxMessages } = of.knobs
   const config = {
@@ -59,16 +59,16 @@ function orderOf({ bounds, row, verdict }: Cell): PromiseOrder {
   }
 }
 
-function decided(order: PromiseOrder): PromiseVerdict {
+function decided(order: PromiseInput): PromiseResult {
   const check = new PromiseCheck(order)
   while (!check.advance(5_000)) if (check.progress().states > 4_000_000) throw new Error('It never ends.')
-  return check.verdict!
+  return check.result!
 }
 
 /** What a story's last step comes to where it is played again, by nobody's search. */
-function endOf({ question }: PromiseOrder, { story }: PromiseVerdict) {
+function endOf({ question }: PromiseInput, { story }: PromiseResult) {
   const partition = new Partition({ ...question, order: story!.order, bounds: unbounded }, true)
-  const { played, refused } = playWords(partition, story!.steps)
+  const { played, refused } = playStepTexts(partition, story!.steps)
   return { refused, verdict: played.at(-1)!.verdict[story!.breaks] }
 }
 
@@ -84,7 +84,7 @@ test.each(quick.map((cell) => [`row ${cell.row}, ${cell.column}`, cell] as const
   expect(found.seniorFirst === true).toBe(lengths.length === 0 && !isHeld)
   if (found.verdict === 'holds') return
   expect(found.story!.steps).toHaveLength(Math.min(...lengths))
-  expect(requiredBy(order.requirement)).toContain(found.story!.breaks)
+  expect(forbiddenBy(order.requirement)).toContain(found.story!.breaks)
   expect(endOf(order, found)).toEqual({ refused: undefined, verdict: true })
 })
 
@@ -96,6 +96,6 @@ test('a promise with too little room stays undecided', () => {
 test('slices make no difference', () => {
   const order = orderOf(recorded.cells.find(({ column, row }) => column === 'H1+S2' && row === 12)!)
   const check = new PromiseCheck(order)
-  while (!check.advance(3)) expect(check.verdict).toBeUndefined()
-  expect(check.verdict).toEqual(decided(order))
+  while (!check.advance(3)) expect(check.result).toBeUndefined()
+  expect(check.result).toEqual(decided(order))
 })

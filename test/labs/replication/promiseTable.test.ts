@@ -1,31 +1,31 @@
 // The table of promises: each of its cells is a question that can be asked, and the story of each broken one plays to what it says.
 
 import { expect, test } from 'vitest'
-import { replicationBehaviours } from '../../../src/labs/replication/behavior/behavior.ts'
-import { PromiseCheck, type Story } from '../../../src/labs/replication/promises/promise.ts'
-import { storyOf } from '../../../src/labs/replication/promises/scenario.ts'
+import { replicationBehaviors } from '../../../src/labs/replication/behavior/behavior.ts'
+import { type Counterexample, PromiseCheck } from '../../../src/labs/replication/promises/promise.ts'
+import { counterexampleScenario } from '../../../src/labs/replication/promises/scenario.ts'
 import {
+  cellSpec,
   cellsOf,
+  defaultOverrides,
   type PromiseCell,
-  plainExtras,
   promiseRows,
-  questionOf,
 } from '../../../src/labs/replication/promises/table.ts'
-import type { PartitionOrder } from '../../../src/labs/replication/scenario/world.ts'
-import { historyClasses, knobsOf, type PartitionWorld } from '../../../src/labs/replication/scenario/world.ts'
-import { sceneOf } from '../../../src/labs/replication/simulation/snapshots.ts'
-import { orderOf } from '../../../src/scenario/compile.ts'
+import type { PartitionInput } from '../../../src/labs/replication/scenario/world.ts'
+import { effectiveBehavior, historyClasses, type PartitionWorld } from '../../../src/labs/replication/scenario/world.ts'
+import { snapshotsOf } from '../../../src/labs/replication/simulation/snapshots.ts'
+import { runInputOf } from '../../../src/scenario/compile.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 
 const cells = promiseRows.flatMap(cellsOf).filter(({ impossible }) => impossible === undefined)
 const named = cells.map((cell) => [`${cell.row.name}, ${cell.column.name}`, cell] as const)
 
-const told = (cell: PromiseCell, { order, steps }: Pick<Story, 'order' | 'steps'>): Scenario =>
-  storyOf({ ...cell, order, steps, title: 'a story' })
+const told = (cell: PromiseCell, { order, steps }: Pick<Counterexample, 'order' | 'steps'>): Scenario =>
+  counterexampleScenario({ ...cell, order, steps, title: 'a story' })
 
 function worldOf(scenario: Scenario): PartitionWorld {
-  const order = orderOf(scenario, 0) as PartitionOrder
+  const order = runInputOf(scenario, 0) as PartitionInput
   return order.partition
 }
 
@@ -36,7 +36,7 @@ test.each(named)('%s: its story asks what the cell does', (_, cell) => {
   const { question, steps } = worldOf(scenario)
   expect(steps).toHaveLength(3)
   expect(question.order).toBe('BCA')
-  expect(knobsOf(question)).toEqual(replicationBehaviours[cell.column.variant])
+  expect(effectiveBehavior(question)).toEqual(replicationBehaviors[cell.column.variant])
   const { 'replica.lag.max.messages': lagMax, ...config } = question.config
   const { 'replica.lag.max.messages': asked, ...others } = cell.row.config
   expect(config).toEqual(others)
@@ -49,14 +49,14 @@ const quick = historyClasses.filter(({ name }) => ['H1', 'H2'].includes(name))
 
 test.each(named)('%s: its stories play to what they say', (_, cell) => {
   for (const history of quick) {
-    const question = questionOf(cell.row, cell.column, history, plainExtras)
+    const question = cellSpec(cell.row, cell.column, history, defaultOverrides)
     const check = new PromiseCheck({ question, requirement: history.requirement, statesMax: 400_000 })
     while (!check.advance(5_000)) expect(check.progress().states).toBeLessThan(400_000)
-    const { verdict, story } = check.verdict!
+    const { verdict, story } = check.result!
     expect(verdict === 'broken').toBe(story !== undefined)
     if (!story) continue
     const { question: played, steps } = worldOf(told(cell, story))
-    const moments = sceneOf(played, steps)
+    const moments = snapshotsOf(played, steps)
     expect(moments.map(({ skipped }) => skipped).filter((why) => why !== undefined)).toEqual([])
     expect(moments.map(({ verdict: of }) => of[story.breaks]).indexOf(true)).toBe(story.steps.length)
   }

@@ -4,16 +4,16 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import {
-  noteOf,
+  differenceNote,
+  realStepCount,
   runsOfSchedule,
-  runsThatBreak,
-  stepsOf,
+  violatingRuns,
 } from '../../../src/labs/replication/realBrokers/realBrokers.ts'
 import type { RealRun } from '../../../src/labs/replication/realBrokers/realRun.ts'
 import { realRuns } from '../../../src/labs/replication/realBrokers/recorded.ts'
 import { readSchedule } from '../../../src/labs/replication/scenario/schedule.ts'
 import { historyClasses, unbounded } from '../../../src/labs/replication/scenario/world.ts'
-import { sceneOf } from '../../../src/labs/replication/simulation/snapshots.ts'
+import { snapshotsOf } from '../../../src/labs/replication/simulation/snapshots.ts'
 
 const path = new URL('../../golden/replication.real.jsonl.gz', import.meta.url)
 const recorded = gunzipSync(readFileSync(path))
@@ -35,7 +35,7 @@ const askedOf = ({ variant, config: [acks, minIsr, unclean, lagMax] }: RealRun) 
 
 test('each recorded schedule is there, with its release, its end and its note', () => {
   expect(realRuns.map(({ name, release }) => `partition-real/${release}/${name}`)).toEqual(recorded.map(({ id }) => id))
-  expect(realRuns.map((run) => [run.loss, run.blocked, noteOf(run)])).toEqual(
+  expect(realRuns.map((run) => [run.loss, run.blocked, differenceNote(run)])).toEqual(
     // Without the place in the specification.
     recorded.map(({ end, note }) => [end.loss, end.blocked, note?.replace(/ \(replication\.md .*\)/, '')]),
   )
@@ -44,7 +44,7 @@ test('each recorded schedule is there, with its release, its end and its note', 
 test.each(realRuns.map((run) => [`${run.release} ${run.name}`, run] as const))('%s', (_, run) => {
   const read = readSchedule(run.schedule)
   if (!('steps' in read)) throw new Error(read.what)
-  const moments = sceneOf({ ...askedOf(run), order: run.order, bounds: unbounded }, read.steps)
+  const moments = snapshotsOf({ ...askedOf(run), order: run.order, bounds: unbounded }, read.steps)
   const { verdict } = moments.at(-1)!
   const differs = run.differs ?? []
   expect(verdict.ackedLoss === run.loss).toBe(!differs.includes('loss'))
@@ -56,7 +56,7 @@ test('who goes on after a recorded schedule is told how far it was seen, by the 
   const w7 = realRuns.find(({ name, release }) => name === 'W7' && release === '4.3.1')!
   const further = `${w7.schedule}; f B; p`
   expect(runsOfSchedule(askedOf(w7), w7.order, further)).toEqual([w7])
-  expect(stepsOf(w7)).toBe(5)
+  expect(realStepCount(w7)).toBe(5)
   expect(runsOfSchedule(askedOf(w7), w7.order, 'p; f C')).toEqual([])
 })
 
@@ -64,7 +64,7 @@ test('a run confirms a cell only within its bounds', () => {
   const recipe = realRuns.find(({ name, release }) => name === 'W1' && release === '0.9.0.1')!
   const within = (name: string) => {
     const { bounds } = historyClasses.find((known) => known.name === name)!
-    return runsThatBreak(askedOf(recipe), bounds, 'ackedLoss').map((run) => run.name)
+    return violatingRuns(askedOf(recipe), bounds, 'ackedLoss').map((run) => run.name)
   }
   expect(within('H2')).toEqual(['W1', 'W1-parked'])
   expect(within('H1a')).toEqual([])

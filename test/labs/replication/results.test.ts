@@ -1,11 +1,11 @@
 // What is said of a partition's run: verdict, difference, and why.
 
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../src/core/text/richText.ts'
+import { toPlainText } from '../../../src/core/text/richText.ts'
 import { kindOf, type Trace } from '../../../src/core/trace/trace.ts'
 import { ACKED_LOST, ACKNOWLEDGED, ELECTED, WRITE_REFUSED } from '../../../src/labs/replication/trace/events.ts'
-import { Comparison, partingSaid } from '../../../src/results/firstDifference.ts'
-import { figureOf } from '../../../src/results/headlineFormat.ts'
+import { Comparison, describeFirstDifference } from '../../../src/results/firstDifference.ts'
+import { quantityParts } from '../../../src/results/headlineFormat.ts'
 import { presetOfLink } from '../../../src/scenario/findPreset.ts'
 import { answerOf, causesOf, decidedBy, sentence, variantDifference, variantResult } from '../../support/results.ts'
 import { presetScenario, tracesOf } from '../../support/run.ts'
@@ -30,8 +30,8 @@ describe('a verdict counts acknowledged records that are lost', () => {
   test('one of one, by which step and why', () => {
     const { headline, unit, of, row, sentence, tone } = verdict('kip-101-two-crashes', 1)
     expect([headline, unit, of, tone]).toEqual([1, 'of 1 acknowledged', 'lost', 'bad'])
-    expect(figureOf(headline as number, unit)).toEqual({ figure: '1', unit: 'of 1 acknowledged' })
-    expect(plain(sentence)).toBe(
+    expect(quantityParts(headline as number, unit)).toEqual({ figure: '1', unit: 'of 1 acknowledged' })
+    expect(toPlainText(sentence)).toBe(
       'm0, acknowledged at step 5, is lost at step 9 by a clean election: C leads without it, for its log was cut at step 8',
     )
     expect(row).toBe(rowOf(asked('kip-101-two-crashes').traces[1] as Trace, ACKED_LOST))
@@ -40,13 +40,13 @@ describe('a verdict counts acknowledged records that are lost', () => {
   test('with acks=0 they were sent, and nobody acknowledged them', () => {
     const { unit, sentence: says } = verdict('kafka-1555-case-1', 0)
     expect(unit).toBe('of 2 sent')
-    expect(plain(says)).toMatch(/^m0, sent at step 1, is lost at step 3 /)
+    expect(toPlainText(says)).toMatch(/^m0, sent at step 1, is lost at step 3 /)
     const { scenario, traces } = asked('kafka-1555-case-1')
     for (const said of [
       answerOf('', scenario, traces)[1] ?? [],
       ...rowsOf(traces[0]!).map((row) => [sentence(traces[0]!, row)]),
     ])
-      expect(plain(said)).not.toContain('acknowledged')
+      expect(toPlainText(said)).not.toContain('acknowledged')
   })
 
   test('in the fewest words: what is lost, and by which step; else what is kept', () => {
@@ -85,14 +85,14 @@ describe('a verdict counts acknowledged records that are lost', () => {
     ['kafka-1555-case-1', 0, ''],
     ['kip-101-two-crashes', 0, ''],
   ])('%s, variant %i: what its producer sees', (id, variant, caller) =>
-    expect(plain(verdict(id, variant).caller)).toBe(caller))
+    expect(toPlainText(verdict(id, variant).caller)).toBe(caller))
 })
 
 test('a difference counts records, and tells both', () => {
   const { scenario, traces } = asked('kip-101-two-crashes')
   const gap = variantDifference(scenario, traces, 2, 3)
   expect(gap).toMatchObject({ ms: 1, unit: 'fewer', words: ['lost', 'lost'] })
-  expect(plain(gap.sentence)).toMatch(
+  expect(toPlainText(gap.sentence)).toMatch(
     /^0\.9, the recipe: m0, acknowledged at step 5, is lost .* 0\.11, the recipe: m0 is acknowledged, by step 5, and kept/,
   )
 })
@@ -126,9 +126,9 @@ test('where nothing is lost and nothing stands still, a record more that is ackn
 test('where real brokers came to another end, the verdict says so', () => {
   const scenario = presetOfLink('k1555-32', 1)!.scenario
   const [trace] = tracesOf(scenario)
-  expect(plain(variantResult(trace!, scenario, 0).caller)).toBe('real Kafka 0.8.1.1 loses nothing here')
-  expect(plain(verdict('kafka-1555-case-3-2', 0).caller)).toBe('')
-  expect(plain(verdict('eligible-leader-replicas', 3).caller)).toMatch(
+  expect(toPlainText(variantResult(trace!, scenario, 0).caller)).toBe('real Kafka 0.8.1.1 loses nothing here')
+  expect(toPlainText(verdict('kafka-1555-case-3-2', 0).caller)).toBe('')
+  expect(toPlainText(verdict('eligible-leader-replicas', 3).caller)).toMatch(
     /real Kafka 4\.3\.1: ELR = BC, B leads, at step 5$/,
   )
 })
@@ -161,19 +161,21 @@ test('two variants part at a step', () => {
   const { scenario, traces } = asked('kip-101-two-crashes')
   const comparison = new Comparison(traces[2] as Trace, traces[3] as Trace)
   comparison.advance()
-  expect(plain(partingSaid(scenario, traces, [2, 3], comparison.parting))).toMatch(/^They part at step 8\./)
+  expect(toPlainText(describeFirstDifference(scenario, traces, [2, 3], comparison.firstDifference))).toMatch(
+    /^They part at step 8\./,
+  )
 })
 
 test('where a question has no answer of its own, it begins with the figures of all', () => {
   const { scenario, traces } = asked('kafka-1555-case-3-2')
-  expect(plain(answerOf('', scenario, traces)[0] ?? [])).toBe(
+  expect(toPlainText(answerOf('', scenario, traces)[0] ?? [])).toBe(
     '0.8.1: 2 of 2 acknowledged lost; 0.8.2, unclean on: 2 of 2 acknowledged lost; 0.8.2, unclean off: blocked from step 5 on; 0.8.2, the recipe: blocked from step 5 on.',
   )
 })
 
 test('the answer says what the schedule could not do', () => {
   const { scenario, traces } = asked('unclean-election')
-  expect(plain(answerOf('unclean-election', scenario, traces)[2] ?? [])).toBe(
+  expect(toPlainText(answerOf('unclean-election', scenario, traces)[2] ?? [])).toBe(
     '0.8.2, off: m0 is acknowledged, by step 3, and kept; a write finds no leader at step 6; writes were blocked from step 4 to step 9; three steps are impossible here, from step 7 on. Step 7, f C, is impossible here and is skipped. No leader is up: nobody is elected.',
   )
 })
@@ -181,7 +183,7 @@ test('the answer says what the schedule could not do', () => {
 describe('why', () => {
   test('a loss goes back to the election, the cut before it, the crash, and the promise', () => {
     const trace = asked('kip-101-two-crashes').traces[1] as Trace
-    const says = causesOf(trace, rowOf(trace, ACKED_LOST)).map((reason) => plain(reason.says))
+    const says = causesOf(trace, rowOf(trace, ACKED_LOST)).map((reason) => toPlainText(reason.says))
     const expected = [
       'm0 was acknowledged and is lost: C leads without it.',
       'C leads epoch 2 with an empty log.',
@@ -204,6 +206,6 @@ describe('why', () => {
     const trace = asked('last-replica-standing').traces[3] as Trace
     for (let row = 0; row < trace.rows; row++)
       for (const { source, says } of causesOf(trace, row))
-        expect([plain(says) !== '', source !== '']).toEqual([true, true])
+        expect([toPlainText(says) !== '', source !== '']).toEqual([true, true])
   })
 })

@@ -4,10 +4,10 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { partitionReleases } from '../../../src/kafka/releases.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
-import { textOfSchedule } from '../../../src/labs/replication/scenario/schedule.ts'
-import type { PartitionOrder } from '../../../src/labs/replication/scenario/world.ts'
-import { assignments, type PartitionQuestion } from '../../../src/labs/replication/scenario/world.ts'
-import { orderOf } from '../../../src/scenario/compile.ts'
+import { formatSchedule } from '../../../src/labs/replication/scenario/schedule.ts'
+import type { PartitionInput } from '../../../src/labs/replication/scenario/world.ts'
+import { assignments, type PartitionSpec } from '../../../src/labs/replication/scenario/world.ts'
+import { runInputOf } from '../../../src/scenario/compile.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { decode, encode } from '../../../src/scenario/link/link.ts'
 import { parseSetting } from '../../../src/scenario/parse/fields.ts'
@@ -94,8 +94,8 @@ const variant = (kafka: string, topic: NonNullable<Variant['config']['topic']> =
 })
 
 /** What a variant asks of the step machine. */
-function questionOf(...of: Parameters<typeof variant>): PartitionQuestion {
-  const order = orderOf({ ...start, variants: [variant(...of)] }, 0) as PartitionOrder
+function questionOf(...of: Parameters<typeof variant>): PartitionSpec {
+  const order = runInputOf({ ...start, variants: [variant(...of)] }, 0) as PartitionInput
   if (!('partition' in order)) throw new Error('no partition')
   return order.partition.question
 }
@@ -122,7 +122,7 @@ describe('a variant becomes a question to the step machine', () => {
   test('a knob that is turned counts', () => {
     const turned = setSwitch(start, 1, 'truncation', 'common prefix')
     expect(parse(turned)).toEqual({ scenario: turned })
-    expect(orderOf(turned, 1)).toMatchObject({ partition: { question: { knobs: { truncation: 'common prefix' } } } })
+    expect(runInputOf(turned, 1)).toMatchObject({ partition: { question: { knobs: { truncation: 'common prefix' } } } })
     expect([
       switchValue(turned.variants[1] as Variant, 'truncation'),
       changedSwitches(turned.variants[1] as Variant),
@@ -177,7 +177,7 @@ const asked: fc.Arbitrary<Scenario> = fc
     minIsr: fc.integer({ min: 1, max: 4 }),
   })
   .map(({ kafka, minIsr, ...change }) => {
-    const scenario = edit.setKafka(setReplication(start, change), 0, kafka)
+    const scenario = edit.setKafkaRelease(setReplication(start, change), 0, kafka)
     return kafka === '0.8.1' ? scenario : edit.setSetting(scenario, 0, 'min.insync.replicas', minIsr)
   })
 
@@ -197,7 +197,7 @@ describe('it travels', () => {
   })
 
   test('steps are written as they are read', () => {
-    const order = orderOf(setReplication(start, { schedule: 'p; fl B; c A[k=1]; pl C' }), 0) as PartitionOrder
-    expect('partition' in order && textOfSchedule(order.partition.steps)).toBe('p; fl B; c A[k=1]; pl C')
+    const order = runInputOf(setReplication(start, { schedule: 'p; fl B; c A[k=1]; pl C' }), 0) as PartitionInput
+    expect('partition' in order && formatSchedule(order.partition.steps)).toBe('p; fl B; c A[k=1]; pl C')
   })
 })

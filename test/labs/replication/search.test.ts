@@ -1,15 +1,15 @@
 // Every history of a partition: in slices, within its room, and with the shortest break. Counts and verdicts are held by recordings.
 
 import { expect, test } from 'vitest'
-import { type CheckOrder, memoryOf, PartitionCheck } from '../../../src/labs/replication/promises/search.ts'
+import { type CheckInput, maxCheckBytes, PartitionCheck } from '../../../src/labs/replication/promises/search.ts'
 import { StateTable } from '../../../src/labs/replication/promises/stateTable.ts'
-import { historyClasses, type PartitionQuestion } from '../../../src/labs/replication/scenario/world.ts'
+import { historyClasses, type PartitionSpec } from '../../../src/labs/replication/scenario/world.ts'
 import { play } from '../../../src/labs/replication/simulation/play.ts'
 import { partitionInput } from '../../support/replication/partition.ts'
 
 const classNamed = (name: string) => historyClasses.find((known) => known.name === name)?.bounds
 
-const orderOf = (question: PartitionQuestion, changes: Partial<CheckOrder> = {}): CheckOrder => ({
+const orderOf = (question: PartitionSpec, changes: Partial<CheckInput> = {}): CheckInput => ({
   question,
   properties: ['ackedLoss', 'blocked'],
   tracksSeen: false,
@@ -21,7 +21,7 @@ const orderOf = (question: PartitionQuestion, changes: Partial<CheckOrder> = {})
 const recipe = partitionInput('kafka-2.1', { 'min.insync.replicas': 2 }, classNamed('H1R'))
 const slow = partitionInput('kafka-2.1', { 'min.insync.replicas': 2 }, { ...classNamed('H1'), slowDrops: 2 })
 
-function finished(order: CheckOrder, slice = 10_000): { check: PartitionCheck; slices: number } {
+function finished(order: CheckInput, slice = 10_000): { check: PartitionCheck; slices: number } {
   const check = new PartitionCheck(order)
   let slices = 1
   while (!check.advance(slice)) slices++
@@ -78,22 +78,20 @@ type Config = Parameters<typeof partitionInput>[1]
 const unclean: Config = { 'unclean.leader.election.enable': true }
 
 // Counted by another program, breadth first and with states as texts.
-test.each<[variant: PartitionQuestion['variant'], config: Config, bounds: object, states: number, transitions: number]>(
+test.each<[variant: PartitionSpec['variant'], config: Config, bounds: object, states: number, transitions: number]>([
+  ['kafka-2.1', { 'min.insync.replicas': 2 }, { ...classNamed('H1') }, 870, 1892],
+  ['kafka-0.9', unclean, { ...classNamed('H2'), records: 1 }, 504, 956],
+  ['kafka-0.9', unclean, { ...classNamed('H2') }, 3484, 7346],
+  ['kafka-0.8.1', {}, { ...classNamed('H2') }, 3142, 7235],
   [
-    ['kafka-2.1', { 'min.insync.replicas': 2 }, { ...classNamed('H1') }, 870, 1892],
-    ['kafka-0.9', unclean, { ...classNamed('H2'), records: 1 }, 504, 956],
-    ['kafka-0.9', unclean, { ...classNamed('H2') }, 3484, 7346],
-    ['kafka-0.8.1', {}, { ...classNamed('H2') }, 3142, 7235],
-    [
-      'kafka-0.8.2',
-      { 'min.insync.replicas': 2, 'replica.lag.max.messages': 1 },
-      { ...classNamed('H2R'), records: 1 },
-      4607,
-      13_367,
-    ],
-    ['kafka-4.0-elr', { ...unclean, 'min.insync.replicas': 2 }, { ...classNamed('H2') }, 3457, 6441],
+    'kafka-0.8.2',
+    { 'min.insync.replicas': 2, 'replica.lag.max.messages': 1 },
+    { ...classNamed('H2R'), records: 1 },
+    4607,
+    13_367,
   ],
-)(
+  ['kafka-4.0-elr', { ...unclean, 'min.insync.replicas': 2 }, { ...classNamed('H2') }, 3457, 6441],
+])(
   '%s under %o: each election takes each candidate once, whatever is judged',
   (variant, config, bounds, states, transitions) => {
     const question = partitionInput(variant, config, bounds, 'any')
@@ -119,7 +117,7 @@ test('what a check may take is never less than what it takes', () => {
   for (let n = 0; n < 70_000; n++) {
     words.set([n, n * 31, -n, n << 7, n ^ 0x5555])
     expect(table.add(words, n - 1, 0)).toBe(true)
-    if (n % 9_973 === 0) expect(memoryOf(n)).toBeGreaterThanOrEqual(table.bytes)
+    if (n % 9_973 === 0) expect(maxCheckBytes(n)).toBeGreaterThanOrEqual(table.bytes)
   }
   words.set([42, 42 * 31, -42, 42 << 7, 42 ^ 0x5555])
   expect(table.add(words, 0, 0)).toBe(false)

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { partitionReleases } from '../../../src/kafka/releases.ts'
 import { topicSettings } from '../../../src/kafka/settings/recorded.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
-import { rulesOn } from '../../../src/kafka/settings/validation.ts'
+import { validateProperties } from '../../../src/kafka/settings/validation.ts'
 import { labOf } from '../../../src/labs/lab.ts'
-import { replicationRowOf } from '../../../src/labs/replication/behavior/ofRelease.ts'
-import { releaseValue } from '../../../src/scenario/switches.ts'
+import { replicationBehaviorOf } from '../../../src/labs/replication/behavior/ofRelease.ts'
+import { releaseSwitchValue } from '../../../src/scenario/switches.ts'
 import { readGolden } from '../../support/golden.ts'
 
 type Range = { from: string; to: string; type: string; default: number; min?: number; in?: string[] }
@@ -74,7 +74,7 @@ describe('each offered release says what it said when asked', () => {
       }
       // What only brokers have is no setting of a topic.
       if (said.shape === 'name-unknown') continue
-      const { verdict, fields } = rulesOn(id, input.props, 'topic')
+      const { verdict, fields } = validateProperties(id, input.props, 'topic')
       expect([id, verdict]).toEqual([id, said.verdict])
       if (said.verdict !== 'rejected') continue
       const shape = fields.find((field) => field.verdict === 'rejected')?.refusal
@@ -98,12 +98,12 @@ test('what is offered are the releases of the eras that were recorded; 1.1 keeps
   expect(offered).toEqual(
     expect.arrayContaining(['0.10', '1.0', '1.1', '2.2', '2.8', '3.0', '3.5', '3.8', '4.2', '4.4']),
   )
-  expect(['0.11', '1.0', '1.1', '2.1'].map((id) => replicationRowOf(id).lastInSync)).toEqual([
+  expect(['0.11', '1.0', '1.1', '2.1'].map((id) => replicationBehaviorOf(id).lastInSync)).toEqual([
     'stays unless unclean',
     'stays unless unclean',
     'stays',
     'stays',
   ])
-  expect({ ...replicationRowOf('1.1'), lastInSync: 'stays unless unclean' }).toEqual(replicationRowOf('0.11'))
-  expect(releaseValue('1.1', 'lastInSync')).toBe('stays')
+  expect({ ...replicationBehaviorOf('1.1'), lastInSync: 'stays unless unclean' }).toEqual(replicationBehaviorOf('0.11'))
+  expect(releaseSwitchValue('1.1', 'lastInSync')).toBe('stays')
 })

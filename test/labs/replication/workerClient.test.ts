@@ -1,8 +1,8 @@
 // What a worker that knows partitions says when it stops.
 
 import { expect, test, vi } from 'vitest'
-import { openPartitionHatch } from '../../../src/labs/replication/worker/client.ts'
-import type { PartitionReply } from '../../../src/labs/replication/worker/messages.ts'
+import { startPartitionWorker } from '../../../src/labs/replication/worker/client.ts'
+import type { PartitionResponse } from '../../../src/labs/replication/worker/messages.ts'
 
 class StubWorker {
   static last: StubWorker
@@ -15,10 +15,10 @@ class StubWorker {
   terminate(): void {}
 }
 
-function stopped(first?: PartitionReply): string {
+function stopped(first?: PartitionResponse): string {
   vi.stubGlobal('Worker', StubWorker)
-  const replies: PartitionReply[] = []
-  openPartitionHatch((reply) => replies.push(reply))
+  const replies: PartitionResponse[] = []
+  startPartitionWorker((reply) => replies.push(reply))
   if (first) StubWorker.last.onmessage({ data: first })
   StubWorker.last.onerror({})
   vi.unstubAllGlobals()

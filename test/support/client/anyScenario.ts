@@ -4,14 +4,20 @@ import fc from 'fast-check'
 import { kernelDefaults } from '../../../src/kafka/kernel/releases.ts'
 import { kernelReleases, wheelHz } from '../../../src/kafka/kernel/types.ts'
 import { clientReleases } from '../../../src/kafka/releases.ts'
-import { formOf, settingAnywhere } from '../../../src/kafka/settings/form.ts'
-import { clientMissing, settingOf } from '../../../src/kafka/settings/settings.ts'
+import { settingFormOf, settingInAnyRelease } from '../../../src/kafka/settings/form.ts'
+import { missingClientProblem, settingOf } from '../../../src/kafka/settings/settings.ts'
 import type { Component } from '../../../src/kafka/settings/types.ts'
-import { fittingCall } from '../../../src/labs/client/scenario/editCalls.ts'
+import { normalizeCall } from '../../../src/labs/client/scenario/editCalls.ts'
 import { clientFaultKinds, losableMessages, type ProduceCall } from '../../../src/labs/client/scenario/types.ts'
 import { componentOf, labOf, labOfWorkload } from '../../../src/labs/lab.ts'
-import { fittingFault } from '../../../src/scenario/faultFields.ts'
-import { answeredStill, type Fault, linkWays, produceErrors, unreachableBy } from '../../../src/scenario/faults.ts'
+import { withApplicableFields } from '../../../src/scenario/faultFields.ts'
+import {
+  type Fault,
+  linkDirections,
+  produceErrors,
+  stillServedRequests,
+  unreachableBy,
+} from '../../../src/scenario/faults.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'
 import { limits, memberships, type Scenario, type Workload } from '../../../src/scenario/scenario.ts'
 import { switchNamed } from '../../../src/scenario/switches.ts'
@@ -74,13 +80,13 @@ const fault: fc.Arbitrary<Fault> = fc
       kind: fc.constantFrom(...clientFaultKinds),
       node: fc.nat({ max: limits.nodes - 1 }),
       address: fc.integer({ min: 1, max: limits.addresses }),
-      way: fc.constantFrom(...linkWays),
+      way: fc.constantFrom(...linkDirections),
       by: fc.constantFrom(...unreachableBy),
       slower: fc.integer({ min: 1, max: limits.slowerMs }),
       message: fc.constantFrom(...losableMessages),
       nth: fc.integer({ min: 1, max: limits.nth }),
       resets: fc.boolean(),
-      answers: fc.constantFrom(...answeredStill),
+      answers: fc.constantFrom(...stillServedRequests),
       partition: fc.nat({ max: limits.partitions - 1 }),
       error: fc.constantFrom(...produceErrors),
       on: fc.boolean(),
@@ -88,7 +94,10 @@ const fault: fc.Arbitrary<Fault> = fc
     { requiredKeys: ['at', 'kind', 'node', 'on'] },
   )
   .map(({ lasts, ...rest }) =>
-    fittingFault(LAB, { ...rest, ...(lasts !== undefined && { until: Math.min(rest.at + lasts, limits.untilMs) }) }),
+    withApplicableFields(LAB, {
+      ...rest,
+      ...(lasts !== undefined && { until: Math.min(rest.at + lasts, limits.untilMs) }),
+    }),
   )
 
 /** At any time, to any partition, there or not. */
@@ -104,7 +113,7 @@ const call: fc.Arbitrary<ProduceCall> = fc
     },
     { requiredKeys: ['at', 'what'] },
   )
-  .map((parts) => fittingCall(parts as Parameters<typeof fittingCall>[0]))
+  .map((parts) => normalizeCall(parts as Parameters<typeof normalizeCall>[0]))
 
 const produce = fc.record(
   {
@@ -125,7 +134,7 @@ const switches = (faults: number) =>
     .chain((indices) => fc.tuple(...indices.map((index) => fc.tuple(fc.constant(index), fc.boolean()))))
 
 const settingValue = (key: string) => {
-  const row = settingAnywhere(key)
+  const row = settingInAnyRelease(key)
   // Words that every release that has the setting takes; numbers that none refuses.
   if (row?.words) return fc.constantFrom(row.words[row.words.length - 1] ?? '')
   // X2: it must cover linger.ms + request.timeout.ms, whatever they are.
@@ -133,7 +142,10 @@ const settingValue = (key: string) => {
   return fc
     .oneof(
       fc.integer({ min: 1, max: 5 }),
-      fc.integer({ min: row?.max === undefined ? 6 : 1, max: formOf(key).unit === 'requests' ? 5 : 2 ** 31 - 1 }),
+      fc.integer({
+        min: row?.max === undefined ? 6 : 1,
+        max: settingFormOf(key).unit === 'requests' ? 5 : 2 ** 31 - 1,
+      }),
     )
     .map((n) => n)
 }
@@ -220,7 +232,7 @@ const bound = /^(?:request|session|default\.api)\.timeout|^heartbeat|^fetch/
 /** A variant as one of another client: of a release that has such a client, with the settings that it has. */
 function ofClient(variant: Drawn, component: Component) {
   if (component === 'producer') return variant
-  const isThere = clientMissing(variant.kafka, component) === undefined
+  const isThere = missingClientProblem(variant.kafka, component) === undefined
   const kafka = isThere ? variant.kafka : '3.9'
   const given = Object.entries({ ...variant.parked.producer, ...variant.config.producer })
   const has = ([key]: readonly [string, unknown]) => settingOf(kafka, key, component) !== undefined

@@ -2,13 +2,13 @@
 
 import { happen } from '../../../src/core/engine/stateMachine.ts'
 import { instant, ms } from '../../../src/core/time.ts'
-import { type ClientBehaviourId, clientBehaviours } from '../../../src/labs/client/behavior/connections.ts'
-import { backoff, nominal } from '../../../src/labs/client/simulation/client/backoff.ts'
+import { type ClientBehaviorId, clientBehaviors } from '../../../src/labs/client/behavior/connections.ts'
+import { createBackoff, nominalBackoff } from '../../../src/labs/client/simulation/client/backoff.ts'
 import {
-  absent,
+  absentConnection,
   type Connection,
+  type ConnectionContext,
   type ConnectionEvent,
-  type ConnectionWishes,
   rules,
 } from '../../../src/labs/client/simulation/client/connection.ts'
 
@@ -16,13 +16,13 @@ export const NOW = 5_000
 
 /** A connection that the client has no entry for, but for what is named. */
 export const connection = (change: Partial<Connection> = {}): Connection => ({
-  ...absent(1, change.names ?? 1),
+  ...absentConnection(1, change.names ?? 1),
   ...change,
 })
 
 /** What an event does: the state it leads to, and the draws and changes of state that it asks for, in order. */
 export function applyEvent(
-  era: ClientBehaviourId,
+  era: ClientBehaviorId,
   before: Connection,
   event: ConnectionEvent,
 ): { after: Connection; asked: string[] } {
@@ -32,17 +32,17 @@ export function applyEvent(
   return { after, asked }
 }
 
-function wishes(era: ClientBehaviourId, asked: string[]): ConnectionWishes {
-  const behaviour = clientBehaviours[era]
+function wishes(era: ClientBehaviorId, asked: string[]): ConnectionContext {
+  const behaviour = clientBehaviors[era]
   const grows = behaviour.setupTimeout === 'each poll'
   return {
     now: instant(NOW),
     behaviour,
-    reconnect: backoff(50, 1_000, behaviour.backoff),
-    setup: backoff(10_000, grows ? 127_000 : 10_000, behaviour.backoff),
+    reconnect: createBackoff(50, 1_000, behaviour.backoff),
+    setup: createBackoff(10_000, grows ? 127_000 : 10_000, behaviour.backoff),
     draw(name, _node, failures, b) {
       if (b.exponentMax > 0) asked.push(`draw ${name} ${failures}`)
-      return ms(Math.floor(nominal(b, failures)))
+      return ms(Math.floor(nominalBackoff(b, failures)))
     },
     became: (c, from) => asked.push(`${from} -> ${c.state}`),
   }

@@ -3,16 +3,16 @@
 import { instant, ms } from '../../../src/core/time.ts'
 import type { Trace } from '../../../src/core/trace/trace.ts'
 import type { Config } from '../../../src/kafka/settings/types.ts'
-import type { ClientOrder, Leaders, ProduceError, ProducerConfig } from '../../../src/labs/client/compile/world.ts'
+import type { ClientInput, Leaders, ProduceError, ProducerConfig } from '../../../src/labs/client/compile/world.ts'
 import { variant, world } from '../../../src/labs/client/presets/world.ts'
-import { clientOrderOf } from '../../../src/labs/client/requests/compile/compile.ts'
-import type { Produce, ProduceCall } from '../../../src/labs/client/scenario/types.ts'
+import { clientInputOf } from '../../../src/labs/client/requests/compile/compile.ts'
+import type { ProduceCall, ProduceWorkload } from '../../../src/labs/client/scenario/types.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario, Variant, World } from '../../../src/scenario/scenario.ts'
 import { run } from '../run.ts'
 
 /** By default, Kafka 3.9 sends 1 record at 0 ms to a known topic with 1 partition on 1 broker. */
-type ScenarioOptions = Partial<Omit<Produce, 'kind'>> & {
+type ScenarioOptions = Partial<Omit<ProduceWorkload, 'kind'>> & {
   readonly kafka?: string
   readonly settings?: NonNullable<Config['producer']>
   /** Replaces `kafka` and `settings`. */
@@ -63,7 +63,7 @@ export function producerScenario({
   world: changes,
   ...produce
 }: ScenarioOptions): Scenario {
-  const workload: Produce = { kind: 'produce', partitions: 1, topicKnown: true, calls: [send(0)], ...produce }
+  const workload: ProduceWorkload = { kind: 'produce', partitions: 1, topicKnown: true, calls: [send(0)], ...produce }
   return {
     v: 1,
     lab: 'requests',
@@ -92,8 +92,8 @@ export function producerOrder({
   errors,
   asksApiVersions,
   ...scenario
-}: ProducerOptions): ClientOrder {
-  const order = clientOrderOf(producerScenario(scenario), 0)
+}: ProducerOptions): ClientInput {
+  const order = clientInputOf(producerScenario(scenario), 0)
   const config = { ...producerDefaults, ...producer }
   return {
     ...order,

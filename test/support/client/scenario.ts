@@ -2,7 +2,7 @@
 
 import type { Config } from '../../../src/kafka/settings/types.ts'
 import { variant, world } from '../../../src/labs/client/presets/world.ts'
-import { isAboutRequests } from '../../../src/labs/client/scenario/types.ts'
+import { isRequestWorkload } from '../../../src/labs/client/scenario/types.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
 
@@ -27,7 +27,7 @@ export function clientScenario(
 ): Scenario {
   return {
     v: 1,
-    lab: change.workload && isAboutRequests(change.workload) ? 'requests' : 'client',
+    lab: change.workload && isRequestWorkload(change.workload) ? 'requests' : 'client',
     title: 'A test',
     seed: 1,
     until,

@@ -5,8 +5,8 @@ import { controllerReleases } from '../../../src/kafka/releases.ts'
 import { labOf } from '../../../src/labs/lab.ts'
 import { switchNames } from '../../../src/labs/quorum/behavior/switches.ts'
 import { quorumStarts } from '../../../src/labs/quorum/scenario/types.ts'
-import { faultKindsIn, fittingFault, messagesIn } from '../../../src/scenario/faultFields.ts'
-import { type Fault, type FaultKind, linkWays, resumeOrders } from '../../../src/scenario/faults.ts'
+import { faultKindsIn, losableMessagesIn, withApplicableFields } from '../../../src/scenario/faultFields.ts'
+import { type Fault, type FaultKind, linkDirections, resumeOrders } from '../../../src/scenario/faults.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'
 import { limits, type Scenario } from '../../../src/scenario/scenario.ts'
 import { switchNamed } from '../../../src/scenario/switches.ts'
@@ -24,9 +24,9 @@ const fault = (nodes: number, until: number): fc.Arbitrary<Fault> =>
         kind: fc.constantFrom<FaultKind[]>(...faultKindsIn(LAB)),
         node: fc.nat({ max: nodes }),
         peer: fc.nat({ max: nodes }),
-        way: fc.constantFrom(...linkWays),
+        way: fc.constantFrom(...linkDirections),
         slower: fc.integer({ min: 1, max: 3000 }),
-        message: fc.constantFrom(...messagesIn(LAB)),
+        message: fc.constantFrom(...losableMessagesIn(LAB)),
         nth: fc.integer({ min: 1, max: 9 }),
         toldAfter: fc.nat({ max: 3000 }),
         resumes: fc.constantFrom(...resumeOrders),
@@ -35,7 +35,7 @@ const fault = (nodes: number, until: number): fc.Arbitrary<Fault> =>
       { requiredKeys: ['at', 'kind', 'node', 'on'] },
     )
     .map(({ lasts, peer, toldAfter, ...rest }) =>
-      fittingFault(LAB, {
+      withApplicableFields(LAB, {
         ...rest,
         ...(lasts !== undefined && { until: rest.at + lasts }),
         ...(peer !== undefined && peer !== rest.node && { peer }),

@@ -1,14 +1,14 @@
 // Runs quorum worlds and presets, and reads their explanations.
 
 import { runToEnd } from '../../../src/core/engine/simulation.ts'
-import { plain } from '../../../src/core/text/richText.ts'
-import { atOf, kindOf, subjectOf, type Trace } from '../../../src/core/trace/trace.ts'
-import { quorumWhy } from '../../../src/labs/quorum/explain/causes.ts'
+import { toPlainText } from '../../../src/core/text/richText.ts'
+import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { quorumCauses } from '../../../src/labs/quorum/explain/causes.ts'
 import { quorumWorldOf } from '../../../src/labs/quorum/results/variantRuns.ts'
 import type { QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import { simulateQuorum } from '../../../src/labs/quorum/simulation/quorum.ts'
 import { ROLE } from '../../../src/labs/quorum/trace/events.ts'
-import { ordersOf } from '../../../src/scenario/compile.ts'
+import { runInputsOf } from '../../../src/scenario/compile.ts'
 import { presetOfLink } from '../../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { answerOf, sentence } from '../results.ts'
@@ -24,7 +24,7 @@ export function runPreset(link: string, edit: (scenario: Scenario) => Scenario =
   const preset = presetOfLink(link, 1)
   if (!preset) throw new Error(`no preset ${link}`)
   const scenario = edit(preset.scenario)
-  return { id: preset.id, scenario, traces: ordersOf(scenario).map((order) => run(order).trace) }
+  return { id: preset.id, scenario, traces: runInputsOf(scenario).map((order) => run(order).trace) }
 }
 
 /** The run of one variant, by its letter. */
@@ -36,13 +36,18 @@ export function variantRun({ scenario, traces }: PresetRun, letter: 'A' | 'B' | 
 }
 
 /** What a preset says of its runs. */
-export const answersOf = ({ id, scenario, traces }: PresetRun): string[] => answerOf(id, scenario, traces).map(plain)
+export const answersOf = ({ id, scenario, traces }: PresetRun): string[] =>
+  answerOf(id, scenario, traces).map(toPlainText)
 
 /** The row at which a node changed its state at an instant, the last of that instant. */
 export function roleChangeRow({ trace }: VariantRun, name: string, at: number): number {
   let found = -1
   for (let row = 0; row < trace.rows; row++)
-    if (kindOf(trace, row) === ROLE && atOf(trace, row) === at && trace.subjects[subjectOf(trace, row)]?.name === name)
+    if (
+      kindOf(trace, row) === ROLE &&
+      timeOfRow(trace, row) === at &&
+      trace.subjects[subjectOf(trace, row)]?.name === name
+    )
       found = row
   if (found < 0) throw new Error(`${name} changed nothing at ${at}`)
   return found
@@ -51,9 +56,9 @@ export function roleChangeRow({ trace }: VariantRun, name: string, at: number): 
 /** A row and its reasons, in words. */
 export const causeTexts = ({ trace, world }: VariantRun, row: number): string[] => [
   sentence(trace, row),
-  ...quorumWhy(trace, row, world)
+  ...quorumCauses(trace, row, world)
     .slice(1)
-    .map(({ at, says }) => `${at} ${plain(says)}`),
+    .map(({ at, says }) => `${at} ${toPlainText(says)}`),
 ]
 
 /** The whole run of a quorum, by the random numbers that are handed in. */

@@ -1,8 +1,8 @@
 // Reads roles, epochs, messages and timers from a quorum trace.
 
 import type { Trace } from '../../../src/core/trace/trace.ts'
-import { atOf, fieldOf, kindOf, namedWord, subjectOf } from '../../../src/core/trace/trace.ts'
-import { quorumRun, reignsOf, stretchesOf } from '../../../src/labs/quorum/results/history.ts'
+import { fieldOf, kindOf, namedWord, subjectOf, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { gapsAndOverlaps, leadershipsOf, quorumHistory } from '../../../src/labs/quorum/results/history.ts'
 import { FETCH_TIMER, ROLE, SENT, SPIN, TICK } from '../../../src/labs/quorum/trace/events.ts'
 
 const rowsOf = (trace: Trace, kind: number): number[] =>
@@ -13,8 +13,11 @@ const nameOf = (trace: Trace, row: number): string => trace.subjects[subjectOf(t
 /** `2020 n2 Leader 2`: each role that is entered after the start, with its epoch. */
 export const roleChanges = (trace: Trace, role?: string): string[] =>
   rowsOf(trace, ROLE)
-    .filter((row) => atOf(trace, row) > 0 && (role === undefined || namedWord(trace, row, 'to') === role))
-    .map((row) => `${atOf(trace, row)} ${nameOf(trace, row)} ${namedWord(trace, row, 'to')} ${fieldOf(trace, row, 2)}`)
+    .filter((row) => timeOfRow(trace, row) > 0 && (role === undefined || namedWord(trace, row, 'to') === role))
+    .map(
+      (row) =>
+        `${timeOfRow(trace, row)} ${nameOf(trace, row)} ${namedWord(trace, row, 'to')} ${fieldOf(trace, row, 2)}`,
+    )
 
 /** `n2 Leader 2`: every node's role and epoch at the end. */
 export function finalRoles(trace: Trace): string[] {
@@ -38,14 +41,14 @@ export const fetchTimerMargin = (trace: Trace): number =>
 export const sentMessages = (trace: Trace, message: string): string[] =>
   rowsOf(trace, SENT)
     .filter((row) => namedWord(trace, row, 'message') === message)
-    .map((row) => `${atOf(trace, row)} n${fieldOf(trace, row, 1)}`)
+    .map((row) => `${timeOfRow(trace, row)} n${fieldOf(trace, row, 1)}`)
 
 /** When each tick was. */
-export const tickTimes = (trace: Trace): number[] => rowsOf(trace, TICK).map((row) => atOf(trace, row))
+export const tickTimes = (trace: Trace): number[] => rowsOf(trace, TICK).map((row) => timeOfRow(trace, row))
 
 /** `600 n2`: when a thread began to spin. */
 export const spinStarts = (trace: Trace): string[] =>
-  rowsOf(trace, SPIN).map((row) => `${atOf(trace, row)} ${nameOf(trace, row)}`)
+  rowsOf(trace, SPIN).map((row) => `${timeOfRow(trace, row)} ${nameOf(trace, row)}`)
 
 /** When no node was Leader, and when several were at once. A leader that is paused or cut off is one until it knows better. */
-export const leadershipOf = (trace: Trace) => stretchesOf(trace, reignsOf(quorumRun(trace)))
+export const leadershipOf = (trace: Trace) => gapsAndOverlaps(trace, leadershipsOf(quorumHistory(trace)))

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { instant, ms, NEVER } from '../../../src/core/time.ts'
-import { type QuorumBehaviour, quorumBehaviours } from '../../../src/labs/quorum/behavior/behavior.ts'
+import { type QuorumBehavior, quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
 import {
   type Cut,
   type MessageLoss,
@@ -11,15 +11,15 @@ import {
   type QuorumWorld,
 } from '../../../src/labs/quorum/scenario/world.ts'
 
-export type Era = keyof typeof quorumBehaviours
-export const eras = Object.keys(quorumBehaviours) as Era[]
+export type Era = keyof typeof quorumBehaviors
+export const eras = Object.keys(quorumBehaviors) as Era[]
 
 /** Kafka's defaults: three voters, 10 ms apart, in their steady state. */
 export function worldOfEra(era: Era, until: number, asked: Partial<QuorumWorld> = {}): QuorumWorld {
   return {
     lab: 'quorum',
     until: instant(until),
-    behaviour: quorumBehaviours[era],
+    behaviour: quorumBehaviors[era],
     config: configOf({}),
     voters: [1, 2, 3],
     observers: [],
@@ -38,7 +38,7 @@ export function worldOfEra(era: Era, until: number, asked: Partial<QuorumWorld> 
 /** The same defaults for any number of voters. The behavior is a stub: pass a real one to simulate this world. */
 export const worldWithVoters = (voters: number, change: Partial<QuorumWorld> = {}): QuorumWorld =>
   worldOfEra('kraft-3.9', 5000, {
-    behaviour: { beginQuorumEpoch: 'every voter' } as QuorumBehaviour,
+    behaviour: { beginQuorumEpoch: 'every voter' } as QuorumBehavior,
     voters: Array.from({ length: voters }, (_, i) => i + 1),
     rowLimit: 1_000_000,
     ...change,

@@ -1,27 +1,27 @@
 // Builds a partition and plays a schedule on it.
 
-import { type ReplicationBehaviourId, replicationBehaviours } from '../../../src/labs/replication/behavior/behavior.ts'
+import { type ReplicationBehaviorId, replicationBehaviors } from '../../../src/labs/replication/behavior/behavior.ts'
 import {
   type PartitionBounds,
   type PartitionConfig,
-  type PartitionQuestion,
+  type PartitionSpec,
   unbounded,
 } from '../../../src/labs/replication/scenario/world.ts'
 import { Partition } from '../../../src/labs/replication/simulation/partition.ts'
-import { type Played, playWords } from '../../../src/labs/replication/simulation/play.ts'
+import { type PlayResult, playStepTexts } from '../../../src/labs/replication/simulation/play.ts'
 
 /** acks=all, unclean election only where it cannot be turned off, and nothing is out of bounds, but for what is said. */
 export const partitionInput = (
-  variant: ReplicationBehaviourId,
+  variant: ReplicationBehaviorId,
   config: Partial<PartitionConfig> = {},
   bounds: Partial<PartitionBounds> = {},
-  order: PartitionQuestion['order'] = 'ABC',
-): PartitionQuestion => ({
+  order: PartitionSpec['order'] = 'ABC',
+): PartitionSpec => ({
   variant,
   config: {
     acks: -1,
     'min.insync.replicas': 1,
-    'unclean.leader.election.enable': !replicationBehaviours[variant].uncleanSetting,
+    'unclean.leader.election.enable': !replicationBehaviors[variant].uncleanSetting,
     ...config,
   },
   order,
@@ -29,5 +29,5 @@ export const partitionInput = (
 })
 
 /** Plays steps that are parted by `; `. */
-export const playSchedule = (question: PartitionQuestion, schedule: string): Played =>
-  playWords(new Partition(question, true), schedule === '' ? [] : schedule.split('; '))
+export const playSchedule = (question: PartitionSpec, schedule: string): PlayResult =>
+  playStepTexts(new Partition(question, true), schedule === '' ? [] : schedule.split('; '))

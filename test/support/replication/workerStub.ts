@@ -2,19 +2,19 @@
 
 import { waitFor } from '@testing-library/react'
 import { vi } from 'vitest'
-import type { PartitionQuestions, PartitionReply } from '../../../src/labs/replication/worker/messages.ts'
-import { openDesk } from '../../../src/labs/replication/worker/requestHandler.ts'
+import type { PartitionRequest, PartitionResponse } from '../../../src/labs/replication/worker/messages.ts'
+import { createRequestHandler } from '../../../src/labs/replication/worker/requestHandler.ts'
 
 class InThreadWorker {
-  onmessage: ((event: { readonly data: PartitionReply }) => void) | undefined
+  onmessage: ((event: { readonly data: PartitionResponse }) => void) | undefined
   private isOver = false
-  private readonly answer = openDesk((reply) =>
+  private readonly answer = createRequestHandler((reply) =>
     queueMicrotask(() => {
       if (!this.isOver) this.onmessage?.({ data: structuredClone(reply) })
     }),
   )
 
-  postMessage(question: PartitionQuestions): void {
+  postMessage(question: PartitionRequest): void {
     this.answer({ data: structuredClone(question) })
   }
 

@@ -1,27 +1,27 @@
 // The lanes that are drawn: those of the run, and what is inside one that is open.
 
-import { lanesInside } from '../../../core/lanes/innerLanes.ts'
+import { innerLanesOf } from '../../../core/lanes/innerLanes.ts'
 import type { LaneGroup } from '../../../core/lanes/lane.ts'
-import type { Lab, Opened, Run } from '../state.ts'
+import type { AppState, ExpandedLane, Run } from '../state.ts'
 
-type Shown = { readonly opened: Opened | undefined; readonly groups: readonly LaneGroup[] }
+type CacheEntry = { readonly opened: ExpandedLane | undefined; readonly groups: readonly LaneGroup[] }
 
-const known = new WeakMap<Run, Shown>()
+const cache = new WeakMap<Run, CacheEntry>()
 
-const none: readonly LaneGroup[] = []
+const noGroups: readonly LaneGroup[] = []
 
 /** By variant: what is inside an open lane follows it. The same object until run or opening change. */
-export function groupsIn({ run, opened }: Pick<Lab, 'run' | 'opened'>): readonly LaneGroup[] {
-  if (run === undefined) return none
-  const found = known.get(run)
+export function visibleLaneGroups({ run, opened }: Pick<AppState, 'run' | 'opened'>): readonly LaneGroup[] {
+  if (run === undefined) return noGroups
+  const found = cache.get(run)
   if (found && found.opened === opened) return found.groups
-  const groups = run.answers.map(({ group }) => (opened ? withInside(group, opened) : group))
-  known.set(run, { opened, groups })
+  const groups = run.answers.map(({ group }) => (opened ? withInnerLanes(group, opened) : group))
+  cache.set(run, { opened, groups })
   return groups
 }
 
-function withInside({ lanes }: LaneGroup, { lane, first }: Opened): LaneGroup {
+function withInnerLanes({ lanes }: LaneGroup, { lane, first }: ExpandedLane): LaneGroup {
   return {
-    lanes: lanes.flatMap((each) => (each.inside && each.id === lane ? [each, ...lanesInside(each, first)] : [each])),
+    lanes: lanes.flatMap((each) => (each.inside && each.id === lane ? [each, ...innerLanesOf(each, first)] : [each])),
   }
 }

@@ -1,20 +1,20 @@
 import { useEffect, useRef } from 'react'
-import { brief } from '../../../core/text/duration.ts'
+import { formatDuration } from '../../../core/text/duration.ts'
 import { Icon } from '../../controls/Icon.tsx'
-import { unbroken } from '../../controls/RichTextView.tsx'
-import { lab, useLab } from '../../state/state.ts'
+import { withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
+import { appState, useAppState } from '../../state/state.ts'
 import { paces, playOrPause, setPace } from '../../state/view/playback.ts'
-import { cursorIn, seek } from '../../state/view/view.ts'
-import { spokenAt } from './cursorText.ts'
-import { instantOnClock, isByStep, lengthInShort } from './instantText.ts'
+import { cursorTime, seek } from '../../state/view/view.ts'
+import { describeCursor } from './cursorText.ts'
+import { formatClockInstant, formatRunLength, isStepBased } from './instantText.ts'
 import { stepBy } from './stepping.ts'
 
 type Props = { readonly onQuestion?: () => void; readonly onReasons?: () => void }
 
 /** Play, step and the playhead, always in reach. On a narrow screen the question opens from here, and here is the way down to the reasons. */
-export function Transport({ onQuestion, onReasons }: Props) {
-  const playing = useLab((state) => state.playing)
-  const loops = useLab((state) => state.brush !== undefined)
+export function PlaybackBar({ onQuestion, onReasons }: Props) {
+  const playing = useAppState((state) => state.playing)
+  const loops = useAppState((state) => state.brush !== undefined)
   return (
     <section className="transport" aria-label="Playback">
       {onQuestion && (
@@ -58,15 +58,15 @@ export function Transport({ onQuestion, onReasons }: Props) {
 function Playhead() {
   const slider = useRef<HTMLInputElement>(null)
   const clock = useRef<HTMLOutputElement>(null)
-  const until = useLab((state) => state.run?.scenario.until ?? 1)
+  const until = useAppState((state) => state.run?.scenario.until ?? 1)
   useEffect(() => {
     const follow = () => {
-      const at = cursorIn(lab())
-      if (slider.current) show(slider.current, at, until)
-      if (clock.current) clock.current.textContent = instantOnClock(lab().run?.scenario, at)
+      const at = cursorTime(appState())
+      if (slider.current) updateSlider(slider.current, at, until)
+      if (clock.current) clock.current.textContent = formatClockInstant(appState().run?.scenario, at)
     }
     follow()
-    return useLab.subscribe(follow)
+    return useAppState.subscribe(follow)
   }, [until])
   return (
     <>
@@ -81,20 +81,22 @@ function Playhead() {
         defaultValue={0}
         onChange={(event) => seek(Number(event.target.value))}
       />
-      <span className="mono quiet end">of {unbroken(lengthInShort(lab().run?.scenario, until))}</span>
+      <span className="mono quiet end">
+        of {withNonBreakingSpaces(formatRunLength(appState().run?.scenario, until))}
+      </span>
     </>
   )
 }
 
-function show(slider: HTMLInputElement, at: number, until: number): void {
+function updateSlider(slider: HTMLInputElement, at: number, until: number): void {
   slider.value = String(at)
   slider.style.setProperty('--fill', `${(at / until) * 100}%`)
-  slider.setAttribute('aria-valuetext', spokenAt(at))
+  slider.setAttribute('aria-valuetext', describeCursor(at))
 }
 
 function Pace() {
-  const pace = useLab((state) => state.pace)
-  const byStep = useLab(({ run }) => isByStep(run?.scenario))
+  const pace = useAppState((state) => state.pace)
+  const byStep = useAppState(({ run }) => isStepBased(run?.scenario))
   return (
     <label className="pace">
       <span className="quiet">{byStep ? 'a step takes' : '1 s takes'}</span>
@@ -105,7 +107,7 @@ function Pace() {
       >
         {paces.map((each) => (
           <option key={each} value={each}>
-            {brief(each)}
+            {formatDuration(each)}
           </option>
         ))}
       </select>

@@ -1,20 +1,20 @@
 import { useSyncExternalStore } from 'react'
-import { lab, useLab } from '../../state/state.ts'
-import { cursorIn } from '../../state/view/view.ts'
+import { appState, useAppState } from '../../state/state.ts'
+import { cursorTime } from '../../state/view/view.ts'
 
 /** While playing, words and bars follow this often; the picture itself follows each frame. */
-const WHILE_PLAYING_MS = 100
+const THROTTLE_MS = 100
 
-const now = (): number => cursorIn(lab())
+const now = (): number => cursorTime(appState())
 
 function subscribe(changed: () => void): () => void {
   let later: ReturnType<typeof setTimeout> | undefined
-  const stop = useLab.subscribe((state, before) => {
+  const stop = useAppState.subscribe((state, before) => {
     if (!state.playing && !before.playing) return changed()
     later ??= setTimeout(() => {
       later = undefined
       changed()
-    }, WHILE_PLAYING_MS)
+    }, THROTTLE_MS)
   })
   return () => {
     clearTimeout(later)

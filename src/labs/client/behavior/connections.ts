@@ -2,7 +2,7 @@
 // "what if" sets knobs one by one. The machines read knobs, never a version. Knobs: spec of KIP-601 and the eras around it; sources at each.
 
 /** The knobs of the client's network layer (NetworkClient, ClusterConnectionStates, Metadata). */
-export type ClientBehaviour = {
+export type ClientBehavior = {
   /** The procedure that poll follows. Another one is not a matter of knobs. */
   readonly procedure: 'poll since 0.10.2'
   /**
@@ -61,7 +61,7 @@ export type ClientBehaviour = {
   readonly closeForgetsVersions: boolean
 }
 
-const kernelBound: ClientBehaviour = {
+const kernelBound: ClientBehavior = {
   procedure: 'poll since 0.10.2',
   nodeChoice: 'last visited',
   setupTimeout: 'none',
@@ -86,20 +86,20 @@ const kernelBound: ClientBehaviour = {
   closeForgetsVersions: false,
 }
 
-const client240: ClientBehaviour = {
+const client240: ClientBehavior = {
   ...kernelBound,
   lostConnection: 'asks for an update',
   firstUpdate: 'after retry backoff',
   tellsFatal: false,
 }
 
-const client211: ClientBehaviour = { ...client240, nodeChoice: 'fewest in flight', firstUpdate: 'when asked for' }
+const client211: ClientBehavior = { ...client240, nodeChoice: 'fewest in flight', firstUpdate: 'when asked for' }
 
-const client111: ClientBehaviour = { ...client211, expiresFor: 'its oldest request', cancels: 'newest first' }
+const client111: ClientBehavior = { ...client211, expiresFor: 'its oldest request', cancels: 'newest first' }
 
-const kip601Draft: ClientBehaviour = { ...kernelBound, nodeChoice: 'fewest failures', setupTimeout: 'lazy' }
+const kip601Draft: ClientBehavior = { ...kernelBound, nodeChoice: 'fewest failures', setupTimeout: 'lazy' }
 
-const kip601Shipped: ClientBehaviour = {
+const kip601Shipped: ClientBehavior = {
   ...kernelBound,
   nodeChoice: 'oldest attempt',
   setupTimeout: 'each poll',
@@ -109,31 +109,31 @@ const kip601Shipped: ClientBehaviour = {
   closeLeavesConnecting: true,
 }
 
-const client282: ClientBehaviour = { ...kip601Shipped, forgetsAddresses: true, closeLeavesConnecting: false }
+const client282: ClientBehavior = { ...kip601Shipped, forgetsAddresses: true, closeLeavesConnecting: false }
 
-const client312: ClientBehaviour = { ...client282, connectingDelay: 'setup timeout', checkingFrom: 'request queued' }
+const client312: ClientBehavior = { ...client282, connectingDelay: 'setup timeout', checkingFrom: 'request queued' }
 
-const client341: ClientBehaviour = { ...client312, checkingResetsBackoff: false }
+const client341: ClientBehavior = { ...client312, checkingResetsBackoff: false }
 
-const client362: ClientBehaviour = {
+const client362: ClientBehavior = {
   ...client341,
   skipsLastAddress: true,
   timedOutFlag: true,
 }
 
-const client372: ClientBehaviour = { ...client362, backoff: 'exponential, capped', retryBackoff: 'exponential' }
+const client372: ClientBehavior = { ...client362, backoff: 'exponential, capped', retryBackoff: 'exponential' }
 
-const current: ClientBehaviour = {
+const current: ClientBehavior = {
   ...client372,
   expiryExcludesThrottle: true,
   sameBucketExpiry: 'newest first',
   rebootstrap: 'no node left',
 }
 
-const current4: ClientBehaviour = { ...current, rebootstrap: 'trigger', closeForgetsVersions: true }
+const current4: ClientBehavior = { ...current, rebootstrap: 'trigger', closeForgetsVersions: true }
 
 /** The rows by variant id, as recordings name them. */
-export const clientBehaviours = {
+export const clientBehaviors = {
   'client-1.1.1': client111,
   'client-2.0.1': client211,
   'client-2.1.1': client211,
@@ -148,12 +148,12 @@ export const clientBehaviours = {
   'client-3.7.2': client372,
   current,
   'current-4': current4,
-} as const satisfies Record<string, ClientBehaviour>
+} as const satisfies Record<string, ClientBehavior>
 
-export type ClientBehaviourId = keyof typeof clientBehaviours
+export type ClientBehaviorId = keyof typeof clientBehaviors
 
 /** The knobs of the two eras before the API versions exchange of 0.10.2, whose poll is another procedure. */
-export type EarlyBehaviour = {
+export type LegacyBehavior = {
   readonly procedure: 'poll before 0.10.2'
   /** Requests are handed to poll, which keeps its caller's clock to its end (0.8.2), or to send (0.9). */
   readonly requestsGoWithPoll: boolean
@@ -172,7 +172,7 @@ export type EarlyBehaviour = {
   readonly awaitsChannel: boolean
 }
 
-const noRequestTimeout: EarlyBehaviour = {
+const noRequestTimeout: LegacyBehavior = {
   procedure: 'poll before 0.10.2',
   requestsGoWithPoll: true,
   backoffFrom: 'connect start',
@@ -183,9 +183,9 @@ const noRequestTimeout: EarlyBehaviour = {
 }
 
 /** The draft's text leaves all else as it was. */
-const kip19Draft: EarlyBehaviour = { ...noRequestTimeout, requestExpiry: 'each, at its deadline' }
+const kip19Draft: LegacyBehavior = { ...noRequestTimeout, requestExpiry: 'each, at its deadline' }
 
-const kip19Shipped: EarlyBehaviour = {
+const kip19Shipped: LegacyBehavior = {
   procedure: 'poll before 0.10.2',
   requestsGoWithPoll: false,
   backoffFrom: 'disconnect',
@@ -196,13 +196,13 @@ const kip19Shipped: EarlyBehaviour = {
 }
 
 /** The early rows by variant id. */
-export const earlyBehaviours = {
+export const legacyBehaviors = {
   'no-request-timeout': noRequestTimeout,
   'kip-19-draft': kip19Draft,
   'kip-19-shipped': kip19Shipped,
-} as const satisfies Record<string, EarlyBehaviour>
+} as const satisfies Record<string, LegacyBehavior>
 
 /** Every row by variant id. */
-export const behaviours = { ...clientBehaviours, ...earlyBehaviours } as const
+export const networkBehaviors = { ...clientBehaviors, ...legacyBehaviors } as const
 
-export type BehaviourId = keyof typeof behaviours
+export type BehaviorId = keyof typeof networkBehaviors

@@ -1,10 +1,10 @@
 // One row of knobs a producer's era, above the network layer. Apart from the network's rows, since no question of the client lab has a
 // producer's.
 
-import type { BehaviourId } from './connections.ts'
+import type { BehaviorId } from './connections.ts'
 
 /** The knobs of the producer above the network layer (Sender, RecordAccumulator, ProducerBatch, KafkaProducer). */
-export type ProducerBehaviour = {
+export type ProducerBehavior = {
   /**
    * What takes a batch that waits in the accumulator: nothing (0.8.2), request.timeout.ms from its last attempt plus linger (0.9, KIP-19),
    * or from its last append, creation or attempt (0.10 to 2.0), or delivery.timeout.ms, in flight too (2.1, KIP-91).
@@ -55,7 +55,7 @@ export type ProducerBehaviour = {
   readonly batchHeader: 'none' | '61 bytes'
 }
 
-const producer082: ProducerBehaviour = {
+const producer082: ProducerBehavior = {
   batchExpiry: 'none',
   timedOut: 'NetworkException',
   aborted: 'IllegalStateException',
@@ -77,9 +77,9 @@ const producer082: ProducerBehaviour = {
   batchHeader: 'none',
 }
 
-const producer082Draft: ProducerBehaviour = { ...producer082, timedOut: 'TimeoutException' }
+const producer082Draft: ProducerBehavior = { ...producer082, timedOut: 'TimeoutException' }
 
-const producer090: ProducerBehaviour = {
+const producer090: ProducerBehavior = {
   ...producer082,
   batchExpiry: 'from last attempt',
   appendToRetried: 'throws',
@@ -89,7 +89,7 @@ const producer090: ProducerBehaviour = {
   memoryFull: 'TimeoutException',
 }
 
-const producer111: ProducerBehaviour = {
+const producer111: ProducerBehavior = {
   ...producer082,
   batchExpiry: 'from last append',
   drainsBackingOff: false,
@@ -103,32 +103,32 @@ const producer111: ProducerBehaviour = {
   batchHeader: '61 bytes',
 }
 
-const producer201: ProducerBehaviour = { ...producer111, aborted: 'KafkaException' }
+const producer201: ProducerBehavior = { ...producer111, aborted: 'KafkaException' }
 
-const producer211: ProducerBehaviour = { ...producer201, batchExpiry: 'delivery timeout' }
+const producer211: ProducerBehavior = { ...producer201, batchExpiry: 'delivery timeout' }
 
-const producer240: ProducerBehaviour = { ...producer211, newTopic: 'at once, looked through' }
+const producer240: ProducerBehavior = { ...producer211, newTopic: 'at once, looked through' }
 
-const producer250: ProducerBehaviour = { ...producer240, closeEndsMemoryWait: true }
+const producer250: ProducerBehavior = { ...producer240, closeEndsMemoryWait: true }
 
-const producer260: ProducerBehaviour = {
+const producer260: ProducerBehavior = {
   ...producer250,
   notLeader: 'NotLeaderOrFollowerException',
   memoryFull: 'BufferExhaustedException',
 }
 
-const producer341: ProducerBehaviour = { ...producer260, partitions: 'lowest first' }
+const producer341: ProducerBehavior = { ...producer260, partitions: 'lowest first' }
 
-const producer362: ProducerBehaviour = { ...producer341, timedOut: 'TimeoutException', leaderChangeEndsBackoff: true }
+const producer362: ProducerBehavior = { ...producer341, timedOut: 'TimeoutException', leaderChangeEndsBackoff: true }
 
-const producer372: ProducerBehaviour = { ...producer362, retryBackoff: 'exponential' }
+const producer372: ProducerBehavior = { ...producer362, retryBackoff: 'exponential' }
 
-const producer392: ProducerBehaviour = { ...producer372, expiredInFlight: 'keeps its memory' }
+const producer392: ProducerBehavior = { ...producer372, expiredInFlight: 'keeps its memory' }
 
 /** The producer's rows: one beside each row of the network layer, and those of releases whose producers differ though their networks do not. */
-export type ProducerBehaviourId = BehaviourId | 'producer-2.5.0' | 'producer-3.8.1'
+export type ProducerBehaviorId = BehaviorId | 'producer-2.5.0' | 'producer-3.8.1'
 
-export const producerBehaviours: { readonly [id in ProducerBehaviourId]: ProducerBehaviour } = {
+export const producerBehaviors: { readonly [id in ProducerBehaviorId]: ProducerBehavior } = {
   'no-request-timeout': producer082,
   'kip-19-draft': producer082Draft,
   'kip-19-shipped': producer090,
@@ -151,6 +151,6 @@ export const producerBehaviours: { readonly [id in ProducerBehaviourId]: Produce
 }
 
 /** The producer's knobs as they are set one by one: `producer.retryBackoff` is another than the network layer's `retryBackoff`. */
-export type ProducerKnobs = {
-  readonly [knob in keyof ProducerBehaviour as `producer.${knob}`]: ProducerBehaviour[knob]
+export type ProducerSwitches = {
+  readonly [knob in keyof ProducerBehavior as `producer.${knob}`]: ProducerBehavior[knob]
 }

@@ -1,11 +1,13 @@
 // Which row of behavior switches each release follows: that of its network layer, and that of its producer where it is another.
 
 import { type ClientReleaseId, clientReleases } from '../../../kafka/releases.ts'
-import type { BehaviourId } from './connections.ts'
-import type { ProducerBehaviourId } from './producer.ts'
+import type { BehaviorId } from './connections.ts'
+import type { ProducerBehaviorId } from './producer.ts'
 
 /** Complete by its type. */
-const rows: { readonly [id in ClientReleaseId]: BehaviourId | readonly [BehaviourId, ProducerBehaviourId] } = {
+const behaviorIdsByRelease: {
+  readonly [id in ClientReleaseId]: BehaviorId | readonly [BehaviorId, ProducerBehaviorId]
+} = {
   '0.8.2': 'no-request-timeout',
   'kip-19-draft': 'kip-19-draft',
   '0.9': 'kip-19-shipped',
@@ -34,16 +36,16 @@ const rows: { readonly [id in ClientReleaseId]: BehaviourId | readonly [Behaviou
 
 const NEWEST = 'current-4'
 
-const isOffered = (kafka: string): kafka is ClientReleaseId => clientReleases.some(({ id }) => id === kafka)
+const isSupportedRelease = (kafka: string): kafka is ClientReleaseId => clientReleases.some(({ id }) => id === kafka)
 
 /** The row of a release's network layer; the newest where the release is not offered. */
-export function behaviourIdOf(kafka: string): BehaviourId {
-  const row = isOffered(kafka) ? rows[kafka] : NEWEST
+export function behaviorIdOf(kafka: string): BehaviorId {
+  const row = isSupportedRelease(kafka) ? behaviorIdsByRelease[kafka] : NEWEST
   return typeof row === 'string' ? row : row[0]
 }
 
 /** The row of a release's producer; the newest where the release is not offered. */
-export function producerBehaviourIdOf(kafka: string): ProducerBehaviourId {
-  const row = isOffered(kafka) ? rows[kafka] : NEWEST
+export function producerBehaviorIdOf(kafka: string): ProducerBehaviorId {
+  const row = isSupportedRelease(kafka) ? behaviorIdsByRelease[kafka] : NEWEST
   return typeof row === 'string' ? row : row[1]
 }

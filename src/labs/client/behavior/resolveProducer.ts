@@ -1,14 +1,14 @@
 // The rules that a variant's producer follows: its release's row, with what it sets itself.
 
-import { type ProducerBehaviour, producerBehaviours } from './producer.ts'
-import { producerBehaviourIdOf } from './releases.ts'
-import { type Asked, nameInProducer } from './resolveConnections.ts'
+import { type ProducerBehavior, producerBehaviors } from './producer.ts'
+import { producerBehaviorIdOf } from './releases.ts'
+import { type BehaviorSelection, producerSwitchName } from './resolveConnections.ts'
 
 /** The rules of a variant's producer above the network layer. */
-export function producerBehaviourOf({ kafka, knobs = {} }: Asked): ProducerBehaviour {
+export function producerBehaviorOf({ kafka, knobs = {} }: BehaviorSelection): ProducerBehavior {
   const own = Object.entries(knobs).flatMap(([knob, value]) => {
-    const name = nameInProducer(knob)
+    const name = producerSwitchName(knob)
     return name === undefined ? [] : [[name, value] as const]
   })
-  return { ...producerBehaviours[producerBehaviourIdOf(kafka)], ...Object.fromEntries(own) }
+  return { ...producerBehaviors[producerBehaviorIdOf(kafka)], ...Object.fromEntries(own) }
 }

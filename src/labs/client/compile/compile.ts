@@ -1,20 +1,20 @@
 // Compiles a variant of the client lab into the input of its run.
 
-import { settingsInForce } from '../../../kafka/settings/effective.ts'
+import { effectiveSettings } from '../../../kafka/settings/effective.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import { compileClient } from './client.ts'
-import type { ClientOrder, ClientWorld } from './world.ts'
+import type { ClientInput, ClientWorld } from './world.ts'
 
 /** Adds a variant's seed and jitter to its compiled world. */
-export const withRandomness = (world: ClientWorld, scenario: Scenario, variant: number): ClientOrder => ({
+export const withRandomness = (world: ClientWorld, scenario: Scenario, variant: number): ClientInput => ({
   world,
   seed: seedOf(scenario, variant),
   jitter: worldOf(scenario, variant).jitter,
 })
 
 /** The scenario must have passed `parse`. */
-export function compileConnections(scenario: Scenario, variant: number, rowLimit?: number): ClientOrder {
-  const settings = settingsInForce(variantOf(scenario, variant), 'producer')
+export function compileConnections(scenario: Scenario, variant: number, rowLimit?: number): ClientInput {
+  const settings = effectiveSettings(variantOf(scenario, variant), 'producer')
   return withRandomness(compileClient(scenario, variant, settings, rowLimit), scenario, variant)
 }

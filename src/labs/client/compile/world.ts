@@ -4,8 +4,8 @@
 import type { Instant, Ms } from '../../../core/time.ts'
 import type { KernelTimers } from '../../../kafka/kernel/types.ts'
 import type { Fault } from '../../../scenario/faults.ts'
-import type { ClientBehaviour, EarlyBehaviour } from '../behavior/connections.ts'
-import type { ProducerBehaviour } from '../behavior/producer.ts'
+import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
+import type { ProducerBehavior } from '../behavior/producer.ts'
 import type { ClientFaultKind, TcpMessage } from '../scenario/types.ts'
 
 /** The client's settings as its machines need them, after Kafka's own post-processing. */
@@ -26,7 +26,7 @@ export type ClientConfig = {
 }
 
 /** What a host does from `at` on, until its next condition. */
-export type Condition = {
+export type HostCondition = {
   readonly at: Instant
   /** What crosses to the host and back: nothing is lost, or all of it, in that direction. */
   readonly reaches: boolean
@@ -55,11 +55,11 @@ export type Condition = {
   readonly throttle: Ms
   /** Newest API_VERSIONS version the broker understands. */
   readonly apiVersionsMax: number
-  readonly by: Deciders
+  readonly by: ConditionCauses
 }
 
 /** The scenario's fault that makes each part of a condition what it is, by its index; -1: none does. */
-export type Deciders = {
+export type ConditionCauses = {
   readonly out: number
   readonly back: number
   readonly listener: number
@@ -74,10 +74,10 @@ export type Host = {
   readonly broker: number | undefined
   readonly addresses: number
   /** Of each address of its name, by `at`, the first at 0; one list where all fare alike. */
-  readonly conditions: readonly (readonly Condition[])[]
+  readonly conditions: readonly (readonly HostCondition[])[]
   /** At these instants connections that are TCP-up end. */
   readonly resets: readonly Reset[]
-  readonly losses: readonly Loss[]
+  readonly losses: readonly MessageLoss[]
 }
 
 /**
@@ -97,7 +97,7 @@ export type Reset = {
 }
 
 /** The how-manieth message of a kind from `at` to `until` is lost; each transmission counts. */
-export type Loss = {
+export type MessageLoss = {
   readonly at: Instant
   readonly until: Instant
   readonly message: TcpMessage
@@ -121,14 +121,14 @@ export type Call =
   | { readonly at: Instant; readonly what: 'update' }
 
 /** What a metadata answer lists from `at` on. */
-export type MetadataAnswer = {
+export type MetadataResponse = {
   readonly at: Instant
   readonly brokers: readonly number[]
   readonly rebootstrapRequired: boolean
 }
 
 /** The order of a client's run. */
-export type ClientOrder = {
+export type ClientInput = {
   readonly world: ClientWorld
   readonly seed: number
   readonly jitter: boolean
@@ -147,7 +147,7 @@ export type ProducerConfig = {
 }
 
 /** buffer.memory, batch.size, and the bytes that each record takes in its batch. */
-export type MemoryPlan = {
+export type MemoryConfig = {
   readonly total: number
   readonly batchSize: number
   readonly recordSize: number
@@ -180,7 +180,7 @@ export type ProducerCall =
 
 /** A producer of one topic: who uses it, and what its brokers hold. Its calls wake its Sender, and no other caller does. */
 export type ProducerWorld = {
-  readonly behaviour: ProducerBehaviour
+  readonly behaviour: ProducerBehavior
   readonly config: ProducerConfig
   readonly partitions: number
   /** How many records go into a batch; Infinity: any number. */
@@ -188,7 +188,7 @@ export type ProducerWorld = {
   /** How many of them fill it to the last byte; absent: all that go into it, Infinity: some room is always left. */
   readonly fullAt?: number
   /** Absent: records have no size, and memory has no end. */
-  readonly memory?: MemoryPlan | undefined
+  readonly memory?: MemoryConfig | undefined
   /** By `at`, the first at 0. */
   readonly leaders: readonly Leaders[]
   /** Metadata answers tell what was so long ago, and the first entry from the start. */
@@ -223,7 +223,7 @@ export type ApiCall = {
 
 export type ClientWorld = {
   readonly until: Instant
-  readonly behaviour: ClientBehaviour | EarlyBehaviour
+  readonly behaviour: ClientBehavior | LegacyBehavior
   readonly config: ClientConfig
   readonly selectOvershoot: Ms
   /** The client asks each broker for its API versions before READY. */
@@ -244,7 +244,7 @@ export type ClientWorld = {
     /** The client's first node list; undefined: it shuffles. */
     readonly order: readonly number[] | undefined
     /** By `at`; empty: every answer lists all brokers. */
-    readonly answers: readonly MetadataAnswer[]
+    readonly answers: readonly MetadataResponse[]
     /** Retry backoffs are drawn whenever they are worked out (as Kafka does), or kept: for a pair (last refresh, attempts), between retries of batches. */
     readonly draws: 'each' | 'once'
   }

@@ -1,35 +1,43 @@
 // Why a row happened: the chain of causes from it down to the visitor's fault or the start of the run, newest first, with the poll
 // that looked and what armed the timer. Rows that only carry a cause along are passed over.
 
-import type { Prose } from '../../../core/text/richText.ts'
+import type { RichTextParts } from '../../../core/text/richText.ts'
 import { type Rule, rules } from '../../../core/trace/rules.ts'
-import { armedByOf, atOf, causeOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
+import { armedByOf, causeOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { sentenceOf, wordAt } from '../../../results/names.ts'
-import type { Reason } from '../../../results/result.ts'
+import type { CauseLink } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import * as producerRule from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
-import { textOf } from '../trace/ruleTexts.ts'
-import { aged, by, isLost, isMetadata, whatArmed, whatHappened, whyThen } from './causeSentences.ts'
-import { lookedBy } from './previousPoll.ts'
+import { clientRuleText } from '../trace/ruleTexts.ts'
+import {
+  describeArmedTimer,
+  describeCause,
+  describeExpiredMetadata,
+  describePollDelay,
+  hasRule,
+  isLost,
+  isMetadata,
+} from './causeSentences.ts'
+import { previousPoll } from './previousPoll.ts'
 
 /** No chain is much longer: then only its bottom follows. */
-const LONGEST = 40
+const MAX_CHAIN_LENGTH = 40
 
 /** Finds a cause that explains `row` better than the recorded one, in the chain of `top`. undefined: there is none. */
 type CauseFinder = (trace: Trace, row: number, top: number) => number | undefined
 
 /** The chain of causes of a row, itself first. */
-export function why(trace: Trace, row: number, betterCause?: CauseFinder): Reason[] {
+export function causeChainOf(trace: Trace, row: number, betterCause?: CauseFinder): CauseLink[] {
   const chain = linksOf(trace, row, row)
   let bottom = row
-  for (let at = causeBehind(trace, row, row, betterCause); at >= 0; at = causeBehind(trace, at, row, betterCause)) {
-    if (carriesAlong(trace, at)) continue
+  for (let at = nextCause(trace, row, row, betterCause); at >= 0; at = nextCause(trace, at, row, betterCause)) {
+    if (isPassThrough(trace, at)) continue
     bottom = at
-    if (chain.length < LONGEST) chain.push(...linksOf(trace, at, row))
+    if (chain.length < MAX_CHAIN_LENGTH) chain.push(...linksOf(trace, at, row))
   }
-  if (chain.length >= LONGEST) chain.push(...linksOf(trace, bottom, row))
+  if (chain.length >= MAX_CHAIN_LENGTH) chain.push(...linksOf(trace, bottom, row))
   return newestFirst(withoutRepeats(chain), bottom)
 }
 
@@ -37,8 +45,8 @@ export function why(trace: Trace, row: number, betterCause?: CauseFinder): Reaso
  * A cause has the smaller number, what armed a timer a smaller one than what it ran out on; a look stays with what it saw. The bottom
  * comes last, though a fault may have begun after what armed the timer.
  */
-function newestFirst(chain: readonly Reason[], bottom: number): Reason[] {
-  const place = (reason: Reason): number => {
+function newestFirst(chain: readonly CauseLink[], bottom: number): CauseLink[] {
+  const place = (reason: CauseLink): number => {
     if (reason.row === bottom) return -1
     return reason.link === 'looked' ? (chain[chain.indexOf(reason) - 1]?.row ?? 0) - 0.5 : reason.row
   }
@@ -47,14 +55,14 @@ function newestFirst(chain: readonly Reason[], bottom: number): Reason[] {
 }
 
 /** What armed a timer may be its cause too. */
-const withoutRepeats = (chain: readonly Reason[]): Reason[] =>
+const withoutRepeats = (chain: readonly CauseLink[]): CauseLink[] =>
   chain.filter((reason, i) => chain.findIndex(({ row }) => row === reason.row) === i)
 
 /** The cause of a row on the way down from `top`, -1 at the bottom. */
-function causeBehind(trace: Trace, row: number, top: number, betterCause: CauseFinder | undefined): number {
+function nextCause(trace: Trace, row: number, top: number, betterCause: CauseFinder | undefined): number {
   // Metadata that had come before is only old by then: what it took to come is another story.
   if (isOutOfDate(trace, row, top)) return startOf(trace)
-  if (isGivenUp(trace, row)) return obstacle(trace, row)
+  if (isCallerTimeout(trace, row)) return lastFailureBefore(trace, row)
   return betterCause?.(trace, row, top) ?? causeOf(trace, row)
 }
 
@@ -63,18 +71,18 @@ const isOutOfDate = (trace: Trace, row: number, top: number): boolean =>
   row !== top &&
   isMetadata(trace, row, 'updated') &&
   kindOf(trace, top) !== kind.UNBLOCKED &&
-  atOf(trace, top) >= fieldOf(trace, row, 1)
+  timeOfRow(trace, top) >= fieldOf(trace, row, 1)
 
 const startOf = (trace: Trace): number => (kindOf(trace, 0) === kind.RUN ? 0 : -1)
 
 /** A caller whose metadata did not come in time. */
-const isGivenUp = (trace: Trace, row: number): boolean =>
+const isCallerTimeout = (trace: Trace, row: number): boolean =>
   (kindOf(trace, row) === kind.UNBLOCKED && wordAt(trace, row, 1) === 'TimeoutException') ||
   ((kindOf(trace, row) === producerKind.CALLBACK || kindOf(trace, row) === producerKind.PARTITIONS) &&
-    (by(trace, row, rule.SEND_TIMED_OUT) || by(trace, row, rule.SEND_TIMED_OUT_FETCH)))
+    (hasRule(trace, row, rule.SEND_TIMED_OUT) || hasRule(trace, row, rule.SEND_TIMED_OUT_FETCH)))
 
 /** What stood in the way last: a SYN or a request that came to nothing, or a failed update. */
-function obstacle(trace: Trace, row: number): number {
+function lastFailureBefore(trace: Trace, row: number): number {
   for (let r = row - 1; r >= 0; r--) {
     const what = kindOf(trace, r)
     if (what === kind.LOST || isMetadata(trace, r, 'failed')) return r
@@ -86,7 +94,7 @@ function obstacle(trace: Trace, row: number): number {
 }
 
 /** Rows between a cause and its effect that explain nothing by themselves. */
-function carriesAlong(trace: Trace, row: number): boolean {
+function isPassThrough(trace: Trace, row: number): boolean {
   const caused = causeOf(trace, row) >= 0
   switch (kindOf(trace, row)) {
     case kind.POLL:
@@ -107,30 +115,31 @@ function carriesAlong(trace: Trace, row: number): boolean {
 }
 
 /** A row, and beside it the poll that saw it and what armed its timer. */
-function linksOf(trace: Trace, row: number, top: number): Reason[] {
+function linksOf(trace: Trace, row: number, top: number): CauseLink[] {
   const isTop = row === top
   const says =
     isTop && kindOf(trace, row) === kind.SYN
       ? [sentenceOf(trace, row)]
       : isOutOfDate(trace, row, top)
-        ? aged(trace, row)
-        : whatHappened(trace, row)
-  const links = [reason(trace, row, 'happened', says, ruleSaid(trace, row))]
-  const poll = isSeenByPoll(trace, row) ? lookedBy(trace, row) : -1
-  if (poll >= 0) links.push(reason(trace, poll, 'looked', whyThen(trace, poll), ruleOf(trace, poll)))
-  const armedBy = armerOf(trace, row, isTop)
-  if (armedBy >= 0) links.push(reason(trace, armedBy, 'armed', whatArmed(trace, armedBy), ruleArmed(trace, armedBy)))
+        ? describeExpiredMetadata(trace, row)
+        : describeCause(trace, row)
+  const links = [reason(trace, row, 'happened', says, citedRule(trace, row))]
+  const poll = isDetectedByPoll(trace, row) ? previousPoll(trace, row) : -1
+  if (poll >= 0) links.push(reason(trace, poll, 'looked', describePollDelay(trace, poll), ruleOf(trace, poll)))
+  const armedBy = armingRowOf(trace, row, isTop)
+  if (armedBy >= 0)
+    links.push(reason(trace, armedBy, 'armed', describeArmedTimer(trace, armedBy), armingRule(trace, armedBy)))
   return links
 }
 
 /** What armed the timer that a row tells of, -1 where that says nothing new. */
-function armerOf(trace: Trace, row: number, isTop: boolean): number {
+function armingRowOf(trace: Trace, row: number, isTop: boolean): number {
   const armedBy = armedByOf(trace, row)
   if (armedBy < 0) return -1
   const cause = causeOf(trace, row)
   // The cause says the same.
   if (cause >= 0 && armedByOf(trace, cause) === armedBy) return -1
-  if (kindOf(trace, row) !== kind.SYN) return isArmer(trace, armedBy) ? armedBy : -1
+  if (kindOf(trace, row) !== kind.SYN) return armsTimer(trace, armedBy) ? armedBy : -1
   if (isTop) return armedBy
   return attemptOf(trace, row)
 }
@@ -142,26 +151,27 @@ function attemptOf(trace: Trace, syn: number): number {
   return row
 }
 
-const reason = (trace: Trace, row: number, link: Reason['link'], says: Prose, why: Rule): Reason => ({
+const reason = (trace: Trace, row: number, link: CauseLink['link'], says: RichTextParts, why: Rule): CauseLink => ({
   row,
-  at: atOf(trace, row),
+  at: timeOfRow(trace, row),
   says,
-  source: textOf(why).source || 'the scenario',
+  source: clientRuleText(why).source || 'the scenario',
   owner: why.owner,
   link,
 })
 
 /** The rule of what armed a timer: a SYN arms the kernel's next one, after the same wait once more or after twice that. */
-function ruleArmed(trace: Trace, row: number): Rule {
-  if (kindOf(trace, row) !== kind.SYN) return ruleSaid(trace, row)
+function armingRule(trace: Trace, row: number): Rule {
+  if (kindOf(trace, row) !== kind.SYN) return citedRule(trace, row)
   const before = armedByOf(trace, row)
   const isLinear =
-    fieldOf(trace, row, 0) > 0 && fieldOf(trace, row, 2) - atOf(trace, row) === atOf(trace, row) - atOf(trace, before)
+    fieldOf(trace, row, 0) > 0 &&
+    fieldOf(trace, row, 2) - timeOfRow(trace, row) === timeOfRow(trace, row) - timeOfRow(trace, before)
   return rules[isLinear ? rule.SYN_RETRANSMITTED : rule.SYN_DOUBLED] as Rule
 }
 
 /** The rule of a row; of one that bears none, that of what it follows from. */
-function ruleSaid(trace: Trace, row: number): Rule {
+function citedRule(trace: Trace, row: number): Rule {
   const cause = causeOf(trace, row)
   switch (kindOf(trace, row)) {
     case kind.CONNECT:
@@ -169,7 +179,7 @@ function ruleSaid(trace: Trace, row: number): Rule {
     case producerKind.CALLBACK:
       return ruleOf(trace, row) === rules[rule.NO_RULE] && cause >= 0 ? ruleOf(trace, cause) : ruleOf(trace, row)
     case kind.RECEIVE:
-      return rules[rule.ANSWER_HANDLED] as Rule
+      return rules[rule.RESPONSE_HANDLED] as Rule
     case kind.CHANNEL_READY:
       return rules[rule.TCP_UP] as Rule
     default:
@@ -178,24 +188,24 @@ function ruleSaid(trace: Trace, row: number): Rule {
 }
 
 /** Kafka notices it only when its loop comes round. */
-function isSeenByPoll(trace: Trace, row: number): boolean {
+function isDetectedByPoll(trace: Trace, row: number): boolean {
   if (kindOf(trace, row) === kind.CHOSEN) {
     const armedBy = armedByOf(trace, row)
     return armedBy >= 0 && kindOf(trace, armedBy) === kind.POLL
   }
-  if (kindOf(trace, row) === producerKind.BATCH) return isSeenLate(trace, row)
+  if (kindOf(trace, row) === producerKind.BATCH) return isExpiryDetectedLate(trace, row)
   if (kindOf(trace, row) !== kind.CLOSE) return false
   return [rule.SETUP_TIMED_OUT, rule.SETUP_TIMED_OUT_LAZY, rule.REQUEST_TIMED_OUT, rule.REBOOTSTRAP_TRIGGERED].some(
-    (why) => by(trace, row, why),
+    (why) => hasRule(trace, row, why),
   )
 }
 
 /** Before delivery.timeout.ms no sleep was cut short for the age of a batch: when that was seen is another wait's doing. */
-const isSeenLate = (trace: Trace, row: number): boolean =>
-  by(trace, row, producerRule.BATCH_EXPIRED_UNSENT) && lookedBy(trace, row) >= 0
+const isExpiryDetectedLate = (trace: Trace, row: number): boolean =>
+  hasRule(trace, row, producerRule.BATCH_EXPIRED_UNSENT) && previousPoll(trace, row) >= 0
 
 /** A row that armed a timer, and not merely an earlier one of the same exchange. */
-function isArmer(trace: Trace, row: number): boolean {
+function armsTimer(trace: Trace, row: number): boolean {
   const what = kindOf(trace, row)
   if (what === kind.METADATA) return wordAt(trace, row, 0) === 'failed'
   if (what === producerKind.BATCH) return wordAt(trace, row, 1) === 'ABSENT'

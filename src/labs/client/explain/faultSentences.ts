@@ -1,14 +1,14 @@
 // The sentences for the start and the end of a fault.
 
-import { exact } from '../../../core/text/duration.ts'
-import { listed } from '../../../core/text/grammar.ts'
-import { atOf, fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
+import { formatMillis } from '../../../core/text/duration.ts'
+import { formatList } from '../../../core/text/grammar.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import { peerOf } from './peers.ts'
 
-const faults: { readonly [what in Word]?: string } = {
+const faultStartTexts: { readonly [what in Word]?: string } = {
   'black hole': 'becomes a black hole: every packet to it and from it is lost',
   refuse: 'closes its port: it answers every SYN with RST',
   stop: 'stops: its open connections are reset, and it answers every SYN with RST',
@@ -26,27 +26,28 @@ const faults: { readonly [what in Word]?: string } = {
   'answer error': 'answers every PRODUCE with an error',
 }
 
-export function fault(trace: Trace, row: number): string {
+export function describeFaultStart(trace: Trace, row: number): string {
   const what = wordAt(trace, row, 1)
   const until = fieldOf(trace, row, 2)
-  const does = what === 'mute' ? `${faults.mute}${stillAnswered(trace, row)}` : (faults[what] ?? what)
-  const ends = Number.isFinite(until) && until > atOf(trace, row) ? `, until ${exact(until)}` : ''
+  const does =
+    what === 'mute' ? `${faultStartTexts.mute}${responsiveApisText(trace, row)}` : (faultStartTexts[what] ?? what)
+  const ends = Number.isFinite(until) && until > timeOfRow(trace, row) ? `, until ${formatMillis(until)}` : ''
   return `${peerOf(trace, row)} ${does}${ends}.`
 }
 
 /** What a broker that is mute answers all the same, as far as it was asked: it may be stuck in one place only. */
-function stillAnswered(trace: Trace, fault: number): string {
+function responsiveApisText(trace: Trace, fault: number): string {
   const { host } = subjectAt(trace, fault)
   const answered = new Set<Word>()
   const until = fieldOf(trace, fault, 2)
-  for (let row = fault + 1; row < trace.rows && atOf(trace, row) < until; row++) {
+  for (let row = fault + 1; row < trace.rows && timeOfRow(trace, row) < until; row++) {
     if (kindOf(trace, row) !== kind.REACHED || subjectAt(trace, row).host !== host) continue
     if (wordAt(trace, row, 2) === 'answers') answered.add(wordAt(trace, row, 0))
   }
-  return answered.size > 0 ? ` but ${listed([...answered])}` : ''
+  return answered.size > 0 ? ` but ${formatList([...answered])}` : ''
 }
 
-const ends: { readonly [what in Word]?: string } = {
+const faultEndTexts: { readonly [what in Word]?: string } = {
   'black hole': 'packets get through',
   refuse: 'its port is open',
   stop: 'it runs',
@@ -62,7 +63,7 @@ const ends: { readonly [what in Word]?: string } = {
   'answer error': 'it answers PRODUCE without an error',
 }
 
-export function healed(trace: Trace, row: number): string {
+export function describeFaultEnd(trace: Trace, row: number): string {
   const what = wordAt(trace, row, 1)
-  return `${peerOf(trace, row)} is well again: ${ends[what] ?? `${what} ends`}.`
+  return `${peerOf(trace, row)} is well again: ${faultEndTexts[what] ?? `${what} ends`}.`
 }

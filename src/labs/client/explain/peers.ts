@@ -40,4 +40,5 @@ function hostsUsedTwice(trace: Trace): ReadonlySet<number | undefined> {
 }
 
 /** The client's caller is a producer's Sender. */
-export const isProducers = ({ subjects }: Trace): boolean => subjects.some((subject) => subject.kind === 'partition')
+export const isProducerTrace = ({ subjects }: Trace): boolean =>
+  subjects.some((subject) => subject.kind === 'partition')

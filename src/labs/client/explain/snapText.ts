@@ -5,25 +5,28 @@ import { wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import { nodeName, peerOf } from './peers.ts'
 
-type Namer = (trace: Trace, row: number) => string
+type RowLabeler = (trace: Trace, row: number) => string
 
-const ofPeer =
-  (what: string | Namer): Namer =>
+const withPeerName =
+  (what: string | RowLabeler): RowLabeler =>
   (trace, row) =>
     `${peerOf(trace, row)}: ${typeof what === 'string' ? what : what(trace, row)}`
 
-const texts = new Map<number, Namer>([
-  [kind.STATE, ofPeer((trace, row) => wordAt(trace, row, 1))],
-  [kind.SYN, ofPeer((trace, row) => `SYN ${fieldOf(trace, row, 0) + 1}`)],
-  [kind.CONNECTED, ofPeer('TCP is up')],
-  [kind.KERNEL_TIMEOUT, ofPeer('ETIMEDOUT')],
-  [kind.REFUSED, ofPeer('RST')],
-  [kind.DROPPED, ofPeer((trace, row) => (wordAt(trace, row, 0) === 'ECONNRESET' ? 'RST' : wordAt(trace, row, 0)))],
-  [kind.UNREACHABLE, ofPeer((trace, row) => wordAt(trace, row, 0))],
-  [kind.CLOSE, ofPeer('close')],
-  [kind.SEND, ofPeer((trace, row) => `${wordAt(trace, row, 0)} request`)],
-  [kind.RECEIVE, ofPeer((trace, row) => `${wordAt(trace, row, 0)} answer`)],
-  [kind.RETRANSMIT, ofPeer('retransmission')],
+const texts = new Map<number, RowLabeler>([
+  [kind.STATE, withPeerName((trace, row) => wordAt(trace, row, 1))],
+  [kind.SYN, withPeerName((trace, row) => `SYN ${fieldOf(trace, row, 0) + 1}`)],
+  [kind.CONNECTED, withPeerName('TCP is up')],
+  [kind.KERNEL_TIMEOUT, withPeerName('ETIMEDOUT')],
+  [kind.REFUSED, withPeerName('RST')],
+  [
+    kind.DROPPED,
+    withPeerName((trace, row) => (wordAt(trace, row, 0) === 'ECONNRESET' ? 'RST' : wordAt(trace, row, 0))),
+  ],
+  [kind.UNREACHABLE, withPeerName((trace, row) => wordAt(trace, row, 0))],
+  [kind.CLOSE, withPeerName('close')],
+  [kind.SEND, withPeerName((trace, row) => `${wordAt(trace, row, 0)} request`)],
+  [kind.RECEIVE, withPeerName((trace, row) => `${wordAt(trace, row, 0)} answer`)],
+  [kind.RETRANSMIT, withPeerName('retransmission')],
   [kind.CHOSEN, (trace, row) => `${nodeName(trace, fieldOf(trace, row, 0))}: chosen`],
   [kind.UNBLOCKED, (trace, row) => wordAt(trace, row, 1)],
 ])

@@ -1,21 +1,21 @@
 // What a sysctl is in a variant, and by which rule a setup timeout ends an attempt there.
 
-import { grouped } from '../../../core/text/number.ts'
+import { formatNumber } from '../../../core/text/number.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import { keepaliveTimeout } from '../../../kafka/kernel/keepalive.ts'
-import { freshKernel, type LinuxKernel } from '../../../kafka/kernel/releases.ts'
+import { defaultKernelOf, type LinuxKernel } from '../../../kafka/kernel/releases.ts'
 import { type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
-import { clientKernel, scheduleOf } from '../../../kafka/kernel/timers.ts'
+import { compileKernel, synScheduleOf } from '../../../kafka/kernel/timers.ts'
 import type { Kernel } from '../../../kafka/kernel/types.ts'
 import { settingOf } from '../../../kafka/settings/settings.ts'
-import type { SettingInForce } from '../../../results/result.ts'
+import type { SettingWithOrigin } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import { componentOf } from '../../lab.ts'
 import { SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../trace/rules.ts'
 
 /** The rule by which a setup timeout ends an attempt; undefined where nobody looks: the draft does so only for metadata. */
-export function setupRule(scenario: Scenario, variant: number): number | undefined {
+export function setupTimeoutRule(scenario: Scenario, variant: number): number | undefined {
   const { workload } = scenario.world
   const key = rules[SETUP_TIMED_OUT_LAZY]?.setting ?? ''
   const isDraft = settingOf(variantOf(scenario, variant).kafka, key, componentOf(workload)) !== undefined
@@ -27,33 +27,33 @@ export function setupRule(scenario: Scenario, variant: number): number | undefin
 export const isSysctl = (key: string): boolean => key.startsWith('tcp_')
 
 /** A sysctl of a variant by Linux's name for it. */
-export function sysctlInForce(scenario: Scenario, variant: number, key: string): SettingInForce | undefined {
+export function sysctlInForce(scenario: Scenario, variant: number, key: string): SettingWithOrigin | undefined {
   const { kernel } = worldOf(scenario, variant)
   const name = sysctls.find((each) => sysctlNames[each] === key)
   if (!('release' in kernel) || name === undefined) return undefined
-  const decides = isUserTimeouts(kernel, name) ? 'userTimeout' : name
+  const decides = isOverriddenByUserTimeout(kernel, name) ? 'userTimeout' : name
   const value = sysctlsOf(kernel)[decides]
-  const usual = sysctlsOf(freshKernel(kernel.release))[decides]
-  const origin = value === usual ? "the kernel's default" : `changed from ${grouped(usual)}`
-  return { key: sysctlNames[decides], value: grouped(value), origin }
+  const usual = sysctlsOf(defaultKernelOf(kernel.release))[decides]
+  const origin = value === usual ? "the kernel's default" : `changed from ${formatNumber(usual)}`
+  return { key: sysctlNames[decides], value: formatNumber(value), origin }
 }
 
 /** TCP_USER_TIMEOUT decides in place of a sysctl: of data always, of attempts and idle connections where that makes a difference. */
-function isUserTimeouts(kernel: LinuxKernel, name: Sysctl): boolean {
+function isOverriddenByUserTimeout(kernel: LinuxKernel, name: Sysctl): boolean {
   const { userTimeout } = sysctlsOf(kernel)
   if (userTimeout === 0) return false
   const without = setSysctl(kernel, 'userTimeout', 0)
   switch (name) {
     case 'synRetries':
-      return scheduleOf(kernel).givesUpAfter < scheduleOf(without).givesUpAfter
+      return synScheduleOf(kernel).givesUpAfter < synScheduleOf(without).givesUpAfter
     case 'keepaliveIdle':
-      return silentFor(kernel) !== silentFor(without)
+      return keepaliveTimeoutOf(kernel) !== keepaliveTimeoutOf(without)
     default:
       return name === 'dataRetries'
   }
 }
 
-function silentFor(kernel: Kernel): number {
-  const { data, keepalive } = clientKernel(kernel)
+function keepaliveTimeoutOf(kernel: Kernel): number {
+  const { data, keepalive } = compileKernel(kernel)
   return keepaliveTimeout(keepalive, data.userTimeout)
 }

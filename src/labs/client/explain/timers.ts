@@ -1,8 +1,7 @@
 // Which timers are armed at an instant, and which of them fires first. A run is read once; the cursor then asks as often as it moves.
 
-import { type Owner, rules } from '../../../core/trace/rules.ts'
+import { type DecidedBy, rules } from '../../../core/trace/rules.ts'
 import {
-  atOf,
   causeOf,
   fieldOf,
   firstRowFrom,
@@ -10,29 +9,30 @@ import {
   ruleOf,
   subjectOf,
   type Trace,
+  timeOfRow,
 } from '../../../core/trace/trace.ts'
-import { isUp, type Word } from '../../../core/trace/words.ts'
+import { isReadyState, type Word } from '../../../core/trace/words.ts'
 import { wordAt } from '../../../results/names.ts'
 import type { ArmedTimer } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { type BatchBound, batchBound } from '../results/batchExpiry.ts'
+import { type BatchExpirySetting, batchExpirySetting } from '../results/batchExpiry.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
-import { WAIT_ANSWER } from '../trace/rules.ts'
+import { WAIT_RESPONSE } from '../trace/rules.ts'
 import { peerOf } from './peers.ts'
 
 /** A timer of the run: armed by a row, until it fired, was answered, or lost its reason. */
 type Timer = ArmedTimer & { readonly until: number }
 
 /** The timers that are armed at an instant in a variant's run, the first to fire first. */
-export const armedIn = (trace: Trace, at: number, scenario: Scenario, variant: number): ArmedTimer[] =>
-  armedAt(trace, at, batchBound(scenario, variant))
+export const armedTimersInVariant = (trace: Trace, at: number, scenario: Scenario, variant: number): ArmedTimer[] =>
+  armedTimersAt(trace, at, batchExpirySetting(scenario, variant))
 
 /**
  * The timers that are armed at an instant, the first to fire first; one that is overdue has only not been looked at yet. `bound`: of the
  * run's batches, always the same for one run.
  */
-export function armedAt(trace: Trace, at: number, bound?: BatchBound): ArmedTimer[] {
+export function armedTimersAt(trace: Trace, at: number, bound?: BatchExpirySetting): ArmedTimer[] {
   const armed: ArmedTimer[] = []
   for (const { until, ...timer } of timersOf(trace, bound)) {
     if (timer.armedAt > at) break
@@ -50,11 +50,11 @@ function pollAt(trace: Trace, at: number): ArmedTimer | undefined {
     if (kindOf(trace, row) !== kind.POLL) continue
     const { owner, setting } = ruleOf(trace, row)
     const deadline = fieldOf(trace, row, 2)
-    if (!Number.isFinite(deadline) || ruleOf(trace, row) === rules[WAIT_ANSWER]) return undefined
+    if (!Number.isFinite(deadline) || ruleOf(trace, row) === rules[WAIT_RESPONSE]) return undefined
     return {
       name: setting ? `poll's wait, ${setting}` : "poll's wait",
       row,
-      armedAt: atOf(trace, row),
+      armedAt: timeOfRow(trace, row),
       deadline,
       owner,
     }
@@ -62,30 +62,30 @@ function pollAt(trace: Trace, at: number): ArmedTimer | undefined {
   return undefined
 }
 
-const known = new WeakMap<Trace, readonly Timer[]>()
+const timerCache = new WeakMap<Trace, readonly Timer[]>()
 
-function timersOf(trace: Trace, bound: BatchBound): readonly Timer[] {
-  const found = known.get(trace)
+function timersOf(trace: Trace, bound: BatchExpirySetting): readonly Timer[] {
+  const found = timerCache.get(trace)
   if (found) return found
-  const pass = new Pass(trace, bound)
+  const pass = new TimerCollector(trace, bound)
   for (let row = 0; row < trace.rows; row++) pass.row(row)
   const timers = pass.finish()
-  known.set(trace, timers)
+  timerCache.set(trace, timers)
   return timers
 }
 
-type Open = { name: string; row: number; armedAt: number; deadline: number; owner: Owner; until: number }
+type MutableTimer = { name: string; row: number; armedAt: number; deadline: number; owner: DecidedBy; until: number }
 
-class Pass {
-  private readonly timers: Open[] = []
+class TimerCollector {
+  private readonly timers: MutableTimer[] = []
   /** Open timers by what would end them. */
-  private readonly open = new Map<string, Open>()
+  private readonly open = new Map<string, MutableTimer>()
   /** Each look draws a batch's backoff anew; the batch itself only knows its length before jitter. */
   private readonly retryBackoff: string
 
   constructor(
     private readonly trace: Trace,
-    private readonly bound: BatchBound,
+    private readonly bound: BatchExpirySetting,
   ) {
     this.retryBackoff = isJittered(trace) ? 'retry.backoff.ms before jitter' : 'retry.backoff.ms'
   }
@@ -113,7 +113,7 @@ class Pass {
           `setup ${subject}`,
           `setup timeout, ${peerOf(trace, row)}`,
           row,
-          atOf(trace, row) + fieldOf(trace, row, 1),
+          timeOfRow(trace, row) + fieldOf(trace, row, 1),
           'setting',
         )
         this.arm(`kernel ${subject}`, `kernel gives up, ${peerOf(trace, row)}`, row, fieldOf(trace, row, 2), 'kernel')
@@ -196,7 +196,7 @@ class Pass {
     const isQueued = state === 'OPEN' || state === 'RETRYING'
     const waits = state === 'OPEN' ? 'linger.ms' : this.retryBackoff
     this.end(`linger ${batch}`, row)
-    if (isQueued && until > atOf(trace, row))
+    if (isQueued && until > timeOfRow(trace, row))
       this.arm(`linger ${batch}`, `${waits}, batch ${batch}`, row, until, 'setting')
     const goesOn = bound === 'delivery.timeout.ms' && (state === 'RETRYING' || state === 'IN_FLIGHT')
     if (bound === undefined || goesOn) return
@@ -236,20 +236,20 @@ class Pass {
     const to = wordAt(trace, row, 1)
     if (wordAt(trace, row, 0) === 'CONNECTING')
       for (const name of ['setup', 'syn', 'kernel']) this.end(`${name} ${subject}`, row)
-    if (!isUp(to)) this.endAll(`data ${subject} `, row)
-    if (isUp(to) || to === 'CONNECTING' || to === 'CHECKING_API_VERSIONS') return
+    if (!isReadyState(to)) this.endAll(`data ${subject} `, row)
+    if (isReadyState(to) || to === 'CONNECTING' || to === 'CHECKING_API_VERSIONS') return
     this.endAll(`request ${subject} `, row)
     if (to !== 'ABSENT')
       this.arm(`backoff ${subject}`, `reconnect backoff, ${peerOf(trace, row)}`, row, fieldOf(trace, row, 2), 'setting')
   }
 
   /** A timer under a key, in place of an older one. */
-  private arm(key: string, name: string, row: number, deadline: number, owner: Owner): void {
+  private arm(key: string, name: string, row: number, deadline: number, owner: DecidedBy): void {
     this.end(key, row)
     if (!Number.isFinite(deadline)) return
-    const armedAt = atOf(this.trace, row)
+    const armedAt = timeOfRow(this.trace, row)
     // A backoff or an age is over by itself; what has to be looked at or answered stays until it is.
-    const until = overByItself.some((word) => key.startsWith(word)) ? deadline : Number.POSITIVE_INFINITY
+    const until = selfEndingTimerPrefixes.some((word) => key.startsWith(word)) ? deadline : Number.POSITIVE_INFINITY
     const timer = { name, row, armedAt, deadline, owner, until }
     this.timers.push(timer)
     this.open.set(key, timer)
@@ -258,7 +258,7 @@ class Pass {
   private end(key: string, row: number): void {
     const timer = this.open.get(key)
     if (!timer) return
-    timer.until = Math.min(timer.until, atOf(this.trace, row))
+    timer.until = Math.min(timer.until, timeOfRow(this.trace, row))
     this.open.delete(key)
   }
 
@@ -279,4 +279,4 @@ function isJittered(trace: Trace): boolean {
   return false
 }
 
-const overByItself = ['backoff', 'retry', 'age', 'linger']
+const selfEndingTimerPrefixes = ['backoff', 'retry', 'age', 'linger']

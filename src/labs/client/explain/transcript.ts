@@ -1,39 +1,39 @@
 // A client's run line by line: looks of the poll loop that repeat are told once, draws are left out.
 
-import { exact } from '../../../core/text/duration.ts'
-import { grouped } from '../../../core/text/number.ts'
+import { formatMillis } from '../../../core/text/duration.ts'
+import { formatNumber } from '../../../core/text/number.ts'
 import { rules } from '../../../core/trace/rules.ts'
-import { atOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { sentenceOf, subjectAt } from '../../../results/names.ts'
 import * as callKind from '../trace/callEvents.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { WAIT_NOTHING } from '../trace/rules.ts'
 
-type Line = (at: number, who: string, says: string) => void
+type LineWriter = (at: number, who: string, says: string) => void
 
-export function transcript(trace: Trace, line: Line): void {
-  const looks = new Looks((at, says) => line(at, 'client', says))
+export function transcript(trace: Trace, line: LineWriter): void {
+  const looks = new PollSeries((at, says) => line(at, 'client', says))
   for (let row = 0; row < trace.rows; row++) {
     const what = kindOf(trace, row)
-    if (what === kind.DRAW || isLookAtOnce(trace, row)) continue
-    if (what === kind.POLL) looks.look(trace, row)
-    else if (looks.rests(what)) {
+    if (what === kind.DRAW || isImmediatePoll(trace, row)) continue
+    if (what === kind.POLL) looks.add(trace, row)
+    else if (looks.continuesPast(what)) {
       // What the world does while the loop sleeps does not end its series of looks.
-      line(atOf(trace, row), subjectAt(trace, row).name, sentenceOf(trace, row))
+      line(timeOfRow(trace, row), subjectAt(trace, row).name, sentenceOf(trace, row))
     } else {
-      looks.end(atOf(trace, row))
-      line(atOf(trace, row), subjectAt(trace, row).name, sentenceOf(trace, row))
+      looks.end(timeOfRow(trace, row))
+      line(timeOfRow(trace, row), subjectAt(trace, row).name, sentenceOf(trace, row))
     }
   }
   looks.end(trace.until)
 }
 
-const isLookAtOnce = (trace: Trace, row: number): boolean =>
+const isImmediatePoll = (trace: Trace, row: number): boolean =>
   kindOf(trace, row) === kind.POLL && ruleOf(trace, row) === rules[WAIT_NOTHING]
 
 /** Looks of the same term and length that follow one another: told when the first begins, counted when the last is over. */
-class Looks {
+class PollSeries {
   private times = 0
   private from = 0
   private term: unknown
@@ -41,38 +41,40 @@ class Looks {
 
   constructor(private readonly line: (at: number, says: string) => void) {}
 
-  look(trace: Trace, row: number): void {
+  add(trace: Trace, row: number): void {
     const term = ruleOf(trace, row)
     const length = fieldOf(trace, row, 1)
     if (this.times > 0 && term === this.term && length === this.length) {
       this.times++
       return
     }
-    this.end(atOf(trace, row))
+    this.end(timeOfRow(trace, row))
     this.times = 1
-    this.from = atOf(trace, row)
+    this.from = timeOfRow(trace, row)
     this.term = term
     this.length = length
     this.line(this.from, sentenceOf(trace, row))
   }
 
   /** Rows of this kind come from outside of the process: the loop sleeps on. */
-  rests(what: number): boolean {
-    return this.times > 0 && outside.has(what)
+  continuesPast(what: number): boolean {
+    return this.times > 0 && externalKinds.has(what)
   }
 
   /** Something else happens: the looks so far are told. */
   end(at: number): void {
     const waited =
-      this.length > 0 ? `waited ${often(this.times)}, ${exact(this.length)} each at most` : `spun ${often(this.times)}`
+      this.length > 0
+        ? `waited ${formatTimes(this.times)}, ${formatMillis(this.length)} each at most`
+        : `spun ${formatTimes(this.times)}`
     if (this.times > 1) this.line(at, `The poll loop ${waited}.`)
     this.times = 0
   }
 }
 
-const often = (n: number): string => (n === 1 ? 'once' : n === 2 ? 'twice' : `${grouped(n)} times`)
+const formatTimes = (n: number): string => (n === 1 ? 'once' : n === 2 ? 'twice' : `${formatNumber(n)} times`)
 
-const outside = new Set([
+const externalKinds = new Set([
   kind.SYN,
   kind.FAULT,
   kind.HEALED,

@@ -1,35 +1,35 @@
 // A connection that is still being set up at the end of the run: who would end that, and when.
 
-import { exact } from '../../../core/text/duration.ts'
-import type { Prose } from '../../../core/text/richText.ts'
+import { formatMillis } from '../../../core/text/duration.ts'
+import type { RichTextParts } from '../../../core/text/richText.ts'
 import { NO_RULE, type Rule, rules } from '../../../core/trace/rules.ts'
 import { fieldOf, kindOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { type Attempt, attemptsWithin } from '../results/connectionAttempts.ts'
-import { enderOf } from '../results/waits.ts'
+import { type ConnectionAttempt, connectionAttemptsIn } from '../results/connectionAttempts.ts'
+import { expectedEndRule } from '../results/waits.ts'
 import { CONNECT, SEND, STATE } from '../trace/events.ts'
-import { KERNEL_GAVE_UP, NOTHING_ENDS } from '../trace/rules.ts'
-import { textOf } from '../trace/ruleTexts.ts'
-import { setupRule } from './sysctlValue.ts'
+import { KERNEL_GAVE_UP, UNBOUNDED_WAIT } from '../trace/rules.ts'
+import { clientRuleText } from '../trace/ruleTexts.ts'
+import { setupTimeoutRule } from './sysctlValue.ts'
 
 /** Who would end what a row began; undefined where it does not go on at the end of the run. */
-export function goesOn(
+export function explainUnfinishedAttempt(
   trace: Trace,
   row: number,
   scenario: Scenario,
   variant: number,
-): { readonly rule: Rule; readonly says: Prose } | undefined {
+): { readonly rule: Rule; readonly says: RichTextParts } | undefined {
   if (!beginsWait(trace, row) || lastRow(trace, subjectOf(trace, row), STATE) !== row) return undefined
   const connect = lastRow(trace, subjectOf(trace, row), CONNECT)
-  const attempt = attemptsWithin(trace, trace.rows).find((each) => each.row === connect)
+  const attempt = connectionAttemptsIn(trace, trace.rows).find((each) => each.row === connect)
   if (attempt?.end !== 'open' || (attempt.readyAt !== undefined && !attempt.asking)) return undefined
-  const ender = enderOf(attempt, setupRule(scenario, variant))
+  const ender = expectedEndRule(attempt, setupTimeoutRule(scenario, variant))
   if (ender === NO_RULE) {
-    const rule = rules[NOTHING_ENDS] as Rule
-    return { rule, says: ['It goes on at the end of the run. ', textOf(rule).says] }
+    const rule = rules[UNBOUNDED_WAIT] as Rule
+    return { rule, says: ['It goes on at the end of the run. ', clientRuleText(rule).says] }
   }
-  const at = exact(deadlineOf(trace, attempt, ender))
+  const at = formatMillis(deadlineOf(trace, attempt, ender))
   const seen = ender === KERNEL_GAVE_UP ? '' : ', which the first look after that would see'
   return {
     rule: rules[ender] as Rule,
@@ -52,7 +52,7 @@ function lastRow(trace: Trace, subject: number, what: number): number {
   return -1
 }
 
-function deadlineOf(trace: Trace, attempt: Attempt, ender: number): number {
+function deadlineOf(trace: Trace, attempt: ConnectionAttempt, ender: number): number {
   if (ender === KERNEL_GAVE_UP) return attempt.at + attempt.kernelGivesUpAfter
   if (ender !== attempt.expiryRule) return attempt.at + attempt.setupTimeout
   return fieldOf(trace, lastRow(trace, subjectOf(trace, attempt.row), SEND), 3)

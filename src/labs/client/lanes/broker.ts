@@ -1,10 +1,10 @@
 // One machine as a client sees it: its faults, the states of the client's connections to it, what crossed the wire, and what ran out.
 // The client has up to two ids for a machine, a bootstrap server's and a broker's: two connections, each a track of spans.
 
-import { Labels, shown, TrackColumns } from '../../../core/lanes/columns.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane } from '../../../core/lanes/lane.ts'
-import { brief } from '../../../core/text/duration.ts'
-import { grouped } from '../../../core/text/number.ts'
+import { formatDuration } from '../../../core/text/duration.ts'
+import { formatNumber } from '../../../core/text/number.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { ConnectionTrack } from './connection.ts'
 
@@ -27,24 +27,24 @@ export class BrokerLane {
   ) {}
 
   /** The client's connection by one of its ids for this machine. */
-  connection(node: number): ConnectionTrack {
+  addConnection(node: number): ConnectionTrack {
     const track = new ConnectionTrack(this, node)
     this.connections.push(track)
     return track
   }
 
   /** A FAULT row. */
-  fault(at: number, row: number, what: Word, until: number): void {
+  onFault(at: number, row: number, what: Word, until: number): void {
     this.bands.push(at, until, 'fault', what, row)
     // What happens in a moment is too thin for a band.
     if (until === at) this.dots.push(at, at, 'failed', what, row)
-    const from = at > 0 ? ` from ${brief(at)}` : ''
-    const to = Number.isFinite(until) ? ` until ${brief(until)}` : ''
-    this.faults.push(until > at ? `${what}${from}${to}` : `${what} at ${brief(at)}`)
+    const from = at > 0 ? ` from ${formatDuration(at)}` : ''
+    const to = Number.isFinite(until) ? ` until ${formatDuration(until)}` : ''
+    this.faults.push(until > at ? `${what}${from}${to}` : `${what} at ${formatDuration(at)}`)
   }
 
   /** An APPENDED row: a batch is in the log, so many times by now. */
-  appended(at: number, row: number, offset: number, times: number): void {
+  onAppended(at: number, row: number, offset: number, times: number): void {
     const again = times > 1
     this.dots.push(
       at,
@@ -56,14 +56,14 @@ export class BrokerLane {
   }
 
   /** A KNOWN_AGAIN row: a batch came again, and was not written. */
-  knownAgain(at: number, row: number, offset: number): void {
+  onDeduplicated(at: number, row: number, offset: number): void {
     this.dots.push(at, at, 'healthy', `known again: at offset ${offset} already`, row)
   }
 
   finish(until: number): Lane {
     const tried = this.connections.filter((connection) => connection.spans.length > 0)
     for (const connection of tried) connection.finish(until)
-    if (tried.length > 1) for (const { node, spans } of tried) if (node < 0) spans.qualify(' · bootstrap')
+    if (tried.length > 1) for (const { node, spans } of tried) if (node < 0) spans.appendToLabels(' · bootstrap')
     const { bands, setups, requests, out, back, dots, labels } = this
     const spans = tried.map((connection) => connection.spans)
     return {
@@ -71,14 +71,14 @@ export class BrokerLane {
       name: this.name,
       about: this.about(tried.length > 0),
       labels: labels.texts,
-      tracks: shown([bands, ...spans, setups, requests, out, back, dots], until),
+      tracks: finishTracks([bands, ...spans, setups, requests, out, back, dots], until),
     }
   }
 
   private about(tried: boolean): string {
     const { faults } = this
     const health =
-      faults.length === 0 ? 'healthy' : faults.length <= 2 ? faults.join(', ') : `${grouped(faults.length)} faults`
+      faults.length === 0 ? 'healthy' : faults.length <= 2 ? faults.join(', ') : `${formatNumber(faults.length)} faults`
     return tried ? health : `${health} · never tried`
   }
 }

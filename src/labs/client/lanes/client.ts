@@ -2,10 +2,10 @@
 
 import { assert } from '../../../core/assert.ts'
 import type { Lane, LaneGroup } from '../../../core/lanes/lane.ts'
-import { buildLanes, type LaneBuilder, laneBuilderBy, type RowPass } from '../../../core/lanes/laneBuilder.ts'
+import { buildLanes, createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core/lanes/laneBuilder.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import { fieldOf, type Trace } from '../../../core/trace/trace.ts'
-import { isUp, type Word, words } from '../../../core/trace/words.ts'
+import { isReadyState, type Word, words } from '../../../core/trace/words.ts'
 import * as callKind from '../trace/callEvents.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
@@ -16,7 +16,7 @@ import type { ConnectionTrack } from './connection.ts'
 import { PollLoopLane } from './pollLoop.ts'
 
 /** What the poll loop finds when it looks: these rules are dots on its lane. */
-const seen = new Map<number, string>([
+const detectedTimeoutLabels = new Map<number, string>([
   [rule.SETUP_TIMED_OUT, 'setup timeout'],
   [rule.SETUP_TIMED_OUT_LAZY, 'setup timeout'],
   [rule.REQUEST_TIMED_OUT, 'request timeout'],
@@ -38,12 +38,12 @@ export type ProducerLanes = {
  * @param producer for the run of a producer (fetched.ts)
  */
 export const clientLanes = (trace: Trace, latency = 1, producer?: ProducerLanes): LaneBuilder =>
-  laneBuilderBy(new Pass(trace, latency, producer), trace)
+  createLaneBuilder(new ClientLanePass(trace, latency, producer), trace)
 
 /** All of them at once. */
 export const lanesOf = (...run: Parameters<typeof clientLanes>): LaneGroup => buildLanes(clientLanes(...run))
 
-class Pass implements RowPass {
+class ClientLanePass implements RowPass {
   private readonly caller = new CallerLane()
   private readonly loop = new PollLoopLane()
   private readonly brokers: BrokerLane[] = []
@@ -61,7 +61,7 @@ class Pass implements RowPass {
       const isMachine = host !== undefined && (what === 'connection' || what === 'broker')
       const lane = isMachine ? this.broker(host, name, latency) : undefined
       this.lanes.push(lane)
-      this.connections.push(lane && node !== undefined ? lane.connection(node) : undefined)
+      this.connections.push(lane && node !== undefined ? lane.addConnection(node) : undefined)
       if (node !== undefined) this.nodeNames.set(node, name)
     }
   }
@@ -80,37 +80,37 @@ class Pass implements RowPass {
     this.producer?.row(row, at, what, why)
     switch (what) {
       case kind.POLL:
-        this.loop.poll(at, row, why, this.field(row, 1), this.field(row, 2))
+        this.loop.onPoll(at, row, why, this.field(row, 1), this.field(row, 2))
         break
       case kind.BLOCKED:
-        this.caller.blocked(at, row, this.word(row, 0), this.field(row, 1), rules[why]?.setting ?? 'bound')
+        this.caller.onBlocked(at, row, this.word(row, 0), this.field(row, 1), rules[why]?.setting ?? 'bound')
         break
       case kind.UNBLOCKED:
-        this.caller.unblocked(at, row, this.word(row, 0), this.word(row, 1))
+        this.caller.onUnblocked(at, row, this.word(row, 0), this.word(row, 1))
         break
       case callKind.ATTEMPT: {
         const node = this.nodeNames.get(this.field(row, 2)) ?? ''
-        this.caller.attempt(at, row, this.word(row, 0), this.field(row, 1), node)
+        this.caller.onAttemptStart(at, row, this.word(row, 0), this.field(row, 1), node)
         break
       }
       case callKind.ATTEMPTED: {
-        this.caller.attempted(at, row, this.word(row, 0), this.word(row, 2), this.field(row, 3))
+        this.caller.onAttemptEnd(at, row, this.word(row, 0), this.word(row, 2), this.field(row, 3))
         break
       }
       case kind.CALL:
-        this.caller.called(at, row, this.word(row, 0), this.nodeNames.get(this.field(row, 1)) ?? '')
+        this.caller.onCall(at, row, this.word(row, 0), this.nodeNames.get(this.field(row, 1)) ?? '')
         break
       case kind.COMPLETED:
-        this.caller.completed(at, row, this.field(row, 0), this.word(row, 1))
+        this.caller.onCompleted(at, row, this.field(row, 0), this.word(row, 1))
         break
       case producerKind.APPENDED:
-        this.lanes[subject]?.appended(at, row, this.field(row, 2), this.field(row, 3))
+        this.lanes[subject]?.onAppended(at, row, this.field(row, 2), this.field(row, 3))
         break
       case producerKind.KNOWN_AGAIN:
-        this.lanes[subject]?.knownAgain(at, row, this.field(row, 2))
+        this.lanes[subject]?.onDeduplicated(at, row, this.field(row, 2))
         break
       case kind.FAULT:
-        this.lanes[subject]?.fault(at, row, this.word(row, 1), this.field(row, 2))
+        this.lanes[subject]?.onFault(at, row, this.word(row, 1), this.field(row, 2))
         break
       default: {
         const connection = this.connections[subject]
@@ -122,39 +122,44 @@ class Pass implements RowPass {
   private connectionRow(c: ConnectionTrack, row: number, at: number, what: number, why: number, subject: number): void {
     switch (what) {
       case kind.STATE:
-        c.became(at, row, this.word(row, 1), this.field(row, 2))
-        this.callerSees(c, row, at, this.word(row, 1), why, subject)
+        c.onStateChange(at, row, this.word(row, 1), this.field(row, 2))
+        this.updateCallerLane(c, row, at, this.word(row, 1), why, subject)
         break
       case kind.CONNECT:
-        c.connect(at, row, this.field(row, 1), this.field(row, 2))
+        c.onConnect(at, row, this.field(row, 1), this.field(row, 2))
         break
       case kind.SYN:
-        c.sent(at, row, this.field(row, 0), this.word(row, 1))
+        c.onSyn(at, row, this.field(row, 0), this.word(row, 1))
         break
       case kind.STALLED:
-        c.stalled()
+        c.onStalled()
         break
       case kind.CONNECTED:
-        c.answered(at, row, 'SYN-ACK')
+        c.onSynResponse(at, row, 'SYN-ACK')
         break
       case kind.REFUSED:
-        c.answered(at, row, 'RST')
-        c.lost(at, row, what, why)
+        c.onSynResponse(at, row, 'RST')
+        c.onConnectionLost(at, row, what, why)
         break
       case kind.UNREACHABLE:
-        if (why === rule.ICMP_UNREACHABLE) c.icmp(at, row)
-        c.lost(at, row, what, why, this.word(row, 0))
+        if (why === rule.ICMP_UNREACHABLE) c.onIcmpError(at, row)
+        c.onConnectionLost(at, row, what, why, this.word(row, 0))
         break
       case kind.DROPPED:
-        c.lost(at, row, what, why, this.word(row, 0))
+        c.onConnectionLost(at, row, what, why, this.word(row, 0))
         break
       case kind.KERNEL_TIMEOUT:
       case kind.AUTH_FAILED:
-        c.lost(at, row, what, why)
+        c.onConnectionLost(at, row, what, why)
         break
       case kind.CLOSE:
-        c.lost(at, row, what, why)
-        if (seen.has(why)) this.loop.saw(at, row, `${seen.get(why)} of ${this.trace.subjects[subject]?.name} seen`)
+        c.onConnectionLost(at, row, what, why)
+        if (detectedTimeoutLabels.has(why))
+          this.loop.onTimeoutDetected(
+            at,
+            row,
+            `${detectedTimeoutLabels.get(why)} of ${this.trace.subjects[subject]?.name} seen`,
+          )
         break
       default:
         this.requestRow(c, row, at, what)
@@ -164,16 +169,16 @@ class Pass implements RowPass {
   private requestRow(c: ConnectionTrack, row: number, at: number, what: number): void {
     switch (what) {
       case kind.SEND:
-        c.request(at, row, this.requestName(row), this.field(row, 1), this.field(row, 3), this.field(row, 4))
+        c.onSend(at, row, this.requestName(row), this.field(row, 1), this.field(row, 3), this.field(row, 4))
         break
       case kind.REACHED:
-        c.reached(row, this.word(row, 0), this.field(row, 1), this.field(row, 3))
+        c.onReached(row, this.word(row, 0), this.field(row, 1), this.field(row, 3))
         break
       case kind.LOST:
-        c.lostOnTheWay(row, this.word(row, 0), this.field(row, 1), this.word(row, 2), this.field(row, 3))
+        c.onMessageLost(row, this.word(row, 0), this.field(row, 1), this.word(row, 2), this.field(row, 3))
         break
       case kind.RETRANSMIT:
-        c.sentAgain(
+        c.onRetransmit(
           at,
           row,
           this.word(row, 0),
@@ -183,19 +188,26 @@ class Pass implements RowPass {
         )
         break
       case kind.EXPIRED:
-        c.expired(at, row, this.field(row, 1))
+        c.onExpired(at, row, this.field(row, 1))
         break
       case kind.RECEIVE:
-        c.received(at, this.field(row, 1))
+        c.onReceive(at, this.field(row, 1))
         break
     }
   }
 
   /** A caller that asks for one node waits until it is ready. */
-  private callerSees(c: ConnectionTrack, row: number, at: number, state: Word, why: number, subject: number): void {
+  private updateCallerLane(
+    c: ConnectionTrack,
+    row: number,
+    at: number,
+    state: Word,
+    why: number,
+    subject: number,
+  ): void {
     const name = this.trace.subjects[subject]?.name ?? ''
-    if (state === 'CONNECTING' && why === rule.CONNECT_CALLER) this.caller.wants(at, row, subject, name)
-    if (isUp(state) && !c.isStalled) this.caller.ready(at, row, subject, name)
+    if (state === 'CONNECTING' && why === rule.CONNECT_CALLER) this.caller.onNodeRequested(at, row, subject, name)
+    if (isReadyState(state) && !c.isStalled) this.caller.onNodeReady(at, row, subject, name)
   }
 
   finish(): LaneGroup {

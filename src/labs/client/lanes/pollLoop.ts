@@ -1,17 +1,17 @@
 // The poll loop: what each select waited for, and where it saw that something had run out. Waits of the same term and length that
 // follow one another are one span, so that a loop which ticks every 50 ms for two minutes stays quiet.
 
-import { Labels, shown, TrackColumns } from '../../../core/lanes/columns.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane, Tone } from '../../../core/lanes/lane.ts'
-import { grouped } from '../../../core/text/number.ts'
+import { formatNumber } from '../../../core/text/number.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import * as producerRule from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
 
 /** The terms of the wait that no setting owns. */
-const terms = new Map<number, string>([
+const waitLabels = new Map<number, string>([
   [rule.WAIT_CALLER, 'as its caller asked'],
-  [rule.WAIT_ANSWER, 'for its metadata answer'],
+  [rule.WAIT_RESPONSE, 'for its metadata answer'],
   [rule.WAIT_THROTTLE, 'throttled by the broker'],
   [rule.WAIT_CALL, "until the caller's next call"],
   [rule.WAIT_NOTHING, 'for nothing'],
@@ -19,23 +19,23 @@ const terms = new Map<number, string>([
 ])
 
 /** Waits that are a backoff, and not a tick or a limit. */
-const backoffs = new Set<number>([rule.WAIT_RETRY, rule.WAIT_RECONNECT, producerRule.WAIT_BATCH_BACKOFF])
+const backoffRules = new Set<number>([rule.WAIT_RETRY, rule.WAIT_RECONNECT, producerRule.WAIT_BATCH_BACKOFF])
 
 const toneOf = (why: number): Tone => {
-  if (backoffs.has(why)) return 'backoff'
+  if (backoffRules.has(why)) return 'backoff'
   return rules[why]?.owner === 'setting' ? 'setting' : 'plain'
 }
 
-const termOf = (why: number): string => {
+const waitReasonText = (why: number): string => {
   const setting = rules[why]?.setting
-  return setting ? `· ${setting}` : (terms.get(why) ?? '')
+  return setting ? `· ${setting}` : (waitLabels.get(why) ?? '')
 }
 
 function labelOf(why: number, timeout: number, times: number): string {
-  const isBounded = Number.isFinite(timeout) && why !== rule.WAIT_ANSWER
-  const length = isBounded ? `${grouped(timeout)} ms` : 'for as long as it takes'
-  if (times === 1) return `waits ${length} ${termOf(why)}`
-  return `looks every ${length} ${termOf(why)} ×${grouped(times)}`
+  const isBounded = Number.isFinite(timeout) && why !== rule.WAIT_RESPONSE
+  const length = isBounded ? `${formatNumber(timeout)} ms` : 'for as long as it takes'
+  if (times === 1) return `waits ${length} ${waitReasonText(why)}`
+  return `looks every ${length} ${waitReasonText(why)} ×${formatNumber(times)}`
 }
 
 export class PollLoopLane {
@@ -55,8 +55,8 @@ export class PollLoopLane {
   private ranOut = false
 
   /** A POLL row: the wait before it is over. */
-  poll(at: number, row: number, why: number, timeout: number, wakesAt: number): void {
-    this.returned(at)
+  onPoll(at: number, row: number, why: number, timeout: number, wakesAt: number): void {
+    this.endWait(at)
     this.row = row
     this.at = at
     this.why = why
@@ -65,24 +65,24 @@ export class PollLoopLane {
   }
 
   /** The loop found something that had run out. */
-  saw(at: number, row: number, what: string): void {
+  onTimeoutDetected(at: number, row: number, what: string): void {
     this.dots.push(at, at, 'failed', what, row)
   }
 
   finish(until: number): Lane {
-    this.returned(until)
-    this.name()
+    this.endWait(until)
+    this.labelLastSpan()
     const { labels, spans, dots } = this
     return {
       id: 'poll loop',
       name: 'poll loop',
       about: 'NetworkClient.poll',
       labels: labels.texts,
-      tracks: shown([spans, dots], until),
+      tracks: finishTracks([spans, dots], until),
     }
   }
 
-  private returned(at: number): void {
+  private endWait(at: number): void {
     if (this.row < 0 || at === this.at) return
     const { spans, why, timeout } = this
     if (
@@ -91,10 +91,10 @@ export class PollLoopLane {
       this.ranOut &&
       spans.endOf(spans.length - 1) === this.at
     ) {
-      spans.end(spans.length - 1, at)
+      spans.setEnd(spans.length - 1, at)
       this.times++
     } else {
-      this.name()
+      this.labelLastSpan()
       spans.push(this.at, at, toneOf(why), '', this.row)
       this.spanWhy = why
       this.spanTimeout = timeout
@@ -104,9 +104,9 @@ export class PollLoopLane {
   }
 
   /** The span added last is complete: it gets its label. */
-  private name(): void {
+  private labelLastSpan(): void {
     const { spans, spanWhy } = this
     if (spanWhy < 0) return
-    spans.rename(spans.length - 1, toneOf(spanWhy), labelOf(spanWhy, this.spanTimeout, this.times))
+    spans.setToneAndLabel(spans.length - 1, toneOf(spanWhy), labelOf(spanWhy, this.spanTimeout, this.times))
   }
 }

@@ -1,31 +1,31 @@
 import { useId, useRef, useState } from 'react'
-import { Complaint } from '../../../app/controls/Field.tsx'
-import { useNextFocus } from '../../../app/controls/focus.ts'
+import { FieldError } from '../../../app/controls/Field.tsx'
+import { useFocusAfterRemoval } from '../../../app/controls/focus.ts'
 import { Icon } from '../../../app/controls/Icon.tsx'
-import { Dial, OneInHand } from '../../../app/controls/NumberControl.tsx'
+import { NumberControl, NumberControlGroup } from '../../../app/controls/NumberControl.tsx'
 import { Row } from '../../../app/controls/Row.tsx'
-import { edit, settle } from '../../../app/state/edits.ts'
-import { lab, useLab } from '../../../app/state/state.ts'
-import { typeText } from '../../../app/state/typing.ts'
-import { removeNode, setNode, setNodes, setWorld } from '../../../scenario/edit/edit.ts'
+import { edit, endGesture } from '../../../app/state/edits.ts'
+import { appState, useAppState } from '../../../app/state/state.ts'
+import { applyInput } from '../../../app/state/typing.ts'
+import { removeNode, setNode, setNodeCount, setWorld } from '../../../scenario/edit/edit.ts'
 import type { Parsed } from '../../../scenario/parse/fields.ts'
-import { shownText } from '../../../scenario/parse/reader.ts'
+import { sanitizeText } from '../../../scenario/parse/reader.ts'
 import { limits, memberships, type Node, type Scenario } from '../../../scenario/scenario.ts'
 
 /** Each broker, folded: its name, and once it is opened how the client knows it. */
 export function Brokers() {
-  const nodes = useLab((state) => state.draft.scenario.world.nodes)
+  const nodes = useAppState((state) => state.draft.scenario.world.nodes)
   const [opened, setOpened] = useState<number>()
   const list = useRef<HTMLElement>(null)
-  const goToNext = useNextFocus(list, '.broker .name')
+  const goToNext = useFocusAfterRemoval(list, '.broker .name')
   const add = () => {
-    edit((scenario) => setNodes(scenario, scenario.world.nodes.length + 1))
+    edit((scenario) => setNodeCount(scenario, scenario.world.nodes.length + 1))
     setOpened(nodes.length)
   }
   return (
     <details className="more">
       <summary>
-        Each broker <span className="quiet">{saidBrokers(nodes)}</span>
+        Each broker <span className="quiet">{describeBrokers(nodes)}</span>
       </summary>
       <section aria-label="Each broker" ref={list}>
         <ul>
@@ -54,7 +54,7 @@ export function Brokers() {
 }
 
 /** `all in bootstrap.servers`, `2 in bootstrap.servers, 1 left`. */
-function saidBrokers(nodes: readonly Node[]): string {
+function describeBrokers(nodes: readonly Node[]): string {
   const known = nodes.filter(({ bootstrap }) => bootstrap).length
   const parts = [
     `${known === nodes.length ? 'all' : known} in bootstrap.servers`,
@@ -81,7 +81,7 @@ function Broker({ node, index, nodes, open, onOpen, onRemove }: BrokerProps) {
   return (
     <>
       <div className="broker">
-        <Name node={node} index={index} />
+        <BrokerNameField node={node} index={index} />
         {!node.bootstrap && <span className="mark">no bootstrap</span>}
         {node.membership && <span className="mark">{node.membership}</span>}
         <button
@@ -109,16 +109,16 @@ function Broker({ node, index, nodes, open, onOpen, onRemove }: BrokerProps) {
         </button>
       </div>
       <div id={parts} className={open ? 'boxed-parts' : undefined}>
-        {open && <Parts node={node} index={index} nodes={nodes} />}
+        {open && <BrokerFields node={node} index={index} nodes={nodes} />}
       </div>
     </>
   )
 }
 
 /** Two brokers of one name, or one without any, could not be told apart. */
-function Name({ node, index }: Pick<BrokerProps, 'node' | 'index'>) {
+function BrokerNameField({ node, index }: Pick<BrokerProps, 'node' | 'index'>) {
   const path = `world.nodes.${index}.name`
-  const slip = useLab((state) => state.draft.slips[path]?.text)
+  const slip = useAppState((state) => state.draft.slips[path]?.text)
   const id = useId()
   return (
     <>
@@ -134,17 +134,17 @@ function Name({ node, index }: Pick<BrokerProps, 'node' | 'index'>) {
         maxLength={limits.nameLength}
         value={slip ?? node.name}
         onChange={(event) => rename(index, path, event.target.value)}
-        onBlur={settle}
+        onBlur={endGesture}
       />
-      {slip !== undefined && <Complaint id={id} path={path} />}
+      {slip !== undefined && <FieldError id={id} path={path} />}
     </>
   )
 }
 
 function rename(index: number, path: string, typed: string): void {
-  const text = shownText(typed)
-  const parsed = parsedName(text, path, index, lab().draft.scenario.world.nodes)
-  typeText(path, text, parsed, (name) => (scenario) => setNode(scenario, index, { name }))
+  const text = sanitizeText(typed)
+  const parsed = parsedName(text, path, index, appState().draft.scenario.world.nodes)
+  applyInput(path, text, parsed, (name) => (scenario) => setNode(scenario, index, { name }))
 }
 
 function parsedName(text: string, path: string, index: number, nodes: readonly Node[]): Parsed<string> {
@@ -154,13 +154,13 @@ function parsedName(text: string, path: string, index: number, nodes: readonly N
   return taken ? { problem: { path, what: `Another broker is called ${text}.`, hint } } : { value: text }
 }
 
-const membershipWords: { readonly [key: string]: readonly [choice: string, help: string] } = {
+const membershipTexts: { readonly [key: string]: readonly [choice: string, help: string] } = {
   '': ['is in the cluster', 'The client knows it, and each answer lists it.'],
   left: ['has left it', 'The client knows it from earlier metadata; no answer lists it any more.'],
   joined: ['has joined since', 'Answers list it; the client has yet to learn of it.'],
 }
 
-function Parts({ node, index, nodes }: Pick<BrokerProps, 'node' | 'index' | 'nodes'>) {
+function BrokerFields({ node, index, nodes }: Pick<BrokerProps, 'node' | 'index' | 'nodes'>) {
   const last = node.bootstrap && nodes.filter(({ bootstrap }) => bootstrap).length === 1
   const chosen = node.membership ?? ''
   const member = (text: string) => {
@@ -168,7 +168,7 @@ function Parts({ node, index, nodes }: Pick<BrokerProps, 'node' | 'index' | 'nod
     edit((scenario) => setNode(scenario, index, { membership }))
   }
   return (
-    <OneInHand>
+    <NumberControlGroup>
       <label className="row">
         <span className="row-name">
           In <code>bootstrap.servers</code>
@@ -184,7 +184,7 @@ function Parts({ node, index, nodes }: Pick<BrokerProps, 'node' | 'index' | 'nod
           }}
         />
       </label>
-      <Dial
+      <NumberControl
         label="Addresses"
         field="addresses"
         path={`world.nodes.${index}.addresses`}
@@ -203,15 +203,15 @@ function Parts({ node, index, nodes }: Pick<BrokerProps, 'node' | 'index' | 'nod
           value={chosen}
           onChange={(event) => member(event.target.value)}
         >
-          {Object.entries(membershipWords).map(([membership, [choice]]) => (
+          {Object.entries(membershipTexts).map(([membership, [choice]]) => (
             <option key={membership} value={membership}>
               {choice}
             </option>
           ))}
         </select>
       </Row>
-      <p className="quiet kind-help">{membershipWords[chosen]?.[1]}</p>
-    </OneInHand>
+      <p className="quiet kind-help">{membershipTexts[chosen]?.[1]}</p>
+    </NumberControlGroup>
   )
 }
 

@@ -1,9 +1,15 @@
 import { Choice } from '../../../app/controls/Choice.tsx'
 import { OptionalField } from '../../../app/controls/OptionalField.tsx'
 import { Row } from '../../../app/controls/Row.tsx'
-import { type OptionalName, placeOf } from '../../../app/scenario/faultPath.ts'
+import { faultFieldBinding, type OptionalFaultField } from '../../../app/scenario/faultPath.ts'
 import { hasField } from '../../../scenario/faultFields.ts'
-import { answeredStill, linkWays, produceErrors, SLOWER, unreachableBy } from '../../../scenario/faults.ts'
+import {
+  DEFAULT_EXTRA_LATENCY,
+  linkDirections,
+  produceErrors,
+  stillServedRequests,
+  unreachableBy,
+} from '../../../scenario/faults.ts'
 import type { FaultFieldsProps } from '../../panels.ts'
 import { type ClientFaultKind, losableMessages } from '../scenario/types.ts'
 
@@ -14,23 +20,23 @@ export function FaultFields({ fault, index, nodes, onChange }: FaultFieldsProps)
   return (
     <>
       <p className="quiet kind-help">{kindHelp[fault.kind as ClientFaultKind]}</p>
-      <OwnRows fault={fault} index={index} onChange={onChange} />
+      <KindSpecificRows fault={fault} index={index} onChange={onChange} />
       <AddressRow fault={fault} index={index} nodes={nodes} />
     </>
   )
 }
 
 /** What only this kind has. */
-function OwnRows({ fault, index, onChange }: Omit<FaultFieldsProps, 'nodes'>) {
+function KindSpecificRows({ fault, index, onChange }: Omit<FaultFieldsProps, 'nodes'>) {
   const { kind, way, by, message, resets, slower, nth, answers, partition, error } = fault
-  const place = (name: OptionalName) => placeOf(index, name)
+  const place = (name: OptionalFaultField) => faultFieldBinding(index, name)
   return (
     <>
       {hasField(CLIENT, kind, 'way') && (
         <Choice
           name="Which way"
           value={way ?? ''}
-          choices={[['', 'both ways'], ...linkWays.map((each) => [each, each] as const)]}
+          choices={[['', 'both ways'], ...linkDirections.map((each) => [each, each] as const)]}
           onChoose={(next) => onChange({ way: next === '' ? undefined : next })}
         />
       )}
@@ -40,7 +46,7 @@ function OwnRows({ fault, index, onChange }: Omit<FaultFieldsProps, 'nodes'>) {
             {...place('slower')}
             field="slower"
             label="Slower, one way"
-            placeholder={String(SLOWER)}
+            placeholder={String(DEFAULT_EXTRA_LATENCY)}
             value={slower}
           />
         </Row>
@@ -49,7 +55,7 @@ function OwnRows({ fault, index, onChange }: Omit<FaultFieldsProps, 'nodes'>) {
         <Choice
           name="Said by"
           value={by ?? 'ICMP host'}
-          choices={unreachableBy.map((each) => [each, saidBy[each]])}
+          choices={unreachableBy.map((each) => [each, unreachableLabels[each]])}
           onChoose={(next) => onChange({ by: next })}
         />
       )}
@@ -81,7 +87,7 @@ function OwnRows({ fault, index, onChange }: Omit<FaultFieldsProps, 'nodes'>) {
         <Choice
           name="Still answered"
           value={answers ?? ''}
-          choices={[['', 'nothing'], ...answeredStill.map((each) => [each, each] as const)]}
+          choices={[['', 'nothing'], ...stillServedRequests.map((each) => [each, each] as const)]}
           onChoose={(next) => onChange({ answers: next === '' ? undefined : next })}
         />
       )}
@@ -100,7 +106,7 @@ function OwnRows({ fault, index, onChange }: Omit<FaultFieldsProps, 'nodes'>) {
         <Choice
           name="It answers"
           value={error ?? 'NOT_ENOUGH_REPLICAS'}
-          choices={produceErrors.map((each) => [each, errorWords[each]])}
+          choices={produceErrors.map((each) => [each, errorLabels[each]])}
           onChoose={(next) => onChange({ error: next })}
         />
       )}
@@ -108,14 +114,14 @@ function OwnRows({ fault, index, onChange }: Omit<FaultFieldsProps, 'nodes'>) {
   )
 }
 
-const errorWords: { readonly [error in (typeof produceErrors)[number]]: string } = {
+const errorLabels: { readonly [error in (typeof produceErrors)[number]]: string } = {
   NOT_LEADER_OR_FOLLOWER: 'NOT_LEADER_OR_FOLLOWER, retried',
   REQUEST_TIMED_OUT: 'REQUEST_TIMED_OUT, retried',
   NOT_ENOUGH_REPLICAS: 'NOT_ENOUGH_REPLICAS, retried',
   INVALID_TOPIC_EXCEPTION: 'INVALID_TOPIC_EXCEPTION, final',
 }
 
-const saidBy: { readonly [by in (typeof unreachableBy)[number]]: string } = {
+const unreachableLabels: { readonly [by in (typeof unreachableBy)[number]]: string } = {
   ARP: 'nobody answers ARP',
   'ICMP net': 'ICMP: network unreachable',
   'ICMP host': 'ICMP: host unreachable',
@@ -129,7 +135,7 @@ function AddressRow({ fault, index, nodes }: Omit<FaultFieldsProps, 'onChange'>)
   return (
     <Row name={`Only its address (1 to ${addresses})`}>
       <OptionalField
-        {...placeOf(index, 'address')}
+        {...faultFieldBinding(index, 'address')}
         field="faultAddress"
         label="Only its address"
         placeholder="all"

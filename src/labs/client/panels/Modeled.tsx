@@ -1,25 +1,25 @@
-import { Fact, Facts, placeOf } from '../../../app/modeled/Facts.tsx'
+import { anchorId, Fact, Facts } from '../../../app/modeled/Facts.tsx'
 import { sysctlNames, sysctls } from '../../../kafka/kernel/sysctls.ts'
 import type { Modeled } from '../../panels.ts'
 import { switchTexts } from '../behavior/switchTexts.ts'
 import {
   knownGaps,
-  modelledCalls,
-  modelledClient,
-  modelledFaults,
-  modelledProducer,
-  modelledSysctls,
-  modelledTcp,
+  modeledCalls,
+  modeledClient,
+  modeledFaults,
+  modeledProducer,
+  modeledSysctls,
+  modeledTcp,
 } from '../modeled.ts'
-import { workloadWords } from '../scenario/applicationTexts.ts'
+import { workloadTexts } from '../scenario/applicationTexts.ts'
 import { clientFaultKinds } from '../scenario/types.ts'
 
 /** What is simulated of a client, and what is left out. */
 export const modeled: Modeled = {
   chapters: [
-    { title: 'The client', Contents: () => <Facts facts={modelledClient} /> },
-    { title: 'The producer', Contents: () => <Facts facts={modelledProducer} /> },
-    { title: 'Calls', Contents: () => <Facts facts={modelledCalls} /> },
+    { title: 'The client', Contents: () => <Facts facts={modeledClient} /> },
+    { title: 'The producer', Contents: () => <Facts facts={modeledProducer} /> },
+    { title: 'Calls', Contents: () => <Facts facts={modeledCalls} /> },
     { title: 'What the application does', Contents: Applications },
     { title: 'Faults', Contents: FaultFacts },
     { title: 'TCP', Contents: Tcp },
@@ -31,7 +31,7 @@ export const modeled: Modeled = {
 function Applications() {
   return (
     <dl>
-      {Object.entries(workloadWords).map(([kind, { choice, help }]) => (
+      {Object.entries(workloadTexts).map(([kind, { choice, help }]) => (
         <Fact key={kind} what={choice('a broker')} models={help} />
       ))}
     </dl>
@@ -58,10 +58,10 @@ function FaultFacts() {
         </thead>
         <tbody>
           {clientFaultKinds.map((kind) => {
-            const { syn, connection, request, answer, leavesOut } = modelledFaults[kind]
+            const { syn, connection, request, answer, leavesOut } = modeledFaults[kind]
             return (
               <tr key={kind}>
-                <th scope="row" id={placeOf(kind)} tabIndex={-1}>
+                <th scope="row" id={anchorId(kind)} tabIndex={-1}>
                   {kind}
                 </th>
                 <td data-of="SYN">{syn}</td>
@@ -87,11 +87,11 @@ function FaultFacts() {
 function Tcp() {
   return (
     <>
-      <Facts facts={modelledTcp} />
+      <Facts facts={modeledTcp} />
       <h4>Sysctls and socket options of the client’s kernel</h4>
       <dl>
         {sysctls.map((sysctl) => (
-          <Fact key={sysctl} what={sysctlNames[sysctl]} code models={modelledSysctls[sysctl]} />
+          <Fact key={sysctl} what={sysctlNames[sysctl]} code models={modeledSysctls[sysctl]} />
         ))}
       </dl>
     </>

@@ -1,39 +1,45 @@
-import { Dial, OneInHand } from '../../../app/controls/NumberControl.tsx'
+import { NumberControl, NumberControlGroup } from '../../../app/controls/NumberControl.tsx'
 import { Row } from '../../../app/controls/Row.tsx'
-import { asItComes, KernelForm, type KernelPlace, Retries, saidKernel } from '../../../app/scenario/Kernel.tsx'
-import { FaultsWaiting, SeedDial, UntilDial } from '../../../app/scenario/WorldFields.tsx'
+import {
+  ConnectTimeoutControl,
+  type KernelBinding,
+  KernelForm,
+  kernelResetValues,
+  kernelSummary,
+} from '../../../app/scenario/Kernel.tsx'
+import { OrphanedFaultsNotice, RunLengthControl, SeedControl } from '../../../app/scenario/WorldFields.tsx'
 import { edit } from '../../../app/state/edits.ts'
-import { useLab } from '../../../app/state/state.ts'
-import { brief } from '../../../core/text/duration.ts'
-import { setNodes, setSeed, setWorld } from '../../../scenario/edit/edit.ts'
+import { useAppState } from '../../../app/state/state.ts'
+import { formatDuration } from '../../../core/text/duration.ts'
+import { setNodeCount, setSeed, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Workload, type World as WorldData } from '../../../scenario/scenario.ts'
-import { workloadWords } from '../scenario/applicationTexts.ts'
-import { isAboutRequests, isClientWorkload } from '../scenario/types.ts'
+import { workloadTexts } from '../scenario/applicationTexts.ts'
+import { isClientWorkload, isRequestWorkload } from '../scenario/types.ts'
 import { Brokers } from './Brokers.tsx'
 
 /** The common world: brokers, latency, kernel; folded away, what is turned more rarely. */
 export function World() {
-  const scenario = useLab((state) => state.draft.scenario)
+  const scenario = useAppState((state) => state.draft.scenario)
   const { world, seed, until } = scenario
   const { jitter, latency, kernel } = world
-  const caller = !isAboutRequests(world.workload) ? [saidWorkload(world)] : []
-  const rest = [jitter ? 'jitter ±20 %' : 'no jitter', `seed ${seed}`, brief(until), ...caller]
+  const caller = !isRequestWorkload(world.workload) ? [describeWorkload(world)] : []
+  const rest = [jitter ? 'jitter ±20 %' : 'no jitter', `seed ${seed}`, formatDuration(until), ...caller]
   const place = commonKernel(world)
   return (
     <section className="part" aria-labelledby="world">
       <h3 id="world">World</h3>
-      <OneInHand>
-        <Dial
+      <NumberControlGroup>
+        <NumberControl
           label="Brokers"
           field="nodes"
           path="world.nodes"
           value={world.nodes.length}
           range={[1, limits.nodes]}
           help="New ones are healthy bootstrap servers. Of fewer, the last ones go; their faults wait for them."
-          change={(count) => (before) => setNodes(before, count)}
+          change={(count) => (before) => setNodeCount(before, count)}
         />
-        <FaultsWaiting />
-        <Dial
+        <OrphanedFaultsNotice />
+        <NumberControl
           label="Latency, one way"
           field="latency"
           path="world.latency"
@@ -42,11 +48,11 @@ export function World() {
           help="From the client to each broker and back again, for every packet. A fault can make one link slower."
           change={(value) => (before) => setWorld(before, { latency: value })}
         />
-        <Retries place={place} />
+        <ConnectTimeoutControl place={place} />
         <Brokers />
         <details className="more kernel">
           <summary>
-            Kernel <span className="quiet">{saidKernel(kernel)}</span>
+            Kernel <span className="quiet">{kernelSummary(kernel)}</span>
           </summary>
           <KernelForm place={place} />
         </details>
@@ -54,7 +60,7 @@ export function World() {
           <summary>
             More <span className="quiet">{rest.join(' · ')}</span>
           </summary>
-          <Dial
+          <NumberControl
             label="A broker answers after"
             field="service"
             path="world.service"
@@ -64,23 +70,23 @@ export function World() {
             change={(service) => (before) => setWorld(before, { service })}
           />
           <Jitter jitter={jitter} />
-          <SeedDial path="seed" seed={seed} change={(next) => (before) => setSeed(before, next)} />
-          <UntilDial until={until} most={1_800_000} />
-          {!isAboutRequests(world.workload) && <WorkloadRow world={world} />}
-          <Selector overshoot={world.selectOvershootMs} />
+          <SeedControl path="seed" seed={seed} change={(next) => (before) => setSeed(before, next)} />
+          <RunLengthControl until={until} most={1_800_000} />
+          {!isRequestWorkload(world.workload) && <WorkloadRow world={world} />}
+          <SelectOvershootCheckbox overshoot={world.selectOvershootMs} />
         </details>
-      </OneInHand>
+      </NumberControlGroup>
     </section>
   )
 }
 
 /** The kernel of the common world, for its form. */
-const commonKernel = ({ kernel, latency }: WorldData): KernelPlace => ({
+const commonKernel = ({ kernel, latency }: WorldData): KernelBinding => ({
   path: 'world.kernel',
   of: '',
   kernel,
   latency,
-  ...asItComes(kernel),
+  ...kernelResetValues(kernel),
   kernelIn: (scenario) => scenario.world.kernel,
   change: (of) => (scenario) => setWorld(scenario, { kernel: of(scenario.world.kernel) }),
 })
@@ -102,7 +108,7 @@ function Jitter({ jitter }: { readonly jitter: boolean }) {
 }
 
 /** `send()`, `leader broker 1`. */
-function saidWorkload({ workload, nodes }: WorldData): string {
+function describeWorkload({ workload, nodes }: WorldData): string {
   if (!('node' in workload)) return workload.kind === 'send' ? 'send()' : 'send(), not new'
   const name = nodes[workload.node]?.name ?? ''
   return workload.kind === 'leader' ? `leader ${name}` : `busy with ${name}`
@@ -111,7 +117,7 @@ function saidWorkload({ workload, nodes }: WorldData): string {
 function WorkloadRow({ world }: { readonly world: WorldData }) {
   const { workload, nodes } = world
   const choose = (chosen: string) => {
-    const next = workloadOf(chosen)
+    const next = parseWorkloadOption(chosen)
     if (next) edit((scenario) => setWorld(scenario, { workload: next }))
   }
   return (
@@ -122,36 +128,36 @@ function WorkloadRow({ world }: { readonly world: WorldData }) {
           value={'node' in workload ? `${workload.kind} ${workload.node}` : workload.kind}
           onChange={(event) => choose(event.target.value)}
         >
-          <option value="send">{workloadWords.send.choice('')}</option>
-          <option value="refresh">{workloadWords.refresh.choice('')}</option>
+          <option value="send">{workloadTexts.send.choice('')}</option>
+          <option value="refresh">{workloadTexts.refresh.choice('')}</option>
           {nodes.map((node, index) => (
             <option key={index} value={`leader ${index}`}>
-              {workloadWords.leader.choice(node.name)}
+              {workloadTexts.leader.choice(node.name)}
             </option>
           ))}
           {nodes.map(
             (node, index) =>
               node.bootstrap && (
                 <option key={index} value={`busy ${index}`}>
-                  {workloadWords.busy.choice(node.name)}
+                  {workloadTexts.busy.choice(node.name)}
                 </option>
               ),
           )}
         </select>
       </Row>
-      {isClientWorkload(workload) && <p className="quiet kind-help">{workloadWords[workload.kind].help}</p>}
+      {isClientWorkload(workload) && <p className="quiet kind-help">{workloadTexts[workload.kind].help}</p>}
     </>
   )
 }
 
 /** `leader 2`: the kind, and the broker it is about. */
-function workloadOf(chosen: string): Workload | undefined {
+function parseWorkloadOption(chosen: string): Workload | undefined {
   const [kind, node] = chosen.split(' ')
   if (kind === 'leader' || kind === 'busy') return { kind, node: Number(node) }
   return kind === 'send' || kind === 'refresh' ? { kind } : undefined
 }
 
-function Selector({ overshoot }: { readonly overshoot: 0 | 1 }) {
+function SelectOvershootCheckbox({ overshoot }: { readonly overshoot: 0 | 1 }) {
   const choose = (late: boolean) => edit((scenario) => setWorld(scenario, { selectOvershootMs: late ? 1 : 0 }))
   return (
     <label className="row">

@@ -5,7 +5,7 @@ import { preset } from '../../../scenario/preset.ts'
 import { variant, world } from './world.ts'
 
 /** Nothing in a run lasts as long: 24.8 days. */
-const ENDLESS = 2_147_483_647
+const MAX_TIMEOUT_MS = 2_147_483_647
 
 /** The preset that the page opens with. */
 export const defaultPreset: Preset = preset({
@@ -41,8 +41,8 @@ export const connectionPresets: readonly Preset[] = [
       variant('Kafka 2.6', '2.6'),
       { ...variant('Kafka 2.6, another seed', '2.6'), world: { seed: 18 } },
       variant('2.7’s choice, kernel’s timeout', '2.7', {
-        'socket.connection.setup.timeout.ms': ENDLESS,
-        'socket.connection.setup.timeout.max.ms': ENDLESS,
+        'socket.connection.setup.timeout.ms': MAX_TIMEOUT_MS,
+        'socket.connection.setup.timeout.max.ms': MAX_TIMEOUT_MS,
       }),
       variant('Kafka 2.7', '2.7'),
     ],

@@ -1,24 +1,24 @@
 // Questions about how a connection can fail, and who puts a bound to it: the network, the kernel, or a setting.
 
-import { freshKernel } from '../../../kafka/kernel/releases.ts'
+import { defaultKernelOf } from '../../../kafka/kernel/releases.ts'
 import type { Kernel } from '../../../kafka/kernel/types.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import type { Preset } from '../../../scenario/preset.ts'
 import { preset } from '../../../scenario/preset.ts'
-import { freshNode, type Variant } from '../../../scenario/scenario.ts'
+import { defaultBrokerNode, type Variant } from '../../../scenario/scenario.ts'
 import { variant, world } from './world.ts'
 
 /** A variant with its own kernel. */
 const onKernel = (of: Variant, kernel: Kernel): Variant => ({ ...of, world: { kernel } })
 
 /** A variant in which one of so many faults is on. */
-const withOnly = (of: Variant, fault: number, faults: number): Variant => ({
+const withOnlyFault = (of: Variant, fault: number, faults: number): Variant => ({
   ...of,
   world: { faults: Array.from({ length: faults }, (_, i) => [i, i === fault] as const) },
 })
 
 /** Linux before 6.5: an attempt of 2^(retries+1) - 1 s. */
-const doubling = (synRetries: number): Kernel => ({ release: '3.7', synRetries, linearTimeouts: 0 })
+const exponentialSynKernel = (synRetries: number): Kernel => ({ release: '3.7', synRetries, linearTimeouts: 0 })
 
 const SETUP = 'socket.connection.setup.timeout.ms'
 const SETUP_MAX = 'socket.connection.setup.timeout.max.ms'
@@ -35,10 +35,10 @@ const restarts = (kind: Fault['kind'], on: boolean): Fault[] =>
   [0, 1, 2].map((node) => ({ at: 5000 + node * 15_000, until: 15_000 + node * 15_000, kind, node, on }))
 
 /** The brokers are cut off in place of stopped. */
-const cutOff = [0, 1, 2, 3, 4, 5].map((fault) => [fault, fault > 2] as const)
+const blackHoleOverrides = [0, 1, 2, 3, 4, 5].map((fault) => [fault, fault > 2] as const)
 
 /** A kernel that asks an idle peer soon whether it is there. */
-const watchful: Kernel = {
+const fastKeepaliveKernel: Kernel = {
   release: '6.5',
   synRetries: 6,
   linearTimeouts: 4,
@@ -58,10 +58,10 @@ export const failurePresets: readonly Preset[] = [
     until: 150_000,
     world: world(2, 0, { faults: waysToFail }),
     variants: [
-      withOnly(variant('The port is closed', '2.6'), 0, 4),
-      withOnly(variant('A router says unreachable', '2.6'), 1, 4),
-      withOnly(variant('Nobody answers ARP', '2.6'), 2, 4),
-      withOnly(variant('Black hole', '2.6'), 3, 4),
+      withOnlyFault(variant('The port is closed', '2.6'), 0, 4),
+      withOnlyFault(variant('A router says unreachable', '2.6'), 1, 4),
+      withOnlyFault(variant('Nobody answers ARP', '2.6'), 2, 4),
+      withOnlyFault(variant('Black hole', '2.6'), 3, 4),
     ],
   }),
   preset({
@@ -76,9 +76,9 @@ export const failurePresets: readonly Preset[] = [
     until: 200_000,
     world: world(2, 1),
     variants: [
-      onKernel(variant('Linux before 3.1', '2.6'), freshKernel('3.0')),
-      onKernel(variant('Linux 3.7 to 6.4', '2.6'), freshKernel('3.7')),
-      onKernel(variant('Linux 6.5 and later', '2.6'), freshKernel('6.5')),
+      onKernel(variant('Linux before 3.1', '2.6'), defaultKernelOf('3.0')),
+      onKernel(variant('Linux 3.7 to 6.4', '2.6'), defaultKernelOf('3.7')),
+      onKernel(variant('Linux 6.5 and later', '2.6'), defaultKernelOf('6.5')),
       onKernel(variant('6.15 with tcp_rto_max_ms 10000', '2.6'), {
         release: '6.15',
         synRetries: 6,
@@ -97,12 +97,12 @@ export const failurePresets: readonly Preset[] = [
     // 2.6 draws the dead server first, and then the living one.
     seed: 9,
     until: 150_000,
-    world: world(2, 1, { kernel: doubling(6) }),
+    world: world(2, 1, { kernel: exponentialSynKernel(6) }),
     variants: [
       variant('6 retries (default)', '2.6'),
-      onKernel(variant('4 retries', '2.6'), doubling(4)),
-      onKernel(variant('3 retries', '2.6'), doubling(3)),
-      onKernel(variant('2 retries', '2.6'), doubling(2)),
+      onKernel(variant('4 retries', '2.6'), exponentialSynKernel(4)),
+      onKernel(variant('3 retries', '2.6'), exponentialSynKernel(3)),
+      onKernel(variant('2 retries', '2.6'), exponentialSynKernel(2)),
     ],
   }),
   preset({
@@ -114,12 +114,15 @@ export const failurePresets: readonly Preset[] = [
     next: 'Set socket.connection.setup.timeout.ms to 7000 in the second variant, as long as the kernel’s limit, and see who is first.',
     seed: 1,
     until: 60_000,
-    world: world(2, 1, { kernel: doubling(6) }),
+    world: world(2, 1, { kernel: exponentialSynKernel(6) }),
     variants: [
       variant('Client 10 s and kernel 127 s', '2.7'),
-      onKernel(variant('Client 10 s and kernel 7 s', '2.7'), doubling(2)),
-      onKernel(variant('Client 30 s and kernel 15 s', '2.7', { [SETUP]: 30_000 }), doubling(3)),
-      onKernel(variant('Client 3 s and kernel 15 s', '2.7', { [SETUP]: 3000, [SETUP_MAX]: 3000 }), doubling(3)),
+      onKernel(variant('Client 10 s and kernel 7 s', '2.7'), exponentialSynKernel(2)),
+      onKernel(variant('Client 30 s and kernel 15 s', '2.7', { [SETUP]: 30_000 }), exponentialSynKernel(3)),
+      onKernel(
+        variant('Client 3 s and kernel 15 s', '2.7', { [SETUP]: 3000, [SETUP_MAX]: 3000 }),
+        exponentialSynKernel(3),
+      ),
     ],
   }),
   preset({
@@ -132,7 +135,7 @@ export const failurePresets: readonly Preset[] = [
     seed: 1,
     until: 280_000,
     world: world(1, 0, {
-      nodes: [{ ...freshNode(1), addresses: 3 }],
+      nodes: [{ ...defaultBrokerNode(1), addresses: 3 }],
       faults: [{ at: 0, kind: 'black hole', node: 0, address: 1, on: true }],
     }),
     variants: [variant('Kafka 2.4.0', '2.4.0'), variant('Kafka 2.6', '2.6'), variant('Kafka 2.7', '2.7')],
@@ -203,8 +206,11 @@ export const failurePresets: readonly Preset[] = [
     variants: [
       variant('Stopped', '3.9'),
       variant('Stopped with backoff to 10 s', '3.9', { 'reconnect.backoff.max.ms': 10_000 }),
-      { ...variant('Cut off', '3.9'), world: { faults: cutOff } },
-      { ...variant('Cut off with keepalive of 2 s', '3.9'), world: { kernel: watchful, faults: cutOff } },
+      { ...variant('Cut off', '3.9'), world: { faults: blackHoleOverrides } },
+      {
+        ...variant('Cut off with keepalive of 2 s', '3.9'),
+        world: { kernel: fastKeepaliveKernel, faults: blackHoleOverrides },
+      },
     ],
   }),
 ]

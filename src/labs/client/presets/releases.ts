@@ -1,17 +1,17 @@
 // Questions about what changed between releases in how a client chooses its nodes.
 
-import { freshKernel } from '../../../kafka/kernel/releases.ts'
+import { defaultKernelOf } from '../../../kafka/kernel/releases.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import type { Preset } from '../../../scenario/preset.ts'
 import { preset } from '../../../scenario/preset.ts'
-import { freshNode, type Variant } from '../../../scenario/scenario.ts'
+import { defaultBrokerNode, type Variant } from '../../../scenario/scenario.ts'
 import { variant, world } from './world.ts'
 
 /** Linux 3.7 to 6.4, on which clients of their time ran: an attempt of 127 s. */
-const kernelOfTheirTime = freshKernel('3.7')
+const kernelBefore65 = defaultKernelOf('3.7')
 
-const refusing: readonly Fault[] = [0, 1].map((node) => ({ at: 0, kind: 'refuse', node, on: true }))
-const silent: readonly Fault[] = [0, 1].map((node) => ({ at: 0, kind: 'black hole', node, on: false }))
+const refuseFaults: readonly Fault[] = [0, 1].map((node) => ({ at: 0, kind: 'refuse', node, on: true }))
+const blackHoleFaults: readonly Fault[] = [0, 1].map((node) => ({ at: 0, kind: 'black hole', node, on: false }))
 
 const rebootstraps = { 'metadata.recovery.strategy': 'rebootstrap' }
 
@@ -19,12 +19,12 @@ const rebootstraps = { 'metadata.recovery.strategy': 'rebootstrap' }
 const longBackoff = { 'reconnect.backoff.max.ms': 10_000 }
 
 /** A variant in which the old brokers are silent, not refusing. */
-const withSilence = (of: Variant): Variant => ({
+const withBlackHoles = (of: Variant): Variant => ({
   ...of,
-  world: { faults: [...refusing, ...silent].map(({ kind }, i) => [i, kind === 'black hole'] as const) },
+  world: { faults: [...refuseFaults, ...blackHoleFaults].map(({ kind }, i) => [i, kind === 'black hole'] as const) },
 })
 
-export const eraPresets: readonly Preset[] = [
+export const releasePresets: readonly Preset[] = [
   preset({
     lab: 'client',
     id: 'draft-against-shipped',
@@ -59,7 +59,7 @@ export const eraPresets: readonly Preset[] = [
     // All three meet the dead server first.
     seed: 5,
     until: 300_000,
-    world: world(5, 1, { kernel: kernelOfTheirTime }),
+    world: world(5, 1, { kernel: kernelBefore65 }),
     variants: [variant('Kafka 0.8.2', '0.8.2'), variant('Kafka 0.9', '0.9'), variant('Kafka 2.7', '2.7')],
   }),
   preset({
@@ -73,7 +73,7 @@ export const eraPresets: readonly Preset[] = [
     // 2.6 meets one dead server before the living one, 2.7 meets two.
     seed: 6,
     until: 140_000,
-    world: world(5, 4, { kernel: kernelOfTheirTime }),
+    world: world(5, 4, { kernel: kernelBefore65 }),
     variants: [variant('Kafka 0.9', '0.9'), variant('Kafka 2.6', '2.6'), variant('Kafka 2.7', '2.7')],
   }),
   preset({
@@ -87,18 +87,18 @@ export const eraPresets: readonly Preset[] = [
     until: 310_000,
     world: world(3, 0, {
       nodes: [
-        { ...freshNode(1), bootstrap: false, membership: 'left' },
-        { ...freshNode(2), bootstrap: false, membership: 'left' },
-        { ...freshNode(3), membership: 'joined' },
+        { ...defaultBrokerNode(1), bootstrap: false, membership: 'left' },
+        { ...defaultBrokerNode(2), bootstrap: false, membership: 'left' },
+        { ...defaultBrokerNode(3), membership: 'joined' },
       ],
-      faults: [...refusing, ...silent],
+      faults: [...refuseFaults, ...blackHoleFaults],
       workload: { kind: 'refresh' },
     }),
     variants: [
       variant('3.9 (refused)', '3.9', longBackoff),
       variant('3.9 rebootstrap (refused)', '3.9', { ...longBackoff, ...rebootstraps }),
-      withSilence(variant('3.9 rebootstrap (silence)', '3.9', rebootstraps)),
-      withSilence(variant('4.0 (silence)', '4.0')),
+      withBlackHoles(variant('3.9 rebootstrap (silence)', '3.9', rebootstraps)),
+      withBlackHoles(variant('4.0 (silence)', '4.0')),
     ],
   }),
 ]

@@ -2,9 +2,9 @@
 
 import type { Config } from '../../../kafka/settings/types.ts'
 import type { Fault } from '../../../scenario/faults.ts'
-import { freshNode, type Node, type Variant, type World } from '../../../scenario/scenario.ts'
+import { defaultBrokerNode, type Node, type Variant, type World } from '../../../scenario/scenario.ts'
 
-const brokers = (count: number): readonly Node[] => Array.from({ length: count }, (_, i) => freshNode(i + 1))
+const brokers = (count: number): readonly Node[] => Array.from({ length: count }, (_, i) => defaultBrokerNode(i + 1))
 
 /** The first brokers are unreachable from the start, for ever. */
 const blackHoles = (count: number): readonly Fault[] =>

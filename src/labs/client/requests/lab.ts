@@ -4,7 +4,7 @@ import { firstClause, recordParagraphs } from '../../../results/card.ts'
 import type { Workload } from '../../../scenario/scenario.ts'
 import type { Lab } from '../../lab.ts'
 import { behavior } from '../behavior/switches.ts'
-import { why } from '../explain/causes.ts'
+import { causeChainOf } from '../explain/causes.ts'
 import { topics } from '../explain/topics.ts'
 import { faults } from '../faults.ts'
 import { lab as client } from '../lab.ts'
@@ -12,7 +12,7 @@ import { convertToLab } from '../scenario/convert.ts'
 import { mainRequestSettings, requestSettings } from '../scenario/settings.ts'
 import { requestWorkloads } from '../scenario/types.ts'
 import { addRuleTexts } from '../trace/ruleTexts.ts'
-import { clientOrderOf } from './compile/compile.ts'
+import { clientInputOf } from './compile/compile.ts'
 import { decidedForRecords } from './explain/decidingSetting.ts'
 import { recordCause } from './explain/recordCause.ts'
 import { requestRuleTexts } from './explain/ruleTexts.ts'
@@ -41,7 +41,7 @@ export const lab: Lab = {
     mainSettings: mainRequestSettings,
     newScenario: () => convertToLab({ ...client.form.newScenario(), title: 'My records' }, 'requests'),
     movedFields,
-    compile: clientOrderOf,
+    compile: clientInputOf,
   },
   behavior,
   faults,
@@ -57,7 +57,7 @@ export const lab: Lab = {
     ...client.events,
     topics,
     sentence: requestSentence,
-    causes: (trace, row) => why(trace, row, recordCause),
+    causes: (trace, row) => causeChainOf(trace, row, recordCause),
     decided: decidedForRecords,
   },
   sibling: { name: 'client', convert: (scenario) => convertToLab(scenario, 'client') },

@@ -1,21 +1,22 @@
 // Runs a client with any application: a producer, one API call, or the caller of the client lab.
 
-import type { Chance } from '../../../core/engine/randomSource.ts'
+import type { RandomSource } from '../../../core/engine/randomSource.ts'
 import type { Simulation } from '../../../core/engine/simulation.ts'
 import { runToEnd } from '../../../core/engine/simulation.ts'
 import type { ClientWorld } from '../compile/world.ts'
-import { apiCallOf } from '../simulation/calls/apiCall.ts'
+import { createApiCall } from '../simulation/calls/apiCall.ts'
 import { Producer } from '../simulation/producer/producer.ts'
 import type { ClientRun, CreateApplication } from '../simulation/simulation.ts'
 import { simulate } from '../simulation/simulation.ts'
 
 const createApplication: CreateApplication = (world, ...parts) => {
   if (world.producer) return new Producer(world, world.producer, ...parts)
-  return world.apiCall && apiCallOf(world, world.apiCall, ...parts)
+  return world.apiCall && createApiCall(world, world.apiCall, ...parts)
 }
 
-export const simulateRequests = (world: ClientWorld, chance: Chance): Simulation<ClientRun> =>
+export const simulateRequests = (world: ClientWorld, chance: RandomSource): Simulation<ClientRun> =>
   simulate(world, chance, createApplication)
 
 /** The random numbers come from `chance`: seeded in a run, as recorded in a replay. */
-export const runClient = (world: ClientWorld, chance: Chance): ClientRun => runToEnd(simulateRequests(world, chance))
+export const runClient = (world: ClientWorld, chance: RandomSource): ClientRun =>
+  runToEnd(simulateRequests(world, chance))

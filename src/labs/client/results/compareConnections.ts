@@ -1,54 +1,64 @@
 // The sentence between two neighbouring variants: how far apart their headlines are, and whose waits make the difference. The owners
 // are those that took most of each run up to its headline; nothing here knows a version.
 
-import { brief, said } from '../../../core/text/duration.ts'
-import { counted } from '../../../core/text/grammar.ts'
-import { code, type Part, type Prose, strong } from '../../../core/text/richText.ts'
+import { formatDuration, formatSecondsOrMillis } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import { code, type RichTextPart, type RichTextParts, strong } from '../../../core/text/richText.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { variantName } from '../../../results/names.ts'
-import type { Gap, SettingInForce, Verdict } from '../../../results/result.ts'
+import type { ResultDifference, SettingWithOrigin, VariantResult } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { worldOf } from '../../../scenario/variantWorld.ts'
 import { settingInForce } from '../explain/settingValue.ts'
-import { setupRule } from '../explain/sysctlValue.ts'
+import { setupTimeoutRule } from '../explain/sysctlValue.ts'
 import { SYN_RETRANSMITTED } from '../trace/rules.ts'
-import { type Attempt, attemptsWithin } from './connectionAttempts.ts'
-import { rowsOf, verdictOf } from './connections.ts'
-import { type Waited, waitsSinceLost, waitsWithin } from './waits.ts'
+import { type ConnectionAttempt, connectionAttemptsIn } from './connectionAttempts.ts'
+import { connectionResult, rowCountToResult } from './connections.ts'
+import { type WaitTotals, waitsSinceLost, waitsWithin } from './waits.ts'
 
 /** One of the two: its verdict and where its time went. */
-type Side = {
+type ComparedVariant = {
   readonly name: string
   readonly variant: number
-  readonly verdict: Verdict
+  readonly verdict: VariantResult
   /** A setting or sysctl of its variant. */
-  readonly setting: (key: string) => SettingInForce | undefined
-  readonly waits: readonly Waited[]
-  readonly attempts: readonly Attempt[]
-  readonly lost: Attempt | undefined
+  readonly setting: (key: string) => SettingWithOrigin | undefined
+  readonly waits: readonly WaitTotals[]
+  readonly attempts: readonly ConnectionAttempt[]
+  readonly lost: ConnectionAttempt | undefined
 }
 
 /** The gap between two variants' runs of one scenario, by their settings. */
-export function gapOf(scenario: Scenario, traces: readonly Trace[], first: number, second: number): Gap {
-  const a = sideOf(scenario, traces, first)
-  const b = sideOf(scenario, traces, second)
+export function connectionDifference(
+  scenario: Scenario,
+  traces: readonly Trace[],
+  first: number,
+  second: number,
+): ResultDifference {
+  const a = comparedVariantOf(scenario, traces, first)
+  const b = comparedVariantOf(scenario, traces, second)
   const headlines = [a.verdict.headline, b.verdict.headline] as const
-  return gapBetween(scenario, traces, [first, second], headlines, () => difference(scenario, a, b))
+  return headlineDifference(scenario, traces, [first, second], headlines, () => explainDifference(scenario, a, b))
 }
 
 /** How far apart two variants' headlines are, if their runs can tell it. `says`: by whose doing. */
-export function gapBetween(
+export function headlineDifference(
   scenario: Scenario,
   traces: readonly Trace[],
   variants: readonly [first: number, second: number],
   headlines: readonly [from: number | undefined, to: number | undefined],
-  says: () => Prose,
-): Gap {
+  says: () => RichTextParts,
+): ResultDifference {
   const { until } = scenario
   const cut = variants.find((variant, i) => headlines[i] === undefined && traces[variant]?.ended !== 'until')
   if (cut !== undefined)
-    return { ms: 0, atLeast: true, none: true, sentence: cutShort(variantName(scenario, cut), traces[cut] as Trace) }
+    return {
+      ms: 0,
+      atLeast: true,
+      none: true,
+      sentence: describeTruncatedRun(variantName(scenario, cut), traces[cut] as Trace),
+    }
   const [from, to] = headlines
   return {
     ms: (from ?? until) - (to ?? until),
@@ -58,12 +68,12 @@ export function gapBetween(
   }
 }
 
-function sideOf(scenario: Scenario, traces: readonly Trace[], variant: number): Side {
+function comparedVariantOf(scenario: Scenario, traces: readonly Trace[], variant: number): ComparedVariant {
   const trace = traces[variant] as Trace
-  const verdict = verdictOf(trace, scenario)
+  const verdict = connectionResult(trace, scenario)
   const name = variantName(scenario, variant)
-  const rows = rowsOf(trace, verdict)
-  const attempts = attemptsWithin(trace, rows)
+  const rows = rowCountToResult(trace, verdict)
+  const attempts = connectionAttemptsIn(trace, rows)
   const lost = lostLeader(scenario, attempts)
   return {
     name,
@@ -71,35 +81,35 @@ function sideOf(scenario: Scenario, traces: readonly Trace[], variant: number): 
     verdict,
     setting: (key) => settingInForce(scenario, variant, key),
     waits: lost
-      ? waitsSinceLost(trace, rows, setupRule(scenario, variant), lost)
-      : waitsWithin(trace, rows, setupRule(scenario, variant)),
+      ? waitsSinceLost(trace, rows, setupTimeoutRule(scenario, variant), lost)
+      : waitsWithin(trace, rows, setupTimeoutRule(scenario, variant)),
     attempts,
     lost,
   }
 }
 
 /** A run that did not reach its end says nothing of what would have come. */
-const cutShort = (name: string, { until }: Trace): Prose => [
+const describeTruncatedRun = (name: string, { until }: Trace): RichTextParts => [
   strong(name),
-  `: its run stopped at ${brief(until)}, before its end. How far apart the two are cannot be told.`,
+  `: its run stopped at ${formatDuration(until)}, before its end. How far apart the two are cannot be told.`,
 ]
 
-function difference(scenario: Scenario, a: Side, b: Side): Prose {
+function explainDifference(scenario: Scenario, a: ComparedVariant, b: ComparedVariant): RichTextParts {
   const neither = a.verdict.headline === undefined && b.verdict.headline === undefined
-  const lead = neither ? [`Neither ${wanted(scenario, a)} within ${brief(scenario.until)}. `] : []
-  const [mostA, mostB] = [a.waits[0] ?? nothing, b.waits[0] ?? nothing]
-  if (sameOwner(mostA, mostB)) return [...lead, ...sameOwners(scenario, a, b, mostA, mostB)]
-  return [...lead, ...ends(scenario, a, mostA), ' ', ...ends(scenario, b, mostB, mostA)]
+  const lead = neither ? [`Neither ${goalText(scenario, a)} within ${formatDuration(scenario.until)}. `] : []
+  const [mostA, mostB] = [a.waits[0] ?? noWait, b.waits[0] ?? noWait]
+  if (isSameDecider(mostA, mostB)) return [...lead, ...describeSameDecider(scenario, a, b, mostA, mostB)]
+  return [...lead, ...describeMainWait(scenario, a, mostA), ' ', ...describeMainWait(scenario, b, mostB, mostA)]
 }
 
 /** What a workload is after, for two that do not get it. */
-function wanted({ world }: Scenario, { lost }: Side): string {
+function goalText({ world }: Scenario, { lost }: ComparedVariant): string {
   if (world.workload.kind !== 'leader') return 'has metadata'
   return lost ? 'has its leader again' : 'gives its leader up'
 }
 
 /** The connection to the leader that was ready and went away; undefined: none, or the leader is not what is waited for. */
-function lostLeader({ world }: Scenario, attempts: readonly Attempt[]): Attempt | undefined {
+function lostLeader({ world }: Scenario, attempts: readonly ConnectionAttempt[]): ConnectionAttempt | undefined {
   const { workload, nodes } = world
   if (workload.kind !== 'leader') return undefined
   const first = attempts.find(({ name, end }) => name === nodes[workload.node]?.name && end !== 'open')
@@ -107,7 +117,7 @@ function lostLeader({ world }: Scenario, attempts: readonly Attempt[]): Attempt 
 }
 
 /** Where not a millisecond was waited. */
-const nothing: Waited = {
+const noWait: WaitTotals = {
   owner: 'world',
   setting: undefined,
   total: 0,
@@ -118,183 +128,218 @@ const nothing: Waited = {
   ended: 0,
 }
 
-const sameOwner = (a: Waited, b: Waited): boolean => a.owner === b.owner && a.setting === b.setting
+const isSameDecider = (a: WaitTotals, b: WaitTotals): boolean => a.owner === b.owner && a.setting === b.setting
 
 /** `2.6: the kernel ends the wait (tcp_syn_retries = 6).` Against one that ends it otherwise: `2.7: a setting does (...).` */
-function ends(scenario: Scenario, side: Side, most: Waited, other?: Waited): Part[] {
+function describeMainWait(
+  scenario: Scenario,
+  side: ComparedVariant,
+  most: WaitTotals,
+  other?: WaitTotals,
+): RichTextPart[] {
   if (isNetwork(most)) return [strong(side.name), ': nothing has to time out.']
-  if (isEndless(most)) return [strong(side.name), ': ', ...nothingEnds]
+  if (isEndless(most)) return [strong(side.name), ': ', ...endlessWaitText]
   return [
     strong(side.name),
     ': ',
-    ...ownerWords(most, other?.owner === 'setting'),
+    ...describeDecider(most, other?.owner === 'setting'),
     verbOf(most, other),
-    ...valueWords(scenario, side, most),
-    ...before(scenario, side, most),
-    ...nobodyElse(scenario, side),
+    ...describeValue(scenario, side, most),
+    ...describeEarlierAttempts(scenario, side, most),
+    ...describeSingleTarget(scenario, side),
     '.',
   ]
 }
 
 /** What an owner did, or would have done had the run gone on; after one that did the same, in short. */
-function verbOf(most: Waited, other?: Waited): string {
-  if (isLate(most)) return isOpen(most) ? ' would decide when the timeout is seen' : ' decides when the timeout is seen'
-  const again = other !== undefined && isEnded(other) && isOpen(other) === isOpen(most)
-  if (isOpen(most)) return again ? ' would' : ' would end the wait'
+function verbOf(most: WaitTotals, other?: WaitTotals): string {
+  if (isLate(most))
+    return isUnfinished(most) ? ' would decide when the timeout is seen' : ' decides when the timeout is seen'
+  const again = other !== undefined && isEnded(other) && isUnfinished(other) === isUnfinished(most)
+  if (isUnfinished(most)) return again ? ' would' : ' would end the wait'
   return again ? ' does' : ' ends the wait'
 }
 
 /** Most of what it took goes on, and it has ended nothing. */
-const isOpen = ({ open, ended, total }: Waited): boolean => ended === 0 && open > total / 2
+const isUnfinished = ({ open, ended, total }: WaitTotals): boolean => ended === 0 && open > total / 2
 
 /** Attempts that all went to one broker though there were others, and did not get there. */
-function nobodyElse({ world }: Scenario, { attempts, verdict }: Side): Part[] {
+function describeSingleTarget({ world }: Scenario, { attempts, verdict }: ComparedVariant): RichTextPart[] {
   const first = attempts[0]
   const all = attempts.length > 1 && attempts.every(({ host }) => host === first?.host)
   if (!first || !all || world.nodes.length < 2 || world.workload.kind === 'leader' || verdict.headline !== undefined)
     return []
-  const most = attempts.length === 2 ? 'both attempts' : `all ${counted(attempts.length, 'attempt')}`
+  const most = attempts.length === 2 ? 'both attempts' : `all ${formatCount(attempts.length, 'attempt')}`
   return [`; ${most} went to ${first.name}, and none to another broker`]
 }
 
 /** Who ended attempts before the one that goes on. */
-function before(scenario: Scenario, side: Side, most: Waited): Part[] {
+function describeEarlierAttempts(scenario: Scenario, side: ComparedVariant, most: WaitTotals): RichTextPart[] {
   const found = side.waits.find(({ ended, owner }) => ended > 0 && !isNetwork({ owner }))
-  if (!isOpen(most) || !found || sameOwner(found, most)) return []
+  if (!isUnfinished(most) || !found || isSameDecider(found, most)) return []
   const what = found.ended > 1 ? ' ended those before' : ' ended the one before'
-  return ['; ', ...ownerWords(found, most.owner === 'setting'), what, ...valueWords(scenario, side, found)]
+  return ['; ', ...describeDecider(found, most.owner === 'setting'), what, ...describeValue(scenario, side, found)]
 }
 
 /** A real client closes a channel that is idle for long, be it only connecting (Selector.maybeCloseOldestConnection). */
-const nothingEnds: Prose = [
+const endlessWaitText: RichTextParts = [
   strong('nothing'),
   ' that is modelled here ends the wait; from Kafka 0.9 on ',
   code('connections.max.idle.ms'),
   ' (9 min by default) would.',
 ]
 
-const isNetwork = ({ owner }: Pick<Waited, 'owner'>): boolean => owner === 'world'
+const isNetwork = ({ owner }: Pick<WaitTotals, 'owner'>): boolean => owner === 'world'
 
 /** TCP is up, nothing was asked, and no timer runs. */
-const isEndless = ({ owner }: Waited): boolean => owner === 'client'
+const isEndless = ({ owner }: WaitTotals): boolean => owner === 'client'
 
 /** Something ended it, at its own length. */
-const isEnded = (waited: Waited): boolean => !isNetwork(waited) && !isEndless(waited) && !isLate(waited)
+const isEnded = (waited: WaitTotals): boolean => !isNetwork(waited) && !isEndless(waited) && !isLate(waited)
 
 /** Most of it came after the timeout itself: the wait is for somebody to look. */
-const isLate = ({ late, total }: Waited): boolean => late > total / 2
+const isLate = ({ late, total }: WaitTotals): boolean => late > total / 2
 
-function ownerWords({ owner, setting }: Waited, again = false): Part[] {
+function describeDecider({ owner, setting }: WaitTotals, again = false): RichTextPart[] {
   const nextSyn = setting === undefined || setting === rules[SYN_RETRANSMITTED]?.setting
   if (owner === 'kernel') return ['the ', strong('kernel'), ...(nextSyn ? ["'s next SYN"] : [])]
   return [again ? 'another ' : 'a ', strong('setting')]
 }
 
-function valueWords(scenario: Scenario, side: Side, waited: Waited): Part[] {
-  const value = settingWords(scenario, side, waited)
+function describeValue(scenario: Scenario, side: ComparedVariant, waited: WaitTotals): RichTextPart[] {
+  const value = settingText(scenario, side, waited)
   return value === '' ? [] : [' (', code(value), ')']
 }
 
 /** `tcp_syn_retries = 6`; the plain length where the scenario says no more of its kernel. */
-function settingWords(scenario: Scenario, side: Side, { owner, setting }: Waited): string {
+function settingText(scenario: Scenario, side: ComparedVariant, { owner, setting }: WaitTotals): string {
   if (setting === undefined) return ''
   const found = side.setting(setting)
   if (found) return `${found.key} = ${found.value}`
   const { kernel } = worldOf(scenario, side.variant)
   if (owner !== 'kernel' || !('giveUpAfter' in kernel)) return setting
-  return kernel.giveUpAfter === null ? '' : `it gives up after ${said(kernel.giveUpAfter)}`
+  return kernel.giveUpAfter === null ? '' : `it gives up after ${formatSecondsOrMillis(kernel.giveUpAfter)}`
 }
 
 /** Both wait mostly for the same: what is it, then, that differs? */
-function sameOwners(scenario: Scenario, a: Side, b: Side, mostA: Waited, mostB: Waited): Prose {
+function describeSameDecider(
+  scenario: Scenario,
+  a: ComparedVariant,
+  b: ComparedVariant,
+  mostA: WaitTotals,
+  mostB: WaitTotals,
+): RichTextParts {
   if (isNetwork(mostA)) return ['In both nothing has to time out.']
-  if (isEndless(mostA)) return ['In both ', ...nothingEnds]
-  const value = settingWords(scenario, a, mostA)
-  const name = value === settingWords(scenario, b, mostB) ? value : mostA.setting
+  if (isEndless(mostA)) return ['In both ', ...endlessWaitText]
+  const value = settingText(scenario, a, mostA)
+  const name = value === settingText(scenario, b, mostB) ? value : mostA.setting
   return [
     'In both ',
-    ...ownerWords(mostA),
+    ...describeDecider(mostA),
     verbInBoth(mostA, mostB),
     ...(name ? [' (', code(name), ')'] : []),
-    ...but(scenario, a, b, mostA, mostB),
+    ...describeRemainingDifference(scenario, a, b, mostA, mostB),
   ]
 }
 
 /** What the one owner of both did; in a run that was cut short it only would have. */
-function verbInBoth(a: Waited, b: Waited): string {
-  if (isOpen(a) && isOpen(b)) return verbOf(a)
+function verbInBoth(a: WaitTotals, b: WaitTotals): string {
+  if (isUnfinished(a) && isUnfinished(b)) return verbOf(a)
   if (isLate(a)) return ' decides when the timeout is seen'
-  if (isOpen(a) !== isOpen(b)) return ' ends the wait, or would'
+  if (isUnfinished(a) !== isUnfinished(b)) return ' ends the wait, or would'
   return a.times + b.times > 2 ? ' ends each wait' : ' ends the wait'
 }
 
-function but(scenario: Scenario, a: Side, b: Side, mostA: Waited, mostB: Waited): Part[] {
+function describeRemainingDifference(
+  scenario: Scenario,
+  a: ComparedVariant,
+  b: ComparedVariant,
+  mostA: WaitTotals,
+  mostB: WaitTotals,
+): RichTextPart[] {
   const other = largestDifference(a.waits, b.waits)
-  if (!other) return [': they do not differ', ...[a, b].flatMap(unseen), '.']
-  if (!sameOwner(other.a, mostA)) return byOther(scenario, a, b, other)
-  const own = cap(scenario, a, b, mostA, mostB)
-  return [`: ${amount(mostA)} in `, strong(a.name), `, ${amount(mostB)} in `, strong(b.name), ...own, '.']
+  if (!other) return [': they do not differ', ...[a, b].flatMap(describeUncheckedTimeout), '.']
+  if (!isSameDecider(other.a, mostA)) return describeSecondaryWait(scenario, a, b, other)
+  const own = describeMaximums(scenario, a, b, mostA, mostB)
+  return [`: ${formatWaits(mostA)} in `, strong(a.name), `, ${formatWaits(mostB)} in `, strong(b.name), ...own, '.']
 }
 
 /** `one wait of 131 s`, `eleven waits of up to 80 s`; for what came after a timeout only `20 s late`. */
-function amount(waited: Waited): string {
-  if (isLate(waited)) return `${brief(waited.late)} late`
-  return `${counted(waited.times, 'wait')} of ${waited.times > 1 ? 'up to ' : ''}${brief(waited.longest)}`
+function formatWaits(waited: WaitTotals): string {
+  if (isLate(waited)) return `${formatDuration(waited.late)} late`
+  return `${formatCount(waited.times, 'wait')} of ${waited.times > 1 ? 'up to ' : ''}${formatDuration(waited.longest)}`
 }
 
 /** A setup timeout that the kernel's outlasted, since nobody looked. */
-function unseen({ name, attempts }: Side): Part[] {
+function describeUncheckedTimeout({ name, attempts }: ComparedVariant): RichTextPart[] {
   const found = attempts.find(({ end, at, endAt, setupTimeout }) => end === 'kernel' && endAt - at > setupTimeout)
   return found
-    ? [', though ', strong(name), ` has a setup timeout of ${brief(found.setupTimeout)}, at which nobody looked`]
+    ? [
+        ', though ',
+        strong(name),
+        ` has a setup timeout of ${formatDuration(found.setupTimeout)}, at which nobody looked`,
+      ]
     : []
 }
 
 /** Where a wait grows to another maximum, that is why one waits longer. */
-function cap(scenario: Scenario, a: Side, b: Side, mostA: Waited, mostB: Waited): Part[] {
-  if (mostA.longest === mostB.longest || settingWords(scenario, a, mostA) !== settingWords(scenario, b, mostB))
-    return []
+function describeMaximums(
+  scenario: Scenario,
+  a: ComparedVariant,
+  b: ComparedVariant,
+  mostA: WaitTotals,
+  mostB: WaitTotals,
+): RichTextPart[] {
+  if (mostA.longest === mostB.longest || settingText(scenario, a, mostA) !== settingText(scenario, b, mostB)) return []
   const key = mostA.setting?.replace(/\.ms$/, '.max.ms') ?? ''
   const [inA, inB] = [a, b].map((side) => side.setting(key)?.value)
   return inA === inB ? [] : [' (', code(key), `: ${inA ?? 'none'} against ${inB ?? 'none'})`]
 }
 
 /** Another owner made the difference: how late a timeout was seen, or a backoff. */
-function byOther(scenario: Scenario, a: Side, b: Side, { a: inA, b: inB }: Pair): Part[] {
+function describeSecondaryWait(
+  scenario: Scenario,
+  a: ComparedVariant,
+  b: ComparedVariant,
+  { a: inA, b: inB }: WaitPair,
+): RichTextPart[] {
   const { setting } = inA
   if (setting === undefined) return ['; the rest is the network.']
   const [valueA, valueB] = [a, b].map((side) => side.setting(setting)?.value)
-  const why = valueA === valueB ? cap(scenario, a, b, inA, inB) : [` (${valueA ?? 'none'} against ${valueB ?? 'none'})`]
-  const where: Part[] = [
+  const why =
+    valueA === valueB
+      ? describeMaximums(scenario, a, b, inA, inB)
+      : [` (${valueA ?? 'none'} against ${valueB ?? 'none'})`]
+  const where: RichTextPart[] = [
     ' adds ',
-    brief(inA.total),
+    formatDuration(inA.total),
     ' in ',
     strong(a.name),
     ' and ',
-    brief(inB.total),
+    formatDuration(inB.total),
     ' in ',
     strong(b.name),
   ]
   return [', but ', code(setting), ...where, ...why, '.']
 }
 
-type Pair = { readonly a: Waited; readonly b: Waited }
+type WaitPair = { readonly a: WaitTotals; readonly b: WaitTotals }
 
 /** The owner whose totals are furthest apart, undefined where none are. */
-function largestDifference(a: readonly Waited[], b: readonly Waited[]): Pair | undefined {
+function largestDifference(a: readonly WaitTotals[], b: readonly WaitTotals[]): WaitPair | undefined {
   const pairs = [
     ...a.map((each) => pairOf(each, b)),
     ...b.map((each) => pairOf(each, a)).map(({ a: x, b: y }) => ({ a: y, b: x })),
   ]
-  const apart = ({ a: x, b: y }: Pair) => Math.abs(x.total - y.total)
-  const most = pairs.reduce<Pair | undefined>(
+  const apart = ({ a: x, b: y }: WaitPair) => Math.abs(x.total - y.total)
+  const most = pairs.reduce<WaitPair | undefined>(
     (best, pair) => (best && apart(best) >= apart(pair) ? best : pair),
     undefined,
   )
   return most && apart(most) > 0 ? most : undefined
 }
 
-const pairOf = (waited: Waited, others: readonly Waited[]): Pair => ({
+const pairOf = (waited: WaitTotals, others: readonly WaitTotals[]): WaitPair => ({
   a: waited,
-  b: others.find((each) => sameOwner(each, waited)) ?? { ...nothing, owner: waited.owner, setting: waited.setting },
+  b: others.find((each) => isSameDecider(each, waited)) ?? { ...noWait, owner: waited.owner, setting: waited.setting },
 })

@@ -1,8 +1,8 @@
 // Each connection that a run opened: when, how long it took to be ready, and how it ended.
 
 import { rules } from '../../../core/trace/rules.ts'
-import { armedByOf, atOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
-import { isUp } from '../../../core/trace/words.ts'
+import { armedByOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { isReadyState } from '../../../core/trace/words.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import {
@@ -29,7 +29,7 @@ export type AttemptEnd =
   | 'rebootstrap'
   | 'closed'
 
-export type Attempt = {
+export type ConnectionAttempt = {
   readonly name: string
   readonly host: number
   /** Its CONNECT row, and when that was. */
@@ -66,20 +66,20 @@ export type Attempt = {
 }
 
 /** The attempts of the first `rows` rows, in order, as they stood after them. */
-export function attemptsWithin(trace: Trace, rows: number): Attempt[] {
-  const all: Attempt[] = []
-  const open: (Attempt | undefined)[] = []
+export function connectionAttemptsIn(trace: Trace, rows: number): ConnectionAttempt[] {
+  const all: ConnectionAttempt[] = []
+  const open: (ConnectionAttempt | undefined)[] = []
   for (let r = 0; r < rows; r++) {
     const what = kindOf(trace, r)
     if (what === kind.POLL || what === kind.DRAW) continue
     const subject = subjectOf(trace, r)
     if (what === kind.CONNECT) {
-      const attempt = begun(trace, r)
+      const attempt = newAttempt(trace, r)
       all.push(attempt)
       open[subject] = attempt
     } else {
       const attempt = open[subject]
-      if (attempt && goesOn(trace, r, what, attempt)) open[subject] = undefined
+      if (attempt && applyRow(trace, r, what, attempt)) open[subject] = undefined
     }
   }
   return all
@@ -98,8 +98,8 @@ export function expiryRule(trace: Trace): number {
   return found
 }
 
-function begun(trace: Trace, row: number): Attempt {
-  const at = atOf(trace, row)
+function newAttempt(trace: Trace, row: number): ConnectionAttempt {
+  const at = timeOfRow(trace, row)
   const { name, host = -1 } = subjectAt(trace, row)
   return {
     name,
@@ -130,10 +130,10 @@ function begun(trace: Trace, row: number): Attempt {
 }
 
 /** Takes a row of its connection into an attempt; true where that row ends it. */
-function goesOn(trace: Trace, row: number, what: number, attempt: Attempt): boolean {
+function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAttempt): boolean {
   if (what === kind.SYN) {
     attempt.syns++
-    attempt.synAt = atOf(trace, row)
+    attempt.synAt = timeOfRow(trace, row)
     attempt.synRow = row
     // What a full backlog ignores is as good as lost.
     if (['lost', 'ignored'].includes(wordAt(trace, row, 1))) attempt.synsLost++
@@ -141,8 +141,8 @@ function goesOn(trace: Trace, row: number, what: number, attempt: Attempt): bool
   }
   if (what === kind.STATE) {
     const to = wordAt(trace, row, 1)
-    if (isUp(to) && !attempt.stalled) {
-      attempt.readyAt = atOf(trace, row)
+    if (isReadyState(to) && !attempt.stalled) {
+      attempt.readyAt = timeOfRow(trace, row)
       attempt.readyRow = row
     }
     attempt.checking = to === 'CHECKING_API_VERSIONS'
@@ -155,17 +155,17 @@ function goesOn(trace: Trace, row: number, what: number, attempt: Attempt): bool
     attempt.expiresAt = fieldOf(trace, row, 3)
   }
   if (what === kind.SEND || what === kind.RECEIVE) attempt.asking = what === kind.SEND
-  if (what === kind.EXPIRED) expires(trace, row, attempt)
+  if (what === kind.EXPIRED) recordRequestTimeout(trace, row, attempt)
   const end = endOf(trace, row, what)
   if (end === undefined) return false
   attempt.end = end
   attempt.endRow = row
-  attempt.endAt = atOf(trace, row)
+  attempt.endAt = timeOfRow(trace, row)
   return true
 }
 
 /** A request timed out alone; its connection asks for nothing more, if that was the last one. */
-function expires(trace: Trace, row: number, attempt: Attempt): void {
+function recordRequestTimeout(trace: Trace, row: number, attempt: ConnectionAttempt): void {
   attempt.expired++
   if (attempt.expired === 1) attempt.expiredRow = row
   if (armedByOf(trace, row) === attempt.askedRow) attempt.asking = false
@@ -175,7 +175,7 @@ function endOf(trace: Trace, row: number, what: number): AttemptEnd | undefined 
   if (what === kind.KERNEL_TIMEOUT) return 'kernel'
   if (what === kind.REFUSED) return 'refused'
   if (what === kind.UNREACHABLE) return 'unreachable'
-  if (what === kind.DROPPED) return isKernels(trace, row) ? 'kernel' : 'reset'
+  if (what === kind.DROPPED) return isKernelTimeout(trace, row) ? 'kernel' : 'reset'
   if (what === kind.AUTH_FAILED) return 'rejected'
   if (what !== kind.CLOSE) return undefined
   const why = ruleOf(trace, row)
@@ -185,11 +185,13 @@ function endOf(trace: Trace, row: number, what: number): AttemptEnd | undefined 
 }
 
 /** The kernel gave an open connection up: nothing it sent was acknowledged, or no probe was answered. */
-const isKernels = (trace: Trace, row: number): boolean =>
+const isKernelTimeout = (trace: Trace, row: number): boolean =>
   [rules[DATA_GAVE_UP], rules[KEEPALIVE_GAVE_UP]].includes(ruleOf(trace, row))
 
 /** Somebody said no at once: nobody gave the attempt up. */
-export const wasTurnedAway = ({ end }: Attempt): boolean => end === 'refused' || end === 'unreachable'
+export const wasRefusedOrUnreachable = ({ end }: ConnectionAttempt): boolean =>
+  end === 'refused' || end === 'unreachable'
 
 /** Who ends an attempt that nothing answers, as things stand when it begins. */
-export const settingDecides = (attempt: Attempt): boolean => attempt.setupTimeout < attempt.kernelGivesUpAfter
+export const isSetupTimeoutFirst = (attempt: ConnectionAttempt): boolean =>
+  attempt.setupTimeout < attempt.kernelGivesUpAfter

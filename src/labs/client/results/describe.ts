@@ -1,24 +1,24 @@
 // What is simulated, in words: the head of a transcript.
 
-import { brief, exact } from '../../../core/text/duration.ts'
-import { counted, listed } from '../../../core/text/grammar.ts'
-import { kernelSaid } from '../../../kafka/kernel/text.ts'
+import { formatDuration, formatMillis } from '../../../core/text/duration.ts'
+import { formatCount, formatList } from '../../../core/text/grammar.ts'
+import { describeKernel } from '../../../kafka/kernel/text.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
-import type { Produce } from '../scenario/types.ts'
+import type { ProduceWorkload } from '../scenario/types.ts'
 
 export function describe({ seed, until, world }: Scenario): readonly string[] {
   const { nodes, kernel, latency, service, jitter } = world
-  const takes = service > 0 ? `each answer takes ${exact(service)}, ` : ''
-  const brokers = counted(nodes.length, 'broker')
+  const takes = service > 0 ? `each answer takes ${formatMillis(service)}, ` : ''
+  const brokers = formatCount(nodes.length, 'broker')
   return [
-    `${capital(brokers)}, ${exact(latency)} away, ${takes}${kernelSaid(kernel)}.`,
-    `${asks(world)}; jitter ${jitter ? 'on' : 'off'}, seed ${seed}, until ${brief(until)}.`,
+    `${capitalize(brokers)}, ${formatMillis(latency)} away, ${takes}${describeKernel(kernel)}.`,
+    `${describeWorkload(world)}; jitter ${jitter ? 'on' : 'off'}, seed ${seed}, until ${formatDuration(until)}.`,
   ]
 }
 
-function asks({ nodes, workload }: World): string {
+function describeWorkload({ nodes, workload }: World): string {
   const named = 'node' in workload ? (nodes[workload.node]?.name ?? '') : ''
-  const known = listed(nodes.filter(({ membership }) => membership !== 'joined').map(({ name }) => name))
+  const known = formatList(nodes.filter(({ membership }) => membership !== 'joined').map(({ name }) => name))
   const hasKnown = ` that has long known ${known || 'no broker'}`
   switch (workload.kind) {
     case 'leader':
@@ -28,7 +28,7 @@ function asks({ nodes, workload }: World): string {
     case 'refresh':
       return `The client has long known ${known || 'no broker'}, and send() waits for metadata`
     case 'produce':
-      return produceWords(workload)
+      return describeProduceWorkload(workload)
     case 'consumer':
       return `A consumer${workload.known ? hasKnown : ''} calls partitionsFor()`
     case 'admin':
@@ -39,15 +39,17 @@ function asks({ nodes, workload }: World): string {
 }
 
 /** `A producer sends 24 records to two partitions of a topic that it knows; flush() and close() are called` */
-function produceWords({ partitions, topicKnown, calls }: Produce): string {
+function describeProduceWorkload({ partitions, topicKnown, calls }: ProduceWorkload): string {
   const records = calls.reduce((sum, call) => sum + (call.what === 'send' ? (call.count ?? 1) : 0), 0)
   const others = (['partitionsFor', 'flush', 'close'] as const).filter((what) =>
     calls.some((call) => call.what === what),
   )
   const called =
-    others.length > 0 ? `; ${listed(others.map((what) => `${what}()`))} ${others.length > 1 ? 'are' : 'is'} called` : ''
+    others.length > 0
+      ? `; ${formatList(others.map((what) => `${what}()`))} ${others.length > 1 ? 'are' : 'is'} called`
+      : ''
   const topic = topicKnown ? 'that it knows' : 'whose metadata it has yet to get'
-  return `A producer sends ${counted(records, 'record')} to ${counted(partitions, 'partition')} of a topic ${topic}${called}`
+  return `A producer sends ${formatCount(records, 'record')} to ${formatCount(partitions, 'partition')} of a topic ${topic}${called}`
 }
 
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

@@ -3,10 +3,10 @@
 import { kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { asksOfSends } from '../scenario/bufferMemory.ts'
+import { mayExhaustBufferMemory } from '../scenario/bufferMemory.ts'
 import { CLOSE, DROPPED, KERNEL_TIMEOUT, REFUSED } from '../trace/events.ts'
 import { BATCH } from '../trace/producerEvents.ts'
-import { recordsRow, sendRow } from './headlineEvent.ts'
+import { firstSendProblemRow, lastRecordEndRow } from './headlineEvent.ts'
 
 /**
  * Of the last variant: where its client first lets a connection go; where it lets none go, where a batch first fails or has to be sent
@@ -18,29 +18,32 @@ export function firstEvent(
 ): { readonly variant: number; readonly row: number } {
   const variant = traces.length - 1
   const trace = traces[variant]
-  return { variant, row: trace === undefined ? 0 : firstToSee(trace, scenario) }
+  return { variant, row: trace === undefined ? 0 : firstRowToShow(trace, scenario) }
 }
 
 /** Later events than these do not open a run. */
-const OPENING_ROWS = 20_000
+const MAX_SEARCHED_ROWS = 20_000
 
 /** The row that ended an attempt, whoever did it. */
-const ends: readonly number[] = [CLOSE, KERNEL_TIMEOUT, REFUSED, DROPPED]
+const attemptEndKinds: readonly number[] = [CLOSE, KERNEL_TIMEOUT, REFUSED, DROPPED]
 
 /** What a batch comes to that is not done at its first attempt. */
-const setbacks: readonly unknown[] = ['RETRYING', 'FAILED', 'ABORTED']
+const unsuccessfulStates: readonly unknown[] = ['RETRYING', 'FAILED', 'ABORTED']
 
-function firstToSee(trace: Trace, scenario: Scenario): number {
-  const ofSend = asksOfSends(scenario) ? sendRow(trace) : -1
+function firstRowToShow(trace: Trace, scenario: Scenario): number {
+  const ofSend = mayExhaustBufferMemory(scenario) ? firstSendProblemRow(trace) : -1
   if (ofSend >= 0) return ofSend
-  const lost = firstWhere(trace, (row) => ends.includes(kindOf(trace, row)))
+  const lost = firstWhere(trace, (row) => attemptEndKinds.includes(kindOf(trace, row)))
   if (lost >= 0) return lost
-  const setBack = firstWhere(trace, (row) => kindOf(trace, row) === BATCH && setbacks.includes(wordAt(trace, row, 2)))
-  return setBack >= 0 ? setBack : Math.max(recordsRow(trace), 0)
+  const setBack = firstWhere(
+    trace,
+    (row) => kindOf(trace, row) === BATCH && unsuccessfulStates.includes(wordAt(trace, row, 2)),
+  )
+  return setBack >= 0 ? setBack : Math.max(lastRecordEndRow(trace), 0)
 }
 
 /** The first such row of those that may open a run, -1 where none is. */
 function firstWhere(trace: Trace, isSuch: (row: number) => boolean): number {
-  for (let row = 0; row < Math.min(trace.rows, OPENING_ROWS); row++) if (isSuch(row)) return row
+  for (let row = 0; row < Math.min(trace.rows, MAX_SEARCHED_ROWS); row++) if (isSuch(row)) return row
   return -1
 }

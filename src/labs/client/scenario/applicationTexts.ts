@@ -2,13 +2,13 @@
 
 import type { ClientWorkload } from './types.ts'
 
-export type WorkloadWords = {
+export type WorkloadTexts = {
   /** As the menu has it, with `broker`, a name or what stands for one, where the choice is about one of them. */
   readonly choice: (broker: string) => string
   readonly help: string
 }
 
-export const workloadWords: { readonly [kind in ClientWorkload['kind']]: WorkloadWords } = {
+export const workloadTexts: { readonly [kind in ClientWorkload['kind']]: WorkloadTexts } = {
   send: {
     choice: () => 'calls send() at 0',
     help: 'It waits for the metadata of its topic, at most max.block.ms. The client is new.',

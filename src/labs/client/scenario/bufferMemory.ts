@@ -2,7 +2,7 @@
 
 import { settingOf } from '../../../kafka/settings/settings.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import type { MemoryPlan } from '../compile/world.ts'
+import type { MemoryConfig } from '../compile/world.ts'
 import type { ProduceCall } from './types.ts'
 
 /** How many records of a call come within a run. None, where its partition is not there. */
@@ -13,19 +13,19 @@ export function recordsWithin(call: ProduceCall, partitions: number, until: numb
 }
 
 /** Whether so many records take more than all memory, each in a batch of its own: below that no send() can ever find it full. */
-export const mayFill = (
+export const mayExceedMemory = (
   records: number,
-  { total, batchSize, recordSize }: Omit<MemoryPlan, 'blocks' | 'header'>,
+  { total, batchSize, recordSize }: Omit<MemoryConfig, 'blocks' | 'header'>,
 ): boolean => records * Math.max(batchSize, recordSize) > total
 
 /** Whether buffer.memory may be full of a question's records in some variant. No rule of Kafka's changes a setting that counts here. */
-export function asksOfSends({ world, variants, until }: Scenario): boolean {
+export function mayExhaustBufferMemory({ world, variants, until }: Scenario): boolean {
   const { workload } = world
   if (workload.kind !== 'produce' || workload.recordSize === undefined) return false
   const { recordSize, calls, partitions } = workload
   const records = calls.reduce((sum, call) => sum + recordsWithin(call, partitions, until), 0)
   return variants.some(({ kafka, config }) => {
     const value = (key: string): number => Number(config.producer?.[key] ?? settingOf(kafka, key)?.default)
-    return mayFill(records, { total: value('buffer.memory'), batchSize: value('batch.size'), recordSize })
+    return mayExceedMemory(records, { total: value('buffer.memory'), batchSize: value('batch.size'), recordSize })
   })
 }

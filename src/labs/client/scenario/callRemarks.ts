@@ -1,14 +1,14 @@
 // What a person may not see at once in a list of calls: which of them do nothing, or not all that they say. Nothing here is a problem:
 // such calls are kept, and run.
 
-import { precise } from '../../../core/text/duration.ts'
-import { grouped } from '../../../core/text/number.ts'
+import { formatPreciseDuration } from '../../../core/text/duration.ts'
+import { formatNumber } from '../../../core/text/number.ts'
 import { releaseName } from '../../../kafka/releases.ts'
 import { limits, type Scenario } from '../../../scenario/scenario.ts'
-import { producerBehaviourOf } from '../behavior/resolveProducer.ts'
+import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
 import { recordsWithin } from './bufferMemory.ts'
-import { inOrder, produceOf } from './editCalls.ts'
-import type { Produce, ProduceCall } from './types.ts'
+import { callIndicesByTime, produceOf } from './editCalls.ts'
+import type { ProduceCall, ProduceWorkload } from './types.ts'
 
 export type CallRemark = {
   readonly path: string
@@ -23,19 +23,22 @@ export function callRemarksOn(scenario: Scenario): readonly CallRemark[] {
   const produce = produceOf(scenario)
   if (!produce) return []
   const { calls } = produce
-  const close = inOrder(calls).find((index) => calls[index]?.what === 'close')
-  const full = fullAt(produce, scenario.until)
+  const close = callIndicesByTime(calls).find((index) => calls[index]?.what === 'close')
+  const full = firstCallOverLimit(produce, scenario.until)
   return calls.flatMap((call, index) => {
-    const never = neverSays(call, produce, scenario)
+    const never = skippedCallRemark(call, produce, scenario)
     const says =
-      never === undefined ? [...besideClose(index, close, produce, scenario), ...oldSay(call, scenario)] : [never]
-    if (index === full) says.push(`The first ${grouped(limits.records)} records of all calls are sent, and no more.`)
+      never === undefined
+        ? [...afterCloseRemarks(index, close, produce, scenario), ...unsupportedCallRemarks(call, scenario)]
+        : [never]
+    if (index === full)
+      says.push(`The first ${formatNumber(limits.records)} records of all calls are sent, and no more.`)
     return says.map((each) => ({ path: `world.workload.calls.${index}`, call: index, says: each }))
   })
 }
 
 /** The call whose records pass the limit, as the calls are listed; undefined: they do not. */
-function fullAt({ calls, partitions }: Produce, until: number): number | undefined {
+function firstCallOverLimit({ calls, partitions }: ProduceWorkload, until: number): number | undefined {
   let records = 0
   const over = calls.findIndex((call) => {
     records += recordsWithin(call, partitions, until)
@@ -45,9 +48,13 @@ function fullAt({ calls, partitions }: Produce, until: number): number | undefin
 }
 
 /** Why a call or its last records never come, whatever the others are; undefined: all of it comes. */
-function neverSays(call: ProduceCall, { partitions }: Produce, { until }: Scenario): string | undefined {
+function skippedCallRemark(
+  call: ProduceCall,
+  { partitions }: ProduceWorkload,
+  { until }: Scenario,
+): string | undefined {
   if (call.at > until)
-    return `It never happens: it would be at ${precise(call.at)}, and the run ends at ${precise(until)}.`
+    return `It never happens: it would be at ${formatPreciseDuration(call.at)}, and the run ends at ${formatPreciseDuration(until)}.`
   if (call.what !== 'send') return undefined
   if (call.partition !== undefined && call.partition >= partitions) {
     const there = partitions === 1 ? 'only partition 0' : `partitions 0 to ${partitions - 1}`
@@ -56,14 +63,14 @@ function neverSays(call: ProduceCall, { partitions }: Produce, { until }: Scenar
   const { count = 1 } = call
   const within = recordsWithin(call, partitions, until)
   if (within === count) return undefined
-  return `Only ${grouped(within)} of its ${grouped(count)} records come before the run ends at ${precise(until)}.`
+  return `Only ${formatNumber(within)} of its ${formatNumber(count)} records come before the run ends at ${formatPreciseDuration(until)}.`
 }
 
 /** What the first close() means to a call. */
-function besideClose(
+function afterCloseRemarks(
   index: number,
   close: number | undefined,
-  { calls, partitions }: Produce,
+  { calls, partitions }: ProduceWorkload,
   { until }: Scenario,
 ): string[] {
   const call = calls[index]
@@ -78,24 +85,28 @@ function besideClose(
   )
     return []
   const after = call.at > closing.at || (call.at === closing.at && index > (close ?? 0))
-  if (call.what === 'close') return after ? [`close() was called before, at ${precise(closing.at)}.`] : []
-  if (after) return [`It comes after close() at ${precise(closing.at)}: send() throws.`]
+  if (call.what === 'close') return after ? [`close() was called before, at ${formatPreciseDuration(closing.at)}.`] : []
+  if (after) return [`It comes after close() at ${formatPreciseDuration(closing.at)}: send() throws.`]
   const before = recordsWithin(call, partitions, closing.at)
   const late = recordsWithin(call, partitions, until) - before
   return late > 0
-    ? [`The last ${grouped(late)} of its records come after close() at ${precise(closing.at)}: send() throws.`]
+    ? [
+        `The last ${formatNumber(late)} of its records come after close() at ${formatPreciseDuration(closing.at)}: send() throws.`,
+      ]
     : []
 }
 
-const BOUNDED = 'producer.boundedClose'
+const BOUNDED_CLOSE_SWITCH = 'producer.boundedClose'
 
 /** What releases cannot do that have neither flush() nor a close() with a time. */
-function oldSay(call: ProduceCall, { variants }: Scenario): string[] {
-  const old = variants.filter((variant) => !producerBehaviourOf(variant).boundedClose)
+function unsupportedCallRemarks(call: ProduceCall, { variants }: Scenario): string[] {
+  const old = variants.filter((variant) => !producerBehaviorOf(variant).boundedClose)
   if (old.length === 0) return []
   // A release that has both, and a variant of it that does without, are two things.
   const names = [
-    ...new Set(old.map(({ name, kafka, knobs }) => (knobs?.[BOUNDED] === false ? name : releaseName(kafka)))),
+    ...new Set(
+      old.map(({ name, kafka, knobs }) => (knobs?.[BOUNDED_CLOSE_SWITCH] === false ? name : releaseName(kafka))),
+    ),
   ].join(' and ')
   if (call.what === 'flush') return [`${names} has no flush(): nothing is called there.`]
   if (call.what === 'close' && call.timeout !== undefined)

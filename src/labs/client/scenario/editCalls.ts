@@ -2,10 +2,10 @@
 
 import { type Change, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Scenario } from '../../../scenario/scenario.ts'
-import type { Produce, ProduceCall } from './types.ts'
+import type { ProduceCall, ProduceWorkload } from './types.ts'
 
 /** A call with all that any kind of call may have; what its kind lacks is left out of the question. */
-export type CallParts = {
+export type CallFields = {
   readonly at: number
   readonly what: ProduceCall['what']
   readonly partition?: number
@@ -15,11 +15,11 @@ export type CallParts = {
 }
 
 /** The application of a question, undefined where nobody sends records. */
-export const produceOf = ({ world: { workload } }: Scenario): Produce | undefined =>
+export const produceOf = ({ world: { workload } }: Scenario): ProduceWorkload | undefined =>
   workload.kind === 'produce' ? workload : undefined
 
 /** The call with only those fields that its kind has, and none that says what holds anyway. */
-export function fittingCall({ at, what, partition, count, every, timeout }: CallParts): ProduceCall {
+export function normalizeCall({ at, what, partition, count, every, timeout }: CallFields): ProduceCall {
   if (what === 'flush' || what === 'partitionsFor') return { at, what }
   if (what === 'close') return { at, what, ...(timeout !== undefined && { timeout }) }
   return {
@@ -31,7 +31,7 @@ export function fittingCall({ at, what, partition, count, every, timeout }: Call
   }
 }
 
-function editProduce(scenario: Scenario, edit: (produce: Produce) => Produce): Scenario {
+function editProduce(scenario: Scenario, edit: (produce: ProduceWorkload) => ProduceWorkload): Scenario {
   const produce = produceOf(scenario)
   return produce ? setWorld(scenario, { workload: edit(produce) }) : scenario
 }
@@ -42,7 +42,7 @@ const editCalls = (
 ): Scenario => editProduce(scenario, (produce) => ({ ...produce, calls: edit(produce.calls) ?? produce.calls }))
 
 /** Sets fields of the application; `recordsPerBatch`, `recordSize`, `metadataLag` undefined: as many records as come, of no size, no lag. */
-export function setProduce(scenario: Scenario, change: Change<Omit<Produce, 'kind' | 'calls'>>): Scenario {
+export function setProduce(scenario: Scenario, change: Change<Omit<ProduceWorkload, 'kind' | 'calls'>>): Scenario {
   return editProduce(scenario, (produce) => {
     const { recordsPerBatch, recordSize, metadataLag, topicKnown, partitions } = { ...produce, ...change }
     return {
@@ -58,17 +58,18 @@ export function setProduce(scenario: Scenario, change: Change<Omit<Produce, 'kin
 }
 
 /** How many records a call sends. */
-export const recordsOf = (call: ProduceCall): number => (call.what === 'send' ? (call.count ?? 1) : 0)
+export const callRecordCount = (call: ProduceCall): number => (call.what === 'send' ? (call.count ?? 1) : 0)
 
 /** How many records the application sends in all. */
-export const recordsIn = ({ calls }: Produce): number => calls.reduce((sum, call) => sum + recordsOf(call), 0)
+export const totalRecordCount = ({ calls }: ProduceWorkload): number =>
+  calls.reduce((sum, call) => sum + callRecordCount(call), 0)
 
 /** Adds a call as long as there is room for it and its records. Its index is the last. */
-export function addCall(scenario: Scenario, parts: CallParts): Scenario {
+export function addCall(scenario: Scenario, parts: CallFields): Scenario {
   const produce = produceOf(scenario)
-  const call = fittingCall(parts)
+  const call = normalizeCall(parts)
   if (!produce || produce.calls.length >= limits.calls) return scenario
-  if (recordsIn(produce) + recordsOf(call) > limits.records) return scenario
+  if (totalRecordCount(produce) + callRecordCount(call) > limits.records) return scenario
   return editCalls(scenario, (calls) => [...calls, call])
 }
 
@@ -79,10 +80,10 @@ export function copyCall(scenario: Scenario, index: number): Scenario {
 }
 
 /** Changes a call: its instant, its kind, and what its kind has. */
-export function updateCall(scenario: Scenario, index: number, change: Change<CallParts>): Scenario {
+export function updateCall(scenario: Scenario, index: number, change: Change<CallFields>): Scenario {
   return editCalls(scenario, (calls) => {
     const call = calls[index]
-    return call && calls.with(index, fittingCall({ ...call, ...change } as CallParts))
+    return call && calls.with(index, normalizeCall({ ...call, ...change } as CallFields))
   })
 }
 
@@ -91,7 +92,7 @@ export const removeCall = (scenario: Scenario, index: number): Scenario =>
   editCalls(scenario, (calls) => (calls[index] ? calls.toSpliced(index, 1) : undefined))
 
 /** The indices of some calls in the order in which they happen: by time, at one instant as they are listed. */
-export const inOrder = (calls: readonly ProduceCall[]): readonly number[] =>
+export const callIndicesByTime = (calls: readonly ProduceCall[]): readonly number[] =>
   calls.map((_, index) => index).sort((a, b) => (calls[a]?.at ?? 0) - (calls[b]?.at ?? 0) || a - b)
 
 /**
@@ -100,7 +101,7 @@ export const inOrder = (calls: readonly ProduceCall[]): readonly number[] =>
  */
 export function moveCall(scenario: Scenario, index: number, direction: -1 | 1): Scenario {
   return editCalls(scenario, (calls) => {
-    const order = inOrder(calls)
+    const order = callIndicesByTime(calls)
     const place = order.indexOf(index)
     const other = order[place + direction]
     const at = other === undefined ? undefined : calls[other]?.at

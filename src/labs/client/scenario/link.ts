@@ -1,10 +1,18 @@
 // An application in the pieces of a link: `workload=leader,2`, or `workload=produce  partitions=3  calls=1  c1=send,0`.
 
-import { isYes, listIn, numeric, oneLess, type Put, present, type Take } from '../../../scenario/link/text.ts'
+import {
+  definedFields,
+  listFromCount,
+  numberOrText,
+  type PutParam,
+  parseYesNo,
+  type TakeParam,
+  toZeroBased,
+} from '../../../scenario/link/text.ts'
 import { limits } from '../../../scenario/scenario.ts'
-import type { ClientWorkload, Produce } from './types.ts'
+import type { ClientWorkload, ProduceWorkload } from './types.ts'
 
-export function putWorkload(workload: ClientWorkload, put: Put): void {
+export function putWorkload(workload: ClientWorkload, put: PutParam): void {
   put('workload', 'node' in workload ? `${workload.kind},${workload.node + 1}` : workload.kind)
   if (workload.kind === 'produce') putProduce(workload, put)
   if (!('known' in workload)) return
@@ -13,8 +21,8 @@ export function putWorkload(workload: ClientWorkload, put: Put): void {
 }
 
 function putProduce(
-  { partitions, recordsPerBatch, recordSize, topicKnown, metadataLag, calls }: Produce,
-  put: Put,
+  { partitions, recordsPerBatch, recordSize, topicKnown, metadataLag, calls }: ProduceWorkload,
+  put: PutParam,
 ): void {
   put('partitions', partitions)
   put('recordsPerBatch', recordsPerBatch)
@@ -28,28 +36,31 @@ function putProduce(
   })
 }
 
-export function takeWorkload(kind: string, named: string | undefined, take: Take): object {
-  if (kind === 'produce') return produceIn(take)
+export function takeWorkload(kind: string, named: string | undefined, take: TakeParam): object {
+  if (kind === 'produce') return takeProduce(take)
   if (kind === 'consumer' || kind === 'admin')
-    return present({ kind, known: isYes(take('known') ?? 'no'), timeout: numeric(take('timeout')) })
-  return present({ kind: kind === '' ? undefined : kind, node: named && oneLess(numeric(named)) })
+    return definedFields({ kind, known: parseYesNo(take('known') ?? 'no'), timeout: numberOrText(take('timeout')) })
+  return definedFields({ kind: kind === '' ? undefined : kind, node: named && toZeroBased(numberOrText(named)) })
 }
 
-function callIn(key: string, take: Take): unknown {
+function takeCall(key: string, take: TakeParam): unknown {
   const [what, at] = take(key)?.split(',') ?? []
-  const parts = ['partition', 'count', 'every', 'timeout'].map((field) => [field, numeric(take(`${key}.${field}`))])
-  return present({ at: numeric(at), what, ...Object.fromEntries(parts) })
+  const parts = ['partition', 'count', 'every', 'timeout'].map((field) => [
+    field,
+    numberOrText(take(`${key}.${field}`)),
+  ])
+  return definedFields({ at: numberOrText(at), what, ...Object.fromEntries(parts) })
 }
 
-function produceIn(take: Take): object {
+function takeProduce(take: TakeParam): object {
   const topicKnown = take('topicKnown')
-  return present({
+  return definedFields({
     kind: 'produce',
-    partitions: numeric(take('partitions')),
-    recordsPerBatch: numeric(take('recordsPerBatch')),
-    recordSize: numeric(take('recordSize')),
-    topicKnown: topicKnown === undefined ? true : isYes(topicKnown),
-    metadataLag: numeric(take('metadataLag')),
-    calls: listIn(take('calls'), limits.calls, (n) => callIn(`c${n}`, take)),
+    partitions: numberOrText(take('partitions')),
+    recordsPerBatch: numberOrText(take('recordsPerBatch')),
+    recordSize: numberOrText(take('recordSize')),
+    topicKnown: topicKnown === undefined ? true : parseYesNo(topicKnown),
+    metadataLag: numberOrText(take('metadataLag')),
+    calls: listFromCount(take('calls'), limits.calls, (n) => takeCall(`c${n}`, take)),
   })
 }

@@ -1,11 +1,17 @@
 // The application of a producer, and the call of a consumer or an admin client, read from anything.
 
 import { type Bounds, type FieldName, fieldBounds } from '../../../scenario/parse/fields.ts'
-import { sound, textIn } from '../../../scenario/parse/optional.ts'
-import { type Fields, type Reader, within } from '../../../scenario/parse/reader.ts'
+import { readIfValid, stringFieldIn } from '../../../scenario/parse/optional.ts'
+import { childPath, type Fields, type Reader } from '../../../scenario/parse/reader.ts'
 import { limits, type Node } from '../../../scenario/scenario.ts'
-import { fittingCall } from './editCalls.ts'
-import { type ApiWorkload, type ClientWorkload, connectionWorkloads, type Produce, type ProduceCall } from './types.ts'
+import { normalizeCall } from './editCalls.ts'
+import {
+  type ApiWorkload,
+  type ClientWorkload,
+  connectionWorkloads,
+  type ProduceCall,
+  type ProduceWorkload,
+} from './types.ts'
 
 const produceFields = ['kind', 'partitions', 'recordsPerBatch', 'recordSize', 'topicKnown', 'metadataLag', 'calls']
 
@@ -21,24 +27,24 @@ const kinds = Object.keys(callFields) as ProduceCall['what'][]
 const everyCallField = ['at', 'what', ...Object.values(callFields).flatMap((fields) => Object.keys(fields))]
 
 /** undefined: it is no object. What has a problem is left out or as it comes. */
-function readProduce(input: unknown, path: string, reader: Reader): Produce | undefined {
+function readProduce(input: unknown, path: string, reader: Reader): ProduceWorkload | undefined {
   const fields = reader.fields(input, path, produceFields)
   if (!fields) return undefined
-  const number = numbersIn(fields, path, reader)
+  const number = optionalNumberReader(fields, path, reader)
   const { recordsPerBatch } = number('recordsPerBatch', fieldBounds.recordsPerBatch)
   const { recordSize } = number('recordSize', fieldBounds.recordSize)
   const { metadataLag = 0 } = number('metadataLag', fieldBounds.metadataLag)
-  const calls = within(path, 'calls')
+  const calls = childPath(path, 'calls')
   return {
     kind: 'produce',
-    partitions: reader.whole(fields.get('partitions'), within(path, 'partitions'), fieldBounds.partitions, 1),
+    partitions: reader.integer(fields.get('partitions'), childPath(path, 'partitions'), fieldBounds.partitions, 1),
     ...(recordsPerBatch !== undefined && { recordsPerBatch }),
-    topicKnown: reader.flag(fields.get('topicKnown'), within(path, 'topicKnown'), true),
+    topicKnown: reader.flag(fields.get('topicKnown'), childPath(path, 'topicKnown'), true),
     ...(recordSize !== undefined && { recordSize }),
     ...(metadataLag > 0 && { metadataLag }),
     calls: reader
       .list(fields.get('calls'), calls, 0, limits.calls, 'calls')
-      .flatMap((call, i) => readCall(call, within(calls, i), reader) ?? []),
+      .flatMap((call, i) => readCall(call, childPath(calls, i), reader) ?? []),
   }
 }
 
@@ -48,19 +54,19 @@ function readApiCall(input: unknown, path: string, reader: Reader): ApiWorkload 
   if (!fields) return undefined
   return {
     kind: fields.get('kind') === 'admin' ? 'admin' : 'consumer',
-    known: reader.flag(fields.get('known'), within(path, 'known'), false),
-    ...numbersIn(fields, path, reader)('timeout', fieldBounds.closeTimeout),
+    known: reader.flag(fields.get('known'), childPath(path, 'known'), false),
+    ...optionalNumberReader(fields, path, reader)('timeout', fieldBounds.closeTimeout),
   }
 }
 
 /** Reads a number that need not be there. */
-const numbersIn =
+const optionalNumberReader =
   (fields: Fields, path: string, reader: Reader) =>
   <K extends string>(key: K, bounds: Bounds): { readonly [key in K]?: number } => {
     if (!fields.has(key)) return {}
     let value: number | undefined
-    const sound = reader.clean(() => {
-      value = reader.whole(fields.get(key), within(path, key), bounds, bounds.min)
+    const sound = reader.succeeds(() => {
+      value = reader.integer(fields.get(key), childPath(path, key), bounds, bounds.min)
     })
     return (sound ? { [key]: value } : {}) as { readonly [key in K]?: number }
   }
@@ -69,15 +75,15 @@ const numbersIn =
 function readCall(input: unknown, path: string, reader: Reader): ProduceCall | undefined {
   const fields = reader.fields(input, path, everyCallField)
   if (!fields) return undefined
-  const at = reader.whole(fields.get('at'), within(path, 'at'), fieldBounds.callAt, 0)
-  const what = reader.oneOf(fields.get('what'), within(path, 'what'), kinds)
+  const at = reader.integer(fields.get('at'), childPath(path, 'at'), fieldBounds.callAt, 0)
+  const what = reader.oneOf(fields.get('what'), childPath(path, 'what'), kinds)
   if (what === undefined) return undefined
   const own: { readonly [field: string]: FieldName } = callFields[what]
   const strange = everyCallField.slice(2).filter((field) => fields.has(field) && own[field] === undefined)
-  for (const field of strange) reader.add(within(path, field), `${what}() has nothing of that name.`, 'Take it out.')
-  const number = numbersIn(fields, path, reader)
+  for (const field of strange) reader.add(childPath(path, field), `${what}() has nothing of that name.`, 'Take it out.')
+  const number = optionalNumberReader(fields, path, reader)
   const parts = Object.entries(own).map(([field, bounds]) => number(field, fieldBounds[bounds]))
-  return fittingCall({ at, what, ...Object.assign({}, ...parts) })
+  return normalizeCall({ at, what, ...Object.assign({}, ...parts) })
 }
 
 /** What an application does; undefined: it cannot be read. */
@@ -87,22 +93,23 @@ export function readWorkload(
   nodes: readonly Node[],
   reader: Reader,
 ): ClientWorkload | undefined {
-  if (textIn(input, 'kind') === 'produce') return readProduce(input, path, reader)
-  if (textIn(input, 'kind') === 'consumer' || textIn(input, 'kind') === 'admin') return readApiCall(input, path, reader)
+  if (stringFieldIn(input, 'kind') === 'produce') return readProduce(input, path, reader)
+  if (stringFieldIn(input, 'kind') === 'consumer' || stringFieldIn(input, 'kind') === 'admin')
+    return readApiCall(input, path, reader)
   const names = typeof input === 'object' && input !== null && Object.hasOwn(input, 'node')
   const fields = reader.fields(input, path, names ? ['kind', 'node'] : ['kind'])
   if (!fields) return undefined
-  const kind = reader.oneOf(fields.get('kind'), within(path, 'kind'), connectionWorkloads)
+  const kind = reader.oneOf(fields.get('kind'), childPath(path, 'kind'), connectionWorkloads)
   if (kind !== 'leader' && kind !== 'busy') {
     if (kind && names)
-      reader.add(within(path, 'node'), 'Only the workloads leader and busy name a broker.', 'Take it out.')
+      reader.add(childPath(path, 'node'), 'Only the workloads leader and busy name a broker.', 'Take it out.')
     return kind && { kind }
   }
-  return sound(reader, () => {
-    const node = readNodeIndex(fields.get('node'), within(path, 'node'), nodes.length, reader)
+  return readIfValid(reader, () => {
+    const node = readNodeIndex(fields.get('node'), childPath(path, 'node'), nodes.length, reader)
     if (kind === 'busy' && nodes[node]?.bootstrap === false)
       reader.add(
-        within(path, 'node'),
+        childPath(path, 'node'),
         `${nodes[node].name} is no bootstrap server: before any metadata nobody can ask for it.`,
         'Pick a broker that is in bootstrap.servers.',
       )
@@ -112,7 +119,7 @@ export function readWorkload(
 
 /** The index of a broker that exists. */
 function readNodeIndex(input: unknown, path: string, nodes: number, reader: Reader): number {
-  const node = reader.whole(input, path, { ...fieldBounds.faultNode, name: 'The broker' }, 0)
+  const node = reader.integer(input, path, { ...fieldBounds.faultNode, name: 'The broker' }, 0)
   if (node >= nodes) {
     const there = nodes === 0 ? 'There are no brokers.' : `Brokers are counted from 0; the last is ${nodes - 1}.`
     reader.add(path, `There is no broker ${node + 1}.`, there)

@@ -2,15 +2,15 @@
 
 import type { Fault } from '../../../scenario/faults.ts'
 import type { Workload } from '../../../scenario/scenario.ts'
-import type { ClientBehaviour, EarlyBehaviour } from '../behavior/connections.ts'
-import type { ProducerKnobs } from '../behavior/producer.ts'
+import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
+import type { ProducerSwitches } from '../behavior/producer.ts'
 
 declare module '../../../scenario/scenario.ts' {
   interface Workloads {
     readonly client: ClientWorkload
   }
   interface Switches
-    extends Partial<Omit<ClientBehaviour, 'procedure'> & Omit<EarlyBehaviour, 'procedure'> & ProducerKnobs> {}
+    extends Partial<Omit<ClientBehavior, 'procedure'> & Omit<LegacyBehavior, 'procedure'> & ProducerSwitches> {}
 }
 
 declare module '../../../scenario/faults.ts' {
@@ -60,7 +60,7 @@ export type ClientFault = Omit<Fault, 'kind' | 'message'> & {
 export type ClientWorkload =
   | { readonly kind: 'send' | 'refresh' }
   | { readonly kind: 'leader' | 'busy'; readonly node: number }
-  | Produce
+  | ProduceWorkload
   | ApiWorkload
 
 /**
@@ -69,7 +69,7 @@ export type ClientWorkload =
  * fill a batch; absent: as many as come while it lingers. `recordSize`: bytes that a record takes in its batch, so that batch.size and
  * buffer.memory count; absent: records take no room. `metadataLag`: answers tell who led so long ago, in ms.
  */
-export type Produce = {
+export type ProduceWorkload = {
   readonly kind: 'produce'
   readonly partitions: number
   readonly recordsPerBatch?: number
@@ -115,5 +115,5 @@ const kinds: readonly string[] = [...connectionWorkloads, ...requestWorkloads]
 export const isClientWorkload = (workload: Workload): workload is ClientWorkload => kinds.includes(workload.kind)
 
 /** True where a workload is about records or calls, and not about connections alone. */
-export const isAboutRequests = ({ kind }: Pick<Workload, 'kind'>): boolean =>
+export const isRequestWorkload = ({ kind }: Pick<Workload, 'kind'>): boolean =>
   requestWorkloads.some((each) => each === kind)

@@ -8,7 +8,7 @@ import type { ClientWorld } from '../compile/world.ts'
 export const CALLER_SUBJECT = 1
 export const CLIENT_SUBJECT = 2
 
-export type Ledger = {
+export type TraceContext = {
   readonly writer: TraceWriter
   readonly connection: (node: number) => number
   readonly broker: (host: number) => number
@@ -16,7 +16,7 @@ export type Ledger = {
 }
 
 /** `full` is told when the world's limit of rows is reached. The subjects of a client's world: run, caller, client, then each machine's connections and itself, then partitions. */
-export function ledgerOf(world: ClientWorld, full: () => void): Ledger {
+export function createTraceContext(world: ClientWorld, full: () => void): TraceContext {
   const subjects: Subject[] = [
     { kind: 'run', name: 'run' },
     { kind: 'caller', name: 'caller' },

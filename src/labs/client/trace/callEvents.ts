@@ -1,8 +1,8 @@
 // The kinds of rows that only a run of one call of a consumer or an admin client writes. Subject: the caller.
 
-import { kindsFrom } from '../../../core/trace/eventKinds.ts'
+import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
 
-const kind = kindsFrom(112)
+const kind = defineKindsFrom(112)
 
 /** A call of a consumer or an admin client, or the metadata that an admin client needs first, is given to a node. `attempt`: from 1. */
 export const ATTEMPT = kind('ATTEMPT', { what: 'word', attempt: 'count', node: 'node' })

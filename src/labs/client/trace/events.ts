@@ -1,10 +1,10 @@
 // The kinds of events that the run of a client writes. Those of a producer and of a single call have files of their own.
 
-import { kindsFrom } from '../../../core/trace/eventKinds.ts'
+import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
 
 export { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../core/trace/eventKinds.ts'
 
-const kind = kindsFrom(4)
+const kind = defineKindsFrom(4)
 
 // The caller of the client.
 /** The caller asks the client for something (ready, send, disconnect, close, update). Subject: the caller. */

@@ -1,8 +1,8 @@
 // The kinds of rows that only a producer's run writes.
 
-import { kindsFrom } from '../../../core/trace/eventKinds.ts'
+import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
 
-const kind = kindsFrom(64)
+const kind = defineKindsFrom(64)
 
 // The application of a producer. Subject: the caller. The k-th send is record k.
 /** It calls send, partitionsFor, flush or close. `deadline`: max.block.ms of the first two, the timeout of a close (Infinity: none). */

@@ -1,8 +1,8 @@
 // The rules that only a row of a producer's run can name; numbered as in producerKinds.ts.
 
-import { rulesFrom } from '../../../core/trace/rules.ts'
+import { defineRulesFrom } from '../../../core/trace/rules.ts'
 
-const rule = rulesFrom(256)
+const rule = defineRulesFrom(256)
 
 // The Sender: what it waits for.
 export const WAIT_LINGER = rule('wait-linger', 'setting', 'linger.ms')
@@ -22,7 +22,7 @@ export const BATCH_DRAINED = rule('batch-drained', 'client')
 export const PRODUCE_SENT = rule('produce-sent', 'setting', 'request.timeout.ms')
 export const BATCH_RETRIED = rule('batch-retried', 'setting', 'retry.backoff.ms')
 export const BATCH_RETRIED_IN_ORDER = rule('batch-retried-in-order', 'setting', 'retry.backoff.ms')
-export const BATCH_KNOWN_AGAIN = rule('batch-known-again', 'setting', 'enable.idempotence')
+export const BATCH_DEDUPLICATED = rule('batch-known-again', 'setting', 'enable.idempotence')
 export const BATCH_EXPIRED = rule('batch-expired', 'setting', 'delivery.timeout.ms')
 export const BATCH_EXPIRED_UNSENT = rule('batch-expired-unsent', 'setting', 'request.timeout.ms')
 export const RETRIES_EXHAUSTED = rule('retries-exhausted', 'setting', 'retries')
@@ -34,11 +34,11 @@ export const PARTITIONS_AFTER_CLOSE = rule('partitions-after-close', 'client')
 export const APPEND_TO_RETRIED_BUG = rule('append-to-retried-bug', 'client')
 export const LEADER_UNKNOWN = rule('leader-unknown', 'client')
 export const ERROR_ASKS_FOR_UPDATE = rule('error-asks-for-update', 'client')
-export const UPDATE_NOT_ENOUGH = rule('update-not-enough', 'client')
+export const UPDATE_INCOMPLETE = rule('update-not-enough', 'client')
 
 // Memory: what a send() waits for, and what it gets that waits in vain or asks for too much.
 export const MEMORY_BLOCKS = rule('memory-blocks', 'setting', 'max.block.ms')
-export const MEMORY_BLOCKS_FOR_EVER = rule('memory-blocks-for-ever', 'setting', 'block.on.buffer.full')
+export const MEMORY_BLOCKS_FOREVER = rule('memory-blocks-for-ever', 'setting', 'block.on.buffer.full')
 export const MEMORY_TIMED_OUT = rule('memory-timed-out', 'setting', 'max.block.ms')
 export const MEMORY_EXHAUSTED = rule('memory-exhausted', 'setting', 'block.on.buffer.full')
 export const MEMORY_CLOSED = rule('memory-closed', 'client')

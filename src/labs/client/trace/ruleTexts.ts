@@ -1,7 +1,7 @@
 // What each rule of a client's run says, and where it comes from.
 
 import type { RuleText } from '../../../core/trace/rules.ts'
-import { type RuleIds, type RuleTexts, ruleTextsWith } from '../../../core/trace/rules.ts'
+import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../core/trace/rules.ts'
 
 /** Complete by its type: a rule without its text does not compile. */
 const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
@@ -246,7 +246,7 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
 }
 
 /** The sentence of a rule and its source. */
-export const textOf = ruleTextsWith(texts)
+export const clientRuleText = createRuleTextLookup(texts)
 
 /** The requests lab adds the texts of its rules when it is loaded. */
 export function addRuleTexts(more: { readonly [id: string]: RuleText }): void {

@@ -1,10 +1,10 @@
 // The rules that an event of a client's run can name: who decides, and the setting that owns the wait, if one does.
 
-import { rulesFrom } from '../../../core/trace/rules.ts'
+import { defineRulesFrom } from '../../../core/trace/rules.ts'
 
-export { LATENCY, LIMIT_REACHED, NO_RULE, SERVICE, YOUR_FAULT } from '../../../core/trace/rules.ts'
+export { INJECTED_FAULT, LATENCY, LIMIT_REACHED, NO_RULE, SERVICE_TIME } from '../../../core/trace/rules.ts'
 
-const rule = rulesFrom(4)
+const rule = defineRulesFrom(4)
 
 // The kernel.
 export const SYN_SENT = rule('syn', 'kernel')
@@ -30,7 +30,7 @@ export const WAIT_BACKOFF = rule('wait-reconnect-backoff', 'setting', 'reconnect
 export const WAIT_RETRY = rule('wait-retry-backoff', 'setting', 'retry.backoff.ms')
 export const WAIT_AGE = rule('wait-metadata-age', 'setting', 'metadata.max.age.ms')
 export const WAIT_METADATA = rule('wait-metadata-answer', 'setting', 'request.timeout.ms')
-export const WAIT_ANSWER = rule('wait-answer', 'client')
+export const WAIT_RESPONSE = rule('wait-answer', 'client')
 export const WAIT_NO_NODE = rule('wait-no-node', 'setting', 'retry.backoff.ms')
 export const WAIT_REQUEST = rule('wait-request-timeout', 'setting', 'request.timeout.ms')
 export const WAIT_DEADLINE = rule('wait-request-deadline', 'setting', 'request.timeout.ms')
@@ -43,8 +43,8 @@ export const WAIT_CALL = rule('wait-call', 'client')
 
 // Connections.
 export const CONNECT_METADATA = rule('connect-metadata', 'client')
-export const CHOSEN_FROM_ONE_PLACE = rule('chosen-from-one-place', 'client')
-export const CHOSEN_FROM_ANYWHERE = rule('chosen-from-anywhere', 'client')
+export const CHOSEN_FIXED_OFFSET = rule('chosen-from-one-place', 'client')
+export const CHOSEN_RANDOM_OFFSET = rule('chosen-from-anywhere', 'client')
 export const CHOSEN_READY = rule('chosen-ready', 'client')
 export const CHOSEN_LAST_VISITED = rule('chosen-last-visited', 'client')
 export const CHOSEN_FEWEST_FAILURES = rule('chosen-fewest-failures', 'client')
@@ -67,7 +67,7 @@ export const CALLER_CLOSED = rule('caller-closed', 'client')
 // Requests.
 export const METADATA_SENT = rule('metadata-sent', 'client')
 export const USER_SENT = rule('user-sent', 'client')
-export const ANSWER_HANDLED = rule('answer-handled', 'client')
+export const RESPONSE_HANDLED = rule('answer-handled', 'client')
 export const CANCELLED = rule('cancelled', 'client')
 
 // Metadata.
@@ -89,7 +89,7 @@ export const SEND_BLOCKS = rule('send-blocks', 'setting', 'max.block.ms')
 export const SEND_TIMED_OUT = rule('send-timed-out', 'setting', 'max.block.ms')
 export const SEND_BLOCKS_FETCH = rule('send-blocks-fetch', 'setting', 'metadata.fetch.timeout.ms')
 export const SEND_TIMED_OUT_FETCH = rule('send-timed-out-fetch', 'setting', 'metadata.fetch.timeout.ms')
-export const SEND_GOES_ON = rule('send-goes-on', 'client')
+export const SEND_CONTINUES = rule('send-goes-on', 'client')
 export const CALLED = rule('called', 'client')
 
 // Kafka's own bugs, kept as they were.
@@ -97,4 +97,4 @@ export const CONNECTING_SET_BUG = rule('connecting-set-bug', 'client')
 export const METADATA_FORGOTTEN_BUG = rule('metadata-forgotten-bug', 'client')
 
 /** Nothing ends this wait: that something would, is not modeled. */
-export const NOTHING_ENDS = rulesFrom(75)('nothing-ends', 'world')
+export const UNBOUNDED_WAIT = defineRulesFrom(75)('nothing-ends', 'world')

@@ -1,7 +1,7 @@
 // One row of knobs an era of KafkaRaftClient. The machines read knobs, never a release.
 
 /** The knobs of a raft node (kraft.md 1.1, 2, 4). */
-export type QuorumBehaviour = {
+export type QuorumBehavior = {
   /** Until a voter has answered one or fetched, at every poll (to 3.8); to every voter each half fetch timeout (KAFKA-16536, 3.9); then only to those that have not fetched lately (KAFKA-16926, 4.2). */
   readonly beginQuorumEpoch: 'until acknowledged' | 'every voter' | 'stale voters'
   /** A voter asks whether it would be elected before it burns an epoch (KIP-996, 4.0). */
@@ -26,7 +26,7 @@ export type QuorumBehaviour = {
   readonly noSuccessor: 'at once' | 'longest backoff'
 }
 
-const kraft37: QuorumBehaviour = {
+const kraft37: QuorumBehavior = {
   beginQuorumEpoch: 'until acknowledged',
   preVote: 'none',
   votedState: 'its own',
@@ -39,28 +39,28 @@ const kraft37: QuorumBehaviour = {
   earlyAnswer: 'records',
   noSuccessor: 'at once',
 }
-const kraft38: QuorumBehaviour = { ...kraft37, requestSlots: 'by node' }
-const kraft390: QuorumBehaviour = {
+const kraft38: QuorumBehavior = { ...kraft37, requestSlots: 'by node' }
+const kraft390: QuorumBehavior = {
   ...kraft38,
   beginQuorumEpoch: 'every voter',
   votedState: 'Unattached',
   updateVoter: 'timer only',
   noSuccessor: 'longest backoff',
 }
-const kraft39: QuorumBehaviour = { ...kraft390, voterFetches: 'best node' }
-const kraft40: QuorumBehaviour = {
+const kraft39: QuorumBehavior = { ...kraft390, voterFetches: 'best node' }
+const kraft40: QuorumBehavior = {
   ...kraft39,
   preVote: 'asked',
   candidateBackoff: 'fifties less one',
   afterResigned: 'Unattached',
 }
-const kraft41: QuorumBehaviour = {
+const kraft41: QuorumBehavior = {
   ...kraft40,
   candidateBackoff: 'none',
   updateVoter: 'sent, bounds the wait',
   earlyAnswer: 'records or mark',
 }
-const kraft42: QuorumBehaviour = {
+const kraft42: QuorumBehavior = {
   ...kraft41,
   beginQuorumEpoch: 'stale voters',
   observerFetches: 'best node',
@@ -68,7 +68,7 @@ const kraft42: QuorumBehaviour = {
 }
 
 /** The rows by the ids that recordings use; kraft-4.0 is 4.0.1. */
-export const quorumBehaviours = {
+export const quorumBehaviors = {
   'kraft-3.7': kraft37,
   'kraft-3.8': kraft38,
   'kraft-3.9.0': kraft390,
@@ -77,6 +77,6 @@ export const quorumBehaviours = {
   'kraft-4.1': kraft41,
   'kraft-4.2': kraft42,
   'kraft-4.4': kraft42,
-} as const satisfies { readonly [id: string]: QuorumBehaviour }
+} as const satisfies { readonly [id: string]: QuorumBehavior }
 
-export type QuorumBehaviourId = keyof typeof quorumBehaviours
+export type QuorumBehaviorId = keyof typeof quorumBehaviors

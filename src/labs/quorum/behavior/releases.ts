@@ -1,10 +1,10 @@
 // Which row of behavior switches each release follows.
 
 import { type ControllerReleaseId, controllerReleases } from '../../../kafka/releases.ts'
-import { type QuorumBehaviour, type QuorumBehaviourId, quorumBehaviours } from './behavior.ts'
+import { type QuorumBehavior, type QuorumBehaviorId, quorumBehaviors } from './behavior.ts'
 
 /** Complete by its type. */
-const rows: { readonly [id in ControllerReleaseId]: QuorumBehaviourId } = {
+const behaviorIdByRelease: { readonly [id in ControllerReleaseId]: QuorumBehaviorId } = {
   '3.7': 'kraft-3.7',
   '3.8': 'kraft-3.8',
   '3.9.0': 'kraft-3.9.0',
@@ -19,7 +19,7 @@ const rows: { readonly [id in ControllerReleaseId]: QuorumBehaviourId } = {
 const isOffered = (kafka: string): kafka is ControllerReleaseId => controllerReleases.some(({ id }) => id === kafka)
 
 /** The row of a release; the newest where the release is not offered. */
-const behaviourIdOf = (kafka: string): QuorumBehaviourId => (isOffered(kafka) ? rows[kafka] : 'kraft-4.4')
+const behaviorIdOf = (kafka: string): QuorumBehaviorId => (isOffered(kafka) ? behaviorIdByRelease[kafka] : 'kraft-4.4')
 
 /** How a release behaves. */
-export const behaviourOf = (kafka: string): QuorumBehaviour => quorumBehaviours[behaviourIdOf(kafka)]
+export const behaviorOf = (kafka: string): QuorumBehavior => quorumBehaviors[behaviorIdOf(kafka)]

@@ -1,11 +1,11 @@
 // What each switch of a quorum can be set to.
 
 import type { BehaviorSwitch, LabBehavior } from '../../lab.ts'
-import type { QuorumBehaviour } from './behavior.ts'
-import { behaviourOf } from './releases.ts'
+import type { QuorumBehavior } from './behavior.ts'
+import { behaviorOf } from './releases.ts'
 
 /** Complete by its type, in the order of the form. */
-const values: { readonly [name in keyof QuorumBehaviour]: BehaviorSwitch<QuorumBehaviour[name]> } = {
+const values: { readonly [name in keyof QuorumBehavior]: BehaviorSwitch<QuorumBehavior[name]> } = {
   beginQuorumEpoch: {
     label: 'BeginQuorumEpoch goes to',
     values: ['until acknowledged', 'every voter', 'stale voters'],
@@ -28,10 +28,10 @@ const values: { readonly [name in keyof QuorumBehaviour]: BehaviorSwitch<QuorumB
   votedState: { label: 'A voter that has granted its vote is', values: ['its own', 'Unattached'] },
 }
 
-export const switchNames = Object.keys(values) as readonly (keyof QuorumBehaviour)[]
+export const switchNames = Object.keys(values) as readonly (keyof QuorumBehavior)[]
 
 export const behavior: LabBehavior = {
   switches: values,
   switchesOf: () => switchNames,
-  valueIn: (kafka, name) => behaviourOf(kafka)[name as keyof QuorumBehaviour],
+  valueIn: (kafka, name) => behaviorOf(kafka)[name as keyof QuorumBehavior],
 }

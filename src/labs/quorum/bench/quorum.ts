@@ -3,15 +3,15 @@
 
 import type { QuorumWorld } from '../scenario/world.ts'
 import { simulateQuorum } from '../simulation/quorum.ts'
-import { firstVoter, realRows, type Workload, worldOf } from './workload.ts'
+import { countWorkloadEvents, firstVoter, type Workload, worldOf } from './workload.ts'
 
 /** Simulated time of all runs together, in ms: a short workload is run often, so that it is measured warm. */
-const ALL_RUNS = 200_000_000
-const RUNS_LEAST = 15
-const RUNS_MOST = 2001
+const TOTAL_SIMULATED_MS = 200_000_000
+const MIN_RUNS = 15
+const MAX_RUNS = 2001
 
 /** Runs the work to its end, all rows written; the digest of the trace, which no other engine makes, is not in the time. */
-function once(world: QuorumWorld) {
+function timeOneRun(world: QuorumWorld) {
   const from = performance.now()
   const simulation = simulateQuorum(world, firstVoter)
   while (!simulation.advance(1_000_000));
@@ -26,10 +26,10 @@ function main(text: string | undefined): number {
   }
   const workload = JSON.parse(text) as Workload
   const world = worldOf(workload)
-  const runs = Math.min(RUNS_MOST, Math.max(RUNS_LEAST, Math.round(ALL_RUNS / workload.until)))
-  const seconds = Array.from({ length: runs }, () => once(world).seconds)
-  const { trace } = once(world)
-  const real = realRows(trace)
+  const runs = Math.min(MAX_RUNS, Math.max(MIN_RUNS, Math.round(TOTAL_SIMULATED_MS / workload.until)))
+  const seconds = Array.from({ length: runs }, () => timeOneRun(world).seconds)
+  const { trace } = timeOneRun(world)
+  const real = countWorkloadEvents(trace)
   const middle = seconds.sort((a, b) => a - b)[runs >> 1] ?? 1
   const rate = (count: number): number => Number((count / middle / 1e6).toFixed(3))
   process.stdout.write(`${JSON.stringify({ real, rows: trace.rows, Mreal: rate(real), Mrows: rate(trace.rows) })}\n`)

@@ -3,11 +3,11 @@
 // world is told which message of each kind is lost on each way.
 
 import { EventQueue } from '../../../core/engine/eventQueue.ts'
-import type { Chance } from '../../../core/engine/randomSource.ts'
+import type { RandomSource } from '../../../core/engine/randomSource.ts'
 import { instant, ms, NEVER } from '../../../core/time.ts'
 import { fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { word } from '../../../core/trace/words.ts'
-import { quorumBehaviours } from '../behavior/behavior.ts'
+import { quorumBehaviors } from '../behavior/behavior.ts'
 import type { MessageKind, MessageLoss, QuorumWorld } from '../scenario/world.ts'
 import { ARRIVED, REQUEST_TIMEOUT, TICK, UNPARKED } from '../trace/events.ts'
 
@@ -34,7 +34,7 @@ export function worldOf(workload: Workload): QuorumWorld {
   return {
     lab: 'quorum',
     until: instant(until),
-    behaviour: quorumBehaviours['kraft-3.9'],
+    behaviour: quorumBehaviors['kraft-3.9'],
     config: {
       fetchTimeout: ms(F),
       electionTimeout: ms(1000),
@@ -61,7 +61,7 @@ export function worldOf(workload: Workload): QuorumWorld {
 }
 
 /** Whose Fetch went unanswered asks a voter by chance (3.9.1); in the workload it asks the leader again, who is the first. */
-export const firstVoter: Chance = { draw: () => 0, order: (_at, _name, keys) => [...keys] }
+export const firstVoter: RandomSource = { draw: () => 0, order: (_at, _name, keys) => [...keys] }
 
 // What comes off the workload's queue, as far as it sends anything.
 const [FETCH, PARK, ANSWER, TICKS, BEGIN, ACK, TIMER] = [0, 1, 2, 3, 4, 5, 6] as const
@@ -135,13 +135,13 @@ const FETCH_WORD = word('Fetch')
 const arrivals = new Set(Object.values(sentAs).map(word))
 
 /** The rows that are what the workload counts as events, whatever else the trace tells. */
-export function realRows(trace: Trace): number {
+export function countWorkloadEvents(trace: Trace): number {
   let real = 0
-  for (let row = 0; row < trace.rows; row++) if (isReal(trace, row)) real++
+  for (let row = 0; row < trace.rows; row++) if (isWorkloadEvent(trace, row)) real++
   return real
 }
 
-function isReal(trace: Trace, row: number): boolean {
+function isWorkloadEvent(trace: Trace, row: number): boolean {
   const kind = kindOf(trace, row)
   if (kind === ARRIVED) return arrivals.has(fieldOf(trace, row, 0))
   // A slot of the leader's that is too old is no event there: its next tick finds it so.

@@ -1,17 +1,17 @@
 // What a raft thread spins for: its poll asks for a wait of 0, since something is due that it cannot do yet (kraft.md 2.1).
 
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { atOf, fieldOf, kindOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
-import { quorumRun, type Stay, stayBefore } from '../results/history.ts'
+import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
 import { nodeOf } from './events.ts'
 
-export type Spin = {
+export type BusyLoop = {
   /** update voter: UpdateRaftVoter is due; fetch timer: an observer's has ended; election timer: an observer's first one has. */
   readonly why: 'update voter' | 'fetch timer' | 'election timer'
   /** The state in which it spins. */
-  readonly stay: Stay
+  readonly stay: StateInterval
   /** The request whose answer it waits for, -1: it was on its way when the run began. */
   readonly inFlight: number
   /** When it stops, undefined: not within the run. Messages that come in between are handled, and it spins on. */
@@ -19,23 +19,24 @@ export type Spin = {
 }
 
 /** A spin, by the row that tells of it; undefined: its node is in no state. */
-export function spinOf(trace: Trace, row: number): Spin | undefined {
-  const stay = stayBefore(quorumRun(trace), nodeOf(trace, row), row)
+export function busyLoopOf(trace: Trace, row: number): BusyLoop | undefined {
+  const stay = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
   if (!stay) return undefined
   const isFollower = stay.role === 'Follower' && stay.leader !== NONE
   const timer = isFollower ? lastTimer(trace, row, stay.row) : -1
-  const isOver = timer >= 0 && fieldOf(trace, timer, 0) <= atOf(trace, row)
+  const isOver = timer >= 0 && fieldOf(trace, timer, 0) <= timeOfRow(trace, row)
   const why = !isFollower ? 'election timer' : isOver ? 'fetch timer' : 'update voter'
-  return { why, stay, inFlight: requestBefore(trace, row), until: endOf(trace, row) }
+  return { why, stay, inFlight: requestBefore(trace, row), until: busyLoopEnd(trace, row) }
 }
 
 /** A thread that spins no more tells what it waits for instead. */
-function endOf(trace: Trace, spin: number): number | undefined {
+function busyLoopEnd(trace: Trace, spin: number): number | undefined {
   for (let row = spin + 1; row < trace.rows; row++) {
     if (subjectOf(trace, row) !== subjectOf(trace, spin)) continue
     const what = kindOf(trace, row)
-    if (what === kind.WAIT) return atOf(trace, row)
-    if (what === kind.HAPPENED && ['stop', 'left', 'pause'].includes(wordAt(trace, row, 0))) return atOf(trace, row)
+    if (what === kind.WAIT) return timeOfRow(trace, row)
+    if (what === kind.HAPPENED && ['stop', 'left', 'pause'].includes(wordAt(trace, row, 0)))
+      return timeOfRow(trace, row)
   }
   return undefined
 }

@@ -1,69 +1,76 @@
 // Why something happened to a raft node: from message to message and timer to timer, down to the visitor's fault or the start of the run.
 // A timer that ran out is explained by what kept it from being reset.
 
-import type { Prose } from '../../../core/text/richText.ts'
+import type { RichTextParts } from '../../../core/text/richText.ts'
 import { FAULT, LIMIT, NONE, RUN } from '../../../core/trace/eventKinds.ts'
 import {
   armedByOf,
-  atOf,
   causeOf,
   fieldOf,
   firstRowFrom,
   kindOf,
   ruleOf,
   type Trace,
+  timeOfRow,
 } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
-import type { Reason } from '../../../results/result.ts'
-import { quorumRun, stayBefore } from '../results/history.ts'
+import type { CauseLink } from '../../../results/result.ts'
+import { quorumHistory, stateBefore } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { textOf } from '../trace/ruleTexts.ts'
-import { lapseOf } from './checkQuorum.ts'
-import { asides, needReason } from './circumstances.ts'
-import { isMessage, nodeOf, shortenedBy, timerBehind } from './events.ts'
-import { errorOf, sentOf } from './messageSentences.ts'
-import { lastLoss, obstacleOf, stayEndedBy } from './missingReset.ts'
+import { checkQuorumFailureOf } from './checkQuorum.ts'
+import { contributingReasons, electionNecessityReason } from './circumstances.ts'
+import { expiredTimerOf, isReceivedMessage, nodeOf, shortenedBy } from './events.ts'
+import { errorOf, sentRowOf } from './messageSentences.ts'
+import { lastLoss, resetBlockerOf, stateEndedBy } from './missingReset.ts'
 import { sentence } from './sentences.ts'
 
 /** No chain is longer: its bottom follows then. */
-const LONGEST = 40
+const MAX_CHAIN_LENGTH = 40
 
 /** The chain of causes of a row of a quorum's run, itself first. `world`: what the run took; without it nothing is said of its settings. */
-export function quorumWhy(trace: Trace, row: number, world?: QuorumWorld): Reason[] {
+export function quorumCauses(trace: Trace, row: number, world?: QuorumWorld): CauseLink[] {
   // What is said of a row in full stands before its own sentence, and once.
-  const [own, ...armed] = linksOf(trace, row)
-  const chain = [...(own ? [own] : []), ...(world ? asides(trace, row, world) : []), ...armed]
+  const [own, ...armed] = reasonsFor(trace, row)
+  const chain = [...(own ? [own] : []), ...(world ? contributingReasons(trace, row, world) : []), ...armed]
   let bottom = row
-  for (let at = causeBehind(trace, row, world); at >= 0; at = causeBehind(trace, at, world)) {
-    if (carriesAlong(trace, at)) continue
+  for (let at = nextCause(trace, row, world); at >= 0; at = nextCause(trace, at, world)) {
+    if (isIntermediate(trace, at)) continue
     bottom = at
-    if (chain.length < LONGEST) chain.push(...linksOf(trace, at))
+    if (chain.length < MAX_CHAIN_LENGTH) chain.push(...reasonsFor(trace, at))
   }
-  if (chain.length >= LONGEST) chain.push(...linksOf(trace, bottom))
+  if (chain.length >= MAX_CHAIN_LENGTH) chain.push(...reasonsFor(trace, bottom))
   const once = chain.filter((reason, i) => chain.findIndex((other) => other.row === reason.row) === i)
   // A cause has the smaller number. Faults and the bottom come last, though a fault may have begun after what armed the timer.
-  const place = ({ row: at }: Reason): number => (at === bottom ? -2 : kindOf(trace, at) === FAULT ? -1 : at)
+  const place = ({ row: at }: CauseLink): number => (at === bottom ? -2 : kindOf(trace, at) === FAULT ? -1 : at)
   const [first, ...rest] = once
   const inOrder = rest.sort((a, b) => place(b) - place(a))
-  const need = world ? needReason(trace, row, world) : []
+  const need = world ? electionNecessityReason(trace, row, world) : []
   return first ? [first, ...need, ...inOrder.filter((reason) => reason.row !== need[0]?.row)] : []
 }
 
 /** A row, and what armed the timer that it tells of. */
-function linksOf(trace: Trace, row: number): Reason[] {
+function reasonsFor(trace: Trace, row: number): CauseLink[] {
   const links = [reason(trace, row, 'happened', whatHappened(trace, row))]
   const armedBy = armedByOf(trace, row)
   if (armedBy >= 0 && isTimer(trace, armedBy)) links.push(reason(trace, armedBy, 'armed', [sentence(trace, armedBy)]))
   return links
 }
 
-function reason(trace: Trace, row: number, link: Reason['link'], says: Prose): Reason {
+function reason(trace: Trace, row: number, link: CauseLink['link'], says: RichTextParts): CauseLink {
   const rule = ruleOf(trace, row)
-  return { row, at: atOf(trace, row), says, source: textOf(rule).source || 'the scenario', owner: rule.owner, link }
+  return {
+    row,
+    at: timeOfRow(trace, row),
+    says,
+    source: textOf(rule).source || 'the scenario',
+    owner: rule.owner,
+    link,
+  }
 }
 
-function whatHappened(trace: Trace, row: number): Prose {
+function whatHappened(trace: Trace, row: number): RichTextParts {
   switch (kindOf(trace, row)) {
     case FAULT:
       return [`Your fault: ${sentence(trace, row)}`]
@@ -81,14 +88,14 @@ const timers = new Set([kind.FETCH_TIMER, kind.ELECTION_TIMER, kind.BACKOFF, kin
 const isTimer = (trace: Trace, row: number): boolean => timers.has(kindOf(trace, row))
 
 /** Rows between a cause and its effect that explain nothing by themselves. */
-function carriesAlong(trace: Trace, row: number): boolean {
+function isIntermediate(trace: Trace, row: number): boolean {
   const cause = causeOf(trace, row)
   switch (kindOf(trace, row)) {
     case kind.WAIT:
       return cause >= 0
     case kind.ARRIVED:
       // What was sent says it already.
-      return sentOf(trace, row) >= 0
+      return sentRowOf(trace, row) >= 0
     case kind.HAPPENED:
       return cause >= 0 && kindOf(trace, cause) === FAULT
     default:
@@ -97,24 +104,24 @@ function carriesAlong(trace: Trace, row: number): boolean {
 }
 
 /** The cause of a row on the way down, -1 at the bottom. What nothing else brought about comes of the state that its node is in. */
-export function causeBehind(trace: Trace, row: number, world: QuorumWorld | undefined): number {
-  const cause = ownCause(trace, row, world)
-  if (cause >= 0 || bottoms.has(kindOf(trace, row))) return cause
-  const state = stayBefore(quorumRun(trace), nodeOf(trace, row), row)
+export function nextCause(trace: Trace, row: number, world: QuorumWorld | undefined): number {
+  const cause = directCause(trace, row, world)
+  if (cause >= 0 || rootKinds.has(kindOf(trace, row))) return cause
+  const state = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
   return kindOf(trace, row) === kind.ROLE || state === undefined ? startOf(trace) : state.row
 }
 
 /** A visitor's doing, the start of a run and its limit need no cause. */
-const bottoms = new Set([FAULT, RUN, LIMIT, kind.HAPPENED])
+const rootKinds = new Set([FAULT, RUN, LIMIT, kind.HAPPENED])
 
-function ownCause(trace: Trace, row: number, world: QuorumWorld | undefined): number {
+function directCause(trace: Trace, row: number, world: QuorumWorld | undefined): number {
   switch (kindOf(trace, row)) {
     case kind.ROLE:
-      return behindRole(trace, row, world)
+      return causeOfTransition(trace, row, world)
     case kind.MISSED:
-      return behindLoss(trace, row)
+      return causeOfLoss(trace, row)
     case kind.SENT:
-      return behindSent(trace, row)
+      return causeOfSend(trace, row)
     case FAULT:
       return -1
     case kind.REQUEST_TIMEOUT:
@@ -125,16 +132,16 @@ function ownCause(trace: Trace, row: number, world: QuorumWorld | undefined): nu
 }
 
 /** A state that a timer ended is explained by what kept the timer from being reset. */
-function behindRole(trace: Trace, row: number, world: QuorumWorld | undefined): number {
+function causeOfTransition(trace: Trace, row: number, world: QuorumWorld | undefined): number {
   const armedBy = armedByOf(trace, row)
-  if (armedBy < 0) return beforeIn(trace, row) ?? causeOf(trace, row)
+  if (armedBy < 0) return previousStateRow(trace, row) ?? causeOf(trace, row)
   switch (kindOf(trace, armedBy)) {
     case kind.FETCH_TIMER: {
       const end = shortenedBy(trace, row)
-      return end >= 0 ? end : orStart(trace, obstacleOf(trace, row))
+      return end >= 0 ? end : orStart(trace, resetBlockerOf(trace, row))
     }
     case kind.QUORUM_TIMER:
-      return orStart(trace, world ? lapseOf(trace, row, world).lost : lastLoss(trace, row, armedBy))
+      return orStart(trace, world ? checkQuorumFailureOf(trace, row, world).lost : lastLoss(trace, row, armedBy))
     default: {
       // What kept it from hearing of a leader, or of a majority; else the state that armed the timer.
       const lost = lastLoss(trace, row, armedBy)
@@ -145,37 +152,38 @@ function behindRole(trace: Trace, row: number, world: QuorumWorld | undefined): 
 }
 
 /** The state that a node left as a timer ran out in the very step that began it. */
-function beforeIn(trace: Trace, row: number): number | undefined {
-  return timerBehind(trace, row) === undefined ? undefined : stayEndedBy(trace, row)?.row
+function previousStateRow(trace: Trace, row: number): number | undefined {
+  return expiredTimerOf(trace, row) === undefined ? undefined : stateEndedBy(trace, row)?.row
 }
 
 const startOf = (trace: Trace): number => (kindOf(trace, 0) === RUN ? 0 : -1)
 const orStart = (trace: Trace, row: number): number => (row >= 0 ? row : startOf(trace))
 
 /** What was lost was lost to a fault, where the run has one. */
-function behindLoss(trace: Trace, row: number): number {
+function causeOfLoss(trace: Trace, row: number): number {
   const armedBy = armedByOf(trace, row)
   if (armedBy >= 0 && kindOf(trace, armedBy) === FAULT) return armedBy
   return causeOf(trace, row)
 }
 
 /** Each good answer lets the next Fetch out: how it came to the first of them explains nothing of the last. */
-function behindSent(trace: Trace, row: number): number {
+function causeOfSend(trace: Trace, row: number): number {
   const cause = causeOf(trace, row)
-  const isNextFetch = wordAt(trace, row, 0) === 'Fetch' && isMessage(trace, cause) && isGoodAnswer(trace, cause)
+  const isNextFetch =
+    wordAt(trace, row, 0) === 'Fetch' && isReceivedMessage(trace, cause) && isSuccessfulFetchResponse(trace, cause)
   if (isNextFetch) return startOf(trace)
-  return cause >= 0 && isLateForPause(trace, row) ? pauseBefore(trace, row) : cause
+  return cause >= 0 && isDelayedByPause(trace, row) ? pauseBefore(trace, row) : cause
 }
 
-const isGoodAnswer = (trace: Trace, row: number): boolean =>
-  wordAt(trace, row, 0) === 'Fetch answer' && errorOf(trace, sentOf(trace, row)) === undefined
+const isSuccessfulFetchResponse = (trace: Trace, row: number): boolean =>
+  wordAt(trace, row, 0) === 'Fetch answer' && errorOf(trace, sentRowOf(trace, row)) === undefined
 
-const isLateForPause = (trace: Trace, row: number): boolean => pauseBefore(trace, row) >= 0
+const isDelayedByPause = (trace: Trace, row: number): boolean => pauseBefore(trace, row) >= 0
 
 /** The pause that an answer left right after, -1: none. */
 function pauseBefore(trace: Trace, sent: number): number {
-  const at = atOf(trace, sent)
-  const out = quorumRun(trace).outs.find(
+  const at = timeOfRow(trace, sent)
+  const out = quorumHistory(trace).outs.find(
     ({ node, what, to }) => node === nodeOf(trace, sent) && what === 'paused' && to === at,
   )
   return out === undefined ? -1 : happenedAt(trace, out.at, nodeOf(trace, sent))
@@ -183,7 +191,7 @@ function pauseBefore(trace: Trace, sent: number): number {
 
 /** The row that says what was done to a node at an instant. */
 function happenedAt(trace: Trace, at: number, node: number): number {
-  for (let row = firstRowFrom(trace, at); row < trace.rows && atOf(trace, row) === at; row++)
+  for (let row = firstRowFrom(trace, at); row < trace.rows && timeOfRow(trace, row) === at; row++)
     if (kindOf(trace, row) === kind.HAPPENED && nodeOf(trace, row) === node) return row
   return -1
 }

@@ -1,28 +1,34 @@
 // Reasons beside the chain of causes of a raft node's row: what else was so, and decided.
 
-import { exact } from '../../../core/text/duration.ts'
-import { counted, listed } from '../../../core/text/grammar.ts'
-import { grouped } from '../../../core/text/number.ts'
-import { code, figure, type Prose } from '../../../core/text/richText.ts'
+import { formatMillis } from '../../../core/text/duration.ts'
+import { formatCount, formatList } from '../../../core/text/grammar.ts'
+import { formatNumber } from '../../../core/text/number.ts'
+import { code, linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { armedByOf, atOf, fieldOf, kindOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
+import { armedByOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'
-import type { Reason } from '../../../results/result.ts'
+import type { CauseLink } from '../../../results/result.ts'
 import { electionsOf } from '../results/elections.ts'
-import { quorumRun, stayBefore } from '../results/history.ts'
+import { quorumHistory, stateBefore } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { MISSED, SENT, SPIN } from '../trace/events.ts'
-import { spinOf } from './busyLoop.ts'
-import { lapseOf, type Missed } from './checkQuorum.ts'
-import { originOf } from './epochOrigin.ts'
-import { isMessage, named, shortenedBy, timerBehind } from './events.ts'
+import { busyLoopOf } from './busyLoop.ts'
+import { checkQuorumFailureOf, type MissingVoter } from './checkQuorum.ts'
+import { epochOriginOf } from './epochOrigin.ts'
+import { expiredTimerOf, isReceivedMessage, raftNodeName, shortenedBy } from './events.ts'
 import { heldSlot } from './heldRequestSlot.ts'
-import { obstacleOf } from './missingReset.ts'
+import { resetBlockerOf } from './missingReset.ts'
 import { sentence } from './sentences.ts'
 
-const asReason = (trace: Trace, row: number, says: Prose, owner: Reason['owner'], source: string): Reason => ({
+const asReason = (
+  trace: Trace,
+  row: number,
+  says: RichTextParts,
+  owner: CauseLink['owner'],
+  source: string,
+): CauseLink => ({
   row,
-  at: atOf(trace, row),
+  at: timeOfRow(trace, row),
   says,
   source,
   owner,
@@ -30,63 +36,68 @@ const asReason = (trace: Trace, row: number, says: Prose, owner: Reason['owner']
 })
 
 /** What stands beside the chain of causes of a row: what held a request back, what did not help, whom a leader missed, what a thread spins for. */
-export const asides = (trace: Trace, row: number, world: QuorumWorld): Reason[] => [
+export const contributingReasons = (trace: Trace, row: number, world: QuorumWorld): CauseLink[] => [
   ...slotReason(trace, row, world),
-  ...uselessReason(trace, row),
-  ...lapseReasons(trace, row, world),
-  ...spinReasons(trace, row, world),
+  ...beginQuorumEpochReason(trace, row),
+  ...checkQuorumReasons(trace, row, world),
+  ...busyLoopReasons(trace, row, world),
   ...epochReason(trace, row),
 ]
 
 /** A fetch timer ran out, and nothing had shortened it. */
 const isFetchTimeout = (trace: Trace, row: number): boolean =>
-  timerBehind(trace, row) === 'fetch timer' && shortenedBy(trace, row) < 0
+  expiredTimerOf(trace, row) === 'fetch timer' && shortenedBy(trace, row) < 0
 
 /** That BeginQuorumEpoch came while a fetch timer ran, and did not help. */
-function uselessReason(trace: Trace, row: number): Reason[] {
+function beginQuorumEpochReason(trace: Trace, row: number): CauseLink[] {
   const armedBy = isFetchTimeout(trace, row) ? armedByOf(trace, row) : -1
   for (let at = row - 1; armedBy >= 0 && at > armedBy; at--) {
-    if (!isMessage(trace, at) || subjectOf(trace, at) !== subjectOf(trace, row)) continue
+    if (!isReceivedMessage(trace, at) || subjectOf(trace, at) !== subjectOf(trace, row)) continue
     if (wordAt(trace, at, 0) !== 'BeginQuorumEpoch') continue
-    const says = `${named(trace, fieldOf(trace, at, 1))}'s BeginQuorumEpoch came at ${exact(atOf(trace, at))}: it resets no fetch timer.`
+    const says = `${raftNodeName(trace, fieldOf(trace, at, 1))}'s BeginQuorumEpoch came at ${formatMillis(timeOfRow(trace, at))}: it resets no fetch timer.`
     return [asReason(trace, at, [says], 'client', 'FollowerState.resetFetchTimeoutForSuccessfulFetch')]
   }
   return []
 }
 
 /** Whom a leader missed until its check-quorum ran out, and who came. */
-function lapseReasons(trace: Trace, row: number, world: QuorumWorld): Reason[] {
-  const armedBy = timerBehind(trace, row) === 'check-quorum' ? armedByOf(trace, row) : -1
+function checkQuorumReasons(trace: Trace, row: number, world: QuorumWorld): CauseLink[] {
+  const armedBy = expiredTimerOf(trace, row) === 'check-quorum' ? armedByOf(trace, row) : -1
   if (armedBy < 0) return []
-  const { needed, came, missed } = lapseOf(trace, row, world)
+  const { needed, came, missed } = checkQuorumFailureOf(trace, row, world)
   const name = subjectAt(trace, row).name
-  const since = atOf(trace, armedBy) === 0 ? 'from the start on' : `after ${exact(atOf(trace, armedBy))}`
+  const since =
+    timeOfRow(trace, armedBy) === 0 ? 'from the start on' : `after ${formatMillis(timeOfRow(trace, armedBy))}`
   const who =
-    came.length > 0 ? `${came.length < 2 ? 'only ' : ''}${listed(came.map((node) => named(trace, node)))}` : 'none'
-  const says: Prose = [
-    `${name} needs a Fetch of ${counted(needed, 'other voter')} within 1.5 × `,
-    code(`${FETCH} = ${grouped(world.config.fetchTimeout)}`),
+    came.length > 0
+      ? `${came.length < 2 ? 'only ' : ''}${formatList(came.map((node) => raftNodeName(trace, node)))}`
+      : 'none'
+  const says: RichTextParts = [
+    `${name} needs a Fetch of ${formatCount(needed, 'other voter')} within 1.5 × `,
+    code(`${FETCH} = ${formatNumber(world.config.fetchTimeout)}`),
     `: ${since} ${came.length > 0 ? `${who} sent one that came` : 'none came'}.`,
   ]
   const source = 'LeaderState.updateCheckQuorumForFollowingVoter, timeUntilCheckQuorumExpires'
   return [
-    ...missed.flatMap((each) => missedReasons(trace, row, each)),
+    ...missed.flatMap((each) => missingVoterReasons(trace, row, each)),
     { ...asReason(trace, armedBy, says, 'setting', source), link: 'armed' },
   ]
 }
 
 /** What became of a voter's Fetches, and by which fault. */
-function missedReasons(trace: Trace, row: number, { node, heard, lost }: Missed): Reason[] {
-  const [leader, voter] = [subjectAt(trace, row).name, named(trace, node)]
+function missingVoterReasons(trace: Trace, row: number, { node, heard, lost }: MissingVoter): CauseLink[] {
+  const [leader, voter] = [subjectAt(trace, row).name, raftNodeName(trace, node)]
   const last =
-    heard < 0 ? `${leader} never heard a Fetch of ${voter}` : `${leader} last heard one at ${exact(atOf(trace, heard))}`
+    heard < 0
+      ? `${leader} never heard a Fetch of ${voter}`
+      : `${leader} last heard one at ${formatMillis(timeOfRow(trace, heard))}`
   if (lost < 0) {
-    const state = stayBefore(quorumRun(trace), node, row)
+    const state = stateBefore(quorumHistory(trace), node, row)
     const says = `${voter} sent ${leader} no Fetch${state ? ` as ${state.role}` : ''}: ${last}.`
     return state ? [asReason(trace, state.row, [says], 'client', 'KafkaRaftClient.poll')] : []
   }
   const isLost = kindOf(trace, lost) === MISSED
-  const says = `${voter}'s ${wordAt(trace, lost, 0)} ${fieldOf(trace, lost, 2)}${strayedSaid(trace, lost, leader)}`
+  const says = `${voter}'s ${wordAt(trace, lost, 0)} ${fieldOf(trace, lost, 2)}${describeMissingFetch(trace, lost, leader)}`
   const fault = isLost ? armedByOf(trace, lost) : -1
   return [
     asReason(trace, lost, [`${says}: ${last}.`], 'world', 'the scenario'),
@@ -96,38 +107,38 @@ function missedReasons(trace: Trace, row: number, { node, heard, lost }: Missed)
   ]
 }
 
-function strayedSaid(trace: Trace, row: number, leader: string): string {
+function describeMissingFetch(trace: Trace, row: number, leader: string): string {
   switch (kindOf(trace, row)) {
     case MISSED:
       return ` to ${leader} is lost`
     case SENT:
-      return ` comes to ${leader} at ${exact(fieldOf(trace, row, 5))}, too late`
+      return ` comes to ${leader} at ${formatMillis(fieldOf(trace, row, 5))}, too late`
     default:
       return ` lay in ${leader}'s inbox during its pause`
   }
 }
 
 /** How the epoch came about that a node learns of by an answer. */
-function epochReason(trace: Trace, row: number): Reason[] {
-  const came = originOf(trace, row)
+function epochReason(trace: Trace, row: number): CauseLink[] {
+  const came = epochOriginOf(trace, row)
   return came < 0 ? [] : [asReason(trace, came, [sentence(trace, came)], 'setting', 'QuorumState')]
 }
 
 /** What a thread that spins has to send, and what it waits for. */
-function spinReasons(trace: Trace, row: number, { config }: QuorumWorld): Reason[] {
-  const spin = kindOf(trace, row) === SPIN ? spinOf(trace, row) : undefined
+function busyLoopReasons(trace: Trace, row: number, { config }: QuorumWorld): CauseLink[] {
+  const spin = kindOf(trace, row) === SPIN ? busyLoopOf(trace, row) : undefined
   if (!spin) return []
   const { stay, inFlight } = spin
   const name = subjectAt(trace, row).name
-  const f = code(`${FETCH} = ${grouped(config.fetchTimeout)}`)
-  const due: Reason[] =
+  const f = code(`${FETCH} = ${formatNumber(config.fetchTimeout)}`)
+  const due: CauseLink[] =
     spin.why === 'update voter'
       ? [
           asReason(
             trace,
             stay.row,
             [
-              `${name} has to tell ${named(trace, stay.leader)} of its voter entry, by UpdateRaftVoter, `,
+              `${name} has to tell ${raftNodeName(trace, stay.leader)} of its voter entry, by UpdateRaftVoter, `,
               f,
               ' after it began to follow.',
             ],
@@ -144,15 +155,15 @@ function spinReasons(trace: Trace, row: number, { config }: QuorumWorld): Reason
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 
 /** Why no other Fetch went out before the fetch timer ran out: the one in flight held its slot. */
-function slotReason(trace: Trace, row: number, { config, behaviour }: QuorumWorld): Reason[] {
+function slotReason(trace: Trace, row: number, { config, behaviour }: QuorumWorld): CauseLink[] {
   if (!isFetchTimeout(trace, row)) return []
-  const held = heldSlot(trace, config, row, obstacleOf(trace, row))
+  const held = heldSlot(trace, config, row, resetBlockerOf(trace, row))
   if (!held || held.row < 0) return []
   const what = `${subjectAt(trace, row).name}'s Fetch ${fieldOf(trace, held.row, 2)}`
-  const q = [code(`controller.quorum.request.timeout.ms = ${grouped(config.requestTimeout)}`)]
-  const until = figure(exact(held.until), held.row)
+  const q = [code(`controller.quorum.request.timeout.ms = ${formatNumber(config.requestTimeout)}`)]
+  const until = linkedNumber(formatMillis(held.until), held.row)
   const source = 'RequestManager.isReady, hasRequestTimedOut'
-  if (held.until >= atOf(trace, row))
+  if (held.until >= timeOfRow(trace, row))
     return [
       asReason(
         trace,
@@ -172,19 +183,19 @@ function slotReason(trace: Trace, row: number, { config, behaviour }: QuorumWorl
 }
 
 /** Who says so: neither Kafka nor the scenario. */
-const JUDGED = 'judged from the run: who led, ran and could be reached'
+const ANALYSIS_SOURCE = 'judged from the run: who led, ran and could be reached'
 
 /** That an election was needless, or what it was to repair: at the row that set it off and at the one that began it. */
-export function needReason(trace: Trace, row: number, world: QuorumWorld): Reason[] {
+export function electionNecessityReason(trace: Trace, row: number, world: QuorumWorld): CauseLink[] {
   const election = electionsOf(trace, world).find((each) => each.row === row || each.trigger.row === row)
   const { old, need } = election ?? {}
   if (!election || !old) return []
-  const at = exact(election.trigger.at)
-  const name = named(trace, old.node)
-  const told = (told: number, says: string): Reason[] => [asReason(trace, told, [says], 'world', JUDGED)]
+  const at = formatMillis(election.trigger.at)
+  const name = raftNodeName(trace, old.node)
+  const told = (told: number, says: string): CauseLink[] => [asReason(trace, told, [says], 'world', ANALYSIS_SOURCE)]
   switch (need) {
     case 'needless': {
-      const paused = quorumRun(trace)
+      const paused = quorumHistory(trace)
         .of(old.node)
         .outs.some(({ to }) => to <= election.trigger.at)
       const ran = `${paused ? 'ran again' : 'ran'}, was ${paused ? 'no longer' : 'not'} paused`
@@ -200,7 +211,7 @@ export function needReason(trace: Trace, row: number, world: QuorumWorld): Reaso
         ? []
         : told(
             old.endRow,
-            `Needed, to repair: ${name} ${how} at ${exact(old.to)}, and nobody led when the timer fired.`,
+            `Needed, to repair: ${name} ${how} at ${formatMillis(old.to)}, and nobody led when the timer fired.`,
           )
     }
     default:

@@ -5,7 +5,7 @@ import { armedByOf, causeOf, fieldOf, kindOf, type Trace } from '../../../core/t
 import { words } from '../../../core/trace/words.ts'
 
 /** Something always happens at a node: only what a fault did counts. A slow link has no rows of its own, and is met. */
-export function isMet(trace: Trace, began: number): boolean {
+export function faultHadEffect(trace: Trace, began: number): boolean {
   if (words[fieldOf(trace, began, 1)] === 'slow link') return true
   for (let row = began + 1; row < trace.rows; row++)
     if (

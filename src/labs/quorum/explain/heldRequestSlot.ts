@@ -1,10 +1,10 @@
 // The one request that a raft node has in flight to another, and what that kept it from: as long as a Fetch holds the slot, no other goes out.
 
-import { atOf, kindOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
+import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import type { QuorumConfig } from '../scenario/world.ts'
 import { MISSED, SENT } from '../trace/events.ts'
-import { isCut } from './events.ts'
+import { isLostOnCutLink } from './events.ts'
 
 /** `row`: at which the Fetch set out, -1: before the run. `until`: when its request timeout is over. */
 export type HeldSlot = { readonly row: number; readonly until: number }
@@ -19,11 +19,11 @@ export function heldSlot(
   fired: number,
   lost: number,
 ): HeldSlot | undefined {
-  if (lost < 0 || kindOf(trace, lost) !== MISSED || isCut(trace, lost)) return undefined
+  if (lost < 0 || kindOf(trace, lost) !== MISSED || isLostOnCutLink(trace, lost)) return undefined
   for (let row = lost + 1; row < fired; row++) if (isFetchOf(trace, row, fired)) return undefined
   let row = lost
   while (row >= 0 && !isFetchOf(trace, row, fired)) row--
-  return { row, until: (row < 0 ? atOf(trace, lost) : atOf(trace, row)) + requestTimeout }
+  return { row, until: (row < 0 ? timeOfRow(trace, lost) : timeOfRow(trace, row)) + requestTimeout }
 }
 
 const isFetchOf = (trace: Trace, row: number, fired: number): boolean =>

@@ -1,17 +1,17 @@
 // What kept a raft node's timer from being reset until it ran out: what was lost, failed, came too late, or stood still.
 
-import { exact } from '../../../core/text/duration.ts'
+import { formatMillis } from '../../../core/text/duration.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { armedByOf, atOf, fieldOf, kindOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
+import { armedByOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'
-import { quorumRun, type Stay, stayBefore } from '../results/history.ts'
+import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
-import { isCut, named, nodeOf } from './events.ts'
-import { errorOf, sentOf } from './messageSentences.ts'
+import { isLostOnCutLink, nodeOf, raftNodeName } from './events.ts'
+import { errorOf, sentRowOf } from './messageSentences.ts'
 
 /** The stay that a row ended. */
-export function stayEndedBy(trace: Trace, row: number): Stay | undefined {
-  const stay = stayBefore(quorumRun(trace), nodeOf(trace, row), row)
+export function stateEndedBy(trace: Trace, row: number): StateInterval | undefined {
+  const stay = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
   return stay?.endRow === row ? stay : undefined
 }
 
@@ -19,13 +19,13 @@ export function stayEndedBy(trace: Trace, row: number): Stay | undefined {
  * What kept a follower's fetch timer from being reset until it ran out: the last message between it and its leader that was lost, failed, or
  * came too late; -1: nothing of the kind. `fired`: the row at which it ran out.
  */
-export function obstacleOf(trace: Trace, fired: number): number {
+export function resetBlockerOf(trace: Trace, fired: number): number {
   const node = nodeOf(trace, fired)
-  const leader = stayEndedBy(trace, fired)?.leader ?? NONE
+  const leader = stateEndedBy(trace, fired)?.leader ?? NONE
   // What happened in the step that armed it, such as the next Fetch, stands before its row.
-  const from = atOf(trace, armedByOf(trace, fired))
-  for (let row = fired - 1; row >= 0 && atOf(trace, row) >= from; row--)
-    if (isObstacle(trace, row, node, leader, fired)) return row
+  const from = timeOfRow(trace, armedByOf(trace, fired))
+  for (let row = fired - 1; row >= 0 && timeOfRow(trace, row) >= from; row--)
+    if (blocksReset(trace, row, node, leader, fired)) return row
   return -1
 }
 
@@ -33,36 +33,36 @@ export function obstacleOf(trace: Trace, fired: number): number {
 export function lostEarlier(trace: Trace, fired: number, obstacle: number): number {
   if (obstacle < 0 || kindOf(trace, obstacle) === kind.MISSED) return -1
   const node = nodeOf(trace, fired)
-  const leader = stayEndedBy(trace, fired)?.leader ?? NONE
-  const from = atOf(trace, armedByOf(trace, fired))
+  const leader = stateEndedBy(trace, fired)?.leader ?? NONE
+  const from = timeOfRow(trace, armedByOf(trace, fired))
   let hasTimedOut = false
-  for (let row = obstacle; row >= 0 && atOf(trace, row) >= from; row--) {
+  for (let row = obstacle; row >= 0 && timeOfRow(trace, row) >= from; row--) {
     const what = kindOf(trace, row)
     if (what === kind.REQUEST_TIMEOUT && nodeOf(trace, row) === node && isFetch(trace, row, leader)) hasTimedOut = true
-    if (what === kind.MISSED && hasTimedOut && isObstacle(trace, row, node, leader, fired)) return row
+    if (what === kind.MISSED && hasTimedOut && blocksReset(trace, row, node, leader, fired)) return row
   }
   return -1
 }
 
-function isObstacle(trace: Trace, row: number, node: number, leader: number, fired: number): boolean {
+function blocksReset(trace: Trace, row: number, node: number, leader: number, fired: number): boolean {
   const what = kindOf(trace, row)
   const isOwn = subjectAt(trace, row).node === node
   const isLeaders = subjectAt(trace, row).node === leader
   switch (what) {
     case kind.MISSED:
-      return (isOwn && isFetch(trace, row, leader)) || (isLeaders && isFetchAnswer(trace, row, node))
+      return (isOwn && isFetch(trace, row, leader)) || (isLeaders && isFetchResponse(trace, row, node))
     case kind.DISCONNECTED:
       return isOwn && isFetch(trace, row, leader)
     case kind.SENT:
       return (
         isLate(trace, row, fired) &&
-        ((isOwn && isFetch(trace, row, leader)) || (isLeaders && isFetchAnswer(trace, row, node)))
+        ((isOwn && isFetch(trace, row, leader)) || (isLeaders && isFetchResponse(trace, row, node)))
       )
     case kind.ARRIVED:
     case kind.HANDLED:
-      return isOwn && wordAt(trace, row, 0) === 'Fetch answer' && errorOf(trace, sentOf(trace, row)) !== undefined
+      return isOwn && wordAt(trace, row, 0) === 'Fetch answer' && errorOf(trace, sentRowOf(trace, row)) !== undefined
     case kind.PARKED:
-      return isLeaders && fieldOf(trace, row, 0) === node && fieldOf(trace, row, 2) >= atOf(trace, fired)
+      return isLeaders && fieldOf(trace, row, 0) === node && fieldOf(trace, row, 2) >= timeOfRow(trace, fired)
     case kind.HAPPENED:
       return isLeaders && ['pause', 'stop', 'left'].includes(wordAt(trace, row, 0))
     default:
@@ -72,21 +72,21 @@ function isObstacle(trace: Trace, row: number, node: number, leader: number, fir
 
 const isFetch = (trace: Trace, row: number, to: number): boolean =>
   wordAt(trace, row, 0) === 'Fetch' && fieldOf(trace, row, 1) === to
-const isFetchAnswer = (trace: Trace, row: number, to: number): boolean =>
+const isFetchResponse = (trace: Trace, row: number, to: number): boolean =>
   wordAt(trace, row, 0) === 'Fetch answer' && fieldOf(trace, row, 1) === to
 
 /** A message that is still on its way when a timer runs out. One that is lost says so itself. */
 const isLate = (trace: Trace, sent: number, fired: number): boolean => {
   const arrives = fieldOf(trace, sent, 5)
-  return Number.isFinite(arrives) && arrives >= atOf(trace, fired)
+  return Number.isFinite(arrives) && arrives >= timeOfRow(trace, fired)
 }
 
 /** The last message to or from a node that was lost while its timer ran out, or the last node that stopped; -1: none. */
 export function lastLoss(trace: Trace, fired: number, armedBy: number): number {
   const own = subjectOf(trace, fired)
   const number = nodeOf(trace, fired)
-  const from = atOf(trace, armedBy)
-  for (let row = fired - 1; row >= 0 && atOf(trace, row) >= from; row--) {
+  const from = timeOfRow(trace, armedBy)
+  for (let row = fired - 1; row >= 0 && timeOfRow(trace, row) >= from; row--) {
     const what = kindOf(trace, row)
     if (what === kind.MISSED && (subjectOf(trace, row) === own || fieldOf(trace, row, 1) === number)) return row
     if (what === kind.HAPPENED && ['pause', 'stop', 'left'].includes(wordAt(trace, row, 0))) return row
@@ -95,22 +95,22 @@ export function lastLoss(trace: Trace, fired: number, armedBy: number): number {
 }
 
 /** What an obstacle is, in a half-sentence after `n2's fetch timer runs out`; empty: nothing to say. */
-export function obstacleSaid(trace: Trace, row: number): string {
+export function describeResetBlocker(trace: Trace, row: number): string {
   if (row < 0) return ''
   const what = kindOf(trace, row)
   const { name } = subjectAt(trace, row)
   switch (what) {
     case kind.MISSED:
-      return `${wordAt(trace, row, 0) === 'Fetch' ? 'its Fetch' : `${name}'s answer to its Fetch`} was lost${isCut(trace, row) ? ', as the link was cut' : ''}`
+      return `${wordAt(trace, row, 0) === 'Fetch' ? 'its Fetch' : `${name}'s answer to its Fetch`} was lost${isLostOnCutLink(trace, row) ? ', as the link was cut' : ''}`
     case kind.DISCONNECTED:
       return 'its Fetch failed with BROKER_NOT_AVAILABLE'
     case kind.SENT:
-      return `${wordAt(trace, row, 0) === 'Fetch' ? 'its Fetch' : `${name}'s answer`} was under way until ${exact(fieldOf(trace, row, 5))}`
+      return `${wordAt(trace, row, 0) === 'Fetch' ? 'its Fetch' : `${name}'s answer`} was under way until ${formatMillis(fieldOf(trace, row, 5))}`
     case kind.PARKED:
-      return `${name} had its Fetch parked until ${exact(fieldOf(trace, row, 2))}`
+      return `${name} had its Fetch parked until ${formatMillis(fieldOf(trace, row, 2))}`
     case kind.HAPPENED:
       return `${name} ${wordAt(trace, row, 0) === 'pause' ? 'was paused' : 'did not run'}`
     default:
-      return `${named(trace, fieldOf(trace, row, 1))} answered with ${errorOf(trace, sentOf(trace, row))}`
+      return `${raftNodeName(trace, fieldOf(trace, row, 1))} answered with ${errorOf(trace, sentRowOf(trace, row))}`
   }
 }

@@ -4,19 +4,19 @@ import { kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 
-type Namer = (trace: Trace, row: number) => string
+type EventLabeler = (trace: Trace, row: number) => string
 
-const ofPeer =
-  (what: string | Namer): Namer =>
+const withNodeName =
+  (what: string | EventLabeler): EventLabeler =>
   (trace, row) =>
     `${subjectAt(trace, row).name}: ${typeof what === 'string' ? what : what(trace, row)}`
 
-const texts = new Map<number, Namer>([
-  [kind.ROLE, ofPeer((trace, row) => wordAt(trace, row, 1))],
-  [kind.SENT, ofPeer((trace, row) => wordAt(trace, row, 0))],
-  [kind.ARRIVED, ofPeer((trace, row) => `${wordAt(trace, row, 0)} arrives`)],
-  [kind.TICK, ofPeer('BeginQuorumEpoch tick')],
-  [kind.REQUEST_TIMEOUT, ofPeer('request timeout')],
+const texts = new Map<number, EventLabeler>([
+  [kind.ROLE, withNodeName((trace, row) => wordAt(trace, row, 1))],
+  [kind.SENT, withNodeName((trace, row) => wordAt(trace, row, 0))],
+  [kind.ARRIVED, withNodeName((trace, row) => `${wordAt(trace, row, 0)} arrives`)],
+  [kind.TICK, withNodeName('BeginQuorumEpoch tick')],
+  [kind.REQUEST_TIMEOUT, withNodeName('request timeout')],
 ])
 
 export const snapText = (trace: Trace, row: number): string | undefined => texts.get(kindOf(trace, row))?.(trace, row)

@@ -3,21 +3,21 @@
 
 import { countUpTo } from '../../../core/binarySearch.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { atOf, fieldOf, kindOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'
 import type { ArmedTimer } from '../../../results/result.ts'
-import { outAt, quorumRun } from '../results/history.ts'
+import { outageAt, quorumHistory } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
-import { named } from './events.ts'
+import { raftNodeName } from './events.ts'
 
 /** A timer of the run: armed by a row, until it fired, was set anew, or lost its reason. */
 type Timer = Pick<ArmedTimer, 'row' | 'armedAt' | 'deadline'> & { readonly until: number }
 
 /** The timers that are armed at an instant, the first to fire first. `requestTimeout`: Q of the run's nodes, always the same for one run. */
-export function quorumArmedAt(trace: Trace, at: number, requestTimeout: number): ArmedTimer[] {
-  const pass = known.get(trace) ?? new Pass(trace, requestTimeout)
-  known.set(trace, pass)
+export function quorumTimersAt(trace: Trace, at: number, requestTimeout: number): ArmedTimer[] {
+  const pass = indexCache.get(trace) ?? new TimerIndex(trace, requestTimeout)
+  indexCache.set(trace, pass)
   pass.readUpTo(at)
   return pass
     .armedAt(at)
@@ -33,9 +33,9 @@ export function quorumArmedAt(trace: Trace, at: number, requestTimeout: number):
     .sort((a, b) => a.deadline - b.deadline || a.row - b.row)
 }
 
-const known = new WeakMap<Trace, Pass>()
+const indexCache = new WeakMap<Trace, TimerIndex>()
 
-type Open = { -readonly [key in keyof Timer]: Timer[key] }
+type MutableTimer = { -readonly [key in keyof Timer]: Timer[key] }
 
 /** What a timer is of, as a number: its sort, whose it is, and who else it is about. */
 const FETCH = 0
@@ -45,16 +45,17 @@ const QUORUM = 3
 const TICK = 4
 const REQUEST = 5
 const PARKED = 6
-const SORTS = 7
+const TIMER_TYPE_COUNT = 7
 
 /** A number for all timers of one sort, of which only the last runs; `other`: a node's number, 0 where it is about nobody else. */
-const keyOf = (sort: number, subject: number, other = 0): number => (subject * SORTS + sort) * 0x10000 + other
+const keyOf = (sort: number, subject: number, other = 0): number =>
+  (subject * TIMER_TYPE_COUNT + sort) * 0x10000 + other
 
 /** A run is read as far as it was asked for: nobody waits for the end of a long one to hear of its beginning. */
-class Pass {
+class TimerIndex {
   private next = 0
   /** Of each key, by the rows that armed them. */
-  private readonly timers = new Map<number, Open[]>()
+  private readonly timers = new Map<number, MutableTimer[]>()
   /** The keys of each subject that go with its state; and all of its keys. */
   private readonly keys = new Map<number, number[]>()
 
@@ -66,7 +67,7 @@ class Pass {
   /** Reads on to the last row of an instant. */
   readUpTo(at: number): void {
     const { trace } = this
-    for (; this.next < trace.rows && atOf(trace, this.next) <= at; this.next++) this.row(this.next)
+    for (; this.next < trace.rows && timeOfRow(trace, this.next) <= at; this.next++) this.row(this.next)
   }
 
   /** Those armed at an instant; what fired at it is seen at it. */
@@ -108,12 +109,12 @@ class Pass {
         this.end(keyOf(PARKED, node, fieldOf(trace, row, 0)), row)
         break
       case kind.SENT:
-        if (!isAnswer(trace, row))
-          this.arm(keyOf(REQUEST, node, fieldOf(trace, row, 1)), row, atOf(trace, row) + this.requestTimeout)
+        if (!isResponse(trace, row))
+          this.arm(keyOf(REQUEST, node, fieldOf(trace, row, 1)), row, timeOfRow(trace, row) + this.requestTimeout)
         break
       case kind.ARRIVED:
       case kind.HANDLED:
-        if (isAnswer(trace, row)) this.end(keyOf(REQUEST, node, fieldOf(trace, row, 1)), row)
+        if (isResponse(trace, row)) this.end(keyOf(REQUEST, node, fieldOf(trace, row, 1)), row)
         break
       case kind.REQUEST_TIMEOUT:
       case kind.DISCONNECTED:
@@ -136,16 +137,16 @@ class Pass {
     if (!Number.isFinite(deadline)) return
     this.timersOf(key, subjectOf(this.trace, row)).push({
       row,
-      armedAt: atOf(this.trace, row),
+      armedAt: timeOfRow(this.trace, row),
       deadline,
       until: Number.POSITIVE_INFINITY,
     })
   }
 
-  private timersOf(key: number, subject: number): Open[] {
+  private timersOf(key: number, subject: number): MutableTimer[] {
     const known = this.timers.get(key)
     if (known) return known
-    const made: Open[] = []
+    const made: MutableTimer[] = []
     this.timers.set(key, made)
     const keys = this.keys.get(subject)
     if (keys) keys.push(key)
@@ -155,16 +156,17 @@ class Pass {
 
   private end(key: number, row: number): void {
     const timer = this.timers.get(key)?.at(-1)
-    if (timer?.until === Number.POSITIVE_INFINITY) timer.until = atOf(this.trace, row)
+    if (timer?.until === Number.POSITIVE_INFINITY) timer.until = timeOfRow(this.trace, row)
   }
 
   /** All timers of a node end, up to a sort. */
   private endUpTo(sort: number, row: number, subject: number): void {
-    for (const key of this.keys.get(subject) ?? []) if (Math.floor(key / 0x10000) % SORTS <= sort) this.end(key, row)
+    for (const key of this.keys.get(subject) ?? [])
+      if (Math.floor(key / 0x10000) % TIMER_TYPE_COUNT <= sort) this.end(key, row)
   }
 }
 
-const isAnswer = (trace: Trace, row: number): boolean => wordAt(trace, row, 0).endsWith(' answer')
+const isResponse = (trace: Trace, row: number): boolean => wordAt(trace, row, 0).endsWith(' answer')
 
 /** Whose and what a timer is, by the row that armed it. */
 function nameOf(trace: Trace, row: number): string {
@@ -181,9 +183,9 @@ function nameOf(trace: Trace, row: number): string {
     case kind.TICK:
       return `${name}'s BeginQuorumEpoch tick`
     case kind.PARKED:
-      return `${named(trace, fieldOf(trace, row, 0))}'s Fetch, parked at ${name}`
+      return `${raftNodeName(trace, fieldOf(trace, row, 0))}'s Fetch, parked at ${name}`
     default:
-      return `request timeout, ${name}'s ${wordAt(trace, row, 0)} to ${named(trace, fieldOf(trace, row, 1))}`
+      return `request timeout, ${name}'s ${wordAt(trace, row, 0)} to ${raftNodeName(trace, fieldOf(trace, row, 1))}`
   }
 }
 
@@ -203,8 +205,8 @@ export type NodeState = {
 }
 
 /** In which state every node is at an instant. */
-export function statesAt(trace: Trace, at: number): NodeState[] {
-  const run = quorumRun(trace)
+export function nodeStatesAt(trace: Trace, at: number): NodeState[] {
+  const run = quorumHistory(trace)
   return trace.subjects.flatMap(({ kind: what, node, name }, subject) => {
     if (what !== 'node' || node === undefined) return []
     const { stays } = run.of(node)
@@ -222,7 +224,7 @@ export function statesAt(trace: Trace, at: number): NodeState[] {
       logEnd: last(kind.LOG),
       highWatermark: isLive ? last(kind.HIGH_WATERMARK) : undefined,
       left: isLive && deadline !== undefined && Number.isFinite(deadline) ? Math.max(deadline - at, 0) : undefined,
-      paused: outAt(run, node, at) === 'paused',
+      paused: outageAt(run, node, at) === 'paused',
       row: stay?.row ?? -1,
     }
   })
@@ -233,12 +235,12 @@ const columns = new WeakMap<Trace, ReadonlyMap<number, readonly number[]>>()
 /** The first field of the last row of a kind about a subject up to an instant, undefined: there is none. */
 function lastField(trace: Trace, subject: number, what: number, at: number): number | undefined {
   const rows = columnsOf(trace).get(columnOf(what, subject)) ?? []
-  const row = rows[countUpTo(rows, at, (each) => atOf(trace, each)) - 1]
+  const row = rows[countUpTo(rows, at, (each) => timeOfRow(trace, each)) - 1]
   const value = row === undefined ? undefined : fieldOf(trace, row, 0)
   return value === NONE ? undefined : value
 }
 
-const shown = new Set([kind.FETCH_TIMER, kind.LOG, kind.HIGH_WATERMARK])
+const indexedKinds = new Set([kind.FETCH_TIMER, kind.LOG, kind.HIGH_WATERMARK])
 
 const columnOf = (what: number, subject: number): number => subject * 0x100 + what
 
@@ -248,7 +250,7 @@ function columnsOf(trace: Trace): ReadonlyMap<number, readonly number[]> {
   const all = new Map<number, number[]>()
   for (let row = 0; row < trace.rows; row++) {
     const what = kindOf(trace, row)
-    if (!shown.has(what)) continue
+    if (!indexedKinds.has(what)) continue
     const column = columnOf(what, subjectOf(trace, row))
     const rows = all.get(column)
     if (rows) rows.push(row)

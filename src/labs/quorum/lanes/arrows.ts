@@ -3,11 +3,11 @@
 
 import { type Labels, NumberedLabel, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Tone } from '../../../core/lanes/lane.ts'
-import { grouped } from '../../../core/text/number.ts'
+import { formatNumber } from '../../../core/text/number.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 
 /** A message as its SENT row tells it. */
-export type Sent = {
+export type SentMessage = {
   readonly message: string
   readonly epoch: number
   readonly error: string
@@ -20,9 +20,9 @@ export type Arrow = { readonly track: TrackColumns; readonly mark: number }
 
 /** What keeps apart in tracks what drowns the rest, and what must not drown. */
 const FETCHING = 0
-const REST = 1
+const OTHER = 1
 const LOST = 2
-const SORTS = 3
+const CATEGORY_COUNT = 3
 
 const tones = new Map<string, Tone>([
   ['Fetch', 'setting'],
@@ -37,21 +37,21 @@ const tones = new Map<string, Tone>([
 
 const isFetching = (message: string): boolean => message === 'Fetch' || message === 'Fetch answer'
 
-const isVoteAnswer = (message: string): boolean => message === 'Vote answer' || message === 'PreVote answer'
+const isVoteResponse = (message: string): boolean => message === 'Vote answer' || message === 'PreVote answer'
 
 /** Whether a message says something of its own in the second value after the declared ones. */
-export const saysMore = (message: string): boolean => message === 'Fetch answer' || isVoteAnswer(message)
+export const hasResultField = (message: string): boolean => message === 'Fetch answer' || isVoteResponse(message)
 
-const ofEpochs = ['Vote', 'PreVote', 'BeginQuorumEpoch', 'EndQuorumEpoch']
+const messagesWithEpoch = ['Vote', 'PreVote', 'BeginQuorumEpoch', 'EndQuorumEpoch']
 
-export const isBegin = (message: string): boolean => message === 'BeginQuorumEpoch'
+export const isBeginQuorumEpoch = (message: string): boolean => message === 'BeginQuorumEpoch'
 
-const pairs = new Map<string, Map<string, string>>()
+const joinedLabels = new Map<string, Map<string, string>>()
 
 /** `Vote answer · granted`: two texts as one, which is made once. */
-function pair(first: string, second: string): string {
-  const known = pairs.get(first) ?? new Map<string, string>()
-  pairs.set(first, known)
+function joinLabels(first: string, second: string): string {
+  const known = joinedLabels.get(first) ?? new Map<string, string>()
+  joinedLabels.set(first, known)
   const text = known.get(second) ?? `${first} · ${second}`
   known.set(second, text)
   return text
@@ -64,23 +64,26 @@ class ArrowLabels {
 
   constructor(labels: Labels) {
     this.epochs = new Map(
-      ofEpochs.map((message) => [message, new NumberedLabel(labels, (epoch) => `${message} · epoch ${epoch}`)]),
+      messagesWithEpoch.map((message) => [
+        message,
+        new NumberedLabel(labels, (epoch) => `${message} · epoch ${epoch}`),
+      ]),
     )
     this.records = new NumberedLabel(
       labels,
-      (records) => `Fetch answer · ${grouped(records)} record${records === 1 ? '' : 's'}`,
+      (records) => `Fetch answer · ${formatNumber(records)} record${records === 1 ? '' : 's'}`,
     )
   }
 
-  of({ message, epoch, error, says }: Sent): string | number {
-    if (error !== 'NONE') return pair(message, error)
+  of({ message, epoch, error, says }: SentMessage): string | number {
+    if (error !== 'NONE') return joinLabels(message, error)
     if (message === 'Fetch answer') return says > 0 ? this.records.of(says) : message
-    if (isVoteAnswer(message)) return pair(message, says === 1 ? 'granted' : 'rejected')
+    if (isVoteResponse(message)) return joinLabels(message, says === 1 ? 'granted' : 'rejected')
     return epoch === NONE ? message : (this.epochs.get(message)?.of(epoch) ?? message)
   }
 
   /** Of a BeginQuorumEpoch that changes what its receiver knows. */
-  begun(epoch: number): string | number {
+  beginQuorumEpoch(epoch: number): string | number {
     return this.epochs.get('BeginQuorumEpoch')?.of(epoch) ?? ''
   }
 }
@@ -92,10 +95,10 @@ export class ArrowColumns {
   /** By the lane of the receiver, and by sort. */
   private readonly tracks: (TrackColumns | undefined)[] = []
 
-  private readonly says: ArrowLabels
+  private readonly arrowLabels: ArrowLabels
 
   constructor(private readonly labels: Labels) {
-    this.says = new ArrowLabels(labels)
+    this.arrowLabels = new ArrowLabels(labels)
   }
 
   /**
@@ -103,48 +106,48 @@ export class ArrowColumns {
    * @param other the lane of its receiver
    * @param to when it arrives, or would have
    */
-  sent(at: number, row: number, other: number, sent: Sent, to: number, isLost: boolean): number {
-    const sort = isLost ? LOST : isFetching(sent.message) ? FETCHING : REST
+  add(at: number, row: number, other: number, sent: SentMessage, to: number, isLost: boolean): number {
+    const sort = isLost ? LOST : isFetching(sent.message) ? FETCHING : OTHER
     const track = this.track(other, sort)
     const refused = sent.error !== 'NONE'
     const tone = refused ? 'failed' : (tones.get(sent.message) ?? 'plain')
-    const mark = track.push(at, to, tone, isLost ? pair('lost', sent.message) : this.says.of(sent), row)
-    if (isLost) track.lose(mark)
-    return mark * SORTS + sort
+    const mark = track.push(at, to, tone, isLost ? joinLabels('lost', sent.message) : this.arrowLabels.of(sent), row)
+    if (isLost) track.markLost(mark)
+    return mark * CATEGORY_COUNT + sort
   }
 
   /** An arrow to a lane, by its number. */
   arrow(other: number, number: number): Arrow {
-    return { track: this.track(other, number % SORTS), mark: Math.floor(number / SORTS) }
+    return { track: this.track(other, number % CATEGORY_COUNT), mark: Math.floor(number / CATEGORY_COUNT) }
   }
 
   /** A BeginQuorumEpoch told its receiver of the epoch after all. */
-  began({ track, mark }: Arrow, epoch: number): void {
-    track.rename(mark, 'plain', this.says.begun(epoch))
+  markEpochAccepted({ track, mark }: Arrow, epoch: number): void {
+    track.setToneAndLabel(mark, 'plain', this.arrowLabels.beginQuorumEpoch(epoch))
   }
 
   private track(other: number, sort: number): TrackColumns {
-    const known = this.tracks[other * SORTS + sort]
+    const known = this.tracks[other * CATEGORY_COUNT + sort]
     if (known) return known
     const made = new TrackColumns('arrow', this.labels, undefined, { other })
-    this.tracks[other * SORTS + sort] = made
+    this.tracks[other * CATEGORY_COUNT + sort] = made
     this.all.push(made)
     return made
   }
 }
 
 /** Nobody took it: nobody ran where it arrived, or its asker has begun anew. */
-export function missed({ track, mark }: Arrow, message: string): void {
-  track.lose(mark, 'there')
-  track.rename(mark, 'plain', pair(message, 'missed'))
+export function markUndelivered({ track, mark }: Arrow, message: string): void {
+  track.markLost(mark, 'there')
+  track.setToneAndLabel(mark, 'plain', joinLabels(message, 'missed'))
 }
 
 /** Its answer was dropped: nothing waited for it any more. */
-export function ignored({ track, mark }: Arrow, message: string): void {
-  track.rename(mark, 'plain', pair(message, 'ignored'))
+export function markIgnored({ track, mark }: Arrow, message: string): void {
+  track.setToneAndLabel(mark, 'plain', joinLabels(message, 'ignored'))
 }
 
 /** A BeginQuorumEpoch that came to nothing: a follower that follows already takes it so. */
-export function beganNothing({ track, mark }: Arrow): void {
-  track.rename(mark, 'plain', 'BeginQuorumEpoch · resets nothing')
+export function markNoEffect({ track, mark }: Arrow): void {
+  track.setToneAndLabel(mark, 'plain', 'BeginQuorumEpoch · resets nothing')
 }

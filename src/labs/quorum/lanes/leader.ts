@@ -1,19 +1,19 @@
 // Who leads: above, the working leader of the highest epoch, or that there is none; under it, those that lead beside it, and those that take
 // themselves for the leader while they can lead nobody.
 
-import { Labels, shown, TrackColumns } from '../../../core/lanes/columns.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane, Tone } from '../../../core/lanes/lane.ts'
-import { brief } from '../../../core/text/duration.ts'
+import { formatDuration } from '../../../core/text/duration.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
 /** No node. */
-const NOBODY = -1
+const NO_NODE = -1
 
 /** An election that nothing called for: no leader had failed. What calls for one is for others to judge. */
-export type NeedlessElection = { readonly from: number; readonly to: number; readonly row: number }
+export type UnnecessaryElection = { readonly from: number; readonly to: number; readonly row: number }
 
 /** A stretch in which a leader could lead nobody, and why: it was paused, cut off. `row`: what began it, -1: the run. */
-export type InNameOnly = {
+export type UnavailableLeaderSpan = {
   readonly node: number
   readonly from: number
   readonly to: number
@@ -22,12 +22,15 @@ export type InNameOnly = {
 }
 
 /** What of a run is a judgement and not an event. */
-export type Judged = { readonly needless: readonly NeedlessElection[]; readonly inNameOnly: readonly InNameOnly[] }
+export type RunAnalysis = {
+  readonly needless: readonly UnnecessaryElection[]
+  readonly inNameOnly: readonly UnavailableLeaderSpan[]
+}
 
 /** A run was stopped by a limit: what was asked for to `to` is not seen. */
-export type Stop = { readonly to: number; readonly limit: string; readonly row: number }
+export type LimitStop = { readonly to: number; readonly limit: string; readonly row: number }
 
-type Leading = {
+type Leadership = {
   readonly node: number
   readonly name: string
   readonly epoch: number
@@ -37,39 +40,39 @@ type Leading = {
   readonly why?: string
 }
 /** A stretch of it, with what ended it. */
-type Turn = Leading & { readonly to: number; readonly endRow: number }
-type Shown = Pick<Leading, 'node' | 'epoch' | 'why'> & { readonly mark: number }
+type LeadershipInterval = Leadership & { readonly to: number; readonly endRow: number }
+type OpenSpan = Pick<Leadership, 'node' | 'epoch' | 'why'> & { readonly mark: number }
 
-const nobody: Leading = { node: NOBODY, name: '', epoch: NOBODY, row: 0, from: 0 }
+const noLeader: Leadership = { node: NO_NODE, name: '', epoch: NO_NODE, row: 0, from: 0 }
 
 export class LeaderLane {
   private readonly labels = new Labels()
-  private readonly ranks: { readonly track: TrackColumns; now: Shown | undefined }[] = []
-  private readonly leading = new Map<number, Leading>()
-  private readonly reigns: Turn[] = []
+  private readonly ranks: { readonly track: TrackColumns; now: OpenSpan | undefined }[] = []
+  private readonly leading = new Map<number, Leadership>()
+  private readonly leaderships: LeadershipInterval[] = []
   private readonly terms = new Set<string>()
   private without = 0
   /** In the gap under way somebody led in name. */
-  private isNominal = false
+  private hadUnavailableLeader = false
 
   /** A node is leader of an epoch from that row on. */
-  leads(at: number, row: number, node: number, name: string, epoch: number): void {
-    this.yields(at, row, node)
+  startLeadership(at: number, row: number, node: number, name: string, epoch: number): void {
+    this.endLeadership(at, row, node)
     this.terms.add(`${name} ${epoch}`)
     this.leading.set(node, { node, name, epoch, row, from: at })
   }
 
   /** A node leads no more. */
-  yields(at: number, row: number, node: number): void {
+  endLeadership(at: number, row: number, node: number): void {
     const reign = this.leading.get(node)
-    if (reign) this.reigns.push({ ...reign, to: at, endRow: row })
+    if (reign) this.leaderships.push({ ...reign, to: at, endRow: row })
     this.leading.delete(node)
   }
 
   /** `stop`: where and how the run was stopped before its end. */
-  finish(until: number, { needless, inNameOnly }: Judged, stop?: Stop): Lane {
-    for (const node of [...this.leading.keys()]) this.yields(until, -1, node)
-    this.showAll(turnsOf(this.reigns, inNameOnly))
+  finish(until: number, { needless, inNameOnly }: RunAnalysis, stop?: LimitStop): Lane {
+    for (const node of [...this.leading.keys()]) this.endLeadership(until, -1, node)
+    this.showAll(splitLeaderships(this.leaderships, inNameOnly))
     for (const { track, now } of this.ranks) if (now) this.close(track, now, until)
     const wrong = new TrackColumns('span', this.labels, undefined, { within: true })
     for (const { from, to, row } of needless) wrong.push(from, to, 'failed', 'needless election', row)
@@ -80,18 +83,18 @@ export class LeaderLane {
       name: 'who leads',
       about: this.about(),
       labels: this.labels.texts,
-      tracks: shown(tracks, stop?.to ?? until),
+      tracks: finishTracks(tracks, stop?.to ?? until),
     }
   }
 
   /** All turns that last, in the order in which they begin and end. */
-  private showAll(all: readonly Turn[]): void {
+  private showAll(all: readonly LeadershipInterval[]): void {
     const turns = all.filter(({ from, to }) => from < to)
     const events = [
       ...turns.map((turn) => ({ turn, at: turn.to, row: turn.endRow, begins: false })),
       ...turns.map((turn) => ({ turn, at: turn.from, row: turn.row, begins: true })),
     ].sort((a, b) => a.at - b.at || Number(a.begins) - Number(b.begins))
-    const now = new Set<Turn>()
+    const now = new Set<LeadershipInterval>()
     this.show(0, 0, now)
     for (const { turn, at, row, begins } of events) {
       if (begins) now.add(turn)
@@ -101,16 +104,16 @@ export class LeaderLane {
   }
 
   /** The order of those that lead now, as spans: what is as it was goes on. */
-  private show(at: number, row: number, turns: ReadonlySet<Turn>): void {
-    const order: Leading[] = [...turns].sort(
+  private show(at: number, row: number, turns: ReadonlySet<LeadershipInterval>): void {
+    const order: Leadership[] = [...turns].sort(
       (a, b) => Number(a.why !== undefined) - Number(b.why !== undefined) || b.epoch - a.epoch,
     )
-    if (order[0] === undefined || order[0].why !== undefined) order.unshift({ ...nobody, row })
+    if (order[0] === undefined || order[0].why !== undefined) order.unshift({ ...noLeader, row })
     for (let rank = 0; rank < Math.max(order.length, this.ranks.length); rank++) this.put(rank, order[rank], at)
-    if (order.length > 1) this.isNominal = true
+    if (order.length > 1) this.hadUnavailableLeader = true
   }
 
-  private put(rank: number, leading: Leading | undefined, at: number): void {
+  private put(rank: number, leading: Leadership | undefined, at: number): void {
     this.ranks[rank] ??= {
       track: new TrackColumns('span', this.labels, undefined, rank > 0 ? { within: true } : {}),
       now: undefined,
@@ -119,35 +122,42 @@ export class LeaderLane {
     const { track, now } = place
     if (now && now.node === leading?.node && now.epoch === leading.epoch && now.why === leading.why) return
     if (now) this.close(track, now, at)
-    if (rank === 0) this.isNominal = false
+    if (rank === 0) this.hadUnavailableLeader = false
     place.now = leading && {
       node: leading.node,
       epoch: leading.epoch,
       ...(leading.why !== undefined && { why: leading.why }),
-      mark: track.push(at, FOREVER, ...lookOf(leading, rank)),
+      mark: track.push(at, FOREVER, ...spanStyleOf(leading, rank)),
     }
   }
 
-  private close(track: TrackColumns, { node, mark }: Shown, at: number): void {
+  private close(track: TrackColumns, { node, mark }: OpenSpan, at: number): void {
     const from = track.startOf(mark)
-    if (from === at) return track.drop()
-    track.end(mark, at)
-    if (node !== NOBODY) return
+    if (from === at) return track.dropLast()
+    track.setEnd(mark, at)
+    if (node !== NO_NODE) return
     this.without += at - from
-    track.rename(mark, 'failed', `no ${this.isNominal ? 'working leader' : 'leader'} · ${brief(at - from)}`)
+    track.setToneAndLabel(
+      mark,
+      'failed',
+      `no ${this.hadUnavailableLeader ? 'working leader' : 'leader'} · ${formatDuration(at - from)}`,
+    )
   }
 
   private about(): string {
     const { terms, without } = this
     const leaders = terms.size === 1 ? `${[...terms][0]?.split(' ')[0]} alone` : `${terms.size} leaders`
     if (terms.size === 0) return 'nobody'
-    return without > 0 ? `${leaders}, gap ${brief(without)}` : leaders
+    return without > 0 ? `${leaders}, gap ${formatDuration(without)}` : leaders
   }
 }
 
 /** Reigns, each cut where its leader could lead nobody. Those of one node come in their order, and so do its stretches. */
-function turnsOf(reigns: readonly Turn[], inNameOnly: readonly InNameOnly[]): Turn[] {
-  const stretches = new Map<number, InNameOnly[]>()
+function splitLeaderships(
+  reigns: readonly LeadershipInterval[],
+  inNameOnly: readonly UnavailableLeaderSpan[],
+): LeadershipInterval[] {
+  const stretches = new Map<number, UnavailableLeaderSpan[]>()
   for (const stretch of [...inNameOnly].sort((a, b) => a.from - b.from)) {
     const own = stretches.get(stretch.node)
     if (own) own.push(stretch)
@@ -159,16 +169,20 @@ function turnsOf(reigns: readonly Turn[], inNameOnly: readonly InNameOnly[]): Tu
     let next = passed.get(reign.node) ?? 0
     while ((own[next]?.to ?? FOREVER) <= reign.from) next++
     passed.set(reign.node, next)
-    return cutReign(reign, own, next)
+    return splitLeadership(reign, own, next)
   })
 }
 
 /** A reign, cut by stretches from the given one on. */
-function cutReign(reign: Turn, stretches: readonly InNameOnly[], first: number): Turn[] {
-  const turns: Turn[] = []
+function splitLeadership(
+  reign: LeadershipInterval,
+  stretches: readonly UnavailableLeaderSpan[],
+  first: number,
+): LeadershipInterval[] {
+  const turns: LeadershipInterval[] = []
   let rest = reign
   for (let i = first; i < stretches.length; i++) {
-    const { from, to, row, why } = stretches[i] as InNameOnly
+    const { from, to, row, why } = stretches[i] as UnavailableLeaderSpan
     if (from >= reign.to) break
     if (to <= rest.from || from >= rest.to) continue
     const [begins, beganBy] = from > rest.from ? [from, row] : [rest.from, rest.row]
@@ -180,8 +194,8 @@ function cutReign(reign: Turn, stretches: readonly InNameOnly[], first: number):
   return turns
 }
 
-function lookOf({ node, name, epoch, row, why }: Leading, rank: number): [Tone, string, number] {
-  if (node === NOBODY) return ['failed', 'no leader', row]
+function spanStyleOf({ node, name, epoch, row, why }: Leadership, rank: number): [Tone, string, number] {
+  if (node === NO_NODE) return ['failed', 'no leader', row]
   if (why !== undefined) return ['backoff', `${name} leads epoch ${epoch} in name only · ${why}`, row]
   return ['leads', rank === 0 ? `${name} · epoch ${epoch}` : `${name} still leads epoch ${epoch}`, row]
 }

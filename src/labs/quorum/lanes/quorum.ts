@@ -1,22 +1,22 @@
 // The lanes of the quorum lab: who leads, then one lane a node. One pass over the trace, chunk by chunk.
 
 import type { LaneGroup } from '../../../core/lanes/lane.ts'
-import { type LaneBuilder, laneBuilderBy, type RowPass } from '../../../core/lanes/laneBuilder.ts'
-import { grouped } from '../../../core/text/number.ts'
+import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core/lanes/laneBuilder.ts'
+import { formatNumber } from '../../../core/text/number.ts'
 import * as kind from '../../../core/trace/eventKinds.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, restOf, type Trace } from '../../../core/trace/trace.ts'
+import { armedByOf, causeOf, fieldOf, kindOf, restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
 import { words } from '../../../core/trace/words.ts'
 import type { Latency, QuorumWorld } from '../scenario/world.ts'
 import * as quorumKind from '../trace/events.ts'
-import { hitOf } from '../trace/faultTarget.ts'
+import { faultTargetOf } from '../trace/faultTarget.ts'
 import * as rule from '../trace/rules.ts'
-import { type Arrow, beganNothing, ignored, isBegin, missed, saysMore } from './arrows.ts'
-import { type Judged, LeaderLane, type Stop } from './leader.ts'
-import { type Fired, NodeLane, type Timer, type Unparked } from './node.ts'
+import { type Arrow, hasResultField, isBeginQuorumEpoch, markIgnored, markNoEffect, markUndelivered } from './arrows.ts'
+import { LeaderLane, type LimitStop, type RunAnalysis } from './leader.ts'
+import { type ExpiredTimer, type FetchCompletion, NodeLane, type Timer } from './node.ts'
 
 /** What of a world its picture needs. */
-export type PicturedWorld = Pick<
+export type LaneWorld = Pick<
   QuorumWorld,
   'until' | 'observers' | 'config' | 'latency' | 'latencies' | 'cuts' | 'losses' | 'faults'
 >
@@ -27,9 +27,9 @@ export type PicturedWorld = Pick<
  */
 export const quorumLanes = (
   trace: Trace,
-  world: PicturedWorld,
-  judged: Judged = { needless: [], inNameOnly: [] },
-): LaneBuilder => laneBuilderBy(new Pass(trace, world, judged), trace)
+  world: LaneWorld,
+  judged: RunAnalysis = { needless: [], inNameOnly: [] },
+): LaneBuilder => createLaneBuilder(new QuorumLanePass(trace, world, judged), trace)
 
 /** The timers, by the kind of row that sets them. */
 const timers = new Map<number, Timer>([
@@ -39,19 +39,19 @@ const timers = new Map<number, Timer>([
 ])
 
 /** Why a Fetch is answered before its time, by the rule of that. */
-const early = new Map<number, Unparked>([
-  [rule.PARK_LOG_GREW, 'append'],
-  [rule.PARK_MARK_MOVED, 'mark'],
-  [rule.PARK_FAILED, 'failed'],
+const completionByRule = new Map<number, FetchCompletion>([
+  [rule.FETCH_WAIT_LOG_GREW, 'append'],
+  [rule.FETCH_WAIT_HIGH_WATERMARK_MOVED, 'mark'],
+  [rule.FETCH_WAIT_FAILED, 'failed'],
 ])
 
 /** Of a SENT row: the second value after the declared ones. */
-const SAYS = 7
+const RESULT_FIELD = 7
 
 /** A sender, a receiver and a message (0: any) as one number. */
-const wayOf = (from: number, to: number, message: number): number => (from * 0x10000 + to) * 0x100 + message
+const messageKey = (from: number, to: number, message: number): number => (from * 0x10000 + to) * 0x100 + message
 
-class Pass implements RowPass {
+class QuorumLanePass implements RowPass {
   private readonly leader = new LeaderLane()
   private readonly nodes: NodeLane[] = []
   /** By subject, and by the node's number. */
@@ -66,8 +66,8 @@ class Pass implements RowPass {
 
   constructor(
     private readonly trace: Trace,
-    private readonly world: PicturedWorld,
-    private readonly judged: Judged,
+    private readonly world: LaneWorld,
+    private readonly judged: RunAnalysis,
   ) {
     for (const [subject, { name, node, host }] of trace.subjects.entries()) {
       if (node === undefined || host === undefined) continue
@@ -80,7 +80,7 @@ class Pass implements RowPass {
       this.byNumber.set(node, lane)
     }
     this.peers = peersOf(world, this.byNumber)
-    this.latencies = waysOf(world)
+    this.latencies = latenciesByLink(world)
   }
 
   row(row: number, at: number, subject: number, what: number, why: number): void {
@@ -92,7 +92,7 @@ class Pass implements RowPass {
         this.sent(lane, number, row, at)
         break
       case quorumKind.ARRIVED:
-        this.reaches(this.field(row, 1), number, row)
+        this.linkArrival(this.field(row, 1), number, row)
         this.arrived(lane, number, row)
         break
       case quorumKind.HANDLED:
@@ -111,13 +111,20 @@ class Pass implements RowPass {
         lane.fetchTimer(at, row, this.field(row, 0), this.field(row, 1))
         break
       case quorumKind.PARKED:
-        lane.park(at, row, this.field(row, 0), this.nameOf(this.field(row, 0)), this.field(row, 1), this.field(row, 2))
+        lane.startFetchWait(
+          at,
+          row,
+          this.field(row, 0),
+          this.nameOf(this.field(row, 0)),
+          this.field(row, 1),
+          this.field(row, 2),
+        )
         break
       case quorumKind.UNPARKED:
-        lane.unpark(at, row, this.field(row, 0), this.field(row, 1), early.get(why) ?? 'time')
+        lane.endFetchWait(at, row, this.field(row, 0), this.field(row, 1), completionByRule.get(why) ?? 'time')
         break
       default:
-        this.rest(lane, number, row, at, what)
+        this.otherEvent(lane, number, row, at, what)
     }
   }
 
@@ -129,13 +136,13 @@ class Pass implements RowPass {
   }
 
   /** Where a limit stopped the run: its last row says so. */
-  private stop(): Stop | undefined {
+  private stop(): LimitStop | undefined {
     const row = this.trace.rows - 1
     if (this.trace.ended === 'until' || kindOf(this.trace, row) !== kind.LIMIT) return undefined
-    return { to: this.world.until, limit: `${grouped(this.field(row, 1))} ${this.word(row, 0)}`, row }
+    return { to: this.world.until, limit: `${formatNumber(this.field(row, 1))} ${this.word(row, 0)}`, row }
   }
 
-  private rest(lane: NodeLane, number: number, row: number, at: number, what: number): void {
+  private otherEvent(lane: NodeLane, number: number, row: number, at: number, what: number): void {
     const timer = timers.get(what)
     if (timer) {
       lane.timer(at, row, timer, this.field(row, 0))
@@ -164,10 +171,10 @@ class Pass implements RowPass {
         )
         break
       case quorumKind.SPIN:
-        lane.spins(at, row)
+        lane.startBusyLoop(at, row)
         break
       case quorumKind.WAIT:
-        lane.waits(at)
+        lane.endBusyLoop(at)
         break
       case quorumKind.HAPPENED:
         this.happened(lane, number, row, at)
@@ -185,7 +192,7 @@ class Pass implements RowPass {
     if (!receiver) return
     const arrivesAt = this.field(row, 5)
     const isLost = !Number.isFinite(arrivesAt)
-    const number = lane.arrows.sent(
+    const number = lane.arrows.add(
       at,
       row,
       receiver.index,
@@ -193,61 +200,61 @@ class Pass implements RowPass {
         message,
         epoch: this.field(row, 3),
         error: this.word(row, 4),
-        says: saysMore(message) ? this.field(row, SAYS) : NONE,
+        says: hasResultField(message) ? this.field(row, RESULT_FIELD) : NONE,
       },
       isLost ? at + this.latency(from, to, at) : arrivesAt,
       isLost,
     )
-    const way = wayOf(from, to, this.field(row, 0))
+    const way = messageKey(from, to, this.field(row, 0))
     const known = this.arrows.get(way) ?? []
     this.arrows.set(way, known)
     known[this.field(row, 2)] = number
   }
 
   /** A message is where it was sent to: the head of its arrow leads to the row that says so. */
-  private reaches(from: number, to: number, row: number): void {
+  private linkArrival(from: number, to: number, row: number): void {
     const arrow = this.arrowOf(from, to, row)
-    arrow?.track.arrive(arrow.mark, row)
+    arrow?.track.setArrivalRow(arrow.mark, row)
   }
 
   private arrived(lane: NodeLane, to: number, row: number): void {
     const message = this.word(row, 0)
-    if (!isBegin(message)) return
+    if (!isBeginQuorumEpoch(message)) return
     const arrow = this.arrowOf(this.field(row, 1), to, row)
     if (!arrow) return
     const epoch = this.field(arrow.track.rowOf(arrow.mark), 3)
-    beganNothing(arrow)
+    markNoEffect(arrow)
     lane.begun = { row, arrow, epoch, sender: this.byNumber.get(this.field(row, 1)) }
   }
 
   /** Subject: the sender. What was lost on the way has been drawn so. */
   private missed(from: number, row: number, at: number): void {
     const fault = armedByOf(this.trace, row)
-    if (fault >= 0) for (const lane of this.nodes) lane.struck(fault, at)
+    if (fault >= 0) for (const lane of this.nodes) lane.endLossFault(fault, at)
     const message = this.word(row, 0)
     const arrow = this.arrowOf(from, this.field(row, 1), row)
     if (!arrow || arrow.track.isLost(arrow.mark)) return
-    missed(arrow, message)
-    arrow.track.arrive(arrow.mark, row)
+    markUndelivered(arrow, message)
+    arrow.track.setArrivalRow(arrow.mark, row)
   }
 
   private ignored(to: number, row: number): void {
     const message = this.word(row, 0)
     const arrow = this.arrowOf(this.field(row, 1), to, row)
-    if (arrow) ignored(arrow, message)
+    if (arrow) markIgnored(arrow, message)
   }
 
   private role(lane: NodeLane, number: number, row: number, at: number): void {
     const [role, epoch, leader] = [this.word(row, 1), this.field(row, 2), this.field(row, 3)]
-    lane.became(at, row, role, epoch, this.nameOf(leader), this.firedBy(row))
-    if (role === 'Leader') this.leader.leads(at, row, number, lane.name, epoch)
-    else this.leader.yields(at, row, number)
+    lane.changeRole(at, row, role, epoch, this.nameOf(leader), this.firedBy(row))
+    if (role === 'Leader') this.leader.startLeadership(at, row, number, lane.name, epoch)
+    else this.leader.endLeadership(at, row, number)
     const { begun } = lane
-    if (begun?.row === causeOf(this.trace, row)) begun.sender?.arrows.began(begun.arrow, begun.epoch)
+    if (begun?.row === causeOf(this.trace, row)) begun.sender?.arrows.markEpochAccepted(begun.arrow, begun.epoch)
   }
 
   /** The timer whose end brought a ROLE row about. */
-  private firedBy(row: number): Fired | undefined {
+  private firedBy(row: number): ExpiredTimer | undefined {
     const armed = armedByOf(this.trace, row)
     if (armed < 0) return undefined
     const what = kindOf(this.trace, armed)
@@ -256,20 +263,20 @@ class Pass implements RowPass {
 
   private happened(lane: NodeLane, number: number, row: number, at: number): void {
     const what = this.word(row, 0)
-    lane.happened(at, row, what)
-    if (what === 'stop' || what === 'left') this.leader.yields(at, row, number)
+    lane.addNodeEvent(at, row, what)
+    if (what === 'stop' || what === 'left') this.leader.endLeadership(at, row, number)
   }
 
   private fault(lane: NodeLane, row: number, at: number): void {
     const [index, what, until] = [this.field(row, 0), this.word(row, 1), this.field(row, 2)]
-    const hits = this.hitSaid(lane, row)
+    const hits = this.describeFaultTarget(lane, row)
     lane.fault(at, row, what, hits, until)
     this.peers.get(index)?.fault(at, row, what, hits, until, true)
   }
 
   /** What a fault hits besides its node: `n1 → n2`, `n1 ⇄ all`, `Fetch answer 2, n1 → n3`; empty: nothing. */
-  private hitSaid({ name }: NodeLane, row: number): string {
-    const hit = hitOf(this.trace, row)
+  private describeFaultTarget({ name }: NodeLane, row: number): string {
+    const hit = faultTargetOf(this.trace, row)
     if (!hit) return ''
     const other = hit.peer === NONE ? 'all' : this.nameOf(hit.peer)
     const link = hit.way === 'in' ? `${other} → ${name}` : `${name} ${hit.way === 'out' ? '→' : '⇄'} ${other}`
@@ -277,21 +284,21 @@ class Pass implements RowPass {
   }
 
   private tickLabel(row: number): string {
-    const targets = restOf(this.trace, row)
+    const targets = restFieldsOf(this.trace, row)
     if (targets.length === 0) return 'tick · for nobody, as all have fetched lately'
     return `tick · for ${targets.map((node) => this.nameOf(node)).join(', ')}`
   }
 
   /** The arrow of the message that a row tells of. */
   private arrowOf(from: number, to: number, row: number): Arrow | undefined {
-    const number = this.arrows.get(wayOf(from, to, this.field(row, 0)))?.[this.field(row, 2)]
+    const number = this.arrows.get(messageKey(from, to, this.field(row, 0)))?.[this.field(row, 2)]
     const receiver = this.byNumber.get(to)
     return number === undefined || !receiver ? undefined : this.byNumber.get(from)?.arrows.arrow(receiver.index, number)
   }
 
   /** One way, in ms: what of a link is in force at an instant. */
   private latency(from: number, to: number, at: number): number {
-    const own = this.latencies.get(wayOf(from, to, 0))?.findLast((link) => link.at <= at)
+    const own = this.latencies.get(messageKey(from, to, 0))?.findLast((link) => link.at <= at)
     return (own ?? this.world).latency
   }
 
@@ -309,10 +316,10 @@ class Pass implements RowPass {
 }
 
 /** The latencies of each way that has some of its own, by instant. */
-function waysOf({ latencies }: PicturedWorld): Map<number, readonly Latency[]> {
+function latenciesByLink({ latencies }: LaneWorld): Map<number, readonly Latency[]> {
   const ways = new Map<number, Latency[]>()
   for (const link of latencies) {
-    const way = wayOf(link.from, link.to, 0)
+    const way = messageKey(link.from, link.to, 0)
     const known = ways.get(way)
     if (known) known.push(link)
     else ways.set(way, [link])
@@ -321,7 +328,7 @@ function waysOf({ latencies }: PicturedWorld): Map<number, readonly Latency[]> {
 }
 
 /** Of the faults that concern one other node, which that is. */
-function peersOf(world: PicturedWorld, lanes: ReadonlyMap<number, NodeLane>): Map<number, NodeLane> {
+function peersOf(world: LaneWorld, lanes: ReadonlyMap<number, NodeLane>): Map<number, NodeLane> {
   const peers = new Map<number, NodeLane>()
   for (const { index, node } of world.faults) {
     const links = [...world.cuts, ...world.losses].filter(({ fault }) => fault === index)

@@ -1,15 +1,15 @@
 import { useMemo } from 'react'
 import { Badge } from '../../../app/controls/Badge.tsx'
-import { goToField } from '../../../app/controls/focus.ts'
-import { useLab } from '../../../app/state/state.ts'
+import { focusField } from '../../../app/controls/focus.ts'
+import { useAppState } from '../../../app/state/state.ts'
 import { settingPath } from '../../../kafka/settings/settings.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { type Advice, adviceOn } from '../scenario/advice.ts'
+import { type TimeoutAdvice, timeoutAdviceFor } from '../scenario/advice.ts'
 
 /** Whether the timeouts of each variant leave room for its latencies, sum by sum: known before anything runs. */
-export default function QuorumAdvice() {
-  const scenario = useLab((state) => state.draft.scenario)
-  const groups = useMemo(() => grouped(scenario), [scenario])
+export default function AdvicePanel() {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const groups = useMemo(() => groupByAdvice(scenario), [scenario])
   if (groups.length === 0) return null
   const tight = groups.flatMap(({ advice }) => advice).filter(({ holds, moot }) => !holds && !moot).length
   return (
@@ -25,8 +25,8 @@ export default function QuorumAdvice() {
             ))}{' '}
             {variants.map((index) => scenario.variants[index]?.name).join(', ')}
           </summary>
-          <Sums advice={advice.filter(isTold)} variant={variants[0] ?? 0} />
-          <Others advice={advice.filter((each) => !isTold(each))} variant={variants[0] ?? 0} />
+          <Checks advice={advice.filter(isAlwaysShown)} variant={variants[0] ?? 0} />
+          <PassedChecks advice={advice.filter((each) => !isAlwaysShown(each))} variant={variants[0] ?? 0} />
         </details>
       ))}
     </section>
@@ -34,11 +34,11 @@ export default function QuorumAdvice() {
 }
 
 /** What does not fit is told; of the rest only what the latency leaves, which everybody wants to know. */
-const isTold = ({ holds, rule }: Advice): boolean => !holds || rule === 'I1'
+const isAlwaysShown = ({ holds, rule }: TimeoutAdvice): boolean => !holds || rule === 'I1'
 
-type SumsProps = { readonly advice: readonly Advice[]; readonly variant: number }
+type ChecksProps = { readonly advice: readonly TimeoutAdvice[]; readonly variant: number }
 
-function Sums({ advice, variant }: SumsProps) {
+function Checks({ advice, variant }: ChecksProps) {
   return (
     <ul>
       {advice.map(({ about, holds, moot, key, says }) => (
@@ -48,7 +48,7 @@ function Sums({ advice, variant }: SumsProps) {
           </strong>{' '}
           {says}{' '}
           {!holds && (
-            <button type="button" className="link" onClick={() => goToField(settingPath(variant, key, 'controller'))}>
+            <button type="button" className="link" onClick={() => focusField(settingPath(variant, key, 'controller'))}>
               To its field
             </button>
           )}
@@ -59,23 +59,23 @@ function Sums({ advice, variant }: SumsProps) {
 }
 
 /** The sums that come out, folded. */
-function Others({ advice, variant }: SumsProps) {
+function PassedChecks({ advice, variant }: ChecksProps) {
   if (advice.length === 0) return null
   return (
     <details className="more">
       <summary className="quiet">{advice.length === 1 ? '1 more fits' : `${advice.length} more fit`}</summary>
-      <Sums advice={advice} variant={variant} />
+      <Checks advice={advice} variant={variant} />
     </details>
   )
 }
 
-type Group = { readonly variants: readonly number[]; readonly advice: readonly Advice[] }
+type Group = { readonly variants: readonly number[]; readonly advice: readonly TimeoutAdvice[] }
 
 /** Variants of which the same is to be said, together. */
-function grouped(scenario: Scenario): readonly Group[] {
-  const groups = new Map<string, { variants: number[]; advice: readonly Advice[] }>()
+function groupByAdvice(scenario: Scenario): readonly Group[] {
+  const groups = new Map<string, { variants: number[]; advice: readonly TimeoutAdvice[] }>()
   scenario.variants.forEach((_, variant) => {
-    const advice = adviceOn(scenario, variant)
+    const advice = timeoutAdviceFor(scenario, variant)
     const key = JSON.stringify(advice)
     const group = groups.get(key)
     if (group) group.variants.push(variant)

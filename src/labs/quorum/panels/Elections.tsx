@@ -1,30 +1,30 @@
-import { useSize } from '../../../app/frame/screenSize.ts'
-import { select } from '../../../app/state/view/view.ts'
-import { exact } from '../../../core/text/duration.ts'
+import { useScreenSize } from '../../../app/frame/screenSize.ts'
+import { selectEvent } from '../../../app/state/view/view.ts'
+import { formatMillis } from '../../../core/text/duration.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
-import { named } from '../explain/events.ts'
-import { type Election, electionSaid, electionsOf, type Trigger } from '../results/elections.ts'
+import { raftNodeName } from '../explain/events.ts'
+import { describeElectionReason, type Election, electionsOf, type Trigger } from '../results/elections.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 
 type Props = { readonly variant: number; readonly trace: Trace; readonly world: QuorumWorld }
 
 /** So many elections are listed, until somebody looks at the list of all events. */
-const MOST = 30
+const MAX_ELECTIONS = 30
 
 /** Each election of a run, what set it off, who won it, and whether it was needless. */
 export function Elections({ variant, trace, world }: Props) {
   const elections = electionsOf(trace, world)
-  const narrow = useSize() === 'narrow'
+  const narrow = useScreenSize() === 'narrow'
   return (
     <details open={!narrow}>
       <summary>
         Elections <span className="quiet">{elections.length === 0 ? 'none' : elections.length}</span>
       </summary>
       <ol className="elections">
-        {elections.slice(0, MOST).map((election) => (
+        {elections.slice(0, MAX_ELECTIONS).map((election) => (
           <Line key={election.epoch} election={election} variant={variant} trace={trace} />
         ))}
-        {elections.length > MOST && <li>and {elections.length - MOST} more</li>}
+        {elections.length > MAX_ELECTIONS && <li>and {elections.length - MAX_ELECTIONS} more</li>}
       </ol>
     </details>
   )
@@ -44,7 +44,7 @@ export function ElectionTerms() {
   )
 }
 
-const by: { readonly [trigger in Trigger['by']]: (name: string) => string } = {
+const triggerTexts: { readonly [trigger in Trigger['by']]: (name: string) => string } = {
   'fetch timer': (name) => `${name}'s fetch timer`,
   'election timer': (name) => `${name}'s election timer`,
   backoff: (name) => `${name}'s next try after its backoff`,
@@ -60,25 +60,25 @@ function Line({ election, variant, trace }: LineProps) {
   const isNeedless = need === 'needless'
   return (
     <li>
-      Epoch {epoch}: {by[trigger.by](named(trace, trigger.node))} at{' '}
-      <To at={trigger.at} row={trigger.row} variant={variant} />;{' '}
+      Epoch {epoch}: {triggerTexts[trigger.by](raftNodeName(trace, trigger.node))} at{' '}
+      <EventTimeLink at={trigger.at} row={trigger.row} variant={variant} />;{' '}
       {won ? (
         <>
-          {named(trace, won.node)} leads from <To at={won.at} row={won.row} variant={variant} />
+          {raftNodeName(trace, won.node)} leads from <EventTimeLink at={won.at} row={won.row} variant={variant} />
         </>
       ) : (
         'nobody wins it'
       )}
       {'; '}
-      <span className={isNeedless ? 'bad' : undefined}>{electionSaid(trace, election)}</span>.
+      <span className={isNeedless ? 'bad' : undefined}>{describeElectionReason(trace, election)}</span>.
     </li>
   )
 }
 
-function To({ at, row, variant }: { readonly at: number; readonly row: number; readonly variant: number }) {
+function EventTimeLink({ at, row, variant }: { readonly at: number; readonly row: number; readonly variant: number }) {
   return (
-    <button type="button" className="link mono" title="Show the moment" onClick={() => select(variant, row)}>
-      {exact(at)}
+    <button type="button" className="link mono" title="Show the moment" onClick={() => selectEvent(variant, row)}>
+      {formatMillis(at)}
     </button>
   )
 }

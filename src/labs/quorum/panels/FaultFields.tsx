@@ -1,27 +1,27 @@
 import { Choice } from '../../../app/controls/Choice.tsx'
 import { OptionalField } from '../../../app/controls/OptionalField.tsx'
 import { Row } from '../../../app/controls/Row.tsx'
-import { placeOf } from '../../../app/scenario/faultPath.ts'
-import { hasField, messagesIn } from '../../../scenario/faultFields.ts'
+import { faultFieldBinding } from '../../../app/scenario/faultPath.ts'
+import { hasField, losableMessagesIn } from '../../../scenario/faultFields.ts'
 import type { FaultKind } from '../../../scenario/faults.ts'
-import { SLOWER } from '../../../scenario/faults.ts'
+import { DEFAULT_EXTRA_LATENCY } from '../../../scenario/faults.ts'
 import type { FaultFieldsProps } from '../../panels.ts'
 import type { QuorumFaultKind } from '../scenario/world.ts'
 
 const QUORUM = { lab: 'quorum' }
 
 /** What only a fault of a quorum has: the node at the other end, the message, how a pause ends. */
-export default function QuorumFaultRows({ fault, index, nodes, onChange }: FaultFieldsProps) {
+export default function FaultFields({ fault, index, nodes, onChange }: FaultFieldsProps) {
   const { kind, way, message, slower, nth, resumes } = fault
   const node = nodes[fault.node]?.name ?? `n${fault.node + 1}`
   return (
     <>
-      <p className="quiet kind-help">{isOfQuorum(kind) && kindHelp[kind]}</p>
+      <p className="quiet kind-help">{isQuorumFault(kind) && kindHelp[kind]}</p>
       {hasField(QUORUM, kind, 'message') && (
         <Choice
           name="Which message"
           value={message ?? 'Fetch'}
-          choices={messagesIn(QUORUM).map((each) => [each, each] as const)}
+          choices={losableMessagesIn(QUORUM).map((each) => [each, each] as const)}
           onChoose={(next) => onChange({ message: next })}
         />
       )}
@@ -41,10 +41,10 @@ export default function QuorumFaultRows({ fault, index, nodes, onChange }: Fault
       {hasField(QUORUM, kind, 'slower') && (
         <Row name="Slower, one way">
           <OptionalField
-            {...placeOf(index, 'slower')}
+            {...faultFieldBinding(index, 'slower')}
             field="slower"
             label="Slower, one way"
-            placeholder={String(SLOWER)}
+            placeholder={String(DEFAULT_EXTRA_LATENCY)}
             value={slower}
           />
         </Row>
@@ -52,7 +52,7 @@ export default function QuorumFaultRows({ fault, index, nodes, onChange }: Fault
       {hasField(QUORUM, kind, 'nth') && (
         <Row name="The nth since then">
           <OptionalField
-            {...placeOf(index, 'nth')}
+            {...faultFieldBinding(index, 'nth')}
             field="nth"
             label="The nth since then"
             placeholder="1"
@@ -63,7 +63,7 @@ export default function QuorumFaultRows({ fault, index, nodes, onChange }: Fault
       {hasField(QUORUM, kind, 'toldAfter') && !message?.endsWith(' answer') && (
         <Row name={`${node} learns of it after`}>
           <OptionalField
-            {...placeOf(index, 'toldAfter')}
+            {...faultFieldBinding(index, 'toldAfter')}
             field="toldAfter"
             label={`${node} learns of it after`}
             placeholder="never"
@@ -101,7 +101,7 @@ function PeerRow({ fault, nodes, onChange }: Omit<FaultFieldsProps, 'index'>) {
   )
 }
 
-const isOfQuorum = (kind: FaultKind): kind is QuorumFaultKind => Object.hasOwn(kindHelp, kind)
+const isQuorumFault = (kind: FaultKind): kind is QuorumFaultKind => Object.hasOwn(kindHelp, kind)
 
 /** What each kind does to a node of a quorum. */
 const kindHelp: { readonly [kind in QuorumFaultKind]: string } = {

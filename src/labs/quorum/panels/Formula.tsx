@@ -1,28 +1,28 @@
-import { goToField } from '../../../app/controls/focus.ts'
-import { useSize } from '../../../app/frame/screenSize.ts'
-import { select } from '../../../app/state/view/view.ts'
-import { grouped } from '../../../core/text/number.ts'
+import { focusField } from '../../../app/controls/focus.ts'
+import { useScreenSize } from '../../../app/frame/screenSize.ts'
+import { selectEvent } from '../../../app/state/view/view.ts'
+import { formatNumber } from '../../../core/text/number.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { settingPath } from '../../../kafka/settings/settings.ts'
-import { named } from '../explain/events.ts'
+import { raftNodeName } from '../explain/events.ts'
 import { type Condition, conditionsOf, sumOf, type Term } from '../results/formula.ts'
-import { marginsOf, quorumRun, reignsOf } from '../results/history.ts'
+import { leadershipsOf, marginsOf, quorumHistory } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 
 type Props = { readonly variant: number; readonly trace: Trace; readonly world: QuorumWorld }
 
 /** The rules by which a fetch timer never runs out, with the run's own numbers: for followers whose numbers are the same, once. */
 export function Formula({ variant, trace, world }: Props) {
-  const leader = reignsOf(quorumRun(trace))[0]?.node ?? world.voters[0] ?? 1
+  const leader = leadershipsOf(quorumHistory(trace))[0]?.node ?? world.voters[0] ?? 1
   const followers = world.voters.filter((voter) => voter !== leader)
-  const narrow = useSize() === 'narrow'
+  const narrow = useScreenSize() === 'narrow'
   if (followers.length === 0) return null
   return (
     <details open={!narrow}>
       <summary>
-        The rule <span className="quiet">for an idle log, {named(trace, leader)} leading</span>
+        The rule <span className="quiet">for an idle log, {raftNodeName(trace, leader)} leading</span>
       </summary>
-      {alike(world, leader, followers).map((group) => (
+      {groupFollowers(world, leader, followers).map((group) => (
         <Rules key={group[0]} {...{ variant, trace, world, leader }} followers={group} />
       ))}
     </details>
@@ -30,7 +30,7 @@ export function Formula({ variant, trace, world }: Props) {
 }
 
 /** Followers whose rules have the same numbers, together. */
-function alike(world: QuorumWorld, leader: number, followers: readonly number[]): number[][] {
+function groupFollowers(world: QuorumWorld, leader: number, followers: readonly number[]): number[][] {
   const groups = new Map<string, number[]>()
   for (const follower of followers) {
     const numbers = JSON.stringify(conditionsOf(world, leader, follower).map(({ left, right }) => [left, right]))
@@ -44,7 +44,7 @@ function alike(world: QuorumWorld, leader: number, followers: readonly number[])
 type RulesProps = Props & { readonly leader: number; readonly followers: readonly number[] }
 
 function Rules({ variant, trace, world, leader, followers }: RulesProps) {
-  const names = followers.map((follower) => named(trace, follower)).join(', ')
+  const names = followers.map((follower) => raftNodeName(trace, follower)).join(', ')
   const tightest = marginsOf(trace, followers)
     .flatMap(({ least }) => least ?? [])
     .sort((a, b) => a.left - b.left)[0]
@@ -59,9 +59,9 @@ function Rules({ variant, trace, world, leader, followers }: RulesProps) {
                 type="button"
                 className="link mono"
                 title="Show the fetch"
-                onClick={() => select(variant, tightest.row)}
+                onClick={() => selectEvent(variant, tightest.row)}
               >
-                {grouped(tightest.left)}
+                {formatNumber(tightest.left)}
               </button>
             </>
           )}
@@ -88,7 +88,7 @@ function Rule({ condition, variant, names, children }: RuleProps) {
       <Sum terms={right} variant={variant} />
       {': '}
       {holds ? 'holds' : 'does not hold'}
-      {holds ? `, with ${grouped(spare)} ms to spare` : spare <= 0 ? `, by ${grouped(-spare)} ms` : ''}
+      {holds ? `, with ${formatNumber(spare)} ms to spare` : spare <= 0 ? `, by ${formatNumber(-spare)} ms` : ''}
       {children}
       {note && <span className="quiet"> ({note})</span>}
     </li>
@@ -109,7 +109,7 @@ function Sum({ terms, variant }: { readonly terms: readonly Term[]; readonly var
       {terms.length > 1 && (
         <>
           {' '}
-          = <strong className="mono">{grouped(sumOf(terms))}</strong>
+          = <strong className="mono">{formatNumber(sumOf(terms))}</strong>
         </>
       )}
     </>
@@ -118,7 +118,7 @@ function Sum({ terms, variant }: { readonly terms: readonly Term[]; readonly var
 
 /** A setting's number leads to its field; the latency's to that of the world. */
 function Value({ term: { value, key, from, symbol }, variant }: { readonly term: Term; readonly variant: number }) {
-  const shown = grouped(value)
+  const shown = formatNumber(value)
   if (from === 'constant') {
     return (
       <span className="mono" title="KafkaRaftClient.MAX_FETCH_WAIT_MS: no release makes it a setting">
@@ -126,7 +126,7 @@ function Value({ term: { value, key, from, symbol }, variant }: { readonly term:
       </span>
     )
   }
-  const go = () => goToField(key === undefined ? 'world.latency' : settingPath(variant, key, 'controller'))
+  const go = () => focusField(key === undefined ? 'world.latency' : settingPath(variant, key, 'controller'))
   return (
     <button
       type="button"

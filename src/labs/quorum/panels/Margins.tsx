@@ -1,31 +1,31 @@
-import { named } from '../explain/events.ts'
+import { raftNodeName } from '../explain/events.ts'
 import './margins.css'
 import { useDeferredValue, useState } from 'react'
 import { Badge } from '../../../app/controls/Badge.tsx'
-import { Fold } from '../../../app/controls/CollapseButton.tsx'
-import { useSize } from '../../../app/frame/screenSize.ts'
-import { type Run, useLab } from '../../../app/state/state.ts'
-import { select } from '../../../app/state/view/view.ts'
-import { exact } from '../../../core/text/duration.ts'
-import { grouped } from '../../../core/text/number.ts'
+import { CollapseButton } from '../../../app/controls/CollapseButton.tsx'
+import { useScreenSize } from '../../../app/frame/screenSize.ts'
+import { type Run, useAppState } from '../../../app/state/state.ts'
+import { selectEvent } from '../../../app/state/view/view.ts'
+import { formatMillis } from '../../../core/text/duration.ts'
+import { formatNumber } from '../../../core/text/number.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { fetchTimeouts } from '../results/elections.ts'
-import { type Margins, marginsOf, quorumRun, type Reset, reignsOf } from '../results/history.ts'
+import { type FetchTimerReset, leadershipsOf, marginsOf, type NodeMargins, quorumHistory } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { Elections, ElectionTerms } from './Elections.tsx'
 import { Formula } from './Formula.tsx'
 import { worldsOf } from './worlds.ts'
 
 /** How near each follower of a quorum came to the end of its fetch timer, by which rule, and which elections there were. */
-export default function MarginsOfQuorum() {
+export default function MarginsPanel() {
   // The picture comes first.
-  const run = useDeferredValue(useLab((state) => state.run))
-  return run?.scenario.lab === 'quorum' ? <OfRun run={run} /> : null
+  const run = useDeferredValue(useAppState((state) => state.run))
+  return run?.scenario.lab === 'quorum' ? <RunMargins run={run} /> : null
 }
 
-function OfRun({ run }: { readonly run: Run }) {
+function RunMargins({ run }: { readonly run: Run }) {
   // Three variants and more leave the picture too little room beside it, and so does a window of middling size.
-  const size = useSize()
+  const size = useScreenSize()
   const [open, setOpen] = useState(size === 'narrow' || (size === 'wide' && run.answers.length < 3))
   const [table, setTable] = useState(false)
   const worlds = worldsOf(run)
@@ -33,9 +33,9 @@ function OfRun({ run }: { readonly run: Run }) {
     <section className="column lab-section margins" aria-labelledby="margins">
       <header className="column-head">
         <h2 id="margins">
-          <Fold open={open} onTurn={setOpen}>
+          <CollapseButton open={open} onTurn={setOpen}>
             Margins and elections
-          </Fold>
+          </CollapseButton>
         </h2>
         {open && (
           <button type="button" className="bare" aria-pressed={table} onClick={() => setTable(!table)}>
@@ -54,7 +54,7 @@ function OfRun({ run }: { readonly run: Run }) {
                 <h3>
                   <Badge index={variant} /> <span>{name}</span>
                 </h3>
-                <OfVariant variant={variant} trace={trace} world={world} table={table} />
+                <VariantMargins variant={variant} trace={trace} world={world} table={table} />
               </section>
             )
           })}
@@ -67,8 +67,8 @@ function OfRun({ run }: { readonly run: Run }) {
 
 type VariantProps = { readonly variant: number; readonly trace: Trace; readonly world: QuorumWorld }
 
-function OfVariant({ variant, trace, world, table }: VariantProps & { readonly table: boolean }) {
-  const leaders = new Set(reignsOf(quorumRun(trace)).map(({ node }) => node))
+function VariantMargins({ variant, trace, world, table }: VariantProps & { readonly table: boolean }) {
+  const leaders = new Set(leadershipsOf(quorumHistory(trace)).map(({ node }) => node))
   const ranOut = new Set(fetchTimeouts(trace).map(({ node }) => node))
   // Who led all along has no fetch timer.
   const all = marginsOf(trace, [...world.voters, ...world.observers]).filter(
@@ -91,12 +91,12 @@ function OfVariant({ variant, trace, world, table }: VariantProps & { readonly t
   )
 }
 
-type ChartProps = VariantProps & { readonly margins: Margins }
+type ChartProps = VariantProps & { readonly margins: NodeMargins }
 
 /** What was left at each good fetch, over the run: from 0 at the bottom to the whole timeout. */
 function Chart({ margins, variant, trace, world }: ChartProps) {
   const { node, resets, least } = margins
-  const name = named(trace, node)
+  const name = raftNodeName(trace, node)
   const whole = Math.max(world.config.fetchTimeout, 1)
   const until = Math.max(trace.until, 1)
   const place = (at: number, left: number) => ({ left: `${(at / until) * 100}%`, bottom: `${(left / whole) * 100}%` })
@@ -108,40 +108,40 @@ function Chart({ margins, variant, trace, world }: ChartProps) {
           {name}
           {world.observers.includes(node) && <span className="quiet"> observer</span>}
         </span>
-        <Least least={least} variant={variant} name={name} />
+        <SmallestMargin least={least} variant={variant} name={name} />
       </p>
       <div className="margin-plot">
         <svg
           viewBox="0 0 1000 100"
           preserveAspectRatio="none"
           role="img"
-          aria-label={spoken(margins, name, ranOut.length)}
+          aria-label={chartAriaLabel(margins, name, ranOut.length)}
         >
           <path d={pathOf(resets, until, whole)} />
         </svg>
         <span className="whole mono" aria-hidden="true">
-          F = {grouped(world.config.fetchTimeout)}
+          F = {formatNumber(world.config.fetchTimeout)}
         </span>
         {least && (
           <button
             type="button"
             style={place(least.at, least.left)}
-            aria-label={`The tightest moment of ${name}, ${exact(least.left)} left`}
-            title={`${exact(least.left)} left at ${exact(least.at)}`}
-            onClick={() => select(variant, least.row)}
+            aria-label={`The tightest moment of ${name}, ${formatMillis(least.left)} left`}
+            title={`${formatMillis(least.left)} left at ${formatMillis(least.at)}`}
+            onClick={() => selectEvent(variant, least.row)}
           >
             ○
           </button>
         )}
-        {ranOut.slice(0, MOST_MARKS).map(({ at, row }) => (
+        {ranOut.slice(0, MAX_MARKS).map(({ at, row }) => (
           <button
             key={row}
             type="button"
             className="ran-out"
             style={place(at, 0)}
-            aria-label={`The fetch timer of ${name} runs out at ${exact(at)}`}
-            title={`It runs out at ${exact(at)}`}
-            onClick={() => select(variant, row)}
+            aria-label={`The fetch timer of ${name} runs out at ${formatMillis(at)}`}
+            title={`It runs out at ${formatMillis(at)}`}
+            onClick={() => selectEvent(variant, row)}
           >
             ✕
           </button>
@@ -152,35 +152,39 @@ function Chart({ margins, variant, trace, world }: ChartProps) {
 }
 
 /** More marks than these would hide one another. */
-const MOST_MARKS = 24
+const MAX_MARKS = 24
 
-type LeastProps = { readonly least: Reset | undefined; readonly variant: number; readonly name: string }
+type SmallestMarginProps = {
+  readonly least: FetchTimerReset | undefined
+  readonly variant: number
+  readonly name: string
+}
 
-function Least({ least, variant, name }: LeastProps) {
+function SmallestMargin({ least, variant, name }: SmallestMarginProps) {
   if (!least) return <span className="quiet">no good fetch</span>
   return (
     <button
       type="button"
       className="link mono"
-      aria-label={`${exact(least.left)} left on the fetch timer of ${name} at ${exact(least.at)}`}
-      onClick={() => select(variant, least.row)}
+      aria-label={`${formatMillis(least.left)} left on the fetch timer of ${name} at ${formatMillis(least.at)}`}
+      onClick={() => selectEvent(variant, least.row)}
     >
-      {exact(least.left)} at {exact(least.at)}
+      {formatMillis(least.left)} at {formatMillis(least.at)}
     </button>
   )
 }
 
-const spoken = ({ resets, least }: Margins, name: string, ranOut: number): string => {
+const chartAriaLabel = ({ resets, least }: NodeMargins, name: string, ranOut: number): string => {
   const out = ranOut > 0 ? `; it ran out ${ranOut === 1 ? 'once' : `${ranOut} times`}` : ''
   if (!least) return `${name} had no good fetch${out}`
-  return `${name} had ${resets.length} good fetches, with ${exact(least.left)} left at the tightest${out}`
+  return `${name} had ${resets.length} good fetches, with ${formatMillis(least.left)} left at the tightest${out}`
 }
 
 /** Columns of a chart: of the fetches in one only the tightest shows. */
 const COLUMNS = 200
 
 /** A stroke up from 0 to what was left, for each column that has a fetch. */
-function pathOf(resets: readonly Reset[], until: number, whole: number): string {
+function pathOf(resets: readonly FetchTimerReset[], until: number, whole: number): string {
   const tightest = new Map<number, number>()
   for (const { at, left } of resets) {
     const column = Math.floor((at / until) * COLUMNS)
@@ -190,10 +194,10 @@ function pathOf(resets: readonly Reset[], until: number, whole: number): string 
   return [...tightest].map(([column, left]) => `M${x(column)} 100V${(100 - (left / whole) * 100).toFixed(1)}`).join('')
 }
 
-type TableProps = { readonly variant: number; readonly trace: Trace; readonly all: readonly Margins[] }
+type TableProps = { readonly variant: number; readonly trace: Trace; readonly all: readonly NodeMargins[] }
 
 /** So many fetches of a node are listed. */
-const MOST_ROWS = 200
+const MAX_ROWS = 200
 
 function MarginTable({ variant, trace, all }: TableProps) {
   return (
@@ -210,25 +214,25 @@ function MarginTable({ variant, trace, all }: TableProps) {
         <tbody key={node}>
           {resets.length === 0 && (
             <tr>
-              <th scope="row">{named(trace, node)}</th>
+              <th scope="row">{raftNodeName(trace, node)}</th>
               <td colSpan={2}>no good fetch</td>
             </tr>
           )}
-          {resets.slice(0, MOST_ROWS).map(({ row, at, left }) => (
+          {resets.slice(0, MAX_ROWS).map(({ row, at, left }) => (
             <tr key={row}>
-              <th scope="row">{named(trace, node)}</th>
-              <td className="mono">{grouped(at)}</td>
+              <th scope="row">{raftNodeName(trace, node)}</th>
+              <td className="mono">{formatNumber(at)}</td>
               <td className="mono">
-                <button type="button" className="link" title="Show the fetch" onClick={() => select(variant, row)}>
-                  {grouped(left)}
+                <button type="button" className="link" title="Show the fetch" onClick={() => selectEvent(variant, row)}>
+                  {formatNumber(left)}
                   {row === least?.row && ' least'}
                 </button>
               </td>
             </tr>
           ))}
-          {resets.length > MOST_ROWS && (
+          {resets.length > MAX_ROWS && (
             <tr>
-              <td colSpan={3}>and {grouped(resets.length - MOST_ROWS)} more</td>
+              <td colSpan={3}>and {formatNumber(resets.length - MAX_ROWS)} more</td>
             </tr>
           )}
         </tbody>

@@ -1,22 +1,22 @@
 import { Fact, Facts } from '../../../app/modeled/Facts.tsx'
 import type { Modeled } from '../../panels.ts'
 import { switchTexts } from '../behavior/switchTexts.ts'
-import { modelledQuorum, modelledQuorumFaults, quorumGaps } from '../modeled.ts'
+import { modeledQuorum, modeledQuorumFaults, quorumLimitations } from '../modeled.ts'
 
 /** What is simulated of a quorum, and what is left out. */
 export const modeled: Modeled = {
   chapters: [
-    { title: 'The quorum', Contents: () => <Facts facts={modelledQuorum} /> },
+    { title: 'The quorum', Contents: () => <Facts facts={modeledQuorum} /> },
     { title: 'Faults of a quorum', Contents: QuorumFaultFacts },
   ],
   switches: switchTexts,
-  gaps: quorumGaps,
+  gaps: quorumLimitations,
 }
 
 function QuorumFaultFacts() {
   return (
     <dl>
-      {Object.values(modelledQuorumFaults).map(({ title, models, leavesOut }) => (
+      {Object.values(modeledQuorumFaults).map(({ title, models, leavesOut }) => (
         <Fact key={title} what={title} models={models} leavesOut={leavesOut} />
       ))}
     </dl>

@@ -1,20 +1,20 @@
 import { Fragment } from 'react'
 import { Badge } from '../../../app/controls/Badge.tsx'
 import type { Run } from '../../../app/state/state.ts'
-import { select } from '../../../app/state/view/view.ts'
+import { selectEvent } from '../../../app/state/view/view.ts'
 import { useCursor } from '../../../app/timeline/cursor/useCursor.ts'
-import { grouped } from '../../../core/text/number.ts'
+import { formatNumber } from '../../../core/text/number.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
-import { named } from '../explain/events.ts'
-import { type NodeState, statesAt } from '../explain/timers.ts'
+import { raftNodeName } from '../explain/events.ts'
+import { type NodeState, nodeStatesAt } from '../explain/timers.ts'
 
 /** In which state each node of a quorum is at the cursor. */
-export default function NodesNow({ run }: { readonly run: Run }) {
+export default function NodeStates({ run }: { readonly run: Run }) {
   const at = useCursor()
   return (
     <div className="part">
       <h3>
-        The nodes <span className="aside mono">at {grouped(at / 1000, 3)} s</span>
+        The nodes <span className="aside mono">at {formatNumber(at / 1000, 3)} s</span>
       </h3>
       <table className="lab-table">
         <caption className="unseen">The state of each node at the cursor</caption>
@@ -30,7 +30,7 @@ export default function NodesNow({ run }: { readonly run: Run }) {
         <tbody>
           {run.answers.map(({ trace }, variant) => (
             <Fragment key={variant}>
-              {statesAt(trace, at).map((state) => (
+              {nodeStatesAt(trace, at).map((state) => (
                 <Line key={state.node} state={state} variant={variant} trace={trace} among={run.answers.length} />
               ))}
             </Fragment>
@@ -55,7 +55,7 @@ function Line({ state, variant, trace, among }: LineProps) {
     role === 'ABSENT'
       ? 'does not run'
       : role === 'Follower' && leader !== undefined
-        ? `${role} of ${named(trace, leader)}`
+        ? `${role} of ${raftNodeName(trace, leader)}`
         : role
   return (
     <tr>
@@ -66,7 +66,7 @@ function Line({ state, variant, trace, among }: LineProps) {
         {row < 0 ? (
           says
         ) : (
-          <button type="button" className="link" title="Show what began it" onClick={() => select(variant, row)}>
+          <button type="button" className="link" title="Show what began it" onClick={() => selectEvent(variant, row)}>
             {says}
           </button>
         )}
@@ -74,7 +74,7 @@ function Line({ state, variant, trace, among }: LineProps) {
       </td>
       <td className="mono">{epoch ?? '–'}</td>
       <td className="mono">{logEnd ?? '–'}</td>
-      <td className="mono">{left === undefined ? '–' : `${grouped(left)} ms`}</td>
+      <td className="mono">{left === undefined ? '–' : `${formatNumber(left)} ms`}</td>
     </tr>
   )
 }

@@ -1,50 +1,50 @@
 import { useRef } from 'react'
 import { Choice } from '../../../app/controls/Choice.tsx'
-import { useNextFocus } from '../../../app/controls/focus.ts'
+import { useFocusAfterRemoval } from '../../../app/controls/focus.ts'
 import { Icon } from '../../../app/controls/Icon.tsx'
-import { Dial, OneInHand } from '../../../app/controls/NumberControl.tsx'
+import { NumberControl, NumberControlGroup } from '../../../app/controls/NumberControl.tsx'
 import { OptionalField } from '../../../app/controls/OptionalField.tsx'
-import { FaultsWaiting, SeedDial, UntilDial } from '../../../app/scenario/WorldFields.tsx'
+import { OrphanedFaultsNotice, RunLengthControl, SeedControl } from '../../../app/scenario/WorldFields.tsx'
 import { edit } from '../../../app/state/edits.ts'
-import { useLab } from '../../../app/state/state.ts'
-import { brief } from '../../../core/text/duration.ts'
+import { useAppState } from '../../../app/state/state.ts'
+import { formatDuration } from '../../../core/text/duration.ts'
 import { setSeed, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Node, type World } from '../../../scenario/scenario.ts'
 import {
   addNode,
   canRemoveNode,
-  linkIn,
+  linkLatencyOf,
   quorumOf,
   removeQuorumNode,
-  setLink,
+  setLinkLatency,
   setObserver,
   setQuorum,
   setVoters,
-  votersIn,
+  voterCount,
 } from '../scenario/edit.ts'
 import type { Quorum } from '../scenario/types.ts'
 
 /** The world of a quorum: who votes, how far everybody is from everybody, how the run begins. */
-export default function QuorumWorld() {
-  const scenario = useLab((state) => state.draft.scenario)
+export default function WorldPanel() {
+  const scenario = useAppState((state) => state.draft.scenario)
   const { world, seed, until } = scenario
   const quorum = quorumOf(scenario)
   if (quorum === undefined) return null
   return (
     <section className="part" aria-labelledby="world">
       <h3 id="world">World</h3>
-      <OneInHand>
-        <Dial
+      <NumberControlGroup>
+        <NumberControl
           label="Voters"
           field="voters"
           path="world.nodes"
-          value={votersIn(world.nodes)}
+          value={voterCount(world.nodes)}
           range={[1, limits.voters]}
           help="The nodes of controller.quorum.voters, all healthy. Of fewer, the last ones go; their faults wait for them."
           change={(count) => (before) => setVoters(before, count)}
         />
-        <FaultsWaiting />
-        <Dial
+        <OrphanedFaultsNotice />
+        <NumberControl
           label="Latency, one way"
           field="latency"
           path="world.latency"
@@ -54,32 +54,32 @@ export default function QuorumWorld() {
           change={(latency) => (before) => setWorld(before, { latency })}
         />
         <Nodes nodes={world.nodes} />
-        <Directions world={world} quorum={quorum} />
-        <Start quorum={quorum} nodes={world.nodes} />
+        <LatencyMatrix world={world} quorum={quorum} />
+        <InitialState quorum={quorum} nodes={world.nodes} />
         <ProposedBound on={quorum.proposedBound ?? false} />
         <details className="more">
           <summary>
             More{' '}
             <span className="quiet">
-              seed {seed} · {brief(until)}
+              seed {seed} · {formatDuration(until)}
             </span>
           </summary>
-          <SeedDial
+          <SeedControl
             path="seed"
             seed={seed}
             help="Where the dice begin: how long each node waits for an election, whom it asks. The same seed gives the same run."
             change={(next) => (before) => setSeed(before, next)}
           />
-          <UntilDial until={until} most={60_000} />
+          <RunLengthControl until={until} most={60_000} />
         </details>
-      </OneInHand>
+      </NumberControlGroup>
     </section>
   )
 }
 
 /** `3 voters`, `3 voters, 1 observer`. */
-function saidNodes(nodes: readonly Node[]): string {
-  const voters = votersIn(nodes)
+function formatNodeCounts(nodes: readonly Node[]): string {
+  const voters = voterCount(nodes)
   const observers = nodes.length - voters
   const said = voters === 1 ? '1 voter' : `${voters} voters`
   return observers === 0 ? said : `${said}, ${observers === 1 ? '1 observer' : `${observers} observers`}`
@@ -88,12 +88,12 @@ function saidNodes(nodes: readonly Node[]): string {
 /** Each node, folded: whether it votes, and the way to remove it. */
 function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
   const list = useRef<HTMLElement>(null)
-  const goToNext = useNextFocus(list, 'select')
-  const voters = votersIn(nodes)
+  const goToNext = useFocusAfterRemoval(list, 'select')
+  const voters = voterCount(nodes)
   return (
     <details className="more">
       <summary>
-        Each node <span className="quiet">{saidNodes(nodes)}</span>
+        Each node <span className="quiet">{formatNodeCounts(nodes)}</span>
       </summary>
       <section aria-label="Each node" ref={list}>
         {nodes.map((node, index) => (
@@ -131,7 +131,7 @@ type NodeProps = {
 }
 
 function NodeRow({ node, index, nodes, onRemove }: NodeProps) {
-  const voters = votersIn(nodes)
+  const voters = voterCount(nodes)
   const stuck = node.observer ? voters >= limits.voters : voters === 1
   return (
     <div className="row">
@@ -171,7 +171,7 @@ function NodeRow({ node, index, nodes, onRemove }: NodeProps) {
 }
 
 /** How long a message takes from each node to each other. */
-function Directions({ world, quorum }: { readonly world: World; readonly quorum: Quorum }) {
+function LatencyMatrix({ world, quorum }: { readonly world: World; readonly quorum: Quorum }) {
   const { nodes, latency } = world
   const own = quorum.links?.length ?? 0
   if (nodes.length < 2) return null
@@ -205,8 +205,8 @@ function Directions({ world, quorum }: { readonly world: World; readonly quorum:
                         path={`world.workload.links.${from}-${to}`}
                         label={`Latency from ${name} to ${node.name}`}
                         placeholder={String(latency)}
-                        value={linkIn(quorum, from, to)}
-                        change={(value) => (scenario) => setLink(scenario, from, to, value)}
+                        value={linkLatencyOf(quorum, from, to)}
+                        change={(value) => (scenario) => setLinkLatency(scenario, from, to, value)}
                       />
                     )}
                   </td>
@@ -232,7 +232,7 @@ function Directions({ world, quorum }: { readonly world: World; readonly quorum:
   )
 }
 
-function Start({ quorum: { start }, nodes }: { readonly quorum: Quorum; readonly nodes: readonly Node[] }) {
+function InitialState({ quorum: { start }, nodes }: { readonly quorum: Quorum; readonly nodes: readonly Node[] }) {
   const leader = nodes.find(({ observer }) => !observer)?.name
   return (
     <>

@@ -1,20 +1,20 @@
 // The panels of the lab `quorum`.
 
 import type { LabPanels } from '../../panels.ts'
-import Advice from './Advice.tsx'
+import AdvicePanel from './Advice.tsx'
 import FaultFields from './FaultFields.tsx'
-import Margins from './Margins.tsx'
+import MarginsPanel from './Margins.tsx'
 import NodeStates from './NodeStates.tsx'
-import World from './World.tsx'
+import WorldPanel from './World.tsx'
 
 export { lab } from '../lab.ts'
 
 export const panels: LabPanels = {
-  World,
+  World: WorldPanel,
   FaultFields,
-  Advice,
+  Advice: AdvicePanel,
   AtCursor: NodeStates,
-  BelowTimeline: Margins,
+  BelowTimeline: MarginsPanel,
   help: {
     subject:
       'The page runs the nodes of a KRaft quorum, which fail and lose messages as you ask, millisecond by millisecond',

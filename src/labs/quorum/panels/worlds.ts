@@ -1,10 +1,10 @@
 // What follows from a run of quorums, worked out when it is first asked for and remembered with the run.
 
-import { perRun } from '../../../app/state/perRun.ts'
+import { memoizePerRun } from '../../../app/state/perRun.ts'
 import { quorumWorldOf } from '../results/variantRuns.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 
 /** The world of each variant. */
-export const worldsOf = perRun(({ scenario }): readonly (QuorumWorld | undefined)[] =>
+export const worldsOf = memoizePerRun(({ scenario }): readonly (QuorumWorld | undefined)[] =>
   scenario.variants.map((_, variant) => quorumWorldOf(scenario, variant)),
 )

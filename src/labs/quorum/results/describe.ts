@@ -1,7 +1,7 @@
 // What is simulated, in words: the head of a transcript.
 
-import { brief, exact } from '../../../core/text/duration.ts'
-import { counted } from '../../../core/text/grammar.ts'
+import { formatDuration, formatMillis } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { quorumOf } from '../scenario/edit.ts'
 
@@ -9,13 +9,13 @@ import { quorumOf } from '../scenario/edit.ts'
 export function describe(scenario: Scenario): readonly string[] {
   const { seed, until, world } = scenario
   const observers = world.nodes.filter(({ observer }) => observer).length
-  const others = observers > 0 ? ` and ${counted(observers, 'observer')}` : ''
-  const voters = capital(counted(world.nodes.length - observers, 'voter'))
+  const others = observers > 0 ? ` and ${formatCount(observers, 'observer')}` : ''
+  const voters = capital(formatCount(world.nodes.length - observers, 'voter'))
   const begins =
     quorumOf(scenario)?.start === 'elected' ? 'A leader has just been elected' : 'A quorum is led and quiet'
   return [
-    `${voters}${others}, ${exact(world.latency)} from each other.`,
-    `${begins}; seed ${seed}, until ${brief(until)}.`,
+    `${voters}${others}, ${formatMillis(world.latency)} from each other.`,
+    `${begins}; seed ${seed}, until ${formatDuration(until)}.`,
   ]
 }
 

@@ -1,14 +1,21 @@
 // The elections of a quorum's run: what set each off, who won it, and whether it was needless.
 
 import { lowerBound } from '../../../core/binarySearch.ts'
-import { exact } from '../../../core/text/duration.ts'
+import { formatMillis } from '../../../core/text/duration.ts'
 import { fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
-import { named, type StateTimer, shortenedBy, timerBehind } from '../explain/events.ts'
+import { expiredTimerOf, raftNodeName, type StateTimer, shortenedBy } from '../explain/events.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { outAt, type QuorumRun, quorumRun, reignsOf, type Stay, stayBefore } from './history.ts'
-import { isOpenToMajority } from './workingLeader.ts'
+import {
+  leadershipsOf,
+  outageAt,
+  type QuorumHistory,
+  quorumHistory,
+  type StateInterval,
+  stateBefore,
+} from './history.ts'
+import { isConnectedToMajority } from './workingLeader.ts'
 
 /** What ran out, or was done, so that somebody stood for election. */
 export type Trigger = {
@@ -23,7 +30,15 @@ export type Trigger = {
  * Why an election was needed, or that it was not. Of a leader that was in office no more when the timer fired: resigned, as asked; gave up,
  * by its check-quorum; deposed, by a higher epoch.
  */
-export type Need = 'needless' | 'resigned' | 'gave up' | 'deposed' | 'paused' | 'stopped' | 'cut off' | 'no leader'
+export type ElectionReason =
+  | 'needless'
+  | 'resigned'
+  | 'gave up'
+  | 'deposed'
+  | 'paused'
+  | 'stopped'
+  | 'cut off'
+  | 'no leader'
 
 /** An epoch that somebody stood for. Who else stood for it is no election of his own; a round of pre-votes that comes to nothing is none. */
 export type Election = {
@@ -34,37 +49,37 @@ export type Election = {
   readonly at: number
   readonly trigger: Trigger
   /** Who won it, undefined: nobody did within the run. */
-  readonly won: Stay | undefined
+  readonly won: StateInterval | undefined
   /** The leader that it was to replace, undefined: there had been none. */
-  readonly old: Stay | undefined
-  readonly need: Need
+  readonly old: StateInterval | undefined
+  readonly need: ElectionReason
   /** Some other node came to this epoch. Who is cut off stands alone, and deposes nobody. */
   readonly isHeard: boolean
 }
 
-const known = new WeakMap<Trace, readonly Election[]>()
+const electionCache = new WeakMap<Trace, readonly Election[]>()
 
 /** The elections of a run, by the epochs that were stood for. `world`: always the same for one run. */
 export function electionsOf(trace: Trace, world: QuorumWorld): readonly Election[] {
-  const found = known.get(trace) ?? readElections(trace, world)
-  known.set(trace, found)
+  const found = electionCache.get(trace) ?? readElections(trace, world)
+  electionCache.set(trace, found)
   return found
 }
 
 function readElections(trace: Trace, world: QuorumWorld): Election[] {
-  const run = quorumRun(trace)
-  const reigns = reignsOf(run)
+  const run = quorumHistory(trace)
+  const reigns = leadershipsOf(run)
   const reignRows = reigns.map(({ row }) => row)
   const won = new Map(reigns.map((reign) => [reign.epoch, reign]))
   const elections = new Map<number, Election>()
-  const heard = epochsHeardOf(run)
+  const heard = propagatedEpochs(run)
   for (const stay of run.stays) {
     const { epoch, node, row, at, role } = stay
     if (role !== 'Candidate' || elections.has(epoch)) continue
-    const fired = firedBy(trace, run, stay)
+    const fired = candidacyTrigger(trace, run, stay)
     const old = reigns[lowerBound(reignRows, fired.row) - 1]
     const trigger = old ? resignationOf(trace, old, fired) : fired
-    const need = needOf(trace, run, world, old, fired)
+    const need = electionReasonOf(trace, run, world, old, fired)
     const isHeard = heard.has(epoch)
     elections.set(epoch, { epoch, node, row, at, trigger, won: won.get(epoch), old, need, isHeard })
   }
@@ -72,14 +87,14 @@ function readElections(trace: Trace, world: QuorumWorld): Election[] {
 }
 
 /** The epochs that anybody heard of but who stood for them: by a Vote, or as one came to them otherwise. */
-function epochsHeardOf({ stays, voted }: QuorumRun): ReadonlySet<number> {
+function propagatedEpochs({ stays, voted }: QuorumHistory): ReadonlySet<number> {
   const others = stays.filter(({ epoch, before, role }) => role !== 'Candidate' && before?.epoch !== epoch)
   return new Set([...voted, ...others.map(({ epoch }) => epoch)])
 }
 
 /** The timer that made a node stand, through the pre-votes that it took. */
-function firedBy(trace: Trace, run: QuorumRun, stay: Stay): Trigger {
-  for (let each: Stay | undefined = stay; each; each = each.before) {
+function candidacyTrigger(trace: Trace, run: QuorumHistory, stay: StateInterval): Trigger {
+  for (let each: StateInterval | undefined = stay; each; each = each.before) {
     const trigger = triggerOf(trace, run, each)
     if (trigger) return trigger
     if (each.before?.role !== 'Prospective') break
@@ -87,13 +102,13 @@ function firedBy(trace: Trace, run: QuorumRun, stay: Stay): Trigger {
   return { by: 'start', node: stay.node, row: stay.row, at: stay.at }
 }
 
-function triggerOf(trace: Trace, run: QuorumRun, { node, row, at }: Stay): Trigger | undefined {
-  const by = timerBehind(trace, row)
+function triggerOf(trace: Trace, run: QuorumHistory, { node, row, at }: StateInterval): Trigger | undefined {
+  const by = expiredTimerOf(trace, row)
   if (by === undefined) return undefined
   const end = by === 'fetch timer' ? shortenedBy(trace, row) : -1
   if (end >= 0) {
     const sender = fieldOf(trace, end, 1)
-    let resigned = stayBefore(run, sender, row)
+    let resigned = stateBefore(run, sender, row)
     while (resigned && resigned.role !== 'Resigned') resigned = resigned.before
     if (resigned) return { by: 'resignation', node: sender, row: resigned.row, at: resigned.at }
   }
@@ -101,11 +116,11 @@ function triggerOf(trace: Trace, run: QuorumRun, { node, row, at }: Stay): Trigg
 }
 
 /** A leader that had resigned before a timer fired is what set an election off: as asked, or by check-quorum. */
-function resignationOf(trace: Trace, old: Stay, fired: Trigger): Trigger {
+function resignationOf(trace: Trace, old: StateInterval, fired: Trigger): Trigger {
   const { endRow, node, to } = old
   const resigned = endRow >= 0 && endRow <= fired.row && isResignation(trace, endRow)
   if (!resigned) return fired
-  const isCheck = timerBehind(trace, endRow) === 'check-quorum'
+  const isCheck = expiredTimerOf(trace, endRow) === 'check-quorum'
   return { by: isCheck ? 'check-quorum' : 'resignation', node, row: endRow, at: to }
 }
 
@@ -116,57 +131,64 @@ const isResignation = (trace: Trace, row: number): boolean =>
  * Needless: when the timer fired, a leader was in office, was running, not paused, and had both directions open to a majority of voters. What
  * follows to replace one that has resigned or was deposed mends that, whatever had brought it about.
  */
-function needOf(trace: Trace, run: QuorumRun, world: QuorumWorld, old: Stay | undefined, { row, at }: Trigger): Need {
+function electionReasonOf(
+  trace: Trace,
+  run: QuorumHistory,
+  world: QuorumWorld,
+  old: StateInterval | undefined,
+  { row, at }: Trigger,
+): ElectionReason {
   if (!old) return 'no leader'
-  const out = outAt(run, old.node, at)
+  const out = outageAt(run, old.node, at)
   if (out) return out
-  if (old.endRow >= 0 && old.endRow <= row) return leftBy(trace, old.endRow)
-  return isOpenToMajority(run, world, old.node, at) ? 'needless' : 'cut off'
+  if (old.endRow >= 0 && old.endRow <= row) return stepDownReason(trace, old.endRow)
+  return isConnectedToMajority(run, world, old.node, at) ? 'needless' : 'cut off'
 }
 
 /** How a leader that runs on left its office. */
-function leftBy(trace: Trace, row: number): Need {
+function stepDownReason(trace: Trace, row: number): ElectionReason {
   if (!isResignation(trace, row)) return 'deposed'
-  return timerBehind(trace, row) === 'check-quorum' ? 'gave up' : 'resigned'
+  return expiredTimerOf(trace, row) === 'check-quorum' ? 'gave up' : 'resigned'
 }
 
 /** Epochs above the first one that nobody led in. */
-export function epochsBurnt(trace: Trace): number {
-  const run = quorumRun(trace)
+export function skippedEpochCount(trace: Trace): number {
+  const run = quorumHistory(trace)
   const first = run.stays[0]?.epoch ?? 0
   const last = run.stays.reduce((most, { epoch }) => Math.max(most, epoch), first)
-  const led = new Set(reignsOf(run).map(({ epoch }) => epoch))
+  const led = new Set(leadershipsOf(run).map(({ epoch }) => epoch))
   let burnt = 0
   for (let epoch = first + 1; epoch <= last; epoch++) if (!led.has(epoch)) burnt++
   return burnt
 }
 
 /** Rounds of pre-votes that came to nothing: the epoch stayed, and so did the leader. */
-export const vainPreVotes = (trace: Trace): readonly Stay[] =>
-  quorumRun(trace).stays.filter(
+export const failedPreVotes = (trace: Trace): readonly StateInterval[] =>
+  quorumHistory(trace).stays.filter(
     ({ before, role, epoch }) =>
       before?.role === 'Prospective' && role !== 'Prospective' && role !== 'Candidate' && epoch === before.epoch,
   )
 
-const timeouts = new WeakMap<Trace, readonly Stay[]>()
+const timeoutCache = new WeakMap<Trace, readonly StateInterval[]>()
 
 /** The rows at which a voter's fetch timer ran out, that no resignation had shortened. They are looked for once a run. */
-export function fetchTimeouts(trace: Trace): readonly Stay[] {
-  const isTimeout = ({ row }: Stay): boolean => timerBehind(trace, row) === 'fetch timer' && shortenedBy(trace, row) < 0
-  const found = timeouts.get(trace) ?? quorumRun(trace).stays.filter(isTimeout)
-  timeouts.set(trace, found)
+export function fetchTimeouts(trace: Trace): readonly StateInterval[] {
+  const isTimeout = ({ row }: StateInterval): boolean =>
+    expiredTimerOf(trace, row) === 'fetch timer' && shortenedBy(trace, row) < 0
+  const found = timeoutCache.get(trace) ?? quorumHistory(trace).stays.filter(isTimeout)
+  timeoutCache.set(trace, found)
   return found
 }
 
 /** Why an election was needless, or was not. */
-export function electionSaid(trace: Trace, election: Election): string {
+export function describeElectionReason(trace: Trace, election: Election): string {
   const { need, old, isHeard, node } = election
-  const leader = old ? named(trace, old.node) : ''
-  const fired = `when the timer fired, at ${exact(election.trigger.at)}`
-  const left = old ? ` at ${exact(old.to)}` : ''
+  const leader = old ? raftNodeName(trace, old.node) : ''
+  const fired = `when the timer fired, at ${formatMillis(election.trigger.at)}`
+  const left = old ? ` at ${formatMillis(old.to)}` : ''
   switch (need) {
     case 'needless':
-      return `needless: ${leader} led, was running and reachable ${fired}${isHeard ? '' : `; nobody heard of it but ${named(trace, node)}`}`
+      return `needless: ${leader} led, was running and reachable ${fired}${isHeard ? '' : `; nobody heard of it but ${raftNodeName(trace, node)}`}`
     case 'resigned':
       return `${leader} had resigned${left}, as asked`
     case 'gave up':

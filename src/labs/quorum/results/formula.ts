@@ -33,7 +33,7 @@ const Q = 'controller.quorum.request.timeout.ms'
 const B = 'controller.quorum.retry.backoff.ms'
 
 /** One way from one node to another, at its slowest in the run, in ms. */
-function slowest({ latency, latencies }: QuorumWorld, from: number, to: number): number {
+function maxLatency({ latency, latencies }: QuorumWorld, from: number, to: number): number {
   const own = latencies.filter((entry) => entry.from === from && entry.to === to)
   const atFirst = own.some(({ at }) => at <= 0) ? [] : [latency]
   return Math.max(...atFirst, ...own.map((entry) => entry.latency))
@@ -51,7 +51,7 @@ const link = (symbol: string, value: number, times = 1): Term => ({ symbol, valu
 /** The rules for one follower of a leader. */
 export function conditionsOf(world: QuorumWorld, leader: number, follower: number): Condition[] {
   const { config, behaviour } = world
-  const [up, down] = [slowest(world, follower, leader), slowest(world, leader, follower)]
+  const [up, down] = [maxLatency(world, follower, leader), maxLatency(world, leader, follower)]
   const f = setting('F', F, config.fetchTimeout)
   const q = setting('Q', Q, config.requestTimeout)
   const b = setting('B', B, config.retryBackoff)
@@ -84,7 +84,7 @@ function silentLoss(world: QuorumWorld, leader: number, follower: number, left: 
   const others = world.voters.filter((voter) => voter !== leader)
   const detour = Math.max(
     0,
-    ...others.map((other) => slowest(world, follower, other) + slowest(world, other, follower)),
+    ...others.map((other) => maxLatency(world, follower, other) + maxLatency(world, other, follower)),
   )
   const note = 'the next Fetch goes to a node drawn from the voters: at worst to one that does not lead, and back'
   return { ...condition('I5', property, left, '<', [...right, link('detour', detour, -1)]), note }

@@ -2,16 +2,16 @@
 
 import { countUpTo } from '../../../core/binarySearch.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { atOf, causeOf, fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { wordAt } from '../../../results/names.ts'
-import { isMessage, isShortened, nodeOf } from '../explain/events.ts'
+import { isReceivedMessage, isShortened, nodeOf } from '../explain/events.ts'
 import * as kind from '../trace/events.ts'
 
 const NEVER = Number.POSITIVE_INFINITY
 
 /** A stretch in which a node was in one state: from the row that began it, to before `to`. */
-export type Stay = {
+export type StateInterval = {
   readonly node: number
   readonly row: number
   readonly at: number
@@ -23,49 +23,57 @@ export type Stay = {
   readonly to: number
   readonly endRow: number
   /** The stay of the same node before this one. */
-  readonly before: Stay | undefined
+  readonly before: StateInterval | undefined
 }
 
 /** A fetch timer was reset by a good answer: `left` is its old deadline minus the instant at which the answer came. */
-export type Reset = { readonly node: number; readonly row: number; readonly at: number; readonly left: number }
+export type FetchTimerReset = {
+  readonly node: number
+  readonly row: number
+  readonly at: number
+  readonly left: number
+}
 
 /** A node did not run, or stood still, from `at` to before `to`. */
-type Out = { readonly node: number; readonly what: 'paused' | 'stopped'; readonly at: number; readonly to: number }
+type Outage = { readonly node: number; readonly what: 'paused' | 'stopped'; readonly at: number; readonly to: number }
 
-export type QuorumRun = {
+export type QuorumHistory = {
   /** By the rows that began them. */
-  readonly stays: readonly Stay[]
+  readonly stays: readonly StateInterval[]
   /** By the rows. */
-  readonly resets: readonly Reset[]
-  readonly outs: readonly Out[]
+  readonly resets: readonly FetchTimerReset[]
+  readonly outs: readonly Outage[]
   /** The epochs whose Votes came to somebody. */
   readonly voted: ReadonlySet<number>
   /** Its states and stops of one node. */
-  of(node: number): NodeRun
+  of(node: number): NodeHistory
 }
 
-type NodeRun = Pick<QuorumRun, 'stays' | 'outs'>
+type NodeHistory = Pick<QuorumHistory, 'stays' | 'outs'>
 
-const known = new WeakMap<Trace, QuorumRun>()
+const historyCache = new WeakMap<Trace, QuorumHistory>()
 
 /** What is known of a quorum's run. It is read once a run. */
-export function quorumRun(trace: Trace): QuorumRun {
-  const found = known.get(trace)
+export function quorumHistory(trace: Trace): QuorumHistory {
+  const found = historyCache.get(trace)
   if (found) return found
-  const pass = new Pass(trace)
+  const pass = new HistoryBuilder(trace)
   for (let row = 0; row < trace.rows; row++) pass.row(row)
-  known.set(trace, pass)
+  historyCache.set(trace, pass)
   return pass
 }
 
-type Open<T> = { -readonly [key in keyof T]: T[key] }
+type Mutable<T> = { -readonly [key in keyof T]: T[key] }
 
-class Pass implements QuorumRun {
-  readonly stays: Open<Stay>[] = []
-  readonly resets: Reset[] = []
-  readonly outs: Open<Out>[] = []
+class HistoryBuilder implements QuorumHistory {
+  readonly stays: Mutable<StateInterval>[] = []
+  readonly resets: FetchTimerReset[] = []
+  readonly outs: Mutable<Outage>[] = []
   readonly voted = new Set<number>()
-  private readonly nodes = new Map<number, { readonly stays: Open<Stay>[]; readonly outs: Open<Out>[] }>()
+  private readonly nodes = new Map<
+    number,
+    { readonly stays: Mutable<StateInterval>[]; readonly outs: Mutable<Outage>[] }
+  >()
 
   constructor(private readonly trace: Trace) {}
 
@@ -107,7 +115,7 @@ class Pass implements QuorumRun {
     const stay = {
       node,
       row,
-      at: atOf(trace, row),
+      at: timeOfRow(trace, row),
       role: wordAt(trace, row, 1),
       epoch,
       leader,
@@ -123,7 +131,7 @@ class Pass implements QuorumRun {
   private leave(row: number, node: number): void {
     const stay = this.of(node).stays.at(-1)
     if (!stay || stay.endRow >= 0) return
-    stay.to = atOf(this.trace, row)
+    stay.to = timeOfRow(this.trace, row)
     stay.endRow = row
   }
 
@@ -132,45 +140,45 @@ class Pass implements QuorumRun {
     const { trace } = this
     const left = fieldOf(trace, row, 1)
     const began = this.of(node).stays.at(-1)?.row ?? -1
-    const isAnswered = isMessage(trace, causeOf(trace, row)) && !isShortened(trace, row)
+    const isAnswered = isReceivedMessage(trace, causeOf(trace, row)) && !isShortened(trace, row)
     // In the step that entered the state, the timer that was reset is that of the state before.
     const isFresh = began >= 0 && causeOf(trace, began) === causeOf(trace, row)
     if (left === NONE || !isAnswered || isFresh) return
-    this.resets.push({ node, row, at: atOf(trace, row), left })
+    this.resets.push({ node, row, at: timeOfRow(trace, row), left })
   }
 
   private happened(row: number, node: number): void {
     switch (wordAt(this.trace, row, 0)) {
       case 'pause':
-        this.goOut(row, node, 'paused')
+        this.startOutage(row, node, 'paused')
         break
       case 'stop':
       case 'left':
         this.leave(row, node)
-        this.goOut(row, node, 'stopped')
+        this.startOutage(row, node, 'stopped')
         break
       case 'resume':
       case 'start':
-        this.comeBack(row, node)
+        this.endOutage(row, node)
         break
     }
   }
 
-  private goOut(row: number, node: number, what: Out['what']): void {
-    this.comeBack(row, node)
-    const out = { node, what, at: atOf(this.trace, row), to: NEVER }
+  private startOutage(row: number, node: number, what: Outage['what']): void {
+    this.endOutage(row, node)
+    const out = { node, what, at: timeOfRow(this.trace, row), to: NEVER }
     this.outs.push(out)
     this.of(node).outs.push(out)
   }
 
-  private comeBack(row: number, node: number): void {
+  private endOutage(row: number, node: number): void {
     const out = this.of(node).outs.at(-1)
-    if (out?.to === NEVER) out.to = atOf(this.trace, row)
+    if (out?.to === NEVER) out.to = timeOfRow(this.trace, row)
   }
 }
 
 /** Why a node could not act at an instant; undefined: it ran. One that has not begun yet is stopped. */
-export function outAt(run: QuorumRun, node: number, at: number): Out['what'] | undefined {
+export function outageAt(run: QuorumHistory, node: number, at: number): Outage['what'] | undefined {
   const { outs, stays } = run.of(node)
   const out = outs[countUpTo(outs, at, (each) => each.at) - 1]
   if (out && at < out.to) return out.what
@@ -178,40 +186,44 @@ export function outAt(run: QuorumRun, node: number, at: number): Out['what'] | u
 }
 
 /** The state that a node was in just before a row. */
-export function stayBefore(run: QuorumRun, node: number, row: number): Stay | undefined {
+export function stateBefore(run: QuorumHistory, node: number, row: number): StateInterval | undefined {
   const { stays } = run.of(node)
   return stays[countUpTo(stays, row - 1, (stay) => stay.row) - 1]
 }
 
 /** The stays as leader, by the rows that began them. */
-export const reignsOf = ({ stays }: QuorumRun): Stay[] => stays.filter(({ role }) => role === 'Leader')
+export const leadershipsOf = ({ stays }: QuorumHistory): StateInterval[] =>
+  stays.filter(({ role }) => role === 'Leader')
 
 /** A stretch of the run. `row`: what began it, -1: the start of the run. */
-export type Stretch = { readonly from: number; readonly to: number; readonly row: number }
+export type RunInterval = { readonly from: number; readonly to: number; readonly row: number }
 
-type Leadership = { readonly none: readonly Stretch[]; readonly several: readonly Stretch[] }
+type GapsAndOverlaps = { readonly none: readonly RunInterval[]; readonly several: readonly RunInterval[] }
 
 /** When none of some stays went on, and when several did at once. */
-export function stretchesOf(trace: Trace, stays: readonly Pick<Stay, 'at' | 'row' | 'to' | 'endRow'>[]): Leadership {
+export function gapsAndOverlaps(
+  trace: Trace,
+  stays: readonly Pick<StateInterval, 'at' | 'row' | 'to' | 'endRow'>[],
+): GapsAndOverlaps {
   const turns = [
     ...stays.map(({ at, row }) => ({ at, row, step: 1 })),
     ...stays.map(({ to, endRow }) => ({ at: to, row: endRow, step: -1 })),
     { at: trace.until, row: -1, step: 0 },
   ].sort((a, b) => a.at - b.at || b.step - a.step)
-  const none: Stretch[] = []
-  const several: Stretch[] = []
+  const none: RunInterval[] = []
+  const several: RunInterval[] = []
   let [count, from, row] = [0, 0, -1]
   for (const turn of turns) {
     if (turn.at > from && count !== 1) (count === 0 ? none : several).push({ from, to: turn.at, row })
     if (turn.at > from || turn.step !== 0) [from, row] = [turn.at, turn.row]
     count += turn.step
   }
-  return { none: joined(none), several: joined(several) }
+  return { none: mergeAdjacent(none), several: mergeAdjacent(several) }
 }
 
 /** Stretches that follow one another without a break, as one. */
-function joined(stretches: readonly Stretch[]): Stretch[] {
-  const all: Stretch[] = []
+function mergeAdjacent(stretches: readonly RunInterval[]): RunInterval[] {
+  const all: RunInterval[] = []
   for (const each of stretches) {
     const last = all.at(-1)
     if (last && last.to === each.from) all[all.length - 1] = { ...last, to: each.to }
@@ -221,21 +233,28 @@ function joined(stretches: readonly Stretch[]): Stretch[] {
 }
 
 /** How long some stretches are in all, in ms. */
-export const lengthOf = (stretches: readonly Stretch[]): number =>
+export const totalDuration = (stretches: readonly RunInterval[]): number =>
   stretches.reduce((sum, { from, to }) => sum + to - from, 0)
 
 /** What was left on a node's fetch timer whenever it was reset, and the least of it. */
-export type Margins = { readonly node: number; readonly resets: readonly Reset[]; readonly least: Reset | undefined }
+export type NodeMargins = {
+  readonly node: number
+  readonly resets: readonly FetchTimerReset[]
+  readonly least: FetchTimerReset | undefined
+}
 
 /** The margins of these nodes. */
-export function marginsOf(trace: Trace, nodes: readonly number[]): Margins[] {
-  const { resets } = quorumRun(trace)
+export function marginsOf(trace: Trace, nodes: readonly number[]): NodeMargins[] {
+  const { resets } = quorumHistory(trace)
   return nodes.map((node) => {
     const own = resets.filter((reset) => reset.node === node)
-    return { node, resets: own, least: leastOf(own) }
+    return { node, resets: own, least: tightestReset(own) }
   })
 }
 
 /** The first of the resets with the least time left, undefined where there is none. */
-export const leastOf = (resets: readonly Reset[]): Reset | undefined =>
-  resets.reduce<Reset | undefined>((least, each) => (least && least.left <= each.left ? least : each), undefined)
+export const tightestReset = (resets: readonly FetchTimerReset[]): FetchTimerReset | undefined =>
+  resets.reduce<FetchTimerReset | undefined>(
+    (least, each) => (least && least.left <= each.left ? least : each),
+    undefined,
+  )

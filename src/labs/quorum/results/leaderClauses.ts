@@ -1,188 +1,197 @@
 // What one variant of a quorum question has to say of its leaders, in a clause.
 
-import { brief, exact } from '../../../core/text/duration.ts'
-import { counted, listed } from '../../../core/text/grammar.ts'
-import { figure, type Part, type Prose, phrase } from '../../../core/text/richText.ts'
+import { formatDuration, formatMillis } from '../../../core/text/duration.ts'
+import { formatCount, formatList } from '../../../core/text/grammar.ts'
+import { linkedNumber, linkedText, type RichTextPart, type RichTextParts } from '../../../core/text/richText.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { causeOf, fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
-import { lapseOf } from '../explain/checkQuorum.ts'
-import { isMessage, named, nodeOf, timerBehind } from '../explain/events.ts'
+import { checkQuorumFailureOf } from '../explain/checkQuorum.ts'
+import { expiredTimerOf, isReceivedMessage, nodeOf, raftNodeName } from '../explain/events.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { firstRow, outcome, when } from './clauses.ts'
-import { electionsOf, vainPreVotes } from './elections.ts'
-import { lengthOf, quorumRun, reignsOf } from './history.ts'
-import { countSaid, type QuorumAnswer } from './result.ts'
-import { inNameOnly, leaderless, severalWorking, withoutWorkingLeader } from './workingLeader.ts'
+import { describeOutcome, firstRow, timeFigure } from './clauses.ts'
+import { electionsOf, failedPreVotes } from './elections.ts'
+import { leadershipsOf, quorumHistory, totalDuration } from './history.ts'
+import { describeElectionCount, type QuorumVariantRun } from './result.ts'
+import { concurrentLeaders, leaderlessTime, unavailableLeaders, withoutWorkingLeader } from './workingLeader.ts'
 
 /** Why the leader that the run begins with went, or that it stayed. */
-export function deposed(answer: QuorumAnswer): Prose {
+export function describeFirstLeader(answer: QuorumVariantRun): RichTextParts {
   const { trace } = answer
-  const [first] = reignsOf(quorumRun(trace))
-  if (!first) return outcome(answer)
-  const name = named(trace, first.node)
+  const [first] = leadershipsOf(quorumHistory(trace))
+  if (!first) return describeOutcome(answer)
+  const name = raftNodeName(trace, first.node)
   if (first.endRow >= 0) {
     const epoch = kindOf(trace, first.endRow) === kind.ROLE ? fieldOf(trace, first.endRow, 2) : NONE
     const cause = causeOf(trace, first.endRow)
-    if (epoch <= first.epoch || !isMessage(trace, cause)) return [`${name} leads until `, when(trace, first.endRow)]
+    if (epoch <= first.epoch || !isReceivedMessage(trace, cause))
+      return [`${name} leads until `, timeFigure(trace, first.endRow)]
     return [
       `${name} steps down at `,
-      when(trace, first.endRow),
-      `, as ${named(trace, fieldOf(trace, cause, 1))}'s ${wordAt(trace, cause, 0)} is of epoch ${epoch}`,
+      timeFigure(trace, first.endRow),
+      `, as ${raftNodeName(trace, fieldOf(trace, cause, 1))}'s ${wordAt(trace, cause, 0)} is of epoch ${epoch}`,
     ]
   }
-  const vain = vainPreVotes(trace)
+  const vain = failedPreVotes(trace)
   if (!vain[0]) return [`${name} leads to the end`]
-  const who = [...new Set(vain.map(({ node }) => named(trace, node)))]
+  const who = [...new Set(vain.map(({ node }) => raftNodeName(trace, node)))]
   return [
-    `${listed(who)} asks for pre-votes, in vain `,
-    phrase(often(vain.length), vain[0].row),
+    `${formatList(who)} asks for pre-votes, in vain `,
+    linkedText(formatTimes(vain.length), vain[0].row),
     `, raises no epoch, and ${name} leads to the end`,
   ]
 }
 
-const often = (times: number): string => (times === 1 ? 'once' : times === 2 ? 'twice' : counted(times, 'time'))
+const formatTimes = (times: number): string =>
+  times === 1 ? 'once' : times === 2 ? 'twice' : formatCount(times, 'time')
 
 /** How long no leader worked, and how long who could lead nobody took itself for one. */
-export function believed(answer: QuorumAnswer): Prose {
+export function describeLeaderOutage(answer: QuorumVariantRun): RichTextParts {
   const { trace, world } = answer
   const [gap] = withoutWorkingLeader(trace, world)
-  const long: Prose = gap
-    ? ['no leader works for ', figure(exact(leaderless(trace, world)), gap.row)]
+  const long: RichTextParts = gap
+    ? ['no leader works for ', linkedNumber(formatMillis(leaderlessTime(trace, world)), gap.row)]
     : ['a leader works all the time']
-  const [name] = inNameOnly(trace, world)
+  const [name] = unavailableLeaders(trace, world)
   if (!name) return long
-  const until: Part =
-    name.to < trace.until ? figure(exact(name.to), stayEnd(trace, name.node, name.to)) : 'the end of the run'
-  return [...long, `, and ${named(trace, name.node)} takes itself for the leader until `, until]
+  const until: RichTextPart =
+    name.to < trace.until
+      ? linkedNumber(formatMillis(name.to), leadershipEndRow(trace, name.node, name.to))
+      : 'the end of the run'
+  return [...long, `, and ${raftNodeName(trace, name.node)} takes itself for the leader until `, until]
 }
 
-const stayEnd = (trace: Trace, node: number, at: number): number =>
-  reignsOf(quorumRun(trace)).find((reign) => reign.node === node && reign.to === at)?.endRow ?? -1
+const leadershipEndRow = (trace: Trace, node: number, at: number): number =>
+  leadershipsOf(quorumHistory(trace)).find((reign) => reign.node === node && reign.to === at)?.endRow ?? -1
 
 /** How long a node was first paused, in ms; undefined: none was. */
-export function pauseOf({ trace }: QuorumAnswer): number | undefined {
-  const out = quorumRun(trace).outs.find(({ what }) => what === 'paused')
+export function firstPauseDuration({ trace }: QuorumVariantRun): number | undefined {
+  const out = quorumHistory(trace).outs.find(({ what }) => what === 'paused')
   return out && out.to - out.at
 }
 
 /** How long the leader was paused, and what came of it. */
-export function paused(answer: QuorumAnswer): Prose {
+export function describePause(answer: QuorumVariantRun): RichTextParts {
   const { trace, world } = answer
-  const [out] = quorumRun(trace).outs.filter(({ what }) => what === 'paused')
-  if (!out) return outcome(answer)
+  const [out] = quorumHistory(trace).outs.filter(({ what }) => what === 'paused')
+  if (!out) return describeOutcome(answer)
   const elections = electionsOf(trace, world)
-  const long: Prose = [
-    `${named(trace, out.node)} pauses for ${Number.isFinite(out.to) ? exact(out.to - out.at) : 'ever'}`,
+  const long: RichTextParts = [
+    `${raftNodeName(trace, out.node)} pauses for ${Number.isFinite(out.to) ? formatMillis(out.to - out.at) : 'ever'}`,
   ]
-  if (elections[0]) return [...long, ', and ', ...countSaid(elections), ...wonBy(answer)]
-  return [...long, ', and ', ...outcome(answer)]
+  if (elections[0]) return [...long, ', and ', ...describeElectionCount(elections), ...describeFirstWinner(answer)]
+  return [...long, ', and ', ...describeOutcome(answer)]
 }
 
-function wonBy({ trace, world }: QuorumAnswer): Part[] {
+function describeFirstWinner({ trace, world }: QuorumVariantRun): RichTextPart[] {
   const won = electionsOf(trace, world).find((election) => election.won)?.won
-  return won ? [`: ${named(trace, won.node)} leads from `, when(trace, won.row)] : []
+  return won ? [`: ${raftNodeName(trace, won.node)} leads from `, timeFigure(trace, won.row)] : []
 }
 
 /** Who came after the leader that resigned, and how long none worked. */
-export function succeeded(answer: QuorumAnswer): Prose {
+export function describeSuccessor(answer: QuorumVariantRun): RichTextParts {
   const { trace, world } = answer
   const won = electionsOf(trace, world).find((election) => election.won)?.won
   const gone = withoutWorkingLeader(trace, world)
-  if (!won) return outcome(answer)
+  if (!won) return describeOutcome(answer)
   return [
-    `${named(trace, won.node)} comes after `,
-    gone[0] ? figure(exact(lengthOf(gone)), gone[0].row) : '0 ms',
+    `${raftNodeName(trace, won.node)} comes after `,
+    gone[0] ? linkedNumber(formatMillis(totalDuration(gone)), gone[0].row) : '0 ms',
     ' without a leader',
   ]
 }
 
 /** Who leads in the end, how many led, and whether two did at once. */
-export function leading({ trace, world }: QuorumAnswer): Prose {
-  const reigns = reignsOf(quorumRun(trace))
+export function describeFinalLeader({ trace, world }: QuorumVariantRun): RichTextParts {
+  const reigns = leadershipsOf(quorumHistory(trace))
   const last = reigns.findLast(({ endRow }) => endRow < 0)
-  const both = severalWorking(trace, world)
-  const who: Prose = last
+  const both = concurrentLeaders(trace, world)
+  const who: RichTextParts = last
     ? [
-        `${named(trace, last.node)} leads in the end${reigns.length > 1 ? ', from ' : ', as from the start'}`,
-        ...(reigns.length > 1 ? [when(trace, last.row)] : []),
+        `${raftNodeName(trace, last.node)} leads in the end${reigns.length > 1 ? ', from ' : ', as from the start'}`,
+        ...(reigns.length > 1 ? [timeFigure(trace, last.row)] : []),
       ]
     : ['nobody leads in the end']
   return [
     ...who,
     ', and ',
     both[0] ? 'two lead at once for ' : 'never two at once',
-    ...(both[0] ? [figure(exact(lengthOf(both)), both[0].row)] : []),
+    ...(both[0] ? [linkedNumber(formatMillis(totalDuration(both)), both[0].row)] : []),
   ]
 }
 
 /** When check-quorum made a leader resign and whom it missed, or that it never did. */
-export function checked({ trace, world }: QuorumAnswer): Prose {
-  const resigned = quorumRun(trace).stays.find(({ row }) => timerBehind(trace, row) === 'check-quorum')
-  const [leader] = reignsOf(quorumRun(trace))
+export function describeCheckQuorum({ trace, world }: QuorumVariantRun): RichTextParts {
+  const resigned = quorumHistory(trace).stays.find(({ row }) => expiredTimerOf(trace, row) === 'check-quorum')
+  const [leader] = leadershipsOf(quorumHistory(trace))
   if (!resigned || !leader) {
     if (!leader) return ['nobody leads']
-    const open = world.voters.filter((voter) => voter !== leader.node && hears(trace, leader.node, voter))
+    const open = world.voters.filter((voter) => voter !== leader.node && hasReceivedFetch(trace, leader.node, voter))
     return [
-      `${named(trace, leader.node)} never resigns, as ${listed(open.map((node) => named(trace, node)))} fetch${open.length === 1 ? 'es' : ''}, and it needs ${counted(lapseNeed(world, leader.node), 'other')}`,
+      `${raftNodeName(trace, leader.node)} never resigns, as ${formatList(open.map((node) => raftNodeName(trace, node)))} fetch${open.length === 1 ? 'es' : ''}, and it needs ${formatCount(requiredFollowerCount(world, leader.node), 'other')}`,
     ]
   }
-  const { needed, came } = lapseOf(trace, resigned.row, world)
-  const who = came.length > 0 ? `only ${listed(came.map((node) => named(trace, node)))}` : 'nobody'
+  const { needed, came } = checkQuorumFailureOf(trace, resigned.row, world)
+  const who = came.length > 0 ? `only ${formatList(came.map((node) => raftNodeName(trace, node)))}` : 'nobody'
   return [
-    `${named(trace, resigned.node)} resigns at `,
-    when(trace, resigned.row),
-    `, for ${who} fetches, and it needs ${counted(needed, 'other')}`,
+    `${raftNodeName(trace, resigned.node)} resigns at `,
+    timeFigure(trace, resigned.row),
+    `, for ${who} fetches, and it needs ${formatCount(needed, 'other')}`,
   ]
 }
 
-const lapseNeed = ({ voters }: QuorumWorld, leader: number): number =>
+const requiredFollowerCount = ({ voters }: QuorumWorld, leader: number): number =>
   Math.floor(voters.length / 2) + 1 - (voters.includes(leader) ? 1 : 0)
 
-const hears = (trace: Trace, leader: number, voter: number): boolean =>
+const hasReceivedFetch = (trace: Trace, leader: number, voter: number): boolean =>
   firstRow(
     trace,
     (row) =>
-      isMessage(trace, row) &&
+      isReceivedMessage(trace, row) &&
       nodeOf(trace, row) === leader &&
       fieldOf(trace, row, 1) === voter &&
       wordAt(trace, row, 0) === 'Fetch',
   ) >= 0
 
 /** How often the leader changed. */
-export function leaders(answer: QuorumAnswer): Prose {
+export function describeLeaderChanges(answer: QuorumVariantRun): RichTextParts {
   const { trace, world } = answer
   const elections = electionsOf(trace, world)
-  if (elections.length === 0) return outcome(answer)
-  const [, first, ...others] = reignsOf(quorumRun(trace))
+  if (elections.length === 0) return describeOutcome(answer)
+  const [, first, ...others] = leadershipsOf(quorumHistory(trace))
   const last = others.at(-1)
   const each =
     first && last
-      ? [', a new leader every ', figure(brief(Math.round((last.at - first.at) / others.length)), first.row)]
+      ? [
+          ', a new leader every ',
+          linkedNumber(formatDuration(Math.round((last.at - first.at) / others.length)), first.row),
+        ]
       : []
-  return [...countSaid(elections), ...each]
+  return [...describeElectionCount(elections), ...each]
 }
 
 /** What a follower that is too far away cost the others, and whether it ever had a good answer. */
-export function cost({ trace, world }: QuorumAnswer): Prose {
-  const run = quorumRun(trace)
+export function describeSlowFollower({ trace, world }: QuorumVariantRun): RichTextParts {
+  const run = quorumHistory(trace)
   const starved = world.voters.filter((voter) => {
     const { stays } = run.of(voter)
     return stays.every(({ role }) => role !== 'Leader') && run.resets.every(({ node }) => node !== voter)
   })
   const gone = withoutWorkingLeader(trace, world)
-  const idle: Prose = gone[0]
-    ? [', ', figure(exact(lengthOf(gone)), gone[0].row), ' without a leader']
+  const idle: RichTextParts = gone[0]
+    ? [', ', linkedNumber(formatMillis(totalDuration(gone)), gone[0].row), ' without a leader']
     : [', a leader all the time']
-  const vain = vainPreVotes(trace)
-  const rounds: Prose = vain[0] ? [', ', phrase(counted(vain.length, 'pre-vote'), vain[0].row), ' in vain'] : []
+  const vain = failedPreVotes(trace)
+  const rounds: RichTextParts = vain[0]
+    ? [', ', linkedText(formatCount(vain.length, 'pre-vote'), vain[0].row), ' in vain']
+    : []
   return [
-    ...countSaid(electionsOf(trace, world)),
+    ...describeElectionCount(electionsOf(trace, world)),
     ...idle,
     ...rounds,
     ...(starved.length > 0
-      ? [`, and ${listed(starved.map((node) => named(trace, node)))} never has a good answer`]
+      ? [`, and ${formatList(starved.map((node) => raftNodeName(trace, node)))} never has a good answer`]
       : []),
   ]
 }

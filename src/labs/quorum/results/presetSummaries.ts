@@ -1,89 +1,89 @@
 // Each quorum preset's question, answered in a sentence from its runs: nothing is known beforehand, so a changed setting changes the answer.
 
-import { exact } from '../../../core/text/duration.ts'
-import { listed } from '../../../core/text/grammar.ts'
-import { figure, joined, type Prose, strong } from '../../../core/text/richText.ts'
-import { saidAlike, lettersOf as variantLetters } from '../../../results/groupVariants.ts'
+import { formatMillis } from '../../../core/text/duration.ts'
+import { formatList } from '../../../core/text/grammar.ts'
+import { joinRichText, linkedNumber, type RichTextParts, strong } from '../../../core/text/richText.ts'
+import { groupVariantsByText, formatVariantLetters as variantLetters } from '../../../results/groupVariants.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as clause from './clauses.ts'
-import { electionsOf, fetchTimeouts, vainPreVotes } from './elections.ts'
+import { electionsOf, failedPreVotes, fetchTimeouts } from './elections.ts'
 import { quorumHeadline } from './headline.ts'
 import * as leader from './leaderClauses.ts'
-import { type QuorumAnswer, quorumVerdict, stopRow } from './result.ts'
+import { type QuorumVariantRun, quorumResult, stopRow } from './result.ts'
 
 /** The answer to a question about quorums: its own, in a sentence, then the headline of each variant, whose doing it is, and what it cost. */
-export const quorumSaid = (preset: string, answers: readonly QuorumAnswer[]): Prose[] => [
-  ...shortSaid(preset, answers),
-  ...answers.map(({ name, trace, world }): Prose => {
-    const { headline, of = '', sentence, caller, row } = quorumVerdict(trace, world)
-    const counts = headline === undefined ? [] : [figure(exact(headline), row), ` ${of}: `]
+export const summarizeQuorumPreset = (preset: string, answers: readonly QuorumVariantRun[]): RichTextParts[] => [
+  ...shortSummary(preset, answers),
+  ...answers.map(({ name, trace, world }): RichTextParts => {
+    const { headline, of = '', sentence, caller, row } = quorumResult(trace, world)
+    const counts = headline === undefined ? [] : [linkedNumber(formatMillis(headline), row), ` ${of}: `]
     return [strong(name), ': ', ...counts, ...sentence, '; ', ...caller, '.']
   }),
 ]
 
-type Answers = readonly QuorumAnswer[]
+type VariantRuns = readonly QuorumVariantRun[]
 
-type Teller = (answer: QuorumAnswer) => Prose
+type VariantDescriber = (answer: QuorumVariantRun) => RichTextParts
 
 /** `lead`: the answer in a word, where all variants together give one. `tells`: what a variant has to say to the question; absent: the word is all. */
-type Answerer = { readonly lead?: (answers: Answers) => string; readonly tells?: Teller }
+type Summarizer = { readonly lead?: (answers: VariantRuns) => string; readonly tells?: VariantDescriber }
 
-const answerers: { readonly [preset: string]: Answerer } = {
-  'thousand-at-200': { lead: enough },
-  'kip-1236-readings': { lead: whichTimeOut, tells: clause.outcome },
-  'kip-1236-pre-vote': { lead: whatIsLeft, tells: clause.inVain },
-  'one-lost-answer': { lead: whetherElected, tells: clause.prevented },
-  'begin-quorum-epoch': { lead: whetherBeaconHelps, tells: clause.beacon },
-  'begin-quorum-epoch-lost-first': { tells: clause.learned },
-  'return-of-a-node': { tells: leader.deposed },
-  'leader-cut-off': { tells: leader.believed },
-  'bound-249-250': { tells: clause.distance },
-  'below-the-bound': { lead: whetherBoundFits, tells: clause.bound },
-  'asymmetric-latency': { lead: whetherSumCounts, tells: clause.distance },
-  'leader-pause': { lead: howLongPaused, tells: leader.paused },
-  'clean-resign': { tells: leader.succeeded },
-  'one-way-cuts': { tells: leader.leading },
-  'five-voters': { tells: leader.checked },
-  'churn-with-pre-vote': { lead: whetherKept, tells: leader.leaders },
-  'one-slow-follower': { tells: leader.cost },
-  observer: { tells: clause.observed },
-  'update-raft-voter': { tells: clause.updated },
-  'spinning-follower': { tells: clause.spun },
+const summarizers: { readonly [preset: string]: Summarizer } = {
+  'thousand-at-200': { lead: summarizeMargins },
+  'kip-1236-readings': { lead: summarizeTimeouts, tells: clause.describeOutcome },
+  'kip-1236-pre-vote': { lead: summarizePreVotes, tells: clause.describeFailedPreVotes },
+  'one-lost-answer': { lead: summarizeElections, tells: clause.describePreventedElection },
+  'begin-quorum-epoch': { lead: summarizeBeginEpoch, tells: clause.describeBeginEpoch },
+  'begin-quorum-epoch-lost-first': { tells: clause.describeLeaderDiscovery },
+  'return-of-a-node': { tells: leader.describeFirstLeader },
+  'leader-cut-off': { tells: leader.describeLeaderOutage },
+  'bound-249-250': { tells: clause.describeRoundTrip },
+  'below-the-bound': { lead: summarizeProposedBound, tells: clause.describeProposedBound },
+  'asymmetric-latency': { lead: summarizeRoundTrips, tells: clause.describeRoundTrip },
+  'leader-pause': { lead: summarizePauses, tells: leader.describePause },
+  'clean-resign': { tells: leader.describeSuccessor },
+  'one-way-cuts': { tells: leader.describeFinalLeader },
+  'five-voters': { tells: leader.describeCheckQuorum },
+  'churn-with-pre-vote': { lead: summarizeLeaderStability, tells: leader.describeLeaderChanges },
+  'one-slow-follower': { tells: leader.describeSlowFollower },
+  observer: { tells: clause.describeObservers },
+  'update-raft-voter': { tells: clause.describeUpdateVoter },
+  'spinning-follower': { tells: clause.describeBusyLoop },
 }
 
 /** The answer in a sentence: `No. A, C: …; B: ….` A run that a limit stopped has not answered. */
-function shortSaid(preset: string, answers: Answers): Prose[] {
-  const answerer = answerers[preset]
+function shortSummary(preset: string, answers: VariantRuns): RichTextParts[] {
+  const answerer = summarizers[preset]
   if (!answerer || answers.length === 0 || answers.some(({ trace }) => stopRow(trace) >= 0)) return []
   const lead = answerer.lead?.(answers) ?? ''
   if (lead !== '' && !answerer.tells) return [[strong(lead)]]
-  const told = saidAlike(answers.map(answerer.tells ?? clause.outcome))
-  return [[...(lead === '' ? [] : [strong(lead), ' ']), ...joined(told, '; '), '.']]
+  const told = groupVariantsByText(answers.map(answerer.tells ?? clause.describeOutcome))
+  return [[...(lead === '' ? [] : [strong(lead), ' ']), ...joinRichText(told, '; '), '.']]
 }
 
 /** Variants by their letters. */
-const lettersOf = (answers: Answers, some: Answers): string =>
+const lettersOf = (answers: VariantRuns, some: VariantRuns): string =>
   variantLetters(some.map((answer) => answers.indexOf(answer)))
 
-const isQuiet = ({ trace, world }: QuorumAnswer): boolean =>
+const isStable = ({ trace, world }: QuorumVariantRun): boolean =>
   fetchTimeouts(trace).length === 0 && electionsOf(trace, world).length === 0
 
-function whichTimeOut(answers: Answers): string {
+function summarizeTimeouts(answers: VariantRuns): string {
   const out = answers.filter(({ trace }) => fetchTimeouts(trace).length > 0)
   if (out.length === 0) return 'None of them.'
   return out.length === answers.length ? 'All of them.' : `${lettersOf(answers, out)}.`
 }
 
 /** What is left of the elections: `Pre-votes in vain, and no election.` */
-function whatIsLeft(answers: Answers): string {
+function summarizePreVotes(answers: VariantRuns): string {
   const elected = answers.filter(({ trace, world }) => electionsOf(trace, world).length > 0)
   if (elected.length > 0) return `Elections in ${lettersOf(answers, elected)} all the same.`
-  return answers.some(({ trace }) => vainPreVotes(trace).length > 0)
+  return answers.some(({ trace }) => failedPreVotes(trace).length > 0)
     ? 'Pre-votes in vain, and no election.'
     : 'Nothing.'
 }
 
-function whetherElected(answers: Answers): string {
+function summarizeElections(answers: VariantRuns): string {
   const elected = answers.filter(({ trace, world }) => electionsOf(trace, world).length > 0)
   if (elected.length === 0) return 'There is no election.'
   return elected.length === answers.length
@@ -92,45 +92,45 @@ function whetherElected(answers: Answers): string {
 }
 
 /** Whether anybody's fetch timer ran out though a BeginQuorumEpoch had come, and whether a lost one alone was followed by anything. */
-function whetherBeaconHelps(answers: Answers): string {
-  const useless = answers.some(({ trace }) => clause.uselessBeacon(trace) !== undefined)
-  const lost = answers.filter(({ trace, world }) => clause.lostBeacon(trace) >= 0 && world.losses.length === 1)
+function summarizeBeginEpoch(answers: VariantRuns): string {
+  const useless = answers.some(({ trace }) => clause.ineffectiveBeginEpoch(trace) !== undefined)
+  const lost = answers.filter(({ trace, world }) => clause.firstLostBeginEpoch(trace) >= 0 && world.losses.length === 1)
   const lives = useless ? 'No follower lives on it' : 'No fetch timer ran out'
   if (lost.length === 0) return `${lives}.`
-  return `${lives}, and a lost one ${lost.every(isQuiet) ? 'hurts nobody' : 'was followed by more'}.`
+  return `${lives}, and a lost one ${lost.every(isStable) ? 'hurts nobody' : 'was followed by more'}.`
 }
 
 /** Whether the proposed bound refuses what worked, or takes what did not. */
-function whetherBoundFits(answers: Answers): string {
-  const refused = answers.filter(clause.isRefused)
+function summarizeProposedBound(answers: VariantRuns): string {
+  const refused = answers.filter(clause.isBelowProposedBound)
   const [harsh, loose] = [
-    refused.some(isQuiet),
-    answers.some((answer) => !refused.includes(answer) && !isQuiet(answer)),
+    refused.some(isStable),
+    answers.some((answer) => !refused.includes(answer) && !isStable(answer)),
   ]
   if (!harsh && !loose) return 'Here it would.'
-  return `No, it ${listed([...(harsh ? ['refuses what works'] : []), ...(loose ? ['takes what does not'] : [])])}.`
+  return `No, it ${formatList([...(harsh ? ['refuses what works'] : []), ...(loose ? ['takes what does not'] : [])])}.`
 }
 
 /** Whether what the sum of both ways leaves is what was left, or ran out. */
-function whetherSumCounts(answers: Answers): string {
+function summarizeRoundTrips(answers: VariantRuns): string {
   const fits = answers.every((answer) => {
-    const left = clause.leftBy(answer)
-    return isQuiet(answer) ? left === leastMargin([answer]) : left !== undefined && left <= 0
+    const left = clause.idleFetchMargin(answer)
+    return isStable(answer) ? left === leastMargin([answer]) : left !== undefined && left <= 0
   })
   return fits ? 'The sum of both counts.' : ''
 }
 
 /** The longest pause after which nobody stood for election, and the shortest after which somebody did. */
-function howLongPaused(answers: Answers): string {
-  const lengths = (some: Answers): number[] => some.flatMap((answer) => leader.pauseOf(answer) ?? [])
-  const kept = lengths(answers.filter(isQuiet))
-  const lost = lengths(answers.filter((answer) => !isQuiet(answer)))
+function summarizePauses(answers: VariantRuns): string {
+  const lengths = (some: VariantRuns): number[] => some.flatMap((answer) => leader.firstPauseDuration(answer) ?? [])
+  const kept = lengths(answers.filter(isStable))
+  const lost = lengths(answers.filter((answer) => !isStable(answer)))
   const [most, least] = [Math.max(...kept), Math.min(...lost)]
   if (kept.length === 0 || lost.length === 0 || most >= least) return ''
-  return `${exact(most)} here, and not ${exact(least)}.`
+  return `${formatMillis(most)} here, and not ${formatMillis(least)}.`
 }
 
-function whetherKept(answers: Answers): string {
+function summarizeLeaderStability(answers: VariantRuns): string {
   const asks = answers.filter(({ world }) => world.behaviour.preVote === 'asked')
   if (asks.length === 0) return ''
   const kept = asks.filter(({ trace, world }) => electionsOf(trace, world).length === 0)
@@ -139,19 +139,19 @@ function whetherKept(answers: Answers): string {
 }
 
 /** The least margin of some runs, undefined where some timer ran out or there was an election. */
-function leastMargin(answers: readonly QuorumAnswer[]): number | undefined {
+function leastMargin(answers: readonly QuorumVariantRun[]): number | undefined {
   const headlines = answers.map(({ trace, world }) => quorumHeadline(trace, world))
   return headlines.every(({ of }) => of === 'margin') ? Math.min(...headlines.map(({ ms }) => ms)) : undefined
 }
 
 /** `Enough by 100 ms, and not for one lost answer.` Where variants have several fetch timeouts, each says its own, with its value. */
-function enough(answers: Answers): string {
+function summarizeMargins(answers: VariantRuns): string {
   const timeouts = [...new Set(answers.map(({ world }) => world.config.fetchTimeout))]
-  if (timeouts.length < 2) return asSentence(enoughSaid(answers, answers))
+  if (timeouts.length < 2) return asSentence(describeMargin(answers, answers))
   return timeouts
     .map((timeout) => {
       const some = answers.filter(({ world }) => world.config.fetchTimeout === timeout)
-      return `${lettersOf(answers, some)}, ${exact(timeout)}: ${enoughSaid(answers, some) || 'not told'}.`
+      return `${lettersOf(answers, some)}, ${formatMillis(timeout)}: ${describeMargin(answers, some) || 'not told'}.`
     })
     .join(' ')
 }
@@ -162,26 +162,26 @@ const asSentence = (says: string): string => (says === '' ? '' : `${says.charAt(
  * Whether the fetch timeout of `some` is enough, and by how much. Where variants without a fault stand beside others, the least margin of all
  * without.
  */
-function enoughSaid(answers: Answers, some: Answers): string {
+function describeMargin(answers: VariantRuns, some: VariantRuns): string {
   const quiet = some.filter(({ world }) => world.faults.length === 0)
   const fails = quiet.filter((answer) => leastMargin([answer]) === undefined)
   if (fails[0]) {
-    const [{ world }] = fails as [QuorumAnswer]
-    const where = some === answers ? ` with ${exact(world.config.fetchTimeout)}` : ''
+    const [{ world }] = fails as [QuorumVariantRun]
+    const where = some === answers ? ` with ${formatMillis(world.config.fetchTimeout)}` : ''
     const who = fails.length < some.length && fails.length < quiet.length ? ` in ${lettersOf(answers, fails)}` : ''
     return `not enough${where}${who}, though nothing fails`
   }
   const margin = quiet.length > 0 ? leastMargin(quiet) : undefined
-  const parts = [...new Set(some.flatMap(({ world }) => metSaid(world)))].map((what) => {
-    const least = leastMargin(some.filter(({ world }) => metSaid(world).includes(what)))
-    return least === undefined ? `not for ${what}` : `by ${exact(least)} for ${what}`
+  const parts = [...new Set(some.flatMap(({ world }) => describeFaults(world)))].map((what) => {
+    const least = leastMargin(some.filter(({ world }) => describeFaults(world).includes(what)))
+    return least === undefined ? `not for ${what}` : `by ${formatMillis(least)} for ${what}`
   })
-  if (margin === undefined) return parts.length > 0 ? `enough ${listed(parts)}` : ''
-  return `enough by ${exact(margin)}${parts.length > 0 ? `, and ${listed(parts)}` : ''}`
+  if (margin === undefined) return parts.length > 0 ? `enough ${formatList(parts)}` : ''
+  return `enough by ${formatMillis(margin)}${parts.length > 0 ? `, and ${formatList(parts)}` : ''}`
 }
 
 /** What happens in a world, in a few words: `one lost answer`, `a cut link`. */
-function metSaid({ faults, losses }: QuorumWorld): string[] {
+function describeFaults({ faults, losses }: QuorumWorld): string[] {
   const [fault, ...others] = faults
   if (!fault) return []
   if (others.length > 0) return ['several faults']

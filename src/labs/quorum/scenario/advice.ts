@@ -2,14 +2,14 @@
 // sum in the sentence (kraft.md 7, "The invariant"). What a proposed lower bound would refuse, and what it would let through all the same.
 // Nothing here is a problem: such questions run.
 
-import { type FaultRemark, lateSays } from '../../../scenario/faultRemarks.ts'
+import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import type { SettingMark } from '../../lab.ts'
-import type { QuorumBehaviour } from '../behavior/behavior.ts'
-import { MAX_FETCH_WAIT, quorumBehaviourOf, quorumConfigOf } from './compile.ts'
-import { linkIn } from './edit.ts'
+import type { QuorumBehavior } from '../behavior/behavior.ts'
+import { MAX_FETCH_WAIT, quorumBehaviorOf, quorumConfigOf } from './compile.ts'
+import { linkLatencyOf } from './edit.ts'
 import type { Quorum } from './types.ts'
 import type { QuorumConfig } from './world.ts'
 
@@ -21,7 +21,7 @@ const ELECTION = 'controller.quorum.election.timeout.ms'
 const PROPOSED_BOUND = 1000
 
 /** One thing that should hold, and whether it does. */
-export type Advice = {
+export type TimeoutAdvice = {
   /** The setting that would have to change. */
   readonly key: string
   /** Which condition of kraft.md 7.1; `request` and `election` are beyond it. */
@@ -36,18 +36,18 @@ export type Advice = {
 }
 
 /** What a variant's advice is worked out from. */
-type Sums = {
+type AdviceInput = {
   readonly world: World
   readonly quorum: Quorum
   readonly config: QuorumConfig
-  readonly behaviour: QuorumBehaviour
+  readonly behaviour: QuorumBehavior
   /** Index of who leads at the start. */
   readonly leader: number
   /** Those with a vote but for the leader. */
   readonly followers: readonly number[]
 }
 
-function sumsOf(scenario: Scenario, index: number): Sums | undefined {
+function adviceInputOf(scenario: Scenario, index: number): AdviceInput | undefined {
   const world = worldOf(scenario, index)
   if (world.workload.kind !== 'quorum') return undefined
   const variant = variantOf(scenario, index)
@@ -57,39 +57,41 @@ function sumsOf(scenario: Scenario, index: number): Sums | undefined {
     world,
     quorum: world.workload,
     config: quorumConfigOf(variant),
-    behaviour: quorumBehaviourOf(variant),
+    behaviour: quorumBehaviorOf(variant),
     leader,
     followers,
   }
 }
 
-const oneWay = ({ quorum, world }: Sums, from: number, to: number): number => linkIn(quorum, from, to) ?? world.latency
+const oneWay = ({ quorum, world }: AdviceInput, from: number, to: number): number =>
+  linkLatencyOf(quorum, from, to) ?? world.latency
 
-const roundTrip = (sums: Sums, a: number, b: number): number => oneWay(sums, a, b) + oneWay(sums, b, a)
+const roundTrip = (sums: AdviceInput, a: number, b: number): number => oneWay(sums, a, b) + oneWay(sums, b, a)
 
-const nameOf = ({ world }: Sums, node: number): string => world.nodes[node]?.name ?? ''
-const namesOf = (sums: Sums, nodes: readonly number[]): string => nodes.map((node) => nameOf(sums, node)).join(', ')
+const nameOf = ({ world }: AdviceInput, node: number): string => world.nodes[node]?.name ?? ''
+const namesOf = (sums: AdviceInput, nodes: readonly number[]): string =>
+  nodes.map((node) => nameOf(sums, node)).join(', ')
 
 /** How much of the fetch timeout an idle Fetch of a follower leaves: F - W - up - down, the M of kraft.md. */
-const left = (sums: Sums, node: number): number =>
+const idleMargin = (sums: AdviceInput, node: number): number =>
   sums.config.fetchTimeout - MAX_FETCH_WAIT - roundTrip(sums, node, sums.leader)
 
 /** All that is to be said about the timeouts of a variant. */
-export function adviceOn(scenario: Scenario, variant: number): readonly Advice[] {
-  const sums = sumsOf(scenario, variant)
+export function timeoutAdviceFor(scenario: Scenario, variant: number): readonly TimeoutAdvice[] {
+  const sums = adviceInputOf(scenario, variant)
   if (!sums || sums.followers.length === 0) return []
   return [
-    ...byRoundTrip(sums).map((nodes) => fitsIdleFetch(sums, nodes)),
-    ...awaitsAnswer(sums),
-    survivesLoss(sums),
-    ...spacesTicks(sums),
-    fitsElection(sums),
-    ...keepsLeader(sums),
+    ...byRoundTrip(sums).map((nodes) => checkIdleFetch(sums, nodes)),
+    ...checkRequestTimeout(sums),
+    checkSingleLoss(sums),
+    ...checkBeginEpochTicks(sums),
+    checkElectionTimeout(sums),
+    ...checkLeaderSurvivesPreVote(sums),
   ]
 }
 
 /** The followers by what their round trip to the leader is made of, in the order of their numbers. */
-function byRoundTrip(sums: Sums): (readonly number[])[] {
+function byRoundTrip(sums: AdviceInput): (readonly number[])[] {
   const groups = new Map<string, number[]>()
   for (const node of sums.followers) {
     const ways = `${oneWay(sums, node, sums.leader)} ${oneWay(sums, sums.leader, node)}`
@@ -99,7 +101,7 @@ function byRoundTrip(sums: Sums): (readonly number[])[] {
 }
 
 /** I1: a healthy follower never times out. A Fetch that finds nothing new is parked for W, and the answer must come before the timer ends. */
-function fitsIdleFetch(sums: Sums, nodes: readonly number[]): Advice {
+function checkIdleFetch(sums: AdviceInput, nodes: readonly number[]): TimeoutAdvice {
   const [node = 0] = nodes
   const { config, leader } = sums
   const up = oneWay(sums, node, leader)
@@ -120,13 +122,13 @@ function fitsIdleFetch(sums: Sums, nodes: readonly number[]): Advice {
 }
 
 /** The follower whose round trip to the leader is the longest. */
-const tightest = (sums: Sums): number =>
-  sums.followers.reduce((a, b) => (left(sums, b) < left(sums, a) ? b : a), sums.followers[0] ?? 0)
+const farthestFollower = (sums: AdviceInput): number =>
+  sums.followers.reduce((a, b) => (idleMargin(sums, b) < idleMargin(sums, a) ? b : a), sums.followers[0] ?? 0)
 
 /** From 3.8 on an answer that comes after its request timed out is ignored: a Fetch that is parked must not take as long (kraft.md 4.1). */
-function awaitsAnswer(sums: Sums): Advice[] {
+function checkRequestTimeout(sums: AdviceInput): TimeoutAdvice[] {
   if (sums.behaviour.requestSlots === 'by id') return []
-  const trip = roundTrip(sums, tightest(sums), sums.leader)
+  const trip = roundTrip(sums, farthestFollower(sums), sums.leader)
   const sum = MAX_FETCH_WAIT + trip
   const { requestTimeout } = sums.config
   const holds = requestTimeout > sum
@@ -145,9 +147,9 @@ function awaitsAnswer(sums: Sums): Advice[] {
 }
 
 /** I5: a Fetch or an answer that is lost without a word is followed by another one that is still in time. */
-function survivesLoss(sums: Sums): Advice {
+function checkSingleLoss(sums: AdviceInput): TimeoutAdvice {
   const { config, behaviour } = sums
-  const node = tightest(sums)
+  const node = farthestFollower(sums)
   const common = { key: REQUEST, rule: 'I5', about: 'One Fetch, or one answer, lost for good' } as const
   if (behaviour.requestSlots === 'by id') {
     const says = 'Nothing wakes a follower for a request timeout: it sends no other Fetch before its fetch timer ends.'
@@ -156,10 +158,10 @@ function survivesLoss(sums: Sums): Advice {
   const idle = MAX_FETCH_WAIT + roundTrip(sums, node, sums.leader)
   const q = `Q ${config.requestTimeout}`
   if (config.requestTimeout <= idle) {
-    const says = `${q} is not more than W + round trip = ${idle} ms, so that each Fetch is sent again before its answer can have come, lost or not. ${pairSaid(sums)}`
+    const says = `${q} is not more than W + round trip = ${idle} ms, so that each Fetch is sent again before its answer can have come, lost or not. ${describeSuggestion(sums)}`
     return { ...common, holds: false, moot: true, says }
   }
-  const detour = detourIn(sums, node)
+  const detour = retryDetour(sums, node)
   const room = config.fetchTimeout - idle - detour
   const holds = config.requestTimeout < room
   const by = `F − W − round trip${detour > 0 ? ` − ${detour} for a detour over another node` : ''} = ${room}`
@@ -168,46 +170,48 @@ function survivesLoss(sums: Sums): Advice {
     holds,
     says: holds
       ? `${q} is less than ${by} ms: ${nameOf(sums, node)} asks again in time.`
-      : `${q} is not less than ${by} ms: ${nameOf(sums, node)} asks again too late, and its fetch timer ends. ${pairSaid(sums)}`,
+      : `${q} is not less than ${by} ms: ${nameOf(sums, node)} asks again too late, and its fetch timer ends. ${describeSuggestion(sums)}`,
   }
 }
 
 /** A fetch timeout and a request timeout with which one silent loss is survived: the least that fit, to the next 100 ms. */
-export type Pair = { readonly fetchTimeout: number; readonly requestTimeout: number }
+export type SuggestedTimeouts = { readonly fetchTimeout: number; readonly requestTimeout: number }
 
-function pairFor(sums: Sums): Pair {
-  const node = tightest(sums)
+function suggestTimeouts(sums: AdviceInput): SuggestedTimeouts {
+  const node = farthestFollower(sums)
   const idle = MAX_FETCH_WAIT + roundTrip(sums, node, sums.leader)
-  const requestTimeout = above(idle)
-  return { requestTimeout, fetchTimeout: above(requestTimeout + idle + detourIn(sums, node)) }
+  const requestTimeout = nextHundred(idle)
+  return { requestTimeout, fetchTimeout: nextHundred(requestTimeout + idle + retryDetour(sums, node)) }
 }
 
 /** The first hundred above a length, in ms. */
-const above = (length: number): number => (Math.floor(length / 100) + 1) * 100
+const nextHundred = (length: number): number => (Math.floor(length / 100) + 1) * 100
 
-function pairSaid(sums: Sums): string {
-  const { fetchTimeout, requestTimeout } = pairFor(sums)
+function describeSuggestion(sums: AdviceInput): string {
+  const { fetchTimeout, requestTimeout } = suggestTimeouts(sums)
   return `F ${fetchTimeout} with Q ${requestTimeout} would do.`
 }
 
 /** The pair that the advice on a variant names; undefined where no request timeout helps, or there is nobody to ask again. */
-export function pairOn(scenario: Scenario, variant: number): Pair | undefined {
-  const sums = sumsOf(scenario, variant)
-  return sums && sums.followers.length > 0 && sums.behaviour.requestSlots !== 'by id' ? pairFor(sums) : undefined
+export function suggestedTimeoutsFor(scenario: Scenario, variant: number): SuggestedTimeouts | undefined {
+  const sums = adviceInputOf(scenario, variant)
+  return sums && sums.followers.length > 0 && sums.behaviour.requestSlots !== 'by id'
+    ? suggestTimeouts(sums)
+    : undefined
 }
 
 /** What the detour over another node takes, where a release makes one. */
-const detourIn = (sums: Sums, node: number): number =>
-  sums.behaviour.voterFetches === 'best node' ? detourOf(sums, node) : 0
+const retryDetour = (sums: AdviceInput, node: number): number =>
+  sums.behaviour.voterFetches === 'best node' ? longestDetour(sums, node) : 0
 
 /** From 3.9.1 on the next Fetch may first go to a voter that turns it away. */
-const detourOf = (sums: Sums, node: number): number =>
+const longestDetour = (sums: AdviceInput, node: number): number =>
   Math.max(0, ...sums.followers.filter((other) => other !== node).map((other) => roundTrip(sums, node, other)))
 
 /** I2: where only voters are told that have not fetched lately, a healthy one never is. */
-function spacesTicks(sums: Sums): Advice[] {
+function checkBeginEpochTicks(sums: AdviceInput): TimeoutAdvice[] {
   if (sums.behaviour.beginQuorumEpoch !== 'stale voters') return []
-  const node = tightest(sums)
+  const node = farthestFollower(sums)
   const trip = roundTrip(sums, node, sums.leader)
   const sum = MAX_FETCH_WAIT + trip
   const half = Math.floor(sums.config.fetchTimeout / 2)
@@ -227,7 +231,7 @@ function spacesTicks(sums: Sums): Advice[] {
 }
 
 /** An election is over, and heard of, before the others stand for election too. */
-function fitsElection(sums: Sums): Advice {
+function checkElectionTimeout(sums: AdviceInput): TimeoutAdvice {
   const { config, behaviour, followers, leader } = sums
   const voters = [leader, ...followers]
   const pairs = voters.flatMap((a) => voters.filter((b) => b !== a).map((b) => [a, b] as const))
@@ -249,10 +253,10 @@ function fitsElection(sums: Sums): Advice {
 }
 
 /** I9: a leader whose one follower loops in pre-vote is not taken for cut off itself. */
-function keepsLeader(sums: Sums): Advice[] {
+function checkLeaderSurvivesPreVote(sums: AdviceInput): TimeoutAdvice[] {
   const { config, behaviour, leader } = sums
   if (behaviour.preVote !== 'asked') return []
-  const trip = roundTrip(sums, tightest(sums), leader)
+  const trip = roundTrip(sums, farthestFollower(sums), leader)
   const gap = config.fetchTimeout + trip
   const check = Math.trunc(1.5 * config.fetchTimeout)
   const holds = gap < check
@@ -274,11 +278,11 @@ const REFUSES = 'KIP-1236 refuses'
 const LETS_THROUGH = 'KIP-1236 lets through'
 
 /** What the lower bound of KIP-1236 would refuse of a variant, and what that is bad for its quorum it would let through. */
-export function boundOn(scenario: Scenario, variant: number): readonly SettingMark[] {
-  const sums = sumsOf(scenario, variant)
+export function proposedBoundMarks(scenario: Scenario, variant: number): readonly SettingMark[] {
+  const sums = adviceInputOf(scenario, variant)
   if (!sums?.quorum.proposedBound) return []
   const { fetchTimeout } = sums.config
-  const broken = adviceOn(scenario, variant).filter(({ holds, moot, rule }) => !holds && !moot && rule !== 'I2')
+  const broken = timeoutAdviceFor(scenario, variant).filter(({ holds, moot, rule }) => !holds && !moot && rule !== 'I2')
   const rest = broken
     .filter(({ key, rule }) => key !== FETCH || rule === 'I1')
     .map(({ key, says }): SettingMark => ({ key, text: LETS_THROUGH, says: `KIP-1236 would let it through: ${says}` }))
@@ -291,26 +295,26 @@ export function boundOn(scenario: Scenario, variant: number): readonly SettingMa
 /** What is to be said about the faults of a quorum, fault by fault. */
 export function quorumFaultRemarks(scenario: Scenario): readonly FaultRemark[] {
   return scenario.world.faults.flatMap((fault, index) => {
-    const says = neverSays(fault, scenario)
+    const says = noEffectReason(fault, scenario)
     return says === undefined ? [] : [{ path: `world.faults.${index}`, fault: index, says }]
   })
 }
 
-const onlyLeaders: readonly Fault['kind'][] = ['resign', 'append']
+const leaderOnlyFaults: readonly Fault['kind'][] = ['resign', 'append']
 
 /** Why a fault cannot happen, or comes to nothing; undefined: it may come to something. */
-function neverSays({ at, node, peer, kind, message }: Fault, scenario: Scenario): string | undefined {
+function noEffectReason({ at, node, peer, kind, message }: Fault, scenario: Scenario): string | undefined {
   const { nodes } = scenario.world
   const gone = [node, peer].find((each) => each !== undefined && !nodes[each])
   if (gone !== undefined) return `There is no node n${gone + 1} now: the fault is kept for when there is one.`
-  if (onlyLeaders.includes(kind) && nodes[node]?.observer) return 'An observer never leads: nothing happens.'
+  if (leaderOnlyFaults.includes(kind) && nodes[node]?.observer) return 'An observer never leads: nothing happens.'
   if (kind === 'lose message' && nodes.length === 1) return 'There is nobody else to send it to.'
-  return lateSays(at, scenario.until) ?? (message && unsentSays(message, scenario))
+  return lateFaultRemark(at, scenario.until) ?? (message && neverSentReason(message, scenario))
 }
 
 /** Why nobody sends such a message. */
-function unsentSays(message: NonNullable<Fault['message']>, { variants }: Scenario): string | undefined {
-  const behaviours = variants.map(quorumBehaviourOf)
+function neverSentReason(message: NonNullable<Fault['message']>, { variants }: Scenario): string | undefined {
+  const behaviours = variants.map(quorumBehaviorOf)
   if (message.startsWith('PreVote') && behaviours.every(({ preVote }) => preVote === 'none'))
     return 'Nobody sends it: pre-vote came with Kafka 4.0.'
   if (message.startsWith('UpdateRaftVoter') && behaviours.every(({ updateVoter }) => !updateVoter.startsWith('sent')))

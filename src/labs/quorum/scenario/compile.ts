@@ -3,19 +3,19 @@
 
 import { assert } from '../../../core/assert.ts'
 import { type Instant, instant, type Ms, ms, NEVER, START } from '../../../core/time.ts'
-import { lengthOf, settingsInForce } from '../../../kafka/settings/effective.ts'
-import { lasts } from '../../../scenario/faultFields.ts'
+import { effectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
+import { faultHasDuration } from '../../../scenario/faultFields.ts'
 import type { FaultKind } from '../../../scenario/faults.ts'
-import { type Fault, SLOWER } from '../../../scenario/faults.ts'
+import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../../scenario/faults.ts'
 import { limits, type Scenario, type Variant, type World } from '../../../scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
-import type { QuorumBehaviour } from '../behavior/behavior.ts'
-import { behaviourOf } from '../behavior/releases.ts'
+import type { QuorumBehavior } from '../behavior/behavior.ts'
+import { behaviorOf } from '../behavior/releases.ts'
 import { quorumOf } from './edit.ts'
 import type { Quorum } from './types.ts'
 import type {
+  CompiledFaultTarget,
   Cut,
-  FaultHit,
   Latency,
   MessageKind,
   MessageLoss,
@@ -23,7 +23,7 @@ import type {
   QuorumConfig,
   QuorumFaultKind,
   QuorumFaultRow,
-  QuorumOrder,
+  QuorumInput,
   QuorumWorld,
 } from './world.ts'
 import { quorumFaultKinds } from './world.ts'
@@ -35,13 +35,13 @@ export const MAX_FETCH_WAIT: Ms = ms(500)
 const nodeId = (index: number): number => index + 1
 
 /** True for what can happen to a node of a quorum. */
-const isOfQuorum = (kind: FaultKind): kind is QuorumFaultKind => quorumFaultKinds.some((each) => each === kind)
+const isQuorumFault = (kind: FaultKind): kind is QuorumFaultKind => quorumFaultKinds.some((each) => each === kind)
 
 /** What happens to a quorum, with its index in the scenario and its end. */
-type Happening = Fault & { readonly kind: QuorumFaultKind; readonly index: number; readonly end: Instant }
+type ActiveFault = Fault & { readonly kind: QuorumFaultKind; readonly index: number; readonly end: Instant }
 
 /** What the run of a variant takes. The scenario has passed `parse`. */
-export function quorumOrderOf(scenario: Scenario, variant: number, rowLimit?: number): QuorumOrder {
+export function quorumInputOf(scenario: Scenario, variant: number, rowLimit?: number): QuorumInput {
   const quorum = quorumOf(scenario)
   assert(quorum !== undefined, 'the scenario is about no quorum')
   return { quorum: compileQuorum(scenario, variant, quorum, rowLimit), seed: seedOf(scenario, variant) }
@@ -56,13 +56,13 @@ export function compileQuorum(
 ): QuorumWorld {
   const asked = variantOf(scenario, variant)
   const world = worldOf(scenario, variant)
-  const happenings = happeningsIn(world)
+  const happenings = activeFaultsIn(world)
   const ids = world.nodes.map((_, index) => nodeId(index))
   const isObserver = (id: number) => world.nodes[id - 1]?.observer === true
   return {
     lab: 'quorum',
     until: instant(scenario.until),
-    behaviour: quorumBehaviourOf(asked),
+    behaviour: quorumBehaviorOf(asked),
     config: quorumConfigOf(asked),
     voters: ids.filter((id) => !isObserver(id)),
     observers: ids.filter(isObserver),
@@ -78,15 +78,15 @@ export function compileQuorum(
 }
 
 /** The knobs of a variant: its release's row, with what it sets itself. */
-export function quorumBehaviourOf({ kafka, knobs }: Pick<Variant, 'kafka' | 'knobs'>): QuorumBehaviour {
-  const row = behaviourOf(kafka)
+export function quorumBehaviorOf({ kafka, knobs }: Pick<Variant, 'kafka' | 'knobs'>): QuorumBehavior {
+  const row = behaviorOf(kafka)
   return { ...row, ...knobs }
 }
 
 /** The settings of every node of a variant, as they are in force. */
 export function quorumConfigOf(asked: Variant): QuorumConfig {
-  const value = settingsInForce(asked, 'controller')
-  const of = (name: string): Ms => lengthOf(value(`controller.quorum.${name}.ms`))
+  const value = effectiveSettings(asked, 'controller')
+  const of = (name: string): Ms => settingDuration(value(`controller.quorum.${name}.ms`))
   return {
     fetchTimeout: of('fetch.timeout'),
     electionTimeout: of('election.timeout'),
@@ -99,34 +99,34 @@ export function quorumConfigOf(asked: Variant): QuorumConfig {
 }
 
 /** What is on, of nodes that are there. */
-function happeningsIn({ nodes, faults }: World): Happening[] {
+function activeFaultsIn({ nodes, faults }: World): ActiveFault[] {
   return faults.flatMap((fault, index) => {
     const { kind, on, node, peer = 0, until } = fault
-    if (!on || node >= nodes.length || peer >= nodes.length || !isOfQuorum(kind)) return []
+    if (!on || node >= nodes.length || peer >= nodes.length || !isQuorumFault(kind)) return []
     return { ...fault, kind, index, end: until === undefined ? NEVER : instant(until) }
   })
 }
 
-type Way = { readonly from: number; readonly to: number }
+type DirectedLink = { readonly from: number; readonly to: number }
 
 /** The nodes, by index, at the other ends of the links that a fault is about. */
 const peersOf = ({ node, peer }: Fault, { nodes }: World): readonly number[] =>
   peer === undefined ? nodes.map((_, index) => index).filter((index) => index !== node) : [peer]
 
 /** The ways of the links that a fault is about, by the numbers of the nodes. */
-const waysOf = (fault: Fault, world: World): Way[] =>
+const affectedLinks = (fault: Fault, world: World): DirectedLink[] =>
   peersOf(fault, world).flatMap((peer) => [
     ...(fault.way === 'from broker' ? [] : [{ from: nodeId(peer), to: nodeId(fault.node) }]),
     ...(fault.way === 'to broker' ? [] : [{ from: nodeId(fault.node), to: nodeId(peer) }]),
   ])
 
-function cutsOf(fault: Happening, world: World): Cut[] {
+function cutsOf(fault: ActiveFault, world: World): Cut[] {
   if (fault.kind !== 'cut link') return []
   const { at, end, index } = fault
-  return waysOf(fault, world).map((way) => ({ ...way, at: instant(at), until: end, fault: index }))
+  return affectedLinks(fault, world).map((way) => ({ ...way, at: instant(at), until: end, fault: index }))
 }
 
-function lossesOf(fault: Happening, world: World): MessageLoss[] {
+function lossesOf(fault: ActiveFault, world: World): MessageLoss[] {
   if (fault.kind !== 'lose message') return []
   const { at, end, index, nth = 1, toldAfter } = fault
   return peersOf(fault, world).map((peer) => ({
@@ -145,29 +145,29 @@ function lossesOf(fault: Happening, world: World): MessageLoss[] {
 const lostMessage = ({ message = 'Fetch' }: Fault): MessageKind => message as MessageKind
 
 /** Every way that is not as the world's latency all along, from each instant at which it changes. */
-function latenciesOf(world: World, { links = [] }: Quorum, happenings: readonly Happening[]): Latency[] {
+function latenciesOf(world: World, { links = [] }: Quorum, happenings: readonly ActiveFault[]): Latency[] {
   const slow = happenings
     .filter(({ kind }) => kind === 'slow link')
-    .flatMap((fault) => waysOf(fault, world).map((way) => ({ ...way, fault })))
+    .flatMap((fault) => affectedLinks(fault, world).map((way) => ({ ...way, fault })))
   const indices = world.nodes.map((_, index) => index)
   return indices.flatMap((from) =>
     indices.flatMap((to) => {
       const way = { from: nodeId(from), to: nodeId(to) }
       const base = links.find((link) => link.from === from && link.to === to)?.latency ?? world.latency
       const own = slow.filter((each) => each.from === way.from && each.to === way.to).map(({ fault }) => fault)
-      return latenciesOfWay(way, base, world.latency, own)
+      return latenciesOfLink(way, base, world.latency, own)
     }),
   )
 }
 
-function latenciesOfWay(way: Way, base: number, usual: number, slow: readonly Happening[]): Latency[] {
+function latenciesOfLink(way: DirectedLink, base: number, usual: number, slow: readonly ActiveFault[]): Latency[] {
   const turns = [...new Set([START, ...slow.flatMap(({ at, end }) => [at, end])])].filter((at) => at !== NEVER)
   let last = usual
   return turns
     .sort((a, b) => a - b)
     .flatMap((at) => {
       const holding = slow.filter((fault) => fault.at <= at && at < fault.end)
-      const latency = holding.reduce((sum, { slower = SLOWER }) => sum + slower, base)
+      const latency = holding.reduce((sum, { slower = DEFAULT_EXTRA_LATENCY }) => sum + slower, base)
       if (latency === last) return []
       last = latency
       return [{ ...way, at: instant(at), latency: ms(latency) }]
@@ -175,18 +175,21 @@ function latenciesOfWay(way: Way, base: number, usual: number, slow: readonly Ha
 }
 
 /** What happens to nodes, by instant; at one instant in the order of the faults. */
-function eventsOf(happenings: readonly Happening[]): NodeEvent[] {
+function eventsOf(happenings: readonly ActiveFault[]): NodeEvent[] {
   const nodes = [...new Set(happenings.map(({ node }) => node))]
   const events = nodes.flatMap((node) => {
     const own = happenings.filter((fault) => fault.node === node)
-    return [...pausesOf(own), ...stopsOf(own), ...own.flatMap(momentOf)]
+    return [...pausesOf(own), ...stopsOf(own), ...own.flatMap(instantEventsOf)]
   })
   return events.sort((a, b) => a.at - b.at || a.fault - b.fault)
 }
 
 /** Faults of one kind that overlap or touch, together: a process that is stopped or paused twice over is so once, for longer. */
-function together(faults: readonly Happening[], kind: Fault['kind']): { first: Happening; last: Happening }[] {
-  const stretches: { first: Happening; last: Happening }[] = []
+function mergeOverlapping(
+  faults: readonly ActiveFault[],
+  kind: Fault['kind'],
+): { first: ActiveFault; last: ActiveFault }[] {
+  const stretches: { first: ActiveFault; last: ActiveFault }[] = []
   const own = faults.filter((fault) => fault.kind === kind).sort((a, b) => a.at - b.at || a.index - b.index)
   for (const fault of own) {
     const open = stretches.at(-1)
@@ -196,8 +199,8 @@ function together(faults: readonly Happening[], kind: Fault['kind']): { first: H
   return stretches
 }
 
-const pausesOf = (faults: readonly Happening[]): NodeEvent[] =>
-  together(faults, 'pause').map(({ first, last }) => ({
+const pausesOf = (faults: readonly ActiveFault[]): NodeEvent[] =>
+  mergeOverlapping(faults, 'pause').map(({ first, last }) => ({
     at: instant(first.at),
     node: nodeId(first.node),
     fault: first.index,
@@ -206,26 +209,27 @@ const pausesOf = (faults: readonly Happening[]): NodeEvent[] =>
     resumes: last.resumes ?? 'timers',
   }))
 
-const stopsOf = (faults: readonly Happening[]): NodeEvent[] =>
-  together(faults, 'stop').flatMap(({ first, last }): NodeEvent[] => {
+const stopsOf = (faults: readonly ActiveFault[]): NodeEvent[] =>
+  mergeOverlapping(faults, 'stop').flatMap(({ first, last }): NodeEvent[] => {
     const node = nodeId(first.node)
     const stop = { at: instant(first.at), node, fault: first.index, what: 'stop' } as const
     return last.end === NEVER ? [stop] : [stop, { at: last.end, node, fault: last.index, what: 'start' }]
   })
 
-const moments = { resign: 'resign', append: 'append', 'shut down': 'shutdown' } as const
+const instantActions = { resign: 'resign', append: 'append', 'shut down': 'shutdown' } as const
 
-const isMoment = (kind: Fault['kind']): kind is keyof typeof moments => Object.hasOwn(moments, kind)
+const isInstantAction = (kind: Fault['kind']): kind is keyof typeof instantActions =>
+  Object.hasOwn(instantActions, kind)
 
-const momentOf = ({ at, node, kind, index }: Happening): NodeEvent[] =>
-  isMoment(kind) ? [{ at: instant(at), node: nodeId(node), fault: index, what: moments[kind] }] : []
+const instantEventsOf = ({ at, node, kind, index }: ActiveFault): NodeEvent[] =>
+  isInstantAction(kind) ? [{ at: instant(at), node: nodeId(node), fault: index, what: instantActions[kind] }] : []
 
-function faultRow(fault: Happening): QuorumFaultRow {
+function faultRow(fault: ActiveFault): QuorumFaultRow {
   const { at, end, node, kind, index } = fault
-  const hits = hitsOf(fault)
+  const hits = targetOf(fault)
   return {
     at: instant(at),
-    until: lasts({ lab: 'quorum' }, kind) ? end : instant(at),
+    until: faultHasDuration({ lab: 'quorum' }, kind) ? end : instant(at),
     node: nodeId(node),
     what: kind,
     index,
@@ -233,7 +237,7 @@ function faultRow(fault: Happening): QuorumFaultRow {
   }
 }
 
-function hitsOf(fault: Happening): FaultHit | undefined {
+function targetOf(fault: ActiveFault): CompiledFaultTarget | undefined {
   const peer = fault.peer === undefined ? undefined : nodeId(fault.peer)
   switch (fault.kind) {
     case 'lose message':

@@ -2,14 +2,14 @@
 
 import { type Change, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Node, type Scenario, type World } from '../../../scenario/scenario.ts'
-import { freshQuorumNode, type Link, type Quorum } from './types.ts'
+import { defaultQuorumNode, type Link, type Quorum } from './types.ts'
 
 /** What a question says of its quorum, undefined where it has none. */
 export const quorumOf = ({ world: { workload } }: Scenario): Quorum | undefined =>
   workload.kind === 'quorum' ? workload : undefined
 
 /** How many nodes have a vote. */
-export const votersIn = (nodes: readonly Node[]): number => nodes.filter(({ observer }) => !observer).length
+export const voterCount = (nodes: readonly Node[]): number => nodes.filter(({ observer }) => !observer).length
 
 /** Sets how the run begins, and whether the proposed bound is shown. */
 export function setQuorum(scenario: Scenario, change: Change<Omit<Quorum, 'kind'>>): Scenario {
@@ -27,11 +27,11 @@ export function setQuorum(scenario: Scenario, change: Change<Omit<Quorum, 'kind'
 }
 
 /** The latency from one node to another where it is not that of the world. */
-export const linkIn = ({ links = [] }: Quorum, from: number, to: number): number | undefined =>
+export const linkLatencyOf = ({ links = [] }: Quorum, from: number, to: number): number | undefined =>
   links.find((link) => link.from === from && link.to === to)?.latency
 
 /** Sets the latency one way; undefined: as that of the world. */
-export function setLink(scenario: Scenario, from: number, to: number, latency: number | undefined): Scenario {
+export function setLinkLatency(scenario: Scenario, from: number, to: number, latency: number | undefined): Scenario {
   const others = (quorumOf(scenario)?.links ?? []).filter((link) => link.from !== from || link.to !== to)
   const links = latency === undefined || from === to ? others : [...others, { from, to, latency }]
   return setQuorum(scenario, { links: inOrder(links) })
@@ -42,14 +42,14 @@ const inOrder = (links: readonly Link[]): readonly Link[] => [...links].sort((a,
 /** Adds a node with a vote or without, as long as there is room. Its index is the last. */
 export function addNode(scenario: Scenario, observer: boolean): Scenario {
   const { nodes } = scenario.world
-  if (nodes.length >= limits.nodes || (!observer && votersIn(nodes) >= limits.voters)) return scenario
-  return setWorld(scenario, { nodes: [...nodes, fitted(nodes.length, observer)] })
+  if (nodes.length >= limits.nodes || (!observer && voterCount(nodes) >= limits.voters)) return scenario
+  return setWorld(scenario, { nodes: [...nodes, createNode(nodes.length, observer)] })
 }
 
 /** Sets the number of voters: new ones come behind all nodes, or where there is no room for one the first observer votes; of fewer the last ones go. */
 export function setVoters(scenario: Scenario, count: number): Scenario {
   const wanted = Math.max(1, Math.min(limits.voters, Math.trunc(count) || 1))
-  const change = wanted - votersIn(scenario.world.nodes)
+  const change = wanted - voterCount(scenario.world.nodes)
   return Array.from({ length: Math.abs(change) }).reduce<Scenario>((edited) => {
     const { nodes } = edited.world
     if (change > 0 && nodes.length < limits.nodes) return addNode(edited, false)
@@ -71,19 +71,19 @@ export function setObserver(scenario: Scenario, index: number, observer: boolean
   const { nodes } = scenario.world
   const node = nodes[index]
   if (!node || (node.observer ?? false) === observer) return scenario
-  const voters = votersIn(nodes) + (observer ? -1 : 1)
+  const voters = voterCount(nodes) + (observer ? -1 : 1)
   if (voters < 1 || voters > limits.voters) return scenario
-  return setWorld(scenario, { nodes: nodes.with(index, fitted(index, observer)) })
+  return setWorld(scenario, { nodes: nodes.with(index, createNode(index, observer)) })
 }
 
-const fitted = (index: number, observer: boolean): Node => ({
-  ...freshQuorumNode(index + 1),
+const createNode = (index: number, observer: boolean): Node => ({
+  ...defaultQuorumNode(index + 1),
   ...(observer && { observer }),
 })
 
 /** Whether a node can go: somebody with a vote must be left. */
 export const canRemoveNode = ({ nodes }: Pick<World, 'nodes'>, index: number): boolean =>
-  nodes[index] !== undefined && votersIn(nodes) > (nodes[index].observer ? 0 : 1)
+  nodes[index] !== undefined && voterCount(nodes) > (nodes[index].observer ? 0 : 1)
 
 /**
  * Removes a node, unless it is the last with a vote. The nodes behind it take the numbers before theirs, with their links and faults; its
@@ -100,7 +100,7 @@ export function removeQuorumNode(scenario: Scenario, index: number): Scenario {
   const links = (quorum.links ?? [])
     .filter(({ from, to }) => from !== index && to !== index)
     .map(({ from, to, latency }) => ({ from: moved(from), to: moved(to), latency }))
-  const rest = nodes.toSpliced(index, 1).map(({ observer }, i) => fitted(i, observer ?? false))
+  const rest = nodes.toSpliced(index, 1).map(({ observer }, i) => createNode(i, observer ?? false))
   const edited = setWorld(scenario, {
     nodes: rest,
     faults: faults.map((fault) => ({

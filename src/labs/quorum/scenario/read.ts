@@ -1,16 +1,16 @@
 // What only a world with a KRaft quorum has, read from anything: its nodes, their links, how the run begins.
 
 import { fieldBounds } from '../../../scenario/parse/fields.ts'
-import { part, sound, word } from '../../../scenario/parse/optional.ts'
-import { type Reader, within } from '../../../scenario/parse/reader.ts'
+import { enumReader, optionalField, readIfValid } from '../../../scenario/parse/optional.ts'
+import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
 import { limits, type Node } from '../../../scenario/scenario.ts'
-import { freshQuorumNode, type Link, type Quorum, quorumStarts } from './types.ts'
+import { defaultQuorumNode, type Link, type Quorum, quorumStarts } from './types.ts'
 
 /** The nodes, of which one to nine have a vote. What is wrong with one leaves it as it comes. */
 export function readQuorumNodes(input: unknown, path: string, reader: Reader): readonly Node[] {
   const nodes = reader
     .list(input, path, 1, limits.nodes, 'nodes')
-    .map((node, i) => readNode(node, i + 1, within(path, i), reader))
+    .map((node, i) => readNode(node, i + 1, childPath(path, i), reader))
   const voters = nodes.filter(({ observer }) => !observer).length
   if (nodes.length > 0 && voters === 0)
     reader.add(path, 'No node has a vote: nobody could ever lead.', 'Let at least one node be a voter.')
@@ -20,23 +20,23 @@ export function readQuorumNodes(input: unknown, path: string, reader: Reader): r
       `Here are ${voters} voters; at most ${limits.voters} are possible.`,
       'Let the others be observers.',
     )
-  return voters === 0 || voters > limits.voters ? nodes.map((_, i) => fitting(i, nodes)) : nodes
+  return voters === 0 || voters > limits.voters ? nodes.map((_, i) => fallbackNode(i, nodes)) : nodes
 }
 
 /** The first nodes vote, as many as may. */
-const fitting = (index: number, nodes: readonly Node[]): Node => ({
-  ...freshQuorumNode(index + 1),
+const fallbackNode = (index: number, nodes: readonly Node[]): Node => ({
+  ...defaultQuorumNode(index + 1),
   ...(index >= Math.min(nodes.length, limits.voters) && { observer: true }),
 })
 
 function readNode(input: unknown, id: number, path: string, reader: Reader): Node {
-  const fresh = freshQuorumNode(id)
+  const fresh = defaultQuorumNode(id)
   const fields = reader.fields(input, path, ['name', 'bootstrap', 'addresses', 'observer'])
   if (!fields) return fresh
-  part(fields, path, 'name', word(reader, [fresh.name]))
-  part(fields, path, 'bootstrap', word(reader, [true]))
-  part(fields, path, 'addresses', word(reader, [1]))
-  const { observer } = part(fields, path, 'observer', (value, where) => reader.flag(value, where, false))
+  optionalField(fields, path, 'name', enumReader(reader, [fresh.name]))
+  optionalField(fields, path, 'bootstrap', enumReader(reader, [true]))
+  optionalField(fields, path, 'addresses', enumReader(reader, [1]))
+  const { observer } = optionalField(fields, path, 'observer', (value, where) => reader.flag(value, where, false))
   return { ...fresh, ...(observer && { observer }) }
 }
 
@@ -44,9 +44,11 @@ function readNode(input: unknown, id: number, path: string, reader: Reader): Nod
 export function readQuorum(input: unknown, path: string, nodes: number, reader: Reader): Quorum | undefined {
   const fields = reader.fields(input, path, ['kind', 'start', 'links', 'proposedBound'])
   if (!fields) return undefined
-  const start = reader.oneOf(fields.get('start'), within(path, 'start'), quorumStarts) ?? 'steady'
-  const { links = [] } = part(fields, path, 'links', (value, where) => readLinks(value, where, nodes, reader))
-  const { proposedBound } = part(fields, path, 'proposedBound', (value, where) => reader.flag(value, where, false))
+  const start = reader.oneOf(fields.get('start'), childPath(path, 'start'), quorumStarts) ?? 'steady'
+  const { links = [] } = optionalField(fields, path, 'links', (value, where) => readLinks(value, where, nodes, reader))
+  const { proposedBound } = optionalField(fields, path, 'proposedBound', (value, where) =>
+    reader.flag(value, where, false),
+  )
   return {
     kind: 'quorum',
     start,
@@ -59,8 +61,8 @@ export function readQuorum(input: unknown, path: string, nodes: number, reader: 
 function readLinks(input: unknown, path: string, nodes: number, reader: Reader): readonly Link[] {
   const seen = new Set<string>()
   const links = reader.list(input, path, 0, limits.nodes * (limits.nodes - 1), 'links').flatMap((each, i) => {
-    const where = within(path, i)
-    const link = sound(reader, () => readLink(each, where, nodes, reader))
+    const where = childPath(path, i)
+    const link = readIfValid(reader, () => readLink(each, where, nodes, reader))
     if (!link) return []
     const way = `${link.from}-${link.to}`
     if (seen.has(way)) {
@@ -77,10 +79,10 @@ function readLink(input: unknown, path: string, nodes: number, reader: Reader): 
   const fields = reader.fields(input, path, ['from', 'to', 'latency'])
   if (!fields) return undefined
   const node = (key: 'from' | 'to'): number => {
-    const index = reader.whole(fields.get(key), within(path, key), fieldBounds.linkNode, 0)
+    const index = reader.integer(fields.get(key), childPath(path, key), fieldBounds.linkNode, 0)
     if (index >= nodes && nodes > 0)
       reader.add(
-        within(path, key),
+        childPath(path, key),
         `There is no node n${index + 1}.`,
         `Nodes are counted from 0; the last is ${nodes - 1}.`,
       )
@@ -89,5 +91,9 @@ function readLink(input: unknown, path: string, nodes: number, reader: Reader): 
   const from = node('from')
   const to = node('to')
   if (from === to) reader.add(path, 'A link leads from one node to another.', 'Name two different nodes.')
-  return { from, to, latency: reader.whole(fields.get('latency'), within(path, 'latency'), fieldBounds.latency, 1) }
+  return {
+    from,
+    to,
+    latency: reader.integer(fields.get('latency'), childPath(path, 'latency'), fieldBounds.latency, 1),
+  }
 }

@@ -1,14 +1,14 @@
 // What only scenarios about a KRaft quorum have.
 
 import type { Node } from '../../../scenario/scenario.ts'
-import type { QuorumBehaviour } from '../behavior/behavior.ts'
+import type { QuorumBehavior } from '../behavior/behavior.ts'
 import type { MessageKind, QuorumFaultKind } from './world.ts'
 
 declare module '../../../scenario/scenario.ts' {
   interface Workloads {
     readonly quorum: Quorum
   }
-  interface Switches extends Partial<QuorumBehaviour> {}
+  interface Switches extends Partial<QuorumBehavior> {}
 }
 
 declare module '../../../scenario/faults.ts' {
@@ -38,4 +38,4 @@ export const quorumStarts = ['steady', 'elected'] as const
 export type Link = { readonly from: number; readonly to: number; readonly latency: number }
 
 /** A node of a quorum goes by its number in controller.quorum.voters, from 1: `n1`. */
-export const freshQuorumNode = (id: number): Node => ({ name: `n${id}`, bootstrap: true, addresses: 1 })
+export const defaultQuorumNode = (id: number): Node => ({ name: `n${id}`, bootstrap: true, addresses: 1 })

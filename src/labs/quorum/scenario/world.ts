@@ -2,7 +2,7 @@
 // times in ms on the scenario's clock. Nodes are numbers, as in controller.quorum.voters.
 
 import type { Instant, Ms } from '../../../core/time.ts'
-import type { QuorumBehaviour } from '../behavior/behavior.ts'
+import type { QuorumBehavior } from '../behavior/behavior.ts'
 
 /** The settings of every node, by the letters of the lab's formulas. */
 export type QuorumConfig = {
@@ -89,11 +89,11 @@ export type QuorumFaultRow = {
   readonly what: QuorumFaultKind
   readonly index: number
   /** What of the node's links it hits; undefined: the node itself. */
-  readonly hits?: FaultHit
+  readonly hits?: CompiledFaultTarget
 }
 
 /** `peer`: the other end, undefined: every other node. `way`: as the node has it. `message`: the one that is lost, and its number. */
-export type FaultHit = {
+export type CompiledFaultTarget = {
   readonly peer: number | undefined
   readonly way: 'both' | 'out' | 'in'
   readonly message?: MessageKind
@@ -139,12 +139,12 @@ export type RecordedNode = {
 }
 
 /** All that a run of one variant takes: its world and its dice. */
-export type QuorumOrder = { readonly quorum: QuorumWorld; readonly seed: number }
+export type QuorumInput = { readonly quorum: QuorumWorld; readonly seed: number }
 
 export type QuorumWorld = {
   readonly lab: 'quorum'
   readonly until: Instant
-  readonly behaviour: QuorumBehaviour
+  readonly behaviour: QuorumBehavior
   readonly config: QuorumConfig
   readonly voters: readonly number[]
   readonly observers: readonly number[]

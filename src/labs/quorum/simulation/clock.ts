@@ -10,18 +10,18 @@ import { assert } from '../../../core/assert.ts'
 import type { Handler, Progress } from '../../../core/engine/engine.ts'
 import { EventQueue } from '../../../core/engine/eventQueue.ts'
 import type { Instant } from '../../../core/time.ts'
-import { ABSENT, NOBODY } from './codes.ts'
+import { ABSENT, UNSET } from './codes.ts'
 import type { Message } from './messages.ts'
 
 const NEVER = Number.POSITIVE_INFINITY
 
 /** Messages a run may send, and the last instant it may reach: their product is a whole number that a double holds exactly. */
-const ORDERS = 0x400_0000
-const LATEST = 0x800_0000
-const SHARE = 1 / ORDERS
+const MAX_MESSAGES = 0x400_0000
+const MAX_TIME = 0x800_0000
+const KEY_TO_TIME = 1 / MAX_MESSAGES
 
 /** A node as far as its clock knows it. */
-export type Sleeper = {
+export type ScheduledNode = {
   readonly index: number
   readonly role: number
   readonly pausedUntil: number
@@ -29,7 +29,7 @@ export type Sleeper = {
 }
 
 /** Its process runs and does not stand still. */
-const runs = ({ role, pausedUntil }: Sleeper): boolean => role !== ABSENT && pausedUntil === NOBODY
+const isRunning = ({ role, pausedUntil }: ScheduledNode): boolean => role !== ABSENT && pausedUntil === UNSET
 
 /** Who handles what is due; nodes by their index. */
 export type Handlers = {
@@ -43,33 +43,33 @@ export class Clock {
   private atThisInstant = 0
   private stopped = false
 
-  private readonly happenings = new EventQueue()
-  private readonly happens: Handler[] = []
+  private readonly events = new EventQueue()
+  private readonly eventHandlers: Handler[] = []
 
-  private parkAt = new Float64Array(64)
-  private parkNode = new Uint8Array(64)
-  private parkMessage: Message[] = []
-  private parkHead = 0
-  private parkCount = 0
+  private fetchDeadlines = new Float64Array(64)
+  private fetchNodes = new Uint8Array(64)
+  private fetchMessages: Message[] = []
+  private fetchHead = 0
+  private fetchCount = 0
 
-  private nodes: readonly Sleeper[] = []
+  private nodes: readonly ScheduledNode[] = []
   private earliestWake = NEVER
 
   private keys = new Float64Array(64)
   private readonly messages: Message[] = []
   private size = 0
-  private sendings = 0
+  private sendCount = 0
 
   constructor(
     private readonly until: Instant,
-    private readonly limitAnInstant: number,
+    private readonly maxEntriesPerInstant: number,
     private readonly handlers: Handlers,
   ) {
-    assert(until < LATEST, 'a run ends within 37 hours')
+    assert(until < MAX_TIME, 'a run ends within 37 hours')
   }
 
   /** The nodes that it wakes, in the order of their ids. */
-  wakes(nodes: readonly Sleeper[]): void {
+  setNodes(nodes: readonly ScheduledNode[]): void {
     this.nodes = nodes
   }
 
@@ -79,33 +79,33 @@ export class Clock {
   }
 
   /** Gives a kind of happening its handler, and the kind its number. */
-  onHappening(handler: Handler): number {
-    return this.happens.push(handler) - 1
+  registerEvent(handler: Handler): number {
+    return this.eventHandlers.push(handler) - 1
   }
 
-  happensAt(at: Instant, kind: number, a: number, b: number): void {
-    if (at <= this.until) this.happenings.push(at, 0, 0, kind, a, b, -1)
+  scheduleEvent(at: Instant, kind: number, a: number, b: number): void {
+    if (at <= this.until) this.events.push(at, 0, 0, kind, a, b, -1)
   }
 
   /** The end of a parked Fetch of a node. Ends come in the order in which they are asked for. */
-  parkEndsAt(at: number, node: number, message: Message): void {
-    if (this.parkCount === this.parkAt.length) this.growParks()
-    const slot = (this.parkHead + this.parkCount++) & (this.parkAt.length - 1)
-    this.parkAt[slot] = at
-    this.parkNode[slot] = node
-    this.parkMessage[slot] = message
+  scheduleFetchExpiry(at: number, node: number, message: Message): void {
+    if (this.fetchCount === this.fetchDeadlines.length) this.growFetchQueue()
+    const slot = (this.fetchHead + this.fetchCount++) & (this.fetchDeadlines.length - 1)
+    this.fetchDeadlines[slot] = at
+    this.fetchNodes[slot] = node
+    this.fetchMessages[slot] = message
   }
 
   /** A node's wait has become another. */
-  waits(node: Sleeper): void {
+  scheduleWake(node: ScheduledNode): void {
     if (node.wakesAt < this.earliestWake) this.earliestWake = node.wakesAt
   }
 
   /** A message arrives. Those of one instant arrive in the order in which they were sent. */
-  arrivesAt(at: number, message: Message): void {
+  scheduleArrival(at: number, message: Message): void {
     if (at > this.until) return
     if (this.size === this.keys.length) this.growArrivals()
-    const key = at * ORDERS + this.sendings++
+    const key = at * MAX_MESSAGES + this.sendCount++
     const { keys, messages } = this
     let i = this.size++
     while (i > 0) {
@@ -122,32 +122,32 @@ export class Clock {
 
   /** Takes up to `budget` entries. */
   advance(budget: number): Progress {
-    const { handlers, happenings } = this
+    const { handlers, events } = this
     for (let left = budget; left > 0; left--) {
       if (this.stopped) return 'done'
-      const arrival = this.size > 0 ? Math.floor((this.keys[0] as number) * SHARE) : NEVER
+      const arrival = this.size > 0 ? Math.floor((this.keys[0] as number) * KEY_TO_TIME) : NEVER
       const wake = this.earliestWake
-      const park = this.parkCount > 0 ? (this.parkAt[this.parkHead] as number) : NEVER
-      const happening = happenings.next()
+      const park = this.fetchCount > 0 ? (this.fetchDeadlines[this.fetchHead] as number) : NEVER
+      const happening = events.next()
       const at = Math.min(arrival, wake, park, happening)
       if (at > this.until || at === NEVER) return 'done'
       if (happening === at) {
-        if (!this.enter(at)) return 'jammed'
-        happenings.take()
-        ;(this.happens[happenings.kind] as Handler)(happenings.a, happenings.b, -1)
+        if (!this.moveTo(at)) return 'jammed'
+        events.take()
+        ;(this.eventHandlers[events.kind] as Handler)(events.a, events.b, -1)
       } else if (park === at) {
-        if (!this.enter(at)) return 'jammed'
-        const slot = this.parkHead
-        this.parkHead = (slot + 1) & (this.parkAt.length - 1)
-        this.parkCount--
-        handlers.endPark(this.parkNode[slot] as number, this.parkMessage[slot] as Message)
+        if (!this.moveTo(at)) return 'jammed'
+        const slot = this.fetchHead
+        this.fetchHead = (slot + 1) & (this.fetchDeadlines.length - 1)
+        this.fetchCount--
+        handlers.endPark(this.fetchNodes[slot] as number, this.fetchMessages[slot] as Message)
       } else if (wake === at) {
         const node = this.dueAt(at)
         if (node === undefined) continue
-        if (!this.enter(at)) return 'jammed'
+        if (!this.moveTo(at)) return 'jammed'
         handlers.wake(node.index)
       } else {
-        if (!this.enter(at)) return 'jammed'
+        if (!this.moveTo(at)) return 'jammed'
         handlers.arrive(this.takeArrival())
       }
     }
@@ -155,21 +155,21 @@ export class Clock {
   }
 
   /** The clock stands at an instant; false where that holds too much. */
-  private enter(at: number): boolean {
+  private moveTo(at: number): boolean {
     if (at > this.now) {
       this.atThisInstant = 0
       // A small whole number, which costs nothing to hand on.
       this.now = (at | 0) as Instant
     }
-    return ++this.atThisInstant <= this.limitAnInstant
+    return ++this.atThisInstant <= this.maxEntriesPerInstant
   }
 
   /** The first node whose wait is over, and the bound for all others. */
-  private dueAt(at: number): Sleeper | undefined {
-    let due: Sleeper | undefined
+  private dueAt(at: number): ScheduledNode | undefined {
+    let due: ScheduledNode | undefined
     let earliest = NEVER
     for (const node of this.nodes) {
-      if (!runs(node)) continue
+      if (!isRunning(node)) continue
       if (due === undefined && node.wakesAt <= at) due = node
       else if (node.wakesAt < earliest) earliest = node.wakesAt
     }
@@ -206,18 +206,18 @@ export class Clock {
   }
 
   /** Twice the room, the first park in the first place. */
-  private growParks(): void {
-    const { parkAt, parkNode, parkMessage, parkHead } = this
-    const length = parkAt.length
-    this.parkAt = new Float64Array(2 * length)
-    this.parkNode = new Uint8Array(2 * length)
-    this.parkMessage = []
+  private growFetchQueue(): void {
+    const { fetchDeadlines, fetchNodes, fetchMessages, fetchHead } = this
+    const length = fetchDeadlines.length
+    this.fetchDeadlines = new Float64Array(2 * length)
+    this.fetchNodes = new Uint8Array(2 * length)
+    this.fetchMessages = []
     for (let n = 0; n < length; n++) {
-      const from = (parkHead + n) & (length - 1)
-      this.parkAt[n] = parkAt[from] as number
-      this.parkNode[n] = parkNode[from] as number
-      this.parkMessage[n] = parkMessage[from] as Message
+      const from = (fetchHead + n) & (length - 1)
+      this.fetchDeadlines[n] = fetchDeadlines[from] as number
+      this.fetchNodes[n] = fetchNodes[from] as number
+      this.fetchMessages[n] = fetchMessages[from] as Message
     }
-    this.parkHead = 0
+    this.fetchHead = 0
   }
 }

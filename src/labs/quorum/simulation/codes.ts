@@ -29,11 +29,11 @@ export const roleWords = numbered(roles)
 export const FETCH = 0
 export const VOTE = 1
 export const PRE_VOTE = 2
-export const BEGIN = 3
-export const END = 4
+export const BEGIN_EPOCH = 3
+export const END_EPOCH = 4
 export const UPDATE_VOTER = 5
-export const ANSWER = 6
-export const MESSAGES = 12
+export const RESPONSE = 6
+export const MESSAGE_KIND_COUNT = 12
 export const messageWords = numbered([
   'Fetch',
   'Vote',
@@ -68,4 +68,4 @@ export const errorWords = numbered([
 ])
 
 /** No node, no offset, no epoch: what is -1 in Kafka's own messages. */
-export const NOBODY = -1
+export const UNSET = -1

@@ -3,10 +3,10 @@
 // Leaves out  nothing.
 
 import type { MessageLoss } from '../scenario/world.ts'
-import { MESSAGES } from './codes.ts'
+import { MESSAGE_KIND_COUNT } from './codes.ts'
 
 /** Losses that count the same messages, by the number of their message; `seen`: how many it has seen, `next`: the first loss not past. */
-type Watch = {
+type LossCounter = {
   readonly since: number
   readonly until: number
   readonly losses: MessageLoss[]
@@ -16,7 +16,7 @@ type Watch = {
 
 export class Losses {
   /** By kind of message. */
-  private readonly watches: readonly Watch[][] = Array.from({ length: MESSAGES }, () => [])
+  private readonly counters: readonly LossCounter[][] = Array.from({ length: MESSAGE_KIND_COUNT }, () => [])
 
   add(kind: number, loss: MessageLoss): void {
     const { since, until, nth } = loss
@@ -30,8 +30,8 @@ export class Losses {
     watch.losses.splice(later, 0, loss)
   }
 
-  private of(kind: number): Watch[] {
-    return this.watches[kind] as Watch[]
+  private of(kind: number): LossCounter[] {
+    return this.counters[kind] as LossCounter[]
   }
 
   /** One more message of a kind is sent: what takes it, if anything does. Of several the one that was added first. */
@@ -39,7 +39,7 @@ export class Losses {
     let lost: MessageLoss | undefined
     for (const watch of this.of(kind))
       if (now >= watch.since && now < watch.until) {
-        const loss = see(watch)
+        const loss = countMessage(watch)
         lost ??= loss
       }
     return lost
@@ -51,7 +51,7 @@ export class Losses {
   }
 }
 
-function see(watch: Watch): MessageLoss | undefined {
+function countMessage(watch: LossCounter): MessageLoss | undefined {
   const { losses } = watch
   const nth = ++watch.seen
   while (watch.next < losses.length && (losses[watch.next] as MessageLoss).nth < nth) watch.next++

@@ -1,9 +1,9 @@
 // The messages of a run: each is made, sent, perhaps parked, and done; what is done is used again for another.
 
-import { ANSWER } from './codes.ts'
+import { RESPONSE } from './codes.ts'
 import type { Epochs } from './node/raftLog.ts'
 
-const NOBODIES: readonly number[] = []
+const NO_NODES: readonly number[] = []
 const NO_EPOCHS: Epochs = []
 
 /** A request or an answer. All but its kind, its ends and its epoch are those of whatever it was before, until they are written. */
@@ -21,7 +21,7 @@ export class Message {
   /** A request's number in the run; an answer bears its request's. */
   correlation = 0
   /** Which life of the asking process asked. */
-  life = 0
+  incarnation = 0
   /** Its last row: SENT, ARRIVED, PARKED. */
   row = 0
   /** A parked Fetch: until when; its reply's epoch and high watermark are in d and e. */
@@ -36,13 +36,13 @@ export class Message {
   d = 0
   e = 0
   /** EndQuorumEpoch: the successors; Fetch answer: the epochs of its records. */
-  successors = NOBODIES
+  successors = NO_NODES
   records = NO_EPOCHS
 
   /** A request becomes its answer, on the way back; its number and its asker's life stay. */
-  becomeAnswer(epoch: number, error: number): void {
+  becomeResponse(epoch: number, error: number): void {
     const { from, to } = this
-    this.kind += ANSWER
+    this.kind += RESPONSE
     this.from = to
     this.to = from
     this.epoch = epoch
@@ -50,7 +50,7 @@ export class Message {
   }
 }
 
-export class Messages {
+export class MessagePool {
   private readonly free: Message[] = []
   private correlations = 0
 
@@ -70,8 +70,8 @@ export class Messages {
   }
 
   /** It is done: another may use it. */
-  done(message: Message): void {
-    message.successors = NOBODIES
+  release(message: Message): void {
+    message.successors = NO_NODES
     message.records = NO_EPOCHS
     this.free.push(message)
   }

@@ -3,32 +3,32 @@
 // Kafka       one raft/KafkaRaftClient a node, each with a thread of its own; here they share one clock.
 // Leaves out  the time that work takes.
 
-import type { Chance } from '../../../core/engine/randomSource.ts'
+import type { RandomSource } from '../../../core/engine/randomSource.ts'
 import type { Simulation } from '../../../core/engine/simulation.ts'
 import { type Instant, START } from '../../../core/time.ts'
 import { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../core/trace/eventKinds.ts'
 import * as rule from '../../../core/trace/rules.ts'
-import type { Ended, Trace } from '../../../core/trace/trace.ts'
+import type { RunEndReason, Trace } from '../../../core/trace/trace.ts'
 import { RUN_SUBJECT } from '../../../core/trace/trace.ts'
 import { type Word, word } from '../../../core/trace/words.ts'
 import { TraceWriter } from '../../../core/trace/writer.ts'
-import { eventsAnInstant } from '../../../scenario/scenario.ts'
+import { MAX_EVENTS_PER_INSTANT } from '../../../scenario/scenario.ts'
 import type { NodeEvent, QuorumFaultRow, QuorumWorld } from '../scenario/world.ts'
 import { HAPPENED } from '../trace/events.ts'
-import { linkWays } from '../trace/faultTarget.ts'
-import { LOST_ASKER_GONE, LOST_NOT_RUNNING, WAIT_MESSAGE } from '../trace/rules.ts'
+import { linkDirections } from '../trace/faultTarget.ts'
+import { LOST_NOT_RUNNING, LOST_REQUESTER_RESTARTED, WAIT_MESSAGE } from '../trace/rules.ts'
 import { Clock } from './clock.ts'
-import { ABSENT, ANSWER, LEADER, NOBODY, roles } from './codes.ts'
-import type { Hall } from './context.ts'
-import { type Message, Messages } from './messages.ts'
+import { ABSENT, LEADER, RESPONSE, roles, UNSET } from './codes.ts'
+import type { QuorumContext } from './context.ts'
+import { type Message, MessagePool } from './messages.ts'
 import { Network } from './network.ts'
-import { endPark } from './node/fetches.ts'
+import { expireWaitingFetch } from './node/fetches.ts'
 import { RaftNode } from './node/raftNode.ts'
-import { arrive, leave, takeInbox, tell, wake } from './node/raftThread.ts'
+import { drainInbox, failRequest, receiveMessage, stopProcess, wake } from './node/raftThread.ts'
 import { beginElected, beginRecorded, beginSteady, initialize } from './node/start.ts'
 
 /** A node at the end of a run; undefined where no process runs. */
-export type NodeEnd =
+export type FinalNodeState =
   | {
       readonly role: string
       readonly epoch: number
@@ -38,29 +38,29 @@ export type NodeEnd =
     }
   | undefined
 
-export type QuorumRun = { readonly trace: Trace; readonly end: ReadonlyMap<number, NodeEnd> }
+export type QuorumRun = { readonly trace: Trace; readonly end: ReadonlyMap<number, FinalNodeState> }
 
 /** How long a graceful shutdown may take, as the recordings and KafkaRaftManager have it. */
-const SHUTDOWN = 5000
+const SHUTDOWN_TIMEOUT = 5000
 
 class Quorum {
   readonly clock: Clock
   readonly writer: TraceWriter
   readonly nodes: readonly RaftNode[]
-  readonly hall: Hall
+  readonly context: QuorumContext
   isFull = false
   private readonly faultRows: number[] = []
   private readonly ids: readonly number[]
-  private readonly messages = new Messages()
+  private readonly messages = new MessagePool()
 
   constructor(
     private readonly world: QuorumWorld,
-    chance: Chance,
+    chance: RandomSource,
   ) {
     const ids = [...world.voters, ...world.observers].sort((a, b) => a - b)
     this.ids = ids
-    this.clock = new Clock(world.until, eventsAnInstant, {
-      endPark: (node, message) => this.endPark(node, message),
+    this.clock = new Clock(world.until, MAX_EVENTS_PER_INSTANT, {
+      endPark: (node, message) => this.expireFetch(node, message),
       wake: (node) => this.wake(node),
       arrive: (message) => this.arrive(message),
     })
@@ -78,9 +78,9 @@ class Quorum {
     )
     const { clock, writer, messages } = this
     const firstRow = writer.row(START, RUN_SUBJECT, RUN, rule.NO_RULE, -1, -1)
-    this.tellFaults(firstRow)
+    this.scheduleFaultRows(firstRow)
     const network = new Network(world, ids, clock, writer, messages, (fault) => this.faultRows[fault] ?? -1)
-    this.hall = {
+    this.context = {
       firstRow,
       clock,
       writer,
@@ -93,15 +93,15 @@ class Quorum {
       voters: world.voters.map((voter) => ids.indexOf(voter)).sort((a, b) => a - b),
       checkQuorum: Math.trunc(1.5 * world.config.fetchTimeout),
     }
-    this.nodes = ids.map((_, index) => new RaftNode(this.hall, index))
-    clock.wakes(this.nodes)
+    this.nodes = ids.map((_, index) => new RaftNode(this.context, index))
+    clock.setNodes(this.nodes)
     this.scheduleEvents()
     this.begin()
   }
 
   private begin(): void {
     const { world, nodes, ids } = this
-    const first = ids.indexOf(world.voters[0] ?? NOBODY)
+    const first = ids.indexOf(world.voters[0] ?? UNSET)
     if (world.start === 'steady') beginSteady(nodes, first)
     else if (world.start === 'elected') beginElected(nodes, first)
     else beginRecorded(nodes, world.start, ids)
@@ -109,7 +109,7 @@ class Quorum {
       if (node.role === ABSENT) continue
       node.wakesAt = node.firstWake
       node.waitRow = node.cause
-      this.clock.waits(node)
+      this.clock.scheduleWake(node)
     }
   }
 
@@ -120,133 +120,133 @@ class Quorum {
     wake(node, node.waitArmedBy())
   }
 
-  private endPark(index: number, message: Message): void {
+  private expireFetch(index: number, message: Message): void {
     const node = this.nodes[index] as RaftNode
-    if (node.pausedUntil === NOBODY && message.until === this.clock.now) endPark(node, message)
+    if (node.pausedUntil === UNSET && message.until === this.clock.now) expireWaitingFetch(node, message)
   }
 
   private arrive(message: Message): void {
-    const { messages, nodes, hall } = this
+    const { messages, nodes, context } = this
     if (message.isReturned) {
       const asker = nodes[message.from] as RaftNode
-      if (asker.role !== ABSENT && asker.life === message.life) tell(asker, message)
-      else messages.done(message)
+      if (asker.role !== ABSENT && asker.incarnation === message.incarnation) failRequest(asker, message)
+      else messages.release(message)
       return
     }
     const node = nodes[message.to] as RaftNode
-    const isGone = message.kind >= ANSWER && node.life !== message.life
-    if (node.role !== ABSENT && !isGone) return arrive(node, message)
-    hall.network.tellMissed(message, node.role === ABSENT ? LOST_NOT_RUNNING : LOST_ASKER_GONE, NOBODY)
-    messages.done(message)
+    const isGone = message.kind >= RESPONSE && node.incarnation !== message.incarnation
+    if (node.role !== ABSENT && !isGone) return receiveMessage(node, message)
+    context.network.traceLost(message, node.role === ABSENT ? LOST_NOT_RUNNING : LOST_REQUESTER_RESTARTED, UNSET)
+    messages.release(message)
   }
 
   // What is done to nodes.
 
-  private tellFaults(cause: number): void {
+  private scheduleFaultRows(cause: number): void {
     const { clock, writer, world, faultRows } = this
-    const begin = clock.onHappening((n) => {
+    const begin = clock.registerEvent((n) => {
       const fault = world.faults[n]
       if (fault === undefined) return
       faultRows[fault.index] = writer.row(
         clock.now,
         this.ids.indexOf(fault.node) + 1,
         FAULT,
-        rule.YOUR_FAULT,
+        rule.INJECTED_FAULT,
         cause,
         -1,
       )
       writer.field(fault.index)
       writer.field(word(fault.what))
       writer.field(fault.until)
-      this.tellHit(fault)
+      this.traceFaultTarget(fault)
     })
-    const heal = clock.onHappening((n) => {
+    const heal = clock.registerEvent((n) => {
       const fault = world.faults[n]
       if (fault === undefined) return
       const row = faultRows[fault.index] ?? -1
-      writer.row(clock.now, this.ids.indexOf(fault.node) + 1, HEALED, rule.YOUR_FAULT, row, row)
+      writer.row(clock.now, this.ids.indexOf(fault.node) + 1, HEALED, rule.INJECTED_FAULT, row, row)
       writer.field(fault.index)
       writer.field(word(fault.what))
     })
     world.faults.forEach(({ at, until }, n) => {
-      clock.happensAt(at, begin, n, 0)
-      if (until > at) clock.happensAt(until, heal, n, 0)
+      clock.scheduleEvent(at, begin, n, 0)
+      if (until > at) clock.scheduleEvent(until, heal, n, 0)
     })
   }
 
   /** What of its node's links a fault hits (quorumFaults.ts). */
-  private tellHit({ hits }: QuorumFaultRow): void {
+  private traceFaultTarget({ hits }: QuorumFaultRow): void {
     if (!hits) return
     const { writer } = this
     writer.field(hits.peer ?? NONE)
-    writer.field(linkWays.indexOf(hits.way))
+    writer.field(linkDirections.indexOf(hits.way))
     writer.field(hits.message ? word(hits.message) : NONE)
     writer.field(hits.nth ?? 1)
   }
 
   private scheduleEvents(): void {
     const { clock, world } = this
-    const happens = clock.onHappening((n) => {
+    const happens = clock.registerEvent((n) => {
       const event = world.events[n]
-      if (event) this.happen(event)
+      if (event) this.applyEvent(event)
     })
-    const resumes = clock.onHappening((n) => {
+    const resumes = clock.registerEvent((n) => {
       const event = world.events[n]
       if (event?.what === 'pause') this.resume(event)
     })
     world.events.forEach((event, n) => {
-      clock.happensAt(event.at, happens, n, 0)
-      if (event.what === 'pause') clock.happensAt(event.until, resumes, n, 0)
+      clock.scheduleEvent(event.at, happens, n, 0)
+      if (event.what === 'pause') clock.scheduleEvent(event.until, resumes, n, 0)
     })
   }
 
-  private happen(event: NodeEvent): void {
+  private applyEvent(event: NodeEvent): void {
     const node = this.nodes[this.ids.indexOf(event.node)]
     if (node === undefined) return
     const runs = node.role !== ABSENT
-    const looks = runs && node.pausedUntil === NOBODY
+    const looks = runs && node.pausedUntil === UNSET
     switch (event.what) {
       case 'pause':
         if (!looks || event.until <= event.at) return
-        this.happened(node, event, 'pause')
+        this.traceNodeEvent(node, event, 'pause')
         node.pausedUntil = event.until
         return
       case 'resign':
         if (!looks || node.role !== LEADER) return
-        node.books.resignRow = this.happened(node, event, 'resign')
-        node.books.resignAsked = true
-        return this.rouse(node, node.books.resignRow)
+        node.leaderState.resignRow = this.traceNodeEvent(node, event, 'resign')
+        node.leaderState.resignRequested = true
+        return this.wakeNow(node, node.leaderState.resignRow)
       case 'append':
         if (!looks || node.role !== LEADER) return
-        return this.append(node, this.happened(node, event, 'append'))
+        return this.append(node, this.traceNodeEvent(node, event, 'append'))
       case 'shutdown': {
         if (!looks) return
-        const row = this.happened(node, event, 'shutdown')
+        const row = this.traceNodeEvent(node, event, 'shutdown')
         node.isShuttingDown = true
-        node.shutdownDeadline = this.clock.now + SHUTDOWN
-        node.books.resignRow = row
-        return this.rouse(node, row)
+        node.shutdownDeadline = this.clock.now + SHUTDOWN_TIMEOUT
+        node.leaderState.resignRow = row
+        return this.wakeNow(node, row)
       }
       case 'stop':
         if (!runs) return
-        this.happened(node, event, 'stop')
-        return leave(node)
+        this.traceNodeEvent(node, event, 'stop')
+        return stopProcess(node)
       case 'start':
         if (runs) return
-        node.cause = this.happened(node, event, 'start')
+        node.cause = this.traceNodeEvent(node, event, 'start')
         node.armedBy = -1
         initialize(node)
-        return this.rouse(node, node.cause)
+        return this.wakeNow(node, node.cause)
     }
   }
 
-  private happened(node: RaftNode, { fault }: NodeEvent, what: Word): number {
+  private traceNodeEvent(node: RaftNode, { fault }: NodeEvent, what: Word): number {
     const row = this.writer.row(
       this.clock.now,
       node.subject,
       HAPPENED,
-      rule.YOUR_FAULT,
-      this.faultRows[fault] ?? this.hall.firstRow,
+      rule.INJECTED_FAULT,
+      this.faultRows[fault] ?? this.context.firstRow,
       -1,
     )
     this.writer.field(word(what))
@@ -255,70 +255,71 @@ class Quorum {
   }
 
   /** It looks in this instant, without a message. */
-  private rouse(node: RaftNode, row: number): void {
+  private wakeNow(node: RaftNode, row: number): void {
     node.wakesAt = this.clock.now
     node.waitRule = WAIT_MESSAGE
     node.waitRow = row
-    this.clock.waits(node)
+    this.clock.scheduleWake(node)
   }
 
   /** A record is handed to the leader; the first one begins the linger. */
   private append(node: RaftNode, row: number): void {
-    const { books } = node
+    const { leaderState } = node
     const { now } = this.clock
-    const isFirst = books.waiting === 0
+    const isFirst = leaderState.pendingRecords === 0
     if (isFirst) {
-      books.lingerUntil = now + this.world.config.appendLinger
-      books.appendRow = row
+      leaderState.lingerUntil = now + this.world.config.appendLinger
+      leaderState.appendRow = row
     }
-    books.waiting++
-    if (isFirst || now >= books.lingerUntil) this.rouse(node, row)
+    leaderState.pendingRecords++
+    if (isFirst || now >= leaderState.lingerUntil) this.wakeNow(node, row)
   }
 
   /** Parked fetches that ended meanwhile are answered first. */
   private resume(event: NodeEvent & { readonly what: 'pause' }): void {
     const node = this.nodes[this.ids.indexOf(event.node)]
     if (node === undefined || node.pausedUntil !== event.until) return
-    this.happened(node, event, 'resume')
-    node.pausedUntil = NOBODY
+    this.traceNodeEvent(node, event, 'resume')
+    node.pausedUntil = UNSET
     const { now } = this.clock
-    for (const message of [...node.books.parked]) if (message.until <= now) endPark(node, message)
+    for (const message of [...node.leaderState.waitingFetches])
+      if (message.until <= now) expireWaitingFetch(node, message)
     if (event.resumes === 'timers' && (node.isSpinning || node.wakesAt <= now)) wake(node, node.waitArmedBy())
-    else takeInbox(node)
-    if (event.resumes === 'timers') takeInbox(node)
-    this.clock.waits(node)
+    else drainInbox(node)
+    if (event.resumes === 'timers') drainInbox(node)
+    this.clock.scheduleWake(node)
   }
 
   /** Every node as it is. */
-  ends(): ReadonlyMap<number, NodeEnd> {
+  finalStates(): ReadonlyMap<number, FinalNodeState> {
     return new Map(
-      this.nodes.map(({ id, role, epoch, leader, log, mark }) => [
+      this.nodes.map(({ id, role, epoch, leader, log, highWatermark }) => [
         id,
         role === ABSENT
           ? undefined
           : {
               role: roles[role] as string,
               epoch,
-              leader: leader === NOBODY ? undefined : this.ids[leader],
+              leader: leader === UNSET ? undefined : this.ids[leader],
               logEnd: log.end,
-              mark: mark === NOBODY ? undefined : mark,
+              mark: highWatermark === UNSET ? undefined : highWatermark,
             },
       ]),
     )
   }
 
-  tellLimit(what: 'rows' | 'events an instant'): void {
+  traceLimit(what: 'rows' | 'events an instant'): void {
     this.writer.row(this.clock.now, RUN_SUBJECT, LIMIT, rule.LIMIT_REACHED, -1, -1)
     this.writer.field(word(what))
-    this.writer.field(what === 'rows' ? this.world.rowLimit : eventsAnInstant)
+    this.writer.field(what === 'rows' ? this.world.rowLimit : MAX_EVENTS_PER_INSTANT)
   }
 }
 
 /** Begins a run of a quorum's world. */
-export function simulateQuorum(world: QuorumWorld, chance: Chance): Simulation<QuorumRun> {
+export function simulateQuorum(world: QuorumWorld, chance: RandomSource): Simulation<QuorumRun> {
   const quorum = new Quorum(world, chance)
   const { clock, writer } = quorum
-  let ended: Ended | undefined
+  let ended: RunEndReason | undefined
   return {
     advance(entries) {
       const progress = ended === undefined ? clock.advance(entries) : 'done'
@@ -329,9 +330,9 @@ export function simulateQuorum(world: QuorumWorld, chance: Chance): Simulation<Q
     now: () => clock.now,
     finish() {
       const how = ended ?? 'rows'
-      if (how === 'rows' || how === 'events an instant') quorum.tellLimit(how)
+      if (how === 'rows' || how === 'events an instant') quorum.traceLimit(how)
       const end: Instant = how === 'until' ? world.until : clock.now
-      return { end: quorum.ends(), trace: writer.finish(end, how) }
+      return { end: quorum.finalStates(), trace: writer.finish(end, how) }
     },
   }
 }

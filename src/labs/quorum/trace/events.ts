@@ -1,8 +1,8 @@
 // The kinds of rows that only a quorum's run writes. Subject: the node, where nothing else is said.
 
-import { kindsFrom } from '../../../core/trace/eventKinds.ts'
+import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
 
-const kind = kindsFrom(128)
+const kind = defineKindsFrom(128)
 
 // The loop of a raft thread (KafkaRaftClient.poll).
 /** It waits for a message, to `wakesAt` at most; the row's rule is the term that won. Told where it is another term than before. */

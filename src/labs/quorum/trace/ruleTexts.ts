@@ -1,6 +1,6 @@
 // What each rule of a quorum says, and where it comes from.
 
-import { type RuleIds, type RuleTexts, ruleTextsWith } from '../../../core/trace/rules.ts'
+import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../core/trace/rules.ts'
 
 /** Complete by its type: a rule without its text does not compile. */
 const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
@@ -256,4 +256,4 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
 }
 
 /** The sentence of a rule and its source. */
-export const textOf = /* @__PURE__ */ ruleTextsWith(texts)
+export const textOf = /* @__PURE__ */ createRuleTextLookup(texts)

@@ -1,8 +1,8 @@
 // The rules that only a row of a quorum's run can name; numbered as in quorumKinds.ts.
 
-import { rulesFrom } from '../../../core/trace/rules.ts'
+import { defineRulesFrom } from '../../../core/trace/rules.ts'
 
-const rule = rulesFrom(512)
+const rule = defineRulesFrom(512)
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 const ELECTION = 'controller.quorum.election.timeout.ms'
@@ -23,7 +23,7 @@ export const WAIT_CHECK_QUORUM = rule('wait-check-quorum', 'setting', FETCH)
 export const WAIT_LINGER_APPEND = rule('wait-append-linger', 'setting', LINGER)
 export const WAIT_SHUTDOWN = rule('wait-shutdown', 'client')
 export const WAIT_MESSAGE = rule('wait-message', 'client')
-export const WAIT_NOTHING = rule('wait-quorum-spin', 'client')
+export const WAIT_ZERO = rule('wait-quorum-spin', 'client')
 
 // Why a message was sent.
 export const FETCH_SENT = rule('fetch-sent', 'client')
@@ -33,18 +33,18 @@ export const BEGIN_UNACKNOWLEDGED = rule('begin-unacknowledged', 'client')
 export const BEGIN_TICK = rule('begin-tick', 'setting', FETCH)
 export const END_SENT = rule('end-sent', 'client')
 export const UPDATE_VOTER_SENT = rule('update-voter-sent', 'setting', FETCH)
-export const ANSWERED = rule('quorum-answered', 'client')
-export const FETCH_ANSWERED = rule('fetch-answered-at-once', 'client')
+export const RESPONDED = rule('quorum-answered', 'client')
+export const FETCH_COMPLETED_IMMEDIATELY = rule('fetch-answered-at-once', 'client')
 
 // What became of it.
 export const LOST_BY_CUT = rule('lost-by-cut', 'world')
-export const LOST_ALONE = rule('lost-alone', 'world')
+export const LOST_SINGLE_MESSAGE = rule('lost-alone', 'world')
 export const LOST_BY_RESET = rule('lost-by-reset', 'world')
 export const LOST_NOT_RUNNING = rule('lost-not-running', 'world')
-export const LOST_ASKER_GONE = rule('lost-asker-gone', 'world')
+export const LOST_REQUESTER_RESTARTED = rule('lost-asker-gone', 'world')
 export const TAKEN_AFTER_PAUSE = rule('taken-after-pause', 'world')
-export const NOT_AWAITED = rule('answer-not-awaited', 'client')
-export const TOLD_NOT_AVAILABLE = rule('told-not-available', 'world')
+export const RESPONSE_NOT_EXPECTED = rule('answer-not-awaited', 'client')
+export const FAILED_NOT_AVAILABLE = rule('told-not-available', 'world')
 export const QUORUM_REQUEST_TIMED_OUT = rule('quorum-request-timed-out', 'setting', REQUEST)
 
 // Why a role was replaced.
@@ -57,11 +57,11 @@ export const MAJORITY_GRANTED = rule('majority-granted', 'client')
 export const PRE_VOTES_GRANTED = rule('pre-votes-granted', 'client')
 export const PRE_VOTES_REJECTED = rule('pre-votes-rejected', 'client')
 export const HIGHER_EPOCH = rule('higher-epoch', 'client')
-export const LEADER_TOLD = rule('leader-told', 'client')
+export const LEADER_DISCOVERED = rule('leader-told', 'client')
 export const VOTE_STORED = rule('vote-stored', 'client')
 export const CHECK_QUORUM_EXPIRED = rule('check-quorum-expired', 'setting', FETCH)
-export const RESIGN_ASKED = rule('resign-asked', 'world')
-export const RESIGNED_LONG_ENOUGH = rule('resigned-long-enough', 'setting', ELECTION)
+export const RESIGN_REQUESTED = rule('resign-asked', 'world')
+export const RESIGNED_TIMED_OUT = rule('resigned-long-enough', 'setting', ELECTION)
 
 // Logs, marks, votes.
 export const AT_START = rule('quorum-at-start', 'world')
@@ -69,18 +69,18 @@ export const LEADER_CHANGE_APPENDED = rule('leader-change-appended', 'client')
 export const RECORDS_APPENDED = rule('records-appended', 'setting', LINGER)
 export const RECORDS_FETCHED = rule('records-fetched', 'client')
 export const LOG_TRUNCATED = rule('log-truncated', 'client')
-export const MARK_OF_MAJORITY = rule('mark-of-majority', 'client')
-export const MARK_FETCHED = rule('mark-fetched', 'client')
-export const MARK_UNKNOWN = rule('mark-unknown', 'client')
+export const HIGH_WATERMARK_ADVANCED = rule('mark-of-majority', 'client')
+export const HIGH_WATERMARK_FETCHED = rule('mark-fetched', 'client')
+export const HIGH_WATERMARK_UNKNOWN = rule('mark-unknown', 'client')
 export const VOTES_BEGUN = rule('votes-begun', 'client')
 export const VOTE_COUNTED = rule('vote-counted', 'client')
 
 // The leader's books.
-export const FETCH_PARKED = rule('fetch-parked', 'client')
-export const PARK_ENDED = rule('park-ended', 'client')
-export const PARK_LOG_GREW = rule('park-log-grew', 'client')
-export const PARK_MARK_MOVED = rule('park-mark-moved', 'client')
-export const PARK_FAILED = rule('park-failed', 'client')
+export const FETCH_WAIT_STARTED = rule('fetch-parked', 'client')
+export const FETCH_WAIT_EXPIRED = rule('park-ended', 'client')
+export const FETCH_WAIT_LOG_GREW = rule('park-log-grew', 'client')
+export const FETCH_WAIT_HIGH_WATERMARK_MOVED = rule('park-mark-moved', 'client')
+export const FETCH_WAIT_FAILED = rule('park-failed', 'client')
 export const TICKED = rule('begin-quorum-tick', 'setting', FETCH)
 
 // Timers.

@@ -2,7 +2,7 @@
 // version. Knobs: specification of KAFKA-1555 and the eras around it; sources at each.
 
 /** The knobs of a replicated partition (Partition, ReplicaManager, ReplicaFetcherThread, the controller's election). */
-export type ReplicationBehaviour = {
+export type ReplicationBehavior = {
   /**
    * When a follower's fetch arrives, the leader notes its position, and may move ISR and high watermark, before it reads what it answers
    * (to 0.8.1, KafkaApis.handleFetchRequest), or after (0.8.2, ReplicaManager.fetchMessages).
@@ -36,7 +36,7 @@ export type ReplicationBehaviour = {
   readonly cutsWithoutLeader: boolean
 }
 
-const kafka081: ReplicationBehaviour = {
+const kafka081: ReplicationBehavior = {
   fetch: 'position first',
   electionOrder: 'ISR',
   truncation: 'high watermark',
@@ -53,7 +53,7 @@ const kafka081: ReplicationBehaviour = {
   cutsWithoutLeader: true,
 }
 
-const kafka082: ReplicationBehaviour = {
+const kafka082: ReplicationBehavior = {
   ...kafka081,
   fetch: 'read first',
   electionOrder: 'assignment',
@@ -63,16 +63,16 @@ const kafka082: ReplicationBehaviour = {
   cutsWithoutLeader: false,
 }
 
-const kafka09: ReplicationBehaviour = {
+const kafka09: ReplicationBehavior = {
   ...kafka082,
   lagMaxMessages: false,
   anyAcks: false,
   shrinkForgetsPositions: false,
 }
 
-const kip101: ReplicationBehaviour = { ...kafka09, truncation: 'one epoch round' }
+const kip101: ReplicationBehavior = { ...kafka09, truncation: 'one epoch round' }
 
-const kafka21: ReplicationBehaviour = {
+const kafka21: ReplicationBehavior = {
   ...kip101,
   truncation: 'common prefix',
   join: 'high watermark and epoch start',
@@ -80,10 +80,10 @@ const kafka21: ReplicationBehaviour = {
   slowDropNeedsLag: true,
 }
 
-const kafka37: ReplicationBehaviour = { ...kafka21, watermarkNeedsMinIsr: true }
+const kafka37: ReplicationBehavior = { ...kafka21, watermarkNeedsMinIsr: true }
 
 /** The rows by variant id, as recordings name them. */
-export const replicationBehaviours = {
+export const replicationBehaviors = {
   'kafka-0.8.1': kafka081,
   'kafka-0.8.2': kafka082,
   'kafka-0.9': kafka09,
@@ -91,6 +91,6 @@ export const replicationBehaviours = {
   'kafka-2.1': kafka21,
   'kafka-3.7': kafka37,
   'kafka-4.0-elr': { ...kafka37, eligibleLeaders: true },
-} as const satisfies Record<string, ReplicationBehaviour>
+} as const satisfies Record<string, ReplicationBehavior>
 
-export type ReplicationBehaviourId = keyof typeof replicationBehaviours
+export type ReplicationBehaviorId = keyof typeof replicationBehaviors

@@ -1,10 +1,10 @@
 // Which row of behavior switches each release follows, and in what a release differs from the others of its era.
 
 import { type PartitionReleaseId, partitionReleases } from '../../../kafka/releases.ts'
-import { type ReplicationBehaviour, type ReplicationBehaviourId, replicationBehaviours } from './behavior.ts'
+import { type ReplicationBehavior, type ReplicationBehaviorId, replicationBehaviors } from './behavior.ts'
 
 /** Complete by its type. */
-const rows: { readonly [id in PartitionReleaseId]: ReplicationBehaviourId } = {
+const eraByRelease: { readonly [id in PartitionReleaseId]: ReplicationBehaviorId } = {
   '0.8.1': 'kafka-0.8.1',
   '0.8.2': 'kafka-0.8.2',
   '0.9': 'kafka-0.9',
@@ -38,22 +38,22 @@ const rows: { readonly [id in PartitionReleaseId]: ReplicationBehaviourId } = {
 }
 
 /** The last member of the ISR stays in it with unclean election, too (KafkaController of 1.1.1; recorded from it without). */
-const exceptions: { readonly [id: string]: Partial<ReplicationBehaviour> } = { '1.1': { lastInSync: 'stays' } }
+const exceptions: { readonly [id: string]: Partial<ReplicationBehavior> } = { '1.1': { lastInSync: 'stays' } }
 
 const isOffered = (kafka: string): kafka is PartitionReleaseId => partitionReleases.some(({ id }) => id === kafka)
 
 /** The row of a release's era; the newest where the release is not offered. */
-export const behaviourIdOf = (kafka: string): ReplicationBehaviourId =>
-  isOffered(kafka) ? rows[kafka] : 'kafka-4.0-elr'
+export const behaviorIdOf = (kafka: string): ReplicationBehaviorId =>
+  isOffered(kafka) ? eraByRelease[kafka] : 'kafka-4.0-elr'
 
 /** The first release of an era. */
-export const firstReleaseOf = (era: ReplicationBehaviourId): string =>
-  partitionReleases.find(({ id }) => behaviourIdOf(id) === era)?.id ?? ''
+export const firstReleaseOf = (era: ReplicationBehaviorId): string =>
+  partitionReleases.find(({ id }) => behaviorIdOf(id) === era)?.id ?? ''
 
-export const isUnlikeItsEra = (kafka: string): boolean => Object.hasOwn(exceptions, kafka)
+export const differsFromEra = (kafka: string): boolean => Object.hasOwn(exceptions, kafka)
 
 /** How a release behaves. */
-export const replicationRowOf = (kafka: string): ReplicationBehaviour => ({
-  ...replicationBehaviours[behaviourIdOf(kafka)],
+export const replicationBehaviorOf = (kafka: string): ReplicationBehavior => ({
+  ...replicationBehaviors[behaviorIdOf(kafka)],
   ...exceptions[kafka],
 })

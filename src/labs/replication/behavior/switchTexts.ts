@@ -1,10 +1,10 @@
 // The help text and source of each behavior switch. Only dialogs show them.
 
 import type { SwitchTexts } from '../../lab.ts'
-import type { ReplicationBehaviour } from './behavior.ts'
+import type { ReplicationBehavior } from './behavior.ts'
 
 /** Complete by its type. */
-export const switchTexts: { readonly [name in keyof ReplicationBehaviour]: SwitchTexts } = {
+export const switchTexts: { readonly [name in keyof ReplicationBehavior]: SwitchTexts } = {
   truncation: {
     help: 'To its own high watermark, at once and without a question; to where the leader says that its last epoch ends; or to the longest part that both logs have in common.',
     source: 'ReplicaManager.makeFollowers; KIP-101, KIP-279',

@@ -1,13 +1,13 @@
 // The checker of partitions, packed, beside the same rules with a string for each state's key: what packing and typed arrays bring.
 
 import { PartitionCheck } from '../promises/search.ts'
-import type { PartitionQuestion } from '../scenario/world.ts'
+import type { PartitionSpec } from '../scenario/world.ts'
 import { Partition } from '../simulation/partition.ts'
-import { MOST_STEPS, possibleSteps } from '../simulation/possibleSteps.ts'
+import { MAX_POSSIBLE_STEPS, possibleSteps } from '../simulation/possibleSteps.ts'
 import { State } from '../simulation/state.ts'
-import { lineOf } from '../simulation/stateText.ts'
+import { stateKey } from '../simulation/stateText.ts'
 
-export const question = (records: number): PartitionQuestion => ({
+export const benchmarkSpec = (records: number): PartitionSpec => ({
   variant: 'kafka-0.8.1',
   config: { acks: -1, 'min.insync.replicas': 1, 'unclean.leader.election.enable': true },
   order: 'ABC',
@@ -24,7 +24,7 @@ export const question = (records: number): PartitionQuestion => ({
 })
 
 /** States of the whole space, by the product's checker. */
-export function packedStates(asked: PartitionQuestion): number {
+export function countPackedStates(asked: PartitionSpec): number {
   const check = new PartitionCheck({
     question: asked,
     properties: ['ackedLoss'],
@@ -37,11 +37,11 @@ export function packedStates(asked: PartitionQuestion): number {
 }
 
 /** The same, with a set of strings. */
-export function stringStates(asked: PartitionQuestion): number {
+export function countStringStates(asked: PartitionSpec): number {
   const partition = new Partition(asked, false)
-  const start = partition.start()
-  const known = new Set([lineOf(start, false)])
-  const possible = new Int32Array(MOST_STEPS)
+  const start = partition.initialState()
+  const known = new Set([stateKey(start, false)])
+  const possible = new Int32Array(MAX_POSSIBLE_STEPS)
   for (let front = [start]; front.length > 0; ) {
     const next: State[] = []
     for (const s of front) {
@@ -50,7 +50,7 @@ export function stringStates(asked: PartitionQuestion): number {
         const after = new State()
         after.copy(s)
         partition.apply(after, possible[i] as number)
-        const key = lineOf(after, false)
+        const key = stateKey(after, false)
         if (known.has(key)) continue
         known.add(key)
         next.push(after)

@@ -1,9 +1,9 @@
 // This lab's part of `npm run bench`.
 
-import { packedStates, question, stringStates } from './checker.ts'
+import { benchmarkSpec, countPackedStates, countStringStates } from './checker.ts'
 
 /** Processor time, not the wall's: a check is long enough to be disturbed. */
-function processorSeconds(work: () => void): number {
+function cpuSeconds(work: () => void): number {
   const before = process.cpuUsage()
   work()
   const { user, system } = process.cpuUsage(before)
@@ -12,13 +12,13 @@ function processorSeconds(work: () => void): number {
 
 export function report(print: (line: string) => void): void {
   print('\nall histories of a partition (0.8.1, 3 crashes)      states   packed, states/s   string keys    ratio')
-  packedStates(question(2))
+  countPackedStates(benchmarkSpec(2))
   for (const records of [2, 3]) {
     let states = 0
-    const packed = processorSeconds(() => {
-      states = packedStates(question(records))
+    const packed = cpuSeconds(() => {
+      states = countPackedStates(benchmarkSpec(records))
     })
-    const strings = processorSeconds(() => void stringStates(question(records)))
+    const strings = cpuSeconds(() => void countStringStates(benchmarkSpec(records)))
     print(
       `  ${`${records} records`.padEnd(48)}${String(states).padStart(9)}${(states / packed).toFixed(0).padStart(19)}${(states / strings).toFixed(0).padStart(14)}${(strings / packed).toFixed(1).padStart(9)}`,
     )

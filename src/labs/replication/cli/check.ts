@@ -1,27 +1,34 @@
 // npm run --silent check -- --variant ID [options]: every history of a partition within bounds. The verdict goes to stdout, what went wrong
 // to stderr; exit 0 where it holds, 1 where it is broken, 2 on what cannot be read, 3 where it stays undecided.
 
-import { grouped } from '../../../core/text/number.ts'
+import { formatNumber } from '../../../core/text/number.ts'
 import { partitionReleases } from '../../../kafka/releases.ts'
-import { replicationBehaviours } from '../behavior/behavior.ts'
-import { type CheckOrder, type CheckProgress, memoryOf, PartitionCheck } from '../promises/search.ts'
+import { replicationBehaviors } from '../behavior/behavior.ts'
+import { type CheckInput, type CheckProgress, maxCheckBytes, PartitionCheck } from '../promises/search.ts'
 import { readSchedule } from '../scenario/schedule.ts'
 import { historyClasses, partitionLimits } from '../scenario/world.ts'
-import { sceneOf } from '../simulation/snapshots.ts'
-import { readOrder } from './check/options.ts'
-import { boundsWords, playedVerdict, pointedAt, questionWords, report, storyLines } from './check/report.ts'
+import { snapshotsOf } from '../simulation/snapshots.ts'
+import { parseCheckCommand } from './check/options.ts'
+import {
+  describeScheduleResult,
+  describeSpec,
+  formatBounds,
+  formatErrorAt,
+  formatReport,
+  stepLines,
+} from './check/report.ts'
 
 const EXIT = { holds: 0, broken: 1, unreadable: 2, undecided: 3 } as const
 
 /** States between two looks at the clock. */
-const SLICE = 20_000
+const STATES_PER_SLICE = 20_000
 
 const help = `npm run --silent check -- --variant ID [options]
 
 Looks at every history of one partition with three replicas A, B, C within bounds, breadth first, and tells the shortest that breaks what
 is required. What is not given is the release's default.
 
-  --variant ID         an era: ${Object.keys(replicationBehaviours).join(' ')};
+  --variant ID         an era: ${Object.keys(replicationBehaviors).join(' ')};
                        or a release: ${partitionReleases.map(({ id }) => id).join(' ')}
   --acks N             all, 0, 1, or in 0.8 a number of replicas; --acks=N is as good, so of each option
   --min-isr N          min.insync.replicas
@@ -29,7 +36,7 @@ is required. What is not given is the release's default.
   --lag-max N|none     replica.lag.max.messages, 0.8 only
   --order ABC|...|any  assignment order, ABC if not given; any: every election may take each candidate, so what holds, holds for every order
   --history NAME       a class of histories, H1 if not given; the options below change its bounds
-${historyClasses.map(({ name, requirement, bounds }) => `                         ${name.padEnd(4)} ${requirement}  ${boundsWords(bounds)}`).join('\n')}
+${historyClasses.map(({ name, requirement, bounds }) => `                         ${name.padEnd(4)} ${requirement}  ${formatBounds(bounds)}`).join('\n')}
   --require NAME       R1: no acknowledged record lost, writes never blocked; R2: no acknowledged record lost; visible: no record lost
                        that a consumer could have read
   --records N          messages sent, at most 6
@@ -54,46 +61,46 @@ function main(args: readonly string[]): number {
     process.stdout.write(help)
     return EXIT.holds
   }
-  const asked = readOrder(args)
-  if (!('order' in asked)) return complain([...asked, 'See --help.'].join('\n'))
+  const asked = parseCheckCommand(args)
+  if (!('order' in asked)) return printError([...asked, 'See --help.'].join('\n'))
   return asked.schedule === undefined ? checkAll(asked.order) : playOne(asked.order, asked.schedule)
 }
 
-function checkAll(order: CheckOrder): number {
-  const megabytes = grouped(Math.ceil(memoryOf(order.statesMax) / 1_000_000))
-  const states = order.statesMax === 1 ? 'At most one state is' : `At most ${grouped(order.statesMax)} states are`
+function checkAll(order: CheckInput): number {
+  const megabytes = formatNumber(Math.ceil(maxCheckBytes(order.statesMax) / 1_000_000))
+  const states = order.statesMax === 1 ? 'At most one state is' : `At most ${formatNumber(order.statesMax)} states are`
   process.stdout.write(`${states} kept, which takes up to ${megabytes} MB.\n`)
   const check = new PartitionCheck(order)
-  follow(check)
+  runWithProgress(check)
   const result = check.result()
-  process.stdout.write(report(order, check.partition, result))
+  process.stdout.write(formatReport(order, check.partition, result))
   return EXIT[result.verdict]
 }
 
 /** Plays one schedule, within what fits. */
-function playOne({ question, properties }: CheckOrder, text: string): number {
+function playOne({ question, properties }: CheckInput, text: string): number {
   const schedule = readSchedule(text)
-  if ('what' in schedule) return complain(pointedAt(text, schedule.at, schedule.what))
-  const moments = sceneOf(question, schedule.steps)
+  if ('what' in schedule) return printError(formatErrorAt(text, schedule.at, schedule.what))
+  const moments = snapshotsOf(question, schedule.steps)
   const stop = moments.findIndex(({ skipped }) => skipped !== undefined)
   const played = stop < 0 ? moments : moments.slice(0, stop)
-  process.stdout.write([questionWords(question), ...storyLines(played), ''].join('\n'))
+  process.stdout.write([describeSpec(question), ...stepLines(played), ''].join('\n'))
   if (stop >= 0) {
     const place = schedule.places[stop - 1] ?? 0
-    return complain(pointedAt(text, place, `Step ${stop} is impossible: ${moments[stop]?.skipped}`))
+    return printError(formatErrorAt(text, place, `Step ${stop} is impossible: ${moments[stop]?.skipped}`))
   }
   const last = played.at(-1)
   if (last === undefined) return EXIT.holds
-  process.stdout.write(`${playedVerdict(question, properties, last)}\n`)
+  process.stdout.write(`${describeScheduleResult(question, properties, last)}\n`)
   if (last.blockedBy !== undefined) process.stdout.write(`Blocked: ${last.blockedBy}\n`)
   return properties.some((property) => last.verdict[property]) ? EXIT.broken : EXIT.holds
 }
 
 /** Runs a check to its end, and tells a person at the terminal how far it is. */
-function follow(check: PartitionCheck): void {
+function runWithProgress(check: PartitionCheck): void {
   let told = performance.now()
   let states = 0
-  while (!check.advance(SLICE)) {
+  while (!check.advance(STATES_PER_SLICE)) {
     const now = performance.now()
     if (now - told < 1000 || !process.stderr.isTTY) continue
     const progress = check.progress()
@@ -104,9 +111,9 @@ function follow(check: PartitionCheck): void {
 }
 
 const progressLine = ({ states, depth, frontier }: CheckProgress, rate: number): string =>
-  `${grouped(states)} states, depth ${depth}, ${grouped(frontier)} to expand, ${grouped(Math.round(rate))} states a second`
+  `${formatNumber(states)} states, depth ${depth}, ${formatNumber(frontier)} to expand, ${formatNumber(Math.round(rate))} states a second`
 
-function complain(what: string): number {
+function printError(what: string): number {
   process.stderr.write(`${what}\n`)
   return EXIT.unreadable
 }

@@ -1,14 +1,14 @@
 import type { CSSProperties } from 'react'
 import { letterOf } from '../../../core/text/letter.ts'
 import { stepName } from '../results/recordOutcomes.ts'
-import type { Moment } from '../simulation/snapshots.ts'
-import { ghostsOf } from './removedRecords.ts'
+import type { Snapshot } from '../simulation/snapshots.ts'
+import { removedRecordsAt } from './removedRecords.ts'
 
 const BROKERS = [0, 1, 2].map(letterOf)
 
 type Props = {
   readonly name: string
-  readonly moments: readonly Moment[]
+  readonly moments: readonly Snapshot[]
   /** With acks=0 nobody acknowledges anything. */
   readonly acks: number
   /** Records that the leader serves without. */
@@ -42,7 +42,7 @@ export function Logs({ name, moments, acks, lost, step, slots }: Props) {
           <Log
             key={broker}
             {...{ state, broker, index, acked, lost }}
-            ghosts={ghostsOf(moments, step, index)}
+            ghosts={removedRecordsAt(moments, step, index)}
             isFirst={members[0] === broker}
             isLast={members.at(-1) === broker}
             isBeside={members.length > 1 && broker > (members[0] ?? '') && broker < (members.at(-1) ?? '')}
@@ -50,13 +50,13 @@ export function Logs({ name, moments, acks, lost, step, slots }: Props) {
         ))}
       </div>
       <div className="unseen">
-        <AsTable {...{ name, moments, moment, step }} />
+        <LogsTable {...{ name, moments, moment, step }} />
       </div>
     </>
   )
 }
 
-type State = Moment['state']
+type State = Snapshot['state']
 
 type LogProps = {
   readonly state: State
@@ -65,7 +65,7 @@ type LogProps = {
   readonly acked: ReadonlySet<number>
   readonly lost: ReadonlySet<number>
   /** What it had once, by offset. */
-  readonly ghosts: ReturnType<typeof ghostsOf>
+  readonly ghosts: ReturnType<typeof removedRecordsAt>
   /** The first and the last of the ISR; between them, whether it is in or not. */
   readonly isFirst: boolean
   readonly isLast: boolean
@@ -146,17 +146,17 @@ function membershipOf({ isr, elr, lastKnown }: State, broker: string): string {
 }
 
 /** `, m0 is gone` */
-function goneSaid(ghosts: ReturnType<typeof ghostsOf>): string {
+function describeRemovedRecords(ghosts: ReturnType<typeof removedRecordsAt>): string {
   const gone = ghosts.flatMap((id) => (id === undefined ? [] : [`m${id}`]))
   return gone.length === 0 ? '' : `; gone: ${gone.join(', ')}`
 }
 
-function AsTable({
+function LogsTable({
   name,
   moments,
   moment,
   step,
-}: Pick<Props, 'name' | 'moments' | 'step'> & { readonly moment: Moment }) {
+}: Pick<Props, 'name' | 'moments' | 'step'> & { readonly moment: Snapshot }) {
   const { state } = moment
   return (
     <table>
@@ -186,7 +186,7 @@ function AsTable({
               <td>{membershipOf(state, broker)}</td>
               <td>
                 {log.map(({ id, epoch }) => `m${id} of epoch ${epoch}`).join(', ') || 'empty'}
-                {goneSaid(ghostsOf(moments, step, index))}
+                {describeRemovedRecords(removedRecordsAt(moments, step, index))}
               </td>
               <td>{log.length}</td>
               <td>{state.highWatermarks[index]}</td>

@@ -1,10 +1,10 @@
 import { Facts } from '../../../app/modeled/Facts.tsx'
 import type { Modeled } from '../../panels.ts'
 import { switchTexts } from '../behavior/switchTexts.ts'
-import { modelledPartition, partitionGaps } from '../modeled.ts'
+import { modeledPartition, partitionLimitations } from '../modeled.ts'
 
 export const modeled: Modeled = {
-  chapters: [{ title: 'The partition', Contents: () => <Facts facts={modelledPartition} /> }],
+  chapters: [{ title: 'The partition', Contents: () => <Facts facts={modeledPartition} /> }],
   switches: switchTexts,
-  gaps: partitionGaps,
+  gaps: partitionLimitations,
 }

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { Moment } from '../simulation/snapshots.ts'
+import type { Snapshot } from '../simulation/snapshots.ts'
 import { placeCursor, shownOf } from './schedule.ts'
 import './partition.css'
 import './logs.css'
@@ -15,81 +15,81 @@ import {
   useState,
 } from 'react'
 import { Badge } from '../../../app/controls/Badge.tsx'
-import { Fold } from '../../../app/controls/CollapseButton.tsx'
-import { Boundary } from '../../../app/controls/ErrorBoundary.tsx'
+import { CollapseButton } from '../../../app/controls/CollapseButton.tsx'
+import { ErrorBoundary } from '../../../app/controls/ErrorBoundary.tsx'
 import { Icon } from '../../../app/controls/Icon.tsx'
-import { Sentence } from '../../../app/controls/RichTextView.tsx'
-import { useSize } from '../../../app/frame/screenSize.ts'
-import { type Run, useLab } from '../../../app/state/state.ts'
-import { select, selectedIn } from '../../../app/state/view/view.ts'
+import { RichTextView } from '../../../app/controls/RichTextView.tsx'
+import { useScreenSize } from '../../../app/frame/screenSize.ts'
+import { type Run, useAppState } from '../../../app/state/state.ts'
+import { selectEvent, selectedEvent } from '../../../app/state/view/view.ts'
 import { useCursor } from '../../../app/timeline/cursor/useCursor.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
-import { otherWay } from '../realBrokers/differences.ts'
-import { noteOf, seenIn, stepsOf } from '../realBrokers/realBrokers.ts'
+import { realDifferenceSuffix } from '../realBrokers/differences.ts'
+import { differenceNote, realRunsOfVariant, realStepCount } from '../realBrokers/realBrokers.ts'
 import type { RealRun } from '../realBrokers/realRun.ts'
-import { fatesAt, stepName } from '../results/recordOutcomes.ts'
-import { happenedAt } from '../results/result.ts'
-import type { PartitionQuestion } from '../scenario/world.ts'
+import { outcomesAt, stepName } from '../results/recordOutcomes.ts'
+import { describeStepEffects } from '../results/result.ts'
+import type { PartitionSpec } from '../scenario/world.ts'
 import { Logs } from './Logs.tsx'
-import { Ledger, ProducersView } from './Producers.tsx'
+import { Producers, RecordList } from './Producers.tsx'
 import { Steps } from './Steps.tsx'
-import { goToStep, type Shown, showPromises, stepAt, usePicture } from './schedule.ts'
+import { goToStep, type RunSnapshots, showPromises, stepAt, usePartitionPanel } from './schedule.ts'
 
 const Promises = lazy(() => import('./promises/Promises.tsx'))
 
 /** A partition as it stands at the cursor's step, in every variant: its logs, its producer, its ledger; and what may happen next. */
 export default function Partition() {
   // The timelines come first.
-  const run = useDeferredValue(useLab((state) => state.run))
-  return run?.scenario.lab === 'replication' ? <OfRun run={run} /> : null
+  const run = useDeferredValue(useAppState((state) => state.run))
+  return run?.scenario.lab === 'replication' ? <PartitionSection run={run} /> : null
 }
 
-function OfRun({ run }: { readonly run: Run }) {
+function PartitionSection({ run }: { readonly run: Run }) {
   const shown = useMemo(() => shownOf(run), [run])
   // biome-ignore lint/correctness/useExhaustiveDependencies: it reads the new run from the store.
   useEffect(placeCursor, [run])
   const [open, setOpen] = useState(true)
-  const promises = usePicture((state) => state.promises)
+  const promises = usePartitionPanel((state) => state.promises)
   const body = useRef<HTMLDivElement>(null)
   return (
     <section className={open ? 'column partition' : 'column partition is-shut'} aria-labelledby="partition">
       <header className="column-head">
         <h2 id="partition">
-          <Fold open={open} onTurn={setOpen}>
+          <CollapseButton open={open} onTurn={setOpen}>
             The partition
-          </Fold>
+          </CollapseButton>
         </h2>
-        {open && <Where shown={shown} />}
+        {open && <StepNavigation shown={shown} />}
         <button type="button" className="promises-way" onClick={() => showPromises(true)}>
           What each release promises
         </button>
       </header>
       {open && (
         <div className="column-body" ref={body}>
-          <Pictures shown={shown} body={body} />
+          <Diagrams shown={shown} body={body} />
         </div>
       )}
-      {open && <Next shown={shown} />}
+      {open && <NextSteps shown={shown} />}
       {promises && (
-        <Boundary>
+        <ErrorBoundary>
           <Suspense>
             <Promises onClose={() => showPromises(false)} />
           </Suspense>
-        </Boundary>
+        </ErrorBoundary>
       )}
     </section>
   )
 }
 
 /** Steps of a schedule, which are the same in every variant. */
-const stepsIn = ({ scenes }: Shown): number => (scenes[0]?.length ?? 1) - 1
+const stepCount = ({ scenes }: RunSnapshots): number => (scenes[0]?.length ?? 1) - 1
 
 /** The step at the cursor. */
-const useStep = (shown: Shown): number => Math.min(stepAt(useCursor()), stepsIn(shown))
+const useStep = (shown: RunSnapshots): number => Math.min(stepAt(useCursor()), stepCount(shown))
 
-function Where({ shown }: { readonly shown: Shown }) {
+function StepNavigation({ shown }: { readonly shown: RunSnapshots }) {
   const step = useStep(shown)
-  const last = stepsIn(shown)
+  const last = stepCount(shown)
   const words = shown.scenes[0]?.[step]?.words
   return (
     <>
@@ -130,21 +130,21 @@ function Where({ shown }: { readonly shown: Shown }) {
 }
 
 /** At the foot, so that no picture that grows moves what is being pressed. */
-function Next({ shown }: { readonly shown: Shown }) {
-  return <Steps shown={shown} step={useStep(shown)} last={stepsIn(shown)} />
+function NextSteps({ shown }: { readonly shown: RunSnapshots }) {
+  return <Steps shown={shown} step={useStep(shown)} last={stepCount(shown)} />
 }
 
 /** So many places a log has at the least, so that it does not jump with each record. */
-const LEAST_SLOTS = 3
+const MIN_SLOTS = 3
 
-type PicturesProps = { readonly shown: Shown; readonly body: RefObject<HTMLDivElement | null> }
+type DiagramsProps = { readonly shown: RunSnapshots; readonly body: RefObject<HTMLDivElement | null> }
 
-function Pictures({ shown, body }: PicturesProps) {
+function Diagrams({ shown, body }: DiagramsProps) {
   const step = useStep(shown)
   const { scenes, run, questions } = shown
   const ends = scenes.flatMap((moments) => moments.flatMap(({ state }) => state.logs.map((log) => log.length)))
-  const slots = Math.max(LEAST_SLOTS, ...ends)
-  useSelectedInSight(shown, body)
+  const slots = Math.max(MIN_SLOTS, ...ends)
+  useScrollToSelected(shown, body)
   return (
     <div className="pictures" style={{ '--slots': slots } as CSSProperties}>
       {scenes.map((moments, variant) => {
@@ -153,53 +153,53 @@ function Pictures({ shown, body }: PicturesProps) {
         const asked = run.scenario.variants[variant]
         if (!question || !trace || !asked) return null
         const { name } = asked
-        return <OfVariant key={variant} {...{ moments, variant, question, trace, name, step, slots, shown }} />
+        return <VariantDiagram key={variant} {...{ moments, variant, question, trace, name, step, slots, shown }} />
       })}
     </div>
   )
 }
 
 /** Where not all variants have room, the one that the reasons speak of comes into sight. A page that scrolls as a whole stays where it is. */
-function useSelectedInSight(shown: Shown, body: RefObject<HTMLDivElement | null>): void {
-  const variant = useLab((state) => selectedIn(state)?.variant)
-  const narrow = useSize() === 'narrow'
+function useScrollToSelected(shown: RunSnapshots, body: RefObject<HTMLDivElement | null>): void {
+  const variant = useAppState((state) => selectedEvent(state)?.variant)
+  const narrow = useScreenSize() === 'narrow'
   // biome-ignore lint/correctness/useExhaustiveDependencies: what another run shows has its places anew.
   useEffect(() => {
     const frame = body.current
     const picture = variant === undefined ? undefined : frame?.querySelectorAll<HTMLElement>('.picture-of')[variant]
     if (!frame || !picture || narrow) return undefined
     // The steps below it may unfold.
-    const resized = new ResizeObserver(() => bringInSight(frame, picture))
+    const resized = new ResizeObserver(() => scrollIntoFrame(frame, picture))
     resized.observe(frame)
     return () => resized.disconnect()
   }, [variant, narrow, shown])
 }
 
 /** Scrolls as little as it takes; of what is too high its beginning counts. */
-function bringInSight(frame: HTMLElement, part: HTMLElement): void {
+function scrollIntoFrame(frame: HTMLElement, part: HTMLElement): void {
   const [seen, own] = [frame.getBoundingClientRect(), part.getBoundingClientRect()]
   if (own.top < seen.top) frame.scrollTop -= seen.top - own.top
   else if (own.bottom > seen.bottom) frame.scrollTop += Math.min(own.bottom - seen.bottom, own.top - seen.top)
 }
 
 type VariantProps = {
-  readonly moments: readonly Moment[]
+  readonly moments: readonly Snapshot[]
   readonly variant: number
-  readonly question: PartitionQuestion
+  readonly question: PartitionSpec
   readonly trace: Trace
   readonly name: string
   readonly step: number
   readonly slots: number
-  readonly shown: Shown
+  readonly shown: RunSnapshots
 }
 
-function OfVariant({ moments, variant, question, trace, name, step, slots, shown }: VariantProps) {
+function VariantDiagram({ moments, variant, question, trace, name, step, slots, shown }: VariantProps) {
   const moment = moments[step]
   if (!moment) return null
-  const { records, blocked } = fatesAt(trace, step)
+  const { records, blocked } = outcomesAt(trace, step)
   const lost = new Set(records.flatMap(({ id, lost, unseen }) => ((lost ?? unseen) === undefined ? [] : [id])))
   const acks = question.config.acks
-  const onRow = (row: number) => select(variant, row)
+  const onRow = (row: number) => selectEvent(variant, row)
   return (
     <section className="picture-of" aria-label={`The partition, ${name}`}>
       <div className="picture-logs">
@@ -207,26 +207,26 @@ function OfVariant({ moments, variant, question, trace, name, step, slots, shown
           <Badge index={variant} /> <span>{name}</span>
         </h3>
         <Logs {...{ name, moments, acks, lost, step, slots }} />
-        <Seen {...{ variant, shown }} />
+        <RealRunNotes {...{ variant, shown }} />
       </div>
       <div className="picture-told">
         <div className="row-of picture-says">
-          <ProducersView {...{ trace, step, acks, blocked, onRow }} />
+          <Producers {...{ trace, step, acks, blocked, onRow }} />
         </div>
-        <Ledger {...{ name, trace, moments, step, onRow }} />
-        <Happened {...{ moment, trace, step, onRow }} />
+        <RecordList {...{ name, trace, moments, step, onRow }} />
+        <StepEffects {...{ moment, trace, step, onRow }} />
       </div>
     </section>
   )
 }
 
-type HappenedProps = Pick<VariantProps, 'trace' | 'step'> & {
-  readonly moment: Moment
+type StepEffectsProps = Pick<VariantProps, 'trace' | 'step'> & {
+  readonly moment: Snapshot
   readonly onRow: (row: number) => void
 }
 
 /** What the step at the cursor did here, or why it could not be. */
-function Happened({ moment, trace, step, onRow }: HappenedProps) {
+function StepEffects({ moment, trace, step, onRow }: StepEffectsProps) {
   return (
     <p className="happened">
       {moment.skipped !== undefined && (
@@ -235,11 +235,11 @@ function Happened({ moment, trace, step, onRow }: HappenedProps) {
           {moment.skipped}
         </span>
       )}
-      {happenedAt(trace, step).map(({ said, isBad }, nth) => (
+      {describeStepEffects(trace, step).map(({ said, isBad }, nth) => (
         <Fragment key={nth}>
           <span className={isBad ? 'bad' : undefined}>
             {isBad && <span aria-hidden="true">✕ </span>}
-            <Sentence prose={said} onRow={onRow} />
+            <RichTextView prose={said} onRow={onRow} />
           </span>{' '}
         </Fragment>
       ))}
@@ -248,20 +248,20 @@ function Happened({ moment, trace, step, onRow }: HappenedProps) {
 }
 
 /** Whether real brokers were taken through just these steps, or the first of them, and whether they did the same. */
-function Seen({ variant, shown }: Pick<VariantProps, 'variant' | 'shown'>) {
+function RealRunNotes({ variant, shown }: Pick<VariantProps, 'variant' | 'shown'>) {
   return (
     <>
-      {seenIn(shown.run.scenario, variant).map((real) => (
-        <RealMark key={`${real.release} ${real.name}`} real={real} last={stepsIn(shown)} />
+      {realRunsOfVariant(shown.run.scenario, variant).map((real) => (
+        <RealRunNote key={`${real.release} ${real.name}`} real={real} last={stepCount(shown)} />
       ))}
     </>
   )
 }
 
 /** Why they differ is for whoever asks. */
-function RealMark({ real, last }: { readonly real: RealRun; readonly last: number }) {
-  const note = noteOf(real)
-  const taken = stepsOf(real)
+function RealRunNote({ real, last }: { readonly real: RealRun; readonly last: number }) {
+  const note = differenceNote(real)
+  const taken = realStepCount(real)
   const upTo = taken < last ? `, to step ${taken}` : ''
   if (note === undefined) {
     return (
@@ -274,7 +274,7 @@ function RealMark({ real, last }: { readonly real: RealRun; readonly last: numbe
     <details className="real unsure">
       <summary>
         <span aria-hidden="true">◐ </span>real Kafka {real.release}
-        {otherWay(real)}
+        {realDifferenceSuffix(real)}
         {upTo}
       </summary>
       {note}.

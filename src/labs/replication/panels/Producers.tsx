@@ -1,35 +1,35 @@
 import { Fragment } from 'react'
-import { Sentence } from '../../../app/controls/RichTextView.tsx'
+import { RichTextView } from '../../../app/controls/RichTextView.tsx'
 import type { Trace } from '../../../core/trace/trace.ts'
-import { asksNobody, fatesAt, type RecordFate, stepAt } from '../results/recordOutcomes.ts'
-import { lostBy } from '../results/result.ts'
+import { isFireAndForget, outcomesAt, type RecordOutcome, stepAt } from '../results/recordOutcomes.ts'
+import { describeLossCause } from '../results/result.ts'
 import { sentence } from '../results/sentences.ts'
-import type { Moment } from '../simulation/snapshots.ts'
+import type { Snapshot } from '../simulation/snapshots.ts'
 import { goToStep } from './schedule.ts'
 
 type Props = {
   readonly name: string
   readonly trace: Trace
-  readonly moments: readonly Moment[]
+  readonly moments: readonly Snapshot[]
   readonly step: number
   readonly onRow: (row: number) => void
 }
 
-type Told = 'sent' | 'acknowledged' | 'failed' | 'unknown'
+type RecordStatus = 'sent' | 'acknowledged' | 'failed' | 'unknown'
 
-const signs: { readonly [told in Told]: string } = { sent: '…', acknowledged: '✓', failed: '✕', unknown: '?' }
+const signs: { readonly [told in RecordStatus]: string } = { sent: '…', acknowledged: '✓', failed: '✕', unknown: '?' }
 
-const tones: { readonly [told in Told]: string } = {
+const tones: { readonly [told in RecordStatus]: string } = {
   sent: '',
   acknowledged: 'good',
   failed: 'bad',
   unknown: 'unsure',
 }
 
-const lossOf = ({ lost, unseen }: RecordFate): number | undefined => lost ?? unseen
+const lossOf = ({ lost, unseen }: RecordOutcome): number | undefined => lost ?? unseen
 
 /** What the producer knows of a record. With acks=0 it asks for no answer. */
-function toldOf({ acked, failed, unknown }: RecordFate, acks: number): Told {
+function recordStatus({ acked, failed, unknown }: RecordOutcome, acks: number): RecordStatus {
   if (acked !== undefined) return acks === 0 ? 'sent' : 'acknowledged'
   if (failed !== undefined) return 'failed'
   return unknown === undefined ? 'sent' : 'unknown'
@@ -42,14 +42,14 @@ type ProducerProps = Omit<Props, 'name' | 'moments'> & {
 }
 
 /** What the producer knows of each record by now, and of those that were refused before they were written, or found no leader. */
-export function ProducersView({ trace, step, acks, blocked, onRow }: ProducerProps) {
-  const { records, refused, leaderless } = fatesAt(trace, step)
+export function Producers({ trace, step, acks, blocked, onRow }: ProducerProps) {
+  const { records, refused, leaderless } = outcomesAt(trace, step)
   return (
     <>
       <b>Producer</b>
       <ul className="knows" aria-label="What the producer knows">
         {records.map((record) => {
-          const told = toldOf(record, acks)
+          const told = recordStatus(record, acks)
           const why = record.failed ?? record.unknown
           return (
             <li
@@ -79,7 +79,7 @@ export function ProducersView({ trace, step, acks, blocked, onRow }: ProducerPro
         {blocked !== undefined && (
           <li className="bad" title={sentence(trace, blocked)}>
             <span aria-hidden="true">✕</span> blocked from{' '}
-            <At step={stepAt(trace, blocked)} onClick={() => onRow(blocked)} />
+            <StepLink step={stepAt(trace, blocked)} onClick={() => onRow(blocked)} />
           </li>
         )}
         {records.length + refused.length + leaderless.length === 0 && blocked === undefined && (
@@ -91,8 +91,8 @@ export function ProducersView({ trace, step, acks, blocked, onRow }: ProducerPro
 }
 
 /** Each record that was sent: when it was acknowledged, when consumers could read it, and when it was lost and by what. */
-export function Ledger({ name, trace, moments, step, onRow }: Props) {
-  const { records } = fatesAt(trace, step)
+export function RecordList({ name, trace, moments, step, onRow }: Props) {
+  const { records } = outcomesAt(trace, step)
   // What is lost at one step is lost by one election: that is told once.
   const isLostWith = (other: number | undefined, lost: number): boolean =>
     other !== undefined && stepAt(trace, other) === stepAt(trace, lost)
@@ -126,16 +126,24 @@ export function Ledger({ name, trace, moments, step, onRow }: Props) {
                   m{record.id}
                 </th>
                 <td>
-                  <Acked record={record} trace={trace} onRow={onRow} />
+                  <AckedCell record={record} trace={trace} onRow={onRow} />
                 </td>
-                <td>{seen >= 0 && seen <= step ? <At step={seen} onClick={() => goToStep(seen)} /> : <Not />}</td>
-                <td>{lost === undefined ? <Not /> : <At step={stepAt(trace, lost)} onClick={() => onRow(lost)} />}</td>
+                <td>
+                  {seen >= 0 && seen <= step ? <StepLink step={seen} onClick={() => goToStep(seen)} /> : <EmptyCell />}
+                </td>
+                <td>
+                  {lost === undefined ? (
+                    <EmptyCell />
+                  ) : (
+                    <StepLink step={stepAt(trace, lost)} onClick={() => onRow(lost)} />
+                  )}
+                </td>
               </tr>
               {lost !== undefined && !later.some((other) => isLostWith(lossOf(other), lost)) && (
                 <tr className="is-lost">
                   <td colSpan={4}>
                     <span aria-hidden="true">✕ </span>
-                    <Sentence prose={['lost', ...lostBy(trace, lost)]} onRow={onRow} />
+                    <RichTextView prose={['lost', ...describeLossCause(trace, lost)]} onRow={onRow} />
                   </td>
                 </tr>
               )}
@@ -147,15 +155,15 @@ export function Ledger({ name, trace, moments, step, onRow }: Props) {
   )
 }
 
-function Acked({ record, trace, onRow }: Pick<Props, 'trace' | 'onRow'> & { readonly record: RecordFate }) {
+function AckedCell({ record, trace, onRow }: Pick<Props, 'trace' | 'onRow'> & { readonly record: RecordOutcome }) {
   const { acked } = record
-  if (asksNobody(trace, record)) return <span className="quiet">not asked for</span>
-  return acked === undefined ? <Not /> : <At step={stepAt(trace, acked)} onClick={() => onRow(acked)} />
+  if (isFireAndForget(trace, record)) return <span className="quiet">not asked for</span>
+  return acked === undefined ? <EmptyCell /> : <StepLink step={stepAt(trace, acked)} onClick={() => onRow(acked)} />
 }
 
-const Not = () => <span className="quiet">–</span>
+const EmptyCell = () => <span className="quiet">–</span>
 
-function At({ step, onClick }: { readonly step: number; readonly onClick: () => void }) {
+function StepLink({ step, onClick }: { readonly step: number; readonly onClick: () => void }) {
   return (
     <button type="button" className="link" title="Go to the step" onClick={onClick}>
       step {step}

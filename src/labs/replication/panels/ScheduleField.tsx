@@ -1,32 +1,32 @@
 import { useId, useState } from 'react'
 import { Badge } from '../../../app/controls/Badge.tsx'
-import { Complaint } from '../../../app/controls/Field.tsx'
-import { Sentence } from '../../../app/controls/RichTextView.tsx'
-import { settle } from '../../../app/state/edits.ts'
-import { useLab } from '../../../app/state/state.ts'
-import { typeText } from '../../../app/state/typing.ts'
-import { select } from '../../../app/state/view/view.ts'
-import { phrase } from '../../../core/text/richText.ts'
-import { untakenSteps } from '../results/skippedSteps.ts'
+import { FieldError } from '../../../app/controls/Field.tsx'
+import { RichTextView } from '../../../app/controls/RichTextView.tsx'
+import { endGesture } from '../../../app/state/edits.ts'
+import { useAppState } from '../../../app/state/state.ts'
+import { applyInput } from '../../../app/state/typing.ts'
+import { selectEvent } from '../../../app/state/view/view.ts'
+import { linkedText } from '../../../core/text/richText.ts'
+import { skippedSteps } from '../results/skippedSteps.ts'
 import { SCHEDULE_PATH as PATH, replicationOf, setReplication } from '../scenario/edit.ts'
-import { stepsIn } from '../scenario/read.ts'
-import { textOfSchedule } from '../scenario/schedule.ts'
+import { validateSchedule } from '../scenario/read.ts'
+import { formatSchedule } from '../scenario/schedule.ts'
 
 /** The schedule as text. What cannot be read stays as typed, with the step and the column, while the last good one holds. */
 export function ScheduleField() {
-  const shown = useLab(({ draft }) => replicationOf(draft.scenario)?.schedule ?? '')
-  const slip = useLab((state) => state.draft.slips[PATH])
+  const shown = useAppState(({ draft }) => replicationOf(draft.scenario)?.schedule ?? '')
+  const slip = useAppState((state) => state.draft.slips[PATH])
   const [typing, setTyping] = useState<string>()
   const id = useId()
   const complaint = useId()
   const type = (text: string) => {
     setTyping(text)
-    const read = stepsIn(text)
+    const read = validateSchedule(text)
     const parsed =
       'problem' in read
         ? { problem: { path: PATH, what: read.problem, hint: read.hint } }
-        : { value: textOfSchedule(read.steps) }
-    typeText(PATH, text, parsed, (schedule) => (scenario) => setReplication(scenario, { schedule }))
+        : { value: formatSchedule(read.steps) }
+    applyInput(PATH, text, parsed, (schedule) => (scenario) => setReplication(scenario, { schedule }))
   }
   return (
     <div className="schedule-text">
@@ -46,30 +46,30 @@ export function ScheduleField() {
         onChange={(event) => type(event.target.value)}
         onBlur={() => {
           setTyping(undefined)
-          settle()
+          endGesture()
         }}
       />
-      {slip && <Complaint id={complaint} path={PATH} />}
-      <NotTaken />
+      {slip && <FieldError id={complaint} path={PATH} />}
+      <SkippedSteps />
     </div>
   )
 }
 
 /** So many steps are told one by one. */
-const TOLD = 3
+const MAX_LISTED = 3
 
 /** The steps of the schedule in force that could not be taken, in which variants, and why. */
-function NotTaken() {
-  const run = useLab((state) => state.run)
+function SkippedSteps() {
+  const run = useAppState((state) => state.run)
   if (run?.scenario.lab !== 'replication') return null
-  const all = untakenSteps(run.answers.map(({ trace }) => trace))
-  const more = all.length - TOLD
+  const all = skippedSteps(run.answers.map(({ trace }) => trace))
+  const more = all.length - MAX_LISTED
   return (
     <div role="status">
-      {all.slice(0, TOLD).map(({ says, row, variants }) => (
+      {all.slice(0, MAX_LISTED).map(({ says, row, variants }) => (
         <p key={says} className="quiet kind-help">
           {variants.length < run.answers.length && variants.map((variant) => <Badge key={variant} index={variant} />)}{' '}
-          <Sentence prose={[phrase(says, row)]} onRow={() => select(variants[0] ?? 0, row)} />
+          <RichTextView prose={[linkedText(says, row)]} onRow={() => selectEvent(variants[0] ?? 0, row)} />
         </p>
       ))}
       {more > 0 && <p className="quiet kind-help">So it is with {more === 1 ? 'one more' : `${more} more`}.</p>}

@@ -1,13 +1,13 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { Badge } from '../../../app/controls/Badge.tsx'
-import { Fold } from '../../../app/controls/CollapseButton.tsx'
+import { CollapseButton } from '../../../app/controls/CollapseButton.tsx'
 import { Icon } from '../../../app/controls/Icon.tsx'
 import { letterOf } from '../../../core/text/letter.ts'
 import { limits } from '../../../scenario/scenario.ts'
-import type { Choice } from '../simulation/play.ts'
-import { type Shown, takeBack, takeStep } from './schedule.ts'
+import type { StepChoice } from '../simulation/play.ts'
+import { type RunSnapshots, takeStep, undoStep } from './schedule.ts'
 
-type Props = { readonly shown: Shown; readonly step: number; readonly last: number }
+type Props = { readonly shown: RunSnapshots; readonly step: number; readonly last: number }
 
 /** The kinds of steps by their words, as buttons name them and as they are told. */
 const kinds = [
@@ -22,12 +22,12 @@ const kinds = [
 ] as const
 
 /** Beside so many pictures there is room for all steps. */
-const UNFOLDED = 2
+const MAX_VARIANTS_EXPANDED = 2
 
 const BROKERS = [0, 1, 2].map(letterOf)
 
 /** A step as it could be taken: where it is possible, and why it is not elsewhere. */
-type Offer = {
+type StepOption = {
   readonly words: string
   readonly says: string
   /** Variants in which it is possible. */
@@ -38,32 +38,32 @@ type Offer = {
 
 /** What may happen next at the cursor: each possible step a button, each impossible one with its reason. */
 export function Steps({ shown, step, last }: Props) {
-  const [told, tell] = useState<Offer>()
+  const [told, tell] = useState<StepOption>()
   const group = useRef<HTMLDivElement>(null)
   const variants = shown.scenes.length
   // The pictures of more variants come first.
   const [chosen, setOpen] = useState<boolean>()
-  const open = chosen ?? variants <= UNFOLDED
+  const open = chosen ?? variants <= MAX_VARIANTS_EXPANDED
   const full = step >= limits.steps
-  const offer = (words: string, says: string): Offer => offerOf(shown, step, words, says)
+  const offer = (words: string, says: string): StepOption => stepOptionOf(shown, step, words, says)
   const hasLag = shown.scenes.some((_, i) => shown.questions[i]?.config['replica.lag.max.messages'] !== undefined)
   const shownKinds = kinds.filter(([word]) => word !== 'm' || hasLag)
-  const take = (chosen: Offer) => {
+  const take = (chosen: StepOption) => {
     if (chosen.where.length === 0 || full) return tell(chosen)
     takeStep(chosen.words)
     tell(undefined)
   }
-  const button = (chosen: Offer, label: string, name: string) => (
+  const button = (chosen: StepOption, label: string, name: string) => (
     <StepButton key={chosen.words} {...{ chosen, label, name, variants, full }} onTake={take} onTell={tell} />
   )
-  const possible = possibleAt(shown, step)
+  const possible = possibleStepCount(shown, step)
   return (
     <section className="steps" aria-labelledby="steps">
       <div className="row-of">
         <h3 id="steps">
-          <Fold open={open} onTurn={setOpen}>
+          <CollapseButton open={open} onTurn={setOpen}>
             What happens next
-          </Fold>
+          </CollapseButton>
         </h3>
         {button(offer('p', 'The producer sends the next record'), 'produce a record', 'Produce a record')}
         {!open && (
@@ -71,15 +71,15 @@ export function Steps({ shown, step, last }: Props) {
             {possible === 1 ? 'one step is possible' : `${possible} steps are possible`}
           </button>
         )}
-        <button type="button" className="step-tools" disabled={step === 0} onClick={takeBack}>
+        <button type="button" className="step-tools" disabled={step === 0} onClick={undoStep}>
           <Icon name="undo" />
-          {takesBack(step, last)}
+          {undoLabel(step, last)}
         </button>
       </div>
       {open && (
         <>
           {/* biome-ignore lint/a11y/noStaticElementInteractions: arrows move between the buttons, which are buttons all the same. */}
-          <div className="choices" ref={group} onKeyDown={(event) => move(event, group.current)}>
+          <div className="choices" ref={group} onKeyDown={(event) => moveFocus(event, group.current)}>
             {BROKERS.map((broker) => (
               // biome-ignore lint/a11y/useSemanticElements: the name of a fieldset stands in no line with its buttons.
               <div key={broker} role="group" aria-label={broker} className="row-of">
@@ -87,12 +87,12 @@ export function Steps({ shown, step, last }: Props) {
                 {shownKinds.map(([word, label, says]) =>
                   button(offer(`${word} ${broker}`, `${broker} ${says}`), label, `${broker}: ${label}`),
                 )}
-                <Losses {...{ shown, step, broker }} onTake={takeStep} />
+                <LossyCrashMenu {...{ shown, step, broker }} onTake={takeStep} />
               </div>
             ))}
           </div>
           <output className="step-told">
-            {told ? <Telling offer={told} full={full} variants={variants} /> : whatBranches(step, last)}
+            {told ? <StepDescription offer={told} full={full} variants={variants} /> : defaultHint(step, last)}
           </output>
         </>
       )}
@@ -101,7 +101,7 @@ export function Steps({ shown, step, last }: Props) {
 }
 
 /** How many steps are possible somewhere; a crash is one, whatever it loses. */
-const possibleAt = ({ scenes }: Shown, step: number): number =>
+const possibleStepCount = ({ scenes }: RunSnapshots, step: number): number =>
   new Set(
     scenes.flatMap((moments) =>
       (moments[step]?.choices ?? []).flatMap(({ words, refusal }) =>
@@ -110,15 +110,15 @@ const possibleAt = ({ scenes }: Shown, step: number): number =>
     ),
   ).size
 
-const takesBack = (step: number, last: number): string =>
+const undoLabel = (step: number, last: number): string =>
   step === 0 ? 'take back' : step === last ? `take back step ${step}` : `take back steps ${step} to ${last}`
 
-const whatBranches = (step: number, last: number): string =>
+const defaultHint = (step: number, last: number): string =>
   step < last
     ? `A step taken here takes the place of ${step + 1 === last ? `step ${last}` : `steps ${step + 1} to ${last}`}. That can be undone.`
     : 'Hover or focus a step to see what it does, or why it is not possible.'
 
-function offerOf({ scenes }: Shown, step: number, words: string, says: string): Offer {
+function stepOptionOf({ scenes }: RunSnapshots, step: number, words: string, says: string): StepOption {
   const found = scenes.map((moments) => moments[step]?.choices.find((choice) => choice.words === words))
   return {
     words,
@@ -129,13 +129,13 @@ function offerOf({ scenes }: Shown, step: number, words: string, says: string): 
 }
 
 type ButtonProps = {
-  readonly chosen: Offer
+  readonly chosen: StepOption
   readonly label: string
   readonly name: string
   readonly variants: number
   readonly full: boolean
-  readonly onTake: (offer: Offer) => void
-  readonly onTell: (offer: Offer | undefined) => void
+  readonly onTake: (offer: StepOption) => void
+  readonly onTell: (offer: StepOption | undefined) => void
 }
 
 function StepButton({ chosen, label, name, variants, full, onTake, onTell }: ButtonProps) {
@@ -159,22 +159,22 @@ function StepButton({ chosen, label, name, variants, full, onTake, onTell }: But
       {onlyIn && where.map((variant) => <Badge key={variant} index={variant} />)}
       {!possible && (
         <span className="unseen" id={why}>
-          {whyNot(chosen, full)}
+          {disabledReason(chosen, full)}
         </span>
       )}
     </button>
   )
 }
 
-const whyNot = ({ refusals }: Offer, full: boolean): string =>
+const disabledReason = ({ refusals }: StepOption, full: boolean): string =>
   full ? `A schedule has at most ${limits.steps} steps.` : [...new Set(refusals.flatMap((why) => why ?? []))].join(' ')
 
-function Telling({
+function StepDescription({
   offer,
   full,
   variants,
 }: {
-  readonly offer: Offer
+  readonly offer: StepOption
   readonly full: boolean
   readonly variants: number
 }) {
@@ -182,7 +182,7 @@ function Telling({
   if (where.length === 0 || full) {
     return (
       <>
-        <code>{words}</code> is not possible now: {whyNot(offer, full)}
+        <code>{words}</code> is not possible now: {disabledReason(offer, full)}
       </>
     )
   }
@@ -195,7 +195,7 @@ function Telling({
 }
 
 /** Crashes that keep less than they could: of the high watermark, or of the log. */
-function Losses({
+function LossyCrashMenu({
   shown,
   step,
   broker,
@@ -203,7 +203,7 @@ function Losses({
 }: Pick<Props, 'shown' | 'step'> & { readonly broker: string; readonly onTake: (words: string) => void }) {
   const found = new Set(
     shown.scenes.flatMap((moments) =>
-      (moments[step]?.choices ?? []).filter((choice) => isLoss(choice, broker)).map(({ words }) => words),
+      (moments[step]?.choices ?? []).filter((choice) => isLossyCrash(choice, broker)).map(({ words }) => words),
     ),
   )
   return (
@@ -216,18 +216,18 @@ function Losses({
       <option value="">crash, losing</option>
       {[...found].map((words) => (
         <option key={words} value={words}>
-          {lossSaid(words)}
+          {describeLossyCrash(words)}
         </option>
       ))}
     </select>
   )
 }
 
-const isLoss = ({ words, refusal }: Choice, broker: string): boolean =>
+const isLossyCrash = ({ words, refusal }: StepChoice, broker: string): boolean =>
   refusal === undefined && words.startsWith(`c ${broker}[`)
 
 /** `c A[h=0,k=1]` as what is kept. */
-function lossSaid(words: string): string {
+function describeLossyCrash(words: string): string {
   const of = (key: string): string | undefined => new RegExp(`${key}=(\\d+)`).exec(words)?.[1]
   const [watermark, end] = [of('h'), of('k')]
   return [
@@ -237,7 +237,7 @@ function lossSaid(words: string): string {
 }
 
 /** Arrows go from button to button, up and down from broker to broker. */
-function move(event: KeyboardEvent, group: HTMLElement | null): void {
+function moveFocus(event: KeyboardEvent, group: HTMLElement | null): void {
   const by = { ArrowRight: [0, 1], ArrowLeft: [0, -1], ArrowDown: [1, 0], ArrowUp: [-1, 0] }[event.key]
   const here = document.activeElement
   if (!by || !group || !(here instanceof HTMLButtonElement)) return

@@ -1,20 +1,20 @@
 import './partition.css'
 import { Row } from '../../../app/controls/Row.tsx'
 import { edit } from '../../../app/state/edits.ts'
-import { useLab } from '../../../app/state/state.ts'
-import { storyAsked } from '../promises/title.ts'
+import { useAppState } from '../../../app/state/state.ts'
+import { explainCounterexampleTitle } from '../promises/title.ts'
 import { replicationOf, setReplication } from '../scenario/edit.ts'
 import { assignments } from '../scenario/world.ts'
 import { ScheduleField } from './ScheduleField.tsx'
 
 /** The world of a replicated partition: how its replicas are assigned, and what happens to it: the steps of its schedule. */
-export default function PartitionWorld() {
-  const asked = useLab((state) => replicationOf(state.draft.scenario))
-  const title = useLab((state) => state.draft.scenario.title)
+export default function World() {
+  const asked = useAppState((state) => replicationOf(state.draft.scenario))
+  const title = useAppState((state) => state.draft.scenario.title)
   if (asked === undefined) return null
   return (
     <section className="part" aria-labelledby="world">
-      <OfTable title={title} />
+      <CounterexampleNote title={title} />
       <h3 id="world">World</h3>
       <Row name="Replicas">
         <select
@@ -42,8 +42,8 @@ export default function PartitionWorld() {
 }
 
 /** What was asked where the question is a story of the table of promises, and within which bounds. */
-function OfTable({ title }: { readonly title: string }) {
-  const told = storyAsked(title)
+function CounterexampleNote({ title }: { readonly title: string }) {
+  const told = explainCounterexampleTitle(title)
   if (told === undefined) return null
   return (
     <div className="of-table">

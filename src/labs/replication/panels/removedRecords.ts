@@ -1,11 +1,11 @@
 // What is missing where it was: records that a replica had once, at offsets where it has none now.
 
-import type { Moment } from '../simulation/snapshots.ts'
+import type { Snapshot } from '../simulation/snapshots.ts'
 
-type Ghosts = readonly (number | undefined)[]
+type RemovedRecords = readonly (number | undefined)[]
 
 /** By offset, the record that a replica lost there last, up to a step; where another one took its place there is none. */
-export function ghostsOf(moments: readonly Moment[], step: number, replica: number): Ghosts {
+export function removedRecordsAt(moments: readonly Snapshot[], step: number, replica: number): RemovedRecords {
   const had: (number | undefined)[] = []
   for (const { state } of moments.slice(0, step + 1)) {
     state.logs[replica]?.forEach(({ id }, offset) => {

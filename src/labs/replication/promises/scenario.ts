@@ -1,15 +1,15 @@
 // A cell of the table of promises as a question of its own: its release, its settings and the schedule that breaks the promise.
 
 import type { Config, Value } from '../../../kafka/settings/types.ts'
-import { type Scenario, type Variant, withoutClient } from '../../../scenario/scenario.ts'
+import { noClientDefaults, type Scenario, type Variant } from '../../../scenario/scenario.ts'
 import { endOfSchedule, replicas } from '../scenario/read.ts'
-import { nameIn } from '../scenario/settingNames.ts'
+import { settingNameIn } from '../scenario/settingNames.ts'
 import type { Replication } from '../scenario/types.ts'
-import { type Assignment, type PartitionConfig, partitionDefaults, STEP } from '../scenario/world.ts'
+import { type Assignment, type PartitionConfig, partitionDefaults, STEP_MS } from '../scenario/world.ts'
 import type { PromiseColumn, PromiseRow } from './table.ts'
 
 /** A cell of the table of promises whose promise is broken, and by what. */
-export type PromiseStory = {
+export type CellCounterexample = {
   readonly row: PromiseRow
   readonly column: PromiseColumn
   readonly order: Assignment
@@ -18,7 +18,7 @@ export type PromiseStory = {
 }
 
 /** The question that a story answers: one release, so set, taken through these steps. It opens where the promise is broken. */
-export function storyOf({ row, column, order, steps, title }: PromiseStory): Scenario {
+export function counterexampleScenario({ row, column, order, steps, title }: CellCounterexample): Scenario {
   const workload: Replication = { kind: 'replication', order, schedule: steps.join('; ') }
   const variant: Variant = {
     name: `Kafka ${column.release}`,
@@ -31,29 +31,30 @@ export function storyOf({ row, column, order, steps, title }: PromiseStory): Sce
     title,
     seed: 1,
     until: endOfSchedule(workload),
-    world: { nodes: replicas, latency: 0, ...withoutClient, faults: [], workload },
+    world: { nodes: replicas, latency: 0, ...noClientDefaults, faults: [], workload },
     variants: [variant],
-    view: { playhead: steps.length * STEP },
+    view: { playhead: steps.length * STEP_MS },
   }
 }
 
 /** A lag in messages that no log here reaches. */
-const NEVER_BEHIND = 4000
+const UNREACHABLE_LAG = 4000
 
 /** What differs from the release's defaults, by the keys that it has. */
 function configOf(config: PartitionConfig, { variant, release }: PromiseColumn): Config {
   const defaults = partitionDefaults[variant]
-  const { acks, 'replica.lag.max.messages': lagMax = NEVER_BEHIND, ...others } = config
+  const { acks, 'replica.lag.max.messages': lagMax = UNREACHABLE_LAG, ...others } = config
   const set: [key: string, value: Value][] = []
   if (acks !== defaults.acks) {
-    const name = nameIn(release, 'acks') ?? 'acks'
+    const name = settingNameIn(release, 'acks') ?? 'acks'
     set.push([name, name !== 'acks' ? acks : acks === -1 ? 'all' : String(acks)])
   }
   for (const [key, value] of Object.entries(others)) {
     if (value !== defaults[key as keyof typeof others])
       set.push([key, typeof value === 'boolean' ? String(value) : value])
   }
-  if (lagMax !== (defaults['replica.lag.max.messages'] ?? NEVER_BEHIND)) set.push(['replica.lag.max.messages', lagMax])
+  if (lagMax !== (defaults['replica.lag.max.messages'] ?? UNREACHABLE_LAG))
+    set.push(['replica.lag.max.messages', lagMax])
   if (variant === 'kafka-4.0-elr') set.push(['eligible.leader.replicas.version', '1'])
   return set.length === 0 ? {} : { topic: Object.fromEntries(set) }
 }

@@ -3,18 +3,18 @@
 
 import { assert } from '../../../core/assert.ts'
 import { FNV_START, fnvAscii, hex32 } from '../../../core/fnv.ts'
-import { choosing, FETCH, FETCH_LOST, kindOf, type Step, stepWords } from '../scenario/schedule.ts'
-import type { PartitionQuestion } from '../scenario/world.ts'
+import { FETCH, FETCH_LOST, kindOf, type Step, stepKeywords, withChoice } from '../scenario/schedule.ts'
+import type { PartitionSpec } from '../scenario/world.ts'
 import { Partition } from '../simulation/partition.ts'
-import { MOST_STEPS, possibleSteps } from '../simulation/possibleSteps.ts'
-import { Blockage, losesAcked, losesVisible, type Property } from '../simulation/properties.ts'
-import { State, WORDS } from '../simulation/state.ts'
-import { lineOf } from '../simulation/stateText.ts'
-import { wordsOf } from '../simulation/steps.ts'
-import { bytesFor, mostStates, StateTable } from './stateTable.ts'
+import { MAX_POSSIBLE_STEPS, possibleSteps } from '../simulation/possibleSteps.ts'
+import { BlockedWritesCheck, hasAckedLoss, hasVisibleLoss, type Property } from '../simulation/properties.ts'
+import { STATE_WORDS, State } from '../simulation/state.ts'
+import { stateKey } from '../simulation/stateText.ts'
+import { formatStepInState } from '../simulation/steps.ts'
+import { MAX_TABLE_STATES, maxTableBytes, StateTable } from './stateTable.ts'
 
-export type CheckOrder = {
-  readonly question: PartitionQuestion
+export type CheckInput = {
+  readonly question: PartitionSpec
   readonly properties: readonly Property[]
   /** The most states that are kept: a check that meets more stays undecided. */
   readonly statesMax: number
@@ -25,7 +25,7 @@ export type CheckOrder = {
 }
 
 /** The shortest history that breaks a property; its steps lead there from the start. */
-export type Break = { readonly property: Property; readonly steps: readonly Step[] }
+export type Violation = { readonly property: Property; readonly steps: readonly Step[] }
 
 export type CheckProgress = {
   readonly states: number
@@ -39,7 +39,7 @@ export type CheckProgress = {
 export type CheckResult = CheckProgress & {
   /** Undecided: the check was stopped, or met more states than it may keep, before it found a break. */
   readonly verdict: 'holds' | 'broken' | 'undecided'
-  readonly breaks: readonly Break[]
+  readonly breaks: readonly Violation[]
   /** States first met after so many steps. */
   readonly levels: readonly number[]
   /** Transitions by the word of their step. */
@@ -49,21 +49,21 @@ export type CheckResult = CheckProgress & {
 }
 
 /** The most that one state adds before the check looks at its end again. */
-const OVERSHOOT = MOST_STEPS * 3
+const OVERSHOOT = MAX_POSSIBLE_STEPS * 3
 
 /** What a check may take, in bytes, known before it starts. */
-export const memoryOf = (statesMax: number): number => bytesFor(statesMax + OVERSHOOT)
+export const maxCheckBytes = (statesMax: number): number => maxTableBytes(statesMax + OVERSHOOT)
 
 /** A check under way. */
 export class PartitionCheck {
   readonly partition: Partition
   readonly table = new StateTable()
-  private readonly blockage: Blockage
+  private readonly blockedWrites: BlockedWritesCheck
   private readonly base = new State()
   private readonly work = new State()
-  private readonly packed = new Int32Array(WORDS)
-  private readonly possible = new Int32Array(MOST_STEPS)
-  private readonly actions = new Float64Array(stepWords.length)
+  private readonly packed = new Int32Array(STATE_WORDS)
+  private readonly possible = new Int32Array(MAX_POSSIBLE_STEPS)
+  private readonly actions = new Float64Array(stepKeywords.length)
   private readonly violations = new Map<Property, number>()
   private readonly firstBroken = new Map<Property, number>()
   private readonly levels: number[] = [1]
@@ -72,20 +72,23 @@ export class PartitionCheck {
   private transitions = 0
   private isOver = false
 
-  constructor(private readonly order: CheckOrder) {
-    assert(order.statesMax + OVERSHOOT <= mostStates, `A check keeps at most ${mostStates - OVERSHOOT} states.`)
-    this.partition = new Partition(order.question, order.tracksSeen)
-    this.blockage = new Blockage(this.partition)
-    this.partition.start().pack(this.packed, 0)
+  constructor(private readonly input: CheckInput) {
+    assert(
+      input.statesMax + OVERSHOOT <= MAX_TABLE_STATES,
+      `A check keeps at most ${MAX_TABLE_STATES - OVERSHOOT} states.`,
+    )
+    this.partition = new Partition(input.question, input.tracksSeen)
+    this.blockedWrites = new BlockedWritesCheck(this.partition)
+    this.partition.initialState().pack(this.packed, 0)
     this.table.add(this.packed, -1, 0)
-    this.judge(this.partition.start())
+    this.recordViolations(this.partition.initialState())
   }
 
   /** Expands up to so many states more; true when the check is over. A few thousand take some milliseconds. */
   advance(states: number): boolean {
-    const { table, order } = this
+    const { table, input } = this
     for (let left = states; left > 0 && !this.isOver; left--) {
-      if (this.expanded === table.size || table.size > order.statesMax) {
+      if (this.expanded === table.size || table.size > input.statesMax) {
         this.isOver = true
         break
       }
@@ -116,17 +119,17 @@ export class PartitionCheck {
       breaks: [...this.firstBroken].map(([property, state]) => ({ property, steps: this.stepsTo(state) })),
       levels,
       byAction: Object.fromEntries(
-        stepWords.flatMap((word, kind) => (this.actions[kind] ? [[word, this.actions[kind] ?? 0]] : [])),
+        stepKeywords.flatMap((word, kind) => (this.actions[kind] ? [[word, this.actions[kind] ?? 0]] : [])),
       ),
       violating: Object.fromEntries(this.violations),
     }
   }
 
   /** Steps from the start as the words of a schedule. */
-  wordsTo(steps: readonly Step[]): string[] {
-    const s = this.partition.start()
+  formatSteps(steps: readonly Step[]): string[] {
+    const s = this.partition.initialState()
     return steps.map((step) => {
-      const words = wordsOf(step, s)
+      const words = formatStepInState(step, s)
       this.partition.apply(s, step)
       return words
     })
@@ -137,7 +140,7 @@ export class PartitionCheck {
     let sum = 0
     for (let state = 0; state < this.table.size; state++) {
       this.table.read(state, this.base)
-      sum = (sum + fnvAscii(FNV_START, lineOf(this.base, this.order.tracksSeen))) >>> 0
+      sum = (sum + fnvAscii(FNV_START, stateKey(this.base, this.input.tracksSeen))) >>> 0
     }
     return hex32(sum)
   }
@@ -160,22 +163,22 @@ export class PartitionCheck {
         // Judging what is reached holds elections of its own.
         const { candidates } = partition
         work.pack(packed, 0)
-        if ((kind !== FETCH && kind !== FETCH_LOST) || !table.is(state, packed)) {
+        if ((kind !== FETCH && kind !== FETCH_LOST) || !table.matches(state, packed)) {
           this.transitions++
           ;(this.actions[kind] as number)++
-          if (table.add(packed, state, step)) this.judge(work)
+          if (table.add(packed, state, step)) this.recordViolations(work)
         }
         if (++choice >= candidates) break
-        step = choosing(step, choice)
+        step = withChoice(step, choice)
       }
     }
   }
 
   /** Notes what the state that was added last breaks. */
-  private judge(s: State): void {
-    const { properties, until } = this.order
+  private recordViolations(s: State): void {
+    const { properties, until } = this.input
     for (const property of properties) {
-      if (!this.breaks(property, s)) continue
+      if (!this.violates(property, s)) continue
       this.violations.set(property, (this.violations.get(property) ?? 0) + 1)
       if (!this.firstBroken.has(property)) this.firstBroken.set(property, this.table.size - 1)
     }
@@ -184,14 +187,14 @@ export class PartitionCheck {
       this.isOver = true
   }
 
-  private breaks(property: Property, s: State): boolean {
-    if (property === 'blocked') return this.blockage.holds(s)
-    return property === 'ackedLoss' ? losesAcked(s) : losesVisible(s)
+  private violates(property: Property, s: State): boolean {
+    if (property === 'blocked') return this.blockedWrites.isBlocked(s)
+    return property === 'ackedLoss' ? hasAckedLoss(s) : hasVisibleLoss(s)
   }
 
   private stepsTo(state: number): Step[] {
     const steps: Step[] = []
-    for (let at = state; at > 0; at = this.table.beforeOf(at)) steps.push(this.table.stepTo(at))
+    for (let at = state; at > 0; at = this.table.parentOf(at)) steps.push(this.table.stepTo(at))
     return steps.reverse()
   }
 }

@@ -1,18 +1,18 @@
 // The table of promises: configurations by releases, in classes of histories. Its cells are questions; nothing in it is an answer.
 
 import type { PartitionReleaseId } from '../../../kafka/releases.ts'
-import type { ReplicationBehaviourId } from '../behavior/behavior.ts'
+import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
 import {
   type HistoryClass,
   historyClasses,
   type PartitionBounds,
   type PartitionConfig,
-  type PartitionQuestion,
+  type PartitionSpec,
   partitionProblems,
 } from '../scenario/world.ts'
 
 export type PromiseColumn = {
-  readonly variant: ReplicationBehaviourId
+  readonly variant: ReplicationBehaviorId
   readonly name: string
   readonly about: string
   /** Of the era, for its stories. */
@@ -93,9 +93,9 @@ export const promiseRows: readonly PromiseRow[] = [
 ]
 
 /** What a visitor may add to each class. */
-export type PromiseExtras = Pick<PartitionBounds, 'records' | 'slowDrops' | 'preferredMoves' | 'crashMayLoseLog'>
+export type BoundOverrides = Pick<PartitionBounds, 'records' | 'slowDrops' | 'preferredMoves' | 'crashMayLoseLog'>
 
-export const plainExtras: PromiseExtras = { records: 2, slowDrops: 0, preferredMoves: 0, crashMayLoseLog: false }
+export const defaultOverrides: BoundOverrides = { records: 2, slowDrops: 0, preferredMoves: 0, crashMayLoseLog: false }
 
 export type PromiseCell = {
   readonly row: PromiseRow
@@ -107,23 +107,23 @@ export type PromiseCell = {
 /** The cells of a row. */
 export const cellsOf = (row: PromiseRow): PromiseCell[] =>
   promiseColumns.map((column) => {
-    const question = questionOf(row, column, plainClass, plainExtras)
+    const question = cellSpec(row, column, defaultHistoryClass, defaultOverrides)
     const [problem] = partitionProblems({ ...question, order: 'any' })
     return { row, column, ...(problem && { impossible: problem.what }) }
   })
 
 /** What a cell asks in a class of histories. */
-export const questionOf = (
+export const cellSpec = (
   { config }: Pick<PromiseRow, 'config'>,
   { variant }: Pick<PromiseColumn, 'variant'>,
   { bounds }: Pick<HistoryClass, 'bounds'>,
-  extras: PromiseExtras,
-): Omit<PartitionQuestion, 'order'> => ({ variant, config, bounds: { ...bounds, ...extras } })
+  extras: BoundOverrides,
+): Omit<PartitionSpec, 'order'> => ({ variant, config, bounds: { ...bounds, ...extras } })
 
-const plainClass = historyClasses[0] as HistoryClass
+const defaultHistoryClass = historyClasses[0] as HistoryClass
 
 /** A class in words, such as `1 crash, no restart, 2 records`: always said with a verdict. */
-export function boundsSaid(bounds: PartitionBounds): string {
+export function describeBounds(bounds: PartitionBounds): string {
   const many = (count: number, one: string, more = `${one}s`): string => `${count} ${count === 1 ? one : more}`
   return [
     `${bounds.crashes === 1 ? '' : 'up to '}${many(bounds.crashes, 'crash', 'crashes')}`,

@@ -1,28 +1,28 @@
 // What a story of the table of promises is called, and what was asked there: the title alone travels in a link, and says all of it.
 
 import { type HistoryClass, historyClasses, type Requirement } from '../scenario/world.ts'
-import { boundsSaid, type PromiseExtras, type PromiseRow, plainExtras, promiseRows } from './table.ts'
+import { type BoundOverrides, defaultOverrides, describeBounds, type PromiseRow, promiseRows } from './table.ts'
 
-type Told = {
+type TitleFields = {
   readonly row: Pick<PromiseRow, 'name' | 'says'>
   readonly release: string
   readonly history: HistoryClass
-  readonly extras: PromiseExtras
+  readonly extras: BoundOverrides
 }
 
 /** `Unclean election off, 2.1: R1 in H1a with 2 slow blocks in 7`. */
-export function storyTitle(
-  { row, release, history, extras }: Told,
+export function counterexampleTitle(
+  { row, release, history, extras }: TitleFields,
   breaks: 'ackedLoss' | 'blocked',
   steps: number,
 ): string {
   const { requirement, name } = history
-  return `${row.name}, ${release}: ${requirement} in ${name}${extrasSaid(extras)} ${breaks === 'blocked' ? 'blocks' : 'loses'} in ${steps}`
+  return `${row.name}, ${release}: ${requirement} in ${name}${formatOverrides(extras)} ${breaks === 'blocked' ? 'blocks' : 'loses'} in ${steps}`
 }
 
-function extrasSaid({ records, slowDrops, preferredMoves, crashMayLoseLog }: PromiseExtras): string {
+function formatOverrides({ records, slowDrops, preferredMoves, crashMayLoseLog }: BoundOverrides): string {
   const said = [
-    ...(records === plainExtras.records ? [] : [`${records} sent`]),
+    ...(records === defaultOverrides.records ? [] : [`${records} sent`]),
     ...(slowDrops === 0 ? [] : [`${slowDrops} slow`]),
     ...(preferredMoves === 0 ? [] : [`${preferredMoves} moved`]),
     ...(crashMayLoseLog ? ['logs lost'] : []),
@@ -31,7 +31,7 @@ function extrasSaid({ records, slowDrops, preferredMoves, crashMayLoseLog }: Pro
 }
 
 /** What a title says that was asked; undefined where it is no story's. */
-function readTitle(title: string): Told | undefined {
+function readTitle(title: string): TitleFields | undefined {
   const read = /^(.+), (\d[\d.]*): R[12] in (H\w+)(?: with (.+))? (?:blocks|loses) in \d+$/.exec(title)
   const [, name, release = '', className, added = ''] = read ?? []
   const row = promiseRows.find((each) => each.name === name)
@@ -41,8 +41,8 @@ function readTitle(title: string): Told | undefined {
     const [, digits] = new RegExp(`(\\d) ${word}`).exec(added) ?? []
     return digits === undefined ? undefined : Number(digits)
   }
-  const extras: PromiseExtras = {
-    records: count('sent') ?? plainExtras.records,
+  const extras: BoundOverrides = {
+    records: count('sent') ?? defaultOverrides.records,
     slowDrops: count('slow') ?? 0,
     preferredMoves: count('moved') ?? 0,
     crashMayLoseLog: added.includes('logs lost'),
@@ -50,19 +50,21 @@ function readTitle(title: string): Told | undefined {
   return { row, release, history, extras }
 }
 
-const promises: { readonly [requirement in Requirement]: string } = {
+const requirementTexts: { readonly [requirement in Requirement]: string } = {
   R1: 'with one broker down at a time, is nothing acknowledged lost, and do writes go on?',
   R2: 'with two brokers down at once, is nothing acknowledged lost?',
 }
 
 /** What was asked where a title is a story's, and within which bounds its answer was searched for, in two sentences. */
-export function storyAsked(title: string): { readonly question: string; readonly bounds: string } | undefined {
+export function explainCounterexampleTitle(
+  title: string,
+): { readonly question: string; readonly bounds: string } | undefined {
   const told = readTitle(title)
   if (!told) return undefined
   const { row, release, history, extras } = told
   const { requirement, name } = history
   return {
-    question: `${requirement} of Kafka ${release}, ${row.says}: ${promises[requirement]}`,
-    bounds: `No. This is a shortest story among all of ${name}: ${boundsSaid({ ...history.bounds, ...extras })}.`,
+    question: `${requirement} of Kafka ${release}, ${row.says}: ${requirementTexts[requirement]}`,
+    bounds: `No. This is a shortest story among all of ${name}: ${describeBounds({ ...history.bounds, ...extras })}.`,
   }
 }

@@ -1,36 +1,36 @@
 // What real brokers did: three of them, each replica fetch let through one by one, killed and restarted as a schedule says.
 
 import type { Scenario } from '../../../scenario/scenario.ts'
-import type { ReplicationBehaviourId } from '../behavior/behavior.ts'
-import { isUnlikeItsEra, replicationRowOf } from '../behavior/ofRelease.ts'
-import { partitionQuestionOf } from '../scenario/compile.ts'
+import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
+import { differsFromEra, replicationBehaviorOf } from '../behavior/ofRelease.ts'
+import { partitionSpecOf } from '../scenario/compile.ts'
 import {
   type Assignment,
-  knobsOf,
+  effectiveBehavior,
   type PartitionBounds,
   type PartitionConfig,
-  type PartitionQuestion,
+  type PartitionSpec,
 } from '../scenario/world.ts'
 import type { RealRun } from './realRun.ts'
 import { realNotes, realRuns } from './recorded.ts'
 
 /** A variant under its settings, as both a cell and a run of real brokers have it. */
-export type Asked = { readonly variant: ReplicationBehaviourId; readonly config: PartitionConfig }
+export type EraConfig = { readonly variant: ReplicationBehaviorId; readonly config: PartitionConfig }
 
-const isAsked = (run: RealRun, { variant, config }: Asked): boolean =>
+const matchesEraConfig = (run: RealRun, { variant, config }: EraConfig): boolean =>
   run.variant === variant &&
   run.config[0] === config.acks &&
   run.config[1] === config['min.insync.replicas'] &&
   run.config[2] === config['unclean.leader.election.enable'] &&
-  unreached(run.config[3]) === unreached(config['replica.lag.max.messages'])
+  effectiveLagLimit(run.config[3]) === effectiveLagLimit(config['replica.lag.max.messages'])
 
 /** The lag limits that no schedule here ever reaches come to the same. */
-const unreached = (lagMax: number | undefined): number | undefined =>
-  lagMax === undefined || lagMax > MOST_BEHIND ? undefined : lagMax
-const MOST_BEHIND = 6
+const effectiveLagLimit = (lagMax: number | undefined): number | undefined =>
+  lagMax === undefined || lagMax > MAX_LAG ? undefined : lagMax
+const MAX_LAG = 6
 
 /** Steps written alike, whatever stands between them. */
-const written = (schedule: string): string =>
+const normalizeSchedule = (schedule: string): string =>
   schedule
     .split(/[;\n]/)
     .map((step) => step.trim())
@@ -38,54 +38,59 @@ const written = (schedule: string): string =>
     .join('; ')
 
 /** The runs of real brokers that took just this schedule or its beginning: of each release the longest, in the order of releases. */
-export function runsOfSchedule(asked: Asked, order: Assignment, schedule: string): RealRun[] {
-  const steps = `${written(schedule)}; `
+export function runsOfSchedule(asked: EraConfig, order: Assignment, schedule: string): RealRun[] {
+  const steps = `${normalizeSchedule(schedule)}; `
   const found = realRuns.filter(
-    (run) => isAsked(run, asked) && run.order === order && steps.startsWith(`${run.schedule}; `),
+    (run) => matchesEraConfig(run, asked) && run.order === order && steps.startsWith(`${run.schedule}; `),
   )
-  const isLonger = (run: RealRun) => (other: RealRun) => other.release === run.release && stepsOf(other) > stepsOf(run)
+  const isLonger = (run: RealRun) => (other: RealRun) =>
+    other.release === run.release && realStepCount(other) > realStepCount(run)
   return found.filter((run) => !found.some(isLonger(run)))
 }
 
 /** How many steps real brokers were taken through. */
-export const stepsOf = ({ schedule }: RealRun): number => schedule.split('; ').length
+export const realStepCount = ({ schedule }: RealRun): number => schedule.split('; ').length
 
 /**
  * What real brokers did in a variant's schedule or its beginning. A release of an era speaks for the others, but for those that are unlike it;
  * nothing is known of somebody's own knobs, which are no release.
  */
-export function seenIn(scenario: Scenario, variant: number): RealRun[] {
+export function realRunsOfVariant(scenario: Scenario, variant: number): RealRun[] {
   const { workload } = scenario.world
   const asked = scenario.variants[variant]
   if (workload.kind !== 'replication' || asked === undefined) return []
-  const question = partitionQuestionOf(asked, workload)
-  if (!isRow(question, asked.kafka)) return []
+  const question = partitionSpecOf(asked, workload)
+  if (!hasReleaseBehavior(question, asked.kafka)) return []
   const runs = runsOfSchedule(question, workload.order, workload.schedule)
-  return runs.filter(({ release }) => speaksFor(release, asked.kafka))
+  return runs.filter(({ release }) => representsRelease(release, asked.kafka))
 }
 
-const isRow = (question: PartitionQuestion, kafka: string): boolean =>
-  JSON.stringify(Object.entries(knobsOf(question)).sort()) ===
-  JSON.stringify(Object.entries(replicationRowOf(kafka)).sort())
+const hasReleaseBehavior = (question: PartitionSpec, kafka: string): boolean =>
+  JSON.stringify(Object.entries(effectiveBehavior(question)).sort()) ===
+  JSON.stringify(Object.entries(replicationBehaviorOf(kafka)).sort())
 
-const speaksFor = (exact: string, kafka: string): boolean =>
-  exact.startsWith(`${kafka}.`) || ![exact.replace(/\.\d+$/, ''), kafka].some(isUnlikeItsEra)
+const representsRelease = (exact: string, kafka: string): boolean =>
+  exact.startsWith(`${kafka}.`) || ![exact.replace(/\.\d+$/, ''), kafka].some(differsFromEra)
 
 /** True where real brokers took all steps of a schedule. */
-export const tookAll = (run: RealRun, schedule: string): boolean => run.schedule === written(schedule)
+export const coversSchedule = (run: RealRun, schedule: string): boolean => run.schedule === normalizeSchedule(schedule)
 
 /** The runs of real brokers that broke a promise in the same way, within the same bounds. */
-export function runsThatBreak(asked: Asked, bounds: PartitionBounds, breaks: 'ackedLoss' | 'blocked'): RealRun[] {
+export function violatingRuns(asked: EraConfig, bounds: PartitionBounds, breaks: 'ackedLoss' | 'blocked'): RealRun[] {
   return realRuns.filter(
-    (run) => isAsked(run, asked) && (breaks === 'ackedLoss' ? run.loss : run.blocked) && fits(run.schedule, bounds),
+    (run) =>
+      matchesEraConfig(run, asked) &&
+      (breaks === 'ackedLoss' ? run.loss : run.blocked) &&
+      isWithinBounds(run.schedule, bounds),
   )
 }
 
 /** Why the brokers and the model part there, in a sentence; undefined where they do not. */
-export const noteOf = ({ note }: RealRun): string | undefined => (note === undefined ? undefined : realNotes[note])
+export const differenceNote = ({ note }: RealRun): string | undefined =>
+  note === undefined ? undefined : realNotes[note]
 
 /** Whether a schedule takes no more than bounds allow. */
-function fits(schedule: string, bounds: PartitionBounds): boolean {
+function isWithinBounds(schedule: string, bounds: PartitionBounds): boolean {
   const steps = schedule.split('; ')
   const count = (word: string): number => steps.filter((step) => step.split(' ')[0] === word).length
   let down = 0

@@ -1,4 +1,4 @@
-import type { ReplicationBehaviourId } from '../behavior/behavior.ts'
+import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
 import type { Assignment } from '../scenario/world.ts'
 
 /** A run of real brokers, as recorded. `differs`: in what the model's end is another, `note` (index in realNotes) says why. */
@@ -6,7 +6,7 @@ export type RealRun = {
   /** The case of the specification. */
   readonly name: string
   readonly release: string
-  readonly variant: ReplicationBehaviourId
+  readonly variant: ReplicationBehaviorId
   readonly config: readonly [acks: number, minIsr: number, unclean: boolean, lagMax: number | undefined]
   readonly order: Assignment
   readonly schedule: string

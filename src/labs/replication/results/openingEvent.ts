@@ -1,25 +1,25 @@
 // Where a partition's run tells most, for whoever comes to it first.
 
 import { firstRowFrom, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
-import { STEP } from '../scenario/world.ts'
+import { STEP_MS } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { partitionFates, type RecordFate, stepAt } from './recordOutcomes.ts'
+import { partitionOutcomes, type RecordOutcome, stepAt } from './recordOutcomes.ts'
 
 /** Rows of a run that tell of one thing, in order. */
-type Telling = (trace: Trace) => readonly number[]
+type EventFinder = (trace: Trace) => readonly number[]
 
 const ofRecords =
-  (mark: Exclude<keyof RecordFate, 'id'>): Telling =>
+  (mark: Exclude<keyof RecordOutcome, 'id'>): EventFinder =>
   (trace) =>
-    partitionFates(trace)
+    partitionOutcomes(trace)
       .records.flatMap((record) => record[mark] ?? [])
       .sort((a, b) => a - b)
 
-const refused: Telling = (trace) => partitionFates(trace).refused
-const leaderless: Telling = (trace) => partitionFates(trace).leaderless
+const refused: EventFinder = (trace) => partitionOutcomes(trace).refused
+const leaderless: EventFinder = (trace) => partitionOutcomes(trace).leaderless
 
 function blockedFrom(trace: Trace): number[] {
-  const { blocked } = partitionFates(trace)
+  const { blocked } = partitionOutcomes(trace)
   return blocked === undefined ? [] : [blocked]
 }
 
@@ -30,14 +30,14 @@ function lastElection(trace: Trace): number[] {
 }
 
 const ofKind =
-  (what: number, rule?: string): Telling =>
+  (what: number, rule?: string): EventFinder =>
   (trace) =>
     Array.from({ length: trace.rows }, (_, row) => row).filter(
       (row) => kindOf(trace, row) === what && (rule === undefined || ruleOf(trace, row).id === rule),
     )
 
 /** What may be told, what weighs most first. */
-const tellings: readonly Telling[] = [
+const findersByPriority: readonly EventFinder[] = [
   ofRecords('lost'),
   ofRecords('unseen'),
   // Who leads where others stand still says more than that they do.
@@ -55,8 +55,8 @@ const tellings: readonly Telling[] = [
  * Variant and row of what weighs most: at the first step by which the variants part in it; where they do not, at the first one of all.
  * Undefined where nothing is told.
  */
-export function tellingRow(traces: readonly Trace[]): { readonly variant: number; readonly row: number } | undefined {
-  for (const telling of tellings) {
+export function openingEvent(traces: readonly Trace[]): { readonly variant: number; readonly row: number } | undefined {
+  for (const telling of findersByPriority) {
     const rows = traces.map(telling)
     const steps = traces.flatMap((trace, variant) => rows[variant]?.map((row) => stepAt(trace, row)) ?? [])
     if (steps.length === 0) continue
@@ -98,20 +98,20 @@ const weights = new Map<number, number>([
 const weightOf = (trace: Trace, row: number): number => weights.get(kindOf(trace, row)) ?? 1
 
 /** The row of a step that tells most of it, the first of several; undefined where the run has no such step. */
-function heaviestAt(trace: Trace, step: number): number | undefined {
+function mainRowAt(trace: Trace, step: number): number | undefined {
   let best: number | undefined
-  for (let row = firstRowFrom(trace, step * STEP); row < trace.rows && stepAt(trace, row) === step; row++)
+  for (let row = firstRowFrom(trace, step * STEP_MS); row < trace.rows && stepAt(trace, row) === step; row++)
     if (best === undefined || weightOf(trace, row) > weightOf(trace, best)) best = row
   return best
 }
 
 /** Variant and row that tell of a step: the variant that is looked at where anything happens there, else the one where most does. */
-export function tellingOf(
+export function mainEventOfStep(
   traces: readonly Trace[],
   step: number,
   variant: number,
 ): { readonly variant: number; readonly row: number } | undefined {
-  const found = traces.map((trace) => heaviestAt(trace, step))
+  const found = traces.map((trace) => mainRowAt(trace, step))
   const weigh = (which: number): number => {
     const [trace, row] = [traces[which], found[which]]
     return trace === undefined || row === undefined ? -1 : weightOf(trace, row)

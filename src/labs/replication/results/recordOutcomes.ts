@@ -1,11 +1,11 @@
 // What a partition's run came to: what became of each record, by which steps, and whether writes go on.
 
-import { atOf, fieldOf, kindOf, restOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
-import { STEP } from '../scenario/world.ts'
+import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { STEP_MS } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 
 /** What a producer and its consumers know of a record, each with its row; absent: it did not come to that. */
-export type RecordFate = {
+export type RecordOutcome = {
   readonly id: number
   readonly sent: number
   readonly acked?: number
@@ -16,16 +16,16 @@ export type RecordFate = {
   readonly unseen?: number
 }
 
-type Fate = { -readonly [key in keyof RecordFate]: RecordFate[key] }
+type MutableOutcome = { -readonly [key in keyof RecordOutcome]: RecordOutcome[key] }
 
 /** A stretch in which writes were blocked, by its rows; one that lasts to the end has no other. */
-export type Standstill = { readonly from: number; readonly to?: number }
+export type BlockedInterval = { readonly from: number; readonly to?: number }
 
-export type PartitionFates = {
-  readonly records: readonly RecordFate[]
+export type PartitionOutcomes = {
+  readonly records: readonly RecordOutcome[]
   /** The row from which writes stay blocked to the end, undefined where they go on. */
   readonly blocked: number | undefined
-  readonly standstills: readonly Standstill[]
+  readonly standstills: readonly BlockedInterval[]
   /** Steps that were impossible, by row. */
   readonly skipped: readonly number[]
   /** Writes that were refused for want of replicas in sync, and those that found no leader, by row. */
@@ -33,18 +33,18 @@ export type PartitionFates = {
   readonly leaderless: readonly number[]
 }
 
-const known = new WeakMap<Trace, PartitionFates>()
+const outcomeCache = new WeakMap<Trace, PartitionOutcomes>()
 
 /** The fates of a run's records, worked out once. */
-export function partitionFates(trace: Trace): PartitionFates {
-  const found = known.get(trace)
+export function partitionOutcomes(trace: Trace): PartitionOutcomes {
+  const found = outcomeCache.get(trace)
   if (found) return found
-  const fates = readFates(trace)
-  known.set(trace, fates)
+  const fates = readOutcomes(trace)
+  outcomeCache.set(trace, fates)
   return fates
 }
 
-const marks = new Map<number, Exclude<keyof RecordFate, 'id' | 'sent'>>([
+const fieldByKind = new Map<number, Exclude<keyof RecordOutcome, 'id' | 'sent'>>([
   [kind.ACKNOWLEDGED, 'acked'],
   [kind.FAILED_AFTER_APPEND, 'failed'],
   [kind.UNANSWERED, 'unknown'],
@@ -53,18 +53,18 @@ const marks = new Map<number, Exclude<keyof RecordFate, 'id' | 'sent'>>([
 ])
 
 /** The same as it stood after a step. */
-export const fatesAt = (trace: Trace, step: number): PartitionFates => readFates(trace, step * STEP)
+export const outcomesAt = (trace: Trace, step: number): PartitionOutcomes => readOutcomes(trace, step * STEP_MS)
 
-function readFates(trace: Trace, until = Number.POSITIVE_INFINITY): PartitionFates {
-  const records: Fate[] = []
+function readOutcomes(trace: Trace, until = Number.POSITIVE_INFINITY): PartitionOutcomes {
+  const records: MutableOutcome[] = []
   const skipped: number[] = []
   const refused: number[] = []
   const leaderless: number[] = []
   const standstills: { from: number; to?: number }[] = []
-  for (let row = 0; row < trace.rows && atOf(trace, row) <= until; row++) {
+  for (let row = 0; row < trace.rows && timeOfRow(trace, row) <= until; row++) {
     const what = kindOf(trace, row)
-    const mark = marks.get(what)
-    if (mark) for (const id of restOf(trace, row)) if (records[id]) (records[id] as Fate)[mark] ??= row
+    const mark = fieldByKind.get(what)
+    if (mark) for (const id of restFieldsOf(trace, row)) if (records[id]) (records[id] as MutableOutcome)[mark] ??= row
     if (what === kind.SENT_TO_NOBODY || what === kind.RECORD_APPENDED) {
       const id = fieldOf(trace, row, 0)
       records[id] = { id, sent: row }
@@ -73,7 +73,7 @@ function readFates(trace: Trace, until = Number.POSITIVE_INFINITY): PartitionFat
     if (what === kind.WRITE_REFUSED) refused.push(row)
     if (what === kind.WRITES_BLOCKED) standstills.push({ from: row })
     if (what === kind.WRITES_GO_ON) Object.assign(standstills.at(-1) ?? {}, { to: row })
-    if (what === kind.LOST_NO_MORE) for (const id of restOf(trace, row)) found(records[id])
+    if (what === kind.LOST_NO_MORE) for (const id of restFieldsOf(trace, row)) clearLoss(records[id])
   }
   const last = standstills.at(-1)
   const blocked = last?.to === undefined ? last?.from : undefined
@@ -81,20 +81,20 @@ function readFates(trace: Trace, until = Number.POSITIVE_INFINITY): PartitionFat
 }
 
 /** Whether a producer asks for no answer, acks=0: what it counts as sent was acknowledged by nobody. */
-export const asksNobody = (trace: Trace, { acked }: RecordFate): boolean =>
+export const isFireAndForget = (trace: Trace, { acked }: RecordOutcome): boolean =>
   acked !== undefined && ruleOf(trace, acked).id === 'sent-blindly'
 
 /** A record that a later leader has again is not lost in the end. */
-function found(record: Fate | undefined): void {
+function clearLoss(record: MutableOutcome | undefined): void {
   delete record?.lost
   delete record?.unseen
 }
 
 /** The step of a row, from 1; 0 before the first. */
-export const stepAt = (trace: Trace, row: number): number => stepOfInstant(atOf(trace, row))
+export const stepAt = (trace: Trace, row: number): number => stepOfInstant(timeOfRow(trace, row))
 
 /** The last step at an instant. */
-export const stepOfInstant = (at: number): number => Math.floor(at / STEP)
+export const stepOfInstant = (at: number): number => Math.floor(at / STEP_MS)
 
 /** `step 4`, or `the start`. */
 export const stepName = (step: number): string => (step === 0 ? 'the start' : `step ${step}`)

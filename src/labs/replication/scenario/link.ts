@@ -1,10 +1,10 @@
 // A partition in the pieces of a link: `order=BCA  schedule=p.f+B.c+A.c+B:h0,k1.pl+A`.
 
-import type { Put, Take } from '../../../scenario/link/text.ts'
+import type { PutParam, TakeParam } from '../../../scenario/link/text.ts'
 import type { Replication } from './types.ts'
 
 /** All that such a world has of its own: its instants follow from how many steps there are. */
-export function putReplication({ kind, order, schedule }: Replication, put: Put): void {
+export function encodeReplication({ kind, order, schedule }: Replication, put: PutParam): void {
   put('workload', kind)
   if (order !== 'ABC') put('order', order)
   put(
@@ -14,7 +14,7 @@ export function putReplication({ kind, order, schedule }: Replication, put: Put)
 }
 
 /** `p.f B.c A:h0,k1` */
-export const replicationIn = (take: Take): object => ({
+export const decodeReplication = (take: TakeParam): object => ({
   kind: 'replication',
   order: take('order') ?? 'ABC',
   schedule: (take('schedule') ?? '')

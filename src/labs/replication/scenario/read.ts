@@ -1,28 +1,28 @@
 // What only a world with one replicated partition has, read from anything: its replicas, the order of their assignment, its schedule.
 
-import { part, sound, word } from '../../../scenario/parse/optional.ts'
-import { type Reader, within } from '../../../scenario/parse/reader.ts'
+import { enumReader, optionalField, readIfValid } from '../../../scenario/parse/optional.ts'
+import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
 import { limits, type Node } from '../../../scenario/scenario.ts'
-import { readSchedule, type Schedule, textOfSchedule } from './schedule.ts'
-import { freshReplica, type Replication } from './types.ts'
-import { assignments, STEP } from './world.ts'
+import { formatSchedule, readSchedule, type Schedule } from './schedule.ts'
+import { newReplica, type Replication } from './types.ts'
+import { assignments, STEP_MS } from './world.ts'
 
 const REPLICAS = 3
 
 /** Always three, by their letters. */
-export const replicas: readonly Node[] = Array.from({ length: REPLICAS }, (_, i) => freshReplica(i + 1))
+export const replicas: readonly Node[] = Array.from({ length: REPLICAS }, (_, i) => newReplica(i + 1))
 
 /** The three replicas; anything else that is said of them is a problem. Absent: as they come. */
 export function readReplicas(input: unknown, path: string, reader: Reader): readonly Node[] {
   if (input === undefined) return replicas
   const nodes = reader.list(input, path, REPLICAS, REPLICAS, 'replicas')
   replicas.forEach((fresh, i) => {
-    const where = within(path, i)
+    const where = childPath(path, i)
     const fields = i < nodes.length ? reader.fields(nodes[i], where, ['name', 'bootstrap', 'addresses']) : undefined
     if (!fields) return
-    part(fields, where, 'name', word(reader, [fresh.name]))
-    part(fields, where, 'bootstrap', word(reader, [true]))
-    part(fields, where, 'addresses', word(reader, [1]))
+    optionalField(fields, where, 'name', enumReader(reader, [fresh.name]))
+    optionalField(fields, where, 'bootstrap', enumReader(reader, [true]))
+    optionalField(fields, where, 'addresses', enumReader(reader, [1]))
   })
   return replicas
 }
@@ -31,23 +31,24 @@ export function readReplicas(input: unknown, path: string, reader: Reader): read
 export function readReplication(input: unknown, path: string, reader: Reader): Replication | undefined {
   const fields = reader.fields(input, path, ['kind', 'order', 'schedule'])
   if (!fields) return undefined
-  const { order = 'ABC' } = part(fields, path, 'order', word(reader, assignments))
-  const schedule = sound(reader, () => readSteps(fields.get('schedule'), within(path, 'schedule'), reader)) ?? ''
+  const { order = 'ABC' } = optionalField(fields, path, 'order', enumReader(reader, assignments))
+  const schedule =
+    readIfValid(reader, () => readSteps(fields.get('schedule'), childPath(path, 'schedule'), reader)) ?? ''
   return { kind: 'replication', order, schedule }
 }
 
 /** The steps of a schedule in one spelling; each mistake tells the step and the column. */
 function readSteps(input: unknown, path: string, reader: Reader): string {
   const text = typeof input === 'string' ? input : reader.text(input, path, limits.scheduleLength, '')
-  const read = stepsIn(text)
+  const read = validateSchedule(text)
   if ('problem' in read) reader.add(path, read.problem, read.hint)
-  return 'steps' in read ? textOfSchedule(read.steps) : ''
+  return 'steps' in read ? formatSchedule(read.steps) : ''
 }
 
 const SCHEDULE_HINT = 'Steps are p, f B, fl B, m B, s B, c A, c A[h=0,k=1], d A, r A and pl A, with ; between them.'
 
 /** The steps of a text, or what is wrong with it: which step, and at which column of the text, both counted from 1. */
-export function stepsIn(text: string): Schedule | { readonly problem: string; readonly hint: string } {
+export function validateSchedule(text: string): Schedule | { readonly problem: string; readonly hint: string } {
   if (text.length > limits.scheduleLength)
     return {
       problem: `This schedule has ${text.length} characters; ${limits.scheduleLength} are possible.`,
@@ -70,6 +71,6 @@ export function stepsIn(text: string): Schedule | { readonly problem: string; re
 
 /** The last instant of a run: one step's room behind the last one. */
 export const endOfSchedule = ({ schedule }: Replication): number => {
-  const read = stepsIn(schedule)
-  return STEP * (('steps' in read ? read.steps.length : 0) + 1)
+  const read = validateSchedule(schedule)
+  return STEP_MS * (('steps' in read ? read.steps.length : 0) + 1)
 }

@@ -1,20 +1,20 @@
 // A partition's settings by the names that they have in a release; what it has no setting for is not said.
 
 import { formerNames, settingOf } from '../../../kafka/settings/settings.ts'
-import type { ReplicationBehaviourId } from '../behavior/behavior.ts'
+import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
 import { firstReleaseOf } from '../behavior/ofRelease.ts'
 import type { PartitionConfig } from './world.ts'
 
 /** The name of a setting in a release, undefined where it has none of that kind. */
-export function nameIn(kafka: string, key: keyof PartitionConfig): string | undefined {
+export function settingNameIn(kafka: string, key: keyof PartitionConfig): string | undefined {
   return [key, formerNames[key]].find((name) => name !== undefined && settingOf(kafka, name, 'topic') !== undefined)
 }
 
 /** `request.required.acks=-1, replica.lag.max.messages=0` */
-export const settingsSaid = (era: ReplicationBehaviourId, config: PartitionConfig): string =>
+export const formatSettings = (era: ReplicationBehaviorId, config: PartitionConfig): string =>
   (Object.keys(config) as (keyof PartitionConfig)[])
     .flatMap((key) => {
-      const name = nameIn(firstReleaseOf(era), key)
+      const name = settingNameIn(firstReleaseOf(era), key)
       const value = name === 'acks' && config.acks === -1 ? 'all' : config[key]
       return name === undefined ? [] : [`${name}=${value}`]
     })

@@ -2,14 +2,14 @@
 
 import { letterOf } from '../../../core/text/letter.ts'
 import type { Node } from '../../../scenario/scenario.ts'
-import type { ReplicationBehaviour } from '../behavior/behavior.ts'
+import type { ReplicationBehavior } from '../behavior/behavior.ts'
 import type { Assignment } from './world.ts'
 
 declare module '../../../scenario/scenario.ts' {
   interface Workloads {
     readonly replication: Replication
   }
-  interface Switches extends Partial<ReplicationBehaviour> {}
+  interface Switches extends Partial<ReplicationBehavior> {}
 }
 
 /**
@@ -24,4 +24,4 @@ export type Replication = {
 }
 
 /** A replica goes by its letter, from A. */
-export const freshReplica = (n: number): Node => ({ name: letterOf(n - 1), bootstrap: true, addresses: 1 })
+export const newReplica = (n: number): Node => ({ name: letterOf(n - 1), bootstrap: true, addresses: 1 })

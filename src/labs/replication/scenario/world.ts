@@ -2,7 +2,7 @@
 
 import type { Problem } from '../../../core/problem.ts'
 import type { Instant } from '../../../core/time.ts'
-import { type ReplicationBehaviour, type ReplicationBehaviourId, replicationBehaviours } from '../behavior/behavior.ts'
+import { type ReplicationBehavior, type ReplicationBehaviorId, replicationBehaviors } from '../behavior/behavior.ts'
 import type { Step } from './schedule.ts'
 
 /** Assignment orders of three replicas; the first is the preferred leader. */
@@ -44,7 +44,7 @@ const defaults = (acks: number, unclean: boolean, lagMax?: number): PartitionCon
 })
 
 /** What a release does where nothing is set; acks is its producer's. */
-export const partitionDefaults: { readonly [id in ReplicationBehaviourId]: PartitionConfig } = {
+export const partitionDefaults: { readonly [id in ReplicationBehaviorId]: PartitionConfig } = {
   'kafka-0.8.1': defaults(0, true, 4000),
   'kafka-0.8.2': defaults(1, true, 4000),
   'kafka-0.9': defaults(1, true),
@@ -54,10 +54,10 @@ export const partitionDefaults: { readonly [id in ReplicationBehaviourId]: Parti
   'kafka-4.0-elr': defaults(-1, false),
 }
 
-export type PartitionQuestion = {
-  readonly variant: ReplicationBehaviourId
+export type PartitionSpec = {
+  readonly variant: ReplicationBehaviorId
   /** Knobs that differ from the variant's row: somebody's own "what if". */
-  readonly knobs?: Partial<ReplicationBehaviour>
+  readonly knobs?: Partial<ReplicationBehavior>
   readonly config: PartitionConfig
   /** `any`: an election may take each candidate, a preferred move each live in-sync replica; what holds then holds for every order. */
   readonly order: Assignment | 'any'
@@ -65,23 +65,23 @@ export type PartitionQuestion = {
 }
 
 /** How far apart two steps stand on an axis that knows only instants, in ms: step n stands at n times this, and no time passes. */
-export const STEP = 1000
+export const STEP_MS = 1000
 
 /** All that a run of one variant takes. Nothing of it is left to chance. */
-export type PartitionOrder = { readonly partition: PartitionWorld }
+export type PartitionInput = { readonly partition: PartitionWorld }
 
 /** A partition whose schedule is played. */
 export type PartitionWorld = {
   readonly lab: 'replication'
-  readonly question: PartitionQuestion
+  readonly question: PartitionSpec
   readonly steps: readonly Step[]
   readonly until: Instant
   readonly rowLimit: number
 }
 
 /** The row of a question, with what differs from it. */
-export const knobsOf = ({ variant, knobs }: PartitionQuestion): ReplicationBehaviour => ({
-  ...replicationBehaviours[variant],
+export const effectiveBehavior = ({ variant, knobs }: PartitionSpec): ReplicationBehavior => ({
+  ...replicationBehaviors[variant],
   ...knobs,
 })
 
@@ -89,16 +89,16 @@ export const knobsOf = ({ variant, knobs }: PartitionQuestion): ReplicationBehav
 export const partitionLimits = { records: 6, epochs: 15, each: 15, acks: 32_767 } as const
 
 /** More than any schedule has steps. */
-const ENDLESS = 1_000_000
+const UNLIMITED = 1_000_000
 
 /** Nothing is forbidden that fits, for schedules that somebody wrote or that really happened: what is only counted has no end there. */
 export const unbounded: PartitionBounds = {
   records: partitionLimits.records,
-  crashes: ENDLESS,
+  crashes: UNLIMITED,
   downAtOnce: 3,
   restarts: true,
-  slowDrops: ENDLESS,
-  preferredMoves: ENDLESS,
+  slowDrops: UNLIMITED,
+  preferredMoves: UNLIMITED,
   crashMayLoseLog: true,
   repairBeforeNextCrash: false,
 }
@@ -106,7 +106,7 @@ export const unbounded: PartitionBounds = {
 export type Requirement = 'R1' | 'R2'
 
 /** What must not come about where a promise is kept: R1 asks for both, R2 lets writes be blocked. */
-export const requiredBy = (requirement: Requirement): readonly ('ackedLoss' | 'blocked')[] =>
+export const forbiddenBy = (requirement: Requirement): readonly ('ackedLoss' | 'blocked')[] =>
   requirement === 'R1' ? ['ackedLoss', 'blocked'] : ['ackedLoss']
 
 /** A class of histories; R1: nothing acknowledged is lost and writes go on, R2: nothing acknowledged is lost. */
@@ -116,7 +116,7 @@ export type HistoryClass = {
   readonly bounds: PartitionBounds
 }
 
-const quiet: PartitionBounds = {
+const baseBounds: PartitionBounds = {
   records: 2,
   crashes: 1,
   downAtOnce: 1,
@@ -130,7 +130,7 @@ const quiet: PartitionBounds = {
 const history = (name: string, requirement: Requirement, bounds: Partial<PartitionBounds>): HistoryClass => ({
   name,
   requirement,
-  bounds: { ...quiet, ...bounds },
+  bounds: { ...baseBounds, ...bounds },
 })
 
 /** The classes of the analysis of KAFKA-1555, with two records. */
@@ -145,18 +145,18 @@ export const historyClasses: readonly HistoryClass[] = [
 ]
 
 /** All that is wrong with a question, by path; none where it can be asked. */
-export function partitionProblems(question: PartitionQuestion): Problem[] {
+export function partitionProblems(question: PartitionSpec): Problem[] {
   return [...configProblems(question), ...boundsProblems(question.bounds)]
 }
 
-function configProblems(question: PartitionQuestion): Problem[] {
+function configProblems(question: PartitionSpec): Problem[] {
   const { config } = question
-  const knobs = knobsOf(question)
+  const knobs = effectiveBehavior(question)
   const { acks, 'min.insync.replicas': minIsr, 'replica.lag.max.messages': lagMax } = config
   const problems: Problem[] = []
   const problem = (key: keyof PartitionConfig, what: string, hint: string, kafka?: 'accepts' | 'refuses') =>
     problems.push({ path: `config.${key}`, what, hint, ...(kafka && { kafka }) })
-  if (!whole(acks, -1, partitionLimits.acks))
+  if (!isIntegerBetween(acks, -1, partitionLimits.acks))
     problem('acks', 'acks is -1 (all), 0, 1 or a number of replicas.', 'Use -1, 0 or 1.')
   else if (acks > 1 && !knobs.anyAcks) {
     problem(
@@ -166,7 +166,7 @@ function configProblems(question: PartitionQuestion): Problem[] {
       'refuses',
     )
   }
-  if (!whole(minIsr, 1, INT_MAX))
+  if (!isIntegerBetween(minIsr, 1, INT_MAX))
     problem('min.insync.replicas', 'min.insync.replicas is a whole number from 1 on.', 'Use 1, 2 or 3.')
   else if (minIsr > 1 && !knobs.minInsyncReplicas) {
     problem('min.insync.replicas', 'There is no min.insync.replicas here: it came with 0.8.2.', 'Use 1.')
@@ -180,7 +180,7 @@ function configProblems(question: PartitionQuestion): Problem[] {
   }
   if (lagMax !== undefined && !knobs.lagMaxMessages) {
     problem('replica.lag.max.messages', 'There is no replica.lag.max.messages here: it went with 0.9.', 'Leave it out.')
-  } else if (lagMax !== undefined && !whole(lagMax, 0, Number.MAX_SAFE_INTEGER)) {
+  } else if (lagMax !== undefined && !isIntegerBetween(lagMax, 0, Number.MAX_SAFE_INTEGER)) {
     problem(
       'replica.lag.max.messages',
       'replica.lag.max.messages is a whole number from 0 on.',
@@ -195,7 +195,7 @@ function boundsProblems(bounds: PartitionBounds): Problem[] {
   const problems: Problem[] = []
   const within = (key: keyof PartitionBounds, least: number, most: number) => {
     const value = Number(bounds[key])
-    if (!whole(value, least, most)) {
+    if (!isIntegerBetween(value, least, most)) {
       problems.push({ path: `bounds.${key}`, what: `${key} lies between ${least} and ${most}.`, hint: `Not ${value}.` })
     }
   }
@@ -216,5 +216,5 @@ function boundsProblems(bounds: PartitionBounds): Problem[] {
 
 const INT_MAX = 2_147_483_647
 
-const whole = (value: number, least: number, most: number): boolean =>
+const isIntegerBetween = (value: number, least: number, most: number): boolean =>
   Number.isInteger(value) && value >= least && value <= most

@@ -3,9 +3,9 @@
 import { letterOf } from '../../../core/text/letter.ts'
 
 /** No broker; also what two bits hold beside 0, 1 and 2. */
-export const NOBODY = 3
+export const NO_BROKER = 3
 
-export const EVERYBODY = 0b111
+export const ALL_BROKERS = 0b111
 
 export const has = (set: number, broker: number): boolean => ((set >> broker) & 1) === 1
 
@@ -19,14 +19,14 @@ export const brokersIn = (set: number): number[] => [0, 1, 2].filter((b) => has(
 export const lettersOf = (set: number): string => brokersIn(set).map(letterOf).join('')
 
 /** A list of brokers as seniority holds them: two bits each, the number plus one, first lowest. */
-export const listOf = (brokers: readonly number[]): number =>
+export const packList = (brokers: readonly number[]): number =>
   brokers.reduce((list, b, i) => list | ((b + 1) << (2 * i)), 0)
 
 /** The members of such a list, in its order. */
-export const membersOf = (list: number): number[] => (list === 0 ? [] : [(list & 3) - 1, ...membersOf(list >> 2)])
+export const unpackList = (list: number): number[] => (list === 0 ? [] : [(list & 3) - 1, ...unpackList(list >> 2)])
 
 /** A list without those that are not in a set. */
-export function keptIn(list: number, set: number): number {
+export function filterList(list: number, set: number): number {
   let kept = 0
   let at = 0
   for (let rest = list; rest !== 0; rest >>= 2) {
@@ -38,5 +38,5 @@ export function keptIn(list: number, set: number): number {
 }
 
 /** A list with one more at its end. */
-export const joined = (list: number, broker: number): number =>
+export const appendToList = (list: number, broker: number): number =>
   list | ((broker + 1) << (list === 0 ? 0 : list < 4 ? 2 : 4))

@@ -3,11 +3,11 @@
 // Leaves out  time, batches, retries, leaders that do not know they were deposed, controlled shutdown, followers caught up outside the ISR in the high watermark.
 
 import * as step from '../scenario/schedule.ts'
-import { EVERYBODY, has, joined, keptIn, NOBODY, sizeOf } from './brokerSet.ts'
-import { appended, commonPrefix, continued, cutTo, endOf, idAt, idsOf } from './log.ts'
+import { ALL_BROKERS, appendToList, filterList, has, NO_BROKER, sizeOf } from './brokerSet.ts'
+import { appended, commonPrefixLength, idAt, logEndOffset, recordIdSet, truncatedTo, withSuffixFrom } from './log.ts'
 import { PartitionRules } from './partitionRules.ts'
-import { epochOfRecord, forgetCutRecords, isLed, isRepaired, State } from './state.ts'
-import { keptEnd, keptWatermark } from './steps.ts'
+import { clearUnusedEpochs, epochOfRecord, isLeaderUp, isRepaired, State } from './state.ts'
+import { logEndAfterCrash, watermarkAfterCrash } from './steps.ts'
 
 export type Step = step.Step
 
@@ -20,12 +20,12 @@ export class Partition extends PartitionRules {
   private choice = 0
 
   /** A leads, whatever the order; all are in sync with empty logs, and both followers have fetched once. */
-  start(): State {
+  initialState(): State {
     const s = new State()
     s.leader = 0
-    s.isr = s.live = s.up = EVERYBODY
-    if (this.bySeniority) s.seniority = 1 | (keptIn(this.order, EVERYBODY & ~1) << 2)
-    if (this.asksOnce) s.asked = EVERYBODY
+    s.isr = s.live = s.up = ALL_BROKERS
+    if (this.electsInIsrOrder) s.isrOrder = 1 | (filterList(this.order, ALL_BROKERS & ~1) << 2)
+    if (this.truncatesToEpochEnd) s.epochRequested = ALL_BROKERS
     s.remoteEnd[0] = UNKNOWN
     return s
   }
@@ -43,30 +43,30 @@ export class Partition extends PartitionRules {
         this.fetch(s, b)
         break
       case step.FETCH_LOST:
-        this.noteFetch(s, b, endOf(s.log[b] as number))
+        this.updateFollowerFetchState(s, b, logEndOffset(s.log[b] as number))
         break
       case step.DROP_SLOW:
         s.slowDrops++
-        this.drop(s, b)
+        this.shrinkIsr(s, b)
         break
       case step.DROP_BEHIND:
-        this.drop(s, b)
+        this.shrinkIsr(s, b)
         break
       case step.CRASH:
-        this.crash(s, b, keptWatermark(taken, s), keptEnd(taken, s))
+        this.crash(s, b, watermarkAfterCrash(taken, s), logEndAfterCrash(taken, s))
         break
       case step.DETECT:
-        this.detect(s, b)
+        this.detectFailure(s, b)
         break
       case step.RESTART:
         this.restart(s, b)
         break
       case step.PREFER:
         s.moves++
-        this.become(s, b)
+        this.makeLeader(s, b)
         break
     }
-    this.settle(s)
+    this.finishStep(s)
   }
 
   /** The preferred leader that a move may lead to; undefined where every in-sync replica may be it. */
@@ -82,30 +82,30 @@ export class Partition extends PartitionRules {
   /** Whether a follower is dropped by replica.lag.max.messages at the leader's next look (Partition.getOutOfSyncReplicas, strictly). */
   isFarBehind(s: State, f: number): boolean {
     const position = s.remoteEnd[f] as number
-    return position >= 0 && endOf(s.log[s.leader] as number) - position > this.lagMax
+    return position >= 0 && logEndOffset(s.log[s.leader] as number) - position > this.lagMax
   }
 
   /** The offset to which a follower has to cut its log before it can fetch, or -1. */
-  dueCut(s: State, f: number): number {
+  truncationOffset(s: State, f: number): number {
     const log = s.log[f] as number
-    const end = endOf(log)
+    const end = logEndOffset(log)
     const leading = s.log[s.leader] as number
-    if (this.comparesLogs) {
-      const common = commonPrefix(log, leading)
+    if (this.truncatesToCommonPrefix) {
+      const common = commonPrefixLength(log, leading)
       return common < end ? common : UNKNOWN
     }
-    if (this.asksOnce && !has(s.asked, f) && end > 0) {
+    if (this.truncatesToEpochEnd && !has(s.epochRequested, f) && end > 0) {
       const to = this.endOfEpoch(s, f, epochOfRecord(s, idAt(log, end - 1)))
       return to < end ? to : UNKNOWN
     }
-    const leadingEnd = endOf(leading)
+    const leadingEnd = logEndOffset(leading)
     return end > leadingEnd ? leadingEnd : UNKNOWN
   }
 
   /** What the leader answers to "where does your epoch end" (KIP-101, LeaderEpochFileCache.endOffsetFor); unknown: the asker's own high watermark. */
   private endOfEpoch(s: State, f: number, epoch: number): number {
     const log = s.log[s.leader] as number
-    const end = endOf(log)
+    const end = logEndOffset(log)
     if (end === 0) return s.hw[f] as number
     if (epochOfRecord(s, idAt(log, end - 1)) === epoch) return end
     if (epoch < epochOfRecord(s, idAt(log, 0))) return s.hw[f] as number
@@ -114,10 +114,10 @@ export class Partition extends PartitionRules {
   }
 
   private produce(s: State): void {
-    const id = s.next++
-    if (isLed(s)) {
+    const id = s.nextRecordId++
+    if (isLeaderUp(s)) {
       const log = s.log[s.leader] as number
-      s.log[s.leader] = appended(log, endOf(log), id)
+      s.log[s.leader] = appended(log, logEndOffset(log), id)
       s.epochs |= s.epoch << (4 * id)
     }
     if (this.acks === 0 || this.acks === 1) s.acked |= 1 << id
@@ -127,31 +127,31 @@ export class Partition extends PartitionRules {
 
   /** A follower's fetch, answered (KafkaApis.handleFetchRequest, Partition.fetchRecords; ReplicaFetcherThread.processPartitionData). */
   fetch(s: State, f: number): void {
-    const cut = this.dueCut(s, f)
+    const cut = this.truncationOffset(s, f)
     if (cut >= 0) {
-      this.cut(s, f, cut)
+      this.truncate(s, f, cut)
       s.hw[f] = Math.min(s.hw[f] as number, cut)
-      if (this.asksOnce) s.asked |= 1 << f
+      if (this.truncatesToEpochEnd) s.epochRequested |= 1 << f
       return
     }
-    const from = endOf(s.log[f] as number)
+    const from = logEndOffset(s.log[f] as number)
     const leader = s.leader
     const read = s.hw[leader] as number
-    this.noteFetch(s, f, from)
+    this.updateFollowerFetchState(s, f, from)
     const answered = this.positionFirst ? (s.hw[leader] as number) : read
-    const log = continued(s.log[f] as number, from, s.log[leader] as number)
+    const log = withSuffixFrom(s.log[f] as number, from, s.log[leader] as number)
     s.log[f] = log
-    s.hw[f] = Math.min(endOf(log), answered)
+    s.hw[f] = Math.min(logEndOffset(log), answered)
   }
 
   /** What a fetch tells the leader: the follower's position, and with it who is in sync (Partition.updateFollowerFetchState, maybeExpandIsr). */
-  private noteFetch(s: State, f: number, from: number): void {
-    if (this.asksOnce) s.asked |= 1 << f
+  private updateFollowerFetchState(s: State, f: number, from: number): void {
+    if (this.truncatesToEpochEnd) s.epochRequested |= 1 << f
     s.remoteEnd[f] = from
     const isIn = from >= (s.hw[s.leader] as number) && (!this.joinsAfterEpochStart || from >= s.epochStart)
     if (isIn && !has(s.isr, f)) {
       s.isr |= 1 << f
-      if (this.bySeniority) s.seniority = joined(s.seniority, f)
+      if (this.electsInIsrOrder) s.isrOrder = appendToList(s.isrOrder, f)
       if (this.hasElr) s.elr = this.hasMinIsr(s) ? 0 : s.elr & ~(1 << f)
     }
     this.raiseWatermark(s)
@@ -159,8 +159,8 @@ export class Partition extends PartitionRules {
   }
 
   /** A follower leaves the ISR by the leader's own look (Partition.maybeShrinkIsr). */
-  private drop(s: State, f: number): void {
-    this.leave(s, f)
+  private shrinkIsr(s: State, f: number): void {
+    this.removeFromIsr(s, f)
     this.raiseWatermark(s)
     this.ackWaiting(s)
   }
@@ -168,23 +168,23 @@ export class Partition extends PartitionRules {
   private crash(s: State, b: number, watermark: number, end: number): void {
     s.up &= ~(1 << b)
     s.crashes++
-    this.cut(s, b, end)
+    this.truncate(s, b, end)
     s.hw[b] = watermark
     if (this.repairs) s.repairing = 1
   }
 
   /** The controller takes a broker for dead, and an election takes its first candidate. */
-  detectFirst(s: State, b: number): void {
+  detectFailureElectingFirst(s: State, b: number): void {
     this.choice = 0
-    this.detect(s, b)
+    this.detectFailure(s, b)
   }
 
   /** The controller takes a broker for dead (KafkaController.onBrokerFailure; ReplicationControlManager.handleBrokerFenced). */
-  private detect(s: State, b: number): void {
+  private detectFailure(s: State, b: number): void {
     s.live &= ~(1 << b)
     if (b === s.leader) this.replaceLeader(s, b)
     else if (has(s.isr, b)) {
-      if (this.mayLeave(s, b)) this.leave(s, b)
+      if (this.mayLeaveIsr(s, b)) this.removeFromIsr(s, b)
       if (this.forgetsPositions) s.remoteEnd.fill(UNKNOWN)
       this.raiseWatermark(s)
       this.ackWaiting(s)
@@ -193,25 +193,25 @@ export class Partition extends PartitionRules {
 
   private replaceLeader(s: State, dead: number): void {
     if (this.hasElr) {
-      this.leave(s, dead)
-      if (s.isr === 0) s.lastKnown = dead
+      this.removeFromIsr(s, dead)
+      if (s.isr === 0) s.lastKnownLeader = dead
     }
     if (this.elect(s)) return
-    s.leader = NOBODY
-    if (!this.hasElr && this.mayLeave(s, dead)) this.leave(s, dead)
+    s.leader = NO_BROKER
+    if (!this.hasElr && this.mayLeaveIsr(s, dead)) this.removeFromIsr(s, dead)
   }
 
   /** A new incarnation registers: its log is there as far as disk and page cache held it. */
   private restart(s: State, b: number): void {
     s.up |= 1 << b
     s.live |= 1 << b
-    s.asked &= ~(1 << b)
+    s.epochRequested &= ~(1 << b)
     if (this.hasElr) {
       s.elr &= ~(1 << b)
-      this.keep(s, ~(1 << b))
+      this.retainInIsr(s, ~(1 << b))
     }
-    const isOffline = s.leader === NOBODY
-    if (isOffline ? this.cutsWithoutLeader : this.cutsToWatermark) this.cut(s, b, s.hw[b] as number)
+    const isOffline = s.leader === NO_BROKER
+    if (isOffline ? this.truncatesWithoutLeader : this.truncatesToWatermark) this.truncate(s, b, s.hw[b] as number)
     if (isOffline) this.elect(s)
   }
 
@@ -219,9 +219,9 @@ export class Partition extends PartitionRules {
   private elect(s: State): boolean {
     const inSync = s.isr & s.live
     if (inSync !== 0) {
-      const leader = this.choose(this.bySeniority ? s.seniority : this.order, inSync)
-      this.keep(s, s.live)
-      this.become(s, leader)
+      const leader = this.choose(this.electsInIsrOrder ? s.isrOrder : this.order, inSync)
+      this.retainInIsr(s, s.live)
+      this.makeLeader(s, leader)
       return true
     }
     if (this.hasElr && s.isr === 0) {
@@ -229,56 +229,56 @@ export class Partition extends PartitionRules {
       if (eligible !== 0) {
         const leader = this.choose(this.order, eligible)
         s.elr &= ~(1 << leader)
-        this.lead(s, leader)
+        this.makeLeaderAndResetIsr(s, leader)
         return true
       }
-      if (s.elr === 0 && has(s.live, s.lastKnown)) {
-        this.lead(s, s.lastKnown)
+      if (s.elr === 0 && has(s.live, s.lastKnownLeader)) {
+        this.makeLeaderAndResetIsr(s, s.lastKnownLeader)
         return true
       }
     }
     if (!this.unclean || s.live === 0) return false
     s.elr = 0
-    this.lead(s, this.choose(this.order, s.live))
+    this.makeLeaderAndResetIsr(s, this.choose(this.order, s.live))
     return true
   }
 
   /** The first of some in a list, or where every order is asked for, the one whose turn it is. */
   private choose(list: number, among: number): number {
-    const candidates = keptIn(list, among)
+    const candidates = filterList(list, among)
     if (!this.anyOrder) return (candidates & 3) - 1
     this.candidates = sizeOf(among)
     return ((candidates >> (2 * this.choice)) & 3) - 1
   }
 
   /** Leader of an ISR of its own. */
-  private lead(s: State, leader: number): void {
+  private makeLeaderAndResetIsr(s: State, leader: number): void {
     s.isr = 1 << leader
-    if (this.bySeniority) s.seniority = leader + 1
-    this.become(s, leader)
+    if (this.electsInIsrOrder) s.isrOrder = leader + 1
+    this.makeLeader(s, leader)
   }
 
   /** A leader epoch begins (Partition.makeLeader), and followers that go by their high watermark cut to it at once (makeFollowers). */
-  private become(s: State, leader: number): void {
+  private makeLeader(s: State, leader: number): void {
     s.epoch++
     s.leader = leader
     s.remoteEnd.fill(UNKNOWN)
-    s.epochStart = endOf(s.log[leader] as number)
-    s.lastKnown = NOBODY
-    s.asked = 0
-    if (this.cutsToWatermark) {
-      for (let b = 0; b < 3; b++) if (b !== leader && has(s.up, b)) this.cut(s, b, s.hw[b] as number)
+    s.epochStart = logEndOffset(s.log[leader] as number)
+    s.lastKnownLeader = NO_BROKER
+    s.epochRequested = 0
+    if (this.truncatesToWatermark) {
+      for (let b = 0; b < 3; b++) if (b !== leader && has(s.up, b)) this.truncate(s, b, s.hw[b] as number)
     }
     this.raiseWatermark(s)
   }
 
   /** The high watermark is the least position in the ISR, and rises only (Partition.maybeIncrementLeaderHW). */
   private raiseWatermark(s: State): void {
-    if (!isLed(s)) return
+    if (!isLeaderUp(s)) return
     const leader = s.leader
     if (this.watermarkNeedsMinIsr && !this.hasMinIsr(s)) return
     const log = s.log[leader] as number
-    let least = endOf(log)
+    let least = logEndOffset(log)
     for (let b = 0; b < 3; b++) if (b !== leader && has(s.isr, b)) least = Math.min(least, s.remoteEnd[b] as number)
     const from = s.hw[leader] as number
     if (least <= from) return
@@ -289,9 +289,9 @@ export class Partition extends PartitionRules {
 
   /** acks=n of 0.8: n replicas in the ISR hold the record (Partition.checkEnoughReplicasReachOffset). */
   private ackWaiting(s: State): void {
-    if (this.acks < 2 || !isLed(s)) return
+    if (this.acks < 2 || !isLeaderUp(s)) return
     const log = s.log[s.leader] as number
-    const end = endOf(log)
+    const end = logEndOffset(log)
     for (let offset = 0; offset < end; offset++) {
       let holders = 1
       for (let b = 0; b < 3; b++) if (b !== s.leader && has(s.isr, b) && (s.remoteEnd[b] as number) > offset) holders++
@@ -304,38 +304,38 @@ export class Partition extends PartitionRules {
     if (epochOfRecord(s, id) === s.epoch) s.acked |= 1 << id
   }
 
-  private mayLeave(s: State, b: number): boolean {
-    return this.hasElr || !this.keepsLast || (s.isr & ~(1 << b)) !== 0
+  private mayLeaveIsr(s: State, b: number): boolean {
+    return this.hasElr || !this.keepsLastIsrMember || (s.isr & ~(1 << b)) !== 0
   }
 
   /** Leaves the ISR; where there are eligible leader replicas, they follow from it (PartitionChangeBuilder.maybeUpdateElr). */
-  private leave(s: State, b: number): void {
+  private removeFromIsr(s: State, b: number): void {
     const before = s.isr
-    this.keep(s, ~(1 << b))
+    this.retainInIsr(s, ~(1 << b))
     if (this.hasElr) s.elr = this.hasMinIsr(s) ? 0 : (s.elr | before) & ~s.isr
   }
 
-  private keep(s: State, set: number): void {
+  private retainInIsr(s: State, set: number): void {
     s.isr &= set
-    if (this.bySeniority) s.seniority = keptIn(s.seniority, set)
+    if (this.electsInIsrOrder) s.isrOrder = filterList(s.isrOrder, set)
   }
 
-  private cut(s: State, b: number, end: number): void {
+  private truncate(s: State, b: number, end: number): void {
     const log = s.log[b] as number
-    const kept = cutTo(log, end)
+    const kept = truncatedTo(log, end)
     if (kept === log) return
     s.log[b] = kept
-    forgetCutRecords(s)
+    clearUnusedEpochs(s)
   }
 
   /** What no leader holds is unknown, so that equal states are equal; what consumers see and whether all is repaired is noted. */
-  settle(s: State): void {
-    if (!isLed(s)) {
+  finishStep(s: State): void {
+    if (!isLeaderUp(s)) {
       s.remoteEnd.fill(UNKNOWN)
       s.epochStart = 0
       return
     }
-    if (this.tracksSeen) s.seen |= idsOf(cutTo(s.log[s.leader] as number, s.hw[s.leader] as number))
+    if (this.tracksSeen) s.seen |= recordIdSet(truncatedTo(s.log[s.leader] as number, s.hw[s.leader] as number))
     if (s.repairing === 1 && isRepaired(s)) s.repairing = 0
   }
 }

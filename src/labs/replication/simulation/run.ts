@@ -12,20 +12,20 @@ import { RUN_SUBJECT } from '../../../core/trace/trace.ts'
 import { word } from '../../../core/trace/words.ts'
 import { TraceWriter } from '../../../core/trace/writer.ts'
 import * as step from '../scenario/schedule.ts'
-import { type PartitionWorld, STEP } from '../scenario/world.ts'
+import { type PartitionWorld, STEP_MS } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { refusals } from '../trace/refusals.ts'
-import { type PartitionRuleId, partitionRule } from '../trace/rules.ts'
-import type { Happened } from '../trace/sentences.ts'
-import { Causes } from './causes.ts'
-import { idsOf } from './log.ts'
+import { type PartitionRuleId, partitionRuleNumber } from '../trace/rules.ts'
+import type { PartitionEvent } from '../trace/sentences.ts'
+import { CauseTracker } from './causes.ts'
+import { recordIdSet } from './log.ts'
 import { Partition } from './partition.ts'
-import { isTurnedAway, refused } from './possibleSteps.ts'
-import { answersOf, turnedAway } from './producerResponses.ts'
-import { Blockage } from './properties.ts'
-import { isLed, State } from './state.ts'
+import { isRejectedWrite, stepRefusal } from './possibleSteps.ts'
+import { producerFailures, rejectedWriteEvent } from './producerResponses.ts'
+import { BlockedWritesCheck } from './properties.ts'
+import { isLeaderUp, State } from './state.ts'
 import { idsIn } from './stateText.ts'
-import { lostBy, reasonsOf } from './stepEvents.ts'
+import { lossRule, stepEvents } from './stepEvents.ts'
 
 const PRODUCER = 1
 const CONTROLLER = 2
@@ -38,7 +38,7 @@ const subjects: readonly Subject[] = [
   ...['A', 'B', 'C'].map((name, host) => ({ kind: 'broker' as const, name, host })),
 ]
 
-const ofProducer = new Set([
+const producerKinds = new Set([
   kind.SENT_TO_NOBODY,
   kind.ACKNOWLEDGED,
   kind.FAILED_AFTER_APPEND,
@@ -50,12 +50,12 @@ const ofProducer = new Set([
   kind.WRITES_GO_ON,
   kind.WRITE_REFUSED,
 ])
-const ofController = new Set([kind.DETECTED, kind.OFFLINE, kind.ELIGIBLE])
+const controllerKinds = new Set([kind.DETECTED, kind.OFFLINE, kind.ELIGIBLE])
 
 /** Who a row is about. */
-function subjectOf({ kind: what, broker }: Happened): number {
-  if (ofProducer.has(what)) return PRODUCER
-  if (ofController.has(what) || broker === undefined) return CONTROLLER
+function subjectOf({ kind: what, broker }: PartitionEvent): number {
+  if (producerKinds.has(what)) return PRODUCER
+  if (controllerKinds.has(what) || broker === undefined) return CONTROLLER
   return FIRST_BROKER + step.brokerNamed(broker)
 }
 
@@ -67,37 +67,37 @@ function actorOf(taken: step.Step): number {
   return FIRST_BROKER + step.brokerOf(taken)
 }
 
-class Play implements Simulation {
+class PartitionSimulation implements Simulation {
   private readonly partition: Partition
-  private readonly blockage: Blockage
+  private readonly blockedWrites: BlockedWritesCheck
   private readonly writer: TraceWriter
-  private readonly causes = new Causes()
+  private readonly causes = new CauseTracker()
   private readonly s: State
   private readonly before = new State()
   /** Records that the last leader served without: acknowledged, and only visible. */
-  private acked = 0
-  private visible = 0
+  private lostAcked = 0
+  private lostVisible = 0
   private isBlocked = false
   private isFull = false
-  private taken = 0
+  private stepsTaken = 0
 
   constructor(private readonly world: PartitionWorld) {
     this.partition = new Partition(world.question, true)
-    this.blockage = new Blockage(this.partition)
-    this.s = this.partition.start()
+    this.blockedWrites = new BlockedWritesCheck(this.partition)
+    this.s = this.partition.initialState()
     this.writer = new TraceWriter('replication', subjects, world.rowLimit, () => {
       this.isFull = true
     })
     this.causes.begin(this.writer.row(START, RUN_SUBJECT, RUN, rule.NO_RULE, -1, -1))
-    this.tellBlockage()
+    this.emitBlockedChange()
   }
 
   now(): number {
-    return this.taken * STEP
+    return this.stepsTaken * STEP_MS
   }
 
   advance(entries: number): boolean {
-    for (let i = 0; i < entries && !this.isOver; i++) this.take(this.world.steps[this.taken] as step.Step)
+    for (let i = 0; i < entries && !this.isOver; i++) this.takeStep(this.world.steps[this.stepsTaken] as step.Step)
     return this.isOver
   }
 
@@ -109,103 +109,103 @@ class Play implements Simulation {
   }
 
   private get isOver(): boolean {
-    return this.isFull || this.taken === this.world.steps.length
+    return this.isFull || this.stepsTaken === this.world.steps.length
   }
 
-  private take(taken: step.Step): void {
+  private takeStep(taken: step.Step): void {
     const { partition, s, before } = this
-    const nth = ++this.taken
-    const refusal = refused(partition, s, taken)
-    if (refusal && isTurnedAway(refusal.why)) {
-      this.causes.begin(this.step(nth, taken, kind.STEP, 'step', []))
-      this.tell(turnedAway(refusal.facts))
+    const nth = ++this.stepsTaken
+    const refusal = stepRefusal(partition, s, taken)
+    if (refusal && isRejectedWrite(refusal.why)) {
+      this.causes.begin(this.writeStepRow(nth, taken, kind.STEP, 'step', []))
+      this.emit(rejectedWriteEvent(refusal.facts))
       return
     }
     if (refusal) {
       this.skip(nth, taken, refusal)
       return
     }
-    const asked = this.step(nth, taken, kind.STEP, 'step', keptIn(taken))
+    const asked = this.writeStepRow(nth, taken, kind.STEP, 'step', crashFields(taken))
     this.causes.begin(asked)
     before.copy(s)
     partition.apply(s, taken)
-    for (const happened of [...reasonsOf(partition, before, taken, s), ...answersOf(partition, before, s)])
-      if (happened.kind !== kind.ACKED_LOST && happened.kind !== kind.VISIBLE_LOST) this.tell(happened)
-    this.tellLost()
-    this.tellBlockage()
+    for (const happened of [...stepEvents(partition, before, taken, s), ...producerFailures(partition, before, s)])
+      if (happened.kind !== kind.ACKED_LOST && happened.kind !== kind.VISIBLE_LOST) this.emit(happened)
+    this.emitLosses()
+    this.emitBlockedChange()
   }
 
   private skip(nth: number, taken: step.Step, { why, facts }: { why: number; facts: readonly number[] }): void {
     const isSend = step.kindOf(taken) === step.PRODUCE && refusals[why] === 'no leader'
-    this.step(nth, taken, kind.SKIPPED, isSend ? 'no-leader-found' : 'impossible', [why, ...facts])
+    this.writeStepRow(nth, taken, kind.SKIPPED, isSend ? 'no-leader-found' : 'impossible', [why, ...facts])
   }
 
-  private step(
+  private writeStepRow(
     nth: number,
     taken: step.Step,
     what: number,
     id: 'step' | 'impossible' | 'no-leader-found',
     rest: readonly number[],
   ): number {
-    const row = this.writer.row(instant(nth * STEP), actorOf(taken), what, partitionRule(id), -1, -1)
+    const row = this.writer.row(instant(nth * STEP_MS), actorOf(taken), what, partitionRuleNumber(id), -1, -1)
     const asked = step.kindOf(taken)
     const broker = asked === step.PRODUCE ? NONE : step.brokerOf(taken)
     for (const value of [nth, asked, broker, ...rest]) this.writer.field(value)
     return row
   }
 
-  private tell(happened: Happened): void {
+  private emit(happened: PartitionEvent): void {
     const { cause, armedBy } = this.causes.of(happened)
     const row = this.writer.row(
       instant(this.now()),
       subjectOf(happened),
       happened.kind,
-      partitionRule(happened.rule),
+      partitionRuleNumber(happened.rule),
       cause,
       armedBy,
     )
     for (const value of happened.facts) this.writer.field(value)
-    this.causes.note(happened, row)
+    this.causes.record(happened, row)
   }
 
   /** What a leader serves without, each record once, and what one has again. */
-  private tellLost(): void {
+  private emitLosses(): void {
     const { s } = this
-    if (!isLed(s)) return
-    const held = idsOf(s.log[s.leader] as number)
+    if (!isLeaderUp(s)) return
+    const held = recordIdSet(s.log[s.leader] as number)
     const [acked, visible] = [s.acked & ~held, s.seen & ~s.acked & ~held]
     const lost = (what: number, id: PartitionRuleId, ids: number) => {
-      if (ids !== 0) this.tell({ kind: what, rule: id, facts: [s.leader, ...idsIn(ids)] })
+      if (ids !== 0) this.emit({ kind: what, rule: id, facts: [s.leader, ...idsIn(ids)] })
     }
-    lost(kind.ACKED_LOST, lostBy(this.partition), acked & ~this.acked)
-    lost(kind.VISIBLE_LOST, 'visible-lost', visible & ~this.visible)
-    lost(kind.LOST_NO_MORE, 'lost-no-more', (this.acked | this.visible) & held)
-    this.acked = acked
-    this.visible = visible
+    lost(kind.ACKED_LOST, lossRule(this.partition), acked & ~this.lostAcked)
+    lost(kind.VISIBLE_LOST, 'visible-lost', visible & ~this.lostVisible)
+    lost(kind.LOST_NO_MORE, 'lost-no-more', (this.lostAcked | this.lostVisible) & held)
+    this.lostAcked = acked
+    this.lostVisible = visible
   }
 
   /** Whether writes stay refused whatever is detected and fetched, told when it changes. */
-  private tellBlockage(): void {
-    const blocked = this.blockage.blocking(this.s)
+  private emitBlockedChange(): void {
+    const blocked = this.blockedWrites.eventFields(this.s)
     const was = this.isBlocked
     this.isBlocked = blocked !== undefined
-    if (blocked && !was) this.tell({ kind: kind.WRITES_BLOCKED, rule: blockedBy(blocked), facts: blocked })
-    if (!blocked && was) this.tell({ kind: kind.WRITES_GO_ON, rule: 'writes-blocked', facts: [] })
+    if (blocked && !was) this.emit({ kind: kind.WRITES_BLOCKED, rule: blockedRule(blocked), facts: blocked })
+    if (!blocked && was) this.emit({ kind: kind.WRITES_GO_ON, rule: 'writes-blocked', facts: [] })
   }
 }
 
 /** By which rule writes stay blocked, from the facts of it. */
-function blockedBy([led, acks = 0]: readonly number[]): PartitionRuleId {
+function blockedRule([led, acks = 0]: readonly number[]): PartitionRuleId {
   if (led === 0) return 'writes-blocked'
   return acks < 0 ? 'blocked-by-min-isr' : 'blocked-by-acks'
 }
 
 /** What a crash is said to keep: high watermark and log end offset, NONE where nothing is said of one. */
-function keptIn(taken: step.Step): number[] {
-  const kept = [step.saidWatermark(taken), step.saidEnd(taken)]
-  if (step.kindOf(taken) !== step.CRASH || kept.every((said) => said === step.ALL)) return []
-  return kept.map((said) => (said === step.ALL ? NONE : said))
+function crashFields(taken: step.Step): number[] {
+  const kept = [step.specifiedWatermark(taken), step.specifiedLogEnd(taken)]
+  if (step.kindOf(taken) !== step.CRASH || kept.every((said) => said === step.KEEP_ALL)) return []
+  return kept.map((said) => (said === step.KEEP_ALL ? NONE : said))
 }
 
 /** Begins the run of a partition. */
-export const simulatePartition = (world: PartitionWorld): Simulation => new Play(world)
+export const simulatePartition = (world: PartitionWorld): Simulation => new PartitionSimulation(world)

@@ -1,30 +1,30 @@
 // A whole schedule as a picture shows it, step by step: where a step is impossible, it is told why, and the next one is tried.
 
 import type { Step } from '../scenario/schedule.ts'
-import { type PartitionQuestion, unbounded } from '../scenario/world.ts'
+import { type PartitionSpec, unbounded } from '../scenario/world.ts'
 import { Partition } from './partition.ts'
-import { type Choice, choicesIn, type PlayedStep, shown } from './play.ts'
-import { impossible, isTurnedAway, refused } from './possibleSteps.ts'
-import { turnedAway } from './producerResponses.ts'
-import { Blockage } from './properties.ts'
+import { choicesIn, type PlayedStep, playedStepOf, type StepChoice } from './play.ts'
+import { impossibleReason, isRejectedWrite, stepRefusal } from './possibleSteps.ts'
+import { rejectedWriteEvent } from './producerResponses.ts'
+import { BlockedWritesCheck } from './properties.ts'
 import { State } from './state.ts'
-import { reasonOf, reasonsOf } from './stepEvents.ts'
-import { wordsOf } from './steps.ts'
+import { stepEvents, withDescription } from './stepEvents.ts'
+import { formatStepInState } from './steps.ts'
 
 /** The state after a step, and what could come next. */
-export type Moment = PlayedStep & {
+export type Snapshot = PlayedStep & {
   /** Why the step was impossible here; the state is the one before it. */
   readonly skipped?: string
-  readonly choices: readonly Choice[]
+  readonly choices: readonly StepChoice[]
 }
 
 /** Plays all of a schedule that can be played, whatever it takes: the start, then a moment a step. */
-export function sceneOf(question: PartitionQuestion, steps: readonly Step[]): Moment[] {
+export function snapshotsOf(question: PartitionSpec, steps: readonly Step[]): Snapshot[] {
   const partition = new Partition({ ...question, bounds: unbounded }, true)
-  const blockage = new Blockage(partition)
-  const s = partition.start()
-  const moment = (words: string, reasons: PlayedStep['reasons'], skipped?: string): Moment => ({
-    ...shown(partition, blockage, s, words, reasons),
+  const blockage = new BlockedWritesCheck(partition)
+  const s = partition.initialState()
+  const moment = (words: string, reasons: PlayedStep['reasons'], skipped?: string): Snapshot => ({
+    ...playedStepOf(partition, blockage, s, words, reasons),
     choices: choicesIn(partition, s),
     ...(skipped !== undefined && { skipped }),
   })
@@ -32,12 +32,13 @@ export function sceneOf(question: PartitionQuestion, steps: readonly Step[]): Mo
   for (const step of steps) {
     const before = new State()
     before.copy(s)
-    const words = wordsOf(step, before)
-    const refusal = refused(partition, s, step)
+    const words = formatStepInState(step, before)
+    const refusal = stepRefusal(partition, s, step)
     if (refusal === undefined) partition.apply(s, step)
-    if (refusal === undefined) moments.push(moment(words, reasonsOf(partition, before, step, s)))
-    else if (isTurnedAway(refusal.why)) moments.push(moment(words, [reasonOf(turnedAway(refusal.facts))]))
-    else moments.push(moment(words, [], impossible(partition, s, step)))
+    if (refusal === undefined) moments.push(moment(words, stepEvents(partition, before, step, s)))
+    else if (isRejectedWrite(refusal.why))
+      moments.push(moment(words, [withDescription(rejectedWriteEvent(refusal.facts))]))
+    else moments.push(moment(words, [], impossibleReason(partition, s, step)))
   }
   return moments
 }

@@ -1,12 +1,12 @@
 // A state as it is told: plain data for the page and recordings, one line of text for digests.
 
 import { letterOf } from '../../../core/text/letter.ts'
-import { has, lettersOf, membersOf, NOBODY } from './brokerSet.ts'
-import { endOf, idAt } from './log.ts'
+import { has, lettersOf, NO_BROKER, unpackList } from './brokerSet.ts'
+import { idAt, logEndOffset } from './log.ts'
 import { epochOfRecord, type State } from './state.ts'
 
 /** A state in words; sets of brokers are letters. Lists by broker are in the order A, B, C. */
-export type ToldState = {
+export type PlainState = {
   readonly epoch: number
   readonly leader: string | undefined
   /** In the order of joining where elections go by it. */
@@ -37,37 +37,37 @@ const BROKERS = [0, 1, 2]
 /** The ids of a set of bits. */
 export const idsIn = (set: number): number[] => [0, 1, 2, 3, 4, 5].filter((id) => has(set, id))
 
-const nameOf = (broker: number): string | undefined => (broker === NOBODY ? undefined : letterOf(broker))
+const nameOf = (broker: number): string | undefined => (broker === NO_BROKER ? undefined : letterOf(broker))
 
 /** The ISR as letters: by seniority where it is kept, else by name. */
-const inSyncOf = (s: State): string =>
-  s.seniority === 0 ? lettersOf(s.isr) : membersOf(s.seniority).map(letterOf).join('')
+const isrLetters = (s: State): string =>
+  s.isrOrder === 0 ? lettersOf(s.isr) : unpackList(s.isrOrder).map(letterOf).join('')
 
-export function told(s: State): ToldState {
+export function toPlainState(s: State): PlainState {
   return {
     epoch: s.epoch,
     leader: nameOf(s.leader),
-    isr: inSyncOf(s),
+    isr: isrLetters(s),
     elr: lettersOf(s.elr),
-    lastKnown: nameOf(s.lastKnown),
+    lastKnown: nameOf(s.lastKnownLeader),
     live: lettersOf(s.live),
     up: lettersOf(s.up),
     logs: BROKERS.map((b) => recordsOf(s, b)),
     highWatermarks: [...s.hw],
     remoteEnds: [...s.remoteEnd],
     epochStart: s.epochStart,
-    next: s.next,
+    next: s.nextRecordId,
     acked: idsIn(s.acked),
     seen: idsIn(s.seen),
     used: { crashes: s.crashes, slowDrops: s.slowDrops, preferredMoves: s.moves },
-    epochDone: lettersOf(s.asked),
+    epochDone: lettersOf(s.epochRequested),
     repairing: s.repairing === 1,
   }
 }
 
 function recordsOf(s: State, b: number): { id: number; epoch: number }[] {
   const log = s.log[b] as number
-  return Array.from({ length: endOf(log) }, (_, offset) => {
+  return Array.from({ length: logEndOffset(log) }, (_, offset) => {
     const id = idAt(log, offset)
     return { id, epoch: epochOfRecord(s, id) }
   })
@@ -77,15 +77,15 @@ const SETS = Array.from({ length: 8 }, (_, set) => lettersOf(set))
 const IDS = Array.from({ length: 64 }, (_, set) => idsIn(set).join(','))
 
 /** One line for a state, equal for equal states; digests are over it. */
-export function lineOf(s: State, tracksSeen: boolean): string {
+export function stateKey(s: State, tracksSeen: boolean): string {
   const { hw, remoteEnd } = s
-  const line = `${s.epoch}|${nameOf(s.leader) ?? ''}|${inSyncOf(s)}|${SETS[s.elr]}|${nameOf(s.lastKnown) ?? ''}|${SETS[s.live]}|${SETS[s.up]}|${logLine(s, 0)}|${logLine(s, 1)}|${logLine(s, 2)}|${hw[0]},${hw[1]},${hw[2]}|${remoteEnd[0]},${remoteEnd[1]},${remoteEnd[2]}|${s.epochStart}|${s.next}|${IDS[s.acked]}|${s.crashes}|${s.slowDrops}|${s.moves}|${SETS[s.asked]}|${s.repairing}`
+  const line = `${s.epoch}|${nameOf(s.leader) ?? ''}|${isrLetters(s)}|${SETS[s.elr]}|${nameOf(s.lastKnownLeader) ?? ''}|${SETS[s.live]}|${SETS[s.up]}|${logLine(s, 0)}|${logLine(s, 1)}|${logLine(s, 2)}|${hw[0]},${hw[1]},${hw[2]}|${remoteEnd[0]},${remoteEnd[1]},${remoteEnd[2]}|${s.epochStart}|${s.nextRecordId}|${IDS[s.acked]}|${s.crashes}|${s.slowDrops}|${s.moves}|${SETS[s.epochRequested]}|${s.repairing}`
   return tracksSeen ? `${line}|${IDS[s.seen]}` : line
 }
 
 function logLine(s: State, b: number): string {
   const log = s.log[b] as number
-  const end = endOf(log)
+  const end = logEndOffset(log)
   let line = ''
   for (let offset = 0; offset < end; offset++) {
     const id = idAt(log, offset)

@@ -1,9 +1,9 @@
 // The kinds of rows that only the run of a replicated partition writes. Its instants are steps. Records, brokers and members of a set are
 // numbers from 0: m0, A. Subject: the broker, where nothing else is said.
 
-import { kindsFrom } from '../../../core/trace/eventKinds.ts'
+import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
 
-const kind = kindsFrom(192)
+const kind = defineKindsFrom(192)
 
 // The schedule.
 /** A step is taken. `nth`: from 1; `step`: its kind (partitionSteps.ts); `broker`: NONE for p. The rest: what a crash is said to keep, if anything. Subject: who acts. */

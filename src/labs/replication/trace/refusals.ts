@@ -41,7 +41,7 @@ export const refusalCodes = Object.fromEntries(refusals.map((word, i) => [word, 
 }
 
 /** The sentence of a refusal: about which broker, and with what facts. */
-export const refusalSaid = (why: number, broker: string, facts: readonly number[]): string =>
+export const describeRefusal = (why: number, broker: string, facts: readonly number[]): string =>
   sentences[refusals[why] ?? 'possible'](broker, facts)
 
 const letters = (brokers: readonly number[]): string => brokers.map(letterOf).join('')

@@ -1,7 +1,7 @@
 // The rules that a step of a replicated partition follows: what each says, where Kafka does it, and the setting that owns it, if one does.
 // Numbered in this order from 1024: a new one comes last.
 
-import { rulesFrom, ruleTextsWith } from '../../../core/trace/rules.ts'
+import { createRuleTextLookup, defineRulesFrom } from '../../../core/trace/rules.ts'
 
 type PartitionRule = { readonly says: string; readonly source: string; readonly setting?: string }
 
@@ -244,7 +244,7 @@ export const partitionRules = {
 export type PartitionRuleId = keyof typeof partitionRules
 
 /** What the schedule asks for itself. */
-const ofTheWorld: readonly PartitionRuleId[] = [
+const scheduleRules: readonly PartitionRuleId[] = [
   'step',
   'impossible',
   'append',
@@ -256,18 +256,18 @@ const ofTheWorld: readonly PartitionRuleId[] = [
   'restart',
 ]
 
-const rule = rulesFrom(1024)
+const rule = defineRulesFrom(1024)
 
 const numbers = new Map(
   (Object.keys(partitionRules) as PartitionRuleId[]).map((id) => {
     const { setting }: PartitionRule = partitionRules[id]
-    const owner = ofTheWorld.includes(id) ? 'world' : setting === undefined ? 'client' : 'setting'
+    const owner = scheduleRules.includes(id) ? 'world' : setting === undefined ? 'client' : 'setting'
     return [id, rule(id, owner, setting)] as const
   }),
 )
 
 /** The number of a rule in a trace. */
-export const partitionRule = (id: PartitionRuleId): number => numbers.get(id) as number
+export const partitionRuleNumber = (id: PartitionRuleId): number => numbers.get(id) as number
 
 /** The sentence of a rule and its source. */
-export const textOf = ruleTextsWith(partitionRules)
+export const partitionRuleText = createRuleTextLookup(partitionRules)

@@ -1,17 +1,17 @@
 // The page's side of a worker that knows partitions. Each is its owner's alone, and lives until it is closed.
 
-import { memoryOf } from '../promises/search.ts'
-import type { PartitionQuestions, PartitionReply } from './messages.ts'
+import { maxCheckBytes } from '../promises/search.ts'
+import type { PartitionRequest, PartitionResponse } from './messages.ts'
 
 /** A worker as it is used here, so that a test can stand in for it. */
-export type PartitionHatch = { ask(question: PartitionQuestions): void; close(): void }
+export type PartitionWorkerClient = { ask(question: PartitionRequest): void; close(): void }
 
 /** Opens one; what the worker cannot say itself, such as memory that ran out, comes as `failed` with the last question's id. */
-export function openPartitionHatch(onReply: (reply: PartitionReply) => void): PartitionHatch {
+export function startPartitionWorker(onReply: (reply: PartitionResponse) => void): PartitionWorkerClient {
   let asked = 0
   let isThere = false
   const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: 'timeout-lab-search' })
-  worker.onmessage = (event: MessageEvent<PartitionReply>) => {
+  worker.onmessage = (event: MessageEvent<PartitionResponse>) => {
     isThere = true
     onReply(event.data)
   }
@@ -31,7 +31,7 @@ export function openPartitionHatch(onReply: (reply: PartitionReply) => void): Pa
 }
 
 /** How many searches may go on at once: a core stays with the page. */
-export const searchesAtOnce = (): number => Math.min(Math.max((navigator.hardwareConcurrency || 2) - 1, 1), 4)
+export const maxConcurrentSearches = (): number => Math.min(Math.max((navigator.hardwareConcurrency || 2) - 1, 1), 4)
 
 /** What a search may take that keeps so many states, in bytes. */
-export const roomOfSearch = (statesMax: number): number => memoryOf(statesMax)
+export const maxSearchBytes = (statesMax: number): number => maxCheckBytes(statesMax)

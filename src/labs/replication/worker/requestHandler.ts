@@ -2,27 +2,27 @@
 // stop within one and go on later.
 
 import { PromiseCheck } from '../promises/promise.ts'
-import type { PartitionQuestions, PartitionReply } from './messages.ts'
+import type { PartitionRequest, PartitionResponse } from './messages.ts'
 
 /** How long it works before it looks for a message. */
 const SLICE_MS = 8
 /** States between two looks at the clock. */
-const STATES = 500
+const STATES_PER_CLOCK_CHECK = 500
 /** How often it tells how far it is. */
-const TELL_MS = 100
+const PROGRESS_INTERVAL_MS = 100
 
 /** A promise under way, by the id of its question. */
 type Job = { readonly id: number; readonly promise: PromiseCheck }
 
 /** What answers questions about partitions. Whatever is thrown is our own slip, and told. */
-export function openDesk(
-  post: (reply: PartitionReply) => void,
-): (event: { readonly data: PartitionQuestions }) => void {
+export function createRequestHandler(
+  post: (reply: PartitionResponse) => void,
+): (event: { readonly data: PartitionRequest }) => void {
   let job: Job | undefined
   let isHalted = true
   let isWorking = false
 
-  function answer(question: PartitionQuestions): void {
+  function answer(question: PartitionRequest): void {
     const { id } = question
     if (question.kind === 'promise') job = { id, promise: new PromiseCheck(question.order) }
     isHalted = question.kind === 'halt'
@@ -35,13 +35,13 @@ export function openDesk(
     let told = performance.now()
     while (job !== undefined && !isHalted) {
       const { id, promise } = job
-      if (!guarded(id, () => slice(promise)) || promise.verdict) job = undefined
-      if (promise.verdict) post({ kind: 'promise', id, verdict: promise.verdict })
-      else if (performance.now() - told > TELL_MS) {
+      if (!guarded(id, () => runSlice(promise)) || promise.result) job = undefined
+      if (promise.result) post({ kind: 'promise', id, verdict: promise.result })
+      else if (performance.now() - told > PROGRESS_INTERVAL_MS) {
         told = performance.now()
         post({ kind: 'progress', id, progress: promise.progress() })
       }
-      await breath()
+      await yieldToEventLoop()
     }
     isWorking = false
   }
@@ -60,13 +60,13 @@ export function openDesk(
   return ({ data }) => void guarded(data.id, () => answer(data))
 }
 
-function slice(promise: PromiseCheck): void {
+function runSlice(promise: PromiseCheck): void {
   const end = performance.now() + SLICE_MS
-  while (!promise.advance(STATES) && performance.now() < end);
+  while (!promise.advance(STATES_PER_CLOCK_CHECK) && performance.now() < end);
 }
 
 /** Lets messages in. */
-function breath(): Promise<void> {
+function yieldToEventLoop(): Promise<void> {
   const { port1: here, port2: there } = new MessageChannel()
   return new Promise((resolve) => {
     here.onmessage = () => {

@@ -1,5 +1,5 @@
 // A worker of its own for schedules and promises: a search may take long, and must not hold up the page's runs.
 
-import { openDesk } from './requestHandler.ts'
+import { createRequestHandler } from './requestHandler.ts'
 
-self.onmessage = openDesk((reply) => self.postMessage(reply))
+self.onmessage = createRequestHandler((reply) => self.postMessage(reply))

@@ -1,7 +1,7 @@
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import { lab } from '../../../../src/app/state/state.ts'
+import { appState } from '../../../../src/app/state/state.ts'
 import { undo } from '../../../../src/app/state/undo.ts'
 import type { Kernel } from '../../../../src/kafka/kernel/types.ts'
 import { World } from '../../../../src/labs/client/panels/World.tsx'
@@ -92,7 +92,7 @@ test('a number that the kernel refuses stays as typed, and goes with a release t
   expect(field('tcp_syn_linear_timeouts')).toBeInvalid()
   expect(screen.getByRole('alert')).toHaveTextContent(/at most 127/)
   await choose('Linux 3.7 to 6.4')
-  expect(lab().draft.slips).toEqual({})
+  expect(appState().draft.slips).toEqual({})
   act(undo)
   expect(field('tcp_syn_linear_timeouts')).toHaveValue('200')
 })

@@ -2,7 +2,7 @@ import { fireEvent, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { Settings } from '../../../../src/app/scenario/Settings.tsx'
-import { lab } from '../../../../src/app/state/state.ts'
+import { appState } from '../../../../src/app/state/state.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
 import { producerScenario, send } from '../../../support/client/producer.ts'
 import { asked, openLab, shown } from '../../../support/page.ts'
@@ -48,7 +48,7 @@ test('X2: request.timeout.ms that does not fit into delivery.timeout.ms is refus
   expect(field('delivery.timeout.ms')).toHaveFocus()
   set('request.timeout.ms', '30000')
   expect(screen.queryByRole('alert')).toBeNull()
-  expect(lab().trouble).toBeUndefined()
+  expect(appState().trouble).toBeUndefined()
 })
 
 test('X2: delivery.timeout.ms by default is raised, which its field and request.timeout.ms both say', async () => {

@@ -1,10 +1,10 @@
 import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import { Verdicts } from '../../../../src/app/results/ResultCards.tsx'
+import { ResultCards } from '../../../../src/app/results/ResultCards.tsx'
 import { edit } from '../../../../src/app/state/edits.ts'
-import { drawn } from '../../../../src/app/state/run.ts'
-import { lab } from '../../../../src/app/state/state.ts'
+import { reportDrawn } from '../../../../src/app/state/run.ts'
+import { appState } from '../../../../src/app/state/state.ts'
 import { kindOf } from '../../../../src/core/trace/trace.ts'
 import { THREW } from '../../../../src/labs/client/trace/producerEvents.ts'
 import { setSetting } from '../../../../src/scenario/edit/edit.ts'
@@ -13,8 +13,8 @@ import { presetScenario } from '../../../support/run.ts'
 
 beforeEach(async () => {
   openLab(presetScenario('buffer-full'))
-  render(<Verdicts />)
-  drawn(shown())
+  render(<ResultCards />)
+  reportDrawn(shown())
   await expect
     .poll(() => card('0.8.2 waits for ever').textContent, { timeout: 20_000 })
     .toContain('still wait for memory')
@@ -38,7 +38,7 @@ test('the blue card has a number and the setting that makes it', () => {
 test('what happened at once leads to its row', async () => {
   const user = userEvent.setup()
   await user.click(within(card('0.8.2 does not wait')).getByRole('button', { name: /^at once/ }))
-  const { selected } = lab()
+  const { selected } = appState()
   expect(selected?.variant).toBe(1)
   expect(kindOf(shown().answers[1]?.trace as never, selected?.row ?? 0)).toBe(THREW)
 })

@@ -2,11 +2,11 @@ import { act, fireEvent, render, screen, waitFor, within } from '@testing-librar
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
 import { edit } from '../../../../src/app/state/edits.ts'
-import { lab } from '../../../../src/app/state/state.ts'
-import { atOf, kindOf } from '../../../../src/core/trace/trace.ts'
+import { appState } from '../../../../src/app/state/state.ts'
+import { kindOf, timeOfRow } from '../../../../src/core/trace/trace.ts'
 import { defaultPreset } from '../../../../src/labs/client/presets/connections.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
-import WhereTimeWent from '../../../../src/labs/client/requests/panels/TimeSpent.tsx'
+import TimeSpent from '../../../../src/labs/client/requests/panels/TimeSpent.tsx'
 import { CLOSE, UNBLOCKED } from '../../../../src/labs/client/trace/events.ts'
 import { CALLBACK } from '../../../../src/labs/client/trace/producerEvents.ts'
 import { setSetting, setWorld } from '../../../../src/scenario/edit/edit.ts'
@@ -25,17 +25,17 @@ const both = producerScenario({
 
 function open(scenario: Scenario) {
   openLab(scenario)
-  render(<WhereTimeWent />)
+  render(<TimeSpent />)
 }
 
 const of = (name: string) => within(screen.getByRole('region', { name: `Where the time went, ${name}` }))
 const bar = (name: string, record = 'record 1') =>
   within(of(name).getByRole('group', { name: `What the time of ${record} was spent on` })).getAllByRole('button')
 const selectedRow = () => {
-  const { selected } = lab()
+  const { selected } = appState()
   const trace = shown().answers[selected?.variant ?? 0]?.trace
   if (selected === undefined || trace === undefined) throw new Error('nothing is selected')
-  return { variant: selected.variant, kind: kindOf(trace, selected.row), at: atOf(trace, selected.row) }
+  return { variant: selected.variant, kind: kindOf(trace, selected.row), at: timeOfRow(trace, selected.row) }
 }
 const number = (text: string | null) => Number(text?.replace(/\D/g, ''))
 

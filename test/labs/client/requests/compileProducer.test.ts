@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { compile } from '../../../../src/labs/client/requests/compile/compile.ts'
-import type { Produce, ProduceCall } from '../../../../src/labs/client/scenario/types.ts'
+import type { ProduceCall, ProduceWorkload } from '../../../../src/labs/client/scenario/types.ts'
 import * as edit from '../../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import { limits, type Scenario } from '../../../../src/scenario/scenario.ts'
 import { worldOf } from '../../../../src/scenario/variantWorld.ts'
 import { clientScenario, type VariantSpec } from '../../../support/client/scenario.ts'
 
-const produce = (change: Partial<Produce> = {}): Produce => ({
+const produce = (change: Partial<ProduceWorkload> = {}): ProduceWorkload => ({
   kind: 'produce',
   partitions: 2,
   topicKnown: true,
@@ -15,7 +15,12 @@ const produce = (change: Partial<Produce> = {}): Produce => ({
   ...change,
 })
 
-const asking = (asked: VariantSpec, workload: Produce, faults: readonly Fault[] = [], brokers = 2): Scenario => ({
+const asking = (
+  asked: VariantSpec,
+  workload: ProduceWorkload,
+  faults: readonly Fault[] = [],
+  brokers = 2,
+): Scenario => ({
   ...clientScenario(brokers, 10_000, [asked], { faults, workload }),
   lab: 'requests',
 })
@@ -53,14 +58,14 @@ describe('the producer’s settings in force', () => {
 
   test('a rule that is set by itself holds for the producer, and leaves the network layer as it is', () => {
     const asked = asking(['3.9'], produce())
-    const turned = edit.setKnobs(asked, 0, { 'producer.retryBackoff': 'constant', 'producer.mutes': false })
+    const turned = edit.setSwitchOverrides(asked, 0, { 'producer.retryBackoff': 'constant', 'producer.mutes': false })
     expect(producerOf(turned).behaviour).toEqual({
       ...producerOf(asked).behaviour,
       retryBackoff: 'constant',
       mutes: false,
     })
     expect(compile(turned, 0).behaviour).toEqual(compile(asked, 0).behaviour)
-    const network = edit.setKnobs(asked, 0, { retryBackoff: 'constant' })
+    const network = edit.setSwitchOverrides(asked, 0, { retryBackoff: 'constant' })
     expect(producerOf(network).behaviour).toEqual(producerOf(asked).behaviour)
     expect(compile(network, 0).behaviour).toMatchObject({ retryBackoff: 'constant' })
   })

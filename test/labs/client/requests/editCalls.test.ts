@@ -5,13 +5,13 @@ import { defaultPreset } from '../../../../src/labs/client/presets/connections.t
 import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
 import {
   addCall,
+  callIndicesByTime,
   copyCall,
-  inOrder,
   moveCall,
   produceOf,
-  recordsIn,
   removeCall,
   setProduce,
+  totalRecordCount,
   updateCall,
 } from '../../../../src/labs/client/scenario/editCalls.ts'
 import type { ProduceCall } from '../../../../src/labs/client/scenario/types.ts'
@@ -50,7 +50,7 @@ test.each<[string, (scenario: Scenario) => Scenario, readonly ProduceCall[]]>([
 })
 
 test('calls come by time, and at one instant as they are listed', () => {
-  expect(inOrder([...three, { at: 0, what: 'flush' }])).toEqual([1, 3, 0, 2])
+  expect(callIndicesByTime([...three, { at: 0, what: 'flush' }])).toEqual([1, 3, 0, 2])
 })
 
 test('no more records are sent than a question may send', () => {
@@ -58,7 +58,7 @@ test('no more records are sent than a question may send', () => {
   expect(addCall(full, { at: 1, what: 'send' })).toBe(full)
   const flushed = produceOf(addCall(full, { at: 1, what: 'flush' }))
   expect(flushed?.calls).toHaveLength(2)
-  expect(flushed && recordsIn(flushed)).toBe(limits.records)
+  expect(flushed && totalRecordCount(flushed)).toBe(limits.records)
 })
 
 test('the topic is set field by field; what is usual is not written', () => {

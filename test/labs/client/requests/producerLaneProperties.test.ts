@@ -2,19 +2,19 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { lanesInside } from '../../../../src/core/lanes/innerLanes.ts'
+import { innerLanesOf } from '../../../../src/core/lanes/innerLanes.ts'
 import type { Lane, LaneGroup } from '../../../../src/core/lanes/lane.ts'
 import { buildLanes } from '../../../../src/core/lanes/laneBuilder.ts'
 import { ms } from '../../../../src/core/time.ts'
-import { atOf, declarationOf, type Trace } from '../../../../src/core/trace/trace.ts'
-import type { ClientOrder } from '../../../../src/labs/client/compile/world.ts'
+import { declarationOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
+import type { ClientInput } from '../../../../src/labs/client/compile/world.ts'
 import { close, flush, producerOrder, send } from '../../../support/client/producer.ts'
 import { fault } from '../../../support/client/scenario.ts'
 import { engineFor, run } from '../../../support/run.ts'
 
 type Drawn = { readonly trace: Trace; readonly group: LaneGroup }
 
-async function drawn(order: ClientOrder): Promise<Drawn> {
+async function drawn(order: ClientInput): Promise<Drawn> {
   const { trace } = run(order)
   return { trace, group: buildLanes(engineFor(order).lanes(trace, order).builder) }
 }
@@ -60,7 +60,7 @@ const orders = fc
   )
 
 const batchLanes = ({ lanes }: LaneGroup): Lane[] =>
-  lanes.flatMap((lane) => (lane.inside ? lanesInside(lane, 0, lane.inside.names.length) : [lane]))
+  lanes.flatMap((lane) => (lane.inside ? innerLanesOf(lane, 0, lane.inside.names.length) : [lane]))
 
 describe('laws', () => {
   test('the spans of a batch neither overlap nor leave a gap, and all marks lie within the run, in order', async () => {
@@ -93,7 +93,7 @@ describe('laws', () => {
         const lives = batchLanes(group).filter(({ id }) => /^(batch|record) /.test(id))
         const told = new Set<string>()
         for (let row = 0; row < trace.rows; row++) {
-          if (['CALLBACK', 'THREW'].includes(declarationOf(trace, row).name)) told.add(`${atOf(trace, row)}`)
+          if (['CALLBACK', 'THREW'].includes(declarationOf(trace, row).name)) told.add(`${timeOfRow(trace, row)}`)
         }
         for (const lane of lives) {
           const end = lane.tracks.find(({ mark, refers }) => mark === 'dot' && !refers)

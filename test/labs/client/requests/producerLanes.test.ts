@@ -1,7 +1,7 @@
 // What is drawn of a producer's run: its application, and each batch from its first wait to its end.
 
 import { describe, expect, test } from 'vitest'
-import { firstInside, lanesInside, MOST_INSIDE } from '../../../../src/core/lanes/innerLanes.ts'
+import { firstInnerLaneAt, innerLanesOf, MAX_INNER_LANES } from '../../../../src/core/lanes/innerLanes.ts'
 import {
   type Lane,
   type LaneGroup,
@@ -12,8 +12,8 @@ import {
 } from '../../../../src/core/lanes/lane.ts'
 import { buildLanes } from '../../../../src/core/lanes/laneBuilder.ts'
 import { ms } from '../../../../src/core/time.ts'
-import { atOf, declarationOf, type Trace } from '../../../../src/core/trace/trace.ts'
-import type { ClientOrder } from '../../../../src/labs/client/compile/world.ts'
+import { declarationOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
+import type { ClientInput } from '../../../../src/labs/client/compile/world.ts'
 import type { ProduceCall } from '../../../../src/labs/client/scenario/types.ts'
 import { close, flush, type ProducerOptions, producerOrder, send } from '../../../support/client/producer.ts'
 import { fault } from '../../../support/client/scenario.ts'
@@ -21,7 +21,7 @@ import { engineFor, run } from '../../../support/run.ts'
 
 type Drawn = { readonly trace: Trace; readonly group: LaneGroup }
 
-async function drawn(order: ClientOrder): Promise<Drawn> {
+async function drawn(order: ClientInput): Promise<Drawn> {
   const { trace } = run(order)
   return { trace, group: buildLanes(engineFor(order).lanes(trace, order).builder) }
 }
@@ -50,11 +50,11 @@ const impatient = { 'request.timeout.ms': 1_000 }
 const mute = (from: number, until?: number) => fault(1, 'mute', from, until)
 
 /** The first send() opens the connection. The broker stops responding before the calls that follow. */
-const muteAfterFirstSend = ({ calls = [], ...options }: ProducerOptions): ClientOrder =>
+const muteAfterFirstSend = ({ calls = [], ...options }: ProducerOptions): ClientInput =>
   producerOrder({ ...options, until: 6_000, calls: [send(0), ...calls], faults: [mute(50)] })
 
 describe('a batch', () => {
-  test.each<readonly [name: string, order: ClientOrder, id: string, spans: readonly string[]]>([
+  test.each<readonly [name: string, order: ClientInput, id: string, spans: readonly string[]]>([
     [
       'lingers and waits for its connection before it is sent, once its records have waited for metadata',
       producerOrder({ kafka: '3.9', until: 100, topicKnown: false, producer: { linger: ms(5) } }),
@@ -137,7 +137,7 @@ describe('a batch', () => {
     const refers = taken.tracks.find((track) => track.refers)
     const row = refers?.row[0] as number
     expect(declarationOf(trace, row).name).toBe('CLOSE')
-    expect(atOf(trace, row)).toBe(refers?.from[0])
+    expect(timeOfRow(trace, row)).toBe(refers?.from[0])
   })
 
   // The recording of a mute broker whose API versions nobody asks for, on an exact clock.
@@ -328,21 +328,21 @@ describe('more than fifty batches', () => {
     const lane = laneOf(group, 'partition 0')
     expect(lane.about).toBe('80 batches, peak 1')
     expect(lane.inside?.names).toHaveLength(80)
-    const opened = lanesInside(lane, 0)
-    expect(opened).toHaveLength(MOST_INSIDE)
+    const opened = innerLanesOf(lane, 0)
+    expect(opened).toHaveLength(MAX_INNER_LANES)
     expect(opened[1]?.id).toBe('batch 2')
     expect(marksOf(opened[1] as Lane, 'span')).toEqual(['40-42 healthy in flight, attempt 1'])
   })
 
   test('are opened at the first that the view shows', async () => {
     const lane = laneOf((await drawn(order)).group, 'partition 0')
-    const first = firstInside(lane, 1_990)
-    const [opened] = lanesInside(lane, first, 1)
+    const first = firstInnerLaneAt(lane, 1_990)
+    const [opened] = innerLanesOf(lane, first, 1)
     expect(opened && marksOf(opened, 'span')).toEqual(['2000-2002 healthy in flight, attempt 1'])
-    expect(lanesInside(lane, 75)).toHaveLength(5)
+    expect(innerLanesOf(lane, 75)).toHaveLength(5)
     // More than there are any more: the last fifty.
-    expect(lanesInside(lane, 80).map(({ id }) => id)).toEqual(lanesInside(lane, 30).map(({ id }) => id))
-    expect(firstInside(lane, 4_000)).toBe(79)
+    expect(innerLanesOf(lane, 80).map(({ id }) => id)).toEqual(innerLanesOf(lane, 30).map(({ id }) => id))
+    expect(firstInnerLaneAt(lane, 4_000)).toBe(79)
   })
 
   test('fifty are still shown one by one', async () => {
@@ -357,6 +357,6 @@ describe('more than fifty batches', () => {
     const buffers = laneBuffers(group)
     expect(new Set(buffers).size).toBe(buffers.length)
     const moved = structuredClone(group, { transfer: buffers })
-    expect(lanesInside(laneOf(moved, 'partition 1'), 0)).toHaveLength(MOST_INSIDE)
+    expect(innerLanesOf(laneOf(moved, 'partition 1'), 0)).toHaveLength(MAX_INNER_LANES)
   })
 })

@@ -1,13 +1,13 @@
 // What is said of a producer's run: what became of its records, whose doing that was, why, and what was armed meanwhile.
 
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../../src/core/text/richText.ts'
-import { armedAt } from '../../../../src/labs/client/explain/timers.ts'
-import { recordsOf } from '../../../../src/labs/client/requests/results/recordIndex.ts'
-import { batchBound } from '../../../../src/labs/client/results/batchExpiry.ts'
+import { toPlainText } from '../../../../src/core/text/richText.ts'
+import { armedTimersAt } from '../../../../src/labs/client/explain/timers.ts'
+import { recordIndexOf } from '../../../../src/labs/client/requests/results/recordIndex.ts'
+import { batchExpirySetting } from '../../../../src/labs/client/results/batchExpiry.ts'
 import { headlineOf } from '../../../../src/labs/client/results/headlineEvent.ts'
-import type { Produce, ProduceCall } from '../../../../src/labs/client/scenario/types.ts'
-import { saidWithin } from '../../../../src/results/rangeSummary.ts'
+import type { ProduceCall, ProduceWorkload } from '../../../../src/labs/client/scenario/types.ts'
+import { summarizeRange } from '../../../../src/results/rangeSummary.ts'
 import { transcript } from '../../../../src/results/transcript.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario, World } from '../../../../src/scenario/scenario.ts'
@@ -17,12 +17,15 @@ import { traceOf, tracesOf } from '../../../support/run.ts'
 
 const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
 
-type Asking = Partial<Omit<Produce, 'kind' | 'calls'>> & { readonly faults?: readonly Fault[]; readonly until?: number }
+type Asking = Partial<Omit<ProduceWorkload, 'kind' | 'calls'>> & {
+  readonly faults?: readonly Fault[]
+  readonly until?: number
+}
 
 /** A broker and a producer that calls these. */
 function produce(calls: readonly ProduceCall[], variants: readonly VariantSpec[], asking: Asking = {}): Scenario {
   const { faults = [], until = 8_000, ...topic } = asking
-  const workload: Produce = { kind: 'produce', partitions: 1, topicKnown: true, ...topic, calls }
+  const workload: ProduceWorkload = { kind: 'produce', partitions: 1, topicKnown: true, ...topic, calls }
   const change: Partial<World> = { faults, workload }
   return { ...clientScenario(1, until, variants, change), lab: 'requests' }
 }
@@ -67,15 +70,15 @@ describe('the verdict: when the last record was done, and what became of all', (
     const verdict = variantResult(trace, scenario, 0)
     expect(verdict.headline).toBe(headline)
     expect(headlineOf(trace, undefined)).toBe(headline)
-    expect(ordinary(plain(verdict.sentence))).toBe(sentence)
-    expect(ordinary(plain(verdict.caller))).toBe(caller)
+    expect(ordinary(toPlainText(verdict.sentence))).toBe(sentence)
+    expect(ordinary(toPlainText(verdict.caller))).toBe(caller)
     expect(verdict.tone).toBe(/fail|open|not done/.test(sentence) ? 'bad' : 'good')
   })
 })
 
 describe('the gap: whose doing each end was', () => {
   const gap = (scenario: Scenario): string =>
-    ordinary(plain(variantDifference(scenario, tracesOf(scenario), 0, 1).sentence))
+    ordinary(toPlainText(variantDifference(scenario, tracesOf(scenario), 0, 1).sentence))
 
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, number, string]>([
@@ -115,8 +118,8 @@ describe('the gap: whose doing each end was', () => {
 describe('why', () => {
   const chain = (scenario: Scenario, record: number): string[] => {
     const trace = traceOf(scenario)
-    return causesOf(trace, recordsOf(trace).ended[record] ?? -1).map(({ at, link, says }) =>
-      ordinary(`${at} ${link}: ${plain(says)}`),
+    return causesOf(trace, recordIndexOf(trace).ended[record] ?? -1).map(({ at, link, says }) =>
+      ordinary(`${at} ${link}: ${toPlainText(says)}`),
     )
   }
 
@@ -174,10 +177,10 @@ describe('why', () => {
   test('who owned a life: the end by its setting, and where the time went', () => {
     const scenario = produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] })
     const trace = traceOf(scenario)
-    const { rule, setting, says } = decidedBy(trace, recordsOf(trace).ended[1] ?? -1, scenario, 0)
+    const { rule, setting, says } = decidedBy(trace, recordIndexOf(trace).ended[1] ?? -1, scenario, 0)
     expect(rule.setting).toBe('delivery.timeout.ms')
     expect(setting?.value.replace(/\u202f/g, ' ')).toBe('3500')
-    expect(ordinary(plain(says ?? []))).toMatch(
+    expect(ordinary(toPlainText(says ?? []))).toMatch(
       /^Of its 3501 ms: \d+ ms waiting for its connection \(request\.timeout\.ms = 1000\); /,
     )
   })
@@ -191,7 +194,9 @@ describe('which timers are armed', () => {
     })
     const lengths = (jitter: boolean): (string | undefined)[] => {
       const trace = traceOf({ ...asked, world: { ...asked.world, jitter } })
-      const timers = Array.from({ length: 6_000 }, (_, at) => armedAt(trace, at, batchBound(asked, 0))).flat()
+      const timers = Array.from({ length: 6_000 }, (_, at) =>
+        armedTimersAt(trace, at, batchExpirySetting(asked, 0)),
+      ).flat()
       const backoffs = timers.filter(({ name }) => name.startsWith('retry.backoff.ms'))
       return [...new Set(backoffs.map(({ name, deadline, armedAt: from }) => `${name}: ${deadline - from}`))]
     }
@@ -201,7 +206,9 @@ describe('which timers are armed', () => {
   })
 
   const timers = (scenario: Scenario, at: number): string[] =>
-    armedAt(traceOf(scenario), at, batchBound(scenario, 0)).map(({ name, deadline }) => `${name}: ${deadline - at}`)
+    armedTimersAt(traceOf(scenario), at, batchExpirySetting(scenario, 0)).map(
+      ({ name, deadline }) => `${name}: ${deadline - at}`,
+    )
 
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, number, readonly string[]]>([
@@ -236,9 +243,9 @@ test('an attempt that fails names the error of each batch, before any callback h
 
 test('what happens to records within a stretch is counted', () => {
   const trace = traceOf(produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }))
-  expect(saidWithin(trace, { from: 0, to: 60 })).toMatch(/ · 1 fault begins · 1 record done · 1 connection ready$/)
-  expect(saidWithin(trace, { from: 1_000, to: 1_150 })).toMatch(/ · 1 attempt failed · 1 request timeout$/)
-  expect(saidWithin(trace, { from: 3_600, to: 3_700 })).toMatch(/ · 1 record failed/)
+  expect(summarizeRange(trace, { from: 0, to: 60 })).toMatch(/ · 1 fault begins · 1 record done · 1 connection ready$/)
+  expect(summarizeRange(trace, { from: 1_000, to: 1_150 })).toMatch(/ · 1 attempt failed · 1 request timeout$/)
+  expect(summarizeRange(trace, { from: 3_600, to: 3_700 })).toMatch(/ · 1 record failed/)
 })
 
 test('a transcript begins with what the producer is asked for', () => {

@@ -1,10 +1,10 @@
 // What is said where records may fill buffer.memory: when send() itself first fails, what its callers got, and whose doing that is.
 
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../../src/core/text/richText.ts'
-import { answerOf } from '../../../../src/labs/client/results/presetSummaries.ts'
-import { asksOfSends } from '../../../../src/labs/client/scenario/bufferMemory.ts'
-import type { Produce, ProduceCall } from '../../../../src/labs/client/scenario/types.ts'
+import { toPlainText } from '../../../../src/core/text/richText.ts'
+import { summarizeClientPreset } from '../../../../src/labs/client/results/presetSummaries.ts'
+import { mayExhaustBufferMemory } from '../../../../src/labs/client/scenario/bufferMemory.ts'
+import type { ProduceCall, ProduceWorkload } from '../../../../src/labs/client/scenario/types.ts'
 import { updateFault } from '../../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
@@ -23,7 +23,7 @@ function sends(
   faults: readonly Fault[],
   until = 5_000,
 ): Scenario {
-  const workload: Produce = { kind: 'produce', partitions: 1, topicKnown: true, recordSize: 900, calls }
+  const workload: ProduceWorkload = { kind: 'produce', partitions: 1, topicKnown: true, recordSize: 900, calls }
   const small = variants.map(([kafka, config]): VariantSpec => [kafka, { ...SMALL, ...config }])
   return { ...clientScenario(1, until, small, { faults, workload }), lab: 'requests' }
 }
@@ -50,17 +50,17 @@ describe('the verdict: what send() got', () => {
   ])('%s', (_, scenario, headline, sentence) => {
     const { word, headline: ms, of, ...verdict } = variantResult(traceOf(scenario), scenario, 0)
     expect(`${word ?? ms} ${of}`).toBe(headline)
-    expect(ordinary(plain(verdict.sentence))).toBe(sentence)
-    expect(plain(verdict.caller)).toMatch(/records? (is|are)? ?done|still open|fail/)
+    expect(ordinary(toPlainText(verdict.sentence))).toBe(sentence)
+    expect(toPlainText(verdict.caller)).toMatch(/records? (is|are)? ?done|still open|fail/)
     expect(verdict.tone).toBe(/fails|still/.test(sentence) ? 'bad' : 'good')
   })
 
   test('a world whose memory cannot be full is asked about its records', () => {
     const of = (memory: number) => sends([send(0, 5)], [['3.9', { 'buffer.memory': memory }]], [])
-    expect(asksOfSends(of(4_999))).toBe(true)
-    expect(asksOfSends(of(5_000))).toBe(false)
+    expect(mayExhaustBufferMemory(of(4_999))).toBe(true)
+    expect(mayExhaustBufferMemory(of(5_000))).toBe(false)
     expect(variantResult(traceOf(of(5_000)), of(5_000), 0).of).toBeUndefined()
-    expect(asksOfSends(presetScenario('mute-broker'))).toBe(false)
+    expect(mayExhaustBufferMemory(presetScenario('mute-broker'))).toBe(false)
   })
 })
 
@@ -68,7 +68,7 @@ describe('the gap: which setting lets send() wait, or ends it', () => {
   const both = (a: VariantSpec, b: VariantSpec, faults = mute) => {
     const scenario = sends(calls, [a, b], faults)
     const { ms, atLeast, none, sentence } = variantDifference(scenario, tracesOf(scenario), 0, 1)
-    return [none ? 'none' : `${atLeast ? 'at least ' : ''}${ms}`, ordinary(plain(sentence))]
+    return [none ? 'none' : `${atLeast ? 'at least ' : ''}${ms}`, ordinary(toPlainText(sentence))]
   }
 
   // biome-ignore format: a case is one line.
@@ -85,8 +85,8 @@ describe('the gap: which setting lets send() wait, or ends it', () => {
 
 test('the preset: when does send() itself begin to fail? Never, at once, after 2 s', () => {
   const scenario = presetScenario('buffer-full')
-  const [answer] = answerOf('buffer-full', scenario, tracesOf(scenario))
-  expect(plain(answer ?? [])).toBe(
+  const [answer] = summarizeClientPreset('buffer-full', scenario, tracesOf(scenario))
+  expect(toPlainText(answer ?? [])).toBe(
     '0.8.2 waits for ever: never; 0.8.2 does not wait: at once; 2.5, 2 s to block: 2 s; 3.9, 2 s to block: 2 s.',
   )
   const healed = updateFault(scenario, 0, { until: 3_000 })

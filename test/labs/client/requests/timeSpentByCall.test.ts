@@ -6,8 +6,8 @@ import type { Trace } from '../../../../src/core/trace/trace.ts'
 import { settingOf } from '../../../../src/kafka/settings/settings.ts'
 import type { Config } from '../../../../src/kafka/settings/types.ts'
 import { variant, world } from '../../../../src/labs/client/presets/world.ts'
-import { callIn, callLifeOf } from '../../../../src/labs/client/requests/timeSpent/apiCall.ts'
-import { sharesOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
+import { apiCallIn, callIntervalsOf } from '../../../../src/labs/client/requests/timeSpent/apiCall.ts'
+import { timeSharesOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
 import type { ApiWorkload } from '../../../../src/labs/client/scenario/types.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
@@ -41,8 +41,8 @@ function called(
 
 /** `4-30004 in flight request.timeout.ms`, with the attempt where it is no first one. */
 const told = (trace: Trace): string[] => {
-  const call = callIn(trace)
-  return (call ? callLifeOf(trace, call) : []).map(
+  const call = apiCallIn(trace)
+  return (call ? callIntervalsOf(trace, call) : []).map(
     ({ from, to, what, rule, attempt, forMetadata }) =>
       `${from}-${to} ${forMetadata ? 'metadata: ' : ''}${what} ${rule.setting ?? rule.id}${attempt > 1 ? `, attempt ${attempt}` : ''}`,
   )
@@ -133,9 +133,9 @@ const always = (law: (trace: Trace) => void): void =>
 describe('in any trouble', () => {
   test('the stretches of a call follow one another without a gap and add up to it, to the millisecond', () => {
     always((trace) => {
-      const call = callIn(trace)
+      const call = apiCallIn(trace)
       if (!call) throw new Error('nothing is called')
-      const stretches = callLifeOf(trace, call)
+      const stretches = callIntervalsOf(trace, call)
       let end = call.from
       for (const stretch of stretches) {
         expect(stretch.from).toBe(end)
@@ -143,14 +143,14 @@ describe('in any trouble', () => {
         end = stretch.to
       }
       expect(end).toBe(call.to)
-      expect(sharesOf(stretches).reduce((sum, { total }) => sum + total, 0)).toBe(call.to - call.from)
+      expect(timeSharesOf(stretches).reduce((sum, { total }) => sum + total, 0)).toBe(call.to - call.from)
     })
   })
 
   test('each stretch leads to a row that is there, no later than its end, and names whom it belongs to', () => {
     always((trace) => {
-      const call = callIn(trace)
-      for (const { row, rule } of call ? callLifeOf(trace, call) : []) {
+      const call = apiCallIn(trace)
+      for (const { row, rule } of call ? callIntervalsOf(trace, call) : []) {
         expect(row).toBeGreaterThanOrEqual(0)
         expect(row).toBeLessThan(trace.rows)
         expect(rule.id).not.toBe('none')

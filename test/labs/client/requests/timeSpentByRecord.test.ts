@@ -2,12 +2,20 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../../src/core/text/richText.ts'
+import { toPlainText } from '../../../../src/core/text/richText.ts'
 import { FAULT, RUN } from '../../../../src/core/trace/eventKinds.ts'
-import { atOf, fieldOf, kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
-import { why } from '../../../../src/labs/client/explain/causes.ts'
-import { outcomeOf, recordsOf, spanOf } from '../../../../src/labs/client/requests/results/recordIndex.ts'
-import { batchLifeOf, lifeOf, sharesOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
+import { causeChainOf } from '../../../../src/labs/client/explain/causes.ts'
+import {
+  recordIndexOf,
+  recordLifetimeOf,
+  recordOutcomeOf,
+} from '../../../../src/labs/client/requests/results/recordIndex.ts'
+import {
+  batchIntervalsOf,
+  recordIntervalsOf,
+  timeSharesOf,
+} from '../../../../src/labs/client/requests/timeSpent/record.ts'
 import { DRAW, POLL, SEND } from '../../../../src/labs/client/trace/events.ts'
 import { close, flush, producerTrace, send } from '../../../support/client/producer.ts'
 import { fault } from '../../../support/client/scenario.ts'
@@ -15,7 +23,7 @@ import { sentence } from '../../../support/results.ts'
 
 /** A record's life as text: `0-2 connection latency`, with the setting instead of the rule where there is one. */
 const told = (trace: Trace, record: number): string[] =>
-  lifeOf(trace, record).map(
+  recordIntervalsOf(trace, record).map(
     ({ from, to, what, rule, collateralOf, behind }) =>
       `${from}-${to} ${what} ${rule.setting ?? rule.id}${collateralOf === undefined ? '' : ', collateral'}${behind === undefined ? '' : `, behind batch ${behind}`}`,
   )
@@ -57,11 +65,11 @@ describe('what the time of a record is spent on', () => {
       calls: [send(0), send(100), send(900), send(1_150)],
     })
     expect(told(trace, 2)).toEqual(['900-1150 in flight request.timeout.ms, collateral'])
-    const [collateral] = lifeOf(trace, 2)
+    const [collateral] = recordIntervalsOf(trace, 2)
     if (collateral?.collateralOf === undefined) throw new Error('nothing took it down')
     expect(kindOf(trace, collateral.collateralOf)).toBe(SEND)
-    expect(atOf(trace, collateral.collateralOf)).toBe(100)
-    expect(lifeOf(trace, 1)[0]?.collateralOf).toBeUndefined()
+    expect(timeOfRow(trace, collateral.collateralOf)).toBe(100)
+    expect(recordIntervalsOf(trace, 1)[0]?.collateralOf).toBeUndefined()
   })
 
   test('what the front of a partition waits for, all behind it wait for', () => {
@@ -88,7 +96,7 @@ describe('what the time of a record is spent on', () => {
       faults: [fault(1, 'pause', 50, 1_500)],
       calls: [send(0), send(100)],
     })
-    const { copies, batch } = recordsOf(trace)
+    const { copies, batch } = recordIndexOf(trace)
     expect(copies[batch[1] ?? 0]).toBeGreaterThan(1)
   })
 })
@@ -177,24 +185,26 @@ const always = (law: (trace: Trace) => void, runs = 40): void =>
 describe('in any trouble', () => {
   test('the stretches of a life follow one another without a gap and add up to it, to the millisecond', () => {
     always((trace) => {
-      for (let record = 0; record < recordsOf(trace).count; record++) {
-        const { from, to } = spanOf(trace, record)
+      for (let record = 0; record < recordIndexOf(trace).count; record++) {
+        const { from, to } = recordLifetimeOf(trace, record)
         let end = from
-        for (const stretch of lifeOf(trace, record)) {
+        for (const stretch of recordIntervalsOf(trace, record)) {
           expect(stretch.from).toBe(end)
           expect(stretch.to).toBeGreaterThan(end)
           end = stretch.to
         }
         expect(end).toBe(to)
-        expect(sharesOf(lifeOf(trace, record)).reduce((sum, { total }) => sum + total, 0)).toBe(to - from)
+        expect(timeSharesOf(recordIntervalsOf(trace, record)).reduce((sum, { total }) => sum + total, 0)).toBe(
+          to - from,
+        )
       }
     })
   })
 
   test('each stretch leads to a row that is there, and names whom it belongs to', () => {
     always((trace) => {
-      for (let record = 0; record < recordsOf(trace).count; record++)
-        for (const { row, rule, collateralOf, attempt } of lifeOf(trace, record)) {
+      for (let record = 0; record < recordIndexOf(trace).count; record++)
+        for (const { row, rule, collateralOf, attempt } of recordIntervalsOf(trace, record)) {
           expect(row).toBeGreaterThanOrEqual(0)
           expect(row).toBeLessThan(trace.rows)
           expect(rule.id).not.toBe('none')
@@ -209,8 +219,8 @@ describe('in any trouble', () => {
       for (let row = 0; row < trace.rows; row += 1 + Math.floor(trace.rows / 80)) {
         expect(sentence(trace, row)).toMatch(/^[A-Zbcfls].*[^.]\.$/)
         expect(sentence(trace, row)).not.toMatch(/undefined|NaN|Infinity|-1/)
-        const chain = why(trace, row)
-        for (const { says } of chain) expect(plain(says)).not.toMatch(/undefined|NaN|Infinity/)
+        const chain = causeChainOf(trace, row)
+        for (const { says } of chain) expect(toPlainText(says)).not.toMatch(/undefined|NaN|Infinity/)
         expect([RUN, FAULT, DRAW, POLL]).toContain(kindOf(trace, chain.at(-1)?.row ?? row))
       }
     }, 20)
@@ -218,9 +228,9 @@ describe('in any trouble', () => {
 
   test('every record ends once, or is open at the end of the run', () => {
     always((trace) => {
-      const { count, ended, batch, appended } = recordsOf(trace)
+      const { count, ended, batch, appended } = recordIndexOf(trace)
       for (let record = 0; record < count; record++) {
-        expect(ended[record] === -1).toBe(outcomeOf(trace, record) === undefined)
+        expect(ended[record] === -1).toBe(recordOutcomeOf(trace, record) === undefined)
         expect(batch[record] === -1).toBe(appended[record] === -1)
         if ((ended[record] ?? -1) >= 0) expect(fieldOf(trace, ended[record] as number, 0)).toBe(record)
       }
@@ -229,10 +239,10 @@ describe('in any trouble', () => {
 
   test('a batch lives as long as its oldest record is in it', () => {
     always((trace) => {
-      const { batches, opened, rowsOf } = recordsOf(trace)
+      const { batches, opened, rowsOf } = recordIndexOf(trace)
       for (let batch = 0; batch < batches; batch++) {
-        const total = batchLifeOf(trace, batch).reduce((sum, { from, to }) => sum + to - from, 0)
-        const begun = atOf(trace, opened[batch] ?? 0)
+        const total = batchIntervalsOf(trace, batch).reduce((sum, { from, to }) => sum + to - from, 0)
+        const begun = timeOfRow(trace, opened[batch] ?? 0)
         expect(total).toBeLessThanOrEqual(trace.until - begun)
         expect(rowsOf(batch)[0]).toBe(opened[batch])
       }

@@ -4,22 +4,22 @@ import { expect, test } from 'vitest'
 import { type Rule, rules } from '../../../../src/core/trace/rules.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
 import {
-  LivesOfRun,
-  piecesOf,
-  sharesIn,
-  TOLD_EXACTLY,
+  barSegmentsOf,
+  groupTimeShares,
+  MAX_RECORDS_FOR_EXACT_GROUPING,
+  RunLifetimes,
 } from '../../../../src/labs/client/requests/timeSpent/lifetimes.ts'
-import { lifeOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
+import { recordIntervalsOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
 import { HELD_BY_ORDER } from '../../../../src/labs/client/trace/producerRules.ts'
-import { orderOf } from '../../../../src/scenario/compile.ts'
+import { runInputOf } from '../../../../src/scenario/compile.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { muteAt50, producerScenario, send } from '../../../support/client/producer.ts'
 import { run } from '../../../support/run.ts'
 
-const traceOf = (scenario: Scenario) => run(orderOf(scenario, 0)).trace
+const traceOf = (scenario: Scenario) => run(runInputOf(scenario, 0)).trace
 
-function livesOf(scenario: Scenario): LivesOfRun {
-  const lives = new LivesOfRun(traceOf(scenario))
+function livesOf(scenario: Scenario): RunLifetimes {
+  const lives = new RunLifetimes(traceOf(scenario))
   lives.advance(Number.POSITIVE_INFINITY)
   return lives
 }
@@ -35,9 +35,9 @@ test('of few records those that lived alike to the millisecond are one, and no o
 
 test('of many records those that lived alike are one, which tells of the longest', () => {
   const { groups, count } = livesOf(
-    producerScenario({ calls: [send(0, { count: 2 * TOLD_EXACTLY, every: 1 })], recordsPerBatch: 4 }),
+    producerScenario({ calls: [send(0, { count: 2 * MAX_RECORDS_FOR_EXACT_GROUPING, every: 1 })], recordsPerBatch: 4 }),
   )
-  expect(count).toBe(2 * TOLD_EXACTLY)
+  expect(count).toBe(2 * MAX_RECORDS_FOR_EXACT_GROUPING)
   expect(groups.flatMap(({ records }) => records).sort((a, b) => a - b)).toEqual(
     Array.from({ length: count }, (_, i) => i),
   )
@@ -57,7 +57,7 @@ test('the shares of each life add up to it, to the millisecond', () => {
     producerScenario({ calls: [send(0, { count: 20, every: 7 })], faults: [muteAt50], topicKnown: false }),
   )
   for (const lives of groups) {
-    expect(sharesIn(lives).reduce((sum, { total }) => sum + total, 0)).toBe(lives.total)
+    expect(groupTimeShares(lives).reduce((sum, { total }) => sum + total, 0)).toBe(lives.total)
     expect(lives.stretches.reduce((sum, { from, to }) => sum + to - from, 0)).toBe(lives.total)
   }
 })
@@ -69,14 +69,15 @@ test('each record that is told by itself lived as it did by itself, whichever ba
   for (const topicKnown of [true, false]) {
     const scenario = producerScenario({ calls, ...asking, topicKnown, variants: [slow] })
     const trace = traceOf(scenario)
-    for (const { record, stretches } of livesOf(scenario).groups) expect(stretches).toEqual(lifeOf(trace, record))
+    for (const { record, stretches } of livesOf(scenario).groups)
+      expect(stretches).toEqual(recordIntervalsOf(trace, record))
   }
 })
 
 test('a life of very many stretches is drawn in few pieces, which are as long as it', () => {
   const stretches = Array.from({ length: 500 }, (_, i) => ({ from: i * 10, to: i * 10 + 10, ...rest }))
   const long = [...stretches, { from: 5_000, to: 9_000, ...rest }]
-  const pieces = piecesOf({
+  const pieces = barSegmentsOf({
     records: [0],
     outcome: undefined,
     record: 0,
@@ -96,12 +97,12 @@ const rest = { what: 'queued', rule: rules[HELD_BY_ORDER] as Rule, row: 1, batch
 test('a run is read in pieces, to the same end', () => {
   const scenario = producerScenario({ calls: [send(0, { count: 120, every: 3 })], faults: [muteAt50] })
   const trace = traceOf(scenario)
-  const pieces = new LivesOfRun(trace)
+  const pieces = new RunLifetimes(trace)
   for (let i = 0; i < 12; i++) {
     expect(pieces.isDone).toBe(false)
     pieces.advance(10)
   }
   expect(pieces.isDone).toBe(true)
   expect(pieces.groups).toEqual(livesOf(scenario).groups)
-  expect(pieces.groups[0]?.stretches).toEqual(lifeOf(trace, pieces.groups[0]?.record ?? -1))
+  expect(pieces.groups[0]?.stretches).toEqual(recordIntervalsOf(trace, pieces.groups[0]?.record ?? -1))
 })

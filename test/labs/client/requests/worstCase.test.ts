@@ -1,7 +1,7 @@
 // How long a record may live by its release's settings.
 
 import { expect, test } from 'vitest'
-import type { ProducerBehaviour } from '../../../../src/labs/client/behavior/producer.ts'
+import type { ProducerBehavior } from '../../../../src/labs/client/behavior/producer.ts'
 import { variant, world } from '../../../../src/labs/client/presets/world.ts'
 import { OWN_TIMEOUT, worstCaseOf } from '../../../../src/labs/client/requests/timeSpent/worstCase.ts'
 import type { ApiWorkload } from '../../../../src/labs/client/scenario/types.ts'
@@ -16,7 +16,7 @@ function told(asked: Variant, topicKnown = false): string {
 
 const knobbed = (
   kafka: string,
-  expiry: ProducerBehaviour['batchExpiry'],
+  expiry: ProducerBehavior['batchExpiry'],
   producer?: NonNullable<Variant['config']['producer']>,
 ): Variant => ({ ...variant('', kafka, producer), knobs: { 'producer.batchExpiry': expiry } })
 

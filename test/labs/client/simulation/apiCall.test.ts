@@ -2,7 +2,7 @@
 // clients' own settings of each release; the network has 1 ms each way and a select that is 1 ms late.
 
 import { describe, expect, test } from 'vitest'
-import { atOf, fieldOf, kindOf, ruleOf, type Trace } from '../../../../src/core/trace/trace.ts'
+import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
 import { words } from '../../../../src/core/trace/words.ts'
 import type { Config } from '../../../../src/kafka/settings/types.ts'
 import { variant, world } from '../../../../src/labs/client/presets/world.ts'
@@ -40,8 +40,8 @@ const rowsOf = (trace: Trace, kind: number): number[] =>
 function ended(trace: Trace): [string, number[]] {
   const row = rowsOf(trace, UNBLOCKED)[0] ?? -1
   const attempts = rowsOf(trace, ATTEMPT).filter((each) => words[fieldOf(trace, each, 0)] !== 'metadata')
-  const how = row < 0 ? 'blocks' : `${atOf(trace, row)} ${words[fieldOf(trace, row, 1)]} ${ruleOf(trace, row)?.id}`
-  return [how, attempts.map((each) => atOf(trace, each))]
+  const how = row < 0 ? 'blocks' : `${timeOfRow(trace, row)} ${words[fieldOf(trace, row, 1)]} ${ruleOf(trace, row)?.id}`
+  return [how, attempts.map((each) => timeOfRow(trace, each))]
 }
 
 const consumer: ApiWorkload = { kind: 'consumer', known: false }
@@ -92,7 +92,7 @@ describe('listTopics() of an admin client', () => {
 
   test('its loop closes the connection of a call whose time is over, and nobody polls it afterwards', () => {
     const trace = run('2.7', admin, [mute], {})
-    expect(rowsOf(trace, CLOSE).map((row) => atOf(trace, row))).toEqual([60_001])
-    expect(atOf(trace, trace.rows - 1)).toBe(60_001)
+    expect(rowsOf(trace, CLOSE).map((row) => timeOfRow(trace, row))).toEqual([60_001])
+    expect(timeOfRow(trace, trace.rows - 1)).toBe(60_001)
   })
 })

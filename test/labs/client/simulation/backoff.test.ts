@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest'
-import { backoff, nominal, type Shape } from '../../../../src/labs/client/simulation/client/backoff.ts'
+import {
+  type BackoffFormula,
+  createBackoff,
+  nominalBackoff,
+} from '../../../../src/labs/client/simulation/client/backoff.ts'
 
-type Row = [name: string, initial: number, max: number, shape: Shape, lengths: number[]]
+type Row = [name: string, initial: number, max: number, shape: BackoffFormula, lengths: number[]]
 
 test.each<Row>([
   ['reconnect.backoff.ms doubles to its maximum', 50, 1_000, 'exponential', [50, 100, 200, 400, 800, 1_000, 1_000]],
@@ -15,15 +19,15 @@ test.each<Row>([
   // Java's own arithmetic: 20 x 2^log2(50) is a hair under 1000 and truncated.
   ['20 to 1000 stops at 999, as in Java', 20, 1_000, 'exponential', [20, 40, 80, 160, 320, 640, 999, 999]],
 ])('%s', (_, initial, max, shape, lengths) => {
-  const b = backoff(initial, max, shape)
-  expect(lengths.map((__, failures) => Math.floor(nominal(b, failures)))).toEqual(lengths)
+  const b = createBackoff(initial, max, shape)
+  expect(lengths.map((__, failures) => Math.floor(nominalBackoff(b, failures)))).toEqual(lengths)
 })
 
 test('a maximum of 0 or less above a negative base gives 0, as Java’s logarithm of it does', () => {
-  for (const max of [0, -5]) expect(Math.abs(nominal(backoff(-10, max, 'exponential'), 3))).toBe(0)
+  for (const max of [0, -5]) expect(Math.abs(nominalBackoff(createBackoff(-10, max, 'exponential'), 3))).toBe(0)
 })
 
 test('a backoff without end doubles for as long as anybody looks', () => {
-  const b = backoff(1_000, Number.POSITIVE_INFINITY, 'exponential')
-  expect(nominal(b, 20)).toBe(1_000 * 2 ** 20)
+  const b = createBackoff(1_000, Number.POSITIVE_INFINITY, 'exponential')
+  expect(nominalBackoff(b, 20)).toBe(1_000 * 2 ** 20)
 })

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import { happen } from '../../../../src/core/engine/stateMachine.ts'
 import { instant, ms } from '../../../../src/core/time.ts'
-import type { BehaviourId } from '../../../../src/labs/client/behavior/connections.ts'
-import { producerBehaviours } from '../../../../src/labs/client/behavior/producer.ts'
+import type { BehaviorId } from '../../../../src/labs/client/behavior/connections.ts'
+import { producerBehaviors } from '../../../../src/labs/client/behavior/producer.ts'
 import {
   type Batch,
   type BatchEvent,
   type BatchState,
+  isBatchExpired,
   isFull,
-  isTooOld,
   leaderChanged,
-  opened,
+  newBatch,
   rules,
 } from '../../../../src/labs/client/simulation/producer/batch.ts'
 
 /** A batch of one record, created at 0, but for what is named. */
-const batch = (change: Partial<Batch> = {}): Batch => ({ ...opened(0, 0, instant(0)), records: [0], ...change })
+const batch = (change: Partial<Batch> = {}): Batch => ({ ...newBatch(0, 0, instant(0)), records: [0], ...change })
 
 describe('what happens to a batch', () => {
   type Row = [name: string, from: BatchState, event: BatchEvent, to: BatchState]
@@ -56,7 +56,7 @@ describe('when a batch is too old', () => {
   const by = { linger: ms(50), deliveryTimeout: ms(3_500), requestTimeout: ms(1_000), retryBackoff: ms(100) }
   const appendedLate = batch({ lastAppendAt: instant(200) })
   const retried = batch({ state: 'RETRYING', attempts: 1, lastAttemptAt: instant(2_000), lastAppendAt: instant(2_000) })
-  type Row = [name: string, era: BehaviourId, b: Batch, full: boolean, now: number, old: boolean]
+  type Row = [name: string, era: BehaviorId, b: Batch, full: boolean, now: number, old: boolean]
 
   test.each<Row>([
     ['0.8.2 lets it wait for ever', 'no-request-timeout', batch(), true, 1_000_000, false],
@@ -73,12 +73,12 @@ describe('when a batch is too old', () => {
     ['2.1: at delivery.timeout.ms itself', 'client-2.1.1', batch(), false, 3_500, true],
     ['2.1: retries prolong nothing', 'current', retried, false, 3_500, true],
   ])('%s', (_, era, b, full, now, old) => {
-    expect(isTooOld(b, full, instant(now), producerBehaviours[era], by)).toBe(old)
+    expect(isBatchExpired(b, full, instant(now), producerBehaviors[era], by)).toBe(old)
   })
 })
 
 describe('what lets a batch go at once', () => {
-  type Row = [name: string, era: BehaviourId, b: Batch, most: number, full: boolean]
+  type Row = [name: string, era: BehaviorId, b: Batch, most: number, full: boolean]
 
   test.each<Row>([
     ['one record of two leaves room', 'current', batch(), 2, false],
@@ -86,7 +86,7 @@ describe('what lets a batch go at once', () => {
     ['to 0.10 a single record can fill it', 'kip-19-shipped', batch(), 1, true],
     ['from 0.11 it cannot: its room is an upper bound', 'client-1.1.1', batch(), 1, false],
     ['a batch that was drained takes no more', 'current', batch({ state: 'RETRYING' }), 2, true],
-  ])('%s', (_, era, b, most, full) => expect(isFull(b, most, producerBehaviours[era])).toBe(full))
+  ])('%s', (_, era, b, most, full) => expect(isFull(b, most, producerBehaviors[era])).toBe(full))
 
   type Epochs = [name: string, b: Batch, epoch: number | undefined, changed: boolean]
 

@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest'
-import { bufferPool, giveBack, leave, take, wait } from '../../../../src/labs/client/simulation/producer/bufferPool.ts'
+import {
+  addWaiter,
+  bufferPool,
+  deallocate,
+  removeWaiter,
+  tryAllocate,
+} from '../../../../src/labs/client/simulation/producer/bufferPool.ts'
 
 type Step = (pool: ReturnType<typeof bufferPool>) => unknown
 type Row = readonly [name: string, total: number, steps: readonly (readonly [Step, unknown])[], left: number]
@@ -7,19 +13,19 @@ type Row = readonly [name: string, total: number, steps: readonly (readonly [Ste
 const takes =
   (size: number): Step =>
   (pool) =>
-    take(pool, size)
+    tryAllocate(pool, size)
 const waits =
   (id: number, size: number): Step =>
   (pool) =>
-    wait(pool, id, size)
+    addWaiter(pool, id, size)
 const gives =
   (size: number): Step =>
   (pool) =>
-    giveBack(pool, size)
+    deallocate(pool, size)
 const leaves =
   (id: number): Step =>
   (pool) =>
-    leave(pool, id)
+    removeWaiter(pool, id)
 
 // biome-ignore format: a case is one line.
 test.each<Row>([

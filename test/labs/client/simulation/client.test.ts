@@ -1,13 +1,13 @@
 // What a whole client does in a world like a visitor's: each a golden scenario of KIP-601 or a fault turned by hand.
 
 import { describe, expect, test } from 'vitest'
-import { below, type Chance } from '../../../../src/core/engine/randomSource.ts'
+import { type RandomSource, uniformIntBelow } from '../../../../src/core/engine/randomSource.ts'
 import { FOREVER, instant, ms } from '../../../../src/core/time.ts'
-import { clientKernel } from '../../../../src/kafka/kernel/timers.ts'
-import { type ClientBehaviour, clientBehaviours } from '../../../../src/labs/client/behavior/connections.ts'
-import { healthy } from '../../../../src/labs/client/compile/hostConditions.ts'
+import { compileKernel } from '../../../../src/kafka/kernel/timers.ts'
+import { type ClientBehavior, clientBehaviors } from '../../../../src/labs/client/behavior/connections.ts'
+import { healthyCondition } from '../../../../src/labs/client/compile/hostConditions.ts'
 import type { ClientWorld } from '../../../../src/labs/client/compile/world.ts'
-import { clientOrderOf } from '../../../../src/labs/client/requests/compile/compile.ts'
+import { clientInputOf } from '../../../../src/labs/client/requests/compile/compile.ts'
 import { runClient } from '../../../../src/labs/client/requests/run.ts'
 import type { ClientRun } from '../../../../src/labs/client/simulation/simulation.ts'
 import {
@@ -35,13 +35,13 @@ describe('the draft of KIP-601, which never shipped', () => {
     nodes: number,
     dead: number,
     offset: number,
-    change: Partial<ClientBehaviour>,
+    change: Partial<ClientBehavior>,
     calls: ClientWorld['calls'] = [],
   ): string[] {
-    const well = { ...healthy(ms(0), ms(0)), connect: ms(1), service: ms(1) }
+    const well = { ...healthyCondition(ms(0), ms(0)), connect: ms(1), service: ms(1) }
     const world: ClientWorld = {
       until: instant(41_000),
-      behaviour: { ...clientBehaviours['kip-601-draft'], ...change },
+      behaviour: { ...clientBehaviors['kip-601-draft'], ...change },
       config: {
         reconnectBackoff: ms(50),
         reconnectBackoffMax: ms(50),
@@ -67,7 +67,7 @@ describe('the draft of KIP-601, which never shipped', () => {
         resets: [],
         losses: [],
       })),
-      kernel: clientKernel({ giveUpAfter: 127_000 }),
+      kernel: compileKernel({ giveUpAfter: 127_000 }),
       scripted: true,
       faults: [],
       metadata: {
@@ -82,8 +82,8 @@ describe('the draft of KIP-601, which never shipped', () => {
       calls,
       rowLimit: 100_000,
     }
-    const chance: Chance = {
-      draw: (_at, _name, _node, _k, argument, compute) => (compute === below ? offset % argument : argument),
+    const chance: RandomSource = {
+      draw: (_at, _name, _node, _k, argument, compute) => (compute === uniformIntBelow ? offset % argument : argument),
       order: (_at, _name, keys) => [...keys],
     }
     return rowTexts(runClient(world, chance).trace, [CONNECT, CLOSE, SEND]).slice(0, 10)
@@ -120,7 +120,7 @@ describe('the draft of KIP-601, which never shipped', () => {
 /** One client's run against brokers some of which are at fault, on an exact clock. */
 const against = (kafka: string, brokers: number, until: number, faults: Fault[], change: Partial<World> = {}) =>
   run(
-    clientOrderOf(clientScenario(brokers, until, [[kafka]], { selectOvershootMs: 0, faults, ...change }), 0),
+    clientInputOf(clientScenario(brokers, until, [[kafka]], { selectOvershootMs: 0, faults, ...change }), 0),
   ) as ClientRun
 
 describe('what a fault does to a client', () => {
@@ -221,14 +221,14 @@ describe('limits', () => {
     const asked = clientScenario(1, 20, [['2.7', { 'reconnect.backoff.ms': 0, 'reconnect.backoff.max.ms': 0 }]], {
       faults: [fault(1, 'black hole')],
     })
-    const polls = rowTexts(run(clientOrderOf(asked, 0)).trace, [POLL])
+    const polls = rowTexts(run(clientInputOf(asked, 0)).trace, [POLL])
     expect(polls.slice(0, 3)).toEqual(['0 POLL client', '1 POLL client', '2 POLL client'])
   })
 
   test('a run stops where everything happens at one instant, and says so', () => {
     const spinning = { 'reconnect.backoff.ms': 0, 'reconnect.backoff.max.ms': 0, 'retry.backoff.ms': 0 }
     const asked = clientScenario(1, 86_400_000, [['2.6', spinning]], { latency: 0, faults: [fault(1, 'refuse')] })
-    const { trace } = run(clientOrderOf(asked, 0))
+    const { trace } = run(clientInputOf(asked, 0))
     expect(trace.ended).toBe('events an instant')
   })
 })

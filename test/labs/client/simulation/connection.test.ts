@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { instant, ms } from '../../../../src/core/time.ts'
-import { type ClientBehaviourId, clientBehaviours } from '../../../../src/labs/client/behavior/connections.ts'
+import { type ClientBehaviorId, clientBehaviors } from '../../../../src/labs/client/behavior/connections.ts'
 import {
   type Connection,
   type ConnectionEvent,
-  connectable,
+  canConnect,
   connectionDelay,
   setupTimedOut,
 } from '../../../../src/labs/client/simulation/client/connection.ts'
@@ -22,7 +22,7 @@ const lost = connection({
   addresses: 1,
 })
 
-type Row = [name: string, era: ClientBehaviourId, from: Connection, event: ConnectionEvent, asked: string[]]
+type Row = [name: string, era: ClientBehaviorId, from: Connection, event: ConnectionEvent, asked: string[]]
 
 describe('what happens to a connection', () => {
   test.each<Row>([
@@ -105,7 +105,7 @@ describe('which address an attempt takes', () => {
   const three = (change: Partial<Connection>) =>
     connection({ state: 'DISCONNECTED', names: 3, addresses: 3, ...change })
 
-  test.each<[string, ClientBehaviourId, Connection, number]>([
+  test.each<[string, ClientBehaviorId, Connection, number]>([
     ['the first of a name never tried', 'current', connection({ names: 3 }), 0],
     ['the next after a failure', 'current', three({ address: 0, addressTriedLast: 0 }), 1],
     ['the first again after the last', 'current', three({ address: 2, addressTriedLast: 2 }), 0],
@@ -137,12 +137,12 @@ describe('what a look finds', () => {
   test.each<[string, number, boolean]>([
     ['a node is blacked out 1 ms before its backoff ends', 4_949, false],
     ['it may be connected when the backoff is exactly over', 4_950, true],
-  ])('%s', (_, now, may) => expect(connectable(lost, at(now))).toBe(may))
+  ])('%s', (_, now, may) => expect(canConnect(lost, at(now))).toBe(may))
 
-  test.each<[string, ClientBehaviourId, Connection, number]>([
+  test.each<[string, ClientBehaviorId, Connection, number]>([
     ['to 3.0.0 a connecting node has no delay of its own', 'kip-601-shipped', connecting, Number.POSITIVE_INFINITY],
     ['from 3.0.1 it is the whole setup timeout, not the rest of it', 'current', connecting, 10_000],
     ['a lost node: the rest of its backoff', 'current', { ...lost, attemptAt: instant(NOW - 20) }, 30],
     ['a node never tried: none', 'current', fresh, 0],
-  ])('%s', (_, era, c, delay) => expect(connectionDelay(c, instant(NOW), clientBehaviours[era])).toBe(delay))
+  ])('%s', (_, era, c, delay) => expect(connectionDelay(c, instant(NOW), clientBehaviors[era])).toBe(delay))
 })

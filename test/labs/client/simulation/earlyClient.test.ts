@@ -1,7 +1,7 @@
 // The clients before the API versions exchange, in a world like a visitor's: golden scenarios and what sets the two apart.
 
 import { describe, expect, test } from 'vitest'
-import { below, type Chance } from '../../../../src/core/engine/randomSource.ts'
+import { type RandomSource, uniformIntBelow } from '../../../../src/core/engine/randomSource.ts'
 import type { Config } from '../../../../src/kafka/settings/types.ts'
 import { compile } from '../../../../src/labs/client/requests/compile/compile.ts'
 import { runClient } from '../../../../src/labs/client/requests/run.ts'
@@ -21,11 +21,11 @@ import { clientScenario, fault } from '../../../support/client/scenario.ts'
 import { rowTexts } from '../../../support/run.ts'
 
 /** Brokers in the order of their numbers; the i-th scan begins at the i-th offset, later ones at the last. */
-function frozen(offsets: readonly number[]): Chance {
+function frozen(offsets: readonly number[]): RandomSource {
   let scans = 0
   return {
     draw: (_at, _name, _node, _k, argument, compute) => {
-      if (compute !== below) return argument
+      if (compute !== uniformIntBelow) return argument
       return (offsets[Math.min(scans++, offsets.length - 1)] ?? 0) % argument
     },
     order: (_at, _name, keys) => [...keys],

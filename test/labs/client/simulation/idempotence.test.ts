@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Trace } from '../../../../src/core/trace/trace.ts'
-import type { Produce } from '../../../../src/labs/client/scenario/types.ts'
+import type { ProduceWorkload } from '../../../../src/labs/client/scenario/types.ts'
 import { APPENDED, BATCH, CALLBACK, KNOWN_AGAIN } from '../../../../src/labs/client/trace/producerEvents.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
@@ -10,9 +10,9 @@ import { rowTexts, traceOf } from '../../../support/run.ts'
 
 const SHORT = { 'request.timeout.ms': 1_000 }
 
-function ran([kafka, config]: VariantSpec, faults: readonly Fault[], change: Partial<Produce> = {}): Trace {
+function ran([kafka, config]: VariantSpec, faults: readonly Fault[], change: Partial<ProduceWorkload> = {}): Trace {
   const calls = [0, 100].map((at) => ({ at, what: 'send' }) as const)
-  const workload: Produce = { kind: 'produce', partitions: 1, topicKnown: true, calls, ...change }
+  const workload: ProduceWorkload = { kind: 'produce', partitions: 1, topicKnown: true, calls, ...change }
   return traceOf(clientScenario(1, 8_000, [[kafka, { ...SHORT, ...config }]], { faults, workload }))
 }
 

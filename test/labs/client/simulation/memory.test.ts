@@ -3,9 +3,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
-import { recordsOf, spanOf } from '../../../../src/labs/client/requests/results/recordIndex.ts'
-import { lifeOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
-import type { Produce, ProduceCall } from '../../../../src/labs/client/scenario/types.ts'
+import { recordIndexOf, recordLifetimeOf } from '../../../../src/labs/client/requests/results/recordIndex.ts'
+import { recordIntervalsOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
+import type { ProduceCall, ProduceWorkload } from '../../../../src/labs/client/scenario/types.ts'
 import {
   APPEND,
   AWAITS_MEMORY,
@@ -24,10 +24,17 @@ import { rowTexts, traceOf } from '../../../support/run.ts'
 /** Batches of 1000 bytes, records of 900: one goes into each. */
 const SMALL = { 'batch.size': 1_000, 'buffer.memory': 2_000 }
 
-type Sent = { readonly faults?: readonly Fault[]; readonly calls: readonly ProduceCall[] } & Partial<Produce>
+type Sent = { readonly faults?: readonly Fault[]; readonly calls: readonly ProduceCall[] } & Partial<ProduceWorkload>
 
 function ran([kafka, config]: VariantSpec, until: number, { faults = [], calls, ...topic }: Sent): Trace {
-  const workload: Produce = { kind: 'produce', partitions: 1, topicKnown: true, recordSize: 900, ...topic, calls }
+  const workload: ProduceWorkload = {
+    kind: 'produce',
+    partitions: 1,
+    topicKnown: true,
+    recordSize: 900,
+    ...topic,
+    calls,
+  }
   return traceOf(
     clientScenario(1, until, [[kafka, { ...SMALL, ...config }]], { faults, workload, selectOvershootMs: 0 }),
   )
@@ -64,7 +71,7 @@ describe('what a send() gets that finds no memory', () => {
   ])('%s', (_, asked, expected) => {
     const trace = ran(asked, 5_000, { faults: mute, calls })
     expect(came(trace).filter((line) => / 3 /.test(line))).toEqual(expected)
-    expect(lifeOf(trace, 3).map(({ what }) => what)).toEqual(expected[0]?.startsWith('200') ? [] : ['memory'])
+    expect(recordIntervalsOf(trace, 3).map(({ what }) => what)).toEqual(expected[0]?.startsWith('200') ? [] : ['memory'])
   })
 
   test.each<[name: string, config: NonNullable<VariantSpec[1]>, recordSize: number, expected: string]>([
@@ -83,7 +90,7 @@ describe('where the budget goes', () => {
       calls: [send(0, 3)],
     })
     expect(came(trace)).toEqual(['1000 2 BufferExhaustedException'])
-    const life = lifeOf(trace, 2)
+    const life = recordIntervalsOf(trace, 2)
     expect(life.map(({ what, rule }) => [what, rule.setting])).toEqual([
       ['metadata', 'max.block.ms'],
       ['memory', 'max.block.ms'],
@@ -172,7 +179,7 @@ describe('batches', () => {
   ])('%s', (_, recordSize, batchSize, sizes) => {
     const memory = { 'batch.size': batchSize, 'buffer.memory': 100_000, 'linger.ms': 50 }
     const trace = ran(['3.9', memory], 300, { recordSize, calls: [send(0, 7)] })
-    expect([...recordsOf(trace).size]).toEqual(sizes)
+    expect([...recordIndexOf(trace).size]).toEqual(sizes)
   })
 
   test('do not linger while somebody waits for their memory', () => {
@@ -216,9 +223,9 @@ test('the stretches tile each life, and no more than buffer.memory is ever taken
           ...(close === undefined ? [] : [{ at: close, what: 'close' as const, timeout: 300 }]),
         ],
       })
-      for (let record = 0; record < recordsOf(trace).count; record++) {
-        const { from, to } = spanOf(trace, record)
-        const life = lifeOf(trace, record)
+      for (let record = 0; record < recordIndexOf(trace).count; record++) {
+        const { from, to } = recordLifetimeOf(trace, record)
+        const life = recordIntervalsOf(trace, record)
         expect(life.reduce((at, stretch) => (stretch.from === at ? stretch.to : Number.NaN), from)).toBe(to)
       }
       expect(mostTaken(trace, recordSize)).toBeLessThanOrEqual(memory)

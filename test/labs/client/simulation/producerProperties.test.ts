@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ms } from '../../../../src/core/time.ts'
-import { atOf, causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace } from '../../../../src/core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
 import { words } from '../../../../src/core/trace/words.ts'
 import { POLL } from '../../../../src/labs/client/trace/events.ts'
 import { ASKED, AWAITS, BATCH, CALLBACK, HELD, THREW } from '../../../../src/labs/client/trace/producerEvents.ts'
@@ -104,6 +104,6 @@ describe('laws', () => {
 
   test('a send() that waits for metadata is told of, with its deadline', () =>
     always((trace) => {
-      for (const row of rowsOf(trace, AWAITS)) expect(fieldOf(trace, row, 1)).toBe(atOf(trace, row) + 2_000)
+      for (const row of rowsOf(trace, AWAITS)) expect(fieldOf(trace, row, 1)).toBe(timeOfRow(trace, row) + 2_000)
     }))
 })

@@ -1,12 +1,12 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
-import { Verdicts } from '../../../../src/app/results/ResultCards.tsx'
-import { Reasons } from '../../../../src/app/results/Why.tsx'
-import { drawn } from '../../../../src/app/state/run.ts'
-import { lab, setLab } from '../../../../src/app/state/state.ts'
-import { atOf, fieldOf, kindOf } from '../../../../src/core/trace/trace.ts'
-import MarginsOfQuorum from '../../../../src/labs/quorum/panels/Margins.tsx'
+import { ResultCards } from '../../../../src/app/results/ResultCards.tsx'
+import { Why } from '../../../../src/app/results/Why.tsx'
+import { reportDrawn } from '../../../../src/app/state/run.ts'
+import { appState, setAppState } from '../../../../src/app/state/state.ts'
+import { fieldOf, kindOf, timeOfRow } from '../../../../src/core/trace/trace.ts'
+import MarginsPanel from '../../../../src/labs/quorum/panels/Margins.tsx'
 import { FETCH_TIMER, ROLE } from '../../../../src/labs/quorum/trace/events.ts'
 import { openLab, shown } from '../../../support/page.ts'
 import { presetScenario } from '../../../support/run.ts'
@@ -21,13 +21,13 @@ const [QUIET, LOST, , PRE_VOTE] = enough.variants.map(({ name }) => name) as [st
 const of = (name: string) => within(screen.getByRole('region', { name: `Margins and elections, ${name}` }))
 
 const selectedRow = () => {
-  const { selected } = lab()
+  const { selected } = appState()
   const trace = shown().answers[selected?.variant ?? 0]?.trace
   if (selected === undefined || trace === undefined) throw new Error('nothing is selected')
   return {
     variant: selected.variant,
     kind: kindOf(trace, selected.row),
-    at: atOf(trace, selected.row),
+    at: timeOfRow(trace, selected.row),
     trace,
     row: selected.row,
   }
@@ -36,7 +36,7 @@ const selectedRow = () => {
 /** With so many variants it is folded at first. */
 function open() {
   openLab(enough)
-  render(<MarginsOfQuorum />)
+  render(<MarginsPanel />)
   fireEvent.click(screen.getByRole('button', { name: 'Margins and elections', expanded: false }))
 }
 
@@ -98,8 +98,8 @@ test('an election says what set it off, who won it, and whether it was needless,
 
 test('the cards bear the number, what it is, and what it cost', async () => {
   openLab(enough)
-  render(<Verdicts />)
-  drawn(shown())
+  render(<ResultCards />)
+  reportDrawn(shown())
   const card = await screen.findByRole('article', { name: PRE_VOTE })
   expect(card.textContent).toContain('0 ms without a working leader')
   expect(card.textContent).toContain('✓ no election; one round of pre-votes came to nothing')
@@ -111,8 +111,8 @@ test('the cards bear the number, what it is, and what it cost', async () => {
 
 test('beside the reasons stand the armed timers and the state of each node at the cursor', async () => {
   openLab(enough)
-  act(() => setLab({ playhead: 950 }))
-  render(<Reasons />)
+  act(() => setAppState({ playhead: 950 }))
+  render(<Why />)
   const nodes = await screen.findByRole('table', { name: 'The state of each node at the cursor' })
   const lines = within(nodes)
     .getAllByRole('row')

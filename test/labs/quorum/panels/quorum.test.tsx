@@ -1,14 +1,14 @@
 import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import Question from '../../../../src/app/scenario/ScenarioPanel.tsx'
+import ScenarioPanel from '../../../../src/app/scenario/ScenarioPanel.tsx'
 import { Settings } from '../../../../src/app/scenario/Settings.tsx'
 import { edit } from '../../../../src/app/state/edits.ts'
-import { useLab } from '../../../../src/app/state/state.ts'
+import { useAppState } from '../../../../src/app/state/state.ts'
 import { undo } from '../../../../src/app/state/undo.ts'
-import QuorumAdvice from '../../../../src/labs/quorum/panels/Advice.tsx'
-import QuorumFaultRows from '../../../../src/labs/quorum/panels/FaultFields.tsx'
-import QuorumWorld from '../../../../src/labs/quorum/panels/World.tsx'
+import AdvicePanel from '../../../../src/labs/quorum/panels/Advice.tsx'
+import FaultFields from '../../../../src/labs/quorum/panels/FaultFields.tsx'
+import WorldPanel from '../../../../src/labs/quorum/panels/World.tsx'
 import { updateFault } from '../../../../src/scenario/edit/edit.ts'
 import { asked, openLab, shown } from '../../../support/page.ts'
 import { presetScenario } from '../../../support/run.ts'
@@ -30,7 +30,7 @@ async function type(name: string, text: string): Promise<void> {
 }
 
 test('the number of voters and their latency run at once, and can be undone', async () => {
-  render(<QuorumWorld />)
+  render(<WorldPanel />)
   await type('Voters', '5')
   expect(names()).toBe('n1 n2 n3 n4 n5')
   expect(shown().scenario).toBe(asked())
@@ -44,7 +44,7 @@ test('the number of voters and their latency run at once, and can be undone', as
 
 test('each node is a voter or an observer, comes and goes', async () => {
   const user = userEvent.setup()
-  render(<QuorumWorld />)
+  render(<WorldPanel />)
   await user.click(screen.getByText('Each node'))
   await user.click(screen.getByRole('button', { name: '+ add an observer' }))
   expect(names()).toBe('n1 n2 n3 (n4)')
@@ -59,7 +59,7 @@ test('each node is a voter or an observer, comes and goes', async () => {
 
 test('one direction can be slower than the others, and all be alike again', async () => {
   const user = userEvent.setup()
-  render(<QuorumWorld />)
+  render(<WorldPanel />)
   await user.click(screen.getByText('Latency by direction'))
   await type('Latency from n2 to n1', '300')
   expect(asked().world.workload).toMatchObject({ links: [{ from: 1, to: 0, latency: 300 }] })
@@ -71,7 +71,7 @@ test('one direction can be slower than the others, and all be alike again', asyn
 
 test('it begins with a new leader, and the proposed bound is marked', async () => {
   const user = userEvent.setup()
-  render(<QuorumWorld />)
+  render(<WorldPanel />)
   await user.selectOptions(screen.getByRole('combobox', { name: 'It begins' }), 'just elected')
   expect(screen.getByText(/has just won epoch 1/)).toBeVisible()
   await user.click(screen.getByRole('checkbox', { name: /proposed bound of 1000 ms/ }))
@@ -79,7 +79,7 @@ test('it begins with a new leader, and the proposed bound is marked', async () =
 })
 
 test('nothing of a client is asked', async () => {
-  render(<Question />)
+  render(<ScenarioPanel />)
   expect(await screen.findByRole('textbox', { name: 'Voters' }, { timeout: 10_000 })).toBeVisible()
   for (const name of [/Brokers/, /kernel/i, /retries/i, /answers after/])
     expect(screen.queryByRole('textbox', { name })).toBeNull()
@@ -113,11 +113,11 @@ test('a fault has two ends, a message and a number', async () => {
 })
 
 function Rows() {
-  const { faults, nodes } = useLab((state) => state.draft.scenario.world)
+  const { faults, nodes } = useAppState((state) => state.draft.scenario.world)
   const [fault] = faults
   if (fault === undefined) return null
   return (
-    <QuorumFaultRows
+    <FaultFields
       fault={fault}
       index={0}
       nodes={nodes}
@@ -127,7 +127,7 @@ function Rows() {
 }
 
 test('whether the timeouts leave room is said sum by sum, variants of which the same is said together', () => {
-  render(<QuorumAdvice />)
+  render(<AdvicePanel />)
   const advice = screen.getByRole('region', { name: /Room in the timeouts/ })
   expect(advice).toHaveTextContent(/F 2000 is more than W 500 \+ 10 there \+ 10 back = 520 ms: 1480 ms to spare/)
   expect(advice).toHaveTextContent(

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { instant } from '../../../../src/core/time.ts'
 import type { Word } from '../../../../src/core/trace/words.ts'
-import { electionsOf, epochsBurnt, vainPreVotes } from '../../../../src/labs/quorum/results/elections.ts'
-import { lengthOf } from '../../../../src/labs/quorum/results/history.ts'
+import { electionsOf, failedPreVotes, skippedEpochCount } from '../../../../src/labs/quorum/results/elections.ts'
+import { totalDuration } from '../../../../src/labs/quorum/results/history.ts'
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
 import { QUORUM_TIMER } from '../../../../src/labs/quorum/trace/events.ts'
 import { addStableLeader, QuorumTraceBuilder } from '../../../support/quorum/traceBuilder.ts'
@@ -118,7 +118,7 @@ describe('elections', () => {
         won: { node: 2, at: 2020, epoch: 2 },
       },
     ])
-    expect(epochsBurnt(trace)).toBe(0)
+    expect(skippedEpochCount(trace)).toBe(0)
   })
 
   it('begin with the timer that led to the pre-vote, and a pre-vote in vain is none', () => {
@@ -136,8 +136,8 @@ describe('elections', () => {
     expect(electionsOf(trace, worldWithVoters(3))).toMatchObject([
       { epoch: 2, node: 3, at: 2020, trigger: { by: 'fetch timer', node: 3, at: 2000 }, won: undefined },
     ])
-    expect(vainPreVotes(trace).map(({ node }) => node)).toEqual([2])
-    expect(epochsBurnt(trace)).toBe(1)
+    expect(failedPreVotes(trace).map(({ node }) => node)).toEqual([2])
+    expect(skippedEpochCount(trace)).toBe(1)
   })
 })
 
@@ -156,7 +156,7 @@ describe('who leads', () => {
     const { none, several } = leadershipOf(story.finish())
     expect(none).toMatchObject([{ from: 1000, to: 1030 }])
     expect(several).toMatchObject([{ from: 3000, to: 3400 }])
-    expect(lengthOf(none)).toBe(30)
+    expect(totalDuration(none)).toBe(30)
   })
 
   it('counts from the start, and to the end of the run', () => {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { plain } from '../../../../src/core/text/richText.ts'
-import { quorumVerdict } from '../../../../src/labs/quorum/results/result.ts'
+import { toPlainText } from '../../../../src/core/text/richText.ts'
+import { quorumResult } from '../../../../src/labs/quorum/results/result.ts'
 import { quorumWorldOf } from '../../../../src/labs/quorum/results/variantRuns.ts'
-import { inNameOnly } from '../../../../src/labs/quorum/results/workingLeader.ts'
-import { isMet } from '../../../../src/results/faultEffect.ts'
-import { orderOf } from '../../../../src/scenario/compile.ts'
+import { unavailableLeaders } from '../../../../src/labs/quorum/results/workingLeader.ts'
+import { wasFaultEncountered } from '../../../../src/results/faultEffect.ts'
+import { runInputOf } from '../../../../src/scenario/compile.ts'
 import type { Fault } from '../../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { presetScenario, run } from '../../../support/run.ts'
@@ -18,7 +18,7 @@ const met = (fault: Omit<Fault, 'on'>) => {
     world: { ...quiet.world, faults: [{ ...fault, on: true }] },
     variants: quiet.variants.slice(0, 1),
   }
-  return isMet(run(orderOf(scenario, 0)).trace, 0)
+  return wasFaultEncountered(run(runInputOf(scenario, 0)).trace, 0)
 }
 
 test.each<[string, Omit<Fault, 'on'>, boolean | undefined]>([
@@ -44,9 +44,9 @@ test.each<[string, number, number, boolean]>([
   }
   const world = quorumWorldOf(scenario, 0)
   if (!world) throw new Error('no quorum')
-  const { trace } = run(orderOf(scenario, 0))
-  expect(isMet(trace, 0)).toBe(isCost)
-  expect(inNameOnly(trace, world).map(({ from, to }) => [from, to])).toEqual(isCost ? [[at, until]] : [])
-  const caller = plain(quorumVerdict(trace, world).caller)
+  const { trace } = run(runInputOf(scenario, 0))
+  expect(wasFaultEncountered(trace, 0)).toBe(isCost)
+  expect(unavailableLeaders(trace, world).map(({ from, to }) => [from, to])).toEqual(isCost ? [[at, until]] : [])
+  const caller = toPlainText(quorumResult(trace, world).caller)
   if (!isCost) expect(caller).toBe('no election')
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { instant, ms } from '../../../../src/core/time.ts'
-import type { QuorumBehaviour } from '../../../../src/labs/quorum/behavior/behavior.ts'
+import type { QuorumBehavior } from '../../../../src/labs/quorum/behavior/behavior.ts'
 import { type Condition, conditionsOf } from '../../../../src/labs/quorum/results/formula.ts'
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
 import { worldWithVoters } from '../../../support/quorum/worlds.ts'
@@ -9,13 +9,13 @@ import { worldWithVoters } from '../../../support/quorum/worlds.ts'
 const world = (
   fetchTimeout: number,
   latency: number,
-  behaviour: Partial<QuorumBehaviour> = {},
+  behaviour: Partial<QuorumBehavior> = {},
   requestTimeout = 2000,
 ): QuorumWorld => {
   const plain = worldWithVoters(3)
   const config = { ...plain.config, fetchTimeout: ms(fetchTimeout), requestTimeout: ms(requestTimeout) }
   const knobs = { beginQuorumEpoch: 'stale voters', requestSlots: 'by node', voterFetches: 'leader', ...behaviour }
-  return { ...plain, config, latency: ms(latency), behaviour: knobs as QuorumBehaviour }
+  return { ...plain, config, latency: ms(latency), behaviour: knobs as QuorumBehavior }
 }
 
 const ruleOf = (asked: QuorumWorld, id: Condition['id']): Condition | undefined =>

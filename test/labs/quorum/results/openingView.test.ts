@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import type { Run } from '../../../../src/app/state/state.ts'
-import { openingRange, selectedIn } from '../../../../src/app/state/view/view.ts'
-import { opensAt } from '../../../../src/labs/quorum/results/openingView.ts'
+import { initialRange, selectedEvent } from '../../../../src/app/state/view/view.ts'
+import { openingViewOf } from '../../../../src/labs/quorum/results/openingView.ts'
 import { runPreset, variantRun } from '../../../support/quorum/run.ts'
 import { sentence } from '../../../support/results.ts'
 
@@ -13,13 +13,13 @@ function opened(link: string): string {
   const { scenario, traces } = question
   const answers = traces.map((trace, variant) => {
     const { world } = variantRun(question, 'ABCD'.charAt(variant) as 'A')
-    return { trace, group: { lanes: [] }, opens: opensAt(trace, world) }
+    return { trace, group: { lanes: [] }, opens: openingViewOf(trace, world) }
   })
   const run: Run = { scenario, answers, digest: 0, tookMs: 0, edits: 0 }
-  const place = selectedIn({ run, selected: undefined })
+  const place = selectedEvent({ run, selected: undefined })
   const trace = place && traces[place.variant]
   if (!trace) throw new Error('nothing is selected')
-  const part = openingRange(run)
+  const part = initialRange(run)
   return `${'ABCD'.charAt(place.variant)}${part ? ` ${part.from}-${part.to}` : ''}: ${sentence(trace, place.row).split(/[:,.] /)[0]}`
 }
 

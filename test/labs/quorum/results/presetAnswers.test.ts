@@ -2,9 +2,9 @@
 
 import { expect, it, test } from 'vitest'
 import { quorumPresets } from '../../../../src/labs/quorum/presets.ts'
-import { quorumVerdict } from '../../../../src/labs/quorum/results/result.ts'
-import { quorumAnswers } from '../../../../src/labs/quorum/results/variantRuns.ts'
-import { equalWords } from '../../../../src/results/headlineFormat.ts'
+import { quorumResult } from '../../../../src/labs/quorum/results/result.ts'
+import { quorumVariantRuns } from '../../../../src/labs/quorum/results/variantRuns.ts'
+import { formatEqual } from '../../../../src/results/headlineFormat.ts'
 import { setSetting } from '../../../../src/scenario/edit/edit.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { answersOf, runPreset } from '../../../support/quorum/run.ts'
@@ -158,7 +158,7 @@ test.each<[string, string, (scenario: Scenario) => Scenario, string]>([
 it('is no good outcome that no leader works for a while, though nobody stands for election', () => {
   const tones = (link: string) => {
     const { scenario, traces } = runPreset(link)
-    return quorumAnswers(scenario, traces).map(({ trace, world }) => quorumVerdict(trace, world).tone)
+    return quorumVariantRuns(scenario, traces).map(({ trace, world }) => quorumResult(trace, world).tone)
   }
   expect(tones('pause')).toEqual(['bad', 'bad', 'bad', 'bad'])
   expect(tones('below')).toEqual(['good', 'bad'])
@@ -170,5 +170,5 @@ it.each([
 ] as const)('calls two of %s equal in margin only, as their runs differ', (link, first) => {
   const { scenario, traces } = runPreset(link)
   expect(traces[first]?.digest).not.toBe(traces[first + 1]?.digest)
-  expect(equalWords(variantDifference(scenario, traces, first, first + 1).equal)).toBe('equal in margin')
+  expect(formatEqual(variantDifference(scenario, traces, first, first + 1).equal)).toBe('equal in margin')
 })

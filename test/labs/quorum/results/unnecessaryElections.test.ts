@@ -1,17 +1,17 @@
 // Which elections of the presets were needless, and which repaired what those had broken.
 
 import { expect, it } from 'vitest'
-import { plain } from '../../../../src/core/text/richText.ts'
-import { electionSaid, electionsOf } from '../../../../src/labs/quorum/results/elections.ts'
-import { quorumGap, quorumVerdict } from '../../../../src/labs/quorum/results/result.ts'
-import { quorumAnswers } from '../../../../src/labs/quorum/results/variantRuns.ts'
+import { toPlainText } from '../../../../src/core/text/richText.ts'
+import { describeElectionReason, electionsOf } from '../../../../src/labs/quorum/results/elections.ts'
+import { quorumDifference, quorumResult } from '../../../../src/labs/quorum/results/result.ts'
+import { quorumVariantRuns } from '../../../../src/labs/quorum/results/variantRuns.ts'
 import type { World } from '../../../../src/scenario/scenario.ts'
 import { causeTexts, roleChangeRow, runPreset, type VariantRun, variantRun } from '../../../support/quorum/run.ts'
 
 const needs = ({ trace, world }: VariantRun): string[] =>
   electionsOf(trace, world).map(({ need, isHeard }) => (isHeard ? need : `${need}, unheard`))
 
-const counted = ({ trace, world }: VariantRun): string => plain(quorumVerdict(trace, world).caller)
+const counted = ({ trace, world }: VariantRun): string => toPlainText(quorumResult(trace, world).caller)
 
 it.each<[string, string, 'A' | 'B' | 'D', string[], string]>([
   [
@@ -78,7 +78,7 @@ it('tells of a pause that it was over when the timer fired', () => {
 
 it('says what each election was, with the instant at which the leader had left', () => {
   const { trace, world } = variantRun(runPreset('first'), 'A')
-  expect(electionsOf(trace, world).map((election) => electionSaid(trace, election))).toEqual([
+  expect(electionsOf(trace, world).map((election) => describeElectionReason(trace, election))).toEqual([
     'needless: n1 led, was running and reachable when the timer fired, at 1519 ms',
     ...Array(4).fill('to repair: n1 had stepped down at 1529 ms, and nobody led'),
   ])
@@ -105,21 +105,21 @@ it('calls who is paused and believes that it leads no second leader', () => {
 it('keeps the lost answer in the sentence where the Fetch after it is too late', () => {
   const faults: World['faults'] = [{ at: 0, kind: 'lose message', node: 0, peer: 1, message: 'Fetch answer', on: true }]
   const { trace, world } = own({ faults }, '3.9.1', { 'controller.quorum.fetch.timeout.ms': 2400 })
-  expect(plain(quorumVerdict(trace, world).sentence)).toMatch(
+  expect(toPlainText(quorumResult(trace, world).sentence)).toMatch(
     /n1's answer to its Fetch was lost, it asked again only after controller\.quorum\.request\.timeout\.ms = 2.?000, and /,
   )
 })
 
 it('tells how much margin is gone where no leader was missed', () => {
   const { scenario, traces } = runPreset('kip1236p')
-  const [answer] = quorumAnswers(scenario, traces).map((a, i, all) => quorumGap(a, all[i + 1] ?? a))
+  const [answer] = quorumVariantRuns(scenario, traces).map((a, i, all) => quorumDifference(a, all[i + 1] ?? a))
   expect(answer).toMatchObject({ ms: -300, atLeast: true, none: false, words: ['more margin', 'less margin'] })
 })
 
 it('gives the reason for the time without a leader, and not what came to nothing before', () => {
   const says = (letter: 'A' | 'B') => {
     const { trace, world } = variantRun(runPreset('return'), letter)
-    return plain(quorumVerdict(trace, world).sentence)
+    return toPlainText(quorumResult(trace, world).sentence)
   }
   expect(says('B')).toBe("n1 steps down at 9020 ms, as n3's BeginQuorumEpoch answer is of epoch 5")
   expect(says('A')).toBe('n3 stands again at 9520 ms, after its backoff')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { fieldOf, kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
 import { word } from '../../../../src/core/trace/words.ts'
-import { firstVoter, realRows, type Workload, worldOf } from '../../../../src/labs/quorum/bench/workload.ts'
+import { countWorkloadEvents, firstVoter, type Workload, worldOf } from '../../../../src/labs/quorum/bench/workload.ts'
 import { simulateQuorum } from '../../../../src/labs/quorum/simulation/quorum.ts'
 import { MISSED, REQUEST_TIMEOUT, ROLE } from '../../../../src/labs/quorum/trace/events.ts'
 
@@ -26,7 +26,7 @@ function traceOf(workload: Workload): Trace {
 }
 
 test('the engine does the work that a workload counts', () => {
-  expect(realRows(traceOf(defaults))).toBe(2_282)
+  expect(countWorkloadEvents(traceOf(defaults))).toBe(2_282)
 })
 
 test('the dice of a workload take as many messages as it counts, of which so many are asked for again, and nobody is elected', () => {
@@ -34,6 +34,6 @@ test('the dice of a workload take as many messages as it counts, of which so man
   const rows = Array.from({ length: trace.rows }, (_, row) => row)
   const ofKind = (kind: number) => rows.filter((row) => kindOf(trace, row) === kind)
   const retries = ofKind(REQUEST_TIMEOUT).filter((row) => fieldOf(trace, row, 0) === word('Fetch'))
-  expect([realRows(trace), ofKind(MISSED).length, retries.length]).toEqual([991_371, 6_937, 5_165])
+  expect([countWorkloadEvents(trace), ofKind(MISSED).length, retries.length]).toEqual([991_371, 6_937, 5_165])
   expect(ofKind(ROLE)).toHaveLength(lossy.nodes)
 })

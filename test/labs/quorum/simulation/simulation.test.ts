@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { instant, ms, NEVER } from '../../../../src/core/time.ts'
-import { atOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace } from '../../../../src/core/trace/trace.ts'
+import { fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
 import { words } from '../../../../src/core/trace/words.ts'
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
 import * as kind from '../../../../src/labs/quorum/trace/events.ts'
@@ -21,7 +21,7 @@ const rowsOf = (trace: Trace, what: number, node: number): number[] =>
 /** The roles that a node took, each with when and the epoch. */
 const rolesOf = (trace: Trace, node: number): string[] =>
   rowsOf(trace, kind.ROLE, node).map(
-    (row) => `${atOf(trace, row)} ${words[fieldOf(trace, row, 1)]} ${fieldOf(trace, row, 2)}`,
+    (row) => `${timeOfRow(trace, row)} ${words[fieldOf(trace, row, 1)]} ${fieldOf(trace, row, 2)}`,
   )
 
 /** What was left of a node's fetch timer at each good fetch. */
@@ -141,5 +141,5 @@ describe('a run comes to its end', () => {
 test('a thread that spins says so once, and looks each millisecond', () => {
   const world = worldOfEra('kraft-4.1', 3_000, { config: configOf({ F: 1_000 }), latency: ms(100) })
   const spins = rowsOf(traceOf(world), kind.SPIN, 2)
-  expect(spins.map((row) => atOf(traceOf(world), row))).toEqual([1_000])
+  expect(spins.map((row) => timeOfRow(traceOf(world), row))).toEqual([1_000])
 })

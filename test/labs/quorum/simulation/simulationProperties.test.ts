@@ -2,18 +2,18 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { seededChance } from '../../../../src/core/engine/randomSource.ts'
+import { seededRandomSource } from '../../../../src/core/engine/randomSource.ts'
 import { kinds } from '../../../../src/core/trace/eventKinds.ts'
 import {
   armedByOf,
-  atOf,
   causeOf,
   fieldOf,
   kindOf,
-  restOf,
+  restFieldsOf,
   ruleOf,
   subjectOf,
   type Trace,
+  timeOfRow,
 } from '../../../../src/core/trace/trace.ts'
 import { word } from '../../../../src/core/trace/words.ts'
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
@@ -52,7 +52,7 @@ test('the same question gives the same bytes twice', () => {
 test('nothing comes before its cause, or before what armed it', () => {
   everyRow((trace, row) => {
     const later = [causeOf(trace, row), armedByOf(trace, row)].filter(
-      (other) => other >= row || (other >= 0 && atOf(trace, other) > atOf(trace, row)),
+      (other) => other >= row || (other >= 0 && timeOfRow(trace, other) > timeOfRow(trace, row)),
     )
     return later.length > 0 ? `comes before row ${later}` : undefined
   })
@@ -105,7 +105,7 @@ test('what arrives was sent, and arrives when it was said to', () => {
     if (kindOf(trace, sent) !== kind.SENT) return 'was not sent'
     if (fieldOf(trace, sent, 0) !== fieldOf(trace, row, 0)) return 'was sent as something else'
     if (fieldOf(trace, sent, 2) !== fieldOf(trace, row, 2)) return 'has another number'
-    return fieldOf(trace, sent, 5) === atOf(trace, row) ? undefined : 'should arrive at another instant'
+    return fieldOf(trace, sent, 5) === timeOfRow(trace, row) ? undefined : 'should arrive at another instant'
   })
 })
 
@@ -119,7 +119,7 @@ test('a margin is the deadline before less the instant of the good answer', () =
         if (kindOf(trace, row) === kind.ROLE) deadlines.delete(node)
         if (kindOf(trace, row) !== kind.FETCH_TIMER) continue
         const before = deadlines.get(node)
-        const left = before === undefined ? Number.NEGATIVE_INFINITY : Math.max(0, before - atOf(trace, row))
+        const left = before === undefined ? Number.NEGATIVE_INFINITY : Math.max(0, before - timeOfRow(trace, row))
         expect(fieldOf(trace, row, 1)).toBe(left)
         deadlines.set(node, fieldOf(trace, row, 0))
       }
@@ -135,7 +135,9 @@ test('a timer that fires was armed by a row whose deadline has come', () => {
     // A wait names what it waits for.
     if (armedBy < 0 || !timers.includes(kindOf(trace, armedBy)) || kindOf(trace, row) === kind.WAIT) return undefined
     if (subjectOf(trace, armedBy) !== subjectOf(trace, row)) return 'was armed elsewhere'
-    return fieldOf(trace, armedBy, 0) > atOf(trace, row) ? `comes before the deadline of row ${armedBy}` : undefined
+    return fieldOf(trace, armedBy, 0) > timeOfRow(trace, row)
+      ? `comes before the deadline of row ${armedBy}`
+      : undefined
   })
 })
 
@@ -153,7 +155,7 @@ test('a tick tells voters other than the leader itself', () => {
   everyRow((trace, row) => {
     if (kindOf(trace, row) !== kind.TICK) return undefined
     const { node } = trace.subjects[subjectOf(trace, row)] ?? {}
-    return restOf(trace, row).includes(node as number) ? 'tells the leader' : undefined
+    return restFieldsOf(trace, row).includes(node as number) ? 'tells the leader' : undefined
   })
 })
 
@@ -166,7 +168,7 @@ test('a thread that spins for a day does not look each millisecond of it', () =>
       config: configOf({ Q: 2_147_483_647 }),
       cuts: [cut(2, 1, 0)],
     }),
-    seededChance(1, true),
+    seededRandomSource(1, true),
   )
   expect(advance(1_000)).toBe(true)
   const { trace } = finish()

@@ -1,13 +1,13 @@
 // A quorum's run that a limit stopped says so first, and where; what it came to holds for what was seen until then.
 
 import { expect, test } from 'vitest'
-import { plain } from '../../../../src/core/text/richText.ts'
+import { toPlainText } from '../../../../src/core/text/richText.ts'
 import { ms } from '../../../../src/core/time.ts'
 import { LIMIT } from '../../../../src/core/trace/eventKinds.ts'
 import { kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
-import { quorumBehaviours } from '../../../../src/labs/quorum/behavior/behavior.ts'
-import { quorumSaid } from '../../../../src/labs/quorum/results/presetSummaries.ts'
-import { quorumVerdict } from '../../../../src/labs/quorum/results/result.ts'
+import { quorumBehaviors } from '../../../../src/labs/quorum/behavior/behavior.ts'
+import { summarizeQuorumPreset } from '../../../../src/labs/quorum/results/presetSummaries.ts'
+import { quorumResult } from '../../../../src/labs/quorum/results/result.ts'
 import type { QuorumConfig, QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
 import { worldWithVoters } from '../../../support/quorum/worlds.ts'
 import { run } from '../../../support/run.ts'
@@ -16,7 +16,7 @@ type Run = { readonly trace: Trace; readonly world: QuorumWorld }
 
 function ran(config: Partial<QuorumConfig>, change: Partial<QuorumWorld>): Run {
   const plainly = worldWithVoters(3)
-  const behaviour = quorumBehaviours['kraft-3.9']
+  const behaviour = quorumBehaviors['kraft-3.9']
   const world = { ...plainly, behaviour, ...change, config: { ...plainly.config, ...config } }
   return { trace: run({ quorum: world, seed: 1 }).trace, world }
 }
@@ -24,8 +24,8 @@ function ran(config: Partial<QuorumConfig>, change: Partial<QuorumWorld>): Run {
 const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
 
 function told({ trace, world }: Run) {
-  const { headline, caller, tone, row } = quorumVerdict(trace, world)
-  return { headline, caller: ordinary(plain(caller)), tone, row }
+  const { headline, caller, tone, row } = quorumResult(trace, world)
+  return { headline, caller: ordinary(toPlainText(caller)), tone, row }
 }
 
 test('a quiet one tells of its margin, and that it was stopped', () => {
@@ -41,9 +41,11 @@ test('one that was stopped before anything was seen has no figure', () => {
   const { headline, caller } = told({ trace, world })
   expect(headline).toBeUndefined()
   expect(caller).toBe(`stopped at ${trace.until} ms, at its limit of 20 rows; until then: no election`)
-  const [link] = quorumVerdict(trace, world).caller
+  const [link] = quorumResult(trace, world).caller
   expect(typeof link === 'object' && 'row' in link && kindOf(trace, link.row as number)).toBe(LIMIT)
-  expect(ordinary(plain(quorumSaid('', [{ name: 'it', trace, world }])[0] ?? []))).not.toContain('0 ms without')
+  expect(ordinary(toPlainText(summarizeQuorumPreset('', [{ name: 'it', trace, world }])[0] ?? []))).not.toContain(
+    '0 ms without',
+  )
 })
 
 test('one that elects at once tells of its elections until then', () => {
@@ -59,8 +61,8 @@ test('the answer claims nothing for what was not seen', () => {
     ...ran({}, { faults, rowLimit }),
   })
   const words = (rowLimit: number): string =>
-    quorumSaid('thousand-at-200', [answer('quiet', [], rowLimit), answer('lost', [fault], 1_000_000)])
-      .map(plain)
+    summarizeQuorumPreset('thousand-at-200', [answer('quiet', [], rowLimit), answer('lost', [fault], 1_000_000)])
+      .map(toPlainText)
       .join(' ')
   expect(words(1_000_000)).toContain('Enough by')
   expect(words(200)).not.toContain('Enough by')

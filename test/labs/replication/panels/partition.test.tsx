@@ -3,13 +3,13 @@
 import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { drawn } from '../../../../src/app/state/run.ts'
-import { lab } from '../../../../src/app/state/state.ts'
+import { reportDrawn } from '../../../../src/app/state/run.ts'
+import { appState } from '../../../../src/app/state/state.ts'
 import { redo, undo } from '../../../../src/app/state/undo.ts'
-import { selectedIn } from '../../../../src/app/state/view/view.ts'
+import { selectedEvent } from '../../../../src/app/state/view/view.ts'
 import Partition from '../../../../src/labs/replication/panels/Partition.tsx'
 import { goToStep } from '../../../../src/labs/replication/panels/schedule.ts'
-import PartitionWorld from '../../../../src/labs/replication/panels/World.tsx'
+import World from '../../../../src/labs/replication/panels/World.tsx'
 import { stepAt as stepOf } from '../../../../src/labs/replication/results/recordOutcomes.ts'
 import { parse } from '../../../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
@@ -51,7 +51,7 @@ async function open(schedule: string, ...variants: readonly (readonly [kafka: st
     expect(screen.getAllByRole('region', { name: /^The partition, / })).toHaveLength(variants.length),
   )
   await act(async () => {
-    drawn(shown())
+    reportDrawn(shown())
     goToStep(0)
   })
 }
@@ -242,7 +242,7 @@ test('arrows go from step to step', async () => {
 
 test('the schedule as text: what cannot be read stays, with its step and column', async () => {
   openLab(scenario('p', ['3.9', fix]))
-  render(<PartitionWorld />)
+  render(<World />)
   const field = screen.getByRole('textbox', { name: 'The schedule' })
   await userEvent.clear(field)
   await userEvent.type(field, 'p; f B; x C')
@@ -259,14 +259,14 @@ test('after an undo the reasons tell of the step at which the cursor stays', asy
   await waitForWorker(() => expect(where()).toBe('after step 3 of 3, f C'))
   act(undo)
   await waitForWorker(() => expect(where()).toBe('after step 3 of 9, f B'))
-  const place = selectedIn(lab())
+  const place = selectedEvent(appState())
   const trace = place && shown().answers[place.variant]?.trace
   expect(place && trace && stepOf(trace, place.row)).toBe(3)
 })
 
 test('a step that is played takes the place of a text that cannot be read', async () => {
   await open('p; f B', ['2.1', fix])
-  render(<PartitionWorld />)
+  render(<World />)
   const schedule = screen.getByRole('textbox', { name: 'The schedule' })
   await userEvent.type(schedule, '; oops')
   expect(schedule).toHaveValue('p; f B; oops')

@@ -1,11 +1,11 @@
 // What was found of promises outlives the page, and never the engine that found it.
 
 import { beforeEach, expect, test, vi } from 'vitest'
-import { foundBefore, keepFound } from '../../../../src/labs/replication/panels/promises/cache.ts'
-import type { PromiseVerdict } from '../../../../src/labs/replication/worker/messages.ts'
+import { loadCachedResults, saveCachedResults } from '../../../../src/labs/replication/panels/promises/cache.ts'
+import type { PromiseResult } from '../../../../src/labs/replication/worker/messages.ts'
 
-const holds: PromiseVerdict = { verdict: 'holds', states: 870 }
-const broken: PromiseVerdict = {
+const holds: PromiseResult = { verdict: 'holds', states: 870 }
+const broken: PromiseResult = {
   verdict: 'broken',
   states: 12,
   story: { breaks: 'ackedLoss', order: 'ABC', steps: ['p', 'c A', 'd A'] },
@@ -18,31 +18,31 @@ beforeEach(() => {
 })
 
 test('what was found comes back, but for what ran out of room', () => {
-  keepFound(
+  saveCachedResults(
     new Map([
       ['a', holds],
       ['b', broken],
       ['c', { verdict: 'undecided', states: 400_000 }],
     ]),
   )
-  expect([...foundBefore()]).toEqual([
+  expect([...loadCachedResults()]).toEqual([
     ['a', holds],
     ['b', broken],
   ])
 })
 
 test('another engine answers for itself', () => {
-  keepFound(new Map([['a', holds]]))
+  saveCachedResults(new Map([['a', holds]]))
   vi.stubEnv('ENGINE', 'of tomorrow')
-  expect(foundBefore().size).toBe(0)
+  expect(loadCachedResults().size).toBe(0)
 })
 
 test('an engine without a name keeps nothing, and trusts nothing', () => {
-  keepFound(new Map([['a', holds]]))
+  saveCachedResults(new Map([['a', holds]]))
   vi.stubEnv('ENGINE', undefined)
-  expect(foundBefore().size).toBe(0)
+  expect(loadCachedResults().size).toBe(0)
   localStorage.clear()
-  keepFound(new Map([['a', holds]]))
+  saveCachedResults(new Map([['a', holds]]))
   expect(localStorage).toHaveLength(0)
 })
 
@@ -55,18 +55,18 @@ test.each<[says: string, found: unknown]>([
   ['a story of no steps', [['a', { ...broken, story: { ...broken.story, steps: [1] } }]]],
 ])('what somebody else wrote is not taken for a verdict: %s', (_, found) => {
   localStorage.setItem('timeout-lab.promises', JSON.stringify({ by: 'of today', found }))
-  expect(foundBefore().size).toBe(0)
+  expect(loadCachedResults().size).toBe(0)
 })
 
 test('what was cut short is asked anew', () => {
   localStorage.setItem('timeout-lab.promises', '{"by":"of today","found":[["a"')
-  expect(foundBefore().size).toBe(0)
+  expect(loadCachedResults().size).toBe(0)
 })
 
 test('the oldest give way to the newest', () => {
-  keepFound(new Map(Array.from({ length: 1600 }, (_, nth) => [`cell ${nth}`, holds])))
-  const [first] = [...foundBefore().keys()]
-  expect(foundBefore().size).toBe(1500)
+  saveCachedResults(new Map(Array.from({ length: 1600 }, (_, nth) => [`cell ${nth}`, holds])))
+  const [first] = [...loadCachedResults().keys()]
+  expect(loadCachedResults().size).toBe(1500)
   expect(first).toBe('cell 100')
 })
 
@@ -76,13 +76,13 @@ test('a browser that refuses to keep it breaks nothing', () => {
   }
   vi.spyOn(Storage.prototype, 'setItem').mockImplementation(refuse)
   vi.spyOn(Storage.prototype, 'getItem').mockImplementation(refuse)
-  keepFound(new Map([['a', holds]]))
-  expect(foundBefore().size).toBe(0)
+  saveCachedResults(new Map([['a', holds]]))
+  expect(loadCachedResults().size).toBe(0)
   vi.restoreAllMocks()
 })
 
 test('the table begins with what an earlier page found, and keeps what it finds', async () => {
-  keepFound(new Map([['a', holds]]))
+  saveCachedResults(new Map([['a', holds]]))
   vi.resetModules()
   const { usePromises } = await import('../../../../src/labs/replication/panels/promises/searchQueue.ts')
   expect([...usePromises.getState().known.keys()]).toEqual(['a'])

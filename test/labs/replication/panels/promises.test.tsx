@@ -5,22 +5,22 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test, vi } from 'vitest'
 import Promises from '../../../../src/labs/replication/panels/promises/Promises.tsx'
 import {
-  change,
-  halt,
-  keyOf,
-  promised,
-  roomFor,
-  rooms,
-  search,
+  memoryEstimate,
+  pauseSearches,
+  promiseQueries,
+  resultKey,
+  setSearchOptions,
+  startSearches,
+  stateLimits,
   usePromises,
 } from '../../../../src/labs/replication/panels/promises/searchQueue.ts'
-import { plainExtras } from '../../../../src/labs/replication/promises/table.ts'
+import { defaultOverrides } from '../../../../src/labs/replication/promises/table.ts'
 import { asked, openLab } from '../../../support/page.ts'
 import { stubWorker, waitForWorker } from '../../../support/replication/workerStub.ts'
 
 beforeEach(() => {
   stubWorker()
-  change({ extras: plainExtras, statesMax: rooms[0] })
+  setSearchOptions({ extras: defaultOverrides, statesMax: stateLimits[0] })
   usePromises.setState({ known: new Map() })
 })
 
@@ -49,7 +49,7 @@ test('a cell that is not known is searched for by a click, and says how it came 
   await open()
   await userEvent.click(chip('The fix: both', '4.0 with ELR', 'H1'))
   await waitForWorker(() => expect(chip('The fix: both', '4.0 with ELR', 'H1')).toHaveAccessibleName(/holds, in/))
-  act(halt)
+  act(pauseSearches)
   expect(chip('The fix: both', '4.0 with ELR', 'H1')).toHaveAccessibleName(
     /Bounds: 1 crash, one down at once, no restart, 2 records\.$/,
   )
@@ -59,7 +59,7 @@ test('what is broken opens its story, which real brokers were seen to break as w
   await open()
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
   await waitForWorker(() => expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/is broken/))
-  act(halt)
+  act(pauseSearches)
   expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/Seen on real Kafka 0\.8\.1\.1 \(G2\)\./)
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
   await waitForWorker(() => expect(asked().lab).toBe('replication'))
@@ -76,17 +76,17 @@ test('the search stops where it stands, says so, and goes on from there', async 
   const known = usePromises.getState().known.size
   await new Promise((resolve) => setTimeout(resolve, 60))
   // What was on its way as it stopped may still arrive, one a search; nothing else is begun.
-  expect(usePromises.getState().known.size).toBeLessThanOrEqual(known + roomFor(rooms[0]).searches)
+  expect(usePromises.getState().known.size).toBeLessThanOrEqual(known + memoryEstimate(stateLimits[0]).searches)
   await userEvent.click(screen.getByText('Go on'))
   await waitForWorker(() => expect(usePromises.getState().known.size).toBeGreaterThan(known + 4))
-  act(halt)
+  act(pauseSearches)
 })
 
 test('what is known stays for as long as the page does', async () => {
   await open()
   await userEvent.click(chip('Case 2, acks=2', '0.8.2', 'H2'))
   await waitForWorker(() => expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/is broken/))
-  act(halt)
+  act(pauseSearches)
   cleanup()
   show()
   expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/is broken/)
@@ -100,20 +100,22 @@ test('how much memory it may take stands there before anything starts', async ()
   await open()
   expect(screen.getByText(/up to \d+ MB of memory; one that meets more states stays undecided/)).toBeInTheDocument()
   const room = screen.getByLabelText(/^at most/)
-  await userEvent.selectOptions(room, String(rooms[2]))
+  await userEvent.selectOptions(room, String(stateLimits[2]))
   expect(screen.getByText(/up to .* MB of memory/)).toBeInTheDocument()
   expect(usePromises.getState().phase).toBe('idle')
 })
 
 test('a search with too little room is undecided, and asked again with more', async () => {
   usePromises.setState({ statesMax: 50 as never })
-  const first = promised.find(({ cell, history }) => history.name === 'H1a' && cell.column.variant === 'kafka-2.1')!
-  search(first)
+  const first = promiseQueries.find(
+    ({ cell, history }) => history.name === 'H1a' && cell.column.variant === 'kafka-2.1',
+  )!
+  startSearches(first)
   await waitForWorker(() => expect([...usePromises.getState().known.values()][0]?.verdict).toBeDefined())
-  act(halt)
+  act(pauseSearches)
   const [{ verdict } = {}] = [...usePromises.getState().known.values()]
   expect(['undecided', 'broken']).toContain(verdict)
-  change({ statesMax: rooms[0] })
+  setSearchOptions({ statesMax: stateLimits[0] })
   expect([...usePromises.getState().known.values()].every((known) => known.verdict !== 'undecided')).toBe(true)
 })
 
@@ -129,7 +131,7 @@ test('the words under the table follow what is found of the cell that they tell 
   await waitForWorker(() =>
     expect(document.querySelector('.cell-told')).toHaveTextContent(/is broken: a record that was sent is lost/),
   )
-  act(halt)
+  act(pauseSearches)
 })
 
 test('a finger that points at a broken cell opens nothing: its story has a button', async () => {
@@ -138,7 +140,7 @@ test('a finger that points at a broken cell opens nothing: its story has a butto
   await userEvent.selectOptions(screen.getByLabelText('Release'), 'kafka-0.8.1')
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
   await waitForWorker(() => expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/is broken/))
-  act(halt)
+  act(pauseSearches)
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
   expect(asked().lab).toBe('client')
   await userEvent.click(screen.getByText('Open its story'))
@@ -151,11 +153,13 @@ type Known =
 
 /** What is found of a cell, without a search. */
 function found(row: string, variant: string, history: string, story: NonNullable<Known['story']>): void {
-  const cell = promised.find(
+  const cell = promiseQueries.find(
     (each) => each.cell.row.name === row && each.cell.column.variant === variant && each.history.name === history,
   )!
   const { known } = usePromises.getState()
-  usePromises.setState({ known: new Map(known).set(keyOf(cell, plainExtras), { verdict: 'broken', states: 9, story }) })
+  usePromises.setState({
+    known: new Map(known).set(resultKey(cell, defaultOverrides), { verdict: 'broken', states: 9, story }),
+  })
 }
 
 test('loss and standstill have signs of their own', async () => {

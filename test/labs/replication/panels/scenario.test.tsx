@@ -1,18 +1,18 @@
 import { render, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import { eventsOf, noFilter } from '../../../../src/app/events/eventList.ts'
+import { listEvents, noFilter } from '../../../../src/app/events/eventList.ts'
 import Share from '../../../../src/app/frame/Share.tsx'
-import { Verdicts } from '../../../../src/app/results/ResultCards.tsx'
-import { Reasons } from '../../../../src/app/results/Why.tsx'
-import Question from '../../../../src/app/scenario/ScenarioPanel.tsx'
-import { drawn } from '../../../../src/app/state/run.ts'
-import { select } from '../../../../src/app/state/view/view.ts'
+import { ResultCards } from '../../../../src/app/results/ResultCards.tsx'
+import { Why } from '../../../../src/app/results/Why.tsx'
+import ScenarioPanel from '../../../../src/app/scenario/ScenarioPanel.tsx'
+import { reportDrawn } from '../../../../src/app/state/run.ts'
+import { selectEvent } from '../../../../src/app/state/view/view.ts'
 import { kindOf } from '../../../../src/core/trace/trace.ts'
 import { labOf } from '../../../../src/labs/lab.ts'
 import { ScheduleField } from '../../../../src/labs/replication/panels/ScheduleField.tsx'
-import PartitionWorld from '../../../../src/labs/replication/panels/World.tsx'
-import { partitionFates } from '../../../../src/labs/replication/results/recordOutcomes.ts'
+import World from '../../../../src/labs/replication/panels/World.tsx'
+import { partitionOutcomes } from '../../../../src/labs/replication/results/recordOutcomes.ts'
 import { ACKED_LOST } from '../../../../src/labs/replication/trace/events.ts'
 import { asked, openLab, shown } from '../../../support/page.ts'
 import { presetScenario } from '../../../support/run.ts'
@@ -23,7 +23,7 @@ beforeEach(() => {
 
 test('a partition’s form has its order, its variants and their settings, and no broker, fault or world of a client', async () => {
   const user = userEvent.setup()
-  render(<Question />)
+  render(<ScenarioPanel />)
   const order = await screen.findByRole('combobox', { name: 'Order of the assignment' })
   expect(order).toHaveValue('BCA')
   await user.selectOptions(order, 'A, B, C')
@@ -39,7 +39,7 @@ test('a partition’s form has its order, its variants and their settings, and n
 
 test('a release that takes a number of replicas shows the one that is set', async () => {
   openLab(presetScenario('kafka-1555-case-2'))
-  render(<Question />)
+  render(<ScenarioPanel />)
   const acks = await screen.findByRole('combobox', { name: 'acks, 0.8.2, acks=2' })
   expect(acks).toHaveValue('2')
   await userEvent.selectOptions(acks, '3')
@@ -53,15 +53,15 @@ const difference = async () => {
 
 test('the difference shows first the pair that tells, be it that writes go on', async () => {
   openLab(presetScenario('eligible-leader-replicas'))
-  render(<Verdicts />)
-  drawn(shown())
+  render(<ResultCards />)
+  reportDrawn(shown())
   await waitFor(async () => expect(await difference()).toEqual(['writes go on', 'C → D']))
 })
 
 test('only what is good has a tick, and what stands still says so in place of a number', async () => {
   openLab(presetScenario('unclean-election'))
-  render(<Verdicts />)
-  drawn(shown())
+  render(<ResultCards />)
+  reportDrawn(shown())
   const card = await screen.findByRole('article', { name: '0.8.2, off' })
   await waitFor(() => expect(card.querySelectorAll('p.good, p.bad')).toHaveLength(2))
   expect(card.querySelector('p.good')).toHaveTextContent('✓ m0 is acknowledged, by step 3, and kept')
@@ -69,8 +69,8 @@ test('only what is good has a tick, and what stands still says so in place of a 
 })
 
 test('its verdicts count records', async () => {
-  render(<Verdicts />)
-  drawn(shown())
+  render(<ResultCards />)
+  reportDrawn(shown())
   const figures = await waitFor(() => {
     const all = screen.getAllByTitle('Show the moment').map(({ textContent }) => textContent?.replace(/\s+/g, ' '))
     expect(all.length).toBe(4)
@@ -85,11 +85,11 @@ test('its verdicts count records', async () => {
 })
 
 test('its reasons go back by steps, and no timer is armed', async () => {
-  render(<Reasons />)
+  render(<Why />)
   const trace = shown().answers[1]?.trace
   if (!trace) throw new Error('no run')
   const lost = Array.from({ length: trace.rows }, (_, row) => row).find((row) => kindOf(trace, row) === ACKED_LOST) ?? 0
-  select(1, lost)
+  selectEvent(1, lost)
   expect(await screen.findByRole('heading', { name: /m0 was acknowledged and is lost/ })).toBeVisible()
   expect(screen.getAllByRole('button', { name: 'Go to step 8' }).length).toBeGreaterThan(0)
   expect(screen.getAllByRole('button', { name: 'Go to step 6' }).length).toBeGreaterThan(0)
@@ -100,7 +100,7 @@ const topicsOf = (lab: string): readonly string[] => labOf({ lab }).events.topic
 
 test('the list of a partition has topics of its own, and each has its rows', () => {
   const run = shown()
-  const count = (topic: string) => eventsOf(run, { ...noFilter, topic }).length
+  const count = (topic: string) => listEvents(run, { ...noFilter, topic }).length
   const topics = topicsOf('replication').filter((topic) => topic !== 'events')
   for (const topic of topics) expect([topic, count(topic) > 0]).toEqual([topic, true])
   // The first row of each run is of no topic.
@@ -111,14 +111,14 @@ test('the list of a partition has topics of its own, and each has its rows', () 
 
 test('a story of the table says what was asked, and within which bounds', async () => {
   openLab({ ...presetScenario('rolling-crashes'), title: 'The fix: both, 2.1: R1 in H1a blocks in 9' })
-  render(<PartitionWorld />)
+  render(<World />)
   expect(screen.getByText(/^R1 of Kafka 2\.1, acks=all · min ISR 2 · unclean off: with one broker down/)).toBeVisible()
   expect(screen.getByText(/^No\. This is a shortest story among all of H1a: up to 3 crashes/)).toBeVisible()
 })
 
 test('what its schedule could not do is told below it, with the variants where it could not', async () => {
   const user = userEvent.setup()
-  render(<Question />)
+  render(<ScenarioPanel />)
   const schedule = await screen.findByRole('textbox', { name: 'The schedule' })
   await user.clear(schedule)
   await user.type(schedule, 'p; f B; r A; p; p; p; p; p; p')
@@ -130,11 +130,11 @@ test('what its schedule could not do is told below it, with the variants where i
   )
   expect(notes).not.toHaveTextContent('more')
   // That the lab follows no more records is nobody's refusal.
-  for (const { trace } of shown().answers) expect(partitionFates(trace).refused).toEqual([])
+  for (const { trace } of shown().answers) expect(partitionOutcomes(trace).refused).toEqual([])
 })
 
 test('a schedule that could be taken has nothing below it', async () => {
-  render(<Question />)
+  render(<ScenarioPanel />)
   const schedule = await screen.findByRole('textbox', { name: 'The schedule' })
   const user = userEvent.setup()
   await user.clear(schedule)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readSchedule } from '../../../../src/labs/replication/scenario/schedule.ts'
-import type { PartitionQuestion } from '../../../../src/labs/replication/scenario/world.ts'
+import type { PartitionSpec } from '../../../../src/labs/replication/scenario/world.ts'
 import { Partition } from '../../../../src/labs/replication/simulation/partition.ts'
 import { choicesAfter } from '../../../../src/labs/replication/simulation/play.ts'
 import { partitionInput, playSchedule } from '../../../support/replication/partition.ts'
@@ -8,7 +8,7 @@ import { partitionInput, playSchedule } from '../../../support/replication/parti
 const min2 = { 'min.insync.replicas': 2 }
 const recent = partitionInput('kafka-2.1', min2)
 
-type Row = [why: string, question: PartitionQuestion, schedule: string, refused: string]
+type Row = [why: string, question: PartitionSpec, schedule: string, refused: string]
 
 test.each<Row>([
   [

@@ -2,29 +2,26 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import {
-  type ReplicationBehaviourId,
-  replicationBehaviours,
-} from '../../../../src/labs/replication/behavior/behavior.ts'
+import { type ReplicationBehaviorId, replicationBehaviors } from '../../../../src/labs/replication/behavior/behavior.ts'
 import { readStep, type Step } from '../../../../src/labs/replication/scenario/schedule.ts'
 import { assignments, partitionProblems } from '../../../../src/labs/replication/scenario/world.ts'
 import { has } from '../../../../src/labs/replication/simulation/brokerSet.ts'
-import { endOf, idsOf } from '../../../../src/labs/replication/simulation/log.ts'
+import { logEndOffset, recordIdSet } from '../../../../src/labs/replication/simulation/log.ts'
 import { Partition } from '../../../../src/labs/replication/simulation/partition.ts'
 import {
   enabledSteps,
-  impossible,
-  MOST_STEPS,
+  impossibleReason,
+  MAX_POSSIBLE_STEPS,
   possibleSteps,
 } from '../../../../src/labs/replication/simulation/possibleSteps.ts'
-import { State, WORDS } from '../../../../src/labs/replication/simulation/state.ts'
-import { lineOf, told } from '../../../../src/labs/replication/simulation/stateText.ts'
-import { reasonsOf } from '../../../../src/labs/replication/simulation/stepEvents.ts'
+import { STATE_WORDS, State } from '../../../../src/labs/replication/simulation/state.ts'
+import { stateKey, toPlainState } from '../../../../src/labs/replication/simulation/stateText.ts'
+import { stepEvents } from '../../../../src/labs/replication/simulation/stepEvents.ts'
 import { partitionInput } from '../../../support/replication/partition.ts'
 
 const questions = fc
   .record({
-    variant: fc.constantFrom(...(Object.keys(replicationBehaviours) as ReplicationBehaviourId[])),
+    variant: fc.constantFrom(...(Object.keys(replicationBehaviors) as ReplicationBehaviorId[])),
     acks: fc.constantFrom(-1, -1, -1, 0, 1, 2),
     minIsr: fc.integer({ min: 1, max: 3 }),
     unclean: fc.boolean(),
@@ -53,7 +50,7 @@ type Visit = (p: Partition, before: State, taken: Step, after: State) => void
 
 /** Walks through a history: each number picks one of the steps that are enabled. */
 function walk(p: Partition, history: readonly number[], visit: Visit): void {
-  const s = p.start()
+  const s = p.initialState()
   for (const pick of history) {
     const enabled = enabledSteps(p, s)
     if (enabled.length === 0) return
@@ -73,7 +70,7 @@ const everywhere = (visit: Visit): void =>
 
 test('a state unpacks to what was packed', () =>
   everywhere((_p, _before, _taken, s) => {
-    const words = new Int32Array(WORDS)
+    const words = new Int32Array(STATE_WORDS)
     s.pack(words, 0)
     const again = new State()
     again.unpack(words, 0)
@@ -83,10 +80,10 @@ test('a state unpacks to what was packed', () =>
 test('states of one variant have equal words where they have equal lines, and only there', () => {
   const lines = new Map<string, string>()
   everywhere((p, _before, _taken, s) => {
-    const words = new Int32Array(WORDS)
+    const words = new Int32Array(STATE_WORDS)
     s.pack(words, 0)
-    const line = `${p.question.variant} ${lineOf(s, true)}`
-    const key = `${p.question.variant} ${words.join()}`
+    const line = `${p.spec.variant} ${stateKey(s, true)}`
+    const key = `${p.spec.variant} ${words.join()}`
     expect(lines.get(key) ?? line).toBe(line)
     lines.set(key, line)
   })
@@ -95,25 +92,25 @@ test('states of one variant have equal words where they have equal lines, and on
 
 test('every step says what it did, and no text has a hole', () =>
   everywhere((p, before, taken, after) => {
-    const reasons = reasonsOf(p, before, taken, after)
+    const reasons = stepEvents(p, before, taken, after)
     expect(reasons.length).toBeGreaterThan(0)
     for (const { what } of reasons) expect(what).toMatch(/^[A-Zm].*[^ ]\.$/)
-    expect(JSON.stringify([reasons, told(after)])).not.toMatch(/undefined|NaN/)
+    expect(JSON.stringify([reasons, toPlainState(after)])).not.toMatch(/undefined|NaN/)
   }))
 
 test('what is enabled is possible, and fits its room', () =>
   everywhere((p, _before, _taken, s) => {
-    expect(possibleSteps(p, s, new Int32Array(MOST_STEPS))).toBeLessThanOrEqual(MOST_STEPS)
+    expect(possibleSteps(p, s, new Int32Array(MAX_POSSIBLE_STEPS))).toBeLessThanOrEqual(MAX_POSSIBLE_STEPS)
     for (const words of enabledSteps(p, s)) {
       const step = readStep(words)
       if (typeof step === 'object') throw new Error(step.what)
-      expect(impossible(p, s, step)).toBeUndefined()
+      expect(impossibleReason(p, s, step)).toBeUndefined()
     }
   }))
 
 test('a high watermark never passes its log, and a leader is in the ISR', () =>
   everywhere((_p, _before, _taken, s) => {
-    for (let b = 0; b < 3; b++) expect(s.hw[b]).toBeLessThanOrEqual(endOf(s.log[b] as number))
+    for (let b = 0; b < 3; b++) expect(s.hw[b]).toBeLessThanOrEqual(logEndOffset(s.log[b] as number))
     if (s.leader < 3) expect(has(s.isr, s.leader)).toBe(true)
   }))
 
@@ -125,8 +122,8 @@ test('one leader at most an epoch', () =>
 
 test('since 2.1, with unclean election off and logs that stay, all that may lead hold what acks=all acknowledged', () =>
   everywhere((p, _before, _taken, s) => {
-    const { variant, config, bounds } = p.question
-    const isSafe = replicationBehaviours[variant].join === 'high watermark and epoch start'
+    const { variant, config, bounds } = p.spec
+    const isSafe = replicationBehaviors[variant].join === 'high watermark and epoch start'
     if (!isSafe || config.acks !== -1 || config['unclean.leader.election.enable'] || bounds.crashMayLoseLog) return
-    for (let b = 0; b < 3; b++) if (has(s.isr | s.elr, b)) expect(s.acked & ~idsOf(s.log[b] as number)).toBe(0)
+    for (let b = 0; b < 3; b++) if (has(s.isr | s.elr, b)) expect(s.acked & ~recordIdSet(s.log[b] as number)).toBe(0)
   }))

@@ -1,14 +1,14 @@
 // By which rules a step goes; what the states are is held by recordings.
 
 import { expect, test } from 'vitest'
-import type { PartitionQuestion } from '../../../../src/labs/replication/scenario/world.ts'
-import { sentenceOf } from '../../../../src/labs/replication/simulation/stepEvents.ts'
+import type { PartitionSpec } from '../../../../src/labs/replication/scenario/world.ts'
+import { joinDescriptions } from '../../../../src/labs/replication/simulation/stepEvents.ts'
 import { partitionInput, playSchedule } from '../../../support/replication/partition.ts'
 
 const min2 = { 'min.insync.replicas': 2 }
 const copied = 'p; f B; f B; f C; f C'
 
-type Row = [says: string, question: PartitionQuestion, schedule: string, rules: string[]]
+type Row = [says: string, question: PartitionSpec, schedule: string, rules: string[]]
 
 test.each<Row>([
   [
@@ -157,7 +157,7 @@ test.each<Row>([
 
 test('a step is told in its order, from the crash to the loss', () => {
   const { played: steps } = playSchedule(partitionInput('kafka-0.8.2', min2), `${copied}; c A; c B; d A; d B`)
-  expect(sentenceOf(steps.at(-1)?.reasons ?? [])).toBe(
+  expect(joinDescriptions(steps.at(-1)?.reasons ?? [])).toBe(
     'The controller takes B for dead. C leads epoch 2 with an empty log. The ISR is C. m0 was acknowledged and is lost: C leads without it.',
   )
 })

@@ -5,7 +5,6 @@ import { describe, expect, test } from 'vitest'
 import { instant } from '../../../../src/core/time.ts'
 import {
   armedByOf,
-  atOf,
   causeOf,
   declarationOf,
   fieldOf,
@@ -13,26 +12,19 @@ import {
   ruleOf,
   subjectOf,
   type Trace,
+  timeOfRow,
 } from '../../../../src/core/trace/trace.ts'
-import {
-  type ReplicationBehaviourId,
-  replicationBehaviours,
-} from '../../../../src/labs/replication/behavior/behavior.ts'
-import { partitionFates } from '../../../../src/labs/replication/results/recordOutcomes.ts'
+import { type ReplicationBehaviorId, replicationBehaviors } from '../../../../src/labs/replication/behavior/behavior.ts'
+import { partitionOutcomes } from '../../../../src/labs/replication/results/recordOutcomes.ts'
 import { readSchedule } from '../../../../src/labs/replication/scenario/schedule.ts'
-import {
-  assignments,
-  type PartitionQuestion,
-  STEP,
-  unbounded,
-} from '../../../../src/labs/replication/scenario/world.ts'
-import { idsOf } from '../../../../src/labs/replication/simulation/log.ts'
+import { assignments, type PartitionSpec, STEP_MS, unbounded } from '../../../../src/labs/replication/scenario/world.ts'
+import { recordIdSet } from '../../../../src/labs/replication/simulation/log.ts'
 import { Partition } from '../../../../src/labs/replication/simulation/partition.ts'
-import { impossible } from '../../../../src/labs/replication/simulation/possibleSteps.ts'
-import { isLed } from '../../../../src/labs/replication/simulation/state.ts'
+import { impossibleReason } from '../../../../src/labs/replication/simulation/possibleSteps.ts'
+import { isLeaderUp } from '../../../../src/labs/replication/simulation/state.ts'
 import { idsIn } from '../../../../src/labs/replication/simulation/stateText.ts'
 import * as kind from '../../../../src/labs/replication/trace/events.ts'
-import { textOf } from '../../../../src/labs/replication/trace/rules.ts'
+import { partitionRuleText } from '../../../../src/labs/replication/trace/rules.ts'
 import { sentence } from '../../../support/results.ts'
 import { run } from '../../../support/run.ts'
 
@@ -42,15 +34,15 @@ const stepsOf = (schedule: string) => {
   return read.steps
 }
 
-const played = (question: PartitionQuestion, schedule: string, rowLimit = 100_000): Trace => {
+const played = (question: PartitionSpec, schedule: string, rowLimit = 100_000): Trace => {
   const steps = stepsOf(schedule)
-  const until = instant((steps.length + 1) * STEP)
+  const until = instant((steps.length + 1) * STEP_MS)
   return run({ partition: { lab: 'replication', question, steps, until, rowLimit } }).trace
 }
 
-const ids = Object.keys(replicationBehaviours) as ReplicationBehaviourId[]
+const ids = Object.keys(replicationBehaviors) as ReplicationBehaviorId[]
 
-const questions: fc.Arbitrary<PartitionQuestion> = fc
+const questions: fc.Arbitrary<PartitionSpec> = fc
   .record({
     variant: fc.constantFrom(...ids),
     acks: fc.constantFrom(-1, -1, -1, 0, 1, 2, 3),
@@ -80,7 +72,7 @@ const step = fc.oneof(
 )
 const schedules = fc.array(step, { maxLength: 40 }).map((all) => all.join('; '))
 
-const everywhere = (check: (trace: Trace, question: PartitionQuestion, schedule: string) => void): void =>
+const everywhere = (check: (trace: Trace, question: PartitionSpec, schedule: string) => void): void =>
   fc.assert(
     fc.property(questions, schedules, (question, schedule) => check(played(question, schedule), question, schedule)),
   )
@@ -93,7 +85,7 @@ describe('for any schedule', () => {
       for (const row of rowsOf(trace)) {
         expect(sentence(trace, row)).toMatch(/^[A-Z m].*\.$/)
         expect(sentence(trace, row)).not.toMatch(/undefined|NaN|Infinity/)
-        if (row > 0) expect(textOf(ruleOf(trace, row)).says).not.toBe('')
+        if (row > 0) expect(partitionRuleText(ruleOf(trace, row)).says).not.toBe('')
         expect(causeOf(trace, row)).toBeLessThan(row)
         expect(armedByOf(trace, row)).toBeLessThan(row)
         const isStep = [kind.STEP, kind.SKIPPED].includes(kindOf(trace, row))
@@ -105,13 +97,13 @@ describe('for any schedule', () => {
     everywhere((trace, question, schedule) => {
       const steps = stepsOf(schedule)
       const rows = rowsOf(trace).filter((row) => [kind.STEP, kind.SKIPPED].includes(kindOf(trace, row)))
-      expect(rows.map((row) => [fieldOf(trace, row, 0), atOf(trace, row)])).toEqual(
-        steps.map((_, i) => [i + 1, (i + 1) * STEP]),
+      expect(rows.map((row) => [fieldOf(trace, row, 0), timeOfRow(trace, row)])).toEqual(
+        steps.map((_, i) => [i + 1, (i + 1) * STEP_MS]),
       )
       const partition = new Partition(question, true)
-      const s = partition.start()
+      const s = partition.initialState()
       steps.forEach((taken, i) => {
-        const refusal = impossible(partition, s, taken)
+        const refusal = impossibleReason(partition, s, taken)
         const row = rows[i] as number
         // That Kafka refuses a record is no step that cannot be.
         const isRefused = refusal?.startsWith('NOT_ENOUGH_REPLICAS') ?? false
@@ -124,15 +116,15 @@ describe('for any schedule', () => {
   test('what became of the records is what the states say', () =>
     everywhere((trace, question, schedule) => {
       const partition = new Partition(question, true)
-      const s = partition.start()
+      const s = partition.initialState()
       let lost = 0
       for (const taken of stepsOf(schedule)) {
-        if (impossible(partition, s, taken) !== undefined) continue
+        if (impossibleReason(partition, s, taken) !== undefined) continue
         partition.apply(s, taken)
-        if (isLed(s)) lost = s.acked & ~idsOf(s.log[s.leader] as number)
+        if (isLeaderUp(s)) lost = s.acked & ~recordIdSet(s.log[s.leader] as number)
       }
-      const { records } = partitionFates(trace)
-      expect(records.length).toBe(s.next)
+      const { records } = partitionOutcomes(trace)
+      expect(records.length).toBe(s.nextRecordId)
       expect(records.filter(({ acked }) => acked !== undefined).map(({ id }) => id)).toEqual(idsIn(s.acked))
       expect(records.filter((record) => record.lost !== undefined).map(({ id }) => id)).toEqual(idsIn(lost))
     }))
@@ -143,7 +135,7 @@ describe('for any schedule', () => {
     }))
 })
 
-const recipe: PartitionQuestion = {
+const recipe: PartitionSpec = {
   variant: 'kafka-0.9',
   config: { acks: -1, 'min.insync.replicas': 2, 'unclean.leader.election.enable': false },
   order: 'ABC',

@@ -1,16 +1,16 @@
 // A schedule as a picture shows it: with the steps that could not be, and what could come next.
 
 import { expect, test } from 'vitest'
-import type { ReplicationBehaviourId } from '../../../../src/labs/replication/behavior/behavior.ts'
+import type { ReplicationBehaviorId } from '../../../../src/labs/replication/behavior/behavior.ts'
 import { readSchedule } from '../../../../src/labs/replication/scenario/schedule.ts'
 import type { PartitionConfig } from '../../../../src/labs/replication/scenario/world.ts'
-import { sceneOf } from '../../../../src/labs/replication/simulation/snapshots.ts'
+import { snapshotsOf } from '../../../../src/labs/replication/simulation/snapshots.ts'
 import { partitionInput } from '../../../support/replication/partition.ts'
 
-function scene(variant: ReplicationBehaviourId, config: Partial<PartitionConfig>, schedule: string) {
+function scene(variant: ReplicationBehaviorId, config: Partial<PartitionConfig>, schedule: string) {
   const read = readSchedule(schedule)
   if ('what' in read) throw new Error(read.what)
-  return sceneOf(partitionInput(variant, config), read.steps)
+  return snapshotsOf(partitionInput(variant, config), read.steps)
 }
 
 const all = { acks: -1, 'min.insync.replicas': 2, 'unclean.leader.election.enable': false }

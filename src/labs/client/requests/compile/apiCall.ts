@@ -1,15 +1,15 @@
 // One call of a consumer or an admin client, as a run takes it: what bounds it and its attempts in a release.
 
 import { FOREVER, ms } from '../../../../core/time.ts'
-import { lengthOf, settingsInForce } from '../../../../kafka/settings/effective.ts'
+import { effectiveSettings, settingDuration } from '../../../../kafka/settings/effective.ts'
 import type { Variant } from '../../../../scenario/scenario.ts'
-import type { BehaviourId } from '../../behavior/connections.ts'
-import { behaviourIdOf } from '../../behavior/releases.ts'
+import type { BehaviorId } from '../../behavior/connections.ts'
+import { behaviorIdOf } from '../../behavior/releases.ts'
 import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import type { ApiWorkload } from '../../scenario/types.ts'
 
 /** The knobs of the two clients above the network layer. */
-type CallBehaviour = {
+type CallBehavior = {
   /**
    * consumer: a poll lasts as long as it is asked to, and what it could not send fails at its end (0.9); or at most 5 s, or the heartbeat
    * if that is less (2.0, when it also waits for the delay of a node that is not ready).
@@ -19,16 +19,16 @@ type CallBehaviour = {
   readonly readyTimeout: boolean
 }
 
-const early: CallBehaviour = { poll: 'as asked', readyTimeout: false }
-const call111: CallBehaviour = { poll: 'at most 5 s', readyTimeout: false }
-const call201: CallBehaviour = { poll: 'at most a heartbeat', readyTimeout: false }
-const call312: CallBehaviour = { ...call201, readyTimeout: true }
+const legacyCall: CallBehavior = { poll: 'as asked', readyTimeout: false }
+const call111: CallBehavior = { poll: 'at most 5 s', readyTimeout: false }
+const call201: CallBehavior = { poll: 'at most a heartbeat', readyTimeout: false }
+const call312: CallBehavior = { ...call201, readyTimeout: true }
 
 /** The row beside each row of the network layer. */
-const callBehaviours: { readonly [id in BehaviourId]: CallBehaviour } = {
-  'no-request-timeout': early,
-  'kip-19-draft': early,
-  'kip-19-shipped': early,
+const callBehaviors: { readonly [id in BehaviorId]: CallBehavior } = {
+  'no-request-timeout': legacyCall,
+  'kip-19-draft': legacyCall,
+  'kip-19-shipped': legacyCall,
   'client-1.1.1': call111,
   'client-2.0.1': call201,
   'client-2.1.1': call201,
@@ -46,28 +46,27 @@ const callBehaviours: { readonly [id in BehaviourId]: CallBehaviour } = {
 }
 
 /** A consumer's poll is never longer, in ms. */
-const LONGEST_POLL = 5_000
+const MAX_POLL_MS = 5_000
 
 /** The call of a question in one of its variants. */
-export function apiCall({ kind, timeout }: ApiWorkload, variant: Variant, { behaviour }: ClientWorld): ApiCall {
-  const value = settingsInForce(variant, kind)
-  const row = behaviourIdOf(variant.kafka)
-  const { poll, readyTimeout } = callBehaviours[row]
-  const requestTimeout = lengthOf(value('request.timeout.ms'))
+export function compileApiCall({ kind, timeout }: ApiWorkload, variant: Variant, { behaviour }: ClientWorld): ApiCall {
+  const value = effectiveSettings(variant, kind)
+  const row = behaviorIdOf(variant.kafka)
+  const { poll, readyTimeout } = callBehaviors[row]
+  const requestTimeout = settingDuration(value('request.timeout.ms'))
   const setting = value('default.api.timeout.ms')
   // Before a call could bring its own (KIP-266) a consumer takes none.
   const own = kind === 'admin' || setting !== undefined ? timeout : undefined
-  const heartbeat =
-    poll === 'at most a heartbeat' ? Number(value('heartbeat.interval.ms') ?? LONGEST_POLL) : LONGEST_POLL
+  const heartbeat = poll === 'at most a heartbeat' ? Number(value('heartbeat.interval.ms') ?? MAX_POLL_MS) : MAX_POLL_MS
   return {
     client: kind,
-    budget: own === undefined ? lengthOf(setting ?? requestTimeout) : ms(own),
+    budget: own === undefined ? settingDuration(setting ?? requestTimeout) : ms(own),
     boundBy: own !== undefined ? 'the call' : setting === undefined ? 'request.timeout.ms' : 'default.api.timeout.ms',
     requestTimeout,
     retries: kind === 'admin' ? Number(value('retries')) : Number.POSITIVE_INFINITY,
     retryBackoffGrows: 'retryBackoff' in behaviour && behaviour.retryBackoff === 'exponential',
-    longestPoll: poll === 'as asked' ? FOREVER : ms(Math.min(heartbeat, LONGEST_POLL)),
-    byHeartbeat: heartbeat < LONGEST_POLL,
+    longestPoll: poll === 'as asked' ? FOREVER : ms(Math.min(heartbeat, MAX_POLL_MS)),
+    byHeartbeat: heartbeat < MAX_POLL_MS,
     waitsForNode: poll === 'at most a heartbeat',
     unsentTimeout: poll === 'as asked' ? ms(0) : requestTimeout,
     readyTimeout: readyTimeout ? requestTimeout : FOREVER,

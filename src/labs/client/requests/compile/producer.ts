@@ -1,28 +1,28 @@
 // The application of a producer and the topic that it sends to, as a run takes them: calls one by one, leaders from instant to instant.
 
 import { FOREVER, type Instant, instant, ms, NEVER } from '../../../../core/time.ts'
-import { type InForce, lengthOf } from '../../../../kafka/settings/effective.ts'
+import { type EffectiveSettings, settingDuration } from '../../../../kafka/settings/effective.ts'
 import type { Value } from '../../../../kafka/settings/types.ts'
 import type { Fault, produceErrors } from '../../../../scenario/faults.ts'
 import { limits, type World } from '../../../../scenario/scenario.ts'
-import type { ProducerBehaviour } from '../../behavior/producer.ts'
+import type { ProducerBehavior } from '../../behavior/producer.ts'
 import { maxBlock } from '../../compile/client.ts'
 import type {
   Leaders,
-  MemoryPlan,
+  MemoryConfig,
   ProduceError,
   ProducerCall,
   ProducerConfig,
   ProducerWorld,
 } from '../../compile/world.ts'
-import type { Produce, ProduceCall } from '../../scenario/types.ts'
+import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 
 /** The part of a world that a producer of records adds to a client's. `behaviour`: its rules; `value`: its settings in force. */
-export function producerWorld(
+export function compileProducer(
   world: World,
-  produce: Produce,
-  behaviour: ProducerBehaviour,
-  value: InForce,
+  produce: ProduceWorkload,
+  behaviour: ProducerBehavior,
+  value: EffectiveSettings,
   until: number,
 ): ProducerWorld {
   const { partitions, metadataLag = 0, topicKnown } = produce
@@ -31,22 +31,22 @@ export function producerWorld(
     behaviour,
     config: producerConfig(value),
     partitions,
-    ...roomIn(produce, memory),
+    ...batchCapacity(produce, memory),
     memory,
     leaders: leadersOf(world, partitions, until),
     metadataLag: ms(metadataLag),
     errors: errorsOf(world),
     topicKnown,
-    calls: callsOf(produce, until).filter(isCallOf(behaviour)).map(boundedAs(behaviour)),
+    calls: expandCalls(produce, until).filter(isSupportedBy(behaviour)).map(withSupportedTimeout(behaviour)),
   }
 }
 
-const producerConfig = (value: InForce): ProducerConfig => ({
+const producerConfig = (value: EffectiveSettings): ProducerConfig => ({
   acknowledged: String(value('acks')).trim() !== '0',
   idempotent: isTrue(value('enable.idempotence') ?? false),
   retries: Number(value('retries')),
-  linger: lengthOf(value('linger.ms')),
-  deliveryTimeout: lengthOf(value('delivery.timeout.ms')),
+  linger: settingDuration(value('linger.ms')),
+  deliveryTimeout: settingDuration(value('delivery.timeout.ms')),
   maxBlock: maxBlock(value),
 })
 
@@ -54,10 +54,10 @@ const producerConfig = (value: InForce): ProducerConfig => ({
 
 /** Where records have a size, memory has an end. */
 const memoryOf = (
-  { recordSize }: Produce,
-  { batchHeader }: ProducerBehaviour,
-  value: InForce,
-): MemoryPlan | undefined =>
+  { recordSize }: ProduceWorkload,
+  { batchHeader }: ProducerBehavior,
+  value: EffectiveSettings,
+): MemoryConfig | undefined =>
   recordSize === undefined
     ? undefined
     : {
@@ -71,9 +71,9 @@ const memoryOf = (
 const isTrue = (value: Value): boolean => String(value).trim().toLowerCase() === 'true'
 
 /** How many records go into a batch: the number that is asked for, or as many as its bytes hold, and always one. */
-function roomIn(
-  { recordsPerBatch = Number.POSITIVE_INFINITY }: Produce,
-  memory: MemoryPlan | undefined,
+function batchCapacity(
+  { recordsPerBatch = Number.POSITIVE_INFINITY }: ProduceWorkload,
+  memory: MemoryConfig | undefined,
 ): Pick<ProducerWorld, 'recordsPerBatch' | 'fullAt'> {
   if (memory === undefined) return { recordsPerBatch }
   const { batchSize, recordSize, header } = memory
@@ -86,7 +86,7 @@ function roomIn(
 // Leaders.
 
 const endOf = ({ until }: Fault): Instant => (until === undefined ? NEVER : instant(until))
-const holds = (fault: Fault, at: number): boolean => fault.at <= at && at < endOf(fault)
+const isActiveAt = (fault: Fault, at: number): boolean => fault.at <= at && at < endOf(fault)
 
 /** The faults of a kind that are on, of brokers that are there, by their start; of two at once the later in the list comes later. */
 const faultsOf = ({ faults, nodes }: World, ...kinds: Fault['kind'][]): readonly Fault[] =>
@@ -114,7 +114,7 @@ function leadersOf(world: World, partitions: number, until: number): Leaders[] {
 
 /** The broker that took over last leads, or the one whose turn it is; nobody, where that one's partitions have no leader. */
 function leaderAt(at: number, partition: number, faults: readonly Fault[], { nodes }: World): number | undefined {
-  const now = faults.filter((fault) => holds(fault, at))
+  const now = faults.filter((fault) => isActiveAt(fault, at))
   const taken = now.findLast(({ kind, partition: of = partition }) => kind === 'take over' && of === partition)
   const node = taken?.node ?? partition % nodes.length
   return now.some((fault) => fault.kind === 'no leader' && fault.node === node) ? undefined : node + 1
@@ -142,18 +142,18 @@ const errorsOf = (world: World): ProduceError[] =>
 // Calls.
 
 /** A call of the question while it is spread out: how many of its records have come. */
-type Spread = { readonly call: ProduceCall; come: number }
+type CallCursor = { readonly call: ProduceCall; come: number }
 
-const timesOf = (call: ProduceCall): number => (call.what === 'send' ? (call.count ?? 1) : 1)
-const nextAt = ({ call, come }: Spread): number =>
+const repeatCount = (call: ProduceCall): number => (call.what === 'send' ? (call.count ?? 1) : 1)
+const nextAt = ({ call, come }: CallCursor): number =>
   call.at + (call.what === 'send' ? come * Math.max(call.every ?? 0, 0) : 0)
 
 /**
  * The calls one by one, by instant; at one instant in the order of the list. Records for no partition in particular go to each in turn.
  * What comes after the run, beyond the limit of records, or goes to a partition that is not there, is left out.
  */
-function callsOf({ calls, partitions }: Produce, until: number): ProducerCall[] {
-  const spread: Spread[] = calls.map((call) => ({ call, come: 0 }))
+function expandCalls({ calls, partitions }: ProduceWorkload, until: number): ProducerCall[] {
+  const spread: CallCursor[] = calls.map((call) => ({ call, come: 0 }))
   const expanded: ProducerCall[] = []
   let records = 0
   let turn = 0
@@ -164,7 +164,7 @@ function callsOf({ calls, partitions }: Produce, until: number): ProducerCall[] 
     if (call.what === 'flush' || call.what === 'partitionsFor') expanded.push({ at, what: call.what })
     else if (call.what === 'close')
       expanded.push({ at, what: 'close', timeout: call.timeout === undefined ? FOREVER : ms(call.timeout) })
-    else if (records === limits.records || (call.partition ?? 0) >= partitions) next.come = timesOf(call)
+    else if (records === limits.records || (call.partition ?? 0) >= partitions) next.come = repeatCount(call)
     else {
       records += 1
       expanded.push({ at, what: 'send', partition: call.partition ?? turn++ % partitions })
@@ -174,23 +174,23 @@ function callsOf({ calls, partitions }: Produce, until: number): ProducerCall[] 
 }
 
 /** The call that comes next, undefined: none within the run. */
-function earliest(spread: readonly Spread[], until: number): Spread | undefined {
-  let first: Spread | undefined
+function earliest(spread: readonly CallCursor[], until: number): CallCursor | undefined {
+  let first: CallCursor | undefined
   for (const each of spread) {
-    if (each.come >= timesOf(each.call) || nextAt(each) > until) continue
+    if (each.come >= repeatCount(each.call) || nextAt(each) > until) continue
     if (first === undefined || nextAt(each) < nextAt(first)) first = each
   }
   return first
 }
 
 /** flush() came with 0.9 (KIP-8). */
-const isCallOf =
-  ({ boundedClose }: ProducerBehaviour) =>
+const isSupportedBy =
+  ({ boundedClose }: ProducerBehavior) =>
   ({ what }: ProducerCall): boolean =>
     what !== 'flush' || boundedClose
 
 /** close() takes a timeout since 0.9 (KIP-15). */
-const boundedAs =
-  ({ boundedClose }: ProducerBehaviour) =>
+const withSupportedTimeout =
+  ({ boundedClose }: ProducerBehavior) =>
   (call: ProducerCall): ProducerCall =>
     call.what === 'close' && !boundedClose ? { at: call.at, what: 'close', timeout: FOREVER } : call

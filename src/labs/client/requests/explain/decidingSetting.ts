@@ -1,25 +1,25 @@
 // What decided a wait in the requests lab: as in the client lab, plus the waits of batches and records.
 
 import type { Rule } from '../../../../core/trace/rules.ts'
-import { atOf, fieldOf, kindOf, type Trace } from '../../../../core/trace/trace.ts'
+import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
 import { wordAt } from '../../../../results/names.ts'
 import type { LabEvents } from '../../../lab.ts'
-import { ownerOf } from '../../explain/decidingSetting.ts'
+import { decidingSettingOf } from '../../explain/decidingSetting.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
-import { lifeSaid } from '../results/recordEnds.ts'
-import { batchLifeOf } from '../timeSpent/record.ts'
+import { describeRecordLifetime } from '../results/recordEnds.ts'
+import { batchIntervalsOf } from '../timeSpent/record.ts'
 
 export const decidedForRecords: LabEvents['decided'] = (trace, row, scenario, variant) =>
-  ownerOf(trace, row, scenario, variant, {
-    ruleAt: (at) => waitOfBatch(trace, at),
-    says: lifeSaid(trace, row, scenario, variant),
+  decidingSettingOf(trace, row, scenario, variant, {
+    ruleAt: (at) => batchWaitRule(trace, at),
+    says: describeRecordLifetime(trace, row, scenario, variant),
   })
 
 /** Who owned the wait of a batch that goes out, or comes back; undefined: it had not waited, or the row tells of no such thing. */
-function waitOfBatch(trace: Trace, row: number): Rule | undefined {
+function batchWaitRule(trace: Trace, row: number): Rule | undefined {
   if (kindOf(trace, row) !== producerKind.BATCH) return undefined
   const to = wordAt(trace, row, 2)
   if (to !== 'IN_FLIGHT' && to !== 'RETRYING') return undefined
-  const at = atOf(trace, row)
-  return batchLifeOf(trace, fieldOf(trace, row, 0)).find((stretch) => stretch.to === at)?.rule
+  const at = timeOfRow(trace, row)
+  return batchIntervalsOf(trace, fieldOf(trace, row, 0)).find((stretch) => stretch.to === at)?.rule
 }

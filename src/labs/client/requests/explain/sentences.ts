@@ -2,13 +2,18 @@
 
 import { kindOf, type Trace } from '../../../../core/trace/trace.ts'
 import { wordAt } from '../../../../results/names.ts'
-import { sentence as connectionSentence, describePoll, textByRule } from '../../explain/sentences.ts'
+import { describeClientEvent as connectionSentence, describePoll, textByRule } from '../../explain/sentences.ts'
 import * as kind from '../../trace/events.ts'
-import { callBlocks, callEnds, callTellers, callWaits, isOfCall } from './callSentences.ts'
-import { producedOf, producerAsks, recordTellers, senderWaits } from './recordSentences.ts'
+import { callDescribers, callWaitTexts, describeCallEnd, describeCallStart, isApiCallRow } from './callSentences.ts'
+import {
+  describeProducerCompletion,
+  producerUpdateTexts,
+  recordDescribers,
+  senderWaitTexts,
+} from './recordSentences.ts'
 
-const byKind = new Map([...recordTellers, ...callTellers])
-const waits = [...callWaits, ...senderWaits]
+const byKind = new Map([...recordDescribers, ...callDescribers])
+const waits = [...callWaitTexts, ...senderWaitTexts]
 
 export const requestSentence = (trace: Trace, row: number): string =>
   ownSentence(trace, row) ?? connectionSentence(trace, row)
@@ -16,15 +21,15 @@ export const requestSentence = (trace: Trace, row: number): string =>
 function ownSentence(trace: Trace, row: number): string | undefined {
   switch (kindOf(trace, row)) {
     case kind.BLOCKED:
-      return isOfCall(trace, row) ? callBlocks(trace, row) : undefined
+      return isApiCallRow(trace, row) ? describeCallStart(trace, row) : undefined
     case kind.UNBLOCKED:
-      return isOfCall(trace, row) ? callEnds(trace, row) : undefined
+      return isApiCallRow(trace, row) ? describeCallEnd(trace, row) : undefined
     case kind.POLL:
       return describePoll(trace, row, textByRule(waits, trace, row))
     case kind.METADATA:
-      return wordAt(trace, row, 0) === 'requested' ? textByRule(producerAsks, trace, row) : undefined
+      return wordAt(trace, row, 0) === 'requested' ? textByRule(producerUpdateTexts, trace, row) : undefined
     case kind.COMPLETED:
-      return producedOf(trace, row)
+      return describeProducerCompletion(trace, row)
     default:
       return byKind.get(kindOf(trace, row))?.(trace, row)
   }

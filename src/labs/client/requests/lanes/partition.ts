@@ -1,23 +1,23 @@
 // The lives of a partition's batches as one lane: stacked, with each of them inside, to be had one by one.
 
-import { Labels, Phrase, TrackColumns } from '../../../../core/lanes/columns.ts'
-import type { Inside, Lane, Mark, Tone, Track } from '../../../../core/lanes/lane.ts'
+import { Labels, MemoizedLabel, TrackColumns } from '../../../../core/lanes/columns.ts'
+import type { InnerLaneColumns, Lane, Mark, Tone, Track } from '../../../../core/lanes/lane.ts'
 import { tones } from '../../../../core/lanes/lane.ts'
-import { grouped } from '../../../../core/text/number.ts'
-import type { Entry, Life } from './batch.ts'
+import { formatNumber } from '../../../../core/text/number.ts'
+import type { BatchTimeline, TimelineEntry } from './batch.ts'
 
-type Owned = Inside['tracks'][number]
+type InnerTrack = InnerLaneColumns['tracks'][number]
 
-const recordsPhrase = new Phrase((n) => `${grouped(n)} record${n === 1 ? '' : 's'}`)
+const recordsPhrase = new MemoizedLabel((n) => `${formatNumber(n)} record${n === 1 ? '' : 's'}`)
 
 /** Stable over edits, and its name. */
-export const idOf = ({ isBatch, number }: Life): string => `${isBatch ? 'batch' : 'record'} ${number}`
+export const batchLaneId = ({ isBatch, number }: BatchTimeline): string => `${isBatch ? 'batch' : 'record'} ${number}`
 
 /** One record that has no batch is named already. */
-const aboutOf = ({ isBatch, partition, records }: Life): string =>
+const subtitleOf = ({ isBatch, partition, records }: BatchTimeline): string =>
   `partition ${partition} · ${isBatch || records > 1 ? recordsPhrase.of(records) : 'no batch'}`
 
-const says = {
+const toneLabels = {
   healthy: 'in flight',
   setting: 'in flight · until a timeout',
   collateral: 'in flight · collateral',
@@ -27,46 +27,49 @@ const says = {
 } as const
 
 /** One lane for a partition, with a lane inside for each life, in the order in which they began. */
-export function partitionLane(partition: number, lives: readonly Life[], until: number): Lane {
+export function partitionLane(partition: number, lives: readonly BatchTimeline[], until: number): Lane {
   const labels = new Labels()
-  const track = (mark: Mark, of: (life: Life) => readonly Entry[], traits: Pick<Track, 'apart' | 'refers'> = {}) =>
-    ownedTrack(lives, of, new TrackColumns(mark, labels, undefined, traits), until)
+  const track = (
+    mark: Mark,
+    of: (life: BatchTimeline) => readonly TimelineEntry[],
+    traits: Pick<Track, 'apart' | 'refers'> = {},
+  ) => innerTrack(lives, of, new TrackColumns(mark, labels, undefined, traits), until)
   const spans = track('span', ({ phases }) => phases)
   const inside = [
     spans,
-    track('fuse', ({ fuses }) => fuses),
-    track('fuse', ({ budgets }) => budgets, { apart: true }),
+    track('fuse', ({ timerWedges }) => timerWedges),
+    track('fuse', ({ expiryWedges }) => expiryWedges, { apart: true }),
     track('dot', ({ timeouts }) => timeouts, { refers: true }),
     track('dot', ({ ends }) => ends, { apart: true }),
     track('dot', ({ collaterals }) => collaterals, { refers: true }),
   ]
   const { owner: _, ...columns } = spans
-  const density: Track = { ...columns, mark: 'density', tone: stackedTones(lives, spans), says }
+  const density: Track = { ...columns, mark: 'density', tone: stackedTones(lives, spans), says: toneLabels }
   const dots = [inside[4], inside[5]].flatMap((owned) => (owned ? [withoutOwner(owned)] : []))
   return {
     id: `partition ${partition}`,
     name: `partition ${partition}`,
-    about: `${grouped(lives.length)} batches, peak ${grouped(mostAtOnce(spans))}`,
+    about: `${formatNumber(lives.length)} batches, peak ${formatNumber(peakOverlap(spans))}`,
     labels: labels.texts,
     tracks: [density, ...dots].filter(({ from }) => from.length > 0),
     inside: {
-      names: lives.map(idOf),
-      abouts: lives.map(aboutOf),
+      names: lives.map(batchLaneId),
+      abouts: lives.map(subtitleOf),
       tracks: inside,
     },
   }
 }
 
-const withoutOwner = ({ owner: _, apart: __, ...track }: Owned): Track => track
+const withoutOwner = ({ owner: _, apart: __, ...track }: InnerTrack): Track => track
 
 /** The marks of all lives in one track, by their beginning; what begins after the run is left out. */
-function ownedTrack(
-  lives: readonly Life[],
-  of: (life: Life) => readonly Entry[],
+function innerTrack(
+  lives: readonly BatchTimeline[],
+  of: (life: BatchTimeline) => readonly TimelineEntry[],
   columns: TrackColumns,
   until: number,
-): Owned {
-  const entries: Entry[] = []
+): InnerTrack {
+  const entries: TimelineEntry[] = []
   const owners: number[] = []
   for (const [owner, life] of lives.entries()) {
     for (const entry of of(life)) {
@@ -79,15 +82,15 @@ function ownedTrack(
   const order = Uint32Array.from(entries, (_, i) => i).sort(
     (a, b) => (from[a] as number) - (from[b] as number) || a - b,
   )
-  for (const i of order) pushEntry(columns, entries[i] as Entry)
+  for (const i of order) pushEntry(columns, entries[i] as TimelineEntry)
   return { ...columns.finish(until), owner: Int32Array.from(order, (i) => owners[i] as number) }
 }
 
-const pushEntry = (columns: TrackColumns, { from, to, tone, label, row }: Entry): number =>
+const pushEntry = (columns: TrackColumns, { from, to, tone, label, row }: TimelineEntry): number =>
   columns.push(from, to, tone, label, row)
 
 /** What each phase counts as in a stack. */
-function stackedTones(lives: readonly Life[], { owner }: Owned): Uint8Array {
+function stackedTones(lives: readonly BatchTimeline[], { owner }: InnerTrack): Uint8Array {
   const next = lives.map(() => 0)
   return Uint8Array.from(owner, (life) => {
     const nth = next[life] as number
@@ -97,7 +100,7 @@ function stackedTones(lives: readonly Life[], { owner }: Owned): Uint8Array {
 }
 
 /** How many are open at once, at most. One that ends at an instant makes room for one that begins then. */
-function mostAtOnce({ from, to }: Pick<Track, 'from' | 'to'>): number {
+function peakOverlap({ from, to }: Pick<Track, 'from' | 'to'>): number {
   const ends = to.slice().sort()
   let most = 0
   let ended = 0

@@ -1,22 +1,22 @@
 import { flushSync } from 'react-dom'
-import { goToField } from '../../../../app/controls/focus.ts'
-import { Dial, OneInHand } from '../../../../app/controls/NumberControl.tsx'
+import { focusField } from '../../../../app/controls/focus.ts'
+import { NumberControl, NumberControlGroup } from '../../../../app/controls/NumberControl.tsx'
 import { OptionalField } from '../../../../app/controls/OptionalField.tsx'
 import { Row } from '../../../../app/controls/Row.tsx'
 import { edit } from '../../../../app/state/edits.ts'
-import { useLab } from '../../../../app/state/state.ts'
+import { useAppState } from '../../../../app/state/state.ts'
 import { setWorld } from '../../../../scenario/edit/edit.ts'
 import { limits, type Scenario } from '../../../../scenario/scenario.ts'
-import { workloadWords } from '../../scenario/applicationTexts.ts'
+import { workloadTexts } from '../../scenario/applicationTexts.ts'
 import { setClient } from '../../scenario/convert.ts'
 import { setProduce } from '../../scenario/editCalls.ts'
-import type { ApiWorkload, Produce } from '../../scenario/types.ts'
+import type { ApiWorkload, ProduceWorkload } from '../../scenario/types.ts'
 import { Calls } from './Calls.tsx'
-import { saidProduce } from './callTexts.ts'
+import { describeTopic } from './callTexts.ts'
 
 /** Who the application is and what it does: the calls of a producer by time and its topic, or the one call of another client. */
 export default function Application() {
-  const workload = useLab((state) => state.draft.scenario.world.workload)
+  const workload = useAppState((state) => state.draft.scenario.world.workload)
   if (workload.kind === 'produce')
     return (
       <Calls produce={workload} client={<ClientRow workload={workload} />}>
@@ -35,7 +35,7 @@ export default function Application() {
 
 const CLIENT = 'world.workload.kind'
 
-type RequestsWorkload = Produce | ApiWorkload
+type RequestsWorkload = ProduceWorkload | ApiWorkload
 
 /** Which client the application has. */
 function ClientRow({ workload }: { readonly workload: RequestsWorkload }) {
@@ -51,17 +51,17 @@ function ClientRow({ workload }: { readonly workload: RequestsWorkload }) {
             const client = kind === 'consumer' || kind === 'admin' ? kind : 'producer'
             // Another client has another section: the focus goes on in it.
             flushSync(() => edit((scenario) => setClient(scenario, client)))
-            goToField(CLIENT)
+            focusField(CLIENT)
           }}
         >
           {(['produce', 'consumer', 'admin'] as const).map((kind) => (
             <option key={kind} value={kind}>
-              {workloadWords[kind].choice('')}
+              {workloadTexts[kind].choice('')}
             </option>
           ))}
         </select>
       </Row>
-      <p className="quiet kind-help">{workloadWords[workload.kind].help}</p>
+      <p className="quiet kind-help">{workloadTexts[workload.kind].help}</p>
     </>
   )
 }
@@ -101,15 +101,15 @@ function CallRows({ workload }: { readonly workload: ApiWorkload }) {
 const PATH = 'world.workload'
 
 /** The topic that the records are for, and what the client knows of it. */
-function Topic({ produce }: { readonly produce: Produce }) {
+function Topic({ produce }: { readonly produce: ProduceWorkload }) {
   const { partitions, recordsPerBatch, recordSize, topicKnown, metadataLag = 0 } = produce
   return (
     <details className="more">
       <summary>
-        Topic <span className="quiet">{saidProduce(produce)}</span>
+        Topic <span className="quiet">{describeTopic(produce)}</span>
       </summary>
-      <OneInHand>
-        <Dial
+      <NumberControlGroup>
+        <NumberControl
           label="Partitions"
           field="partitions"
           path={`${PATH}.partitions`}
@@ -159,7 +159,7 @@ function Topic({ produce }: { readonly produce: Produce }) {
             ? 'From an earlier answer: send() puts its record into a batch at once.'
             : 'The first send() waits for metadata before its record gets into any batch.'}
         </p>
-        <Dial
+        <NumberControl
           label="Brokers learn of a new leader after"
           field="metadataLag"
           path={`${PATH}.metadataLag`}
@@ -171,7 +171,7 @@ function Topic({ produce }: { readonly produce: Produce }) {
           change={(lag) => (scenario) => setProduce(scenario, { metadataLag: lag })}
           reset={(scenario) => setProduce(scenario, { metadataLag: undefined })}
         />
-      </OneInHand>
+      </NumberControlGroup>
     </details>
   )
 }

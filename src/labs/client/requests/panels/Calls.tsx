@@ -1,42 +1,42 @@
 import { type KeyboardEvent, memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { Choice } from '../../../../app/controls/Choice.tsx'
 import { Field } from '../../../../app/controls/Field.tsx'
-import { useNextFocus } from '../../../../app/controls/focus.ts'
+import { useFocusAfterRemoval } from '../../../../app/controls/focus.ts'
 import { Icon } from '../../../../app/controls/Icon.tsx'
 import { OptionalField } from '../../../../app/controls/OptionalField.tsx'
 import { Row } from '../../../../app/controls/Row.tsx'
-import { shownValue } from '../../../../app/controls/values.ts'
+import { formatFieldValue } from '../../../../app/controls/values.ts'
 import { type Change, edit } from '../../../../app/state/edits.ts'
-import { lab, useLab } from '../../../../app/state/state.ts'
-import { typeField } from '../../../../app/state/typing.ts'
-import { grouped } from '../../../../core/text/number.ts'
+import { appState, useAppState } from '../../../../app/state/state.ts'
+import { applyFieldInput } from '../../../../app/state/typing.ts'
+import { formatNumber } from '../../../../core/text/number.ts'
 import { limits } from '../../../../scenario/scenario.ts'
 import { callRemarksOn } from '../../scenario/callRemarks.ts'
 import {
   addCall,
-  type CallParts,
+  type CallFields,
+  callIndicesByTime,
+  callRecordCount,
   copyCall,
-  inOrder,
   moveCall,
-  recordsIn,
-  recordsOf,
   removeCall,
+  totalRecordCount,
   updateCall,
 } from '../../scenario/editCalls.ts'
-import type { Produce, ProduceCall } from '../../scenario/types.ts'
-import { saidAt, saidCall } from './callTexts.ts'
+import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
+import { describeProducerCall, formatCallTime } from './callTexts.ts'
 
 /** So many calls are listed unasked. */
-const LISTED = 24
+const MAX_LISTED_CALLS = 24
 /** How long after the last call a new one comes, in ms. */
-const NEXT_AFTER = 1_000
+const NEW_CALL_DELAY_MS = 1_000
 
-const callsNow = (): readonly ProduceCall[] => {
-  const { workload } = lab().draft.scenario.world
+const currentCalls = (): readonly ProduceCall[] => {
+  const { workload } = appState().draft.scenario.world
   return workload.kind === 'produce' ? workload.calls : []
 }
 
-type CallsProps = { readonly produce: Produce; readonly client: ReactNode; readonly children: ReactNode }
+type CallsProps = { readonly produce: ProduceWorkload; readonly client: ReactNode; readonly children: ReactNode }
 
 /**
  * What the application calls, by time: each call in a line, its parts when it is opened; above them which client it has, below them
@@ -48,9 +48,9 @@ export function Calls({ produce, client, children }: CallsProps) {
   const [all, setAll] = useState(false)
   const [sought, setSought] = useState<number>()
   const section = useRef<HTMLElement>(null)
-  const goToNext = useNextFocus(section, '.fault-name')
+  const goToNext = useFocusAfterRemoval(section, '.fault-name')
   const order = useOrder(calls, opened)
-  const scenario = useLab((state) => state.draft.scenario)
+  const scenario = useAppState((state) => state.draft.scenario)
   const remarks = useMemo(() => remarksByCall(callRemarksOn(scenario)), [scenario])
   useEffect(() => {
     if (sought === undefined) return
@@ -59,7 +59,7 @@ export function Calls({ produce, client, children }: CallsProps) {
     name?.focus({ preventScroll: true })
     setSought(undefined)
   }, [sought])
-  const acts = useRef<Acts>(undefined)
+  const acts = useRef<ListActions>(undefined)
   acts.current ??= {
     open: (index) => setOpened((now) => (now === index ? undefined : index)),
     removed: (place) => {
@@ -71,25 +71,25 @@ export function Calls({ produce, client, children }: CallsProps) {
       setSought(index)
     },
     added: () => {
-      const last = callsNow().length - 1
-      if (inOrder(callsNow()).indexOf(last) >= LISTED) setAll(true)
+      const last = currentCalls().length - 1
+      if (callIndicesByTime(currentCalls()).indexOf(last) >= MAX_LISTED_CALLS) setAll(true)
       setOpened(last)
       setSought(last)
     },
   }
-  const full = calls.length >= limits.calls || recordsIn(produce) >= limits.records
+  const full = calls.length >= limits.calls || totalRecordCount(produce) >= limits.records
   const add = () => {
     const before = calls.length
-    edit((scenario) => addCall(scenario, nextCall(callsNow())))
-    if (callsNow().length > before) acts.current?.added()
+    edit((scenario) => addCall(scenario, nextCall(currentCalls())))
+    if (currentCalls().length > before) acts.current?.added()
   }
-  const listed = all ? order : order.slice(0, LISTED)
+  const listed = all ? order : order.slice(0, MAX_LISTED_CALLS)
   return (
     <section className="part" aria-labelledby="calls" ref={section}>
       <h3 id="calls">
         The application
         <span className="aside">
-          {saidRecords(recordsIn(produce))} ·{' '}
+          {formatRecordCount(totalRecordCount(produce))} ·{' '}
           <button type="button" className="link" onClick={add} disabled={full}>
             + add a call
           </button>
@@ -110,18 +110,18 @@ export function Calls({ produce, client, children }: CallsProps) {
                   last={place === order.length - 1}
                   partitions={partitions}
                   remarks={remarks.get(index) ?? ''}
-                  room={limits.records - recordsIn(produce) + recordsOf(call)}
+                  room={limits.records - totalRecordCount(produce) + callRecordCount(call)}
                   open={opened === index}
-                  acts={acts.current as Acts}
+                  acts={acts.current as ListActions}
                 />
               </li>
             )
           )
         })}
       </ol>
-      {calls.length > LISTED && (
+      {calls.length > MAX_LISTED_CALLS && (
         <button type="button" className="link" aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? `Show the first ${LISTED} only` : `Show all ${calls.length} calls`}
+          {all ? `Show the first ${MAX_LISTED_CALLS} only` : `Show all ${calls.length} calls`}
         </button>
       )}
       {children}
@@ -136,30 +136,30 @@ function remarksByCall(remarks: ReturnType<typeof callRemarksOn>): ReadonlyMap<n
   return texts
 }
 
-const saidRecords = (count: number): string => (count === 1 ? '1 record' : `${grouped(count)} records`)
+const formatRecordCount = (count: number): string => (count === 1 ? '1 record' : `${formatNumber(count)} records`)
 
 /** A record where the last one went, after all that there is. */
-function nextCall(calls: readonly ProduceCall[]): CallParts {
-  const [last] = inOrder(calls).slice(-1)
+function nextCall(calls: readonly ProduceCall[]): CallFields {
+  const [last] = callIndicesByTime(calls).slice(-1)
   const before = last === undefined ? undefined : calls[last]
   const send = calls.findLast((call) => call.what === 'send')
-  const at = before === undefined ? 0 : Math.min(endOf(before) + NEXT_AFTER, limits.untilMs)
+  const at = before === undefined ? 0 : Math.min(endOf(before) + NEW_CALL_DELAY_MS, limits.untilMs)
   return { at, what: 'send', ...(send?.partition !== undefined && { partition: send.partition }) }
 }
 
 const endOf = (call: ProduceCall): number =>
-  call.at + (call.what === 'send' ? (recordsOf(call) - 1) * (call.every ?? 0) : 0)
+  call.at + (call.what === 'send' ? (callRecordCount(call) - 1) * (call.every ?? 0) : 0)
 
 /** The calls by time; while one is open they stay where they are, so that none jumps away from who types its instant. */
 function useOrder(calls: readonly ProduceCall[], opened: number | undefined): readonly number[] {
   const held = useRef<readonly number[]>([])
   const keeps = opened !== undefined && held.current.length === calls.length
-  if (!keeps) held.current = inOrder(calls)
+  if (!keeps) held.current = callIndicesByTime(calls)
   return held.current
 }
 
 /** What the lines tell the list; the same object for as long as the list is there. */
-type Acts = {
+type ListActions = {
   readonly open: (index: number) => void
   readonly removed: (place: number) => void
   readonly moved: (index: number) => void
@@ -176,7 +176,7 @@ type LineProps = {
   /** How many records it may send, so that all together are not too many. */
   readonly room: number
   readonly open: boolean
-  readonly acts: Acts
+  readonly acts: ListActions
 }
 
 const directions: { readonly [key: string]: -1 | 1 } = { ArrowUp: -1, ArrowDown: 1 }
@@ -184,11 +184,11 @@ const directions: { readonly [key: string]: -1 | 1 } = { ArrowUp: -1, ArrowDown:
 /** Remembered, so that an edit of one call draws one line and not two hundred. */
 const CallLine = memo(function CallLine(props: LineProps) {
   const { call, index, place, last, partitions, remarks, room, open, acts } = props
-  const at = saidAt(call)
-  const text = saidCall(call, partitions)
+  const at = formatCallTime(call)
+  const text = describeProducerCall(call, partitions)
   const spoken = `${at}: ${text}`
   const move = (direction: -1 | 1) => {
-    const order = inOrder(callsNow())
+    const order = callIndicesByTime(currentCalls())
     const next = order.indexOf(index) + direction
     if (order[next] === undefined) return
     edit((scenario) => moveCall(scenario, index, direction))
@@ -218,7 +218,7 @@ const CallLine = memo(function CallLine(props: LineProps) {
           </span>
           <Icon name="down" />
         </button>
-        <Copy index={index} spoken={spoken} acts={acts} />
+        <CopyCallButton index={index} spoken={spoken} acts={acts} />
         <button
           type="button"
           className="icon bare"
@@ -233,16 +233,16 @@ const CallLine = memo(function CallLine(props: LineProps) {
         </button>
       </div>
       {remarks !== '' && <p className="fault-remark">{remarks}</p>}
-      {open && <Parts {...{ call, index, partitions, room }} first={place === 0} last={last} onMove={move} />}
+      {open && <CallFields {...{ call, index, partitions, room }} first={place === 0} last={last} onMove={move} />}
     </div>
   )
 })
 
-function Copy({ index, spoken, acts }: { readonly spoken: string } & Pick<LineProps, 'index' | 'acts'>) {
+function CopyCallButton({ index, spoken, acts }: { readonly spoken: string } & Pick<LineProps, 'index' | 'acts'>) {
   const copy = () => {
-    const before = callsNow().length
+    const before = currentCalls().length
     edit((scenario) => copyCall(scenario, index))
-    if (callsNow().length > before) acts.added()
+    if (currentCalls().length > before) acts.added()
   }
   return (
     <button type="button" className="icon bare" aria-label={`Copy: ${spoken}`} title="Copy this call" onClick={copy}>
@@ -251,7 +251,7 @@ function Copy({ index, spoken, acts }: { readonly spoken: string } & Pick<LinePr
   )
 }
 
-type PartsProps = Pick<LineProps, 'call' | 'index' | 'partitions' | 'room' | 'last'> & {
+type CallFieldsProps = Pick<LineProps, 'call' | 'index' | 'partitions' | 'room' | 'last'> & {
   readonly first: boolean
   readonly onMove: (direction: -1 | 1) => void
 }
@@ -271,7 +271,7 @@ const kindHelp: { readonly [what in ProduceCall['what']]: string } = {
 }
 
 /** All that can be said of one call. */
-function Parts({ call, index, partitions, room, first, last, onMove }: PartsProps) {
+function CallFields({ call, index, partitions, room, first, last, onMove }: CallFieldsProps) {
   const { what } = call
   const path = `world.workload.calls.${index}`
   const change =
@@ -287,9 +287,9 @@ function Parts({ call, index, partitions, room, first, last, onMove }: PartsProp
           label="At"
           path={`${path}.at`}
           unit="ms"
-          shown={shownValue(call.at)}
+          shown={formatFieldValue(call.at)}
           plain={String(call.at)}
-          onText={(text) => typeField('callAt', `${path}.at`, text, (at) => change({ at }))}
+          onText={(text) => applyFieldInput('callAt', `${path}.at`, text, (at) => change({ at }))}
         />
       </Row>
       {what === 'send' && <SendRows {...{ call, path, partitions, room, change }} />}
@@ -337,7 +337,7 @@ function SendRows({ call, path, partitions, room, change }: SendProps) {
           placeholder="1"
           value={count}
           change={(next) => change({ count: next })}
-          wrong={(next) => (next > room ? tooMany(room) : undefined)}
+          wrong={(next) => (next > room ? tooManyRecords(room) : undefined)}
         />
       </Row>
       <Row name="One each">
@@ -366,7 +366,7 @@ function SendRows({ call, path, partitions, room, change }: SendProps) {
   )
 }
 
-const tooMany = (room: number) => ({
-  what: `A question sends at most ${grouped(limits.records)} records.`,
-  hint: `At most ${grouped(room)} here, as the other calls are.`,
+const tooManyRecords = (room: number) => ({
+  what: `A question sends at most ${formatNumber(limits.records)} records.`,
+  hint: `At most ${formatNumber(room)} here, as the other calls are.`,
 })

@@ -1,10 +1,11 @@
-import { goToField } from '../../../../app/controls/focus.ts'
-import { useLab } from '../../../../app/state/state.ts'
+import { focusField } from '../../../../app/controls/focus.ts'
+import { useAppState } from '../../../../app/state/state.ts'
 
 /** That a setting of memory does nothing yet, and the way to what makes it count. */
 export function NoEffectNote({ name }: { readonly name: string }) {
-  const workload = useLab((state) => state.draft.scenario.world.workload)
-  if (workload.kind !== 'produce' || workload.recordSize !== undefined || !ofSize.includes(name)) return null
+  const workload = useAppState((state) => state.draft.scenario.world.workload)
+  if (workload.kind !== 'produce' || workload.recordSize !== undefined || !sizeDependentSettings.includes(name))
+    return null
   return (
     <span className="in-force">
       no effect:{' '}
@@ -13,7 +14,7 @@ export function NoEffectNote({ name }: { readonly name: string }) {
         className="link"
         aria-label={`${name} has no effect: records have no size. Go to that field`}
         title="Go to the size of a record"
-        onClick={() => goToField('world.workload.recordSize')}
+        onClick={() => focusField('world.workload.recordSize')}
       >
         records have no size
       </button>
@@ -22,4 +23,4 @@ export function NoEffectNote({ name }: { readonly name: string }) {
 }
 
 /** What bounds nothing while records take no room. */
-const ofSize: readonly string[] = ['batch.size', 'buffer.memory', 'block.on.buffer.full']
+const sizeDependentSettings: readonly string[] = ['batch.size', 'buffer.memory', 'block.on.buffer.full']

@@ -2,37 +2,37 @@ import { componentOf } from '../../../lab.ts'
 import './timeSpent.css'
 import { useDeferredValue, useEffect, useState } from 'react'
 import { Badge } from '../../../../app/controls/Badge.tsx'
-import { Fold } from '../../../../app/controls/CollapseButton.tsx'
-import { goToField } from '../../../../app/controls/focus.ts'
-import { Dotted } from '../../../../app/controls/RichTextView.tsx'
-import { useSize } from '../../../../app/frame/screenSize.ts'
-import { type Run, useLab } from '../../../../app/state/state.ts'
-import { select } from '../../../../app/state/view/view.ts'
-import { brief, exact } from '../../../../core/text/duration.ts'
-import { grouped } from '../../../../core/text/number.ts'
+import { CollapseButton } from '../../../../app/controls/CollapseButton.tsx'
+import { focusField } from '../../../../app/controls/focus.ts'
+import { DottedName } from '../../../../app/controls/RichTextView.tsx'
+import { useScreenSize } from '../../../../app/frame/screenSize.ts'
+import { type Run, useAppState } from '../../../../app/state/state.ts'
+import { selectEvent } from '../../../../app/state/view/view.ts'
+import { formatDuration, formatMillis } from '../../../../core/text/duration.ts'
+import { formatNumber } from '../../../../core/text/number.ts'
 import { causeOf, ruleOf, type Trace } from '../../../../core/trace/trace.ts'
 import { settingPath } from '../../../../kafka/settings/settings.ts'
 import { settingInForce } from '../../explain/settingValue.ts'
-import { type LivesOfRun, sharesIn } from '../timeSpent/lifetimes.ts'
-import { OWN_TIMEOUT, type Term, worstCaseOf } from '../timeSpent/worstCase.ts'
-import { Bars, type OfVariant, type Pointed } from './TimeSpentBars.tsx'
-import { LivesTable } from './TimeSpentTable.tsx'
-import { livesOf, readOn } from './timeSpentOfRun.ts'
-import { namedLives, ownerName, saidKind } from './timeSpentTexts.ts'
+import { groupTimeShares, type RunLifetimes } from '../timeSpent/lifetimes.ts'
+import { OWN_TIMEOUT, type WorstCaseTerm, worstCaseOf } from '../timeSpent/worstCase.ts'
+import { Bars, type HoveredSegment, type VariantProps } from './TimeSpentBars.tsx'
+import { TimeSpentTable } from './TimeSpentTable.tsx'
+import { advanceLifetimes, lifetimesOf } from './timeSpentOfRun.ts'
+import { decidedByLabel, describeInterval, lifetimeGroupName } from './timeSpentTexts.ts'
 
 /** Where the time of each record, or of a call, went: one bar that its owners share, which add up to its life. */
-export default function WhereTimeWent() {
+export default function TimeSpent() {
   // The picture comes first.
-  const run = useDeferredValue(useLab((state) => state.run))
-  return run?.scenario.lab === 'requests' ? <OfRun run={run} /> : null
+  const run = useDeferredValue(useAppState((state) => state.run))
+  return run?.scenario.lab === 'requests' ? <RunTimeSpent run={run} /> : null
 }
 
-function OfRun({ run }: { readonly run: Run }) {
-  const all = useLives(run)
+function RunTimeSpent({ run }: { readonly run: Run }) {
+  const all = useLifetimes(run)
   // Between, it would take the room of the picture.
-  const [open, setOpen] = useState(useSize() !== 'middle')
+  const [open, setOpen] = useState(useScreenSize() !== 'middle')
   const [table, setTable] = useState(false)
-  const [pointed, point] = useState<Pointed>()
+  const [pointed, point] = useState<HoveredSegment>()
   const longest = all.flatMap(({ groups }) => groups).reduce((most, { total }) => Math.max(most, total), 1)
   useEffect(() => {
     if (run) point(undefined)
@@ -41,9 +41,9 @@ function OfRun({ run }: { readonly run: Run }) {
     <section className="column lab-section" aria-labelledby="lives">
       <header className="column-head">
         <h2 id="lives">
-          <Fold open={open} onTurn={setOpen}>
+          <CollapseButton open={open} onTurn={setOpen}>
             Where the time went
-          </Fold>
+          </CollapseButton>
         </h2>
         {open && (
           <button type="button" className="bare" aria-pressed={table} onClick={() => setTable(!table)}>
@@ -61,9 +61,9 @@ function OfRun({ run }: { readonly run: Run }) {
                   <h3>
                     <Badge index={variant} /> <span>{name}</span>
                   </h3>
-                  <Worst run={run} variant={variant} lives={lives} />
+                  <WorstCaseLine run={run} variant={variant} lives={lives} />
                   {table ? (
-                    <LivesTable run={run} variant={variant} lives={lives} />
+                    <TimeSpentTable run={run} variant={variant} lives={lives} />
                   ) : (
                     <Bars {...{ variant, lives, longest }} onPoint={point} />
                   )}
@@ -74,20 +74,20 @@ function OfRun({ run }: { readonly run: Run }) {
           })}
         </div>
       )}
-      {open && !table && <Told run={run} pointed={pointed} />}
+      {open && !table && <SegmentDetails run={run} pointed={pointed} />}
     </section>
   )
 }
 
 /** The lives in each variant, as far as they are known; drawn again when more is. */
-function useLives(run: Run): readonly LivesOfRun[] {
-  const all = livesOf(run)
+function useLifetimes(run: Run): readonly RunLifetimes[] {
+  const all = lifetimesOf(run)
   const [, drawAgain] = useState(0)
   useEffect(() => {
     let later: ReturnType<typeof setTimeout>
     const goOn = () => {
       if (all.every(({ isDone }) => isDone)) return
-      readOn(all)
+      advanceLifetimes(all)
       drawAgain((times) => times + 1)
       later = setTimeout(goOn)
     }
@@ -98,7 +98,7 @@ function useLives(run: Run): readonly LivesOfRun[] {
 }
 
 /** `At most 60 000 max.block.ms + 120 000 delivery.timeout.ms = 180 s by its settings`. */
-function Worst({ run, variant, lives }: OfVariant) {
+function WorstCaseLine({ run, variant, lives }: VariantProps) {
   const { terms, total, ends, alone, each } = worstCaseOf(run.scenario, variant)
   if (terms.length === 0) return <p className="worst">No setting bounds how long a record may take.</p>
   return (
@@ -107,18 +107,18 @@ function Worst({ run, variant, lives }: OfVariant) {
       {terms.map((term, index) => (
         <span key={term.key}>
           {index > 0 && ' + '}
-          <TermOf {...{ run, variant, lives, term }} />
+          <TermLink {...{ run, variant, lives, term }} />
         </span>
       ))}
       {ends && terms.length > 1 && (
         <>
           {' '}
-          = <strong className="mono">{brief(total)}</strong>
+          = <strong className="mono">{formatDuration(total)}</strong>
         </>
       )}
       {each && (
         <>
-          , each attempt <TermOf {...{ run, variant, lives, term: each }} />
+          , each attempt <TermLink {...{ run, variant, lives, term: each }} />
         </>
       )}
       {!ends && ', and nothing bounds what comes after it'}
@@ -128,49 +128,49 @@ function Worst({ run, variant, lives }: OfVariant) {
   )
 }
 
-type TermProps = OfVariant & { readonly term: Term }
+type TermProps = VariantProps & { readonly term: WorstCaseTerm }
 
 /** The number leads to the longest stretch that it owned here, else to where it ended a life, else to its field. */
-function TermOf({ run, variant, lives, term: { key, value, times } }: TermProps) {
-  const row = longestOf(lives, key) ?? endedBy(run.answers[variant]?.trace, lives, key)
+function TermLink({ run, variant, lives, term: { key, value, times } }: TermProps) {
+  const row = longestIntervalRow(lives, key) ?? firstRowEndedBy(run.answers[variant]?.trace, lives, key)
   const { workload } = run.scenario.world
   const path = key === OWN_TIMEOUT ? 'world.workload.timeout' : settingPath(variant, key, componentOf(workload))
-  const go = () => (row === undefined ? goToField(path) : select(variant, row))
+  const go = () => (row === undefined ? focusField(path) : selectEvent(variant, row))
   const where = row === undefined ? 'It decided nothing in this run: go to its field' : 'Show where it decided'
   return (
     <>
-      {times > 1 && `${grouped(times)} × `}
+      {times > 1 && `${formatNumber(times)} × `}
       <button
         type="button"
         className="link mono"
         title={where}
-        aria-label={`${grouped(value)} ms, ${key}. ${where}`}
+        aria-label={`${formatNumber(value)} ms, ${key}. ${where}`}
         onClick={go}
       >
-        {grouped(value)}
+        {formatNumber(value)}
       </button>{' '}
       <code>
-        <Dotted text={key} />
+        <DottedName text={key} />
       </code>
     </>
   )
 }
 
 /** The row that tells of the longest stretch that a setting owned, undefined where it owned none. */
-function longestOf({ groups }: LivesOfRun, key: string): number | undefined {
-  const owned = groups.flatMap((each) => sharesIn(each)).filter(({ rule }) => rule.setting === key)
+function longestIntervalRow({ groups }: RunLifetimes, key: string): number | undefined {
+  const owned = groups.flatMap((each) => groupTimeShares(each)).filter(({ rule }) => rule.setting === key)
   return owned.sort((a, b) => b.longest - a.longest)[0]?.row
 }
 
 /** The row at which a setting first ended a life, undefined where it ended none. */
-function endedBy(trace: Trace | undefined, { groups }: LivesOfRun, key: string): number | undefined {
+function firstRowEndedBy(trace: Trace | undefined, { groups }: RunLifetimes, key: string): number | undefined {
   if (trace === undefined) return undefined
   const ends = groups.map(({ row }) => row).filter((row) => row >= 0)
   return ends.find((row) => [row, causeOf(trace, row)].some((each) => each >= 0 && ruleOf(trace, each).setting === key))
 }
 
 /** The stretch that somebody points at, in words; who cannot point hears the same from the stretch itself. */
-function Told({ run, pointed }: { readonly run: Run; readonly pointed: Pointed | undefined }) {
+function SegmentDetails({ run, pointed }: { readonly run: Run; readonly pointed: HoveredSegment | undefined }) {
   if (pointed === undefined)
     return (
       <p className="life-told quiet" aria-hidden="true">
@@ -183,10 +183,10 @@ function Told({ run, pointed }: { readonly run: Run; readonly pointed: Pointed |
   const setting = rule.setting === undefined ? undefined : settingInForce(run.scenario, variant, rule.setting)
   return (
     <p className="life-told" aria-hidden="true">
-      <Badge index={variant} /> {namedLives(lives)}: {parts > 1 && `${parts} short stretches, the longest `}
-      <strong>{saidKind(stretch)}</strong>, <span className="mono">{exact(to - from)}</span> from{' '}
-      <span className="mono">{grouped(from)}</span> to <span className="mono">{exact(to)}</span> ·{' '}
-      <code>{ownerName(rule)}</code>
+      <Badge index={variant} /> {lifetimeGroupName(lives)}: {parts > 1 && `${parts} short stretches, the longest `}
+      <strong>{describeInterval(stretch)}</strong>, <span className="mono">{formatMillis(to - from)}</span> from{' '}
+      <span className="mono">{formatNumber(from)}</span> to <span className="mono">{formatMillis(to)}</span> ·{' '}
+      <code>{decidedByLabel(rule)}</code>
       {setting && (
         <>
           {' '}

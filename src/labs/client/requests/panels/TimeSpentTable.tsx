@@ -1,13 +1,19 @@
 import type { Run } from '../../../../app/state/state.ts'
-import { select } from '../../../../app/state/view/view.ts'
-import { grouped } from '../../../../core/text/number.ts'
-import { type LivesOfRun, sharesIn } from '../timeSpent/lifetimes.ts'
-import { kindOf, namedLives, ownerName, saidOutcome, saidTotal } from './timeSpentTexts.ts'
+import { selectEvent } from '../../../../app/state/view/view.ts'
+import { formatNumber } from '../../../../core/text/number.ts'
+import { groupTimeShares, type RunLifetimes } from '../timeSpent/lifetimes.ts'
+import {
+  decidedByLabel,
+  describeOutcome,
+  formatLifetime,
+  intervalKindLabel,
+  lifetimeGroupName,
+} from './timeSpentTexts.ts'
 
-type Props = { readonly run: Run; readonly variant: number; readonly lives: LivesOfRun }
+type Props = { readonly run: Run; readonly variant: number; readonly lives: RunLifetimes }
 
 /** The same as a table: each record, or several that lived alike, with what it spent how long on. */
-export function LivesTable({ run, variant, lives }: Props) {
+export function TimeSpentTable({ run, variant, lives }: Props) {
   const isCall = lives.groups.some(({ call }) => call !== undefined)
   return (
     <table className="lab-table">
@@ -25,12 +31,14 @@ export function LivesTable({ run, variant, lives }: Props) {
       </thead>
       {lives.groups.map((each) => (
         <tbody key={each.records[0]}>
-          {sharesIn(each).map((share, index) => (
+          {groupTimeShares(each).map((share, index) => (
             <tr key={index}>
-              <th scope="row">{index === 0 ? namedLives(each) : <span className="unseen">{namedLives(each)}</span>}</th>
-              <td>{kindOf(share)}</td>
+              <th scope="row">
+                {index === 0 ? lifetimeGroupName(each) : <span className="unseen">{lifetimeGroupName(each)}</span>}
+              </th>
+              <td>{intervalKindLabel(share)}</td>
               <td>
-                <code>{ownerName(share.rule)}</code>
+                <code>{decidedByLabel(share.rule)}</code>
               </td>
               <td className="mono">{share.times}</td>
               <td className="mono">
@@ -38,19 +46,19 @@ export function LivesTable({ run, variant, lives }: Props) {
                   type="button"
                   className="link"
                   title="Show the longest of them"
-                  onClick={() => select(variant, share.row)}
+                  onClick={() => selectEvent(variant, share.row)}
                 >
-                  {grouped(share.total)}
+                  {formatNumber(share.total)}
                 </button>
               </td>
             </tr>
           ))}
           <tr className="total">
             <th scope="row">
-              <span className="unseen">{namedLives(each)}</span>
+              <span className="unseen">{lifetimeGroupName(each)}</span>
             </th>
-            <td colSpan={3}>{saidOutcome(each)}</td>
-            <td className="mono">{saidTotal(each).replace(' ms', '')}</td>
+            <td colSpan={3}>{describeOutcome(each)}</td>
+            <td className="mono">{formatLifetime(each).replace(' ms', '')}</td>
           </tr>
         </tbody>
       ))}

@@ -1,14 +1,14 @@
 // What the stretches of a record's life are called.
 
-import { exact } from '../../../../core/text/duration.ts'
-import { grouped } from '../../../../core/text/number.ts'
-import type { Owner, Rule } from '../../../../core/trace/rules.ts'
-import type { Stretch, StretchKind } from '../timeSpent/intervals.ts'
-import type { Lives, Piece } from '../timeSpent/lifetimes.ts'
-import type { Share } from '../timeSpent/record.ts'
+import { formatMillis } from '../../../../core/text/duration.ts'
+import { formatNumber } from '../../../../core/text/number.ts'
+import type { DecidedBy, Rule } from '../../../../core/trace/rules.ts'
+import type { IntervalKind, WaitInterval } from '../timeSpent/intervals.ts'
+import type { BarSegment, LifetimeGroup } from '../timeSpent/lifetimes.ts'
+import type { TimeShare } from '../timeSpent/record.ts'
 import { OWN_TIMEOUT } from '../timeSpent/worstCase.ts'
 
-const kinds: { readonly [what in StretchKind]: string } = {
+const kindLabels: { readonly [what in IntervalKind]: string } = {
   metadata: 'send() waits for metadata',
   memory: 'send() waits for memory',
   queued: 'in the accumulator',
@@ -19,7 +19,7 @@ const kinds: { readonly [what in StretchKind]: string } = {
   'no node': 'is with no node',
 }
 
-const owners: { readonly [owner in Owner]: string } = {
+const ownerLabels: { readonly [owner in DecidedBy]: string } = {
   kernel: 'the kernel',
   setting: 'a setting',
   world: 'the world',
@@ -27,7 +27,7 @@ const owners: { readonly [owner in Owner]: string } = {
 }
 
 /** What no setting owns, by what it is. */
-const named: { readonly [rule: string]: string } = {
+const ruleLabels: { readonly [rule: string]: string } = {
   latency: 'latency',
   service: 'the broker’s own time',
   'nothing-ends': 'no timeout',
@@ -40,50 +40,50 @@ const named: { readonly [rule: string]: string } = {
 }
 
 /** Who owns it, by the name that a reader can look up: a setting's key, else `latency`, `the kernel`. */
-export const ownerName = ({ setting, id, owner }: Rule): string => setting ?? named[id] ?? owners[owner]
+export const decidedByLabel = ({ setting, id, owner }: Rule): string => setting ?? ruleLabels[id] ?? ownerLabels[owner]
 
 /** Nothing bounds such a wait, or nothing but what waits for something else. */
 export const isUnbounded = ({ id }: Rule): boolean => id === 'nothing-ends' || id === 'held-without-leader'
 
 /** `in flight, attempt 2`; an attempt that is no retry needs no number. */
-export const saidKind = (stretch: Pick<Stretch, 'what' | 'attempt' | 'forMetadata'>): string =>
-  stretch.attempt > 1 ? `${kindOf(stretch)}, attempt ${stretch.attempt}` : kindOf(stretch)
+export const describeInterval = (stretch: Pick<WaitInterval, 'what' | 'attempt' | 'forMetadata'>): string =>
+  stretch.attempt > 1 ? `${intervalKindLabel(stretch)}, attempt ${stretch.attempt}` : intervalKindLabel(stretch)
 
 /** An admin client's call waits for metadata first, and has attempts at that. */
-export const kindOf = ({ what, forMetadata }: Pick<Stretch, 'what' | 'forMetadata'>): string =>
-  forMetadata ? `waits for metadata: ${kinds[what]}` : kinds[what]
+export const intervalKindLabel = ({ what, forMetadata }: Pick<WaitInterval, 'what' | 'forMetadata'>): string =>
+  forMetadata ? `waits for metadata: ${kindLabels[what]}` : kindLabels[what]
 
-const spokenStretch = (stretch: Stretch): string =>
-  `${exact(stretch.to - stretch.from)} of ${ownerName(stretch.rule)}: ${saidKind(stretch)}, ${grouped(stretch.from)} to ${exact(stretch.to)}`
+const intervalAriaLabel = (stretch: WaitInterval): string =>
+  `${formatMillis(stretch.to - stretch.from)} of ${decidedByLabel(stretch.rule)}: ${describeInterval(stretch)}, ${formatNumber(stretch.from)} to ${formatMillis(stretch.to)}`
 
 /** `30 000 ms of request.timeout.ms: in flight, attempt 2, 30 100 to 60 100 ms`; `12 short stretches, 340 ms; the longest: …`. */
-export const spokenPiece = ({ stretch, parts, from, to }: Piece): string =>
+export const segmentAriaLabel = ({ stretch, parts, from, to }: BarSegment): string =>
   parts === 1
-    ? spokenStretch(stretch)
-    : `${parts} short stretches, ${exact(to - from)}; the longest: ${spokenStretch(stretch)}`
+    ? intervalAriaLabel(stretch)
+    : `${parts} short stretches, ${formatMillis(to - from)}; the longest: ${intervalAriaLabel(stretch)}`
 
 /** `in flight, 3 times`. */
-export const saidShare = (share: Share): string =>
-  share.times > 1 ? `${kindOf(share)}, ${share.times} times` : kindOf(share)
+export const describeShare = (share: TimeShare): string =>
+  share.times > 1 ? `${intervalKindLabel(share)}, ${share.times} times` : intervalKindLabel(share)
 
 /** `record 3`, `records 3 to 9`, `12 records, 3 to 40`; `partitionsFor()`. */
-export function namedLives({ records, call }: Lives): string {
+export function lifetimeGroupName({ records, call }: LifetimeGroup): string {
   if (call !== undefined) return call
   const first = records[0] ?? 0
   const last = records.at(-1) ?? 0
-  if (records.length === 1) return `record ${grouped(first)}`
-  if (last - first === records.length - 1) return `records ${grouped(first)} to ${grouped(last)}`
-  return `${grouped(records.length)} records, ${grouped(first)} to ${grouped(last)}`
+  if (records.length === 1) return `record ${formatNumber(first)}`
+  if (last - first === records.length - 1) return `records ${formatNumber(first)} to ${formatNumber(last)}`
+  return `${formatNumber(records.length)} records, ${formatNumber(first)} to ${formatNumber(last)}`
 }
 
 /** What it came to: `ok`, `returns`, `TimeoutException`, `still open`. */
-export function saidOutcome({ outcome, call }: Lives): string {
+export function describeOutcome({ outcome, call }: LifetimeGroup): string {
   if (outcome === undefined) return call === undefined ? 'still open' : 'still blocks'
   return outcome === 'response' ? 'returns' : outcome
 }
 
-export const isGood = ({ outcome }: Lives): boolean => outcome === 'ok' || outcome === 'response'
+export const isSuccessful = ({ outcome }: LifetimeGroup): boolean => outcome === 'ok' || outcome === 'response'
 
 /** `120 000 ms`, `118 000 to 120 000 ms`. */
-export const saidTotal = ({ total, least }: Lives): string =>
-  least === total ? exact(total) : `${grouped(least)} to ${exact(total)}`
+export const formatLifetime = ({ total, least }: LifetimeGroup): string =>
+  least === total ? formatMillis(total) : `${formatNumber(least)} to ${formatMillis(total)}`

@@ -7,10 +7,13 @@ import { preset } from '../../../../scenario/preset.ts'
 import type { Variant } from '../../../../scenario/scenario.ts'
 import { variant, world } from '../../presets/world.ts'
 
-const called = (name: string, kafka: string, config: Config = {}): Variant => ({ ...variant(name, kafka), config })
+const variantWithConfig = (name: string, kafka: string, config: Config = {}): Variant => ({
+  ...variant(name, kafka),
+  config,
+})
 
 /** From the start, and for ever: it lets a client connect, and answers nothing else. */
-const muteBroker: Fault = { at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }
+const unresponsiveBroker: Fault = { at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }
 
 export const callPresets: readonly Preset[] = [
   preset({
@@ -22,12 +25,12 @@ export const callPresets: readonly Preset[] = [
     next: 'Give the call a timeout of its own, 5000: the two that know KIP-266 end then, whatever their settings say.',
     seed: 1,
     until: 400_000,
-    world: world(1, 0, { faults: [muteBroker], workload: { kind: 'consumer', known: false } }),
+    world: world(1, 0, { faults: [unresponsiveBroker], workload: { kind: 'consumer', known: false } }),
     variants: [
-      called('Kafka 0.9', '0.9'),
-      called('Kafka 1.1', '1.1'),
-      called('Kafka 2.0', '2.0'),
-      called('Kafka 3.9', '3.9'),
+      variantWithConfig('Kafka 0.9', '0.9'),
+      variantWithConfig('Kafka 1.1', '1.1'),
+      variantWithConfig('Kafka 2.0', '2.0'),
+      variantWithConfig('Kafka 3.9', '3.9'),
     ],
   }),
   preset({
@@ -40,12 +43,12 @@ export const callPresets: readonly Preset[] = [
     next: 'Lower request.timeout.ms to 10 000 in the second variant: still one attempt, for nothing wakes the loop to look.',
     seed: 1,
     until: 130_000,
-    world: world(1, 0, { faults: [muteBroker], workload: { kind: 'admin', known: true } }),
+    world: world(1, 0, { faults: [unresponsiveBroker], workload: { kind: 'admin', known: true } }),
     variants: [
-      called('Kafka 2.4', '2.4.0'),
-      called('Kafka 2.7', '2.7'),
-      called('2.7, metadata due after 10 s', '2.7', { admin: { 'metadata.max.age.ms': 10_000 } }),
-      called('And two retries of 5 s', '2.7', {
+      variantWithConfig('Kafka 2.4', '2.4.0'),
+      variantWithConfig('Kafka 2.7', '2.7'),
+      variantWithConfig('2.7, metadata due after 10 s', '2.7', { admin: { 'metadata.max.age.ms': 10_000 } }),
+      variantWithConfig('And two retries of 5 s', '2.7', {
         admin: { 'request.timeout.ms': 5_000, 'metadata.max.age.ms': 1_000, retries: 2 },
       }),
     ],

@@ -1,15 +1,21 @@
 // What the application of a producer saw of its calls besides send(): partitionsFor(), flush() and close().
 
-import { said } from '../../../../core/text/duration.ts'
-import { counted, oneOf } from '../../../../core/text/grammar.ts'
-import { code, figure, joined, type Part, type Prose } from '../../../../core/text/richText.ts'
-import { atOf, causeOf, kindOf, type Trace } from '../../../../core/trace/trace.ts'
+import { formatSecondsOrMillis } from '../../../../core/text/duration.ts'
+import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
+import {
+  code,
+  joinRichText,
+  linkedNumber,
+  type RichTextPart,
+  type RichTextParts,
+} from '../../../../core/text/richText.ts'
+import { causeOf, kindOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
 import { wordAt } from '../../../../results/names.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 
 /** What each call saw; nothing where there was none. */
-export function callsSaid(trace: Trace): Prose {
-  const says: Part[][] = []
+export function describeOtherCalls(trace: Trace): RichTextParts {
+  const says: RichTextPart[][] = []
   const returned = new Map<number, number>()
   let forced = -1
   const calls: number[] = []
@@ -26,21 +32,31 @@ export function callsSaid(trace: Trace): Prose {
     const end = returned.get(call)
     const how = what === 'close' && forced >= 0 ? ', by force' : ''
     if (end === undefined) says.push([code(`${what}()`), ' has not returned by the end of the run'])
-    else if (what === 'partitionsFor') says.push(partitionsSaid(trace, call, end))
-    else says.push([code(`${what}()`), ' returns after ', figure(said(atOf(trace, end) - atOf(trace, call)), end), how])
+    else if (what === 'partitionsFor') says.push(describePartitionsFor(trace, call, end))
+    else
+      says.push([
+        code(`${what}()`),
+        ' returns after ',
+        linkedNumber(formatSecondsOrMillis(timeOfRow(trace, end) - timeOfRow(trace, call)), end),
+        how,
+      ])
   }
-  const more = says.length - CALLS_SAID
-  return joined(
-    more > 0 ? [...says.slice(0, CALLS_SAID), [`and ${counted(more, 'more call', 'more calls')}`]] : says,
+  const more = says.length - MAX_DESCRIBED_CALLS
+  return joinRichText(
+    more > 0 ? [...says.slice(0, MAX_DESCRIBED_CALLS), [`and ${formatCount(more, 'more call', 'more calls')}`]] : says,
     '; ',
   )
 }
 
-function partitionsSaid(trace: Trace, call: number, end: number): Part[] {
+function describePartitionsFor(trace: Trace, call: number, end: number): RichTextPart[] {
   const outcome = wordAt(trace, end, 0)
-  const how = outcome === 'ok' ? ' returns after ' : ` throws ${oneOf(outcome)} after `
-  return [code('partitionsFor()'), how, figure(said(atOf(trace, end) - atOf(trace, call)), end)]
+  const how = outcome === 'ok' ? ' returns after ' : ` throws ${withArticle(outcome)} after `
+  return [
+    code('partitionsFor()'),
+    how,
+    linkedNumber(formatSecondsOrMillis(timeOfRow(trace, end) - timeOfRow(trace, call)), end),
+  ]
 }
 
 /** So many calls are worth a word. */
-const CALLS_SAID = 2
+const MAX_DESCRIBED_CALLS = 2

@@ -3,21 +3,30 @@
 
 import { kinds } from '../../../../core/trace/eventKinds.ts'
 import { rules } from '../../../../core/trace/rules.ts'
-import { atOf, causeOf, fieldOf, kindOf, restOf, ruleOf, subjectOf, type Trace } from '../../../../core/trace/trace.ts'
+import {
+  causeOf,
+  fieldOf,
+  kindOf,
+  restFieldsOf,
+  ruleOf,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+} from '../../../../core/trace/trace.ts'
 import { type Word, word, words } from '../../../../core/trace/words.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import { BATCH_RETRIED_IN_ORDER } from '../../trace/producerRules.ts'
 
 /** What held the first batch of a partition, from each row on: that batch (-1: none is queued) and the row that says why. */
-export type Front = {
+export type QueueHeadHistory = {
   readonly rows: readonly number[]
   readonly batches: readonly number[]
   readonly why: readonly number[]
 }
 
 /** Rows and batches are -1 where there is none. */
-export type Records = {
+export type RecordIndex = {
   readonly count: number
   // By record.
   readonly asked: Int32Array
@@ -41,27 +50,32 @@ export type Records = {
   /** The rows of its changes and of its PRODUCE requests, ascending. */
   readonly rowsOf: (batch: number) => readonly number[]
   /** By the subject of a partition. */
-  readonly fronts: ReadonlyMap<number, Front>
+  readonly fronts: ReadonlyMap<number, QueueHeadHistory>
 }
 
-const known = new WeakMap<Trace, Records>()
+const indexCache = new WeakMap<Trace, RecordIndex>()
 
 /** The records of a run; none where nothing is produced. */
-export function recordsOf(trace: Trace): Records {
-  const found = known.get(trace)
+export function recordIndexOf(trace: Trace): RecordIndex {
+  const found = indexCache.get(trace)
   if (found) return found
-  const records = new Reader(trace).read()
-  known.set(trace, records)
+  const records = new RecordIndexBuilder(trace).read()
+  indexCache.set(trace, records)
   return records
 }
 
 /** What a record came to, undefined: it is open at the end of the run. */
-export function outcomeOf(trace: Trace, record: number): Word | undefined {
-  const row = recordsOf(trace).ended[record] ?? -1
+export function recordOutcomeOf(trace: Trace, record: number): Word | undefined {
+  const row = recordIndexOf(trace).ended[record] ?? -1
   return row < 0 ? undefined : (words[fieldOf(trace, row, 1)] as Word)
 }
 
-type Line = { readonly queue: number[]; readonly rows: number[]; readonly batches: number[]; readonly why: number[] }
+type PartitionQueue = {
+  readonly queue: number[]
+  readonly rows: number[]
+  readonly batches: number[]
+  readonly why: number[]
+}
 
 const SEND_WORD = word('send')
 const OPEN = word('OPEN')
@@ -70,15 +84,15 @@ const RETRYING = word('RETRYING')
 const IN_ORDER = rules[BATCH_RETRIED_IN_ORDER]
 
 /** A batch that comes back stands in front of all, or of those that were created later. */
-function putBack(queue: number[], batch: number, inOrder: boolean): void {
+function reenqueue(queue: number[], batch: number, inOrder: boolean): void {
   const later = inOrder ? queue.findIndex((other) => other > batch) : 0
   queue.splice(later < 0 ? queue.length : later, 0, batch)
 }
 
-const nobody: readonly number[] = []
+const noRows: readonly number[] = []
 
 /** The kinds that tell of records, 1 each. */
-const tells = new Uint8Array(kinds.length)
+const isRecordKind = new Uint8Array(kinds.length)
 for (const what of [
   producerKind.ASKED,
   producerKind.AWAITS,
@@ -92,9 +106,9 @@ for (const what of [
   producerKind.APPENDED,
   producerKind.KNOWN_AGAIN,
 ])
-  tells[what] = 1
+  isRecordKind[what] = 1
 
-class Reader {
+class RecordIndexBuilder {
   private readonly asked: number[] = []
   private readonly awaits: number[] = []
   private readonly memory: number[] = []
@@ -108,18 +122,18 @@ class Reader {
   private readonly knownAgain: number[] = []
   private readonly rows: number[][] = []
   /** The row that says why a batch waits: of its last change, or HELD. */
-  private readonly why: number[] = []
-  private readonly lines = new Map<number, Line>()
+  private readonly waitReasonRows: number[] = []
+  private readonly queues = new Map<number, PartitionQueue>()
 
   constructor(private readonly trace: Trace) {}
 
-  read(): Records {
+  read(): RecordIndex {
     const { trace } = this
     // Most rows are polls, draws and the network's: the column itself says so soonest.
     let row = 0
     for (const { kind: column } of trace.chunks)
       for (const what of column)
-        if (tells[what]) this.row(row++, what)
+        if (isRecordKind[what]) this.row(row++, what)
         else row++
     const { rows, asked, opened } = this
     return {
@@ -136,8 +150,8 @@ class Reader {
       written: Int32Array.from(this.written),
       copies: Int32Array.from(this.copies),
       knownAgain: Int32Array.from(this.knownAgain),
-      rowsOf: (batch) => rows[batch] ?? nobody,
-      fronts: this.lines,
+      rowsOf: (batch) => rows[batch] ?? noRows,
+      fronts: this.queues,
     }
   }
 
@@ -145,7 +159,7 @@ class Reader {
     const { trace } = this
     switch (what) {
       case producerKind.ASKED:
-        if (fieldOf(trace, row, 0) === SEND_WORD) this.begin(row)
+        if (fieldOf(trace, row, 0) === SEND_WORD) this.addRecord(row)
         break
       case producerKind.AWAITS:
         this.awaits[fieldOf(trace, row, 0)] = row
@@ -161,14 +175,14 @@ class Reader {
         this.ended[fieldOf(trace, row, 0)] = row
         break
       case producerKind.BATCH:
-        this.change(row, fieldOf(trace, row, 0))
+        this.onBatchChange(row, fieldOf(trace, row, 0))
         break
       case producerKind.HELD:
-        this.why[fieldOf(trace, row, 0)] = row
-        this.look(row, this.line(row))
+        this.waitReasonRows[fieldOf(trace, row, 0)] = row
+        this.recordQueueHead(row, this.queueOf(row))
         break
       case kind.SEND:
-        for (const batch of restOf(trace, row)) this.rows[batch]?.push(row)
+        for (const batch of restFieldsOf(trace, row)) this.rows[batch]?.push(row)
         break
       case producerKind.APPENDED:
         this.written[fieldOf(trace, row, 0)] = row
@@ -180,7 +194,7 @@ class Reader {
     }
   }
 
-  private begin(row: number): void {
+  private addRecord(row: number): void {
     this.asked.push(row)
     for (const column of [this.awaits, this.memory, this.appended, this.ended, this.batch]) column.push(-1)
   }
@@ -192,9 +206,9 @@ class Reader {
   }
 
   /** A batch enters or leaves the queue of its partition. */
-  private change(row: number, batch: number): void {
+  private onBatchChange(row: number, batch: number): void {
     const to = fieldOf(this.trace, row, 2)
-    const line = this.line(row)
+    const line = this.queueOf(row)
     const { queue } = line
     if (this.opened[batch] === undefined) {
       this.opened[batch] = row
@@ -205,50 +219,50 @@ class Reader {
       this.rows[batch] = []
     }
     this.rows[batch]?.push(row)
-    this.why[batch] = row
+    this.waitReasonRows[batch] = row
     if (to === OPEN) queue.push(batch)
-    else if (to === RETRYING) putBack(queue, batch, ruleOf(this.trace, row) === IN_ORDER)
+    else if (to === RETRYING) reenqueue(queue, batch, ruleOf(this.trace, row) === IN_ORDER)
     else if (queue[0] === batch) queue.shift()
     else if (queue.includes(batch)) queue.splice(queue.indexOf(batch), 1)
-    this.look(row, line)
+    this.recordQueueHead(row, line)
   }
 
   /** Notes what holds the front of a partition, where that is new. */
-  private look(row: number, { queue, rows, batches, why }: Line): void {
+  private recordQueueHead(row: number, { queue, rows, batches, why }: PartitionQueue): void {
     const front = queue[0] ?? -1
-    const reason = front < 0 ? -1 : (this.why[front] ?? -1)
+    const reason = front < 0 ? -1 : (this.waitReasonRows[front] ?? -1)
     if (batches.at(-1) === front && why.at(-1) === reason) return
     rows.push(row)
     batches.push(front)
     why.push(reason)
   }
 
-  private line(row: number): Line {
+  private queueOf(row: number): PartitionQueue {
     const subject = subjectOf(this.trace, row)
-    const known = this.lines.get(subject)
+    const known = this.queues.get(subject)
     if (known) return known
     const line = { queue: [], rows: [], batches: [], why: [] }
-    this.lines.set(subject, line)
+    this.queues.set(subject, line)
     return line
   }
 }
 
 /** A record's whole life: from its send() to its end, or to that of the run. */
-export function spanOf(trace: Trace, record: number): { readonly from: number; readonly to: number } {
-  const { asked, ended } = recordsOf(trace)
+export function recordLifetimeOf(trace: Trace, record: number): { readonly from: number; readonly to: number } {
+  const { asked, ended } = recordIndexOf(trace)
   const end = ended[record] ?? -1
-  return { from: atOf(trace, asked[record] ?? 0), to: end < 0 ? trace.until : atOf(trace, end) }
+  return { from: timeOfRow(trace, asked[record] ?? 0), to: end < 0 ? trace.until : timeOfRow(trace, end) }
 }
 
 /** What took a connection away, by a request that it cancelled: CLOSE, or what the selector reported. */
-export function closingOf(trace: Trace, completed: number): number {
+export function closingRowOf(trace: Trace, completed: number): number {
   const state = causeOf(trace, completed)
   if (state < 0) return completed
   return kindOf(trace, state) === kind.STATE && causeOf(trace, state) >= 0 ? causeOf(trace, state) : state
 }
 
 /** The last PRODUCE that carried a batch before a row, -1: none did. */
-export const lastSent = (trace: Trace, batch: number, before: number): number =>
-  recordsOf(trace)
+export const lastSendRow = (trace: Trace, batch: number, before: number): number =>
+  recordIndexOf(trace)
     .rowsOf(batch)
     .findLast((row) => row < before && kindOf(trace, row) === kind.SEND) ?? -1

@@ -1,84 +1,101 @@
 // What a producer's run came to: its records, what flush() and close() saw, and whose doing the end of the last record was.
 
-import { brief, said } from '../../../../core/text/duration.ts'
-import { counted, oneOf } from '../../../../core/text/grammar.ts'
-import { figure, joined, type Part, type Prose, strong } from '../../../../core/text/richText.ts'
-import { atOf, kindOf, type Trace } from '../../../../core/trace/trace.ts'
+import { formatDuration, formatSecondsOrMillis } from '../../../../core/text/duration.ts'
+import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
+import {
+  joinRichText,
+  linkedNumber,
+  type RichTextPart,
+  type RichTextParts,
+  strong,
+} from '../../../../core/text/richText.ts'
+import { kindOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
 import { wordAt } from '../../../../results/names.ts'
-import type { Gap, Verdict } from '../../../../results/result.ts'
+import type { ResultDifference, VariantResult } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
-import { gapBetween } from '../../results/compareConnections.ts'
-import { recordsRow } from '../../results/headlineEvent.ts'
+import { headlineDifference } from '../../results/compareConnections.ts'
+import { lastRecordEndRow } from '../../results/headlineEvent.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
-import type { StretchKind } from '../timeSpent/intervals.ts'
-import { lifeOf } from '../timeSpent/record.ts'
-import { callsSaid } from './flushAndClose.ts'
-import { attemptsOf, decisive, ender, endsOf, textOf, whoEnds } from './recordEnds.ts'
-import { outcomeOf, recordsOf } from './recordIndex.ts'
+import type { IntervalKind } from '../timeSpent/intervals.ts'
+import { recordIntervalsOf } from '../timeSpent/record.ts'
+import { describeOtherCalls } from './flushAndClose.ts'
+import {
+  attemptCountOf,
+  decisiveRecord,
+  describeDecisiveRecord,
+  describeRecordEnd,
+  recordsByOutcome,
+  textOfPart,
+} from './recordEnds.ts'
+import { recordIndexOf, recordOutcomeOf } from './recordIndex.ts'
 
 /** The verdict on a producer's run: when the last of its records was done or failed. */
-export function recordVerdict(trace: Trace): Verdict {
-  const row = recordsRow(trace)
-  const { open, failed, count } = endsOf(trace)
-  const sentence = [...(count === 1 ? oneRecord(trace) : manyRecords(trace)), ...copies(trace)]
+export function producerResult(trace: Trace): VariantResult {
+  const row = lastRecordEndRow(trace)
+  const { open, failed, count } = recordsByOutcome(trace)
+  const sentence = [
+    ...(count === 1 ? describeSingleRecord(trace) : describeManyRecords(trace)),
+    ...describeLogCopies(trace),
+  ]
   return {
-    headline: row < 0 ? undefined : atOf(trace, row),
+    headline: row < 0 ? undefined : timeOfRow(trace, row),
     row,
     sentence,
-    caller: callsSaid(trace),
+    caller: describeOtherCalls(trace),
     tone: open.length + failed.length > 0 ? 'bad' : 'good',
   }
 }
 
-function oneRecord(trace: Trace): Part[] {
-  const outcome = outcomeOf(trace, 0)
-  const tries = attemptsOf(trace, 0)
-  if (outcome === undefined) return [`not done within ${brief(trace.until)}; `, ...whereNow(trace, 0)]
-  const row = recordsOf(trace).ended[0] ?? -1
+function describeSingleRecord(trace: Trace): RichTextPart[] {
+  const outcome = recordOutcomeOf(trace, 0)
+  const tries = attemptCountOf(trace, 0)
+  if (outcome === undefined)
+    return [`not done within ${formatDuration(trace.until)}; `, ...describeFinalState(trace, 0)]
+  const row = recordIndexOf(trace).ended[0] ?? -1
   if (outcome === 'ok')
-    return ['the record is done', tries > 1 ? `, by its ${nth(tries)} attempt` : ', at the first attempt']
-  const sent = tries === 0 ? unsent(trace, 0) : ` after ${counted(tries, 'attempt')}`
-  return ['the record fails with ', figure(oneOf(outcome), row), sent]
+    return ['the record is done', tries > 1 ? `, by its ${ordinal(tries)} attempt` : ', at the first attempt']
+  const sent = tries === 0 ? describeUnsent(trace, 0) : ` after ${formatCount(tries, 'attempt')}`
+  return ['the record fails with ', linkedNumber(withArticle(outcome), row), sent]
 }
 
 /** Of a record without an attempt: how far it came. */
-function unsent(trace: Trace, record: number): string {
-  const { appended, memory, awaits } = recordsOf(trace)
+function describeUnsent(trace: Trace, record: number): string {
+  const { appended, memory, awaits } = recordIndexOf(trace)
   if ((appended[record] ?? -1) >= 0) return ', never sent'
   if ((memory[record] ?? -1) >= 0) return ', without memory'
   return (awaits[record] ?? -1) < 0 ? ' at once' : ', without metadata'
 }
 
 /** `all five records are done`; `three of five records fail, with two TimeoutExceptions and one NetworkException`. */
-function manyRecords(trace: Trace): Part[] {
-  const { count, ok, failed, open } = endsOf(trace)
+function describeManyRecords(trace: Trace): RichTextPart[] {
+  const { count, ok, failed, open } = recordsByOutcome(trace)
   if (count === 0) return ['no record was sent']
-  const all = counted(count, 'record')
+  const all = formatCount(count, 'record')
   const every = count === 2 ? 'both records' : `all ${all}`
-  const says: Part[][] = []
+  const says: RichTextPart[][] = []
   if (ok.length > 0) says.push([ok.length === count ? `${every} are done` : `${numberOf(ok.length)} of ${all} done`])
   if (failed.length > 0) {
     const which =
       failed.length === count ? `${every} fail` : `${numberOf(failed.length)} fail${failed.length === 1 ? 's' : ''}`
-    says.push([which, ' (', ...joined(byClass(trace, failed), ', '), ')'])
+    says.push([which, ' (', ...joinRichText(describeExceptionCounts(trace, failed), ', '), ')'])
   }
   if (open.length > 0) {
     const which = open.length === count ? `none of ${all}` : numberOf(open.length)
     says.push([
       open.length === count
-        ? `${which} is done within ${brief(trace.until)}`
-        : `${which} still open after ${brief(trace.until)}`,
+        ? `${which} is done within ${formatDuration(trace.until)}`
+        : `${which} still open after ${formatDuration(trace.until)}`,
     ])
   }
-  return joined(says, ', ')
+  return joinRichText(says, ', ')
 }
 
-const numberOf = (n: number): string => counted(n, '', '').trim()
+const numberOf = (n: number): string => formatCount(n, '', '').trim()
 
 /** How many records got each exception, the most frequent first. */
-function byClass(trace: Trace, failed: readonly number[]): Part[][] {
-  const { ended } = recordsOf(trace)
+function describeExceptionCounts(trace: Trace, failed: readonly number[]): RichTextPart[][] {
+  const { ended } = recordIndexOf(trace)
   const counts = new Map<Word, { count: number; row: number }>()
   for (const record of failed) {
     const row = ended[record] ?? -1
@@ -87,17 +104,17 @@ function byClass(trace: Trace, failed: readonly number[]): Part[][] {
   }
   return [...counts]
     .sort(([, a], [, b]) => b.count - a.count)
-    .map(([name, { count, row }]) => [figure(counts.size === 1 ? name : counted(count, name), row)])
+    .map(([name, { count, row }]) => [linkedNumber(counts.size === 1 ? name : formatCount(count, name), row)])
 }
 
-const nths = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
-const nth = (n: number): string => nths[n - 1] ?? `${n}th`
+const ordinals = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
+const ordinal = (n: number): string => ordinals[n - 1] ?? `${n}th`
 
 /** Where a record is at the end of the run. */
-function whereNow(trace: Trace, record: number): Part[] {
-  const last = lifeOf(trace, record).at(-1)
+function describeFinalState(trace: Trace, record: number): RichTextPart[] {
+  const last = recordIntervalsOf(trace, record).at(-1)
   if (!last) return ['just sent']
-  const where: { readonly [what in StretchKind]?: string } = {
+  const where: { readonly [what in IntervalKind]?: string } = {
     metadata: 'send() still waits for metadata',
     memory: 'send() still waits for memory',
     queued: 'still in the accumulator',
@@ -105,13 +122,13 @@ function whereNow(trace: Trace, record: number): Part[] {
     'in flight': 'still in flight',
     late: 'still waits, as nobody has looked',
   }
-  const tries = last.what === 'in flight' && last.attempt > 1 ? `, ${nth(last.attempt)} attempt` : ''
-  return [figure(where[last.what] ?? 'still open', last.row), tries]
+  const tries = last.what === 'in flight' && last.attempt > 1 ? `, ${ordinal(last.attempt)} attempt` : ''
+  return [linkedNumber(where[last.what] ?? 'still open', last.row), tries]
 }
 
 /** What stands in the logs more than once, or would without idempotence, and what stands there though it has failed. */
-function copies(trace: Trace): Part[] {
-  const { batches, copies: times, written, knownAgain } = recordsOf(trace)
+function describeLogCopies(trace: Trace): RichTextPart[] {
+  const { batches, copies: times, written, knownAgain } = recordIndexOf(trace)
   const known = [...knownAgain].filter((row) => row >= 0)
   let twice = 0
   let twiceRow = -1
@@ -129,18 +146,32 @@ function copies(trace: Trace): Part[] {
     }
   }
   return [
-    ...(twice > 0 ? ['; ', figure(`${counted(twice, 'batch', 'batches')} in the log more than once`, twiceRow)] : []),
+    ...(twice > 0
+      ? ['; ', linkedNumber(`${formatCount(twice, 'batch', 'batches')} in the log more than once`, twiceRow)]
+      : []),
     ...(known.length > 0
-      ? ['; ', figure(`${counted(known.length, 'retried batch', 'retried batches')} known again`, known.at(-1) ?? -1)]
+      ? [
+          '; ',
+          linkedNumber(
+            `${formatCount(known.length, 'retried batch', 'retried batches')} known again`,
+            known.at(-1) ?? -1,
+          ),
+        ]
       : []),
     ...(unwanted > 0
-      ? ['; ', figure(`${counted(unwanted, 'failed batch', 'failed batches')} in the log all the same`, unwantedRow)]
+      ? [
+          '; ',
+          linkedNumber(
+            `${formatCount(unwanted, 'failed batch', 'failed batches')} in the log all the same`,
+            unwantedRow,
+          ),
+        ]
       : []),
   ]
 }
 
 function hasFailed(trace: Trace, batch: number): boolean {
-  const last = recordsOf(trace)
+  const last = recordIndexOf(trace)
     .rowsOf(batch)
     .findLast((row) => kindOf(trace, row) === producerKind.BATCH)
   const state = last === undefined ? undefined : wordAt(trace, last, 2)
@@ -148,57 +179,70 @@ function hasFailed(trace: Trace, batch: number): boolean {
 }
 
 /** The gap between two variants' runs of one scenario. */
-export function recordGap(scenario: Scenario, traces: readonly Trace[], first: number, second: number): Gap {
+export function producerDifference(
+  scenario: Scenario,
+  traces: readonly Trace[],
+  first: number,
+  second: number,
+): ResultDifference {
   const [a, b] = [first, second].map((variant) => traces[variant] as Trace) as [Trace, Trace]
-  const [from, to] = [a, b].map((trace) => atOfRow(trace, recordsRow(trace))) as [
+  const [from, to] = [a, b].map((trace) => atOfRow(trace, lastRecordEndRow(trace))) as [
     number | undefined,
     number | undefined,
   ]
-  return gapBetween(scenario, traces, [first, second], [from, to], () =>
-    recordDifference(scenario, traces, first, second),
+  return headlineDifference(scenario, traces, [first, second], [from, to], () =>
+    explainRecordDifference(scenario, traces, first, second),
   )
 }
 
-const atOfRow = (trace: Trace, row: number): number | undefined => (row < 0 ? undefined : atOf(trace, row))
+const atOfRow = (trace: Trace, row: number): number | undefined => (row < 0 ? undefined : timeOfRow(trace, row))
 
 /** Whose doing the ends of two variants' last records were, and what most of their time went on. */
-function recordDifference(scenario: Scenario, traces: readonly Trace[], first: number, second: number): Prose {
+function explainRecordDifference(
+  scenario: Scenario,
+  traces: readonly Trace[],
+  first: number,
+  second: number,
+): RichTextParts {
   const runs = [first, second].map((variant) => traces[variant] as Trace)
-  const tell = runs.every(endsWithAnother) && isOneInstant(runs) ? whatFails : whoEnds
+  const tell =
+    runs.every(headlineHidesFailure) && endAtSameInstant(runs) ? describeFailedRecords : describeDecisiveRecord
   const [a, b] = [first, second].map((variant) => tell(scenario, traces[variant] as Trace, variant, true)) as [
-    Part[],
-    Part[],
+    RichTextPart[],
+    RichTextPart[],
   ]
-  const name = (variant: number): Part => strong(scenario.variants[variant]?.name ?? '')
-  if (isSame(a, b)) return ['In both ', ...a, '.']
+  const name = (variant: number): RichTextPart => strong(scenario.variants[variant]?.name ?? '')
+  if (hasSameText(a, b)) return ['In both ', ...a, '.']
   return [name(first), ': ', ...a, '. ', name(second), ': ', ...b, '.']
 }
 
 /** Two that say the same, be it of other rows. */
-export const isSame = (a: readonly Part[], b: readonly Part[]): boolean =>
-  JSON.stringify(a.map(textOf)) === JSON.stringify(b.map(textOf))
+export const hasSameText = (a: readonly RichTextPart[], b: readonly RichTextPart[]): boolean =>
+  JSON.stringify(a.map(textOfPart)) === JSON.stringify(b.map(textOfPart))
 
 /** A record fails, and another one is the last to be done: the headline is not about what went wrong. */
-function endsWithAnother(trace: Trace): boolean {
-  const row = recordsRow(trace)
-  return row >= 0 && endsOf(trace).failed.length > 0 && row !== recordsOf(trace).ended[decisive(trace)]
+function headlineHidesFailure(trace: Trace): boolean {
+  const row = lastRecordEndRow(trace)
+  return (
+    row >= 0 && recordsByOutcome(trace).failed.length > 0 && row !== recordIndexOf(trace).ended[decisiveRecord(trace)]
+  )
 }
 
-const isOneInstant = (traces: readonly Trace[]): boolean =>
-  new Set(traces.map((trace) => atOf(trace, recordsRow(trace)))).size === 1
+const endAtSameInstant = (traces: readonly Trace[]): boolean =>
+  new Set(traces.map((trace) => timeOfRow(trace, lastRecordEndRow(trace)))).size === 1
 
 /** `three fail (TimeoutException), the last of them at 2003 ms: retries = 0 leaves no second attempt`. */
-function whatFails(scenario: Scenario, trace: Trace, variant: number): Part[] {
-  const { failed } = endsOf(trace)
-  const record = decisive(trace)
-  const row = recordsOf(trace).ended[record] ?? -1
+function describeFailedRecords(scenario: Scenario, trace: Trace, variant: number): RichTextPart[] {
+  const { failed } = recordsByOutcome(trace)
+  const record = decisiveRecord(trace)
+  const row = recordIndexOf(trace).ended[record] ?? -1
   const many = failed.length > 1
   return [
-    `${counted(failed.length, 'record')} ${many ? 'fail' : 'fails'} (`,
-    ...joined(byClass(trace, failed), ', '),
+    `${formatCount(failed.length, 'record')} ${many ? 'fail' : 'fails'} (`,
+    ...joinRichText(describeExceptionCounts(trace, failed), ', '),
     many ? '), the last of them at ' : '), at ',
-    figure(said(atOf(trace, row)), row),
+    linkedNumber(formatSecondsOrMillis(timeOfRow(trace, row)), row),
     ': ',
-    ...ender(scenario, trace, variant, record),
+    ...describeRecordEnd(scenario, trace, variant, record),
   ]
 }

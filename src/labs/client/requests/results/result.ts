@@ -1,27 +1,34 @@
 // What a client's run came to, by what its application is after.
 
 import type { Trace } from '../../../../core/trace/trace.ts'
-import type { Gap, Verdict } from '../../../../results/result.ts'
+import type { ResultDifference, VariantResult } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
-import { gapOf } from '../../results/compareConnections.ts'
-import { verdictOf } from '../../results/connections.ts'
-import { asksOfSends } from '../../scenario/bufferMemory.ts'
-import { callGap, callVerdict } from './apiCall.ts'
-import { recordGap, recordVerdict } from './records.ts'
-import { sendGap, sendVerdict } from './sendCalls.ts'
+import { connectionDifference } from '../../results/compareConnections.ts'
+import { connectionResult } from '../../results/connections.ts'
+import { mayExhaustBufferMemory } from '../../scenario/bufferMemory.ts'
+import { apiCallDifference, apiCallResult } from './apiCall.ts'
+import { producerDifference, producerResult } from './records.ts'
+import { sendDifference, sendResult } from './sendCalls.ts'
 
 /** The result of a variant's run. */
-export function resultOf(trace: Trace, scenario: Scenario): Verdict {
+export function resultOf(trace: Trace, scenario: Scenario): VariantResult {
   const { workload } = scenario.world
-  if ('known' in workload) return callVerdict(trace)
-  if (workload.kind !== 'produce') return verdictOf(trace, scenario)
-  return asksOfSends(scenario) ? sendVerdict(trace) : recordVerdict(trace)
+  if ('known' in workload) return apiCallResult(trace)
+  if (workload.kind !== 'produce') return connectionResult(trace, scenario)
+  return mayExhaustBufferMemory(scenario) ? sendResult(trace) : producerResult(trace)
 }
 
 /** The difference between two variants' runs. */
-export function difference(scenario: Scenario, traces: readonly Trace[], first: number, second: number): Gap {
+export function difference(
+  scenario: Scenario,
+  traces: readonly Trace[],
+  first: number,
+  second: number,
+): ResultDifference {
   const { workload } = scenario.world
-  if ('known' in workload) return callGap(scenario, traces, first, second)
-  if (workload.kind !== 'produce') return gapOf(scenario, traces, first, second)
-  return asksOfSends(scenario) ? sendGap(scenario, traces, first, second) : recordGap(scenario, traces, first, second)
+  if ('known' in workload) return apiCallDifference(scenario, traces, first, second)
+  if (workload.kind !== 'produce') return connectionDifference(scenario, traces, first, second)
+  return mayExhaustBufferMemory(scenario)
+    ? sendDifference(scenario, traces, first, second)
+    : producerDifference(scenario, traces, first, second)
 }

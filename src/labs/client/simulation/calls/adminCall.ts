@@ -9,7 +9,7 @@ import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import * as callRule from '../../trace/callRules.ts'
 import * as rule from '../../trace/rules.ts'
 import type { Caller, Completion, PollingClient, Wait } from '../client/pollingClient.ts'
-import type { Ledger } from '../subjects.ts'
+import type { TraceContext } from '../subjects.ts'
 import { ApiCaller, connectionFailed } from './apiCaller.ts'
 
 /** One Call: the application's, or the internal one for metadata. */
@@ -27,13 +27,13 @@ type Call = {
 }
 
 /** The longest poll of an admin client, in ms. */
-const LONGEST = ms(1_200_000)
+const MAX_POLL_MS = ms(1_200_000)
 
 export class AdminCall implements Caller {
   private readonly caller: ApiCaller
   private calls: Call[] = []
   private requests = 0
-  private readonly answers: { readonly completion: Completion; readonly row: number }[] = []
+  private readonly responses: { readonly completion: Completion; readonly row: number }[] = []
   // AdminMetadataManager.
   private ready: boolean
   private fetch: 'quiescent' | 'requested' | 'pending' = 'quiescent'
@@ -47,7 +47,7 @@ export class AdminCall implements Caller {
     private readonly world: ClientWorld,
     private readonly call: ApiCall,
     private readonly engine: Engine,
-    ledger: Ledger,
+    ledger: TraceContext,
     private readonly client: PollingClient,
   ) {
     this.caller = new ApiCaller(call, world, 'listTopics()', engine, ledger, client)
@@ -60,7 +60,7 @@ export class AdminCall implements Caller {
     this.caller.begin(cause)
     const { row, deadline } = this.caller
     this.metadataRow = row
-    this.calls.push(freshCall('listTopics()', deadline, row))
+    this.calls.push(newCall('listTopics()', deadline, row))
   }
 
   metadataArrived(): void {}
@@ -74,7 +74,7 @@ export class AdminCall implements Caller {
     this.unassign(({ node }) => connectionFailed(this.client, node), 'disconnected')
     this.handleResponses()
     const deadlines = this.handleTimeouts()
-    if (this.caller.isOver) return undefined
+    if (this.caller.isDone) return undefined
     const waits = [deadlines, this.drainPending()]
     const delay = this.fetchDelay()
     if (delay === 0) this.fetchMetadata()
@@ -86,13 +86,13 @@ export class AdminCall implements Caller {
   }
 
   completed(completion: Completion, row: number): void {
-    this.answers.push({ completion, row })
+    this.responses.push({ completion, row })
   }
 
   // Calls.
 
   private handleResponses(): void {
-    const answers = this.answers.splice(0)
+    const answers = this.responses.splice(0)
     for (const { completion, row } of answers) {
       const call = this.calls.find(({ place, request }) => place === 'in flight' && request === completion.request)
       if (!call) continue
@@ -105,7 +105,7 @@ export class AdminCall implements Caller {
   private succeed(call: Call, { brokers = [] }: Completion, row: number): void {
     call.place = 'done'
     const { what, assigned } = call
-    const told = this.caller.attempted(what, assigned, 'response', NEVER, callRule.ATTEMPT_ANSWERED, row)
+    const told = this.caller.recordAttemptResult(what, assigned, 'response', NEVER, callRule.ATTEMPT_SUCCEEDED, row)
     if (what === 'listTopics()') {
       this.caller.end('response', callRule.API_RETURNS, told)
       return
@@ -129,7 +129,14 @@ export class AdminCall implements Caller {
     const wasAssigned = call.place !== 'pending'
     call.place = goesOn ? 'pending' : 'done'
     if (wasAssigned)
-      call.row = caller.attempted(call.what, call.assigned, outcome, goesOn ? call.nextTryAt : NEVER, why, cause)
+      call.row = caller.recordAttemptResult(
+        call.what,
+        call.assigned,
+        outcome,
+        goesOn ? call.nextTryAt : NEVER,
+        why,
+        cause,
+      )
     if (goesOn) return
     if (call.what === 'metadata') {
       this.fetch = 'quiescent'
@@ -141,7 +148,7 @@ export class AdminCall implements Caller {
   /** timeoutPendingCalls, timeoutCallsToSend, timeoutCallsInFlight: strictly past the deadline. */
   private handleTimeouts(): Wait {
     const { client, engine } = this
-    let least: Wait = { wait: LONGEST, rule: rule.WAIT_CALLER, armedBy: -1 }
+    let least: Wait = { wait: MAX_POLL_MS, rule: rule.WAIT_CALLER, armedBy: -1 }
     for (const call of [...this.calls]) {
       const left = call.deadline - engine.now
       if (left >= 0) {
@@ -174,7 +181,7 @@ export class AdminCall implements Caller {
     if (node === undefined) return
     call.place = 'to send'
     call.node = node
-    call.row = this.caller.attempt(call.what, ++call.assigned, node, call.row)
+    call.row = this.caller.recordAttempt(call.what, ++call.assigned, node, call.row)
   }
 
   private sendEligible(): Wait {
@@ -224,14 +231,14 @@ export class AdminCall implements Caller {
   }
 
   /** unassignUnsentCalls: back among those without a node. No try is counted. */
-  private unassign(which: (call: Call) => boolean, outcome: Word, why: number = callRule.ATTEMPT_OVERTAKEN): void {
+  private unassign(which: (call: Call) => boolean, outcome: Word, why: number = callRule.ATTEMPT_UNASSIGNED): void {
     for (const call of this.calls) {
       if (call.place !== 'to send' || !which(call)) continue
       call.place = 'pending'
       this.readyDeadlines.delete(call.node)
       const { row } = this.client.connection(call.node)
       const cause = outcome === 'disconnected' ? row : outcome === 'metadata' ? this.metadataRow : call.row
-      call.row = this.caller.attempted(call.what, call.assigned, outcome, this.engine.now, why, cause)
+      call.row = this.caller.recordAttemptResult(call.what, call.assigned, outcome, this.engine.now, why, cause)
     }
   }
 
@@ -257,13 +264,13 @@ export class AdminCall implements Caller {
     const { engine } = this
     this.fetch = 'pending'
     this.fetchedAt = engine.now
-    const call = freshCall('metadata', plus(engine.now, this.call.requestTimeout), this.metadataRow)
+    const call = newCall('metadata', plus(engine.now, this.call.requestTimeout), this.metadataRow)
     this.calls.push(call)
     this.assign(call)
   }
 }
 
-const freshCall = (what: Call['what'], deadline: Instant, row: number): Call => ({
+const newCall = (what: Call['what'], deadline: Instant, row: number): Call => ({
   what,
   deadline,
   place: 'pending',

@@ -3,15 +3,15 @@
 import type { Engine } from '../../../../core/engine/engine.ts'
 import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import type { PollingClient } from '../client/pollingClient.ts'
-import type { Ledger } from '../subjects.ts'
+import type { TraceContext } from '../subjects.ts'
 import { AdminCall } from './adminCall.ts'
 import { ConsumerCall } from './consumerCall.ts'
 
-export const apiCallOf = (
+export const createApiCall = (
   world: ClientWorld,
   call: ApiCall,
   engine: Engine,
-  ledger: Ledger,
+  ledger: TraceContext,
   client: PollingClient,
 ): ConsumerCall | AdminCall =>
   call.client === 'consumer'

@@ -11,11 +11,11 @@ import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import { ATTEMPT, ATTEMPTED } from '../../trace/callEvents.ts'
 import * as callRule from '../../trace/callRules.ts'
 import { BLOCKED, UNBLOCKED } from '../../trace/events.ts'
-import { type Backoff, backoff, nominal } from '../client/backoff.ts'
+import { type Backoff, createBackoff, nominalBackoff } from '../client/backoff.ts'
 import type { PollingClient } from '../client/pollingClient.ts'
-import { CALLER_SUBJECT, type Ledger } from '../subjects.ts'
+import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
 
-const boundRules: { readonly [by in ApiCall['boundBy']]: readonly [blocks: number, timedOut: number] } = {
+const timeoutRules: { readonly [by in ApiCall['boundBy']]: readonly [blocks: number, timedOut: number] } = {
   'default.api.timeout.ms': [callRule.API_BLOCKS, callRule.API_TIMED_OUT],
   'request.timeout.ms': [callRule.API_BLOCKS_REQUEST, callRule.API_TIMED_OUT_REQUEST],
   'the call': [callRule.API_BLOCKS_GIVEN, callRule.API_TIMED_OUT_GIVEN],
@@ -25,8 +25,8 @@ export class ApiCaller {
   /** The row of the call. */
   row = -1
   deadline = 0 as Instant
-  isOver = false
-  private askedAt = 0 as Instant
+  isDone = false
+  private startedAt = 0 as Instant
   private readonly backoff: Backoff
 
   constructor(
@@ -34,41 +34,41 @@ export class ApiCaller {
     world: ClientWorld,
     private readonly what: Word,
     private readonly engine: Engine,
-    private readonly ledger: Ledger,
+    private readonly ledger: TraceContext,
     private readonly client: PollingClient,
   ) {
     const { retryBackoff, retryBackoffMax } = world.config
     const max = call.retryBackoffGrows ? retryBackoffMax : retryBackoff
-    this.backoff = backoff(retryBackoff, max, call.retryBackoffGrows ? 'exponential, capped' : 'exponential')
+    this.backoff = createBackoff(retryBackoff, max, call.retryBackoffGrows ? 'exponential, capped' : 'exponential')
   }
 
   /** It is called now. */
   begin(cause: number): void {
     const { engine, ledger, call } = this
-    this.askedAt = engine.now
+    this.startedAt = engine.now
     this.deadline = plus(engine.now, call.budget)
-    this.row = ledger.writer.row(engine.now, CALLER_SUBJECT, BLOCKED, boundRules[call.boundBy][0], cause, -1)
+    this.row = ledger.writer.row(engine.now, CALLER_SUBJECT, BLOCKED, timeoutRules[call.boundBy][0], cause, -1)
     ledger.writer.field(word(this.what))
     ledger.writer.field(this.deadline)
   }
 
   /** Its time is over. */
   timeOut(): void {
-    this.end('TimeoutException', boundRules[this.call.boundBy][1], this.row, this.row)
+    this.end('TimeoutException', timeoutRules[this.call.boundBy][1], this.row, this.row)
   }
 
   /** It returns or throws. */
   end(outcome: Word, why: number, cause: number, armedBy = -1): void {
     const { engine, ledger } = this
-    this.isOver = true
+    this.isDone = true
     ledger.writer.row(engine.now, CALLER_SUBJECT, UNBLOCKED, why, cause, armedBy)
     ledger.writer.field(word(this.what))
     ledger.writer.field(word(outcome))
-    ledger.writer.field(engine.now - this.askedAt)
+    ledger.writer.field(engine.now - this.startedAt)
   }
 
   /** The n-th attempt at something is given to a node. Gives its row. */
-  attempt(what: Word, nth: number, node: number, cause: number): number {
+  recordAttempt(what: Word, nth: number, node: number, cause: number): number {
     const { engine, ledger } = this
     const row = ledger.writer.row(engine.now, CALLER_SUBJECT, ATTEMPT, callRule.ATTEMPT_BEGINS, cause, -1)
     ledger.writer.field(word(what))
@@ -78,7 +78,7 @@ export class ApiCaller {
   }
 
   /** What came of an attempt. `retryAt`: Infinity where there is no other. Gives its row. */
-  attempted(what: Word, nth: number, outcome: Word, retryAt: number, why: number, cause: number): number {
+  recordAttemptResult(what: Word, nth: number, outcome: Word, retryAt: number, why: number, cause: number): number {
     const { engine, ledger } = this
     const row = ledger.writer.row(engine.now, CALLER_SUBJECT, ATTEMPTED, why, cause, -1)
     ledger.writer.field(word(what))
@@ -92,7 +92,7 @@ export class ApiCaller {
   retryBackoff(failures: number): Ms {
     const { backoff: b, client, engine } = this
     if (b.exponentMax === 0) return ms(b.initial)
-    const argument = nominal(b, failures)
+    const argument = nominalBackoff(b, failures)
     const value = client.chance.draw(engine.now, word('retry'), 0, failures, argument, jittered, b.cap)
     client.recordDraw('retry', NONE, failures, Math.floor(argument), value)
     return ms(value)

@@ -9,10 +9,10 @@ import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import * as callRule from '../../trace/callRules.ts'
 import * as rule from '../../trace/rules.ts'
 import type { Caller, Completion, PollingClient, Wait } from '../client/pollingClient.ts'
-import type { Ledger } from '../subjects.ts'
+import type { TraceContext } from '../subjects.ts'
 import { ApiCaller, connectionFailed } from './apiCaller.ts'
 
-const WHAT: Word = 'partitionsFor()'
+const CALL_NAME: Word = 'partitionsFor()'
 
 /** The future of one attempt. */
 type Attempt = {
@@ -28,7 +28,7 @@ export class ConsumerCall implements Caller {
   private readonly caller: ApiCaller
   private attempt: Attempt | undefined
   private attempts = 0
-  private sleeping = 0 as Instant
+  private backoffEndsAt = 0 as Instant
   private cause = 0
   /** ConsumerNetworkClient.poll has called poll, and its second half is to come. */
   private polling = false
@@ -37,10 +37,10 @@ export class ConsumerCall implements Caller {
     world: ClientWorld,
     private readonly call: ApiCall,
     private readonly engine: Engine,
-    ledger: Ledger,
+    ledger: TraceContext,
     private readonly client: PollingClient,
   ) {
-    this.caller = new ApiCaller(call, world, WHAT, engine, ledger, client)
+    this.caller = new ApiCaller(call, world, CALL_NAME, engine, ledger, client)
   }
 
   begins(cause: number): void {
@@ -55,28 +55,28 @@ export class ConsumerCall implements Caller {
   }
 
   sleepsUntil(): Instant {
-    this.secondHalf()
-    return this.sleeping
+    this.afterPoll()
+    return this.backoffEndsAt
   }
 
   /** The next poll of the call; undefined once it has returned, for then nobody polls any more. */
   turn(): Wait | undefined {
-    this.secondHalf()
-    if (this.caller.isOver) return undefined
+    this.afterPoll()
+    if (this.caller.isDone) return undefined
     const now = this.engine.now
     if (this.attempt === undefined) {
       if (this.attempts > 0 && now >= this.caller.deadline) {
         this.caller.timeOut()
         return undefined
       }
-      this.begin()
+      this.startAttempt()
     }
     this.polling = true
-    return this.firstHalf()
+    return this.beforePoll()
   }
 
   /** Before poll: what can be sent is, and the wait is worked out. */
-  private firstHalf(): Wait {
+  private beforePoll(): Wait {
     this.trySend()
     const { attempt, call, client, engine } = this
     // A future that is done needs no wait: poll(0).
@@ -98,35 +98,35 @@ export class ConsumerCall implements Caller {
   }
 
   /** After poll: lost nodes, what can be sent now, what was never sent; then the loops around it. */
-  private secondHalf(): void {
+  private afterPoll(): void {
     if (!this.polling) return
     this.polling = false
     const { attempt, client, call, engine } = this
-    if (attempt && attempt.node === undefined) this.over('no node', callRule.ATTEMPT_FAILED, attempt.row)
+    if (attempt && attempt.node === undefined) this.failAttempt('no node', callRule.ATTEMPT_FAILED, attempt.row)
     else if (attempt?.node !== undefined && !attempt.over && !attempt.sent) {
       if (connectionFailed(client, attempt.node))
-        this.over('disconnected', callRule.ATTEMPT_FAILED, client.connection(attempt.node).row)
+        this.failAttempt('disconnected', callRule.ATTEMPT_FAILED, client.connection(attempt.node).row)
       else {
         this.trySend()
         const age = engine.now - attempt.createdAt
         const ends = call.unsentTimeout === 0 || age > call.unsentTimeout
-        if (!attempt.sent && ends) this.over('unsent', callRule.ATTEMPT_UNSENT, attempt.row)
+        if (!attempt.sent && ends) this.failAttempt('unsent', callRule.ATTEMPT_UNSENT, attempt.row)
       }
     }
-    if (this.caller.isOver) return
+    if (this.caller.isDone) return
     const late = engine.now >= this.caller.deadline
     if (!this.attempt?.over && !late) return
     if (late) this.caller.timeOut()
     else this.attempt = undefined
   }
 
-  private begin(): void {
+  private startAttempt(): void {
     const { client, engine } = this
     const node = client.leastLoaded()
     const nth = ++this.attempts
     const createdAt = engine.now
     // Without a node its future fails at once (RequestFuture.noBrokersAvailable), which is seen once poll has returned.
-    const row = node === undefined ? this.cause : this.caller.attempt(WHAT, nth, node, this.cause)
+    const row = node === undefined ? this.cause : this.caller.recordAttempt(CALL_NAME, nth, node, this.cause)
     this.attempt = { nth, node, createdAt, row, sent: false, over: false }
   }
 
@@ -139,30 +139,30 @@ export class ConsumerCall implements Caller {
   }
 
   /** The future failed; the backoff begins once poll has returned. */
-  private over(outcome: Word, why: number, cause: number): void {
+  private failAttempt(outcome: Word, why: number, cause: number): void {
     const { attempt, caller, engine } = this
     if (!attempt) return
     attempt.over = true
     const backoff = caller.retryBackoff(attempt.nth - 1)
     const until = plus(engine.now, ms(Math.min(backoff, remaining(caller.deadline, engine.now))))
-    this.cause = caller.attempted(WHAT, attempt.nth, outcome, until, why, cause)
-    this.sleeping = until
+    this.cause = caller.recordAttemptResult(CALL_NAME, attempt.nth, outcome, until, why, cause)
+    this.backoffEndsAt = until
   }
 
   completed({ request, outcome, brokers }: Completion, row: number): void {
     const { attempt, caller } = this
     if (!attempt || attempt.over || request !== attempt.nth) return
     if (outcome !== 'response' || brokers?.length === 0) {
-      this.over(outcome, callRule.ATTEMPT_FAILED, row)
+      this.failAttempt(outcome, callRule.ATTEMPT_FAILED, row)
       return
     }
     attempt.over = true
-    const answered = caller.attempted(
-      WHAT,
+    const answered = caller.recordAttemptResult(
+      CALL_NAME,
       attempt.nth,
       'response',
       Number.POSITIVE_INFINITY,
-      callRule.ATTEMPT_ANSWERED,
+      callRule.ATTEMPT_SUCCEEDED,
       row,
     )
     caller.end('response', callRule.API_RETURNS, answered)

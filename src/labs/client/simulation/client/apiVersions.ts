@@ -4,9 +4,9 @@
 import { JavaHashMap } from '../../../../core/javaHashMap.ts'
 import type { Ms } from '../../../../core/time.ts'
 import * as rule from '../../trace/rules.ts'
-import type { Answer } from '../network/channel.ts'
+import type { BrokerResponse } from '../network/channel.ts'
 import type { Connection, ConnectionEvent } from './connection.ts'
-import { type Api, canSendMore, type Request } from './inFlightRequests.ts'
+import { type Api, canSendMore, type InFlightRequest } from './inFlightRequests.ts'
 import type { PollingClient } from './pollingClient.ts'
 
 /** Newest API_VERSIONS version of the client: newer than any that a scripted broker refuses. */
@@ -16,7 +16,7 @@ const NEWEST_API_VERSIONS = 3
 interface NegotiatingClient extends PollingClient {
   readonly cause: number
   connection(node: number): Connection
-  happenTo(c: Connection, event: ConnectionEvent, why: number, cause: number): void
+  applyEvent(c: Connection, event: ConnectionEvent, why: number, cause: number): void
   send(node: number, api: Api, request: undefined, timeout: Ms, why: number, cause: number, version: number): number
 }
 
@@ -49,7 +49,7 @@ export class ApiVersions {
         continue
       const cause = this.client.network.channelTo(node)?.row ?? this.client.cause
       const c = this.client.connection(node)
-      this.client.happenTo(c, 'versionsQueued', rule.API_VERSIONS_QUEUED, cause)
+      this.client.applyEvent(c, 'versionsQueued', rule.API_VERSIONS_QUEUED, cause)
       const newest = this.versionsToFetch.get(node) ?? NEWEST_API_VERSIONS
       const version = Math.min(newest, this.versions.get(node) ?? newest)
       this.client.send(
@@ -65,13 +65,13 @@ export class ApiVersions {
     }
   }
 
-  handleApiVersions(answer: Answer, request: Request): void {
+  handleApiVersions(answer: BrokerResponse, request: InFlightRequest): void {
     const { node } = answer.channel
     if (answer.unsupported && request.version > 0) {
       this.versionsToFetch.set(node, answer.newestVersion)
       return
     }
     this.versions.set(node, Math.min(answer.newestVersion, NEWEST_API_VERSIONS))
-    this.client.happenTo(this.client.connection(node), 'ready', rule.NOW_READY, answer.row)
+    this.client.applyEvent(this.client.connection(node), 'ready', rule.NOW_READY, answer.row)
   }
 }

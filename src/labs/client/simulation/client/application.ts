@@ -3,29 +3,29 @@
 // Kafka       producer/internals/Sender.runOnce (ready, pollDelay, poll); KafkaProducer.waitOnMetadata (max.block.ms).
 // Leaves out  records and batches.
 
-import { CALLER, type Engine } from '../../../../core/engine/engine.ts'
+import { type Engine, RANK_CALLER } from '../../../../core/engine/engine.ts'
 import { FOREVER, type Instant, type Ms, NEVER, plus } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { word } from '../../../../core/trace/words.ts'
 import type { Call, ClientWorld } from '../../compile/world.ts'
 import { BLOCKED, CALL, UNBLOCKED } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
-import { CALLER_SUBJECT, type Ledger } from '../subjects.ts'
+import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
 import type { PollingClient, Wait } from './pollingClient.ts'
 
-type Waiting = { readonly request: number; readonly node: number; readonly timeout: Ms }
+type QueuedRequest = { readonly request: number; readonly node: number; readonly timeout: Ms }
 
 export class Application {
   private nextCall = 0
-  private outbox: Waiting[] = []
+  private outbox: QueuedRequest[] = []
   private blockedRow = -1
   private blockedAt = 0 as Instant
-  private readonly held = new Set<number>()
+  private readonly awaitedNodes = new Set<number>()
 
   constructor(
     private readonly world: ClientWorld,
     private readonly engine: Engine,
-    private readonly ledger: Ledger,
+    private readonly ledger: TraceContext,
     private readonly client: PollingClient,
   ) {}
 
@@ -42,23 +42,23 @@ export class Application {
     ledger.writer.field(word('send()'))
     ledger.writer.field(plus(engine.now, maxBlock))
     const giveUp = engine.on(() => this.unblock(word('TimeoutException'), timedOut, this.blockedRow, this.blockedRow))
-    engine.schedule(plus(engine.now, maxBlock), CALLER, giveUp, 0, 0, this.blockedRow)
+    engine.schedule(plus(engine.now, maxBlock), RANK_CALLER, giveUp, 0, 0, this.blockedRow)
   }
 
   /** The metadata is there. */
   metadataArrived(cause: number): void {
-    this.unblock(word('metadata'), rule.SEND_GOES_ON, cause, -1)
+    this.unblock(word('metadata'), rule.SEND_CONTINUES, cause, -1)
   }
 
   /** One turn before a poll: the calls that are due, the outbox, the leader. Says how long it would wait, and for what. */
   turn(): Wait {
     this.makeCalls()
-    this.held.clear()
-    this.emptyOutbox()
+    this.awaitedNodes.clear()
+    this.sendQueued()
     const { leader } = this.world.caller
     if (leader !== undefined) {
       this.client.ready(leader, Math.max(this.client.connection(leader).row, 0))
-      this.held.add(leader)
+      this.awaitedNodes.add(leader)
     }
     return this.wait()
   }
@@ -71,25 +71,25 @@ export class Application {
   private makeCalls(): void {
     const { calls } = this.world
     for (let call = calls[this.nextCall]; call && call.at <= this.engine.now; call = calls[this.nextCall]) {
-      this.make(call, this.nextCall++)
+      this.makeCall(call, this.nextCall++)
     }
   }
 
-  private make(call: Call, index: number): void {
+  private makeCall(call: Call, index: number): void {
     const { client } = this
     if (call.what === 'send') {
       this.outbox.push({ request: index, node: call.node, timeout: call.timeout })
       return
     }
     if (call.what === 'disconnect' && client.connection(call.node).state === 'ABSENT') return
-    const row = this.tell(call)
+    const row = this.recordCall(call)
     if (call.what === 'update') client.askForUpdate(true, rule.UPDATE_REQUESTED, row)
     else if (call.what === 'ready') client.ready(call.node, row)
     else if (call.what === 'disconnect') client.disconnect(call.node, row)
     else client.close(call.node, row)
   }
 
-  private tell(call: Call): number {
+  private recordCall(call: Call): number {
     const { writer } = this.ledger
     const row = writer.row(this.engine.now, CALLER_SUBJECT, CALL, rule.CALLED, 0, -1)
     writer.field(word(call.what))
@@ -98,22 +98,22 @@ export class Application {
   }
 
   /** Oldest first; a node that is not ready is held for this turn. */
-  private emptyOutbox(): void {
-    const { client, held } = this
+  private sendQueued(): void {
+    const { client, awaitedNodes } = this
     this.outbox = this.outbox.filter(({ request, node, timeout }) => {
-      if (held.has(node)) return true
+      if (awaitedNodes.has(node)) return true
       if (client.ready(node, 0)) {
         client.sendUser(node, request, timeout)
         return false
       }
-      held.add(node)
+      awaitedNodes.add(node)
       return true
     })
   }
 
   private wait(): Wait {
     let least: Wait = { wait: this.world.caller.pollTimeout, rule: rule.WAIT_CALLER, armedBy: -1 }
-    for (const node of this.held) {
+    for (const node of this.awaitedNodes) {
       const delay = this.client.pollDelay(node)
       if (delay.wait < least.wait) least = delay
     }

@@ -3,9 +3,9 @@
 // Leaves out  nothing.
 
 import { log, powerOfTwo } from '../../../../core/javaMath.ts'
-import type { ClientBehaviour } from '../../behavior/connections.ts'
+import type { ClientBehavior } from '../../behavior/connections.ts'
 
-export type Shape = ClientBehaviour['backoff']
+export type BackoffFormula = ClientBehavior['backoff']
 
 /** Long.MAX_VALUE, as near as a double comes: what Kafka takes for a wait without end. */
 const LONG_MAX = 9.223372036854776e18
@@ -23,9 +23,9 @@ export type Backoff = {
 }
 
 /** A backoff from `initial` to `max`, both in ms. Where max <= initial it is constant: initial, or from 3.7 the smaller of the two. */
-export function backoff(initial: number, max: number, shape: Shape): Backoff {
+export function createBackoff(initial: number, max: number, shape: BackoffFormula): Backoff {
   const capped = shape === 'exponential, capped'
-  const exponentMax = max > initial ? growth(initial, max) : 0
+  const exponentMax = max > initial ? maxDoublings(initial, max) : 0
   return {
     initial: exponentMax === 0 && capped ? Math.min(initial, max) : initial,
     exponentMax,
@@ -36,11 +36,11 @@ export function backoff(initial: number, max: number, shape: Shape): Backoff {
 }
 
 /** How often the base can double before it reaches the maximum. Java's logarithm of 0 or less is no number, and its wait then 0. */
-const growth = (initial: number, max: number): number =>
+const maxDoublings = (initial: number, max: number): number =>
   max > 0 ? log(Math.min(max, LONG_MAX) / Math.max(initial, 1)) / log(2) : Number.NEGATIVE_INFINITY
 
 /** The length after `failures` earlier ones, before jitter, in ms (not truncated, but for KIP-144). */
-export function nominal(b: Backoff, failures: number): number {
+export function nominalBackoff(b: Backoff, failures: number): number {
   if (b.exponentMax === 0) return b.initial
   let length = b.largest
   if (failures < b.exponentMax) {

@@ -4,7 +4,7 @@
 
 import type { Rules } from '../../../../core/engine/stateMachine.ts'
 import { elapsed, type Instant, type Ms, ms, remaining } from '../../../../core/time.ts'
-import type { ClientBehaviour } from '../../behavior/connections.ts'
+import type { ClientBehavior } from '../../behavior/connections.ts'
 import type { Backoff } from './backoff.ts'
 
 export type ConnectionState =
@@ -45,9 +45,9 @@ export type Connection = {
 }
 
 /** What a connection's rules may know and ask for. */
-export type ConnectionWishes = {
+export type ConnectionContext = {
   readonly now: Instant
-  readonly behaviour: ClientBehaviour
+  readonly behaviour: ClientBehavior
   readonly reconnect: Backoff
   readonly setup: Backoff
   /** Draws a length for this node; constant where the backoff does not grow. */
@@ -57,7 +57,7 @@ export type ConnectionWishes = {
 }
 
 /** A node that the client has no entry for. */
-export const absent = (node: number, names: number): Connection => ({
+export const absentConnection = (node: number, names: number): Connection => ({
   node,
   names,
   state: 'ABSENT',
@@ -73,7 +73,7 @@ export const absent = (node: number, names: number): Connection => ({
   row: -1,
 })
 
-export const rules: Rules<ConnectionState, ConnectionEvent, Connection, ConnectionWishes> = {
+export const rules: Rules<ConnectionState, ConnectionEvent, Connection, ConnectionContext> = {
   ABSENT: { connecting: firstAttempt },
   DISCONNECTED: { connecting: nextAttempt, authenticationFailed, removed },
   CONNECTING: { tcpUp, versionsQueued, ready, disconnected: attemptFailed, removed },
@@ -90,7 +90,7 @@ export const isDisconnected = (c: Connection): boolean =>
 export const isConnected = (c: Connection): boolean => c.state === 'CHECKING_API_VERSIONS' || c.state === 'READY'
 
 /** canConnect: never tried, or the reconnect backoff is over. */
-export const connectable = (c: Connection, now: Instant): boolean =>
+export const canConnect = (c: Connection, now: Instant): boolean =>
   c.state === 'ABSENT' || (isDisconnected(c) && elapsed(c.attemptAt, now) >= c.reconnectBackoff)
 
 /** isReady: a request may go out as far as the state and the throttle say. */
@@ -101,7 +101,7 @@ export const setupTimedOut = (c: Connection, now: Instant): boolean =>
   c.state === 'CONNECTING' && elapsed(c.attemptAt, now) > c.setupTimeout
 
 /** connectionDelay: how long until a connection to this node can make progress by itself, in ms. */
-export function connectionDelay(c: Connection, now: Instant, behaviour: ClientBehaviour): Ms {
+export function connectionDelay(c: Connection, now: Instant, behaviour: ClientBehavior): Ms {
   if (isDisconnected(c)) return remaining((c.attemptAt + c.reconnectBackoff) as Instant, now)
   if (c.state === 'ABSENT') return ms(0)
   // KAFKA-12762: the whole setup timeout, not what is left of it.
@@ -109,13 +109,13 @@ export function connectionDelay(c: Connection, now: Instant, behaviour: ClientBe
   return ms(Number.POSITIVE_INFINITY)
 }
 
-function enter(c: Connection, state: ConnectionState, x: ConnectionWishes): void {
+function enter(c: Connection, state: ConnectionState, x: ConnectionContext): void {
   const from = c.state
   c.state = state
   x.became(c, from)
 }
 
-function firstAttempt(c: Connection, x: ConnectionWishes): void {
+function firstAttempt(c: Connection, x: ConnectionContext): void {
   c.attemptAt = x.now
   resetReconnectBackoff(c, x)
   resetSetupTimeout(c, x)
@@ -123,7 +123,7 @@ function firstAttempt(c: Connection, x: ConnectionWishes): void {
   enter(c, 'CONNECTING', x)
 }
 
-function nextAttempt(c: Connection, x: ConnectionWishes): void {
+function nextAttempt(c: Connection, x: ConnectionContext): void {
   c.attemptAt = x.now
   if (c.addresses > 0) c.address = (c.address + 1) % c.addresses
   if (c.address === 0) c.addresses = 0
@@ -132,7 +132,7 @@ function nextAttempt(c: Connection, x: ConnectionWishes): void {
 }
 
 /** NodeConnectionState.currentAddress: resolves where no address is left. */
-function resolve(c: Connection, x: ConnectionWishes): void {
+function resolve(c: Connection, x: ConnectionContext): void {
   if (c.addresses === 0) {
     c.addresses = c.names
     // KAFKA-15817: not the same address twice in a row.
@@ -141,67 +141,67 @@ function resolve(c: Connection, x: ConnectionWishes): void {
   c.addressTriedLast = c.address
 }
 
-function tcpUp(c: Connection, x: ConnectionWishes): void {
+function tcpUp(c: Connection, x: ConnectionContext): void {
   if (x.behaviour.checkingFrom === 'tcp up') checking(c, x)
 }
 
-function versionsQueued(c: Connection, x: ConnectionWishes): void {
+function versionsQueued(c: Connection, x: ConnectionContext): void {
   if (x.behaviour.checkingFrom === 'request queued') checking(c, x)
 }
 
-function checking(c: Connection, x: ConnectionWishes): void {
+function checking(c: Connection, x: ConnectionContext): void {
   if (x.behaviour.checkingResetsBackoff) resetReconnectBackoff(c, x)
   resetSetupTimeout(c, x)
   if (c.state !== 'CHECKING_API_VERSIONS') enter(c, 'CHECKING_API_VERSIONS', x)
 }
 
-function ready(c: Connection, x: ConnectionWishes): void {
+function ready(c: Connection, x: ConnectionContext): void {
   resetReconnectBackoff(c, x)
   resetSetupTimeout(c, x)
   enter(c, 'READY', x)
 }
 
 // The wait is taken before the count grows, so the first one is the base itself (updateReconnectBackoff).
-function waitToReconnect(c: Connection, x: ConnectionWishes): void {
+function updateReconnectBackoff(c: Connection, x: ConnectionContext): void {
   c.attemptAt = x.now
   c.reconnectBackoff = x.draw('reconnect', c.node, c.failedAttempts, x.reconnect)
   if (countsFailures(x)) c.failedAttempts += 1
 }
 
 /** KIP-144 does not even count where the backoff cannot grow; the draft of KIP-601 chooses by the count. */
-const countsFailures = ({ behaviour, reconnect }: ConnectionWishes): boolean =>
+const countsFailures = ({ behaviour, reconnect }: ConnectionContext): boolean =>
   behaviour.backoff !== 'KIP-144' || reconnect.exponentMax > 0 || behaviour.setupTimeout === 'lazy'
 
-function attemptFailed(c: Connection, x: ConnectionWishes): void {
-  waitToReconnect(c, x)
+function attemptFailed(c: Connection, x: ConnectionContext): void {
+  updateReconnectBackoff(c, x)
   c.failedConnectAttempts += 1
   c.setupTimeout = x.draw('setup', c.node, c.failedConnectAttempts, x.setup)
   enter(c, 'DISCONNECTED', x)
 }
 
-function connectionLost(c: Connection, x: ConnectionWishes): void {
-  waitToReconnect(c, x)
+function connectionLost(c: Connection, x: ConnectionContext): void {
+  updateReconnectBackoff(c, x)
   resetSetupTimeout(c, x)
   if (x.behaviour.forgetsAddresses) c.addresses = 0
   enter(c, 'DISCONNECTED', x)
 }
 
 // Runs after `disconnected` for the same failure, so one rejection counts twice.
-function authenticationFailed(c: Connection, x: ConnectionWishes): void {
-  waitToReconnect(c, x)
+function authenticationFailed(c: Connection, x: ConnectionContext): void {
+  updateReconnectBackoff(c, x)
   enter(c, 'AUTHENTICATION_FAILED', x)
 }
 
-function removed(c: Connection, x: ConnectionWishes): void {
+function removed(c: Connection, x: ConnectionContext): void {
   enter(c, 'ABSENT', x)
 }
 
-function resetReconnectBackoff(c: Connection, x: ConnectionWishes): void {
+function resetReconnectBackoff(c: Connection, x: ConnectionContext): void {
   c.failedAttempts = 0
   c.reconnectBackoff = x.behaviour.resetDraws ? x.draw('reconnect', c.node, 0, x.reconnect) : ms(x.reconnect.initial)
 }
 
-function resetSetupTimeout(c: Connection, x: ConnectionWishes): void {
+function resetSetupTimeout(c: Connection, x: ConnectionContext): void {
   c.failedConnectAttempts = 0
   c.setupTimeout = x.behaviour.resetDraws ? x.draw('setup', c.node, 0, x.setup) : ms(x.setup.initial)
 }

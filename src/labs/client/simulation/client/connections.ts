@@ -7,13 +7,13 @@ import { happen } from '../../../../core/engine/stateMachine.ts'
 import { JavaHashMap } from '../../../../core/javaHashMap.ts'
 import { type Instant, type Ms, ms } from '../../../../core/time.ts'
 import { word } from '../../../../core/trace/words.ts'
-import type { ClientBehaviour } from '../../behavior/connections.ts'
+import type { ClientBehavior } from '../../behavior/connections.ts'
 import type { ClientWorld } from '../../compile/world.ts'
 import { STATE } from '../../trace/events.ts'
-import { type Backoff, backoff, nominal } from './backoff.ts'
-import type { Connection, ConnectionEvent, ConnectionState, ConnectionWishes } from './connection.ts'
+import { type Backoff, createBackoff, nominalBackoff } from './backoff.ts'
+import type { Connection, ConnectionContext, ConnectionEvent, ConnectionState } from './connection.ts'
 import * as machine from './connection.ts'
-import type { ConnectionEnd, PollingClient } from './pollingClient.ts'
+import type { FinalConnectionState, PollingClient } from './pollingClient.ts'
 
 const stateWords: { readonly [state in ConnectionState]: number } = {
   ABSENT: word('ABSENT'),
@@ -25,30 +25,30 @@ const stateWords: { readonly [state in ConnectionState]: number } = {
 }
 
 /** Why an event happens to a connection: the rule of its STATE row, what caused it, and what armed the timer that fired. */
-type Why = { readonly rule: number; readonly cause: number; readonly armedBy: number }
+type TransitionReason = { readonly rule: number; readonly cause: number; readonly armedBy: number }
 
-const NOTHING: Why = { rule: 0, cause: -1, armedBy: -1 }
+const NO_REASON: TransitionReason = { rule: 0, cause: -1, armedBy: -1 }
 
 export class Connections {
   private readonly entries = new Map<number, Connection>()
   private readonly connecting = new JavaHashMap<true>()
-  private readonly x: ConnectionWishes & { now: Instant }
-  private why = NOTHING
+  private readonly context: ConnectionContext & { now: Instant }
+  private reason = NO_REASON
 
   constructor(
     private readonly client: PollingClient,
-    private readonly behaviour: ClientBehaviour,
+    private readonly behaviour: ClientBehavior,
   ) {
     const { config } = client.world
     // Before KIP-601 nothing grows here: there is no setup timeout, or the draft's fixed one.
     const setupMax = behaviour.setupTimeout === 'each poll' ? config.setupTimeoutMax : config.setupTimeout
-    this.x = {
+    this.context = {
       now: client.engine.now,
       behaviour,
-      reconnect: backoff(config.reconnectBackoff, config.reconnectBackoffMax, behaviour.backoff),
-      setup: backoff(config.setupTimeout, setupMax, behaviour.backoff),
+      reconnect: createBackoff(config.reconnectBackoff, config.reconnectBackoffMax, behaviour.backoff),
+      setup: createBackoff(config.setupTimeout, setupMax, behaviour.backoff),
       draw: (name, node, failures, b) => this.draw(name, node, failures, b),
-      became: (c, from) => this.became(c, from),
+      became: (c, from) => this.onStateChange(c, from),
     }
   }
 
@@ -56,22 +56,22 @@ export class Connections {
   of(node: number): Connection {
     const known = this.entries.get(node)
     if (known) return known
-    const fresh = machine.absent(node, addressesOf(this.client.world, node))
+    const fresh = machine.absentConnection(node, addressesOf(this.client.world, node))
     this.entries.set(node, fresh)
     return fresh
   }
 
   /** Lets an event happen to a connection. */
-  happen(c: Connection, event: ConnectionEvent, rule: number, cause: number, armedBy = -1): void {
-    this.why = { rule, cause, armedBy }
-    this.x.now = this.client.engine.now
-    happen(machine.rules, c, event, this.x)
+  applyEvent(c: Connection, event: ConnectionEvent, rule: number, cause: number, armedBy = -1): void {
+    this.reason = { rule, cause, armedBy }
+    this.context.now = this.client.engine.now
+    happen(machine.rules, c, event, this.context)
     if (event === 'connecting') this.connecting.set(c.node, true)
-    if (event === 'removed') this.forget(c)
+    if (event === 'removed') this.remove(c)
   }
 
   /** close(node) forgets the entry; up to 2.7.1 it left a connecting node in the set (KAFKA-12948). */
-  private forget(c: Connection): void {
+  private remove(c: Connection): void {
     this.entries.delete(c.node)
     if (!this.behaviour.closeLeavesConnecting) this.connecting.delete(c.node)
   }
@@ -82,12 +82,12 @@ export class Connections {
   }
 
   /** nodesWithConnectionSetupTimeout, in hash order. */
-  late(): number[] {
+  nodesWithSetupTimeout(): number[] {
     const { now } = this.client.engine
     return this.connecting.keys().filter((node) => machine.setupTimedOut(this.of(node), now))
   }
 
-  ends(): ConnectionEnd[] {
+  finalStates(): FinalConnectionState[] {
     return [...this.entries.values()]
       .filter((c) => c.state !== 'ABSENT')
       .map((c) => ({
@@ -101,19 +101,19 @@ export class Connections {
       }))
   }
 
-  private became(c: Connection, from: ConnectionState): void {
+  private onStateChange(c: Connection, from: ConnectionState): void {
     const { engine, ledger } = this.client
-    const { rule, cause, armedBy } = this.why
+    const { rule, cause, armedBy } = this.reason
     if (from === 'CONNECTING' && c.state !== 'ABSENT') this.connecting.delete(c.node)
     c.row = ledger.writer.row(engine.now, ledger.connection(c.node), STATE, rule, cause, armedBy)
     ledger.writer.field(stateWords[from])
     ledger.writer.field(stateWords[c.state])
-    ledger.writer.field(this.ownDeadline(c))
+    ledger.writer.field(this.stateDeadline(c))
     ledger.writer.field(c.state === 'CONNECTING' ? c.failedConnectAttempts : c.failedAttempts)
   }
 
   /** When the state's own timer runs out: the setup timeout of an attempt, the backoff of a lost connection. */
-  private ownDeadline(c: Connection): number {
+  private stateDeadline(c: Connection): number {
     if (machine.isDisconnected(c)) return c.attemptAt + c.reconnectBackoff
     if (c.state === 'CONNECTING' && this.behaviour.setupTimeout !== 'none') return c.attemptAt + c.setupTimeout
     return Number.POSITIVE_INFINITY
@@ -122,7 +122,7 @@ export class Connections {
   private draw(name: 'reconnect' | 'setup', node: number, failures: number, b: Backoff): Ms {
     if (b.exponentMax === 0) return ms(b.initial)
     const { chance, engine } = this.client
-    const argument = nominal(b, failures)
+    const argument = nominalBackoff(b, failures)
     const value = chance.draw(engine.now, word(name), node, failures, argument, jittered, b.cap)
     this.client.recordDraw(name, node, failures, Math.floor(argument), value)
     return ms(value)

@@ -7,19 +7,19 @@ import { elapsed, type Instant, type Ms, plus } from '../../../../core/time.ts'
 export type Api = 'METADATA' | 'API_VERSIONS' | 'USER' | 'PRODUCE'
 
 /** What a PRODUCE carries, batch by batch. `acknowledged`: it expects an answer (acks is not 0). */
-export type Produce = {
+export type ProducePayload = {
   readonly batches: readonly number[]
   readonly partitions: readonly number[]
   readonly acknowledged: boolean
 }
 
-export type Request = {
+export type InFlightRequest = {
   readonly api: Api
   readonly correlation: number
   /** The caller's own number for it, undefined for the client's internal requests. */
   readonly request: number | undefined
   readonly version: number
-  readonly produce: Produce | undefined
+  readonly produce: ProducePayload | undefined
   /** METADATA: the topic is asked for. */
   readonly topic: boolean
   readonly sentAt: Instant
@@ -35,14 +35,14 @@ export type Request = {
 }
 
 /** canSendMore: nothing in flight, or the newest request is written and the connection holds fewer than `most`. */
-export function canSendMore(requests: readonly Request[] | undefined, most: number): boolean {
+export function canSendMore(requests: readonly InFlightRequest[] | undefined, most: number): boolean {
   const newest = requests?.at(-1)
   return newest === undefined || requests === undefined || (newest.written && requests.length < most)
 }
 
 /** hasExpiredRequest, strictly: max(0, elapsed) - throttle > timeout. */
-export const expired = (request: Request, now: Instant): boolean =>
+export const isRequestExpired = (request: InFlightRequest, now: Instant): boolean =>
   elapsed(request.sentAt, now) - request.throttle > request.timeout
 
 /** When a request expires by the draft of KIP-19: now >= sent + timeout. */
-export const deadlineOf = ({ sentAt, timeout }: Request): Instant => plus(sentAt, timeout)
+export const deadlineOf = ({ sentAt, timeout }: InFlightRequest): Instant => plus(sentAt, timeout)

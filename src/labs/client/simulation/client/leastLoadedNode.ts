@@ -3,12 +3,12 @@
 // Leaves out  nothing.
 
 import type { Instant } from '../../../../core/time.ts'
-import type { ClientBehaviour } from '../../behavior/connections.ts'
-import { type Connection, connectable, isDisconnected, isReady } from './connection.ts'
+import type { ClientBehavior } from '../../behavior/connections.ts'
+import { type Connection, canConnect, isDisconnected, isReady } from './connection.ts'
 
 /** What the choice looks at of a client. */
-export type Candidates = {
-  readonly behaviour: ClientBehaviour
+export type NodeSelectionContext = {
+  readonly behaviour: ClientBehavior
   readonly network: { isChannelReady(node: number): boolean }
   connection(node: number): Connection
   /** A request could go to the node now (canSendRequest). */
@@ -17,10 +17,10 @@ export type Candidates = {
 }
 
 /** `node` undefined: none can take a request or be connected. `connectionReady`: some node visited is READY, even if saturated (3.8). */
-export type Choice = { node: number | undefined; connectionReady: boolean }
+export type NodeSelection = { node: number | undefined; connectionReady: boolean }
 
 /** Among candidates the lowest wins. */
-const ranks: { readonly [choice in ClientBehaviour['nodeChoice']]: (c: Connection, inFlight: number) => number } = {
+const ranks: { readonly [choice in ClientBehavior['nodeChoice']]: (c: Connection, inFlight: number) => number } = {
   'fewest in flight': (_, inFlight) => inFlight,
   'last visited': () => 0,
   'fewest failures': (c) => c.failedAttempts,
@@ -32,7 +32,12 @@ const ranks: { readonly [choice in ClientBehaviour['nodeChoice']]: (c: Connectio
  * Visits the list from `offset` on, wrapping. An idle ready node wins at once, else the ready one with the fewest requests in flight
  * (ties: first visited), else a node in CONNECTING or CHECKING_API_VERSIONS (the last visited), else a connectable one by the era's choice.
  */
-export function leastLoadedNode(client: Candidates, list: readonly number[], offset: number, now: Instant): Choice {
+export function leastLoadedNode(
+  client: NodeSelectionContext,
+  list: readonly number[],
+  offset: number,
+  now: Instant,
+): NodeSelection {
   const { nodeChoice } = client.behaviour
   // One pass, to 2.2: no node counts as ready while an update is due, so that an idle one does not win at once.
   const onePass = nodeChoice === 'fewest in flight'
@@ -56,7 +61,7 @@ export function leastLoadedNode(client: Candidates, list: readonly number[], off
       }
     } else if (!onePass && (c.state === 'CONNECTING' || c.state === 'CHECKING_API_VERSIONS')) {
       preparing = node
-    } else if (connectable(c, now) || (onePass && !isDisconnected(c))) {
+    } else if (canConnect(c, now) || (onePass && !isDisconnected(c))) {
       const rank = ranks[nodeChoice](c, inFlight)
       if (candidate === undefined || rank < candidateRank || (rank === candidateRank && lastWinsTies)) {
         candidate = node

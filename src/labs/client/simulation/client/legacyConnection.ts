@@ -4,26 +4,26 @@
 
 import { ignored, type Rules } from '../../../../core/engine/stateMachine.ts'
 import { elapsed, FOREVER, type Instant, type Ms, ms, remaining } from '../../../../core/time.ts'
-import type { EarlyBehaviour } from '../../behavior/connections.ts'
+import type { LegacyBehavior } from '../../behavior/connections.ts'
 
-export type EarlyState = 'ABSENT' | 'DISCONNECTED' | 'CONNECTING' | 'CONNECTED'
-export type EarlyEvent = 'connecting' | 'connected' | 'disconnected' | 'removed'
+export type LegacyState = 'ABSENT' | 'DISCONNECTED' | 'CONNECTING' | 'CONNECTED'
+export type LegacyEvent = 'connecting' | 'connected' | 'disconnected' | 'removed'
 
-export type EarlyConnection = {
+export type LegacyConnection = {
   readonly node: number
-  state: EarlyState
+  state: LegacyState
   /** When the last attempt began; from 0.9 on also when the connection was lost. */
   attemptAt: Instant
   row: number
 }
 
-export type EarlyWishes = {
+export type LegacyConnectionContext = {
   readonly now: Instant
-  readonly behaviour: EarlyBehaviour
-  became(connection: EarlyConnection, from: EarlyState): void
+  readonly behaviour: LegacyBehavior
+  became(connection: LegacyConnection, from: LegacyState): void
 }
 
-export const rules: Rules<EarlyState, EarlyEvent, EarlyConnection, EarlyWishes> = {
+export const rules: Rules<LegacyState, LegacyEvent, LegacyConnection, LegacyConnectionContext> = {
   ABSENT: { connecting, removed: ignored },
   DISCONNECTED: { connecting, removed },
   CONNECTING: { connected, disconnected, removed },
@@ -31,40 +31,40 @@ export const rules: Rules<EarlyState, EarlyEvent, EarlyConnection, EarlyWishes> 
 }
 
 /** canConnect: never tried, or the constant backoff is over. */
-export const connectable = (c: EarlyConnection, now: Instant, backoff: Ms): boolean =>
+export const canConnect = (c: LegacyConnection, now: Instant, backoff: Ms): boolean =>
   c.state === 'ABSENT' || (c.state === 'DISCONNECTED' && elapsed(c.attemptAt, now) >= backoff)
 
 /** isBlackedOut. */
-export const blackedOut = (c: EarlyConnection, now: Instant, backoff: Ms): boolean =>
+export const isBlackedOut = (c: LegacyConnection, now: Instant, backoff: Ms): boolean =>
   c.state === 'DISCONNECTED' && elapsed(c.attemptAt, now) < backoff
 
 /** connectionDelay: what is left of the backoff; a node that connects or is connected has none of its own. */
-export function connectionDelay(c: EarlyConnection, now: Instant, backoff: Ms): Ms {
+export function connectionDelay(c: LegacyConnection, now: Instant, backoff: Ms): Ms {
   if (c.state === 'ABSENT') return ms(0)
   return c.state === 'DISCONNECTED' ? remaining((c.attemptAt + backoff) as Instant, now) : FOREVER
 }
 
-function enter(c: EarlyConnection, state: EarlyState, x: EarlyWishes): void {
+function enter(c: LegacyConnection, state: LegacyState, x: LegacyConnectionContext): void {
   const from = c.state
   c.state = state
   x.became(c, from)
 }
 
-function connecting(c: EarlyConnection, x: EarlyWishes): void {
+function connecting(c: LegacyConnection, x: LegacyConnectionContext): void {
   c.attemptAt = x.now
   enter(c, 'CONNECTING', x)
 }
 
-function connected(c: EarlyConnection, x: EarlyWishes): void {
+function connected(c: LegacyConnection, x: LegacyConnectionContext): void {
   enter(c, 'CONNECTED', x)
 }
 
 // KAFKA-2459: in 0.8 the backoff goes on counting from the start of the attempt.
-function disconnected(c: EarlyConnection, x: EarlyWishes): void {
+function disconnected(c: LegacyConnection, x: LegacyConnectionContext): void {
   if (x.behaviour.backoffFrom === 'disconnect') c.attemptAt = x.now
   enter(c, 'DISCONNECTED', x)
 }
 
-function removed(c: EarlyConnection, x: EarlyWishes): void {
+function removed(c: LegacyConnection, x: LegacyConnectionContext): void {
   enter(c, 'ABSENT', x)
 }

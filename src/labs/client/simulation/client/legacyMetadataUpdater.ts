@@ -1,27 +1,27 @@
 // Models      metadata updates of a client before 0.10.2: when one is due and which node gets the request.
 // Kafka       clients/NetworkClient.maybeUpdateMetadata and leastLoadedNode, clients/Metadata (0.8.2 and 0.9.0).
 
-import { below } from '../../../../core/engine/randomSource.ts'
+import { uniformIntBelow } from '../../../../core/engine/randomSource.ts'
 import { type Instant, ms, remaining } from '../../../../core/time.ts'
 import { word } from '../../../../core/trace/words.ts'
-import type { EarlyBehaviour } from '../../behavior/connections.ts'
+import type { LegacyBehavior } from '../../behavior/connections.ts'
 import { CHOSEN } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
-import type { Answer } from '../network/channel.ts'
+import type { BrokerResponse } from '../network/channel.ts'
 import { CLIENT_SUBJECT } from '../subjects.ts'
-import { blackedOut, connectable, type EarlyConnection } from './legacyConnection.ts'
-import type { MetadataEnd, PollingClient, Wait } from './pollingClient.ts'
+import { canConnect, isBlackedOut, type LegacyConnection } from './legacyConnection.ts'
+import type { FinalMetadataState, PollingClient, Wait } from './pollingClient.ts'
 
 /** What Random.nextInt() is scaled to: 0.8 draws its scan offset once, from all positive ints. */
 const INT_MAX = 2_147_483_647
 
 /** What the updater needs from its network client. */
 interface EarlyUpdatingClient extends PollingClient {
-  readonly behaviour: EarlyBehaviour
-  connection(node: number): EarlyConnection
+  readonly behaviour: LegacyBehavior
+  connection(node: number): LegacyConnection
   sendable(node: number): boolean
   send(node: number, api: 'METADATA', request: undefined, why: number, cause: number): number
-  connect(c: EarlyConnection, why: number, cause: number, armedBy: number): void
+  connect(c: LegacyConnection, why: number, cause: number, armedBy: number): void
   elapsedPollRow(): number
 }
 
@@ -46,7 +46,7 @@ export class EarlyMetadataUpdater {
     if (this.client.behaviour.scanOffset === 'once') this.offset = this.drawOffset(INT_MAX)
   }
 
-  handleMetadata(answer: Answer): void {
+  handleMetadata(answer: BrokerResponse): void {
     this.fetchInProgress = false
     if (answer.brokers.length === 0) {
       if (this.client.behaviour.emptyAnswer === 'fails') this.fail(answer.row)
@@ -56,7 +56,7 @@ export class EarlyMetadataUpdater {
     this.lastSuccessAt = this.client.callbackClock()
     this.requested = false
     this.order = this.client.shuffled(answer.brokers)
-    this.client.topic?.take(answer.leaders)
+    this.client.topic?.applyLeaders(answer.leaders)
     this.metadataRow = this.client.tellMetadata(
       'updated',
       rule.UPDATE_ARRIVED,
@@ -64,7 +64,7 @@ export class EarlyMetadataUpdater {
       this.client.callbackClock() + this.client.world.config.metadataMaxAge,
       this.order,
     )
-    this.client.whenUpdated(this.metadataRow)
+    this.client.onMetadataUpdate(this.metadataRow)
   }
 
   /** timeToNextUpdate, without a floor: what is due has 0 or less. */
@@ -89,7 +89,7 @@ export class EarlyMetadataUpdater {
       this.update(now)
       return { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: this.metadataRow }
     }
-    if (this.fetchInProgress) return { wait: ms(wait), rule: rule.WAIT_ANSWER, armedBy: this.fetchRow }
+    if (this.fetchInProgress) return { wait: ms(wait), rule: rule.WAIT_RESPONSE, armedBy: this.fetchRow }
     const why = toNode > toNext ? rule.WAIT_NO_NODE : this.isHeldByRetry(now, toNext) ? rule.WAIT_RETRY : rule.WAIT_AGE
     return { wait: ms(wait), rule: why, armedBy: this.metadataRow }
   }
@@ -106,7 +106,7 @@ export class EarlyMetadataUpdater {
       this.client.send(node, 'METADATA', undefined, rule.METADATA_SENT, this.tellChoice(node))
     } else if (
       node !== undefined &&
-      connectable(this.client.connection(node), now, this.client.world.config.reconnectBackoff)
+      canConnect(this.client.connection(node), now, this.client.world.config.reconnectBackoff)
     ) {
       const c = this.client.connection(node)
       this.client.connect(c, rule.CONNECT_METADATA, this.tellChoice(node), -1)
@@ -127,7 +127,7 @@ export class EarlyMetadataUpdater {
       const c = this.client.connection(node)
       const inFlight = this.client.inFlight.get(node)?.length ?? 0
       if (inFlight === 0 && c.state === 'CONNECTED') return node
-      if (inFlight < fewest && !blackedOut(c, now, this.client.world.config.reconnectBackoff)) {
+      if (inFlight < fewest && !isBlackedOut(c, now, this.client.world.config.reconnectBackoff)) {
         fewest = inFlight
         found = node
       }
@@ -138,7 +138,7 @@ export class EarlyMetadataUpdater {
   /** Held back by what the last select waited for, if that ran to its end. */
   private tellChoice(node: number): number {
     const { writer } = this.client.ledger
-    const why = this.client.behaviour.scanOffset === 'once' ? rule.CHOSEN_FROM_ONE_PLACE : rule.CHOSEN_FROM_ANYWHERE
+    const why = this.client.behaviour.scanOffset === 'once' ? rule.CHOSEN_FIXED_OFFSET : rule.CHOSEN_RANDOM_OFFSET
     const row = writer.row(
       this.client.engine.now,
       CLIENT_SUBJECT,
@@ -153,7 +153,7 @@ export class EarlyMetadataUpdater {
   }
 
   private drawOffset(bound: number): number {
-    return this.client.chance.draw(this.client.engine.now, word('offset'), 0, this.scans++, bound, below, 0)
+    return this.client.chance.draw(this.client.engine.now, word('offset'), 0, this.scans++, bound, uniformIntBelow, 0)
   }
 
   /** Metadata.requestUpdate, told only where it was not requested already. */
@@ -182,7 +182,7 @@ export class EarlyMetadataUpdater {
     this.fail(row)
   }
 
-  metadataEnd(): MetadataEnd {
+  metadataEnd(): FinalMetadataState {
     const { order, lastRefreshAt, lastSuccessAt, requested } = this
     return { order, lastRefresh: lastRefreshAt, lastSuccess: lastSuccessAt, attempts: 0, equivalent: 0, requested }
   }

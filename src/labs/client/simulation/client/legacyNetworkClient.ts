@@ -3,68 +3,74 @@
 // Leaves out  0.10's throttling metrics.
 
 import type { Engine } from '../../../../core/engine/engine.ts'
-import type { Chance } from '../../../../core/engine/randomSource.ts'
+import type { RandomSource } from '../../../../core/engine/randomSource.ts'
 import { happen } from '../../../../core/engine/stateMachine.ts'
 import { FOREVER, type Instant, plus, remaining } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { word } from '../../../../core/trace/words.ts'
-import type { EarlyBehaviour } from '../../behavior/connections.ts'
+import type { LegacyBehavior } from '../../behavior/connections.ts'
 import type { ClientWorld } from '../../compile/world.ts'
 import { EXPIRED, STATE } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
-import type { Answer } from '../network/channel.ts'
+import type { BrokerResponse } from '../network/channel.ts'
 import { apiWord } from '../network/requestName.ts'
-import type { Ledger } from '../subjects.ts'
-import { canSendMore, deadlineOf, expired, type Produce, type Request } from './inFlightRequests.ts'
+import type { TraceContext } from '../subjects.ts'
 import {
-  connectable,
+  canSendMore,
+  deadlineOf,
+  type InFlightRequest,
+  isRequestExpired,
+  type ProducePayload,
+} from './inFlightRequests.ts'
+import {
+  canConnect,
   connectionDelay,
-  type EarlyConnection,
-  type EarlyEvent,
-  type EarlyState,
-  type EarlyWishes,
+  type LegacyConnection,
+  type LegacyConnectionContext,
+  type LegacyEvent,
+  type LegacyState,
   rules,
 } from './legacyConnection.ts'
 import { EarlyMetadataUpdater } from './legacyMetadataUpdater.ts'
 import {
-  answered,
   type Caller,
-  type ConnectionEnd,
-  type MetadataEnd,
+  type FinalConnectionState,
+  type FinalMetadataState,
+  type OutgoingRequest,
   PollingClient,
-  type Sending,
+  responseCompletion,
   type Wait,
 } from './pollingClient.ts'
 
-const stateWords: { readonly [state in EarlyState]: number } = {
+const stateWords: { readonly [state in LegacyState]: number } = {
   ABSENT: word('ABSENT'),
   DISCONNECTED: word('DISCONNECTED'),
   CONNECTING: word('CONNECTING'),
   CONNECTED: word('CONNECTED'),
 }
 
-export class EarlyClient extends PollingClient {
-  private readonly connections = new Map<number, EarlyConnection>()
+export class LegacyNetworkClient extends PollingClient {
+  private readonly connections = new Map<number, LegacyConnection>()
   /** Requests that go in with the next poll (0.8). */
-  private readonly outgoing: { readonly sending: Sending; readonly correlation: number }[] = []
+  private readonly outgoing: { readonly sending: OutgoingRequest; readonly correlation: number }[] = []
   private readonly updater: EarlyMetadataUpdater = new EarlyMetadataUpdater(this)
   /** The clock that poll's handlers read. */
   private clock = 0 as Instant
   /** What the last select waited for; undefined in a turn that something else woke. */
-  private slept: { readonly rule: number; readonly until: Instant } | undefined
+  private lastWait: { readonly rule: number; readonly until: Instant } | undefined
   private cause = 0
-  private why = 0
-  private readonly x: EarlyWishes & { now: Instant }
+  private transitionRule = 0
+  private readonly context: LegacyConnectionContext & { now: Instant }
 
   constructor(
     world: ClientWorld,
-    readonly behaviour: EarlyBehaviour,
+    readonly behaviour: LegacyBehavior,
     engine: Engine,
-    ledger: Ledger,
-    chance: Chance,
+    ledger: TraceContext,
+    chance: RandomSource,
   ) {
     super(world, engine, ledger, chance)
-    this.x = { now: engine.now, behaviour, became: (c, from) => this.became(c, from) }
+    this.context = { now: engine.now, behaviour, became: (c, from) => this.onStateChange(c, from) }
   }
 
   protected begin(cause: number): void {
@@ -76,8 +82,8 @@ export class EarlyClient extends PollingClient {
     const { now } = this.engine
     if (!this.updater.isUpdateDue(now) && this.sendable(node)) return true
     const c = this.connection(node)
-    if (connectable(c, now, this.world.config.reconnectBackoff))
-      this.connect(c, rule.CONNECT_CALLER, cause, this.slept?.rule === rule.WAIT_RECONNECT ? c.row : -1)
+    if (canConnect(c, now, this.world.config.reconnectBackoff))
+      this.connect(c, rule.CONNECT_CALLER, cause, this.lastWait?.rule === rule.WAIT_RECONNECT ? c.row : -1)
     return false
   }
 
@@ -97,7 +103,7 @@ export class EarlyClient extends PollingClient {
     return this.clock
   }
 
-  sendProduce(node: number, produce: Produce, why: number): number {
+  sendProduce(node: number, produce: ProducePayload, why: number): number {
     return this.send(node, 'PRODUCE', undefined, why, this.connection(node).row, produce)
   }
 
@@ -109,7 +115,7 @@ export class EarlyClient extends PollingClient {
     const row = this.closeChannel(node, rule.CALLER_CLOSED, cause, -1)
     for (const { api } of this.inFlight.get(node) ?? []) if (api === 'METADATA') this.updater.fetchInProgress = false
     this.inFlight.delete(node)
-    this.happenTo(this.connection(node), 'removed', rule.CALLER_CLOSED, row)
+    this.applyEvent(this.connection(node), 'removed', rule.CALLER_CLOSED, row)
     this.connections.delete(node)
   }
 
@@ -122,19 +128,19 @@ export class EarlyClient extends PollingClient {
   protected turn(caller: Caller): boolean {
     const { now } = this.engine
     this.clock = now
-    if (this.slept && this.slept.until > now) this.slept = undefined
+    if (this.lastWait && this.lastWait.until > now) this.lastWait = undefined
     const callerWait = caller.turn()
     if (!callerWait) return false
     const update = this.updater.maybeUpdate()
-    for (const { sending, correlation } of this.outgoing) this.sent(sending, correlation)
+    for (const { sending, correlation } of this.outgoing) this.doSend(sending, correlation)
     this.outgoing.length = 0
-    const least = this.leastWait(callerWait, update)
-    this.slept = least.wait > 0 ? { rule: least.rule, until: plus(now, least.wait) } : undefined
+    const least = this.shortestWait(callerWait, update)
+    this.lastWait = least.wait > 0 ? { rule: least.rule, until: plus(now, least.wait) } : undefined
     this.select(callerWait, least, caller.nextCallAt(), this.cause)
     return true
   }
 
-  private leastWait(caller: Wait, update: Wait): Wait {
+  private shortestWait(caller: Wait, update: Wait): Wait {
     const least = update.wait < caller.wait ? update : caller
     const { requestTimeout } = this.world.config
     const { requestExpiry } = this.behaviour
@@ -163,17 +169,17 @@ export class EarlyClient extends PollingClient {
   protected selectReturned(): void {
     if (!this.behaviour.requestsGoWithPoll) this.clock = this.engine.now
     this.cause = this.pollRow
-    for (const answer of this.network.received) this.received(answer)
+    for (const answer of this.network.received) this.handleResponse(answer)
     this.handleDisconnections()
     for (const { node, row, open } of this.network.connected) {
-      if (open) this.happenTo(this.connection(node), 'connected', rule.TCP_UP, row)
+      if (open) this.applyEvent(this.connection(node), 'connected', rule.TCP_UP, row)
     }
     if (this.behaviour.requestExpiry === 'oldest') this.handleTimedOutRequests()
     if (this.behaviour.requestExpiry === 'each, at its deadline') this.expireRequests()
     this.complete(this.completions)
   }
 
-  private received(answer: Answer): void {
+  private handleResponse(answer: BrokerResponse): void {
     const { node } = answer.channel
     const requests = this.inFlight.get(node)
     // Its request has timed out meanwhile: the answer is taken from the connection in its turn, and discarded.
@@ -181,7 +187,7 @@ export class EarlyClient extends PollingClient {
     const request = requests.shift()
     this.cause = answer.row
     if (answer.request.api === 'METADATA') this.updater.handleMetadata(answer)
-    else if (request) this.completions.push(answered(request, answer))
+    else if (request) this.completions.push(responseCompletion(request, answer))
   }
 
   private handleDisconnections(): void {
@@ -195,7 +201,7 @@ export class EarlyClient extends PollingClient {
     const { now } = this.engine
     const late = this.inFlight.keys().filter((node) => {
       const oldest = this.inFlight.get(node)?.[0]
-      return oldest !== undefined && expired({ ...oldest, timeout: this.world.config.requestTimeout }, now)
+      return oldest !== undefined && isRequestExpired({ ...oldest, timeout: this.world.config.requestTimeout }, now)
     })
     for (const node of late) {
       const oldest = this.inFlight.get(node)?.[0]
@@ -209,11 +215,12 @@ export class EarlyClient extends PollingClient {
   private expireRequests(): void {
     for (const node of this.inFlight.keys()) {
       const requests = this.inFlight.get(node) ?? []
-      while (requests[0] && deadlineOf(requests[0]) <= this.clock) this.expire(node, requests.shift() as Request)
+      while (requests[0] && deadlineOf(requests[0]) <= this.clock)
+        this.expire(node, requests.shift() as InFlightRequest)
     }
   }
 
-  private expire(node: number, { api, correlation, request, row: last, sentRow }: Request): void {
+  private expire(node: number, { api, correlation, request, row: last, sentRow }: InFlightRequest): void {
     const { engine, ledger } = this
     const row = ledger.writer.row(engine.now, ledger.connection(node), EXPIRED, rule.REQUEST_EXPIRED, last, sentRow)
     ledger.writer.field(apiWord(api))
@@ -229,7 +236,7 @@ export class EarlyClient extends PollingClient {
   /** What was in flight is cancelled, the newest first. */
   private processDisconnection(node: number, cause: number, why: number): void {
     const c = this.connection(node)
-    this.happenTo(c, 'disconnected', why, cause)
+    this.applyEvent(c, 'disconnected', why, cause)
     const requests = this.inFlight.get(node) ?? []
     this.inFlight.delete(node)
     for (const { api, request } of requests.toReversed()) {
@@ -238,10 +245,10 @@ export class EarlyClient extends PollingClient {
     }
   }
 
-  connection(node: number): EarlyConnection {
+  connection(node: number): LegacyConnection {
     const known = this.connections.get(node)
     if (known) return known
-    const fresh: EarlyConnection = { node, state: 'ABSENT', attemptAt: 0 as Instant, row: -1 }
+    const fresh: LegacyConnection = { node, state: 'ABSENT', attemptAt: 0 as Instant, row: -1 }
     this.connections.set(node, fresh)
     return fresh
   }
@@ -261,24 +268,34 @@ export class EarlyClient extends PollingClient {
     request: number | undefined,
     why: number,
     cause: number,
-    produce?: Produce,
+    produce?: ProducePayload,
   ): number {
     const timeout = this.behaviour.requestExpiry === 'none' ? FOREVER : this.world.config.requestTimeout
     const correlation = this.nextCorrelation()
     const number = produce ? correlation : request
-    const sending: Sending = { node, api, request: number, timeout, version: 0, produce, rule: why, cause, armedBy: -1 }
+    const sending: OutgoingRequest = {
+      node,
+      api,
+      request: number,
+      timeout,
+      version: 0,
+      produce,
+      rule: why,
+      cause,
+      armedBy: -1,
+    }
     if (this.behaviour.requestsGoWithPoll) this.outgoing.push({ sending, correlation })
-    else this.sent(sending, correlation)
+    else this.doSend(sending, correlation)
     return correlation
   }
 
-  private sent(sending: Sending, correlation: number): void {
+  private doSend(sending: OutgoingRequest, correlation: number): void {
     const row = this.dispatch(sending, correlation)
     if (sending.api === 'METADATA') this.updater.fetchRow = row
   }
 
-  connect(c: EarlyConnection, why: number, cause: number, armedBy: number): void {
-    this.happenTo(c, 'connecting', why, cause, armedBy)
+  connect(c: LegacyConnection, why: number, cause: number, armedBy: number): void {
+    this.applyEvent(c, 'connecting', why, cause, armedBy)
     this.network.connect(c.node, 0, FOREVER, c.row)
   }
 
@@ -288,22 +305,29 @@ export class EarlyClient extends PollingClient {
 
   /** The POLL row of the last select if it waited for its full timeout, otherwise -1. */
   elapsedPollRow(): number {
-    return this.slept ? this.pollRow : -1
+    return this.lastWait ? this.pollRow : -1
   }
 
-  private happenTo(c: EarlyConnection, event: EarlyEvent, why: number, cause: number, armedBy = -1): void {
-    this.why = why
+  private applyEvent(c: LegacyConnection, event: LegacyEvent, why: number, cause: number, armedBy = -1): void {
+    this.transitionRule = why
     this.cause = cause
     this.armedBy = armedBy
-    this.x.now = this.clock
-    happen(rules, c, event, this.x)
+    this.context.now = this.clock
+    happen(rules, c, event, this.context)
   }
 
   private armedBy = -1
 
-  private became(c: EarlyConnection, from: EarlyState): void {
+  private onStateChange(c: LegacyConnection, from: LegacyState): void {
     const { engine, ledger } = this
-    c.row = ledger.writer.row(engine.now, ledger.connection(c.node), STATE, this.why, this.cause, this.armedBy)
+    c.row = ledger.writer.row(
+      engine.now,
+      ledger.connection(c.node),
+      STATE,
+      this.transitionRule,
+      this.cause,
+      this.armedBy,
+    )
     ledger.writer.field(stateWords[from])
     ledger.writer.field(stateWords[c.state])
     ledger.writer.field(
@@ -312,7 +336,7 @@ export class EarlyClient extends PollingClient {
     ledger.writer.field(0)
   }
 
-  connectionEnds(): ConnectionEnd[] {
+  connectionEnds(): FinalConnectionState[] {
     return [...this.connections.values()]
       .filter((c) => c.state !== 'ABSENT')
       .map(({ node, state, attemptAt }) => ({
@@ -326,7 +350,7 @@ export class EarlyClient extends PollingClient {
       }))
   }
 
-  metadataEnd(): MetadataEnd {
+  metadataEnd(): FinalMetadataState {
     return this.updater.metadataEnd()
   }
 }

@@ -4,7 +4,7 @@
 
 import { elapsed, type Instant, type Ms, ms } from '../../../../core/time.ts'
 import type { ClientConfig } from '../../compile/world.ts'
-import { type Backoff, nominal } from './backoff.ts'
+import { type Backoff, nominalBackoff } from './backoff.ts'
 
 export type Metadata = {
   /** The node list of the current cluster, shuffled when it was built. */
@@ -21,7 +21,7 @@ export type Metadata = {
   row: number
 }
 
-export type MetadataWishes = {
+export type MetadataContext = {
   readonly now: Instant
   readonly config: ClientConfig
   /** undefined: retry.backoff.ms does not grow (to 3.6). */
@@ -34,7 +34,7 @@ export type MetadataWishes = {
 export type UpdateWait = { wait: Ms; owner: 'retry' | 'age' }
 
 /** timeToNextUpdate at x.now, into `found`. */
-export function timeToNextUpdate(m: Metadata, x: MetadataWishes, found: UpdateWait): Ms {
+export function timeToNextUpdate(m: Metadata, x: MetadataContext, found: UpdateWait): Ms {
   const toExpire = m.requested || m.partial ? 0 : Math.max(x.config.metadataMaxAge - elapsed(m.lastSuccessAt, x.now), 0)
   const toAllow = timeToAllowUpdate(m, x)
   found.owner = toAllow >= toExpire ? 'retry' : 'age'
@@ -42,7 +42,7 @@ export function timeToNextUpdate(m: Metadata, x: MetadataWishes, found: UpdateWa
   return found.wait
 }
 
-function timeToAllowUpdate(m: Metadata, x: MetadataWishes): number {
+function timeToAllowUpdate(m: Metadata, x: MetadataContext): number {
   const since = elapsed(m.lastRefreshAt, x.now)
   if (x.retry === undefined) return Math.max(x.config.retryBackoff - since, 0)
   const afterFailures = Math.max(x.drawRetry(Math.max(m.attempts - 1, 0), x.retry, m.lastRefreshAt) - since, 0)
@@ -54,9 +54,9 @@ function timeToAllowUpdate(m: Metadata, x: MetadataWishes): number {
 }
 
 /** When the next attempt is allowed after a failure at `now`, before jitter. */
-export const retryAt = (m: Metadata, x: MetadataWishes): Instant =>
+export const retryAt = (m: Metadata, x: MetadataContext): Instant =>
   (m.lastRefreshAt +
-    (x.retry ? Math.floor(nominal(x.retry, Math.max(m.attempts - 1, 0))) : x.config.retryBackoff)) as Instant
+    (x.retry ? Math.floor(nominalBackoff(x.retry, Math.max(m.attempts - 1, 0))) : x.config.retryBackoff)) as Instant
 
 export function failedUpdate(m: Metadata, now: Instant): void {
   m.lastRefreshAt = now
@@ -65,7 +65,7 @@ export function failedUpdate(m: Metadata, now: Instant): void {
 }
 
 /** A full update, or one that was asked for new topics alone (`part`). */
-export function updated(m: Metadata, now: Instant, order: readonly number[], part: boolean): void {
+export function applyUpdate(m: Metadata, now: Instant, order: readonly number[], part: boolean): void {
   m.lastRefreshAt = now
   if (!part) {
     m.lastSuccessAt = now
@@ -84,7 +84,7 @@ export function requestUpdate(m: Metadata, byCaller: boolean): void {
 }
 
 /** rebootstrap: back to the bootstrap list; when the last refresh was stays as it is. */
-export function rebootstrapped(m: Metadata, order: readonly number[]): void {
+export function applyRebootstrap(m: Metadata, order: readonly number[]): void {
   m.order = order
   m.requested = true
 }

@@ -3,46 +3,52 @@
 // Leaves out  telemetry, connections.max.idle.ms, the asynchronous DNS bootstrap of 4.4.
 
 import type { Engine } from '../../../../core/engine/engine.ts'
-import type { Chance } from '../../../../core/engine/randomSource.ts'
+import type { RandomSource } from '../../../../core/engine/randomSource.ts'
 import { JavaHashMap } from '../../../../core/javaHashMap.ts'
 import { FOREVER, later, type Ms, ms, plus, remaining } from '../../../../core/time.ts'
-import type { ClientBehaviour } from '../../behavior/connections.ts'
+import type { ClientBehavior } from '../../behavior/connections.ts'
 import type { ClientWorld } from '../../compile/world.ts'
 import * as rule from '../../trace/rules.ts'
-import type { Answer } from '../network/channel.ts'
-import type { Loss } from '../network/selector.ts'
-import type { Ledger } from '../subjects.ts'
+import type { BrokerResponse } from '../network/channel.ts'
+import type { Disconnect } from '../network/selector.ts'
+import type { TraceContext } from '../subjects.ts'
 import { ApiVersions } from './apiVersions.ts'
 import {
   type Connection,
   type ConnectionEvent,
-  connectable,
+  canConnect,
   connectionDelay,
   isConnected,
   isDisconnected,
   isReady,
 } from './connection.ts'
 import { Connections } from './connections.ts'
-import { type Api, canSendMore, expired, type Produce, type Request } from './inFlightRequests.ts'
+import {
+  type Api,
+  canSendMore,
+  type InFlightRequest,
+  isRequestExpired,
+  type ProducePayload,
+} from './inFlightRequests.ts'
 import type { Metadata } from './metadata.ts'
 import { MetadataUpdater } from './metadataUpdater.ts'
 import {
-  answered,
   type Caller,
   type Completion,
-  type ConnectionEnd,
-  type MetadataEnd,
+  type FinalConnectionState,
+  type FinalMetadataState,
   type Outcome,
   PollingClient,
+  responseCompletion,
   type Wait,
 } from './pollingClient.ts'
 
 /** How a connection ended: what its callers are told, and whether the broker rejected the handshake. */
 type Disconnection = { readonly outcome: Outcome; readonly rejected: boolean }
 
-const LOST: Disconnection = { outcome: 'disconnected', rejected: false }
+const CONNECTION_LOST: Disconnection = { outcome: 'disconnected', rejected: false }
 
-export class Client extends PollingClient {
+export class NetworkClient extends PollingClient {
   readonly connections: Connections
   readonly updater: MetadataUpdater
 
@@ -53,10 +59,10 @@ export class Client extends PollingClient {
 
   constructor(
     world: ClientWorld,
-    readonly behaviour: ClientBehaviour,
+    readonly behaviour: ClientBehavior,
     engine: Engine,
-    ledger: Ledger,
-    chance: Chance,
+    ledger: TraceContext,
+    chance: RandomSource,
   ) {
     super(world, engine, ledger, chance)
     this.connections = new Connections(this, behaviour)
@@ -80,7 +86,7 @@ export class Client extends PollingClient {
     const { now } = this.engine
     if (!this.updater.isUpdateDue(now) && this.sendable(node)) return true
     const c = this.connection(node)
-    if (connectable(c, now)) this.connect(node, rule.CONNECT_CALLER, cause, c.row)
+    if (canConnect(c, now)) this.connect(node, rule.CONNECT_CALLER, cause, c.row)
     return false
   }
 
@@ -96,7 +102,7 @@ export class Client extends PollingClient {
   /** initiateConnect. */
   connect(node: number, why: number, cause: number, armedBy: number): void {
     const c = this.connection(node)
-    this.connections.happen(c, 'connecting', why, cause, armedBy)
+    this.connections.applyEvent(c, 'connecting', why, cause, armedBy)
     this.network.connect(node, c.address, this.behaviour.setupTimeout === 'none' ? FOREVER : c.setupTimeout, c.row)
   }
 
@@ -105,11 +111,11 @@ export class Client extends PollingClient {
   }
 
   override keepNoMetadata(lost: (cause: number) => void): void {
-    this.updater.keptElsewhere = lost
+    this.updater.externalUpdater = lost
   }
 
   override learn(nodes: readonly number[], cause: number): void {
-    this.updater.learn(nodes, cause)
+    this.updater.setNodes(nodes, cause)
   }
 
   sendUser(node: number, request: number, timeout: Ms): void {
@@ -117,10 +123,10 @@ export class Client extends PollingClient {
   }
 
   askForUpdate(byCaller: boolean, why: number, cause: number): void {
-    this.updater.request(byCaller, why, cause)
+    this.updater.requestUpdate(byCaller, why, cause)
   }
 
-  sendProduce(node: number, produce: Produce, why: number): number {
+  sendProduce(node: number, produce: ProducePayload, why: number): number {
     const correlation = this.nextCorrelation()
     const { requestTimeout } = this.world.config
     const { row } = this.connection(node)
@@ -169,7 +175,7 @@ export class Client extends PollingClient {
     if (c.state === 'ABSENT' || isDisconnected(c)) return
     const row = this.closeChannel(node, rule.CALLER_CLOSED, cause, -1)
     this.cancelInFlight(node, 'disconnected', row, this.abortedSends)
-    this.happenTo(c, 'disconnected', rule.RECONNECT_BACKOFF, row)
+    this.applyEvent(c, 'disconnected', rule.RECONNECT_BACKOFF, row)
   }
 
   /** NetworkClient.close: the node is forgotten, and what is in flight with it. */
@@ -177,7 +183,7 @@ export class Client extends PollingClient {
     const row = this.closeChannel(node, rule.CALLER_CLOSED, cause, -1)
     this.cancelInFlight(node, 'disconnected', row, undefined)
     const c = this.connection(node)
-    if (c.state !== 'ABSENT') this.connections.happen(c, 'removed', rule.CALLER_CLOSED, row)
+    if (c.state !== 'ABSENT') this.connections.applyEvent(c, 'removed', rule.CALLER_CLOSED, row)
     if (this.behaviour.closeForgetsVersions) this.apiVersions.forgetVersion(node)
   }
 
@@ -215,12 +221,12 @@ export class Client extends PollingClient {
       callerWait = caller.turn()
     }
     if (!callerWait) return false
-    this.select(callerWait, this.leastWait(callerWait), caller.nextCallAt(), this.cause)
+    this.select(callerWait, this.shortestWait(callerWait), caller.nextCallAt(), this.cause)
     return true
   }
 
   /** What poll waits for: the least of its caller's wait, the metadata's, and the constant request timeout. */
-  private leastWait(caller: Wait): Wait {
+  private shortestWait(caller: Wait): Wait {
     const { requestTimeout } = this.world.config
     const update = this.updater.maybeUpdate()
     const least = update.wait < caller.wait ? update : caller
@@ -235,14 +241,14 @@ export class Client extends PollingClient {
       this.cause = answer.row
       this.throttle(answer, request)
       if (request.api === 'API_VERSIONS') this.apiVersions.handleApiVersions(answer, request)
-      else if (request.api === 'METADATA') this.updater.handleAnswer(answer)
-      else this.completions.push(answered(request, answer))
+      else if (request.api === 'METADATA') this.updater.handleResponse(answer)
+      else this.completions.push(responseCompletion(request, answer))
       if (this.thrown) return
     }
   }
 
   /** maybeThrottle; API_VERSIONS before version 2 does not throttle the client. */
-  private throttle(answer: Answer, request: Request): void {
+  private throttle(answer: BrokerResponse, request: InFlightRequest): void {
     if (answer.throttle === 0 || (request.api === 'API_VERSIONS' && answer.newestVersion < 2)) return
     const c = this.connection(answer.channel.node)
     c.throttledUntil = later(c.throttledUntil, plus(this.engine.now, answer.throttle))
@@ -251,7 +257,7 @@ export class Client extends PollingClient {
 
   private handleDisconnections(): void {
     // The selector keeps what it lost in a HashMap.
-    const lost = new JavaHashMap<Loss>()
+    const lost = new JavaHashMap<Disconnect>()
     for (const loss of this.network.disconnected) lost.set(loss.node, loss)
     for (const { node, rejected, row } of lost.values()) {
       this.processDisconnection(node, rule.DISCONNECT_SEEN, row, { outcome: 'disconnected', rejected })
@@ -264,10 +270,10 @@ export class Client extends PollingClient {
       if (!channel.open) continue
       const c = this.connection(channel.node)
       if (this.world.asksApiVersions) {
-        this.happenTo(c, 'tcpUp', rule.TCP_UP, channel.row)
+        this.applyEvent(c, 'tcpUp', rule.TCP_UP, channel.row)
         this.apiVersions.queueRequest(c.node)
       } else {
-        this.happenTo(c, 'ready', rule.NOW_READY, channel.row)
+        this.applyEvent(c, 'ready', rule.NOW_READY, channel.row)
       }
     }
   }
@@ -278,7 +284,7 @@ export class Client extends PollingClient {
       this.throw('IllegalStateException', rule.CONNECTING_SET_BUG, this.cause)
       return
     }
-    for (const node of this.connections.late()) {
+    for (const node of this.connections.nodesWithSetupTimeout()) {
       this.processDisconnection(node, rule.RECONNECT_BACKOFF, this.closeLateConnection(node, rule.SETUP_TIMED_OUT))
     }
   }
@@ -292,9 +298,10 @@ export class Client extends PollingClient {
   private handleTimedOutRequests(): void {
     const { now } = this.engine
     const { timedOutFlag, expiryExcludesThrottle, sameBucketExpiry } = this.behaviour
-    const late = (request: Request) => expired(expiryExcludesThrottle ? request : { ...request, throttle: ms(0) }, now)
+    const late = (request: InFlightRequest) =>
+      isRequestExpired(expiryExcludesThrottle ? request : { ...request, throttle: ms(0) }, now)
     const { expiresFor } = this.behaviour
-    const lateOf = (requests: readonly Request[] | undefined) =>
+    const lateOf = (requests: readonly InFlightRequest[] | undefined) =>
       expiresFor === 'any request' ? requests?.find(late) : requests?.slice(0, 1).find(late)
     const nodes = this.inFlight
       .keys(sameBucketExpiry === 'newest first')
@@ -321,13 +328,13 @@ export class Client extends PollingClient {
   }
 
   /** processDisconnection, in Kafka's order. `how`: what callers are told, and whether the handshake was rejected. */
-  private processDisconnection(node: number, why: number, cause: number, how: Disconnection = LOST): void {
+  private processDisconnection(node: number, why: number, cause: number, how: Disconnection = CONNECTION_LOST): void {
     const c = this.connection(node)
-    this.happenTo(c, 'disconnected', why, cause)
+    this.applyEvent(c, 'disconnected', why, cause)
     this.apiVersions.forgetVersion(node)
     this.apiVersions.cancelRequest(node)
     if (how.rejected) {
-      this.happenTo(c, 'authenticationFailed', rule.AUTHENTICATION, c.row)
+      this.applyEvent(c, 'authenticationFailed', rule.AUTHENTICATION, c.row)
       this.updater.handleRejection(c.row)
     }
     this.cancelInFlight(node, how.outcome, c.row, this.completions)
@@ -346,16 +353,16 @@ export class Client extends PollingClient {
   }
 
   /** Lets an event happen to a connection, and remembers its cause for what follows. */
-  happenTo(c: Connection, event: ConnectionEvent, why: number, cause: number): void {
+  applyEvent(c: Connection, event: ConnectionEvent, why: number, cause: number): void {
     this.cause = cause
-    this.connections.happen(c, event, why, cause)
+    this.connections.applyEvent(c, event, why, cause)
   }
 
-  connectionEnds(): ConnectionEnd[] {
-    return this.connections.ends()
+  connectionEnds(): FinalConnectionState[] {
+    return this.connections.finalStates()
   }
 
-  metadataEnd(): MetadataEnd {
+  metadataEnd(): FinalMetadataState {
     const { order, lastRefreshAt, lastSuccessAt, attempts, equivalent, requested, partial } = this.updater.metadata
     return {
       order,

@@ -2,8 +2,8 @@
 // Kafka       clients/NetworkClient: poll, doSend, completeResponses; KafkaClient is what callers see of it.
 // Leaves out  what each era's own procedure says.
 
-import { type Engine, PROCESS } from '../../../../core/engine/engine.ts'
-import type { Chance } from '../../../../core/engine/randomSource.ts'
+import { type Engine, RANK_PROCESS } from '../../../../core/engine/engine.ts'
+import type { RandomSource } from '../../../../core/engine/randomSource.ts'
 import { JavaHashMap } from '../../../../core/javaHashMap.ts'
 import { type Instant, type Ms, ms, plus } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
@@ -12,12 +12,12 @@ import { type Word, word } from '../../../../core/trace/words.ts'
 import type { ClientWorld } from '../../compile/world.ts'
 import { CLOSE, COMPLETED, DRAW, METADATA, POLL, SEND, THROWN } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
-import type { Answer } from '../network/channel.ts'
+import type { BrokerResponse } from '../network/channel.ts'
 import { apiWord } from '../network/requestName.ts'
-import { Network, type Written } from '../network/selector.ts'
-import type { Topic } from '../producer/topicMetadata.ts'
-import { CLIENT_SUBJECT, type Ledger } from '../subjects.ts'
-import type { Api, Produce, Request } from './inFlightRequests.ts'
+import { type ChannelWrite, Selector } from '../network/selector.ts'
+import type { TopicMetadata } from '../producer/topicMetadata.ts'
+import { CLIENT_SUBJECT, type TraceContext } from '../subjects.ts'
+import type { Api, InFlightRequest, ProducePayload } from './inFlightRequests.ts'
 import type { Metadata } from './metadata.ts'
 
 /** What a caller is told when its request is over. */
@@ -51,7 +51,7 @@ export type Caller = {
   /** The client is there; what is called now comes before its first poll and wakes nothing. */
   begins?(cause: number): void
   /** The select returned with these writes done that expect no answer (handleCompletedSends). */
-  written?(writes: readonly Written[]): void
+  written?(writes: readonly ChannelWrite[]): void
   /** The errors that an answer told of, by name. */
   errors?(completion: Completion): readonly Word[]
   /** A request of its own is over, as a row tells. */
@@ -59,20 +59,20 @@ export type Caller = {
 }
 
 /** What one send is. `request`: the caller's number for it, undefined for an internal one. */
-export type Sending = {
+export type OutgoingRequest = {
   readonly node: number
   readonly api: Api
   readonly request: number | undefined
   readonly timeout: Ms
   readonly version: number
-  readonly produce?: Produce | undefined
+  readonly produce?: ProducePayload | undefined
   readonly rule: number
   readonly cause: number
   readonly armedBy: number
 }
 
 /** One connection at the end of a run; lengths in ms. */
-export type ConnectionEnd = {
+export type FinalConnectionState = {
   readonly node: number
   readonly state: string
   readonly lastAttempt: number
@@ -83,7 +83,7 @@ export type ConnectionEnd = {
 }
 
 /** The metadata at the end of a run. */
-export type MetadataEnd = {
+export type FinalMetadataState = {
   readonly order: readonly number[]
   readonly lastRefresh: number
   readonly lastSuccess: number
@@ -93,48 +93,48 @@ export type MetadataEnd = {
 }
 
 export abstract class PollingClient {
-  readonly inFlight = new JavaHashMap<Request[]>()
-  readonly network: Network
+  readonly inFlight = new JavaHashMap<InFlightRequest[]>()
+  readonly network: Selector
   /** The instant of the select called last, or of the throw. */
   selectAt = 0 as Instant
   thrown = false
   /** What it knows of its producer's topic. */
-  topic: Topic | undefined
+  topic: TopicMetadata | undefined
   /** Told of each metadata answer, with its row. */
-  whenUpdated: (row: number) => void = () => {}
+  onMetadataUpdate: (row: number) => void = () => {}
 
   protected pollRow = -1
   /** What is over by the end of this poll, in order. */
   readonly completions: Completion[] = []
   private caller: Caller | undefined
   private correlation = 0
-  private wakes = 0
+  private selectGeneration = 0
   private wokenAt = -1
   private selecting = false
   private sleeping = false
-  private wakesNextSelect = false
+  private wakeupPending = false
   private readonly onWake: number
-  private readonly onSlept: number
+  private readonly onSleepEnd: number
 
   constructor(
     readonly world: ClientWorld,
     readonly engine: Engine,
-    readonly ledger: Ledger,
-    readonly chance: Chance,
+    readonly ledger: TraceContext,
+    readonly chance: RandomSource,
   ) {
-    this.network = new Network(world, engine, ledger, (row) => this.woken(row))
+    this.network = new Selector(world, engine, ledger, (row) => this.wakeSelect(row))
     this.onWake = engine.on((generation) => {
-      if (generation !== this.wakes) return
-      this.wakes++
+      if (generation !== this.selectGeneration) return
+      this.selectGeneration++
       this.selecting = false
       this.network.endSelect()
       this.caller?.written?.(this.network.written)
       this.selectReturned()
-      if (!this.thrown) this.next()
+      if (!this.thrown) this.runNextIteration()
     })
-    this.onSlept = engine.on(() => {
+    this.onSleepEnd = engine.on(() => {
       this.sleeping = false
-      this.next()
+      this.runNextIteration()
     })
   }
 
@@ -143,18 +143,18 @@ export abstract class PollingClient {
     this.caller = caller
     this.begin(cause)
     caller.begins?.(cause)
-    this.wakesNextSelect = false
-    this.next()
+    this.wakeupPending = false
+    this.runNextIteration()
   }
 
   /** The caller's next turn and the poll that follows, unless its loop has ended. */
-  private next(): void {
+  private runNextIteration(): void {
     const { caller, engine } = this
     const sleepsUntil = caller?.sleepsUntil?.() ?? engine.now
     if (sleepsUntil > engine.now) {
-      this.network.rest()
+      this.network.suspend()
       this.sleeping = true
-      engine.schedule(sleepsUntil, PROCESS, this.onSlept, 0, 0, this.pollRow)
+      engine.schedule(sleepsUntil, RANK_PROCESS, this.onSleepEnd, 0, 0, this.pollRow)
       return
     }
     if (this.turn(this.caller as Caller)) return
@@ -164,8 +164,8 @@ export abstract class PollingClient {
 
   /** KafkaClient.wakeup: the select that waits, or else the next one, returns at once. */
   wakeup(row: number): void {
-    if (this.selecting) this.woken(row)
-    else this.wakesNextSelect = true
+    if (this.selecting) this.wakeSelect(row)
+    else this.wakeupPending = true
   }
 
   // What a caller sees.
@@ -193,7 +193,7 @@ export abstract class PollingClient {
   /** Hands a request of the caller's to the client. */
   abstract sendUser(node: number, request: number, timeout: Ms): void
   /** Hands a PRODUCE to the client, under the correlation id that it gives. */
-  abstract sendProduce(node: number, produce: Produce, why: number): number
+  abstract sendProduce(node: number, produce: ProducePayload, why: number): number
   /** Metadata.requestUpdate; `byCaller`: by the client's user and not for what befell a connection or a batch. */
   abstract askForUpdate(byCaller: boolean, why: number, cause: number): void
   abstract disconnect(node: number, cause: number): void
@@ -203,8 +203,8 @@ export abstract class PollingClient {
   /** The client's entry for a node, ABSENT where it has none; `row`: of its last change of state, -1: none. */
   abstract connection(node: number): { readonly state: string; readonly row: number }
 
-  abstract connectionEnds(): ConnectionEnd[]
-  abstract metadataEnd(): MetadataEnd
+  abstract connectionEnds(): FinalConnectionState[]
+  abstract metadataEnd(): FinalMetadataState
 
   // What each era does in its own order.
 
@@ -219,10 +219,10 @@ export abstract class PollingClient {
   protected abstract turn(caller: Caller): boolean
 
   /** The network has something for the select that is waiting. */
-  private woken(row: number): void {
+  private wakeSelect(row: number): void {
     if (this.sleeping || this.wokenAt === this.engine.now) return
     this.wokenAt = this.engine.now
-    this.engine.schedule(this.engine.now, PROCESS, this.onWake, this.wakes, 0, row)
+    this.engine.schedule(this.engine.now, RANK_PROCESS, this.onWake, this.selectGeneration, 0, row)
   }
 
   /** Calls the select. `caller` is poll's own argument, `winner` the term that won the min. */
@@ -231,8 +231,8 @@ export abstract class PollingClient {
     const { now } = engine
     // A negative setup timeout is taken for none; Kafka's selector would refuse it.
     const timeout = ms(Math.max(winner.wait, 0))
-    const atOnce = this.network.beginSelect() || this.wakesNextSelect
-    this.wakesNextSelect = false
+    const atOnce = this.network.beginSelect() || this.wakeupPending
+    this.wakeupPending = false
     // Real time passes between two looks of a loop that does not wait; a recording's clock stands still.
     const spins = timeout === 0 && !atOnce && !world.scripted && this.wouldSpin()
     const full = plus(plus(now, timeout), spins ? ms(1) : timeout > 0 ? world.selectOvershoot : ms(0))
@@ -246,7 +246,7 @@ export abstract class PollingClient {
     this.selectAt = now
     this.wokenAt = -1
     this.selecting = true
-    engine.schedule(wakesAt, PROCESS, this.onWake, this.wakes, 0, this.pollRow)
+    engine.schedule(wakesAt, RANK_PROCESS, this.onWake, this.selectGeneration, 0, this.pollRow)
   }
 
   /** The number that the next request gets. */
@@ -255,7 +255,7 @@ export abstract class PollingClient {
   }
 
   /** doSend: into the requests in flight and to the selector. Gives the SEND row. */
-  protected dispatch(sending: Sending, correlation: number): number {
+  protected dispatch(sending: OutgoingRequest, correlation: number): number {
     const { engine, ledger } = this
     const { node, api, request, timeout, version, produce } = sending
     const topic = api === 'METADATA' && (this.topic?.added ?? false)
@@ -274,7 +274,7 @@ export abstract class PollingClient {
     ledger.writer.field(this.network.arrivalAt(node))
     for (const batch of produce?.batches ?? []) ledger.writer.field(batch)
     const throttle = ms(0)
-    const sent: Request = {
+    const sent: InFlightRequest = {
       api,
       correlation,
       request,
@@ -307,7 +307,7 @@ export abstract class PollingClient {
     const { engine, ledger } = this
     for (const completion of completions) {
       const { request, node, outcome, row } = completion
-      const why = completion.rule ?? (outcome === 'response' ? rule.ANSWER_HANDLED : rule.CANCELLED)
+      const why = completion.rule ?? (outcome === 'response' ? rule.RESPONSE_HANDLED : rule.CANCELLED)
       const told = ledger.writer.row(engine.now, ledger.connection(node), COMPLETED, why, row, -1)
       ledger.writer.field(request)
       ledger.writer.field(word(outcome))
@@ -371,7 +371,10 @@ export abstract class PollingClient {
 }
 
 /** The completion of a caller's request that was answered. */
-export const answered = ({ request }: Request, { channel, row, codes, brokers }: Answer): Completion => ({
+export const responseCompletion = (
+  { request }: InFlightRequest,
+  { channel, row, codes, brokers }: BrokerResponse,
+): Completion => ({
   request: request ?? NONE,
   node: channel.node,
   outcome: 'response',

@@ -3,8 +3,8 @@
 import { type Instant, later, type Ms, ms, NEVER } from '../../../../core/time.ts'
 import type { DataTimer } from '../../../../kafka/kernel/dataSchedule.ts'
 import type { SynSchedule } from '../../../../kafka/kernel/types.ts'
-import type { Condition, Leaders } from '../../compile/world.ts'
-import type { Request } from '../client/inFlightRequests.ts'
+import type { HostCondition, Leaders } from '../../compile/world.ts'
+import type { InFlightRequest } from '../client/inFlightRequests.ts'
 
 /** One socket of the client, as its selector, the wire and the exchange on it know it (KafkaChannel). */
 export type Channel = {
@@ -55,9 +55,9 @@ export type Channel = {
 export type Stream = {
   readonly half: 'request' | 'answer'
   /** Sent and not known to have got through, in order: what comes behind a hole waits for it. */
-  waiting: Answer[]
+  waiting: BrokerResponse[]
   /** The last one that got through while the timer ran, and when the sender learns of it; NEVER: its acknowledgement is lost. */
-  unacknowledged: Answer | undefined
+  unacknowledged: BrokerResponse | undefined
   acknowledgedAt: Instant
   /** The retransmission timer; undefined: nothing is missing. */
   timer: DataTimer | undefined
@@ -68,11 +68,11 @@ export type Stream = {
 }
 
 /** What a broker sends back. */
-export type Answer = {
+export type BrokerResponse = {
   /** Its number among all of the run. */
   readonly index: number
   readonly channel: Channel
-  readonly request: Request
+  readonly request: InFlightRequest
   /** API_VERSIONS: the broker did not understand the version asked; this is its newest. */
   readonly newestVersion: number
   readonly unsupported: boolean
@@ -91,7 +91,7 @@ export type Answer = {
 }
 
 /** A direction that nothing has gone yet. */
-const freshStream = (half: Stream['half']): Stream => ({
+const newStream = (half: Stream['half']): Stream => ({
   half,
   waiting: [],
   unacknowledged: undefined,
@@ -140,26 +140,26 @@ export const freshChannel = (
   row,
 })
 
-export type Half = Stream['half']
+export type Direction = Stream['half']
 
-export function streamOf(channel: Channel, half: Half): Stream {
+export function streamOf(channel: Channel, half: Direction): Stream {
   if (half === 'request') {
-    channel.out ??= freshStream('request')
+    channel.out ??= newStream('request')
     return channel.out
   }
-  channel.back ??= freshStream('answer')
+  channel.back ??= newStream('answer')
   return channel.back
 }
 
 /** The sender waits for an acknowledgement, and its timer runs. */
-export const isAwaited = ({ timer, waiting, acknowledgedAt }: Stream, now: Instant): boolean =>
+export const isAwaitingAck = ({ timer, waiting, acknowledgedAt }: Stream, now: Instant): boolean =>
   timer !== undefined && (waiting.length > 0 || now < acknowledgedAt)
 
 /** Something is heard of the host at an instant. */
-export function hears(channel: Channel, at: Instant): void {
+export function markReceived(channel: Channel, at: Instant): void {
   channel.heardAt = later(at, channel.heardAt)
   channel.probes = 0
 }
 
-export const latencyOf = ({ latencyOut, latencyBack }: Condition, half: Half): Ms =>
+export const latencyOf = ({ latencyOut, latencyBack }: HostCondition, half: Direction): Ms =>
   half === 'request' ? latencyOut : latencyBack

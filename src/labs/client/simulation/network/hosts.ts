@@ -2,28 +2,28 @@
 // Kafka       nothing of it: a broker is what a client can see of one.
 // Leaves out  how a broker spends its service time.
 
-import { type Engine, WORLD } from '../../../../core/engine/engine.ts'
+import { type Engine, RANK_WORLD } from '../../../../core/engine/engine.ts'
 import type { Instant, Ms } from '../../../../core/time.ts'
 import { FAULT, HEALED } from '../../../../core/trace/eventKinds.ts'
 import { word } from '../../../../core/trace/words.ts'
-import { conditionHolding, workDone } from '../../compile/hostConditions.ts'
-import type { ClientWorld, Condition, FaultRow, Host, Loss, MetadataAnswer } from '../../compile/world.ts'
+import { activeCondition, workDoneAt } from '../../compile/hostConditions.ts'
+import type { ClientWorld, FaultRow, Host, HostCondition, MessageLoss, MetadataResponse } from '../../compile/world.ts'
 import * as rule from '../../trace/rules.ts'
-import type { Ledger } from '../subjects.ts'
+import type { TraceContext } from '../subjects.ts'
 
 /** Which machine, and which of its addresses. */
-export type Place = { readonly host: number; readonly address: number }
+export type HostAddress = { readonly host: number; readonly address: number }
 
 export class Hosts {
   private readonly byNode = new Map<number, number>()
-  private readonly rows: number[] = []
+  private readonly faultRows: number[] = []
   /** How many messages each loss has seen. */
-  private readonly seen = new Map<Loss, number>()
+  private readonly messageCounts = new Map<MessageLoss, number>()
 
   constructor(
     private readonly world: ClientWorld,
     private readonly engine: Engine,
-    private readonly ledger: Ledger,
+    private readonly ledger: TraceContext,
   ) {
     world.hosts.forEach(({ boot, broker }, host) => {
       for (const node of [boot, broker]) if (node !== undefined) this.byNode.set(node, host)
@@ -32,54 +32,54 @@ export class Hosts {
   }
 
   /** Which machine a node id of the client's is. */
-  of(node: number): number {
+  hostOf(node: number): number {
     return this.byNode.get(node) as number
   }
 
   /** The condition of an address of a machine at an instant: the last that began by then. */
-  at(place: Place, at: Instant): Condition {
-    return conditionHolding(this.conditionsOf(place), at)
+  conditionAt(place: HostAddress, at: Instant): HostCondition {
+    return activeCondition(this.conditionsOf(place), at)
   }
 
-  private conditionsOf({ host, address }: Place): readonly Condition[] {
+  private conditionsOf({ host, address }: HostAddress): readonly HostCondition[] {
     const { conditions } = this.world.hosts[host] as Host
-    return (conditions[address] ?? conditions[0]) as readonly Condition[]
+    return (conditions[address] ?? conditions[0]) as readonly HostCondition[]
   }
 
   /** The fault that loses a message which sets out now, -1: none does. Each message must be asked for once. */
-  loses({ host, address }: Place, message: Loss['message']): number {
+  checkLoss({ host, address }: HostAddress, message: MessageLoss['message']): number {
     const { losses } = this.world.hosts[host] as Host
     const { now } = this.engine
     let by = -1
     for (const loss of losses) {
       const concerned = loss.message === message && (loss.address === undefined || loss.address === address)
       if (!concerned || now < loss.at || now >= loss.until) continue
-      const seen = (this.seen.get(loss) ?? 0) + 1
-      this.seen.set(loss, seen)
+      const seen = (this.messageCounts.get(loss) ?? 0) + 1
+      this.messageCounts.set(loss, seen)
       if (seen === loss.nth) by = loss.fault
     }
     return by
   }
 
   /** The row of a fault, else `otherwise`. */
-  blame(fault: number, otherwise: number): number {
-    return this.rows[fault] ?? otherwise
+  faultRow(fault: number, otherwise: number): number {
+    return this.faultRows[fault] ?? otherwise
   }
 
   /** When the process of a place is done with so much work, begun at an instant. */
-  served(place: Place, from: Instant, work: Ms): Instant {
-    return workDone(this.conditionsOf(place), from, work)
+  servedAt(place: HostAddress, from: Instant, work: Ms): Instant {
+    return workDoneAt(this.conditionsOf(place), from, work)
   }
 
   /** Something took all connections of a place away since an instant. */
-  wasReset({ host, address }: Place, since: Instant): boolean {
+  wasReset({ host, address }: HostAddress, since: Instant): boolean {
     const { resets } = this.world.hosts[host] as Host
     const { now } = this.engine
     return resets.some((reset) => reset.at >= since && reset.at <= now && (reset.address ?? address) === address)
   }
 
   /** A firewall that forgets the connections of a place before an instant: its fault, -1: none does. */
-  forgetsBefore({ host, address }: Place, until: Instant): number {
+  firewallFaultUntil({ host, address }: HostAddress, until: Instant): number {
     const { resets } = this.world.hosts[host] as Host
     const { now } = this.engine
     const found = resets.find(
@@ -93,34 +93,41 @@ export class Hosts {
   }
 
   /** What a metadata answer written at an instant lists: what was scripted, else all brokers. */
-  listedAt(at: Instant): Pick<MetadataAnswer, 'brokers' | 'rebootstrapRequired'> {
+  metadataAt(at: Instant): Pick<MetadataResponse, 'brokers' | 'rebootstrapRequired'> {
     const scripted = this.world.metadata.answers.findLast((answer) => answer.at <= at)
     return scripted ?? { brokers: this.world.hosts.flatMap(({ broker }) => broker ?? []), rebootstrapRequired: false }
   }
 
   private scheduleFaults(): void {
     const { engine, world } = this
-    const onFault = engine.on((index) => this.tellFault(world.faults[index] as FaultRow))
-    const onHealed = engine.on((index) => this.tellHealed(world.faults[index] as FaultRow))
+    const onFault = engine.on((index) => this.recordFault(world.faults[index] as FaultRow))
+    const onHealed = engine.on((index) => this.recordHealed(world.faults[index] as FaultRow))
     world.faults.forEach((fault, index) => {
-      engine.schedule(fault.at, WORLD, onFault, index, 0, -1)
+      engine.schedule(fault.at, RANK_WORLD, onFault, index, 0, -1)
       // What happens in a moment has no end to tell of.
-      if (fault.until > fault.at) engine.schedule(fault.until, WORLD, onHealed, index, 0, -1)
+      if (fault.until > fault.at) engine.schedule(fault.until, RANK_WORLD, onHealed, index, 0, -1)
     })
   }
 
-  private tellFault(fault: FaultRow): void {
+  private recordFault(fault: FaultRow): void {
     const { writer } = this.ledger
-    this.rows[fault.index] = writer.row(this.engine.now, this.ledger.broker(fault.host), FAULT, rule.YOUR_FAULT, -1, -1)
+    this.faultRows[fault.index] = writer.row(
+      this.engine.now,
+      this.ledger.broker(fault.host),
+      FAULT,
+      rule.INJECTED_FAULT,
+      -1,
+      -1,
+    )
     writer.field(fault.index)
     writer.field(word(fault.what))
     writer.field(fault.until)
   }
 
-  private tellHealed(fault: FaultRow): void {
+  private recordHealed(fault: FaultRow): void {
     const { writer } = this.ledger
-    const cause = this.rows[fault.index] ?? -1
-    writer.row(this.engine.now, this.ledger.broker(fault.host), HEALED, rule.YOUR_FAULT, cause, -1)
+    const cause = this.faultRows[fault.index] ?? -1
+    writer.row(this.engine.now, this.ledger.broker(fault.host), HEALED, rule.INJECTED_FAULT, cause, -1)
     writer.field(fault.index)
     writer.field(word(fault.what))
   }

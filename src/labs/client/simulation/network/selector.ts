@@ -2,13 +2,13 @@
 // Kafka       common/network/Selector (what one select reports); the kernel: RFC 9293, Linux tcp_retransmit_timer.
 // Leaves out  connections.max.idle.ms.
 
-import { type Engine, WIRE, WORLD } from '../../../../core/engine/engine.ts'
+import { type Engine, RANK_NETWORK, RANK_WORLD } from '../../../../core/engine/engine.ts'
 import { elapsed, type Instant, type Ms, ms, NEVER, plus, START } from '../../../../core/time.ts'
 import { word } from '../../../../core/trace/words.ts'
 import { attemptSchedule } from '../../../../kafka/kernel/synSchedule.ts'
 import { timersOf } from '../../../../kafka/kernel/timerWheel.ts'
 import type { SynSchedule } from '../../../../kafka/kernel/types.ts'
-import type { ClientWorld, Condition, Reset } from '../../compile/world.ts'
+import type { ClientWorld, HostCondition, Reset } from '../../compile/world.ts'
 import {
   AUTH_FAILED,
   CHANNEL_READY,
@@ -23,31 +23,31 @@ import {
   UNREACHABLE,
 } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
-import type { Request } from '../client/inFlightRequests.ts'
-import type { Ledger } from '../subjects.ts'
-import type { Answer, Channel } from './channel.ts'
+import type { InFlightRequest } from '../client/inFlightRequests.ts'
+import type { TraceContext } from '../subjects.ts'
+import type { BrokerResponse, Channel } from './channel.ts'
 import { freshChannel } from './channel.ts'
 import { Exchange } from './exchange.ts'
 import { Hosts } from './hosts.ts'
 import { apiWord } from './requestName.ts'
-import { answered, fateOfSyn, ignored, lost, refused, retransmission } from './syn.ts'
-import { Unreachables } from './unreachable.ts'
+import { answered, fateOfSyn, ignored, lost, refused, synRule } from './syn.ts'
+import { Reachability } from './unreachable.ts'
 
 /** A connection that the selector reports gone. `row` tells of it. */
-export type Loss = { readonly node: number; readonly rejected: boolean; readonly row: number }
+export type Disconnect = { readonly node: number; readonly rejected: boolean; readonly row: number }
 
 /** A request and the socket it goes by. */
-export type Written = { readonly channel: Channel; readonly request: Request }
+export type ChannelWrite = { readonly channel: Channel; readonly request: InFlightRequest }
 
 const ECONNRESET = word('ECONNRESET')
 
-export class Network {
+export class Selector {
   /** What the select that returned last reports, in order. */
   readonly connected: Channel[] = []
-  readonly disconnected: Loss[] = []
-  readonly received: Answer[] = []
+  readonly disconnected: Disconnect[] = []
+  readonly received: BrokerResponse[] = []
   /** Requests that expect no answer, written by the last select. */
-  readonly written: Written[] = []
+  readonly written: ChannelWrite[] = []
 
   /** When something last happened that was not for the client. */
   idleAt = 0 as Instant
@@ -56,48 +56,56 @@ export class Network {
   readonly exchange: Exchange
   private readonly channels: Channel[] = []
   private readonly byNode = new Map<number, Channel>()
-  private readonly writes: Written[] = []
-  private arrived: Answer[] = []
-  private resting = false
+  private readonly writes: ChannelWrite[] = []
+  private arrived: BrokerResponse[] = []
+  private suspended = false
 
   private readonly onSyn: number
   private readonly onTcpUp: number
   private readonly onRefused: number
   private readonly onGiveUp: number
   private readonly onIcmp: number
-  private readonly onNobody: number
-  private readonly onTold: number
+  private readonly onArpTimeout: number
+  private readonly onResetArrival: number
   private readonly onHandshake: number
-  private readonly unreachables: Unreachables
+  private readonly unreachables: Reachability
   /** The schedule of every attempt, where it does not depend on when it begins. */
-  private readonly attempt: SynSchedule | undefined
+  private readonly sharedSynSchedule: SynSchedule | undefined
 
   /** @param wake tells the client that its select has something to report, with the row of it */
   constructor(
     private readonly world: ClientWorld,
     private readonly engine: Engine,
-    private readonly ledger: Ledger,
+    private readonly ledger: TraceContext,
     private readonly wake: (row: number) => void,
   ) {
-    this.attempt = world.kernel.wheel ? undefined : attemptSchedule(world.kernel)
+    this.sharedSynSchedule = world.kernel.wheel ? undefined : attemptSchedule(world.kernel)
     this.hosts = new Hosts(world, engine, ledger)
     const selector = {
-      arrived: (answer: Answer) => this.answerArrived(answer),
-      idle: (row: number) => this.idle(row),
+      arrived: (answer: BrokerResponse) => this.queueResponse(answer),
+      idle: (row: number) => this.handleIdleEvent(row),
       gone: (channel: Channel, why: number, cause: number, armedBy: number, error: number) =>
-        this.gone(channel, DROPPED, why, cause, armedBy, error),
+        this.reportDisconnect(channel, DROPPED, why, cause, armedBy, error),
     }
-    this.unreachables = new Unreachables(timersOf(world.kernel.wheel))
+    this.unreachables = new Reachability(timersOf(world.kernel.wheel))
     const { channels, hosts, unreachables } = this
     this.exchange = new Exchange(world.scripted, hosts, engine, ledger, selector, world.kernel, channels, unreachables)
-    this.onSyn = this.onChannel((channel, nth) => this.syn(channel, nth))
-    this.onTcpUp = this.onChannel((channel, sentAt, cause) => this.tcpUp(channel, sentAt as Instant, cause))
-    this.onRefused = this.onChannel((channel, _, cause) => this.gone(channel, REFUSED, rule.SYN_REFUSED, cause))
-    this.onGiveUp = this.onChannel((channel) => this.giveUp(channel))
-    this.onIcmp = this.onChannel((channel, errno, cause) => this.fails(channel, errno, rule.ICMP_UNREACHABLE, cause))
-    this.onNobody = this.onChannel((channel, errno, cause) => this.nobody(channel, errno, cause))
-    this.onTold = this.onChannel((channel, _, cause) => this.told(channel, cause))
-    this.onHandshake = this.onChannel((channel, _, cause) => this.handshaken(channel, cause))
+    this.onSyn = this.registerChannelHandler((channel, nth) => this.sendSyn(channel, nth))
+    this.onTcpUp = this.registerChannelHandler((channel, sentAt, cause) =>
+      this.tcpUp(channel, sentAt as Instant, cause),
+    )
+    this.onRefused = this.registerChannelHandler((channel, _, cause) =>
+      this.reportDisconnect(channel, REFUSED, rule.SYN_REFUSED, cause),
+    )
+    this.onGiveUp = this.registerChannelHandler((channel) => this.giveUp(channel))
+    this.onIcmp = this.registerChannelHandler((channel, errno, cause) =>
+      this.failAttempt(channel, errno, rule.ICMP_UNREACHABLE, cause),
+    )
+    this.onArpTimeout = this.registerChannelHandler((channel, errno, cause) =>
+      this.handleArpTimeout(channel, errno, cause),
+    )
+    this.onResetArrival = this.registerChannelHandler((channel, _, cause) => this.reportReset(channel, cause))
+    this.onHandshake = this.registerChannelHandler((channel, _, cause) => this.finishHandshake(channel, cause))
     this.scheduleResets()
   }
 
@@ -105,22 +113,22 @@ export class Network {
   connect(node: number, address: number, setupTimeout: Ms, cause: number): void {
     const { engine, ledger, world } = this
     const startedAt = engine.now
-    const attempt = this.attempt ?? attemptSchedule(world.kernel, startedAt)
+    const attempt = this.sharedSynSchedule ?? attemptSchedule(world.kernel, startedAt)
     const row = ledger.writer.row(startedAt, ledger.connection(node), CONNECT, rule.NO_RULE, cause, -1)
     ledger.writer.field(address)
     ledger.writer.field(setupTimeout)
     ledger.writer.field(plus(startedAt, attempt.givesUpAfter))
-    const channel = freshChannel(this.channels.length, node, this.hosts.of(node), address, startedAt, attempt, row)
+    const channel = freshChannel(this.channels.length, node, this.hosts.hostOf(node), address, startedAt, attempt, row)
     this.channels.push(channel)
     this.byNode.set(node, channel)
-    this.syn(channel, 0)
+    this.sendSyn(channel, 0)
   }
 
   /** Selector.close. Gives the channel that existed, if one did: nothing of it is heard any more, though what was sent may get there. */
   close(node: number): Channel | undefined {
     const channel = this.byNode.get(node)
     if (channel) {
-      this.forget(channel)
+      this.removeChannel(channel)
       channel.closedHere = channel.tcpUp
     }
     return channel
@@ -136,22 +144,22 @@ export class Network {
   }
 
   /** Selector.send: the request leaves with the next select. There must be a socket to the node. */
-  send(node: number, request: Request): void {
+  send(node: number, request: InFlightRequest): void {
     this.writes.push({ channel: this.byNode.get(node) as Channel, request })
   }
 
   /** When something sent now would be at the node. */
   arrivalAt(node: number): Instant {
     const { now } = this.engine
-    return plus(now, this.hosts.at(this.byNode.get(node) as Channel, now).latencyOut)
+    return plus(now, this.hosts.conditionAt(this.byNode.get(node) as Channel, now).latencyOut)
   }
 
   /** A select begins: forgets what the last one reported and lets the writes go. True where it will return at once. */
   beginSelect(): boolean {
     // What came while nobody polled is for this select.
-    const had = this.resting && this.connected.length + this.disconnected.length > 0
-    if (!this.resting) this.forgetReports()
-    this.resting = false
+    const had = this.suspended && this.connected.length + this.disconnected.length > 0
+    if (!this.suspended) this.clearResults()
+    this.suspended = false
     const wrote = this.writes.length > 0
     for (const write of this.writes) {
       const { channel, request } = write
@@ -164,12 +172,12 @@ export class Network {
   }
 
   /** Its client does something else for a while: what happens meanwhile is for its next select. */
-  rest(): void {
-    this.forgetReports()
-    this.resting = true
+  suspend(): void {
+    this.clearResults()
+    this.suspended = true
   }
 
-  private forgetReports(): void {
+  private clearResults(): void {
     this.connected.length = 0
     this.disconnected.length = 0
     this.received.length = 0
@@ -179,18 +187,18 @@ export class Network {
   /** The select returns: at most one answer a channel is handed over, in order of arrival; the rest waits for the next select. */
   endSelect(): void {
     if (this.arrived.length === 0) return
-    const rest: Answer[] = []
+    const rest: BrokerResponse[] = []
     const handed = new Set<number>()
     for (const answer of this.arrived) {
       if (!answer.channel.open) continue
       if (handed.has(answer.channel.id)) rest.push(answer)
-      else this.handOver(answer)
+      else this.deliverResponse(answer)
       handed.add(answer.channel.id)
     }
     this.arrived = rest
   }
 
-  private handOver(answer: Answer): void {
+  private deliverResponse(answer: BrokerResponse): void {
     const { channel, request } = answer
     const { writer } = this.ledger
     const subject = this.ledger.connection(channel.node)
@@ -200,22 +208,22 @@ export class Network {
     this.received.push(answer)
   }
 
-  private answerArrived(answer: Answer): void {
+  private queueResponse(answer: BrokerResponse): void {
     this.arrived.push(answer)
     this.wake(answer.row)
   }
 
   /** An event of a socket; one that was closed since does nothing. */
-  private onChannel(handle: (channel: Channel, b: number, cause: number) => void): number {
+  private registerChannelHandler(handle: (channel: Channel, b: number, cause: number) => void): number {
     return this.engine.on((id, b, cause) => {
       const channel = this.channels[id] as Channel
       if (channel.open) handle(channel, b, cause)
-      else this.idle(cause)
+      else this.handleIdleEvent(cause)
     })
   }
 
   /** Nothing came of an event; a scripted select returns all the same, but for a producer's. */
-  private idle(cause: number): void {
+  private handleIdleEvent(cause: number): void {
     this.idleAt = this.engine.now
     if (this.world.scripted && !this.world.producer) this.wake(cause)
   }
@@ -224,19 +232,19 @@ export class Network {
     const onReset = this.engine.on((host, nth) => this.reset(host, this.world.hosts[host]?.resets[nth] as Reset))
     this.world.hosts.forEach(({ resets }, host) => {
       resets.forEach(({ at }, nth) => {
-        this.engine.schedule(at, WORLD, onReset, host, nth, -1)
+        this.engine.schedule(at, RANK_WORLD, onReset, host, nth, -1)
       })
     })
   }
 
   /** Something happens to every connection of the host. */
   private reset(host: number, reset: Reset): void {
-    const cause = this.hosts.blame(reset.fault, -1)
+    const cause = this.hosts.faultRow(reset.fault, -1)
     for (const channel of [...this.byNode.values()]) {
       if (channel.host === host && channel.address === (reset.address ?? channel.address))
         this.resetOne(channel, reset, cause)
     }
-    this.idle(cause)
+    this.handleIdleEvent(cause)
   }
 
   private resetOne(channel: Channel, { what, fault, since }: Reset, cause: number): void {
@@ -248,112 +256,119 @@ export class Network {
     } else if (channel.establishedAt <= since) {
       // It does not overtake the answers that left before, and a read hands those over first.
       const lastArrivalAt = channel.back?.lastArrivalAt ?? START
-      if (lastArrivalAt < engine.now) this.told(channel, cause)
-      else engine.schedule(plus(lastArrivalAt, ms(1)), WIRE, this.onTold, channel.id, 0, cause)
+      if (lastArrivalAt < engine.now) this.reportReset(channel, cause)
+      else engine.schedule(plus(lastArrivalAt, ms(1)), RANK_NETWORK, this.onResetArrival, channel.id, 0, cause)
     }
   }
 
-  private told(channel: Channel, cause: number): void {
-    this.gone(channel, DROPPED, rule.CONNECTION_RESET, cause, -1, ECONNRESET)
+  private reportReset(channel: Channel, cause: number): void {
+    this.reportDisconnect(channel, DROPPED, rule.CONNECTION_RESET, cause, -1, ECONNRESET)
   }
 
   /** The n-th SYN of an attempt leaves and meets the world as it is. */
-  private syn(channel: Channel, nth: number): void {
+  private sendSyn(channel: Channel, nth: number): void {
     // The SYN-ACK came first.
     if (channel.tcpUp) return
     const { engine, hosts, ledger, world } = this
     const { syns, givesUpAfter } = channel.attempt
-    const leaving = hosts.at(channel, engine.now)
+    const leaving = hosts.conditionAt(channel, engine.now)
     const { fate, fault, outcomeAt } = fateOfSyn(channel, leaving, engine.now, world, hosts, this.unreachables)
     const next = syns[nth + 1]
     const nextAt = next === undefined ? NEVER : plus(channel.startedAt, next)
-    const why = fate === lost ? rule.SYN_LOST : fate === ignored ? rule.SYN_IGNORED : retransmission(syns, nth)
-    const cause = fate === answered ? channel.row : hosts.blame(fault, channel.row)
+    const why = fate === lost ? rule.SYN_LOST : fate === ignored ? rule.SYN_IGNORED : synRule(syns, nth)
+    const cause = fate === answered ? channel.row : hosts.faultRow(fault, channel.row)
     channel.row = ledger.writer.row(engine.now, ledger.connection(channel.node), SYN, why, cause, channel.row)
     ledger.writer.field(nth)
     ledger.writer.field(fate)
     ledger.writer.field(nextAt)
-    this.unreachable(channel, leaving)
+    this.scheduleUnreachableError(channel, leaving)
     const outcome = fate === refused ? this.onRefused : this.onTcpUp
-    engine.schedule(outcomeAt, WIRE, outcome, channel.id, engine.now, channel.row)
+    engine.schedule(outcomeAt, RANK_NETWORK, outcome, channel.id, engine.now, channel.row)
     const timerAt = next === undefined ? plus(channel.startedAt, givesUpAfter) : nextAt
     const timer = next === undefined ? this.onGiveUp : this.onSyn
     // An answer that is slower than the timer does not stop it.
     if (timerAt < (world.scripted && fate !== lost ? START : outcomeAt))
-      engine.schedule(timerAt, WIRE, timer, channel.id, nth + 1, channel.row)
+      engine.schedule(timerAt, RANK_NETWORK, timer, channel.id, nth + 1, channel.row)
   }
 
   /** A SYN sets out to where nobody is. Linux takes each error as final while it opens a connection (tcp_v4_err). */
-  private unreachable(channel: Channel, leaving: Condition): void {
-    const told = this.unreachables.told(channel, leaving, this.engine.now)
+  private scheduleUnreachableError(channel: Channel, leaving: HostCondition): void {
+    const told = this.unreachables.errorFor(channel, leaving, this.engine.now)
     if (!told) return
-    const kind = leaving.unreachable === 'ARP' ? this.onNobody : this.onIcmp
-    this.engine.schedule(told.at, WIRE, kind, channel.id, told.errno, channel.row)
+    const kind = leaving.unreachable === 'ARP' ? this.onArpTimeout : this.onIcmp
+    this.engine.schedule(told.at, RANK_NETWORK, kind, channel.id, told.errno, channel.row)
   }
 
   /** Nobody answered ARP in time, unless somebody has the address again. */
-  private nobody(channel: Channel, errno: number, cause: number): void {
-    if (this.hosts.at(channel, this.engine.now).unreachable === 'ARP')
-      this.fails(channel, errno, rule.ARP_FAILED, cause)
+  private handleArpTimeout(channel: Channel, errno: number, cause: number): void {
+    if (this.hosts.conditionAt(channel, this.engine.now).unreachable === 'ARP')
+      this.failAttempt(channel, errno, rule.ARP_FAILED, cause)
   }
 
-  private fails(channel: Channel, error: number, why: number, cause: number): void {
+  private failAttempt(channel: Channel, error: number, why: number, cause: number): void {
     if (channel.tcpUp) return
-    this.gone(channel, UNREACHABLE, why, cause, channel.connectRow, error)
+    this.reportDisconnect(channel, UNREACHABLE, why, cause, channel.connectRow, error)
   }
 
   private giveUp(channel: Channel): void {
     // A slow link may bring the SYN-ACK after the last SYN, but not after this.
     if (channel.tcpUp) return
-    this.gone(channel, KERNEL_TIMEOUT, rule.KERNEL_GAVE_UP, channel.row, channel.connectRow)
+    this.reportDisconnect(channel, KERNEL_TIMEOUT, rule.KERNEL_GAVE_UP, channel.row, channel.connectRow)
   }
 
   private tcpUp(channel: Channel, sentAt: Instant, cause: number): void {
     // Two SYNs may be answered, where the link is slow.
     if (channel.tcpUp) return
     const { engine, hosts, world } = this
-    const row = this.tell(channel, CONNECTED, rule.TCP_UP, cause)
-    const condition = hosts.at(channel, world.scripted ? channel.startedAt : engine.now)
+    const row = this.recordEvent(channel, CONNECTED, rule.TCP_UP, cause)
+    const condition = hosts.conditionAt(channel, world.scripted ? channel.startedAt : engine.now)
     channel.tcpUp = true
     channel.roundTrip = elapsed(sentAt, engine.now)
     channel.establishedAt = plus(engine.now, condition.latencyOut)
     this.connected.push(channel)
     this.exchange.begin(channel)
     if (condition.channel === 'stalls')
-      this.tell(channel, STALLED, rule.HANDSHAKE_STALLS, hosts.blame(condition.by.channel, row))
+      this.recordEvent(channel, STALLED, rule.HANDSHAKE_STALLS, hosts.faultRow(condition.by.channel, row))
     else if (condition.channel === 'ready' && condition.handshake === 0) channel.ready = true
-    else engine.schedule(plus(engine.now, condition.handshake), WIRE, this.onHandshake, channel.id, 0, row)
+    else engine.schedule(plus(engine.now, condition.handshake), RANK_NETWORK, this.onHandshake, channel.id, 0, row)
     this.wake(row)
   }
 
-  private handshaken(channel: Channel, cause: number): void {
+  private finishHandshake(channel: Channel, cause: number): void {
     const { engine, hosts, world } = this
-    const condition = hosts.at(channel, world.scripted ? channel.startedAt : engine.now)
+    const condition = hosts.conditionAt(channel, world.scripted ? channel.startedAt : engine.now)
     if (condition.channel === 'rejects') {
-      this.gone(channel, AUTH_FAILED, rule.AUTHENTICATION, cause)
+      this.reportDisconnect(channel, AUTH_FAILED, rule.AUTHENTICATION, cause)
       return
     }
     channel.ready = true
-    this.wake(this.tell(channel, CHANNEL_READY, rule.NO_RULE, cause))
+    this.wake(this.recordEvent(channel, CHANNEL_READY, rule.NO_RULE, cause))
   }
 
   /** The selector will report the connection gone. */
-  private gone(channel: Channel, kind: number, why: number, cause: number, armedBy = -1, error?: number): void {
+  private reportDisconnect(
+    channel: Channel,
+    kind: number,
+    why: number,
+    cause: number,
+    armedBy = -1,
+    error?: number,
+  ): void {
     const { engine, ledger } = this
-    this.forget(channel)
+    this.removeChannel(channel)
     const row = ledger.writer.row(engine.now, ledger.connection(channel.node), kind, why, cause, armedBy)
     if (error !== undefined) ledger.writer.field(error)
     this.disconnected.push({ node: channel.node, rejected: kind === AUTH_FAILED, row })
     this.wake(row)
   }
 
-  private forget(channel: Channel): void {
+  private removeChannel(channel: Channel): void {
     channel.open = false
     channel.ready = false
     this.byNode.delete(channel.node)
   }
 
-  private tell(channel: Channel, kind: number, why: number, cause: number): number {
+  private recordEvent(channel: Channel, kind: number, why: number, cause: number): number {
     channel.row = this.ledger.writer.row(this.engine.now, this.ledger.connection(channel.node), kind, why, cause, -1)
     return channel.row
   }

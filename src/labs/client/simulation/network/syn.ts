@@ -2,11 +2,11 @@
 
 import { type Instant, type Ms, NEVER, plus } from '../../../../core/time.ts'
 import { word } from '../../../../core/trace/words.ts'
-import type { ClientWorld, Condition } from '../../compile/world.ts'
+import type { ClientWorld, HostCondition } from '../../compile/world.ts'
 import * as rule from '../../trace/rules.ts'
 import type { Channel } from './channel.ts'
 import type { Hosts } from './hosts.ts'
-import type { Unreachables } from './unreachable.ts'
+import type { Reachability } from './unreachable.ts'
 
 export const lost = word('lost')
 export const answered = word('answered')
@@ -14,7 +14,7 @@ export const refused = word('refused')
 export const ignored = word('ignored')
 
 /** What becomes of a SYN that arrives. */
-const outcomes: { readonly [listener in Condition['listener']]: number } = {
+const synOutcomes: { readonly [listener in HostCondition['listener']]: number } = {
   accepts: answered,
   refuses: refused,
   ignores: ignored,
@@ -23,35 +23,35 @@ const outcomes: { readonly [listener in Condition['listener']]: number } = {
 /** What becomes of a SYN, by which fault, and when the client hears of it; NEVER: it does not. */
 export function fateOfSyn(
   channel: Channel,
-  leaving: Condition,
+  leaving: HostCondition,
   now: Instant,
   world: ClientWorld,
   hosts: Hosts,
-  unreachables: Unreachables,
+  unreachables: Reachability,
 ): { fate: number; fault: number; outcomeAt: Instant } {
   const lostBy = (fault: number) => ({ fate: lost, fault, outcomeAt: NEVER })
-  const lostAlone = hosts.loses(channel, 'SYN')
+  const lostAlone = hosts.checkLoss(channel, 'SYN')
   if (!leaving.reaches) return lostBy(leaving.by.out)
   const arrivesAt = plus(now, leaving.latencyOut)
-  const arriving = hosts.at(channel, arrivesAt)
+  const arriving = hosts.conditionAt(channel, arrivesAt)
   if (!arriving.reaches) return lostBy(arriving.by.out)
   if (lostAlone >= 0) return lostBy(lostAlone)
   unreachables.confirm(channel)
-  const fate = outcomes[arriving.listener]
+  const fate = synOutcomes[arriving.listener]
   if (fate === ignored) return { fate, fault: arriving.by.listener, outcomeAt: NEVER }
   const backAt = plus(arrivesAt, arriving.latencyBack)
   const outcomeAt = world.scripted ? plus(now, arriving.connect) : backAt
-  const back = hosts.at(channel, backAt)
+  const back = hosts.conditionAt(channel, backAt)
   if (!arriving.returns || !back.returns) return lostBy(arriving.returns ? back.by.back : arriving.by.back)
   if (fate === refused) return { fate, fault: arriving.by.listener, outcomeAt }
-  const ackLost = hosts.loses(channel, 'SYN-ACK')
+  const ackLost = hosts.checkLoss(channel, 'SYN-ACK')
   if (ackLost >= 0) return lostBy(ackLost)
   if (channel.acceptedAt === NEVER) channel.acceptedAt = arrivesAt
   return { fate, fault: -1, outcomeAt }
 }
 
 /** Which rule sends the n-th SYN: the first wait again is the linear phase, the first wait itself or a longer one is plain doubling. */
-export function retransmission(syns: readonly Ms[], nth: number): number {
+export function synRule(syns: readonly Ms[], nth: number): number {
   if (nth === 0) return rule.SYN_SENT
   const wait = (n: number): number => (syns[n] ?? 0) - (syns[n - 1] ?? 0)
   return nth > 1 && wait(nth) === wait(1) ? rule.SYN_RETRANSMITTED : rule.SYN_DOUBLED

@@ -11,24 +11,24 @@ import type { ClientWorld, ProducerWorld } from '../../compile/world.ts'
 import { BATCH, HELD } from '../../trace/producerEvents.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
-import { type Backoff, backoff, nominal } from '../client/backoff.ts'
+import { type Backoff, createBackoff, nominalBackoff } from '../client/backoff.ts'
 import type { PollingClient, Wait } from '../client/pollingClient.ts'
 import {
-  type Ageing,
   type Batch,
+  type BatchContext,
   type BatchEvent,
   type BatchState,
-  type BatchWishes,
+  type ExpiryConfig,
   expiresAt,
+  isBatchExpired,
   isFull,
-  isTooOld,
   leaderChanged,
-  opened,
+  newBatch,
   rules,
-  waited,
+  waitedTimeMs,
 } from './batch.ts'
-import type { Memory } from './memory.ts'
-import type { Topic } from './topicMetadata.ts'
+import type { ProducerMemory } from './memory.ts'
+import type { TopicMetadata } from './topicMetadata.ts'
 
 const stateWords: { readonly [state in BatchState | 'ABSENT']: number } = {
   ABSENT: word('ABSENT'),
@@ -41,7 +41,11 @@ const stateWords: { readonly [state in BatchState | 'ABSENT']: number } = {
 }
 
 /** What ready() found: leaders with something to send, how long until there may be more, and whether some batch has no known leader. */
-export type Ready = { readonly nodes: readonly number[]; readonly wait: Wait; readonly leaderUnknown: boolean }
+export type ReadyCheckResult = {
+  readonly nodes: readonly number[]
+  readonly wait: Wait
+  readonly leaderUnknown: boolean
+}
 
 export class Accumulator {
   /** All that are not done, in order of creation. */
@@ -53,10 +57,10 @@ export class Accumulator {
 
   private readonly queues: Batch[][]
   private readonly order: readonly number[]
-  private readonly ageing: Ageing
+  private readonly expiryConfig: ExpiryConfig
   private readonly backoff: Backoff
   /** Draws are kept between retries, where the world says so. */
-  private kept = new Map<number, number>()
+  private cachedDraws = new Map<number, number>()
   private readonly drainFrom = new Map<number, number>()
   /** What held each batch last, a rule and the node whose connection it is about; and those that something holds in this iteration. */
   private readonly heldBy = new Map<Batch, { readonly why: number; readonly node: number }>()
@@ -64,36 +68,36 @@ export class Accumulator {
   /** Partitions that ever held a batch; a recorder has made room for all of them. */
   private readonly touched: boolean[] = []
   private created = 0
-  private why = { rule: 0, cause: -1, armedBy: -1 }
-  private readonly x: BatchWishes & { now: Instant }
+  private reason = { rule: 0, cause: -1, armedBy: -1 }
+  private readonly context: BatchContext & { now: Instant }
 
   constructor(
     private readonly client: PollingClient,
     private readonly world: ClientWorld,
     private readonly producer: ProducerWorld,
-    private readonly topic: Topic,
-    private readonly memory: Memory | undefined,
+    private readonly topic: TopicMetadata,
+    private readonly memory: ProducerMemory | undefined,
   ) {
     const { behaviour, partitions } = producer
     const { config } = world
     const ascending = Array.from({ length: partitions }, (_, partition) => partition)
     this.queues = ascending.map(() => [])
     this.order = behaviour.partitions === 'lowest first' ? ascending : ascending.toReversed()
-    this.ageing = { ...producer.config, requestTimeout: config.requestTimeout, retryBackoff: config.retryBackoff }
+    this.expiryConfig = { ...producer.config, requestTimeout: config.requestTimeout, retryBackoff: config.retryBackoff }
     const grows = behaviour.retryBackoff === 'exponential'
     const max = grows ? config.retryBackoffMax : config.retryBackoff
-    this.backoff = backoff(config.retryBackoff, max, grows ? 'exponential, capped' : 'exponential')
-    this.x = { now: client.engine.now, became: (batch, from) => this.became(batch, from) }
+    this.backoff = createBackoff(config.retryBackoff, max, grows ? 'exponential, capped' : 'exponential')
+    this.context = { now: client.engine.now, became: (batch, from) => this.onStateChange(batch, from) }
   }
 
   /** The batch that the next record of a partition goes into; undefined: a new one has to be opened. */
-  openOf(partition: number): Batch | undefined {
+  appendableBatch(partition: number): Batch | undefined {
     const newest = this.queues[partition]?.at(-1)
     return newest?.state === 'OPEN' && this.hasRoom(newest) ? newest : undefined
   }
 
   /** The newest batch is back for a retry and looks as if it had room (KAFKA-3594). */
-  trips(partition: number): boolean {
+  wouldAppendToRetried(partition: number): boolean {
     const newest = this.queues[partition]?.at(-1)
     return newest?.state === 'RETRYING' && this.hasRoom(newest)
   }
@@ -102,7 +106,7 @@ export class Accumulator {
   append(record: number, partition: number, cause: number): { readonly batch: Batch; readonly wakes: boolean } {
     const queue = this.queueOf(partition)
     this.touched[partition] = true
-    const known = this.openOf(partition)
+    const known = this.appendableBatch(partition)
     const batch = known ?? this.open(partition, queue, cause)
     batch.records.push(record)
     batch.lastAppendAt = later(batch.lastAppendAt, this.client.engine.now)
@@ -114,7 +118,7 @@ export class Accumulator {
   }
 
   /** ready(). */
-  ready(): Ready {
+  ready(): ReadyCheckResult {
     const nodes = new Set<number>()
     let wait: Wait = { wait: FOREVER, rule: rule.WAIT_CALLER, armedBy: -1 }
     let leaderUnknown = false
@@ -122,9 +126,9 @@ export class Accumulator {
     for (const partition of this.order) {
       const batch = this.queueOf(partition)[0]
       const leader = this.topic.leader(partition)
-      if (leader === undefined && (batch || this.asksWhenEmpty(partition))) leaderUnknown = true
+      if (leader === undefined && (batch || this.needsLeaderWhenEmpty(partition))) leaderUnknown = true
       if (batch === undefined) continue
-      const waits = this.lookAt(batch, leader, nodes)
+      const waits = this.checkReady(batch, leader, nodes)
       if (waits && waits.wait < wait.wait) wait = waits
     }
     // In the order of the brokers, whatever a hash of theirs would say.
@@ -133,16 +137,16 @@ export class Accumulator {
   }
 
   /** partitionReady, batchReady: adds the leader to the nodes with something to send, or says what the batch waits for by itself. */
-  private lookAt(batch: Batch, leader: number | undefined, nodes: Set<number>): Wait | undefined {
+  private checkReady(batch: Batch, leader: number | undefined, nodes: Set<number>): Wait | undefined {
     const { linger } = this.producer.config
     const changed = this.leaderChanged(batch)
-    const waitedFor = waited(batch, this.client.engine.now)
-    const backingOff = this.backsOff(batch, changed, waitedFor)
+    const waitedFor = waitedTimeMs(batch, this.client.engine.now)
+    const backingOff = this.shouldBackOff(batch, changed, waitedFor)
     if (leader === undefined) this.hold(batch, producing.HELD_WITHOUT_LEADER, this.client.metadataTold())
     else if (this.muted.has(batch.partition)) this.hold(batch, producing.HELD_BY_ORDER, batch.row)
     else if (!nodes.has(leader)) {
       const length = backingOff ? this.retryBackoff(batch.attempts) : linger
-      const goes = waitedFor >= length || this.isFull(batch) || this.lingersNot
+      const goes = waitedFor >= length || this.isFull(batch) || this.skipsLinger
       if (goes && !backingOff) nodes.add(leader)
       else {
         this.hold(batch, backingOff ? producing.HELD_BY_BACKOFF : producing.HELD_BY_LINGER, batch.row)
@@ -154,8 +158,8 @@ export class Accumulator {
   }
 
   /** Threads that wait, for memory or for a flush(), are let on as soon as can be. */
-  private get lingersNot(): boolean {
-    return this.closed || this.flushes > 0 || this.memory?.isShort === true
+  private get skipsLinger(): boolean {
+    return this.closed || this.flushes > 0 || this.memory?.hasWaiters === true
   }
 
   /** drain: the first batch of every partition that a node leads, but for those that wait for their backoff. */
@@ -173,7 +177,7 @@ export class Accumulator {
       const batch = queue[0]
       if (batch === undefined || this.muted.has(partition)) continue
       const changed = this.leaderChanged(batch)
-      const backsOff = this.backsOff(batch, changed, waited(batch, this.client.engine.now))
+      const backsOff = this.shouldBackOff(batch, changed, waitedTimeMs(batch, this.client.engine.now))
       if (backsOff && !this.producer.behaviour.drainsBackingOff) continue
       queue.shift()
       drained.push(batch)
@@ -182,7 +186,7 @@ export class Accumulator {
   }
 
   /** Queued batches that are too old, taken out: in each partition from the first on, up to one that is not. */
-  takeTooOld(): Batch[] {
+  removeExpired(): Batch[] {
     const { behaviour } = this.producer
     const { now } = this.client.engine
     const taken: Batch[] = []
@@ -191,7 +195,7 @@ export class Accumulator {
       const queue = this.queueOf(partition)
       for (let i = 0; i < queue.length; ) {
         const batch = queue[i] as Batch
-        if (isTooOld(batch, this.countsAsFull(batch, queue), now, behaviour, this.ageing)) {
+        if (isBatchExpired(batch, this.countsAsFull(batch, queue), now, behaviour, this.expiryConfig)) {
           queue.splice(i, 1)
           taken.push(batch)
           // The next one was not looked at in this iteration: what held the first one goes on.
@@ -206,20 +210,20 @@ export class Accumulator {
   }
 
   /** hasReachedDeliveryTimeout. */
-  isTooOld(batch: Batch): boolean {
+  hasReachedDeliveryTimeout(batch: Batch): boolean {
     const { behaviour } = this.producer
     if (behaviour.batchExpiry !== 'delivery timeout') return false
-    return isTooOld(batch, false, this.client.engine.now, behaviour, this.ageing)
+    return isBatchExpired(batch, false, this.client.engine.now, behaviour, this.expiryConfig)
   }
 
   /** By the first batch of each queue, when the next one will be too old; NEVER in eras that do not look ahead. */
-  nextExpiry(found: { at: Instant; row: number }): void {
+  findNextExpiry(found: { at: Instant; row: number }): void {
     if (this.producer.behaviour.batchExpiry !== 'delivery timeout') return
-    for (const [batch] of this.queues) if (batch) this.expiresBefore(batch, found)
+    for (const [batch] of this.queues) if (batch) this.maybeUpdateNextExpiry(batch, found)
   }
 
   /** maybeUpdateNextBatchExpiryTime. */
-  expiresBefore(batch: Batch, found: { at: Instant; row: number }): void {
+  maybeUpdateNextExpiry(batch: Batch, found: { at: Instant; row: number }): void {
     const at = plus(batch.createdAt, this.producer.config.deliveryTimeout)
     if (at >= found.at) return
     found.at = at
@@ -230,12 +234,12 @@ export class Accumulator {
   reenqueue(batch: Batch, now: Instant, cause: number): void {
     const { idempotent } = this.producer.config
     const why = idempotent ? producing.BATCH_RETRIED_IN_ORDER : producing.BATCH_RETRIED
-    this.happen(batch, 'reenqueued', why, cause, -1, now)
+    this.applyEvent(batch, 'reenqueued', why, cause, -1, now)
     const queue = this.queueOf(batch.partition)
     const later = queue.findIndex(({ number }) => number > batch.number)
     if (!idempotent) queue.unshift(batch)
     else queue.splice(later < 0 ? queue.length : later, 0, batch)
-    this.kept.clear()
+    this.cachedDraws.clear()
   }
 
   /** abortIncompleteBatches: nothing is queued any more. */
@@ -249,7 +253,7 @@ export class Accumulator {
   }
 
   /** Lets an event happen to a batch. */
-  happen(
+  applyEvent(
     batch: Batch,
     event: BatchEvent,
     why: number,
@@ -257,9 +261,9 @@ export class Accumulator {
     armedBy = -1,
     now = this.client.engine.now,
   ): void {
-    this.x.now = now
-    this.why = { rule: why, cause, armedBy }
-    happen(rules, batch, event, this.x)
+    this.context.now = now
+    this.reason = { rule: why, cause, armedBy }
+    happen(rules, batch, event, this.context)
   }
 
   /**
@@ -284,19 +288,19 @@ export class Accumulator {
   }
 
   private open(partition: number, queue: Batch[], cause: number): Batch {
-    const batch = opened(this.created++, partition, this.client.engine.now)
+    const batch = newBatch(this.created++, partition, this.client.engine.now)
     queue.push(batch)
     this.incomplete.add(batch)
-    this.memory?.held(batch)
-    this.why = { rule: producing.BATCH_OPENED, cause, armedBy: -1 }
-    this.became(batch, 'ABSENT')
+    this.memory?.assignTo(batch)
+    this.reason = { rule: producing.BATCH_OPENED, cause, armedBy: -1 }
+    this.onStateChange(batch, 'ABSENT')
     batch.openedRow = batch.row
     return batch
   }
 
-  private became(batch: Batch, from: BatchState | 'ABSENT'): void {
+  private onStateChange(batch: Batch, from: BatchState | 'ABSENT'): void {
     const { engine, ledger } = this.client
-    const { rule: why, cause, armedBy } = this.why
+    const { rule: why, cause, armedBy } = this.reason
     const { linger } = this.producer.config
     const done = batch.state !== 'OPEN' && batch.state !== 'IN_FLIGHT' && batch.state !== 'RETRYING'
     this.heldBy.delete(batch)
@@ -308,11 +312,11 @@ export class Accumulator {
       batch.state === 'OPEN'
         ? batch.createdAt + linger
         : batch.state === 'RETRYING'
-          ? batch.lastAttemptAt + Math.floor(nominal(this.backoff, batch.attempts - 1))
+          ? batch.lastAttemptAt + Math.floor(nominalBackoff(this.backoff, batch.attempts - 1))
           : NEVER,
     )
     ledger.writer.field(batch.attempts)
-    ledger.writer.field(done ? NEVER : expiresAt(batch, false, this.producer.behaviour, this.ageing))
+    ledger.writer.field(done ? NEVER : expiresAt(batch, false, this.producer.behaviour, this.expiryConfig))
     if (done) this.incomplete.delete(batch)
   }
 
@@ -340,7 +344,7 @@ export class Accumulator {
     return behind || isFull(batch, this.fullAt, behaviour)
   }
 
-  private asksWhenEmpty(partition: number): boolean {
+  private needsLeaderWhenEmpty(partition: number): boolean {
     return this.producer.behaviour.emptyPartitionsAsk && (this.touched[partition] ?? this.world.scripted)
   }
 
@@ -348,7 +352,7 @@ export class Accumulator {
     return leaderChanged(batch, this.topic.epoch(batch.partition)) && this.producer.behaviour.leaderChangeEndsBackoff
   }
 
-  private backsOff({ attempts }: Batch, leaderHasChanged: boolean, waitedFor: number): boolean {
+  private shouldBackOff({ attempts }: Batch, leaderHasChanged: boolean, waitedFor: number): boolean {
     const waits = attempts > 0 && waitedFor < this.retryBackoff(attempts)
     return waits && !leaderHasChanged
   }
@@ -358,12 +362,12 @@ export class Accumulator {
     const { backoff: b, client } = this
     if (b.exponentMax === 0) return ms(b.initial)
     const failures = attempts - 1
-    const kept = this.world.metadata.draws === 'once' ? this.kept.get(failures) : undefined
+    const kept = this.world.metadata.draws === 'once' ? this.cachedDraws.get(failures) : undefined
     if (kept !== undefined) return ms(kept)
-    const argument = nominal(b, failures)
+    const argument = nominalBackoff(b, failures)
     const value = client.chance.draw(client.engine.now, word('retry'), 0, failures, argument, jittered, b.cap)
     client.recordDraw('retry', NONE, failures, Math.floor(argument), value)
-    this.kept.set(failures, value)
+    this.cachedDraws.set(failures, value)
     return ms(value)
   }
 }

@@ -4,7 +4,7 @@
 
 import type { Rules } from '../../../../core/engine/stateMachine.ts'
 import { elapsed, type Instant, later, type Ms, NEVER, plus } from '../../../../core/time.ts'
-import type { ProducerBehaviour } from '../../behavior/producer.ts'
+import type { ProducerBehavior } from '../../behavior/producer.ts'
 import type { ClientConfig, ProducerConfig } from '../../compile/world.ts'
 
 /** OPEN: never drained. RETRYING: back in the accumulator after a failed attempt. The last three are ProducerBatch.FinalState. */
@@ -30,12 +30,12 @@ export type Batch = {
   openedRow: number
 }
 
-export type BatchWishes = {
+export type BatchContext = {
   readonly now: Instant
   became(batch: Batch, from: BatchState): void
 }
 
-export const opened = (number: number, partition: number, now: Instant): Batch => ({
+export const newBatch = (number: number, partition: number, now: Instant): Batch => ({
   number,
   partition,
   createdAt: now,
@@ -52,7 +52,7 @@ export const opened = (number: number, partition: number, now: Instant): Batch =
 
 const enter =
   (state: BatchState) =>
-  (b: Batch, x: BatchWishes): void => {
+  (b: Batch, x: BatchContext): void => {
     const from = b.state
     b.state = state
     x.became(b, from)
@@ -62,7 +62,7 @@ const failed = enter('FAILED')
 const aborted = enter('ABORTED')
 const queued = { drained: enter('IN_FLIGHT'), failed, aborted }
 
-export const rules: Rules<BatchState, BatchEvent, Batch, BatchWishes> = {
+export const rules: Rules<BatchState, BatchEvent, Batch, BatchContext> = {
   OPEN: queued,
   RETRYING: queued,
   IN_FLIGHT: { reenqueued, succeeded: enter('SUCCEEDED'), failed, aborted },
@@ -72,7 +72,7 @@ export const rules: Rules<BatchState, BatchEvent, Batch, BatchWishes> = {
 }
 
 // ProducerBatch.reenqueued.
-function reenqueued(b: Batch, x: BatchWishes): void {
+function reenqueued(b: Batch, x: BatchContext): void {
   b.attempts += 1
   b.lastAttemptAt = later(b.lastAppendAt, x.now)
   b.lastAppendAt = b.lastAttemptAt
@@ -82,13 +82,13 @@ function reenqueued(b: Batch, x: BatchWishes): void {
 export const isDone = (b: Batch): boolean => b.state === 'SUCCEEDED' || b.state === 'FAILED' || b.state === 'ABORTED'
 
 /** waitedTimeMs. */
-export const waited = (b: Batch, now: Instant): number => Math.max(elapsed(b.lastAttemptAt, now), 0)
+export const waitedTimeMs = (b: Batch, now: Instant): number => Math.max(elapsed(b.lastAttemptAt, now), 0)
 
 /**
  * isFull: closed for appends since it was drained, or at its number of records; from 0.11 the room reserved for a single record is an
  * upper bound that it does not fill.
  */
-export const isFull = (b: Batch, most: number, behaviour: ProducerBehaviour): boolean =>
+export const isFull = (b: Batch, most: number, behaviour: ProducerBehavior): boolean =>
   b.state !== 'OPEN' || (b.records.length >= most && (b.records.length > 1 || behaviour.singleRecordFills))
 
 /** maybeUpdateLeaderEpoch, then hasLeaderChangedForTheOngoingRetry (3.6.1, KAFKA-15415). `epoch` undefined: not known. */
@@ -101,14 +101,14 @@ export function leaderChanged(b: Batch, epoch: number | undefined): boolean {
 }
 
 /** How a batch grows too old. */
-export type Ageing = Pick<ProducerConfig, 'linger' | 'deliveryTimeout'> &
+export type ExpiryConfig = Pick<ProducerConfig, 'linger' | 'deliveryTimeout'> &
   Pick<ClientConfig, 'requestTimeout' | 'retryBackoff'>
 
 /**
  * When a batch in the accumulator counts as too old: from that instant on by delivery.timeout.ms (`>=`), after it by the older rules
  * (`>`). `full`: or another batch stands behind it.
  */
-export function expiresAt(b: Batch, full: boolean, behaviour: ProducerBehaviour, by: Ageing): Instant {
+export function expiresAt(b: Batch, full: boolean, behaviour: ProducerBehavior, by: ExpiryConfig): Instant {
   const after = (at: Instant, more: number): Instant => plus(at, (by.requestTimeout + more) as Ms)
   switch (behaviour.batchExpiry) {
     case 'none':
@@ -128,7 +128,13 @@ export function expiresAt(b: Batch, full: boolean, behaviour: ProducerBehaviour,
 }
 
 /** hasReachedDeliveryTimeout (`>=`); maybeExpire (`>`). */
-export function isTooOld(b: Batch, full: boolean, now: Instant, behaviour: ProducerBehaviour, by: Ageing): boolean {
+export function isBatchExpired(
+  b: Batch,
+  full: boolean,
+  now: Instant,
+  behaviour: ProducerBehavior,
+  by: ExpiryConfig,
+): boolean {
   const at = expiresAt(b, full, behaviour, by)
   return behaviour.batchExpiry === 'delivery timeout' ? now >= at : now > at
 }

@@ -3,14 +3,14 @@
 //             ProducerStateManager, as far as it knows a batch again.
 // Leaves out  replication and acks=all; leader epochs in requests; producer ids and epochs, and sequence numbers that are out of order.
 
-import { type Engine, WIRE } from '../../../../core/engine/engine.ts'
+import { type Engine, RANK_NETWORK } from '../../../../core/engine/engine.ts'
 import type { Instant } from '../../../../core/time.ts'
 import type { ClientWorld, Leaders, ProducerWorld } from '../../compile/world.ts'
 import { APPENDED, KNOWN_AGAIN } from '../../trace/producerEvents.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
-import type { Answer } from '../network/channel.ts'
-import type { Ledger } from '../subjects.ts'
+import type { BrokerResponse } from '../network/channel.ts'
+import type { TraceContext } from '../subjects.ts'
 
 const NOT_LEADER = 6
 
@@ -18,37 +18,37 @@ export class Partitions {
   private readonly logEnds: number[] = []
   /** How often each batch stands in the log, and where it did first. */
   private readonly copies = new Map<number, { times: number; readonly offset: number }>()
-  private readonly taken: Answer[] = []
-  private readonly onTake: number
+  private readonly scheduled: BrokerResponse[] = []
+  private readonly onProduce: number
 
   constructor(
     private readonly world: ClientWorld,
     private readonly producer: ProducerWorld,
     private readonly engine: Engine,
-    private readonly ledger: Ledger,
+    private readonly ledger: TraceContext,
   ) {
-    this.onTake = engine.on((nth) => this.take(this.taken[nth] as Answer))
+    this.onProduce = engine.on((nth) => this.handleProduce(this.scheduled[nth] as BrokerResponse))
   }
 
   /** What an answer to a metadata request written now tells. A scripted broker tells of the topic whether it was asked for or not. */
-  told(topic: boolean): Leaders | undefined {
+  reportedLeaders(topic: boolean): Leaders | undefined {
     if (!topic && !this.world.scripted) return undefined
-    return this.inForce((this.engine.now - this.producer.metadataLag) as Instant)
+    return this.leadersAt((this.engine.now - this.producer.metadataLag) as Instant)
   }
 
   /** The broker takes a PRODUCE at an instant: its log is written whether the client still waits for it or not. */
-  takeAt(at: Instant, answer: Answer): void {
-    if (at <= this.engine.now) this.take(answer)
-    else this.engine.schedule(at, WIRE, this.onTake, this.taken.push(answer) - 1, 0, answer.row)
+  scheduleProduce(at: Instant, answer: BrokerResponse): void {
+    if (at <= this.engine.now) this.handleProduce(answer)
+    else this.engine.schedule(at, RANK_NETWORK, this.onProduce, this.scheduled.push(answer) - 1, 0, answer.row)
   }
 
-  private take(answer: Answer): void {
+  private handleProduce(answer: BrokerResponse): void {
     const { channel, request, row } = answer
     const { batches, partitions } = request.produce ?? { batches: [], partitions: [] }
     const { now } = this.engine
     const broker = this.world.hosts[channel.host]?.broker
     const error = this.producer.errors.find(({ from, to, broker: who }) => who === broker && from <= now && now < to)
-    const { leaders } = this.inForce(now)
+    const { leaders } = this.leadersAt(now)
     answer.codes = partitions.map((partition) => error?.code ?? (leaders[partition] === broker ? 0 : NOT_LEADER))
     batches.forEach((batch, i) => {
       if (answer.codes[i] === 0) this.append(channel.host, batch, partitions[i] as number, row)
@@ -64,7 +64,7 @@ export class Partitions {
       for (const field of [batch, partition, ...fields]) ledger.writer.field(field)
     }
     if (copy.times > 0 && this.producer.config.idempotent) {
-      told(KNOWN_AGAIN, producing.BATCH_KNOWN_AGAIN, copy.offset)
+      told(KNOWN_AGAIN, producing.BATCH_DEDUPLICATED, copy.offset)
       return
     }
     copy.times += 1
@@ -74,7 +74,7 @@ export class Partitions {
   }
 
   /** What was so at an instant; the first entry from the start. */
-  private inForce(at: Instant): Leaders {
+  private leadersAt(at: Instant): Leaders {
     const { leaders } = this.producer
     return leaders.findLast((entry) => entry.at <= at) ?? (leaders[0] as Leaders)
   }

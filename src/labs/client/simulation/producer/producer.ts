@@ -3,7 +3,7 @@
 // Kafka       KafkaProducer: doSend, partitionsFor, waitOnMetadata, flush, close; Sender.run, as far as when it ends.
 // Leaves out  interceptors, serializers, the partitioner.
 
-import { CALLS, type Engine, WIRE } from '../../../../core/engine/engine.ts'
+import { type Engine, RANK_CALLS, RANK_NETWORK } from '../../../../core/engine/engine.ts'
 import { type Instant, NEVER, plus } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { type Word, word } from '../../../../core/trace/words.ts'
@@ -22,17 +22,17 @@ import {
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
 import type { Caller, Completion, PollingClient, Wait } from '../client/pollingClient.ts'
-import type { Written } from '../network/selector.ts'
-import { CALLER_SUBJECT, type Ledger } from '../subjects.ts'
+import type { ChannelWrite } from '../network/selector.ts'
+import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
 import { Accumulator } from './accumulator.ts'
 import type { Batch } from './batch.ts'
-import { Memory, type Send } from './memory.ts'
+import { type PendingSend, ProducerMemory } from './memory.ts'
 import { Partitions } from './partitions.ts'
 import { Sender } from './sender.ts'
-import { Topic } from './topicMetadata.ts'
+import { TopicMetadata } from './topicMetadata.ts'
 
 /** The producer at the end of a run: records without a callback, those of them that wait for metadata, and batches that are not done. */
-export type ProducerEnd = {
+export type FinalProducerState = {
   readonly closed: boolean
   readonly open: readonly number[]
   readonly blocked: readonly number[]
@@ -40,7 +40,7 @@ export type ProducerEnd = {
 }
 
 /** A call that waits for metadata: a send(), or undefined: partitionsFor(). */
-type Waiting = { readonly send: Send | undefined; readonly row: number }
+type MetadataWaiter = { readonly send: PendingSend | undefined; readonly row: number }
 
 export class Producer implements Caller {
   /** When it was last called, or a wait of it ended. */
@@ -48,23 +48,23 @@ export class Producer implements Caller {
 
   private readonly accumulator: Accumulator
   private readonly sender: Sender
-  private readonly topic: Topic
-  private readonly memory: Memory | undefined
+  private readonly topic: TopicMetadata
+  private readonly memory: ProducerMemory | undefined
   /** What waits for metadata, in order, and how many ever did. */
-  private waiting = new Map<number, Waiting>()
-  private waits = 0
+  private waiting = new Map<number, MetadataWaiter>()
+  private waiterCount = 0
   /** Flushes and the batches that each waits for. */
   private flushes: { readonly batches: readonly Batch[]; readonly row: number }[] = []
   /** An answer came since the waiting sends looked last: its row, -1: none did. */
   private updatedRow = -1
   private closing = false
   private forced = false
-  private over = false
+  private stopped = false
   private closeRow = -1
   private records = 0
   /** The rules of a send() that waits for metadata: by the setting that bounds it. */
-  private readonly blocks: number
-  private readonly timedOut: number
+  private readonly blockRule: number
+  private readonly timeoutRule: number
   private readonly onMaxBlock: number
   private readonly onForce: number
 
@@ -72,28 +72,28 @@ export class Producer implements Caller {
     world: ClientWorld,
     private readonly producer: ProducerWorld,
     private readonly engine: Engine,
-    private readonly ledger: Ledger,
+    private readonly ledger: TraceContext,
     private readonly client: PollingClient,
   ) {
     const byFetch = world.caller.boundBy === 'metadata.fetch.timeout.ms'
-    this.blocks = byFetch ? rule.SEND_BLOCKS_FETCH : rule.SEND_BLOCKS
-    this.timedOut = byFetch ? rule.SEND_TIMED_OUT_FETCH : rule.SEND_TIMED_OUT
+    this.blockRule = byFetch ? rule.SEND_BLOCKS_FETCH : rule.SEND_BLOCKS
+    this.timeoutRule = byFetch ? rule.SEND_TIMED_OUT_FETCH : rule.SEND_TIMED_OUT
     client.network.exchange.partitions = new Partitions(world, producer, engine, ledger)
-    this.topic = new Topic(client, producer)
+    this.topic = new TopicMetadata(client, producer)
     client.topic = this.topic
-    this.memory = producer.memory && new Memory(producer.memory, producer.behaviour, engine, ledger, this)
+    this.memory = producer.memory && new ProducerMemory(producer.memory, producer.behaviour, engine, ledger, this)
     this.accumulator = new Accumulator(client, world, producer, this.topic, this.memory)
     this.sender = new Sender(client, world, producer, this.accumulator, this.topic, this)
     const onCall = engine.on((nth, _, cause) => this.call(producer.calls[nth] as ProducerCall, cause))
-    this.onMaxBlock = engine.on((nth, _, cause) => this.maxBlockOver(nth, cause))
-    this.onForce = engine.on((_a, _b, cause) => this.force(cause))
+    this.onMaxBlock = engine.on((nth, _, cause) => this.handleMetadataTimeout(nth, cause))
+    this.onForce = engine.on((_a, _b, cause) => this.forceClose(cause))
     producer.calls.forEach(({ at }, nth) => {
-      if (at > engine.now) engine.schedule(at, CALLS, onCall, nth, 0, 0)
+      if (at > engine.now) engine.schedule(at, RANK_CALLS, onCall, nth, 0, 0)
     })
   }
 
   begins(cause: number): void {
-    this.topic.begins()
+    this.topic.start()
     for (const call of this.producer.calls) if (call.at <= this.engine.now) this.call(call, cause)
   }
 
@@ -104,12 +104,12 @@ export class Producer implements Caller {
 
   /** Sender.run: one iteration, or undefined at its end. */
   turn(): Wait | undefined {
-    if (this.isOver()) {
+    if (this.shouldStop()) {
       this.end()
       return undefined
     }
-    this.lookAgain()
-    return this.sender.iterate()
+    this.resumeBlockedCalls()
+    return this.sender.runOnce()
   }
 
   nextCallAt(): Instant {
@@ -117,14 +117,14 @@ export class Producer implements Caller {
   }
 
   errors({ codes }: Completion): readonly Word[] {
-    return (codes ?? []).map((code) => this.sender.nameOf(code))
+    return (codes ?? []).map((code) => this.sender.errorName(code))
   }
 
   completed(completion: Completion, row: number): void {
     this.sender.completed(completion, row)
   }
 
-  written(writes: readonly Written[]): void {
+  written(writes: readonly ChannelWrite[]): void {
     const { inFlight, completions } = this.client
     for (const { channel, request } of writes) {
       const queue = inFlight.get(channel.node)
@@ -140,18 +140,18 @@ export class Producer implements Caller {
   }
 
   /** The last instant that its select, or who calls it, saw: a select goes on waiting when something happens that is not for it. */
-  lastAt(): number {
+  lastActivityAt(): number {
     const { selectAt, network } = this.client
-    return Math.max(selectAt, this.calledAt, this.over ? 0 : network.idleAt)
+    return Math.max(selectAt, this.calledAt, this.stopped ? 0 : network.idleAt)
   }
 
-  ends(): ProducerEnd {
+  finalState(): FinalProducerState {
     const blocked = [...this.waiting.values()].flatMap(({ send }) => send?.record ?? [])
     const batches = [...this.accumulator.incomplete]
     const open = [...blocked, ...(this.memory?.waiting ?? []), ...batches.flatMap(({ records }) => records)].sort(
       (a, b) => a - b,
     )
-    return { closed: this.over, open, blocked, batches }
+    return { closed: this.stopped, open, blocked, batches }
   }
 
   private call(call: ProducerCall, cause: number): void {
@@ -163,69 +163,70 @@ export class Producer implements Caller {
   }
 
   private send(partition: number, cause: number): void {
-    const send = { record: this.records++, partition, deadline: this.blocksUntil() }
+    const send = { record: this.records++, partition, deadline: this.blockDeadline() }
     const { record, deadline } = send
-    const row = this.asked('send', record, partition, deadline, cause)
+    const row = this.recordCall('send', record, partition, deadline, cause)
     if (this.closing) this.tell(THREW, producing.SEND_AFTER_CLOSE, row, record, 'IllegalStateException')
-    else if (this.topic.now) this.append(send, row)
+    else if (this.topic.current) this.append(send, row)
     else {
-      const awaits = this.ledger.writer.row(this.engine.now, CALLER_SUBJECT, AWAITS, this.blocks, row, -1)
+      const awaits = this.ledger.writer.row(this.engine.now, CALLER_SUBJECT, AWAITS, this.blockRule, row, -1)
       this.ledger.writer.field(record)
       this.ledger.writer.field(deadline)
-      this.await({ send, row: awaits }, deadline)
+      this.waitOnMetadata({ send, row: awaits }, deadline)
     }
   }
 
   private partitionsFor(cause: number): void {
-    const deadline = this.blocksUntil()
-    const row = this.asked('partitionsFor', NONE, NONE, deadline, cause)
+    const deadline = this.blockDeadline()
+    const row = this.recordCall('partitionsFor', NONE, NONE, deadline, cause)
     const { aborted } = this.producer.behaviour
-    if (this.topic.now) this.answer(row, 'ok')
-    else if (this.over && aborted === 'KafkaException') this.answer(row, aborted, producing.PARTITIONS_AFTER_CLOSE)
-    else this.await({ send: undefined, row }, deadline)
+    if (this.topic.current) this.completePartitionsFor(row, 'ok')
+    else if (this.stopped && aborted === 'KafkaException')
+      this.completePartitionsFor(row, aborted, producing.PARTITIONS_AFTER_CLOSE)
+    else this.waitOnMetadata({ send: undefined, row }, deadline)
   }
 
   /** When a call that begins now has blocked for as long as it may. */
-  private blocksUntil(): Instant {
+  private blockDeadline(): Instant {
     const { behaviour, config } = this.producer
     const forEver = config.maxBlock === 0 && behaviour.zeroBlocksForEver
     return forEver ? NEVER : plus(this.engine.now, config.maxBlock)
   }
 
   /** Waits for metadata. */
-  private await(call: Waiting, deadline: Instant): void {
-    const nth = this.waits++
+  private waitOnMetadata(call: MetadataWaiter, deadline: Instant): void {
+    const nth = this.waiterCount++
     this.waiting.set(nth, call)
-    this.engine.schedule(deadline, WIRE, this.onMaxBlock, nth, 0, call.row)
-    if (!this.over) this.needTopic(call.row)
+    this.engine.schedule(deadline, RANK_NETWORK, this.onMaxBlock, nth, 0, call.row)
+    if (!this.stopped) this.requestTopicMetadata(call.row)
   }
 
-  private needTopic(cause: number): void {
+  private requestTopicMetadata(cause: number): void {
     this.topic.added = true
-    this.topic.update(rule.UPDATE_REQUESTED, cause)
+    this.topic.requestUpdate(rule.UPDATE_REQUESTED, cause)
     this.client.wakeup(cause)
   }
 
-  private append(send: Send, cause: number): void {
+  private append(send: PendingSend, cause: number): void {
     const { record, partition } = send
-    if (this.producer.behaviour.appendToRetried === 'throws' && this.accumulator.trips(partition)) {
+    if (this.producer.behaviour.appendToRetried === 'throws' && this.accumulator.wouldAppendToRetried(partition)) {
       this.tell(THREW, producing.APPEND_TO_RETRIED_BUG, cause, record, 'IllegalStateException')
       return
     }
-    const opensBatch = this.accumulator.openOf(partition) === undefined
-    if (!this.memory || this.memory.admits(send, opensBatch, cause)) this.put(send, cause)
+    const opensBatch = this.accumulator.appendableBatch(partition) === undefined
+    if (!this.memory || this.memory.reserve(send, opensBatch, cause)) this.appendToBatch(send, cause)
   }
 
   /** A send() has the memory that it waited for. */
-  granted(send: Send, cause: number): void {
-    const isSpare = this.closing || this.accumulator.openOf(send.partition) !== undefined
+  granted(send: PendingSend, cause: number): void {
+    const isSpare = this.closing || this.accumulator.appendableBatch(send.partition) !== undefined
     const { aborted } = this.producer.behaviour
     if (this.closing) this.tell(THREW, producing.SEND_AFTER_CLOSE, cause, send.record, aborted)
-    else this.put(send, cause)
-    if (isSpare) this.memory?.spare(cause)
+    else this.appendToBatch(send, cause)
+    if (isSpare) this.memory?.releaseUnused(cause)
   }
 
-  private put({ record, partition }: Send, cause: number): void {
+  private appendToBatch({ record, partition }: PendingSend, cause: number): void {
     const { batch, wakes } = this.accumulator.append(record, partition, cause)
     const { writer } = this.ledger
     const row = writer.row(this.engine.now, this.ledger.partition(partition), APPEND, rule.NO_RULE, cause, -1)
@@ -234,19 +235,19 @@ export class Producer implements Caller {
     if (wakes) this.client.wakeup(row)
   }
 
-  private maxBlockOver(nth: number, cause: number): void {
+  private handleMetadataTimeout(nth: number, cause: number): void {
     this.calledAt = this.engine.now
     const call = this.waiting.get(nth)
     if (!call) return
     this.waiting.delete(nth)
-    if (call.send) this.tell(CALLBACK, this.timedOut, cause, call.send.record, 'TimeoutException')
-    else this.answer(cause, 'TimeoutException', this.timedOut)
+    if (call.send) this.tell(CALLBACK, this.timeoutRule, cause, call.send.record, 'TimeoutException')
+    else this.completePartitionsFor(cause, 'TimeoutException', this.timeoutRule)
   }
 
   private flush(cause: number): void {
-    const row = this.asked('flush', NONE, NONE, NEVER, cause)
+    const row = this.recordCall('flush', NONE, NONE, NEVER, cause)
     const batches = [...this.accumulator.incomplete]
-    if (batches.length === 0) this.mark(FLUSHED, rule.NO_RULE, row)
+    if (batches.length === 0) this.recordEvent(FLUSHED, rule.NO_RULE, row)
     else {
       this.flushes.push({ batches, row })
       this.accumulator.flushes++
@@ -256,29 +257,29 @@ export class Producer implements Caller {
 
   private close({ timeout }: ProducerCall & { what: 'close' }, cause: number): void {
     const forcedAt = plus(this.engine.now, timeout)
-    this.closeRow = this.asked('close', NONE, NONE, forcedAt, cause)
-    if (this.over) {
+    this.closeRow = this.recordCall('close', NONE, NONE, forcedAt, cause)
+    if (this.stopped) {
       // The Sender has ended: there is nothing to wait for.
-      this.mark(CLOSED, producing.CLOSE_DONE, this.closeRow)
+      this.recordEvent(CLOSED, producing.CLOSE_DONE, this.closeRow)
       return
     }
     this.closing = true
     this.accumulator.closed = true
     this.memory?.close(this.closeRow)
-    if (timeout === 0) this.force(this.closeRow)
-    else this.engine.schedule(forcedAt, WIRE, this.onForce, 0, 0, this.closeRow)
+    if (timeout === 0) this.forceClose(this.closeRow)
+    else this.engine.schedule(forcedAt, RANK_NETWORK, this.onForce, 0, 0, this.closeRow)
     this.client.wakeup(this.closeRow)
   }
 
-  private force(cause: number): void {
-    if (this.over) return
+  private forceClose(cause: number): void {
+    if (this.stopped) return
     this.forced = true
-    this.closeRow = this.mark(FORCE, producing.CLOSE_FORCED, cause)
+    this.closeRow = this.recordEvent(FORCE, producing.CLOSE_FORCED, cause)
     this.client.wakeup(this.closeRow)
   }
 
   /** The Sender's loop ends: by force, or with nothing queued and nothing in flight. */
-  private isOver(): boolean {
+  private shouldStop(): boolean {
     if (!this.closing) return false
     return (
       this.forced ||
@@ -287,45 +288,45 @@ export class Producer implements Caller {
   }
 
   private end(): void {
-    this.over = true
+    this.stopped = true
     if (this.forced) this.sender.abort(this.closeRow)
-    this.returnFlushes()
-    this.mark(CLOSED, producing.CLOSE_DONE, this.closeRow)
+    this.completeFlushes()
+    this.recordEvent(CLOSED, producing.CLOSE_DONE, this.closeRow)
     const { aborted } = this.producer.behaviour
     if (aborted === 'IllegalStateException') return
     for (const { send, row } of this.waiting.values())
       if (send) this.tell(THREW, producing.SEND_AFTER_CLOSE, row, send.record, aborted)
-      else this.answer(row, aborted, producing.PARTITIONS_AFTER_CLOSE)
+      else this.completePartitionsFor(row, aborted, producing.PARTITIONS_AFTER_CLOSE)
     this.waiting.clear()
   }
 
   /** What waits looks whether it may go on. */
-  private lookAgain(): void {
-    this.returnFlushes()
+  private resumeBlockedCalls(): void {
+    this.completeFlushes()
     if (this.updatedRow < 0) return
     const cause = this.updatedRow
     const { waiting } = this
     this.updatedRow = -1
-    if (!this.topic.now) {
-      for (const { row } of waiting.values()) this.needTopic(row)
+    if (!this.topic.current) {
+      for (const { row } of waiting.values()) this.requestTopicMetadata(row)
       return
     }
     this.waiting = new Map()
     for (const { send, row } of waiting.values())
       if (send) this.append(send, cause)
-      else this.answer(row, 'ok')
+      else this.completePartitionsFor(row, 'ok')
   }
 
-  private returnFlushes(): void {
+  private completeFlushes(): void {
     this.flushes = this.flushes.filter(({ batches, row }) => {
       if (batches.some((batch) => this.accumulator.incomplete.has(batch))) return true
       this.accumulator.flushes--
-      this.mark(FLUSHED, rule.NO_RULE, row)
+      this.recordEvent(FLUSHED, rule.NO_RULE, row)
       return false
     })
   }
 
-  private asked(what: Word, record: number, partition: number, deadline: Instant, cause: number): number {
+  private recordCall(what: Word, record: number, partition: number, deadline: Instant, cause: number): number {
     const row = this.ledger.writer.row(this.engine.now, CALLER_SUBJECT, ASKED, rule.CALLED, cause, -1)
     this.ledger.writer.field(word(what))
     this.ledger.writer.field(record)
@@ -335,8 +336,8 @@ export class Producer implements Caller {
   }
 
   /** partitionsFor() returns, or throws. */
-  private answer(asked: number, outcome: Word, why: number = rule.NO_RULE): void {
-    this.mark(PARTITIONS, why, asked)
+  private completePartitionsFor(asked: number, outcome: Word, why: number = rule.NO_RULE): void {
+    this.recordEvent(PARTITIONS, why, asked)
     this.ledger.writer.field(word(outcome))
   }
 
@@ -346,7 +347,7 @@ export class Producer implements Caller {
     this.ledger.writer.field(word(outcome))
   }
 
-  private mark(kind: number, why: number, cause: number): number {
+  private recordEvent(kind: number, why: number, cause: number): number {
     return this.ledger.writer.row(this.engine.now, CALLER_SUBJECT, kind, why, cause, -1)
   }
 }

@@ -11,7 +11,7 @@ import * as rule from '../../trace/rules.ts'
 import type { Completion, PollingClient, Wait } from '../client/pollingClient.ts'
 import type { Accumulator } from './accumulator.ts'
 import { type Batch, isDone } from './batch.ts'
-import type { Topic } from './topicMetadata.ts'
+import type { TopicMetadata } from './topicMetadata.ts'
 
 /** What an error means to the Sender. `name`: as the protocol has it. */
 type Failure = {
@@ -46,32 +46,32 @@ const notLeader = {
 }
 
 /** Told of what records come to. */
-export type Records = {
+export type BatchListener = {
   done(batch: Batch, outcome: Word): void
 }
 
 export class Sender {
   private readonly inFlight = new Map<number, readonly Batch[]>()
   /** In flight and not too old, by partition, in order of sending (KIP-91). */
-  private readonly ageing = new Map<number, Batch[]>()
-  private readonly ordered: boolean
+  private readonly inFlightBatches = new Map<number, Batch[]>()
+  private readonly guaranteeMessageOrder: boolean
 
   constructor(
     private readonly client: PollingClient,
     private readonly world: ClientWorld,
     private readonly producer: ProducerWorld,
     private readonly accumulator: Accumulator,
-    private readonly topic: Topic,
-    private readonly records: Records,
+    private readonly topic: TopicMetadata,
+    private readonly records: BatchListener,
   ) {
-    this.ordered = world.config.maxInFlight === 1 && producer.behaviour.mutes
+    this.guaranteeMessageOrder = world.config.maxInFlight === 1 && producer.behaviour.mutes
   }
 
   /** One iteration up to its poll; gives what poll may wait, and for what. */
-  iterate(): Wait {
+  runOnce(): Wait {
     const { accumulator } = this
     const found = accumulator.ready()
-    if (found.leaderUnknown) this.topic.update(producing.LEADER_UNKNOWN, this.client.metadataTold())
+    if (found.leaderUnknown) this.topic.requestUpdate(producing.LEADER_UNKNOWN, this.client.metadataTold())
     let least = found.wait
     const ready: number[] = []
     for (const node of found.nodes) {
@@ -98,11 +98,11 @@ export class Sender {
     this.inFlight.delete(request)
     batches.forEach((batch, i) => {
       const failed = this.failureOf(outcome, codes?.[i] ?? 0)
-      if (failed) this.failedAttempt(batch, failed, cause)
-      else this.finish(batch, 'succeeded', 'ok', rule.ANSWER_HANDLED, cause)
+      if (failed) this.retryOrFail(batch, failed, cause)
+      else this.finish(batch, 'succeeded', 'ok', rule.RESPONSE_HANDLED, cause)
       // One that had expired in flight may have kept it until now.
       if (isDone(batch)) this.accumulator.free(batch, cause)
-      if (this.ordered) this.accumulator.muted.delete(batch.partition)
+      if (this.guaranteeMessageOrder) this.accumulator.muted.delete(batch.partition)
     })
   }
 
@@ -118,11 +118,11 @@ export class Sender {
     const batches = this.accumulator.drain(node)
     const { row } = this.client.connection(node)
     for (const batch of batches) {
-      this.accumulator.happen(batch, 'drained', producing.BATCH_DRAINED, row, batch.row)
-      if (this.ordered) this.accumulator.muted.add(batch.partition)
-      const earlier = this.ageing.get(batch.partition)
+      this.accumulator.applyEvent(batch, 'drained', producing.BATCH_DRAINED, row, batch.row)
+      if (this.guaranteeMessageOrder) this.accumulator.muted.add(batch.partition)
+      const earlier = this.inFlightBatches.get(batch.partition)
       if (earlier) earlier.push(batch)
-      else this.ageing.set(batch.partition, [batch])
+      else this.inFlightBatches.set(batch.partition, [batch])
     }
     return batches
   }
@@ -132,18 +132,18 @@ export class Sender {
     const { accumulator } = this
     const next = { at: NEVER, row: -1 }
     const inFlight: Batch[] = []
-    for (const batches of [...this.ageing].sort(([a], [b]) => b - a).map(([, sent]) => sent)) {
-      while (batches[0] && accumulator.isTooOld(batches[0])) inFlight.push(batches.shift() as Batch)
+    for (const batches of [...this.inFlightBatches].sort(([a], [b]) => b - a).map(([, sent]) => sent)) {
+      while (batches[0] && accumulator.hasReachedDeliveryTimeout(batches[0])) inFlight.push(batches.shift() as Batch)
       if (batches[0] && this.producer.behaviour.batchExpiry === 'delivery timeout')
-        accumulator.expiresBefore(batches[0], next)
+        accumulator.maybeUpdateNextExpiry(batches[0], next)
     }
     const why =
       this.producer.behaviour.batchExpiry === 'delivery timeout'
         ? producing.BATCH_EXPIRED
         : producing.BATCH_EXPIRED_UNSENT
-    for (const batch of [...accumulator.takeTooOld(), ...inFlight])
+    for (const batch of [...accumulator.removeExpired(), ...inFlight])
       this.finish(batch, 'failed', 'TimeoutException', why, batch.row, batch.openedRow)
-    accumulator.nextExpiry(next)
+    accumulator.findNextExpiry(next)
     return next
   }
 
@@ -159,30 +159,30 @@ export class Sender {
   }
 
   /** The name of an error code. */
-  nameOf(code: number): Word {
-    return this.answeredWith(code)?.name ?? 'NONE'
+  errorName(code: number): Word {
+    return this.failureForCode(code)?.name ?? 'NONE'
   }
 
   /** What an attempt failed with, undefined: it did not. */
   private failureOf(outcome: Completion['outcome'], code: number): Failure | undefined {
-    if (outcome === 'response') return this.answeredWith(code)
+    if (outcome === 'response') return this.failureForCode(code)
     if (outcome === 'timedOut' && this.producer.behaviour.timedOut === 'TimeoutException') return failures[7]
     return DISCONNECTED
   }
 
-  private answeredWith(code: number): Failure | undefined {
+  private failureForCode(code: number): Failure | undefined {
     return code === 6 ? notLeader[this.producer.behaviour.notLeader] : failures[code]
   }
 
-  private failedAttempt(batch: Batch, failed: Failure, cause: number): void {
+  private retryOrFail(batch: Batch, failed: Failure, cause: number): void {
     const { accumulator } = this
     if (this.canRetry(batch, failed)) {
-      this.forget(batch)
+      this.removeInFlightBatch(batch)
       accumulator.reenqueue(batch, this.client.callbackClock(), cause)
     } else {
       const why = !failed.retriable
         ? producing.NOT_RETRIABLE
-        : accumulator.isTooOld(batch)
+        : accumulator.hasReachedDeliveryTimeout(batch)
           ? producing.BATCH_EXPIRED
           : producing.RETRIES_EXHAUSTED
       this.finish(batch, 'failed', failed.class, why, cause)
@@ -191,7 +191,7 @@ export class Sender {
   }
 
   private canRetry(batch: Batch, { retriable }: Failure): boolean {
-    if (isDone(batch) || this.accumulator.isTooOld(batch)) return false
+    if (isDone(batch) || this.accumulator.hasReachedDeliveryTimeout(batch)) return false
     return retriable && batch.attempts < this.producer.config.retries
   }
 
@@ -205,17 +205,17 @@ export class Sender {
     armedBy = -1,
   ): void {
     const wasDone = isDone(batch)
-    this.forget(batch)
+    this.removeInFlightBatch(batch)
     if (wasDone) return
     const expiresInFlight = batch.state === 'IN_FLIGHT' && armedBy >= 0
-    this.accumulator.happen(batch, event, why, cause, armedBy)
+    this.accumulator.applyEvent(batch, event, why, cause, armedBy)
     this.records.done(batch, outcome)
     if (!expiresInFlight || this.producer.behaviour.expiredInFlight === 'frees its memory')
       this.accumulator.free(batch, batch.row)
   }
 
-  private forget(batch: Batch): void {
-    const sent = this.ageing.get(batch.partition)
+  private removeInFlightBatch(batch: Batch): void {
+    const sent = this.inFlightBatches.get(batch.partition)
     const index = sent?.indexOf(batch) ?? -1
     if (index >= 0) sent?.splice(index, 1)
   }

@@ -5,7 +5,7 @@
 
 import { PARKED, UNPARKED } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
-import { FENCED_EPOCH, LEADER, NO_ERROR, NOBODY, NOT_AVAILABLE, NOT_LEADER, UNKNOWN_EPOCH } from '../codes.ts'
+import { FENCED_EPOCH, LEADER, NO_ERROR, NOT_AVAILABLE, NOT_LEADER, UNKNOWN_EPOCH, UNSET } from '../codes.ts'
 import type { Message } from '../messages.ts'
 import type { RaftNode } from './raftNode.ts'
 
@@ -19,131 +19,143 @@ export function leaderOnlyError(node: RaftNode, epoch: number): number {
 
 /** handleFetchRequest. */
 export function handleFetch(node: RaftNode, message: Message): void {
-  const { behaviour, config, network } = node.hall
+  const { behaviour, config, network } = node.context
   tryFetch(node, message)
   const isNews =
-    found.error !== NO_ERROR ||
-    found.records > 0 ||
-    found.divergingEpoch !== NOBODY ||
-    (behaviour.earlyAnswer === 'records or mark' && message.c < node.mark)
+    fetchResult.error !== NO_ERROR ||
+    fetchResult.records > 0 ||
+    fetchResult.divergingEpoch !== UNSET ||
+    (behaviour.earlyAnswer === 'records or mark' && message.c < node.highWatermark)
   if (isNews || config.maxFetchWait === 0) {
-    answerFound(node, message)
-    network.send(message, node.cause, rule.FETCH_ANSWERED)
-  } else park(node, message)
+    buildFetchResponse(node, message)
+    network.send(message, node.cause, rule.FETCH_COMPLETED_IMMEDIATELY)
+  } else startFetchWait(node, message)
 }
 
 /** What the last look at a Fetch found; one object for all, since each look is used at once. */
-const found = { error: NO_ERROR, records: 0, divergingEpoch: NOBODY, divergingEnd: NOBODY }
+const fetchResult = { error: NO_ERROR, records: 0, divergingEpoch: UNSET, divergingEnd: UNSET }
 
 /** tryCompleteFetchRequest: what a Fetch would be answered now, which counts as a fetch where its offset is valid. */
 function tryFetch(node: RaftNode, message: Message): void {
   const { log } = node
   const error = leaderOnlyError(node, message.epoch)
   const offset = message.a
-  const isValid = error !== NO_ERROR || log.holds(offset, message.b)
+  const isValid = error !== NO_ERROR || log.isValidOffset(offset, message.b)
   const { foundEpoch, foundEnd } = log
-  if (error === NO_ERROR && isValid) noteFetch(node, message.from, offset)
+  if (error === NO_ERROR && isValid) updateReplicaState(node, message.from, offset)
   // A mark that moved has answered others meanwhile: this look's findings come last.
-  found.error = error
-  found.divergingEpoch = isValid ? NOBODY : foundEpoch
-  found.divergingEnd = foundEnd
-  found.records = error === NO_ERROR && isValid ? log.end - offset : 0
+  fetchResult.error = error
+  fetchResult.divergingEpoch = isValid ? UNSET : foundEpoch
+  fetchResult.divergingEnd = foundEnd
+  fetchResult.records = error === NO_ERROR && isValid ? log.end - offset : 0
 }
 
 /** A Fetch becomes its answer, as the last look found it. */
-function answerFound(node: RaftNode, message: Message): void {
+function buildFetchResponse(node: RaftNode, message: Message): void {
   const offset = message.a
-  answerEmpty(node, message, found.error)
-  if (found.error !== NO_ERROR) return
-  message.c = node.mark
-  message.d = found.divergingEpoch
-  message.e = found.divergingEnd
-  if (found.records === 0) return
-  message.b = found.records
+  buildEmptyFetchResponse(node, message, fetchResult.error)
+  if (fetchResult.error !== NO_ERROR) return
+  message.c = node.highWatermark
+  message.d = fetchResult.divergingEpoch
+  message.e = fetchResult.divergingEnd
+  if (fetchResult.records === 0) return
+  message.b = fetchResult.records
   message.records = node.log.epochsFrom(offset)
 }
 
 /** buildEmptyFetchResponse. */
-function answerEmpty(node: RaftNode, message: Message, error: number): void {
-  message.becomeAnswer(node.epoch, error)
+function buildEmptyFetchResponse(node: RaftNode, message: Message, error: number): void {
+  message.becomeResponse(node.epoch, error)
   message.a = node.leader
   message.b = 0
-  message.c = NOBODY
-  message.d = NOBODY
+  message.c = UNSET
+  message.d = UNSET
 }
 
 /** updateReplicaState. */
-function noteFetch(node: RaftNode, replica: number, end: number): void {
-  const { books, now } = node
-  books.noteFetch(replica, end, now)
-  noteFetched(node, replica)
-  if (end > node.mark) advanceMark(node)
+function updateReplicaState(node: RaftNode, replica: number, end: number): void {
+  const { leaderState, now } = node
+  leaderState.updateFollowerState(replica, end, now)
+  updateCheckQuorum(node, replica)
+  if (end > node.highWatermark) advanceHighWatermark(node)
 }
 
 /** updateCheckQuorumForFollowingVoter. */
-export function noteFetched(node: RaftNode, replica: number): void {
-  const { books, now, hall } = node
-  if (books.noteFetched(replica)) node.setQuorumTimer(now + hall.checkQuorum, rule.CHECK_QUORUM_RESTARTED)
+export function updateCheckQuorum(node: RaftNode, replica: number): void {
+  const { leaderState, now, context } = node
+  if (leaderState.countForCheckQuorum(replica))
+    node.setQuorumTimer(now + context.checkQuorum, rule.CHECK_QUORUM_RESTARTED)
 }
 
 /** maybeUpdateHighWatermark, onUpdateLeaderHighWatermark: from 4.1 on it completes every parked Fetch. */
-export function advanceMark(node: RaftNode): void {
-  const mark = node.books.markOf(node.mark)
-  if (mark === node.mark) return
-  node.setMark(mark, rule.MARK_OF_MAJORITY)
-  if (node.hall.behaviour.earlyAnswer !== 'records or mark') return
-  completeAll(node, Number.POSITIVE_INFINITY, rule.PARK_MARK_MOVED)
+export function advanceHighWatermark(node: RaftNode): void {
+  const mark = node.leaderState.nextHighWatermark(node.highWatermark)
+  if (mark === node.highWatermark) return
+  node.setHighWatermark(mark, rule.HIGH_WATERMARK_ADVANCED)
+  if (node.context.behaviour.earlyAnswer !== 'records or mark') return
+  completeWaitingFetches(node, Number.POSITIVE_INFINITY, rule.FETCH_WAIT_HIGH_WATERMARK_MOVED)
 }
 
 /** ThresholdPurgatory.maybeComplete: those that wait for something past an offset below `end`. */
-export function completeAll(node: RaftNode, end: number, why: number): void {
-  const { books } = node
-  for (const message of [...books.parked]) if (message.a < end) completeParked(node, message, NO_ERROR, why)
+export function completeWaitingFetches(node: RaftNode, end: number, why: number): void {
+  const { leaderState } = node
+  for (const message of [...leaderState.waitingFetches])
+    if (message.a < end) completeWaitingFetch(node, message, NO_ERROR, why)
 }
 
-function park(node: RaftNode, message: Message): void {
-  const { hall, now, books } = node
-  const { config } = hall
+function startFetchWait(node: RaftNode, message: Message): void {
+  const { context, now, leaderState } = node
+  const { config } = context
   const until = now + config.maxFetchWait
-  const from = hall.ids[message.from] as number
+  const from = context.ids[message.from] as number
   const nth = message.nth
-  const row = hall.writer.rowOfThree(now, node.subject, PARKED, rule.FETCH_PARKED, node.cause, -1, from, nth, until)
+  const row = context.writer.rowWithThreeFields(
+    now,
+    node.subject,
+    PARKED,
+    rule.FETCH_WAIT_STARTED,
+    node.cause,
+    -1,
+    from,
+    nth,
+    until,
+  )
   node.hasActed = true
   message.row = row
   message.until = until
   message.d = node.epoch
-  message.e = node.mark
-  books.park(message)
-  hall.clock.parkEndsAt(until, node.index, message)
+  message.e = node.highWatermark
+  leaderState.addWaitingFetch(message)
+  context.clock.scheduleFetchExpiry(until, node.index, message)
 }
 
 /** A parked Fetch is answered early: with an error, or by a new look that counts as a new fetch. */
-export function completeParked(node: RaftNode, message: Message, error: number, why: number): void {
-  const { hall, books } = node
-  if (!books.unpark(message)) return
-  const row = tellUnparked(node, message, why, node.cause)
+export function completeWaitingFetch(node: RaftNode, message: Message, error: number, why: number): void {
+  const { context, leaderState } = node
+  if (!leaderState.removeWaitingFetch(message)) return
+  const row = traceFetchCompleted(node, message, why, node.cause)
   if (error === NO_ERROR) {
     tryFetch(node, message)
-    answerFound(node, message)
-  } else answerEmpty(node, message, error)
-  hall.network.send(message, row, why)
+    buildFetchResponse(node, message)
+  } else buildEmptyFetchResponse(node, message, error)
+  context.network.send(message, row, why)
 }
 
 /** The maximum wait is over: the reply that was made when the Fetch arrived. */
-export function endPark(node: RaftNode, message: Message): void {
-  const { hall, books, index } = node
-  if (!books.unpark(message)) return
-  const row = tellUnparked(node, message, rule.PARK_ENDED, message.row)
+export function expireWaitingFetch(node: RaftNode, message: Message): void {
+  const { context, leaderState, index } = node
+  if (!leaderState.removeWaitingFetch(message)) return
+  const row = traceFetchCompleted(node, message, rule.FETCH_WAIT_EXPIRED, message.row)
   const { d: epoch, e: mark } = message
-  answerEmpty(node, message, NO_ERROR)
+  buildEmptyFetchResponse(node, message, NO_ERROR)
   message.epoch = epoch
   message.a = index
   message.c = mark
-  hall.network.send(message, row, rule.PARK_ENDED)
+  context.network.send(message, row, rule.FETCH_WAIT_EXPIRED)
 }
 
-function tellUnparked(node: RaftNode, message: Message, why: number, cause: number): number {
-  const { writer, ids } = node.hall
+function traceFetchCompleted(node: RaftNode, message: Message, why: number, cause: number): number {
+  const { writer, ids } = node.context
   const row = writer.row(node.now, node.subject, UNPARKED, why, cause, message.row)
   writer.twoFields(ids[message.from] as number, message.nth)
   return row

@@ -3,10 +3,10 @@
 // Kafka       raft/LeaderState, internals/BatchAccumulator (linger), internals/ThresholdPurgatory.
 // Leaves out  describing the quorum, changes of voters.
 
-import { NOBODY } from '../codes.ts'
+import { UNSET } from '../codes.ts'
 import type { Message } from '../messages.ts'
 
-export class LeaderBooks {
+export class LeaderState {
   /** The first offset of this leader's epoch. */
   epochStart = 0
   quorumDeadline = 0
@@ -16,7 +16,7 @@ export class LeaderBooks {
   tickRow = -1
   tickTargets: number[] = []
   /** By node: how far it has fetched, NOBODY: not known; when it last did. */
-  readonly ends: Int32Array
+  readonly endOffsets: Int32Array
   readonly lastFetch: Float64Array
   readonly acknowledged: Uint8Array
   /** Who has fetched since check-quorum was restarted, a bit a node. */
@@ -26,14 +26,14 @@ export class LeaderBooks {
   private readonly needed: number
   private readonly isVoter: Uint8Array
   /** Records that wait to be drained, and until when; a leader's first one waits for nothing. */
-  waiting = 0
+  pendingRecords = 0
   lingerUntil = Number.POSITIVE_INFINITY
   isLeaderChangeWaiting = false
-  resignAsked = false
+  resignRequested = false
   resignRow = -1
   appendRow = -1
   /** Parked fetches, by their message, in the order in which they came. */
-  readonly parked: Message[] = []
+  readonly waitingFetches: Message[] = []
 
   constructor(
     nodes: number,
@@ -41,7 +41,7 @@ export class LeaderBooks {
     readonly self: number,
     private readonly ticks: boolean,
   ) {
-    this.ends = new Int32Array(nodes)
+    this.endOffsets = new Int32Array(nodes)
     this.lastFetch = new Float64Array(nodes)
     this.acknowledged = new Uint8Array(nodes)
     this.needed = voters.length >> 1
@@ -54,15 +54,15 @@ export class LeaderBooks {
     this.epochStart = epochStart
     this.quorumDeadline = now + checkQuorum
     this.tickAt = this.ticks ? now : Number.POSITIVE_INFINITY
-    this.ends.fill(NOBODY)
-    this.lastFetch.fill(NOBODY)
+    this.endOffsets.fill(UNSET)
+    this.lastFetch.fill(UNSET)
     this.acknowledged.fill(0)
     this.acknowledged[this.self] = 1
     this.clearFetched()
-    this.waiting = 0
+    this.pendingRecords = 0
     this.lingerUntil = Number.POSITIVE_INFINITY
     this.isLeaderChangeWaiting = true
-    this.resignAsked = false
+    this.resignRequested = false
   }
 
   private clearFetched(): void {
@@ -71,7 +71,7 @@ export class LeaderBooks {
   }
 
   /** updateCheckQuorumForFollowingVoter: true where a majority, the leader among them, has fetched. */
-  noteFetched(voter: number): boolean {
+  countForCheckQuorum(voter: number): boolean {
     if (this.isVoter[voter] === 0) return false
     if ((this.fetched & (1 << voter)) === 0) {
       this.fetched |= 1 << voter
@@ -83,16 +83,16 @@ export class LeaderBooks {
   }
 
   /** ReplicaState.updateFollowerState. */
-  noteFetch(node: number, end: number, now: number): void {
-    this.ends[node] = end
+  updateFollowerState(node: number, end: number, now: number): void {
+    this.endOffsets[node] = end
     this.lastFetch[node] = Math.max(this.lastFetch[node] as number, now)
     this.acknowledged[node] = 1
   }
 
   /** maybeUpdateHighWatermark: the offset that a majority has reached, if it lies past the start of this epoch; else `mark`. */
-  markOf(mark: number): number {
+  nextHighWatermark(mark: number): number {
     const reached = this.descending(this.voters)[this.voters.length >> 1] as number
-    const end = this.ends[reached] as number
+    const end = this.endOffsets[reached] as number
     return end > this.epochStart && end > mark ? end : mark
   }
 
@@ -102,24 +102,24 @@ export class LeaderBooks {
   }
 
   private descending(voters: readonly number[]): number[] {
-    const { ends } = this
-    return [...voters].sort((a, b) => (ends[b] as number) - (ends[a] as number) || a - b)
+    const { endOffsets } = this
+    return [...voters].sort((a, b) => (endOffsets[b] as number) - (endOffsets[a] as number) || a - b)
   }
 
   /** A Fetch waits. */
-  park(message: Message): void {
-    this.parked.push(message)
+  addWaitingFetch(message: Message): void {
+    this.waitingFetches.push(message)
   }
 
   /** True where it was parked, and is not any longer. */
-  unpark(message: Message): boolean {
-    const { parked } = this
-    const last = parked.length - 1
+  removeWaitingFetch(message: Message): boolean {
+    const { waitingFetches } = this
+    const last = waitingFetches.length - 1
     let at = 0
-    while (at <= last && parked[at] !== message) at++
+    while (at <= last && waitingFetches[at] !== message) at++
     if (at > last) return false
-    for (let i = at; i < last; i++) parked[i] = parked[i + 1] as Message
-    parked.pop()
+    for (let i = at; i < last; i++) waitingFetches[i] = waitingFetches[i + 1] as Message
+    waitingFetches.pop()
     return true
   }
 }

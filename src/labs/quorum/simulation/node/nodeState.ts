@@ -1,10 +1,10 @@
 // The state of one raft node: role, epoch, log, timers and process. RaftNode extends it, so a node is a single object on the hot path.
 
 import * as rule from '../../trace/rules.ts'
-import { ABSENT, NOBODY } from '../codes.ts'
-import type { Hall } from '../context.ts'
+import { ABSENT, UNSET } from '../codes.ts'
+import type { QuorumContext } from '../context.ts'
 import type { Message } from '../messages.ts'
-import { LeaderBooks } from './leaderState.ts'
+import { LeaderState } from './leaderState.ts'
 import { RaftLog } from './raftLog.ts'
 import { RequestSlots } from './requestSlots.ts'
 import { Tally } from './votes.ts'
@@ -15,24 +15,24 @@ export abstract class NodeState {
   readonly isVoter: boolean
   readonly log = new RaftLog()
   readonly slots: RequestSlots
-  readonly books: LeaderBooks
+  readonly leaderState: LeaderState
   readonly tally: Tally
 
   // QuorumState.
   role = ABSENT
   epoch = 0
-  leader = NOBODY
-  voted = NOBODY
-  mark = NOBODY
+  leader = UNSET
+  voted = UNSET
+  highWatermark = UNSET
   // What the vote file holds.
   storedEpoch = 0
-  storedLeader = NOBODY
-  storedVote = NOBODY
+  storedLeader = UNSET
+  storedVote = UNSET
   // Deadlines of the present state, and the rows that armed them.
   fetchDeadline = 0
   updateVoterAt = 0
   electionDeadline = 0
-  backoffUntil = NOBODY
+  backoffUntil = UNSET
   roleRow = -1
   timerRow = -1
   backoffRow = -1
@@ -46,10 +46,10 @@ export abstract class NodeState {
   // The process.
   /** When it first looks by itself, and the high watermark it knows when it first starts. */
   firstWake = 0
-  markAtStart = NOBODY
+  initialHighWatermark = UNSET
   /** How many times it has begun. */
-  life = 0
-  pausedUntil = NOBODY
+  incarnation = 0
+  pausedUntil = UNSET
   shutdownDeadline = Number.POSITIVE_INFINITY
   isShuttingDown = false
   /** What came during a pause. */
@@ -61,27 +61,27 @@ export abstract class NodeState {
   wakesAt = Number.POSITIVE_INFINITY
   waitRule: number = rule.WAIT_MESSAGE
   waitRow = -1
-  toldWaitRule = -1
+  tracedWaitRule = -1
   isSpinning = false
-  spunAt = NOBODY
+  spunAt = UNSET
   /** Whether the present step has changed anything. */
   hasActed = false
 
   constructor(
-    readonly hall: Hall,
+    readonly context: QuorumContext,
     readonly index: number,
   ) {
-    const { ids, voters, config, behaviour } = hall
+    const { ids, voters, config, behaviour } = context
     this.id = ids[index] as number
     this.subject = index + 1
     this.isVoter = voters.includes(index)
     this.slots = new RequestSlots(ids.length, config.requestTimeout, config.retryBackoff)
-    this.books = new LeaderBooks(ids.length, voters, index, behaviour.beginQuorumEpoch !== 'until acknowledged')
+    this.leaderState = new LeaderState(ids.length, voters, index, behaviour.beginQuorumEpoch !== 'until acknowledged')
     this.tally = new Tally(ids.length, voters)
     this.endAcknowledged = new Uint8Array(ids.length)
   }
 
   get now(): number {
-    return this.hall.clock.now
+    return this.context.clock.now
   }
 }

@@ -5,21 +5,21 @@
 
 import * as rule from '../../trace/rules.ts'
 import {
-  BEGIN,
+  BEGIN_EPOCH,
   CANDIDATE,
-  END,
+  END_EPOCH,
   FOLLOWER,
   LEADER,
-  NOBODY,
   PRE_VOTE,
   PROSPECTIVE,
   RESIGNED,
   UNATTACHED,
+  UNSET,
   UPDATE_VOTER,
   VOTE,
   VOTED,
 } from '../codes.ts'
-import { advanceMark, completeAll } from './fetches.ts'
+import { advanceHighWatermark, completeWaitingFetches } from './fetches.ts'
 import type { RaftNode } from './raftNode.ts'
 import {
   fetchFromAnyVoter,
@@ -27,7 +27,7 @@ import {
   fetchFromBootstrap,
   fetchFromLeader,
   isReady,
-  request,
+  sendRequest,
   waitAfterSend,
 } from './sendRequests.ts'
 import { toCandidate, toFollower, toProspective, toResigned, toUnattached, updateVoterPeriod } from './transitions.ts'
@@ -54,14 +54,14 @@ export function poll(node: RaftNode): void {
 // Followers.
 
 function pollFollowerAsVoter(node: RaftNode): void {
-  const { hall, now } = node
-  const { behaviour } = hall
-  if (node.isShuttingDown) return node.again()
+  const { context, now } = node
+  const { behaviour } = context
+  if (node.isShuttingDown) return node.pollAgain()
   if (now >= node.fetchDeadline) {
     node.armedBy = node.timerRow
     if (behaviour.preVote === 'asked') toProspective(node, rule.FETCH_TIMED_OUT)
     else toCandidate(node, rule.FETCH_TIMED_OUT)
-    return node.again()
+    return node.pollAgain()
   }
   const sends = behaviour.updateVoter === 'sent' || behaviour.updateVoter === 'sent, bounds the wait'
   if (now >= node.updateVoterAt && sends && !node.hasUpdatedLeader) updateVoter(node)
@@ -77,16 +77,16 @@ function pollFollowerAsVoter(node: RaftNode): void {
 
 /** maybeSendUpdateVoterRequest: the timer starts anew only where the request could go out. */
 function updateVoter(node: RaftNode): void {
-  const { leader, hall } = node
+  const { leader, context } = node
   if (!isReady(node, leader)) return
-  const message = hall.messages.make(UPDATE_VOTER, node.index, leader, node.epoch)
-  request(node, message, rule.UPDATE_VOTER_SENT, node.cause)
+  const message = context.messages.make(UPDATE_VOTER, node.index, leader, node.epoch)
+  sendRequest(node, message, rule.UPDATE_VOTER_SENT, node.cause)
   waitAfterSend(node, leader)
   node.updateVoterAt = node.now + updateVoterPeriod(node)
 }
 
 function pollFollowerAsObserver(node: RaftNode): void {
-  const { behaviour } = node.hall
+  const { behaviour } = node.context
   const isOver = node.now >= node.fetchDeadline
   if (isOver && behaviour.requestSlots === 'by id') return fetchFromAnyVoter(node)
   if (isOver && behaviour.observerFetches === 'bootstrap once timed out') fetchFromBootstrap(node)
@@ -97,15 +97,15 @@ function pollFollowerAsObserver(node: RaftNode): void {
 // Those without a leader.
 
 function pollUnattachedAsVoter(node: RaftNode): void {
-  const { hall, now } = node
+  const { context, now } = node
   if (node.isShuttingDown) return waitForShutdown(node)
   if (now >= node.electionDeadline) {
     node.armedBy = node.timerRow
-    if (hall.behaviour.preVote === 'asked') toProspective(node, rule.ELECTION_TIMED_OUT)
+    if (context.behaviour.preVote === 'asked') toProspective(node, rule.ELECTION_TIMED_OUT)
     else toCandidate(node, rule.ELECTION_TIMED_OUT)
-    return node.again()
+    return node.pollAgain()
   }
-  if (hall.behaviour.voterFetches === 'best node') fetchFromBootstrap(node)
+  if (context.behaviour.voterFetches === 'best node') fetchFromBootstrap(node)
   waitForElection(node)
 }
 
@@ -117,41 +117,41 @@ function pollUnattachedAsObserver(node: RaftNode): void {
 const waitForElection = (node: RaftNode): void => node.wait(node.electionDeadline, rule.WAIT_ELECTION)
 
 const waitForShutdown = (node: RaftNode): void =>
-  node.wait(node.shutdownDeadline, rule.WAIT_SHUTDOWN, node.books.resignRow)
+  node.wait(node.shutdownDeadline, rule.WAIT_SHUTDOWN, node.leaderState.resignRow)
 
 function pollProspective(node: RaftNode): void {
   if (node.isShuttingDown) {
     waitForShutdown(node)
-    return askForVotes(node, PRE_VOTE)
+    return sendVoteRequests(node, PRE_VOTE)
   }
   if (node.now >= node.electionDeadline) {
     node.armedBy = node.timerRow
     giveUpPreVote(node, rule.ELECTION_TIMED_OUT)
-    return node.again()
+    return node.pollAgain()
   }
-  askForVotes(node, PRE_VOTE)
+  sendVoteRequests(node, PRE_VOTE)
   waitForElection(node)
 }
 
 /** Back to the leader where it is known. */
 export function giveUpPreVote(node: RaftNode, why: number): void {
-  if (node.leader === NOBODY) toUnattached(node, node.epoch, why)
+  if (node.leader === UNSET) toUnattached(node, node.epoch, why)
   else toFollower(node, node.epoch, node.leader, why)
 }
 
 function pollCandidate(node: RaftNode): void {
-  const { now, hall } = node
-  const { preVote } = hall.behaviour
+  const { now, context } = node
+  const { preVote } = context.behaviour
   if (node.isShuttingDown) {
     waitForShutdown(node)
-    return askForVotes(node, VOTE)
+    return sendVoteRequests(node, VOTE)
   }
-  if (node.backoffUntil !== NOBODY) {
+  if (node.backoffUntil !== UNSET) {
     if (now < node.backoffUntil) return node.wait(node.backoffUntil, rule.WAIT_CANDIDATE_BACKOFF)
     node.armedBy = node.backoffRow
     if (preVote === 'asked') toProspective(node, rule.BACKED_OFF)
     else toCandidate(node, rule.BACKED_OFF)
-    return node.again()
+    return node.pollAgain()
   }
   if (now >= node.electionDeadline) {
     node.armedBy = node.timerRow
@@ -160,24 +160,24 @@ function pollCandidate(node: RaftNode): void {
       return node.wait(node.backoffUntil, rule.WAIT_CANDIDATE_BACKOFF)
     }
     toProspective(node, rule.ELECTION_TIMED_OUT)
-    return node.again()
+    return node.pollAgain()
   }
-  askForVotes(node, VOTE)
+  sendVoteRequests(node, VOTE)
   waitForElection(node)
 }
 
 /** maybeSendVoteRequests: as long as it can still win. */
-function askForVotes(node: RaftNode, kind: number): void {
-  const { tally, hall, log } = node
+function sendVoteRequests(node: RaftNode, kind: number): void {
+  const { tally, context, log } = node
   if (tally.isLost) return
-  const { messages } = hall
+  const { messages } = context
   const { cause } = node
-  for (const voter of hall.voters) {
+  for (const voter of context.voters) {
     if (!tally.isUnrecorded(voter) || !isReady(node, voter)) continue
     const message = messages.make(kind, node.index, voter, node.epoch)
     message.a = log.end
     message.b = log.lastEpoch
-    request(node, message, rule.VOTE_SENT, node.cause)
+    sendRequest(node, message, rule.VOTE_SENT, node.cause)
     node.cause = cause
     waitAfterSend(node, voter)
   }
@@ -185,9 +185,9 @@ function askForVotes(node: RaftNode, kind: number): void {
 
 /** binaryExponentialElectionBackoffMs, by chance. */
 export function backOff(node: RaftNode, why: number): void {
-  const { hall, retries } = node
-  const { candidateBackoff } = hall.behaviour
-  const max = hall.config.electionBackoffMax
+  const { context, retries } = node
+  const { candidateBackoff } = context.behaviour
+  const max = context.config.electionBackoffMax
   const power = 1 << Math.min(candidateBackoff === 'hundreds' ? 21 : 11, retries)
   let length: number
   if (candidateBackoff === 'hundreds') length = Math.min(100 * node.drawBackoff(power), max)
@@ -202,89 +202,90 @@ export function backOff(node: RaftNode, why: number): void {
 // Leaders, and those who were.
 
 function pollLeader(node: RaftNode): void {
-  const { books, now, hall } = node
-  const isAlone = hall.voters.length === 1
-  const isOver = !isAlone && now >= books.quorumDeadline
-  if (node.isShuttingDown || books.resignAsked || isOver) {
-    const isAsked = node.isShuttingDown || books.resignAsked
-    node.armedBy = isAsked ? -1 : books.quorumRow
-    if (isAsked && books.resignRow >= 0) node.cause = books.resignRow
-    toResigned(node, isAsked ? rule.RESIGN_ASKED : rule.CHECK_QUORUM_EXPIRED)
-    return node.again()
+  const { leaderState, now, context } = node
+  const isAlone = context.voters.length === 1
+  const isOver = !isAlone && now >= leaderState.quorumDeadline
+  if (node.isShuttingDown || leaderState.resignRequested || isOver) {
+    const isAsked = node.isShuttingDown || leaderState.resignRequested
+    node.armedBy = isAsked ? -1 : leaderState.quorumRow
+    if (isAsked && leaderState.resignRow >= 0) node.cause = leaderState.resignRow
+    toResigned(node, isAsked ? rule.RESIGN_REQUESTED : rule.CHECK_QUORUM_EXPIRED)
+    return node.pollAgain()
   }
   drain(node)
-  if (hall.behaviour.beginQuorumEpoch === 'until acknowledged') tellUnacknowledged(node)
-  else if (now < books.tickAt) node.wait(books.tickAt, rule.WAIT_TICK)
+  if (context.behaviour.beginQuorumEpoch === 'until acknowledged') notifyUnacknowledgedVoters(node)
+  else if (now < leaderState.tickAt) node.wait(leaderState.tickAt, rule.WAIT_TICK)
   else tick(node)
-  if (!isAlone) node.wait(books.quorumDeadline, rule.WAIT_CHECK_QUORUM)
+  if (!isAlone) node.wait(leaderState.quorumDeadline, rule.WAIT_CHECK_QUORUM)
 }
 
 /** maybeAppendBatches, flushLeaderLog. */
 function drain(node: RaftNode): void {
-  const { books, log, now, hall } = node
-  if (!books.isLeaderChangeWaiting && now < books.lingerUntil)
-    return node.wait(books.lingerUntil, rule.WAIT_LINGER_APPEND, books.appendRow)
-  log.end += books.waiting + (books.isLeaderChangeWaiting ? 1 : 0)
-  node.logChanged(books.isLeaderChangeWaiting ? rule.LEADER_CHANGE_APPENDED : rule.RECORDS_APPENDED)
-  books.isLeaderChangeWaiting = false
-  books.waiting = 0
-  books.lingerUntil = Number.POSITIVE_INFINITY
-  books.ends[node.index] = log.end
-  if (hall.voters.length === 1 || log.end > node.mark) advanceMark(node)
-  completeAll(node, log.end, rule.PARK_LOG_GREW)
+  const { leaderState, log, now, context } = node
+  if (!leaderState.isLeaderChangeWaiting && now < leaderState.lingerUntil)
+    return node.wait(leaderState.lingerUntil, rule.WAIT_LINGER_APPEND, leaderState.appendRow)
+  log.end += leaderState.pendingRecords + (leaderState.isLeaderChangeWaiting ? 1 : 0)
+  node.logChanged(leaderState.isLeaderChangeWaiting ? rule.LEADER_CHANGE_APPENDED : rule.RECORDS_APPENDED)
+  leaderState.isLeaderChangeWaiting = false
+  leaderState.pendingRecords = 0
+  leaderState.lingerUntil = Number.POSITIVE_INFINITY
+  leaderState.endOffsets[node.index] = log.end
+  if (context.voters.length === 1 || log.end > node.highWatermark) advanceHighWatermark(node)
+  completeWaitingFetches(node, log.end, rule.FETCH_WAIT_LOG_GREW)
   // To 3.8 the wait is what it was before the drain: none.
-  if (hall.behaviour.beginQuorumEpoch === 'until acknowledged') node.again()
+  if (context.behaviour.beginQuorumEpoch === 'until acknowledged') node.pollAgain()
 }
 
 /** To 3.8: at every poll to those that have neither acknowledged nor fetched. */
-function tellUnacknowledged(node: RaftNode): void {
-  const { books, hall } = node
-  for (const voter of hall.voters)
-    if (books.acknowledged[voter] === 0 && isReady(node, voter)) sendBegin(node, voter, rule.BEGIN_UNACKNOWLEDGED)
+function notifyUnacknowledgedVoters(node: RaftNode): void {
+  const { leaderState, context } = node
+  for (const voter of context.voters)
+    if (leaderState.acknowledged[voter] === 0 && isReady(node, voter))
+      sendBeginQuorumEpoch(node, voter, rule.BEGIN_UNACKNOWLEDGED)
 }
 
 /** maybeSendBeginQuorumEpochRequests: the timer starts anew with the tick's own time, whether or not a slot was free. */
 function tick(node: RaftNode): void {
-  const { books, hall, now } = node
-  const half = Math.trunc(hall.config.fetchTimeout / 2)
-  const staleOnly = hall.behaviour.beginQuorumEpoch === 'stale voters'
+  const { leaderState, context, now } = node
+  const half = Math.trunc(context.config.fetchTimeout / 2)
+  const staleOnly = context.behaviour.beginQuorumEpoch === 'stale voters'
   const { cause } = node
-  node.armedBy = books.tickRow
-  books.tickTargets.length = 0
-  for (const voter of hall.voters) {
+  node.armedBy = leaderState.tickRow
+  leaderState.tickTargets.length = 0
+  for (const voter of context.voters) {
     if (voter === node.index) continue
-    const last = books.lastFetch[voter] as number
-    if (staleOnly && last !== NOBODY && now - last < half) continue
-    books.tickTargets.push(voter)
-    if (isReady(node, voter)) sendBegin(node, voter, rule.BEGIN_TICK)
+    const last = leaderState.lastFetch[voter] as number
+    if (staleOnly && last !== UNSET && now - last < half) continue
+    leaderState.tickTargets.push(voter)
+    if (isReady(node, voter)) sendBeginQuorumEpoch(node, voter, rule.BEGIN_TICK)
     node.cause = cause
   }
-  books.tickAt = now + half
+  leaderState.tickAt = now + half
   node.ticked()
 }
 
-function sendBegin(node: RaftNode, voter: number, why: number): void {
-  const message = node.hall.messages.make(BEGIN, node.index, voter, node.epoch)
-  request(node, message, why, node.cause)
+function sendBeginQuorumEpoch(node: RaftNode, voter: number, why: number): void {
+  const message = node.context.messages.make(BEGIN_EPOCH, node.index, voter, node.epoch)
+  sendRequest(node, message, why, node.cause)
   waitAfterSend(node, voter)
 }
 
 function pollResigned(node: RaftNode): void {
-  const { hall, now, successors } = node
-  const { messages, behaviour } = hall
+  const { context, now, successors } = node
+  const { messages, behaviour } = context
   const { cause } = node
-  for (const voter of hall.voters) {
+  for (const voter of context.voters) {
     if (voter === node.index || node.endAcknowledged[voter] === 1 || !isReady(node, voter)) continue
-    const message = messages.make(END, node.index, voter, node.epoch)
+    const message = messages.make(END_EPOCH, node.index, voter, node.epoch)
     message.successors = successors
-    request(node, message, rule.END_SENT, node.cause)
+    sendRequest(node, message, rule.END_SENT, node.cause)
     node.cause = cause
     waitAfterSend(node, voter)
   }
   if (node.isShuttingDown) return waitForShutdown(node)
   if (now < node.electionDeadline) return waitForElection(node)
   node.armedBy = node.timerRow
-  if (behaviour.afterResigned === 'Candidate' && node.isVoter) toCandidate(node, rule.RESIGNED_LONG_ENOUGH)
-  else toUnattached(node, node.epoch + 1, rule.RESIGNED_LONG_ENOUGH)
-  node.again()
+  if (behaviour.afterResigned === 'Candidate' && node.isVoter) toCandidate(node, rule.RESIGNED_TIMED_OUT)
+  else toUnattached(node, node.epoch + 1, rule.RESIGNED_TIMED_OUT)
+  node.pollAgain()
 }

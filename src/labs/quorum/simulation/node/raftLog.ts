@@ -13,21 +13,21 @@ export class RaftLog {
   lastEpoch = 0
   /** Its epochs, and where each begins; both ascend. Changed in place: who elects for a day goes through many thousands. */
   private readonly epochs: number[] = []
-  private readonly froms: number[] = []
+  private readonly startOffsets: number[] = []
   /** What `endOfEpoch` found. */
   foundEpoch = 0
   foundEnd = 0
 
   private push(epoch: number, from: number): void {
     this.epochs.push(epoch)
-    this.froms.push(from)
+    this.startOffsets.push(from)
     this.lastEpoch = epoch
   }
 
   /** Leaves the first so many epochs. */
   private keep(count: number): void {
     this.epochs.length = count
-    this.froms.length = count
+    this.startOffsets.length = count
     this.lastEpoch = this.epochs.at(-1) ?? 0
   }
 
@@ -45,15 +45,15 @@ export class RaftLog {
 
   /** endOffsetForEpoch: the end of the last epoch that is not above `epoch`, into `foundEpoch` and `foundEnd`. */
   endOfEpoch(epoch: number): void {
-    const { epochs, froms } = this
+    const { epochs, startOffsets } = this
     const next = upperBound(epochs, epoch)
     const isLast = next === epochs.length
     this.foundEpoch = isLast ? this.lastEpoch : (epochs[next - 1] ?? epoch)
-    this.foundEnd = isLast ? this.end : (froms[next] as number)
+    this.foundEnd = isLast ? this.end : (startOffsets[next] as number)
   }
 
   /** validateOffsetAndEpoch: this log holds `offset` in `epoch`; else `foundEpoch` and `foundEnd` say where they diverge. */
-  holds(offset: number, epoch: number): boolean {
+  isValidOffset(offset: number, epoch: number): boolean {
     if (offset === this.end && epoch === this.lastEpoch) return true
     if (offset === 0 && epoch === 0) return true
     this.endOfEpoch(epoch)
@@ -62,17 +62,17 @@ export class RaftLog {
 
   /** The epochs of the records from `offset` on; those that hold none are left out. */
   epochsFrom(offset: number): Epochs {
-    const { epochs, froms, end } = this
+    const { epochs, startOffsets, end } = this
     const found: { epoch: number; from: number }[] = []
-    for (let i = Math.max(upperBound(froms, offset) - 1, 0); i < epochs.length; i++) {
-      const [epoch, from, to] = [epochs[i] as number, froms[i] as number, froms[i + 1] ?? end]
+    for (let i = Math.max(upperBound(startOffsets, offset) - 1, 0); i < epochs.length; i++) {
+      const [epoch, from, to] = [epochs[i] as number, startOffsets[i] as number, startOffsets[i + 1] ?? end]
       if (to > offset && to > from) found.push({ epoch, from: Math.max(from, offset) })
     }
     return found
   }
 
   /** appendAsFollower: the records of `epochs`, up to `end`. */
-  take(epochs: Epochs, end: number): void {
+  appendAsFollower(epochs: Epochs, end: number): void {
     for (const { epoch, from } of epochs) if (epoch > this.lastEpoch) this.push(epoch, from)
     this.end = end
   }
@@ -82,6 +82,6 @@ export class RaftLog {
     this.endOfEpoch(epoch)
     const at = this.foundEpoch === epoch ? Math.min(this.foundEnd, end) : this.foundEnd
     this.end = at
-    this.keep(lowerBound(this.froms, at))
+    this.keep(lowerBound(this.startOffsets, at))
   }
 }

@@ -4,12 +4,12 @@
 // Kafka       raft/QuorumState and its states (FollowerState, CandidateState, ...), KafkaRaftClient.
 // Leaves out  snapshots, dynamic voters, listeners.
 
-import { below } from '../../../../core/engine/randomSource.ts'
+import { uniformIntBelow } from '../../../../core/engine/randomSource.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { word } from '../../../../core/trace/words.ts'
 import * as kind from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
-import { CANDIDATE, FOLLOWER, LEADER, messageWords, NOBODY, PROSPECTIVE, RESIGNED, roleWords } from '../codes.ts'
+import { CANDIDATE, FOLLOWER, LEADER, messageWords, PROSPECTIVE, RESIGNED, roleWords, UNSET } from '../codes.ts'
 import type { Message } from '../messages.ts'
 import { NodeState } from './nodeState.ts'
 
@@ -19,28 +19,28 @@ const BOOTSTRAP = word('bootstrap')
 
 // What a step may have changed, in the order in which it is told at the end of the step.
 const LOG = 0
-const MARK = 1
+const HIGH_WATERMARK = 1
 const VOTES = 2
 const FETCH_TIMER = 3
 const ELECTION_TIMER = 4
-const BACKS_OFF = 5
+const BACKOFF_TIMER = 5
 const QUORUM_TIMER = 6
 const TICK = 7
-const CHANGES = 8
+const CHANGE_COUNT = 8
 
 /** Nothing of the kind has been told in this state. */
-const UNTOLD = -2
+const NOT_TRACED = -2
 
 export class RaftNode extends NodeState {
   private changes = 0
-  private readonly changeRule = new Uint16Array(CHANGES)
-  private readonly changeCause = new Int32Array(CHANGES)
-  private readonly changeArmedBy = new Int32Array(CHANGES)
-  private toldEnd = 0
-  private toldEpoch = 0
-  private toldMark = NOBODY
-  private toldDeadline = UNTOLD
-  private toldQuorum = UNTOLD
+  private readonly changeRule = new Uint16Array(CHANGE_COUNT)
+  private readonly changeCause = new Int32Array(CHANGE_COUNT)
+  private readonly changeArmedBy = new Int32Array(CHANGE_COUNT)
+  private tracedEnd = 0
+  private tracedEpoch = 0
+  private tracedHighWatermark = UNSET
+  private tracedDeadline = NOT_TRACED
+  private tracedQuorumDeadline = NOT_TRACED
   private fetchTimeLeft = NONE
   private readonly drawn = { election: 0, backoff: 0, bootstrap: 0 }
 
@@ -48,7 +48,7 @@ export class RaftNode extends NodeState {
 
   /** randomElectionTimeoutMs: E + rnd(E). */
   drawElectionTimeout(): number {
-    const { electionTimeout } = this.hall.config
+    const { electionTimeout } = this.context.config
     if (electionTimeout === 0) return 0
     return electionTimeout + this.draw(ELECTION, this.drawn.election++, electionTimeout)
   }
@@ -62,7 +62,7 @@ export class RaftNode extends NodeState {
   }
 
   private draw(name: number, nth: number, bound: number): number {
-    return this.hall.chance.draw(this.now, name, this.id, nth, bound, below, 0)
+    return this.context.chance.draw(this.now, name, this.id, nth, bound, uniformIntBelow, 0)
   }
 
   // Rows.
@@ -70,14 +70,14 @@ export class RaftNode extends NodeState {
   /** Begins a row about this node. */
   row(what: number, why: number, cause = this.cause, armedBy = this.armedBy): number {
     this.hasActed = true
-    return this.hall.writer.row(this.now, this.subject, what, why, cause, armedBy)
+    return this.context.writer.row(this.now, this.subject, what, why, cause, armedBy)
   }
 
   /** A row about a message to or from another node. */
   messageRow(what: number, why: number, message: Message, other: number, cause: number): number {
-    const { writer, ids } = this.hall
+    const { writer, ids } = this.context
     this.hasActed = true
-    return writer.rowOfThree(
+    return writer.rowWithThreeFields(
       this.now,
       this.subject,
       what,
@@ -101,16 +101,16 @@ export class RaftNode extends NodeState {
   }
 
   /** The next step follows at once. */
-  again(): void {
-    this.wait(this.now, rule.WAIT_NOTHING)
+  pollAgain(): void {
+    this.wait(this.now, rule.WAIT_ZERO)
   }
 
   /**
    * The next instant at which a look could find anything else than one now, if nothing comes: the first end of a timer or of a slot that
    * lies ahead. A thread that spins for a day would look each millisecond, and find nothing.
    */
-  nextLook(): number {
-    const { now, books } = this
+  nextDeadline(): number {
+    const { now, leaderState } = this
     const ahead = (at: number): number => (at > now ? at : Number.POSITIVE_INFINITY)
     return Math.min(
       ahead(this.fetchDeadline),
@@ -118,10 +118,10 @@ export class RaftNode extends NodeState {
       ahead(this.electionDeadline),
       ahead(this.backoffUntil),
       ahead(this.shutdownDeadline),
-      ahead(books.tickAt),
-      ahead(books.quorumDeadline),
-      ahead(books.lingerUntil),
-      this.slots.nextEnd(now),
+      ahead(leaderState.tickAt),
+      ahead(leaderState.quorumDeadline),
+      ahead(leaderState.lingerUntil),
+      this.slots.nextDeadline(now),
     )
   }
 
@@ -134,9 +134,9 @@ export class RaftNode extends NodeState {
       case rule.WAIT_CANDIDATE_BACKOFF:
         return this.backoffRow
       case rule.WAIT_TICK:
-        return this.books.tickRow
+        return this.leaderState.tickRow
       case rule.WAIT_CHECK_QUORUM:
-        return this.books.quorumRow
+        return this.leaderState.quorumRow
       default:
         return this.waitRow >= 0 ? this.waitRow : this.cause
     }
@@ -156,9 +156,9 @@ export class RaftNode extends NodeState {
     this.changed(LOG, why)
   }
 
-  setMark(mark: number, why: number): void {
-    this.mark = mark
-    this.changed(MARK, why)
+  setHighWatermark(mark: number, why: number): void {
+    this.highWatermark = mark
+    this.changed(HIGH_WATERMARK, why)
   }
 
   votesChanged(why: number): void {
@@ -167,7 +167,7 @@ export class RaftNode extends NodeState {
 
   /** The fetch timer now ends at `deadline`. */
   setFetchTimer(deadline: number, why: number): void {
-    this.fetchTimeLeft = this.toldDeadline === UNTOLD ? NONE : Math.max(0, this.fetchDeadline - this.now)
+    this.fetchTimeLeft = this.tracedDeadline === NOT_TRACED ? NONE : Math.max(0, this.fetchDeadline - this.now)
     this.fetchDeadline = deadline
     // Until its own row is told, at the end of the step.
     this.timerRow = this.cause
@@ -183,12 +183,12 @@ export class RaftNode extends NodeState {
   setBackoff(until: number, why: number): void {
     this.backoffUntil = until
     this.backoffRow = this.cause
-    this.changed(BACKS_OFF, why)
+    this.changed(BACKOFF_TIMER, why)
   }
 
   setQuorumTimer(deadline: number, why: number): void {
-    this.books.quorumDeadline = deadline
-    this.books.quorumRow = this.cause
+    this.leaderState.quorumDeadline = deadline
+    this.leaderState.quorumRow = this.cause
     this.changed(QUORUM_TIMER, why)
   }
 
@@ -197,22 +197,22 @@ export class RaftNode extends NodeState {
   }
 
   /** Tells what the step has changed. */
-  tellChanges(): void {
+  traceChanges(): void {
     const { changes } = this
     if (changes === 0) return
     this.changes = 0
-    if (changes & (1 << LOG)) this.tellLog()
-    if (changes & (1 << MARK)) this.tellMark()
-    if (changes & (1 << VOTES)) this.tellVotes()
-    if (changes & (1 << FETCH_TIMER)) this.tellFetchTimer()
-    if (changes & (1 << ELECTION_TIMER)) this.tellElectionTimer()
-    if (changes & (1 << BACKS_OFF)) this.tellBackoff()
-    if (changes & (1 << QUORUM_TIMER)) this.tellQuorumTimer()
-    if (changes & (1 << TICK)) this.tellTick()
+    if (changes & (1 << LOG)) this.traceLog()
+    if (changes & (1 << HIGH_WATERMARK)) this.traceHighWatermark()
+    if (changes & (1 << VOTES)) this.traceVotes()
+    if (changes & (1 << FETCH_TIMER)) this.traceFetchTimer()
+    if (changes & (1 << ELECTION_TIMER)) this.traceElectionTimer()
+    if (changes & (1 << BACKOFF_TIMER)) this.traceBackoff()
+    if (changes & (1 << QUORUM_TIMER)) this.traceQuorumTimer()
+    if (changes & (1 << TICK)) this.traceTick()
   }
 
   private changeRow(what: number, change: number): number {
-    return this.hall.writer.row(
+    return this.context.writer.row(
       this.now,
       this.subject,
       what,
@@ -222,66 +222,66 @@ export class RaftNode extends NodeState {
     )
   }
 
-  private tellLog(): void {
+  private traceLog(): void {
     const { end, lastEpoch } = this.log
-    if (end === this.toldEnd && lastEpoch === this.toldEpoch) return
-    this.toldEnd = end
-    this.toldEpoch = lastEpoch
+    if (end === this.tracedEnd && lastEpoch === this.tracedEpoch) return
+    this.tracedEnd = end
+    this.tracedEpoch = lastEpoch
     this.changeRow(kind.LOG, LOG)
-    this.hall.writer.field(end)
-    this.hall.writer.field(lastEpoch)
+    this.context.writer.field(end)
+    this.context.writer.field(lastEpoch)
   }
 
-  private tellMark(): void {
-    if (this.mark === this.toldMark) return
-    this.toldMark = this.mark
-    this.changeRow(kind.HIGH_WATERMARK, MARK)
-    this.hall.writer.field(this.mark === NOBODY ? NONE : this.mark)
+  private traceHighWatermark(): void {
+    if (this.highWatermark === this.tracedHighWatermark) return
+    this.tracedHighWatermark = this.highWatermark
+    this.changeRow(kind.HIGH_WATERMARK, HIGH_WATERMARK)
+    this.context.writer.field(this.highWatermark === UNSET ? NONE : this.highWatermark)
   }
 
-  private tellVotes(): void {
+  private traceVotes(): void {
     if (this.role !== CANDIDATE && this.role !== PROSPECTIVE) return
     this.changeRow(kind.VOTES, VOTES)
-    this.hall.writer.field(this.tally.granted)
-    this.hall.writer.field(this.tally.rejected)
-    for (const voter of this.tally.who(true)) this.hall.writer.field(this.hall.ids[voter] as number)
-    for (const voter of this.tally.who(false)) this.hall.writer.field(this.hall.ids[voter] as number)
+    this.context.writer.field(this.tally.granted)
+    this.context.writer.field(this.tally.rejected)
+    for (const voter of this.tally.votersByResult(true)) this.context.writer.field(this.context.ids[voter] as number)
+    for (const voter of this.tally.votersByResult(false)) this.context.writer.field(this.context.ids[voter] as number)
   }
 
-  private tellFetchTimer(): void {
-    if (this.role !== FOLLOWER || this.fetchDeadline === this.toldDeadline) return
-    this.toldDeadline = this.fetchDeadline
+  private traceFetchTimer(): void {
+    if (this.role !== FOLLOWER || this.fetchDeadline === this.tracedDeadline) return
+    this.tracedDeadline = this.fetchDeadline
     this.timerRow = this.changeRow(kind.FETCH_TIMER, FETCH_TIMER)
-    this.hall.writer.twoFields(this.fetchDeadline, this.fetchTimeLeft)
+    this.context.writer.twoFields(this.fetchDeadline, this.fetchTimeLeft)
   }
 
-  private tellElectionTimer(): void {
-    if (this.role === FOLLOWER || this.role === LEADER || this.electionDeadline === this.toldDeadline) return
-    this.toldDeadline = this.electionDeadline
+  private traceElectionTimer(): void {
+    if (this.role === FOLLOWER || this.role === LEADER || this.electionDeadline === this.tracedDeadline) return
+    this.tracedDeadline = this.electionDeadline
     this.timerRow = this.changeRow(kind.ELECTION_TIMER, ELECTION_TIMER)
-    this.hall.writer.field(this.electionDeadline)
+    this.context.writer.field(this.electionDeadline)
   }
 
-  private tellBackoff(): void {
-    if (this.role !== CANDIDATE || this.backoffUntil === NOBODY) return
-    this.backoffRow = this.changeRow(kind.BACKOFF, BACKS_OFF)
-    this.hall.writer.field(this.backoffUntil)
+  private traceBackoff(): void {
+    if (this.role !== CANDIDATE || this.backoffUntil === UNSET) return
+    this.backoffRow = this.changeRow(kind.BACKOFF, BACKOFF_TIMER)
+    this.context.writer.field(this.backoffUntil)
   }
 
-  private tellQuorumTimer(): void {
-    const { books } = this
-    if (this.role !== LEADER || books.quorumDeadline === this.toldQuorum) return
-    this.toldQuorum = books.quorumDeadline
-    books.quorumRow = this.changeRow(kind.QUORUM_TIMER, QUORUM_TIMER)
-    this.hall.writer.field(books.quorumDeadline)
+  private traceQuorumTimer(): void {
+    const { leaderState } = this
+    if (this.role !== LEADER || leaderState.quorumDeadline === this.tracedQuorumDeadline) return
+    this.tracedQuorumDeadline = leaderState.quorumDeadline
+    leaderState.quorumRow = this.changeRow(kind.QUORUM_TIMER, QUORUM_TIMER)
+    this.context.writer.field(leaderState.quorumDeadline)
   }
 
-  private tellTick(): void {
-    const { books, hall } = this
+  private traceTick(): void {
+    const { leaderState, context } = this
     if (this.role !== LEADER) return
-    books.tickRow = this.changeRow(kind.TICK, TICK)
-    hall.writer.field(books.tickAt)
-    for (const target of books.tickTargets) hall.writer.field(hall.ids[target] as number)
+    leaderState.tickRow = this.changeRow(kind.TICK, TICK)
+    context.writer.field(leaderState.tickAt)
+    for (const target of leaderState.tickTargets) context.writer.field(context.ids[target] as number)
   }
 
   // States.
@@ -293,21 +293,21 @@ export class RaftNode extends NodeState {
     this.epoch = epoch
     this.leader = leader
     this.voted = voted
-    this.backoffUntil = NOBODY
-    this.toldDeadline = UNTOLD
-    this.toldQuorum = UNTOLD
+    this.backoffUntil = UNSET
+    this.tracedDeadline = NOT_TRACED
+    this.tracedQuorumDeadline = NOT_TRACED
     const row = this.row(kind.ROLE, why)
-    const { writer, ids } = this.hall
+    const { writer, ids } = this.context
     writer.field(roleWords[from] as number)
     writer.field(roleWords[role] as number)
     writer.field(epoch)
-    writer.field(leader === NOBODY ? NONE : (ids[leader] as number))
+    writer.field(leader === UNSET ? NONE : (ids[leader] as number))
     this.cause = row
     this.armedBy = -1
     this.roleRow = row
     this.timerRow = row
-    this.books.quorumRow = row
-    this.books.tickRow = row
+    this.leaderState.quorumRow = row
+    this.leaderState.tickRow = row
     if (role !== PROSPECTIVE && role !== RESIGNED) this.store()
   }
 
@@ -319,10 +319,10 @@ export class RaftNode extends NodeState {
   }
 
   /** As it stands at the start of the run: what it holds has been told. */
-  toldAll(): void {
+  markAllTraced(): void {
     this.changes = 0
-    this.toldEnd = this.log.end
-    this.toldEpoch = this.log.lastEpoch
-    this.toldMark = this.mark
+    this.tracedEnd = this.log.end
+    this.tracedEpoch = this.log.lastEpoch
+    this.tracedHighWatermark = this.highWatermark
   }
 }

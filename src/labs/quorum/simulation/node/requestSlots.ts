@@ -31,7 +31,7 @@ export class Slot {
     return this.state === AWAITING && now >= this.until
   }
 
-  backsOff(now: number): boolean {
+  isBackingOff(now: number): boolean {
     return this.state === BACKING_OFF && now < this.until
   }
 
@@ -90,7 +90,7 @@ export class RequestSlots {
   }
 
   /** The first end, past `now`, of what any slot waits for; Infinity: none waits. */
-  nextEnd(now: number): number {
+  nextDeadline(now: number): number {
     let first = Number.POSITIVE_INFINITY
     if (this.busy === 0) return first
     for (const { state, until } of this.all) if (state !== READY && until > now) first = Math.min(first, until)

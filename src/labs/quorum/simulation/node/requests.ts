@@ -5,24 +5,24 @@
 
 import * as rule from '../../trace/rules.ts'
 import {
-  BEGIN,
+  BEGIN_EPOCH,
   CANDIDATE,
-  END,
+  END_EPOCH,
   FENCED_EPOCH,
   FETCH,
   FOLLOWER,
   INVALID_REQUEST,
   LEADER,
   NO_ERROR,
-  NOBODY,
   PRE_VOTE,
   RESIGNED,
   TIMED_OUT,
+  UNSET,
   UPDATE_VOTER,
   VOTE,
 } from '../codes.ts'
 import type { Message } from '../messages.ts'
-import { handleFetch, leaderOnlyError, noteFetched } from './fetches.ts'
+import { handleFetch, leaderOnlyError, updateCheckQuorum } from './fetches.ts'
 import type { RaftNode } from './raftNode.ts'
 import { maybeTransition, storeVote, toUnattached } from './transitions.ts'
 
@@ -34,21 +34,21 @@ export function handleRequest(node: RaftNode, message: Message): void {
     case VOTE:
     case PRE_VOTE:
       return handleVote(node, message)
-    case BEGIN:
-      return handleBegin(node, message)
-    case END:
-      return handleEnd(node, message)
+    case BEGIN_EPOCH:
+      return handleBeginQuorumEpoch(node, message)
+    case END_EPOCH:
+      return handleEndQuorumEpoch(node, message)
     case UPDATE_VOTER:
       return handleUpdateVoter(node, message)
   }
 }
 
 /** Answers with the epoch and leader of now. `granted`: of a vote, else nothing. */
-function answer(node: RaftNode, message: Message, error: number, granted: number): void {
-  message.becomeAnswer(node.epoch, error)
+function respond(node: RaftNode, message: Message, error: number, granted: number): void {
+  message.becomeResponse(node.epoch, error)
   message.a = node.leader
   message.b = granted
-  node.hall.network.send(message, node.cause, rule.ANSWERED)
+  node.context.network.send(message, node.cause, rule.RESPONDED)
 }
 
 /** handleVoteRequest: a higher epoch is taken over first, whatever becomes of the vote. */
@@ -59,20 +59,20 @@ function handleVote(node: RaftNode, message: Message): void {
   const epoch = message.epoch
   const end = message.a
   const lastEpoch = message.b
-  if (isPreVote ? lastEpoch > epoch : lastEpoch >= epoch) return answer(node, message, INVALID_REQUEST, 0)
-  if (epoch < node.epoch) return answer(node, message, FENCED_EPOCH, 0)
+  if (isPreVote ? lastEpoch > epoch : lastEpoch >= epoch) return respond(node, message, INVALID_REQUEST, 0)
+  if (epoch < node.epoch) return respond(node, message, FENCED_EPOCH, 0)
   if (epoch > node.epoch) toUnattached(node, epoch, rule.HIGHER_EPOCH)
   const isUpToDate = lastEpoch > log.lastEpoch || (lastEpoch === log.lastEpoch && end >= log.end)
   const isGranted = isPreVote ? grantsPreVote(node, isUpToDate) : grantsVote(node, candidate, isUpToDate)
-  if (isGranted && !isPreVote && node.voted === NOBODY) storeVote(node, candidate)
-  answer(node, message, NO_ERROR, isGranted ? 1 : 0)
+  if (isGranted && !isPreVote && node.voted === UNSET) storeVote(node, candidate)
+  respond(node, message, NO_ERROR, isGranted ? 1 : 0)
 }
 
 /** canGrantVote, of a standard vote. */
 function grantsVote({ role, voted, leader }: RaftNode, candidate: number, isUpToDate: boolean): boolean {
   if (role === FOLLOWER || role === CANDIDATE || role === LEADER || role === RESIGNED) return false
-  if (voted !== NOBODY) return voted === candidate
-  return leader === NOBODY && isUpToDate
+  if (voted !== UNSET) return voted === candidate
+  return leader === UNSET && isUpToDate
 }
 
 /** canGrantVote, of a pre-vote: never where a leader has just been heard of. */
@@ -82,29 +82,29 @@ function grantsPreVote({ role, hasFetched }: RaftNode, isUpToDate: boolean): boo
 }
 
 /** handleBeginQuorumEpochRequest: to one who follows already it changes nothing. */
-function handleBegin(node: RaftNode, message: Message): void {
+function handleBeginQuorumEpoch(node: RaftNode, message: Message): void {
   const epoch = message.epoch
-  if (epoch < node.epoch) return answer(node, message, FENCED_EPOCH, 0)
+  if (epoch < node.epoch) return respond(node, message, FENCED_EPOCH, 0)
   maybeTransition(node, message.from, epoch)
-  answer(node, message, NO_ERROR, 0)
+  respond(node, message, NO_ERROR, 0)
 }
 
 /** handleEndQuorumEpochRequest: the fetch timer of a follower gets short, the first successor's most. */
-function handleEnd(node: RaftNode, message: Message): void {
+function handleEndQuorumEpoch(node: RaftNode, message: Message): void {
   const epoch = message.epoch
-  if (epoch < node.epoch) return answer(node, message, FENCED_EPOCH, 0)
+  if (epoch < node.epoch) return respond(node, message, FENCED_EPOCH, 0)
   const leader = message.from
   maybeTransition(node, leader, epoch)
   if (node.role === FOLLOWER && node.leader === leader) {
     const backoff = successorBackoff(node, message.successors)
     node.setFetchTimer(node.now + backoff, rule.FETCH_TIMER_SHORTENED)
   }
-  answer(node, message, NO_ERROR, 0)
+  respond(node, message, NO_ERROR, 0)
 }
 
 /** endEpochElectionBackoff, strictExponentialElectionBackoffMs, in Java's ints. */
 function successorBackoff(node: RaftNode, successors: readonly number[]): number {
-  const { config, behaviour } = node.hall
+  const { config, behaviour } = node.context
   const max = config.electionBackoffMax
   const position = successors.indexOf(node.index)
   // A leader that has just begun anew names nobody: then nobody waits.
@@ -117,8 +117,8 @@ function successorBackoff(node: RaftNode, successors: readonly number[]): number
 function handleUpdateVoter(node: RaftNode, message: Message): void {
   let error = leaderOnlyError(node, message.epoch)
   if (error === NO_ERROR) {
-    if (node.mark === NOBODY) error = TIMED_OUT
-    else noteFetched(node, message.from)
+    if (node.highWatermark === UNSET) error = TIMED_OUT
+    else updateCheckQuorum(node, message.from)
   }
-  answer(node, message, error, 0)
+  respond(node, message, error, 0)
 }

@@ -6,82 +6,82 @@
 import { IGNORED } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
 import {
-  ANSWER,
-  BEGIN,
+  BEGIN_EPOCH,
   CANDIDATE,
-  END,
+  END_EPOCH,
   FENCED_EPOCH,
   FETCH,
   FOLLOWER,
   LEADER,
   NO_ERROR,
-  NOBODY,
   NOT_AVAILABLE,
   NOT_LEADER,
   PRE_VOTE,
   PROSPECTIVE,
   RESIGNED,
+  RESPONSE,
   UNKNOWN_EPOCH,
+  UNSET,
   UPDATE_VOTER,
   VOTE,
 } from '../codes.ts'
 import type { Message } from '../messages.ts'
 import { backOff, giveUpPreVote } from './polls.ts'
 import type { RaftNode } from './raftNode.ts'
-import { maybeForward, maybeTransition, toFollower } from './transitions.ts'
+import { maybeTransition, maybeTransitionForward, toFollower } from './transitions.ts'
 
 /** handleResponse: an answer that its slot does not wait for is dropped. */
-export function handleAnswer(node: RaftNode, message: Message): void {
-  const { slots, hall } = node
-  const { messages } = hall
+export function handleResponse(node: RaftNode, message: Message): void {
+  const { slots, context } = node
+  const { messages } = context
   const { from, correlation } = message
   const slot = slots.of(from)
-  if (!slot.expects(correlation)) node.messageRow(IGNORED, rule.NOT_AWAITED, message, from, node.cause)
+  if (!slot.expects(correlation)) node.messageRow(IGNORED, rule.RESPONSE_NOT_EXPECTED, message, from, node.cause)
   else {
-    const isGood = handled(node, message)
+    const isGood = dispatchResponse(node, message)
     // A transition on the way has forgotten all slots.
     if (slot.expects(correlation)) {
       if (isGood) slots.reset(slot)
       else slots.failed(slot, node.now, node.cause)
     }
   }
-  messages.done(message)
+  messages.release(message)
 }
 
 /** True where the answer was of use, so that no backoff follows. */
-function handled(node: RaftNode, message: Message): boolean {
+function dispatchResponse(node: RaftNode, message: Message): boolean {
   // The channel answers in place of the node: there is nothing else in it.
-  if (message.epoch === NOBODY) return false
-  const common = commonOutcome(node, message)
+  if (message.epoch === UNSET) return false
+  const common = handleCommonResponse(node, message)
   if (common !== undefined) return common
   const error = message.error
-  const kind = message.kind - ANSWER
+  const kind = message.kind - RESPONSE
   if (error !== NO_ERROR) return false
   switch (kind) {
     case FETCH:
-      handleFetchAnswer(node, message)
+      handleFetchResponse(node, message)
       break
     case VOTE:
     case PRE_VOTE:
-      handleVoteAnswer(node, message, kind)
+      handleVoteResponse(node, message, kind)
       break
-    case BEGIN:
-      if (node.role === LEADER) node.books.acknowledged[message.from] = 1
+    case BEGIN_EPOCH:
+      if (node.role === LEADER) node.leaderState.acknowledged[message.from] = 1
       break
-    case END:
+    case END_EPOCH:
       if (node.role === RESIGNED) node.endAcknowledged[message.from] = 1
       break
     case UPDATE_VOTER:
       node.hasUpdatedLeader = true
       node.hasFetched = true
-      node.setFetchTimer(node.now + node.hall.config.fetchTimeout, rule.FETCH_TIMER_VOTER_UPDATED)
+      node.setFetchTimer(node.now + node.context.config.fetchTimeout, rule.FETCH_TIMER_VOTER_UPDATED)
       break
   }
   return true
 }
 
 /** maybeHandleCommonResponse: undefined where the answer itself is still to be looked at. */
-function commonOutcome(node: RaftNode, message: Message): boolean | undefined {
+function handleCommonResponse(node: RaftNode, message: Message): boolean | undefined {
   const epoch = message.epoch
   const leader = message.a
   const error = message.error
@@ -90,44 +90,44 @@ function commonOutcome(node: RaftNode, message: Message): boolean | undefined {
     maybeTransition(node, leader, epoch)
     return true
   }
-  if (leader !== NOBODY && node.leader === NOBODY) {
-    toFollower(node, epoch, leader, rule.LEADER_TOLD)
+  if (leader !== UNSET && node.leader === UNSET) {
+    toFollower(node, epoch, leader, rule.LEADER_DISCOVERED)
     return error === NO_ERROR ? undefined : true
   }
   return error === NOT_AVAILABLE ? false : undefined
 }
 
 /** handleFetchResponse: records, a divergence, or nothing new; each sets the fetch timer anew. */
-function handleFetchAnswer(node: RaftNode, message: Message): void {
-  const { config } = node.hall
+function handleFetchResponse(node: RaftNode, message: Message): void {
+  const { config } = node.context
   const { log, now } = node
   if (node.role !== FOLLOWER) return
   const diverging = message.d
-  if (diverging !== NOBODY) {
+  if (diverging !== UNSET) {
     log.truncate(diverging, message.e)
     node.logChanged(rule.LOG_TRUNCATED)
   } else {
     const records = message.b
     if (records > 0) {
-      log.take(message.records, log.end + records)
+      log.appendAsFollower(message.records, log.end + records)
       node.logChanged(rule.RECORDS_FETCHED)
     }
     const mark = Math.min(message.c, log.end)
-    if (mark > node.mark) node.setMark(mark, rule.MARK_FETCHED)
+    if (mark > node.highWatermark) node.setHighWatermark(mark, rule.HIGH_WATERMARK_FETCHED)
   }
   node.hasFetched = true
   node.setFetchTimer(now + config.fetchTimeout, rule.FETCH_TIMER_RESET)
 }
 
 /** handleVoteResponse: a majority either way ends the election. */
-function handleVoteAnswer(node: RaftNode, message: Message, kind: number): void {
-  const { behaviour } = node.hall
+function handleVoteResponse(node: RaftNode, message: Message, kind: number): void {
+  const { behaviour } = node.context
   const { tally, role } = node
   if (role !== (kind === PRE_VOTE ? PROSPECTIVE : CANDIDATE)) return
   tally.record(message.from, message.b === 1)
   node.votesChanged(rule.VOTE_COUNTED)
-  if (tally.isWon) return maybeForward(node)
+  if (tally.isWon) return maybeTransitionForward(node)
   if (!tally.isLost) return
   if (role === PROSPECTIVE) giveUpPreVote(node, rule.PRE_VOTES_REJECTED)
-  else if (behaviour.candidateBackoff !== 'none' && node.backoffUntil === NOBODY) backOff(node, rule.BACKOFF_LOST)
+  else if (behaviour.candidateBackoff !== 'none' && node.backoffUntil === UNSET) backOff(node, rule.BACKOFF_LOST)
 }

@@ -5,7 +5,7 @@
 
 import { REQUEST_TIMEOUT } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
-import { FETCH, messageWords, NOBODY } from '../codes.ts'
+import { FETCH, messageWords, UNSET } from '../codes.ts'
 import type { Message } from '../messages.ts'
 import type { RaftNode } from './raftNode.ts'
 import { AWAITING, BACKING_OFF, READY, type Slot } from './requestSlots.ts'
@@ -14,18 +14,18 @@ import { AWAITING, BACKING_OFF, READY, type Slot } from './requestSlots.ts'
 
 /** A request that was in flight for too long: its slot is free. */
 function timeOut(node: RaftNode, slot: Slot): void {
-  const { slots, hall } = node
-  const { writer } = hall
+  const { slots, context } = node
+  const { writer } = context
   const row = node.row(REQUEST_TIMEOUT, rule.QUORUM_REQUEST_TIMED_OUT, slot.row, slot.row)
   writer.field(messageWords[slot.kind] as number)
-  writer.field(hall.ids[slot.to] as number)
+  writer.field(context.ids[slot.to] as number)
   writer.field(slot.nth)
   slots.reset(slot)
   node.cause = row
 }
 
 /** The slot is forgotten where what it waited for is over. */
-function freeIfOver(node: RaftNode, slot: Slot): void {
+function freeIfExpired(node: RaftNode, slot: Slot): void {
   if (slot.state === READY || node.now < slot.until) return
   if (slot.state === AWAITING) timeOut(node, slot)
   else {
@@ -40,15 +40,15 @@ function waitForSlot(node: RaftNode, slot: Slot): void {
 }
 
 /** Puts a request on its way. The message's own fields are filled by now. */
-export function request(node: RaftNode, message: Message, why: number, cause: number): void {
-  const { hall, slots } = node
+export function sendRequest(node: RaftNode, message: Message, why: number, cause: number): void {
+  const { context, slots } = node
   const slot = slots.of(message.to)
-  message.correlation = hall.messages.newCorrelation()
-  message.life = node.life
+  message.correlation = context.messages.newCorrelation()
+  message.incarnation = node.incarnation
   slots.sent(slot, message.correlation, node.now)
   slot.kind = message.kind
   // A lost message is gone once it is sent.
-  hall.network.send(message, cause, why)
+  context.network.send(message, cause, why)
   slot.row = message.row
   slot.nth = message.nth
   node.hasActed = true
@@ -64,24 +64,24 @@ export function isReady(node: RaftNode, to: number): boolean {
     waitForSlot(node, slot)
     return false
   }
-  freeIfOver(node, slot)
+  freeIfExpired(node, slot)
   return true
 }
 
 export function waitAfterSend(node: RaftNode, to: number): void {
-  if (node.hall.behaviour.requestSlots === 'by node') waitForSlot(node, node.slots.of(to))
+  if (node.context.behaviour.requestSlots === 'by node') waitForSlot(node, node.slots.of(to))
 }
 
 // Fetching.
 
 function sendFetch(node: RaftNode, to: number, why: number): void {
-  const { hall, log } = node
-  const { messages, behaviour } = hall
+  const { context, log } = node
+  const { messages, behaviour } = context
   const message = messages.make(FETCH, node.index, to, node.epoch)
   message.a = log.end
   message.b = log.lastEpoch
-  message.c = behaviour.earlyAnswer === 'records or mark' ? node.mark : NOBODY
-  request(node, message, why, node.cause)
+  message.c = behaviour.earlyAnswer === 'records or mark' ? node.highWatermark : UNSET
+  sendRequest(node, message, why, node.cause)
   waitAfterSend(node, to)
 }
 
@@ -95,7 +95,7 @@ function hasAnyInFlight(node: RaftNode): boolean {
   const { slots } = node
   if (slots.busy === 0) return false
   for (const slot of slots.all) {
-    freeIfOver(node, slot)
+    freeIfExpired(node, slot)
     if (slot.state === AWAITING) return true
   }
   return false
@@ -103,7 +103,7 @@ function hasAnyInFlight(node: RaftNode): boolean {
 
 /** maybeSendFetchToAnyBootstrap: the first ready one from a random place on; the voters in order of their ids. */
 export function fetchFromBootstrap(node: RaftNode): void {
-  const { voters, behaviour } = node.hall
+  const { voters, behaviour } = node.context
   if (behaviour.requestSlots === 'by id') return fetchFromAnyVoter(node)
   if (!hasAnyInFlight(node)) {
     const start = node.drawBootstrap(voters.length)
@@ -119,37 +119,37 @@ export function fetchFromBootstrap(node: RaftNode): void {
 
 /** backoffBeforeAvailableBootstrapServer. */
 function waitForBootstrap(node: RaftNode): void {
-  const { slots, now, hall } = node
-  let backoffUntil = now + hall.config.retryBackoff
+  const { slots, now, context } = node
+  let backoffUntil = now + context.config.retryBackoff
   let row = -1
   for (const slot of slots.all) {
-    freeIfOver(node, slot)
+    freeIfExpired(node, slot)
     if (slot.state === AWAITING) return waitForSlot(node, slot)
     if (slot.state === BACKING_OFF && slot.until < backoffUntil) {
       backoffUntil = slot.until
       row = slot.row
     }
   }
-  if (hall.voters.some((voter) => slots.of(voter).ready(now))) node.again()
+  if (context.voters.some((voter) => slots.of(voter).ready(now))) node.pollAgain()
   else node.wait(backoffUntil, rule.WAIT_RETRY_BACKOFF, row)
 }
 
 /** findReadyVoter of 3.7: it draws at every look, keeps the last ready one, and none while a request is in flight. */
 export function fetchFromAnyVoter(node: RaftNode): void {
-  const { slots, now, hall } = node
-  const { voters, config } = hall
+  const { slots, now, context } = node
+  const { voters, config } = context
   const start = node.drawBootstrap(voters.length)
-  let ready = NOBODY
+  let ready = UNSET
   for (let i = 0; i < voters.length; i++) {
     const to = voters[(start + i) % voters.length] as number
     const slot = slots.of(to)
     if (slot.ready(now)) ready = to
     else if (slot.state === AWAITING) {
-      ready = NOBODY
+      ready = UNSET
       break
     }
   }
-  if (ready !== NOBODY) {
+  if (ready !== UNSET) {
     isReady(node, ready)
     return sendFetch(node, ready, rule.FETCH_BOOTSTRAP)
   }
@@ -157,7 +157,7 @@ export function fetchFromAnyVoter(node: RaftNode): void {
   let row = -1
   for (const to of voters) {
     const slot = slots.of(to)
-    if (slot.ready(now)) return node.again()
+    if (slot.ready(now)) return node.pollAgain()
     if (slot.state === AWAITING) return waitForSlot(node, slot)
     if (slot.until < backoffUntil) {
       backoffUntil = slot.until
@@ -176,7 +176,7 @@ export function fetchFromBestNode(node: RaftNode): void {
   else if (slot.timedOut(now)) {
     timeOut(node, slot)
     fetchFromBootstrap(node)
-  } else if (slot.backsOff(now)) fetchFromBootstrap(node)
+  } else if (slot.isBackingOff(now)) fetchFromBootstrap(node)
   else if (!hasAnyInFlight(node)) fetchFromLeader(node)
   else waitForBootstrap(node)
 }

@@ -7,16 +7,16 @@ import type { RecordedNode, RecordedStart } from '../../scenario/world.ts'
 import * as rule from '../../trace/rules.ts'
 import {
   ABSENT,
-  ANSWER,
   CANDIDATE,
   errorWords,
   FETCH,
   FOLLOWER,
   LEADER,
-  NOBODY,
   RESIGNED,
+  RESPONSE,
   roles,
   UNATTACHED,
+  UNSET,
   VOTED,
 } from '../codes.ts'
 import type { RaftNode } from './raftNode.ts'
@@ -27,47 +27,47 @@ const NEVER = Number.POSITIVE_INFINITY
 /** A quorum in its middle: the first voter leads epoch 1, logs are equal, every follower has just been answered (kraft.md 8, S0). */
 export function beginSteady(nodes: readonly RaftNode[], leader: number): void {
   for (const node of nodes) {
-    const { hall, index } = node
-    const { fetchTimeout } = hall.config
+    const { context, index } = node
+    const { fetchTimeout } = context.config
     node.log.reset(1, 1)
-    node.mark = 1
-    enter(node, index === leader ? LEADER : FOLLOWER, 1, leader, NOBODY)
+    node.highWatermark = 1
+    enterInitialState(node, index === leader ? LEADER : FOLLOWER, 1, leader, UNSET)
     if (index === leader) {
-      const { books } = node
-      books.begin(0, 0, hall.checkQuorum)
-      books.isLeaderChangeWaiting = false
-      books.ends.fill(1)
-      books.acknowledged.fill(1)
-      books.lastFetch.fill(0)
-      if (books.tickAt === 0) books.tickAt = Math.trunc(fetchTimeout / 2)
+      const { leaderState } = node
+      leaderState.begin(0, 0, context.checkQuorum)
+      leaderState.isLeaderChangeWaiting = false
+      leaderState.endOffsets.fill(1)
+      leaderState.acknowledged.fill(1)
+      leaderState.lastFetch.fill(0)
+      if (leaderState.tickAt === 0) leaderState.tickAt = Math.trunc(fetchTimeout / 2)
     } else {
       node.fetchDeadline = fetchTimeout
       node.updateVoterAt = updateVoterPeriod(node)
     }
-    tellStart(node)
+    traceInitialState(node)
   }
 }
 
 /** Right after an election: the first voter has won epoch 1 at 0 and has not looked since; the others have voted for it (S1). */
 export function beginElected(nodes: readonly RaftNode[], leader: number): void {
   for (const node of nodes) {
-    const { hall, index } = node
+    const { context, index } = node
     if (index === leader) {
-      enter(node, LEADER, 1, leader, NOBODY)
-      node.books.begin(0, 0, hall.checkQuorum)
+      enterInitialState(node, LEADER, 1, leader, UNSET)
+      node.leaderState.begin(0, 0, context.checkQuorum)
       node.log.beginEpoch(1)
     } else {
-      const isVoted = node.isVoter && hall.behaviour.votedState === 'its own'
-      enter(node, isVoted ? VOTED : UNATTACHED, 1, NOBODY, node.isVoter ? leader : NOBODY)
+      const isVoted = node.isVoter && context.behaviour.votedState === 'its own'
+      enterInitialState(node, isVoted ? VOTED : UNATTACHED, 1, UNSET, node.isVoter ? leader : UNSET)
       node.electionDeadline = node.drawElectionTimeout()
     }
-    tellStart(node)
+    traceInitialState(node)
   }
 }
 
 /** The state of every node and what is on its way, as a recording has them. */
 export function beginRecorded(nodes: readonly RaftNode[], start: RecordedStart, ids: readonly number[]): void {
-  const indexOf = (id: number | null | undefined): number => (typeof id === 'number' ? ids.indexOf(id) : NOBODY)
+  const indexOf = (id: number | null | undefined): number => (typeof id === 'number' ? ids.indexOf(id) : UNSET)
   const entries = nodes.map((node) => {
     const entry = start.nodes[node.id]
     assert(entry !== undefined, `start tells nothing of node ${node.id}`)
@@ -87,8 +87,8 @@ function waitToStart(node: RaftNode, { logEnd, logEpoch }: RecordedNode, leader:
   node.log.reset(logEnd, logEpoch)
   node.storedEpoch = epoch
   node.storedLeader = leader
-  node.markAtStart = logEnd > 0 ? logEnd : NOBODY
-  node.toldAll()
+  node.initialHighWatermark = logEnd > 0 ? logEnd : UNSET
+  node.markAllTraced()
 }
 
 function load(
@@ -100,57 +100,61 @@ function load(
   const role = (roles as readonly (string | null)[]).indexOf(entry.role)
   assert(role > ABSENT, `no role is called ${entry.role}`)
   node.log.reset(entry.logEnd, entry.logEpoch)
-  node.mark = entry.hw ?? NOBODY
+  node.highWatermark = entry.hw ?? UNSET
   // Of 3.8 the recorder could not see whom a follower follows.
   const follows = role === FOLLOWER && entry.leader === null ? leader : indexOf(entry.leader)
-  enter(node, role, entry.epoch ?? 0, follows, indexOf(entry.voted))
+  enterInitialState(node, role, entry.epoch ?? 0, follows, indexOf(entry.voted))
   node.fetchDeadline = entry.fetchTimer ?? 0
   node.updateVoterAt = entry.updateVoterTimer ?? NEVER
   node.hasFetched = entry.hasFetched ?? false
   node.hasUpdatedLeader = entry.hasUpdatedLeader ?? false
   node.electionDeadline = entry.electionTimer ?? NEVER
-  if (role === LEADER) loadBooks(node, entry, indexOf)
-  tellStart(node)
+  if (role === LEADER) loadLeaderState(node, entry, indexOf)
+  traceInitialState(node)
   node.firstWake = entry.wake === null || entry.wake === undefined ? NEVER : entry.wake
   for (const [to, since] of entry.awaiting ?? []) {
     const slot = node.slots.of(indexOf(to))
-    node.slots.sent(slot, NOBODY, since)
+    node.slots.sent(slot, UNSET, since)
     slot.row = node.cause
     // Without a leader that is its first Fetch to a bootstrap node, whether it is still on its way or lost.
-    if (role === UNATTACHED) node.hall.network.sentBefore(node.index, indexOf(to), FETCH, 1)
+    if (role === UNATTACHED) node.context.network.sentBefore(node.index, indexOf(to), FETCH, 1)
   }
 }
 
-function loadBooks(node: RaftNode, entry: RecordedNode, indexOf: (id: number | null | undefined) => number): void {
-  const { books, log } = node
-  books.begin(entry.epochStart ?? 0, 0, 0)
+function loadLeaderState(
+  node: RaftNode,
+  entry: RecordedNode,
+  indexOf: (id: number | null | undefined) => number,
+): void {
+  const { leaderState, log } = node
+  leaderState.begin(entry.epochStart ?? 0, 0, 0)
   // Where its own record is missing, the first poll appends it.
-  books.isLeaderChangeWaiting = log.end <= books.epochStart
-  books.quorumDeadline = entry.quorumTimer ?? NEVER
-  books.tickAt = entry.tickTimer ?? NEVER
-  for (const id of entry.fetched ?? []) books.noteFetched(indexOf(id))
+  leaderState.isLeaderChangeWaiting = log.end <= leaderState.epochStart
+  leaderState.quorumDeadline = entry.quorumTimer ?? NEVER
+  leaderState.tickAt = entry.tickTimer ?? NEVER
+  for (const id of entry.fetched ?? []) leaderState.countForCheckQuorum(indexOf(id))
   for (const [id, [end, lastFetch, acknowledged]] of Object.entries(entry.replicas ?? {})) {
     const index = indexOf(Number(id))
-    books.ends[index] = end ?? NOBODY
-    books.lastFetch[index] = lastFetch ?? NOBODY
-    books.acknowledged[index] = acknowledged ? 1 : 0
+    leaderState.endOffsets[index] = end ?? UNSET
+    leaderState.lastFetch[index] = lastFetch ?? UNSET
+    leaderState.acknowledged[index] = acknowledged ? 1 : 0
   }
 }
 
 /** A state at the start of the run, which nothing brought about. */
-function enter(node: RaftNode, role: number, epoch: number, leader: number, voted: number): void {
-  node.cause = node.hall.firstRow
+function enterInitialState(node: RaftNode, role: number, epoch: number, leader: number, voted: number): void {
+  node.cause = node.context.firstRow
   node.become(role, epoch, leader, voted, rule.AT_START)
 }
 
 /** What runs and what is known at the start. */
-function tellStart(node: RaftNode): void {
+function traceInitialState(node: RaftNode): void {
   node.logChanged(rule.AT_START)
-  node.setMark(node.mark, rule.AT_START)
+  node.setHighWatermark(node.highWatermark, rule.AT_START)
   if (node.role === FOLLOWER) node.setFetchTimer(node.fetchDeadline, rule.AT_START)
-  else if (node.role === LEADER) node.setQuorumTimer(node.books.quorumDeadline, rule.AT_START)
+  else if (node.role === LEADER) node.setQuorumTimer(node.leaderState.quorumDeadline, rule.AT_START)
   else node.setElectionTimer(node.electionDeadline, rule.AT_START)
-  node.tellChanges()
+  node.traceChanges()
   node.armedBy = -1
 }
 
@@ -162,8 +166,8 @@ function putOnWire(
   recorded: readonly unknown[],
   indexOf: (id: number | null | undefined) => number,
 ): void {
-  const { hall } = nodes[0] as RaftNode
-  const { messages, network } = hall
+  const { context } = nodes[0] as RaftNode
+  const { messages, network } = context
   const [arrivesAt, from, to, name, nth, epoch, ...rest] = recorded as readonly [
     number,
     number,
@@ -174,42 +178,42 @@ function putOnWire(
     ...unknown[],
   ]
   const isAnswer = name.endsWith('.r')
-  const kind = recordedKinds.indexOf(isAnswer ? name.slice(0, -2) : name) + (isAnswer ? ANSWER : 0)
+  const kind = recordedKinds.indexOf(isAnswer ? name.slice(0, -2) : name) + (isAnswer ? RESPONSE : 0)
   const message = messages.make(kind, indexOf(from), indexOf(to), epoch)
-  message.correlation = NOBODY
-  message.life = 0
-  const numbers = rest.filter((_, n) => n > 0 || !isAnswer).map((value) => (typeof value === 'number' ? value : NOBODY))
+  message.correlation = UNSET
+  message.incarnation = 0
+  const numbers = rest.filter((_, n) => n > 0 || !isAnswer).map((value) => (typeof value === 'number' ? value : UNSET))
   // Of 3.7 the recorder could not see which slots wait; who is answered has asked.
   const { slots } = nodes[indexOf(to)] as RaftNode
   if (isAnswer) {
     const slot = slots.of(indexOf(from))
-    if (!slot.expects(NOBODY)) slots.sent(slot, NOBODY, 0)
+    if (!slot.expects(UNSET)) slots.sent(slot, UNSET, 0)
   }
   if (isAnswer) message.error = Math.max(0, errorWords.indexOf(rest[0] as never))
-  message.a = isAnswer ? indexOf(numbers[0]) : (numbers[0] ?? NOBODY)
+  message.a = isAnswer ? indexOf(numbers[0]) : (numbers[0] ?? UNSET)
   message.b = numbers[1] ?? 0
-  message.c = numbers[2] ?? NOBODY
-  message.d = NOBODY
-  network.onItsWay(message, nth, arrivesAt, hall.firstRow)
+  message.c = numbers[2] ?? UNSET
+  message.d = UNSET
+  network.addInTransit(message, nth, arrivesAt, context.firstRow)
 }
 
 /** QuorumState.initialize: the role of a process that begins, by its vote file. */
-function roleAtStart({ index, hall, storedLeader, storedVote }: RaftNode): number {
+function roleAtStart({ index, context, storedLeader, storedVote }: RaftNode): number {
   if (storedLeader === index) return RESIGNED
   if (storedVote === index) return CANDIDATE
-  if (storedLeader !== NOBODY) return FOLLOWER
-  return storedVote !== NOBODY && hall.behaviour.votedState === 'its own' ? VOTED : UNATTACHED
+  if (storedLeader !== UNSET) return FOLLOWER
+  return storedVote !== UNSET && context.behaviour.votedState === 'its own' ? VOTED : UNATTACHED
 }
 
 /** A process begins with what its log and its vote file hold. */
 export function initialize(node: RaftNode): void {
-  const { hall, index, storedEpoch, storedLeader, storedVote } = node
+  const { context, index, storedEpoch, storedLeader, storedVote } = node
   const role = roleAtStart(node)
-  const timeout = role === FOLLOWER ? hall.config.fetchTimeout : node.drawElectionTimeout()
-  node.mark = node.markAtStart
-  node.markAtStart = NOBODY
+  const timeout = role === FOLLOWER ? context.config.fetchTimeout : node.drawElectionTimeout()
+  node.highWatermark = node.initialHighWatermark
+  node.initialHighWatermark = UNSET
   node.retries = 1
-  node.become(role, storedEpoch, role === CANDIDATE ? NOBODY : storedLeader, storedVote, rule.ROLE_AT_START)
+  node.become(role, storedEpoch, role === CANDIDATE ? UNSET : storedLeader, storedVote, rule.ROLE_AT_START)
   if (role === FOLLOWER) {
     node.hasFetched = false
     node.hasUpdatedLeader = false
@@ -225,10 +229,10 @@ export function initialize(node: RaftNode): void {
     node.votesChanged(rule.VOTES_BEGUN)
   }
   // A lone voter needs nobody's vote.
-  if (hall.voters.length === 1 && node.isVoter && role !== CANDIDATE) {
-    if (hall.behaviour.preVote === 'asked') toProspective(node, rule.LONE_VOTER)
+  if (context.voters.length === 1 && node.isVoter && role !== CANDIDATE) {
+    if (context.behaviour.preVote === 'asked') toProspective(node, rule.LONE_VOTER)
     else toCandidate(node, rule.LONE_VOTER)
   }
-  node.setMark(node.mark, rule.AT_START)
-  node.tellChanges()
+  node.setHighWatermark(node.highWatermark, rule.AT_START)
+  node.traceChanges()
 }

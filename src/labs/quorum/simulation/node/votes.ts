@@ -50,7 +50,7 @@ export class Tally {
   }
 
   /** Those who granted it, or who rejected it, by index. */
-  who(isGranted: boolean): number[] {
+  votersByResult(isGranted: boolean): number[] {
     return this.voters.filter((voter) => this.votes[voter] === (isGranted ? GRANTED : REJECTED))
   }
 }

@@ -1,21 +1,21 @@
 // What a check is asked on the command line.
 
 import { partitionReleases } from '../../../../kafka/releases.ts'
-import { type ReplicationBehaviourId, replicationBehaviours } from '../../behavior/behavior.ts'
-import type { CheckOrder } from '../../promises/search.ts'
-import { partitionQuestionOf } from '../../scenario/compile.ts'
+import { type ReplicationBehaviorId, replicationBehaviors } from '../../behavior/behavior.ts'
+import type { CheckInput } from '../../promises/search.ts'
+import { partitionSpecOf } from '../../scenario/compile.ts'
 import {
   assignments,
   historyClasses,
   type PartitionBounds,
   type PartitionConfig,
-  type PartitionQuestion,
+  type PartitionSpec,
   partitionDefaults,
   partitionProblems,
   unbounded,
 } from '../../scenario/world.ts'
 
-const STATES_MAX = 10_000_000
+const DEFAULT_MAX_STATES = 10_000_000
 /** More than any memory here would hold. */
 const STATES_LIMIT = 50_000_000
 
@@ -23,37 +23,37 @@ const requirements = {
   R1: ['ackedLoss', 'blocked'],
   R2: ['ackedLoss'],
   visible: ['visibleLoss'],
-} as const satisfies { readonly [name: string]: CheckOrder['properties'] }
+} as const satisfies { readonly [name: string]: CheckInput['properties'] }
 
 /** What is asked: a check, or one schedule under the same settings. */
-export type Asked = { readonly order: CheckOrder; readonly schedule?: string }
+export type CheckCommand = { readonly order: CheckInput; readonly schedule?: string }
 
 /** What the options ask, or what is wrong with them, a sentence each. */
-export function readOrder(args: readonly string[]): Asked | readonly string[] {
+export function parseCheckCommand(args: readonly string[]): CheckCommand | readonly string[] {
   const options = new Options(args)
-  const order = orderOf(options)
+  const order = checkInputOf(options)
   const schedule = options.text('schedule')
   const unfit = order ? partitionProblems(order.question).map(({ path, what, hint }) => `${path}: ${what} ${hint}`) : []
-  if (!order || options.slips.length + unfit.length > 0) return [...options.slips, ...unfit]
+  if (!order || options.errors.length + unfit.length > 0) return [...options.errors, ...unfit]
   return { order, ...(schedule !== undefined && { schedule }) }
 }
 
-const known = [
+const optionNames = [
   ...['variant', 'acks', 'min-isr', 'unclean', 'lag-max', 'order', 'history', 'require', 'records', 'crashes'],
   ...['down', 'restarts', 'slow-drops', 'moves', 'lose-log', 'repair', 'states', 'schedule'],
 ]
 
 /** What is given, read option by option; every slip is noted. */
 class Options {
-  readonly slips: string[] = []
+  readonly errors: string[] = []
   private readonly given = new Map<string, string>()
 
   constructor(args: readonly string[]) {
     for (const [option, value] of pairsIn(args)) {
       const name = option.slice(2)
-      if (!option.startsWith('--') || !known.includes(name)) this.slips.push(`There is no option '${option}'.`)
-      else if (value === undefined) this.slips.push(`${option} is followed by a value.`)
-      else if (this.given.has(name)) this.slips.push(`${option} is given twice.`)
+      if (!option.startsWith('--') || !optionNames.includes(name)) this.errors.push(`There is no option '${option}'.`)
+      else if (value === undefined) this.errors.push(`${option} is followed by a value.`)
+      else if (this.given.has(name)) this.errors.push(`${option} is given twice.`)
       else this.given.set(name, value)
     }
   }
@@ -70,16 +70,16 @@ class Options {
     const value = this.given.get(option)
     const found = words.find((word) => word === value)
     if (value !== undefined && found === undefined) {
-      this.slips.push(`--${option} is one of ${words.join(', ')}, not '${value}'.`)
+      this.errors.push(`--${option} is one of ${words.join(', ')}, not '${value}'.`)
     }
     return found
   }
 
-  whole(option: string): number | undefined {
+  integer(option: string): number | undefined {
     const value = this.given.get(option)
     if (value === undefined) return undefined
     if (/^-?\d{1,9}$/.test(value)) return Number(value)
-    this.slips.push(`--${option} is a whole number, not '${value}'.`)
+    this.errors.push(`--${option} is a whole number, not '${value}'.`)
     return undefined
   }
 
@@ -100,19 +100,19 @@ function pairsIn(args: readonly string[]): (readonly [option: string, value: str
   return pairs
 }
 
-const eras = Object.keys(replicationBehaviours) as ReplicationBehaviourId[]
+const eras = Object.keys(replicationBehaviors) as ReplicationBehaviorId[]
 
 /** An era by its own defaults, or a release by those that it has. */
-function askedOf(options: Options): Pick<PartitionQuestion, 'variant' | 'knobs' | 'config'> | undefined {
+function variantDefaults(options: Options): Pick<PartitionSpec, 'variant' | 'knobs' | 'config'> | undefined {
   const asked = options.oneOf('variant', [...eras, ...partitionReleases.map(({ id }) => id)])
   if (asked === undefined) return undefined
   const variant = eras.find((era) => era === asked)
   if (variant !== undefined) return { variant, config: partitionDefaults[variant] }
-  return partitionQuestionOf({ name: asked, kafka: asked, config: {} }, { order: 'ABC' })
+  return partitionSpecOf({ name: asked, kafka: asked, config: {} }, { order: 'ABC' })
 }
 
-function orderOf(options: Options): CheckOrder | undefined {
-  const release = askedOf(options)
+function checkInputOf(options: Options): CheckInput | undefined {
+  const release = variantDefaults(options)
   const name =
     options.oneOf(
       'history',
@@ -121,9 +121,9 @@ function orderOf(options: Options): CheckOrder | undefined {
   const history = historyClasses.find((one) => one.name === name)
   const requirement = options.oneOf('require', Object.keys(requirements) as (keyof typeof requirements)[])
   const order = options.oneOf('order', [...assignments, 'any' as const]) ?? 'ABC'
-  const statesMax = options.whole('states') ?? STATES_MAX
-  if (statesMax < 1 || statesMax > STATES_LIMIT) options.slips.push(`--states lies between 1 and ${STATES_LIMIT}.`)
-  if (options.text('variant') === undefined) options.slips.push('Name an era or a release with --variant.')
+  const statesMax = options.integer('states') ?? DEFAULT_MAX_STATES
+  if (statesMax < 1 || statesMax > STATES_LIMIT) options.errors.push(`--states lies between 1 and ${STATES_LIMIT}.`)
+  if (options.text('variant') === undefined) options.errors.push('Name an era or a release with --variant.')
   // Read without a variant too, so that every slip is told at once.
   const config = configOf(options, release?.config ?? partitionDefaults['kafka-4.0-elr'])
   const bounds = boundsOf(options, history?.bounds ?? unbounded)
@@ -140,10 +140,10 @@ function orderOf(options: Options): CheckOrder | undefined {
 
 function configOf(options: Options, preset: PartitionConfig): PartitionConfig {
   const { 'replica.lag.max.messages': lagPreset, ...rest } = preset
-  const acks = options.is('acks', 'all') ? -1 : options.whole('acks')
-  const minIsr = options.whole('min-isr')
+  const acks = options.is('acks', 'all') ? -1 : options.integer('acks')
+  const minIsr = options.integer('min-isr')
   const unclean = options.onOff('unclean')
-  const lagMax = options.is('lag-max', 'none') ? undefined : (options.whole('lag-max') ?? lagPreset)
+  const lagMax = options.is('lag-max', 'none') ? undefined : (options.integer('lag-max') ?? lagPreset)
   return {
     ...rest,
     ...(acks !== undefined && { acks }),
@@ -154,12 +154,12 @@ function configOf(options: Options, preset: PartitionConfig): PartitionConfig {
 }
 
 const boundsOf = (options: Options, preset: PartitionBounds): PartitionBounds => ({
-  records: options.whole('records') ?? preset.records,
-  crashes: options.whole('crashes') ?? preset.crashes,
-  downAtOnce: options.whole('down') ?? preset.downAtOnce,
+  records: options.integer('records') ?? preset.records,
+  crashes: options.integer('crashes') ?? preset.crashes,
+  downAtOnce: options.integer('down') ?? preset.downAtOnce,
   restarts: options.onOff('restarts') ?? preset.restarts,
-  slowDrops: options.whole('slow-drops') ?? preset.slowDrops,
-  preferredMoves: options.whole('moves') ?? preset.preferredMoves,
+  slowDrops: options.integer('slow-drops') ?? preset.slowDrops,
+  preferredMoves: options.integer('moves') ?? preset.preferredMoves,
   crashMayLoseLog: options.onOff('lose-log') ?? preset.crashMayLoseLog,
   repairBeforeNextCrash: options.onOff('repair') ?? preset.repairBeforeNextCrash,
 })

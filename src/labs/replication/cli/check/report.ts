@@ -1,85 +1,89 @@
 // What a check found, in words: the question, the verdict, and the shortest history that breaks it as a story, a line a step.
 
-import { grouped } from '../../../../core/text/number.ts'
-import { replicationBehaviours } from '../../behavior/behavior.ts'
-import type { Break, CheckOrder, CheckResult } from '../../promises/search.ts'
-import { settingsSaid } from '../../scenario/settingNames.ts'
-import { knobsOf, type PartitionBounds, type PartitionQuestion } from '../../scenario/world.ts'
+import { formatNumber } from '../../../../core/text/number.ts'
+import { replicationBehaviors } from '../../behavior/behavior.ts'
+import type { CheckInput, CheckResult, Violation } from '../../promises/search.ts'
+import { formatSettings } from '../../scenario/settingNames.ts'
+import { effectiveBehavior, type PartitionBounds, type PartitionSpec } from '../../scenario/world.ts'
 import type { Partition } from '../../simulation/partition.ts'
 import { type PlayedStep, play } from '../../simulation/play.ts'
 import type { Property } from '../../simulation/properties.ts'
-import { sentenceOf } from '../../simulation/stepEvents.ts'
+import { joinDescriptions } from '../../simulation/stepEvents.ts'
 
-type Words = { readonly [property in Property]: string }
+type PropertyTexts = { readonly [property in Property]: string }
 
 /** With acks=0 nothing is acknowledged. */
-const holds = ({ config: { acks } }: PartitionQuestion): Words => ({
+const holdsTexts = ({ config: { acks } }: PartitionSpec): PropertyTexts => ({
   ackedLoss: acks === 0 ? 'no record that was sent is lost' : 'no acknowledged record is lost',
   visibleLoss: 'no record is lost that a consumer could have read',
   blocked: 'writes never stay blocked, with no broker coming back',
 })
 
-const broken = ({ config: { acks } }: PartitionQuestion): Words => ({
+const brokenTexts = ({ config: { acks } }: PartitionSpec): PropertyTexts => ({
   ackedLoss: acks === 0 ? 'a record that was sent is lost' : 'an acknowledged record is lost',
   visibleLoss: 'a record is lost that a consumer could have read',
   blocked: 'writes stay blocked, with no broker coming back',
 })
 
 /** Lines for a person, the last one with the counts. */
-export function report(order: CheckOrder, partition: Partition, result: CheckResult): string {
+export function formatReport(order: CheckInput, partition: Partition, result: CheckResult): string {
   const { question, properties } = order
   const lines = [
-    questionWords(question),
-    `Bounds: ${boundsWords(question.bounds)}`,
-    ...verdictLines(question, properties, partition, result),
-    `${grouped(result.states)} states, ${grouped(result.transitions)} transitions, depth ${result.depth}`,
+    describeSpec(question),
+    `Bounds: ${formatBounds(question.bounds)}`,
+    ...resultLines(question, properties, partition, result),
+    `${formatNumber(result.states)} states, ${formatNumber(result.transitions)} transitions, depth ${result.depth}`,
   ]
   return `${lines.join('\n')}\n`
 }
 
-function verdictLines(
-  question: PartitionQuestion,
+function resultLines(
+  question: PartitionSpec,
   properties: readonly Property[],
   partition: Partition,
   result: CheckResult,
 ): string[] {
-  const claim = claimed(question, properties)
+  const claim = describeProperties(question, properties)
   if (result.verdict === 'holds') return [`Holds within these bounds: ${claim}.`]
   if (result.verdict === 'undecided') {
-    return [`Undecided: no break ${amongSaid(result.depth - 1)}, and more states than may be kept.`]
+    return [`Undecided: no break ${describeSearchDepth(result.depth - 1)}, and more states than may be kept.`]
   }
-  return result.breaks.flatMap((found) => breakLines(question, partition, found))
+  return result.breaks.flatMap((found) => violationLines(question, partition, found))
 }
 
-const claimed = (question: PartitionQuestion, properties: readonly Property[]): string =>
-  properties.map((property) => holds(question)[property]).join(', and ')
+const describeProperties = (question: PartitionSpec, properties: readonly Property[]): string =>
+  properties.map((property) => holdsTexts(question)[property]).join(', and ')
 
 /** What one schedule came to. */
-export function playedVerdict(question: PartitionQuestion, properties: readonly Property[], last: PlayedStep): string {
+export function describeScheduleResult(
+  question: PartitionSpec,
+  properties: readonly Property[],
+  last: PlayedStep,
+): string {
   const broke = properties.filter((property) => last.verdict[property])
-  if (broke.length === 0) return `Holds to the end of this schedule: ${claimed(question, properties)}.`
-  const said = broke.map((property) => broken(question)[property]).join(', and ')
+  if (broke.length === 0) return `Holds to the end of this schedule: ${describeProperties(question, properties)}.`
+  const said = broke.map((property) => brokenTexts(question)[property]).join(', and ')
   return `Broken at the end of this schedule: ${said}.`
 }
 
-function breakLines(question: PartitionQuestion, partition: Partition, { property, steps }: Break): string[] {
+function violationLines(question: PartitionSpec, partition: Partition, { property, steps }: Violation): string[] {
   const { played } = play(partition, steps)
   const blocked = property === 'blocked' ? played.at(-1)?.blockedBy : undefined
   const number = steps.length === 1 ? 'this one step' : `these ${steps.length} steps`
   const how = steps.length === 0 ? 'It takes no step: so it begins.' : `No shorter history does it than ${number}:`
   return [
-    `Broken: ${broken(question)[property]}. ${how}`,
-    ...storyLines(played),
+    `Broken: ${brokenTexts(question)[property]}. ${how}`,
+    ...stepLines(played),
     ...(blocked === undefined ? [] : [`  So it stays: ${blocked}`]),
   ]
 }
 
 /** Of which histories all are known. */
-const amongSaid = (steps: number): string =>
+const describeSearchDepth = (steps: number): string =>
   steps < 1 ? 'at the start' : `among the histories of up to ${count(steps, 'step')}`
 
 /** What is wrong at a place of a text, with the line and a mark below it. */
-export function pointedAt(text: string, place: number, what: string): string {
+export function formatErrorAt(text: string, place: number, what: string): string {
   const from = text.lastIndexOf('\n', place - 1) + 1
   const end = text.indexOf('\n', from)
   const line = text.slice(from, end < 0 ? undefined : end)
@@ -87,25 +91,27 @@ export function pointedAt(text: string, place: number, what: string): string {
 }
 
 /** A line a step: its number, its words, and what it did. */
-export function storyLines(played: readonly PlayedStep[]): string[] {
+export function stepLines(played: readonly PlayedStep[]): string[] {
   const width = Math.max(...played.map(({ words }) => words.length))
   const digits = String(played.length - 1).length
   return played.slice(1).map(({ words, reasons }, i) => {
-    return `  ${String(i + 1).padStart(digits)}  ${words.padEnd(width)}  ${sentenceOf(reasons)}`
+    return `  ${String(i + 1).padStart(digits)}  ${words.padEnd(width)}  ${joinDescriptions(reasons)}`
   })
 }
 
 /** The row of knobs and the settings. */
-export function questionWords(question: PartitionQuestion): string {
+export function describeSpec(question: PartitionSpec): string {
   const { variant, config, order } = question
-  const row = replicationBehaviours[variant]
-  const own = Object.entries(knobsOf(question)).filter(([knob, value]) => value !== row[knob as keyof typeof row])
+  const row = replicationBehaviors[variant]
+  const own = Object.entries(effectiveBehavior(question)).filter(
+    ([knob, value]) => value !== row[knob as keyof typeof row],
+  )
   const rules = own.map(([knob, value]) => `${knob}: ${value}`)
-  return [variant, ...rules, settingsSaid(variant, config), `assignment order ${order}`].join(', ')
+  return [variant, ...rules, formatSettings(variant, config), `assignment order ${order}`].join(', ')
 }
 
 /** How much may happen, such as `2 records, 1 crash, 1 down at once, no restarts`. */
-export function boundsWords(bounds: PartitionBounds): string {
+export function formatBounds(bounds: PartitionBounds): string {
   const { records, crashes, downAtOnce, slowDrops, preferredMoves } = bounds
   const told = [count(records, 'record'), count(crashes, 'crash', 'es'), `${downAtOnce} down at once`]
   told.push(bounds.restarts ? 'restarts' : 'no restarts')

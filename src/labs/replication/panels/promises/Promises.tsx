@@ -1,17 +1,17 @@
 import './promises.css'
-import { Sheet } from '../../../../app/controls/Dialog.tsx'
-import { grouped } from '../../../../core/text/number.ts'
-import { boundsSaid, type PromiseExtras } from '../../promises/table.ts'
+import { Dialog } from '../../../../app/controls/Dialog.tsx'
+import { formatNumber } from '../../../../core/text/number.ts'
+import { type BoundOverrides, describeBounds } from '../../promises/table.ts'
 import { historyClasses } from '../../scenario/world.ts'
 import {
   type CheckProgress,
-  change,
-  halt,
-  keyOf,
-  promised,
-  roomFor,
-  rooms,
-  search,
+  memoryEstimate,
+  pauseSearches,
+  promiseQueries,
+  resultKey,
+  setSearchOptions,
+  startSearches,
+  stateLimits,
   usePromises,
 } from './searchQueue.ts'
 import { PromiseTable } from './Table.tsx'
@@ -19,20 +19,20 @@ import { PromiseTable } from './Table.tsx'
 /** The table of promises: what each release keeps of R1 and R2, searched for in this browser. */
 export default function Promises({ onClose }: { readonly onClose: () => void }) {
   return (
-    <Sheet title="What each release promises" kind="promises" onClose={onClose}>
+    <Dialog title="What each release promises" kind="promises" onClose={onClose}>
       {(close) => (
         <>
-          <Meaning />
+          <Legend />
           <Histories />
           <Progress />
           <PromiseTable onStory={close} />
         </>
       )}
-    </Sheet>
+    </Dialog>
   )
 }
 
-function Meaning() {
+function Legend() {
   return (
     <p className="meaning">
       <b>R1</b>: with at most one broker down at a time, nothing acknowledged is lost and writes go on. <b>R2</b>: with
@@ -49,7 +49,7 @@ function Meaning() {
 /** The classes of histories, and what a visitor adds to all of them. */
 function Histories() {
   const extras = usePromises((state) => state.extras)
-  const set = (to: Partial<PromiseExtras>) => change({ extras: { ...extras, ...to } })
+  const set = (to: Partial<BoundOverrides>) => setSearchOptions({ extras: { ...extras, ...to } })
   return (
     <div className="row-of histories">
       <details>
@@ -60,7 +60,7 @@ function Histories() {
               <dt>
                 {requirement} · {name}
               </dt>
-              <dd>{boundsSaid({ ...bounds, ...extras })}</dd>
+              <dd>{describeBounds({ ...bounds, ...extras })}</dd>
             </div>
           ))}
         </dl>
@@ -68,15 +68,15 @@ function Histories() {
       {/* biome-ignore lint/a11y/useSemanticElements: the name of a fieldset stands in no line with its fields. */}
       <div role="group" aria-label="In all of them" className="row-of">
         <b aria-hidden="true">In all of them</b>
-        <Pick label="records" value={extras.records} from={1} to={3} onPick={(records) => set({ records })} />
-        <Pick
+        <NumberSelect label="records" value={extras.records} from={1} to={3} onPick={(records) => set({ records })} />
+        <NumberSelect
           label="slow followers"
           value={extras.slowDrops}
           from={0}
           to={2}
           onPick={(slowDrops) => set({ slowDrops })}
         />
-        <Pick
+        <NumberSelect
           label="preferred moves"
           value={extras.preferredMoves}
           from={0}
@@ -96,7 +96,7 @@ function Histories() {
   )
 }
 
-type PickProps = {
+type NumberSelectProps = {
   readonly label: string
   readonly value: number
   readonly from: number
@@ -104,7 +104,7 @@ type PickProps = {
   readonly onPick: (value: number) => void
 }
 
-function Pick({ label, value, from, to, onPick }: PickProps) {
+function NumberSelect({ label, value, from, to, onPick }: NumberSelectProps) {
   return (
     <label>
       <select value={value} onChange={(event) => onPick(Number(event.target.value))}>
@@ -117,43 +117,48 @@ function Pick({ label, value, from, to, onPick }: PickProps) {
   )
 }
 
-const megabytes = (bytes: number): string => `${grouped(Math.ceil(bytes / 1_000_000))} MB`
+const megabytes = (bytes: number): string => `${formatNumber(Math.ceil(bytes / 1_000_000))} MB`
 
 /** More than most devices give a page: it is said before anything starts. */
-const MUCH = 1_000_000_000
+const MEMORY_WARNING_BYTES = 1_000_000_000
 
 function Progress() {
   const { extras, known, phase, searching, rate, statesMax, trouble } = usePromises()
-  const done = promised.filter((asked) => known.has(keyOf(asked, extras))).length
+  const done = promiseQueries.filter((asked) => known.has(resultKey(asked, extras))).length
   const isRunning = phase === 'running'
-  const { bytes, searches } = roomFor(statesMax)
-  const isDone = done === promised.length
+  const { bytes, searches } = memoryEstimate(statesMax)
+  const isDone = done === promiseQueries.length
   return (
     <div className="progress">
       <div className="row-of">
-        <button type="button" className="primary" disabled={isDone} onClick={() => (isRunning ? halt() : search())}>
+        <button
+          type="button"
+          className="primary"
+          disabled={isDone}
+          onClick={() => (isRunning ? pauseSearches() : startSearches())}
+        >
           {isRunning ? 'Stop' : phase === 'halted' ? 'Go on' : isDone ? 'All searched' : 'Search all'}
         </button>
-        <progress max={promised.length} value={done} aria-label="Cells that are decided" />
+        <progress max={promiseQueries.length} value={done} aria-label="Cells that are decided" />
         <span className="mono">
-          {done} of {promised.length}
+          {done} of {promiseQueries.length}
         </span>
         <label>
           at most
-          <select value={statesMax} onChange={(event) => change({ statesMax: Number(event.target.value) })}>
-            {rooms.map((room) => (
+          <select value={statesMax} onChange={(event) => setSearchOptions({ statesMax: Number(event.target.value) })}>
+            {stateLimits.map((room) => (
               <option key={room} value={room}>
-                {grouped(room)}
+                {formatNumber(room)}
               </option>
             ))}
           </select>
           states a search
         </label>
       </div>
-      <p className={bytes > MUCH ? 'unsure' : undefined}>
+      <p className={bytes > MEMORY_WARNING_BYTES ? 'unsure' : undefined}>
         {searches === 1 ? 'One search at a time takes' : `${searches} searches at once take`} up to {megabytes(bytes)}{' '}
         of memory; one that meets more states stays undecided. What is found is kept in this browser.
-        {bytes > MUCH &&
+        {bytes > MEMORY_WARNING_BYTES &&
           ' That is more than many devices give a page: the tab may end, and what is on it would be lost.'}
       </p>
       {trouble && (
@@ -169,8 +174,8 @@ function Progress() {
 type SearchesProps = Pick<ReturnType<typeof usePromises.getState>, 'searching' | 'rate' | 'phase'>
 
 /** Nothing is told of a search before its first slice is done. */
-const progressSaid = ({ states, depth, frontier }: CheckProgress): string =>
-  states === 0 ? 'begins' : `${grouped(states)} states, depth ${depth}, ${grouped(frontier)} to expand`
+const formatProgress = ({ states, depth, frontier }: CheckProgress): string =>
+  states === 0 ? 'begins' : `${formatNumber(states)} states, depth ${depth}, ${formatNumber(frontier)} to expand`
 
 /** What is searched through at this moment. */
 function Searches({ searching, rate, phase }: SearchesProps) {
@@ -179,11 +184,11 @@ function Searches({ searching, rate, phase }: SearchesProps) {
     <ul>
       {searching.map(({ promised: { cell, history }, progress }) => (
         <li key={`${cell.row.name} ${cell.column.name} ${history.name}`} className="mono">
-          {cell.column.name}, {cell.row.name}, {history.name}: {progressSaid(progress)}
+          {cell.column.name}, {cell.row.name}, {history.name}: {formatProgress(progress)}
         </li>
       ))}
       <li className="mono quiet">
-        {phase === 'halted' ? 'stopped where they stand' : `${grouped(Math.round(rate))} states a second`}
+        {phase === 'halted' ? 'stopped where they stand' : `${formatNumber(Math.round(rate))} states a second`}
       </li>
     </ul>
   )

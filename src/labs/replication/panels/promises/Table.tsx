@@ -1,32 +1,39 @@
 import { memo, useMemo, useState } from 'react'
-import { useSize } from '../../../../app/frame/screenSize.ts'
-import { grouped } from '../../../../core/text/number.ts'
+import { useScreenSize } from '../../../../app/frame/screenSize.ts'
+import { formatNumber } from '../../../../core/text/number.ts'
 import {
-  boundsSaid,
   cellsOf,
+  describeBounds,
   type PromiseCell,
   type PromiseRow,
   promiseColumns,
   promiseRows,
 } from '../../promises/table.ts'
-import { storyTitle } from '../../promises/title.ts'
-import { noteOf, runsOfSchedule, runsThatBreak, tookAll } from '../../realBrokers/realBrokers.ts'
+import { counterexampleTitle } from '../../promises/title.ts'
+import { coversSchedule, differenceNote, runsOfSchedule, violatingRuns } from '../../realBrokers/realBrokers.ts'
 import type { RealRun } from '../../realBrokers/realRun.ts'
 import { type HistoryClass, historyClasses } from '../../scenario/world.ts'
-import { openStory } from '../schedule.ts'
-import { keyOf, type Promised, type PromiseVerdict, type Story, search, usePromises } from './searchQueue.ts'
+import { openCounterexample } from '../schedule.ts'
+import {
+  type Counterexample,
+  type PromiseQuery,
+  type PromiseResult,
+  resultKey,
+  startSearches,
+  usePromises,
+} from './searchQueue.ts'
 
 type Props = { readonly onStory: () => void }
 
 /** Rows are configurations, columns releases; on a narrow screen one release at a time. */
 export function PromiseTable({ onStory }: Props) {
-  const narrow = useSize() === 'narrow'
+  const narrow = useScreenSize() === 'narrow'
   const [only, pick] = useState<string>(promiseColumns[1]?.variant ?? '')
   const columns = useMemo(
     () => (narrow ? promiseColumns.filter(({ variant }) => variant === only) : promiseColumns),
     [narrow, only],
   )
-  const [told, tell] = useState<Promised>()
+  const [told, tell] = useState<PromiseQuery>()
   return (
     <>
       {narrow && (
@@ -52,7 +59,7 @@ export function PromiseTable({ onStory }: Props) {
               <th key={variant} scope="col">
                 {name}
                 <small>{about}</small>
-                <Classes />
+                <HistoryClassLabels />
               </th>
             ))}
           </tr>
@@ -64,7 +71,7 @@ export function PromiseTable({ onStory }: Props) {
         </tbody>
       </table>
       {told ? (
-        <CellTold promised={told} byTouch={narrow} onStory={onStory} />
+        <CellDetails promised={told} byTouch={narrow} onStory={onStory} />
       ) : (
         <p className="cell-told" aria-hidden="true">
           {narrow ? 'Touch' : 'Point at'} a verdict to read what it says, and within which bounds.
@@ -79,7 +86,7 @@ const classesOf = (requirement: string): readonly HistoryClass[] =>
   historyClasses.filter((history) => history.requirement === requirement)
 
 /** The classes, as the chips of a cell stand. */
-function Classes() {
+function HistoryClassLabels() {
   return (
     <span className="classes" aria-hidden="true">
       {requirements.map((requirement) => (
@@ -95,13 +102,13 @@ function Classes() {
 }
 
 /** Told what the verdict says that is pointed at, or has the focus. */
-type Telling = Props & {
+type InteractionProps = Props & {
   /** A finger points by touching, and opens nothing by that. */
   readonly byTouch: boolean
-  readonly onTell: (told: Promised) => void
+  readonly onTell: (told: PromiseQuery) => void
 }
 
-type LineProps = Telling & { readonly row: PromiseRow; readonly columns: typeof promiseColumns }
+type LineProps = InteractionProps & { readonly row: PromiseRow; readonly columns: typeof promiseColumns }
 
 const Line = memo(function Line({ row, columns, ...telling }: LineProps) {
   const cells = cellsOf(row).filter(({ column }) => columns.includes(column))
@@ -119,14 +126,18 @@ const Line = memo(function Line({ row, columns, ...telling }: LineProps) {
       </th>
       {cells.map((cell) => (
         <td key={cell.column.variant} className={cell.impossible === undefined ? undefined : 'cannot'}>
-          {cell.impossible === undefined ? <Cell cell={cell} {...telling} /> : <Cannot why={cell.impossible} />}
+          {cell.impossible === undefined ? (
+            <Cell cell={cell} {...telling} />
+          ) : (
+            <UnsupportedCell why={cell.impossible} />
+          )}
         </td>
       ))}
     </tr>
   )
 })
 
-function Cannot({ why }: { readonly why: string }) {
+function UnsupportedCell({ why }: { readonly why: string }) {
   return (
     <span className="quiet" title={why}>
       <span aria-hidden="true">not there</span>
@@ -135,7 +146,7 @@ function Cannot({ why }: { readonly why: string }) {
   )
 }
 
-function Cell({ cell, ...telling }: Telling & { readonly cell: PromiseCell }) {
+function Cell({ cell, ...telling }: InteractionProps & { readonly cell: PromiseCell }) {
   return (
     <span className="classes">
       {requirements.map((requirement) => (
@@ -150,59 +161,64 @@ function Cell({ cell, ...telling }: Telling & { readonly cell: PromiseCell }) {
   )
 }
 
-type ChipProps = Telling & Promised
+type ChipProps = InteractionProps & PromiseQuery
 
 /** What is known of a cell in a class of histories, and how it is told. */
-function useTold(promised: Promised) {
+function useCellResult(promised: PromiseQuery) {
   const { cell, history } = promised
   const extras = usePromises((state) => state.extras)
-  const key = keyOf(promised, extras)
+  const key = resultKey(promised, extras)
   const verdict = usePromises((state) => state.known.get(key))
   const isSearched = usePromises((state) =>
     state.searching.some((one) => one.promised.history === history && isSame(one.promised.cell, cell)),
   )
   const bounds = { ...history.bounds, ...extras }
   const story = verdict?.story
-  const real = story ? runsThatBreak(askedOf(cell), bounds, story.breaks) : []
+  const real = story ? violatingRuns(eraConfigOf(cell), bounds, story.breaks) : []
   const where = `${cell.row.name}, Kafka ${cell.column.name}: ${history.requirement} in ${history.name}`
-  const said = isSearched && !verdict ? 'is being searched through' : saidOf(cell, verdict)
-  const isOwn = (run: RealRun): boolean => story !== undefined && isStory(run, story)
-  const seen = [...real.map((run) => seenSaid(run, isOwn(run))), ...(story ? deniedBy(cell, story) : [])]
-  const whole = [`${where} ${said}. Bounds: ${boundsSaid(bounds)}.`, ...seen].join(' ')
+  const said = isSearched && !verdict ? 'is being searched through' : describeResult(cell, verdict)
+  const isOwn = (run: RealRun): boolean => story !== undefined && matchesCounterexample(run, story)
+  const seen = [
+    ...real.map((run) => describeRealRun(run, isOwn(run))),
+    ...(story ? describeContradictingRuns(cell, story) : []),
+  ]
+  const whole = [`${where} ${said}. Bounds: ${describeBounds(bounds)}.`, ...seen].join(' ')
   const seenAs = real.some(isOwn) ? ' is-real' : real.length > 0 ? ' is-real by-another' : ''
   return { verdict, isSearched, seenAs, whole }
 }
 
-const isStory = (run: RealRun, { order, steps }: Story): boolean =>
-  run.order === order && tookAll(run, steps.join('; '))
+const matchesCounterexample = (run: RealRun, { order, steps }: Counterexample): boolean =>
+  run.order === order && coversSchedule(run, steps.join('; '))
 
 /** `Seen on real Kafka 0.8.2.2 by another story (W1: p; f B; ...).` */
-function seenSaid(run: RealRun, isOwn: boolean): string {
-  const note = noteOf(run)
+function describeRealRun(run: RealRun, isOwn: boolean): string {
+  const note = differenceNote(run)
   const by = isOwn ? `(${run.name})` : `by another story (${run.name}: ${run.schedule})`
   return `Seen on real Kafka ${run.release} ${by}${note === undefined ? '' : `; ${note}`}.`
 }
 
 /** Real brokers that were taken through the story, and did not break the promise. */
-const deniedBy = (cell: PromiseCell, story: Story): string[] =>
-  runsOfSchedule(askedOf(cell), story.order, story.steps.join('; '))
-    .filter((run) => isStory(run, story) && !(story.breaks === 'ackedLoss' ? run.loss : run.blocked))
-    .map((run) => `Not by this story on real Kafka ${run.release} (${run.name}): ${noteOf(run) ?? 'it differs'}.`)
+const describeContradictingRuns = (cell: PromiseCell, story: Counterexample): string[] =>
+  runsOfSchedule(eraConfigOf(cell), story.order, story.steps.join('; '))
+    .filter((run) => matchesCounterexample(run, story) && !(story.breaks === 'ackedLoss' ? run.loss : run.blocked))
+    .map(
+      (run) => `Not by this story on real Kafka ${run.release} (${run.name}): ${differenceNote(run) ?? 'it differs'}.`,
+    )
 
-function tellStory({ cell, history }: Promised, story: Story, onStory: () => void): void {
+function showCounterexample({ cell, history }: PromiseQuery, story: Counterexample, onStory: () => void): void {
   const { extras } = usePromises.getState()
   const told = { row: cell.row, release: cell.column.release, history, extras }
   onStory()
-  void openStory({ ...cell, ...story, title: storyTitle(told, story.breaks, story.steps.length) })
+  void openCounterexample({ ...cell, ...story, title: counterexampleTitle(told, story.breaks, story.steps.length) })
 }
 
 /** One verdict: it opens its story where it is broken, and is searched for where it is not known. */
 function Chip({ cell, history, byTouch, onStory, onTell }: ChipProps) {
   const promised = { cell, history }
-  const { verdict, isSearched, seenAs, whole } = useTold(promised)
+  const { verdict, isSearched, seenAs, whole } = useCellResult(promised)
   const act = () => {
-    if (verdict === undefined) search(promised)
-    else if (verdict.story && !byTouch) tellStory(promised, verdict.story, onStory)
+    if (verdict === undefined) startSearches(promised)
+    else if (verdict.story && !byTouch) showCounterexample(promised, verdict.story, onStory)
   }
   return (
     <button
@@ -218,17 +234,17 @@ function Chip({ cell, history, byTouch, onStory, onTell }: ChipProps) {
   )
 }
 
-type CellToldProps = Props & { readonly promised: Promised; readonly byTouch: boolean }
+type CellDetailsProps = Props & { readonly promised: PromiseQuery; readonly byTouch: boolean }
 
 /** What the verdict says that is pointed at, as it is by now. */
-function CellTold({ promised, byTouch, onStory }: CellToldProps) {
-  const { verdict, whole } = useTold(promised)
+function CellDetails({ promised, byTouch, onStory }: CellDetailsProps) {
+  const { verdict, whole } = useCellResult(promised)
   const story = verdict?.story
   return (
     <div className="cell-told">
       <p aria-hidden="true">{whole}</p>
       {byTouch && story && (
-        <button type="button" className="primary" onClick={() => tellStory(promised, story, onStory)}>
+        <button type="button" className="primary" onClick={() => showCounterexample(promised, story, onStory)}>
           Open its story
         </button>
       )}
@@ -236,33 +252,33 @@ function CellTold({ promised, byTouch, onStory }: CellToldProps) {
   )
 }
 
-const askedOf = ({ row, column }: PromiseCell) => ({ variant: column.variant, config: row.config })
+const eraConfigOf = ({ row, column }: PromiseCell) => ({ variant: column.variant, config: row.config })
 
 const isSame = (a: PromiseCell, b: PromiseCell): boolean => a.row === b.row && a.column.variant === b.column.variant
 
-function signOf(verdict: PromiseVerdict | undefined, isSearched: boolean): string {
+function signOf(verdict: PromiseResult | undefined, isSearched: boolean): string {
   if (!verdict) return isSearched ? '…' : '·'
   if (verdict.verdict === 'holds') return '✓'
-  return verdict.story ? `${breakSigns[verdict.story.breaks]}${verdict.story.steps.length}` : '?'
+  return verdict.story ? `${violationSigns[verdict.story.breaks]}${verdict.story.steps.length}` : '?'
 }
 
 /** Loss and standstill are two things, which is what KAFKA-1555 is about. */
-const breakSigns: { readonly [breaks in Story['breaks']]: string } = { ackedLoss: '✕', blocked: '‖' }
+const violationSigns: { readonly [breaks in Counterexample['breaks']]: string } = { ackedLoss: '✕', blocked: '‖' }
 
-function saidOf({ row }: PromiseCell, verdict: PromiseVerdict | undefined): string {
+function describeResult({ row }: PromiseCell, verdict: PromiseResult | undefined): string {
   if (!verdict) return 'is not searched through yet: click to search'
   const { verdict: word, story, states, seniorFirst } = verdict
   if (word === 'holds') {
     const senior = seniorFirst ? ', where A is first in the ISR at the start' : ''
-    return `holds${senior}, in ${grouped(states)} states`
+    return `holds${senior}, in ${formatNumber(states)} states`
   }
-  if (!story) return `is undecided: more than ${grouped(states)} states`
+  if (!story) return `is undecided: more than ${formatNumber(states)} states`
   const long = story.steps.length === 1 ? 'one step' : `${story.steps.length} steps`
-  return `is broken: ${breaksSaid(row, story)} in ${long}, ${story.steps.join('; ')}`
+  return `is broken: ${describeViolation(row, story)} in ${long}, ${story.steps.join('; ')}`
 }
 
 /** A shorter standstill ends the search before a loss is found that takes longer. */
-function breaksSaid({ config }: PromiseRow, { breaks }: Story): string {
+function describeViolation({ config }: PromiseRow, { breaks }: Counterexample): string {
   if (breaks === 'blocked') return 'writes are blocked (whether a longer story loses, too, is not searched here)'
   return config.acks === 0 ? 'a record that was sent is lost' : 'an acknowledged record is lost'
 }
