@@ -13,7 +13,8 @@ const freePort = (): Promise<number> =>
     })
   })
 
-// Every worker process reads this file again: the first one chooses, the others inherit, and two runs on one machine do not meet.
+// Every worker process reads this file again. The first process picks a free port and the others inherit it, so
+// concurrent test runs do not collide.
 process.env.LAB_PORT ??= String(await freePort())
 const baseURL = `http://127.0.0.1:${process.env.LAB_PORT}`
 
@@ -27,7 +28,7 @@ export default defineConfig({
   fullyParallel: true,
   workers: 2,
   retries: 0,
-  // Generous: how busy a machine is must not decide a test.
+  // Long timeouts, so that tests do not fail on a busy machine.
   timeout: 120_000,
   expect: { timeout: 20_000 },
   reporter: 'list',
@@ -38,7 +39,7 @@ export default defineConfig({
       ...(executablePath === undefined ? {} : { executablePath }),
       args: [
         '--no-sandbox',
-        // Software GL makes a canvas of 1,000 marks miss every other frame; plain software drawing does not.
+        // With software GL, a canvas of 1,000 marks drops every other frame. Plain software rendering does not.
         '--disable-gpu',
         '--disable-quic',
         '--no-first-run',

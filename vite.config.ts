@@ -6,8 +6,9 @@ import type { Plugin, Rolldown } from 'vite'
 import { defineConfig } from 'vitest/config'
 
 /**
- * The page asks for its own files and for nothing else. Built pages only: the dev server's refresh preamble is an inline script.
- * A policy in a meta element does not bind a worker; there the ban on fetch and its kin in biome.json stands in for it.
+ * The Content Security Policy: the page loads only its own files. It applies to built pages only, because the dev
+ * server's refresh preamble is an inline script. A policy in a meta element does not apply to workers, so biome.json
+ * bans fetch and similar APIs instead.
  */
 const POLICY = [
   "default-src 'none'",
@@ -34,7 +35,7 @@ const policy = (): Plugin => ({
   ],
 })
 
-/** A name for the simulation code of a built page: two pages with one name compute the same results. */
+/** A hash of the simulation code. Two builds with the same hash compute the same results. */
 function engineName(): string {
   const source = join(import.meta.dirname, 'src')
   const hash = createHash('sha256')
@@ -89,7 +90,7 @@ export default defineConfig({
     // Sizes have their own check: npm run size.
     chunkSizeWarningLimit: 600,
     rolldownOptions: {
-      // A remark about a busy machine, which reads like a fault of the build.
+      // This warning appears on a busy machine and looks like a build error.
       checks: { pluginTimings: false },
       output: {
         entryFileNames: 'assets/index-[hash].js',
@@ -101,7 +102,7 @@ export default defineConfig({
   },
   test: {
     testTimeout: 30_000,
-    // A file finds the modules that the one before it has loaded: most of the time went into loading them anew.
+    // Test files share loaded modules. Reloading them for each file would take most of the time.
     isolate: false,
     pool: 'threads',
     maxWorkers: 2,

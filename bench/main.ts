@@ -1,4 +1,5 @@
-// npm run bench: rates and ratios, all measured in this one run; machines differ, ratios less so. Nothing here decides a test.
+// npm run bench: prints rates and ratios, all measured in one run. Ratios vary less between machines than rates. No
+// test depends on them.
 
 import { deflateRawSync } from 'node:zlib'
 import TinyQueue from 'tinyqueue'
@@ -19,7 +20,7 @@ import type { Scenario } from '../src/scenario/scenario.ts'
 
 const ROUNDS = 9
 
-/** Median of some rounds of a piece of work, in ms; one round before them warms up. */
+/** The median duration of `work` in ms, after one warm-up round. */
 function median(work: () => void, rounds = ROUNDS): number {
   work()
   const times = Array.from({ length: rounds }, () => {
@@ -33,7 +34,10 @@ function median(work: () => void, rounds = ROUNDS): number {
 const print = (text: string): void => void process.stdout.write(`${text}\n`)
 const fixed = (value: number, digits = 2): string => value.toFixed(digits)
 
-/** Take one, put one, n pending: millions a second. */
+/**
+ * The hold model: pops one event and pushes one, with `pending` events queued. Returns millions of such pairs per
+ * second.
+ */
 function holdModelRate(pending: number, count: number, push: (at: number) => void, pop: () => number): number {
   for (let i = 0; i < pending; i++) push(Math.floor(uniform(1, 'hold', 'fill', i) * 1_000))
   const from = performance.now()
@@ -88,9 +92,9 @@ const runAndBuildLanes = (scenario: Scenario): number =>
 
 function benchRuns(): void {
   print('\na question answered (compile, run, record, lanes)   rows     ms     rows/ms')
-  // The page's worker is kept alive, so it is warm after the first questions.
+  // Warm up first. The page reuses its worker, so it is also warm after the first few scenarios.
   for (const { scenario } of presets) for (let i = 0; i < 3; i++) runAndBuildLanes(scenario)
-  // About 2,000 events: the default question, cut short.
+  // The default scenario, shortened to about 2,000 events.
   const short: Scenario = { ...defaultPreset.scenario, until: 65_000 }
   for (const [name, scenario] of [
     ['about 2,000 events', short] as const,
@@ -141,7 +145,7 @@ function benchLinks(): void {
   }
 }
 
-/** Links that mean harm: none may hold the page up. */
+/** Malicious links must not block the page. */
 function benchBadLinks(): void {
   const bomb = deflateRawSync(Buffer.alloc(20_000_000)).toString('base64url').slice(0, 15_000)
   const bad = [

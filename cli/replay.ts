@@ -1,5 +1,6 @@
-// Replays recorded cases: `replay FILE...`, each file a case a line, plain or gzipped. Prints a line for each case that is not met and
-// a last line with the counts; exit 1 if any failed, 2 on what cannot be read: a file, or a case that says what is not known here.
+// `replay FILE...` replays recorded cases. Each file has one case per line and may be gzipped. Prints a line for each
+// case that does not pass, then the counts. Exits with 1 if a case failed, and with 2 if a file is unreadable or a case
+// has unknown content.
 
 import { layerNames, replayRecording } from './replay/layers.ts'
 import { readRecordings } from './replay/read.ts'

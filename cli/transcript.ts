@@ -1,5 +1,5 @@
-// npm run --silent transcript -- PRESET | LINK | FILE.json: a run as sentences. The result goes to stdout, what went wrong to stderr;
-// exit 2 on what cannot be read.
+// npm run --silent transcript -- PRESET | LINK | FILE.json: prints a run as text. The result goes to stdout and errors
+// to stderr. Exits with 2 on unreadable input.
 
 import { readFileSync } from 'node:fs'
 import type { Problem } from '../src/core/problem.ts'
@@ -14,7 +14,7 @@ import { limits, type Scenario } from '../src/scenario/scenario.ts'
 
 const EXIT_UNREADABLE = 2
 
-/** The question that an argument stands for, or why it stands for none. */
+/** The scenario that an argument refers to, or an error message. */
 type ScenarioLookup = { readonly scenario: Scenario } | { readonly complaint: string }
 
 async function main(args: readonly string[]): Promise<number> {
@@ -48,7 +48,7 @@ function fromDisk(file: string): ScenarioLookup {
   return 'scenario' in read ? read : { complaint: summarizeProblems(file, read.problems) }
 }
 
-/** The text of a file, undefined where it cannot be read. */
+/** The contents of a file, or undefined if it cannot be read. */
 function textOf(file: string): string | undefined {
   try {
     return readFileSync(file, 'utf8')
@@ -58,7 +58,7 @@ function textOf(file: string): string | undefined {
   }
 }
 
-/** One sentence for all that is wrong with a file: its first problem, and how many more there are. */
+/** Reports a file's first problem and the number of other problems. */
 function summarizeProblems(file: string, problems: readonly Problem[]): string {
   const [first] = problems
   const where = first?.path ? ` at ${first.path}` : ''

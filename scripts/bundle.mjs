@@ -1,4 +1,4 @@
-// node scripts/bundle.mjs cli/replay.ts .cli: one TypeScript entry and all that it imports becomes one file for Node.
+// node scripts/bundle.mjs cli/replay.ts .cli: bundles a TypeScript entry point and its imports into one file for Node.
 
 import { mkdirSync, renameSync, rmSync, utimesSync } from 'node:fs'
 import { basename, join } from 'node:path'
@@ -9,7 +9,7 @@ const [entry, folder] = process.argv.slice(2)
 const file = `${basename(entry, '.ts')}.js`
 const began = new Date()
 
-// Built beside its place and moved there whole, so that commands started together never read half a file.
+// Build in a temporary folder and then move the file, so that concurrent commands never read a partial bundle.
 const draft = join(root, folder, `draft-${process.pid}`)
 mkdirSync(draft, { recursive: true })
 try {
@@ -23,12 +23,12 @@ try {
       ssr: join(root, entry),
       outDir: draft,
       target: 'node20',
-      // Whole names, since a crash prints them.
+      // Keep names readable in stack traces.
       minify: false,
       rolldownOptions: { output: { entryFileNames: file, codeSplitting: false } },
     },
   })
-  // As old as the sources it was built from: an edit made meanwhile counts as newer.
+  // Date the bundle to the start of the build, so that an edit made during the build counts as newer.
   utimesSync(join(draft, file), began, began)
   renameSync(join(draft, file), join(root, folder, file))
 } finally {

@@ -5,7 +5,7 @@ const [name = '', ...args] = process.argv.slice(2)
 const commands = entriesIn('cli')
 
 if (commands.has(name)) {
-  // npm moves to the repository first; a file named on the command line is meant from where the person stands.
+  // npm changes to the repository root, but file arguments are relative to the user's working directory.
   if (process.env.npm_lifecycle_event === name && process.env.INIT_CWD) process.chdir(process.env.INIT_CWD)
   await run(commands.get(name), '.cli', args)
 } else {

@@ -1,6 +1,6 @@
-// npm run engines: every preset in Node, Chromium, Firefox and WebKitGTK must come to the same digest. Each browser opens one page,
-// which runs the presets in the lab's worker and tells what came of it; nothing but this machine's own loopback is asked.
-// Exit 1 where engines differ or one of them fails, 2 where one is missing.
+// npm run engines: checks that every preset has the same digest in Node, Chromium, Firefox and WebKitGTK. Each browser
+// opens a page that runs the presets in the lab's worker and reports the results. Only the loopback interface is used.
+// Exits with 1 if the engines differ or one fails, and with 2 if one is missing.
 
 import { spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -11,19 +11,19 @@ import { chromium } from '@playwright/test'
 import { build, loadConfigFromFile } from 'vite'
 import { root } from './sources.mjs'
 
-/** No engine needs a tenth of it. */
+/** The timeout per engine, more than 10 times what any engine needs. */
 const PATIENCE_MS = 120_000
-/** A browser that was asked to end is given so long. */
+/** The grace period for a browser to exit. */
 const PARTING_MS = 3_000
 
 const pages = join(root, '.cli', 'engines')
-/** Nobody waits for the end of a sleep that is not needed any more. */
+/** The timer is unref'd, so a pending sleep does not keep the process alive. */
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms).unref())
 
-/** The first of these files that is there. */
+/** The first of these files that exists. */
 const firstThere = (...files) => files.find((file) => file && existsSync(file))
 
-/** MiniBrowser, the plain browser that WebKitGTK brings, lies in a folder of the library's version. */
+/** Finds MiniBrowser, which ships with WebKitGTK in a folder named after the library version. */
 function miniBrowser() {
   const libraries = ['/usr/lib', '/usr/libexec', '/usr/lib64'].filter(existsSync)
   const folders = libraries.flatMap((folder) => [folder, ...readdirSync(folder).map((name) => join(folder, name))])
@@ -33,7 +33,7 @@ function miniBrowser() {
   return firstThere(...kits)
 }
 
-/** Firefox calls home by itself; a run of this asks nobody. */
+/** Preferences that disable Firefox's background network requests. */
 const QUIET_FIREFOX = `
 user_pref("app.normandy.enabled", false);
 user_pref("app.update.enabled", false);
@@ -51,14 +51,14 @@ user_pref("toolkit.telemetry.enabled", false);
 user_pref("toolkit.telemetry.server", "");
 `
 
-/** What a browser says of itself: Firefox and WebKit tell a page only half of it. */
+/** The version that the browser binary reports. Firefox and WebKit expose only part of it to a page. */
 function versionOf({ binary, screen = [] }) {
   const [command, ...args] = [...screen, binary, '--version']
   const { stdout } = spawnSync(command, args, { encoding: 'utf8', timeout: 10_000 })
   return / (\d[\d.]*)/.exec(stdout ?? '')?.[1] ?? ''
 }
 
-/** How each browser is found and told to open a page, in a home of its own. */
+/** How to find each browser and open a page in it, with a separate home directory. */
 const browsers = [
   {
     name: 'Chromium',
@@ -95,7 +95,7 @@ const browsers = [
     name: 'WebKitGTK',
     binary: firstThere('/usr/bin/xvfb-run') && firstThere(process.env.WEBKIT_PATH, miniBrowser()),
     get: 'on Debian: apt-get install webkit2gtk-driver xvfb xauth; or name a MiniBrowser in WEBKIT_PATH',
-    // It knows no headless way: it gets a screen that nobody sees.
+    // It has no headless mode, so it runs on a virtual display.
     screen: ['xvfb-run', '-a'],
     args: (_home, url) => [url],
   },
@@ -110,7 +110,7 @@ async function built() {
     root: join(root, 'cli', 'engines'),
     base: './',
     build: { outDir: join(pages, 'page'), emptyOutDir: true, target: 'es2022' },
-    // Split as it is shipped.
+    // Use the same code splitting as the production build.
     worker: shipped.config.worker,
   })
   const bundled = spawnSync(
@@ -133,7 +133,7 @@ function inNode() {
 
 const TYPES = { '.html': 'text/html; charset=utf-8', '.js': 'text/javascript' }
 
-/** Serves the page, and takes what it tells. `heard` is told the browser's name and the outcome. */
+/** Serves the page and receives its reports. Calls `heard` with the browser's name and the outcome. */
 async function serve(heard) {
   const server = createServer((request, response) => {
     const { pathname, search } = new URL(request.url, 'http://127.0.0.1')
@@ -159,7 +159,7 @@ function take(request, response, done) {
   })
 }
 
-/** Ends a browser that was started here, and all that it started: they are a group of their own. */
+/** Stops a browser that this script started, along with its process group. */
 async function end(child) {
   for (const signal of ['SIGTERM', 'SIGKILL']) {
     if (child.exitCode !== null || child.signalCode !== null) return
@@ -199,7 +199,10 @@ async function inBrowser(browser, server, waiting) {
 
 const hex = (digest) => digest.toString(16).padStart(8, '0')
 
-/** The table: a preset a line, an engine a column; what differs from Node is marked. Gives back whether nothing differs. */
+/**
+ * Prints a table with a row per preset and a column per engine, and marks differences from Node. Returns true if there
+ * are none.
+ */
 function print(engines) {
   const [node] = engines
   const columns = engines.map(({ digests }) => new Map(digests))
@@ -240,6 +243,6 @@ const same = ran[0] === outcomes[0] && print(ran)
 console.log(same ? `The same digest for every preset in ${ran.map(({ name }) => name).join(', ')}.` : 'Not the same.')
 for (const { name, problem } of failed) console.log(`${name} failed: ${problem}`)
 for (const { name, get } of missing) console.log(`${name} is not here (${get}).`)
-// Whoever reads the last line alone reads no success where something is wanting.
+// The last line must not suggest success if an engine is missing.
 if (missing.length > 0) console.log('Not all engines were here.')
 process.exitCode = !same || failed.length > 0 ? 1 : missing.length > 0 ? 2 : 0

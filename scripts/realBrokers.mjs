@@ -1,4 +1,5 @@
-// Writes src/labs/replication/realBrokers/recorded.ts: which schedules real brokers were taken through, and what came of them.
+// Generates src/labs/replication/realBrokers/recorded.ts: the schedules that were run on real brokers, and their
+// results.
 //   node scripts/realBrokers.mjs
 
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -10,23 +11,25 @@ const recordings = gunzipSync(readFileSync(new URL('../test/golden/replication.r
   .split('\n')
   .map((line) => JSON.parse(line))
 
-/** Observations without a schedule compare with nothing. */
+/** Recordings without a schedule cannot be compared with the model. */
 const played = recordings.filter(({ input, agrees }) => input?.steps && agrees)
 
 const quoted = (text) => (text.includes("'") ? `"${text}"` : `'${text}'`)
 
-/** `wait` is no step of the model. */
+/** The model has no `wait` step. */
 const scheduleOf = ({ steps }) => steps.filter((step) => !step.startsWith('wait')).join('; ')
 
-/** Without the place in the specification, which no visitor can open. */
+/** Removes the reference to the specification, which users cannot open. */
 const notesOf = ({ note }) => note?.replace(/ \(replication\.md [^)]*\)/, '')
 
 const notes = [...new Set(played.flatMap((recording) => notesOf(recording) ?? []))]
 
-/** What an event says of a state that the model has otherwise, [model, real] by the state's fields. */
+/** The state fields that differ from the model at an event, each as [model, real]. */
 const partedIn = ([, , , parted]) => parted ?? {}
 
-/** Who was eligible where the model first has others, and who led in the end where it has another. */
+/**
+ * The eligible replicas where they first differ from the model, and the final leader if it differs from the model's.
+ */
 function ledBy({ events = [] }) {
   const eligible = events.map(partedIn).find(({ elr }) => elr)?.elr[1]
   const leads = partedIn(events.at(-1) ?? []).leader?.[1]
@@ -57,7 +60,7 @@ function entry(recording) {
   return `  {\n${lines.map((line) => `    ${line},\n`).join('')}  },\n`
 }
 
-/** As the formatter wants it: on one line where it fits. */
+/** Matches the formatter's output: one line if it fits. */
 const sentence = (text) => `  ${quoted(text)},\n`
 
 writeFileSync(

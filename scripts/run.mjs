@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { builtAt, lastChange, root } from './sources.mjs'
 
-/** Runs a script of this folder in silence; shows what it said, on stderr, only when it failed. */
+/** Runs a script in this folder. Prints its output to stderr only if it fails. */
 function quietly(script, ...args) {
   const done = spawnSync(process.execPath, [join(root, 'scripts', script), ...args], { cwd: root, encoding: 'utf8' })
   if (done.status === 0) return
@@ -13,11 +13,11 @@ function quietly(script, ...args) {
 }
 
 /**
- * Runs a TypeScript entry in this very process, bundled afresh where a source is newer than its bundle. Nothing but the entry writes
- * to stdout, and its exit code is the process's.
+ * Runs a TypeScript entry point in this process, and rebuilds its bundle first if a source file is newer. Only the
+ * entry point writes to stdout, and it sets the exit code.
  */
 export async function run(entry, folder, args) {
-  // npm writes this file last: where it is missing, nothing is installed, or another command is still at it.
+  // npm writes this file last. If it is missing, nothing is installed or another command is still installing.
   if (!existsSync(join(root, 'node_modules', '.package-lock.json'))) {
     process.stderr.write('Installing the packages of the lock file ...\n')
     quietly('setup.mjs')

@@ -1,10 +1,10 @@
-// Writes src/kafka/settings/recorded.ts: of all settings that were recorded from Kafka's own ConfigDefs, those that the lab uses.
+// Generates src/kafka/settings/recorded.ts: the settings that the lab uses, as recorded from Kafka's ConfigDefs.
 //   node scripts/settings.mjs
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 
-/** What the lab uses of clients. */
+/** The client settings that the lab uses. */
 const keys = [
   'socket.connection.setup.timeout.ms',
   'socket.connection.setup.timeout.max.ms',
@@ -31,7 +31,7 @@ const keys = [
   'block.on.buffer.full',
 ]
 
-/** And of a controller, whose settings stand among the broker's. */
+/** The controller settings. Kafka lists them with the broker settings. */
 const controllerKeys = [
   'controller.quorum.fetch.timeout.ms',
   'controller.quorum.election.timeout.ms',
@@ -41,7 +41,10 @@ const controllerKeys = [
   'controller.quorum.append.linger.ms',
 ]
 
-/** And of a replicated partition: what its brokers have, to 0.8.1 its producer's acks by their old name, and since then by the new one. */
+/**
+ * The settings of a replicated partition: broker settings, and the producer's acks under its old name (up to 0.8.1) and
+ * its new name.
+ */
 const partitionKeys = [
   ['acks', 'producer'],
   ['request.required.acks', 'old-producer'],
@@ -51,7 +54,7 @@ const partitionKeys = [
   ['replica.lag.time.max.ms', 'broker'],
 ]
 
-/** What only consumers and admin clients have. */
+/** Settings that only consumers and admin clients have. */
 const keysOfCallers = ['default.api.timeout.ms', 'session.timeout.ms', 'heartbeat.interval.ms', 'fetch.max.wait.ms']
 
 const golden = JSON.parse(
@@ -60,7 +63,7 @@ const golden = JSON.parse(
 
 const literal = (value) => (typeof value === 'string' ? `'${value}'` : String(value))
 
-/** As the formatter wants it. */
+/** Quotes a key the way the formatter does. */
 const quoted = (key) => (/^[a-z]+$/.test(key) ? key : `'${key}'`)
 
 function range({ from, to, type, default: fallback, min, in: words, anyCase, deprecated }) {
@@ -77,7 +80,7 @@ function shown(parts) {
   return line.length <= 120 ? line : ['    {', ...parts.map((part) => `      ${part},`), '    },'].join('\n')
 }
 
-/** The producer of 0.8.2 says acks, the one before request.required.acks; each release has one of the two. */
+/** The producer has acks since 0.8.2 and request.required.acks before that. Each release gets one of the two. */
 const rangesOf = (key, component) =>
   golden.components[component][key].filter(({ to }) => component !== 'old-producer' || to === golden.releases[0])
 
@@ -88,13 +91,13 @@ function setting(key, component = 'producer') {
   return line && line.length <= 120 ? line : [`  ${quoted(key)}: [`, ...shownRanges, '  ],'].join('\n')
 }
 
-/** The ranges of a key as far as releases go that have the component. */
+/** The ranges of a key, limited to the releases that have the component. */
 const within = (key, from) =>
   (golden.components.producer[key] ?? [])
     .filter(({ to }) => golden.releases.indexOf(to) >= golden.releases.indexOf(from))
     .map((each) => (golden.releases.indexOf(each.from) < golden.releases.indexOf(from) ? { ...each, from } : each))
 
-/** What a component has of the keys: those like a producer's by their names, the others with their ranges. */
+/** The settings of a component. Those identical to the producer's are listed by name, the others with their ranges. */
 function componentOf(component) {
   const [since] = golden.present[component]
   const known = [...keys, ...keysOfCallers].filter((key) => golden.components[component][key])

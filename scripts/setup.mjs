@@ -1,5 +1,5 @@
-// Brings what a bare clone lacks: the packages of the lock file, and with --browser the browser that the tests drive.
-// Quick when nothing is missing; safe when several commands start at once.
+// Installs what a fresh clone needs: the packages in the lock file and, with --browser, the browser for the tests. It
+// is fast when nothing is missing, and safe to run concurrently.
 
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -14,7 +14,7 @@ if (major < 20 || (major === 20 && minor < 19)) {
   process.exit(1)
 }
 
-/** Runs a command in the open; gives back its trouble, or undefined. */
+/** Runs a command with its output visible. Returns an error message, or undefined on success. */
 function trouble(command, args, options = {}) {
   const done = spawnSync(command, args, { cwd: root, stdio: 'inherit', ...options })
   return done.status === 0
@@ -24,15 +24,19 @@ function trouble(command, args, options = {}) {
 
 const digest = (...parts) => parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest('hex')
 
-// The stamp says which lock file, under which Node, the folder was filled from. npm ci empties the folder, so it goes with it.
+// The stamp records the lock file and Node version of the last install. npm ci deletes it along with the rest of
+// node_modules.
 const stamp = join(root, 'node_modules', '.setup-stamp')
 const wanted = digest(readFileSync(join(root, 'package-lock.json')), process.version)
 const installed = () => existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted
 
-// Outside the repository, since npm ci empties the one folder in it that is nobody's.
+// The lock is outside the repository, because npm ci empties node_modules, the only suitable folder inside it.
 const lock = join(tmpdir(), `timeout-lab-setup-${digest(root).slice(0, 12)}`)
 
-/** Whether the process that wrote the lock is gone. It may not have written its id yet, so an empty lock is given a minute. */
+/**
+ * Whether the process that holds the lock has exited. An empty lock stays valid for 1 minute, because the PID may not
+ * be written yet.
+ */
 function abandoned() {
   try {
     const owner = Number(readFileSync(lock, 'utf8'))
@@ -66,7 +70,7 @@ function install() {
   if (installed()) return undefined
   console.log('Installing the packages of the lock file (npm ci) ...')
   const args = ['ci', '--include=dev', '--no-audit', '--no-fund']
-  // The npm that runs this script, where one does: a second one on the path may be older.
+  // Prefer the npm that started this script. The one on the PATH may be older.
   const npm = process.env.npm_execpath
   const failed = npm?.endsWith('.js')
     ? trouble(process.execPath, [npm, ...args])
@@ -75,13 +79,13 @@ function install() {
   return failed
 }
 
-/** Debian packages a Chromium; elsewhere, Ubuntu included, Playwright downloads its own. */
+/** Installs Debian's Chromium package. On other systems, including Ubuntu, Playwright downloads its own. */
 function bringBrowser() {
   const linux = process.platform === 'linux'
   const superuser = process.getuid?.() === 0
   const debian = existsSync('/etc/os-release') && /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'))
   if (linux && superuser && debian) {
-    // Another apt may be at work: wait for it, apt by itself gives up at once.
+    // Wait for any other apt process. By default, apt fails immediately.
     const apt = (...args) =>
       trouble('apt-get', ['-o', 'DPkg::Lock::Timeout=300', '-qq', ...args], {
         env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
@@ -106,6 +110,6 @@ if (
   !existsSync('/usr/bin/chromium-headless-shell')
 ) {
   const missing = await alone(bringBrowser)
-  // Not an end: all other tests can run, and the browser tests will say for themselves that they could not.
+  // Not fatal: the other tests can still run, and the browser tests report their own failure.
   if (missing !== undefined) console.error(`${missing}\nThe browser tests need Chromium: name one in CHROMIUM_PATH.`)
 }

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '..')
 
-/** When the latest change was made to these files and folders of the repository, in ms; a folder changes when a file in it goes. */
+/** The latest modification time of these repository files and folders, in ms. Deleting a file modifies its folder. */
 export function lastChange(...paths) {
   let latest = 0
   for (const path of paths) {
@@ -18,7 +18,7 @@ export function lastChange(...paths) {
   return latest
 }
 
-/** When a built file was made, or 0 where there is none. */
+/** The modification time of a build output, or 0 if it does not exist. */
 export const builtAt = (path) => (existsSync(join(root, path)) ? statSync(join(root, path)).mtimeMs : 0)
 
 /** The TypeScript files of a folder (`cli` or `bench`) and of the labs' folders with that name, as a map from name to path. */

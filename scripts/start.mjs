@@ -1,10 +1,10 @@
-// npm start: builds the page where its sources are newer than the last build, serves it on this machine, and opens it.
+// npm start: rebuilds the page if its sources changed, serves it locally, and opens it.
 
 import { spawn } from 'node:child_process'
 import { build, preview } from 'vite'
 import { builtAt, lastChange, root } from './sources.mjs'
 
-/** Hands the address to the desktop. Where there is none, or it cannot, the printed line is enough. */
+/** Opens the URL in the default browser. Failure is harmless, because the URL is also printed. */
 function open(address) {
   const { platform, env } = process
   const desktop = platform === 'darwin' || platform === 'win32' || env.DISPLAY || env.WAYLAND_DISPLAY
@@ -21,13 +21,13 @@ if (builtAt('dist/index.html') <= lastChange('src', 'public', 'index.html', 'vit
   await build({ root, logLevel: 'warn' })
 }
 
-// In this process, so that ending it ends the server too. A port that is taken leads to the next one.
+// The server runs in this process, so both stop together. If the port is in use, it tries the next one.
 const server = await preview({ root, logLevel: 'warn', preview: { port: 4173, strictPort: false } })
 const [address] = server.resolvedUrls.local
 console.log(`Timeout Lab is open at ${address} (Ctrl+C ends it)`)
 open(address)
 
-// npm passes its end on to a shell, and not every shell passes it on to us: a server that has lost its npm ends too.
+// npm forwards signals to a shell, but not every shell forwards them to this process. So exit when npm is gone.
 if (process.env.npm_lifecycle_event) {
   const parent = process.ppid
   setInterval(() => process.ppid === parent || process.exit(), 500).unref()

@@ -1,5 +1,5 @@
-// npm test: everything that is checked, in the order in which it is quickest to know. The last line says how it went, as
-// "N passed, N failed". A check that is not a test runner counts as one test; a skipped test counts as failed.
+// npm test: runs all checks, fastest first. The last line is "N passed, N failed". A check that is not a test runner
+// counts as 1 test. A skipped test counts as failed.
 
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
@@ -11,7 +11,7 @@ const results = 'test-results/json'
 const seconds = (from) => `${((performance.now() - from) / 1000).toFixed(1)} s`
 
 const env = { ...process.env, PATH: `${join(root, 'node_modules', '.bin')}${delimiter}${process.env.PATH}` }
-// A test of React wants its development build, whatever the shell was set to.
+// React tests need the development build, regardless of the shell's NODE_ENV.
 delete env.NODE_ENV
 
 const summary = []
@@ -19,7 +19,7 @@ let passed = 0
 let failed = 0
 let tested = 0
 
-/** Runs one check: `command`, then what `count` reads from its report, if it makes one. */
+/** Runs one check. If `command` writes a report, `count` reads the test counts from it. */
 function check(name, command, { count, also = {} } = {}) {
   console.log(`\n== ${name}`)
   const began = performance.now()
@@ -35,7 +35,7 @@ function check(name, command, { count, also = {} } = {}) {
   return good
 }
 
-/** What a runner's report says, or undefined where it left none that can be read: it crashed. */
+/** The counts in a runner's report, or undefined if the runner crashed without a readable report. */
 function counted(name, count) {
   try {
     return count()
@@ -49,7 +49,7 @@ function note(name, good, counts, time) {
   const { pass, fail } = counts ?? { pass: good ? 1 : 0, fail: 0 }
   const ran = pass + fail
   if (counts !== undefined) tested += ran
-  // A runner that ended badly, though no test of its report failed, or that found no test, is itself the failure.
+  // Count 1 failure if the runner found no tests, or exited with an error although no test failed.
   const fails = fail === 0 && (!good || ran === 0) ? 1 : fail
   passed += pass
   failed += fails
@@ -63,7 +63,7 @@ const report = (file) => JSON.parse(readFileSync(join(root, results, file), 'utf
 function vitestCounts() {
   const { testResults } = report('vitest.json')
   const tests = testResults.flatMap((file) => file.assertionResults)
-  // A file that cannot be loaded has no tests, but fails.
+  // A file that cannot be loaded has no tests, but counts as a failure.
   const broken = testResults.filter((file) => file.status === 'failed' && file.assertionResults.length === 0)
   const pass = tests.filter((test) => test.status === 'passed').length
   return { pass, fail: tests.length - pass + broken.length }
@@ -82,7 +82,7 @@ check('types', 'tsc --noEmit')
 check('types of the core', 'tsc -p tsconfig.core.json')
 check('form, imports, banned names', scripts.lint + colors)
 check('dead code', scripts.unused)
-// A story that is not yet written down fails here; `vitest run` by hand writes it.
+// A story without a snapshot fails here. Run `vitest run` manually to write the snapshot.
 check(
   'tables, stories, laws, panels',
   `vitest run --update=none --allowOnly=false --reporter=default --reporter=json --outputFile.json=${results}/vitest.json`,
@@ -97,7 +97,7 @@ if (check('build', `${scripts.build} --logLevel warn`)) {
     also: { PLAYWRIGHT_JSON_OUTPUT_NAME: `${results}/playwright.json` },
   })
 } else {
-  // The last build may lie there still: what it can do says nothing.
+  // An older build may still exist, but testing it would prove nothing.
   for (const name of ['budgets', 'browser']) note(`${name}: not run, there is no build`, false, undefined, '')
 }
 

@@ -1,4 +1,4 @@
-// Reads the link, runs its scenario and mounts the page when the first result is there, so that it appears complete.
+// Reads the link and runs its scenario. Mounts the page after the first result, so that the first render is complete.
 
 import { type ReactNode, StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'

@@ -1,4 +1,4 @@
-// Every preset under Node, to stdout: the digest that the worker gives of it, by the preset's id.
+// Runs every preset in Node and prints its id and digest to stdout.
 
 import { FNV_START, fnvBytes } from '../../src/core/fnv.ts'
 import { loadEngine } from '../../src/labs/loadEngine.ts'
@@ -7,7 +7,7 @@ import { runScenario } from '../../src/runs/runScenario.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 
-/** FNV-1a over the digests of the variants, as the worker has it. */
+/** FNV-1a over the digests of the variants, computed as in the worker. */
 async function digestOf(scenario: Scenario): Promise<number> {
   const traces = runScenario(scenario, await loadEngine(scenario.lab))
   const digests = Uint32Array.from(traces, ({ digest }) => digest)

@@ -1,4 +1,4 @@
-// Every preset in the lab's own worker, in whatever browser opens this page. What came of it goes to the server that sent the page.
+// Runs every preset in the app's worker, in the browser that opens this page, and posts the digests back to the server.
 
 import { loadAllLabs } from '../../src/labs/loadLabs.ts'
 import { runInputsOf } from '../../src/scenario/compile.ts'

@@ -1,4 +1,5 @@
-// Layer client-producer-caller, as far as it is of consumers and admin clients: what their constructors say to a set of properties.
+// Replays the consumer and admin client cases of the layer client-producer-caller: how their constructors validate a
+// set of properties.
 
 import { clientReleases } from '../../src/kafka/releases.ts'
 import type { Properties } from '../../src/kafka/settings/crossValidation.ts'
@@ -9,17 +10,18 @@ import { type Event, firstDifference, type NotBuilt, type Recording, type Replay
 
 type Input = { readonly what: string; readonly config: Properties }
 
-/** Whose constructor a case calls, by how its `what` begins. */
+/** The client type of a case, by the prefix of its `what`. */
 const constructors: { readonly [what: string]: Component } = {
   'new KafkaConsumer': 'consumer',
   'new AdminClient': 'admin',
   'new KafkaAdminClient': 'admin',
 }
 
-/** True for a case of a consumer or an admin client. */
 export const isConsumerOrAdminCase = (what: string): boolean => /Consumer|Admin/.test(what)
 
-/** Replays one such case. A call of theirs was recorded nowhere, so that none is held to the model here. */
+/**
+ * Replays one constructor case. There are no recordings of other consumer or admin calls to check the model against.
+ */
 export const replayCallerConsumer: Replay = (recording) => {
   const { what, config } = recording.input as Input
   const component = Object.entries(constructors).find(([name]) => what.startsWith(name))?.[1]
@@ -33,14 +35,17 @@ export const replayCallerConsumer: Replay = (recording) => {
 
 const notBuilt = (reason: string): NotBuilt => ({ what: 'not built', reason })
 
-/** Rules that the constructor checks once its config class took each value: it wraps what they throw. */
+/**
+ * Rules that the constructor checks after the config class has accepted each value. It wraps their exceptions in a
+ * KafkaException.
+ */
 const wrappedExceptions: { readonly [rule: string]: string } = {
   X3: 'ConfigException',
   X4: 'IllegalArgumentException',
   X5: 'ConfigException',
 }
 
-/** The constructor: what it refuses and how, or the settings in force of those that the recorder asked for. */
+/** The constructor's outcome: the exception, or the effective values of the settings that the recorder queried. */
 function replayConstructor(
   { events }: Recording,
   kafka: string,

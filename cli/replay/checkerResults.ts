@@ -1,5 +1,5 @@
-// Replays what other checkers found about the partition: state counts (layer `partition-count`) and verdicts over all orders (`partition-cell`),
-// both made of one document of verdicts.
+// Compares the partition checker with the results of other checkers: state counts (layer `partition-count`) and results
+// over all assignment orders (layer `partition-cell`). Both come from one JSON document.
 
 import type { ReplicationBehaviorId } from '../../src/labs/replication/behavior/behavior.ts'
 import { type CheckInput, PartitionCheck } from '../../src/labs/replication/promises/search.ts'
@@ -34,7 +34,7 @@ type Count = {
   readonly levels: readonly number[]
   readonly byAction: { readonly [word: string]: number }
   readonly violating: { readonly [property in Property]?: number }
-  /** Absent where it was never computed. */
+  /** Absent if it was not computed. */
   readonly digest?: string
   readonly shortest: { readonly [property in Property]?: Shortest }
 }
@@ -56,13 +56,12 @@ type Fields = { readonly [field: string]: unknown }
 
 const partsOf = (entry: unknown): Fields => (isObject(entry) ? entry : {})
 
-/** Whether a file's whole text is a document of verdicts. */
 export const isCheckerResults = (document: unknown): document is Document =>
   typeof document === 'object' &&
   document !== null &&
   ['rows', 'counts', 'cells'].every((part) => Array.isArray((document as { readonly [part: string]: unknown })[part]))
 
-/** A case for each count and each cell, whatever they hold. */
+/** Creates one case per count and per cell, without validating them. */
 export function casesOf(document: Document): Fields[] {
   const shared = { draws: [], events: [] }
   const rows = document.rows.map(partsOf)
@@ -81,10 +80,10 @@ export function casesOf(document: Document): Fields[] {
   ]
 }
 
-/** More than any recorded space has. */
+/** Larger than any recorded state space. */
 const MAX_STATES = 50_000_000
 
-/** Bounds that fit no state here. */
+/** Returns NotBuilt if the bounds do not fit the packed state. */
 function unsupportedBounds(question: PartitionSpec): NotBuilt | undefined {
   const unfit = partitionProblems(question).find(({ path }) => path.startsWith('bounds.'))
   return unfit && { what: 'not built', reason: `${unfit.path}: ${unfit.what} ${unfit.hint}` }
@@ -114,7 +113,10 @@ export function replayCount({ variant, input, end }: Recording): Difference | No
   return undefined
 }
 
-/** The length of the shortest is exact; of its schedules one is named, and it has to lead there too. */
+/**
+ * The length of the shortest counterexample must match exactly. The recorded schedule may be one of several, and must
+ * violate the property here too.
+ */
 function shortestDifference(
   partition: Partition,
   property: Property,
@@ -188,7 +190,10 @@ function runCheck(
   return check
 }
 
-/** Whether a schedule can be taken to a state that breaks a property; under `any` order each choice of an election is tried. */
+/**
+ * Whether a schedule can reach a state that violates the property. With order `any`, every candidate of each election
+ * is tried.
+ */
 function reachesViolation(partition: Partition, schedule: readonly string[], property: Property): boolean {
   let states = [partition.initialState()]
   for (const words of schedule) {

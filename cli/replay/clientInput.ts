@@ -1,5 +1,5 @@
-// What a recorded client's input must hold to be a world (FORMAT.md, client-network and client-producer). What is not known there is told,
-// never passed over.
+// Validates the input of client recordings (layers client-network and client-producer). Unknown values are reported,
+// never ignored.
 
 import { isConsumerOrAdminCase } from './callerConsumer.ts'
 import { type Mode, networkBehaviors, type TimelineEntry } from './clientNetwork.ts'
@@ -37,14 +37,14 @@ const entries = listOf(
   }),
 )
 
-/** What a host does by and by; in one mode it always is. */
+/** A host's behavior over time. At least one entry must set a mode. */
 const timeline: Shape = (each, path) =>
   entries(each, path) ??
   ((each as readonly TimelineEntry[]).some(({ mode }) => mode)
     ? undefined
     : `${path}: expected an entry with a mode, got none.`)
 
-/** What clients of every layer are set up with. */
+/** The input fields that the client layers share. */
 const client = {
   until: number,
   selectOvershootMs: number,
@@ -55,7 +55,7 @@ const client = {
   polls: flag,
 }
 
-/** A call, whose arguments go by what is called. */
+/** A call. The shapes of its arguments depend on its name. */
 const call =
   (known: { readonly [what: string]: readonly Shape[] }): Shape =>
   (each, path) =>
@@ -64,7 +64,7 @@ const call =
 
 type Ids = { readonly [key in 'boot' | 'broker' | 'id']?: number | null }
 
-/** One of the nodes that some hosts are. */
+/** Accepts any node id of the given hosts. */
 const nodeOf = (hosts: readonly Ids[]): Shape =>
   oneOf(hosts.flatMap(({ boot, broker, id }) => [boot, broker, id].filter((each) => typeof each === 'number')))
 
@@ -104,27 +104,27 @@ const producer = (node: Shape): Shape =>
     calls: listOf(call({ send: [number], flush: [], close: [optional(number)] })),
   })
 
-/** The end may be left out. */
+/** The end state is optional. */
 const end: Shape = (each, path) =>
   each === undefined ? undefined : object({ metadata: optional(object({})) })(each, path)
 
 const callerInput = object({ what: text, config: fieldsOf(value) })
 
-/** See Layer. */
+/** Implements Layer.unreadable. */
 export const validateNetworkCase = (recording: Recording): string | undefined =>
   oneOf(Object.keys(networkBehaviors))(recording.variant, 'variant') ??
   hosts(recording.input, 'input') ??
   network(nodeOf((recording.input as { readonly hosts: readonly Ids[] }).hosts))(recording.input, 'input') ??
   end(recording.end, 'end')
 
-/** See Layer. */
+/** Implements Layer.unreadable. */
 export const validateProducerCase = (recording: Recording): string | undefined =>
   oneOf(Object.keys(producerBehaviorIds))(recording.variant, 'variant') ??
   brokers(recording.input, 'input') ??
   producer(nodeOf((recording.input as { readonly brokers: readonly Ids[] }).brokers))(recording.input, 'input') ??
   end(recording.end, 'end')
 
-/** See Layer. A consumer's case says its release in its id. */
+/** Implements Layer.unreadable. A consumer or admin case has its release in its id, so its variant is not checked. */
 export const validateCallerCase = ({ variant, input }: Recording): string | undefined =>
   callerInput(input, 'input') ??
   (isConsumerOrAdminCase((input as { readonly what: string }).what)

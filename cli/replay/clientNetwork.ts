@@ -1,5 +1,5 @@
-// Layer client-network: compiles a recording of the real NetworkClient on a scripted network to a world, runs it through the same
-// core as the page, and says of the trace what the recorder would have said.
+// Replays the layer client-network. Compiles a recording of the real NetworkClient on a scripted network to a world,
+// runs it in the same simulation as the page, and converts the trace to the recorder's format.
 
 import type { RandomSource } from '../../src/core/engine/randomSource.ts'
 import { FOREVER, type Instant, instant, type Ms, ms } from '../../src/core/time.ts'
@@ -83,7 +83,7 @@ const REBOOTSTRAP_REQUIRED = 129
 export const msOrForever = (value: number | string | null | undefined): Ms =>
   typeof value === 'number' ? ms(value) : FOREVER
 
-/** The row of knobs that a recording's variant stands for. */
+/** The behavior switches for each recorded variant. */
 export const networkBehaviors: { readonly [variant: string]: ClientBehavior | LegacyBehavior } = {
   ...clientBehaviors,
   ...legacyBehaviors,
@@ -92,7 +92,6 @@ export const networkBehaviors: { readonly [variant: string]: ClientBehavior | Le
 export const isEarly = (behaviour: ClientBehavior | LegacyBehavior): behaviour is LegacyBehavior =>
   behaviour.procedure === 'poll before 0.10.2'
 
-/** Replays one case of the layer. */
 export const replayClientNetwork: Replay = (recording) => {
   const input = recording.input as Input
   const behaviour = networkBehaviors[recording.variant] as ClientBehavior | LegacyBehavior
@@ -106,7 +105,7 @@ export const replayClientNetwork: Replay = (recording) => {
   )
 }
 
-/** The world that a recording was made in. */
+/** Builds the world in which a recording was made. */
 function worldOf(input: Input, behaviour: ClientBehavior | LegacyBehavior): ClientWorld {
   return {
     until: instant(input.until),
@@ -210,7 +209,10 @@ function callOf([at, what, node, timeout]: Input['calls'][number]): Call {
   return what === 'send' ? { at: when, what, node, timeout: msOrForever(timeout) } : { at: when, what, node }
 }
 
-/** Hands out the recorded draws in their order; `difference` tells the first that was not asked for as recorded. */
+/**
+ * A random source that returns the recorded draws in order. `difference` returns the first draw that was not requested
+ * as recorded.
+ */
 export function recordedRandom(draws: readonly Draw[], offsets: readonly number[] | null) {
   const asked: Draw[] = []
   let scans = 0
@@ -238,7 +240,10 @@ export function recordedRandom(draws: readonly Draw[], offsets: readonly number[
   return { chance, difference: () => firstDifference('draws', draws, asked) }
 }
 
-/** How many of a row's declared fields the recorder tells, by kind; a kind that is not here is ours alone. */
+/**
+ * How many of the declared fields the recorder writes, by event kind. Kinds that are not listed exist only in the
+ * simulation.
+ */
 export const recordedFieldCounts: { readonly [kind: number]: number } = {
   [kind.CALL]: 2,
   [kind.POLL]: 2,
@@ -258,7 +263,7 @@ export const recordedFieldCounts: { readonly [kind: number]: number } = {
   [kind.COMPLETED]: 2,
 }
 
-/** The trace as the recorder tells it. */
+/** Converts a trace to the recorder's format. */
 function eventsOf(trace: Trace, polls: boolean): Event[] {
   const events: Event[] = []
   for (let row = 0; row < trace.rows; row++) {
@@ -271,8 +276,9 @@ function eventsOf(trace: Trace, polls: boolean): Event[] {
 }
 
 /**
- * Before 0.10.2 the recorder could only watch: it looked whenever the client did, at the metadata before the connections, so an update
- * requested after a lost connection stands before that connection's change of state.
+ * Before 0.10.2 the recorder could only sample the client's state. It did so whenever the client checked it, metadata
+ * first and connections second. So an update request caused by a lost connection is recorded before that connection's
+ * state change.
  */
 function reorderAsRecorded(events: Event[]): Event[] {
   for (let i = 1; i < events.length; i++) {
@@ -311,7 +317,7 @@ export function plainValue(value: number, type: FieldType): unknown {
   return Number.isFinite(value) ? value : null
 }
 
-/** Compares what the recorded end names; what it does not name is not known for that variant. */
+/** Compares only the fields in the recorded end state. The others are unknown for that variant. */
 function endDifference(
   recording: Recording,
   end: FinalClientState,
@@ -332,7 +338,7 @@ function endDifference(
 
 const finiteOrNull = (value: number): number | null => (Number.isFinite(value) ? value : null)
 
-/** Before 0.10.2 the recorder saw neither counters nor waits. */
+/** Before 0.10.2 the recorder could not read attempt counters or backoffs. */
 export function nodeEndState(c: FinalClientState['connections'][number], behaviour: ClientBehavior | undefined) {
   return {
     state: c.state,

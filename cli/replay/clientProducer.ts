@@ -1,5 +1,5 @@
-// Layer client-producer: compiles a recording of the real Sender on a scripted network to a world, runs it through the same core as the
-// page, and says of the trace what the recorder would have said.
+// Replays the layer client-producer. Compiles a recording of the real Sender on a scripted network to a world, runs it
+// in the same simulation as the page, and converts the trace to the recorder's format.
 
 import type { RandomSource } from '../../src/core/engine/randomSource.ts'
 import { instant, ms } from '../../src/core/time.ts'
@@ -77,7 +77,7 @@ export type Input = {
   readonly polls: boolean
 }
 
-/** The row of knobs that a recording's variant stands for. */
+/** The behavior id for each recorded variant. */
 export const producerBehaviorIds: { readonly [variant: string]: BehaviorId } = {
   'no-request-timeout': 'no-request-timeout',
   'kip-19-shipped': 'kip-19-shipped',
@@ -90,7 +90,6 @@ export const producerBehaviorIds: { readonly [variant: string]: BehaviorId } = {
   'current-request-timeout-4': 'current-4',
 }
 
-/** Replays one case of the layer. */
 export const replayClientProducer: Replay = (recording) => {
   const input = recording.input as Input
   const id = producerBehaviorIds[recording.variant] as BehaviorId
@@ -104,12 +103,15 @@ export const replayClientProducer: Replay = (recording) => {
   )
 }
 
-/** What the recorder of 0.8.2 drew its one offset below; no wait here is as long. */
+/**
+ * The exclusive upper bound of the single node offset that the 0.8.2 recorder drew. Other offset draws have smaller
+ * bounds.
+ */
 const MAX_OFFSET_BOUND = 1000
 
 /**
- * The recorder saw a new node order when it next looked at the metadata, after the scan that a rebootstrap makes room for: shuffles and
- * other draws have an order each.
+ * Replays shuffles and other draws as separate sequences. The recorder noticed a new node order only at its next
+ * metadata check, after the node scan that follows a rebootstrap.
  */
 function splitRecordedRandom(draws: readonly Draw[], offsets: readonly number[] | null) {
   const shuffles = recordedRandom(
@@ -130,7 +132,9 @@ function splitRecordedRandom(draws: readonly Draw[], offsets: readonly number[] 
   return { chance, difference: () => others.difference() ?? shuffles.difference() }
 }
 
-/** The world that a recording was made in. `memory`: the records of most have no size. */
+/**
+ * Builds the world in which a recording was made. `memory` is optional because records have no size in most recordings.
+ */
 export function worldOf(input: Input, id: BehaviorId, memory?: MemoryConfig): ClientWorld {
   const behaviour: ClientBehavior | LegacyBehavior = networkBehaviors[id]
   const { settings } = input
@@ -162,7 +166,7 @@ export function worldOf(input: Input, id: BehaviorId, memory?: MemoryConfig): Cl
       behaviour: producerBehaviors[id],
       config: {
         acknowledged: number('acks') !== 0,
-        // The recorder has it off, whatever the release's default is.
+        // The recorder disables idempotence regardless of the release's default.
         idempotent: false,
         retries: number('retries'),
         linger: msOrForever(settings['linger.ms']),
@@ -175,7 +179,7 @@ export function worldOf(input: Input, id: BehaviorId, memory?: MemoryConfig): Cl
       leaders: input.leaders.map(([at, leaders], i) => ({
         at: instant(at),
         leaders: leaders.map((leader) => leader ?? undefined),
-        // A scripted broker that is asked for its API versions offers METADATA only in versions without reliable epochs.
+        // In its ApiVersions response, a scripted broker offers only METADATA versions without reliable leader epochs.
         epochs: input.apiVersions ? [] : leaders.map(() => i + 1),
       })),
       metadataLag: ms(input.metadataLagMs),
@@ -204,7 +208,7 @@ const producerKinds = new Set([
   producing.CLOSED,
 ])
 
-/** The trace as the recorder tells it. */
+/** Converts a trace to the recorder's format. */
 function eventsOf(trace: Trace, polls: boolean): Event[] {
   const events: Event[] = []
   const seen = metadataEventFilter()
@@ -220,7 +224,7 @@ function eventsOf(trace: Trace, polls: boolean): Event[] {
     if (rowKind === kind.POLL && !polls) continue
     const told = producerKinds.has(rowKind) ? producerEvent(trace, row, drained) : networkEvent(trace, row)
     if (told) events.push([timeOfRow(trace, row), ...told])
-    // It asks for an update by itself.
+    // A rebootstrap also requests a metadata update.
     if (told?.[1] === 'rebootstrap') events.push([timeOfRow(trace, row), 'METADATA', 'requested'])
   }
   return events
@@ -228,7 +232,10 @@ function eventsOf(trace: Trace, polls: boolean): Event[] {
 
 const newBatchState = (trace: Trace, row: number): string => words[fieldOf(trace, row, 2)] as string
 
-/** What the recorder could see of the metadata: a request when the flag goes up, a failure when lastRefresh moves without an answer. */
+/**
+ * Selects the metadata events that the recorder could observe: a request when the flag becomes true, and a failure when
+ * lastRefresh changes without a response.
+ */
 function metadataEventFilter(): (trace: Trace, row: number) => boolean {
   let requested = false
   let failedAt = -1
@@ -298,7 +305,7 @@ function producerEvent(trace: Trace, row: number, drained: ReadonlySet<number>):
   }
 }
 
-/** The changes of a batch that the recorder tells: it came back, grew too old, or was given up by a forced close. */
+/** The recorder reports only three batch transitions: retry, expiry, and abort by a forced close. */
 function batchEvent(trace: Trace, row: number, drained: ReadonlySet<number>): [string, ...unknown[]] | undefined {
   const batch = fieldOf(trace, row, 0)
   const to = newBatchState(trace, row)
@@ -311,7 +318,7 @@ function batchEvent(trace: Trace, row: number, drained: ReadonlySet<number>): [s
   return to === 'FAILED' && isExpiry ? ['EXPIRE', batch, where] : undefined
 }
 
-/** A look at its age ended it, and not an answer that came after its time. */
+/** Whether the batch failed in an expiry check, rather than on a response that arrived after its deadline. */
 const isCausedByTimer = (trace: Trace, row: number): boolean => armedByOf(trace, row) >= 0
 
 function endDifference(

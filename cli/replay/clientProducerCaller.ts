@@ -1,5 +1,5 @@
-// Layer client-producer-caller: what the application sees of a real KafkaProducer in front of a broker that accepts and never answers,
-// and what constructors say to a set of properties.
+// Replays the layer client-producer-caller: what an application sees when a real KafkaProducer's broker accepts
+// connections but never responds, and how constructors validate a set of properties.
 
 import { seededRandomSource } from '../../src/core/engine/randomSource.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
@@ -18,7 +18,7 @@ import { type Event, firstDifference, type NotBuilt, type Recording, type Replay
 
 type Input = { readonly what: string; readonly config: Properties }
 
-/** Longer than any wait of a case. */
+/** Longer than any timeout in these cases, in ms. */
 const UNTIL = 600_000
 
 /** The release that a variant was recorded from. */
@@ -34,7 +34,7 @@ export const recordedReleases: { readonly [variant: string]: string } = {
   'current-request-timeout-4': '4.4',
 }
 
-/** What is asked of each kind of case, by how its `what` begins. */
+/** The replay function of a case, by the prefix of its `what`. */
 const replays: { readonly [what: string]: (recording: Recording, input: Input) => Event | NotBuilt } = {
   'KafkaProducer.send()': replaySend,
   'KafkaProducer.partitionsFor()': replayPartitionsFor,
@@ -42,7 +42,6 @@ const replays: { readonly [what: string]: (recording: Recording, input: Input) =
   'new KafkaProducer': replayConstructor,
 }
 
-/** Replays one case of the layer. */
 export const replayClientProducerCaller: Replay = (recording) => {
   const input = recording.input as Input
   if (isConsumerOrAdminCase(input.what)) return replayCallerConsumer(recording)
@@ -52,7 +51,7 @@ export const replayClientProducerCaller: Replay = (recording) => {
   return 'what' in returned ? returned : firstDifference('events', recording.events, [returned])
 }
 
-/** send() without metadata, perhaps with a close(0) by another thread. */
+/** send() without metadata, optionally interrupted by close(0) from another thread. */
 function replaySend(recording: Recording, input: Input): Event | NotBuilt {
   const closes = input.what.includes('close(0)') ? [[400, 'close', 0] as const] : []
   return sendOutcome(traceOf(recording, input, { calls: [[0, 'send', 0], ...closes] }), 0)
@@ -70,8 +69,8 @@ function replayPartitionsFor(recording: Recording, input: Input): Event | NotBui
 }
 
 /**
- * allocate() of all memory that there is, once that is taken, or of more. A batch of one record takes it each time; allocate() throws what
- * send() passes on in a future.
+ * allocate() of all buffer memory while it is in use, or of more than buffer.memory. Each allocation is a batch of one
+ * record. allocate() throws the exception that send() returns in a future.
  */
 function replayAllocate(recording: Recording, input: Input): Event | NotBuilt {
   const total = Number(input.config['buffer.memory'])
@@ -92,7 +91,7 @@ function replayAllocate(recording: Recording, input: Input): Event | NotBuilt {
 type CallerOptions = Pick<ProducerInput, 'calls'> &
   Partial<Pick<ProducerInput, 'recordsPerBatch'>> & { readonly start?: ProducerInput['metadata']['start'] }
 
-/** The run of a producer whose one broker accepts and never answers. */
+/** Runs a producer whose only broker accepts connections but never responds. */
 function traceOf({ variant }: Recording, { config }: Input, asking: CallerOptions, memory?: MemoryConfig): Trace {
   const id = producerBehaviorIds[variant] as BehaviorId
   const release = recordedReleases[variant] as string
@@ -125,7 +124,7 @@ function traceOf({ variant }: Recording, { config }: Input, asking: CallerOption
   return runClient(world, seededRandomSource(1, true)).trace
 }
 
-/** What a producer's network layer waits for in these cases. */
+/** The default network settings for these cases. */
 const defaults = {
   'max.in.flight.requests.per.connection': 5,
   'request.timeout.ms': 30_000,
@@ -145,7 +144,7 @@ const BLOCKS_FOREVER: Event = [0, 'RETURN', 'blocks for ever']
 
 const rowsOf = (trace: Trace): number[] => Array.from({ length: trace.rows }, (_, row) => row)
 
-/** What came of a send(). */
+/** The outcome of a send(). */
 function sendOutcome(trace: Trace, record: number): Event {
   const row = rowsOf(trace).find(
     (each) => (isThrown(trace, each) || kindOf(trace, each) === CALLBACK) && fieldOf(trace, each, 0) === record,
@@ -156,7 +155,7 @@ function sendOutcome(trace: Trace, record: number): Event {
 
 const isThrown = (trace: Trace, row: number): boolean => kindOf(trace, row) === THREW
 
-/** new KafkaProducer: the settings in force of those that the recorder asked for. */
+/** new KafkaProducer: the exception, or the effective values of the settings that the recorder queried. */
 function replayConstructor({ variant, events }: Recording, { config }: Input): Event | NotBuilt {
   const release = recordedReleases[variant] as string
   const odd = Object.keys(config).find((key) => !settingOf(release, key))
@@ -167,11 +166,14 @@ function replayConstructor({ variant, events }: Recording, { config }: Input): E
   return [0, 'RETURN', 'accepted', ...asked.flatMap((key) => [key, effective[String(key)] ?? config[String(key)]])]
 }
 
-/** Exception and cause: what one value or word is wrong for is refused as it is read, and what several settings come to by the constructor. */
+/**
+ * The exception and its cause. A single invalid value is rejected during parsing. An invalid combination of settings is
+ * rejected by the constructor.
+ */
 function exceptionChain(release: string, fields: readonly ExplainedField[]): readonly (string | null)[] {
   const isReadFirst = fields.some(({ refusal }) => refusal !== undefined && refusal !== 'X2' && refusal !== 'X6')
   const asked = clientReleases.find(({ id }) => id === release)
-  // Since 2.5 ProducerConfig itself looks at what idempotence goes with.
+  // Since 2.5, ProducerConfig itself validates the settings that idempotence depends on.
   const byConfig =
     fields.some(({ refusal }) => refusal === 'X6') && asked !== undefined && isAtLeastVersion(asked, '2.5.0')
   return isReadFirst || byConfig ? ['ConfigException', null] : ['KafkaException', 'ConfigException']

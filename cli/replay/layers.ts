@@ -1,4 +1,4 @@
-// Which replay a case goes to, and what its verdict is in a line.
+// Dispatches a recorded case to its layer and formats the result as one line.
 
 import doubted from '../../test/golden/doubted.json' with { type: 'json' }
 import { replayCell, replayCount } from './checkerResults.ts'
@@ -25,7 +25,7 @@ const layers: { readonly [layer: string]: Layer } = {
 
 export const layerNames = Object.keys(layers)
 
-/** What a case of any layer holds. */
+/** The fields that cases of all layers have. */
 const anyCase = object({
   id: text,
   layer: oneOf(layerNames),
@@ -34,19 +34,21 @@ const anyCase = object({
   events: listOf(tuple(number)),
 })
 
-/** Recordings that were shown to be wrong, by id, with the proof in a sentence: named apart, never as passed. */
+/**
+ * Recordings known to be wrong, by id, each with the evidence. They are reported separately and never count as passed.
+ */
 const doubts = new Map(Object.entries<string>(doubted))
 
 export type ReplayResult =
   | { readonly passed: true }
-  /** `aside`: why it is in neither count. */
+  /** `aside` says why the case counts as neither passed nor failed. */
   | {
       readonly passed: false
       readonly aside: 'doubted' | 'not built' | 'unreadable' | undefined
       readonly line: string
     }
 
-/** Replays a case; the line of one that is not met says where, what was expected and what came. */
+/** Replays a case. On a mismatch, `line` gives the position and the expected and actual values. */
 export function replayRecording(recording: Recording): ReplayResult {
   const doubt = doubts.get(recording.id)
   if (doubt !== undefined) return { passed: false, aside: 'doubted', line: `${recording.id}: doubted: ${doubt}` }

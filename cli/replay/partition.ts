@@ -1,4 +1,5 @@
-// Replays layer `partition`: schedules of the step model state by state, and those of real brokers as far as they agree with it.
+// Replays the layer `partition`. Recordings of the step model are compared state by state. Recordings of real brokers
+// are compared where they agree with that model.
 
 import type { ReplicationBehaviorId } from '../../src/labs/replication/behavior/behavior.ts'
 import {
@@ -49,7 +50,7 @@ export function replayPartition(recording: Recording): Difference | NotBuilt | u
     : replayModel(recording, input, partition)
 }
 
-/** One state after another, each with its verdict and, where it was recorded, with the steps that are enabled. */
+/** Compares each state, its violated properties and, if recorded, its enabled steps. */
 function replayModel(
   recording: Recording,
   { steps, bounds }: Input,
@@ -79,7 +80,10 @@ function replayModel(
     : { what: 'end', index: 0, expected: end, got: verdict }
 }
 
-/** Where a case goes on beyond what fits a state here: more may be possible there than is known. */
+/**
+ * Returns NotBuilt if the case has reached `partitionLimits`. From there on, the recording may allow steps that this
+ * model does not.
+ */
 function exceededLimit({ next, epoch }: PlainState, index: number, bounds = unbounded): NotBuilt | undefined {
   const { records, epochs } = partitionLimits
   const limit =
@@ -91,7 +95,7 @@ function exceededLimit({ next, epoch }: PlainState, index: number, bounds = unbo
   return limit === undefined ? undefined : { what: 'not built', reason: `${limit}, from event ${index} on` }
 }
 
-/** A state as recordings write it. */
+/** Converts a state to the format of the recordings. */
 export function recordedForm(state: PlainState): object {
   return {
     term: state.epoch,
@@ -114,7 +118,7 @@ export function recordedForm(state: PlainState): object {
   }
 }
 
-/** What real brokers showed after each event, and at the end. */
+/** Compares the model with the state of real brokers after each event and at the end. */
 function replayReal(recording: Recording, { steps }: Input, partition: Partition): Difference | NotBuilt | undefined {
   const schedule = steps.filter((words) => !words.startsWith('wait '))
   const { played, refused } = playStepTexts(partition, schedule)
@@ -135,7 +139,7 @@ function replayReal(recording: Recording, { steps }: Input, partition: Partition
   )
 }
 
-/** The event that shows the brokers after so many steps of the schedule. */
+/** Maps a number of steps taken to the index of the event with the brokers' state at that point. */
 function eventIndexByStep({ events }: Recording, schedule: readonly string[]): Map<number, number> {
   const places = new Map<number, number>()
   let taken = 0
@@ -151,7 +155,10 @@ function eventIndexByStep({ events }: Recording, schedule: readonly string[]): M
 type RealState = { readonly [field: string]: unknown; readonly hw: readonly (number | null)[] }
 type KnownDifferences = { readonly [field: string]: readonly [model: unknown, real: unknown] }
 
-/** Brokers and model after an event: equal in all but what the recording says to differ, and there the model as it says. */
+/**
+ * Compares the model with real brokers after an event. For a field that is recorded as differing, the recorded model
+ * value is expected instead.
+ */
 function realDifference({ events }: Recording, index: number, state: PlainState): Difference | undefined {
   const real = events[index]?.[2] as RealState
   const differs = (events[index]?.[3] ?? {}) as KnownDifferences
@@ -160,7 +167,7 @@ function realDifference({ events }: Recording, index: number, state: PlainState)
     isr: sortedIsr(state.isr),
     elr: state.elr,
     log: state.logs.map((log) => log.map(({ id }) => id).join(' ')),
-    // A broker that is down, or tells nobody, shows none.
+    // No high watermark is recorded for a broker that is down or does not report it.
     hw: state.highWatermarks.map((hw, b) => (real.hw[b] === null ? null : hw)),
     acked: state.acked,
   }
@@ -173,7 +180,7 @@ function realDifference({ events }: Recording, index: number, state: PlainState)
   return undefined
 }
 
-/** Real brokers list the ISR in no order that means anything. */
+/** The order in which real brokers list the ISR is not significant. */
 const sortedIsr = (isr: string): string => [...isr].sort().join('')
 
 function endDifference(

@@ -1,5 +1,4 @@
-// What a case of the replication lab must hold to be replayed (FORMAT.md, partition and verdicts). What is not known there is told, never
-// passed over.
+// Validates the recorded cases of the replication lab. Unknown values are reported, never ignored.
 
 import { replicationBehaviors } from '../../src/labs/replication/behavior/behavior.ts'
 import { readStep } from '../../src/labs/replication/scenario/schedule.ts'
@@ -52,12 +51,12 @@ const step: Shape = (value, path) => {
   return typeof read === 'number' ? undefined : `${path}: ${value}, at ${read.at}: ${read.what}`
 }
 
-/** Of a real run it is said too how long nothing was done. */
+/** Runs on real brokers may also have `wait N` steps. */
 const realStep: Shape = (value, path) => (/^wait \d+$/.test(String(value)) ? undefined : step(value, path))
 
 const violationsShape = object({ ackedLoss: flag, visibleLoss: flag, blocked: flag })
 
-/** A schedule of the step model. */
+/** A recording of the step model. */
 const model = object({
   input: object({ knobs: settingsShape, order: orders, bounds: boundsAnd({}), steps: listOf(step) }),
   events: listOf(tuple(number, text, object({}), violationsShape, optional(listOf(text)))),
@@ -65,7 +64,7 @@ const model = object({
 })
 
 const outcome = object({ loss: flag, blocked: flag })
-/** What brokers showed; a text stands where one was asked for its high watermark and refused to tell. */
+/** The observed state of the brokers. A high watermark is a string if the broker rejected the query. */
 const observedFields = {
   leader: orNull(text),
   isr: text,
@@ -75,7 +74,7 @@ const observedFields = {
   acked: listOf(number),
 }
 
-/** A schedule of real brokers, and how far the model agrees. */
+/** A recording of real brokers, including where the model agrees with it. */
 const real = object({
   input: object({ knobs: settingsShape, order: orders, steps: listOf(realStep) }),
   events: listOf(tuple(number, listOf(text), object(observedFields), fieldsOf(tuple(), Object.keys(observedFields)))),
@@ -85,15 +84,14 @@ const real = object({
 
 const modelInputKeys = ['knobs', 'order', 'bounds', 'steps']
 
-/** Whether a case tells what real brokers did without a schedule: nothing was asked of the model, and no end is told. */
+/** Whether a case only records what real brokers did. It has no schedule, no other model input and no end state. */
 export const isObservation = ({ input, end }: Recording): boolean =>
   isObject(input) && end === undefined && modelInputKeys.every((key) => input[key] === undefined)
 
-/** Whether a case is one of real brokers. */
 export const isFromRealBrokers = (recording: Recording): boolean =>
   'agrees' in recording || (isObject(recording.input) && 'neighbourTopic' in recording.input)
 
-/** See Layer. */
+/** Implements Layer.unreadable. */
 export const validatePartitionCase = (recording: Recording): string | undefined =>
   variants(recording.variant, 'variant') ??
   (isObservation(recording) ? undefined : (isFromRealBrokers(recording) ? real : model)(recording, ''))
@@ -135,11 +133,11 @@ const cell = object({
   }),
 })
 
-/** See Layer. */
+/** Implements Layer.unreadable. */
 export const validateCountCase = (recording: Recording): string | undefined =>
   variants(recording.variant, 'variant') ?? count(recording, '')
 
-/** See Layer. A cell has its variant and knobs from the row that it names. */
+/** Implements Layer.unreadable. A cell takes its variant and settings from the row that it names. */
 export const validateCellCase = (recording: Recording): string | undefined =>
   rowProblem(recording.input) ?? variants(recording.variant, 'variant') ?? cell(recording, '')
 

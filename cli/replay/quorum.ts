@@ -1,5 +1,5 @@
-// Layer quorum: compiles a recording of real KafkaRaftClients on one virtual clock to a world, runs it through the same core as the page,
-// and says of the trace what the recorder would have said.
+// Replays the layer quorum. Compiles a recording of real KafkaRaftClients on one virtual clock to a world, runs it in
+// the same simulation as the page, and converts the trace to the recorder's format.
 
 import type { RandomSource } from '../../src/core/engine/randomSource.ts'
 import { runToEnd } from '../../src/core/engine/simulation.ts'
@@ -45,7 +45,6 @@ type Input = {
   readonly until: number
 }
 
-/** Replays one case of the layer. */
 export const replayQuorum: Replay = (recording) => {
   const input = recording.input as Input
   const behaviour = quorumBehaviors[recording.variant as QuorumBehaviorId]
@@ -59,10 +58,10 @@ export const replayQuorum: Replay = (recording) => {
   )
 }
 
-/** Of 3.8 the recorder could not see whom a follower follows. */
+/** In 3.8 the recorder could not read a follower's leader id. */
 const VARIANT_WITHOUT_LEADER_ID = 'kraft-3.8'
 
-/** Whether a loop spins is for information. */
+/** SPIN events (a busy loop) are informational only. */
 const isCompared = ([, what]: Event): boolean => what !== 'SPIN'
 
 const messageKind = (name: string): MessageKind =>
@@ -75,7 +74,7 @@ const recordedNames = new Map(
   ]),
 )
 
-/** The world that a recording was made in. */
+/** Builds the world in which a recording was made. */
 function worldOf(input: Input, behaviour: QuorumBehavior): QuorumWorld {
   const { config } = input
   return {
@@ -132,7 +131,10 @@ function eventOf([at, what, node, until, resumes]: Input['faults'][number]): Nod
   return { ...when, what, until: instant(until ?? at), resumes: resumes === 'inbox' ? 'inbox' : 'timers' }
 }
 
-/** Hands out the recorded rolls, each to its node and name in order; `difference` tells the first that was not asked for as recorded. */
+/**
+ * A random source that returns the recorded draws in order, per node and name. `difference` returns the first draw that
+ * was not requested as recorded.
+ */
 function recordedRandomPerNode(draws: readonly Draw[]) {
   const asked: Draw[] = []
   const streams = new Map<string, Draw[]>()
@@ -151,7 +153,7 @@ function recordedRandomPerNode(draws: readonly Draw[]) {
 
 const orNull = (value: number): number | null => (Number.isFinite(value) ? value : null)
 
-/** The trace as the recorder tells it. */
+/** Converts a trace to the recorder's format. */
 function eventsOf(trace: Trace, seesLeaders: boolean): Event[] {
   const events: Event[] = []
   for (let row = 0; row < trace.rows; row++) {
@@ -215,7 +217,7 @@ function eventAt(trace: Trace, row: number): EventBody | undefined {
   }
 }
 
-/** What follows a message's number: its epoch and the fields of its kind. */
+/** The values after a message's number: its epoch and the fields specific to its kind. */
 function payloadAt(trace: Trace, row: number): unknown[] {
   const name = words[fieldOf(trace, row, 0)] as string
   const epoch = orNull(fieldOf(trace, row, 3))
@@ -248,7 +250,7 @@ const reasons: { readonly [ruleId: string]: string } = {
 
 const reasonOf = (trace: Trace, row: number): string | undefined => reasons[ruleOf(trace, row).id]
 
-/** Compares every node at the end; a recording that was cut short has none. */
+/** Compares the end state of every node. A truncated recording has no end state. */
 function endDifference(recording: Recording, { end }: QuorumRun, seesLeaders: boolean): Difference | undefined {
   const expected = recording.end
   if (expected === undefined) return undefined

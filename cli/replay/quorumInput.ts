@@ -1,12 +1,12 @@
-// What a recorded quorum's input must hold to be a world (FORMAT.md, quorum). What is not known there is told, never passed over: a fault of
-// another kind may be what the whole case is about.
+// Validates the input of quorum recordings. Unknown values are reported, never ignored, because an unknown kind of
+// fault may be the point of the case.
 
 import { quorumBehaviors } from '../../src/labs/quorum/behavior/behavior.ts'
 import { roles } from '../../src/labs/quorum/simulation/codes.ts'
 import type { Recording } from './recording.ts'
 import { flag, listOf, number, object, oneOf, optional, orNull, type Shape, tuple } from './shape.ts'
 
-/** The requests of a recording and what they are called here. */
+/** Maps the request names in recordings to those in the simulation. */
 export const requestNames: { readonly [name: string]: string } = {
   Fetch: 'Fetch',
   Vote: 'Vote',
@@ -23,7 +23,7 @@ const faultKinds = ['pause', 'resign', 'append', 'shutdown', 'stop', 'start']
 
 const numbers = (...keys: readonly string[]): Shape => object(Object.fromEntries(keys.map((key) => [key, number])))
 
-/** A process that does not run yet has a log only. */
+/** A node's initial state. A node that is not running yet has only a log. */
 const nodeStart = (node: Shape): Shape => {
   const whole = object({
     role: orNull(oneOf(roles.filter((role) => role !== 'ABSENT'))),
@@ -56,7 +56,7 @@ const nodeStart = (node: Shape): Shape => {
   return (value, path) => whole(value, path) ?? replicas(value, path)
 }
 
-/** Of a pause it is said until when, and what comes first then. */
+/** A pause also has an end time, and may specify whether timers or messages are handled first afterward. */
 const fault =
   (node: Shape): Shape =>
   (value, path) =>
@@ -65,7 +65,7 @@ const fault =
       ? tuple(number, oneOf(['pause']), node, number, optional(oneOf(['timers', 'inbox'])))(value, path)
       : undefined)
 
-/** See Layer. */
+/** Implements Layer.unreadable. */
 export const validateQuorumCase = ({ variant, input }: Recording): string | undefined =>
   oneOf(Object.keys(quorumBehaviors))(variant, 'variant') ?? inputProblem(input)
 

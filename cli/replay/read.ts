@@ -1,11 +1,12 @@
-// Files of recorded cases: a case a line, plain or gzipped; or one document of verdicts.
+// Reads files of recorded cases, plain or gzipped. A file has one case per line, or is a single document of checker
+// results.
 
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { casesOf, isCheckerResults } from './checkerResults.ts'
 import type { Recording } from './recording.ts'
 
-/** The cases of a file, or a sentence that says why it cannot be read. */
+/** Returns the cases in a file, or an error message. */
 export function readRecordings(file: string): Recording[] | string {
   try {
     const bytes = readFileSync(file)
@@ -21,9 +22,9 @@ export function readRecordings(file: string): Recording[] | string {
   }
 }
 
-/** What a text is as a whole; undefined where it is none, as where each line is a case. */
+/** Parses the text as one JSON document. Returns undefined if it is not one, for example if each line is a case. */
 function parseDocument(text: string): unknown {
-  // Many lines of many cases are not worth the try.
+  // Skip the attempt if the text looks like JSON Lines.
   if (!/^\s*\{\s*(?:\n|$)/.test(text) && text.trim().includes('\n')) return undefined
   try {
     return JSON.parse(text)

@@ -1,4 +1,4 @@
-// A recorded case, in the form that every layer shares.
+// The format of a recorded case, shared by all layers.
 
 export type Draw = readonly [at: number, name: string, argument: unknown, value: unknown]
 export type Event = readonly [at: number, kind: string, ...arguments: unknown[]]
@@ -13,7 +13,7 @@ export type Recording = {
   readonly end?: unknown
 }
 
-/** Where a replay left its recording: in `what`, at `index` of it. */
+/** The first mismatch between a replay and its recording, at `index` in the part named by `what`. */
 export type Difference = {
   readonly what: 'events' | 'draws' | 'end' | 'run'
   readonly index: number
@@ -21,20 +21,20 @@ export type Difference = {
   readonly got: unknown
 }
 
-/** A case about something that is not modelled here, with the reason. */
+/** A case that needs something that is not modeled. */
 export type NotBuilt = { readonly what: 'not built'; readonly reason: string }
 
-/** Replays a case that can be read; undefined where it is met in everything. */
+/** Replays a valid case. Returns undefined if everything matches. */
 export type Replay = (recording: Recording) => Difference | NotBuilt | undefined
 
-/** One layer of the recordings. */
+/** The validation and replay of one kind of recording. */
 export type Layer = {
-  /** What of a case is not known here, or not in the form that it is read in, in a sentence; undefined: it can be replayed. */
+  /** Returns an error message if the case has an unknown or malformed value, or undefined if it can be replayed. */
   readonly unreadable: (recording: Recording) => string | undefined
   readonly replay: Replay
 }
 
-/** The text form by which values are compared: keys in one order, -0 as 0. */
+/** Serializes a value for comparison, with sorted keys and -0 as 0. */
 export const canonicalJson = (value: unknown): string =>
   JSON.stringify(value, (_, inner: unknown) =>
     inner !== null && typeof inner === 'object' && !Array.isArray(inner)

@@ -1,7 +1,7 @@
-// What a case's input must look like before it is replayed: the first thing that is not so, in a sentence. A field that nothing is known of
-// may be there; one that a replay reads must be what it takes it for.
+// Validators for the input of a recorded case. Each reports the first error. Extra fields are allowed, but every field
+// that a replay reads must have the expected type.
 
-/** Tells what is wrong with a value at a path, undefined: nothing. */
+/** Returns an error message for the value at `path`, or undefined if it is valid. */
 export type Shape = (value: unknown, path: string) => string | undefined
 
 const formatValue = (value: unknown): string => {
@@ -13,51 +13,48 @@ const mismatch = (what: string): Shape => {
   return (value, path) => `${path}: expected ${what}, got ${formatValue(value)}.`
 }
 
-/** A value for which something holds. */
+/** Accepts a value that satisfies a predicate. */
 const satisfying =
   (holds: (value: unknown) => boolean, what: string): Shape =>
   (value, path) =>
     holds(value) ? undefined : mismatch(what)(value, path)
 
-/** How a part of a value is named. */
 const childPath = (path: string, part: string): string => (path === '' ? part : `${path}.${part}`)
 
-/** A text. */
+/** A string. */
 export const text = satisfying((value) => typeof value === 'string', 'a text')
 
-/** A number, a text, true, false or null. */
+/** A number, a string, a boolean or null. */
 export const value = satisfying(
   (each) => each === null || ['number', 'string', 'boolean'].includes(typeof each),
   'a value',
 )
 
-/** True or false. */
+/** A boolean. */
 export const flag = satisfying((value) => typeof value === 'boolean', 'true or false')
 
-/** A whole number that is not below a least one. */
 export const integerAtLeast = (least: number): Shape =>
   satisfying((value) => Number.isInteger(value) && Number(value) >= least, `a whole number from ${least} on`)
 
 /** A finite number. */
 export const number = satisfying((value) => typeof value === 'number' && Number.isFinite(value), 'a number')
 
-/** One of some texts or numbers, all of which are named. */
+/** One of the given strings or numbers. The error message lists them all. */
 export const oneOf = <Known extends string | number>(known: readonly Known[]): Shape =>
   satisfying((value) => known.some((each) => each === value), `one of ${known.join(', ')}`)
 
-/** The same, or null. */
+/** The given shape, or null. */
 export const orNull =
   (shape: Shape): Shape =>
   (value, path) =>
     value === null ? undefined : shape(value, path)
 
-/** The same, or not there at all. */
+/** The given shape, null or undefined. */
 export const optional =
   (shape: Shape): Shape =>
   (value, path) =>
     value === undefined || value === null ? undefined : shape(value, path)
 
-/** The first complaint of some. */
 function firstError(complaints: Iterable<() => string | undefined>): string | undefined {
   for (const complaint of complaints) {
     const said = complaint()
@@ -66,7 +63,7 @@ function firstError(complaints: Iterable<() => string | undefined>): string | un
   return undefined
 }
 
-/** A list of the same. */
+/** A list whose entries all have the given shape. */
 export const listOf =
   (shape: Shape): Shape =>
   (value, path) =>
@@ -74,7 +71,7 @@ export const listOf =
       ? firstError(value.map((each: unknown, n) => () => shape(each, `${path}[${n}]`)))
       : mismatch('a list')(value, path)
 
-/** A list whose entries each have a meaning; there may be more of them. */
+/** A list with one shape per position. Extra entries are allowed. */
 export const tuple =
   (...shapes: readonly Shape[]): Shape =>
   (value, path) =>
@@ -85,7 +82,7 @@ export const tuple =
 export const isObject = (value: unknown): value is { readonly [key: string]: unknown } =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** An object with these fields, and maybe others. */
+/** An object with the given fields. Extra fields are allowed. */
 export const object =
   (fields: { readonly [key: string]: Shape }): Shape =>
   (value, path) =>
@@ -99,7 +96,7 @@ export const object =
         )
       : mismatch('an object')(value, path)
 
-/** An object whose fields are all of one shape, and have names that are known where `known` tells them. */
+/** An object whose values all have the given shape. If `known` is given, it lists the allowed keys. */
 export const fieldsOf =
   (shape: Shape, known?: readonly string[]): Shape =>
   (value, path) =>

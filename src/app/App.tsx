@@ -38,13 +38,13 @@ import { Timelines } from './timeline/Timelines.tsx'
 
 const Help = lazy(() => import('./frame/Help.tsx'))
 
-/** It speaks of all labs. */
+/** This dialog covers all labs, so they are loaded first. */
 const LazyModeled = lazy(async () => {
   await loadAllLabPages()
   return import('./modeled/ModeledDialog.tsx')
 })
 
-/** The timeline, and what the lab shows beside it. */
+/** The timeline and the lab's own section. */
 function CenterColumn() {
   const panels = useAppState((state) => state.run && panelsOf(state.run.scenario))
   const variants = useAppState((state) => state.run?.answers.length ?? 0)
@@ -65,7 +65,7 @@ function CenterColumn() {
   )
 }
 
-/** What is modelled, for who asks. */
+/** Renders the "What is modeled" dialog while it is open. */
 function ModeledDialog() {
   const at = useModeledDialog((state) => state.modelled)
   if (at === undefined) return null
@@ -78,7 +78,7 @@ function ModeledDialog() {
   )
 }
 
-/** The page: the verdict first, then question, timelines and reasons; stacked where there is no room beside each other. */
+/** The page: results on top, then the scenario, timeline and Why panels. The panels stack on a narrow screen. */
 export function App() {
   const size = useScreenSize()
   const [help, setHelp] = useState(false)
@@ -114,7 +114,7 @@ export function App() {
   )
 }
 
-/** The first stops of the tab key: the way past all that stands before what one came for. */
+/** Skip links for keyboard users. They come first in the tab order. */
 function SkipLinks() {
   const above = useAppState((state) => state.run && panelsOf(state.run.scenario)?.aboveTimeline)
   const stops = ['answer', ...(above ? [above.id] : []), 'timelines', 'reasons', 'list', 'settings']
@@ -129,7 +129,7 @@ function SkipLinks() {
   )
 }
 
-/** To the heading of a part, or to the tab that it stands behind, which opens. The settings stand in the question, wherever that is. */
+/** Focuses a section's heading, or opens and focuses its tab. For the settings, opens the scenario panel if needed. */
 function skipTo(stop: string): void {
   const there = stop === 'answer' ? document.querySelector('main') : document.getElementById(stop)
   const tab = document.getElementById(`tab-${stop}`)
@@ -137,12 +137,12 @@ function skipTo(stop: string): void {
   else if (there) there.tabIndex = -1
   else if (stop === 'settings') return void openSettings()
   const goal = tab ?? there
-  // Focus alone brings it to the nearest edge, which may be below other things.
+  // focus() alone scrolls only to the nearest edge, where other elements may cover the target.
   goal?.scrollIntoView?.()
   goal?.focus({ preventScroll: true })
 }
 
-/** Opens what the settings stand in, which may still be on its way. */
+/** Opens the scenario panel and focuses the settings once they have rendered. */
 function openSettings(): void {
   const way = document.getElementById('tab-question') ?? document.getElementById('to-question')
   way?.click()
@@ -153,7 +153,7 @@ function openSettings(): void {
   look(MAX_WAIT_FRAMES)
 }
 
-/** So long a part that was opened is waited for. */
+/** How many animation frames to wait for an opened panel to render. */
 const MAX_WAIT_FRAMES = 120
 
 function WideLayout() {
@@ -171,7 +171,7 @@ function WideLayout() {
 const sideTabs = ['question', 'reasons', 'list'] as const
 type SideTab = (typeof sideTabs)[number]
 
-/** Question, reasons and list share a column; whoever clicks a mark wants the reasons. */
+/** The scenario, Why and Events panels share a column as tabs. Selecting an event switches from the scenario to Why. */
 function MediumLayout() {
   const [side, setSide] = useState<SideTab>('question')
   const selected = useAppState((state) => state.selected)
@@ -236,7 +236,7 @@ function NarrowLayout() {
   )
 }
 
-/** The question on a narrow screen: it leaves the verdicts in sight, so that one sees what a change does. */
+/** The scenario panel on a narrow screen. The results stay visible, so the user sees the effect of an edit. */
 function ScenarioDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog

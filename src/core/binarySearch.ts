@@ -1,6 +1,9 @@
-// Halving in sorted columns.
+// Binary search in sorted arrays.
 
-/** The first index in [from, to) whose value is >= limit, else `to`. The values ascend. */
+/**
+ * The first index in [from, to) whose value is >= limit, or `to` if there is none. The values must be in ascending
+ * order.
+ */
 export function lowerBound(values: ArrayLike<number>, limit: number, from = 0, to = values.length): number {
   let low = from
   let high = to
@@ -12,7 +15,10 @@ export function lowerBound(values: ArrayLike<number>, limit: number, from = 0, t
   return low
 }
 
-/** The first index in [from, to) whose value is > limit, else `to`. The values ascend. */
+/**
+ * The first index in [from, to) whose value is > limit, or `to` if there is none. The values must be in ascending
+ * order.
+ */
 export function upperBound(values: ArrayLike<number>, limit: number, from = 0, to = values.length): number {
   let low = from
   let high = to
@@ -24,7 +30,7 @@ export function upperBound(values: ArrayLike<number>, limit: number, from = 0, t
   return low
 }
 
-/** How many of some things have a number <= limit. The numbers ascend. */
+/** The number of items whose `numberOf` is <= limit. The items must be in ascending order of that number. */
 export function countUpTo<Thing>(things: readonly Thing[], limit: number, numberOf: (thing: Thing) => number): number {
   let low = 0
   let high = things.length

@@ -2,14 +2,14 @@
 
 export const FNV_START = 0x811c9dc5
 
-/** The hash after some bytes; start with FNV_START. Unsigned 32 bits. */
+/** Adds bytes to a hash and returns an unsigned 32-bit value. Start with FNV_START. */
 export function fnvBytes(hash: number, bytes: Uint8Array): number {
   let h = hash
   for (let i = 0; i < bytes.length; i++) h = Math.imul(h ^ (bytes[i] as number), 0x01000193)
   return h >>> 0
 }
 
-/** The hash after the UTF-16 code units of a text, each as two bytes, low one first. */
+/** Adds the UTF-16 code units of a string to a hash, each as 2 bytes, low byte first. */
 export function fnvText(hash: number, text: string): number {
   let h = hash
   for (let i = 0; i < text.length; i++) {
@@ -20,10 +20,10 @@ export function fnvText(hash: number, text: string): number {
   return h >>> 0
 }
 
-/** Eight hexadecimal digits, as digests are shown. */
+/** Formats a hash as 8 hexadecimal digits, the display format of digests. */
 export const hex32 = (hash: number): string => (hash >>> 0).toString(16).padStart(8, '0')
 
-/** The hash after a text of ASCII characters, each as one byte. */
+/** Adds an ASCII string to a hash, 1 byte per character. */
 export function fnvAscii(hash: number, text: string): number {
   let h = hash
   for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193)

@@ -1,6 +1,10 @@
-// The order in which Java's HashMap and HashSet hand out string keys, where Kafka iterates over a hash.
+// Reproduces the iteration order of Java's HashMap and HashSet with string keys, for the places where Kafka iterates
+// over one.
 
-/** String.hashCode of the decimal text of a key: h = 31 h + char, wrapped to 32 bits; then spread as HashMap.hash does. */
+/**
+ * Computes String.hashCode of the key in decimal (h = 31 * h + char, wrapped to 32 bits), then spreads the bits as
+ * HashMap.hash does.
+ */
 function spread(key: number): number {
   const text = String(key)
   let h = 0
@@ -9,8 +13,9 @@ function spread(key: number): number {
 }
 
 /**
- * A java.util.HashMap<String, V> whose keys are decimal node ids. It iterates by bucket, in order of insertion inside a bucket; the
- * table starts at 16, doubles when its size passes three quarters, and never shrinks. No bucket is long enough here to become a tree.
+ * A java.util.HashMap<String, V> whose keys are decimal node ids. It iterates by bucket, and in insertion order within
+ * a bucket. The capacity starts at 16, doubles when the size exceeds 75% of it, and never shrinks. No bucket here grows
+ * large enough to become a tree.
  */
 export class JavaHashMap<V> {
   private readonly entries = new Map<number, V>()
@@ -37,7 +42,7 @@ export class JavaHashMap<V> {
     this.entries.delete(key)
   }
 
-  /** The keys in Java's iteration order; `newestFirst` turns the order inside a bucket round. */
+  /** The keys in Java's iteration order. `newestFirst` reverses the order within each bucket. */
   keys(newestFirst = false): number[] {
     const keys = [...this.entries.keys()]
     if (keys.length < 2) return keys

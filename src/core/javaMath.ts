@@ -1,16 +1,17 @@
-// Math.log and Math.pow(2, x) as Java rounds them, by + - * / alone: each engine may choose the last digit of its own.
-// Both work in pairs of doubles (high + low, about 106 bits), so the final rounding is right.
+// Math.log and Math.pow(2, x), rounded as in Java. They use only + - * / because the built-in functions can differ in
+// the last digit between JavaScript engines. Both compute with pairs of doubles (high + low, about 106 bits), so the
+// final rounding is correct.
 
 type Pair = readonly [high: number, low: number]
 
-/** a + b without loss, for any a and b (Knuth). */
+/** The exact sum of any a and b (Knuth). */
 function sum(a: number, b: number): Pair {
   const high = a + b
   const part = high - a
   return [high, a - (high - part) + (b - part)]
 }
 
-/** a b without loss (Dekker): each factor is split into two halves of 26 bits. */
+/** The exact product of a and b (Dekker). Each factor is split into two 26-bit halves. */
 function product(a: number, b: number): Pair {
   const high = a * b
   const [ah, al] = halves(a)
@@ -61,7 +62,7 @@ function logPair(x: number): Pair {
 /** Math.log of a positive number. */
 export const log = (x: number): number => logPair(x)[0]
 
-/** Math.pow(2, x) for x from 0 to 60: 2^whole e^(rest ln 2). */
+/** Math.pow(2, x) for x from 0 to 60, computed as 2^(integer part) * e^(fraction * ln 2). */
 export function powerOfTwo(x: number): number {
   let whole = 1
   let rest = x

@@ -1,11 +1,11 @@
-// What is wrong with a question, as it is told to who asked it.
+// Validation errors in a scenario, as reported to the user.
 
-/** A visitor's slip: where, what is wrong, and what would be right. `parse` returns all of them at once. */
+/** One invalid input: where it is, what is wrong and what is allowed. `parse` returns all problems at once. */
 export type Problem = {
   /** Dotted path in the scenario, such as `variants.0.config.producer.retry.backoff.ms`. */
   readonly path: string
   readonly what: string
   readonly hint: string
-  /** What Kafka itself does with such a value, where that is known. */
+  /** Whether Kafka itself accepts the value. Undefined if that is not known. */
   readonly kafka?: 'accepts' | 'refuses'
 }

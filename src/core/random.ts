@@ -1,9 +1,9 @@
-// Named, seeded chance: the n-th draw of a name by a subject depends on the seed, the subject, the name and n alone,
-// so one more draw somewhere leaves all others as they were.
+// Seeded random numbers in named streams. The nth draw depends only on the seed, the subject, the name and n, so an
+// extra draw in one stream does not affect the others.
 
 import { FNV_START, fnvText } from './fnv.ts'
 
-/** A well-mixed 32-bit value of a 32-bit one (the finalizer of MurmurHash3). */
+/** Mixes the bits of a 32-bit value (the MurmurHash3 finalizer). */
 function mix(value: number): number {
   let h = value
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b)
@@ -17,5 +17,5 @@ export function uniform(seed: number, subject: string, name: string, nth: number
   return mix(stream + Math.imul(nth + 1, 0x9e3779b9)) / 0x1_0000_0000
 }
 
-/** A uniform whole number in [0, bound) from a uniform number in [0, 1). */
+/** Converts a uniform number in [0, 1) to a uniform integer in [0, bound). */
 export const scaleToInt = (roll: number, bound: number): number => Math.floor(roll * bound)

@@ -1,11 +1,14 @@
-// A stretch of the scenario's clock, such as the part in view or the part that is marked. Knows no Kafka.
+// A range of simulated time, such as the visible range or the marked range. It is not specific to Kafka.
 
 export type Range = { readonly from: number; readonly to: number }
 
-/** The shortest stretch that can be marked, in milliseconds: the clock counts no less. */
+/** The shortest range that can be marked, in ms. This is the resolution of the clock. */
 const MIN_LENGTH = 1
 
-/** The stretch between two instants, whichever comes first: in whole milliseconds, within a run, and never empty. */
+/**
+ * The range between two instants in either order. It is rounded to whole milliseconds, clamped to the run and never
+ * empty.
+ */
 export function rangeBetween(a: number, b: number, until: number): Range {
   const whole = (at: number) => Math.min(Math.max(Math.round(at), 0), until)
   const from = whole(Math.min(a, b))
@@ -16,13 +19,12 @@ export function rangeBetween(a: number, b: number, until: number): Range {
     : { from: Math.max(until - MIN_LENGTH, 0), to: until }
 }
 
-/** A stretch as far as it lies within a run, undefined where none of it does. */
+/** The part of a range that is within the run, or undefined if there is none. */
 export function clipRange(range: Range, until: number): Range | undefined {
   const { from, to } = range
   if (from >= until || to <= 0) return undefined
   return from >= 0 && to <= until ? range : { from: Math.max(from, 0), to: Math.min(to, until) }
 }
 
-/** Whether two stretches are the same one. */
 export const sameRange = (a: Range | undefined, b: Range | undefined): boolean =>
   a === b || (a !== undefined && b !== undefined && a.from === b.from && a.to === b.to)

@@ -1,20 +1,20 @@
-// The Kafka releases and drafts that can be simulated, by what was recorded of them: clients, KRaft controllers, replicated partitions.
-// How a release behaves stands with the lab that simulates it.
+// The Kafka releases and drafts that can be simulated, grouped by what was recorded: clients, KRaft controllers and
+// replicated partitions. Each lab defines how the releases behave.
 
 export type Release = {
-  /** As a scenario and a link write it. */
+  /** The id in scenarios and links. */
   readonly id: string
-  /** In a column head. */
+  /** The short name for column headers. */
   readonly label: string
-  /** In a sentence, and as the name of a variant that has no other. */
+  /** The name in sentences, and the default name of a variant. */
   readonly name: string
-  /** The exact release whose settings, ranges and defaults hold. */
+  /** The exact release whose settings, ranges and defaults apply. */
   readonly settingsRelease: string
   /** A proposal that never shipped. */
   readonly draft: boolean
 }
 
-/** A release with its id as a type, so that tables by release can be complete. */
+/** Keeps the id as a literal type, so that the compiler can check that a table covers every release. */
 const release = <Id extends string>(id: Id, settingsRelease: string): Release & { readonly id: Id } => ({
   id,
   label: id,
@@ -76,7 +76,10 @@ const controllerReleaseList = [
   release('4.4', '4.4.0'),
 ]
 
-/** Releases whose KRaft quorums can be simulated, oldest first. 3.9 is two here: 3.9.1 let voters without a leader fetch (KAFKA-17030). */
+/**
+ * Releases whose KRaft quorums can be simulated, oldest first. 3.9 has two entries, because 3.9.1 lets voters without a
+ * leader fetch (KAFKA-17030).
+ */
 export const controllerReleases: readonly Release[] = controllerReleaseList
 export type ControllerReleaseId = (typeof controllerReleaseList)[number]['id']
 
@@ -117,14 +120,14 @@ const partitionReleaseList = [
 export const partitionReleases: readonly Release[] = partitionReleaseList
 export type PartitionReleaseId = (typeof partitionReleaseList)[number]['id']
 
-/** The release or draft of an id, undefined where nothing of it can be simulated. */
+/** The release or draft with this id, or undefined if no lab simulates it. */
 export const releaseById = (id: string): Release | undefined =>
   [...clientReleases, ...controllerReleases, ...partitionReleases].find((release) => release.id === id)
 
-/** The name of a release in a sentence; an id that is not offered stands for itself. */
+/** The name of a release for use in a sentence. Falls back to the id if the release is unknown. */
 export const releaseName = (id: string): string => releaseById(id)?.name ?? id
 
-/** Orders two exact releases: negative where a is older. */
+/** Compares two exact versions. Negative if `a` is older. */
 function compareReleases(a: string, b: string): number {
   const left = a.split('.').map(Number)
   const right = b.split('.').map(Number)
@@ -135,10 +138,10 @@ function compareReleases(a: string, b: string): number {
   return 0
 }
 
-/** True where a release has the settings of an exact one, such as 3.0.1, or of a later one. */
+/** Whether the release's settings come from version `exact` (such as 3.0.1) or later. */
 export const isAtLeastVersion = (release: Release, exact: string): boolean =>
   compareReleases(release.settingsRelease, exact) >= 0
 
-/** True where a release has settings of a later one than this exact one. */
+/** Whether the release's settings come from a version later than `exact`. */
 export const isAfterVersion = (release: Release, exact: string): boolean =>
   compareReleases(release.settingsRelease, exact) > 0

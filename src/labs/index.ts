@@ -4,11 +4,11 @@ export type LabEntry = {
   /** Its name in scenarios and links. */
   readonly name: string
   readonly folder: string
-  /** On its tab. */
+  /** The tab label. */
   readonly title: string
-  /** What it is about, in a word. */
+  /** The subject of the lab, in one word. */
   readonly about: string
-  /** The names that its presets have in links, so that a link tells which lab to load. */
+  /** The link names of its presets, separated by spaces. They determine which lab to load for a link. */
   readonly presets: string
 }
 
@@ -38,6 +38,6 @@ export async function importLabFile<Module>(
   return load()
 }
 
-/** The lab whose preset has a name in links, undefined where none has it. */
+/** The lab that has a preset with this link name, or undefined if none does. */
 export const labOfPreset = (link: string): string | undefined =>
   labs.find(({ presets }) => presets.split(' ').includes(link))?.name

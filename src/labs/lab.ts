@@ -1,5 +1,5 @@
-// What shared code needs of a lab, and the only way in which it reaches one. A lab is a folder beside this file and an entry in index.ts;
-// `README.md` in `src` says how to add one.
+// The interface of a lab. Shared code accesses labs only through it. A lab is a folder next to this file and an entry
+// in index.ts. `src/README.md` explains how to add one.
 
 import { assert } from '../core/assert.ts'
 import type { Simulation } from '../core/engine/simulation.ts'
@@ -17,61 +17,66 @@ import type { Preset } from '../scenario/preset.ts'
 import type { Node, Scenario, SwitchName, Variant, Workload } from '../scenario/scenario.ts'
 import { labs } from './index.ts'
 
-/** All that the page and the command line need of a lab, without React and without its simulation. */
+/** Everything that the page and the CLI need from a lab, except its React panels and its simulation. */
 export type Lab = {
   /** Its name in scenarios and links. */
   readonly name: string
   readonly form: LabForm
   readonly behavior: LabBehavior
   readonly faults: LabFaults
-  /** Offered presets, the first of which the lab opens with. */
+  /** The presets in the menu. The lab opens with the first. */
   readonly presets: readonly Preset[]
   /** Earlier revisions of presets. Old links refer to them. */
   readonly formerPresets?: readonly Preset[]
   readonly results: LabResults
   readonly events: LabEvents
-  /** The same question in a neighboring lab, where there is one. */
+  /** A related lab that a scenario can be converted to, if any. */
   readonly sibling?: { readonly name: string; convert(scenario: Scenario): Scenario }
 }
 
-/** Its part of a scenario: what is read, written and compiled. */
+/** Parses, serializes and compiles the lab-specific part of a scenario. */
 export type LabForm = {
   /** The kinds of `world.workload` that belong to it. */
   readonly workloads: readonly Workload['kind'][]
-  /** What its scenarios have of the shared world: all that a client's run needs, only nodes and their latency, or nothing. */
+  /** The fields of the world that the lab uses: all that a client needs, only nodes and latency, or none. */
   readonly world: 'all' | 'nodes' | 'none'
-  /** What a variant may have of its own, besides settings and behavior. */
+  /** The fields that a variant can override, besides settings and behavior. */
   readonly variantWorld: readonly (keyof NonNullable<Variant['world']>)[]
-  /** Whose settings count for a workload. */
+  /** The component whose settings apply to a workload. */
   componentOf(workload: Pick<Workload, 'kind'>): Component
   /** Oldest first. */
   readonly releases: readonly Release[]
-  /** What sets a release apart from the one listed before it. */
+  /** How each release differs from the previous one in the list. */
   readonly releaseNotes: { readonly [id: string]: string }
-  /** Releases that are named and not offered, with the reason. */
+  /** Releases that are listed but not supported, with the reason. */
   readonly notOffered: readonly { readonly label: string; readonly reason: string }[]
-  /** The settings that its runs depend on, in the order of its form, and those of them that its scenarios are about (absent: all). */
+  /**
+   * The settings that affect its runs, in form order. `mainSettings` are those that its scenarios focus on (default:
+   * all).
+   */
   readonly settings: readonly string[]
   readonly mainSettings?: readonly string[]
-  /** What else is to be said of settings of a variant, in a few words and in a sentence. */
+  /** Extra notes on a variant's settings, each with a short label and a sentence. */
   settingMarks?(scenario: Scenario, variant: number): readonly SettingMark[]
-  /** The n-th node, counted from 1, as it comes. */
+  /** The n-th node (1-based) with default values. */
   freshNode(n: number): Node
-  /** Reads nodes and workload from anything; what is wrong goes to the reader. */
+  /** These parse the nodes and the workload from untrusted input, and report problems to `reader`. */
   readNodes(input: unknown, path: string, reader: Reader): readonly Node[]
   readWorkload(input: unknown, path: string, nodes: readonly Node[], reader: Reader): Workload | undefined
-  /** The last instant of a run where it follows from the workload, in ms. */
+  /** The last instant of the run in ms, if the workload determines it. */
   untilOf?(workload: Workload): number
-  /** A workload once nodes were removed. `moved`: where a node is now. */
+  /** Updates a workload after nodes were removed. `moved` maps an old node index to the new one. */
   withNodesMoved?(workload: Workload, moved: (node: number) => number, nodes: readonly Node[]): Workload
   /** The path prefixes of form fields that an edit has moved or removed. Invalid text in them is discarded. */
   movedFields?(before: Workload, after: Workload): readonly string[]
-  /** Writes a workload as pieces of a link, and reads it back. `named`: what stands behind the kind, as in `leader,2`. */
+  /**
+   * These write a workload as link parameters and read it back. `named` is the text after the kind, as in `leader,2`.
+   */
   putWorkload(workload: Workload, put: (key: string, value: Value | undefined) => void): void
   takeWorkload(kind: string, named: string | undefined, take: (key: string) => string | undefined): object
-  /** A healthy scenario to begin with: one variant, the newest release at its defaults. */
+  /** A new scenario without faults. It has one variant: the newest release with default settings. */
   newScenario(): Scenario
-  /** What the run of a variant takes: only the lab's own engine looks inside. The scenario has passed `parse`. */
+  /** Compiles a variant into run input, which only the lab's engine reads. The scenario must have passed `parse`. */
   compile(scenario: Scenario, variant: number, rowLimit?: number): RunInput
 }
 
@@ -79,17 +84,17 @@ export type RunInput = object
 
 export type SettingMark = { readonly key: string; readonly text: string; readonly says: string }
 
-/** How Kafka behaves, as named switches, a row a release. */
+/** Kafka's behavior as named switches, with one set of values per release. */
 export type LabBehavior = {
   /** By name, in the order of the form. */
   readonly switches: { readonly [name: string]: BehaviorSwitch }
-  /** The switches that a release has, in a fixed order; those of the newest one where the release is not offered. */
+  /** The switches of a release, in a fixed order. An unsupported release falls back to the newest one. */
   switchesOf(kafka: string): readonly SwitchName[]
-  /** A switch as a release has it. */
+  /** The value of a switch in a release. */
   valueIn(kafka: string, name: SwitchName): string | boolean | undefined
-  /** The heading that a switch stands under, where there are several. */
+  /** The heading of a switch, if switches are grouped. */
   groupOf?(name: SwitchName): string
-  /** False for a switch that makes no difference in this lab: it is listed only where it is set. Absent: each does. */
+  /** False if a switch has no effect in this lab. It is then listed only when set. Defaults to true. */
   counts?(name: SwitchName): boolean
 }
 
@@ -99,76 +104,79 @@ export type BehaviorSwitch<Value = string | boolean> = { readonly label: string;
 export type SwitchTexts = {
   /** One sentence. */
   readonly help: string
-  /** Where Kafka decides it, and the change that brought it. */
+  /** Where Kafka implements the behavior, and the change that introduced it. */
   readonly source: string
 }
 
 export type LabFaults = {
-  /** What can go wrong, with the fields that each kind has besides those of every fault. */
+  /** The fault kinds, each with its kind-specific fields. */
   readonly kinds: { readonly [kind in FaultKind]?: readonly FaultField[] }
-  /** Kinds that happen in a moment and have no end. */
+  /** Kinds that are instantaneous and have no end time. */
   readonly momentary: readonly FaultKind[]
   readonly messages: readonly LosableMessage[]
-  /** What a new fault is until somebody says otherwise. */
+  /** The default kind of a new fault. */
   readonly usual: FaultKind
-  /** False for a kind that is understood, but has no effect in this lab. Absent: each has. */
+  /** False if a kind is valid but has no effect in this lab. Defaults to true. */
   offered?(kind: FaultKind): boolean
-  /** What the machines are called. */
+  /** The lab's term for a host. */
   readonly host: 'broker' | 'node'
-  /** What a fault is beyond its kind, as `to broker` or `by ARP`; empty: nothing. */
+  /** The details of a fault, such as `to broker` or `by ARP`. Empty if there are none. */
   details(fault: Fault): string
-  /** What a person may not see at once in a list of faults, such as one that does nothing. */
+  /** Remarks on things that are easy to miss in the fault list, such as a fault with no effect. */
   remarks(scenario: Scenario): readonly { readonly fault: number; readonly says: string }[]
 }
 
-/** What a run came to. */
+/** Computes and describes the results of runs. */
 export type LabResults = {
   /** How a result is shown, where that differs from `defaultCard`. */
   readonly card?: Partial<ResultCard>
   resultOf(trace: Trace, scenario: Scenario, variant: number): VariantResult
   /** The difference between two variants' runs. */
   difference(scenario: Scenario, traces: readonly Trace[], first: number, second: number): ResultDifference
-  /** The answer to a preset's question, a paragraph a thought; none where the scenario is no preset's. `headlines`: over many seeds. */
+  /**
+   * The explanation of a preset's results, in paragraphs. Empty if the scenario is not a preset. `headlines` covers
+   * many seeds.
+   */
   answer(preset: string, scenario: Scenario, traces: readonly Trace[], headlines?: Headlines): readonly RichTextParts[]
-  /** What is simulated, in lines: the head of a transcript. */
+  /** Describes the scenario in lines of text, for the header of a transcript. */
   describe(scenario: Scenario): readonly string[]
-  /** The event that a reader should see first. */
+  /** The event to show first. */
   firstEvent(
     scenario: Scenario,
     traces: readonly Trace[],
   ): { readonly variant: number; readonly row: number } | undefined
 }
 
-/** Headlines by variant and seed, in ms; undefined where it never came. */
+/** The headline figures in ms, by variant and seed. Undefined if the measured event did not occur. */
 export type Headlines = readonly (readonly (number | undefined)[])[]
 
-/** What an event says, why it happened, and how it is told apart from others. */
+/** Describes, explains and classifies events. */
 export type LabEvents = {
   sentence(trace: Trace, row: number): string
   /** The chain of causes, the event itself first. */
   causes(trace: Trace, row: number, scenario: Scenario, variant: number): readonly CauseLink[]
-  /** Who decided how long the wait was that ended with an event. */
+  /** What decided the duration of the wait that ended with this event. */
   decided(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor
   ruleText(trace: Trace, row: number): RuleText
-  /** How it is said who decided. */
+  /** The label for each thing that can decide a wait. */
   readonly deciders: { readonly [owner in DecidedBy]: string }
-  /** The timers that are armed at an instant, the first to fire first. */
+  /** The timers that are running at an instant, earliest deadline first. */
   timers(trace: Trace, at: number, scenario: Scenario, variant: number): readonly ArmedTimer[]
-  /** What the list of events can be limited to, and to which of it each kind of event belongs. */
+  /** The categories for filtering the event list. `topicOf` returns the category of an event kind. */
   readonly topics: readonly string[]
   topicOf(kind: number): string
-  /** Kinds of events worth naming where a range is summed up, one of it and many, and which of them an event is. */
+  /** The singular and plural names of the events that a range summary mentions. `notableOf` classifies an event. */
   readonly notable: readonly (readonly [one: string, many: string])[]
   notableOf(trace: Trace, row: number): string | undefined
-  /** What the edge of a fault can be put to, in a word; undefined: not to this event. */
+  /** A short label for an event that a fault's edge can snap to. Undefined if it cannot snap to this event. */
   snapText(trace: Trace, row: number): string | undefined
-  /** What tells two runs apart, where that is not all facts of an event. */
+  /** How to compare two runs. By default, all fields of each event are compared. */
   readonly comparison?: ComparisonRules
-  /** Whether anything met a fault that began with an event, where that is not each event of its broker. */
+  /** Whether the fault that started at event `began` affected anything. By default, any event of its broker counts. */
   isMet?(trace: Trace, began: number): boolean
-  /** Writes a run line by line, where that is not a line an event. */
+  /** Writes a custom transcript. The default has one line per event. */
   transcript?(trace: Trace, line: (at: number, who: string, says: string) => void): void
-  /** Where instants are steps: what a step is called, and the event that tells most of it. */
+  /** For labs that count steps instead of time: the name of a step, and its most relevant event. */
   readonly steps?: {
     nameOf(at: number): string
     eventAt(
@@ -180,27 +188,27 @@ export type LabEvents = {
 }
 
 export type ComparisonRules = {
-  /** Habits of a loop that nobody else acts on. */
+  /** True for routine loop events that affect nothing else. */
   ignores(kind: number): boolean
-  /** The further values of an event that count. */
+  /** The additional values of an event to compare. */
   restOf?(trace: Trace, row: number): readonly number[] | undefined
-  /** What a run is given and does not do by itself. */
+  /** Classifies an event that comes from the run's input. Undefined if the simulation produced it. */
   given(trace: Trace, row: number): 'faults' | 'starts' | undefined
 }
 
 /** The part of a lab that runs in a worker. */
 export type LabEngine = {
-  /** Begins the run of an order that the lab has compiled. */
+  /** Starts a run from input that the lab has compiled. */
   begin(order: RunInput): Simulation
-  /** Begins to make the lanes of a finished run. `opens`: what to see of it first. */
+  /** Starts building the lanes of a finished run. `opens` is what to show first. */
   lanes(trace: Trace, order: RunInput): { readonly builder: LaneBuilder; readonly opens?: InitialView }
   /** Plain data for the lab's own panels. It reaches the page together with the trace. */
   panelData?(order: RunInput): unknown
-  /** The figure that may vary with the seed, in ms; undefined: it never came. */
+  /** The headline figure in ms, which may vary with the seed. Undefined if the measured event did not occur. */
   headline(trace: Trace, order: RunInput): number | undefined
 }
 
-/** What a reader should see first: the event, the part of the run around it, and how much it tells beside what other variants have. */
+/** What to show first: an event and the time range around it. The variant with the highest `rank` is shown. */
 export type InitialView = {
   readonly row: number
   readonly at: number
@@ -226,7 +234,7 @@ export function labOf({ lab }: { readonly lab: string }): Lab {
   return found
 }
 
-/** The lab that a kind of workload belongs to, of those that are loaded. */
+/** The loaded lab that has this workload kind. */
 export const labOfWorkload = (kind: string): Lab | undefined =>
   loadedLabs().find(({ form }) => form.workloads.some((each) => each === kind))
 
@@ -234,11 +242,11 @@ export const labOfWorkload = (kind: string): Lab | undefined =>
 export const labOfInput = (name: unknown, kind = ''): Lab =>
   labOfWorkload(kind) ?? loadedLabs().find((lab) => lab.name === name) ?? loadedLabs()[0]
 
-/** Whose settings count for a workload. */
+/** The component whose settings apply to a workload. */
 export const componentOf = (workload: Workload): Component =>
   labOfWorkload(workload.kind)?.form.componentOf(workload) ?? 'producer'
 
-/** The behavior that a switch is part of, whichever loaded lab has it. */
+/** The behavior of the loaded lab that has this switch. */
 export function behaviorWith(name: SwitchName): LabBehavior {
   const found = loadedLabs().find(({ behavior }) => Object.hasOwn(behavior.switches, name))
   assert(found !== undefined, `no loaded lab has the switch ${name}`)

@@ -8,11 +8,11 @@ import type { Node } from '../scenario/scenario.ts'
 import type { SwitchTexts } from './lab.ts'
 
 export type LabPanels = {
-  /** Its part of the scenario's form: what is simulated. */
+  /** The lab-specific part of the scenario form. */
   readonly World: ComponentType
-  /** What its faults have besides node, kind and time. */
+  /** The fault fields other than node, kind and time. */
   readonly FaultFields?: ComponentType<FaultFieldsProps>
-  /** What its settings say before anything runs. */
+  /** Advice derived from the settings alone, without a run. */
   readonly Advice?: ComponentType
   /** A note below the name of a setting in the settings table. */
   readonly SettingNote?: ComponentType<{ readonly name: string }>
@@ -20,7 +20,7 @@ export type LabPanels = {
   readonly aboveTimeline?: { readonly id: string; readonly Contents: ComponentType }
   readonly BelowTimeline?: ComponentType
   readonly help: LabHelp
-  /** What stands at the cursor, beside the armed timers. */
+  /** The state at the cursor, shown next to the running timers. */
   readonly AtCursor?: ComponentType<{ readonly run: Run }>
 }
 

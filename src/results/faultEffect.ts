@@ -1,4 +1,4 @@
-// What an edit of a fault came to: whether two runs tell the same events, and whether anything met a fault.
+// Checks the effect of a fault: whether two runs have the same events, and whether anything encountered the fault.
 
 import { FAULT, HEALED, kinds } from '../core/trace/eventKinds.ts'
 import { causeOf, fieldOf, kindOf, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../core/trace/trace.ts'
@@ -7,12 +7,12 @@ import { notableRows } from './notableEvents.ts'
 
 const nameOf = (trace: Trace, row: number): string => trace.subjects[subjectOf(trace, row)]?.name ?? ''
 
-/** A fault that begins or ends is asked for; only what it does to others is an event of theirs. */
+/** The start and end of a fault are inputs of the run. Only its effects count as events here. */
 const isFaultBoundary = (trace: Trace, row: number): boolean => [FAULT, HEALED].includes(kindOf(trace, row))
 
 const eventsOf = (trace: Trace): Int32Array => notableRows(trace).filter((row) => !isFaultBoundary(trace, row))
 
-/** Whether two runs are the same, but for the beginning and end of faults, for polls and for draws. */
+/** Whether two runs have the same events, ignoring polls, random draws, and the start and end of faults. */
 export function sameEvents(a: Trace, b: Trace): boolean {
   if (a.digest === b.digest) return true
   const [ofA, ofB] = [eventsOf(a), eventsOf(b)]
@@ -24,14 +24,14 @@ function isSame(a: Trace, rowA: number, b: Trace, rowB: number): boolean {
   if (what !== kindOf(b, rowB) || timeOfRow(a, rowA) !== timeOfRow(b, rowB) || nameOf(a, rowA) !== nameOf(b, rowB))
     return false
   const { fields = [], rest } = kinds[what] ?? {}
-  // Where a row stands says nothing of what it is.
+  // Ignore row references, because equal events can have different row numbers.
   const same = fields.every(([, type], n) => type === 'row' || fieldOf(a, rowA, n) === fieldOf(b, rowB, n))
   return same && (rest === undefined || rest === 'row' || `${restFieldsOf(a, rowA)}` === `${restFieldsOf(b, rowB)}`)
 }
 
 /**
- * Whether anything met a fault: something it did, or an event of its broker while it was on, however it went. undefined: the fault never
- * began in this run. `fault`: its index in the scenario.
+ * Whether a fault caused an event, or its broker had any event while it was active. Undefined if the fault never
+ * started in this run. `fault` is its index in the scenario.
  */
 export function wasFaultEncountered(trace: Trace, fault: number): boolean | undefined {
   const began = faultRow(trace, fault)

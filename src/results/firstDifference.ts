@@ -1,10 +1,10 @@
-// Where two variants' runs part: which rows of each have no equal in the other, and the first of them.
+// Compares the runs of two variants: finds the rows that have no match in the other run, and the first of them.
 //
-// Two rows are equal when instant, who, kind and facts are. Since the instant is among them, rows can only be equal to rows of the
-// same instant: both runs are walked side by side, an instant at a time, and nothing has to be aligned over time. Within an instant
-// the order says little (which of two brokers a loop serves first), so its rows are matched as a multiset. That is linear, ends at
-// the first difference for whoever asks no further, and never shifts: a longest common subsequence would call a whole run the same
-// that comes 50 ms later, where the question is who comes later.
+// Two rows match if their time, subject, kind and compared fields are equal. Both runs can therefore be scanned
+// together, one instant at a time, without alignment. The order within an instant matters little (such as which broker
+// a loop serves first), so those rows are matched as a multiset. This takes linear time and can stop at the first
+// difference. A longest common subsequence would treat a run that is 50 ms later as identical, but timing is what the
+// user wants to compare.
 
 import { linkedNumber, type RichTextPart, type RichTextParts, strong } from '../core/text/richText.ts'
 import { type EventKind, FAULT, HEALED, kinds } from '../core/trace/eventKinds.ts'
@@ -14,20 +14,28 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { formatTraceInstant, variantName } from './names.ts'
 import { countBefore, notableRows } from './notableEvents.ts'
 
-/** The instant at which two runs part, and the first row of each that the other lacks then; undefined where one has none. */
+/**
+ * The time at which two runs first differ, and each run's first unmatched row at that time (undefined if it has none).
+ */
 export type FirstDifference = {
   readonly at: number
   readonly rows: readonly [number | undefined, number | undefined]
-  /** What they are given differs before, or it alone: their faults, or what stands there at the start. */
+  /** Set if the inputs differ earlier or are the only difference: the faults, the initial state, or both. */
   readonly given?: 'faults' | 'starts' | 'both'
 }
 
-/** Numbers that only tell one exchange from another, and where a scan began; of a quorum's messages, the how-manieth each is. */
+/**
+ * Fields that only identify a request or the start of a scan. They are not compared, and neither is the sequence number
+ * of a quorum message.
+ */
 const ignoredFields = ['correlation', 'offset', 'request']
 const isSequenceNumber = (fields: EventKind['fields'], name: string): boolean =>
   name === 'nth' && fields.some(([other]) => other === 'from' || other === 'to')
 
-/** The fields of each kind that are facts. Lengths and instants are plans (a deadline, an arrival): they differ when they come. */
+/**
+ * The indexes of the fields to compare for an event kind. Durations and instants, such as deadlines, are skipped. They
+ * show up as a difference when they take effect.
+ */
 function comparedFields(kind: number): readonly number[] {
   const { fields = [] } = kinds[kind] ?? {}
   comparedFieldsCache[kind] ??= fields.flatMap(([name, type], n) =>
@@ -41,32 +49,32 @@ function comparedFields(kind: number): readonly number[] {
 }
 const comparedFieldsCache: (readonly number[])[] = []
 
-/** The further values of an event that count, in an order of their own. */
+/** The variable-length values of an event to compare, in canonical order. */
 const comparedRest = (trace: Trace, row: number): readonly number[] =>
   labOf(trace).events.comparison?.restOf?.(trace, row) ?? nodesOf(trace, row)
 
-/** What a run is given and does not do by itself, though it differs: faults, and how it stands at the start. */
+/** The kind of input that a row records: a fault or the initial state. Undefined if the row records behavior. */
 function inputKindAt(trace: Trace, row: number): FirstDifference['given'] {
   const what = kindOf(trace, row)
   return what === FAULT || what === HEALED ? 'faults' : labOf(trace).events.comparison?.given(trace, row)
 }
 
-/** One of two runs, at its next row that is an event. */
+/** A cursor over the notable events of one of the two runs. */
 class EventCursor {
   row = -1
-  /** The instant of that row; Infinity at the end. */
+  /** The time of the current row, or Infinity at the end. */
   at = Number.POSITIVE_INFINITY
   private readonly subjects: Uint16Array
   private readonly rows: Int32Array
   private nextRow = 0
   private readonly ignores: ((kind: number) => boolean) | undefined
 
-  /** How many of its events lie behind. */
+  /** The number of events read so far. */
   get eventsRead(): number {
     return this.nextRow
   }
 
-  /** `names`: a number for each name that a subject of either run has. */
+  /** `names` is shared by both cursors, so that equal subjects get the same id. */
   constructor(
     readonly trace: Trace,
     names: Map<string, number>,
@@ -76,7 +84,7 @@ class EventCursor {
       if (!names.has(text)) names.set(text, names.size)
       return names.get(text) as number
     })
-    // What the client does by habit, and what it draws, is no event.
+    // Routine polls and random draws are not compared.
     this.rows = notableRows(trace)
     this.ignores = labOf(trace).events.comparison?.ignores
     this.next()
@@ -92,14 +100,14 @@ class EventCursor {
     return this.subjects[subjectOf(this.trace, row)] as number
   }
 
-  /** The rows from here on that are of an instant, which are passed by. */
+  /** Returns the remaining rows at an instant and advances past them. */
   takeRowsAt(at: number): number[] {
     const rows: number[] = []
     for (; this.at === at; this.next()) rows.push(this.row)
     return rows
   }
 
-  /** Who, kind and facts as a text. */
+  /** A string key of the subject, kind and compared fields. */
   keyOf(row: number): string {
     const { trace } = this
     const what = kindOf(trace, row)
@@ -109,10 +117,10 @@ class EventCursor {
   }
 }
 
-/** The nodes that a row lists, in an order of their own: that in which the client has them is drawn. */
+/** The nodes that a row lists. They are sorted because the client's order is random. */
 const nodesOf = (trace: Trace, row: number): readonly number[] => restFieldsOf(trace, row).sort((a, b) => a - b)
 
-/** Whether two runs have the same event next. */
+/** Whether both cursors are at equal events. */
 function isEqual(a: EventCursor, b: EventCursor): boolean {
   const what = kindOf(a.trace, a.row)
   if (what !== kindOf(b.trace, b.row) || a.subject(a.row) !== b.subject(b.row)) return false
@@ -120,12 +128,12 @@ function isEqual(a: EventCursor, b: EventCursor): boolean {
   return kinds[what]?.rest === undefined || a.keyOf(a.row) === b.keyOf(b.row)
 }
 
-/** Two runs side by side, compared an instant at a time: in as many pieces as the caller likes, and no further than it needs. */
+/** An incremental comparison of two runs, one instant at a time. The caller can advance it in slices and stop early. */
 export class Comparison {
-  /** Where they act differently first, and where they are first given something else, as far as they are compared. */
+  /** The first difference in behavior and the first difference in input found so far. */
   private behaviorDifference: FirstDifference | undefined
   private inputDifference: FirstDifference | undefined
-  /** The rows of each that have no equal in the other, 1 each. */
+  /** A mask per run, with 1 for each row that has no match in the other run. */
   readonly differs: readonly [Uint8Array, Uint8Array]
   isDone = false
   private readonly sides: readonly [EventCursor, EventCursor]
@@ -134,16 +142,21 @@ export class Comparison {
     const names = new Map<string, number>()
     this.sides = [new EventCursor(first, names), new EventCursor(second, names)]
     this.differs = [new Uint8Array(first.rows), new Uint8Array(second.rows)]
-    // Equal column for column, plans and draws too.
+    // Equal digests mean identical traces, including deadlines and random draws.
     this.isDone = first.digest === second.digest
   }
 
-  /** Where they part first by what they do, as far as they are compared; where they never do, by what they are given. */
+  /**
+   * The first difference in behavior found so far. If the comparison ends without one, the first difference in input.
+   */
   get firstDifference(): FirstDifference | undefined {
     return this.behaviorDifference ?? (this.isDone ? this.inputDifference : undefined)
   }
 
-  /** Compares so many events of both more, and those of their last instant, all by default; true when both runs are at their end. */
+  /**
+   * Compares `events` more events, counted over both runs, and completes the last instant. Defaults to all events.
+   * Returns true when done.
+   */
   advance(events = Number.POSITIVE_INFINITY): boolean {
     const [a, b] = this.sides
     const end = a.eventsRead + b.eventsRead + events
@@ -191,7 +204,7 @@ export class Comparison {
   }
 }
 
-/** The rows of one instant that have no equal among the other's, in their order. */
+/** Each run's rows at one instant that have no match in the other run, in row order. */
 function unmatched(
   a: EventCursor,
   ofA: readonly number[],
@@ -199,7 +212,7 @@ function unmatched(
   ofB: readonly number[],
 ): [number[], number[]] {
   const waiting = new Map<string, number[]>()
-  // What happens in one run only is by far the most frequent, and needs no look at what it is.
+  // Fast path for the most common case: only one run has events at this instant.
   if (ofA.length === 0 || ofB.length === 0) return [[...ofA], [...ofB]]
   for (const row of ofB.toReversed()) {
     const key = b.keyOf(row)
@@ -211,7 +224,7 @@ function unmatched(
   return [left, [...waiting.values()].flat().sort((x, y) => x - y)]
 }
 
-/** How two variants' runs part, with what each does then: `They part at 10 047 ms. Kafka 2.7: …. Kafka 2.6 goes on waiting; …`. */
+/** Describes when two variants first differ and what each one does at that time. */
 export function describeFirstDifference(
   scenario: Scenario,
   traces: readonly Trace[],
@@ -228,7 +241,7 @@ export function describeFirstDifference(
     describeActivity(traces[variant] as Trace, row, at),
   ]
   const [ofFirst, ofSecond] = [does(first, rows[0]), does(second, rows[1])]
-  // Whoever does something comes first; of two that do, the second, which is compared with the first.
+  // The variant that has an event comes first. If both have one, the second variant comes first.
   const both = rows[1] === undefined ? [...ofFirst, ...ofSecond] : [...ofSecond, ...ofFirst]
   return [
     'They part at ',
@@ -245,7 +258,7 @@ const inputDifferenceTexts = {
   both: 'faults and beginnings differ',
 }
 
-/** That more differs than what they do, or nothing else: a fault may be on in one long before anything comes of it. */
+/** Notes that the inputs differ earlier, or that only they differ. A fault can start long before it has an effect. */
 function describeInputDifference(
   first: Trace | undefined,
   second: Trace | undefined,

@@ -1,13 +1,16 @@
-// What several variants say to one question: those that say the same say it together.
+// Groups variants that have the same result text.
 
 import { formatList } from '../core/text/grammar.ts'
 import { letterOf } from '../core/text/letter.ts'
 import { type RichTextPart, type RichTextParts, strong, toPlainText } from '../core/text/richText.ts'
 
-/** Variants by their letters, as the page shows them beside their names. */
+/** Lists variants by the letters shown on their badges. */
 export const formatVariantLetters = (variants: readonly number[]): string => formatList(variants.map(letterOf))
 
-/** What each variant says behind the letters of all that say the same. One alone needs no letter. */
+/**
+ * Returns each distinct text once, prefixed with the letters of its variants. There is no prefix if there is only one
+ * variant.
+ */
 export function groupVariantsByText(said: readonly RichTextParts[]): RichTextPart[][] {
   const groups: { readonly of: number[]; readonly says: RichTextParts; readonly text: string }[] = []
   said.forEach((says, variant) => {

@@ -1,4 +1,4 @@
-// Large figures: a number and its unit apart, so that a panel can set them in two sizes.
+// Formats headline numbers. The number and unit are separate, so that a panel can use two font sizes.
 
 import { formatNumber } from '../core/text/number.ts'
 
@@ -6,7 +6,7 @@ export type Unit = 'ms' | 's' | 'min'
 
 const msPerUnit: { readonly [unit in Unit]: number } = { ms: 1, s: 1000, min: 60_000 }
 
-/** Digits after the point, so that figures of a unit line up: `131.10` over `20.30`. */
+/** Fixed decimal places per unit, so that numbers line up: `131.10` above `20.30`. */
 const decimals: { readonly [unit in Unit]: number } = { ms: 0, s: 2, min: 2 }
 
 function unitFor(span: number): Unit {
@@ -16,29 +16,29 @@ function unitFor(span: number): Unit {
 
 const inUnit = (ms: number, unit: Unit): string => formatNumber(ms / msPerUnit[unit], decimals[unit])
 
-/** A headline or a gap in figures: a length of time, or so many of what it counts. */
+/** Formats a headline or difference: a count of `unit` if one is given, else a duration. */
 export const quantityParts = (value: number, unit?: string): { readonly figure: string; readonly unit: string } =>
   unit === undefined ? durationParts(value) : { figure: formatNumber(value), unit }
 
-/** A figure by itself, in the unit that fits it: `131.10` and `s`, as large headlines show it. */
+/** Formats a duration in a suitable unit, such as `131.10` and `s`. */
 function durationParts(ms: number): { readonly figure: string; readonly unit: Unit } {
   const unit = unitFor(Math.abs(ms))
   return { figure: inUnit(ms, unit), unit }
 }
 
-/** The same in one text: `400 ms`, `131.10 s`, `2 records`. */
+/** The number and unit as one string: `400 ms`, `131.10 s`, `2 records`. */
 export function formatQuantity(value: number, counts?: string): string {
   const { figure, unit } = quantityParts(value, counts)
   return `${figure} ${unit}`
 }
 
-/** From one length to another, both in the unit of the longer one: `480 to 1240 ms`, `0.48 to 12.40 s`. */
+/** Formats a range of durations in the unit of the longer one: `480 to 1240 ms`, `0.48 to 12.40 s`. */
 export function formatDurationRange(least: number, most: number): string {
   const unit = unitFor(Math.abs(most))
   return `${inUnit(least, unit)} to ${inUnit(most, unit)} ${unit}`
 }
 
-/** The word of a headline with what it is about: `send() fails never`, `blocked from step 4 on`. */
+/** Formats a non-numeric headline with its label: `send() fails never`, `blocked from step 4 on`. */
 export const formatWordHeadline = ({
   word = '',
   of = '',
@@ -49,5 +49,5 @@ export const formatWordHeadline = ({
   unit?: string
 }): string => (unit === undefined ? `${of} ${word}` : `${word} ${of}`)
 
-/** `equal`, or in what two are equal where they may differ otherwise: `equal in margin`. */
+/** Returns `equal`, with a qualifier if the runs may differ in other ways: `equal in margin`. */
 export const formatEqual = (inWhat: string | undefined): string => (inWhat === undefined ? 'equal' : `equal ${inWhat}`)

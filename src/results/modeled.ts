@@ -1,4 +1,4 @@
-// How it is said what is simulated and what is left out.
+// Types that describe what is simulated and what is left out.
 
 export type ModeledFact = {
   readonly title: string
@@ -7,7 +7,7 @@ export type ModeledFact = {
   readonly held: EvidenceKind
 }
 
-/** What holds a chapter to the real thing. */
+/** What a part of the simulation is verified against. */
 export type EvidenceKind =
   | 'recordings of NetworkClient'
   | 'recordings of the Sender'

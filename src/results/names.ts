@@ -1,4 +1,4 @@
-// What the things of a trace are called in sentences.
+// Names of variants, subjects and instants for use in sentences.
 
 import { formatMillis } from '../core/text/duration.ts'
 import { letterOf } from '../core/text/letter.ts'
@@ -8,7 +8,7 @@ import { type Word, words } from '../core/trace/words.ts'
 import { labOf } from '../labs/lab.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 
-/** A variant's name in a sentence, with its letter where another one has the same. */
+/** A variant's name, followed by its letter if another variant has the same name. */
 export function variantName({ variants }: Pick<Scenario, 'variants'>, index: number): string {
   const name = variants[index]?.name ?? ''
   const same = variants.filter((other) => other.name === name).length
@@ -18,14 +18,14 @@ export function variantName({ variants }: Pick<Scenario, 'variants'>, index: num
 /** The subject of a row. */
 export const subjectAt = (trace: Trace, row: number): Subject => trace.subjects[subjectOf(trace, row)] as Subject
 
-/** A field of a row as a word. */
+/** Decodes field `n` of a row as a word. */
 export const wordAt = (trace: Trace, row: number, n: number): Word => words[fieldOf(trace, row, n)] as Word
 
-/** An instant of a run: `10 047 ms`, or of a partition, whose steps take no time, `step 4`. */
+/** Formats an instant: `10 047 ms`, or `step 4` in the replication lab. */
 export const formatTraceInstant = (trace: Trace, at: number): string =>
   labOf(trace).events.steps?.nameOf(at) ?? formatMillis(at)
 
-/** What the event of a limit says. */
+/** Describes the event that ends a run at one of its limits. */
 export const describeLimitReached = (trace: Trace, row: number): string =>
   `The run ends here: it reached its limit of ${formatNumber(fieldOf(trace, row, 1))} ${wordAt(trace, row, 0)}.`
 

@@ -1,11 +1,13 @@
-// Which events of a run are worth telling. Polls, waits and draws are most of a run and tell only of the habits of a loop.
+// Selects the notable events of a run. Most rows are routine polls, waits and random draws.
 
 import { isQuiet } from '../core/trace/eventKinds.ts'
 import { kindOf, type Trace, timeOfRow } from '../core/trace/trace.ts'
 
 const cache = new WeakMap<Trace, Int32Array>()
 
-/** The rows of a run that tell of an event, in order; gathered once a run, so that a playhead that moves each frame finds its row by halving. */
+/**
+ * The rows of notable events, in order. Cached per trace, so that the playhead can use a binary search on every frame.
+ */
 export function notableRows(trace: Trace): Int32Array {
   const found = cache.get(trace)
   if (found) return found
@@ -17,7 +19,7 @@ export function notableRows(trace: Trace): Int32Array {
   return telling
 }
 
-/** How many of some rows, which ascend, lie before an instant. */
+/** The number of rows strictly before an instant. `rows` must be in ascending order. */
 export function countBefore(trace: Trace, rows: Int32Array, at: number): number {
   let low = 0
   let high = rows.length

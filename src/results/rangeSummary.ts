@@ -1,4 +1,4 @@
-// What happens within a stretch of a run, in a few words: `5 events · 2 SYNs lost`.
+// Summarizes a time range of a run, such as `5 events · 2 SYNs lost`.
 
 import type { Range } from '../core/range.ts'
 import { formatNumber } from '../core/text/number.ts'
@@ -6,10 +6,10 @@ import type { Trace } from '../core/trace/trace.ts'
 import { labOf } from '../labs/lab.ts'
 import { countBefore, notableRows } from './notableEvents.ts'
 
-/** More than these would be no summary. */
+/** The maximum number of event kinds in a summary. */
 const MAX_KINDS = 3
 
-/** Of one run, from the first instant to the last, both counted in: how many events, and the most telling kinds of them. */
+/** Counts the events in a range, including both ends: the total and the most important kinds. */
 export function summarizeRange(trace: Trace, { from, to }: Range): string {
   const rows = notableRows(trace)
   const first = countBefore(trace, rows, from)

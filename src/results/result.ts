@@ -1,65 +1,77 @@
-// What findings say, as plain data for panels, transcript and tests.
+// Result types. They are plain data for panels, transcripts and tests.
 
 import type { RichTextParts } from '../core/text/richText.ts'
 import type { DecidedBy, Rule } from '../core/trace/rules.ts'
 
 /**
- * A variant's headline, in ms: to the first metadata, or until a leader is given up, ready, or ready again; of records, until the last is done,
- * or from a call of send() until it fails; of a quorum, its tightest margin or the time without a working leader; of a partition, how many
- * acknowledged records are lost. undefined: not within the run.
+ * The result of one variant. `headline` is its main number, in ms unless `unit` is set, or undefined if it was not
+ * reached within the run.
+ * - Connections: the time to the first metadata, or until a leader is marked as failed, ready, or ready again.
+ * - Records: the time until the last record completes, or from a send() call until it fails.
+ * - Quorum: the smallest margin, or the time without a working leader.
+ * - Replication: the number of acknowledged records that are lost.
  */
 export type VariantResult = {
   readonly headline: number | undefined
-  /** What it counts, where that is no time at all: `of 2 acknowledged`. */
+  /** The unit if the headline is a count, such as `of 2 acknowledged`. */
   readonly unit?: string
-  /** What the headline is, where that is no instant of the run: `tightest margin`. */
+  /** The label if the headline is not an instant of the run, such as `tightest margin`. */
   readonly of?: string
-  /** Unit and what it is in fewer words, for where there is little room: `of 2 lost`. */
+  /** A short form of the unit and label for small cards, such as `of 2 lost`. */
   readonly short?: string
-  /** What stands in place of the number, or of the one that never came: `at once`, `never`. */
+  /** Text shown in place of the number, such as `at once` or `never`. */
   readonly word?: string
-  /** The row at which the headline was reached, -1: never. */
+  /** The row at which the headline was reached, or -1 if it never was. */
   readonly row: number
-  /** `first metadata; one node tried, eleven SYNs lost`. */
+  /** A short summary of how the headline was reached. */
   readonly sentence: RichTextParts
-  /** What the caller saw: `send() got its metadata`, `TimeoutException at 60 s`; empty where nobody waited. */
+  /** What the caller saw, such as `TimeoutException at 60 s`. Empty if no caller waited. */
   readonly caller: RichTextParts
-  /** undefined: what came of it is open. */
+  /** Undefined if the outcome is not known. */
   readonly tone: 'good' | 'bad' | undefined
-  /** Of a partition, whether what else is said is bad; its records have their own tone. */
+  /** Replication only: set if `caller` describes a failure. `tone` refers to the records. */
   readonly callerTone?: 'bad'
-  /** Of a partition, what became of acknowledged records, in the fewest words: `m0 lost at step 3`. */
+  /** Replication only: a short outcome of the acknowledged records, such as `m0 lost at step 3`. */
   readonly came?: string
 }
 
-/** The difference between two neighbouring variants, with its owners. `ms` is how much sooner the second is (negative: later). */
+/**
+ * The difference between two adjacent variants and what causes it. `ms` is how much sooner the second one is (negative
+ * if later).
+ */
 export type ResultDifference = {
   readonly ms: number
-  /** What `ms` counts, where that is no time: `acknowledged`. */
+  /** The unit if `ms` is a count, such as `acknowledged`. */
   readonly unit?: string
-  /** One of the headlines never came: the gap is at least that. */
+  /** One headline was never reached, so `ms` is a lower bound. */
   readonly atLeast: boolean
-  /** Neither headline came within the run: there is no number, and `ms` is 0. */
+  /** Neither headline was reached within the run. There is no number, and `ms` is 0. */
   readonly none: boolean
   readonly sentence: RichTextParts
-  /** What is said in place of a figure, where there is no number of one kind: `writes go on`. */
+  /** Text shown in place of a number if the headlines are not comparable, such as `writes go on`. */
   readonly word?: string
-  /** What `ms` is more and less of, where headlines are no instants; absent: `sooner` and `later`. */
+  /** The labels for positive and negative `ms`. They default to `sooner` and `later`. */
   readonly words?: readonly [more: string, less: string]
-  /** In what two are equal where `ms` is 0, for their runs may differ otherwise: `in margin`. */
+  /** Qualifies "equal" when `ms` is 0 but the runs may differ in other ways, such as `in margin`. */
   readonly equal?: string
-  /** How much it tells beside the gaps of other neighbours; absent: as much as `ms` is. */
+  /** The importance relative to the differences of other pairs. Defaults to the absolute value of `ms`. */
   readonly tells?: number
 }
 
-/** One link of the chain of causes, newest first; the last is the visitor's fault or the start of the run. */
+/**
+ * One link in a chain of causes. The chain is ordered newest first and ends at an injected fault or the start of the
+ * run.
+ */
 export type CauseLink = {
   readonly row: number
   readonly at: number
   readonly says: RichTextParts
   readonly source: string
   readonly owner: DecidedBy
-  /** happened: what the previous link was caused by; looked: the poll that saw it; armed: what armed the timer that fired. */
+  /**
+   * The relation to the previous link: its cause (`happened`), the poll that detected it (`looked`), or the event that
+   * armed its timer (`armed`).
+   */
   readonly link: 'happened' | 'looked' | 'armed'
 }
 
@@ -67,11 +79,11 @@ export type CauseLink = {
 export type SettingWithOrigin = {
   readonly key: string
   readonly value: string
-  /** `default of Kafka 2.7`, `changed from 2000`, `the kernel's default`. */
+  /** For example, `default of Kafka 2.7`, `changed from 2000` or `the kernel's default`. */
   readonly origin: string
 }
 
-/** A timer that is armed at some instant. */
+/** A timer that is armed at a given instant. */
 export type ArmedTimer = {
   readonly name: string
   /** The row that armed it. */
@@ -81,19 +93,19 @@ export type ArmedTimer = {
   readonly owner: DecidedBy
 }
 
-/** Who decided how long a wait was. */
+/** What decided the length of a wait. */
 export type DecidingFactor = {
   readonly owner: DecidedBy
   readonly rule: Rule
-  /** The setting that decided and its value, where one did. */
+  /** The deciding setting and its value, if any. */
   readonly setting?: SettingWithOrigin
-  /** Who decides, in place of the usual words for that owner. */
+  /** Replaces the default label for `owner`. */
   readonly lead?: string
-  /** What the owner leaves open: where the time went, what else decided, what would have ended the wait. */
+  /** Further explanation: where the time went, what else contributed, or what would have ended the wait. */
   readonly says?: RichTextParts
 }
 
-/** With the setting that decided, where one did. `find`: its value in the variant. */
+/** Adds the deciding setting, if any. `find` looks up its value in the variant. */
 export function withSetting(
   found: DecidingFactor,
   find: (key: string) => SettingWithOrigin | undefined,

@@ -1,5 +1,3 @@
-// What a setting is in a variant, and where its value comes from.
-
 import { formatNumber } from '../core/text/number.ts'
 import { formerNames } from '../kafka/settings/settings.ts'
 import type { Value } from '../kafka/settings/types.ts'
@@ -8,7 +6,7 @@ import { componentOf } from '../labs/lab.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { SettingWithOrigin } from './result.ts'
 
-/** A setting of a variant with its value and where that comes from; undefined where the variant has none of that name. */
+/** A setting's effective value in a variant and its origin. Undefined if the variant has no such setting. */
 export function settingValue(scenario: Scenario, variant: number, key: string): SettingWithOrigin | undefined {
   const asked = scenario.variants[variant]
   const component = componentOf(scenario.world.workload)
@@ -17,5 +15,5 @@ export function settingValue(scenario: Scenario, variant: number, key: string): 
   return found && { key: found.key, value: formatSettingValue(found.value), origin: found.origin }
 }
 
-/** A setting's value in a sentence. */
+/** Formats a setting's value for use in a sentence. */
 const formatSettingValue = (value: Value): string => (typeof value === 'number' ? formatNumber(value) : String(value))

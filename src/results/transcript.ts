@@ -1,4 +1,5 @@
-// A whole run as a person would tell it: a line a row, looks of the poll loop that repeat told once, draws left out; then the verdicts.
+// Formats a run as plain text: a line per event, then the results. Repeated polls are collapsed and random draws are
+// omitted.
 
 import { formatMillis } from '../core/text/duration.ts'
 import { formatNumber } from '../core/text/number.ts'
@@ -15,17 +16,17 @@ import { formatTraceInstant, subjectAt, variantName } from './names.ts'
 import { notableRows } from './notableEvents.ts'
 import type { ResultDifference } from './result.ts'
 
-/** Every space an ordinary one, so that a terminal lines it up and a search finds it. */
+/** Replaces non-breaking and thin spaces, so that the text aligns in a terminal and can be searched. */
 const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, ' ')
 
-/** A sentence as text; names of variants that hold a comma stand in quotes. */
+/** Converts rich text to plain text and quotes variant names that contain a comma. */
 const withQuotedNames = (prose: RichTextParts): string =>
   toPlainText(prose.map((part) => (needsQuotes(part) ? `“${toPlainText([part])}”` : part)))
 
 const needsQuotes = (part: RichTextPart): boolean =>
   typeof part !== 'string' && part.as === 'strong' && part.text.includes(',')
 
-/** The run of every variant, as text that ends in a line break. */
+/** The transcript of all variants, ending with a newline. */
 export function transcript(scenario: Scenario, traces: readonly Trace[]): string {
   const variants = traces.flatMap((trace, i) => ['', ...variantLines(scenario, i, trace)])
   return normalizeSpaces(
@@ -49,7 +50,7 @@ function variantLines(scenario: Scenario, index: number, trace: Trace): string[]
   return [`== ${name}${name === release ? '' : ` (${release})`}${differs ? `: ${differs}` : ''}`, ...rowLines(trace)]
 }
 
-/** `black hole of broker 1` */
+/** For example, `black hole of broker 1`. */
 function faultName({ world }: Scenario, index: number): string {
   const fault = world.faults[index]
   return fault ? `${fault.kind} of ${world.nodes[fault.node]?.name ?? `broker ${fault.node + 1}`}` : ''

@@ -1,4 +1,4 @@
-// The runs of a scenario's variants, one after the other.
+// Runs the variants of a scenario sequentially.
 
 import { runToEnd } from '../core/engine/simulation.ts'
 import type { Trace } from '../core/trace/trace.ts'
@@ -6,6 +6,9 @@ import type { LabEngine } from '../labs/lab.ts'
 import { runInputsOf } from '../scenario/compile.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 
-/** A trace for each variant. The scenario has passed `parse`. `rowLimit`: events a run. */
+/**
+ * Returns a trace per variant. The scenario must have passed `parse`. `rowLimit` is the maximum number of events per
+ * run.
+ */
 export const runScenario = (scenario: Scenario, engine: LabEngine, rowLimit?: number): Trace[] =>
   runInputsOf(scenario, rowLimit).map((order) => runToEnd(engine.begin(order)).trace)

@@ -1,22 +1,23 @@
-// One question under many seeds: what is luck in a headline, and what is not. Done in slices, so that a newer question need not wait.
+// Runs a scenario with many seeds to show how much a headline depends on randomness. The work is done in slices, so
+// that a newer request does not have to wait.
 
 import type { Simulation } from '../core/engine/simulation.ts'
 import type { LabEngine, RunInput } from '../labs/lab.ts'
 
-/** Headlines by variant and seed, in ms; undefined where it never came. */
+/** Headlines by variant and seed, in ms. Undefined if a run never reached its headline. */
 export type Headlines = readonly (readonly (number | undefined)[])[]
 
 export type SeedSweep = {
-  /** Handles up to `entries` more of the event queue; true when every seed has run. */
+  /** Processes up to `entries` more entries of the event queue. Returns true when all seeds have run. */
   advance(entries: number): boolean
-  /** Runs done, of how many. */
+  /** The number of completed runs. `of` is the total. */
   readonly done: number
   readonly of: number
-  /** What is known so far: headlines[variant][seed - 1]. */
+  /** The results so far, indexed as headlines[variant][seed - 1]. */
   headlines(): Headlines
 }
 
-/** The variants of a question under the seeds 1 to `seeds`; their own seeds give way. */
+/** Creates a sweep that runs each variant with the seeds 1 to `seeds` in place of its own seed. */
 export function createSeedSweep(orders: readonly RunInput[], seeds: number, engine: LabEngine): SeedSweep {
   return new IncrementalSeedSweep(orders, seeds, engine)
 }

@@ -1,4 +1,4 @@
-// What Kafka refuses of a scenario.
+// Finds the settings in a scenario that Kafka rejects.
 
 import type { Problem } from '../core/problem.ts'
 import { validateWithMessages } from '../kafka/settings/messages.ts'
@@ -7,7 +7,10 @@ import { propertiesOf } from '../kafka/settings/validation.ts'
 import { componentOf } from '../labs/lab.ts'
 import type { Scenario } from './scenario.ts'
 
-/** What Kafka refuses. Each field is sound by itself; a release may still refuse what stood in another. */
+/**
+ * The rejections for all variants. A value that was valid when it was entered can be rejected after the release
+ * changes.
+ */
 export function configRejectionsOf({ variants, world }: Scenario): Problem[] {
   const component = componentOf(world.workload)
   return variants.flatMap(({ kafka, config, name }, variant): Problem[] => {

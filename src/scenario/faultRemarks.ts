@@ -1,4 +1,4 @@
-// What a person may not see at once about a fault.
+// Remarks on things about a fault that are easy to miss.
 
 import { formatPreciseDuration } from '../core/text/duration.ts'
 
@@ -10,7 +10,7 @@ export type FaultRemark = {
   readonly says: string
 }
 
-/** Why a fault that begins so late cannot be seen; undefined: it can. */
+/** The remark for a fault that starts at or after the end of the run. Otherwise undefined. */
 export function lateFaultRemark(at: number, until: number): string | undefined {
   if (at > until)
     return `It never happens: it would begin at ${formatPreciseDuration(at)}, and the run ends at ${formatPreciseDuration(until)}.`

@@ -1,22 +1,22 @@
-// What can go wrong with a broker, a node or a link: the shape of a fault. Which kinds there are, and what each does, is for the labs to say.
+// Types for faults of a broker, node or link. The labs define the kinds and their effects.
 
-/** Kinds of faults. Each lab adds its own to this interface, as to `Workloads`. */
+/** Fault kinds. Each lab adds its own by declaration merging, as with `Workloads`. */
 // biome-ignore lint/suspicious/noEmptyInterface: labs fill it.
 export interface FaultKinds {}
 export type FaultKind = FaultKinds[keyof FaultKinds]
 
-/** Messages that can be lost one by one. Each lab adds its own. */
+/** The message types that a `lose message` fault can drop. Each lab adds its own. */
 // biome-ignore lint/suspicious/noEmptyInterface: labs fill it.
 export interface LosableMessages {}
 export type LosableMessage = LosableMessages[keyof LosableMessages]
 
-/** Which way a link is cut or slow, where it is not both: to the node of the fault, or from it. */
+/** The direction of a one-way link fault, relative to the fault's node. */
 export const linkDirections = ['to broker', 'from broker'] as const
 
-/** Who says that a host is unreachable: nobody answers ARP, or a router or firewall answers with an ICMP error. */
+/** How a host is found to be unreachable: ARP gets no reply, or a router or firewall sends an ICMP error. */
 export const unreachableBy = ['ARP', 'ICMP net', 'ICMP host', 'ICMP port'] as const
 
-/** What a broker may answer PRODUCE with, by Kafka's names: all but the last may be retried. */
+/** The Kafka errors that a broker can return for PRODUCE. All but the last are retriable. */
 export const produceErrors = [
   'NOT_LEADER_OR_FOLLOWER',
   'REQUEST_TIMED_OUT',
@@ -24,54 +24,65 @@ export const produceErrors = [
   'INVALID_TOPIC_EXCEPTION',
 ] as const
 
-/** Which requests a broker that is mute still answers, where there are such: it may be stuck in one place only. */
+/** The requests that a partly unresponsive broker still responds to. */
 export const stillServedRequests = ['API versions', 'all but PRODUCE'] as const
 
-/** What a paused raft thread takes first when it goes on. */
+/** What a paused raft thread handles first when it resumes. */
 export const resumeOrders = ['timers', 'inbox'] as const
 
 /**
- * What goes wrong with one broker from `at` to `until` (absent: for ever), in ms. `node`: index in world.nodes; a fault of a broker
- * that is not there (any more) is kept and does nothing.
+ * A fault of one broker from `at` to `until`, in ms. Without `until` it is permanent. `node` is an index into
+ * world.nodes. If that broker does not exist, the fault is kept but has no effect.
  */
 export type Fault = {
   readonly at: number
-  /** Absent, too, for what happens in a moment (`forget connections`; in a quorum `resign`, `append`, `shut down`). */
+  /**
+   * Also absent for instantaneous faults (`forget connections`, and in a quorum `resign`, `append` and `shut down`).
+   */
   readonly until?: number
   readonly kind: FaultKind
   readonly node: number
-  /** A quorum's links and messages: only those between the node and this one, an index too; absent: all others. */
+  /** For link and message faults in a quorum: the index of the other node. Default: all other nodes. */
   readonly peer?: number
-  /** Only this address of the broker's name, counted from 1; absent: all of them. */
+  /** The affected address of the broker's host name (1-based). Default: all addresses. */
   readonly address?: number
-  /** cut link, slow link: which way; absent: both. */
+  /** For `cut link` and `slow link`: the direction. Default: both. */
   readonly way?: (typeof linkDirections)[number]
-  /** unreachable: by whose word; absent: ICMP host. */
+  /** For `unreachable`: how it is reported. Default: ICMP host. */
   readonly by?: (typeof unreachableBy)[number]
-  /** slow link: so much more latency, one way, in ms; absent: SLOWER. */
+  /** For `slow link`: the extra one-way latency in ms. Default: DEFAULT_EXTRA_LATENCY. */
   readonly slower?: number
   /**
-   * lose message: which; absent: request, of a quorum Fetch, which the node sends. And the how-manieth since `at`, from 1, of a quorum to
-   * each peer; absent: the first.
+   * For `lose message`: the message type. Default: a request or, in a quorum, a Fetch that the node sends. `nth`
+   * selects the n-th such message since `at` (1-based, counted per peer in a quorum). Default: the first.
    */
   readonly message?: LosableMessage
   readonly nth?: number
-  /** lose message: the sender's connection resets, so that it is told so long after it sent a request, in ms; absent: nobody is told. */
+  /**
+   * For `lose message`: the sender's connection resets this many ms after it sent the request. If absent, the loss is
+   * silent.
+   */
   readonly toldAfter?: number
-  /** pause: what the node of a quorum takes first when it goes on; absent: its timers. */
+  /** For `pause`: what a quorum node handles first when it resumes. Default: its timers. */
   readonly resumes?: (typeof resumeOrders)[number]
-  /** mute: which requests it still answers; absent: none. */
+  /** For `mute`: the requests that still get a response. Default: none. */
   readonly answers?: (typeof stillServedRequests)[number]
-  /** take over: the broker leads this partition from then on; absent: every partition. `no leader`: those that it leads have none. */
+  /**
+   * For `take over`: the partition that the broker leads from then on. Default: all. With `no leader`, the partitions
+   * that it leads have no leader.
+   */
   readonly partition?: number
-  /** answer error: with which; absent: NOT_ENOUGH_REPLICAS. */
+  /** For `answer error`: the error to return. Default: NOT_ENOUGH_REPLICAS. */
   readonly error?: (typeof produceErrors)[number]
-  /** forget connections: the next segment is answered by RST (a crash), or by nothing (a firewall that forgot the flow; absent). */
+  /**
+   * For `forget connections`: if true, the next segment gets an RST (a crash). By default it is dropped (a firewall
+   * that lost the flow's state).
+   */
   readonly resets?: boolean
   readonly on: boolean
 }
 
-/** How much slower a slow link is that does not say so, one way, in ms. */
+/** The default extra one-way latency of a slow link, in ms. */
 export const DEFAULT_EXTRA_LATENCY = 100
 
 /** The fields that only some kinds have, in the order in which they are written. */

@@ -5,19 +5,19 @@ import { labOf, loadedLabs } from '../labs/lab.ts'
 import type { Preset } from './preset.ts'
 import type { Scenario } from './scenario.ts'
 
-/** The presets of the labs that are loaded, those of one lab after those of the other. */
+/** The presets of all loaded labs, grouped by lab. */
 export const allPresets = (): readonly Preset[] => loadedLabs().flatMap(({ presets }) => presets)
 
-/** A preset by its id, undefined where no loaded lab has it. */
+/** The preset with this id, or undefined if no loaded lab has it. */
 export const presetOf = (id: string): Preset | undefined => allPresets().find((offered) => offered.id === id)
 
-/** A preset by its name in a link and its revision, undefined where no loaded lab has it. */
+/** The preset with this link name and revision, or undefined if no loaded lab has it. */
 export const presetOfLink = (link: string, revision: number): Preset | undefined =>
   loadedLabs()
     .flatMap(allRevisions)
     .find((each) => each.link === link && each.revision === revision)
 
-/** The former revision of a preset that has a scenario's world, undefined where it is none's. */
+/** The earlier preset revision with the same world as the scenario, or undefined if there is none. */
 export function formerPresetOf(scenario: Scenario): Preset | undefined {
   return labOf(scenario).formerPresets?.find(
     (former) => JSON.stringify(former.scenario.world) === JSON.stringify(scenario.world),

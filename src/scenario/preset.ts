@@ -1,5 +1,5 @@
-// Scenarios to begin with. A preset is a question only: its answer is computed, each time. A revision is frozen, since old links say what
-// differs from it: a change is a new revision beside the old one.
+// Built-in scenarios. A preset stores no results, which are always computed. Never edit a revision, because existing
+// links store their differences from it. Add a new revision and keep the old one.
 
 import type { Scenario } from './scenario.ts'
 export type Preset = {
@@ -8,7 +8,7 @@ export type Preset = {
   readonly link: string
   readonly revision: number
   readonly title: string
-  /** What it asks, in one sentence. */
+  /** The question that the preset explores, in one sentence. */
   readonly question: string
   /** What to try next. */
   readonly next: string
@@ -17,7 +17,7 @@ export type Preset = {
 
 type PresetDefinition = Omit<Preset, 'scenario' | 'revision'> &
   Pick<Scenario, 'lab' | 'seed' | 'until' | 'world' | 'variants'> & {
-    /** Absent: 1. */
+    /** Defaults to 1. */
     readonly revision?: number
   }
 

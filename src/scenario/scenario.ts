@@ -1,16 +1,16 @@
-// What a person asks for: plain data, version 1. Everything here has passed `parse`, which bounds every number, text and list.
+// The scenario format: plain data, version 1. All values have passed `parse`, which bounds every number, text and list.
 
 import { defaultKernel, type Kernel } from '../kafka/kernel/types.ts'
 import type { Config } from '../kafka/settings/types.ts'
 import type { Fault } from './faults.ts'
 
-/** How much may happen at one instant. Apart from the other limits, which no run needs. */
+/** Exported separately from `limits`, because a run needs none of the other limits. */
 export const MAX_EVENTS_PER_INSTANT = 10_000
 
-/** How many of each thing a scenario may hold. `parse` says them; reaching one in a run is a row that is shown. */
+/** The size limits of a scenario. `parse` reports violations. A run that reaches a limit records a visible event. */
 export const limits = {
   nodes: 20,
-  /** Voters of a quorum, and all nodes of it. */
+  /** Applies both to the voters and to the total number of nodes in a quorum. */
   voters: 9,
   faults: 200,
   variants: 4,
@@ -24,17 +24,17 @@ export const limits = {
   serviceMs: 3_600_000,
   /** Addresses that one name resolves to. */
   addresses: 16,
-  /** The kernel's own largest tcp_syn_retries and tcp_syn_linear_timeouts. */
+  /** The kernel's maximum for tcp_syn_retries and tcp_syn_linear_timeouts. */
   syns: 127,
-  /** A day, as the kernel's own lengths go. */
+  /** The limit for kernel durations: 1 day. */
   kernelMs: 86_400_000,
   slowerMs: 60_000,
   nth: 1_000,
   partitions: 50,
-  /** Records that one question sends, in all. */
+  /** The total number of records that a scenario sends. */
   records: 10_000,
   recordsPerBatch: 10_000,
-  /** Bytes. A little less than Kafka's default max.request.size, so that none is refused for that. */
+  /** In bytes. Slightly below Kafka's default max.request.size, so that no record is rejected as too large. */
   recordSize: 1_000_000,
   calls: 200,
   /** Steps of a schedule. */
@@ -46,22 +46,25 @@ export const limits = {
 } as const
 
 /**
- * What an application does, by its kind. Each lab adds its own kinds to this interface, from its folder, so that no shared file lists them
- * (declaration merging, as in `labs/quorum/scenario/types.ts`).
+ * Application workloads by kind. Each lab adds its kinds by declaration merging (see `labs/quorum/scenario/types.ts`),
+ * so no shared file has to list them.
  */
 // biome-ignore lint/suspicious/noEmptyInterface: labs fill it.
 export interface Workloads {}
 export type Workload = Workloads[keyof Workloads]
 
-/** How Kafka behaves, as named switches that a variant may set against its release. Each lab adds its own. */
+/** The behavior switches that a variant can override. Each lab adds its own. */
 // biome-ignore lint/suspicious/noEmptyInterface: labs fill it.
 export interface Switches {}
 export type SwitchName = keyof Switches
 
 /**
- * One broker, or in the quorum lab one node of it. `bootstrap`: it is in bootstrap.servers. `addresses`: how many addresses its name
- * resolves to. `membership`: `left`, the client knows it from earlier metadata and no answer lists it any more; `joined`, answers list
- * it and the client has yet to learn of it; absent: both. `observer`: it fetches from the quorum and has no vote; absent: a voter.
+ * A broker, or a node in the quorum lab.
+ * `bootstrap`: whether it is in bootstrap.servers.
+ * `addresses`: how many addresses its name resolves to.
+ * `membership`: `left` if the client knows it from earlier metadata but responses no longer list it, `joined` if
+ * responses list it but the client does not know it yet, absent if it is both known and listed.
+ * `observer`: it fetches from the quorum but does not vote. Absent for a voter.
  */
 export type Node = {
   readonly name: string
@@ -73,10 +76,10 @@ export type Node = {
 
 export const memberships = ['left', 'joined'] as const
 
-/** The n-th broker, counted from 1, as it comes. */
+/** The n-th broker (1-based) with default values. */
 export const defaultBrokerNode = (n: number): Node => ({ name: `broker ${n}`, bootstrap: true, addresses: 1 })
 
-/** What a world has that only clients know, where it has none of them. */
+/** The values of the client-only fields in a world without a client. */
 export const noClientDefaults = {
   kernel: defaultKernel,
   service: 0,
@@ -89,47 +92,52 @@ export type World = {
   readonly kernel: Kernel
   /** One way, in ms. */
   readonly latency: number
-  /** How long a broker takes to answer a request, in ms. */
+  /** How long a broker takes to respond to a request, in ms. */
   readonly service: number
-  /** Backoffs and setup timeouts vary by ±20 % as Kafka's do; off: factor 1. */
+  /** Whether backoffs and setup timeouts vary by ±20%, as in Kafka. If false, the factor is 1. */
   readonly jitter: boolean
-  /** How late a select returns whose wait ran its full length: 1 for people, as a real selector is late; 0 for an exact clock. */
+  /** How late a select returns when it times out: 1 models a real selector, 0 an exact clock. */
   readonly selectOvershootMs: 0 | 1
   readonly faults: readonly Fault[]
   readonly workload: Workload
 }
 
-/** One answer to the question. `kafka`: a release or draft that `releases` lists. */
+/** One configuration to run the scenario with. `kafka` is the id of a release or draft in the lab's `releases`. */
 export type Variant = {
   readonly name: string
   readonly kafka: string
   /** Behavior that differs from the release's. */
   readonly knobs?: { readonly [name in SwitchName]?: NonNullable<Switches[name]> }
   readonly config: Config
-  /** Values typed for settings that this release does not have: kept for when the release changes, never used. */
+  /**
+   * Values entered for settings that this release lacks. They have no effect, and are kept in case the release changes.
+   */
   readonly parked?: Config
-  /** What differs from the common world; `faults`: index in world.faults, and whether it is on here. */
+  /**
+   * Overrides of the shared world. Each entry of `faults` is an index into world.faults and whether that fault is
+   * enabled.
+   */
   readonly world?: Partial<Pick<World, 'kernel' | 'latency' | 'jitter'>> & {
     readonly seed?: number
     readonly faults?: readonly (readonly [fault: number, on: boolean])[]
   }
 }
 
-/** Where the reader looks; never changes a run. */
+/** The view state. It never affects a run. */
 export type View = {
   readonly from?: number
   readonly to?: number
   readonly playhead?: number
-  /** Variant and row. */
+  /** The selected event. */
   readonly selected?: readonly [variant: number, row: number]
   readonly axis?: 'elastic' | 'linear'
-  /** A stretch that is marked on the axis, to measure or to zoom into. */
+  /** The range marked on the axis, for measuring or zooming. */
   readonly brush?: readonly [from: number, to: number]
   /** Two variants drawn in one group of lanes. */
   readonly overlay?: readonly [first: number, second: number]
-  /** The list shows only where neighbouring variants differ. */
+  /** The event list shows only the differences between adjacent variants. */
   readonly only?: 'differences'
-  /** A lane that stands for many, opened: its id, and which of them is the first that is shown, counted from 0. */
+  /** The expanded lane: its id and the index (0-based) of the first inner lane shown. */
   readonly opened?: readonly [lane: string, first: number]
 }
 

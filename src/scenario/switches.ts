@@ -1,19 +1,19 @@
-// Behavior switches: what a release does, each to be set by itself in a variant.
+// Behavior switches. Each is one aspect of a release's behavior that a variant can override.
 
 import { type BehaviorSwitch, behaviorWith } from '../labs/lab.ts'
 import { type Change, setSwitchOverrides } from './edit/edit.ts'
 import type { Scenario, SwitchName, Variant } from './scenario.ts'
 
-/** What a switch is called, what it decides and what it can be set to. */
+/** The texts and allowed values of a switch. */
 export const switchNamed = (name: SwitchName): BehaviorSwitch => behaviorWith(name).switches[name] as BehaviorSwitch
 
-/** A switch as a release has it. */
+/** The value of a switch in a release. */
 export const releaseSwitchValue = (kafka: string, name: SwitchName): string | boolean | undefined =>
   behaviorWith(name).valueIn(kafka, name)
 
 type VariantSwitches = Pick<Variant, 'kafka' | 'knobs'>
 
-/** A switch as a variant has it. */
+/** The effective value of a switch in a variant. */
 export const switchValue = ({ kafka, knobs }: VariantSwitches, name: SwitchName): string | boolean | undefined =>
   knobs?.[name] ?? releaseSwitchValue(kafka, name)
 
@@ -26,7 +26,7 @@ export function changedSwitches({ kafka, knobs = {} }: VariantSwitches): SwitchN
   return set.sort((a, b) => place(a) - place(b))
 }
 
-/** Sets a switch of a variant, or resets it (undefined). As the release has it, it is not named. */
+/** Sets a switch in a variant. Undefined or the release's own value removes the override. */
 export function setSwitch(
   scenario: Scenario,
   variant: number,
@@ -39,7 +39,7 @@ export function setSwitch(
   return setSwitchOverrides(scenario, variant, change as Change<NonNullable<Variant['knobs']>>)
 }
 
-/** Lets a variant behave as its release again. */
+/** Removes all switch overrides of a variant. */
 export const resetSwitches = (scenario: Scenario, variant: number): Scenario =>
   setSwitchOverrides(
     scenario,

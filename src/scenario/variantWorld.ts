@@ -1,9 +1,9 @@
-// What a variant of a scenario sees: the common world with what it has of its own.
+// Resolves the effective world and seed of a variant.
 
 import { assert } from '../core/assert.ts'
 import type { Scenario, Variant, World } from './scenario.ts'
 
-/** The world that a variant sees: the common one with what differs. */
+/** The shared world with the variant's overrides applied. */
 export function worldOf(scenario: Scenario, variant: number): World {
   const { kernel, latency, jitter, faults = [] } = variantOf(scenario, variant).world ?? {}
   const { world } = scenario
@@ -17,7 +17,7 @@ export function worldOf(scenario: Scenario, variant: number): World {
   }
 }
 
-/** The seed of a variant's dice. */
+/** The random seed of a variant. */
 export const seedOf = (scenario: Scenario, variant: number): number =>
   variantOf(scenario, variant).world?.seed ?? scenario.seed
 

@@ -1,4 +1,5 @@
-// The timelines: one group of lanes a variant on one axis. React mounts and names; the stage draws.
+// The timeline: one group of lanes per variant, on a shared time axis. React mounts the elements and renders the names.
+// TimelineRenderer draws the rest.
 
 import './timeline.css'
 import {
@@ -28,33 +29,35 @@ import type { Ribbon } from './scene.ts'
 
 export type TimelineGroup = {
   readonly name: string
-  /** By which the page knows the variant. */
+  /** The letter that identifies the variant on the page. */
   readonly letter: string
   readonly group: LaneGroup
 }
 
-/** What the page may ask the picture. */
+/** The imperative API of the timeline. */
 export type TimelineHandle = {
-  /** The axis of the current view: what `zoomAt`, `pan` and `centre` go through. */
+  /** The axis of the current view, as needed by `zoomAt`, `pan` and `panToCenter`. */
   readonly axis: () => Axis
-  /** Scrolls to the mark of a row, unless it is in sight. `jumps`: at once, before the frame is drawn. */
+  /**
+   * Scrolls to the mark of an event unless it is already visible. With `jumps`, it scrolls immediately, before the
+   * frame is drawn.
+   */
   readonly reveal: (chosen: SelectedRow, jumps?: boolean) => void
   readonly focus: () => void
-  /** Lays something over the picture that can be pressed and dragged; the answer takes it away. */
+  /** Adds an interactive layer over the timeline. Returns a function that removes it. */
   readonly join: (make: LayerFactory) => () => void
-  /** Brings what draws marks that few runs have. */
 }
 
 export type TimelineProps = {
   readonly groups: readonly TimelineGroup[]
-  /** Between each group and the next. */
+  /** The ribbon between each group and the next. */
   readonly ribbons: readonly (Ribbon | undefined)[]
-  /** Two groups that are drawn in one place. */
+  /** The indexes of two groups that are overlaid. */
   readonly overlay?: readonly [first: number, second: number] | undefined
-  /** Stands with the name of a lane. */
+  /** Renders a control next to the name of a lane. */
   readonly tool?: ((lane: Lane) => ReactNode) | undefined
   readonly until: number
-  /** View, axis, playhead and selection: read in each frame, without a React render. */
+  /** The view, axis, playhead and selection. They are read in each frame, without a React render. */
   readonly live: ViewStateSource
   readonly tooltip: (group: number, row: number) => TooltipContent
   readonly spoken: (at: number) => string
@@ -62,14 +65,16 @@ export type TimelineProps = {
   readonly onCursor: (at: number) => void
   readonly onSelect: (group: number, row: number) => void
   readonly onDrawn: () => void
-  /** Leads to the reasons of the selected mark; absent where they stand beside the picture. */
+  /**
+   * Goes to the explanation of the selected mark. Undefined if the explanation is already shown next to the timeline.
+   */
   readonly onWhy?: (() => void) | undefined
   readonly ref?: Ref<TimelineHandle>
-  /** The id of a text that tells the same run in words. */
+  /** The id of an element that describes the run as text. */
   readonly describedBy?: string
 }
 
-/** What stands over the foot of a page that scrolls as a whole: the transport. */
+/** The height of the playback controls, which cover the bottom of the window when the whole page scrolls. */
 const PLAYBACK_BAR_HEIGHT = 64
 
 export function Timeline(props: TimelineProps) {
@@ -79,7 +84,7 @@ export function Timeline(props: TimelineProps) {
   const narrow = useNarrow(root)
   const laneGroups = useMemo(() => groups.map(({ group }) => group), [groups])
   const layout = useMemo(
-    // Between two groups there is room for what is said of them, before it is known.
+    // Reserve space for a ribbon between groups, even before its content is known.
     () => layoutOf(laneGroups, Array(Math.max(laneGroups.length - 1, 0)).fill(true), narrow, overlay),
     [laneGroups, narrow, overlay],
   )
@@ -142,12 +147,15 @@ export function Timeline(props: TimelineProps) {
 type LaneNamesProps = {
   readonly group: TimelineGroup
   readonly box: GroupBox | undefined
-  /** The group that shares this one's place, above it or below it. */
+  /** In an overlay, the other group, which is drawn above (`over`) or below (`under`) this one. */
   readonly over: TimelineGroup | undefined
   readonly under: TimelineGroup | undefined
 } & Pick<TimelineProps, 'tool'>
 
-/** A group's header, and the names of its lanes beside or above them. Of two that share a place, each lane is named once. */
+/**
+ * The header of a group and the names of its lanes, next to or above the lanes. A lane that two overlaid groups share
+ * is named once.
+ */
 const LaneNames = memo(function Names({ group, box, over, under, tool }: LaneNamesProps) {
   const top = box?.top ?? 0
   const other = over ?? under
@@ -183,7 +191,7 @@ const LaneNames = memo(function Names({ group, box, over, under, tool }: LaneNam
   )
 })
 
-/** Whether names must stand above their lanes. */
+/** Whether the timeline is so narrow that names must go above their lanes. */
 function useNarrow(root: RefObject<HTMLElement | null>): boolean {
   const [narrow, setNarrow] = useState(false)
   useLayoutEffect(() => {
@@ -212,8 +220,8 @@ function createHandle(
 }
 
 /**
- * Where the lanes have a window of their own, it scrolls. Where the page is that window, it does so for who sees some of the picture, and
- * never by itself.
+ * Scrolls the selected mark into view. If the timeline has its own scroll container, that container scrolls. Otherwise
+ * the page scrolls, but only if part of the timeline is visible and `jumps` is false.
  */
 function reveal(root: HTMLElement, { groups, layout }: TimelineContent, chosen: SelectedRow, jumps: boolean): void {
   const { parentElement: window, firstElementChild: axis } = root
@@ -237,7 +245,10 @@ function mountedRenderer(stage: RefObject<TimelineRenderer | undefined>): Timeli
   return stage.current
 }
 
-/** The slider's own keys. What they answer is marked as handled, so that the page's keys let it be. */
+/**
+ * Handles keys on the playhead slider. It calls preventDefault on handled keys so that the page's shortcuts ignore
+ * them.
+ */
 function moveCursor(
   event: KeyboardEvent,
   stage: TimelineRenderer | undefined,

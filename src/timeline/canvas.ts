@@ -1,14 +1,14 @@
-// The canvas as a sheet of paper: its size in device pixels, the theme that its pen draws with, and the widths of texts on it.
+// Wraps a canvas and manages its size in device pixels, its theme and a cache of text widths.
 
 import type { DrawContext } from './marks/mark.ts'
 import { PixelColumns } from './marks/pixelColumns.ts'
 import { type Theme, themeOf } from './theme.ts'
 
-/** Browsers give up on larger canvases. */
+/** Browsers fail to render larger canvases. */
 const MAX_PIXELS = 16_000_000
-/** So many widths of texts are remembered; then they are measured anew. */
+/** The cache of text widths is cleared when it reaches this size. */
 const MAX_CACHED_WIDTHS = 5000
-/** Of a letter, where there is no canvas to measure it. */
+/** The assumed width of a character when there is no canvas to measure it. */
 const FALLBACK_CHAR_WIDTH = 6.5
 
 export class CanvasSurface {
@@ -26,12 +26,12 @@ export class CanvasSurface {
     this.context = canvas.getContext('2d') ?? undefined
   }
 
-  /** False where the browser has no canvas: then nothing is ever drawn. */
+  /** False if the browser has no 2D context. Nothing is drawn in that case. */
   get isAvailable(): boolean {
     return this.context !== undefined
   }
 
-  /** Takes on a size in CSS pixels. */
+  /** Sets the size in CSS pixels. */
   resize(width: number, height: number): void {
     const most = Math.sqrt(MAX_PIXELS / Math.max(width * height, 1))
     const density = Math.min(window.devicePixelRatio || 1, most)
@@ -46,7 +46,7 @@ export class CanvasSurface {
     this.canvas.style.height = `${height}px`
   }
 
-  /** Colours and fonts have changed. */
+  /** Call this when colors or fonts have changed. */
   invalidateTheme(): void {
     this.cachedTheme = undefined
     this.widths.clear()
@@ -57,7 +57,10 @@ export class CanvasSurface {
     return this.cachedTheme
   }
 
-  /** Clears from top to bottom and lets `draw` fill it, its origin moved to the right by `left`. Nothing is drawn left of `clip`. */
+  /**
+   * Clears the area from `top` to `bottom` and calls `draw` with the origin moved right by `left`. Nothing is drawn to
+   * the left of `clip`.
+   */
   draw(
     area: { top: number; bottom: number; left: number; clip: number },
     draw: (paint: Omit<DrawContext, 'axis'>) => void,

@@ -1,50 +1,51 @@
-// Pan and zoom by hand: wheel, drag, touch. A plain wheel and a finger that moves up or down are left to the page.
+// Pan and zoom gestures: wheel, drag and touch. A vertical wheel without modifier keys and a vertical swipe scroll the
+// page instead.
 
 import type { Axis, View } from './axis/axis.ts'
 import { pan, zoomAt } from './axis/view.ts'
 
-/** What the gestures are about. Points are in pixels of the plot. */
+/** The object that gestures act on. Points are in plot pixels. */
 export type GestureTarget = {
-  /** The axis as it is now, with all that earlier gestures did. */
+  /** The current axis, including the effect of all earlier gestures. */
   readonly axis: () => Axis
   readonly point: (event: MouseEvent) => Point
-  /** Whatever is pressed there and wants to be dragged in place of the view. */
+  /** Returns a handler if something at the point can be dragged. Undefined means that dragging pans the view. */
   readonly grab: (point: Point, event: PointerEvent) => DragHandler | undefined
   readonly onView: (view: View) => void
-  /** A press and release on one spot. */
+  /** Called for a press and release without movement. */
   readonly onClick: (point: Point, event: PointerEvent) => void
-  /** The pointer is over a point, or has left. */
+  /** Called with the pointer position, or with undefined when the pointer leaves. */
   readonly onHover: (point: Point | undefined) => void
 }
 
 export type Point = { readonly x: number; readonly y: number }
 
 /**
- * What has a pointer for itself. A press that does not move is a click: then only `cancel` is called. `cancel` puts back what `move`
- * has done; Escape, undo, a second finger and the page's own scrolling call it too.
+ * Handles one drag. A press without movement is a click and calls only `cancel`. `cancel` reverts the effect of `move`.
+ * It is also called on Escape, on undo, on a second touch and when the page starts to scroll.
  */
 export type DragHandler = {
-  /** The look of the pointer while it drags, as CSS names it. */
+  /** The CSS cursor during the drag. */
   readonly cursor: string
   readonly move: (point: Point, event: PointerEvent) => void
   readonly end: () => void
   readonly cancel: () => void
 }
 
-/** A pointer that moved less has clicked. */
+/** A movement of fewer pixels counts as a click. */
 const DRAG_THRESHOLD = 4
-/** A notch of 100 pixels zooms by about a fifth. */
+/** A wheel notch of 100 pixels zooms by about 20%. */
 const ZOOM_PER_PIXEL = 0.0022
-/** The most that one wheel event may zoom: some mice send hundreds of pixels at once. */
+/** Limits the zoom per wheel event, because some mice report hundreds of pixels at once. */
 const MAX_ZOOM_PER_EVENT = 0.5
 const WHEEL_LINE_HEIGHT = 16
 
-/** Listens on an element; the answer ends it. */
+/** Adds the gesture listeners to an element. Returns a function that removes them. */
 export function attachGestures(element: HTMLElement, ground: GestureTarget): () => void {
   const ending = new AbortController()
   const { signal } = ending
   const drag = createPointerHandlers(element, ground)
-  // React's own wheel listener is passive, and then the page would zoom as well.
+  // React's wheel listener is passive, so it could not stop the page from zooming too.
   element.addEventListener('wheel', (event) => handleWheel(event, ground), { passive: false, signal })
   element.addEventListener('pointerdown', drag.down, { signal })
   element.addEventListener('pointermove', drag.move, { signal })
@@ -70,25 +71,25 @@ function handleWheel(event: WheelEvent, ground: GestureTarget): void {
 
 type ActivePointer = { readonly startX: number; readonly startY: number; x: number }
 
-/** A finger that goes up or down is about to scroll the page. */
+/** Whether a movement starts a drag. A mostly vertical touch does not, because it scrolls the page. */
 function hasMoved({ pointerType }: PointerEvent, x: number, y: number): boolean {
   return Math.hypot(x, y) >= DRAG_THRESHOLD && (pointerType !== 'touch' || Math.abs(x) > Math.abs(y))
 }
 
-/** What can be pressed by itself hides the marks behind it. */
+/** Whether the event is on a control. The marks behind a control are not hovered. */
 const isOnControl = ({ target }: Event): boolean =>
   target instanceof Element && target.closest('button, select, [role=toolbar]') !== null
 
-/** In the middle of a drag, what is taken back is the drag: its edits belong to a question that must not change under it. */
+/** Undo or redo during a drag cancels the drag, because the scenario must not change while the drag edits it. */
 const isUndo = ({ key, ctrlKey, metaKey }: KeyboardEvent): boolean =>
   (ctrlKey || metaKey) && ['z', 'y'].includes(key.toLowerCase())
 
-/** One pointer drags the view or what it has gripped, two pinch. */
+/** One pointer pans the view or drags an object. Two pointers pinch to zoom. */
 function createPointerHandlers(element: HTMLElement, ground: GestureTarget) {
   const held = new Map<number, ActivePointer>()
   let grip: DragHandler | undefined
   let moved = false
-  /** Nothing more comes of what is held. */
+  /** True after the drag was canceled. The rest of the gesture is ignored. */
   let over = false
 
   const letGo = (): DragHandler | undefined => {

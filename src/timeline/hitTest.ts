@@ -1,4 +1,4 @@
-// From a point to the mark under it, and from a row to its mark. The columns that are drawn are halved.
+// Finds the mark at a point, by binary search in the track columns, and the mark of a trace row.
 
 import type { LaneGroup, Mark, Track } from '../core/lanes/lane.ts'
 import type { Axis } from './axis/axis.ts'
@@ -7,7 +7,10 @@ import { HIT_TOLERANCE, type MarkRef, marksNear } from './marks/nearMarks.ts'
 import { pickArrow } from './marks/pickArrow.ts'
 import { stackedMarkAt } from './marks/stacks.ts'
 
-/** Where several marks are equally near, the smaller one is meant; a fault only where nothing else is near. In eighths of a pixel. */
+/**
+ * A distance penalty per kind of mark, in eighths of a pixel. Among equally near marks the smaller kind wins. A fault
+ * wins only if nothing else is near.
+ */
 const DISTANCE_PENALTY: Record<Mark, number> = {
   dot: 0,
   message: 1,
@@ -19,10 +22,10 @@ const DISTANCE_PENALTY: Record<Mark, number> = {
   band: 1000,
 }
 
-/** Marks that fill their row. */
+/** Marks that fill the height of their row. */
 const SOLID = new Set<Mark>(['span', 'band', 'saw'])
 
-/** The mark at a point of the plot, x from its left edge and y from the top of the first group. */
+/** The mark at a point. `x` is measured from the left edge of the plot, and `y` from the top of the first group. */
 export function hitTest(
   groups: readonly LaneGroup[],
   layout: Layout,
@@ -33,7 +36,7 @@ export function hitTest(
   for (const [group, groupBox] of layout.groups.entries()) {
     if (!within(groupBox, y, 0)) continue
     const lane = groupBox.lanes.findIndex((box) => within(box, y, 0))
-    // Another group may share this place.
+    // The point may be in a lane of an overlaid group.
     if (lane < 0) continue
     const lanes = groups[group]?.lanes ?? []
     const boxes = groupBox.lanes[lane]?.tracks ?? []
@@ -72,14 +75,17 @@ function nearestMark(
   return best
 }
 
-/** Pixels from a mark to the pointer, 0 inside it. */
+/** The horizontal distance from a mark to the pointer in pixels, or 0 inside the mark. */
 function distance(track: Track, i: number, axis: Axis, x: number): number {
   const left = axis.x(track.from[i] as number)
   const right = axis.x(track.to[i] as number)
   return Math.max(left - x, x - right, 0)
 }
 
-/** The first mark that leads to a row where it is at home, undefined where no lane shows it. Faults come last: they lie behind what happened. */
+/**
+ * The first mark that links to a trace row, or undefined if there is none. Fault bands and tracks with `refers` are
+ * used only if no other mark matches.
+ */
 export function markOfRow(groups: readonly LaneGroup[], group: number, row: number): MarkRef | undefined {
   let behind: MarkRef | undefined
   for (const [lane, { tracks }] of (groups[group]?.lanes ?? []).entries()) {

@@ -1,21 +1,25 @@
-// Where labels go: each wish names its places in order of preference and its texts from long to short. A label is never cut and never
-// lies over another; one that fits nowhere is dropped, for the tooltip has it all.
+// Label placement. Each request lists its slots in order of preference and its texts from longest to shortest. Labels
+// are never clipped and never overlap. A label that fits nowhere is dropped, since the tooltip has the same
+// information.
 
-/** What a span is called within it; what happened at a moment; what is said beside a mark; what stood by all the time. */
+/**
+ * Label priorities, highest first: inside a span, for an instantaneous event, next to a mark, for a background
+ * condition.
+ */
 export const LABEL_RANK = { inside: 0, moment: 1, beside: 2, standing: 3 } as const
 export type LabelRank = (typeof LABEL_RANK)[keyof typeof LABEL_RANK]
 
-/** A stretch that a label may take, at a height, and the side it keeps to. */
+/** A candidate position for a label: a horizontal range at one y position, with an alignment. */
 export type LabelSlot = {
   readonly y: number
   readonly from: number
   readonly to: number
   readonly align: 'start' | 'middle' | 'end'
-  /** On empty ground only, not over a span. */
+  /** The label must not overlap a span. */
   readonly onGround?: boolean
-  /** It may lie over a line that crosses the lane: then it stands out from it. */
+  /** The label may overlap a line that crosses the lane. It is then drawn with a halo. */
   readonly over?: boolean
-  /** Slots of a lower rank are given away first, over the whole lane. */
+  /** Slots with a lower rank are assigned first, across the whole lane. */
   readonly rank: LabelRank
   readonly ink: string
   readonly texts: readonly string[]
@@ -23,7 +27,7 @@ export type LabelSlot = {
 
 export type LabelRequest = { readonly font: string; readonly slots: readonly LabelSlot[] }
 
-/** Pixels of one height that are not free. */
+/** An occupied pixel range at one y position. */
 export type Obstacle = { readonly y: number; readonly from: number; readonly to: number }
 
 export type PlacedLabel = {
@@ -32,18 +36,18 @@ export type PlacedLabel = {
   readonly y: number
   readonly font: string
   readonly ink: string
-  /** A line runs under it. */
+  /** Whether the label overlaps a line. */
   readonly isOver: boolean
 }
 
 export type WidthOf = (text: string, font: string) => number
 
-/** The least gap between two labels. */
+/** The minimum gap between two labels. */
 const GAP = 6
-/** A lane that wants to say more than this is too crowded to be read. */
+/** A lane with more labels than this is too crowded to read. */
 const MAX_REQUESTS = 80
 
-/** What a lane wants to say, and where there is no room for it. */
+/** Collects the label requests and the obstacles of one lane, and places the labels. */
 export class LabelPlacer {
   private readonly requests: LabelRequest[] = []
   private readonly taken: Obstacle[] = []
@@ -54,22 +58,22 @@ export class LabelPlacer {
     if (this.requests.length < MAX_REQUESTS) this.requests.push({ font, slots })
   }
 
-  /** No label may lie here. */
+  /** Reserves a range that no label may overlap. */
   keepClear(y: number, from: number, to: number): void {
     addObstacle(this.taken, y, from, to)
   }
 
-  /** A line crosses here: only what stands out from it may lie over it. */
+  /** Records a crossing line. Only slots with `over` may overlap it. */
   addLine(y: number, from: number, to: number): void {
     addObstacle(this.lines, y, from, to)
   }
 
-  /** A span lies here: only what is said of it may lie over it. */
+  /** Records a span. Slots with `onGround` must not overlap it. */
   addSpan(y: number, from: number, to: number): void {
     addObstacle(this.spans, y, from, to)
   }
 
-  /** The labels that find a place: rank by rank, in each first come, first served. */
+  /** Places the labels by rank, and in request order within a rank. Returns those that fit. */
   placeAll(widthOf: WidthOf): PlacedLabel[] {
     const found: PlacedLabel[] = []
     let waiting: readonly LabelRequest[] = this.requests
@@ -126,7 +130,7 @@ function startOf({ from, to, align }: LabelSlot, width: number): number {
   return align === 'end' ? to - width : (from + to - width) / 2
 }
 
-/** Marks side by side are one obstacle. */
+/** Adds an obstacle, merging it with the previous one if they are adjacent. */
 function addObstacle(list: Obstacle[], y: number, from: number, to: number): void {
   const last = list.at(-1)
   if (last && last.y === y && from <= last.to + GAP) {
@@ -135,10 +139,13 @@ function addObstacle(list: Obstacle[], y: number, from: number, to: number): voi
 }
 
 const formsCache = new Map<string, readonly string[]>()
-/** Fewer of its letters do not stand for a label. */
+/** A truncated label must keep at least this fraction of its characters. */
 const MIN_KEPT_FRACTION = 0.6
 
-/** A label from long to short: whole, its parts before each ` · `, the greater part of its words. */
+/**
+ * The forms of a label from longest to shortest: the full text, the prefix before each ` · `, then truncations that
+ * keep most of the words.
+ */
 export function labelFormsOf(text: string): readonly string[] {
   const found = formsCache.get(text)
   if (found) return found

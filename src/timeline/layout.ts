@@ -1,33 +1,39 @@
-// Where everything stands from top to bottom: groups with their header, lanes, and in each lane a row for every kind of mark.
+// The vertical layout: groups with a header, their lanes, and in each lane one row per kind of mark.
 //
-//   wide     broker 1      ████ state ████ ▓▓▓      the row of states
-//            black hole    ┄┄┄┄ fuse ┄┄┄┄┤          a thin row for fuses and for the dots where they fire
+//   wide     broker 1      ████ state ████ ▓▓▓      the state row
+//            black hole    ┄┄┄┄ timer ┄┄┄┤          timer lines, with dots where they fire
 //                           ╲✕   ╲✕                 messages
-//   narrow   the name above, on one line with what it is about
+//   narrow   the name and the subtitle are on one line above the lane
 //
-//   node     n1         ████ role ████ ▓▓▓          what arrows run between: fuses and dots right under its roles, then what waits
-//                       ┄┄┄┄ fuse ┄┄┄┄┤             within one role beside the time left in another, then air for the arrows' words
-//                       ▒▒ parked ▒▒  ◣◣◣◣ time left
-//                           ╲   ╱
+//   node     n1         ████ role ████ ▓▓▓          a lane with arrows: roles
+//                       ┄┄┄┄ timer ┄┄┄┤             timer lines and dots
+//                       ▒▒ waiting ▒▒ ◣◣◣◣          waits within a role, or the time left
+//                           ╲   ╱                   space for arrow labels
 //
-//   overlay  broker 1   A  ████ state ████ ▓▓▓      two groups in one: each lane twice under one name, so that hit test and marks
-//                       B  ████ state ██ ▓▓▓        need not know of it
+//   overlay  broker 1   A  ████ state ████ ▓▓▓      each lane appears twice under one name, so hit
+//                       B  ████ state ██ ▓▓▓        testing and drawing need no special case
 
 import type { Lane, LaneGroup, Mark } from '../core/lanes/lane.ts'
 
 export type Box = { readonly top: number; readonly height: number }
 
 export type LaneBox = Box & {
-  /** One a track, in its order. */
+  /** One box per track, in track order. */
   readonly tracks: readonly Box[]
-  /** The heights at which words stand: on the row of states, and on that of messages, undefined where there is none. */
+  /**
+   * The y positions of labels in the state row (`span`) and in the message row (`words`, undefined if there is no such
+   * row).
+   */
   readonly rows: { readonly span: number; readonly words: number | undefined }
-  /** The row of states, from which and to which arrows run. */
+  /** The state row, where arrows start and end. */
   readonly states: Box
-  /** The heights at which words of the arrows stand that pass on to the next lane, and all at which words stand that arrows cross. */
+  /**
+   * `air` holds the y positions for the labels of arrows between this lane and the next. `heights` holds all label
+   * positions that arrows can cross.
+   */
   readonly air: readonly number[]
   readonly heights: readonly number[]
-  /** The other variant's half of this lane follows right below. */
+  /** In an overlay, the other variant's half of this lane is directly below. */
   readonly goesOn?: boolean
 }
 
@@ -35,17 +41,17 @@ export type GroupBox = Box & { readonly lanes: readonly LaneBox[] }
 
 export type Layout = {
   readonly narrow: boolean
-  /** From the left edge to the plot: the column of names. */
+  /** The width of the name column, to the left of the plot. */
   readonly left: number
   readonly groups: readonly GroupBox[]
-  /** Between neighbouring groups, undefined where nothing is said. */
+  /** The box between each group and the next, or undefined if there is no ribbon. */
   readonly ribbons: readonly (Box | undefined)[]
   readonly height: number
 }
 
-/** Below this width, names stand above their lane. */
+/** Below this width, names go above their lanes. */
 export const NARROW_BREAKPOINT = 560
-/** Right of the plot. */
+/** The margin to the right of the plot. */
 export const RIGHT_MARGIN = 14
 export const HEADER_HEIGHT = 24
 const NAME_COLUMN_WIDTH = 140
@@ -59,29 +65,31 @@ const SMALL_SPAN_HEIGHT = 14
 const TIMER_LINE_HEIGHT = 5
 const MESSAGE_HEIGHT = 12
 const ROW_GAP = 2
-/** Above a fuse that runs over several spans: dots of both rows fit. */
+/** The gap above a timer line that has its own row. It leaves space for the dots of both rows. */
 const SEPARATE_ROW_GAP = 4
-/** A lane that can be opened has room for its name and a button. */
+/** An expandable lane needs space for its name and a button. */
 const MIN_EXPANDABLE_HEIGHT = 64
-/** The time left on a timer. */
+/** The height of the sawtooth that shows the time left on a timer. */
 const SAWTOOTH_HEIGHT = 40
-/** From its upper and lower edge to the middle of a word in it. */
+/** The distance from the top or bottom of a sawtooth to the center of its label. */
 export const SAWTOOTH_LABEL_INSET = 7
-/** From the fuses to it. */
+/** The gap between the timer lines and the sawtooth. */
 const SAWTOOTH_GAP = 4
-/** Under a lane that arrows cross on their way to the next: two rows of words. The last one has one, for its dots. */
+/**
+ * The space below a lane with arrows, enough for 2 rows of labels. The last lane has 1 row, for the labels of its dots.
+ */
 const LABEL_AREA_HEIGHT = 34
 const LABEL_ROW_OFFSETS = [10, 25]
 const LAST_LABEL_AREA_HEIGHT = 18
 const LAST_LABEL_ROW_OFFSET = 9
 const RIBBON_HEIGHT = 32
-/** Above and below a ribbon, which is high enough for a finger. */
+/** The gap above and below a ribbon. The ribbon stays tall enough to be a touch target. */
 const RIBBON_GAP = 4
 const GROUP_GAP = 8
 
 /**
- * The layout of some groups. `hasRibbon[i]`: a ribbon stands between group i and the next. `overlay`: two groups that share one place,
- * that of the first.
+ * Lays out the groups. `hasRibbon[i]` reserves a ribbon between group i and the next. `overlay` names two groups that
+ * are both drawn at the position of the first.
  */
 export function layoutOf(
   groups: readonly LaneGroup[],
@@ -92,7 +100,7 @@ export function layoutOf(
   const boxes: GroupBox[] = []
   const ribbons: (Box | undefined)[] = groups.slice(1).map(() => undefined)
   const [upper, lower] = overlay ?? []
-  /** Where a group stands, counted in groups. */
+  /** The position of a group, as a group index. */
   const placeOf = (i: number) => (i === lower ? (upper as number) : i)
   let top = 0
   for (const [i, group] of groups.entries()) {
@@ -111,7 +119,10 @@ export function layoutOf(
   return { narrow, left: narrow ? NARROW_LEFT_MARGIN : NAME_COLUMN_WIDTH, groups: boxes, ribbons, height: top }
 }
 
-/** Two groups in one place. A lane that both have is there twice under one name: the marks of the first above those of the second. */
+/**
+ * Lays out two overlaid groups. A lane that both have appears twice under one name, with the first group above the
+ * second.
+ */
 export function overlayOf(first: LaneGroup, second: LaneGroup, top: number, narrow: boolean): [GroupBox, GroupBox] {
   const upper: LaneBox[] = []
   const lower: LaneBox[] = []
@@ -168,7 +179,7 @@ function laneBox(lane: Lane, top: number, { narrow, half, isLast = false }: Lane
   return { top, height, rows, states, air, heights, tracks, ...(half === 'upper' && { goesOn: true }) }
 }
 
-/** Where the tracks of a lane stand, undefined for the row of states, and where it ends. */
+/** The box of each track in a lane, and the bottom of the lane. An undefined box means the state row. */
 type Rows = {
   readonly boxes: readonly (Box | undefined)[]
   readonly end: number
@@ -189,7 +200,6 @@ function plainRows(lane: Lane, rowTop: number): Rows {
   return { boxes, end, words: under.message && under.message.top + MESSAGE_HEIGHT / 2, air: [], heights: [] }
 }
 
-/** Arrows leave it, or a timer of it is a saw. */
 const hasArrowsOrSawtooth = ({ tracks }: Lane): boolean => tracks.some(({ mark }) => mark === 'arrow' || mark === 'saw')
 
 function arrowLaneRows({ tracks }: Lane, rowTop: number, isLast: boolean): Rows {
@@ -217,7 +227,10 @@ function arrowLaneRows({ tracks }: Lane, rowTop: number, isLast: boolean): Rows 
   }
 }
 
-/** A row for the first spans, a smaller one for each further track of spans. `always`: there is one even if nothing is to stand in it. */
+/**
+ * A full row for the first span track and a smaller row for each further one. With `always`, the first row is reserved
+ * even if there are no spans.
+ */
 function spanRows(lane: Lane, rowTop: number, always: boolean): { boxes: (Box | undefined)[]; end: number } {
   const tracks = lane.tracks.filter(({ mark }) => mark === 'span')
   const boxOf = (nth: number): Box =>
@@ -235,7 +248,10 @@ type RowsBelowSpans = {
   readonly end: number
 }
 
-/** Under the spans: fuses with the dots where they fire, one apart from the others, then messages, whose row holds words as well. */
+/**
+ * The rows below the spans: timer lines and their dots, the separate timer row (`apart`), then messages. The message
+ * row also holds labels.
+ */
 function rowsBelowSpans(lane: Lane, rowTop: number, top: number): RowsBelowSpans {
   const has = (mark: Mark) => lane.tracks.some((track) => track.mark === mark)
   const fuse = lane.tracks.some(({ mark, apart }) => mark === 'fuse' && !apart)

@@ -1,5 +1,5 @@
-// The stage behind Timeline.tsx: it holds everything that moves. It draws at most once an animation frame, when the view, the run, the
-// theme or the size has changed; React is not asked.
+// Renders the moving parts of Timeline.tsx without React and handles their input. It draws at most once per animation
+// frame, when the view, the run, the theme or the size has changed.
 
 import { assert } from '../core/assert.ts'
 import { type Axis, type AxisLayout, axisLayoutOf, axisOf, type View } from './axis/axis.ts'
@@ -16,39 +16,37 @@ import { renderAxis } from './overlay/overlay.ts'
 import { Playhead } from './overlay/playhead.ts'
 import { drawScene, type Ribbon } from './scene.ts'
 
-/** What moves without React: read anew in each frame. */
+/** The state that changes without a React render. It is read in each frame. */
 export type TimelineViewState = {
   readonly view: View
   readonly axis: 'elastic' | 'linear'
   /** The instant of the playhead. */
   readonly cursor: number
   readonly selected: SelectedRow | undefined
-  /** A stretch that is marked, to be measured or looked into. */
+  /** The range that the user has marked, to measure it or zoom into it. */
   readonly marked?: View | undefined
 }
 
-/** Where the shown state lives, such as a store. */
+/** A subscribable source of the view state, such as a store. */
 export type ViewStateSource = {
   readonly get: () => TimelineViewState
   readonly subscribe: (changed: () => void) => () => void
 }
 
-/** What draws marks that few runs have, and finds them: it comes later (stacking.ts, crossing.ts). */
-
-/** What changes with a run. */
+/** The data and callbacks that change with the run. */
 export type TimelineContent = SelectableContent & {
   readonly ribbons: readonly (Ribbon | undefined)[]
   readonly until: number
-  /** The playhead in words, such as `12.4 s, broker 2 stopped`. */
+  /** Describes the playhead position for screen readers, such as `12.4 s, broker 2 stopped`. */
   readonly spoken: (at: number) => string
   readonly onView: (view: View) => void
   readonly onCursor: (at: number) => void
   readonly onSelect: (group: number, row: number) => void
-  /** Called in the frame that has drawn new groups. */
+  /** Called in the first frame that draws new groups. */
   readonly onDrawn: () => void
 }
 
-/** The elements that the stage fills, by their class. */
+/** The elements that the renderer updates, by CSS class without the `timeline-` prefix. */
 const PART_NAMES = [
   'strip',
   'body',
@@ -73,14 +71,14 @@ function partsOf(root: HTMLElement): Parts {
   return { root, ...Object.fromEntries(entries) }
 }
 
-/** Lanes so far beyond the window are drawn too, so that scrolling finds them. */
+/** Lanes up to this many pixels outside the window are drawn too, so that they are ready when the user scrolls. */
 const OVERSCAN = 400
-/** Where the theme has no font yet. */
+/** Used until the theme is available. */
 const FALLBACK_FONT = '10.5px monospace'
 
 const foldedLayoutOf = ({ groups, until }: TimelineContent): AxisLayout => axisLayoutOf(foldsOf(groups, until), until)
 
-/** What the first layer that wants a press answers. */
+/** The drag handler of the first layer that accepts the press. */
 function firstDragHandler(layers: Iterable<Layer>, point: Point, event: PointerEvent): DragHandler | undefined {
   for (const layer of layers) {
     const grip = layer.grab(point, event)
@@ -103,7 +101,7 @@ export class TimelineRenderer {
   private linearLayout: AxisLayout
   private frame = 0
   private hasNewRun = true
-  /** Something is being dragged: the ground must not move under it. */
+  /** True during a drag. The folds of the axis must not change until it ends. */
   private isDragging = false
 
   constructor(root: HTMLElement, live: ViewStateSource, content: TimelineContent) {
@@ -121,7 +119,7 @@ export class TimelineRenderer {
     this.schedule()
   }
 
-  /** Takes a new run, or new functions for the old one. */
+  /** Sets a new run, or new callbacks for the current run. */
   update(content: TimelineContent): void {
     const { groups, until } = this.content
     this.content = content
@@ -132,7 +130,7 @@ export class TimelineRenderer {
     this.schedule()
   }
 
-  /** Lays a layer over the picture; the answer takes it away. */
+  /** Adds a layer over the timeline. Returns a function that removes it. */
   addLayer(make: LayerFactory): () => void {
     const layer = make(this.layerHost())
     this.layers.add(layer)
@@ -158,7 +156,7 @@ export class TimelineRenderer {
     this.linearLayout = axisLayoutOf([], this.content.until)
   }
 
-  /** The axis of the view as it is asked for now, drawn or not. */
+  /** The axis for the current view, even if that view has not been drawn yet. */
   axis(): Axis {
     const view = clampView(this.live.get().view, this.content.until)
     const width = Math.max(this.surface.width - this.content.layout.left - RIGHT_MARGIN, 1)
@@ -197,7 +195,7 @@ export class TimelineRenderer {
     document.addEventListener('scroll', this.schedule, { signal, capture: true, passive: true })
     slider.addEventListener('focus', this.schedule, { signal })
     slider.addEventListener('blur', this.schedule, { signal })
-    // What is pressed in the tooltip is not pressed on the marks behind it.
+    // A press on the tooltip must not reach the marks behind it.
     tip.addEventListener('pointerdown', (event) => event.stopPropagation(), { signal })
     root.addEventListener('keydown', (event) => this.onKeyDown(event), { signal })
   }
@@ -235,11 +233,11 @@ export class TimelineRenderer {
     return event.target === cursor || grip.contains(event.target as Node)
   }
 
-  /** What the press takes hold of, undefined: the view. */
+  /** The drag handler for a press. Undefined means that dragging pans the view. */
   private startDrag(point: Point, event: PointerEvent): DragHandler | undefined {
     const onBadge = this.parts.badge.contains(event.target as Node)
     const over = onBadge ? undefined : firstDragHandler(this.layers, point, event)
-    // A line over all lanes: what stands out in one of them is meant rather than the line.
+    // The playhead line crosses all lanes, so a draggable object in a lane takes priority over it.
     const grip = over ?? (this.isOnPlayhead(event) ? this.playheadDragHandler() : undefined)
     if (!grip) return undefined
     this.isDragging = true
@@ -274,7 +272,7 @@ export class TimelineRenderer {
     return Math.round(Math.min(Math.max(at, 0), this.content.until))
   }
 
-  /** A mark is selected; on empty ground the playhead comes. */
+  /** A click on a mark selects it. A click on the background moves the playhead. */
   private onClick(point: Point, event: PointerEvent): void {
     if ((event.target as Element).closest('[role=slider]')) return
     const axis = this.axis()
@@ -316,12 +314,12 @@ export class TimelineRenderer {
     this.content.onDrawn()
   }
 
-  /** Its instants are steps. */
+  /** Whether the axis counts steps instead of time. */
   private get isByStep(): boolean {
     return this.content.groups.some(({ step }) => step !== undefined)
   }
 
-  /** Paper shows all of the picture, in its own colours; no frame comes before it does. */
+  /** Draws the whole timeline in the print colors immediately, because no animation frame runs before printing. */
   private print(): void {
     const axis = this.axis()
     this.surface.invalidateTheme()
@@ -330,7 +328,7 @@ export class TimelineRenderer {
     this.paint(axis, marking, { top: 0, bottom: this.surface.height })
   }
 
-  /** What of the picture the window shows, and some more. */
+  /** The vertical range of the timeline that is in the window, plus OVERSCAN on each side. */
   private rangeToDraw(): { top: number; bottom: number } {
     const { top: windowTop } = this.parts.body.getBoundingClientRect()
     const bottom = Math.min(window.innerHeight - windowTop + OVERSCAN, this.surface.height)

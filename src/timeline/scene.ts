@@ -1,4 +1,5 @@
-// The whole picture on the canvas: what the axis cuts, gridlines, lanes with their marks and labels, ribbons between groups.
+// Draws everything on the timeline canvas: folds, gridlines, lanes with their marks and labels, and ribbons between
+// groups.
 
 import type { Lane, LaneGroup, Mark } from '../core/lanes/lane.ts'
 import type { AxisLabels } from './axis/ticks.ts'
@@ -15,20 +16,23 @@ import { drawSawtooth } from './marks/sawtooth.ts'
 import { drawSpans } from './marks/span.ts'
 import { drawTimerLines } from './marks/timerLine.ts'
 
-/** What is said between two groups: how long the first goes on when the second has its answer. Open where one never came. */
+/**
+ * A bar between two groups that shows the time from one group's result to the other's. `open` means that one of them
+ * never had a result.
+ */
 export type Ribbon = {
   readonly from: number
   readonly to: number
   readonly text: string
   readonly open?: boolean
-  /** Where the two groups part first: a flag stands there, over which no word lies. */
+  /** The time of the first difference between the groups. It has a flag, which labels must not overlap. */
   readonly parting?: number | undefined
 }
 
-/** Pixels that the flag takes. */
+/** In pixels. */
 export const FLAG_WIDTH = 104
 
-/** The left edge of a flag at a pixel of the plot: on the right side of it while there is room. */
+/** The left edge of a flag at `x`. The flag is to the right of `x` if it fits there, or else to the left. */
 export const flagLeft = (x: number, width: number): number => (x + FLAG_WIDTH <= width ? x : x - FLAG_WIDTH)
 
 export type Scene = {
@@ -36,7 +40,7 @@ export type Scene = {
   readonly ribbons: readonly (Ribbon | undefined)[]
   readonly layout: Layout
   readonly marking: AxisLabels
-  /** The part of the picture that is to be drawn, and its full height. */
+  /** The vertical range to draw, and the full height of the timeline. */
   readonly top: number
   readonly bottom: number
   readonly height: number
@@ -52,17 +56,17 @@ const drawByMark = {
   saw: drawSawtooth,
 } satisfies Partial<Record<Mark, DrawMark>>
 
-/** Of a ribbon: the line at its ends, and from there to its words. */
+/** The width of the line at each end of a ribbon, and the distance from there to its label. */
 const EDGE = 1.5
 const INSET = 8
-/** Around a word over a line. */
+/** The width of the halo around a label that overlaps a line. */
 const HALO = 4
 
-/** From back to front, what lies under the arrows between lanes and what lies over them. */
+/** The marks drawn under and over the arrows between lanes, from back to front. */
 const UNDER_ARROWS = ['band', 'saw'] as const
 const OVER_ARROWS = ['density', 'span', 'fuse', 'message', 'dot'] as const
 
-/** Draws the scene; the canvas is clear, and its origin is the left edge of the plot. */
+/** Draws the scene on a cleared canvas whose origin is at the left edge of the plot. */
 export function drawScene(paint: DrawContext, scene: Scene, widthOf: WidthOf): void {
   drawBackground(paint, scene)
   const shows = (box: Box) => box.top < scene.bottom && box.top + box.height > scene.top
@@ -90,14 +94,14 @@ function drawBackground(paint: DrawContext, { marking, top, bottom, height, layo
   }
 }
 
-/** A group while it is drawn: what each lane says, undefined for one that is out of sight. */
+/** Prepares a group for drawing. Each visible lane gets a label placer, and the others get undefined. */
 const drawingOf = (lanes: readonly Lane[], box: GroupBox, shows: (box: Box) => boolean): GroupDrawing => ({
   lanes,
   box,
   sayings: box.lanes.map((lane) => (shows(lane) ? { words: new LabelPlacer(), rows: lane.rows } : undefined)),
 })
 
-/** Layer by layer and not group by group: two groups may share one place. */
+/** Draws layer by layer instead of group by group, because two groups may be overlaid. */
 function drawGroups(paint: DrawContext, drawings: readonly GroupDrawing[], widthOf: WidthOf): void {
   const drawLanes = (order: readonly LaneMark[]) => {
     for (const { lanes, box, sayings } of drawings)
@@ -137,7 +141,7 @@ function drawLabels({ canvas, theme }: DrawContext, words: LabelPlacer, widthOf:
   }
 }
 
-/** Between two groups, from one answer to the other; its words inside, else beside it. */
+/** Draws a ribbon from one result to the other. Its label goes inside, or next to it if it does not fit. */
 function drawRibbon(paint: DrawContext, ribbon: Ribbon, box: Box, widthOf: WidthOf): void {
   const { canvas, axis, theme } = paint
   const { view, width } = axis

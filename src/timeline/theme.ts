@@ -1,24 +1,28 @@
-// The page's colour tokens as the canvas needs them, read once a change of theme. Patterns carry the owner of a wait where colour
-// cannot: dots for the kernel, hatching for backoff and faults, a cross hatch for what another one's timeout took along.
+// Converts the page's CSS color tokens for the canvas, once per theme change. Patterns show what decides a wait without
+// relying on color: dots for the kernel, hatching for backoff and faults, and cross-hatching for side effects of
+// another timeout.
 
 import { type Tone, tones } from '../core/lanes/lane.ts'
 
 export type FillStyle = string | CanvasPattern
 
-/** How a tone looks: its surface, the text on it, an edge where the surface is faint, and a strong colour for thin strokes. */
+/**
+ * The style of a tone: its fill, its text color (`ink`), a border for light fills (`edge`) and a strong color for thin
+ * strokes.
+ */
 export type ToneStyle = {
   readonly fill: FillStyle
   readonly ink: string
   readonly edge: string | undefined
   readonly strong: string
-  /** Its strong colour, dotted along a line. */
+  /** A dotted line pattern in the strong color. */
   readonly dotted: FillStyle
-  /** What many marks in a pixel are filled with. */
+  /** The color of a pixel column that contains several marks. */
   readonly pile: string
 }
 
 export type Theme = {
-  /** By index in `tones`. */
+  /** Indexed like `tones`. */
   readonly looks: readonly ToneStyle[]
   readonly fault: FillStyle
   readonly paper: string
@@ -40,13 +44,15 @@ export type Theme = {
   readonly axisFont: string
 }
 
-/** Pixels after which each pattern repeats, and after which all of them do. */
+/** The period of each pattern in pixels, and their common period. */
 const DOTS = 7
 const HATCH = 8
 const DASH = 4
 export const PATTERN_PERIOD = DOTS * HATCH
 
-/** Reads the tokens in force at an element. `density`: device pixels to a CSS pixel, for crisp patterns. */
+/**
+ * Reads the CSS tokens that apply to an element. `density` is device pixels per CSS pixel and keeps the patterns sharp.
+ */
 export function themeOf(element: Element, canvas: CanvasRenderingContext2D, density: number): Theme {
   const style = getComputedStyle(element)
   const token = (name: string, otherwise = '#888') => style.getPropertyValue(`--${name}`).trim() || otherwise
@@ -118,7 +124,7 @@ function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
   }
 }
 
-/** A repeating tile drawn at the screen's own density. */
+/** Returns a function that creates repeating patterns at the screen's pixel density. */
 function tileMaker(canvas: CanvasRenderingContext2D, density: number): Tile {
   return (size, draw) => {
     const sheet = document.createElement('canvas')
@@ -148,7 +154,7 @@ function dash(pen: Context2D, ink: string): void {
   pen.fillRect(0, 0, DASH / 2, DASH)
 }
 
-/** Two sets of thin strokes, across each other: what another one's end took along. */
+/** Draws two crossing sets of thin lines, the pattern of the `collateral` tone. */
 function crossHatch(pen: Context2D, surface: string, ink: string): void {
   pen.fillStyle = surface
   pen.fillRect(0, 0, HATCH, HATCH)
@@ -159,7 +165,7 @@ function crossHatch(pen: Context2D, surface: string, ink: string): void {
   hatch(pen, ink, 0.8)
 }
 
-/** Strokes that rise to the right, drawn past the corners so that neighbouring tiles meet. */
+/** Draws diagonal lines that rise to the right. They extend past the corners so that neighboring tiles join. */
 function hatch(pen: Context2D, ink: string, thickness: number): void {
   pen.strokeStyle = ink
   pen.lineWidth = thickness

@@ -1,25 +1,27 @@
-// The page's side of the hatch: one worker, kept alive; a worker that died is replaced, and the page is told.
+// The page's client for the simulation worker. It keeps one worker running, replaces it if it fails, and reports the
+// failure.
 
 import type { WorkerRequest, WorkerResponse } from './messages.ts'
 
 export type { VariantOutput, WorkerRequest, WorkerResponse } from './messages.ts'
 
-/** What the page holds: it asks, replies come to the function that was given. */
+/** Sends requests to the worker. Responses go to the callback passed to `createWorkerClient`. */
 export type WorkerClient = { ask(question: WorkerRequest): void; close(): void }
 
-/** A worker as the hatch needs it, so that a test can stand in for it. */
+/** The part of Worker that the client uses, so that tests can supply a fake. */
 export type WorkerPort = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror' | 'onmessageerror'>
 
-/** A worker of its own. */
 const createWorker = (): WorkerPort =>
   new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: 'timeout-lab' })
 
-/** A worker that has died so often without one answer is replaced again only when something new is asked. */
+/** After this many failures without a response, the worker is replaced only on the next request. */
 const MAX_FAILURES = 3
-/** The longest run that the limits allow takes a few seconds: a worker that says nothing for so long hangs. */
+/**
+ * The longest allowed run takes a few seconds, so a worker that does not respond within this time is considered hung.
+ */
 const RESPONSE_TIMEOUT_MS = 30_000
 
-/** Opens the hatch. `fresh` makes a worker, the first and any that replaces it. */
+/** Creates the client and starts a worker. `fresh` creates the first worker and any replacement. */
 export function createWorkerClient(
   onReply: (reply: WorkerResponse) => void,
   fresh: () => WorkerPort = createWorker,
@@ -41,7 +43,7 @@ export function createWorkerClient(
     return made
   }
 
-  // What the worker could not catch itself, such as memory that ran out or a script that did not arrive.
+  // Handles failures that the worker cannot catch, such as running out of memory or a script that fails to load.
   function died(message: string): void {
     clearTimeout(watch)
     port.terminate()

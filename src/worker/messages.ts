@@ -1,10 +1,10 @@
-// What passes between the page and its worker. Plain data; buffers move, nothing is copied.
+// Messages between the page and the worker. They are plain data, and buffers are transferred rather than copied.
 
 import type { LaneGroup } from '../core/lanes/lane.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import type { InitialView, RunInput } from '../labs/lab.ts'
 
-/** One variant's answer. `opens`: what to see of it first, where the lab says so. */
+/** The output of one variant's run. `opens` is the initial view, if the lab suggests one. */
 export type VariantOutput = {
   readonly trace: Trace
   readonly group: LaneGroup
@@ -13,9 +13,9 @@ export type VariantOutput = {
 }
 
 export type WorkerRequest =
-  /** Run these variants. A newer question cancels this one. */
+  /** Runs these variants. A newer request cancels this one. */
   | { readonly kind: 'run'; readonly id: number; readonly lab: string; readonly orders: readonly RunInput[] }
-  /** Run them under seeds 1 … seeds and give the headline of each variant and seed. Cancelled by any newer question. */
+  /** Runs the variants with the seeds 1 to `seeds` and returns each headline. A newer request cancels this one. */
   | {
       readonly kind: 'seeds'
       readonly id: number
@@ -32,7 +32,7 @@ export type WorkerResponse =
       readonly digest: number
       readonly tookMs: number
     }
-  /** headlines[variant][seed]: ms, or undefined where it never came. */
+  /** headlines[variant][seed - 1] is in ms, or undefined if the run never reached its headline. */
   | { readonly kind: 'seeded'; readonly id: number; readonly headlines: readonly (readonly (number | undefined)[])[] }
-  /** Our own slip, and where the clock of the run stood. The page, which holds the question, adds the link that replays it. */
+  /** A bug in the lab, with the simulated time at which it occurred. The page adds a link that reproduces it. */
   | { readonly kind: 'crashed'; readonly id: number; readonly message: string; readonly at: number }

@@ -1,5 +1,5 @@
-// The worker's side. It runs in slices and looks between them whether a newer question has come; then it drops the older one. Whatever is
-// thrown in a simulation is our own mistake: it is caught here, once, and reported.
+// The simulation worker. It runs in time slices and abandons a request when a newer one arrives. Any exception in a
+// simulation is a bug, which is caught and reported only here.
 
 import type { Simulation } from '../core/engine/simulation.ts'
 import { FNV_START, fnvBytes } from '../core/fnv.ts'
@@ -9,13 +9,13 @@ import { loadEngine } from '../labs/loadEngine.ts'
 import { createSeedSweep } from '../runs/seeds.ts'
 import type { VariantOutput, WorkerRequest, WorkerResponse } from './messages.ts'
 
-/** How long the worker runs before it looks for a newer question. */
+/** How long the worker runs before it checks for a newer request. */
 const SLICE_MS = 8
-/** Entries, or rows of a trace, between two looks at the clock. */
+/** The number of queue entries or trace rows processed between checks of the clock. */
 const ENTRIES_PER_CHECK = 1024
 
 let latestRequestId = 0
-/** The simulation under way, for the clock of a crash. */
+/** The current simulation, kept to report the simulated time of a crash. */
 let running: Simulation | undefined
 
 self.onmessage = ({ data }: MessageEvent<WorkerRequest>): void => {
@@ -23,7 +23,7 @@ self.onmessage = ({ data }: MessageEvent<WorkerRequest>): void => {
   void handleRequest(data)
 }
 
-/** Work that stopped because nobody waits for it any more. */
+/** Thrown to cancel work when a newer request has arrived. */
 class SupersededError extends Error {}
 
 async function handleRequest(question: WorkerRequest): Promise<void> {
@@ -66,12 +66,12 @@ async function handleSeeds({ id, lab, orders, seeds }: Extract<WorkerRequest, { 
   post({ kind: 'seeded', id, headlines: fan.headlines() })
 }
 
-/** Does some work slice by slice, with a breath between, until it says that it is done. */
+/** Calls `advance` until it returns true, yielding between time slices. */
 async function runInSlices(id: number, advance: (entries: number) => boolean): Promise<void> {
   while (!runSlice(advance)) await yieldToMessages(id)
 }
 
-/** Works for a slice; true when the work is done. */
+/** Runs one time slice. Returns true when the work is done. */
 function runSlice(advance: (entries: number) => boolean): boolean {
   const end = performance.now() + SLICE_MS
   do {
@@ -82,7 +82,7 @@ function runSlice(advance: (entries: number) => boolean): boolean {
 
 const { port1: here, port2: there } = new MessageChannel()
 
-/** Lets messages in. Ends the work if a newer question was among them. */
+/** Yields so that pending messages are delivered. Throws if a newer request has arrived. */
 async function yieldToMessages(id: number): Promise<void> {
   await new Promise<void>((resolve) => {
     here.addEventListener('message', () => resolve(), { once: true })

@@ -34,13 +34,13 @@ beforeEach(async () => {
 
 afterEach(() => stop())
 
-/** What somebody does who edits the address bar, or goes back. */
+/** Simulates editing the address bar or navigating back. */
 function goTo(hash: string): void {
   history.replaceState(null, '', hash)
   window.dispatchEvent(new HashChangeEvent('hashchange'))
 }
 
-/** From now on the worker answers only when it is told to. */
+/** Holds the worker's replies until the returned function is called. */
 function answerLate(): () => void {
   let reply = (): void => undefined
   startWorker((onReply) => ({
@@ -76,7 +76,7 @@ test('the address follows an edit after a pause, and opening it again gives the 
 
 test('an edit does not write over a link that was put into the address meanwhile', async () => {
   act(faster)
-  // A browser changes the address first, and tells of it later.
+  // A browser changes the URL first and fires the event later.
   history.replaceState(null, '', '#c1.all-dead.1')
   await new Promise((done) => setTimeout(done, 500))
   expect(location.hash).toBe('#c1.all-dead.1')

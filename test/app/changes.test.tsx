@@ -1,4 +1,4 @@
-// After an edit the page says what it did.
+// The page reports the effect of an edit.
 
 import { act, render, screen, within } from '@testing-library/react'
 import { beforeEach, describe, expect, test, vi } from 'vitest'

@@ -149,7 +149,7 @@ test('the list folds away, and searching it brings it back', async () => {
   expect(list()).toBeVisible()
 })
 
-/** A run of one variant with so many rows. */
+/** A run with one variant and `rows` events. */
 function longRun(rows: number): Run {
   const writer = new TraceWriter('client', [
     { kind: 'run', name: 'run' },

@@ -9,7 +9,7 @@ import { partitionPresets } from '../../src/labs/replication/presets.ts'
 import { STEP_MS } from '../../src/labs/replication/scenario/world.ts'
 import { openLab } from '../support/page.ts'
 
-/** What the run of a preset opens on: kind and instant of the row. */
+/** The kind and time of the event that a preset selects initially. */
 function opensOn(id: string): [string | undefined, number] | undefined {
   const preset = [...requestPresets, ...partitionPresets].find((each) => each.id === id)
   if (preset === undefined) throw new Error(id)
@@ -29,7 +29,7 @@ test.each<[string, string, string, number]>([
   expect(opensOn(id)).toEqual([kind, at])
 })
 
-/** Variant, step and kind of the row that the run of a partition opens on. */
+/** The variant, step and kind of the event that a replication preset selects initially. */
 function partitionOpensOn(id: string): string {
   const [kind, at = 0] = opensOn(id) ?? []
   return `${letterOf(selectedEvent(appState())?.variant ?? -1)} ${at / STEP_MS} ${kind}`
@@ -61,7 +61,7 @@ test.each<[says: string, id: string, opens: string]>([
   ['the loss of a zombie leader', 'zombie-leader', 'A 10 ACKED_LOST'],
 ])('the run of a partition opens on %s: %s', (_, id, opens) => expect(partitionOpensOn(id)).toBe(opens))
 
-/** Variant, step and kind of what is told when the cursor comes to a step from a variant. */
+/** The variant, step and kind of the event shown when the cursor moves to `step` from `variant`. */
 function toldAt(id: string, variant: number, step: number): string {
   opensOn(id)
   selectEvent(variant, 0)

@@ -18,7 +18,7 @@ import { modeledQuorumFaults, quorumLimitations } from '../../src/labs/quorum/mo
 import { modeledPartition, partitionLimitations } from '../../src/labs/replication/modeled.ts'
 import { openLab } from '../support/page.ts'
 
-// jsdom has the element, and not what opens it.
+// jsdom has the dialog element, but not the methods that open it.
 beforeAll(() => {
   HTMLDialogElement.prototype.showModal = function () {
     this.open = true
@@ -36,7 +36,7 @@ const pageAt = (at = '') => {
   return screen.getByRole('dialog', { name: 'What is modelled, and what is not' })
 }
 
-/** What the page says, by its terms. */
+/** The facts on the page, by term. */
 function facts(): ReadonlyMap<string, string> {
   const terms = [...pageAt().querySelectorAll('dt')]
   return new Map(terms.map((term) => [term.textContent ?? '', term.nextElementSibling?.textContent ?? '']))

@@ -119,7 +119,7 @@ test('the selection stays with its event when the question changes', () => {
   expect(screen.getByText(/setup timeout of 10.000 ms/)).toBeVisible()
 })
 
-/** The row that ends the first attempt, as the page opens on it. */
+/** The event that ends the first attempt. The page selects it initially. */
 function firstClose(variant: number): number {
   const trace = shown().answers[variant]?.trace
   if (trace === undefined) return 0

@@ -67,7 +67,7 @@ test('the questions can be searched, and the present one is marked', async () =>
   const user = userEvent.setup()
   header()
   openPresetMenu()
-  // The menu opens as a popover, which jsdom has none of.
+  // The menu is a popover, which jsdom does not support.
   const sought = await screen.findByRole('searchbox', { name: 'Search the questions', hidden: true })
   const offered = () => [...document.querySelectorAll('.presets li strong')].map((title) => title.textContent)
   expect(document.querySelector('.presets [aria-current]')).toHaveTextContent(defaultPreset.title)
@@ -112,7 +112,7 @@ test.each(['client', 'requests', 'quorum', 'replication'] as const)('%s has a st
   )
   await waitFor(() => expect(asked().title).toBe(labNamed({ lab }).form.newScenario().title))
   expect(asked()).toMatchObject({ lab, variants: [{ config: {} }], world: { faults: [] } })
-  // It parses as what a link carries, and is no preset's question.
+  // The scenario is valid for a link, and is not a preset.
   expect(parse(asked())).toEqual({ scenario: asked() })
   render(<ScenarioPanel />)
   expect(document.querySelector('.short-answer')).toBeNull()

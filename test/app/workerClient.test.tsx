@@ -8,7 +8,7 @@ import {
   type WorkerResponse,
 } from '../../src/worker/client.ts'
 
-/** Workers that only note what they were told. */
+/** Fake workers that only record the messages they receive. */
 function stand() {
   const made: (WorkerPort & { readonly told: unknown[]; ended: boolean })[] = []
   const fresh = (): WorkerPort => {

@@ -1,7 +1,7 @@
 import { type Browser, type BrowserContextOptions, expect, type Page, test } from '@playwright/test'
 import { expectAccessible, figure, NEW, openLab, pictured, SETUP, setting } from './lab.ts'
 
-/** A window of its own, as some device has it. */
+/** A page in a new browser context with these device options. */
 async function pageOf(browser: Browser, options: BrowserContextOptions): Promise<Page> {
   const context = await browser.newContext({ ...options, baseURL: test.info().project.use.baseURL ?? '' })
   return context.newPage()
@@ -27,7 +27,7 @@ for (const [name, viewport] of sizes) {
       const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
       expect(wide).toBeLessThanOrEqual(0)
       const small = await page.evaluate(() => {
-        // Links within sentences are as high as their line; all else has 24 px to itself, its margin counted.
+        // Inline links are as tall as their line. Every other target needs 24 px, including its margin.
         const targets = document.querySelectorAll('button:not(p button, .chain button), input, select, summary')
         return [...targets].flatMap((element) => {
           const { width, height } = element.getBoundingClientRect()

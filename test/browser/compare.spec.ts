@@ -1,9 +1,9 @@
-// Neighbours compared on the picture: the first difference, two in one group of lanes, and a link that brings both along.
+// Comparing adjacent variants on the timeline: the first difference, the overlay, and a link that restores both.
 
 import { expect, type Locator, test } from '@playwright/test'
 import { NEW, OLD, openLab } from './lab.ts'
 
-// So tall that the lanes of all variants are in sight: they follow what is selected where they are not.
+// Tall enough to show the lanes of all variants. Otherwise they scroll to follow the selection.
 test.use({ viewport: { width: 1280, height: 1100 } })
 
 const AT_KERNEL_OR_SETTING = 'c1.leader.1'

@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
 import { figure, NEW, OLD, openLab, pictured, SETUP, setting } from './lab.ts'
 
-/** Serves the worker with a trap: at this latency it does something that it should not. */
+/** Serves a worker with an injected bug that is triggered at this latency. */
 async function trap(page: Page, latency: number, slip: string): Promise<void> {
   const sprung = `JSON.stringify(event.data.orders).includes('"latencyOut":${latency}')`
   const code = `

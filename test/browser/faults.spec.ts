@@ -4,10 +4,10 @@ import { limits, type Scenario } from '../../src/scenario/scenario.ts'
 import { framesLater, openLab, pictured } from './lab.ts'
 import { linkTo } from './link.ts'
 
-// So tall that the lanes of all variants are in sight: they follow what is selected where they are not.
+// Tall enough to show the lanes of all variants. Otherwise they scroll to follow the selection.
 test.use({ viewport: { width: 1280, height: 1100 } })
 
-/** A fault on the picture, in the first variant. */
+/** A fault on the timeline, in the first variant. */
 const band = (page: Page, name: string | RegExp): Locator =>
   page.locator('.timeline').getByRole('button', { name, exact: true }).first()
 /** A fault in the list. */
@@ -22,7 +22,7 @@ async function boxOf(of: Locator): Promise<Pixels> {
   return box
 }
 
-/** Presses at a pixel and moves along, the button still down. */
+/** Starts a drag at a pixel, without releasing the button. */
 async function pull(page: Page, x: number, y: number, by: number): Promise<void> {
   await page.mouse.move(x, y)
   await page.mouse.down()
@@ -31,7 +31,7 @@ async function pull(page: Page, x: number, y: number, by: number): Promise<void>
 
 const BROKER_1 = 'black hole on broker 1, from 0'
 
-/** Opens the lab on a true axis, where a pixel is worth the same everywhere: a run of 150 s on some 600 pixels. */
+/** Opens the lab with a linear axis: a run of 150 s on about 600 pixels. */
 async function open(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openLab(page)
@@ -82,7 +82,7 @@ test('an edge snaps to what happens there and says what; ctrl lets it go by', as
   await open(page)
   const { x, y, width, height } = await boxOf(band(page, BROKER_1))
   const at = (seconds: number) => x + (width * seconds) / 150
-  // Within 6 pixels of the 60 s after which send() gives up.
+  // Within 6 pixels of 60 s, when send() times out.
   await pull(page, x + 2, y + height - 5, at(60) - x + 3)
   await expect(page.locator('.timeline-snap')).toHaveText('TimeoutException at 60 s')
   await expect(listed(page, 'broker 1 black hole, from 60 s')).toBeVisible()
@@ -260,7 +260,7 @@ test('200 faults can still be dragged, and the picture follows', async ({ page }
   await pull(page, x + width / 2, y + height - 3, -40)
   await page.mouse.up()
   await pictured(page)
-  // More than one step was drawn, and the last one; how long that takes is no test's to say.
+  // Several steps were drawn, including the last. The test does not check how long that takes.
   expect(Number(await page.locator('html').getAttribute('data-drawn'))).toBeGreaterThan(1)
   await expect(page.locator('.timeline-fault-hold:focus')).toHaveAccessibleName(/^black hole on broker 2, 1[23]/)
 })
@@ -294,7 +294,7 @@ test('a finger that rests on an empty lane puts a fault down; one that swipes mo
   const chosen = page.locator('.timeline-fault-hold:focus')
   await expect(chosen).toHaveAccessibleName(/^black hole on broker 3/)
 
-  // The one that is chosen shows its handles, and can be pulled by them.
+  // The selected fault shows its drag handles.
   const handle = await boxOf(page.locator('.timeline-fault.chosen > .timeline-fault-end.start'))
   await at('touchStart', handle.x + 3, handle.y + 10)
   for (let i = 1; i < 8; i++) await at('touchMove', handle.x + 3 + 8 * i, handle.y + 10)
@@ -302,7 +302,7 @@ test('a finger that rests on an empty lane puts a fault down; one that swipes mo
   await expect(said(page)).toHaveText(/^black hole on broker 3/)
   await expect(chosen).toBeVisible()
 
-  // Left alone, it is chosen again by a finger that comes down on its end, and pulled at once.
+  // After the fault is deselected, touching its end selects it and starts the drag immediately.
   await page.keyboard.press('Escape')
   await expect(chosen).toHaveCount(0)
   const before = await boxOf(band(page, /^black hole on broker 3/))

@@ -10,7 +10,7 @@ test('everything is reached and done with the keyboard alone', async ({ page }) 
   for (let i = 0; i < 12; i++) await page.keyboard.press('.')
   await expect(page.locator(clock)).not.toHaveText(start ?? '')
 
-  // The search, a find, and back into the page.
+  // Search, pick a match, and return to the page.
   await expect(page.getByRole('searchbox')).toBeVisible()
   await page.keyboard.press('/')
   await expect(page.getByRole('searchbox')).toBeFocused()
@@ -19,7 +19,7 @@ test('everything is reached and done with the keyboard alone', async ({ page }) 
   await expect(page.getByText(/^\d+ of \d+$/)).toBeVisible()
   await page.keyboard.press('Tab')
 
-  // A setting, by Tab and by arrows.
+  // Change a setting with Tab and the arrow keys.
   const field = page.getByRole('textbox', { name: `${SETUP}, ${NEW}` })
   await field.focus()
   await page.keyboard.press('ArrowDown')

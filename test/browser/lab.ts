@@ -1,18 +1,18 @@
-// What every browser test does with the page.
+// Page helpers for the browser tests.
 
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 
-/** Opens the lab at a link and waits for its first finished picture. */
+/** Opens the lab at a link and waits until the timeline is drawn. */
 export async function openLab(page: Page, link = ''): Promise<void> {
-  // Another fragment alone would open nothing: what was asked before would still be there for a moment.
+  // Changing only the fragment would not reload the page, so the previous scenario would remain briefly.
   if (page.url() !== 'about:blank') await page.goto('about:blank')
   await page.goto(link === '' ? '/' : `/#${link}`)
   await expect(page.locator('html')).toHaveAttribute('data-ready', '1')
   await expect(page.getByRole('region', { name: 'Verdicts' }).getByRole('article').first()).toBeVisible()
 }
 
-/** Waits until the picture holds every edit that was accepted. */
+/** Waits until the timeline reflects every accepted edit. */
 export async function pictured(page: Page): Promise<void> {
   await page.waitForFunction(() => {
     const { asked, drawn } = document.documentElement.dataset
@@ -20,15 +20,15 @@ export async function pictured(page: Page): Promise<void> {
   })
 }
 
-/** Lets the page do all that it does by its next frame but one: for what must not happen. */
+/** Waits 2 frames. Use it before asserting that something did not happen. */
 export const framesLater = (page: Page) =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 
-/** The figure of a variant's verdict, such as `20.30 s`. */
+/** The headline figure of a variant's result, such as `20.30 s`. */
 export const figure = (page: Page, variant: string) =>
   page.getByRole('article', { name: variant }).getByTitle('Show the moment')
 
-/** A setting's field of a variant. */
+/** The input field of a setting in a variant. */
 export const setting = (page: Page, key: string, variant: string) =>
   page.getByRole('textbox', { name: `${key}, ${variant}` })
 
@@ -36,7 +36,7 @@ export const SETUP = 'socket.connection.setup.timeout.ms'
 export const OLD = 'Kafka 2.6, kernel-bound'
 export const NEW = 'Kafka 2.7, KIP-601'
 
-/** The picture's pixels, as a text that changes when they do. */
+/** The timeline's pixels as a string, for detecting changes. */
 export const pixels = (page: Page) =>
   page.locator('canvas.timeline-marks').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL())
 

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { framesLater, openLab, pictured, setting } from './lab.ts'
 
-/** Four variants; the first thing to see is of the last one. */
+/** 4 variants. The initially selected event is in the last one. */
 const FOUR = 'c1.enough.1'
 
 const header = (page: Page, letter: string): Locator =>
@@ -15,7 +15,7 @@ async function boxOf(of: Locator): Promise<{ x: number; y: number; width: number
   return box
 }
 
-/** The outline of the selected mark stands within the window of the lanes, under their axis. */
+/** Expects the selected mark's outline to be in the visible lane area, below the axis. */
 async function expectSelectedInSight(page: Page): Promise<void> {
   await expect(async () => {
     const [mark, frame] = await Promise.all([boxOf(page.locator('.timeline-selected')), boxOf(lanes(page))])
@@ -122,7 +122,10 @@ for (const preset of [FOUR, 'c1.answer.1', 'c1.five.1', 'c1.mute.1', 'c1.call.1'
   })
 }
 
-/** Two variants whose figures say in words what they count, four, and two whose figures are a length of time. */
+/**
+ * Presets with different card sizes: 2 variants whose figures include words, 4 variants, and 2 whose figures are
+ * durations.
+ */
 const ALL_SIZES = ['c1.below.1', FOUR, 'c1.unclean.1', ''] as const
 
 for (const [width, height] of [
@@ -151,7 +154,7 @@ for (const [width, height] of [
   })
 }
 
-/** No figure, name or line of a card stands out of it. */
+/** Expects that no figure, name or line overflows its card. */
 async function expectWithinCards(page: Page): Promise<void> {
   const out = await page.locator('.verdict').evaluateAll((cards) =>
     cards.flatMap((card) => {

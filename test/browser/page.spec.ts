@@ -137,7 +137,8 @@ test('on paper the picture is whole and as it was on the screen, light, with not
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
   await expect(page.locator('.page')).toHaveClass(/wide/)
   for (const name of ['.transport', '.tools', '.header .actions']) await expect(page.locator(name)).toBeHidden()
-  // What is fetched behind the picture may still come in above it: all is measured at one moment, until it stands.
+  // Lazily loaded content can still appear above the timeline. Measure everything at once, and retry until the layout
+  // is stable.
   await expect(async () => {
     const { width, right, bottom, lowest } = await page.locator('canvas.timeline-marks').evaluate((canvas) => {
       const { right, bottom, width } = canvas.getBoundingClientRect()
@@ -148,7 +149,7 @@ test('on paper the picture is whole and as it was on the screen, light, with not
     expect(width).toBeGreaterThan(500)
     expect(lowest).toBeLessThan(bottom)
   }).toPass()
-  // The last lane is far below what the window had shown.
+  // The last lane is far below the initial viewport.
   const drawn = await page.locator('canvas.timeline-marks').evaluate((canvas: HTMLCanvasElement) => {
     const { data } = canvas.getContext('2d')?.getImageData(0, canvas.height - 60, canvas.width, 50) ?? { data: [] }
     return data.some((value) => value > 0)

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { openLab, pictured } from './lab.ts'
 
-/** One lost answer, and who asks again: n1 loses its first Fetch answer to n2. */
+/** The preset in which n1's first Fetch response to n2 is lost. */
 const ANSWER = 'c1.answer.1'
 
 /** A lane of the first variant, by its name. */
@@ -17,7 +17,7 @@ async function boxOf(of: Locator): Promise<{ x: number; y: number; width: number
 }
 
 test.beforeEach(async ({ page }) => {
-  // So tall that the lanes of all variants are in sight: they follow what is selected where they are not.
+  // Tall enough to show the lanes of all variants. Otherwise they scroll to follow the selection.
   await page.setViewportSize({ width: 1440, height: 3000 })
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openLab(page, ANSWER)
@@ -32,7 +32,8 @@ test('a message between two nodes can be pointed at', async ({ page }) => {
   const { y } = await boxOf(lane(page, 'n2'))
   const canvas = await boxOf(page.locator('canvas.timeline-marks'))
   const tip = page.locator('.timeline-tip')
-  // The first answers arrive at 520 ms, and the run opens with its first 2323 ms: right above the states of n2, 10 ms are some pixels.
+  // The first responses arrive at 520 ms, just above n2's states. The initial view shows the first 2323 ms, so 10 ms is
+  // a few pixels.
   const plot = { left: canvas.x + 140, width: canvas.width - 154 }
   let tried = 0
   await expect(async () => {

@@ -1,12 +1,12 @@
 import { expect, type Page, test } from '@playwright/test'
 import { expectAccessible, framesLater, openLab, pictured } from './lab.ts'
 
-// So tall that all of the form is in sight.
+// Tall enough to show the whole form.
 test.use({ viewport: { width: 1280, height: 1100 } })
 
 const question = (page: Page) => page.getByRole('region', { name: 'The question' })
 
-/** All that the question of a quorum has, unfolded, and a fault opened. */
+/** Expands every section of the quorum form and opens a fault. */
 async function unfold(page: Page): Promise<void> {
   const form = question(page)
   await form.getByText(/^Each node/).click()

@@ -2,7 +2,7 @@ import { expect, type Locator, type Page, test } from '@playwright/test'
 import { partitionPresets } from '../../src/labs/replication/presets.ts'
 import { expectAccessible, openLab, pictured } from './lab.ts'
 
-/** Presets of the replication lab: eligible leader replicas, four variants; one message behind, three. */
+/** Replication presets: eligible leader replicas (4 variants), and one message behind (3 variants). */
 const ELR = 'c1.elr.1'
 const THREE = 'c1.lag-one.1'
 
@@ -15,7 +15,7 @@ async function open(page: Page, link: string): Promise<void> {
   await expect(pictures(page).first()).toBeVisible()
 }
 
-/** All of it stands within the window of the partition, which may scroll by itself. */
+/** Expects the element to be fully visible in the partition panel, which may scroll separately. */
 async function expectWhole(page: Page, part: Locator): Promise<void> {
   const frame = page.locator('.partition > .column-body')
   await expect(async () => {
@@ -26,7 +26,7 @@ async function expectWhole(page: Page, part: Locator): Promise<void> {
   }).toPass()
 }
 
-/** What the eye must meet first of a variant: logs and ledger. */
+/** Expects a variant's logs and record list to be visible. */
 async function expectInSight(page: Page, picture: Locator): Promise<void> {
   await expectWhole(page, picture.locator('.logs'))
   await expectWhole(page, picture.locator('.ledger'))
@@ -64,7 +64,7 @@ test.describe('played', () => {
   })
 
   test('a schedule is played by keyboard alone, and what came after gives way', async ({ page }) => {
-    // It opens on the election out of the eligible leader replicas.
+    // The initial step is the election from the eligible leader replicas.
     await expect(page.locator('.where')).toContainText('after step 5 of 9')
     await page.getByRole('button', { name: 'One step back' }).focus()
     for (let i = 0; i < 4; i++) await page.keyboard.press('Enter')

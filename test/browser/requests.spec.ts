@@ -4,7 +4,7 @@ import type { Scenario } from '../../src/scenario/scenario.ts'
 import { expectAccessible, openLab, pictured } from './lab.ts'
 import { linkTo } from './link.ts'
 
-/** Goes from the page's first question to the first one about records. */
+/** Navigates from the default scenario to the first scenario of the requests lab. */
 async function openRequests(page: Page): Promise<void> {
   await openLab(page)
   const inHeader = page.getByRole('banner').getByRole('navigation', { name: 'Labs' })
@@ -34,7 +34,8 @@ for (const [name, viewport] of sizes) {
         expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(
           0,
         )
-        // A stretch is as wide as it lasted; what it tells can be had from the sum below it, too.
+        // Only heights are checked, because an interval's width follows its duration. The summary below it has the same
+        // information.
         const low = await page.evaluate(() =>
           [...document.querySelectorAll('.lab-section button:not(p button), .labs button')].flatMap((button) => {
             const { height } = button.getBoundingClientRect()
@@ -97,7 +98,7 @@ test('a call is added, moved in time and taken away by keyboard, and the picture
   await page.keyboard.press('Alt+ArrowUp')
   await expect(page.locator('.calls .fault-name').first()).toBeFocused()
   await pictured(page)
-  // Both are sent at once, and live alike.
+  // Both records are sent together and have the same history.
   await expect(time(page).getByRole('button', { name: 'records 0 to 1' }).first()).toBeVisible()
   await page.keyboard.press('Tab')
   await page.keyboard.press('Tab')
@@ -159,7 +160,7 @@ test('a rule of the producer is turned alone, and the link brings it back', asyn
   await expect(figure).toHaveText('120.00 s')
 })
 
-/** Two hundred batches of one partition, one each 10 ms, opened at the fifty-first. */
+/** 200 batches to one partition, one every 10 ms. The lane is expanded at the 51st. */
 const opened: Scenario = {
   v: 1,
   lab: 'requests',

@@ -2,14 +2,14 @@ import { expect, type Page, test } from '@playwright/test'
 import { framesLater, openLab } from './lab.ts'
 
 const minimap = (page: Page) => page.getByRole('scrollbar', { name: /Minimap/ })
-/** What the minimap says is in view. */
+/** The visible range according to the minimap. */
 const inView = async (page: Page) => (await minimap(page).getAttribute('aria-valuetext')) ?? ''
 const ends = async (page: Page) => {
   const [, from = '', to = ''] = /^([\d.]+ m?s) to ([\d.]+ m?s) of/.exec(await inView(page)) ?? []
   return { from: Number.parseFloat(from), to: Number.parseFloat(to) }
 }
 
-/** Drags within an element, from one share of its width to another. */
+/** Drags within an element. `from` and `to` are fractions of its width. */
 async function drag(page: Page, selector: string, from: number, to: number, shift = false): Promise<void> {
   const box = await page.locator(selector).boundingBox()
   if (box === null) throw new Error(`no ${selector}`)
@@ -103,7 +103,7 @@ test('who opens a link sees the sender’s view: part, mark, playhead, selection
   ]
 
   const other = await context.newPage()
-  // The address follows the last step after a pause.
+  // The URL is updated after a delay.
   await expect(async () => {
     await openLab(other, new URL(page.url()).hash.slice(1))
     expect(await seen(other)).toEqual(await seen(page))

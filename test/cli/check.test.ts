@@ -1,4 +1,4 @@
-// What `npm run check` reads and tells.
+// The input and output of `npm run check`.
 
 import { expect, test } from 'vitest'
 import { parseCheckCommand } from '../../src/labs/replication/cli/check/options.ts'

@@ -1,4 +1,4 @@
-// What `npm run replay` exits with.
+// The exit codes of `npm run replay`.
 
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'

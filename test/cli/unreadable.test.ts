@@ -1,4 +1,4 @@
-// Cases that are broken somewhere: each is told by the place where it is, and none makes a replay stumble.
+// Malformed cases. Each is reported with the path of the error, and none crashes the replay.
 
 import { expect, test } from 'vitest'
 import { casesOf } from '../../cli/replay/checkerResults.ts'
@@ -40,7 +40,7 @@ const cases: readonly [layer: string, recording: Recording][] = [
 
 type Path = readonly (string | number)[]
 
-/** The places of a value, of lists the first entry's. */
+/** All paths in a value. Visits only the first item of each list. */
 function placesIn(value: unknown, path: Path = []): Path[] {
   if (typeof value !== 'object' || value === null) return [path]
   const parts = Array.isArray(value)
@@ -49,7 +49,7 @@ function placesIn(value: unknown, path: Path = []): Path[] {
   return [path, ...parts.flatMap(([key, part]) => placesIn(part, [...path, key]))]
 }
 
-/** A copy with something else in one place; undefined: with nothing there. */
+/** A copy with the value at `path` replaced. Undefined removes it. */
 function changed<T>(whole: T, path: Path, to: unknown): T {
   const copy = structuredClone(whole)
   let at = copy as { [key: string]: unknown }
@@ -171,7 +171,7 @@ test('a count or cell of a document that is nothing is no less a case', () => {
   expect(lines[2]).toContain('verdict/1/H1: unreadable: variant: expected one of kafka-0.8.1')
 })
 
-/** A schedule of the model as it is recorded, of a start and some steps. */
+/** A recording of a model schedule, with an initial state and some steps. */
 function recorded(steps: readonly string[], bounds: object, events: readonly unknown[]): Recording {
   const input = { ...(model.input as object), order: 'ABC', steps, bounds }
   return { ...model, input, events: events as Recording['events'], end: undefined }

@@ -25,6 +25,6 @@ test('a table of more than twelve keys doubles, and does not shrink again', () =
   for (const key of [...keys, 30]) map.set(key, true)
   for (const key of keys) map.delete(key)
   map.set(11, true)
-  // Of 32 buckets "11" has the first; of 16 it would share it.
+  // With 32 buckets, "11" is alone in the first. With 16, it would share the bucket.
   expect(map.keys()).toEqual([11, 30])
 })

@@ -1,4 +1,4 @@
-// A run of any lab is drawn in slices, so that a newer question need not wait for the picture of an older one.
+// Every lab builds its lanes in slices, so that a new scenario does not wait for the lanes of an older one.
 
 import { expect, test } from 'vitest'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'

@@ -1,4 +1,4 @@
-// Stretches of the clock: what two points mark, and what of a stretch lies within a run.
+// Time ranges: creating one from two points, and clipping it to a run.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'

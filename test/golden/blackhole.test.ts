@@ -1,5 +1,5 @@
-// Real Java producers against black-holed bootstrap servers and a real kernel: how long each attempt of theirs lasted, and how long
-// they waited for the next, lies between the least and the most of the model's over many seeds.
+// Recordings of real Java producers on a real kernel, with bootstrap servers that drop all packets. The duration of
+// each attempt and the wait after it must be within the model's range over many seeds.
 
 import { expect, test } from 'vitest'
 import { kindOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
@@ -28,7 +28,7 @@ const releases: { readonly [client: string]: string } = {
 const all: Recorded[] = JSON.parse(readGolden('clients-blackhole.json')).traces
 const traces = all.filter(({ client }) => Object.hasOwn(releases, client))
 
-/** Sockets were sampled, and a JVM was starting. */
+/** The tolerance in ms, for socket sampling and JVM startup. */
 const GIVE_OR_TAKE = 150
 const SEEDS = 1000
 
@@ -40,7 +40,7 @@ type Stretch = {
 }
 type Range = { readonly least: number; readonly most: number }
 
-/** The question that recorded clients were asked, all of its brokers dark. Each seed meets the timer wheel in another phase. */
+/** The scenario of a recording, in which all brokers drop packets. Each seed uses a different timer wheel phase. */
 function questionOf({ client, config, brokers, sysctl = {} }: Recorded, until: number, seed: number): Scenario {
   const kafka = releases[client] ?? ''
   return {
@@ -69,8 +69,8 @@ function questionOf({ client, config, brokers, sysctl = {} }: Recorded, until: n
 }
 
 /**
- * Attempts of one kind: so many of the same broker went before, which is what a setup timeout grows by. Without one they are all of a
- * kind: where in the wheel an attempt begins depends on the processor's time, of which the model has none.
+ * Groups attempts by the number of earlier attempts to the same broker, which determines the setup timeout. Without a
+ * setup timeout there is only one group: an attempt's timer wheel phase depends on CPU time, which is not modeled.
  */
 const kindOfAttempt = (client: string, before: number): string =>
   client.endsWith('2.6.3') ? 'any' : `after ${before} of its broker`
@@ -113,7 +113,7 @@ const recorded = ({ attempts }: Recorded): Tried[] =>
 
 const clientOf = ({ client, config, sysctl }: Recorded): string => JSON.stringify({ client, config, sysctl })
 
-/** The model's least and most of each kind of stretch, over all seeds. */
+/** The model's minimum and maximum for each kind of interval, over all seeds. */
 function rangesOf(traces: readonly Recorded[]): ReadonlyMap<string, Range> {
   const until = Math.ceil(Math.max(...traces.map(({ end_ms }) => end_ms)))
   const first = traces[0] as Recorded

@@ -1,4 +1,5 @@
-// Every recording of real KafkaRaftClients on one virtual clock: event for event, roll for roll, and its end.
+// Replays every recording of real KafkaRaftClients on one virtual clock. Compares each event, each random draw and the
+// final state.
 
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'

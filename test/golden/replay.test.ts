@@ -1,4 +1,5 @@
-// Every recording of the real classes in this folder, event for event, draw for draw, and its end.
+// Replays every recording of real Kafka classes in this folder. Compares each event, each random draw and the final
+// state.
 
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'

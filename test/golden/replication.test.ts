@@ -1,4 +1,5 @@
-// Schedules of the partition's step machine, state by state, and of real brokers as far as they agree.
+// Replays recorded schedules state by state: those of the partition model, and those of real brokers as far as they
+// agree with it.
 
 import { expect, test } from 'vitest'
 import { replayRecording } from '../../cli/replay/layers.ts'
@@ -30,7 +31,7 @@ test('real brokers are met step by step; what they showed without a schedule is 
   for (const line of linesOf('real')) expect(line).toContain('not built: an observation without a schedule')
 })
 
-/** A recording with something else in one part of an event. */
+/** A copy of a recording with one field of one event replaced. */
 const altered = (recording: Recording, index: number, part: number, value: unknown): Recording => ({
   ...recording,
   events: recording.events.map((event, i) =>

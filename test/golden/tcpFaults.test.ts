@@ -1,5 +1,5 @@
-// What Linux 6.18 did to real sockets (HZ 250, round trips of 0.1 ms), against the model: as late as a timer wheel makes it, whatever
-// its phase. What was measured lies in the model's window, give or take what waking up the measuring process took.
+// Compares the model with real sockets on Linux 6.18 (HZ 250, round trips of 0.1 ms). Each measurement must be within
+// the model's range over the timer wheel phases, allowing for the wake-up delay of the measuring process.
 
 import { describe, expect, test } from 'vitest'
 import { instant } from '../../src/core/time.ts'
@@ -36,13 +36,15 @@ type Measured = {
 }
 const measured: readonly Measured[] = JSON.parse(readGolden('tcp-syn.json')).faults
 
-/** How late the measuring process woke up at worst, and the round trip that the model has and the measured hosts had not; in ms. */
+/**
+ * The tolerance in ms: the worst wake-up delay of the measuring process, plus the round trip that only the model has.
+ */
 const WITHIN = 15 + 2
 
-/** Phases of the wheel, in jiffies: every one of its third level, spread over eight turns of its fourth. */
+/** Timer wheel phases in jiffies. They cover every phase of the third level, spread over 8 ticks of the fourth. */
 const PHASES = Array.from({ length: 64 }, (_, i) => (i * 171) % 4096)
 
-/** How a scenario is put to the model: what goes wrong, in which kernel, what is timed, and for how long it is run. */
+/** How to simulate a recorded scenario: the faults, the kernel, what to measure, and how long to run. */
 type Case = {
   readonly faults: readonly Partial<Fault>[]
   readonly kernel?: { readonly [sysctl in keyof Extract<Kernel, { release: string }>]?: unknown }
@@ -58,12 +60,12 @@ const rowOf = (trace: Trace, kinds: readonly number[], from = 0): number => {
 }
 
 const at = (trace: Trace, row: number): number => (row < 0 ? Number.NaN : timeOfRow(trace, row))
-/** From the last connect() before the row that ends it. */
+/** Measures from the last connect() before the final event. */
 const connect = (trace: Trace): number => at(trace, rowOf(trace, [CONNECT]))
-/** From the write of what is lost. */
+/** Measures from the write of the lost data. */
 const write = (trace: Trace): number => fieldOf(trace, rowOf(trace, [LOST]), 3)
 const firstSend = (trace: Trace): number => at(trace, rowOf(trace, [SEND]))
-/** From the last byte received. */
+/** Measures from the last byte received. */
 function heard(trace: Trace): number {
   const end = rowOf(trace, [DROPPED])
   let last = Number.NaN
@@ -73,9 +75,9 @@ function heard(trace: Trace): number {
 
 const ENDS = [KERNEL_TIMEOUT, UNREACHABLE, REFUSED, DROPPED]
 const kernelOf = (retries: unknown, linear: unknown) => ({ synRetries: retries, linearTimeouts: linear })
-/** The request is on its way, and no acknowledgement comes. */
+/** A time at which the request is in flight, so it is never acknowledged. */
 const AWAY = 3
-/** The client has its metadata, and nothing more to say. */
+/** A time at which the client has its metadata and is idle. */
 const IDLE = 100
 
 const connects = (fault: Partial<Fault>, kernel: NonNullable<Case['kernel']> = {}): Case => ({
@@ -100,7 +102,7 @@ const arp = { kind: 'unreachable', by: 'ARP' } as const
 const seconds = (value: Params[string] | undefined): number => Number(value) * 1000
 const PROBES = { idle: 2000, interval: 1000, probes: 3 }
 
-/** What a router says, as a fault. */
+/** The fault for each router reply. */
 const replies: { readonly [reply: string]: Partial<Fault> } = {
   'icmp type net-unreachable': { kind: 'unreachable', by: 'ICMP net' },
   'icmp type host-unreachable': { kind: 'unreachable', by: 'ICMP host' },
@@ -117,10 +119,10 @@ const replies: { readonly [reply: string]: Partial<Fault> } = {
 
 /** No Kafka timeout is shorter than the kernel's. */
 const patient: VariantSpec = ['2.6', { 'request.timeout.ms': 86_400_000, 'metadata.max.age.ms': 86_400_000 }]
-/** Nor here, and it asks for metadata every 300 ms: the second time on a connection that is open and was idle. */
+/** The same, but it requests metadata every 300 ms. The second request uses an open connection that was idle. */
 const often: VariantSpec = ['2.6', { 'request.timeout.ms': 86_400_000, 'metadata.max.age.ms': 300 }]
 
-/** By scenario: its case, or why it has none for some params. */
+/** For each scenario, returns its test case or the reason why these params have none. */
 const cases: { readonly [scenario: string]: (params: Params) => Case | string } = {
   user_timeout_connect: ({ user_ms, linear }) => connects({}, { ...kernelOf(6, linear), userTimeout: user_ms }),
   user_timeout_above_retry_limit: ({ retries, linear, user_ms }) =>
@@ -131,7 +133,7 @@ const cases: { readonly [scenario: string]: (params: Params) => Case | string } 
     mcast_solicit === 3 ? connects(arp) : 'mcast_solicit is as it comes in the model',
   arp_silent_retrans_time: () => 'retrans_time_ms is as it comes in the model',
   arp_silent_second_connect_joins: () => 'a test of its own, below',
-  // Somebody had the address: it is refused first, and gone when it is tried again.
+  // The host existed: it refuses the first attempt, and is gone by the next one.
   arp_entry_stale_then_host_gone: ({ linear }) => ({
     faults: [
       { kind: 'refuse', until: 20 },
@@ -194,7 +196,7 @@ function traceAt({ faults, kernel = {}, asked = patient }: Case, phase: number, 
   return traceOf(clientScenario(1, until, [asked], world))
 }
 
-/** What a phase of the wheel makes of a case: how it ends, and after how many ms. */
+/** Simulates a case with one timer wheel phase. Returns the outcome and its time in ms. */
 function modelled(each: Case, phase: number, until: number): { readonly outcome: string; readonly ms: number } {
   const trace = traceAt(each, phase, until)
   const from = each.from(trace)

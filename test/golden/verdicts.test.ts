@@ -1,4 +1,5 @@
-// State counts, level sizes, digests and verdicts of other checkers: the small ones; the whole document is for `npm run replay`.
+// Compares state counts, level sizes, digests and results with other checkers. Only small cases run here. `npm run
+// replay` runs all of them.
 
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
@@ -17,7 +18,7 @@ const endOf = ({ end }: Recording): End => end as End
 const counts = recordings.filter(({ layer }) => layer === 'partition-count')
 const smallCounts = counts.filter((count) => (endOf(count).states ?? SMALL) < SMALL)
 const cells = recordings.filter(({ layer }) => layer === 'partition-cell')
-// Of those that broke no count is recorded; without restarts they are small too.
+// Cells with a violation have no recorded count. Those without restarts are small too.
 const smallCells = cells.filter((cell) => (endOf(cell).statesAny ?? SMALL) < SMALL || cell.id.endsWith('/H1'))
 
 const linesOf = (cases: readonly Recording[]): string[] =>

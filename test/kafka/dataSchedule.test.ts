@@ -1,4 +1,4 @@
-// Golden scenarios of a connection that is established and then silent.
+// Golden scenarios in which the peer of an established connection stops responding.
 
 import { expect, test } from 'vitest'
 import {

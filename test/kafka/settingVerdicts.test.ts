@@ -30,8 +30,8 @@ const cases = [...casesIn('config-verdicts.client.jsonl'), ...casesIn('config-ve
 const kafkas = clientReleases.filter(({ draft }) => !draft)
 
 /**
- * What a release said, in the words of the recording. Lengths as numbers: a long near its end is as near as a double comes. Of several
- * slips Kafka names the first, and logs nothing more; the lab says all of them.
+ * The validation result in the recording's format. Durations are numbers, so a very large long is rounded to a double.
+ * If several values are invalid, Kafka reports the first and logs nothing more, while the lab reports all of them.
  */
 function said(kafka: string, component: Component, props: Properties, named: string | undefined) {
   const { verdict, fields, effective, constant, warns } = validateWithMessages(kafka, props, component)
@@ -42,7 +42,7 @@ function said(kafka: string, component: Component, props: Properties, named: str
     return { verdict, key: named && refusal?.key, shape: refusal?.refusal }
   }
   const unknown = fields.filter((field) => field.verdict === 'unknown').map(({ key }) => key)
-  // Of an admin client nobody recorded how long a retry waits.
+  // The retry backoff of the admin client was not recorded.
   const { retry, ...others } = constant
   const waits = component === 'admin' || retry === undefined ? others : { ...others, retry }
   return { verdict, effective: asNumbers(effective), constant: waits, unknown: unknown.sort(), warns }

@@ -33,13 +33,13 @@ type Settings = {
 const recorded: Settings = JSON.parse(readGolden('settings.json'))
 const kafkas = clientReleases.filter(({ draft }) => !draft)
 
-/** What the recording says about a key in an exact release. */
+/** The recorded definition of a setting in an exact release. */
 function recordedFor(key: string, release: string): Recorded | undefined {
   const at = (name: string) => recorded.releases.indexOf(name)
   return recorded.components.producer[key]?.find(({ from, to }) => at(from) <= at(release) && at(release) <= at(to))
 }
 
-/** A boolean is shown as the words true and false. */
+/** Booleans are represented as the strings `true` and `false`. */
 const asWord = <T>(value: T) => (typeof value === 'boolean' ? String(value) : value)
 
 describe('the table is what was recorded', () => {

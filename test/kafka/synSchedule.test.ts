@@ -42,7 +42,7 @@ test.each(syn.map((each) => [JSON.stringify(each.params), each] as const))('a ke
   expect({ syn_ms: syns, timeout_ms: givesUpAfter }).toEqual(each.nominal)
 })
 
-/** Measuring woke up this much late at worst. */
+/** The worst wake-up delay of the measuring process, in ms. */
 const WITHIN = 15
 
 test.each(syn.map((each) => [JSON.stringify(each.params), each] as const))(
@@ -116,7 +116,7 @@ test.each([100, 300])(
   (hz) => {
     const phase = 2383.92
     const timers = timersOf({ hz, phase })
-    // A second sits in the second level of the wheel, whose grain is eight jiffies.
+    // A 1 s timer is in the second level of the wheel, which has a granularity of 8 jiffies.
     const fires = (armed: number) => (Math.floor((armed + hz) / 8) + 1) * 8
     for (let jiffy = 2384; jiffy < 20_000; jiffy++) {
       const at = timers(((jiffy - phase) * 1000) / hz, 1000)

@@ -1,4 +1,4 @@
-// Whether an edit of a fault came to anything.
+// Whether an edited fault had any effect.
 
 import { describe, expect, test } from 'vitest'
 import { sameEvents, wasFaultEncountered } from '../../src/results/faultEffect.ts'
@@ -6,7 +6,7 @@ import type { Fault } from '../../src/scenario/faults.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
 import { traceOf } from '../support/run.ts'
 
-/** A producer that gets its metadata within milliseconds, and then wants nothing. */
+/** A producer that gets its metadata within milliseconds and is then idle. */
 const runWith = (...faults: readonly Fault[]) => traceOf(clientScenario(1, 60_000, [['2.7']], { faults }))
 
 describe('a fault is', () => {

@@ -1,4 +1,4 @@
-// Where two runs part, and which of their rows have no equal in the other.
+// The first difference between two runs, and the events that have no match in the other run.
 
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../src/core/text/richText.ts'
@@ -19,7 +19,7 @@ const names = ['broker 1', 'broker 2']
 /** An event: its instant, its broker, its kind and its fields. */
 type Event = readonly [at: number, broker: 1 | 2, kind: number, ...fields: readonly number[]]
 
-/** A run of some events. `swapped`: its subjects come in another order, as another procedure's may. */
+/** A run with these events. `swapped` reorders its subjects, as another client implementation might. */
 function runOf(events: readonly Event[], swapped = false): Trace {
   const order = swapped ? [1, 0] : [0, 1]
   const writer = new TraceWriter(
@@ -183,7 +183,7 @@ describe('two runs', () => {
 
 const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
 
-/** How the two variants of a question part. */
+/** Describes the first difference between two variants of a scenario. */
 function said(scenario: Scenario, first = 0): string {
   const traces = tracesOf(scenario)
   const pair = [first, first + 1] as const

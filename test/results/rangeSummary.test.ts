@@ -1,4 +1,4 @@
-// What is said of a stretch of a run.
+// The summary of a time range in a run.
 
 import { expect, test } from 'vitest'
 import { isQuiet } from '../../src/core/trace/eventKinds.ts'

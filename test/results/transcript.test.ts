@@ -1,4 +1,4 @@
-// A run told as text, whatever was asked.
+// The text transcript of a run, for any scenario.
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'

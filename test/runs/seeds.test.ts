@@ -1,4 +1,4 @@
-// One question under many seeds, in slices.
+// Running one scenario with many seeds, in slices.
 
 import { expect, test } from 'vitest'
 import { connectionResult } from '../../src/labs/client/results/connections.ts'
@@ -29,7 +29,7 @@ test('a release before 0.10.2 is searched like any other', () => {
   const early = { ...scenario, variants: [{ name: 'early', kafka: '0.8.2', config: {} }] }
   const fan = createSeedSweep(runInputsOf(early), 6, engineFor(runInputsOf(early)[0] as object))
   while (!fan.advance(100_000));
-  // One node in three is healthy, and the scan of 0.8.2 begins at one node for ever: now or not at all.
+  // 1 of 3 nodes is healthy, and 0.8.2 always starts its scan at the same node. It succeeds immediately or never.
   expect(new Set(fan.headlines()[0])).toEqual(new Set([undefined, 204]))
 })
 

@@ -16,7 +16,7 @@ function hostWith(faults: readonly Partial<Fault>[]): ClientWorld['hosts'][numbe
   return compile(edit.setWorld(start, { faults: whole }), 0).hosts[0]
 }
 
-/** What a condition says that a healthy one does not, and which faults say so. */
+/** How a host condition differs from a healthy one, and which faults cause that. */
 function unwell(condition: HostCondition): string {
   const { at, reaches, returns, listener, channel, answers, pausedUntil, by } = condition
   const faults = [...new Set(Object.values(by))].filter((fault) => fault >= 0).join(', ')

@@ -1,4 +1,4 @@
-// What the page says of recordings is counted over them, here; `vitest -u` writes it anew when recordings come.
+// Computes the page's statistics about the recordings. Run `vitest -u` to regenerate them after adding recordings.
 
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
@@ -37,16 +37,16 @@ function linesOf<Line>(name: string): Line[] {
     .map((line) => JSON.parse(line))
 }
 
-/** The lines of all recordings whose file is named so. */
+/** The lines of all recordings whose file name matches. */
 function linesLike<Line>(name: RegExp): Line[] {
   const files = readdirSync(folder).filter((file) => name.test(file) && file.endsWith('.jsonl.gz'))
   return files.flatMap((file) => linesOf<Line>(file.slice(0, -'.gz'.length)))
 }
 
-/** `client-network/2.6.0/random-0000`. */
+/** The release in an id such as `client-network/2.6.0/random-0000`. */
 const releaseOf = ({ id }: Pick<Recorded, 'id'>): string => id.split('/')[1] ?? ''
 
-/** Exact releases by their numbers: 2.10 comes after 2.9. */
+/** Compares versions numerically, so 2.10 comes after 2.9. */
 function compare(a: string, b: string): number {
   const [left, right] = [a.split('.').map(Number), b.split('.').map(Number)]
   const at = Array.from({ length: 4 }, (_, i) => i).find((i) => (left[i] ?? 0) !== (right[i] ?? 0)) ?? 0
@@ -63,7 +63,7 @@ function valueIn(recording: Recorded, key: string): unknown {
   return key === 'max.in.flight.requests.per.connection' ? maxInFlight : settings[key]
 }
 
-/** As the formatter wants it. */
+/** Quotes a key the way the formatter does. */
 const quoted = (key: string): string => (/^[a-z]+$/.test(key) ? key : `'${key}'`)
 
 function byRelease<Case>(cases: readonly Case[], releaseIn: (each: Case) => string): string[] {
@@ -94,12 +94,14 @@ function byVerdict(): string[] {
   ]
 }
 
-/** Real producers in front of black holes: those of the eras that are offered, which blackhole.test.ts replays. */
+/**
+ * Recordings of real producers whose brokers drop all packets. blackhole.test.ts replays those of supported releases.
+ */
 const producers: readonly { client: string }[] = JSON.parse(readGolden('clients-blackhole.json')).traces
 const replayed = producers.filter(({ client }) => /^kafka-clients \(Java\) 2\.[67]/.test(client))
 const clients = [...new Set(replayed.map(({ client }) => client.split(' ').at(-1) ?? ''))].sort(compare)
 
-/** Those that were led through a schedule; the others only watched. */
+/** The recordings that followed a schedule. The others are only observations. */
 const led = realBrokers.filter(({ agrees }) => agrees !== undefined)
 
 const several = recordings.filter(({ input }) => input.hosts.some(({ ips }) => ips > 1)).length

@@ -25,7 +25,7 @@ const sealed = (text: string): string => `${text}.${hex32(fnvText(FNV_START, tex
 const packed = (json: string): string =>
   sealed(`c1.z.${toBase64url(deflateSync(strToU8(json), { level: 9, dictionary: strToU8(dictionaryText) }))}`)
 
-/** A scenario so large that its link must be packed. */
+/** A scenario so large that its link must be compressed. */
 const large = edit.setWorld(edit.setNodeCount(start, 20), {
   faults: Array.from(
     { length: 200 },
@@ -33,7 +33,7 @@ const large = edit.setWorld(edit.setNodeCount(start, 20), {
   ),
 })
 
-/** The same asked of records. */
+/** The same scenario in the requests lab. */
 const records = (of: Scenario): Scenario => ({
   ...edit.setWorld(of, {
     workload: {
@@ -168,7 +168,7 @@ describe('what a link looks like', () => {
   })
 })
 
-/** Every list full, every field set, hardly anything twice. */
+/** The largest scenario: every list is full, every field is set, and few values repeat. */
 function widest(): Scenario {
   const kernel: Kernel = {
     release: '6.15',
@@ -322,7 +322,7 @@ describe('a bad link says what failed, what was kept, and how to go on', () => {
   ])('%s', (_, link, problem, keeps) => {
     const before = performance.now()
     const decoded = decode(link)
-    // Far above what it takes, so that a busy machine does not fail it; a hang does.
+    // The limit is high enough for a busy machine, but still catches a hang.
     expect(performance.now() - before).toBeLessThan(1000)
     expect('problem' in decoded && decoded.problem).toMatch(problem)
     expect('kept' in decoded).toBe(keeps)

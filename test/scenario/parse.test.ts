@@ -7,7 +7,7 @@ import { limits } from '../../src/scenario/scenario.ts'
 // biome-ignore lint/suspicious/noExplicitAny: the input of parse is anything, and tests bend it in any way.
 type Any = any
 
-/** The default preset as plain data, bent. */
+/** The default preset as plain data, modified by `bend`. */
 function bent(bend: (input: Any) => void): unknown {
   const input: Any = structuredClone(defaultPreset.scenario)
   bend(input)
@@ -305,7 +305,7 @@ describe('hostile input is harmless, and soon done with', () => {
     const before = performance.now()
     const problems = problemsOf(input)
     salvage(input)
-    // Far above what it takes, so that a busy machine does not fail it; a hang does.
+    // The limit is high enough for a busy machine, but still catches a hang.
     expect(performance.now() - before).toBeLessThan(1000)
     expect(problems.length).toBeGreaterThan(0)
     expect(problems.length).toBeLessThan(60)

@@ -71,7 +71,7 @@ const firstMetadata = (scenario: Scenario): (number | undefined)[] =>
     return row === undefined ? undefined : timeOfRow(trace, row)
   })
 
-/** When each variant first gives a connection attempt up. */
+/** When each variant first abandons a connection attempt. */
 const firstGivenUp = (scenario: Scenario): (number | undefined)[] =>
   scenario.variants.map((_, i) => {
     const trace = traceOf(scenario, i)

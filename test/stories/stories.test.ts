@@ -1,4 +1,5 @@
-// A scenario run to its end and told as a person would tell it. A moved line is committed only with the reason why it moved.
+// Runs each scenario to its end and compares the transcript with a snapshot. Commit a changed line only with the reason
+// for the change.
 
 import { expect, test } from 'vitest'
 import { transcript } from '../../src/results/transcript.ts'

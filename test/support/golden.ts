@@ -1,4 +1,4 @@
-// Reads what was recorded from Kafka and Linux.
+// Reads the recordings of Kafka and Linux.
 
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'

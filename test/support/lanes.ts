@@ -1,8 +1,8 @@
-// A short notation for lanes: a track is its mark and one line a mark.
+// Shorthand for lanes. A track is a mark type and one line per mark.
 
 import { type Lane, type LaneGroup, type Mark, type Tone, type Track, tones } from '../../src/core/lanes/lane.ts'
 
-/** From, to, tone, label; a row is given or counted. */
+/** One mark. If `row` is omitted, it is numbered automatically. */
 export type MarkSpec = readonly [from: number, to: number, tone?: Tone | undefined, label?: string, row?: number]
 
 /** A lane and the tracks that it holds, as lines. */

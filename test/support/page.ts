@@ -1,4 +1,4 @@
-// The lab without a browser: the same store and panels, with a worker that answers at once and in the same thread.
+// Runs the app without a browser: the real store and panels, with a synchronous fake worker.
 
 import { act, fireEvent } from '@testing-library/react'
 import { requestFirstRun, startWorker } from '../../src/app/state/run.ts'
@@ -10,7 +10,7 @@ import type { Scenario } from '../../src/scenario/scenario.ts'
 import type { WorkerRequest, WorkerResponse } from '../../src/worker/client.ts'
 import { engineFor, run } from './run.ts'
 
-/** The worker's reply to a question. */
+/** The worker's reply to a request. */
 function replyTo(question: WorkerRequest): WorkerResponse {
   const { id, orders } = question
   if (question.kind === 'run') {
@@ -31,10 +31,10 @@ function replyTo(question: WorkerRequest): WorkerResponse {
   return { kind: 'seeded', id, headlines: fan.headlines() }
 }
 
-/** What was asked of the worker since the lab was opened, and a way to make it fail. */
+/** The requests sent to the worker since the lab was opened. Set `crashes` to make the worker fail. */
 export type Bench = { readonly asked: WorkerRequest[]; crashes: string | undefined }
 
-/** Opens a fresh lab on a question, which has its answer when this returns. */
+/** Resets the app and opens a scenario. Its results are ready when this returns. */
 export function openLab(scenario: Scenario = defaultPreset.scenario): Bench {
   const bench: Bench = { asked: [], crashes: undefined }
   document.documentElement.removeAttribute('data-asked')
@@ -51,10 +51,10 @@ export function openLab(scenario: Scenario = defaultPreset.scenario): Bench {
   return bench
 }
 
-/** The question as it stands. */
+/** The current scenario. */
 export const asked = (): Scenario => appState().draft.scenario
 
-/** The last good run. */
+/** The last successful run. */
 export function shown(): Run {
   const { run } = appState()
   if (run === undefined) throw new Error('nothing has run')

@@ -1,5 +1,5 @@
-// Laws are tried on the same random scenarios each time, so that a check gives the same answer twice; LAWS_SEED=any rolls new ones, and
-// LAWS_SEED=<number> repeats what those have found.
+// Property tests use a fixed seed, so that they are repeatable. LAWS_SEED=any picks a random seed, and
+// LAWS_SEED=<number> reproduces a failure found with that seed.
 
 import fc from 'fast-check'
 

@@ -1,4 +1,4 @@
-// Results by the lab of their scenario, whatever it is.
+// Result helpers that work for any lab.
 
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
 import type { Trace } from '../../src/core/trace/trace.ts'
@@ -12,7 +12,7 @@ export const variantResult = (trace: Trace, scenario: Scenario, variant: number)
 export const variantDifference = (scenario: Scenario, traces: readonly Trace[], first: number, second: number) =>
   labOf(scenario).results.difference(scenario, traces, first, second)
 
-/** The lanes of a run, all at once. */
+/** Builds all lanes of a run synchronously. */
 export const lanesOfRun = (trace: Trace, order: object) => buildLanes(engineFor(order).lanes(trace, order).builder)
 
 export const sentence = (trace: Trace, row: number) => labOf(trace).events.sentence(trace, row)

@@ -1,4 +1,4 @@
-// Runs of any lab, at once and in the thread of the test.
+// Runs any lab's simulation synchronously in the test's thread.
 
 import { runToEnd } from '../../src/core/engine/simulation.ts'
 import { declarationOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
@@ -14,23 +14,22 @@ export const engineFor = (order: object) => ('quorum' in order ? quorum : 'parti
 
 export const beginRun = (order: object) => engineFor(order).begin(order)
 
-/** The whole run of an order. */
+/** Runs a run input to the end. */
 export const run = (order: object) => runToEnd(beginRun(order))
 
-/** The runs of a question's variants. */
+/** The traces of a scenario's variants. */
 export const tracesOf = (scenario: Scenario): Trace[] => scenario.variants.map((_, i) => traceOf(scenario, i))
 
 /** The run of one variant. */
 export const traceOf = (scenario: Scenario, variant = 0): Trace => run(runInputOf(scenario, variant)).trace
 
-/** A preset's question. */
 export function presetScenario(id: string): Scenario {
   const preset = presetOf(id)
   if (!preset) throw new Error(`no preset ${id}`)
   return preset.scenario
 }
 
-/** The rows of some kinds as text: `10050 CLOSE broker 1`, with so many of their fields. */
+/** The events of these kinds as text, such as `10050 CLOSE broker 1`. `fields` is the number of fields to include. */
 export function rowTexts(trace: Trace, kinds: readonly number[], fields = 0): string[] {
   const rows = Array.from({ length: trace.rows }, (_, row) => row).filter((row) => kinds.includes(kindOf(trace, row)))
   return rows.map((row) => {

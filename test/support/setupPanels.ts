@@ -1,5 +1,5 @@
-// What every test of a panel needs: matchers that speak of the page, and a clean page after each test. What is fetched when it is first
-// shown may take its time on a busy machine: no test fails for that.
+// Setup for panel tests: DOM matchers, cleanup after each test, and a timeout long enough for lazy imports on a busy
+// machine.
 
 import { loadAllLabPages } from '../../src/labs/loadPage.ts'
 import '@testing-library/jest-dom/vitest'

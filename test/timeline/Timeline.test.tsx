@@ -1,4 +1,4 @@
-// The mounted timelines: names, the playhead as a slider, what a pointer and a wheel do, and when a picture counts as drawn.
+// The mounted timeline: names, the playhead as a slider, pointer and wheel input, and when drawing counts as complete.
 
 import { act, fireEvent, render, screen } from '@testing-library/react'
 import { createRef } from 'react'
@@ -9,7 +9,7 @@ import { Timeline, type TimelineHandle, type TimelineProps } from '../../src/tim
 import { laneGroupOf } from '../support/lanes.ts'
 
 const RUN = 1000
-/** The plot is as wide in pixels as the run is long in milliseconds. */
+/** Makes 1 pixel of the plot equal 1 ms. */
 const WIDTH = layoutOf([], [], false).left + RUN + 14
 
 const caller = laneGroupOf(['caller', 'waits', ['span', [0, 400, 'failed', 'blocked', 7]]])
@@ -22,7 +22,7 @@ const groups = [
   },
 ]
 
-/** A canvas that draws nothing: every call is taken, every text is six pixels a letter. */
+/** A fake canvas that accepts every call and draws nothing. Text measures 6 pixels per character. */
 function blankCanvas(): CanvasRenderingContext2D {
   const known: Record<string, unknown> = {
     measureText: (text: string) => ({ width: 6 * text.length }),
@@ -75,7 +75,7 @@ afterEach(() => {
 
 const frame = () => act(() => new Promise((resolve) => requestAnimationFrame(resolve)))
 
-/** A page's store, as small as can be. */
+/** A minimal store. */
 function storeOf(
   shown: Partial<TimelineViewState> = {},
 ): ViewStateSource & { set: (part: Partial<TimelineViewState>) => void } {
@@ -120,7 +120,7 @@ async function mount(props: Partial<TimelineProps> = {}) {
   return { live, root, again, unmount, ...heard }
 }
 
-/** Where an instant of a lane stands on the screen, in the middle of its row. */
+/** The screen position of an instant, vertically centered in a lane. */
 function pointAt(at: number, group = 0): { clientX: number; clientY: number } {
   const layout = layoutOf(
     groups.map((each) => each.group),
@@ -250,7 +250,7 @@ test('the playhead can be dragged', async () => {
   expect(onView).not.toHaveBeenCalled()
 })
 
-/** A layer that takes every press, and tells what it is told. */
+/** Mounts the timeline with a layer that handles every press and records its calls. */
 async function mountWithLayer(props: Partial<TimelineProps> = {}) {
   const told: string[] = []
   const ref = createRef<TimelineHandle>()

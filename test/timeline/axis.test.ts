@@ -1,4 +1,5 @@
-// The shared axis: monotone, exact both ways, folds of one width, the view kept at both edges.
+// The shared axis is monotonic and exactly invertible, gives all folds the same width, and keeps both edges of the
+// view.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -71,7 +72,7 @@ describe('an elastic axis', () => {
   })
 })
 
-/** Any run, any folds in it, any view of it. */
+/** An axis with an arbitrary run length, folds and view. */
 const axes = fc
   .record({
     until: fc.integer({ min: 10, max: 86_400_000 }),

@@ -1,4 +1,4 @@
-// What a view shows of a track: held against looking at every mark.
+// Compares the visible marks of a track with a linear scan.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -53,7 +53,7 @@ describe('a view', () => {
   })
 })
 
-/** Marks of any lengths, which may lie over one another. */
+/** Marks of any duration, which may overlap. */
 const tracks = fc
   .array(fc.tuple(fc.integer({ min: 0, max: RUN }), fc.integer({ min: 0, max: 3000 }), fc.constantFrom(...tones)), {
     maxLength: 300,

@@ -1,5 +1,5 @@
-// What runs between lanes and what burns down in them: where an arrow goes, which of many are drawn, which one a pointer means, and how
-// little a timer had left.
+// Arrows and timers: an arrow's path, which of many arrows are drawn, which one the pointer hits, and the least time
+// left on a timer.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -16,7 +16,7 @@ import { laneGroupOf, type MarkSpec } from '../support/lanes.ts'
 const RUN = 1000
 const axis = axisOf(axisLayoutOf([], RUN), { from: 0, to: RUN }, RUN)
 
-/** A lane of a node that sends to another one, by its index in the group: from, to, and the row. */
+/** The lane of a node that sends to another lane, given by its index in the group. Each message is from, to and row. */
 function node(
   name: string,
   arrows: readonly (readonly [other: number, ...lines: MarkSpec[]])[],
@@ -93,7 +93,7 @@ describe('a lane of a node', () => {
   })
 })
 
-/** The row of what is under the point where an arrow is after a share of its way, moved by some pixels. */
+/** The event under the point at fraction `share` of an arrow's path, offset by `by` pixels. */
 function rowAlong(from: number, to: number, lane: number, other: number, share: number, by = 0): number | undefined {
   const course = arrowPathOf(box, lane, other)
   if (!course) return undefined

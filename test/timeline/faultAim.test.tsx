@@ -1,4 +1,4 @@
-// What a pointer takes hold of where faults lie over one another, each of them on in some variants only.
+// Which fault the pointer hits when faults overlap and each is enabled in only some variants.
 
 import { describe, expect, test } from 'vitest'
 import { axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
@@ -25,11 +25,11 @@ const pause = (fault: number, at: number, until: number, on: readonly boolean[])
   words: `pause ${fault}`,
 })
 
-// The first is on in A, the second, within it, in B.
+// The first fault is enabled in A. The second lies within it and is enabled in B.
 const faults = [pause(0, 200, 800, [true, false]), pause(1, 300, 700, [false, true])]
 const bands = groups.flatMap((_, index) => faults.map((fault) => new FaultBand(fault, index, 0)))
 
-/** The fault that would be dragged from an instant (a pixel each) in a variant, and the one that a click there chooses. */
+/** The fault that a drag at `x` (1 pixel is 1 ms) would move in a variant, and the one that a click there selects. */
 function takenAt(x: number, variant: number, chosen?: FaultBand) {
   const aim = new FaultHitTester(
     under,

@@ -1,4 +1,4 @@
-// A fault moved and stretched by hand, and what of it is under the pointer.
+// Moving and resizing a fault, and which part of it is under the pointer.
 
 import { expect, test } from 'vitest'
 import { type BandBox, type BandPart, bandPartAt, edgeOf, moveBandPart } from '../../src/timeline/faults/interval.ts'

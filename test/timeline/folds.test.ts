@@ -1,4 +1,4 @@
-// Where a run is silent, and where it is not.
+// Finding the idle intervals of a run.
 
 import { describe, expect, test } from 'vitest'
 import { foldsOf } from '../../src/timeline/axis/folds.ts'

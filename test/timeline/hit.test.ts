@@ -1,4 +1,4 @@
-// From a point to a mark, and from a row to where it is drawn.
+// Finding the mark at a point, and the position of an event.
 
 import { describe, expect, test } from 'vitest'
 import type { Lane, LaneGroup } from '../../src/core/lanes/lane.ts'
@@ -24,7 +24,7 @@ const groups = [group, other]
 const layout = layoutOf(groups, [false], false)
 const axis = axisOf(axisLayoutOf([], RUN), { from: 0, to: RUN }, RUN)
 
-/** The row of the mark at an instant (a pixel each), in the middle of a track of a lane. */
+/** The event of the mark at an instant (1 pixel is 1 ms), in the middle of a lane's track. */
 function rowAt(at: number, lane: number, track: number, of: readonly LaneGroup[] = groups): number | undefined {
   const box = layout.groups[0]?.lanes[lane]?.tracks[track]
   return box && hitTest(of, layout, axis, at, box.top + box.height / 2)?.row

@@ -1,4 +1,4 @@
-// Where everything stands from top to bottom.
+// The vertical layout of the timeline.
 
 import { describe, expect, test } from 'vitest'
 import type { Lane, Mark } from '../../src/core/lanes/lane.ts'

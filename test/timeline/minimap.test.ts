@@ -1,4 +1,4 @@
-// The minimap's arithmetic: where the box stands, what a press takes hold of, and what view a drag leads to.
+// Minimap geometry: the position of the view box, hit testing, and the view after a drag.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'

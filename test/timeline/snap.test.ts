@@ -1,10 +1,10 @@
-// Where a dragged edge comes to rest.
+// Snapping a dragged edge.
 
 import { describe, expect, test } from 'vitest'
 import { axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
 import { nearestSnapTarget, roundInstant, roundingStepAt, type SnapTarget } from '../../src/timeline/axis/snap.ts'
 
-/** A plain axis of a run, 1000 pixels wide. */
+/** A linear axis, 1000 pixels wide. */
 const axis = (until: number, from = 0, to = until) => axisOf(axisLayoutOf([], until), { from, to }, 1000)
 
 const SNAPS: readonly SnapTarget[] = [
@@ -15,7 +15,7 @@ const SNAPS: readonly SnapTarget[] = [
 ]
 const near = (from: number, to: number) => SNAPS.filter(({ at }) => at >= from && at <= to)
 
-// 10 ms a pixel.
+// 10 ms per pixel.
 test.each<readonly [name: string, at: number, word: string | undefined]>([
   ['an edge goes to an event 6 pixels away', 6940, 'SYN 4'],
   ['an edge 7 pixels away stays where it is', 6930, undefined],

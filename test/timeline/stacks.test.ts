@@ -1,4 +1,4 @@
-// How many marks last at each instant: what a pixel shows of that, and which mark is under a point.
+// Stacks of concurrent marks: what each pixel shows, and which mark is under a point.
 
 import { describe, expect, test } from 'vitest'
 import { type Tone, type Track, tones } from '../../src/core/lanes/lane.ts'
@@ -11,10 +11,10 @@ const UNTIL = 100
 const stack = (...lines: readonly MarkSpec[]): Track =>
   laneGroupOf(['partition 0', '', ['density', ...lines]]).lanes[0]?.tracks[0] as Track
 
-/** Ten milliseconds a pixel. */
+/** 10 ms per pixel. */
 const axis = (from = 0, to = UNTIL, width = 10): Axis => axisOf(axisLayoutOf([], UNTIL), { from, to }, width)
 
-/** By tone, what each pixel shows. */
+/** What each pixel shows, by tone. */
 function shown(track: Track, on = axis()): { readonly [tone: string]: readonly number[] } {
   const of = stackOf(track)
   return Object.fromEntries(
@@ -98,7 +98,7 @@ test.each<readonly [name: string, lines: readonly MarkSpec[], most: number]>([
 describe('the mark under a point', () => {
   const box = { top: 100, height: 30 }
   const track = stack([0, 90, 'plain', 'a', 1], [10, 80, 'healthy', 'b', 2], [20, 70, 'plain', 'c', 3])
-  /** The row of it, at a height above the ground. */
+  /** The event of the mark at a height above the baseline. */
   const under = (at: number, above: number): number | undefined => {
     const index = stackedMarkAt(track, box, at, box.top + box.height - above)
     return index === undefined ? undefined : track.row[index]

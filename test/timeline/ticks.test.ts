@@ -1,4 +1,4 @@
-// What the axis says: round values, one unit, no label over another or over the edge, and the length of each fold.
+// Axis labels: round values, one unit, no overlap or overflow, and the duration of each fold.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -164,7 +164,7 @@ test('no label lies over another, over an edge or under what covers it, in one u
 test('of steps, which take no time, each label is the number of one, and none stands between two', () => {
   const stepped = (until: number, view: View = { from: 0, to: until }): string[] =>
     labels(axisLabelsOf(axisOf(axisLayoutOf([], until), view, 900), widthOf, [], true))
-  // A run of four steps ends where the room of the fourth does.
+  // A run of 4 steps ends at the end of the fourth step's interval.
   expect(stepped(5000)).toEqual(['start', 'step 1', 'step 2', 'step 3', 'step 4'])
   expect(stepped(100_000).slice(0, 3)).toEqual(['start', 'step 10', 'step 20'])
   expect(stepped(5000, { from: 1800, to: 2300 })).toEqual(['step 2'])

@@ -1,4 +1,4 @@
-// Where a tooltip goes: by its mark, within the window, and clear of the tools of a fault.
+// A tooltip stays near its mark, within the window, and clear of the fault toolbar.
 
 import { expect, test } from 'vitest'
 import { tooltipTop } from '../../src/timeline/overlay/overlay.ts'

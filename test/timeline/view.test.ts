@@ -1,4 +1,4 @@
-// Moving the view: the instant under the pointer stays, the run's ends and the least span hold.
+// Panning and zooming keep the instant under the pointer fixed, and respect the run's bounds and the minimum span.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'

@@ -1,4 +1,4 @@
-// Labels: shortened, then moved, then dropped; never over one another.
+// Labels never overlap. They are shortened, then moved, then dropped.
 
 import { describe, expect, test } from 'vitest'
 import { LABEL_RANK, LabelPlacer, type LabelSlot, labelFormsOf } from '../../src/timeline/labels.ts'

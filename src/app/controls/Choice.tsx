@@ -7,7 +7,7 @@ type Props<T extends string> = {
   readonly onChoose: (value: T) => void
 }
 
-/** One of some words. */
+/** A labeled drop-down list. */
 export function Choice<T extends string>({ name, value, choices, onChoose }: Props<T>) {
   return (
     <Row name={name}>

@@ -3,7 +3,7 @@ import { Icon } from './Icon.tsx'
 
 type Props = { readonly open: boolean; readonly onTurn: (open: boolean) => void; readonly children: ReactNode }
 
-/** What stands in the heading of a part that folds: its name, and the way to open and shut it. */
+/** The heading button that expands and collapses a section. */
 export function CollapseButton({ open, onTurn, children }: Props) {
   return (
     <button type="button" className="fold" aria-expanded={open} onClick={() => onTurn(!open)}>

@@ -1,21 +1,21 @@
 import { type ReactNode, useEffect, useId, useRef } from 'react'
 
-/** Closes the sheet around, so that the focus goes back to what opened it. */
+/** Closes the enclosing dialog, which returns the focus to the element that opened it. */
 type Close = () => void
 
 type Props = {
-  /** Its heading; a sheet without one has a `label`. */
+  /** The heading. A dialog without one needs a `label`. */
   readonly title?: string
   readonly label?: string
-  /** Which sheet it is, for its style. */
+  /** An additional CSS class. */
   readonly kind: string
-  /** What stands in its head; without it a button that closes it. */
+  /** Renders the header's contents. Defaults to a Close button. */
   readonly head?: (close: Close) => ReactNode
   readonly onClose: () => void
   readonly children: ReactNode | ((close: Close) => ReactNode)
 }
 
-/** A dialog over the page, open as long as it is there. Esc and a click beside it close it too. */
+/** A modal dialog that is open while mounted. Esc or a click on the backdrop also closes it. */
 export function Dialog({ title, label, kind, head = closeButton, onClose, children }: Props) {
   const dialog = useRef<HTMLDialogElement>(null)
   const heading = useId()
@@ -28,7 +28,7 @@ export function Dialog({ title, label, kind, head = closeButton, onClose, childr
       {...(title === undefined ? { 'aria-label': label } : { 'aria-labelledby': heading })}
       ref={dialog}
       onClose={(event) => {
-        // It may lie over another sheet, which stays.
+        // Dialogs can be nested. The outer one must stay open.
         event.stopPropagation()
         onClose()
       }}

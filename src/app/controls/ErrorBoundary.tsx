@@ -3,7 +3,7 @@ import { Component, type ReactNode } from 'react'
 type Props = { readonly children: ReactNode }
 type State = { readonly lost?: string }
 
-/** Keeps the rest of the page where a part of it does not arrive: it says so in its place, with a way on. */
+/** Shows an error and a Reload button in place of children that fail to load or render. */
 export class ErrorBoundary extends Component<Props, State> {
   override state: State = {}
 

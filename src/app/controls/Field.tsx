@@ -5,11 +5,11 @@ import { focusField } from './focus.ts'
 import { steppedValue } from './values.ts'
 
 type Props = {
-  /** What a screen reader calls it. */
+  /** The accessible name. */
   readonly label: string
-  /** Where it stands in the scenario; a text that is no value is kept under it. */
+  /** The value's path in the scenario. Invalid input is stored under this key. */
   readonly path: string
-  /** The value in force as it is shown, and as digits only. */
+  /** The current value: formatted in `shown`, digits only in `plain`. */
   readonly shown: string
   readonly plain: string
   readonly changed?: boolean
@@ -17,17 +17,17 @@ type Props = {
   readonly placeholder?: string
   readonly onText: (text: string) => void
   readonly onFocus?: () => void
-  /** Elsewhere than under the field. */
+  /** Set to false if the caller displays the error elsewhere. */
   readonly tellsProblem?: boolean
 }
 
-/** What stands between thousands, in our own figures and in other people's: a number is a number without it. */
+/** Removes spaces used as thousands separators. */
 const digitsOf = (text: string): string => text.replace(/(?<=\d)[ \u00a0\u202f]+(?=\d)/g, '')
 
-/** Longer figures are set smaller, so that all of them can be read. */
+/** Values with more characters than this use a smaller font, so that they fit. */
 const LONG_VALUE_LENGTH = 8
 
-/** What is wrong with the text at a path, undefined: nothing. */
+/** The validation problem at a path, or undefined if there is none. */
 function useProblem(path: string) {
   const slip = useAppState((state) => state.draft.slips[path]?.problem)
   const refused = useAppState((state) =>
@@ -36,14 +36,14 @@ function useProblem(path: string) {
   return slip ?? refused
 }
 
-/** A number typed by hand. What is no value stays as typed, with the reason beside it, while the last good value holds. */
+/** A number field. Invalid input stays as typed and shows an error, while the last valid value remains in effect. */
 export function Field(props: Props) {
   const { label, path, shown, plain, changed, unit, placeholder, onText, onFocus, tellsProblem = true } = props
   const slip = useAppState((state) => state.draft.slips[path]?.text)
   const problem = useProblem(path)
   const [typing, setTyping] = useState<string>()
   const id = useId()
-  // Undone or set elsewhere while it is being typed in: the field shows what holds.
+  // If the value changes elsewhere during typing, for example by undo, show the new value.
   useEffect(() => {
     setTyping((text) =>
       text === undefined || slip !== undefined || Number(digitsOf(text)) === Number(plain) ? text : undefined,
@@ -93,7 +93,7 @@ export function Field(props: Props) {
   )
 }
 
-/** What is wrong at a path, and a way back to the value in force. */
+/** The error at a path, with a button that restores the last valid value. */
 export function FieldError({ id, path }: { readonly id?: string; readonly path: string }) {
   const problem = useProblem(path)
   const slipped = useAppState((state) => state.draft.slips[path] !== undefined)

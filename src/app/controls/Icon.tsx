@@ -1,4 +1,4 @@
-// Line drawings of 16 units, so that no font or picture has to be fetched.
+// Inline SVG icons on a 16 by 16 grid, so that no font or image has to be fetched.
 
 const paths = {
   undo: 'M6 3 3 6l3 3M3 6h6a4 4 0 0 1 0 8H6',
@@ -26,7 +26,7 @@ const paths = {
 
 export type IconName = keyof typeof paths
 
-/** Decoration only: the button that holds it bears the name. */
+/** A decorative icon. The enclosing button provides the accessible name. */
 export function Icon({ name }: { readonly name: IconName }) {
   return (
     <svg className="icon" viewBox="0 0 16 16" aria-hidden="true">

@@ -13,35 +13,35 @@ type ActiveControl = { readonly path: string | undefined; readonly take: (path: 
 
 const ActiveControlContext = createContext<ActiveControl>({ path: undefined, take: () => undefined })
 
-/** Of the dials inside, the one that was turned last tells what it is for. */
+/** Groups number controls so that only the last focused one shows its details. */
 export function NumberControlGroup({ children }: { readonly children: ReactNode }) {
   const [path, take] = useState<string>()
   return <ActiveControlContext value={{ path, take }}>{children}</ActiveControlContext>
 }
 
 type Props = {
-  /** In front of the field, and what a screen reader calls it. */
+  /** The visible label. Defaults to `label`, which is the accessible name. */
   readonly name?: ReactNode
   readonly label: string
   readonly field: FieldName
-  /** Where it stands in the scenario. */
+  /** The value's path in the scenario. */
   readonly path: string
   readonly value: number
-  /** One sentence or two. */
+  /** One or two sentences. */
   readonly help: string
-  /** What people set it to; the field takes everything in its bounds. */
+  /** The slider's range of typical values. The field accepts any value within its own bounds. */
   readonly range?: readonly [from: number, to: number]
-  /** What holds where nothing is set, and whose that is: `1 ms`, `as the others`. Absent: there is no such thing. */
+  /** The default value and its origin, such as `in the common world`. Absent if there is no default. */
   readonly usual?: { readonly value: number; readonly whose: string }
   readonly changed?: boolean
   readonly change: (value: number) => Change
-  /** The way back to `usual`. */
+  /** The edit that restores `usual`. */
   readonly reset?: Change
-  /** Beside the field. */
+  /** Rendered next to the field. */
   readonly children?: ReactNode
 }
 
-/** A number of the world: its field, and once it is in hand its slider, what it does, its range, and the way back. */
+/** A number field of the world. While active, it also shows a slider, help text, the bounds and a reset button. */
 export function NumberControl({
   name,
   label,
@@ -103,7 +103,7 @@ type ResetProps = Pick<Props, 'path' | 'label'> & {
   readonly reset: Change | undefined
 }
 
-/** A wrong text that was typed over it goes, too. */
+/** Restores the default value and discards any invalid input. */
 function Reset({ path, label, unit, usual, changed, reset }: ResetProps) {
   const slipped = useAppState((state) => state.draft.slips[path] !== undefined)
   if (usual === undefined || reset === undefined || (!changed && !slipped)) return null

@@ -6,18 +6,18 @@ import { formatFieldValue } from './values.ts'
 
 type Props = {
   readonly field: FieldName
-  /** Where it stands in the scenario. */
+  /** The value's path in the scenario. */
   readonly path: string
   readonly label: string
-  /** What holds where the field is empty. */
+  /** Describes what applies when the field is empty. */
   readonly placeholder: string
   readonly value: number | undefined
   readonly change: (value: number | undefined) => Change
-  /** What else is wrong with a number that its bounds allow; undefined: nothing. */
+  /** Extra validation of a number that is within bounds. Returns undefined if it is valid. */
   readonly wrong?: (value: number) => { readonly what: string; readonly hint: string } | undefined
 }
 
-/** A number that may be left out. */
+/** A number field that may be empty. */
 export function OptionalField({ field, path, label, placeholder, value, change, wrong }: Props) {
   const { unit } = fieldBounds[field]
   const parsed = (text: string): Parsed<number | undefined> => {

@@ -3,29 +3,29 @@ import type { RichTextPart, RichTextParts } from '../../core/text/richText.ts'
 
 type Props = {
   readonly prose: RichTextParts
-  /** Where a number leads; without it numbers are plain. */
+  /** Called when a link to an event is activated. Without it, links render as plain text. */
   readonly onRow?: (row: number) => void
 }
 
-/** Prose as a reader sees it: names in code type, weight in bold, numbers and words that lead to their rows. */
+/** Renders rich text: code, bold text, and numbers or words that link to events. */
 export function RichTextView({ prose, onRow }: Props) {
   return prose.map((part, index) => (
     <PartView key={index} part={index > 0 && endsInDigit(prose[index - 1]) ? withUnit(part) : part} onRow={onRow} />
   ))
 }
 
-/** A text whose figures keep their units, and whose equations keep their values, in one line. */
+/** Inserts non-breaking spaces between a number and its unit, and after an equals sign. */
 export const withNonBreakingSpaces = (text: string): string =>
   text.replace(/(\d) (ms|s|min|h)\b/g, '$1\u00a0$2').replace(/ = (?=\S)/g, ' =\u00a0')
 
 const textOf = (part: RichTextPart | undefined): string => (typeof part === 'object' ? part.text : (part ?? ''))
 const endsInDigit = (part: RichTextPart | undefined): boolean => /\d$/.test(textOf(part))
 
-/** A part that begins with the unit of the figure before it. */
+/** Makes the space before a leading unit non-breaking, to keep it with the number in the previous part. */
 const withUnit = (part: RichTextPart): RichTextPart =>
   typeof part === 'string' ? part.replace(/^ (?=(ms|s|min|h)\b)/, '\u00a0') : part
 
-/** Names with dots, such as keys and methods: they may be broken after each dot, and nowhere else. */
+/** Renders a dotted name, such as a setting key or method, allowing a line break after each dot. */
 export function DottedName({ text }: { readonly text: string }) {
   return text.split(/(?<=\.)(?=\S)/).map((part, index) => (
     <Fragment key={index}>
@@ -51,7 +51,7 @@ function PartView({ part, onRow }: { readonly part: RichTextPart; readonly onRow
   return <span className="mono">{withNonBreakingSpaces(text)}</span>
 }
 
-/** Words that lead to a row. A button would be a box in the line, which wraps by itself and lets a comma begin the next line. */
+/** An inline link to an event. A button element would wrap as a box, so a following comma could start the next line. */
 function EventLink({ text, onRow }: { readonly text: string; readonly onRow: () => void }) {
   const keyed = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== ' ') return

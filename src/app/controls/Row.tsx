@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 
 type RowProps = { readonly name: ReactNode; readonly children: ReactNode }
 
-/** A name on the left, what it is set to on the right. */
+/** A form row with the label on the left and the value on the right. */
 export function Row({ name, children }: RowProps) {
   return (
     <div className="row">

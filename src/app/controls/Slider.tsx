@@ -11,19 +11,19 @@ import {
 
 type Props = {
   readonly label: string
-  /** What a screen reader says after the value. */
+  /** The unit that a screen reader announces after the value. */
   readonly unit?: string
   readonly value: number
   readonly range: readonly [from: number, to: number]
-  /** Called at each step of a drag; the caller names the gesture. */
+  /** Called at each step of a drag. The caller names the gesture for undo. */
   readonly onValue: (value: number) => void
 }
 
-/** A slider whose travel goes by ratio, and whose keys reach every value that a person would choose. */
+/** A logarithmic slider. The arrow keys step through round values. */
 export function Slider({ label, unit = '', value, range, onValue }: Props) {
   const [from, to] = range
   const travel = sliderPosition(value, from, to)
-  // The browser's own steps are even in travel, and too small to reach the next value.
+  // The browser's own key steps are equal in position and can be too small to reach the next value.
   const keyed = (event: KeyboardEvent) => {
     const next = event.ctrlKey || event.altKey || event.metaKey ? undefined : valueAfterKey(event.key, value, from, to)
     if (next === undefined) return

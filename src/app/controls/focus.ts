@@ -1,11 +1,11 @@
-// Where the focus goes when what had it leaves the page: to its neighbour, never to nowhere.
+// Focus management. When the focused element is removed, the focus moves to a neighbor.
 
 import { type RefObject, useEffect, useRef } from 'react'
 
 /**
- * After a removal from a list the focus goes to what has taken the place, else to the new last one, else to what stands elsewhere,
- * by default the first button of the section's head. The answer is called with the index that goes; what goes by undo while it has the
- * focus needs no call.
+ * Restores the focus after an item is removed from a list. The focus goes to the item now at that index, else to the
+ * last item, else to the `elsewhere` selector. Call the returned function with the removed index. No call is needed
+ * when undo removes the focused item.
  */
 export function useFocusAfterRemoval(
   section: RefObject<HTMLElement | null>,
@@ -39,7 +39,7 @@ export function useFocusAfterRemoval(
   }
 }
 
-/** Goes to the field of a path of the scenario, and unfolds what hides it. */
+/** Focuses the field for a scenario path and expands the sections that contain it. */
 export function focusField(path: string): void {
   const [field] = document.getElementsByName(path)
   for (let fold = field?.closest('details') ?? null; fold; fold = fold.parentElement?.closest('details') ?? null)

@@ -1,14 +1,14 @@
-// How values are written in fields, and how a slider's travel maps to them.
+// Formats field values and maps them to slider positions.
 
 import type { CSSProperties } from 'react'
 import { formatNumber } from '../../core/text/number.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 
-/** A value as a field shows it while nobody types: thousands apart. */
+/** Formats a value for a field that is not being edited, with thousands separators. */
 export const formatFieldValue = (value: Value): string =>
   typeof value === 'number' ? formatNumber(value) : String(value)
 
-/** What a slider can be set to: even steps of some hundredths of the value, as people would choose them. */
+/** The slider's step size near a value: a round number that is a few percent of it, and at least 1. */
 function stepSizeAt(value: number): number {
   if (value <= 10) return 1
   const size = 10 ** Math.floor(Math.log10(value))
@@ -21,14 +21,15 @@ function rounded(value: number): number {
   return Math.round(value / grain) * grain
 }
 
-/** Steps of a slider's travel. */
 export const SLIDER_STEPS = 1000
 
-/** Travel is by ratio, so that 50 ms and 60 s can both be aimed at; a range that begins at 0 has it at the left end. */
+/**
+ * The scale is logarithmic, so that both 50 ms and 60 s are easy to select. An offset allows ranges that start at 0.
+ */
 const logScale = (value: number, from: number): number => Math.log(value - from + logOffset(from))
 const logOffset = (from: number): number => (from > 0 ? from : 10)
 
-/** The value at a point of a slider's travel. */
+/** The rounded value at a slider position. */
 export function valueAtPosition(travel: number, from: number, to: number): number {
   if (travel <= 0) return from
   if (travel >= SLIDER_STEPS) return to
@@ -37,14 +38,14 @@ export function valueAtPosition(travel: number, from: number, to: number): numbe
   return Math.min(Math.max(rounded(value), from), to)
 }
 
-/** The next value that a slider can be set to, above or below any value. */
+/** The next round value above or below `value`. */
 function nextValue(value: number, direction: 1 | -1): number {
-  // Below 10 000 steps are finer than above it.
+  // At a boundary such as 10,000, a step down uses the smaller step size below the boundary.
   const grain = stepSizeAt(direction > 0 ? value : value - 1)
   return direction > 0 ? (Math.floor(value / grain) + 1) * grain : (Math.ceil(value / grain) - 1) * grain
 }
 
-/** How far a slider's keys go, in tenths of its travel; 0 is a step, and a key goes a step at least. */
+/** How far each key moves a slider, in tenths of its length. Every key moves at least one step, so 0 means one step. */
 const KEYS: { readonly [key: string]: readonly [direction: 1 | -1, tenths: number] } = {
   ArrowUp: [1, 0],
   ArrowRight: [1, 0],
@@ -56,7 +57,7 @@ const KEYS: { readonly [key: string]: readonly [direction: 1 | -1, tenths: numbe
   End: [1, 10],
 }
 
-/** Where a key takes a slider; undefined: it is none of its keys. */
+/** The slider's value after a key press, or undefined if the slider does not handle the key. */
 export function valueAfterKey(key: string, value: number, from: number, to: number): number | undefined {
   const way = Object.hasOwn(KEYS, key) ? KEYS[key] : undefined
   if (way === undefined) return undefined
@@ -67,17 +68,17 @@ export function valueAfterKey(key: string, value: number, from: number, to: numb
   return Math.min(Math.max(target, from), to)
 }
 
-/** Where a value stands on a slider's travel; beyond its ends, at them. */
+/** The slider position of a value, clamped to the range. */
 export function sliderPosition(value: number, from: number, to: number): number {
   const inside = Math.min(Math.max(value, from), to)
   const low = logScale(from, from)
   return Math.round(((logScale(inside, from) - low) / (logScale(to, from) - low)) * SLIDER_STEPS)
 }
 
-/** How far the track of a slider is filled, from 0 to 1. */
+/** The style that fills a slider's track. `share` is from 0 to 1. */
 export const trackFillStyle = (share: number): CSSProperties => ({ ['--fill' as string]: `${share * 100}%` })
 
-/** One key press up or down in a number field: a tenth of the number's size. */
+/** The value after Up or Down in a number field. The step is a tenth of the value's power of ten, and at least 1. */
 export function steppedValue(value: number, direction: 1 | -1): number {
   const size = value >= 10 ? 10 ** Math.floor(Math.log10(Math.abs(value))) / 10 : 1
   const step = direction < 0 && value === size * 10 ? Math.max(1, size / 10) : size

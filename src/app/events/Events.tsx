@@ -22,9 +22,9 @@ import {
 import { Filters } from './Filters.tsx'
 import { Search } from './Search.tsx'
 
-/** The same run as sentences: searched, filtered, with the picture's own cursor. */
+/** The Events panel: a list of the run's events with search and filters. It shares its cursor with the timeline. */
 export function Events() {
-  // The picture comes first; words may follow a moment later.
+  // Deferred so that the timeline renders first.
   const run = useDeferredValue(useAppState((state) => state.run))
   return (
     <section className="transcript" aria-labelledby="list">
@@ -40,7 +40,7 @@ function EventsOfRun({ run }: { readonly run: Run }) {
   const variants = run.answers.length
   const [marked, setMarked] = useRangeFilter()
   const { lab } = run.scenario
-  // A variant that is gone filters no more, nor does what only the other lab has.
+  // Ignore a filter on a removed variant, or on a topic that this lab does not have.
   const held = useMemo(() => {
     const topic = labOf({ lab }).events.topics.includes(filter.topic) ? filter.topic : noFilter.topic
     const variant = filter.variant !== undefined && filter.variant >= variants ? undefined : filter.variant
@@ -61,7 +61,7 @@ function EventsOfRun({ run }: { readonly run: Run }) {
   const place = useDeferredValue(useAppState((state) => selectedEvent(state)))
   const here = place ? lineAt(run, events, place.variant, place.row) : -1
   const cycle = (direction: 1 | -1) => {
-    // Enter means the words in the field, also while the list still shows what the last ones found.
+    // Enter searches for the field's current text, even if the deferred list still shows the previous matches.
     const list = wanted === text ? events : passing
     const finds = wanted === text ? found : matchingLines(run, passing, text)
     const from = place ? lineAt(run, list, place.variant, place.row) : -1
@@ -116,7 +116,10 @@ function EventsOfRun({ run }: { readonly run: Run }) {
   )
 }
 
-/** The marked stretch while the list is limited to it, and a switch for that; with the mark its limit goes. */
+/**
+ * The marked range while the list is limited to it, and a setter for that limit. Clearing the range turns the limit
+ * off.
+ */
 function useRangeFilter(): [marked: Range | undefined, limit: (on: boolean) => void] {
   const brush = useDeferredValue(useAppState((state) => state.brush))
   const [limited, setLimited] = useState(false)
@@ -126,7 +129,9 @@ function useRangeFilter(): [marked: Range | undefined, limit: (on: boolean) => v
   return [limited ? brush : undefined, setLimited]
 }
 
-/** The rows in which neighbours differ, and the same as a filter, while it is on and they are known. */
+/**
+ * The rows in which adjacent variants differ, once known. `only` has the same rows while the differences filter is on.
+ */
 function useDiffering(run: Run) {
   const comparisons = useComparisons(run)
   const done = comparisons.every(({ isDone }) => isDone)
@@ -135,10 +140,10 @@ function useDiffering(run: Run) {
   return { differing, only: only && differing }
 }
 
-/** All rows of a run, polls and draws too. */
+/** Matches all rows, including polls and random draws. */
 const everything: EventFilter = { ...noFilter, topic: 'everything' }
 
-/** Where a search finds nothing: how much of it the filter hides. */
+/** How many matches the filter hides. Counted only when the search has no visible match. */
 const hiddenMatchCount = (run: Run, found: readonly number[], wanted: string): number =>
   found.length > 0 || wanted.trim() === '' ? 0 : matchingLines(run, listEvents(run, everything), wanted).length
 
@@ -158,25 +163,25 @@ function selectLine(run: Run, events: EventList, line: number): void {
   selectEvent(variant, row)
 }
 
-/** How much larger than usual the reader's letters are. */
+/** The user's root font size relative to 16 px. */
 const fontScale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1
 
-/** Every line is so high, so that a list of any length knows where each line stands. */
+/** In pixels. A fixed height lets the list compute the position of any line. */
 const LINE_HEIGHT = Math.round(36 * fontScale)
-/** Lines drawn beyond the window on each side. */
+/** Extra lines rendered above and below the viewport. */
 const OVERSCAN_LINES = 6
 
 type LinesProps = {
   readonly run: Run
   readonly events: EventList
-  /** For each variant, the rows that a neighbour lacks. */
+  /** Per variant, the rows that have no match in an adjacent variant. */
   readonly differing: readonly Uint8Array[] | undefined
   readonly here: number
   readonly place: EventRef | undefined
   readonly wanted: string
 }
 
-/** Only the lines in sight are in the page; the list box says how many there are. */
+/** A virtualized list. Only the visible lines are in the DOM, and ARIA attributes report the total. */
 function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
   const box = useRef<HTMLDivElement>(null)
   const [top, setTop] = useState(0)
@@ -198,7 +203,7 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
     if (box.current === null || to === undefined) return
     box.current.scrollTop = to
     setTop(to)
-    // A list that was measured anew may have lost the line from sight.
+    // A height change can move the selected line out of view.
   }, [here, height])
 
   const first = Math.max(Math.floor(top / LINE_HEIGHT) - OVERSCAN_LINES, 0)
@@ -237,7 +242,7 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
 const isExact = (events: EventList, line: number, place: EventRef | undefined): boolean =>
   events.variant[line] === place?.variant && events.row[line] === place?.row
 
-/** How far the list must be scrolled to show a line, undefined where it is in sight. */
+/** The scroll offset that centers a line, or undefined if the line is already visible. */
 function scrollTopFor(top: number, height: number, line: number): number | undefined {
   const from = line * LINE_HEIGHT
   return from >= top && from + LINE_HEIGHT <= top + height
@@ -304,7 +309,7 @@ function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) 
   )
 }
 
-/** A text with what was searched for marked in it. */
+/** Highlights the first search match in a text. */
 function Highlighted({ text, wanted }: { readonly text: string; readonly wanted: string }) {
   const from = wanted.trim() === '' ? -1 : text.toLowerCase().indexOf(wanted.trim().toLowerCase())
   if (from < 0) return text

@@ -11,7 +11,7 @@ type SearchProps = {
   readonly onFocus: () => void
 }
 
-/** The search of the list: how many lines have the words, and which of them one is at. */
+/** The search field of the event list. It shows the number of matches and which one is selected. */
 export function Search({ text, found, here, onText, onCycle, onFocus }: SearchProps) {
   const from = useRef<Element>(null)
   const nth = found.indexOf(here) + 1

@@ -1,4 +1,4 @@
-// The events of a run as one list over all variants, in order of time: which rows it shows, and which of them a text is found in.
+// Merges the events of all variants into one list in time order, and filters and searches it.
 
 import type { Range } from '../../core/range.ts'
 import { isQuiet } from '../../core/trace/eventKinds.ts'
@@ -7,18 +7,18 @@ import { labOf } from '../../labs/lab.ts'
 import type { Run } from '../state/state.ts'
 
 export type EventFilter = {
-  /** One of the topics of the lab; `events` leaves out what tells only of the habits of a loop. */
+  /** One of the lab's topics. `events` excludes routine rows such as polls. */
   readonly topic: string
-  /** A subject by name; undefined: all. */
+  /** A subject's name, or undefined for all subjects. */
   readonly subject: string | undefined
   readonly variant: number | undefined
-  /** Only what happens from its first instant to its last; undefined: all of the run. */
+  /** A time range that includes both ends, or undefined for the whole run. */
   readonly within: Range | undefined
 }
 
 export const noFilter: EventFilter = { topic: 'events', subject: undefined, variant: undefined, within: undefined }
 
-/** The rows that are shown, as columns. `more`: how many others were left out at the end. */
+/** The listed rows, stored as columns. `more` is the number of rows cut off at the end. */
 export type EventList = {
   readonly variant: Uint8Array
   readonly row: Int32Array
@@ -26,10 +26,10 @@ export type EventList = {
   readonly more: number
 }
 
-/** Browsers cannot scroll over more lines than about these. */
+/** Roughly the most lines that browsers can scroll through. */
 const MAX_LINES = 400_000
 
-/** Lists the events that pass a filter. `only`: for each variant its rows that may be shown at all, 1 each. */
+/** Lists the events that pass a filter. `only` is a mask per variant, with 1 for each row that may be listed. */
 export function listEvents(run: Run, filter: EventFilter, only?: readonly Uint8Array[]): EventList {
   const traces = run.answers.map(({ trace }) => trace)
   const passing = traces.map((trace, variant) =>
@@ -40,7 +40,7 @@ export function listEvents(run: Run, filter: EventFilter, only?: readonly Uint8A
   return { ...mergeByTime(traces, passing, length), length, more: total - length }
 }
 
-/** Some lines of a list, as a list. */
+/** A list that contains only the given lines. */
 export const onlyLines = ({ variant, row, more }: EventList, lines: readonly number[]): EventList => ({
   variant: Uint8Array.from(lines, (line) => variant[line] ?? 0),
   row: Int32Array.from(lines, (line) => row[line] ?? 0),
@@ -66,7 +66,7 @@ function rowsPassing(trace: Trace, { topic, subject, within }: EventFilter, only
   return rows.subarray(0, count)
 }
 
-/** By instant; at one instant, variant by variant. */
+/** Merges the rows by time, then by variant. */
 function mergeByTime(
   traces: readonly Trace[],
   passing: readonly Int32Array[],
@@ -99,7 +99,7 @@ function earliest(traces: readonly Trace[], passing: readonly Int32Array[], next
   return best
 }
 
-/** A line of the list: its variant, its row, and what it says. */
+/** The variant, row, time and text of a line. */
 export function lineOf(
   run: Run,
   events: EventList,
@@ -116,7 +116,7 @@ export function lineOf(
   }
 }
 
-/** The line of a row, else the last line at or before its instant, -1 before the first. */
+/** The line of a row. If the row is not listed, returns the last line at or before its time, or -1 if there is none. */
 export function lineAt(run: Run, events: EventList, variant: number, row: number): number {
   const trace = run.answers[variant]?.trace
   if (trace === undefined) return -1
@@ -141,10 +141,10 @@ function firstLineAfter(run: Run, events: EventList, at: number): number {
   return low
 }
 
-/** More lines than these are not searched: each has to be told first. */
+/** The search is limited because it has to format the text of every line. */
 const MAX_SEARCHED_LINES = 100_000
 
-/** The lines in which a text is found, whatever its case. */
+/** The lines that contain a text, ignoring case. */
 export function matchingLines(run: Run, events: EventList, text: string): readonly number[] {
   const wanted = text.trim().toLowerCase()
   if (wanted === '') return []
@@ -155,7 +155,7 @@ export function matchingLines(run: Run, events: EventList, text: string): readon
   return found
 }
 
-/** The names of all subjects of a run, each once. */
+/** The distinct subject names in a run. */
 export const subjectNames = (run: Run): readonly string[] => [
   ...new Set(run.answers.flatMap(({ trace }) => trace.subjects.map(({ name }) => name))),
 ]

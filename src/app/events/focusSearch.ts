@@ -1,8 +1,8 @@
-// From the search key to the search field, which may stand behind a tab, in a script that is still on its way.
+// Focuses the search field, which may be in an inactive tab and not mounted yet.
 
 let isFocusPending = false
 
-/** Goes to the search of the list; where the list stands behind a tab, opens that first. */
+/** Focuses the search field, opening the Events tab first if needed. */
 export function focusSearch(): void {
   const field = document.getElementById('search')
   isFocusPending = field === null
@@ -11,7 +11,7 @@ export function focusSearch(): void {
   field.focus()
 }
 
-/** The search field came into the page: it takes the focus if it was asked for. */
+/** Ref callback of the search field. Focuses the field if that was requested before it mounted. */
 export function onSearchMounted(field: HTMLElement | null): void {
   if (field === null || !isFocusPending) return
   isFocusPending = false

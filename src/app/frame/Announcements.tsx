@@ -3,10 +3,10 @@ import { useChanges } from '../results/useChanges.ts'
 import { useAppState } from '../state/state.ts'
 import { describeEdit } from './describeEdit.ts'
 
-/** So long the numbers must have stood still before they are spoken, in ms. */
+/** How long the results must stay unchanged before they are announced. */
 const DEBOUNCE_MS = 700
 
-/** For who hears the page: what undo and redo did, and what came of the last edit. Nobody sees it. */
+/** Invisible live regions that announce undo, redo and the effect of the last edit to screen readers. */
 export default function Announcements() {
   const undone = useUndoAnnouncement()
   const changes = useDebounced(useChanges()?.spoken ?? '')
@@ -31,7 +31,7 @@ function useDebounced(words: string): string {
   return settled
 }
 
-/** `undone: black hole on broker 3, from 0 removed`; empty again with the next edit. */
+/** For example, `undone: black hole on broker 3, from 0 removed`. The next edit clears it. */
 function useUndoAnnouncement(): string {
   const [words, setWords] = useState('')
   useEffect(

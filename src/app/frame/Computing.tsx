@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react'
 import { useAppState } from '../state/state.ts'
 
-/** A run that takes no longer is simply drawn. */
+/** A run that finishes within this time shows no notice. */
 const NOTICE_DELAY_MS = 400
 
-/** Says that the picture is older than the question, where a run takes long: each further edit starts it over. */
+/** Shows that the timeline is out of date during a slow run. Each further edit restarts the run. */
 export function Computing() {
   const waits = useAppState(
     ({ run, asked, trouble }) => run !== undefined && run.edits < asked && trouble?.kind !== 'crash',

@@ -9,7 +9,7 @@ import Share from './Share.tsx'
 import { useScreenSize } from './screenSize.ts'
 import { UndoButtons } from './UndoButtons.tsx'
 
-/** Name, question, and what can be done with it. */
+/** The page header: title, lab tabs, preset picker and actions. */
 export function Header({ onHelp }: { readonly onHelp: () => void }) {
   const full = useAppState((state) => state.draft.scenario.variants.length >= limits.variants)
   const theme = useAppState((state) => state.theme)

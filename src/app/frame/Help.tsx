@@ -66,7 +66,7 @@ const panelKeys: readonly KeyGroup[] = [
   ],
 ]
 
-/** What fingers do. Nobody has these keys on a telephone, so there they come first. */
+/** Touch gestures. On a phone they are listed before the keyboard shortcuts. */
 const touchGestures: readonly (readonly [gesture: string, does: string, needsFaults?: true])[] = [
   ['tap a mark', 'what happened there; “why?” leads to its reasons'],
   ['tap beside', 'the playhead comes'],
@@ -97,7 +97,7 @@ function TouchGestures({ hasFaults }: { readonly hasFaults: boolean }) {
   )
 }
 
-/** Every key, and what the colours say. */
+/** The help dialog: keyboard shortcuts, touch gestures and the color legend. */
 export default function Help({ onClose }: { readonly onClose: () => void }) {
   const letters = useAppState((state) => state.letters)
   const lab = useAppState((state) => state.draft.scenario.lab)

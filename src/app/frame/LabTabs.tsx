@@ -2,7 +2,7 @@ import { labs } from '../../labs/index.ts'
 import { useAppState } from '../state/state.ts'
 import { goToLab } from '../state/switchLab.ts'
 
-/** Which lab is on the screen, and the way to the others. */
+/** The tabs that switch between labs. */
 export function LabTabs() {
   const now = useAppState((state) => state.draft.scenario.lab)
   return (

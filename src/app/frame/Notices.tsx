@@ -4,7 +4,7 @@ import { Icon } from '../controls/Icon.tsx'
 import { retryRun } from '../state/run.ts'
 import { type AppError, type AppState, type Run, setAppState, useAppState } from '../state/state.ts'
 
-/** What went wrong outside the fields, as sentences with a way on; nothing where nothing did. */
+/** Errors and warnings that apply to the whole page. */
 export function Notices() {
   const trouble = useAppState((state) => state.trouble)
   const run = useAppState((state) => state.run)
@@ -46,7 +46,7 @@ function ErrorNotice({ trouble }: { readonly trouble: AppError }) {
   )
 }
 
-/** Our own slip. All that is needed to see it again is here. */
+/** Reports a bug in the lab, with a link that reproduces it. */
 function Crash({ trouble }: { readonly trouble: Extract<AppError, { kind: 'crash' }> }) {
   const { message, at, link } = trouble
   return (
@@ -67,7 +67,7 @@ function Crash({ trouble }: { readonly trouble: Extract<AppError, { kind: 'crash
   )
 }
 
-/** Variants whose run ended before its last instant, and why. */
+/** A message for each variant whose run ended early, with the reason. */
 function earlyEndMessages({ answers, scenario }: Run): string[] {
   return answers.flatMap(({ trace }, index) => {
     const name = nameOf(scenario.variants[index])

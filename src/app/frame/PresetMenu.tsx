@@ -10,7 +10,7 @@ import { appState, useAppState } from '../state/state.ts'
 
 type Props = { readonly onDone: () => void }
 
-/** The questions to begin with, by what they are about, and those that somebody saved. */
+/** The presets grouped by lab, with a search field and a button that opens a scenario file. */
 export default function PresetMenu({ onDone }: Props) {
   const title = useAppState((state) => state.draft.scenario.title)
   const [sought, setSought] = useState('')
@@ -73,12 +73,12 @@ export default function PresetMenu({ onDone }: Props) {
   )
 }
 
-/** The questions found, and the field above them that looks for them. */
+/** The search field, followed by the buttons of the matching presets. */
 const focusTargets = (within: Element): HTMLElement[] => [
   ...(within.closest('.menu')?.querySelectorAll<HTMLElement>('input[type=search], li > button') ?? []),
 ]
 
-/** Enter opens the first of what was looked for, the arrow goes down to it. */
+/** Enter opens the first match. Down focuses it. */
 function handleSearchKey(event: KeyboardEvent<HTMLInputElement>): void {
   const first = focusTargets(event.currentTarget)[1]
   if (event.key === 'Enter' && event.currentTarget.value.trim() !== '') first?.click()
@@ -87,7 +87,7 @@ function handleSearchKey(event: KeyboardEvent<HTMLInputElement>): void {
   event.preventDefault()
 }
 
-/** To the next question or the one before; from the first one back to the search. */
+/** Up and Down move between presets. Up on the first preset returns to the search field. */
 function handleListKey(event: KeyboardEvent): void {
   const way = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
   if (way === 0) return
@@ -96,7 +96,7 @@ function handleListKey(event: KeyboardEvent): void {
   stops[stops.findIndex((stop) => stop === document.activeElement) + way]?.focus()
 }
 
-/** Whether title, question or name in a link have all the words that are looked for. */
+/** Whether every search word occurs in the preset's title, question or link name. */
 function matchesSearch({ title, question, link }: Preset, sought: string): boolean {
   const said = `${title} ${question} ${link}`.toLowerCase()
   return sought
@@ -105,7 +105,10 @@ function matchesSearch({ title, question, link }: Preset, sought: string): boole
     .every((word) => said.includes(word))
 }
 
-/** It opens at the present question, else at those of the lab that is on the screen, ready to type where that hides nothing. */
+/**
+ * Scrolls to the current preset, or else to the current lab. Focuses the search field except on touch devices, where
+ * the keyboard would cover the list.
+ */
 function scrollToCurrent(within: HTMLElement | null): void {
   const menu = within?.closest<HTMLElement>('.menu')
   if (!menu) return
@@ -117,15 +120,15 @@ function scrollToCurrent(within: HTMLElement | null): void {
 
 const presetsOfLab = (name: string): readonly Preset[] => labOf({ lab: name }).presets
 
-/** A healthy scenario of a lab, to be made like one's own. */
+/** A scenario without faults, as a starting point for the user's own. */
 const newScenarioOf = (name: string): Scenario => labOf({ lab: name }).form.newScenario()
 
-/** A question that somebody saved, because it was too long for a link. */
+/** Opens a scenario that was saved as a file because it was too long for a link. */
 function OpenFile({ onDone }: Props) {
   const [key, setKey] = useState(0)
   const read = async (file: File | undefined) => {
     if (file) await openFile(file)
-    // A fresh field, so that the same file can be chosen again.
+    // Remount the input so that the same file can be chosen again.
     setKey(key + 1)
     onDone()
   }

@@ -6,13 +6,13 @@ import { ErrorBoundary } from '../controls/ErrorBoundary.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useAppState } from '../state/state.ts'
 
-/** The presets of all labs, which come when they are first asked for. */
+/** The menu lists the presets of all labs, so they are loaded when it first opens. */
 const PresetMenu = lazy(async () => {
   await loadAllLabPages()
   return import('./PresetMenu.tsx')
 })
 
-/** Which question is on the screen, and the ones to begin with. */
+/** A button that shows the current scenario's title and opens the preset menu. */
 export function PresetPicker() {
   const scenario = useAppState((state) => state.draft.scenario)
   const [open, setOpen] = useState(false)
@@ -55,7 +55,7 @@ export function PresetPicker() {
   )
 }
 
-/** Whether a preset's title stands over a question that is the preset's neither now nor in a former revision. */
+/** Whether a scenario has a preset's title but matches neither its current nor an earlier revision. */
 export function isEdited(scenario: Scenario): boolean {
   const former = formerPresetOf(scenario)
   const asked = relatedPresets(scenario).find(({ title }) => title === scenario.title)?.scenario

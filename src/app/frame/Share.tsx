@@ -6,17 +6,17 @@ import { fitsLink, linkOf } from '../state/addressBar.ts'
 import { fileText } from '../state/files.ts'
 import { appState, useAppState } from '../state/state.ts'
 
-/** Chat programs begin to cut or to refuse links about here. */
+/** Chat applications start to truncate or reject links at about this length. */
 const LONG_LINK_LENGTH = 1500
-/** How long the confirmation stands. */
+/** How long the "Copied" confirmation is shown. */
 const CONFIRMED_MS = 4000
-/** A drag does not write a link for each of its steps. */
+/** Avoids encoding a link at every step of a drag. */
 const DEBOUNCE_MS = 150
 
-/** A lab that runs on the visitor's own machine: its address leads nobody else to it. */
+/** Whether the page is served from localhost, so that its URL does not work for other people. */
 const isLocal = (): boolean => ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)
 
-/** The length of the link of what was asked and of where one looks, after a short pause. */
+/** The length of the link to the current scenario and view, debounced. */
 function useLinkLength(): number | undefined {
   const [length, setLength] = useState<number>()
   useEffect(() => {
@@ -40,7 +40,7 @@ function useLinkLength(): number | undefined {
   return length
 }
 
-/** Copies the link. What travels in it is said before and after. */
+/** The "Copy link" button, with a note on what the link contains. */
 export default function Share() {
   const length = useLinkLength()
   const [state, setState] = useState<'idle' | 'copied' | 'refused'>('idle')

@@ -2,7 +2,6 @@ import { Icon } from '../controls/Icon.tsx'
 import { useAppState } from '../state/state.ts'
 import { redo, undo } from '../state/undo.ts'
 
-/** Back to how the question was, and forward again. */
 export function UndoButtons() {
   const canUndo = useAppState((state) => state.past.length > 0)
   const canRedo = useAppState((state) => state.future.length > 0)

@@ -1,9 +1,12 @@
-// What undo and redo did, in words: for who does not see it.
+// Describes the effect of undo and redo for screen readers.
 
 import type { Scenario, Variant } from '../../scenario/scenario.ts'
 import { accessibleFaultLabel } from '../scenario/faultTexts.ts'
 
-/** `black hole on broker 3, from 0 removed`, `Kafka 2.7, KIP-601: linger.ms`, `latency`: from one question to the next. */
+/**
+ * Describes what changed between two scenarios: `black hole on broker 3, from 0 removed`, `Kafka 2.7, KIP-601:
+ * linger.ms`, `latency`.
+ */
 export function describeEdit(before: Scenario, after: Scenario): string {
   if (before.title !== after.title) return `the question is ${after.title}`
   const said = [
@@ -36,7 +39,7 @@ function describeVariantChange(old: Variant | undefined, now: Variant): string[]
   return what.length > 0 ? [`${now.name}: ${what.join(', ')}`] : []
 }
 
-/** Of the world and of the run what is neither a fault nor a variant. */
+/** Changes other than faults and variants: the rest of the world, the seed and the run length. */
 function describeOtherChanges(before: Scenario, after: Scenario): string[] {
   const rest = ({ world: { faults: _, ...world }, seed, until }: Scenario) => ({
     ...world,
@@ -46,10 +49,10 @@ function describeOtherChanges(before: Scenario, after: Scenario): string[] {
   return changedKeys(rest(before), rest(after))
 }
 
-/** The names of all values that differ, however deep: settings by their keys. */
+/** The keys of all values that differ, at any depth. */
 function changedKeys(a: unknown, b: unknown, name = ''): string[] {
   if (JSON.stringify(a) === JSON.stringify(b)) return []
-  // What is not there yet is as good as empty.
+  // A missing value counts as an empty object.
   const [old, now] = [a ?? {}, b ?? {}]
   if (!isPlainObject(old) || !isPlainObject(now)) return [name]
   const keys = new Set([...Object.keys(old), ...Object.keys(now)])

@@ -2,10 +2,13 @@ import { useSyncExternalStore } from 'react'
 
 export type ScreenSize = 'wide' | 'middle' | 'narrow'
 
-/** Three columns need so many letters; below, question and reasons share one; below that, everything stacks. */
+/**
+ * The minimum width for three columns. Below it, the scenario and Why panels share a column. Below MIDDLE, everything
+ * stacks.
+ */
 const WIDE = '(min-width: 75em)'
 const MIDDLE = '(min-width: 51.25em)'
-/** So low that cards and header would leave no lanes: everything stacks and scrolls, however wide it is. */
+/** At this height the header and cards leave no room for lanes, so everything stacks and scrolls at any width. */
 const LOW = '(max-height: 35em)'
 const PRINT = 'print'
 
@@ -13,7 +16,7 @@ const matches = (query: string): boolean => window.matchMedia?.(query).matches ?
 
 let lastScreenSize: ScreenSize = 'wide'
 
-/** Of the window, also while it is printed: what is drawn keeps its place on paper. */
+/** The size class of the window. It is frozen during printing, so that the layout does not change. */
 function size(): ScreenSize {
   if (!matches(PRINT)) lastScreenSize = sizeNow()
   return lastScreenSize
@@ -32,5 +35,5 @@ function subscribe(changed: () => void): () => void {
   }
 }
 
-/** How much room the window gives. */
+/** The size class of the window, updated on resize. */
 export const useScreenSize = (): ScreenSize => useSyncExternalStore(subscribe, size)

@@ -1,4 +1,4 @@
-// The page's keys. Fields, buttons and lists keep the keys that are theirs; letters can be switched off.
+// Global keyboard shortcuts. Fields, buttons and lists keep their own keys. Letter shortcuts can be turned off.
 
 import { focusSearch } from '../events/focusSearch.ts'
 import { appState } from '../state/state.ts'
@@ -18,7 +18,7 @@ const zoomOut: KeyAction = () => zoomBy(ZOOM)
 const panEarlier: KeyAction = () => panBy(-PAN)
 const panLater: KeyAction = () => panBy(PAN)
 
-/** Keys that are no letters. */
+/** Shortcuts that are not letters. They are always enabled. */
 const nonLetterShortcuts: { readonly [key: string]: KeyAction } = {
   '+': zoomIn,
   '=': zoomIn,
@@ -47,17 +47,17 @@ const letterShortcuts: { readonly [key: string]: KeyAction } = {
   d: panLater,
   l: toggleAxis,
   f: centerSelection,
-  // Scripts of their own, behind their buttons.
+  // These tools keep their own state, so the shortcuts click their buttons.
   x: () => document.getElementById('first-difference')?.click(),
   n: () => document.getElementById('add-fault')?.click(),
 }
 
-/** Keys of what comes behind the first picture. They act where they have something to do; else the key is what it was. */
+/** Shortcuts that a component registers. Each overrides the default for its key while `when` returns true. */
 export type ConditionalShortcuts = { readonly [key: string]: { readonly when: () => boolean; readonly act: KeyAction } }
 
 let registeredShortcuts: ConditionalShortcuts = {}
 
-/** Adds them; the answer takes them away. */
+/** Replaces the registered shortcuts. Returns a function that removes them. */
 export function registerShortcuts(keys: ConditionalShortcuts): () => void {
   registeredShortcuts = keys
   return () => {
@@ -65,9 +65,9 @@ export function registerShortcuts(keys: ConditionalShortcuts): () => void {
   }
 }
 
-/** Where keys are typed or have a meaning of their own. */
+/** Elements that take text input or handle keys themselves. */
 const FIELD_SELECTOR = 'input, select, textarea, [contenteditable], dialog, [role=listbox]'
-/** What space and Enter press. */
+/** Elements that Space or Enter activates. */
 const BUTTON_SELECTOR = 'button, a, summary, label'
 
 function isHandledElsewhere(event: KeyboardEvent): boolean {
@@ -81,11 +81,11 @@ function isHandledElsewhere(event: KeyboardEvent): boolean {
   return target?.closest(FIELD_SELECTOR) !== null && target !== undefined && !isIgnoredByList(event, target)
 }
 
-/** In a list, keys that are not the list's own still reach the page. */
+/** Whether a key pressed in a list box is left to the global shortcuts. */
 const isIgnoredByList = (event: KeyboardEvent, target: Element): boolean =>
   target.closest('[role=listbox]') !== null && !event.key.startsWith('Arrow') && event.key !== 'Home'
 
-/** Listens to the page's keys; the answer ends it. */
+/** Starts listening for shortcuts. Returns a function that stops listening. */
 export function listenForShortcuts(help: () => void): () => void {
   const keyed = (event: KeyboardEvent) => {
     const act = actionFor(event, help)
@@ -98,7 +98,7 @@ export function listenForShortcuts(help: () => void): () => void {
 }
 
 function actionFor(event: KeyboardEvent, help: () => void): KeyAction | undefined {
-  // Many keyboards need AltGr or option for a bracket.
+  // Many keyboard layouts need AltGr or Option to type a bracket.
   const composed = event.altKey && (event.key === '[' || event.key === ']')
   if ((event.ctrlKey || event.metaKey) && !composed) return undoOrRedo(event)
   if ((event.altKey && !composed) || isHandledElsewhere(event)) return undefined
@@ -109,7 +109,10 @@ function actionFor(event: KeyboardEvent, help: () => void): KeyAction | undefine
   return letter ?? (Object.hasOwn(nonLetterShortcuts, event.key) ? nonLetterShortcuts[event.key] : undefined)
 }
 
-/** Ctrl Z and its kin, also in a field of ours: there is one history, and the field shows what it says. */
+/**
+ * Ctrl+Z, Ctrl+Shift+Z and Ctrl+Y use the page's undo history even inside a field. Search fields keep the browser's
+ * undo.
+ */
 function undoOrRedo(event: KeyboardEvent): KeyAction | undefined {
   const key = event.key.toLowerCase()
   const target = event.target

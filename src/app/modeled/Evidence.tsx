@@ -28,13 +28,13 @@ function totalCases(cases: Counts): number {
   return Object.values(cases).reduce((sum, count) => sum + count, 0)
 }
 
-/** `3.9.1: 262, 4.4.0: 262`. */
+/** Case counts by release, such as `3.9.1: 262, 4.4.0: 262`. */
 function ByRelease({ cases: counts }: { readonly cases: Counts }) {
   const told = Object.entries(counts).map(([release, count]) => `${release}: ${formatNumber(count)}`)
   return <span className="quiet">{told.join(', ')}.</span>
 }
 
-/** What holds the simulations to the real thing. */
+/** Lists the recordings and measurements that the simulations are tested against. */
 export function Evidence() {
   return (
     <ul>
@@ -80,7 +80,7 @@ export function Evidence() {
   )
 }
 
-/** What holds one fact, with its numbers. */
+/** Describes one kind of evidence, with its number of cases. */
 export function describeEvidence(held: EvidenceKind): string {
   if (held === 'recordings of NetworkClient') return `${formatNumber(cases)} recorded cases`
   if (held === 'recordings of the Sender') return `${formatNumber(senders)} recorded producers`

@@ -2,10 +2,10 @@ import type { ModeledFact } from '../../results/modeled.ts'
 import { DottedName } from '../controls/RichTextView.tsx'
 import { describeEvidence } from './Evidence.tsx'
 
-/** Where a thing stands on this page. */
+/** The element id of an entry in the "What is modeled" dialog. */
 export const anchorId = (what: string): string => `modelled-${what.replaceAll(' ', '-')}`
 
-/** Facts about a part of the simulation: what it models, what it leaves out, what holds it. */
+/** Lists what each part of the simulation models, what it leaves out, and how it is verified. */
 export function Facts({ facts }: { readonly facts: readonly ModeledFact[] }) {
   return (
     <dl>

@@ -18,7 +18,10 @@ function scrollToEntry(what: string): void {
   place?.focus({ preventScroll: true })
 }
 
-/** Chapter by chapter: what is simulated, what is left out, and what holds it to the real thing. `at`: what it opens at. */
+/**
+ * The "What is modeled" dialog: what is simulated, what is left out, and how it is verified. `at` is the entry to
+ * scroll to.
+ */
 export default function Modeled({ at }: { readonly at: string }) {
   useEffect(() => {
     if (at !== '') scrollToEntry(at)
@@ -47,7 +50,7 @@ export default function Modeled({ at }: { readonly at: string }) {
 
 type Chapter = { readonly title: string; readonly Contents: () => ReactNode }
 
-/** The chapters of all labs between what they share. */
+/** The shared chapters and those of every loaded lab. */
 function allChapters(): readonly Chapter[] {
   return [
     { title: 'What holds it', Contents: Evidence },
@@ -58,7 +61,7 @@ function allChapters(): readonly Chapter[] {
   ]
 }
 
-/** `1,410 recorded cases with 8 values; 11 verdicts of Kafka’s own`. */
+/** Describes the evidence for a setting: recorded cases and recorded config validations, or else table tests. */
 function describeSettingEvidence(key: string): string {
   const { cases: stood = 0, values = 0 } = settingCases[key] ?? {}
   const verdicts = verdictCases[key] ?? 0

@@ -9,7 +9,7 @@ import { firstDifferenceText, goToFirstDifference, isFirstDifference, useCompari
 
 const setOnlyDifferences = (on: boolean): void => setAppState({ only: on ? 'differences' : undefined })
 
-/** Leaves of the list only where neighbouring variants differ. */
+/** Toggles the filter that lists only events in which adjacent variants differ. */
 export function DifferencesToggle() {
   const on = useAppState((state) => state.only === 'differences')
   return (
@@ -26,7 +26,7 @@ export function DifferencesToggle() {
   )
 }
 
-/** While the list shows only differences: that it does, the way to each pair's first one, and the way back. */
+/** Shown while the differences filter is on. It links to each pair's first difference and can turn the filter off. */
 export function DifferencesBanner({ run }: { readonly run: Run }) {
   const on = useAppState((state) => state.only === 'differences')
   const comparisons = useComparisons(run)
@@ -60,11 +60,11 @@ type FirstDifferenceLinkProps = {
   readonly run: Run
   readonly comparison: Comparison
   readonly pair: number
-  /** How many pairs there are. */
+  /** The number of pairs. */
   readonly among: number
 }
 
-/** Where a pair parts, as a way there. */
+/** A link to the first difference of a pair of variants. */
 function FirstDifferenceLink({ run, comparison: { firstDifference, isDone }, pair, among }: FirstDifferenceLinkProps) {
   const between = among > 1 ? `${letterOf(pair)} → ${letterOf(pair + 1)} ` : ''
   if (!firstDifference) return `${between}${isDone ? 'none' : '…'}`
@@ -80,7 +80,7 @@ function FirstDifferenceLink({ run, comparison: { firstDifference, isDone }, pai
   )
 }
 
-/** Where the selected row is the first difference of two neighbours: how they part there. */
+/** Describes the first difference of two adjacent variants if it is the selected event. */
 export function FirstDifferenceNote({ run, place }: { readonly run: Run; readonly place: EventRef }) {
   const comparisons = useComparisons(run)
   return comparisons.map(

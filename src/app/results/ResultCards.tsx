@@ -18,8 +18,8 @@ import type { Changes } from './changes.ts'
 import { useChanges } from './useChanges.ts'
 
 /**
- * The headline: a figure a variant, a sentence each, and the gap with its owner. On a narrow screen the figures stay in sight by themselves;
- * below them is the gap, with the sentences for who asks.
+ * A card with each variant's headline and summary, and a card for the difference. On a narrow screen the headlines stay
+ * visible while scrolling. The difference is below them, and the summaries expand on demand.
  */
 export function ResultCards() {
   const run = useAppState((state) => state.run)
@@ -61,7 +61,7 @@ export function ResultCards() {
 }
 
 type ExpandProps = {
-  /** What has too little room is shown all the same. */
+  /** Whether truncated text is expanded. */
   readonly whole: boolean
   readonly onWhole: (whole: boolean) => void
 }
@@ -69,7 +69,7 @@ type ExpandProps = {
 type CardProps = ExpandProps & {
   readonly name: string
   readonly index: number
-  /** undefined: the words for it are still on their way. */
+  /** Undefined until the result is available. */
   readonly verdict: VariantResult | undefined
   readonly change: string | undefined
   readonly range: SeedRange | undefined
@@ -112,7 +112,7 @@ const ToneMark = ({ tone }: Pick<VariantResult, 'tone'>) => (
   <span aria-hidden="true">{tone === 'bad' ? '✕ ' : '✓ '}</span>
 )
 
-/** The sentences of a variant whose figure stands elsewhere. */
+/** A variant's summary without its headline, for narrow screens. */
 function SummaryCard(card: CardProps) {
   return (
     <article className="verdict" aria-label={`${card.name}, in words`}>
@@ -124,7 +124,7 @@ function SummaryCard(card: CardProps) {
   )
 }
 
-/** What came of a variant, what the last edit changed of it, and how it depends on chance. */
+/** A variant's summary, the effect of the last edit, and the range over random seeds. */
 function CardBody({ index, verdict, change, range, whole, onWhole }: CardProps) {
   const card = useCard()
   const seeds = range && verdict && card.seeds(range, verdict)
@@ -153,11 +153,11 @@ function ResultSummary({ verdict, onRow }: { readonly verdict: VariantResult; re
 
 type TruncatedProps = ExpandProps & { readonly className: string; readonly children: ReactNode }
 
-/** A text that is cut where it has little room, and the way to all of it. Who comes to a part that is cut by key gets it as well. */
+/** Text that is truncated to fit, with a "more" button. It also expands when the focus moves into the hidden part. */
 function Truncated({ className, whole, onWhole, children }: TruncatedProps) {
   const text = useRef<HTMLDivElement>(null)
   const [cut, setCut] = useState(false)
-  // At each render, as what is cut has one size whatever it says.
+  // Measure on every render, because a truncated element keeps its size when its text changes.
   useLayoutEffect(() => {
     const element = text.current
     if (!element || whole) return undefined
@@ -191,13 +191,13 @@ function MoreButton({ whole, onWhole }: ExpandProps) {
 }
 
 type OutcomeSentenceProps = {
-  /** undefined: it is neither. */
+  /** Undefined if the outcome is neither good nor bad. */
   readonly tone: VariantResult['tone'] | undefined
   readonly prose: RichTextParts
   readonly onRow: (row: number) => void
 }
 
-/** What became of the subject is good or bad: of the caller who waits for metadata, else of the records themselves. */
+/** A sentence marked as a good or bad outcome, for the caller or for the records. */
 function OutcomeSentence({ tone, prose, onRow }: OutcomeSentenceProps) {
   if (prose.length === 0) return null
   return (
@@ -211,12 +211,15 @@ function OutcomeSentence({ tone, prose, onRow }: OutcomeSentenceProps) {
 type HeadlineProps = {
   readonly verdict: VariantResult
   readonly trace: Trace
-  /** In fewer words, if it has any. */
+  /** Use the result's short label if it has one. */
   readonly short: boolean
   readonly onClick: () => void
 }
 
-/** The figure leads to the row at which it was reached. What never came in a run says how long the run was: a longer one may have it. */
+/**
+ * The headline number, linked to its event. If it was never reached, shows the run length, since a longer run might
+ * reach it.
+ */
 function HeadlineNumber({ verdict, trace, short, onClick }: HeadlineProps) {
   const { headline, unit: counts, of, word } = verdict
   if (word !== undefined) return <HeadlineWord verdict={verdict} onClick={onClick} />
@@ -245,7 +248,7 @@ function HeadlineNumber({ verdict, trace, short, onClick }: HeadlineProps) {
   )
 }
 
-/** `never` or `at once` in place of a number; what did happen leads to its row. */
+/** A headline such as `never` or `at once` in place of a number. It links to its event if there is one. */
 function HeadlineWord({ verdict: { word, of, row }, onClick }: Pick<HeadlineProps, 'verdict' | 'onClick'>) {
   const says = (
     <>
@@ -263,7 +266,7 @@ function HeadlineWord({ verdict: { word, of, row }, onClick }: Pick<HeadlineProp
 
 type DifferenceCardProps = ExpandProps & { readonly run: Run; readonly changes: Changes['gaps'] | undefined }
 
-/** The pair of neighbours that lies furthest apart, or the one that the visitor picked. */
+/** The difference card for the pair that the user picked. Defaults to the adjacent variants that differ most. */
 function DifferenceCard({ run, changes, whole, onWhole }: DifferenceCardProps) {
   const [picked, pick] = useState<number>()
   const gaps = resultDifferencesOf(run)
@@ -271,7 +274,7 @@ function DifferenceCard({ run, changes, whole, onWhole }: DifferenceCardProps) {
   const widest = gaps.reduce((best, gap, index) => (tells(gap) > tells(gaps[best]) ? index : best), 0)
   const first = picked !== undefined && picked < gaps.length ? picked : widest
   const gap = gaps[first]
-  // Its place is kept until its words come.
+  // Reserve the space until the difference is available.
   if (gap === undefined)
     return run.answers.length > 1 && <article className="verdict gap" aria-label="The difference" />
   const change = changes?.[first]
@@ -293,7 +296,9 @@ function DifferenceCard({ run, changes, whole, onWhole }: DifferenceCardProps) {
   )
 }
 
-/** `110.81 s sooner`, `equal`, `writes go on`; where neither got there, no figure: the sentence says so. */
+/**
+ * For example, `110.81 s sooner`, `equal` or `writes go on`. Renders nothing if neither variant reached its headline.
+ */
 function DifferenceHeadline({ gap }: { readonly gap: ResultDifference }) {
   if (gap.word !== undefined)
     return (
@@ -317,7 +322,7 @@ function DifferenceHeadline({ gap }: { readonly gap: ResultDifference }) {
 
 type PairPickerProps = { readonly count: number; readonly first: number; readonly onPick: (first: number) => void }
 
-/** Which two neighbours are compared. */
+/** Selects which adjacent variants are compared. */
 function PairPicker({ count, first, onPick }: PairPickerProps) {
   return (
     <fieldset className="pairs">

@@ -7,7 +7,7 @@ import type { Scenario } from '../../scenario/scenario.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { useAppState } from '../state/state.ts'
 
-/** What the run answers to its preset's question, in one sentence. */
+/** A one-sentence answer to the preset's question, computed from the run. */
 export default function ShortAnswer() {
   const preset = useAppState((state) => presetOf(state.draft.scenario)?.id)
   const [answer] = usePresetAnswer(preset)
@@ -15,7 +15,7 @@ export default function ShortAnswer() {
   return <p className="short-answer">{answer && <RichTextView prose={answer} />}</p>
 }
 
-/** What the run that is shown answers to a preset's question, the answer itself before what it comes from. */
+/** The answer to a preset's question for the current run: the short answer first, then the explanation. */
 export function usePresetAnswer(preset: string | undefined): readonly RichTextParts[] {
   const run = useAppState((state) => state.run)
   const headlines = useAppState(({ run, spread }) =>
@@ -29,7 +29,10 @@ export function usePresetAnswer(preset: string | undefined): readonly RichTextPa
   }, [preset, run, headlines])
 }
 
-/** The preset that a question comes from: another title alone makes no other question. Of presets with one world the releases tell. */
+/**
+ * The preset that a scenario is based on. Matches by title, or else by world. The releases decide between presets with
+ * the same world.
+ */
 export function presetOf(scenario: Scenario): Preset | undefined {
   const presets = relatedPresets(scenario)
   const titled = presets.find(({ title }) => title === scenario.title)
@@ -40,11 +43,14 @@ export function presetOf(scenario: Scenario): Preset | undefined {
 
 const releasesOf = ({ variants }: Scenario): string => variants.map(({ kafka }) => kafka).join()
 
-/** A setting may be tried out within a question; another world is another question. */
+/** A preset's question still applies after a setting changes, but not after the world changes. */
 export const sameWorld = (a: Scenario, b: Scenario): boolean =>
   a.world === b.world || JSON.stringify(a.world) === JSON.stringify(b.world)
 
-/** What of a preset's question was changed: its variants by more than their names, its world, or both; undefined: nothing. */
+/**
+ * Describes what differs from the preset: world, variants or settings. Ignores variant names. Undefined if nothing
+ * differs.
+ */
 export function describePresetChanges(preset: Scenario, scenario: Scenario): string | undefined {
   const unnamed = ({ variants }: Scenario) => JSON.stringify(variants.map(({ name: _, ...variant }) => variant))
   const releases = releasesOf(preset) !== releasesOf(scenario)

@@ -14,9 +14,9 @@ import { formatClockInstant, formatExactInstant, isStepBased } from '../timeline
 import { useCursor } from '../timeline/cursor/useCursor.ts'
 import { FirstDifferenceNote } from './FirstDifference.tsx'
 
-/** Why the selected row happened, and which timers are armed at the cursor. */
+/** The Why panel: the causes of the selected event, and the timers that are armed at the cursor. */
 export function Why() {
-  // The picture comes first; words may follow a moment later.
+  // Deferred so that the timeline renders first.
   const run = useDeferredValue(useAppState((state) => state.run))
   const place = useDeferredValue(useAppState((state) => selectedEvent(state)))
   const trace = place && run?.answers[place.variant]?.trace
@@ -48,7 +48,7 @@ function EventCauses({ run, place, trace }: EventCausesProps) {
   const found = events.decided(trace, row, run.scenario, variant)
   const rule = events.ruleText(trace, row)
   const reasons = events.causes(trace, row, run.scenario, variant).filter((reason) => reason.row !== row)
-  // The look that saw it late stands in the chain.
+  // If the chain of causes includes the poll that detected the event late, do not explain it twice.
   const seen = reasons.some(({ link }) => link === 'looked')
   return (
     <div className="part why" aria-live={playing ? 'off' : 'polite'}>
@@ -86,7 +86,7 @@ type DecidingFactorNoteProps = {
   readonly words: { readonly [owner in DecidedBy]: string }
 }
 
-/** Who owned the wait that ended here, and where its value comes from. */
+/** Shows what decided the wait that ended at this event, and where the setting's value comes from. */
 function DecidingFactorNote({ found, says, variant, words }: DecidingFactorNoteProps) {
   const { owner, setting, rule, lead } = found
   return (
@@ -154,10 +154,10 @@ function CauseItem({ reason, variant }: CauseItemProps) {
 
 type VariantTimer = { readonly timer: ArmedTimer; readonly variant: number }
 
-/** So many timers are worth a look, until somebody asks for all. */
+/** The number of timers shown until the user expands the list. */
 const MAX_TIMERS_SHOWN = 5
 
-/** Every timer that is armed at the cursor, in all variants, the one that fires first on top and lit. */
+/** The timers of all variants that are armed at the cursor, ordered by deadline. The first is highlighted. */
 function ArmedTimers({ run }: { readonly run: Run }) {
   const at = useCursor()
   const [all, showAll] = useState(false)

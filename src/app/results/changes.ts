@@ -1,5 +1,4 @@
-// What an edit did to the answers, in words: the numbers before it, or that nothing changed, and which faults nothing met. It comes
-// behind the first picture.
+// Describes the effect of an edit: the previous results, whether anything changed, and which faults had no effect.
 
 import { formatDuration } from '../../core/text/duration.ts'
 import { sameEvents, wasFaultEncountered } from '../../results/faultEffect.ts'
@@ -10,13 +9,13 @@ import { resultDifferencesOf, variantResultsOf } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 
 export type Changes = {
-  /** For each variant `before: 110.81 s`, `before: the same` or `no change`; undefined for one that was not there. */
+  /** Per variant: `before: 110.81 s`, `before: the same` or `no change`. Undefined for a new variant. */
   readonly verdicts: readonly (string | undefined)[]
-  /** The same for each pair of neighbours. */
+  /** The same for each pair of adjacent variants. */
   readonly gaps: readonly (string | undefined)[]
-  /** The faults that were added or changed, and that nothing met. */
+  /** The indexes of added or changed faults that had no effect. */
   readonly unmet: readonly number[]
-  /** All of it, for who hears the page. */
+  /** A summary for screen readers. */
   readonly spoken: string
 }
 
@@ -24,7 +23,7 @@ const NO_CHANGE = 'no change'
 
 const cache = new WeakMap<Run, { readonly before: Run; readonly changes: Changes }>()
 
-/** What changed from a run to the one after the edit. */
+/** Compares the runs before and after an edit. Cached per run. */
 export function changesOf(before: Run, run: Run): Changes {
   const found = cache.get(run)
   if (found?.before === before) return found.changes
@@ -50,7 +49,10 @@ function computeChanges(before: Run, run: Run): Changes {
   return { verdicts, gaps, unmet, spoken: announcementOf(run, verdicts, unmet) }
 }
 
-/** Which variant of the run before is this one; where variants came or went, the one that was left as it was. */
+/**
+ * A variant's index in the previous run, or undefined if it is new. Matches by identity if variants were added or
+ * removed.
+ */
 function previousIndex(before: Run, run: Run, variant: number): number | undefined {
   const [old, now] = [before.scenario.variants, run.scenario.variants]
   if (old.length === now.length) return variant
@@ -69,7 +71,10 @@ function formatHeadline(run: Run, variant: number): string {
   return headline === undefined ? `not within ${formatDuration(run.scenario.until)}` : formatQuantity(headline, unit)
 }
 
-/** The headline before; where it was of another kind, its kind comes first, as the two numbers cannot be compared. */
+/**
+ * Describes the previous headline. If it measured something else, its label comes first, since the numbers are not
+ * comparable.
+ */
 function describePreviousHeadline(before: Run, was: number, run: Run, variant: number): string {
   const words = formatHeadline(before, was)
   const [old, now] = [variantResultsOf(before)[was], variantResultsOf(run)[variant]]
@@ -78,7 +83,7 @@ function describePreviousHeadline(before: Run, was: number, run: Run, variant: n
   return `before: ${old.unit !== undefined && old.word !== undefined ? formatWordHeadline(old) : `${old.of}, ${words}`}`
 }
 
-/** The gap before; of one that was of another kind nothing is said. */
+/** Describes the previous difference. Undefined if it measured something else. */
 function describePreviousDifference(
   old: ResultDifference | undefined,
   now: ResultDifference | undefined,
@@ -95,7 +100,7 @@ function formatDifference(gap: ResultDifference | undefined): string {
   return `${gap.atLeast ? 'at least ' : ''}${formatQuantity(Math.abs(gap.ms))} ${gap.ms < 0 ? 'later' : 'sooner'}`
 }
 
-/** `allSame`: the run is as it was, so that a fault which has come has done nothing. */
+/** `allSame` means that no variant's events changed, so a newly added fault had no effect. */
 function faultsWithoutEffect(before: Run, run: Run, allSame: boolean): number[] {
   const [old, now] = [before.scenario.world.faults, run.scenario.world.faults]
   const came = now.length > old.length

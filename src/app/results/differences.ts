@@ -1,4 +1,4 @@
-// Where neighbouring variants differ, for the panels that show it: the flags between them, the marks in the list, and the way there.
+// Differences between adjacent variants, for the timeline's flags, the event list and navigation.
 
 import { useEffect, useRef, useState } from 'react'
 import type { RichTextParts } from '../../core/text/richText.ts'
@@ -8,10 +8,10 @@ import { appState, type EventRef, type Run } from '../state/state.ts'
 import { selectEvent, selectedEvent } from '../state/view/view.ts'
 import { centerCursor } from '../timeline/zoom.ts'
 
-/** Events that are compared between two breaths of the page. */
+/** The number of events compared before yielding to the browser. */
 const EVENTS_PER_SLICE = 20_000
 
-/** Each variant of a run compared with the next, as far as that is done; drawn again when more is known. */
+/** Compares each variant with the next in the background, and renders again as results arrive. */
 export function useComparisons(run: Run): readonly Comparison[] {
   const comparisons = comparisonsOf(run)
   const [, drawAgain] = useState(0)
@@ -20,7 +20,7 @@ export function useComparisons(run: Run): readonly Comparison[] {
   latest.current = drawn
   useEffect(() => {
     let later: ReturnType<typeof setTimeout>
-    // Several panels may wait for the same runs: each looks for itself whether there is news.
+    // Several panels may share these comparisons, so each one checks for progress itself.
     const goOn = () => {
       const open = comparisons.find(({ isDone }) => !isDone)
       open?.advance(EVENTS_PER_SLICE)
@@ -33,12 +33,15 @@ export function useComparisons(run: Run): readonly Comparison[] {
   return comparisons
 }
 
-/** How much is known: it only grows. */
+/** A counter that increases when a comparison finishes or finds its first difference. */
 const progressOf = (comparisons: readonly Comparison[]): number =>
   comparisons.filter(({ isDone }) => isDone).length +
   comparisons.filter(({ firstDifference }) => firstDifference).length
 
-/** For each variant its rows that some neighbour lacks, 1 each; undefined while they are being looked for. */
+/**
+ * A mask per variant, with 1 for each row that has no match in an adjacent variant. Undefined until all comparisons are
+ * done.
+ */
 export function differingRows(comparisons: readonly Comparison[]): readonly Uint8Array[] | undefined {
   if (comparisons.length === 0 || comparisons.some(({ isDone }) => !isDone)) return undefined
   return Array.from({ length: comparisons.length + 1 }, (_, variant) => {
@@ -48,18 +51,18 @@ export function differingRows(comparisons: readonly Comparison[]): readonly Uint
   })
 }
 
-/** The row that shows where a pair parts: the second variant's, which is compared with the first; the first's where that has none. */
+/** The event at a pair's first difference: the second variant's if it has one, else the first variant's. */
 function firstDifferenceEvent(comparison: Comparison | undefined, pair: number): EventRef | undefined {
   const [first, second] = comparison?.firstDifference?.rows ?? []
   if (second !== undefined) return { variant: pair + 1, row: second }
   return first === undefined ? undefined : { variant: pair, row: first }
 }
 
-/** Whether a place is one of the two rows in which a pair parts. */
+/** Whether an event is one of the two at a pair's first difference. */
 export const isFirstDifference = ({ firstDifference }: Comparison, pair: number, { variant, row }: EventRef): boolean =>
   firstDifference !== undefined && firstDifference.rows[variant - pair] === row
 
-/** Goes to where a pair of neighbours parts, and brings it into the middle of the picture. */
+/** Selects a pair's first difference and centers it in the timeline. */
 export function goToFirstDifference(run: Run, pair: number): void {
   const place = firstDifferenceEvent(comparisonsOf(run)[pair], pair)
   if (place === undefined) return
@@ -67,7 +70,10 @@ export function goToFirstDifference(run: Run, pair: number): void {
   centerCursor()
 }
 
-/** The pair whose first difference comes next: that after the one which is selected, else the first; undefined where none parts. */
+/**
+ * The next pair that has a difference, cycling from the selected one or starting at the first. Undefined if no pair
+ * differs.
+ */
 export function nextDifferingPair(run: Run): number | undefined {
   const places = comparisonsOf(run).map(firstDifferenceEvent)
   const now = selectedEvent(appState())
@@ -76,7 +82,7 @@ export function nextDifferingPair(run: Run): number | undefined {
   return order.find((pair) => places[pair] !== undefined)
 }
 
-/** How a pair of neighbours parts, in words. */
+/** Describes the first difference of a pair of adjacent variants. */
 export const firstDifferenceText = (run: Run, pair: number): RichTextParts =>
   describeFirstDifference(
     run.scenario,

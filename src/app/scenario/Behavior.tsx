@@ -22,12 +22,15 @@ import { useAppState } from '../state/state.ts'
 import { formatSwitchValue } from './overrideChips.ts'
 
 type Props = {
-  /** The variant from whose line it was opened: the one that a narrow screen shows. */
+  /** The variant that the dialog was opened from. A narrow screen initially shows this one. */
   readonly first: number
   readonly onClose: () => void
 }
 
-/** Every rule of each variant's release, to be changed by itself: "2.7's choice without its timeout". A row a rule, a column a variant. */
+/**
+ * The behavior dialog, with a row per switch and a column per variant. Each switch of a release can be overridden
+ * separately.
+ */
 export default function Behavior({ first, onClose }: Props) {
   const { variants, lab } = useAppState((state) => state.draft.scenario)
   const narrow = useScreenSize() === 'narrow'
@@ -100,7 +103,7 @@ export default function Behavior({ first, onClose }: Props) {
   )
 }
 
-/** The switches of all releases that are followed, each once, as far as they count in the lab or somebody has changed them. */
+/** The distinct switches of the variants' releases that are relevant to the lab or overridden. */
 function relevantSwitches(lab: string, variants: readonly Variant[]): readonly SwitchName[] {
   const { switchesOf, counts } = labOf({ lab }).behavior
   const changed = variants.flatMap(changedSwitches)
@@ -142,7 +145,7 @@ function Line({ name, columns }: LineProps) {
   )
 }
 
-/** Whether variants follow a rule in more than one way, or one of them not in its release's own. */
+/** Whether a switch differs between variants or is overridden in any of them. */
 function differs(name: SwitchName, variants: readonly Variant[], lab: Scenario['lab']): boolean {
   const values = variants
     .filter(({ kafka }) => labOf({ lab }).behavior.switchesOf(kafka).includes(name))

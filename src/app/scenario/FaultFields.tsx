@@ -23,7 +23,7 @@ type Props = {
 }
 type FaultUpdate = Parameters<typeof updateFault>[2]
 
-/** All that can be said of one fault: whom it strikes, how, when, and in which variants. */
+/** The form for one fault: its node, kind, time, and the variants in which it is enabled. */
 export function FaultFields({ fault, index, nodes, variants }: Props) {
   const { kind } = fault
   const lab = useAppState((state) => state.draft.scenario.lab)
@@ -64,7 +64,7 @@ type BrokerProps = Pick<Props, 'fault' | 'nodes'> & {
   readonly onChoose: (node: number) => void
 }
 
-/** One that is not there (any more) is named as such, until another is chosen or it comes back. */
+/** Selects the fault's broker. A broker that does not exist is listed as missing while the fault refers to it. */
 function BrokerRow({ name: called, fault, nodes, onChoose }: BrokerProps) {
   const all = nodes.map(({ name }, node): [string, string] => [String(node), name])
   const gone: [string, string][] = nodes[fault.node] ? [] : [[String(fault.node), faultBrokerName(fault, nodes)]]
@@ -78,7 +78,7 @@ function BrokerRow({ name: called, fault, nodes, onChoose }: BrokerProps) {
   )
 }
 
-/** In which variants it is on: they differ in nothing else, where that is the question. */
+/** Enables or disables the fault per variant, so that runs with and without it can be compared. */
 function VariantsRow({ fault, index, variants }: Omit<Props, 'nodes'>) {
   const turn = (variant: number, on: boolean) =>
     edit((scenario) => setVariantFault(scenario, variant, index, on === fault.on ? undefined : on))
@@ -127,7 +127,7 @@ function parseStart(text: string, path: string, until: number | undefined): Pars
   return { problem: { path, what, hint: `Any earlier instant than ${until} ms; or change its end first.` } }
 }
 
-/** An empty field: the fault never ends. */
+/** An empty field means that the fault never ends. */
 function UntilField({ fault, index }: Pick<Props, 'fault' | 'index'>) {
   const path = `world.faults.${index}.until`
   const { until } = fault

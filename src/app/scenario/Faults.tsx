@@ -15,12 +15,12 @@ import { FaultFields } from './FaultFields.tsx'
 import { faultLabel, firstHealthyNode, isFaultEnabledIn, placementOfCopy } from './faultTexts.ts'
 import { registerFaultList } from './showFault.ts'
 
-/** So many faults are listed unasked. */
+/** The number of faults shown until the user expands the list. */
 const MAX_FAULTS_SHOWN = 24
 
 const NO_EFFECT_TEXT = 'Nothing met it: no packet and no process, in any variant.'
 
-/** What goes wrong, as a list: each fault in a line, its parts when it is opened. */
+/** The fault list. Each line expands to show the fault's fields. */
 export function Faults() {
   const scenario = useAppState((state) => state.draft.scenario)
   const { faults, nodes } = scenario.world
@@ -64,7 +64,7 @@ export function Faults() {
     show(appState().draft.scenario.world.faults.length - 1)
   }
   const changes = useChanges()
-  // The numbers of faults are those of the run.
+  // The fault indexes in `changes` are valid only for the scenario that was run.
   const isShown = useAppState(({ run }) => run?.scenario === scenario)
   const listed = all ? faults : faults.slice(0, MAX_FAULTS_SHOWN)
   return (
@@ -104,8 +104,9 @@ export function Faults() {
 }
 
 /**
- * When a new fault holds. A client's is there from the start, for good: that is where it looks for its brokers. A quorum's comes at the
- * playhead, or in the middle of the view where that does not show it, and goes after a sixth of the view: a run goes on before and after.
+ * The interval of a new fault. In the client labs it starts at 0, when the client bootstraps, and never ends. In the
+ * quorum lab it starts at the playhead, or mid-view if the playhead is not visible. It lasts a sixth of the view, so
+ * the run shows the time before and after it.
  */
 function newFaultInterval({ lab: of, until: end }: Scenario): Pick<Fault, 'at' | 'until'> {
   if (labOf({ lab: of }).form.world === 'all') return { at: 0 }
@@ -116,14 +117,14 @@ function newFaultInterval({ lab: of, until: end }: Scenario): Pick<Fault, 'at' |
   return { at: Math.max(Math.min(at, end - length), 0), until: Math.max(Math.min(at, end - length), 0) + length }
 }
 
-/** What the lines tell the list; the same object for as long as the list is there. */
+/** Callbacks from a line to the list. The object is stable while the list is mounted. */
 type LineCallbacks = {
   readonly open: (index: number) => void
   readonly removed: (index: number) => void
   readonly added: () => void
 }
 
-/** All remarks on a fault in one text. */
+/** Joins the remarks on each fault into one text, keyed by fault index. */
 function remarksByFault(remarks: ReturnType<LabFaults['remarks']>): ReadonlyMap<number, string> {
   const texts = new Map<number, string>()
   for (const { fault, says } of remarks) texts.set(fault, texts.has(fault) ? `${texts.get(fault)} ${says}` : says)
@@ -141,7 +142,7 @@ type LineProps = {
   readonly acts: LineCallbacks
 }
 
-/** Remembered, so that an edit of one fault draws one line and not two hundred. */
+/** Memoized so that editing one fault renders only its line. */
 const FaultLine = memo(function FaultLine({ fault, index, nodes, variants, lab: of, remarks, open, acts }: LineProps) {
   const text = faultLabel(fault, nodes, of)
   const remove = () => {
@@ -187,7 +188,7 @@ const FaultLine = memo(function FaultLine({ fault, index, nodes, variants, lab: 
   )
 })
 
-/** `off in B`: the variants in which it is not as in the common world. */
+/** Names the variants that override whether the fault is enabled, such as `off in B`. */
 function OverrideNote({ fault, index, variants }: Pick<LineProps, 'fault' | 'index' | 'variants'>) {
   const unlike = variants.flatMap((variant, i) =>
     isFaultEnabledIn(variant, index, fault) === fault.on ? [] : [letterOf(i)],

@@ -23,29 +23,29 @@ import { type Change, edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { undo } from '../state/undo.ts'
 
-/** Whose kernel a form edits: where it stands, what it goes back to, and how an edit of it becomes one of the question. */
+/** Binds the form to a kernel in the scenario: its path, its defaults, and how to edit it. */
 export type KernelBinding = {
-  /** `world.kernel`, `variants.1.world.kernel`. */
+  /** For example, `world.kernel` or `variants.1.world.kernel`. */
   readonly path: string
-  /** Behind each name, for who hears it: `, variant B`; empty for the common world. */
+  /** A suffix for accessible names, such as `, variant B`. Empty for the shared world. */
   readonly of: string
   readonly kernel: Kernel
-  /** What a number goes back to, and whose it is: the release's own, or the common world's. */
+  /** The values that a reset restores: the release's defaults or the shared world's. `whose` describes which. */
   readonly usual: Kernel
   readonly whose: string
-  /** One way, in ms: what it takes to acknowledge data. */
+  /** The one-way latency in ms, which determines how soon data is acknowledged. */
   readonly latency: number
   readonly kernelIn: (scenario: Scenario) => Kernel
   readonly change: (of: (kernel: Kernel) => Kernel) => Change
 }
 
-/** What the kernel of the common world goes back to: its release as it comes. */
+/** The reset values for the shared world's kernel: the defaults of its release. */
 export const kernelResetValues = (kernel: Kernel): Pick<KernelBinding, 'usual' | 'whose'> => ({
   usual: 'release' in kernel ? defaultKernelOf(kernel.release) : kernel,
   whose: 'release' in kernel ? `is how ${kernelDefaults(kernel.release).label} comes` : '',
 })
 
-/** `Linux 6.5 to 6.14, 2 changed`, `gives up after 127 s`. */
+/** For example, `Linux 6.5 to 6.14, 2 changed` or `gives up after 127 s`. */
 export function kernelSummary(kernel: Kernel): string {
   if (!('release' in kernel))
     return kernel.giveUpAfter === null ? 'never gives up' : `gives up after ${formatDuration(kernel.giveUpAfter)}`
@@ -54,7 +54,7 @@ export function kernelSummary(kernel: Kernel): string {
   return changed > 0 ? `${label}, ${changed} changed` : label
 }
 
-/** What most of all decides when the kernel gives up. */
+/** The main control for the kernel's connect timeout: tcp_syn_retries or a fixed duration. */
 export function ConnectTimeoutControl({ place }: { readonly place: KernelBinding }) {
   const { kernel, path, change } = place
   if ('release' in kernel) return <SysctlControl sysctl="synRetries" place={place} kernel={kernel} prefix="Kernel" />
@@ -73,7 +73,7 @@ export function ConnectTimeoutControl({ place }: { readonly place: KernelBinding
   )
 }
 
-/** Which kernel it is: a release and its sysctls, a plain length, or one that never gives up; and what that comes to. */
+/** Selects a Linux release with its sysctls, a fixed connect timeout, or no timeout. Shows the resulting schedule. */
 export function KernelForm({ place }: { readonly place: KernelBinding }) {
   const { kernel, usual, change } = place
   const shape = optionOf(kernel)
@@ -118,7 +118,7 @@ function kernelOf(shape: string, before: Kernel): Kernel {
 const kernelBefore = (scenario: Scenario | undefined, { kernelIn }: KernelBinding): Kernel | undefined =>
   scenario && kernelIn(scenario)
 
-/** What was set and has no place in the release that was chosen: said until the next edit. */
+/** Lists the changed sysctls that the newly selected release does not have. Shown until the next edit. */
 function DroppedSysctls({ place }: { readonly place: KernelBinding }) {
   const before = useAppState((state) => kernelBefore(state.past.at(-1)?.scenario, place))
   const lost = before === undefined ? [] : lostSysctls(before, place.kernel)
@@ -149,7 +149,7 @@ function Sysctls({ place, kernel }: LinuxKernelProps) {
   )
 }
 
-/** The kernel that a number goes back to, where it is of the same release; else the release as it comes. */
+/** The reset values: the binding's if they are for the same release, else the release's defaults. */
 const resetValuesOf = ({ usual }: KernelBinding, kernel: LinuxKernel): LinuxKernel =>
   'release' in usual && usual.release === kernel.release ? usual : defaultKernelOf(kernel.release)
 
@@ -182,7 +182,7 @@ function SysctlControl({ sysctl, place, kernel, prefix }: SysctlProps) {
   )
 }
 
-/** Where a number does not stand under its own name. */
+/** The scenario paths that differ from the sysctl's name. */
 const sysctlPaths: { readonly [sysctl in Sysctl]?: string } = {
   keepaliveIdle: 'keepalive.idle',
   keepaliveInterval: 'keepalive.interval',
@@ -226,7 +226,7 @@ const sysctlHelp: { readonly [sysctl in Sysctl & FieldName]: SysctlHelp } = {
   },
 }
 
-/** How late the kernel's timers fire. */
+/** Controls for the timer wheel, which makes the kernel's timers fire late. */
 function TimerWheelFields({ place, kernel }: LinuxKernelProps) {
   const { wheel } = kernel
   const usual = resetValuesOf(place, kernel).wheel
@@ -270,7 +270,7 @@ function TimerWheelFields({ place, kernel }: LinuxKernelProps) {
   )
 }
 
-/** How many numbers are set, and the way back to the release as it comes. */
+/** The number of changed values and a button that resets them. Shown for 2 or more changes. */
 function ResetKernel({ place, kernel }: LinuxKernelProps) {
   const usual = resetValuesOf(place, kernel)
   const late = kernel.wheel?.hz !== usual.wheel?.hz || kernel.wheel?.phase !== usual.wheel?.phase
@@ -293,7 +293,7 @@ function ResetKernel({ place, kernel }: LinuxKernelProps) {
   )
 }
 
-/** What the numbers come to: the SYNs of an attempt that nobody answers, and how long data and an idle connection last. */
+/** The resulting SYN schedule, and the timeouts for unacknowledged data and idle connections. */
 function Schedule({ kernel, latency }: Pick<KernelBinding, 'kernel' | 'latency'>) {
   const { syns, givesUpAfter } = synScheduleOf(kernel)
   const { data, keepalive, wheel } = compileKernel(kernel)
@@ -313,10 +313,10 @@ function Schedule({ kernel, latency }: Pick<KernelBinding, 'kernel' | 'latency'>
   )
 }
 
-/** To a tenth of a second: the round trips that the kernel measures decide about the rest. */
+/** Rounds to 100 ms, because the exact value depends on the round-trip times that the kernel measures. */
 const formatRounded = (ms: number): string => formatDuration(Math.round(ms / 100) * 100)
 
-/** More than these are counted, not listed. */
+/** Further SYNs are counted but not listed. */
 const MAX_SYNS_SHOWN = 14
 
 function formatSynTimes(syns: readonly number[]): string {
@@ -324,5 +324,5 @@ function formatSynTimes(syns: readonly number[]): string {
   return syns.length > MAX_SYNS_SHOWN ? `${said}, … (${syns.length} in all)` : said
 }
 
-/** `131`, `133.82`: in seconds, as short as it is exact to 10 ms. */
+/** Formats ms as seconds, with 2 decimals unless the value is whole: `131`, `133.82`. */
 const formatAsSeconds = (ms: number): string => formatNumber(ms / 1000, ms % 1000 === 0 ? 0 : 2)

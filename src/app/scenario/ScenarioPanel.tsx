@@ -19,7 +19,7 @@ import { Faults } from './Faults.tsx'
 import { Settings } from './Settings.tsx'
 import { Variants } from './Variants.tsx'
 
-/** What is asked, all of it to be changed. */
+/** The panel that edits the scenario. */
 export default function ScenarioPanel() {
   const lab = useAppState((state) => state.draft.scenario.lab)
   const panels = panelsOf({ lab })
@@ -41,7 +41,7 @@ export default function ScenarioPanel() {
   )
 }
 
-/** The question's title, and of a preset's question its own words and what to try next. */
+/** The scenario's title and, for a preset, its question and things to try. */
 function ScenarioIntro() {
   const scenario = useAppState((state) => state.draft.scenario)
   const { title } = scenario
@@ -79,7 +79,7 @@ function ScenarioIntro() {
   )
 }
 
-/** Takes a typed title over, without the characters that a link may not carry. */
+/** Sets the title, dropping characters that are not allowed in a link. */
 const retitle = (title: string): void => edit((scenario) => setTitle(scenario, sanitizeText(title)), 'title')
 
 type PresetProps = { readonly preset: Preset; readonly scenario: Scenario }
@@ -96,7 +96,7 @@ function PresetDescription({ preset, scenario }: PresetProps) {
   )
 }
 
-/** Whose doing it is that a preset's question stands over something else: the visitor's, or that of a link which is older than the question. */
+/** Explains why the scenario differs from its preset: the user edited it, or the link is for an earlier revision. */
 function PresetChangeNote({ preset, scenario }: PresetProps) {
   const changed = describePresetChanges(preset.scenario, scenario)
   if (changed === undefined) return null
@@ -112,7 +112,7 @@ function PresetChangeNote({ preset, scenario }: PresetProps) {
   )
 }
 
-/** What the answer comes from, in words, and what one might change next. Worked out only for who opens it. */
+/** The explanation and things to try. The explanation is computed only when expanded. */
 function Explanation({ preset, next }: { readonly preset: string; readonly next: string }) {
   const [open, setOpen] = useState(false)
   return (

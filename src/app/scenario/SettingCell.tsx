@@ -13,7 +13,7 @@ import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { applySettingInput } from '../state/typing.ts'
 
-/** Whose settings they are. */
+/** The Kafka component whose settings the scenario uses. */
 export const useComponent = (): Component => useAppState(({ draft }) => componentOf(draft.scenario.world.workload))
 
 type CellProps = {
@@ -23,7 +23,7 @@ type CellProps = {
   readonly onFocus: () => void
 }
 
-/** The value of a setting in a variant: a field or a choice, and what Kafka makes of it. */
+/** The field or drop-down list for a setting in one variant, with the effective value if it differs. */
 export function SettingCell({ name, variant, index, onFocus }: CellProps) {
   const component = useComponent()
   const row = settingOf(variant.kafka, name, component)
@@ -64,7 +64,7 @@ export function SettingCell({ name, variant, index, onFocus }: CellProps) {
   )
 }
 
-/** What else is to be said of a value. */
+/** Shows the lab's note on a setting's value. */
 function SettingNote({ name, index }: { readonly name: string; readonly index: number }) {
   const mark = useSettingNote(name, index)
   if (mark === undefined) return null
@@ -75,7 +75,7 @@ function SettingNote({ name, index }: { readonly name: string; readonly index: n
   )
 }
 
-/** What else is to be said of a setting in a variant; undefined: nothing. */
+/** The lab's note on a setting in a variant, or undefined if there is none. */
 export function useSettingNote(name: string, index: number): SettingMark | undefined {
   const scenario = useAppState((state) => state.draft.scenario)
   return useMemo(
@@ -87,7 +87,7 @@ export function useSettingNote(name: string, index: number): SettingMark | undef
   )
 }
 
-/** What Kafka works with where that is another value than the one shown. */
+/** Shows the value that Kafka uses when it differs from the configured one. */
 function EffectiveValueNote({ force, value }: { readonly force: EffectiveValue | undefined; readonly value: Value }) {
   if (!force?.rule || force.value === value) return null
   return (
@@ -97,7 +97,7 @@ function EffectiveValueNote({ force, value }: { readonly force: EffectiveValue |
   )
 }
 
-/** Kafka's own default, typed by hand, is no change. Where setting it at all has an effect, it stays. */
+/** Returns undefined for Kafka's default value, unless setting it explicitly has an effect. */
 export const unlessDefault = (row: SettingRow, value: Value): Value | undefined =>
   value === row.default && !hasEffectWhenSet(row) ? undefined : value
 
@@ -123,7 +123,7 @@ type EnumCellProps = {
 }
 
 function EnumCell({ row, label, value, index, changed, onFocus }: EnumCellProps) {
-  // Where to set a word counts, be it the default one, not to set it is a choice of its own.
+  // If explicitly setting the default has an effect, "not set" is a separate option.
   const unset = hasEffectWhenSet(row) ? '' : undefined
   return (
     <select
@@ -146,10 +146,10 @@ function EnumCell({ row, label, value, index, changed, onFocus }: EnumCellProps)
   )
 }
 
-/** Numbers of replicas, where a release takes them beside its words. */
+/** Replica counts, for releases that accept integers as well as the named values. */
 const REPLICA_COUNTS = ['2', '3']
 
-/** What can be picked: the words, what else the release takes of a partition, and what is set already, be it refused. */
+/** The named values, replica counts if a topic setting accepts them, and the current value even if Kafka rejects it. */
 function optionsFor({ words = [], orInteger, component }: SettingRow, value: Value): readonly string[] {
   const offered = orInteger && component === 'topic' ? [...words, ...REPLICA_COUNTS] : words
   const set = String(value).trim()
@@ -157,7 +157,7 @@ function optionsFor({ words = [], orInteger, component }: SettingRow, value: Val
   return isOffered ? offered : [...offered, set]
 }
 
-/** `2.7`, `draft`. */
+/** For example, `2.7` or `draft`. */
 export function shortReleaseLabel({ kafka }: Variant): string {
   const release = releaseById(kafka)
   return release?.draft ? 'draft' : (release?.label ?? kafka)

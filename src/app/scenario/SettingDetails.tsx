@@ -23,7 +23,7 @@ type SettingDetailsProps = {
   readonly several: boolean
 }
 
-/** The setting in hand: slider, help, default, range, source, and what Kafka makes of the value. */
+/** Details of the selected setting: slider, help, default, range, source and validation messages. */
 export function SettingDetails({ name, variant, index, several }: SettingDetailsProps) {
   const component = useComponent()
   const row = settingOf(variant.kafka, name, component)
@@ -91,11 +91,14 @@ type InAllProps = {
   readonly row: SettingRow
   readonly value: Value
   readonly unit: string
-  /** The variant that has the value. */
+  /** The variant that the value is copied from. */
   readonly index: number
 }
 
-/** Takes the value in hand over into every variant whose release has the setting, as one step; nothing where all have it. */
+/**
+ * Copies the value to every variant whose release has the setting, as one undo step. Hidden if they all have that
+ * value.
+ */
 function SetInAll({ row: { key, component }, value, unit, index }: InAllProps) {
   const scenario = useAppState((state) => state.draft.scenario)
   const inAll = (before: Scenario) =>
@@ -120,7 +123,7 @@ function SetInAll({ row: { key, component }, value, unit, index }: InAllProps) {
   )
 }
 
-/** What Kafka makes of the value, where it does not take it as it stands, and of other settings because of it. */
+/** Kafka's validation messages for this setting, and for other settings that it affects. */
 function ValidationMessages({ variant, name }: { readonly variant: Variant; readonly name: string }) {
   const component = useComponent()
   const { fields } = validateWithMessages(variant.kafka, variant.config[component] ?? {}, component)
@@ -164,7 +167,7 @@ function SettingSlider({ row, variant, index, value }: SliderProps) {
   )
 }
 
-/** Whether a sentence names a setting, and not only one whose key holds that key's letters. */
+/** Whether a sentence contains a setting's key as a whole word, not as part of a longer key. */
 export function mentionsSetting(sentence: string, key: string): boolean {
   const words = sentence.split(/[^\w.]+/).map((word) => word.replace(/\.$/, ''))
   return words.includes(key)

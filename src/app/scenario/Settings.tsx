@@ -20,7 +20,7 @@ import { mentionsSetting, SettingDetails } from './SettingDetails.tsx'
 /** One cell of the table. */
 type Cell = { readonly key: string; readonly variant: number }
 
-/** A row a setting, a column a variant. The setting in hand shows its slider, its default, its range and what it is for. */
+/** The settings table, with a row per setting and a column per variant. The selected setting shows its details. */
 export function Settings() {
   const scenario = useAppState((state) => state.draft.scenario)
   const { variants } = scenario
@@ -62,7 +62,7 @@ export function Settings() {
   )
 }
 
-/** What is always shown, and what is folded away until somebody has turned it. */
+/** Splits the keys into common and advanced settings. A setting that any variant sets counts as common. */
 function splitAdvanced(keys: readonly string[], scenario: Scenario): [string[], string[]] {
   const { variants, world } = scenario
   const component = componentOf(world.workload)
@@ -72,7 +72,7 @@ function splitAdvanced(keys: readonly string[], scenario: Scenario): [string[], 
   return [keys.filter((key) => !isRare(key)), keys.filter(isRare)]
 }
 
-/** The last variant that has the first setting. */
+/** The default selection: the first setting, in the last variant that has it. */
 function firstCell(keys: readonly string[], variants: readonly Variant[], component: Component): Cell | undefined {
   const [key] = keys
   if (key === undefined) return undefined
@@ -97,7 +97,7 @@ function Head({ variants }: { readonly variants: readonly Variant[] }) {
   )
 }
 
-/** How many settings are set, and the way back to Kafka's defaults. */
+/** The number of changed settings and a button that restores Kafka's defaults. */
 function ResetAll({ scenario }: { readonly scenario: Scenario }) {
   const component = componentOf(scenario.world.workload)
   const set = scenario.variants.reduce((sum, { config }) => sum + Object.keys(config[component] ?? {}).length, 0)
@@ -163,7 +163,7 @@ function Rows({ name, variants, inHand, onChoose }: RowsProps) {
 
 type SettingErrorsProps = { readonly name: string; readonly variant: number; readonly columns: number }
 
-/** What is wrong with a value, and what Kafka refuses of another setting because of it. */
+/** The error for a setting's value, and the errors that it causes in other settings. */
 function SettingErrors({ name, variant, columns }: SettingErrorsProps) {
   const component = useComponent()
   const path = settingPath(variant, name, component)

@@ -12,7 +12,7 @@ import { SeedControl } from './WorldFields.tsx'
 
 type Props = { readonly variant: Variant; readonly index: number }
 
-/** What only one variant sees: whatever is set to something else than in the common world. */
+/** The form for one variant's overrides of the shared world. */
 export function VariantWorld({ variant, index }: Props) {
   const scenario = useAppState((state) => state.draft.scenario)
   const { world: common, seed } = scenario
@@ -98,7 +98,7 @@ export function VariantWorld({ variant, index }: Props) {
   )
 }
 
-/** The kernel of a variant, for its form: the common one until something is changed. */
+/** Binds the kernel form to a variant. The variant uses the shared kernel until it is edited. */
 function variantKernelBinding(scenario: Scenario, variant: Variant, index: number): KernelBinding {
   const { kernel: common, latency } = scenario.world
   const kernelIn = ({ variants, world }: Scenario) => variants[index]?.world?.kernel ?? world.kernel
@@ -138,7 +138,7 @@ function JitterOverride({ on, changed, index }: JitterProps) {
 
 type FaultsProps = Props & { readonly scenario: Scenario }
 
-/** Each fault of the world, to be switched for this variant alone. */
+/** Enables or disables each fault for this variant only. */
 function FaultOverrides({ scenario, variant, index }: FaultsProps) {
   const { faults, nodes } = scenario.world
   const switched = variant.world?.faults ?? []

@@ -18,7 +18,7 @@ import { VariantWorld } from './VariantWorld.tsx'
 
 const LazyBehavior = lazy(() => import('./Behavior.tsx'))
 
-/** The answers that stand side by side: their names, their releases, and what else sets them apart. */
+/** The list of variants, with their names, releases and overrides. */
 export function Variants() {
   const variants = useAppState((state) => state.draft.scenario.variants)
   const section = useRef<HTMLElement>(null)
@@ -59,7 +59,7 @@ export function Variants() {
   )
 }
 
-/** Adds the newest release that no variant is yet. */
+/** Adds a variant with the newest non-draft release that is not in use yet. */
 export function addNextVariant(): void {
   edit((scenario) => {
     const taken = scenario.variants.map((variant) => variant.kafka)
@@ -112,11 +112,11 @@ function VariantLine({ variant, index, alone, onRemove }: LineProps) {
   )
 }
 
-/** Takes a typed name over, without the characters that a link may not carry. */
+/** Sets a variant's name, dropping characters that are not allowed in a link. */
 const rename = (index: number, name: string): void =>
   edit((scenario) => setVariantName(scenario, index, sanitizeText(name)), `name ${index}`)
 
-/** Kafka's version as a switch. Releases that cannot be chosen are named all the same, with the reason. */
+/** Selects the Kafka release. Unsupported releases are listed as disabled, with the reason. */
 function ReleasePicker({ variant, index }: Pick<LineProps, 'variant' | 'index'>) {
   const lab = useAppState((state) => state.draft.scenario.lab)
   const { releases, releaseNotes, notOffered } = labOf({ lab }).form
@@ -153,7 +153,7 @@ function ReleasePicker({ variant, index }: Pick<LineProps, 'variant' | 'index'>)
 
 type ToolsProps = { readonly variant: Variant; readonly index: number }
 
-/** What a variant has besides its settings: the rules of its release, its own world, and both as chips where they differ. */
+/** Buttons that open a variant's behavior and world forms, and chips for its overrides. */
 function Tools({ variant, index }: ToolsProps) {
   const letter = letterOf(index)
   const lab = useAppState((state) => state.draft.scenario.lab)
@@ -206,7 +206,7 @@ function Tools({ variant, index }: ToolsProps) {
   )
 }
 
-/** Changed rules that a release of another procedure does not have went with the one before: said until the next edit. */
+/** Lists the overridden switches that the newly selected release does not have. Shown until the next edit. */
 function DroppedSwitches({ variant, index }: ToolsProps) {
   const before = useAppState((state) => state.past.at(-1)?.scenario.variants)
   const count = useAppState((state) => state.draft.scenario.variants.length)
@@ -226,7 +226,7 @@ function DroppedSwitches({ variant, index }: ToolsProps) {
   )
 }
 
-/** A name that says what differs, for a variant whose name says nothing of it. */
+/** Suggests a name that describes the variant's overrides, if its current name does not. */
 function NameSuggestion({ variant, index }: ToolsProps) {
   const scenario = useAppState((state) => state.draft.scenario)
   const name = suggestedName(scenario, variant, index)
@@ -247,7 +247,7 @@ function NameSuggestion({ variant, index }: ToolsProps) {
 
 type OverrideChipsProps = ToolsProps & { readonly part: RefObject<HTMLElement | null> }
 
-/** What a variant changes besides its settings: its world, and rules of its release. */
+/** A removable chip for each world or behavior override of a variant. */
 function OverrideChips({ variant, index, part }: OverrideChipsProps) {
   const scenario = useAppState((state) => state.draft.scenario)
   const goToNext = useFocusAfterRemoval(part, '.differences button', '.variant-tools button')

@@ -10,7 +10,7 @@ import { type Change, edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { undo } from '../state/undo.ts'
 
-/** Faults of brokers that are not there are kept, and do nothing. */
+/** A notice about faults on nodes that do not exist. Such faults are kept but have no effect. */
 export function OrphanedFaultsNotice() {
   const waiting = useAppState((state) => orphanedFaultCount(state.draft.scenario.world))
   const before = useAppState(({ past }) => past.at(-1)?.scenario.world)
@@ -43,7 +43,7 @@ const orphanedFaultCount = ({ faults, nodes }: WorldData): number =>
 const SEED_HELP =
   'Where the dice begin: which node is drawn first, and how jitter falls. The same seed gives the same run.'
 
-/** The next seed in an order that looks like none. */
+/** Added to a seed to get the next one, so that the sequence looks random. */
 const SEED_STRIDE = 2_654_435_761
 
 type SeedProps = Pick<Parameters<typeof NumberControl>[0], 'path' | 'usual' | 'changed' | 'reset'> & {
@@ -53,7 +53,7 @@ type SeedProps = Pick<Parameters<typeof NumberControl>[0], 'path' | 'usual' | 'c
   readonly change: (seed: number) => Change
 }
 
-/** The seed of the dice, and the way to another one. */
+/** The random seed, with a button that picks another one. */
 export function SeedControl({ seed, label = 'Seed', help = SEED_HELP, ...rest }: SeedProps) {
   return (
     <NumberControl {...rest} name="Seed" label={label} field="seed" value={seed} help={help}>
@@ -69,7 +69,7 @@ export function SeedControl({ seed, label = 'Seed', help = SEED_HELP, ...rest }:
   )
 }
 
-/** How long the run is. `most`: where its slider ends, in ms. */
+/** The length of the run. `most` is the slider's maximum, in ms. */
 export function RunLengthControl({ until, most }: { readonly until: number; readonly most: number }) {
   return (
     <NumberControl

@@ -1,4 +1,4 @@
-// What a variant has of its own besides its settings, as chips and as a name.
+// Describes a variant's world and behavior overrides, for chips and suggested names.
 
 import { changedSysctls } from '../../kafka/kernel/edit.ts'
 import { sysctlNames, sysctlsOf } from '../../kafka/kernel/sysctls.ts'
@@ -15,14 +15,14 @@ import { kernelSummary } from './Kernel.tsx'
 
 type OverrideChip = {
   readonly key: string
-  /** On a chip. */
+  /** The text of the chip. */
   readonly text: string
-  /** In a name. */
+  /** The short form for a variant's name. */
   readonly short: string
   readonly drop: Change
 }
 
-/** What a variant changes besides its settings: its world, and rules of its release. */
+/** A variant's overrides of the world, faults and behavior switches. Settings are not included. */
 export const overrideChipsOf = (scenario: Scenario, variant: Variant, index: number): readonly OverrideChip[] => [
   ...worldChips(scenario, variant, index),
   ...faultChips(scenario, variant, index),
@@ -44,7 +44,9 @@ function worldChips({ world: common }: Scenario, { world = {} }: Variant, index:
   )
 }
 
-/** `tcp_syn_retries 2`: what differs from the common kernel; `Linux 3.7 to 6.4` where all of it does. */
+/**
+ * Describes how a kernel differs from the shared one: `tcp_syn_retries 2`, or `Linux 3.7 to 6.4` for another release.
+ */
 function describeKernelOverride(kernel: Kernel, common: Kernel): string {
   if (!('release' in kernel)) return `kernel ${kernelSummary(kernel)}`
   if (!('release' in common) || common.release !== kernel.release) return kernelSummary(kernel)
@@ -79,17 +81,17 @@ function switchChips(variant: Variant, index: number): OverrideChip[] {
   })
 }
 
-/** `yes`, `oldest attempt`. */
+/** For example, `yes` or `oldest attempt`. */
 export const formatSwitchValue = (value: string | boolean | undefined): string =>
   value === true ? 'yes' : value === false ? 'no' : String(value)
 
-/** `last visited` says enough; of a yes or no it takes the rule, too, and of a `none`. */
+/** A value such as `last visited` is clear by itself. Booleans and `none` also need the switch's label. */
 const shortSwitchText = (name: SwitchName, value: string | boolean | undefined): string =>
   typeof value === 'string' && value !== 'none' ? value : `${switchNamed(name).label}: ${formatSwitchValue(value)}`
 
 /**
- * A name that says what differs: `Kafka 2.7, last visited`. undefined: nothing differs, the name says so already or is somebody's own
- * words, or there is no room for it.
+ * A name that describes the overrides, such as `Kafka 2.7, last visited`. Undefined if there are none, the current name
+ * already mentions the first one or is a custom name, or the suggestion is too long.
  */
 export function suggestedName(scenario: Scenario, variant: Variant, index: number): string | undefined {
   const [first, ...more] = overrideChipsOf(scenario, variant, index)

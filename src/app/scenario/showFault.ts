@@ -1,9 +1,9 @@
-// From a fault on the picture to its parts in the list, which may stand behind a tab or in a sheet.
+// Opens a fault's form from the timeline. The fault list may be in an inactive tab or a closed dialog.
 
 let pendingFault: number | undefined
 let showInList: ((fault: number) => void) | undefined
 
-/** Shows the parts of a fault; where the list is out of sight, opens what it stands in first. */
+/** Shows a fault's fields, opening the scenario panel first if needed. */
 export function openFault(fault: number): void {
   if (showInList) return showInList(fault)
   pendingFault = fault
@@ -11,7 +11,7 @@ export function openFault(fault: number): void {
   way?.click()
 }
 
-/** The list came into the page: it shows a fault if one was asked for. The answer tells that the list is gone. */
+/** Called when the fault list mounts. Shows the pending fault, if any. Returns a function to call on unmount. */
 export function registerFaultList(showFault: (fault: number) => void): () => void {
   showInList = showFault
   if (pendingFault !== undefined) showFault(pendingFault)

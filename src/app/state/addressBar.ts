@@ -1,4 +1,4 @@
-// The address bar follows the page, and the page follows the address bar. A link carries the question and where its reader looks.
+// Keeps the URL and the app state in sync in both directions. A link contains the scenario and the view.
 
 import { clipRange, sameRange } from '../../core/range.ts'
 import { labs } from '../../labs/index.ts'
@@ -10,26 +10,29 @@ import { expectNewScenario } from './run.ts'
 import { type AppState, appState, type Range, setAppState, useAppState } from './state.ts'
 import { replaceScenario } from './undo.ts'
 
-/** A drag writes no address; a pause does. */
+/** Avoids updating the URL at every step of a drag. */
 const DEBOUNCE_MS = 300
 
 let debounceTimer: ReturnType<typeof setTimeout> | undefined
-/** What the address bar holds by our own hand. */
+/** The URL fragment that this module last wrote or loaded. */
 let lastFragment: string | undefined
 
 const fragment = (): string => location.hash.slice(1)
 
-/** A part of the run in whole milliseconds, as far as it lies within the run; undefined: none of it does. */
+/** Rounds a range outward to whole milliseconds and clips it to the run. Undefined if it is outside the run. */
 const roundedRange = ({ from, to }: Range, until: number): Range | undefined =>
   clipRange({ from: Math.floor(from), to: Math.ceil(to) }, until)
 
-/** The part that was chosen: not that which a run opens with by itself, and all of it where it opens with a part. */
+/**
+ * The range to store in a link. The automatic initial range is omitted. If there is one and the user zoomed all the way
+ * out, the whole run is stored explicitly.
+ */
 function rangeForLink(range: AppState['range'], opens: AppState['opens'], until: number): Range | undefined {
   if (opens === undefined || opens === 'to come') return range && roundedRange(range, until)
   return range === opens ? undefined : roundedRange(range ?? { from: 0, to: until }, until)
 }
 
-/** Where the visitor looks, as a link carries it: only what was chosen, and only what the question has. */
+/** The view to store in a link. It has only what the user chose and what is valid for the scenario. */
 function viewOf({
   range,
   opens,
@@ -61,16 +64,16 @@ function withView({ view: _, ...scenario }: Scenario, view: View | undefined): S
   return view === undefined ? scenario : { ...scenario, view }
 }
 
-/** The question with what its reader sees of it. */
+/** The current scenario, including the view. */
 export const scenarioWithView = (state: AppState): Scenario => withView(state.draft.scenario, viewOf(state))
 
-/** The link of what is on the screen, without the leading #. */
+/** The link to the current scenario and view, without the leading #. */
 export const linkOf = (state: AppState): string => encode(scenarioWithView(state))
 
-/** Whether a link of that length should be offered at all. */
+/** Whether a link is within the length limit. */
 export const fitsLink = (link: string): boolean => link.length <= limits.linkLength
 
-/** Takes the place in a run that a scenario brings along, and gives the scenario without it. */
+/** Applies a scenario's view to the app state and returns the scenario without it. */
 function applyView(scenario: Scenario): Scenario {
   const { view } = scenario
   const asked = view?.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
@@ -78,9 +81,9 @@ function applyView(scenario: Scenario): Scenario {
   const brush = view?.brush && { from: view.brush[0], to: view.brush[1] }
   setAppState({
     range,
-    // What nobody has chosen is chosen by the run.
+    // Without a stored view, the run determines the initial range.
     opens: view === undefined ? 'to come' : undefined,
-    // Who looks into what is marked has zoomed into it.
+    // A visible range that equals the marked range counts as a zoom into it.
     trail: range && sameRange(range, brush) ? [range] : [],
     brush,
     playhead: view?.playhead,
@@ -96,13 +99,13 @@ function applyView(scenario: Scenario): Scenario {
 
 const reportLinkError = (problem: string): void => setAppState({ trouble: { kind: 'link', what: problem } })
 
-/** Says that the scripts of a lab did not arrive. */
+/** Reports that a lab's scripts failed to load. */
 export function reportLoadError(error: unknown): void {
   const why = error instanceof Error ? error.message : String(error)
   reportLinkError(`A part of the page could not be loaded: ${why}. Reload the page.`)
 }
 
-/** What a link stands for, once the labs that it takes are loaded; an empty one for the first preset. */
+/** Loads the labs that a link needs and decodes it. An empty link gives the first preset. */
 async function resolveLink(link: string): Promise<Decoded> {
   const needed = labsInLink(link)
   await Promise.all((needed.length > 0 ? needed : [labs[0].name]).map(loadLabPage))
@@ -116,7 +119,7 @@ async function resolveLink(link: string): Promise<Decoded> {
 
 const firstPreset = (): Scenario => allPresets()[0]?.scenario as Scenario
 
-/** Opens the question of the address, or the first preset. It is nobody's edit, so it cannot be undone. */
+/** Opens the scenario in the URL, or the first preset. This adds no undo step. */
 export async function openInitialUrl(): Promise<void> {
   lastFragment = fragment()
   const decoded = await resolveLink(lastFragment)
@@ -125,7 +128,10 @@ export async function openInitialUrl(): Promise<void> {
   if ('problem' in decoded) reportLinkError(decoded.problem)
 }
 
-/** Loads what somebody put into the address bar, or went back to. A bad link leaves the page as it is, and says so. */
+/**
+ * Loads the URL after the user edits it or navigates in the history. An invalid link shows an error, and leaves the
+ * page unchanged unless part of it is usable.
+ */
 async function handleUrlChange(): Promise<void> {
   const asked = fragment()
   if (asked === lastFragment) return
@@ -138,14 +144,14 @@ async function handleUrlChange(): Promise<void> {
   if ('problem' in decoded) reportLinkError(decoded.problem)
 }
 
-/** Opens another question, with the place in it that it brings along. */
+/** Opens another scenario and applies its view. */
 function openScenario(scenario: Scenario): void {
   expectNewScenario()
   replaceScenario(withView(scenario, undefined))
   applyView(scenario)
 }
 
-/** Opens another question as a place of its own in the browser's history: back leads here again. */
+/** Opens a scenario as a new browser history entry, so that Back returns to the current one. */
 export function navigateToScenario(scenario: Scenario): void {
   writeUrl()
   history.pushState(null, '', `#${encode(scenario)}`)
@@ -157,17 +163,17 @@ function writeUrl(): void {
   clearTimeout(debounceTimer)
   const link = linkOf(appState())
   if (!fitsLink(link) || link === lastFragment) return
-  // Another link has just been put there, and has yet to be told of: it is not to be written over.
+  // The URL has just changed and its event has not been handled yet. Do not overwrite it.
   if (lastFragment !== undefined && fragment() !== lastFragment) return
   history.replaceState(null, '', `#${link}`)
   lastFragment = fragment()
 }
 
-/** From now on the address bar follows, after a short pause, and is followed. */
+/** Starts syncing the URL and the app state. Returns a function that stops it. */
 export function startUrlSync(): () => void {
   const stop = useAppState.subscribe((now, before) => {
     const edited = now.draft.scenario !== before.draft.scenario
-    // While it plays, the cursor writes no address; an edit does.
+    // During playback, only edits update the URL.
     if (!edited && (now.playing || sameView(now, before))) return
     clearTimeout(debounceTimer)
     debounceTimer = setTimeout(writeUrl, DEBOUNCE_MS)

@@ -1,15 +1,15 @@
-// Where neighbouring variants differ: worked out when somebody asks, at once for runs of a usual length, else in pieces between which
-// the page goes on.
+// Compares adjacent variants on demand. Typical runs are compared at once. Long runs continue in slices, so that the
+// page stays responsive.
 
 import { Comparison } from '../../results/firstDifference.ts'
 import type { Run } from './state.ts'
 
-/** Events that are compared while the page waits: a few milliseconds. */
+/** The number of events compared synchronously. This takes a few milliseconds. */
 const MAX_SYNC_EVENTS = 20_000
 
 const cache = new WeakMap<Run, readonly Comparison[]>()
 
-/** Each variant compared with the next. In a long run they may not be done yet. */
+/** The comparison of each variant with the next. For a long run, they may not be done yet. */
 export function comparisonsOf(run: Run): readonly Comparison[] {
   const found = cache.get(run)
   if (found) return found

@@ -1,4 +1,4 @@
-// Every change of the question by hand: what is accepted runs at once, texts that are no value stay beside the field.
+// User edits of the scenario. A valid edit runs immediately. Invalid input stays in its field.
 
 import type { Kernel } from '../../kafka/kernel/types.ts'
 import { componentOf, labOf } from '../../labs/lab.ts'
@@ -10,13 +10,16 @@ import { commitDraft } from './undo.ts'
 
 export type Change = (scenario: Scenario) => Scenario
 
-/** The question after a change; the same object where the change changes nothing, so that there is nothing to undo. */
+/** Applies a change. Returns the same object if nothing changed, so that no undo step is added. */
 export function applyChange(scenario: Scenario, change: Change): Scenario {
   const after = change(scenario)
   return after === scenario || JSON.stringify(after) === JSON.stringify(scenario) ? scenario : after
 }
 
-/** Changes the question. `gesture` names a drag or a typed field whose edits belong together until `settle`. */
+/**
+ * Edits the scenario. `gesture` identifies a drag or a field. Its edits form one undo step until `endGesture` is
+ * called.
+ */
 export function edit(change: Change, gesture?: string): void {
   const { draft } = appState()
   const scenario = renameOutdatedVariants(draft.scenario, applyChange(draft.scenario, change))
@@ -25,7 +28,10 @@ export function edit(change: Change, gesture?: string): void {
   commitDraft({ scenario, slips: remainingInvalidInputs({ ...draft, slips }, scenario) }, gesture)
 }
 
-/** The slips whose field still is what it was: where a fault or a variant came or went, others have taken its number. */
+/**
+ * Keeps the invalid inputs whose path still refers to the same field. Adding or removing a fault or variant shifts the
+ * indexes.
+ */
 function remainingInvalidInputs({ scenario: before, slips }: Draft, after: Scenario): Draft['slips'] {
   const moved = [
     ...(before.world.nodes.length !== after.world.nodes.length ? ['world.nodes.', 'world.workload.links.'] : []),
@@ -46,11 +52,11 @@ function staleWorkloadPaths(before: Workload, after: Workload): string[] {
   return componentOf(before) === componentOf(after) ? ['world.workload.'] : ['world.workload.', 'variants.']
 }
 
-/** What a kernel has fields for. */
+/** A key that is equal for kernels with the same form fields. */
 const kernelFormKey = (kernel: Kernel): string =>
   'release' in kernel ? kernel.release : String(kernel.giveUpAfter === null)
 
-/** Of what a variant had of its own, what it has as the others now, and a kernel that is of another kind. */
+/** The path prefixes that become stale when a variant's override is removed or its kernel changes kind. */
 function staleVariantPaths({ world: before = {} }: Variant, after: Variant | undefined, index: number): string[] {
   const { kernel } = after?.world ?? {}
   const another = before.kernel && kernel && kernelFormKey(before.kernel) !== kernelFormKey(kernel)
@@ -62,10 +68,10 @@ function staleVariantPaths({ world: before = {} }: Variant, after: Variant | und
   )
 }
 
-/** The drag or the typing is over: the next edit is a step of its own. */
+/** Ends the current drag or typing, so that the next edit is a new undo step. */
 export const endGesture = (): void => setAppState({ gesture: undefined })
 
-/** Takes back all that a gesture which is not over yet has changed, as if it had never begun. */
+/** Reverts a gesture that is still in progress and removes its undo step. */
 export function cancelGesture(gesture: string): void {
   const { draft, past, gesture: last } = appState()
   const before = past.at(-1)
@@ -74,14 +80,14 @@ export function cancelGesture(gesture: string): void {
   if (before.scenario !== draft.scenario) requestRun()
 }
 
-/** The slips but for the one at a path. */
+/** The invalid inputs without the one at `path`. */
 export function withoutInvalidInput(slips: Draft['slips'], path: string): Draft['slips'] {
   if (!Object.hasOwn(slips, path)) return slips
   const { [path]: _, ...rest } = slips
   return rest
 }
 
-/** Throws a text away that stands for no value; the field shows the value in force again. */
+/** Discards invalid input, so that the field shows the current value again. */
 export function discardInvalidInput(path: string): void {
   const { draft } = appState()
   const slips = withoutInvalidInput(draft.slips, path)

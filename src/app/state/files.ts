@@ -1,4 +1,4 @@
-// A question as a file: for those that are too long for a link.
+// Scenario files, for scenarios that are too long for a link.
 
 import { loadAllLabPages } from '../../labs/loadPage.ts'
 import { fromFile, toFile } from '../../scenario/file.ts'
@@ -8,12 +8,12 @@ import { appState, setAppState } from './state.ts'
 
 const reportFileError = (what: string): void => setAppState({ trouble: { kind: 'link', what } })
 
-/** Opens a question from a file, or says what is wrong with it. */
+/** Opens a scenario file, or reports why it is invalid. */
 export async function openFile(file: File): Promise<void> {
   if (file.size > limits.fileBytes) {
     return reportFileError(`This file holds ${file.size} bytes; ${limits.fileBytes} are possible. Nothing was opened.`)
   }
-  // Its text alone tells which lab it is about.
+  // The file's lab is not known until it is parsed.
   try {
     await loadAllLabPages()
   } catch (error) {
@@ -27,5 +27,5 @@ export async function openFile(file: File): Promise<void> {
   reportFileError(`${where}${first?.what ?? ''} ${first?.hint ?? ''}${rest} Nothing of this file was opened.`)
 }
 
-/** The question on the screen as the text of a file. */
+/** The current scenario and view, serialized for a file. */
 export const fileText = (): string => toFile(scenarioWithView(appState()))

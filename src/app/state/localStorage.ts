@@ -1,8 +1,9 @@
-// What stays with this browser: the theme, whether letters are keys, and what was found of promises. A browser may refuse; then it is forgotten with the page.
+// Stores the theme, the letter shortcut preference and promise search results in localStorage. If the browser denies
+// access, they last only until the page closes.
 
 const prefix = 'timeout-lab.'
 
-/** What was remembered under a name, undefined where nothing was or the browser keeps nothing. */
+/** The stored text, or undefined if there is none or storage is unavailable. */
 export function readStored(name: string): string | undefined {
   try {
     return localStorage.getItem(prefix + name) ?? undefined
@@ -11,11 +12,11 @@ export function readStored(name: string): string | undefined {
   }
 }
 
-/** Keeps a text under a name, where the browser lets it. */
+/** Stores a text if storage is available. */
 export function writeStored(name: string, text: string): void {
   try {
     localStorage.setItem(prefix + name, text)
   } catch {
-    // Private windows may refuse; the page works all the same.
+    // Private windows may deny access. The page works without storage.
   }
 }

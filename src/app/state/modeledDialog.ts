@@ -1,23 +1,23 @@
-// What a visitor reads beside the run: the page "What is modelled", open at a setting, a fault or a chapter. It never changes a run.
+// The state of the "What is modeled" dialog. It never affects a run.
 
 import { create } from 'zustand'
 
 type ModeledDialogState = {
-  /** What it is opened at, empty: its beginning; undefined: it is closed. */
+  /** The entry that the dialog opens at. Empty means the top, and undefined means closed. */
   readonly modelled: string | undefined
 }
 
-/** In an address before the question: `?modelled=request.timeout.ms#c1...`. */
+/** The query parameter that opens the dialog: `?modelled=request.timeout.ms#c1...`. */
 const QUERY_PARAMETER = 'modelled'
 
 export const useModeledDialog = create<ModeledDialogState>()(() => ({
   modelled: new URLSearchParams(location.search).get(QUERY_PARAMETER) ?? undefined,
 }))
 
-/** Opens the page. `at`: the setting, fault, knob or chapter that is asked for. */
+/** Opens the dialog. `at` is the setting, fault, switch or chapter to scroll to. */
 export const openModeledDialog = (at = ''): void => useModeledDialog.setState({ modelled: at })
 
-/** Closes it; an address that had opened it does so no more. */
+/** Closes the dialog and removes its query parameter from the URL. */
 export function closeModeledDialog(): void {
   useModeledDialog.setState({ modelled: undefined })
   const url = new URL(location.href)

@@ -1,9 +1,9 @@
-// What follows from a run, worked out when it is first asked for and remembered with the run.
+// Helpers for values derived from a run.
 
 import type { Trace } from '../../core/trace/trace.ts'
 import type { Run } from './state.ts'
 
-/** A function of a run that is worked out once a run. */
+/** Memoizes a function per run. */
 export function memoizePerRun<T>(work: (run: Run) => T): (run: Run) => T {
   const known = new WeakMap<Run, { readonly result: T }>()
   return (run) => {
@@ -13,7 +13,7 @@ export function memoizePerRun<T>(work: (run: Run) => T): (run: Run) => T {
   }
 }
 
-/** Something for each pair of neighbouring variants. */
+/** Maps each pair of adjacent variants to a value, dropping undefined results. */
 export function mapAdjacentVariants<T>(
   answers: Run['answers'],
   gap: (traces: readonly Trace[], first: number) => T | undefined,

@@ -1,4 +1,4 @@
-// What follows from a run, worked out when it is first asked for and remembered with the run.
+// Results derived from a run. They are computed on first use and cached per run.
 
 import { timeOfRow } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
@@ -12,7 +12,10 @@ export const variantResultsOf: (run: Run) => readonly VariantResult[] = memoizeP
   answers.map(({ trace }, variant) => labOf(scenario).results.resultOf(trace, scenario, variant)),
 )
 
-/** When each variant had its headline; of a quorum, whose headline is no instant, the moment that it leads to. undefined: never. */
+/**
+ * The time at which each variant reached its headline, or undefined if it never did. For a headline that is not an
+ * instant, such as a quorum's, this is the time of its event.
+ */
 export const headlineTimes = (run: Run): (number | undefined)[] =>
   variantResultsOf(run).map(({ headline, of, row }, variant) => {
     const trace = run.answers[variant]?.trace
@@ -24,7 +27,7 @@ export const resultDifferencesOf: (run: Run) => readonly ResultDifference[] = me
   mapAdjacentVariants(answers, (traces, i) => labOf(scenario).results.difference(scenario, traces, i, i + 1)),
 )
 
-/** The range of one variant's headlines, undefined where no seed has one. */
+/** The range of a variant's headlines, or undefined if no seed reached one. */
 export function seedRangeOf(spread: SeedResults, variant: number): SeedRange | undefined {
   const all = spread.headlines[variant] ?? []
   const came = all.filter((headline) => headline !== undefined)

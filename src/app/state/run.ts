@@ -1,4 +1,5 @@
-// Between the question and the worker: asks at each accepted edit, takes the newest answer, and tells the page's root how far it is.
+// Sends the scenario to the worker after each valid edit and stores the latest result. Reports progress in data
+// attributes of the root element.
 
 import { runInputsOf } from '../../scenario/compile.ts'
 import { configRejectionsOf } from '../../scenario/configRejections.ts'
@@ -9,37 +10,43 @@ import { appState, type Run, setAppState } from './state.ts'
 import { selectionInNewRun } from './view/keepSelection.ts'
 import { initialRange } from './view/view.ts'
 
-/** How many seeds the range beside a headline covers. */
+/** The number of random seeds for the range shown next to a headline. */
 const SEEDS = 50
-/** A longer run is not run fifty times over unasked. */
+/** A run with this many rows or more is not repeated with other seeds. */
 const SEED_RUN_ROW_LIMIT = 30_000
-/** The question must have stood still so long before its seeds are run. */
+/** How long the scenario must stay unchanged before the other seeds are run. */
 const IDLE_MS = 350
 
 let workerClient: ReturnType<typeof createWorkerClient> | undefined
 let idleTimer: ReturnType<typeof setTimeout> | undefined
 let lastId = 0
-/** The question whose answer is under way. */
+/** The in-flight run request. */
 let pending: { readonly id: number; readonly scenario: Scenario; readonly edits: number } | undefined
 
 const setRootData = (name: 'ready' | 'asked' | 'drawn', value: number): void => {
   document.documentElement.dataset[name] = String(value)
 }
 
-/** Whether the question came from elsewhere, with a selected row of its own, and has not run yet. */
+/** Whether the scenario was just opened, with its own selection, and has not run yet. */
 let isNewScenario = false
 
-/** Another question comes, by a link or a preset: its selection is a row of its own run, and none of the one before. */
+/**
+ * Call before opening a link or preset. Its selection refers to its own run and must not be mapped from the previous
+ * one.
+ */
 export function expectNewScenario(): void {
   isNewScenario = true
 }
 
-/** Opens the worker. Everything else waits for `ask`. */
+/** Starts the worker. Nothing runs until a run is requested. */
 export function startWorker(open: typeof createWorkerClient = createWorkerClient): void {
   workerClient = open(receive)
 }
 
-/** Counts the edit and sends the question off. One that cannot be asked is said, and the last good run stays. */
+/**
+ * Counts the edit and sends the scenario to the worker. If it is invalid, reports the problems and keeps the last good
+ * run.
+ */
 export function requestRun(): void {
   const { draft, asked, trouble } = appState()
   const problems = configRejectionsOf(draft.scenario)
@@ -49,10 +56,10 @@ export function requestRun(): void {
   send(draft.scenario, asked + 1)
 }
 
-/** Sends the first question, which is nobody's edit. */
+/** Runs the initial scenario, which does not count as an edit. */
 export const requestFirstRun = (): void => send(appState().draft.scenario, 0)
 
-/** Asks the present question again, after a crash. */
+/** Runs the current scenario again after a crash. */
 export const retryRun = (): void => send(appState().draft.scenario, appState().asked)
 
 function send(scenario: Scenario, edits: number): void {
@@ -74,7 +81,7 @@ function receive(reply: WorkerResponse): void {
   const here = selectionInNewRun(isNewScenario ? undefined : last, run, selected)
   const before = isNewScenario ? undefined : baselineRun(last, scenario)
   isNewScenario = false
-  // Who had chosen what to see by then has it.
+  // Keep the range if the user has already chosen one.
   const range = opens === 'to come' && appState().range === undefined ? initialRange(run) : undefined
   const opening = opens === 'to come' && { opens: range, ...(range && { range }) }
   setAppState({ run, before, selected: here, ...opening, ...(trouble?.kind === 'crash' && { trouble: undefined }) })
@@ -82,7 +89,10 @@ function receive(reply: WorkerResponse): void {
   if (rows < SEED_RUN_ROW_LIMIT) idleTimer = setTimeout(requestSeeds, IDLE_MS)
 }
 
-/** What a run is compared with: the one before it, or before the gesture that it is a part of; all edits undone, none is left to compare. */
+/**
+ * The run to compare with: the previous one, or the one before the current gesture. Undefined once all edits are
+ * undone.
+ */
 function baselineRun(last: Run | undefined, scenario: Scenario): Run | undefined {
   const { before, past } = appState()
   if (past.length === 0) return undefined
@@ -109,12 +119,12 @@ function receiveSeeds(id: number, headlines: readonly (readonly (number | undefi
 }
 
 let resolveFirstResult: () => void = () => undefined
-/** Kept once the first run is here, or cannot come. */
+/** Resolves when the first run finishes or fails. */
 export const firstResult = new Promise<void>((resolve) => {
   resolveFirstResult = resolve
 })
 
-/** The picture of a run stands on the screen. */
+/** Records that the timeline has drawn a run. */
 export function reportDrawn(run: Run): void {
   if (document.documentElement.dataset.ready === undefined) setRootData('ready', 1)
   if (run.edits > 0) setRootData('drawn', run.edits)

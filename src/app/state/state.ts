@@ -1,4 +1,4 @@
-// What the page remembers: only what cannot be derived. What follows from a run is worked out beside it (derived.ts).
+// The app state. It holds only what cannot be derived. See results.ts and view.ts for derived values.
 
 import { create } from 'zustand'
 import type { Problem } from '../../core/problem.ts'
@@ -6,41 +6,41 @@ import type { Range } from '../../core/range.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { VariantOutput } from '../../worker/client.ts'
 
-/** A text in a field that stands for no value: kept as it was typed, while the last good value goes on to hold. */
+/** Field text that is not a valid value. It is kept as typed, while the last valid value remains in effect. */
 export type InvalidInput = { readonly text: string; readonly problem: Problem }
 
-/** What the visitor asks: a sound scenario, and by path the fields whose text is not a value yet. */
+/** The scenario being edited, which is always well formed, and any invalid input by field path. */
 export type Draft = { readonly scenario: Scenario; readonly slips: Readonly<Record<string, InvalidInput>> }
 
-/** The last good run: the question as it was asked, and the whole answer. */
+/** The last successful run: its scenario and the output of each variant. */
 export type Run = {
   readonly scenario: Scenario
   readonly answers: readonly VariantOutput[]
   readonly digest: number
   readonly tookMs: number
-  /** The number of edits that it holds. */
+  /** The number of accepted edits when the run was requested. */
   readonly edits: number
 }
 
-/** Headlines of the run's question under many seeds, by variant. */
+/** A scenario's headlines, by variant and seed. */
 export type SeedResults = {
   readonly scenario: Scenario
   readonly headlines: readonly (readonly (number | undefined)[])[]
 }
 
-/** A variant and a row of its trace. */
+/** Identifies an event by its variant and trace row. */
 export type EventRef = { readonly variant: number; readonly row: number }
 
-/** What went wrong outside the fields, as sentences. */
+/** An error that is shown as a page-level notice. */
 export type AppError =
   | { readonly kind: 'link'; readonly what: string }
   | { readonly kind: 'refused'; readonly problems: readonly Problem[] }
   | { readonly kind: 'crash'; readonly message: string; readonly at: number; readonly link: string }
 
-/** Two variants in one group of lanes, the upper one first. */
+/** Two variants drawn in one lane group, the upper one first. */
 export type Overlay = readonly [first: number, second: number]
 
-/** A lane that stands for many, opened: which, and from the how-manieth of those on. */
+/** The id of the expanded lane and the index of the first inner lane shown. */
 export type ExpandedLane = { readonly lane: string; readonly first: number }
 
 export type { Range }
@@ -49,39 +49,42 @@ export type AppState = {
   readonly draft: Draft
   readonly past: readonly Draft[]
   readonly future: readonly Draft[]
-  /** What is being dragged or typed: edits of one gesture are undone as one. */
+  /** The drag or typing in progress. The edits of one gesture form one undo step. */
   readonly gesture: string | undefined
-  /** How many edits were accepted. */
+  /** The number of accepted edits. */
   readonly asked: number
   readonly run: Run | undefined
-  /** The run as it was before the last edit, one gesture counting as one; undefined: nothing was edited since the question came. */
+  /** The run before the last edit or gesture. Undefined if nothing was edited since the scenario was opened. */
   readonly before: Run | undefined
   readonly spread: SeedResults | undefined
   readonly trouble: AppError | undefined
-  /** What the timelines show; undefined: the whole run. */
+  /** The visible time range. Undefined means the whole run. */
   readonly range: Range | undefined
-  /** The range that a run opened with by itself, which no link carries; to come: once the run is here; undefined: all of it, or a link's. */
+  /**
+   * The automatic initial range, which is not stored in links. It is 'to come' until the run arrives, and undefined if
+   * the whole run or a link's view is shown.
+   */
   readonly opens: Range | 'to come' | undefined
-  /** The stretches that were zoomed into one within the other: the way back out. */
+  /** The zoom history: nested ranges, outermost first. */
   readonly trail: readonly Range[]
-  /** The stretch that is marked on the axis; undefined: none. */
+  /** The range marked on the time axis, if any. */
   readonly brush: Range | undefined
-  /** The one cursor of timelines, list and transport; undefined: where the selection is. */
+  /** The cursor shared by the timeline, event list and playback bar. Undefined means the time of the selected event. */
   readonly playhead: number | undefined
-  /** The row whose reasons are shown; undefined: the one that decides the last variant's answer. */
+  /** The event that the Why panel explains. Undefined means the run's default selection. */
   readonly selected: EventRef | undefined
   readonly axis: 'elastic' | 'linear'
-  /** Two variants that are drawn in one group of lanes. */
+  /** Two variants drawn in one lane group. */
   readonly overlay: Overlay | undefined
-  /** The lane that is open, in each variant that has it. */
+  /** The expanded lane. It applies to every variant that has it. */
   readonly opened: ExpandedLane | undefined
-  /** The list shows only where neighbouring variants differ. */
+  /** Limits the event list to differences between adjacent variants. */
   readonly only: 'differences' | undefined
   readonly playing: boolean
-  /** Milliseconds of a viewer's time for a second of the run. */
+  /** Real milliseconds per simulated second. */
   readonly pace: number
   readonly theme: 'light' | 'dark'
-  /** Single letters act as keys; off for people whose speech software types them. */
+  /** Whether single-letter shortcuts are enabled. Speech input can trigger them by accident. */
   readonly letters: boolean
 }
 
@@ -104,7 +107,7 @@ const emptyScenario: Scenario = {
   variants: [],
 }
 
-/** A lab in which nothing has been asked yet. */
+/** The state before a scenario is loaded. */
 export const initialAppState: AppState = {
   draft: { scenario: emptyScenario, slips: {} },
   past: [],
@@ -131,7 +134,10 @@ export const initialAppState: AppState = {
   letters: true,
 }
 
-/** The store, as a hook for panels. Whatever changes it is a function of its own: edits.ts, running.ts, looking.ts, address.ts. */
+/**
+ * The store, as a React hook. Its actions are plain functions in edits.ts, run.ts, view.ts, addressBar.ts and the other
+ * modules of this folder.
+ */
 export const useAppState = create<AppState>()(() => initialAppState)
 
 export const appState = useAppState.getState

@@ -1,4 +1,4 @@
-// From one lab to another: each keeps the question that was asked in it last.
+// Switches between labs. Each lab keeps its last scenario.
 
 import { labOf } from '../../labs/lab.ts'
 import { loadLabPage } from '../../labs/loadPage.ts'
@@ -9,7 +9,7 @@ import { appState } from './state.ts'
 
 const lastScenarioByLab = new Map<string, Scenario>()
 
-/** Goes to a lab: to what was asked there last, else to its first preset. The browser's way back and undo both lead here again. */
+/** Opens a lab with its last scenario, or else its first preset. Both Back and undo return to the current lab. */
 export async function goToLab(name: string): Promise<void> {
   const { scenario } = appState().draft
   if (scenario.lab === name) return

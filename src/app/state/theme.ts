@@ -1,4 +1,4 @@
-// Light or dark: as the system asks until the visitor chooses, then as chosen.
+// The light or dark theme. It follows the system until the user chooses one.
 
 import { readStored, writeStored } from './localStorage.ts'
 import { appState, setAppState } from './state.ts'
@@ -10,7 +10,7 @@ function applyTheme(theme: Theme): void {
   setAppState({ theme })
 }
 
-/** Puts the theme on before the first paint, and follows the system as long as nothing was chosen. */
+/** Applies the theme before the first paint, and follows the system while the user has not chosen one. */
 export function initTheme(): void {
   initPrintTheme()
   const chosen = readStored('theme')
@@ -23,7 +23,7 @@ export function initTheme(): void {
   follow()
 }
 
-/** Paper is light. */
+/** Printing always uses the light theme. */
 function initPrintTheme(): void {
   window.addEventListener('beforeprint', () => {
     document.documentElement.dataset.theme = 'light'
@@ -33,14 +33,14 @@ function initPrintTheme(): void {
   })
 }
 
-/** The other theme, from now on. */
+/** Toggles the theme and stores the choice. */
 export function toggleTheme(): void {
   const theme = appState().theme === 'dark' ? 'light' : 'dark'
   writeStored('theme', theme)
   applyTheme(theme)
 }
 
-/** Whether single letters are keys, as it was left. */
+/** Restores the stored preference for single-letter shortcuts. */
 export const initLetterShortcuts = (): void => setAppState({ letters: readStored('letters') !== 'off' })
 
 export function setLetterShortcuts(on: boolean): void {

@@ -1,4 +1,4 @@
-// Texts typed into fields: a value goes into the question, anything else stays beside the field.
+// Handles text typed into fields.
 
 import { settingPath } from '../../kafka/settings/settings.ts'
 import type { Value } from '../../kafka/settings/types.ts'
@@ -9,7 +9,7 @@ import { applyChange, type Change, withoutInvalidInput } from './edits.ts'
 import { appState } from './state.ts'
 import { commitDraft } from './undo.ts'
 
-/** Takes what was read from a typed text: a value goes into the question, anything else stays beside the field. */
+/** Applies a parsed value to the scenario, or stores the text as invalid input. */
 export function applyInput<T>(path: string, text: string, parsed: Parsed<T>, change: (value: T) => Change): void {
   const { draft } = appState()
   if ('problem' in parsed) {
@@ -21,25 +21,28 @@ export function applyInput<T>(path: string, text: string, parsed: Parsed<T>, cha
   if (scenario !== draft.scenario || slips !== draft.slips) commitDraft({ scenario, slips }, path)
 }
 
-/** The question as it was before the typing in a field began: "10" must not take away on its way what "1" would. */
+/**
+ * The scenario before typing in this field began. Each keystroke applies to it, so typing "10" does not lose data at
+ * the intermediate "1".
+ */
 function beforeTyping(path: string): Scenario {
   const { draft, past, gesture } = appState()
   return (gesture === path ? past.at(-1) : undefined)?.scenario ?? draft.scenario
 }
 
-/** The question after a change of an earlier one; the present one where that comes to the same. */
+/** Applies a change to an earlier scenario. Returns the current scenario object if the result equals it. */
 function applyToEarlier(before: Scenario, change: Change): Scenario {
   const present = appState().draft.scenario
   const after = applyChange(before, change)
   return JSON.stringify(after) === JSON.stringify(present) ? present : after
 }
 
-/** What was typed into a field of the world. */
+/** Handles text typed into a field of the world. */
 export function applyFieldInput(field: FieldName, path: string, text: string, change: (value: number) => Change): void {
   applyInput(path, text, parseField(field, text, path), change)
 }
 
-/** What was typed into a settings field of a variant. */
+/** Handles text typed into a variant's setting. */
 export function applySettingInput(variant: number, key: string, text: string, change: (value: Value) => Change): void {
   const { variants, world } = appState().draft.scenario
   const of = variants[variant]

@@ -1,13 +1,12 @@
-// The question one after the other: a new draft runs at once, and all of it can be undone.
+// The undo history. Every change of the scenario starts a run.
 
 import type { Scenario } from '../../scenario/scenario.ts'
 import { requestRun } from './run.ts'
 import { appState, type Draft, setAppState } from './state.ts'
 
-/** Older states than these are forgotten. */
 const MAX_UNDO_STEPS = 200
 
-/** Takes a new draft over. Edits of one gesture (a drag, a word being typed) are one step of undo. */
+/** Makes a draft the current one. The edits of one gesture, such as a drag or typing in a field, form one undo step. */
 export function commitDraft(draft: Draft, gesture: string | undefined): void {
   const { draft: before, past, gesture: last, trouble } = appState()
   const goesOn = gesture !== undefined && gesture === last
@@ -22,7 +21,6 @@ export function commitDraft(draft: Draft, gesture: string | undefined): void {
   if (draft.scenario !== before.scenario) requestRun()
 }
 
-/** Back to how it was before the last edit. */
 export function undo(): void {
   const { draft, past, future } = appState()
   const before = past.at(-1)
@@ -31,7 +29,6 @@ export function undo(): void {
   if (before.scenario !== draft.scenario) requestRun()
 }
 
-/** Forward again to what was undone. */
 export function redo(): void {
   const { draft, past, future } = appState()
   const [after, ...rest] = future
@@ -40,7 +37,7 @@ export function redo(): void {
   if (after.scenario !== draft.scenario) requestRun()
 }
 
-/** Puts another question in place of the present one; that, too, can be undone. */
+/** Replaces the scenario and resets the view. The replacement can be undone. */
 export function replaceScenario(scenario: Scenario): void {
   setAppState({
     range: undefined,

@@ -3,7 +3,7 @@ import type { TimelineHandle } from '../../timeline/Timeline.tsx'
 import { useAppState } from '../state/state.ts'
 import { zoomOutTo } from '../state/view/markedRange.ts'
 
-/** The way back out of a zoom: the whole run, then each stretch that was zoomed into, one within the other. */
+/** The zoom history: the whole run, then each nested range that was zoomed into. */
 export function Breadcrumbs({ picture }: { readonly picture: TimelineHandle }) {
   const zoomed = useAppState((state) => state.range !== undefined)
   const trail = useAppState((state) => state.trail)
@@ -11,7 +11,7 @@ export function Breadcrumbs({ picture }: { readonly picture: TimelineHandle }) {
   if (!zoomed) return undefined
   const goTo = (nth: number) => {
     zoomOutTo(nth)
-    // The button may be gone now; the keys of the picture are at hand.
+    // The button may have been removed, so move the focus to the timeline.
     picture.focus()
   }
   const steps = [

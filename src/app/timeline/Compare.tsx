@@ -12,11 +12,11 @@ import { ribbonsOf } from './ribbons.ts'
 export type CompareProps = {
   readonly run: Run
   readonly picture: TimelineHandle | undefined
-  /** Told where neighbours part first, before the frame is drawn. */
+  /** Called before paint with the time of each pair's first difference. */
   readonly onParted: (parted: { readonly run: Run; readonly instants: readonly (number | undefined)[] }) => void
 }
 
-/** The tools by which neighbours are compared: the way to their first difference, and two of them in one group of lanes. */
+/** Tools that compare adjacent variants: go to the first difference, and overlay two variants. */
 export default function Compare({ run, picture, onParted }: CompareProps) {
   const comparisons = useComparisons(run)
   const instants = comparisons.map(({ firstDifference }) => firstDifference?.at)
@@ -52,7 +52,7 @@ export default function Compare({ run, picture, onParted }: CompareProps) {
   )
 }
 
-/** Flags and ribbons between the groups, as buttons over the picture. */
+/** Adds buttons for the first-difference flags and the ribbons between lane groups. */
 function useFlags(
   run: Run,
   picture: TimelineHandle | undefined,
@@ -85,7 +85,7 @@ function labeledRibbons(run: Run, instants: readonly (number | undefined)[]): re
   })
 }
 
-/** Goes to the answer of the second of a pair; from there, to that of the first. */
+/** Selects the headline event of the pair's second variant. If it is already selected, selects that of the first. */
 function goToHeadline(run: Run, pair: number): void {
   const verdicts = variantResultsOf(run)
   const places = [pair + 1, pair].map((variant) => ({ variant, row: verdicts[variant]?.row ?? -1 }))
@@ -101,11 +101,11 @@ const setOverlay = (overlay: Overlay | undefined): void => setAppState({ overlay
 
 const lettersOf = ([a, b]: Overlay): string => `${letterOf(a)} + ${letterOf(b)}`
 
-/** Which two neighbours lie in one group of lanes: a switch where there are two variants, a choice where there are more. */
+/** Selects the variants to overlay: a toggle for two variants, a drop-down list for more. */
 function OverlayPicker({ count }: { readonly count: number }) {
   const overlay = useAppState((state) => activeOverlay(state))
   const neighbours = Array.from({ length: count - 1 }, (_, i): Overlay => [i, i + 1])
-  // A link may overlay two that are no neighbours.
+  // A link may overlay two variants that are not adjacent.
   const pairs = overlay && !neighbours.some((pair) => isSame(overlay, pair)) ? [...neighbours, overlay] : neighbours
   const [only] = pairs
   if (only && pairs.length === 1) return <OverlaySwitch pair={only} on={overlay !== undefined} />

@@ -7,7 +7,7 @@ import { attachFaultLayer, canAddFault, type FaultLayerHandle } from './faultsOn
 
 type Props = { readonly picture: TimelineHandle | undefined }
 
-/** Faults by hand: it lays them over the picture, and its button begins a new one. */
+/** Adds the editable fault layer to the timeline and renders the button that adds a fault. */
 export default function FaultTool({ picture }: Props) {
   const [armed, setArmed] = useState(false)
   const room = useAppState((state) => canAddFault(state.draft.scenario))
@@ -28,7 +28,7 @@ export default function FaultTool({ picture }: Props) {
         title={`Press on a ${host}’s lane and drag. By key (N), it is put down at the playhead.`}
         disabled={!room}
         onClick={(event) => {
-          // A key presses without a pointer, and then there is nobody to draw.
+          // A keyboard click has no pointer to drag with, so add the fault at the cursor.
           if (event.detail === 0) hands.current?.putDown()
           else hands.current?.arm(!armed)
         }}
@@ -37,7 +37,7 @@ export default function FaultTool({ picture }: Props) {
         <span>fault</span>
       </button>
       {armed && (
-        // The layer says it to who does not see it.
+        // The fault layer announces this to screen readers.
         <span className="fault-hint" aria-hidden="true">
           Press on a {host}’s lane and drag; <span className="by-key">Esc ends</span>
           <span className="by-touch">+ again ends</span>

@@ -3,11 +3,11 @@ import type { Lane } from '../../core/lanes/lane.ts'
 import { useAppState } from '../state/state.ts'
 import { pageInnerLanes, toggleLane } from '../state/view/openLane.ts'
 
-/** What is pressed here is not pressed on the picture behind it, which does not listen through React. */
+/** Keeps pointer presses from reaching the timeline, which uses native listeners rather than React's. */
 const stopPointerPropagation = (element: HTMLElement | null): void =>
   element?.addEventListener('pointerdown', (event) => event.stopPropagation())
 
-/** Opens and closes a lane that stands for many; an open one shows so many at once, and the next ones are a press away. */
+/** Expands or collapses a lane and pages through its inner lanes. */
 export default function LaneOpener({ lane }: { readonly lane: Lane }) {
   const first = useAppState(({ opened }) => (opened?.lane === lane.id ? innerPageStart(lane, opened.first) : undefined))
   return (
@@ -25,7 +25,7 @@ export default function LaneOpener({ lane }: { readonly lane: Lane }) {
   )
 }
 
-/** Larger numbers have no room for both ends. */
+/** From this number on, only the start of the page's range fits in the label. */
 const SHORT_LABEL_FROM = 1000
 
 function Pager({ lane, first }: { readonly lane: Lane; readonly first: number }) {

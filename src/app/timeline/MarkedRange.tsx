@@ -17,7 +17,7 @@ type Props = { readonly run: Run; readonly live: ViewStateSource; readonly pictu
 
 const until = (): number => appState().run?.scenario.until ?? 0
 
-/** What is marked on the axis: its ends over the picture; above it, how long it is, and what happens within it. */
+/** The marked range: its handles on the timeline, and its duration and summary above it. */
 export function MarkedRange({ run, live, picture }: Props) {
   const [host] = useState(() => {
     const element = document.createElement('div')
@@ -71,15 +71,15 @@ function Edge({ side, picture }: EdgeProps) {
   )
 }
 
-/** `3.2 s · 5 events · 2 SYNs lost`, each variant by itself. */
+/** The duration and a summary per variant, such as `3.2 s · 5 events · 2 SYNs lost`. */
 function RangeCard({ run, picture }: Omit<Props, 'live'>) {
   const brush = useAppState((state) => state.brush)
   const range = useAppState((state) => state.range)
   const marked = brush && clipRange(brush, run.scenario.until)
-  // The ends follow the pointer; words may follow a moment later.
+  // Deferred so that the handles keep up with the pointer.
   const told = useDeferredValue(marked)
   if (marked === undefined) return undefined
-  // What is pressed may be gone after it; the keys of the picture are at hand.
+  // The action may remove the button, so move the focus to the timeline.
   const then = (act: () => void) => () => {
     act()
     picture.focus()

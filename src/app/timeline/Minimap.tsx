@@ -22,7 +22,7 @@ function partsOf(root: HTMLElement): MinimapElements {
   return { root, ...Object.fromEntries(entries) }
 }
 
-/** The whole run in small, with what of it is in view. To those who hear the page it is the scroll bar of the picture. */
+/** An overview of the whole run that shows the visible range. Screen readers treat it as the timeline's scroll bar. */
 export function Minimap({ run, live }: { readonly run: Run; readonly live: ViewStateSource }) {
   const root = useRef<HTMLDivElement>(null)
   const overview = useRef<MinimapRenderer>(undefined)
@@ -83,7 +83,7 @@ function contentOf(run: Run): MinimapContent {
 }
 
 const ZOOM = 1.5
-/** Shares of the view that keys move it by. */
+/** How far the arrow and page keys pan, as fractions of the visible range. */
 const ARROW = 0.1
 const PAGE = 0.9
 
@@ -109,7 +109,10 @@ const keys: { readonly [key: string]: Move } = {
   Home: () => undefined,
 }
 
-/** The strip is linear, and so are its keys; what they answer is marked as handled, so that the page's keys let it be. */
+/**
+ * Pans and zooms on the minimap's linear scale. preventDefault() keeps the global shortcuts from handling the key
+ * again.
+ */
 function handleKey(event: KeyboardEvent, overview: MinimapRenderer | undefined, until: number): void {
   const move = Object.hasOwn(keys, event.key) ? keys[event.key] : undefined
   if (!overview || !move || event.altKey || event.ctrlKey || event.metaKey) return

@@ -21,7 +21,7 @@ type Props = {
   readonly run: Run
   readonly live: ViewStateSource
   readonly picture: TimelineHandle
-  /** Where the way out of a zoom is shown, and where the tool that marks stands. */
+  /** The portal targets for the breadcrumbs (`way`) and the mark button (`tool`). */
   readonly way: HTMLElement
   readonly tool: HTMLElement
 }
@@ -33,13 +33,13 @@ const rangeShortcuts = (picture: TimelineHandle): ConditionalShortcuts => ({
   Escape: { when: () => appState().brush !== undefined, act: () => unmark(picture) },
 })
 
-/** Where the focus was on what is marked, it goes to the playhead. */
+/** Clears the marked range. If it had the focus, the focus moves to the playhead. */
 function unmark(picture: TimelineHandle): void {
   if (document.activeElement?.closest('.marked, .marked-card')) picture.focus()
   setMarkedRange(undefined)
 }
 
-/** What comes right behind the first picture: the whole run in small, what is marked, and the way out. */
+/** The timeline's navigation: minimap, marked range and breadcrumbs. */
 export default function Overview({ run, live, picture, way, tool }: Props) {
   useEffect(() => registerShortcuts(rangeShortcuts(picture)), [picture])
   return (

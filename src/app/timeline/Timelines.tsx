@@ -39,13 +39,13 @@ import { ribbonsOf } from './ribbons.ts'
 import { tooltipOf } from './tooltip.ts'
 import { centerSelection, fitAll, registerTimeline, scrollToSelection, zoomBy } from './zoom.ts'
 
-/** What stands with a lane's name, if it stands for many. */
+/** The expand button next to a lane's name, if the lane has inner lanes. */
 const openerOf = (lane: Lane): ReactNode => lane.inside && <LaneOpener lane={lane} />
 
-/** Where neighbours part, as far as that is known of a run. */
+/** The time of each pair's first difference, where already known. */
 type FirstDifferenceTimes = { readonly run: Run; readonly instants: readonly (number | undefined)[] }
 
-/** The picture with its tools. The run in small has its place from the start, so that nothing moves when it comes. */
+/** The timeline and its tools. Space for the minimap is reserved to avoid a layout shift. */
 export function Timelines() {
   const run = useAppState((state) => state.run)
   const [parted, part] = useState<FirstDifferenceTimes>()
@@ -54,7 +54,7 @@ export function Timelines() {
   const [tool, setTool] = useRefState<HTMLElement>()
   useEffect(() => registerTimeline(picture), [picture])
   useEffect(() => picture && followPlayhead(picture), [picture])
-  // A question that was not edited has just come: it opens where its reader should look first.
+  // For a newly opened scenario, scroll to the selected event.
   useLayoutEffect(() => {
     if (!run || !picture || !column.current || appState().before) return undefined
     return repeatUntilInteraction(column.current, () => scrollToSelection(picture, true))
@@ -82,7 +82,7 @@ export function Timelines() {
   )
 }
 
-/** Acts now and whenever something within changes its size, until somebody takes the page in hand, or the answer is called. */
+/** Calls `act` now and on every resize, until the user interacts with the page or the returned function is called. */
 function repeatUntilInteraction(within: HTMLElement, act: () => void): () => void {
   const ending = new AbortController()
   const settling = new ResizeObserver(act)
@@ -94,13 +94,13 @@ function repeatUntilInteraction(within: HTMLElement, act: () => void): () => voi
   return () => ending.abort()
 }
 
-/** So wide, in pixels, is what is written on A4 and on Letter, upright. */
+/** The printable width of A4 and Letter in portrait orientation, in pixels. */
 const PRINT_WIDTH = 700
 
-/** Chromium prints a canvas in such steps of size, whatever the zoom around it is. */
+/** Chromium scales a printed canvas in steps of this size, regardless of the surrounding zoom. */
 const PRINT_ZOOM_STEP = 1 / 32
 
-/** Paper has a width of its own, but nothing is drawn anew for it: the picture is made smaller as it is. */
+/** Scales the timeline down to the paper's width, because it is not redrawn for printing. */
 function scaleForPrint({ current: column }: RefObject<HTMLElement | null>): () => void {
   const keep = () => {
     if (!column) return
@@ -115,13 +115,13 @@ function scaleForPrint({ current: column }: RefObject<HTMLElement | null>): () =
   return () => window.removeEventListener('beforeprint', keep)
 }
 
-/** What a ref holds, as a state: whoever needs it is drawn again when it comes. */
+/** A ref stored as state, so that the component renders again when it is set. */
 function useRefState<T>(): [held: T | undefined, hold: (held: T | null) => void] {
   const [held, setHeld] = useState<T>()
   return [held, useCallback((next: T | null) => setHeld(() => next ?? undefined), [])]
 }
 
-/** What the picture reads anew in each frame. */
+/** The state that the timeline reads on every frame. */
 const live = {
   get: () => {
     const state = appState()
@@ -170,7 +170,7 @@ function RunTimeline({ run, held, partings }: RunTimelineProps) {
   )
 }
 
-/** Below the picture, where everything stacks. */
+/** In the narrow layout, the Why panel is below the timeline. */
 const scrollToWhy = (): void => document.getElementById('reasons')?.scrollIntoView({ block: 'start' })
 
 const groupsOf = (run: Run, lanes: readonly LaneGroup[]): readonly TimelineGroup[] =>
@@ -188,7 +188,7 @@ type ToolsProps = {
 function Tools({ picture, markTool, children }: ToolsProps) {
   const axis = useAppState((state) => state.axis)
   const zoomed = useAppState((state) => state.range !== undefined)
-  // What goes wrong with a partition are steps of its schedule.
+  // In the replication lab, failures are steps of the schedule, so there is no fault tool.
   const byStep = useAppState((state) => isStepBased(state.draft.scenario))
   return (
     <div className="tools" role="toolbar" aria-label="View of the timelines">

@@ -1,4 +1,4 @@
-// What the edge of a fault can snap to: what happens in the run, the ends of other faults, and the ends of the run itself.
+// Snap targets for a dragged fault edge: events, the edges of other faults, and the start and end of the run.
 
 import { firstRowFrom, type Trace, timeOfRow } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
@@ -6,7 +6,7 @@ import type { Scenario } from '../../scenario/scenario.ts'
 import type { FindSnapTargets, SnapTarget } from '../../timeline/axis/snap.ts'
 import type { Run } from '../state/state.ts'
 
-/** Of a crowd of rows only so many are looked at. */
+/** The maximum number of rows scanned per variant in one lookup. */
 const MAX_SCANNED_ROWS = 2000
 
 function rowsNear(trace: Trace, from: number, to: number): SnapTarget[] {
@@ -19,7 +19,7 @@ function rowsNear(trace: Trace, from: number, to: number): SnapTarget[] {
   return found
 }
 
-/** The ends of the run and of its faults but one. */
+/** The start and end of the run and of every fault except `besides`. */
 function endsOf({ world, until }: Scenario, besides: number | undefined): SnapTarget[] {
   const ends = world.faults.flatMap((fault, index) => {
     if (index === besides) return []
@@ -30,7 +30,9 @@ function endsOf({ world, until }: Scenario, besides: number | undefined): SnapTa
   return [{ at: 0, text: 'the start of the run' }, { at: until, text: 'the end of the run' }, ...ends]
 }
 
-/** What a run holds near an instant. It stays that run's, whatever the question becomes while an edge is dragged. */
+/**
+ * Returns a lookup of the snap targets in a time range. It keeps using this run while the drag changes the scenario.
+ */
 export function snapTargetsOf(run: Run, question: Scenario, besides: number | undefined): FindSnapTargets {
   const ends = endsOf(question, besides)
   const traces = run.answers.map(({ trace }) => trace)

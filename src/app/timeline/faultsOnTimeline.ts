@@ -1,4 +1,4 @@
-// Faults on the picture: what hands do there becomes edits of the question, and the question's faults become bands.
+// Connects the timeline's fault layer to the scenario. Faults are drawn as bands, and gestures on them become edits.
 
 import { subjectOf } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
@@ -19,7 +19,7 @@ import { appState, useAppState } from '../state/state.ts'
 import { cursorTime, setVisibleRange } from '../state/view/view.ts'
 import { snapTargetsOf } from './faultSnaps.ts'
 
-/** Lanes of brokers, and of the nodes of a quorum, are named by their number, from 1. */
+/** The lane id of a broker or quorum node. Lanes are numbered from 1. */
 const laneOf = (scenario: Scenario, node: number): string => `${labOf(scenario).faults.host} ${node + 1}`
 const nodeOf = (lane: string): number => Number(lane.slice(lane.lastIndexOf(' '))) - 1
 
@@ -39,7 +39,9 @@ function timelineFaultsOf(scenario: Scenario): TimelineFault[] {
   }))
 }
 
-/** The broker or node of the row that the visitor selected, undefined: none is, or it is of another lane. */
+/**
+ * The broker or node of the event that the user selected. Undefined if there is no selection or the event has no host.
+ */
 function selectedHost(): number | undefined {
   const { run, selected } = appState()
   const trace = selected && run?.answers[selected.variant]?.trace
@@ -47,7 +49,7 @@ function selectedHost(): number | undefined {
   return trace.subjects[subjectOf(trace, selected.row)]?.host
 }
 
-/** Makes the edit, and answers the number of the fault that came with it; undefined: none did. */
+/** Applies an edit and returns the index of the fault that it added, or undefined if it added none. */
 function applyAddition(change: Change, gesture: string): number | undefined {
   const before = faultsOf(appState().draft.scenario).length
   edit(change, gesture)
@@ -61,7 +63,7 @@ function withFaultCopy(scenario: Scenario, index: number, shape: FaultInterval |
   return copyFault(scenario, index, shape ? { at: shape.at, until: shape.until } : placementOfCopy(fault, scenario))
 }
 
-/** Switched in every variant: what one of them had of its own goes. */
+/** Enables or disables a fault in all variants and removes their overrides of it. */
 const withFaultEnabled = (scenario: Scenario, fault: number, on: boolean): Scenario =>
   scenario.variants.reduce(
     (edited, _, variant) => setVariantFault(edited, variant, fault, undefined),
@@ -101,14 +103,14 @@ const newFault = (scenario: Scenario, node: number, at: number, until: number | 
 })
 
 export type FaultLayerHandle = {
-  /** The next drag on the lane of a broker or node draws a fault; or it does not. */
+  /** Sets whether the next drag on a broker or node lane draws a fault. */
   readonly arm: (armed: boolean) => void
-  /** Puts a fault down at the cursor, on the broker or node whose lane is selected, else on the first that nothing happens to. */
+  /** Adds a fault at the cursor, on the selected event's broker or node, or else on the first one without a fault. */
   readonly putDown: () => void
   readonly leave: () => void
 }
 
-/** Lays the faults over a picture. `onArmed` hears when drawing begins and ends. */
+/** Adds the fault layer to a timeline. `onArmed` is called when drawing mode starts or ends. */
 export function attachFaultLayer(picture: TimelineHandle, onArmed: (armed: boolean) => void): FaultLayerHandle {
   let layer: FaultLayer | undefined
   const leave = picture.join((under) => {
@@ -137,5 +139,5 @@ export function attachFaultLayer(picture: TimelineHandle, onArmed: (armed: boole
   }
 }
 
-/** True where there is room for one more fault. */
+/** Whether the scenario is below the fault limit. */
 export const canAddFault = (scenario: Scenario): boolean => faultsOf(scenario).length < limits.faults

@@ -1,4 +1,4 @@
-// Between two groups of lanes: from the one headline to the other, and by how much they differ.
+// A ribbon between two lane groups spans from one variant's headline to the other's and shows the difference.
 
 import { formatDuration } from '../../core/text/duration.ts'
 import { letterOf } from '../../core/text/letter.ts'
@@ -8,12 +8,12 @@ import type { Ribbon } from '../../timeline/scene.ts'
 import { headlineTimes, resultDifferencesOf } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 
-/** The ribbons of a run, one for each pair of neighbours. `partings`: where they part first, as far as that is known. */
+/** A ribbon for each pair of adjacent variants. `partings` has the times of their first differences, where known. */
 export function ribbonsOf(run: Run, partings: readonly (number | undefined)[] = []): readonly Ribbon[] {
   const instants = headlineTimes(run)
   const { until } = run.scenario
   return resultDifferencesOf(run).map((gap, index) => {
-    // Where one never came, the ribbon lies open at the end.
+    // If a headline was never reached, the ribbon extends to the end of the run.
     const [first = until, second = until] = [instants[index], instants[index + 1]]
     const from = Math.min(first, second)
     const to = Math.max(first, second)

@@ -1,4 +1,4 @@
-// A tooltip's text: the event, its instant, and how far it is from what came before and from the fault.
+// The text of a tooltip: the event, its time, and the time since the previous event and the last fault.
 
 import { formatNumber } from '../../core/text/number.ts'
 import { FAULT } from '../../core/trace/eventKinds.ts'
@@ -31,7 +31,7 @@ export function tooltipOf(run: Run, variant: number, row: number): TooltipConten
   return { title: labOf(trace).events.sentence(trace, row), lines }
 }
 
-/** Faults stand far back in a long run; so many rows are looked through. */
+/** Only this many rows from the start of a trace are scanned for faults. */
 const MAX_SCANNED_ROWS = 20_000
 
 function lastFault(trace: Trace, row: number): number | undefined {

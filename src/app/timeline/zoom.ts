@@ -1,4 +1,4 @@
-// Zoom, pan, fit and centre by buttons and keys. They go through the picture's own axis, so that folds stay what they are.
+// Zoom, pan, fit and center actions for buttons and shortcuts. They use the timeline's axis, so they respect its folds.
 
 import { pan, panToCenter, zoomAt } from '../../timeline/axis/view.ts'
 import type { TimelineHandle } from '../../timeline/Timeline.tsx'
@@ -7,7 +7,7 @@ import { cursorTime, selectedEvent, setVisibleRange } from '../state/view/view.t
 
 let activeTimeline: TimelineHandle | undefined
 
-/** The picture that keys and buttons speak to; the answer lets go of it. */
+/** Sets the timeline that these actions control. Returns a function that clears it. */
 export function registerTimeline(handle: TimelineHandle | undefined): () => void {
   activeTimeline = handle
   return () => {
@@ -15,13 +15,15 @@ export function registerTimeline(handle: TimelineHandle | undefined): () => void
   }
 }
 
-/** Scrolls to the mark of what is selected. `jumps`: before the frame is drawn, as when a question opens. */
+/** Scrolls to the selected event. With `jumps`, scrolls before the next paint, as when a scenario opens. */
 export function scrollToSelection(shown: TimelineHandle, jumps = false): void {
   const place = selectedEvent(appState())
   if (place) shown.reveal({ group: place.variant, row: place.row }, jumps)
 }
 
-/** In for a factor below 1, out above it; about the cursor where that is in view, else about the middle. */
+/**
+ * Zooms in for a factor below 1 and out for one above 1. The anchor is the cursor if it is visible, else the center.
+ */
 export function zoomBy(factor: number): void {
   const axis = activeTimeline?.axis()
   if (axis === undefined) return
@@ -30,7 +32,7 @@ export function zoomBy(factor: number): void {
   setVisibleRange(zoomAt(axis, factor, seen ? cursor : axis.at(axis.width / 2)))
 }
 
-/** By a share of the width: later for a positive one. */
+/** Pans by a fraction of the width. A positive value moves forward in time. */
 export function panBy(share: number): void {
   const axis = activeTimeline?.axis()
   if (axis) setVisibleRange(pan(axis, axis.width * share))
@@ -38,7 +40,7 @@ export function panBy(share: number): void {
 
 export const fitAll = (): void => setVisibleRange(undefined)
 
-/** Puts the selection into the middle of a close view; where it stands there already, shows the whole run. */
+/** Centers the selection in a zoomed view. If it is already centered, shows the whole run. */
 export function centerSelection(): void {
   const axis = activeTimeline?.axis()
   if (axis === undefined) return
@@ -48,7 +50,7 @@ export function centerSelection(): void {
   centerCursor()
 }
 
-/** Puts the cursor into the middle of the view; of a close one, where the whole run was in view. */
+/** Centers the cursor. Zooms in first if the whole run is visible. */
 export function centerCursor(): void {
   const axis = activeTimeline?.axis()
   if (axis === undefined) return

@@ -1,11 +1,12 @@
-// The loop: takes entries in order, hands each to its handler, and stops at the end of the scenario or at a limit. Knows no Kafka.
+// The event loop. It passes queue entries to their handlers in order and stops at the end of the scenario or at a
+// limit. It is not specific to Kafka.
 
 import type { Instant } from '../time.ts'
 import { EventQueue } from './eventQueue.ts'
 
 /**
- * What one instant holds, in this order: the world's own events, what arrives by wire, an application's calls, then the processes, then
- * who waits for them.
+ * The order of entries within one instant: cluster and network events, arriving messages, application calls, processes,
+ * and last the callers that wait for those processes.
  */
 export const RANK_WORLD = 0
 export const RANK_NETWORK = 1
@@ -19,10 +20,14 @@ export type Rank =
   | typeof RANK_PROCESS
   | typeof RANK_CALLER
 
-/** Handles one entry of its kind. `cause`: the row that scheduled it. */
+/** Handles one queue entry. `cause` is the trace row that scheduled it. */
 export type Handler = (a: number, b: number, cause: number) => void
 
-/** done: nothing is left up to the end. more: the budget is used up, call again. jammed: too many entries at one instant. */
+/**
+ * done: no entries are left before the end of the run.
+ * more: the budget is used up, so call again.
+ * jammed: there are too many entries at one instant.
+ */
 export type Progress = 'done' | 'more' | 'jammed'
 
 export class Engine {
@@ -37,22 +42,25 @@ export class Engine {
     private readonly maxEntriesPerInstant: number,
   ) {}
 
-  /** Gives a kind of entry its handler, and the kind its number. */
+  /** Registers a handler for a new kind of entry and returns the number of that kind. */
   on(handler: Handler): number {
     return this.handlers.push(handler) - 1
   }
 
-  /** Schedules an entry; one in the past is our slip. `at` may be NEVER: then nothing happens. `key`: its order inside the rank. */
+  /**
+   * Schedules an entry. Scheduling in the past is a bug. An entry after the end of the run, including one at NEVER, is
+   * ignored. `key` orders the entries of one rank.
+   */
   schedule(at: Instant, rank: Rank, kind: number, a: number, b: number, cause: number, key = 0): void {
     if (at <= this.until) this.queue.push(at, rank, key, kind, a, b, cause)
   }
 
-  /** No further entry is taken. */
+  /** Stops the loop before the next entry. */
   stop(): void {
     this.stopped = true
   }
 
-  /** Takes up to `budget` entries. */
+  /** Handles up to `budget` entries. */
   advance(budget: number): Progress {
     const { queue, handlers } = this
     for (let left = budget; left > 0; left--) {

@@ -1,12 +1,12 @@
-// The event queue: a binary heap of (instant, rank), rank = class, then key, then order of insertion. Entries are numbers in typed
-// arrays; a slot of the pool holds what an entry is about. Nothing here knows Kafka.
+// The event queue: a binary heap ordered by time, then rank, then key, then insertion order. Entries are stored in
+// typed arrays, with the payload of each in a reusable slot. It is not specific to Kafka.
 
 const SEQUENCES = 0x1_0000_0000
 const KEYS = 0x2_0000
 
 export class EventQueue {
   size = 0
-  /** The entry taken last. */
+  /** The fields of the entry most recently removed by `take`. */
   at = 0
   kind = 0
   a = 0
@@ -26,10 +26,10 @@ export class EventQueue {
   private causes = new Int32Array(256)
 
   /**
-   * @param at instant in ms
-   * @param rank class of the instant, 0 to 15; the lower goes first
-   * @param key order inside the class, 0 to 131 071
-   * @param kind, a, b, cause handed back when the entry is taken
+   * @param at the time in ms
+   * @param rank the order within an instant, 0 to 15, lowest first
+   * @param key the order within a rank, 0 to 131,071
+   * @param kind, a, b, cause the payload, available after `take`
    */
   push(at: number, rank: number, key: number, kind: number, a: number, b: number, cause: number): void {
     if (this.size === this.times.length) this.grow()
@@ -41,12 +41,12 @@ export class EventQueue {
     this.siftUp(this.size++, at, (rank * KEYS + key) * SEQUENCES + this.sequence++, slot)
   }
 
-  /** The instant of the next entry, Infinity when there is none. */
+  /** The time of the next entry, or Infinity if the queue is empty. */
   next(): number {
     return this.size > 0 ? (this.times[0] as number) : Number.POSITIVE_INFINITY
   }
 
-  /** Takes the next entry into `at`, `kind`, `a`, `b` and `cause`. There must be one. */
+  /** Removes the next entry and stores it in `at`, `kind`, `a`, `b` and `cause`. The queue must not be empty. */
   take(): void {
     const slot = this.slots[0] as number
     this.at = this.times[0] as number

@@ -1,30 +1,33 @@
-// The only seam of chance: a run rolls seeded dice, a replay hands out what was recorded.
+// The interface for random numbers. A run draws them from a seed. A replay returns the recorded values.
 
 import { scaleToInt, uniform } from '../random.ts'
 import { words } from '../trace/words.ts'
 
-/** What a draw gives for a roll in [0, 1), its argument and its cap. */
+/** Computes the value of a draw from a random number in [0, 1), an argument and a cap. */
 export type ComputeDraw = (roll: number, argument: number, cap: number) => number
 
 export type RandomSource = {
   /**
-   * @param name word number of the draw
-   * @param node who draws it: a client's node id, 0 where the client as a whole draws
-   * @param k which draw of its kind it is: failures so far, the exponent of a backoff; choices made so far, for an offset
-   * @param argument what is drawn from: a number of nodes, or a nominal length in ms before jitter
+   * @param name the name of the draw, as an index in `words`
+   * @param node the node id that the draw is for, or 0 for the client as a whole
+   * @param k for a backoff, the failures so far (the exponent); for an offset, the choices made so far
+   * @param argument a number of nodes, or a nominal duration in ms before jitter
    */
   draw(at: number, name: number, node: number, k: number, argument: number, compute: ComputeDraw, cap: number): number
-  /** A random order of these keys. */
+  /** Returns the keys in random order. */
   order(at: number, name: number, keys: readonly number[]): number[]
 }
 
-/** A uniform whole number below the argument. */
+/** A uniformly distributed integer in [0, argument). */
 export const uniformIntBelow: ComputeDraw = (roll, bound) => scaleToInt(roll, bound)
 
-/** The nominal length, spread by ±20 % and truncated, then capped. */
+/** The nominal duration with ±20% jitter, truncated and then capped. */
 export const jittered: ComputeDraw = (roll, nominal, cap) => Math.min(Math.trunc((0.8 + 0.4 * roll) * nominal), cap)
 
-/** Dice that depend on (seed, name, node, which draw of that name it is) alone. Without jitter every factor is 1. */
+/**
+ * A random source whose values depend only on the seed, the name, the node and the index of the draw. Without jitter,
+ * every jitter factor is 1.
+ */
 export function seededRandomSource(seed: number, jitter: boolean): RandomSource {
   const drawn = new Map<number, number>()
   const next = (stream: number): number => {
@@ -36,10 +39,10 @@ export function seededRandomSource(seed: number, jitter: boolean): RandomSource 
     uniform(seed, String(node), words[name] as string, nth)
   return {
     draw(_at, name, node, k, argument, compute, cap) {
-      // A scan is repeated at every look until it leads somewhere, and only that one counts: the dice fall once a choice, so that a
-      // timeout turned a little does not turn the next choice over.
+      // The scan for a node repeats on every poll until it succeeds, and only the successful scan counts. Use one
+      // random number per choice, so that a small change to a timeout does not change the next choice.
       if (compute === uniformIntBelow) return uniformIntBelow(roll(name, node, k), argument, cap)
-      // A roll of one half is factor 1.
+      // 0.5 gives a jitter factor of 1.
       return compute(jitter ? roll(name, node, next(name * 0x1_0000 + node)) : 0.5, argument, cap)
     },
     order(_at, name, keys) {

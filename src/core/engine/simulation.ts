@@ -1,18 +1,18 @@
-// A run under way, whatever it simulates.
+// The interface that all simulations implement.
 
 import type { Trace } from '../trace/trace.ts'
 
-/** A run that can be done in slices. */
+/** A run that can be executed incrementally. */
 export type Simulation<Run extends { readonly trace: Trace } = { readonly trace: Trace }> = {
-  /** Handles up to `entries` more of its queue; true when the run is over. */
+  /** Handles up to `entries` more queue entries. Returns true when the run is over. */
   advance(entries: number): boolean
-  /** Where its clock stands, in ms. */
+  /** The current simulated time in ms. */
   now(): number
-  /** The result; the simulation is of no use afterwards. */
+  /** Returns the result. The simulation cannot be used afterward. */
   finish(): Run
 }
 
-/** A whole run at once. */
+/** Runs a simulation to completion and returns its result. */
 export function runToEnd<Run extends { readonly trace: Trace }>(simulation: Simulation<Run>): Run {
   while (!simulation.advance(1_000_000));
   return simulation.finish()

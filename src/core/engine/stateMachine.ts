@@ -1,19 +1,19 @@
-// The grammar that machines are written in: a union of states, and a table of rules, state by event.
+// Table-driven state machines: a union of states, and a table of rules by state and event.
 
 import { assert } from '../assert.ts'
 
-/** A rule changes the machine's own state object and tells its process what it wants through `x`. */
+/** A rule updates the machine's state object and requests actions from its process through `x`. */
 export type Rule<Machine, Wishes> = (machine: Machine, x: Wishes) => void
 
-/** Kafka sees the event in this state and does nothing. */
+/** The rule for an event that Kafka ignores in this state. */
 export const ignored = (): void => {}
 
-/** Every state has a row. An event that has no rule in a row cannot happen there. */
+/** The transition table, with one row per state. An event without a rule cannot occur in that state. */
 export type Rules<State extends string, Event extends string, Machine, Wishes> = {
   readonly [state in State]: { readonly [event in Event]?: Rule<Machine, Wishes> }
 }
 
-/** Lets an event happen to a machine. Throws where the table says that it cannot. */
+/** Applies an event to a machine. Throws if the current state has no rule for the event. */
 export function happen<State extends string, Event extends string, Machine extends { state: State }, Wishes>(
   rules: Rules<State, Event, Machine, Wishes>,
   machine: Machine,

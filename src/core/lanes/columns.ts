@@ -1,9 +1,9 @@
-// Columns that grow under the pen, one set a track. No object is made for an entry.
+// Growable columns for building tracks, one set per track. Adding an entry allocates no object.
 
 import { type Mark, type Tone, type Track, tones } from './lane.ts'
 
 const INITIAL_CAPACITY = 32
-/** A label is the 16-bit index of its text. */
+/** A label is stored as the 16-bit index of its text. */
 const MAX_LABELS = 0xffff
 
 const toneNumbers = new Map<Tone, number>(tones.map((tone, number) => [tone, number]))
@@ -16,12 +16,15 @@ function copyInto<T extends Column>(fresh: T, old: T): T {
   return fresh
 }
 
-/** The texts of a lane, each once. */
+/** The distinct label texts of a lane. */
 export class Labels {
   readonly texts: string[] = []
   private readonly numbers = new Map<string, number>()
 
-  /** The number of a text. A lane that runs out of numbers repeats the last one: its tooltip still tells the row. */
+  /**
+   * The index of a text. When the table is full, new texts get the last index. The tooltip still describes the correct
+   * event.
+   */
   of(text: string): number {
     const known = this.numbers.get(text)
     if (known !== undefined) return known
@@ -30,13 +33,16 @@ export class Labels {
     return number
   }
 
-  /** A number of its own for a text that its asker knows to be new. */
+  /** Adds a text that the caller knows is new, and returns its index. */
   add(write: () => string): number {
     return this.texts.length === MAX_LABELS ? MAX_LABELS - 1 : this.texts.push(write()) - 1
   }
 }
 
-/** The labels of one lane that hold a number. Each is written once: where epochs come and go, to look up the texts costs more than all else. */
+/**
+ * Caches the labels of one lane that contain a number, so each is formatted once. In runs with many epochs, looking
+ * labels up by text would be the largest cost.
+ */
 export class NumberedLabel {
   private readonly known = new Map<number, number>()
 
@@ -54,7 +60,7 @@ export class NumberedLabel {
   }
 }
 
-/** A label that holds a number, written anew only where that is another than last time. */
+/** A label that contains a number. It is formatted again only when the number changes. */
 export class MemoizedLabel {
   private last = Number.NaN
   private text = ''
@@ -78,7 +84,7 @@ export class TrackColumns {
   private label = new Uint16Array(INITIAL_CAPACITY)
   private row = new Int32Array(INITIAL_CAPACITY)
   private lost = new Uint8Array(INITIAL_CAPACITY)
-  /** Of arrows only. */
+  /** Used only for arrows. */
   private arrival = new Int32Array(0)
   private sorted = true
 
@@ -91,7 +97,10 @@ export class TrackColumns {
     if (mark === 'arrow') this.arrival = new Int32Array(INITIAL_CAPACITY)
   }
 
-  /** Adds an entry and gives its index, by which it can be changed until the next entry is dropped. `label`: a text, or the number of one. */
+  /**
+   * Adds an entry and returns its index. The index can be used to change the entry until the next `dropLast`. `label`
+   * is a text or its index in `labels`.
+   */
   push(from: number, to: number, tone: Tone, label: string | number, row: number): number {
     const i = this.length
     if (i === this.from.length) this.grow()
@@ -106,37 +115,33 @@ export class TrackColumns {
     return this.length++
   }
 
-  /** When an entry begins. */
   startOf(i: number): number {
     return this.from[i] as number
   }
 
-  /** When an entry ends. */
   endOf(i: number): number {
     return this.to[i] as number
   }
 
-  /** The row that an entry leads to. */
+  /** The trace row that an entry links to. */
   rowOf(i: number): number {
     return this.row[i] as number
   }
 
-  /** The text of an entry. */
+  /** The label text of an entry. */
   textOf(i: number): string {
     return this.labels.texts[this.label[i] as number] as string
   }
 
-  /** Moves the end of an entry. */
   setEnd(i: number, to: number): void {
     this.to[i] = to
   }
 
-  /** Moves the end of an entry to an earlier point, if it is one. */
+  /** Sets the end of an entry to `to` if that is earlier than its current end. */
   shortenTo(i: number, to: number): void {
     if (to < (this.to[i] as number)) this.to[i] = to
   }
 
-  /** Gives an entry another tone and text. */
   setToneAndLabel(i: number, tone: Tone, label: string | number): void {
     this.tone[i] = toneNumber(tone)
     this.label[i] = this.labelIndexOf(label)
@@ -146,43 +151,45 @@ export class TrackColumns {
     return typeof label === 'number' ? label : this.labels.of(label)
   }
 
-  /** Lets an entry lead to another row. */
+  /** Sets the trace row that an entry links to. */
   setRow(i: number, row: number): void {
     this.row[i] = row
   }
 
-  /** Appends to the text of every entry. */
+  /** Appends a suffix to the label of every entry. */
   appendToLabels(suffix: string): void {
     for (let i = 0; i < this.length; i++) this.label[i] = this.labels.of(this.textOf(i) + suffix)
   }
 
-  /** Marks an entry as lost: on the way, or where it arrived. */
+  /** Marks an entry as lost, either in transit or at its destination. */
   markLost(i: number, where: 'on the way' | 'there' = 'on the way'): void {
     this.lost[i] = where === 'there' ? 2 : 1
   }
 
-  /** Whether an entry is marked as lost. */
   isLost(i: number): boolean {
     return this.lost[i] !== 0
   }
 
-  /** Lets the head of an entry lead to a row of its own. */
+  /** Sets the trace row that the head of an arrow links to. */
   setArrivalRow(i: number, row: number): void {
     this.arrival[i] = row
   }
 
-  /** Takes the entry added last away again. */
+  /** Removes the most recently added entry. */
   dropLast(): void {
     this.length--
   }
 
-  /** The track, in the order of `from`, nothing beyond the end of the run: an answer may set out only after it. */
+  /**
+   * Returns the track, sorted by `from` and clipped to the end of the run. Entries that start later, such as a late
+   * response, are dropped.
+   */
   finish(until: number): Track {
     if (!this.sorted) this.sort()
     let n = this.length
     while (n > 0 && (this.from[n - 1] as number) > until) n--
     const to = this.to.slice(0, n)
-    // What is still on its way to another lane keeps its slant.
+    // An arrow that is still in flight is not clipped, so that it keeps its slope.
     if (this.mark !== 'arrow') for (let i = 0; i < n; i++) if ((to[i] as number) > until) to[i] = until
     return {
       mark: this.mark,
@@ -226,6 +233,6 @@ export class TrackColumns {
   }
 }
 
-/** The tracks that have anything to show. */
+/** Finishes and returns the tracks that are not empty. */
 export const finishTracks = (tracks: readonly TrackColumns[], until: number): Track[] =>
   tracks.filter((track) => track.length > 0).map((track) => track.finish(until))

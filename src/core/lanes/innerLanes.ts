@@ -1,19 +1,19 @@
-// The lanes that another one stands for, made from its columns: a few of many at a time.
+// Builds the inner lanes of an expandable lane from its columns, one page at a time.
 
 import type { InnerLaneColumns, Lane, Track } from './lane.ts'
 
 type InnerTrack = InnerLaneColumns['tracks'][number]
 
-/** So many at once: more could not be read. */
+/** The number of inner lanes shown at once. More would be unreadable. */
 export const MAX_INNER_LANES = 50
 
-/** From where on a lane's inside is shown: as it was asked for, or its last ones, where it does not reach so far. */
+/** The index of the first inner lane to show: `asked`, or the start of the last page if `asked` is out of range. */
 export function innerPageStart({ inside }: Lane, asked: number): number {
   const count = inside?.names.length ?? 0
   return asked < count ? asked : Math.max(count - MAX_INNER_LANES, 0)
 }
 
-/** So many of the lanes inside one, from the `asked` on. */
+/** Up to `count` inner lanes, starting at index `asked`. */
 export function innerLanesOf(lane: Lane, asked: number, count = MAX_INNER_LANES): Lane[] {
   const { labels, inside } = lane
   if (!inside) return []
@@ -33,7 +33,10 @@ export function innerLanesOf(lane: Lane, asked: number, count = MAX_INNER_LANES)
   })
 }
 
-/** Where a lane's inside is open: its marks from there on are what is seen. The first lane inside that lasts to an instant or begins after it. */
+/**
+ * The index of the first inner lane that ends at or after `at`, or of the last lane if none does. An expanded lane is
+ * shown from there.
+ */
 export function firstInnerLaneAt({ inside }: Lane, at: number): number {
   const lives = inside?.tracks[0]
   if (!inside || !lives) return 0
@@ -44,7 +47,7 @@ export function firstInnerLaneAt({ inside }: Lane, at: number): number {
   return Math.max(first, 0)
 }
 
-/** A track cut into those of lanes [first, end); undefined for a lane that has no such mark. */
+/** Splits a track into one track for each lane in [first, end). A lane without marks gets undefined. */
 function splitByLane(track: InnerTrack, first: number, end: number): (Track | undefined)[] {
   const indices: number[][] = Array.from({ length: end - first }, () => [])
   track.owner.forEach((owner, i) => {

@@ -1,26 +1,29 @@
-// What can be drawn: a lane is a strip of the picture, its tracks are columns sorted by `from`, so that a mark draws only what the
-// view shows and the hit test reads the same columns.
+// The data that the timeline draws. A lane is a horizontal strip made of tracks. A track stores its marks in columns
+// sorted by `from`, so that only the visible ones are drawn. Hit testing reads the same columns.
 
 /** How a track is drawn. */
 export type Mark =
-  /** A filled span with its label: a state, a wait. */
+  /** A filled bar with a label, for a state or a wait. */
   | 'span'
-  /** A thin line under a span that burns down to a deadline; `to` is the deadline or the earlier end. */
+  /** A timer line: a thin line under a span. `to` is the deadline, or earlier if the timer ended before it. */
   | 'fuse'
-  /** A slanted arrow from its departure to its arrival; lost ones end half-way in a cross. */
+  /** A slanted arrow from the send time to the arrival time. A lost message ends halfway with a cross. */
   | 'message'
-  /** The same from one lane to another: from its departure at this one to its arrival at the track's `other`. */
+  /** A message between lanes, from this lane to the track's `other` lane. */
   | 'arrow'
-  /** The time left until a deadline, as an area that burns down and is filled anew. */
+  /** A sawtooth area that shows the time left until a deadline. It rises again each time the timer is reset. */
   | 'saw'
-  /** A band behind everything: a fault. */
+  /** A background band, for a fault. */
   | 'band'
-  /** A moment: the dot where a timer fired. from = to. */
+  /** A single instant, such as a timer firing. `from` equals `to`. */
   | 'dot'
-  /** How many marks last at each instant, stacked by tone: what is too many to be drawn one by one. */
+  /** The number of active marks at each instant, stacked by tone. Used when there are too many to draw individually. */
   | 'density'
 
-/** Colour says who owns a wait; the word is always there too. */
+/**
+ * The color categories of marks. The color shows what decides a wait. The label always gives the same information as
+ * text.
+ */
 export const tones = [
   'plain',
   'kernel',
@@ -35,22 +38,25 @@ export const tones = [
 ] as const
 export type Tone = (typeof tones)[number]
 
-/** Columns of equal length, by `from`. */
+/** Marks of one kind, as columns of equal length sorted by `from`. */
 export type Track = {
   readonly mark: Mark
-  /** Messages: away from the client, or back to it. */
+  /** message: the direction, from the client or back to it. */
   readonly way?: 'out' | 'back'
-  /** Fuses and their dots: a row of their own under the others, for what runs over several spans. Dots of a saw: at its ground. */
+  /**
+   * Timer lines and their dots get a separate row below the others, for a timer that covers several spans. The dots of
+   * a sawtooth are drawn on its baseline.
+   */
   readonly apart?: true
-  /** span: a wait within a state, in a row of its own under it. */
+  /** span: a wait within a state, drawn in a separate row below the state. */
   readonly within?: true
-  /** arrow: the lane where all of them arrive, as an index in the group. */
+  /** arrow: the index of the destination lane in the group. */
   readonly other?: number
-  /** saw: the time left, in ms, that fills all of its height. */
+  /** saw: the time left, in ms, that corresponds to the full height. */
   readonly full?: number
-  /** Its marks lead to rows of another lane, where they are at home. */
+  /** The marks link to events that belong to another lane. */
   readonly refers?: true
-  /** density: what the marks of each tone are. */
+  /** density: the label for each tone. */
   readonly says?: { readonly [tone in Tone]?: string }
   readonly from: Float64Array
   readonly to: Float64Array
@@ -58,40 +64,43 @@ export type Track = {
   readonly tone: Uint8Array
   /** Index in the lane's `labels`. */
   readonly label: Uint16Array
-  /** The row of the trace that a click leads to. */
+  /** The trace row that a click selects. */
   readonly row: Int32Array
-  /** message, arrow: 1 for lost on the way; arrow: 2 for lost where it arrived. Empty otherwise. */
+  /** message, arrow: 1 if lost in transit. arrow: 2 if lost at the destination. Empty for other marks. */
   readonly lost: Uint8Array
-  /** saw: to when it burns down. */
+  /** saw: the deadline of each tooth. */
   readonly deadline?: Float64Array
-  /** arrow: the row that a click at its head leads to, which tells of its arrival; -1 for none. */
+  /** arrow: the trace row of the arrival, which a click on the arrowhead selects. -1 if there is none. */
   readonly arrival?: Int32Array
 }
 
 export type Lane = {
-  /** Stable over edits: `caller`, `poll loop`, `broker 1`, `node 1`. */
+  /** Stable across edits: `caller`, `poll loop`, `broker 1`, `node 1`. */
   readonly id: string
   readonly name: string
-  /** A second, quiet line: `black hole`, `healthy`, `waits for metadata`. */
+  /** A subtitle: `black hole`, `healthy`, `waits for metadata`. */
   readonly about: string
   readonly labels: readonly string[]
   readonly tracks: readonly Track[]
-  /** Lanes that this one stands for, and that can be had one by one (inside.ts). */
+  /** The lanes that this lane summarizes and can be expanded into. See innerLanes.ts. */
   readonly inside?: InnerLaneColumns
 }
 
-/** Many small lanes as columns: as many lanes as there are names, each mark with the index of the lane that it is in. */
+/** Many small lanes stored in shared columns, one lane per name. `owner` holds the lane index of each mark. */
 export type InnerLaneColumns = {
-  /** Their ids, too. */
+  /** Also used as the lane ids. */
   readonly names: readonly string[]
   readonly abouts: readonly string[]
   readonly tracks: readonly (Track & { readonly owner: Int32Array })[]
 }
 
-/** The lanes of one variant, top to bottom. `step`: its instants are no time but steps, which stand so far apart. */
+/**
+ * The lanes of one variant, from top to bottom. If `step` is set, the axis counts steps instead of time, and `step` is
+ * the distance between two of them.
+ */
 export type LaneGroup = { readonly lanes: readonly Lane[]; readonly step?: number }
 
-/** All buffers of some lanes, for a transfer list. */
+/** All buffers of a lane group, for a postMessage transfer list. */
 export function laneBuffers(group: LaneGroup): ArrayBuffer[] {
   const buffers = new Set<ArrayBuffer>()
   for (const { tracks, inside } of group.lanes) {

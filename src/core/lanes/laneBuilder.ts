@@ -1,24 +1,23 @@
-// The lanes of a run, made in slices: one pass over its trace, so many rows at a time. What is drawn of the longest run takes about as long
-// as the run itself, and a newer question must not wait for it.
+// Builds the lanes of a run incrementally, in one pass over its trace. For the longest runs this takes about as long as
+// the simulation, and a newer scenario must not wait for it.
 
 import type { Trace } from '../trace/trace.ts'
 import type { LaneGroup } from './lane.ts'
 
-/** What makes lanes of rows. It is told every row once, in their order. */
+/** Converts trace rows to lanes. It receives every row once, in order. */
 export type RowPass = {
   row(row: number, at: number, subject: number, kind: number, rule: number): void
   finish(): LaneGroup
 }
 
-/** Lanes in the making. */
 export type LaneBuilder = {
-  /** Takes up to so many rows more; true when all are taken. */
+  /** Processes up to `rows` more rows. Returns true when all rows are processed. */
   advance(rows: number): boolean
-  /** The lanes; the drawing is of no use afterwards. */
+  /** Returns the lanes. The builder cannot be used afterward. */
   finish(): LaneGroup
 }
 
-/** Begins to draw a run. */
+/** Creates a builder that passes the rows of a trace to `pass`. */
 export function createLaneBuilder(pass: RowPass, { chunks }: Trace): LaneBuilder {
   let [chunk, slot, row] = [0, 0, 0]
   return {
@@ -39,7 +38,7 @@ export function createLaneBuilder(pass: RowPass, { chunks }: Trace): LaneBuilder
   }
 }
 
-/** All of a drawing at once. */
+/** Runs a builder to completion and returns the lanes. */
 export function buildLanes(drawing: LaneBuilder): LaneGroup {
   while (!drawing.advance(Number.POSITIVE_INFINITY));
   return drawing.finish()

@@ -1,4 +1,5 @@
-// A timer that is set anew again and again, as what is left of it: one tooth from each time that it is set to the next.
+// Builds the sawtooth track that shows the time left on a timer that is reset repeatedly. Each tooth lasts from one
+// reset to the next.
 
 import { type Labels, TrackColumns } from './columns.ts'
 import type { Track } from './lane.ts'
@@ -9,10 +10,10 @@ export class TimeLeftColumns {
   private readonly teeth: TrackColumns
   private readonly deadlines: number[] = []
   private readonly label: string
-  /** The tooth that burns, -1 for none. */
+  /** The index of the current tooth, or -1 if the timer is not running. */
   private open = -1
 
-  /** @param full the time left that fills all of the height, in ms */
+  /** @param full the time left, in ms, that corresponds to the full height */
   constructor(labels: Labels, full: number) {
     this.teeth = new TrackColumns('saw', labels, undefined, { full })
     this.label = `${full} ms`
@@ -22,18 +23,21 @@ export class TimeLeftColumns {
     return this.teeth.length
   }
 
-  /** When the tooth that burns will have burnt down; NEVER where none burns. */
+  /** The deadline of the current tooth, or NEVER if the timer is not running. */
   get deadline(): number {
     return this.open < 0 ? FOREVER : (this.deadlines[this.open] as number)
   }
 
-  /** The timer is set. */
+  /** Starts a tooth when the timer is set. */
   set(at: number, row: number, deadline: number): void {
     this.open = this.teeth.push(at, FOREVER, 'setting', this.label, row)
     this.deadlines[this.open] = deadline
   }
 
-  /** It is set anew, has fired, or nothing waits for it any more; the tooth leads to that row. One that lasted no time is none. */
+  /**
+   * Ends the current tooth and links it to `row`. Call it when the timer is reset, fires or is no longer needed. A
+   * tooth of zero length is dropped.
+   */
   end(at: number, row: number, label: string | number): void {
     const { open, teeth } = this
     if (open < 0) return

@@ -1,4 +1,4 @@
-// Numbers, lists and articles in a sentence.
+// Formats counts, lists and articles for use in sentences.
 
 import { formatNumber } from './number.ts'
 
@@ -18,7 +18,7 @@ const NUMBER_WORDS = [
   'twelve',
 ]
 
-/** A number of things: `one node`, `eleven SYNs`, `28 SYNs`. */
+/** A count with its noun: `one node`, `eleven SYNs`, `28 SYNs`. */
 export const formatCount = (n: number, one: string, many = `${one}s`): string =>
   `${NUMBER_WORDS[n] ?? formatNumber(n)} ${n === 1 ? one : many}`
 

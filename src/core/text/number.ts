@@ -1,9 +1,10 @@
-// How a number is written: thousands set apart by a thin space that no line breaks, as `10 047`; four digits stay together.
+// Number formatting. Thousands are separated by a narrow no-break space, as in `10 047`. Numbers with 4 digits have no
+// separator.
 
 const NARROW_SPACE = '\u202f'
 const THOUSANDS = /\B(?=(\d{3})+$)/g
 
-/** A number with its thousands set apart, and so many digits after the point. */
+/** Formats a number with thousands separators and the given number of decimals. */
 export function formatNumber(value: number, decimals = 0): string {
   const [whole = '', fraction] = Math.abs(value).toFixed(decimals).split('.')
   const apart = whole.length > 4 ? whole.replace(THOUSANDS, NARROW_SPACE) : whole

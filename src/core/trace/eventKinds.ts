@@ -1,12 +1,17 @@
-// The kinds of rows, and the fields that each declares. A row's fields lie in one pool of numbers, in the order given here.
+// The kinds of trace events and their fields. Field values are stored in one shared pool of numbers, in declaration
+// order.
 
 /**
- * ms: a length (Infinity: nothing bounds it). instant: a point (Infinity: never). count: a plain number (NONE: none).
- * word: a number of the vocabulary. node: a client's node id (NONE: none). row: the number of another row (-1: none).
+ * ms: a duration, or Infinity for unbounded.
+ * instant: a point in time, or Infinity for never.
+ * count: a plain number, or NONE.
+ * word: an index in `words`.
+ * node: a node id as the client knows it, or NONE.
+ * row: the index of another row, or -1 for none.
  */
 export type FieldType = 'ms' | 'instant' | 'count' | 'word' | 'node' | 'row'
 
-/** No such number. Not NaN, whose bits each engine may choose for itself. */
+/** Marks an absent number. NaN is not used because its bit pattern can differ between JavaScript engines. */
 export const NONE = Number.NEGATIVE_INFINITY
 
 export type EventKind = {
@@ -14,15 +19,15 @@ export type EventKind = {
   readonly fields: readonly (readonly [name: string, type: FieldType])[]
   /** The type of any further values after the declared ones. */
   readonly rest?: FieldType
-  /** It tells of the habits of a loop, such as a wait or a draw, and not of an event. */
+  /** The row records routine activity of a loop, such as a wait or a random draw, rather than a notable event. */
   readonly quiet?: true
 }
 
 const table: EventKind[] = []
 
 /**
- * Declares kinds, numbered one after the other from `first` on, and gives each its number. What only some runs write has a stretch of
- * numbers of its own, so that they are the same whatever is fetched first.
+ * Returns a function that declares event kinds and numbers them consecutively from `first`. Kinds that only some runs
+ * use have their own range, so the numbers do not depend on the order in which modules load.
  */
 export function defineKindsFrom(first: number) {
   let next = first
@@ -34,16 +39,16 @@ export function defineKindsFrom(first: number) {
 
 const kind = defineKindsFrom(0)
 
-/** The declarations by number. */
+/** All event kinds, indexed by number. */
 export const kinds: readonly EventKind[] = table
 
 export const isQuiet = (kind: number): boolean => table[kind]?.quiet === true
 
-// The run and its world.
+// Events of the run, the cluster and the network.
 export const RUN = kind('RUN', {})
-/** A fault begins. `fault`: its index in the scenario. Subject: the broker. */
+/** A fault begins. `fault` is its index in the scenario. Subject: the broker. */
 export const FAULT = kind('FAULT', { fault: 'count', what: 'word', until: 'instant' }, 'count')
 /** A fault ends. Subject: the broker. */
 export const HEALED = kind('HEALED', { fault: 'count', what: 'word' })
-/** A limit of the run was reached: it ends here. */
+/** The run reached a limit and ends here. */
 export const LIMIT = kind('LIMIT', { what: 'word', limit: 'count' })

@@ -1,27 +1,28 @@
-// The rules that an event can name: who decides how long a wait is, and the setting that decides, if one does. Each lab declares its own
-// from a number on; a trace holds numbers only. What a rule says stands in the lab's texts.
+// The rules that an event can refer to. A rule says what decides the length of a wait, and names the setting if there
+// is one. Each lab declares its rules in its own range of numbers and provides their descriptions. A trace stores only
+// the numbers.
 
-/** Who decides how long a wait is. */
+/** What decides the length of a wait. */
 export type DecidedBy = 'kernel' | 'setting' | 'world' | 'client'
 
 export type Rule = {
   readonly id: string
   readonly owner: DecidedBy
-  /** The setting or sysctl that decides, by its exact name. */
+  /** The exact name of the deciding setting or sysctl. */
   readonly setting?: string
 }
 
-/** A rule's number, which knows its id. */
+/** A rule number that carries the rule's id in its type. */
 export type RuleNumber<Id extends string> = number & { readonly id?: Id }
 
-/** The ids of the rules that a module declares, so that its texts can be complete by their type. */
+/** The ids of the rules that a module declares. This lets the compiler check that every rule has a text. */
 export type RuleIds<Module> = {
   [name in keyof Module]: Module[name] extends RuleNumber<infer Id> ? Id : never
 }[keyof Module]
 
 const table: Rule[] = []
 
-/** Declares rules, numbered one after the other from `first` on (as kindsFrom does), and gives each its number. */
+/** Returns a function that declares rules and numbers them consecutively from `first`, like `defineKindsFrom`. */
 export function defineRulesFrom(first: number) {
   let next = first
   return <Id extends string>(id: Id, owner: DecidedBy, setting?: string): RuleNumber<Id> => {
@@ -30,7 +31,7 @@ export function defineRulesFrom(first: number) {
   }
 }
 
-/** The rules by number. */
+/** All rules, indexed by number. */
 export const rules: readonly Rule[] = table
 
 const rule = defineRulesFrom(0)
@@ -41,10 +42,10 @@ export const LATENCY = rule('latency', 'world')
 export const SERVICE_TIME = rule('service', 'world')
 export const LIMIT_REACHED = defineRulesFrom(74)('limit', 'world')
 
-/** What a rule says. */
+/** The description of a rule. */
 export type RuleText = {
   readonly says: string
-  /** Kafka class and method, KIP, or the kernel's own. */
+  /** The Kafka class and method, the KIP, or the kernel reference. */
   readonly source: string
 }
 
@@ -56,10 +57,10 @@ const sharedRuleTexts = {
   limit: { source: 'the lab', says: 'The run reached its limit and ends here.' },
 } as const satisfies { readonly [id: string]: RuleText }
 
-/** The texts of a lab's own rules: complete by their type, without those that all labs share. */
+/** One text for each of a lab's rules, except the rules that all labs share. */
 export type RuleTexts<Ids extends string> = { readonly [id in Exclude<Ids, keyof typeof sharedRuleTexts>]: RuleText }
 
-/** The text of a rule: one of the lab's own, or one that all labs share. */
+/** Returns a function that looks up the text of a rule in the lab's own texts and the shared ones. */
 export function createRuleTextLookup(own: { readonly [id: string]: RuleText }): (rule: Rule) => RuleText {
   const texts: { readonly [id: string]: RuleText } = sharedRuleTexts
   return ({ id }) => own[id] ?? texts[id] ?? sharedRuleTexts.none

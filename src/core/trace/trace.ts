@@ -1,4 +1,4 @@
-// The ledger of one run: columns in chunks, one index a row, each row naming the row that caused it.
+// The trace of one run, stored as chunked columns. Each event is one row and refers to the row that caused it.
 //
 //   row 70 001 = chunk 1, slot 4 465        at subject kind rule cause armedBy fieldsFrom
 //                                                                               └─> pool[fieldsFrom ..]
@@ -9,12 +9,15 @@ import { type Rule, rules } from './rules.ts'
 import { type Word, words } from './words.ts'
 
 const CHUNK_BITS = 16
-/** Rows in a full chunk, and numbers in a full chunk of the pool. */
+/** The number of rows in a full chunk, and of values in a full chunk of the pool. */
 export const CHUNK_SIZE = 1 << CHUNK_BITS
-/** Which bits of a row, or of a number of the pool, are its slot. */
+/** Extracts the slot within a chunk from a row index or a pool index. */
 export const SLOT_MASK = CHUNK_SIZE - 1
 
-/** Up to CHUNK rows as columns. `at`: no run lasts a month; `cause` and `armedBy` are rows, -1 for none; `fieldsFrom` counts in the pool. */
+/**
+ * Up to CHUNK_SIZE rows as columns. `at` fits in 32 bits because no run lasts for weeks. `cause` and `armedBy` are row
+ * indexes, or -1 for none. `fieldsFrom` is an index in the pool.
+ */
 export type Chunk = {
   readonly at: Int32Array
   readonly cause: Int32Array
@@ -28,7 +31,10 @@ export type Chunk = {
 /** The first subject of every trace is the run itself. */
 export const RUN_SUBJECT = 0
 
-/** Who a row is about. `node`: the client's id of it (bootstrap servers are negative), or a quorum's; `host`: index of the machine in the world. */
+/**
+ * The component that an event is about. `node` is its id in the client (negative for bootstrap servers) or in the
+ * quorum. `host` is the index of the machine in the scenario's `world`.
+ */
 export type Subject = {
   readonly kind:
     | 'run'
@@ -46,17 +52,17 @@ export type Subject = {
   readonly partition?: number
 }
 
-/** How a run ended: at its last instant, by a limit, or because the simulated poll threw. */
+/** Why a run ended: it reached its end time, it reached a limit, or the simulated poll threw an exception. */
 export type RunEndReason = 'until' | 'rows' | 'events an instant' | 'thrown'
 
-/** Plain data, so that its buffers can be handed from thread to thread. */
+/** Plain data, so that its buffers can be transferred between threads. */
 export type Trace = {
-  /** The lab that made it and explains it. */
+  /** The lab that produced the trace and explains its events. */
   readonly lab: string
   readonly rows: number
   readonly chunks: readonly Chunk[]
   readonly pool: readonly Float64Array[]
-  /** Length of the pool in numbers. */
+  /** The number of values in the pool. */
   readonly fields: number
   readonly subjects: readonly Subject[]
   /** The last instant that the run covers. */
@@ -85,13 +91,13 @@ const poolValue = (trace: Trace, index: number): number =>
 /** The n-th field of a row, as declared by its kind. */
 export const fieldOf = (trace: Trace, row: number, n: number): number => poolValue(trace, fieldsFromOf(trace, row) + n)
 
-/** A field of a row by its name, undefined where its kind declares none of that name. For readers that are not in a hurry. */
+/** Looks up a field of a row by name. Returns undefined if the event kind has no such field. Too slow for hot paths. */
 function namedField(trace: Trace, row: number, name: string): number | undefined {
   const n = declarationOf(trace, row).fields.findIndex(([field]) => field === name)
   return n < 0 ? undefined : fieldOf(trace, row, n)
 }
 
-/** A word field of a row by its name, undefined where there is none. */
+/** Looks up a word field of a row by name. Returns undefined if there is none. */
 export function namedWord(trace: Trace, row: number, name: string): Word | undefined {
   const value = namedField(trace, row, name)
   return value === undefined ? undefined : words[value]
@@ -106,7 +112,7 @@ export function restFieldsOf(trace: Trace, row: number): number[] {
   return rest
 }
 
-/** The first row at or after an instant, else the number of rows. Rows ascend by instant. */
+/** The first row at or after an instant, or the row count if there is none. Rows are sorted by time. */
 export function firstRowFrom(trace: Trace, at: number): number {
   let low = 0
   let high = trace.rows
@@ -118,7 +124,7 @@ export function firstRowFrom(trace: Trace, at: number): number {
   return low
 }
 
-/** All buffers of a trace, for a transfer list. */
+/** All buffers of a trace, for a postMessage transfer list. */
 export function buffersOf(trace: Trace): ArrayBuffer[] {
   const views = [...trace.pool, ...trace.chunks.flatMap((chunk) => Object.values(chunk))]
   return [...new Set(views.map((view) => view.buffer as ArrayBuffer))]

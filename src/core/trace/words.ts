@@ -1,4 +1,4 @@
-// Every word that a run may write into its trace, once: a row holds its number.
+// The string table of traces. It lists every string that a run can record, and a row stores only the index.
 
 const list = [
   // Connection states, Kafka's ConnectionState plus ABSENT (the client has no entry for the node).
@@ -8,25 +8,25 @@ const list = [
   'CHECKING_API_VERSIONS',
   'READY',
   'AUTHENTICATION_FAILED',
-  // Before 0.10.2: TCP is up, and that is all there is to it.
+  // Before 0.10.2: the TCP connection is established, and no further step is needed.
   'CONNECTED',
   // APIs.
   'METADATA',
   'API_VERSIONS',
   'USER',
-  // What became of a SYN.
+  // Outcomes of a SYN.
   'lost',
   'answered',
   'refused',
   'ignored',
-  // What a connection attempt ends with where a host is unreachable.
+  // Errors of a connection attempt to an unreachable host.
   'EHOSTUNREACH',
   'ENETUNREACH',
   'ECONNREFUSED',
-  // And an open one.
+  // Errors on an established connection.
   'ETIMEDOUT',
   'ECONNRESET',
-  // What becomes of a request at the broker, and which half of an exchange was lost.
+  // What the broker does with a request, and whether the request or the response was lost.
   'answers',
   'waits',
   'swallowed',
@@ -37,13 +37,13 @@ const list = [
   'disconnected',
   'timedOut',
   'error',
-  // What the Metadata object was told.
+  // Calls to the Metadata object.
   'requested',
   'failed',
   'fatal',
   'updated',
   'rebootstrap',
-  // What the caller asks of the client.
+  // Application calls to the client.
   'send()',
   'metadata',
   'TimeoutException',
@@ -52,7 +52,7 @@ const list = [
   'disconnect',
   'close',
   'update',
-  // Draws.
+  // Names of random draws.
   'offset',
   'shuffle',
   'reconnect',
@@ -74,10 +74,10 @@ const list = [
   'no leader',
   'answer error',
   'heal',
-  // What a poll may throw.
+  // Exceptions that a poll can throw.
   'IllegalStateException',
   'NullPointerException',
-  // A producer: its API, the states of a batch, what its application asks, and what a record comes to.
+  // Producer: its API, batch states, application calls and record outcomes.
   'PRODUCE',
   'OPEN',
   'IN_FLIGHT',
@@ -98,22 +98,22 @@ const list = [
   'BufferExhaustedException',
   'RecordTooLargeException',
   'IllegalArgumentException',
-  // The errors of a PRODUCE's batches (protocol/Errors), as each release spells them.
+  // Batch errors in a PRODUCE response (protocol/Errors), with the name used in each release.
   'NONE',
   'NOT_LEADER_FOR_PARTITION',
   'NOT_LEADER_OR_FOLLOWER',
   'REQUEST_TIMED_OUT',
   'INVALID_TOPIC_EXCEPTION',
   'NOT_ENOUGH_REPLICAS',
-  // A call of a consumer or an admin client, and what is asked for it.
+  // Consumer and admin client calls, and the states of their requests.
   'partitionsFor()',
   'listTopics()',
   'no node',
   'unsent',
-  // Ends of a run.
+  // Limits that end a run.
   'rows',
   'events an instant',
-  // A quorum: the roles of its nodes (ABSENT: the process does not run), its messages, their errors.
+  // Quorum: node roles, messages and errors. The role ABSENT means that the process is not running.
   'Unattached',
   'Voted',
   'Follower',
@@ -137,7 +137,7 @@ const list = [
   'UNKNOWN_LEADER_EPOCH',
   'BROKER_NOT_AVAILABLE',
   'INVALID_REQUEST',
-  // What happens to a node, and what it draws.
+  // Events and random draws of a quorum node.
   'resume',
   'resign',
   'append',
@@ -150,16 +150,19 @@ const list = [
   'bootstrap',
 ] as const
 
-/** A word of a trace. */
+/** A string that a trace can contain. */
 export type Word = (typeof list)[number]
 
-/** The words by number, as a trace carries them. */
+/** All words. A trace stores indexes into this list. */
 export const words: readonly Word[] = list
 
 const numbers = new Map<Word, number>(list.map((word, number) => [word, number]))
 
-/** The number of a word. */
+/** The index of a word in `words`. */
 export const word = (text: Word): number => numbers.get(text) as number
 
-/** A state in which a connection may carry requests: READY, or before the API versions exchange of 0.10.2 CONNECTED. */
+/**
+ * Whether a connection in this state can carry requests: READY, or CONNECTED before 0.10.2 added the API versions
+ * exchange.
+ */
 export const isReadyState = (state: Word): boolean => state === 'READY' || state === 'CONNECTED'

@@ -1,18 +1,18 @@
-// Writes the ledger while a run goes on. One writer a run; the page under the pen belongs to the room and is reused, since a fresh one
-// would cost more than a short run.
+// Writes the trace during a run. Each run has its own writer. The current page is reused between runs, because
+// allocating a new one would take longer than a short run.
 
 import { FNV_START, fnvBytes, fnvText } from '../fnv.ts'
 import { CHUNK_SIZE, type Chunk, type RunEndReason, SLOT_MASK, type Subject, type Trace } from './trace.ts'
 import { words } from './words.ts'
 
-/** A chunk as it is written: its columns one behind the other in two arrays, so that a row need not look for seven. */
+/** A chunk that is being written. Its columns are packed into 2 arrays, so writing a row does not have to look up 7. */
 class Page {
   /** at, cause, armedBy, fieldsFrom. */
   readonly longs = new Int32Array(4 * CHUNK_SIZE)
   /** subject, kind, rule. */
   readonly shorts = new Uint16Array(3 * CHUNK_SIZE)
 
-  /** The columns of the first rows. */
+  /** The columns of the first `rows` rows. */
   chunk(rows: number): Chunk {
     const long = (n: number): Int32Array => this.longs.subarray(n * CHUNK_SIZE, n * CHUNK_SIZE + rows)
     const short = (n: number): Uint16Array => this.shorts.subarray(n * CHUNK_SIZE, n * CHUNK_SIZE + rows)
@@ -54,9 +54,9 @@ export class TraceWriter {
   private readonly pools: Float64Array[] = []
 
   /**
-   * @param lab the lab whose events it holds
-   * @param limit how many rows the ledger is meant for
-   * @param full told once, when that many are written; a few more may follow
+   * @param lab the lab that produces the events
+   * @param limit the row limit of the trace
+   * @param full called once when the limit is exceeded; a few more rows may follow
    */
   constructor(
     private readonly lab: string,
@@ -68,7 +68,7 @@ export class TraceWriter {
     sparePool = undefined
   }
 
-  /** Begins a row and gives its number; its fields follow. `cause` and `armedBy`: -1 for none. */
+  /** Starts a row and returns its index. Write its fields next. `cause` and `armedBy` are -1 for none. */
   row(at: number, subject: number, kind: number, rule: number, cause: number, armedBy: number): number {
     const row = this.rows++
     const slot = row & SLOT_MASK
@@ -85,7 +85,7 @@ export class TraceWriter {
     return row
   }
 
-  /** A row with its first three fields, at once: for those that a run writes by the million. */
+  /** Writes a row and its first 3 fields in one call. Meant for events that occur millions of times in a run. */
   rowWithThreeFields(
     at: number,
     subject: number,
@@ -109,7 +109,7 @@ export class TraceWriter {
     this.shorts = this.page.shorts
   }
 
-  /** The next field of the row begun last, in the order that its kind declares. */
+  /** Appends a field to the current row. Fields must be written in the order that the event kind declares. */
   field(value: number): void {
     const field = this.fields++
     const slot = field & SLOT_MASK
@@ -122,7 +122,7 @@ export class TraceWriter {
     this.pool = new Float64Array(CHUNK_SIZE)
   }
 
-  /** The next two fields, at once. */
+  /** Appends 2 fields in one call. */
   twoFields(a: number, b: number): void {
     const slot = this.fields & SLOT_MASK
     if (slot === 0 || slot + 2 > CHUNK_SIZE) {
@@ -136,7 +136,7 @@ export class TraceWriter {
     this.fields += 2
   }
 
-  /** The next three fields, at once: for rows that a run writes by the million. */
+  /** Appends 3 fields in one call. Meant for events that occur millions of times in a run. */
   threeFields(a: number, b: number, c: number): void {
     const slot = this.fields & SLOT_MASK
     if (slot === 0 || slot + 3 > CHUNK_SIZE) {
@@ -152,7 +152,7 @@ export class TraceWriter {
     this.fields += 3
   }
 
-  /** Closes the ledger. The writer is of no use afterwards. */
+  /** Returns the finished trace. The writer cannot be used afterward. */
   finish(until: number, ended: RunEndReason): Trace {
     const { rows, fields, subjects, pages, pools } = this
     const chunks = pages.map((page) => page.chunk(CHUNK_SIZE))

@@ -1,11 +1,12 @@
-// When Linux gives up a connection on which nothing is sent. Linux net/ipv4/tcp_timer.c: tcp_keepalive_timer.
+// When Linux times out an idle connection. Linux net/ipv4/tcp_timer.c: tcp_keepalive_timer.
 
 import { type Ms, ms } from '../../core/time.ts'
 import type { Keepalive } from './types.ts'
 
 /**
- * How long an idle connection lasts whose keepalive probes go unanswered, counted from the last byte received; ms. With
- * TCP_USER_TIMEOUT the number of probes does not count: the first probe that is late enough ends it.
+ * The time in ms from the last received byte until an idle connection times out, if no keepalive probe gets a response.
+ * With TCP_USER_TIMEOUT the probe count is ignored: the first probe timer at or after that timeout closes the
+ * connection.
  */
 export function keepaliveTimeout({ idle, interval, probes }: Keepalive, userTimeout: number): Ms {
   if (userTimeout <= 0) return ms(idle + interval * probes)

@@ -1,18 +1,19 @@
-// Linux releases as a client's connection attempts know them: what came when, and how it comes.
-// Sources: ip-sysctl of the kernel's documentation; RFC 6298 (initial RTO 1 s, 3 s before Linux 3.1); own measurements for 6.18.
+// The TCP sysctls that affect connection attempts, and their defaults, by Linux release.
+// Sources: ip-sysctl in the kernel documentation; RFC 6298 (initial RTO 1 s, 3 s before Linux 3.1); our own
+// measurements on 6.18.
 
 import { type Kernel, type KernelRelease, kernelReleases } from './types.ts'
 
-/** One row a release from which something differs. Lengths in ms. */
+/** The defaults of a release that changed something. Durations are in ms. */
 export type KernelDefaults = {
   readonly id: KernelRelease
-  /** In a list. */
+  /** The name shown in lists. */
   readonly label: string
-  /** The first retransmission timeout, which no sysctl sets. */
+  /** The initial retransmission timeout. It has no sysctl. */
   readonly initialRto: number
-  /** tcp_syn_retries as it comes. */
+  /** The default of tcp_syn_retries. */
   readonly synRetries: number
-  /** tcp_syn_linear_timeouts as it comes; 0, and not to be set, before 6.5. */
+  /** The default of tcp_syn_linear_timeouts. Fixed at 0 before 6.5. */
   readonly linearTimeouts: number
   readonly hasLinear: boolean
   /** tcp_rto_max_ms can be set. */
@@ -54,13 +55,12 @@ const rows: { readonly [release in KernelRelease]: Omit<KernelDefaults, 'id'> } 
   },
 }
 
-/** A release's row. */
 export const kernelDefaults = (release: KernelRelease): KernelDefaults => ({ id: release, ...rows[release] })
 
-/** All rows, the oldest first. */
+/** The defaults of all releases, oldest first. */
 export const kernels: readonly KernelDefaults[] = kernelReleases.map(kernelDefaults)
 
-/** What holds in every release unless it is set: tcp_rto_max_ms, tcp_retries2, and tcp_keepalive_time, _intvl and _probes. */
+/** Defaults shared by all releases: tcp_rto_max_ms, tcp_retries2, and tcp_keepalive_time, _intvl and _probes. */
 export const commonKernelDefaults = {
   rtoMax: 120_000,
   dataRetries: 15,
@@ -70,7 +70,7 @@ export const commonKernelDefaults = {
 /** A kernel of a Linux release, with its sysctls. */
 export type LinuxKernel = Extract<Kernel, { readonly release: KernelRelease }>
 
-/** A kernel of a release as it comes. */
+/** A kernel with the release's default sysctls. */
 export function defaultKernelOf(release: KernelRelease): LinuxKernel {
   const { synRetries, linearTimeouts } = kernelDefaults(release)
   return { release, synRetries, linearTimeouts }

@@ -1,11 +1,14 @@
-// When Linux sends the SYNs of one connection attempt that nobody answers, and when it gives up. Linux net/ipv4/tcp_timer.c,
-// tcp_retransmit_timer and tcp_write_timeout; RFC 6298 for the first second.
+// When Linux sends the SYNs of a connection attempt that gets no response, and when the attempt times out. Linux
+// net/ipv4/tcp_timer.c: tcp_retransmit_timer, tcp_write_timeout. RFC 6298 defines the initial RTO of 1 s.
 
 import { type Ms, ms } from '../../core/time.ts'
 import { type Timers, timersOf } from './timerWheel.ts'
 import type { KernelTimers, SynSchedule, SynTimers } from './types.ts'
 
-/** How long plain doubling would take for some retransmissions and the silence after the last (tcp_model_timeout); ms. */
+/**
+ * The total time in ms of `retries` retransmissions with exponential backoff, including the wait after the last
+ * (tcp_model_timeout).
+ */
 export function modelTimeout(retries: number, rto: number, rtoMax: number): number {
   let total = 0
   let wait = rto
@@ -17,8 +20,8 @@ export function modelTimeout(retries: number, rto: number, rtoMax: number): numb
 }
 
 /**
- * The schedule of an attempt, counted from its start.
- * @param startedAt where it begins on the clock of the timers; what is given back is whole milliseconds from there
+ * The SYN schedule of a connection attempt, in whole milliseconds from its start.
+ * @param startedAt the start of the attempt on the clock that `timers` uses
  */
 export function synSchedule(kernel: SynTimers, timers: Timers, startedAt = 0): SynSchedule {
   const { retries, linear, initialRto, rtoMax, userTimeout } = kernel
@@ -29,7 +32,7 @@ export function synSchedule(kernel: SynTimers, timers: Timers, startedAt = 0): S
   for (let fired = 0; ; ) {
     const wait = userTimeout > 0 && fired > 0 ? Math.min(timeout, Math.max(userTimeout - passed, 0)) : timeout
     passed = timers(startedAt + passed, wait) - startedAt
-    // The timer gives up in place of a retransmission, so the last wait is always spent in silence.
+    // The attempt fails when the next retransmission would be due, so a full wait follows the last SYN.
     if (fired >= retries + linear || (fired > 0 && passed >= limit)) return { syns, givesUpAfter: roundedMs(passed) }
     syns.push(roundedMs(passed))
     fired += 1
@@ -39,7 +42,7 @@ export function synSchedule(kernel: SynTimers, timers: Timers, startedAt = 0): S
 
 const roundedMs = (length: number): Ms => ms(Math.round(length))
 
-/** The schedule of an attempt of a compiled kernel. Where only the length of an attempt is known, one SYN stands for all. */
+/** The SYN schedule of a compiled kernel. If only the connect timeout is known, the schedule has a single SYN. */
 export function attemptSchedule({ connect, wheel }: KernelTimers, startedAt = 0): SynSchedule {
   if ('givesUpAfter' in connect) return { syns: [ms(0)], givesUpAfter: connect.givesUpAfter }
   return synSchedule(connect, timersOf(wheel), startedAt)

@@ -1,9 +1,9 @@
-// The numbers of a Linux kernel one by one, and what holds where nothing is set.
+// Reads and sets individual sysctls, and fills in their defaults.
 
 import { commonKernelDefaults, type LinuxKernel } from './releases.ts'
 import type { Kernel, KernelRelease } from './types.ts'
 
-/** Each number by the name of its bounds (fields.ts), and as Linux calls it. */
+/** The Linux name of each sysctl, keyed as in `fieldBounds` (scenario/parse/fields.ts). */
 export const sysctlNames = {
   synRetries: 'tcp_syn_retries',
   linearTimeouts: 'tcp_syn_linear_timeouts',
@@ -20,7 +20,7 @@ export const sysctls = Object.keys(sysctlNames) as readonly Sysctl[]
 
 type SysctlValues = { readonly [sysctl in Sysctl]: number }
 
-/** Every number of a kernel, as it is set or as it comes. */
+/** All sysctls of a kernel, with defaults filled in. */
 export function sysctlsOf(kernel: LinuxKernel): SysctlValues {
   const { synRetries, linearTimeouts, rtoMax, dataRetries, userTimeout, keepalive } = kernel
   const { idle, interval, probes } = keepalive ?? commonKernelDefaults.keepalive
@@ -36,7 +36,10 @@ export function sysctlsOf(kernel: LinuxKernel): SysctlValues {
   }
 }
 
-/** A kernel of these numbers. What is as it comes is not named, so that equal kernels are written alike. */
+/**
+ * Builds a kernel from sysctl values. Optional fields at their defaults are omitted, so that equal kernels serialize
+ * identically.
+ */
 export function kernelWith(release: KernelRelease, numbers: SysctlValues, wheel: LinuxKernel['wheel']): LinuxKernel {
   const { synRetries, linearTimeouts, rtoMax, dataRetries, userTimeout } = numbers
   const keepalive = {
@@ -59,6 +62,6 @@ export function kernelWith(release: KernelRelease, numbers: SysctlValues, wheel:
   }
 }
 
-/** Sets one number of a kernel; a kernel of which only the length of an attempt is known has none. */
+/** Sets a sysctl. A kernel that is defined only by its connect timeout is returned unchanged. */
 export const setSysctl = (kernel: Kernel, sysctl: Sysctl, value: number): Kernel =>
   'release' in kernel ? kernelWith(kernel.release, { ...sysctlsOf(kernel), [sysctl]: value }, kernel.wheel) : kernel

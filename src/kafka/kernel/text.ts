@@ -1,4 +1,4 @@
-// A kernel in words.
+// Describes a kernel as text.
 
 import { formatSecondsOrMillis } from '../../core/text/duration.ts'
 import type { LinuxKernel } from './releases.ts'
@@ -12,7 +12,7 @@ export function describeKernel(kernel: Kernel): string {
     : `a kernel that gives up after ${formatSecondsOrMillis(kernel.giveUpAfter)}`
 }
 
-/** `tcp_syn_retries 6, tcp_syn_linear_timeouts 4`, and what else is set. */
+/** `tcp_syn_retries 6, tcp_syn_linear_timeouts 4`, followed by any other values that are set. */
 function describeLinuxKernel(kernel: LinuxKernel): string {
   const { rtoMax, dataRetries, userTimeout, keepalive, wheel } = kernel
   const set: readonly (readonly [name: string, value: string | number | undefined])[] = [

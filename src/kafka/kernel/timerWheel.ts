@@ -1,22 +1,22 @@
-// When a kernel timer fires that is armed for some length. Nominally at its deadline; a real one sits in a wheel whose buckets get
-// coarser with distance, so it fires late, never early. Linux kernel/time/timer.c (calc_wheel_index).
+// When a kernel timer fires. An ideal timer fires at its deadline. A real one is in a timer wheel with coarser buckets
+// for longer timeouts, so it fires late, never early. Linux kernel/time/timer.c (calc_wheel_index).
 
-/** A timer wheel: jiffies a second, and how many of them the clock stood at when the run began. */
+/** A timer wheel. `hz` is jiffies per second, and `phase` is the jiffy count at the start of the run. */
 export type Wheel = { readonly hz: number; readonly phase: number }
 
-/** When a timer fires that is armed at an instant for a length; both in ms, fractions kept. */
+/** Returns when a timer fires that starts at `at` with the timeout `wait`. All values are in ms, not rounded. */
 export type Timers = (at: number, wait: number) => number
 
 const onTime: Timers = (at, wait) => at + wait
 
-/** Buckets of a level, but for one: 63. The next level is 8 times as coarse. */
+/** The number of buckets per level, minus 1. Each level is 8 times as coarse as the previous one. */
 const LEVEL_RANGE = 63
 const LEVEL_FACTOR = 8
 
-/** Less than any part of a jiffy that counts: an instant that stands for a whole jiffy is one, whatever its last digits. */
+/** The tolerance for floating-point error when rounding to whole jiffies. */
 const JIFFY_EPSILON = 1e-6
 
-/** The timers of a kernel: on time, or as late as its wheel makes them. */
+/** The timers of a kernel: delayed by the timer wheel, or on time if there is none. */
 export function timersOf(wheel: Wheel | undefined): Timers {
   if (wheel === undefined) return onTime
   const { hz, phase } = wheel

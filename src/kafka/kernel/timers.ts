@@ -1,11 +1,12 @@
-// A scenario's kernel as a run takes it. Apart from its schedules, which a run works out and needs no release for.
+// Compiles a scenario's kernel into run input. This is separate from the schedules, which a run computes without the
+// release table.
 
 import { FOREVER, type Ms, ms } from '../../core/time.ts'
 import { commonKernelDefaults, kernelDefaults } from './releases.ts'
 import { attemptSchedule } from './synSchedule.ts'
 import type { Kernel, KernelTimers, SynSchedule } from './types.ts'
 
-/** A scenario's kernel with every sysctl in place. */
+/** A scenario's kernel with all defaults filled in. */
 export function compileKernel(kernel: Kernel): KernelTimers {
   if ('giveUpAfter' in kernel) {
     const givesUpAfter: Ms = kernel.giveUpAfter === null ? FOREVER : ms(kernel.giveUpAfter)
@@ -28,5 +29,5 @@ export function compileKernel(kernel: Kernel): KernelTimers {
   }
 }
 
-/** The schedule of a scenario's kernel, for an attempt at the start of its run. */
+/** The SYN schedule of a connection attempt at the start of the run. */
 export const synScheduleOf = (kernel: Kernel): SynSchedule => attemptSchedule(compileKernel(kernel))

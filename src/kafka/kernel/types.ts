@@ -1,11 +1,11 @@
-// The kernel that a client runs on: its release and the sysctls that decide over connections.
+// The kernel that a client runs on: its release and the sysctls that affect connections.
 
 import type { Ms } from '../../core/time.ts'
 import type { Wheel } from './timerWheel.ts'
 
 /**
- * The client's kernel. `release`: a Linux release and its sysctls, those that are absent as the release has them (kernel.ts);
- * `giveUpAfter`: only how long a silent connection attempt lasts, for who knows it; null: never.
+ * The client's kernel, in one of two forms. With `release`, it is a Linux release and its sysctls, and omitted sysctls
+ * have their defaults (releases.ts). With `giveUpAfter`, only the connect timeout is known, and null means no timeout.
  */
 export type Kernel =
   | {
@@ -18,11 +18,11 @@ export type Kernel =
       readonly rtoMax?: number
       /** tcp_retries2: retransmissions on an established connection. */
       readonly dataRetries?: number
-      /** TCP_USER_TIMEOUT of the socket, in ms; absent or 0: none. Kafka's client sets none. */
+      /** The socket's TCP_USER_TIMEOUT in ms. Absent or 0 disables it. Kafka clients do not set it. */
       readonly userTimeout?: number
       /** tcp_keepalive_time, _intvl (both here in ms) and _probes. */
       readonly keepalive?: Keepalive
-      /** How late its timers fire: absent, never; else as a timer wheel of that HZ, whose jiffies stood at `phase` at 0. */
+      /** The timer wheel: its HZ and the jiffy count at time 0. If absent, timers fire on time. */
       readonly wheel?: { readonly hz: WheelHz; readonly phase: number }
     }
   | { readonly giveUpAfter: number | null }
@@ -35,16 +35,16 @@ export type KernelRelease = (typeof kernelReleases)[number]
 export const wheelHz = [100, 250, 300, 1000] as const
 export type WheelHz = (typeof wheelHz)[number]
 
-/** The kernel of a fresh scenario: Linux since 6.5, as it comes. */
+/** The kernel of a new scenario: Linux 6.5 with its defaults. */
 export const defaultKernel = { release: '6.5', synRetries: 6, linearTimeouts: 4 } as const satisfies Kernel
 
-/** The client's kernel, every sysctl in place. All lengths in ms. */
+/** The client's kernel with all defaults filled in. Durations are in ms. */
 export type KernelTimers = {
-  /** A silent attempt: by its timers, or all that is known is how long it lasts. */
+  /** What limits a connection attempt that gets no response: the SYN timers or a fixed timeout. */
   readonly connect: SynTimers | { readonly givesUpAfter: Ms }
   readonly data: DataTimers
   readonly keepalive: Keepalive
-  /** How late its timers fire; undefined: never. */
+  /** If undefined, timers fire on time. */
   readonly wheel: Wheel | undefined
 }
 
@@ -60,5 +60,5 @@ export type SynTimers = {
 /** tcp_retries2, tcp_rto_max_ms, TCP_USER_TIMEOUT (0: none). */
 export type DataTimers = { readonly retries: number; readonly rtoMax: number; readonly userTimeout: number }
 
-/** When the kernel sends SYNs and gives up, counted from the start of the attempt. */
+/** When the kernel sends SYNs and when it times out, relative to the start of the attempt. */
 export type SynSchedule = { readonly syns: readonly Ms[]; readonly givesUpAfter: Ms }

@@ -5,7 +5,7 @@ import { FETCH_WAIT_MAX, INT_MAX, settingOf, successorKeys } from './settings.ts
 import type { Component, Value } from './types.ts'
 import { type FieldValidation, LONG_MAX, type Note, type NoteId, rejectedField } from './valueValidation.ts'
 
-/** Values by Kafka's key, as numbers and words or as the text of a properties file. */
+/** Values by Kafka key, either typed or as text from a properties file. */
 export type Properties = { readonly [key: string]: Value }
 
 export type Warning = 'X1' | 'X2-raised' | 'X5-raised' | 'X6-off' | 'X7' | 'deprecated'
@@ -35,7 +35,7 @@ const LAG_TIME = 'replica.lag.time.max.ms'
 const MIN_ISR = 'min.insync.replicas'
 const UNCLEAN = 'unclean.leader.election.enable'
 
-/** What the rules across settings see, and where they put what they have to say. */
+/** The input and the accumulated output of the cross-setting rules. */
 export type ValidationContext = {
   readonly kafka: string
   readonly component: Component
@@ -54,13 +54,13 @@ const isReleaseAtLeast = (bench: ValidationContext, first: string): boolean => {
   return release !== undefined && isAtLeastVersion(release, first)
 }
 
-/** The number in force so far: adjusted, given or default. */
+/** The effective value so far: adjusted, configured or default. */
 function effectiveNumber(bench: ValidationContext, key: string): number {
   if (Object.hasOwn(bench.effective, key)) return Number(bench.effective[key])
   return Number(isSet(bench, key) ? bench.given[key] : settingOf(bench.kafka, key, bench.component)?.default)
 }
 
-/** X1: a reconnect backoff that is set draws its maximum along. */
+/** X1: if only reconnect.backoff.ms is set, reconnect.backoff.max.ms gets the same value. */
 function adjustReconnectBackoffMax(bench: ValidationContext): void {
   if (!isSet(bench, RECONNECT) || isSet(bench, RECONNECT_MAX) || !releaseHasSetting(bench, RECONNECT_MAX)) return
   const value = effectiveNumber(bench, RECONNECT)
@@ -70,7 +70,7 @@ function adjustReconnectBackoffMax(bench: ValidationContext): void {
   bench.fields.push({ key: RECONNECT_MAX, verdict: 'adjusted', value, note, rule: 'X1' })
 }
 
-/** KIP-19: the deprecated settings that its successors replaced still win in 0.9, where they are set. */
+/** KIP-19: in 0.9, deprecated settings that are set override their successors. */
 function applyDeprecatedSettings(bench: ValidationContext): void {
   const set = Object.keys(successorKeys).filter(
     (key) => isSet(bench, key) && settingOf(bench.kafka, key, bench.component)?.deprecated,
@@ -91,13 +91,19 @@ function applyDeprecatedSettings(bench: ValidationContext): void {
   if (set.length > 0) bench.warns.push('deprecated')
 }
 
-/** block.on.buffer.full=true stands before metadata.fetch.timeout.ms, and false says nothing (KafkaProducer's constructor). */
+/**
+ * block.on.buffer.full=true takes precedence over metadata.fetch.timeout.ms. False has no effect (KafkaProducer's
+ * constructor).
+ */
 function overridesSuccessor(bench: ValidationContext, key: string): boolean {
   const blocks = isSet(bench, BLOCK) && normalizedValue(bench, BLOCK) === 'true'
   return key === BLOCK ? blocks : key !== FETCH || !blocks
 }
 
-/** X2: delivery.timeout.ms below linger.ms + request.timeout.ms is refused where it is set, and else raised to the sum. */
+/**
+ * X2: a delivery.timeout.ms below linger.ms + request.timeout.ms is rejected if set explicitly, and otherwise raised to
+ * the sum.
+ */
 function checkDeliveryTimeout(bench: ValidationContext): void {
   if (!releaseHasSetting(bench, DELIVERY)) return
   capLinger(bench)
@@ -114,7 +120,7 @@ function checkDeliveryTimeout(bench: ValidationContext): void {
     if (isSet(bench, key)) bench.fields.push({ key, verdict: 'accepted', note: ['raises delivery', sum], rule: 'X2' })
 }
 
-/** A linger.ms beyond an int counts as the largest one (KafkaProducer.lingerMs). */
+/** Caps linger.ms at the largest int (KafkaProducer.lingerMs). */
 function capLinger(bench: ValidationContext): void {
   if (effectiveNumber(bench, LINGER) <= INT_MAX) return
   bench.effective[LINGER] = INT_MAX
@@ -122,26 +128,29 @@ function capLinger(bench: ValidationContext): void {
   bench.fields.push({ key: LINGER, verdict: 'adjusted', value: INT_MAX, note, rule: 'X2' })
 }
 
-/** linger.ms + request.timeout.ms as Kafka adds them: to 2.2.0 as ints, which may overflow. */
+/** linger.ms + request.timeout.ms. Up to 2.2.0, Kafka adds them as ints, which can overflow. */
 function minDeliveryTimeout(bench: ValidationContext): number {
   const sum = effectiveNumber(bench, LINGER) + effectiveNumber(bench, REQUEST)
   if (sum <= INT_MAX) return sum
   return isReleaseAtLeast(bench, '2.2.1') ? INT_MAX : sum - 2 * (INT_MAX + 1)
 }
 
-/** A boolean as it is given or by default: `true` or `false`. */
+/** The configured or default value as trimmed, lowercase text. */
 const normalizedValue = (bench: ValidationContext, key: string): string =>
   String(bench.given[key] ?? settingOf(bench.kafka, key, bench.component)?.default)
     .trim()
     .toLowerCase()
 
-/** The idempotence in force so far. */
+/** Whether enable.idempotence is true, explicitly or by default. */
 const isIdempotent = (bench: ValidationContext): boolean => normalizedValue(bench, IDEMPOTENCE) === 'true'
 
 const isAcksAllOrUnset = (bench: ValidationContext): boolean =>
   ['all', '-1'].includes(String(bench.given[ACKS] ?? 'all').trim())
 
-/** X6: idempotence needs retries, acks=all and no more than 5 requests in flight. Who asked for it is refused; else it gives way. */
+/**
+ * X6: idempotence requires retries, acks=all and at most 5 in-flight requests. A conflict is rejected if idempotence is
+ * set explicitly, and otherwise disables it.
+ */
 function checkIdempotence(bench: ValidationContext): void {
   if (!releaseHasSetting(bench, IDEMPOTENCE) || !isIdempotent(bench)) return
   const broken = idempotenceConflicts(bench)
@@ -149,7 +158,7 @@ function checkIdempotence(bench: ValidationContext): void {
   else checkDefaultIdempotence(bench, broken)
 }
 
-/** The settings that idempotence cannot go with, in the order in which the release looks at them. */
+/** The settings that conflict with idempotence, in the order in which the release checks them. */
 function idempotenceConflicts(bench: ValidationContext): readonly string[] {
   const broken: { readonly [key: string]: boolean } = {
     [RETRIES]: isSet(bench, RETRIES) && effectiveNumber(bench, RETRIES) === 0,
@@ -164,7 +173,7 @@ function idempotenceConflicts(bench: ValidationContext): readonly string[] {
   return order.filter((key) => broken[key])
 }
 
-/** Idempotence that is set refuses what it cannot go with, and draws what is not set along. */
+/** With explicit idempotence, Kafka rejects a conflicting setting and adjusts those that are not set. */
 function checkExplicitIdempotence(bench: ValidationContext, broken: string | undefined): void {
   if (broken !== undefined) {
     bench.fields.push({ ...rejectedField(broken, 'X6', 'idempotence needs', broken), rule: 'X6' })
@@ -179,7 +188,10 @@ function checkExplicitIdempotence(bench: ValidationContext, broken: string | und
   follows(RETRIES, INT_MAX)
 }
 
-/** Idempotence that is on by default is switched off; from 4.0 more than 5 requests in flight are refused. */
+/**
+ * A conflict disables idempotence that is on by default. Since 4.0, more than 5 in-flight requests are rejected
+ * instead.
+ */
 function checkDefaultIdempotence(bench: ValidationContext, broken: readonly string[]): void {
   if (broken.length === 0) return
   const tooMany = broken.includes(IN_FLIGHT)
@@ -196,7 +208,9 @@ function checkDefaultIdempotence(bench: ValidationContext, broken: readonly stri
 
 type Wait = 'reconnect' | 'setup' | 'retry'
 
-/** X7: where the maximum is no more than the base, the wait is constant: the base, or from 3.7 the smaller of the two. */
+/**
+ * X7: if the maximum is <= the base, the wait is constant. It equals the base or, since 3.7, the smaller of the two.
+ */
 function checkConstantWait(bench: ValidationContext, wait: Wait, key: string, maxKey: string): void {
   const base = effectiveNumber(bench, key)
   const max = effectiveNumber(bench, maxKey)
@@ -207,7 +221,7 @@ function checkConstantWait(bench: ValidationContext, wait: Wait, key: string, ma
   if (max === base) return
   if (capped && wait !== 'reconnect') bench.warns.push('X7')
   const [winner, loser] = capped ? [maxKey, key] : [key, maxKey]
-  // The raw reconnect backoff stays the step in which the metadata loop looks, whatever bounds the backoff itself.
+  // The metadata loop still polls every reconnect.backoff.ms, even if the backoff itself is capped.
   const ticks = capped && wait === 'reconnect'
   const note: Note = ['constant wait', maxKey, key, value, winner, ...(ticks ? [base] : [])]
   bench.fields.push({
@@ -219,13 +233,13 @@ function checkConstantWait(bench: ValidationContext, wait: Wait, key: string, ma
   })
 }
 
-/** X8: nothing checks a setup timeout. */
+/** X8: Kafka does not validate the setup timeout. */
 function noteNonPositiveSetupTimeout(bench: ValidationContext, key: string): void {
   if (!isSet(bench, key) || effectiveNumber(bench, key) > 0) return
   bench.fields.push({ key, verdict: 'accepted', note: ['setup unchecked'], rule: 'X8' })
 }
 
-/** X3: to 1.1 a consumer's request timeout must be longer than its session and its fetch wait. */
+/** X3: up to 1.1, a consumer's request.timeout.ms must be greater than session.timeout.ms and fetch.max.wait.ms. */
 function checkConsumerRequestTimeout(bench: ValidationContext): void {
   if (bench.component !== 'consumer' || isReleaseAtLeast(bench, '2.0.0')) return
   const longest = Math.max(effectiveNumber(bench, SESSION), effectiveNumber(bench, FETCH_WAIT))
@@ -233,14 +247,17 @@ function checkConsumerRequestTimeout(bench: ValidationContext): void {
   bench.fields.push({ ...rejectedField(REQUEST, 'X3', 'request too short', longest), rule: 'X3' })
 }
 
-/** X4: a consumer's heartbeat must come sooner than its session ends. */
+/** X4: a consumer's heartbeat.interval.ms must be less than session.timeout.ms. */
 function checkHeartbeatInterval(bench: ValidationContext): void {
   if (bench.component !== 'consumer' || effectiveNumber(bench, HEARTBEAT) < effectiveNumber(bench, SESSION)) return
   const key = isSet(bench, HEARTBEAT) ? HEARTBEAT : SESSION
   bench.fields.push({ ...rejectedField(key, 'X4', 'heartbeat too long', HEARTBEAT, SESSION), rule: 'X4' })
 }
 
-/** X5: an admin client's call must outlast one request: refused where its timeout is set, and else raised. */
+/**
+ * X5: an admin client's default.api.timeout.ms below request.timeout.ms is rejected if set explicitly, and otherwise
+ * raised.
+ */
 function checkAdminApiTimeout(bench: ValidationContext): void {
   if (bench.component !== 'admin' || !releaseHasSetting(bench, API)) return
   const request = effectiveNumber(bench, REQUEST)
@@ -255,7 +272,10 @@ function checkAdminApiTimeout(bench: ValidationContext): void {
   bench.fields.push({ key: REQUEST, verdict: 'accepted', note: ['raises call', request], rule: 'X5' })
 }
 
-/** A broker does not start whose followers may be silent for less than one fetch may be parked (KafkaConfig.validateValues). */
+/**
+ * A broker does not start if replica.lag.time.max.ms is less than replica.fetch.wait.max.ms
+ * (KafkaConfig.validateValues).
+ */
 function checkReplicaLagTime(bench: ValidationContext): void {
   if (!isSet(bench, LAG_TIME) || effectiveNumber(bench, LAG_TIME) >= FETCH_WAIT_MAX) return
   bench.fields.push(rejectedField(LAG_TIME, 'ordering', 'lag below wait', FETCH_WAIT_MAX))
@@ -263,7 +283,7 @@ function checkReplicaLagTime(bench: ValidationContext): void {
 
 const REPLICAS = 3
 
-/** What is taken as it is and does not do what one may think. */
+/** Adds notes for values that Kafka accepts but that may not have the expected effect. */
 function noteReplicationPitfalls(bench: ValidationContext): void {
   const note = (key: string, id: NoteId, ...of: readonly Value[]) =>
     bench.fields.push({ key, verdict: 'accepted', note: [id, ...of] })
@@ -276,7 +296,7 @@ function noteReplicationPitfalls(bench: ValidationContext): void {
     note(UNCLEAN, 'not with KRaft')
 }
 
-/** The acks in force. */
+/** The effective acks. */
 const acksIn = (bench: ValidationContext): string => normalizedValue(bench, ACKS)
 
 export function applyRules(bench: ValidationContext): void {
@@ -301,7 +321,7 @@ export function applyRules(bench: ValidationContext): void {
     bench.warns.push('deprecated')
 }
 
-/** Which setting decides in place of this one. */
+/** The setting that overrides `key` under a rule. */
 export function overridingSetting(key: string, rule: Exclude<FieldValidation['rule'], 'KIP-19' | undefined>): string {
   if (rule === 'X1') return RECONNECT
   if (rule === 'X5') return REQUEST

@@ -1,14 +1,16 @@
-// The settings that a release works with, after Kafka's own post-processing.
+// The effective settings of a release, after Kafka's post-processing.
 
 import { FOREVER, type Ms, ms } from '../../core/time.ts'
 import { settingOf } from './settings.ts'
 import type { Component, Configured, Value } from './types.ts'
 import { propertiesOf, validateProperties } from './validation.ts'
 
-/** A setting's value, undefined where the release has none of that key. */
+/** Returns a setting's value, or undefined if the release does not have the setting. */
 export type EffectiveSettings = (key: string) => Value | undefined
 
-/** Settings as given or by default, after the rules that set one by another (X1). */
+/**
+ * The configured or default values, after the rules that derive one setting from another (such as X1 in validation.ts).
+ */
 export function effectiveSettings({ kafka, config }: Configured, component: Component = 'producer'): EffectiveSettings {
   const given = propertiesOf(config, component)
   const { effective } = validateProperties(kafka, given, component)
@@ -18,6 +20,6 @@ export function effectiveSettings({ kafka, config }: Configured, component: Comp
   }
 }
 
-/** A value as a length. What a release has no setting for is bound by nothing; nor is what takes longer than milliseconds can be counted. */
+/** Converts a setting's value to a duration. A missing setting or a value above MAX_SAFE_INTEGER means no limit. */
 export const settingDuration = (value: Value | undefined): Ms =>
   value === undefined || Number(value) > Number.MAX_SAFE_INTEGER ? FOREVER : ms(Number(value))

@@ -1,15 +1,15 @@
-// How settings are offered: by what unit and slider, and what is said of a release that has none.
+// How settings appear in the form: units, slider ranges, and the text for a release that lacks a setting.
 
 import { assert } from '../../core/assert.ts'
 import { DRAFT_KEY, releasesWith, type SettingRow, settingOf } from './settings.ts'
 import type { Component } from './types.ts'
 
-/** How the lab offers a setting, whatever the release. */
+/** How the form shows a setting, in any release. */
 export type SettingForm = {
   readonly unit: 'ms' | 'bytes' | 'requests' | 'retries' | 'replicas' | 'messages' | 'word'
-  /** The ends of a slider; a field takes more. */
+  /** The slider range. The text field also accepts values outside it. */
   readonly slider: readonly [from: number, to: number]
-  /** Hardly anyone turns it: to be folded away. */
+  /** An advanced setting, collapsed by default. */
   readonly rare?: true
 }
 
@@ -153,12 +153,12 @@ const table = {
   },
 } satisfies { readonly [key: string]: SettingForm }
 
-/** A key that the lab knows. */
+/** The key of a supported setting. */
 export type SettingKey = keyof typeof table
 
 const forms: { readonly [key: string]: SettingForm } = table
 
-/** How the lab offers a key that it knows. */
+/** How the form shows a setting. The key must be supported. */
 export function settingFormOf(key: string): SettingForm {
   const form = forms[key]
   assert(form !== undefined, `${key} is a setting that the lab does not offer`)
@@ -168,7 +168,10 @@ export function settingFormOf(key: string): SettingForm {
 /** Every key, in the order in which a configuration is written. */
 export const settingKeys: readonly string[] = Object.keys(forms)
 
-/** Setting them at all has an effect, be it to their default: others follow (X1), or Kafka refuses what it would have adjusted (X2, X6). */
+/**
+ * Setting these explicitly has an effect, even with the default value. Other settings follow them (X1), or Kafka
+ * rejects what it would otherwise adjust (X2, X6). See validation.ts.
+ */
 const keysWithEffectWhenSet = [
   'reconnect.backoff.ms',
   'delivery.timeout.ms',
@@ -176,21 +179,26 @@ const keysWithEffectWhenSet = [
   'default.api.timeout.ms',
 ]
 
-/** Setting it at all has an effect, be it to its default (X1, X2, X6, KIP-19). */
+/** Whether an explicit value has an effect even if it equals the default (X1, X2, X6, KIP-19). */
 export const hasEffectWhenSet = ({ key, deprecated }: SettingRow): boolean =>
   keysWithEffectWhenSet.includes(key) || deprecated
 
-/** The settings that a client of a release or draft has, in the order of the form. None where the id is not offered. */
+/** The settings of a component in a release or draft, in form order. Empty if the release is not supported. */
 export const settingsOf = (kafka: string, component: Component = 'producer'): readonly SettingRow[] =>
   settingKeys.flatMap((key) => settingOf(kafka, key, component) ?? [])
 
-/** A setting as the newest release that has it, undefined where no release of the lab knows the key for such a client. */
+/**
+ * A setting as defined in the newest release that has it, or undefined if no supported release has it for this
+ * component.
+ */
 export function settingInAnyRelease(key: string, component: Component = 'producer'): SettingRow | undefined {
   const newest = releasesWith(component).findLast((release) => settingOf(release.id, key, component))
   return newest && settingOf(newest.id, key, component)
 }
 
-/** Why a release lacks a key: `came with Kafka 2.7`, `only up to Kafka 0.10.2`, `only in the KIP-601 draft`. Empty where no release of the lab knows it. */
+/**
+ * Explains which releases have a setting, such as `only in the KIP-601 draft`. Empty if no supported release has it.
+ */
 export function describeAvailability(key: string, component: Component = 'producer'): string {
   if (key === DRAFT_KEY) return 'only in the KIP-601 draft'
   const last = settingInAnyRelease(key, component)?.until

@@ -1,4 +1,4 @@
-// What Kafka would say to a set of properties, in sentences for a person.
+// User-facing messages for Kafka's validation of a set of properties.
 
 import { releaseName } from '../releases.ts'
 import type { Properties } from './crossValidation.ts'
@@ -9,7 +9,7 @@ import { type ConfigValidation, validateProperties } from './validation.ts'
 import { type FieldValidation, type NoteId, validateValue } from './valueValidation.ts'
 
 export type ExplainedField = FieldValidation & {
-  /** One sentence for a person; empty where there is nothing to say. */
+  /** The message for the user. Empty if there is none. */
   readonly says: string
 }
 
@@ -29,7 +29,7 @@ const idempotenceDisabledMessages: { readonly [key: string]: string } = {
 
 const attempt = 'linger.ms + request.timeout.ms'
 
-/** Complete by its type: what there is to say has a sentence. */
+/** The type ensures that every note has a message. */
 const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly Value[]) => string } = {
   'not in list': (words) => `Kafka takes only ${words} here.`,
   'not a number': () => 'To Kafka this is not a number.',
@@ -47,7 +47,7 @@ const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly
   'follows idempotence': (value) => `Follows enable.idempotence, which is set: ${value}.`,
   'switched off': (by, warned) => `Switched off by ${by}${warned ? ', and Kafka logs a warning' : ', without a word'}.`,
   'switches off': (key) => idempotenceDisabledMessages[String(key)] ?? '',
-  // The raw reconnect backoff stays the step in which the metadata loop looks, whatever bounds the backoff itself.
+  // The metadata loop still polls every reconnect.backoff.ms, even if the backoff itself is capped.
   'constant wait': (max, base, value, winner, tick) =>
     `Kafka takes ${max} below ${base}: the wait is always ${value} ms, as ${winner} says, without jitter.${tick === undefined ? '' : ` The metadata loop still looks every ${tick} ms.`}`,
   'setup unchecked': () =>
@@ -76,7 +76,7 @@ function unknownSettingMessage(kafka: string, key: string, component: Component)
   return `${releaseName(kafka)} does not know this setting (${found}): it logs a warning and goes on without it.`
 }
 
-/** What there is to say of a field, in a sentence; empty: nothing. */
+/** The message for a field. Empty if it has no note. */
 function fieldMessage(kafka: string, { note, key }: FieldValidation, component: Component = 'producer'): string {
   const [id, ...of] = note ?? []
   if (id === undefined) return ''
@@ -88,11 +88,14 @@ const withMessage = (kafka: string, field: FieldValidation, component?: Componen
   says: fieldMessage(kafka, field, component),
 })
 
-/** What Kafka says to one value by itself. */
+/** Validates a single value, ignoring other settings, and adds the message. */
 export const validateValueWithMessage = (row: SettingRow, value: Value): ExplainedField =>
   withMessage('', validateValue(row, value))
 
-/** What a client of a release or draft says to a set of properties. Each key's first refusal is said; rules across settings follow. */
+/**
+ * Validates properties for a release or draft and adds messages. Reports the first error of each key, then the
+ * cross-setting rules.
+ */
 export function validateWithMessages(
   kafka: string,
   properties: Properties,

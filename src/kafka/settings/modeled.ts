@@ -1,8 +1,7 @@
-// What a simulation does with each setting. What of it is left out stands in texts.ts.
+// Describes how each setting is simulated. texts.ts describes what is left out.
 
 import type { SettingKey } from './form.ts'
 
-/** What the simulated client does with a setting. What of it is left out stands in settingTexts.ts. */
 export const modeledSettings: { readonly [key in SettingKey]: string } = {
   'socket.connection.setup.timeout.ms':
     'Each poll closes every connection in setup that is older than its timeout, strictly. The timeout doubles with each attempt of a node in a row that failed, ±20 % where jitter is on. To 2.8 it covers TCP only, from 3.1 TLS and SASL too.',

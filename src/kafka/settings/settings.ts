@@ -1,5 +1,5 @@
-// The one table of settings: the form, the parser, the verdicts, the compiler and the link all read it. What a release says about a
-// key is recorded (settingsData.ts); how the lab offers it stands in settingForms.ts, what it is for in settingTexts.ts.
+// The settings table, shared by the form, the parser, validation, the compiler and links. The definitions per release
+// are in recorded.ts, the presentation in form.ts, and the help texts in texts.ts.
 
 import type { Problem } from '../../core/problem.ts'
 import {
@@ -14,55 +14,60 @@ import {
 import { controllerSettings, otherClients, producerSettings, type Range, topicSettings, unchecked } from './recorded.ts'
 import type { Component, Value } from './types.ts'
 
-/** A key as one release has it. */
+/** The definition of a setting in one release. */
 export type SettingRow = {
   readonly key: string
   readonly component: Component
   readonly type: Range['type']
-  /** Of a boolean: the word, true or false. */
+  /** For a boolean, the string `true` or `false`. */
   readonly default: Value
-  /** Least and greatest value that Kafka takes; absent: only the type bounds it. */
+  /** The range that Kafka accepts. If absent, only the type limits the value. */
   readonly min?: number
   readonly max?: number
   readonly words?: readonly string[]
-  /** Words are compared without regard to case. */
+  /** Whether `words` are case-insensitive. */
   readonly anyCase: boolean
-  /** Kafka takes any whole number, too, beside the words. */
+  /** Kafka accepts any integer in addition to `words`. */
   readonly orInteger?: true
-  /** The last release that has it at all; absent where it is still there. */
+  /** The last release that has the setting. Absent if it still exists. */
   readonly until?: string
   readonly deprecated: boolean
 }
 
-/** The largest int; Kafka reads a larger one as no number at all. */
+/** The largest int. Kafka rejects a larger value as not a number. */
 export const INT_MAX = 2_147_483_647
 /** The largest short. */
 export const SHORT_MAX = 32_767
 
-/** The newest release that the recordings know. A setting that is there has no end. */
+/** The newest recorded release. Its settings have no `until`. */
 const NEWEST = '4.4.0'
 
-/** The draft's own setting. Its text says no more than the default; like its shipped successor it has no validator here. */
+/**
+ * The setting of the KIP-601 draft. The draft specifies only the default. Like the setting that shipped, it has no
+ * validator here.
+ */
 const draftRange: Range = { from: '2.6.0', to: '2.6.0', type: 'long', default: 10_000 }
 export const DRAFT_KEY = 'connections.setup.timeout.ms'
 
-/** What the draft of KIP-19 adds to the settings of 0.8.2. */
+/** The setting that the KIP-19 draft adds to 0.8.2. */
 const draftRequestTimeout: Range = { from: '0.8.2.2', to: '0.8.2.2', type: 'int', default: 30_000 }
 const ACKS_KEY = 'acks'
 const REQUEST_KEY = 'request.timeout.ms'
 
-/** A feature of the cluster, set with its metadata and not among the settings of brokers (KIP-966, KIP-1022). */
+/** A cluster feature. It is stored in the cluster metadata, not in the broker configuration (KIP-966, KIP-1022). */
 const elrFeature: readonly Range[] = [
   { from: '4.0.0', to: '4.0.2', type: 'string', default: '0', words: ['0', '1'] },
   { from: '4.1.0', to: '4.4.0', type: 'string', default: '1', words: ['0', '1'] },
 ]
 
-/** replica.fetch.wait.max.ms as it comes: a broker whose lag time is shorter does not start (KafkaConfig). */
+/**
+ * The default of replica.fetch.wait.max.ms. A broker with a lower replica.lag.time.max.ms does not start (KafkaConfig).
+ */
 export const FETCH_WAIT_MAX = 500
 
 type Ranges = { readonly [key: string]: readonly Range[] }
 
-/** What was recorded of a component, and what the draft of KIP-601 adds to a client's. */
+/** The recorded settings of a component. Clients also get the setting of the KIP-601 draft. */
 function rangesOf(component: Component): Ranges {
   if (component === 'controller') return controllerSettings
   if (component === 'topic') return { ...topicSettings, 'eligible.leader.replicas.version': elrFeature }
@@ -73,15 +78,15 @@ function rangesOf(component: Component): Ranges {
   return { ...Object.fromEntries(asProducers), ...own, ...draft }
 }
 
-/** The releases that a component is offered of. */
+/** The supported releases for a component. */
 export const releasesWith = (component: Component): readonly Release[] =>
   component === 'controller' ? controllerReleases : component === 'topic' ? partitionReleases : clientReleases
 
-/** True where a release has such a component at all: a consumer since 0.9, an admin client since 0.11. */
+/** Whether a release has the component. The consumer exists since 0.9, the admin client since 0.11. */
 export const hasClient = (release: Release, component: Component): boolean =>
   component === 'consumer' || component === 'admin' ? isAtLeastVersion(release, otherClients[component].since) : true
 
-/** What is wrong with asking for such a client of a release, undefined where it has one. */
+/** The problem to report if a release lacks this client, otherwise undefined. */
 export function missingClientProblem(kafka: string, component: Component): Pick<Problem, 'what' | 'hint'> | undefined {
   const release = releaseById(kafka)
   if (!release || hasClient(release, component)) return undefined
@@ -93,14 +98,17 @@ export function missingClientProblem(kafka: string, component: Component): Pick<
 const coversRelease = (range: Pick<Range, 'from' | 'to'>, release: Release): boolean =>
   isAtLeastVersion(release, range.from) && !isAfterVersion(release, range.to)
 
-/** Deprecated settings of 0.9 that replace their successor where they are set (KIP-19), by that. */
+/**
+ * Maps each setting deprecated in 0.9 to its successor. If set, the deprecated setting overrides the successor
+ * (KIP-19).
+ */
 export const successorKeys: { readonly [key: string]: string } = {
   'metadata.fetch.timeout.ms': 'max.block.ms',
   'timeout.ms': 'request.timeout.ms',
   'block.on.buffer.full': 'max.block.ms',
 }
 
-/** What a setting was called where a release has none of its name: the producer of 0.8.1 was another one (kafka.producer.ProducerConfig). */
+/** The names of settings in older releases. 0.8.1 had a different producer (kafka.producer.ProducerConfig). */
 export const formerNames: { readonly [key: string]: string } = { [ACKS_KEY]: 'request.required.acks' }
 
 const isDraftRequest = (key: string, release: Release): boolean =>
@@ -113,7 +121,7 @@ function rowOf(key: string, ranges: readonly Range[], release: Release, componen
   const { type, default: fallback, min, deprecated = false } = range
   const isBoolean = type === 'boolean'
   const { words, anyCase = false } = isBoolean ? booleans : range
-  // A broker checks what it is given; only the producer of 0.8.2 does not.
+  // Brokers validate their settings. Only the 0.8.2 producer does not.
   const isChecked = !coversRelease(unchecked, release) || (component === 'topic' && key !== ACKS_KEY)
   const last = ranges.at(-1)?.to ?? NEWEST
   return {
@@ -132,7 +140,7 @@ function rowOf(key: string, ranges: readonly Range[], release: Release, componen
   }
 }
 
-/** Kafka reads them without regard to case (ConfigDef.parseType). */
+/** Kafka parses booleans case-insensitively (ConfigDef.parseType). */
 const booleans = { words: ['true', 'false'], anyCase: true } as const
 
 type Table = ReadonlyMap<string, SettingRow>
@@ -140,7 +148,7 @@ type Table = ReadonlyMap<string, SettingRow>
 const none: Table = new Map()
 const tables = new Map<string, Table>()
 
-/** What a client of a release has, put together when it is first asked for. */
+/** The settings of a component in a release. Built on first use and cached. */
 function tableOf(kafka: string, component: Component): Table {
   const id = `${component} ${kafka}`
   const known = tables.get(id)
@@ -153,15 +161,17 @@ function tableOf(kafka: string, component: Component): Table {
   return table
 }
 
-/** A setting as a client of a release or draft has it, undefined where it has none of that key, and where the id is not offered. */
+/**
+ * The definition of a setting in a release or draft. Undefined if the release lacks the setting or is not supported.
+ */
 export const settingOf = (kafka: string, key: string, component: Component = 'producer'): SettingRow | undefined =>
   tableOf(kafka, component).get(key)
 
-/** Where a setting of a variant stands in a scenario. */
+/** The path of a variant's setting in a scenario. */
 export const settingPath = (variant: number, key: string, component: Component = 'producer'): string =>
   `variants.${variant}.config.${component}.${key}`
 
-/** Kafka's default for a key in a release, undefined where it has none of that key. */
+/** The default of a producer setting in a release, or undefined if the release lacks the setting. */
 export const defaultOf = (kafka: string, key: string): Value | undefined => settingOf(kafka, key)?.default
 
 /** `default of Kafka 2.7`. */

@@ -1,4 +1,4 @@
-// What each setting is for, in one line for a person, where Kafka says so, and what the lab's model of it leaves out.
+// For each setting: a one-line help text, its source in Kafka, and what the model leaves out.
 
 import type { SettingKey } from './form.ts'
 import type { Component } from './types.ts'
@@ -9,7 +9,7 @@ type SettingText = {
   readonly leavesOut?: string
 }
 
-/** Complete by its type: a setting without its text does not compile. */
+/** The type ensures that every setting has a text. */
 const texts: { readonly [key in SettingKey]: SettingText } = {
   'socket.connection.setup.timeout.ms': {
     help: 'How long one attempt to open a connection may take before the client gives it up and tries another broker.',
@@ -187,7 +187,7 @@ const texts: { readonly [key in SettingKey]: SettingText } = {
   },
 }
 
-/** What a setting of the producer is for where the lab is about the partition behind it. */
+/** Texts for producer settings in the replication lab. */
 const topicTexts: { readonly [key: string]: SettingText } = {
   acks: {
     help: 'Who must have a record before it is acknowledged: nobody (0), the leader (1), or all in-sync replicas (all, -1). In 0.8.2, as in 0.8.1, also a number of replicas, of which only those in sync count.',
@@ -195,7 +195,9 @@ const topicTexts: { readonly [key: string]: SettingText } = {
   },
 }
 
-/** The texts of a setting, of the partition's where the component is `topic`; undefined where the lab has none of that key. */
+/**
+ * The texts of a setting, or undefined if the key is unknown. For the `topic` component, `topicTexts` take precedence.
+ */
 export function settingText(key: string, component?: Component): SettingText | undefined {
   if (component === 'topic' && Object.hasOwn(topicTexts, key)) return topicTexts[key]
   return Object.hasOwn(texts, key) ? texts[key as SettingKey] : undefined

@@ -1,13 +1,13 @@
-// Whose settings there are, and how a configuration is written.
+// Types for components and their configurations.
 
 /**
- * Settings by component and Kafka's exact key; only what differs from the release's default is named. `topic`: all that decides over one
- * replicated partition, as one table: what its topic and its brokers have, and the acks of whoever produces to it.
+ * Settings by component and Kafka key. Only overrides of the release's defaults are listed. `topic` holds everything
+ * that affects a replicated partition: topic settings, broker settings and the producer's acks.
  */
 export type Config = { readonly [component in Component]?: { readonly [key: string]: Value } }
 export const components = ['producer', 'consumer', 'admin', 'controller', 'topic'] as const
 export type Component = (typeof components)[number]
 export type Value = number | string | boolean
 
-/** A release with the settings that are set: all that Kafka's own checks look at. */
+/** A release and its explicit settings: the input of Kafka's validation. */
 export type Configured = { readonly kafka: string; readonly config: Config }

@@ -1,6 +1,6 @@
-// What Kafka makes of a set of properties: refuses it, adjusts it without asking, or takes it. Its own ranges for one value, its own
-// rules for several (X1 to X8 of the notes on its configuration); held to what its releases said when asked. What is said of
-// it to a person stands in verdicts.ts.
+// Validates properties as Kafka does: it rejects, adjusts or accepts them. Covers the range of each value and the
+// cross-setting rules, which this project numbers X1 to X8. Tested against recordings of real releases. The user-facing
+// texts are in messages.ts.
 
 import { formatNumber } from '../../core/text/number.ts'
 import {
@@ -16,17 +16,17 @@ import { type FieldValidation, validateValue } from './valueValidation.ts'
 
 export type ConfigValidation = {
   readonly verdict: 'accepted' | 'accepted-adjusted' | 'rejected'
-  /** In the order of the properties given; then settings that were not given and follow others. Several may speak of one key. */
+  /** The given properties in order, then the entries from cross-setting rules. A key can have several entries. */
   readonly fields: readonly FieldValidation[]
-  /** Settings whose value in force differs from the one given or from the default. */
+  /** Settings whose effective value differs from the configured or default value. */
   readonly effective: Properties
-  /** Waits that do not grow and have no jitter, with their length in ms. */
+  /** Waits that do not grow and have no jitter, with their duration in ms. */
   readonly constant: { readonly reconnect?: number; readonly setup?: number; readonly retry?: number }
-  /** Rules of which Kafka logs a warning. */
+  /** The rules for which Kafka logs a warning. */
   readonly warns: readonly Warning[]
 }
 
-/** What a client or controller of a release or draft makes of a set of properties: of each key by itself, then the rules across settings. */
+/** Validates properties for a component of a release or draft: first each value, then the cross-setting rules. */
 export function validateProperties(
   kafka: string,
   properties: Properties,
@@ -61,7 +61,7 @@ export function validateProperties(
 /** The properties that a configuration sets. */
 export const propertiesOf = (config: Config, component: Component = 'producer'): Properties => config[component] ?? {}
 
-/** `changed from 2000`; one that is given as it is anyway is not changed. */
+/** Such as `changed from 2000`. An explicit value that equals the default is not described as changed. */
 const changedFrom = (usual: Value, value: Value): string =>
   value === usual ? 'given, as its default' : `changed from ${typeof usual === 'number' ? formatNumber(usual) : usual}`
 
@@ -69,15 +69,18 @@ const changedFrom = (usual: Value, value: Value): string =>
 export type EffectiveValue = {
   readonly key: string
   readonly value: Value
-  /** `default of Kafka 2.7`, `changed from 2000`, or the setting and rule that Kafka lets decide. */
+  /** `default of Kafka 2.7`, `changed from 2000`, or the setting and rule that override this one. */
   readonly origin: string
   readonly default: Value
-  /** The variant itself sets it. */
+  /** Whether the variant sets it explicitly. */
   readonly changed: boolean
   readonly rule?: FieldValidation['rule']
 }
 
-/** The value that Kafka works with in a variant, undefined where the release has no such setting. A refused value is shown as it is. */
+/**
+ * The value that Kafka uses in a variant, or undefined if the release lacks the setting. A rejected value is returned
+ * unchanged.
+ */
 export function effectiveValueOf(
   variant: Configured,
   key: string,

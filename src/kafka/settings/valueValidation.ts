@@ -3,7 +3,7 @@
 import { INT_MAX, type SettingRow, SHORT_MAX } from './settings.ts'
 import type { Value } from './types.ts'
 
-/** Our word for a refusal. */
+/** Why Kafka rejects a value. These codes are ours, not Kafka's. */
 export type RejectionReason =
   | 'not-a-number'
   | 'not-a-boolean'
@@ -16,7 +16,7 @@ export type RejectionReason =
   | 'X6'
   | 'ordering'
 
-/** What there is to say of a field, and of which values. */
+/** A message id and its arguments. */
 export type Note = readonly [id: NoteId, ...of: readonly Value[]]
 
 export type NoteId =
@@ -52,28 +52,28 @@ export type NoteId =
 export type FieldValidation = {
   readonly key: string
   readonly verdict: 'accepted' | 'adjusted' | 'rejected' | 'unknown'
-  /** Absent: there is nothing to say. */
+  /** Absent if there is no message. */
   readonly note?: Note
-  /** rejected: why. */
+  /** The reason, if the value is rejected. */
   readonly refusal?: RejectionReason
-  /** adjusted: the value that Kafka uses instead. */
+  /** The value that Kafka uses instead, if it is adjusted. */
   readonly value?: Value
-  /** The rule across several settings that speaks here. */
+  /** The cross-setting rule that produced this entry. */
   readonly rule?: 'X1' | 'X2' | 'X3' | 'X4' | 'X5' | 'X6' | 'X7' | 'X8' | 'KIP-19'
 }
 
 export const LONG_MAX = 9_223_372_036_854_775_807n
 const LONG_MIN = -LONG_MAX - 1n
-/** No number of Java is longer; longer texts are not even looked at. */
+/** No Java integer needs more characters. Longer texts are rejected without parsing. */
 const MAX_NUMBER_LENGTH = 40
 
-/** Of the types that are no long. */
+/** The ranges of the integer types other than long. */
 const bounds: { readonly [type in SettingRow['type']]?: readonly [bigint, bigint] } = {
   int: [BigInt(-INT_MAX - 1), BigInt(INT_MAX)],
   short: [BigInt(-SHORT_MAX - 1), BigInt(SHORT_MAX)],
 }
 
-/** A number as Java's Long.parseLong and Integer.parseInt read it from a trimmed text; undefined where they refuse. */
+/** Parses trimmed text like Java's Long.parseLong and Integer.parseInt. Undefined if they would throw. */
 function parsedNumber(type: SettingRow['type'], value: Value): bigint | undefined {
   if (typeof value === 'boolean' || String(value).length > MAX_NUMBER_LENGTH) return undefined
   const text = String(value).trim()
@@ -83,7 +83,7 @@ function parsedNumber(type: SettingRow['type'], value: Value): bigint | undefine
   return number < least || number > greatest ? undefined : number
 }
 
-/** The word of the row that a text stands for, undefined where Kafka knows none such. */
+/** The allowed value that matches the text, or undefined if none does. */
 function parsedWord(row: SettingRow, value: Value): string | undefined {
   const text = String(value).trim()
   return row.words?.find((word) => word === text || (row.anyCase && word.toLowerCase() === text.toLowerCase()))
@@ -96,7 +96,7 @@ export const rejectedField = (key: string, refusal: RejectionReason, ...note: No
   note,
 })
 
-/** What Kafka makes of one value by itself. */
+/** Validates a single value, ignoring other settings. */
 export function validateValue(row: SettingRow, value: Value): FieldValidation {
   const { key } = row
   if (row.words) {

@@ -1,4 +1,4 @@
-// The simulation of a client and the lanes of its runs, for a worker.
+// The worker's entry point for simulating a client and building the lanes of its runs.
 
 import { seededRandomSource } from '../../core/engine/randomSource.ts'
 import type { Trace } from '../../core/trace/trace.ts'
@@ -16,10 +16,10 @@ export const engine: LabEngine = {
   headline: (trace: Trace, { world }: ClientInput) => headlineOf(trace, leaderOf(world)),
 }
 
-/** One way, in ms: the same to every broker whose link is not slow. */
+/** The one-way latency in ms. It is the same for every broker without a slow link. */
 export const latencyOf = ({ hosts }: ClientWorld): number =>
   Math.min(...hosts.map(({ conditions }) => conditions[0]?.[0]?.latencyOut ?? 0))
 
-/** The name of the broker that the caller keeps asking for, undefined where it waits for metadata. */
+/** The name of the leader that the caller needs a connection to. Undefined if the caller waits for metadata. */
 const leaderOf = ({ caller, hosts }: ClientWorld): string | undefined =>
   caller.leader === undefined ? undefined : hosts.find(({ broker }) => broker === caller.leader)?.name

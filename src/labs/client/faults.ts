@@ -1,4 +1,4 @@
-// What can go wrong with a client's broker, and how it is said.
+// The faults of a client's broker, and their descriptions.
 
 import { formatDuration } from '../../core/text/duration.ts'
 import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../scenario/faults.ts'
@@ -6,7 +6,7 @@ import type { LabFaults } from '../lab.ts'
 import { clientFaultRemarks } from './scenario/faultRemarks.ts'
 import { losableMessages } from './scenario/types.ts'
 
-/** What a fault is beyond its kind: `to broker`, `by ARP`, `partition 1`, `address 2`. */
+/** Formats a fault's parameters: `to broker`, `by ARP`, `partition 1`, `address 2`. */
 function details({ kind, way, by, slower, message, nth, resets, address, answers, partition, error }: Fault): string {
   const said = {
     'cut link': way,

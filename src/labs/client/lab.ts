@@ -88,7 +88,7 @@ const events: LabEvents = {
   transcript,
 }
 
-/** What concerns only who sends records. */
+/** Faults that only affect a client that sends records. */
 const producerOnlyFaults: readonly FaultKind[] = ['take over', 'no leader', 'answer error']
 
 const clientLabPresets = [...connectionPresets, ...failurePresets, ...releasePresets]

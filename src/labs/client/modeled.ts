@@ -1,11 +1,11 @@
-// What the model does with everything that a visitor can turn, and what it leaves out. The page "What is modelled" shows all of it.
-// Complete by its types: a setting, a sysctl or a fault without its facts does not compile.
+// Describes how each user input is modeled and what the model leaves out, for the page "What is modeled". The types
+// require an entry for every sysctl and fault.
 
 import type { Sysctl } from '../../kafka/kernel/sysctls.ts'
 import type { ModeledFact } from '../../results/modeled.ts'
 import type { ClientFaultKind } from './scenario/types.ts'
 
-/** What the simulated kernel of the client does with a sysctl or socket option. */
+/** How the client's simulated kernel uses each sysctl or socket option. */
 export const modeledSysctls: { readonly [sysctl in Sysctl]: string } = {
   synRetries:
     'How often the first SYN is repeated, beside the linear ones; and the time that so many doublings would take bounds an attempt too.',
@@ -19,7 +19,7 @@ export const modeledSysctls: { readonly [sysctl in Sysctl]: string } = {
   keepaliveProbes: 'After so many without an answer the connection is given up.',
 }
 
-/** What a fault does to the four things that it can meet, and what its model leaves out. */
+/** A fault's effect on SYNs, connections, requests and responses, and what its model leaves out. */
 export type FaultEffect = {
   readonly syn: string
   readonly connection: string
@@ -131,7 +131,7 @@ export const modeledFaults: { readonly [kind in ClientFaultKind]: FaultEffect } 
   },
 }
 
-/** TCP as the client’s kernel does it, Linux only. */
+/** The TCP model of the client's kernel (Linux only). */
 export const modeledTcp: readonly ModeledFact[] = [
   {
     title: 'Opening a connection',
@@ -172,7 +172,7 @@ export const modeledTcp: readonly ModeledFact[] = [
   },
 ]
 
-/** The client, chapter by chapter. */
+/** The client model, by section. */
 export const modeledClient: readonly ModeledFact[] = [
   {
     title: 'Connections',
@@ -205,7 +205,7 @@ export const modeledClient: readonly ModeledFact[] = [
   },
 ]
 
-/** What becomes of records, chapter by chapter. */
+/** The producer model, by section. */
 export const modeledProducer: readonly ModeledFact[] = [
   {
     title: 'The application of a producer',
@@ -245,7 +245,7 @@ export const modeledProducer: readonly ModeledFact[] = [
   },
 ]
 
-/** The calls of other clients, chapter by chapter. */
+/** The model of consumer and admin client calls, by section. */
 export const modeledCalls: readonly ModeledFact[] = [
   {
     title: 'A call’s one budget',
@@ -271,7 +271,7 @@ export const modeledCalls: readonly ModeledFact[] = [
   },
 ]
 
-/** What no part of the lab has. A list for who wonders. */
+/** Limitations of the lab as a whole. */
 export const knownGaps: readonly string[] = [
   'connections.max.idle.ms is not modelled: a connection that nothing else ends is open for ever here, and for 9 min in Kafka.',
   'Name resolution takes no time, never fails, and always gives the same addresses. The lookup of bootstrap servers in the background (4.4, off by default) is left out.',

@@ -1,9 +1,9 @@
-// What sets each release apart, and why others are named and not offered.
+// What changed in each release, and why some releases are not supported.
 
 import type { ClientReleaseId } from '../../kafka/releases.ts'
 import type { LabForm } from '../lab.ts'
 
-/** What sets a release apart from the one listed before it. Complete by its type. */
+/** How each release differs from the previous one in the list. The type requires an entry for every release. */
 export const releaseNotes: { readonly [id in ClientReleaseId]: string } = {
   '0.8.2':
     'No request ever times out, and only the kernel ends a silent attempt. The reconnect backoff counts from the start of an attempt and the node scan always begins at one node, so a dead one can be tried for ever. Neither TLS nor SASL.',
@@ -51,7 +51,7 @@ const oldScan =
 const between = (older: string, newer: string, what: string): string =>
   `Not recorded: it lies between ${older} and ${newer}, and ${what}.`
 
-/** Named and not offered, oldest first. */
+/** Releases that are listed but cannot be selected, oldest first. */
 export const notOffered: LabForm['notOffered'] = [
   {
     label: '0.10',

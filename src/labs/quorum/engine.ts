@@ -1,4 +1,4 @@
-// The simulation of a quorum and the lanes of its runs, for a worker.
+// The worker's entry point: simulates a quorum and builds the lanes of a run.
 
 import { seededRandomSource } from '../../core/engine/randomSource.ts'
 import type { Trace } from '../../core/trace/trace.ts'
@@ -15,6 +15,6 @@ export const engine: LabEngine = {
     const judged = analyzeRun(trace, quorum)
     return { builder: quorumLanes(trace, quorum, judged), opens: judged.opens }
   },
-  // The time without a working leader, which is the dice's doing.
+  // The time without a working leader, which depends on the random seed.
   headline: (trace: Trace, { quorum }: QuorumInput) => leaderlessTime(trace, quorum),
 }

@@ -1,4 +1,4 @@
-// What can go wrong with a node of a quorum, and how it is said.
+// The fault kinds of the quorum lab and their labels.
 
 import { formatDuration } from '../../core/text/duration.ts'
 import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../scenario/faults.ts'
@@ -6,7 +6,7 @@ import type { LabFaults } from '../lab.ts'
 import { quorumFaultRemarks } from './scenario/advice.ts'
 import { type MessageKind, messageKinds } from './scenario/world.ts'
 
-/** What a fault is beyond its kind. A link has two ends: `Fetch answer 2 to n2`, `from n1`, `+100 ms with n3`. */
+/** The part of a fault's label after its kind: `Fetch answer 2 to n2`, `from n1`, `+100 ms with n3`. */
 function details({ kind, way, slower, message, nth, peer, toldAfter, resumes }: Fault): string {
   const other = peer === undefined ? '' : `n${peer + 1}`
   const ways = { 'to broker': `from ${other || 'all'}`, 'from broker': `to ${other || 'all'}` }

@@ -1,4 +1,4 @@
-// The lab `quorum`: who leads a KRaft quorum.
+// The `quorum` lab: leader election in a KRaft quorum.
 
 import { FAULT } from '../../core/trace/eventKinds.ts'
 import { rules } from '../../core/trace/rules.ts'
@@ -36,7 +36,7 @@ import { HAPPENED, SENT, SPIN } from './trace/events.ts'
 import { AT_START, ROLE_AT_START } from './trace/rules.ts'
 import { textOf } from './trace/ruleTexts.ts'
 
-/** Three voters, and nothing fails. */
+/** 3 voters and no faults. */
 function newScenario(): Scenario {
   const { id, name } = controllerReleases.findLast(({ draft }) => !draft) as Release
   const variants = [{ name, kafka: id, config: {} }]
@@ -93,7 +93,7 @@ const results: LabResults = {
   difference: (...of): ResultDifference => quorumVariantDifference(...of) as ResultDifference,
   answer: (preset, scenario, traces) => summarizeQuorumPreset(preset, quorumVariantRuns(scenario, traces)),
   describe,
-  // Its runs say themselves what to see first (engine.ts).
+  // Each run supplies its own initial view (engine.ts).
   firstEvent: () => undefined,
 }
 
@@ -119,7 +119,7 @@ const events: LabEvents = {
   notableOf: (trace, row) => (kindOf(trace, row) === FAULT ? 'fault begins' : undefined),
   snapText,
   comparison: {
-    // That a thread spins is a habit of its loop: nobody else acts otherwise for it.
+    // A busy loop does not affect other nodes, so it is not a difference.
     ignores: (kind) => kind === SPIN,
     restOf: comparedFetchFields,
     given(trace, row) {
@@ -130,7 +130,9 @@ const events: LabEvents = {
   isMet: faultHadEffect,
 }
 
-/** A Fetch tells the high watermark from some release on: that differs in each, and nobody acts otherwise for it alone. */
+/**
+ * The fields of a Fetch to compare. Omits the high watermark: only newer releases send it, so every Fetch would differ.
+ */
 function comparedFetchFields(trace: Trace, row: number): readonly number[] | undefined {
   return kindOf(trace, row) === SENT && wordAt(trace, row, 0) === 'Fetch'
     ? restFieldsOf(trace, row).slice(0, 2)

@@ -1,9 +1,8 @@
-// What the model does with a KRaft quorum, and what it leaves out: the page "What is modelled" shows all of it. Complete by its types.
+// The texts that tell the user what the quorum model covers and what it leaves out.
 
 import type { ModeledFact } from '../../results/modeled.ts'
 import type { QuorumFaultKind } from './scenario/world.ts'
 
-/** The quorum, chapter by chapter. */
 export const modeledQuorum: readonly ModeledFact[] = [
   {
     title: 'Roles and epochs',
@@ -45,7 +44,6 @@ export const modeledQuorum: readonly ModeledFact[] = [
   },
 ]
 
-/** What happens to a node, or between two. */
 export const modeledQuorumFaults: {
   readonly [kind in QuorumFaultKind]: Pick<ModeledFact, 'title' | 'models' | 'leavesOut'>
 } = {
@@ -94,7 +92,6 @@ export const modeledQuorumFaults: {
   },
 }
 
-/** What a quorum here is not. */
 export const quorumLimitations: readonly string[] = [
   'A fetch timeout of 0, and lengths beyond a day, are run by the rules of the sources; no recording holds them.',
   'A quorum has no brokers and no clients: what a missing leader means to them is left out.',

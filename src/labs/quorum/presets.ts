@@ -1,5 +1,5 @@
-// Questions about who leads a KRaft quorum, each a story of kraft.md's scenarios (G and a number). Dice cannot be scripted here: seeds and
-// settings are chosen so that the story's point holds.
+// The preset scenarios of the quorum lab. Random draws cannot be scripted here, so seeds and settings are chosen to
+// produce the intended outcome. G01, G02, ... are case numbers, as in test/labs/quorum/stories.test.ts.
 
 import type { Config } from '../../kafka/settings/types.ts'
 import type { Fault } from '../../scenario/faults.ts'
@@ -13,7 +13,7 @@ type Settings = NonNullable<Config['controller']>
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 const REQUEST = 'controller.quorum.request.timeout.ms'
 
-/** So many voters, and then so many observers, each so far from each other. */
+/** A world with voters, then observers, and the same one-way latency on every link. */
 export function worldWithQuorum(
   voters: number,
   latency: number,
@@ -37,7 +37,7 @@ const release = (kafka: string, controller?: Settings, name = `Kafka ${kafka}`):
   config: controller ? { controller } : {},
 })
 
-/** A variant in which only some of the faults are on, by their index. */
+/** Enables only the faults whose indexes are in `on`. `faults` is the total count. */
 const withFaults = (of: Variant, on: readonly number[], faults: number): Variant => ({
   ...of,
   world: { ...of.world, faults: Array.from({ length: faults }, (_, i) => [i, on.includes(i)] as const) },
@@ -48,7 +48,7 @@ const withLatency = (of: Variant, latency: number): Variant => ({ ...of, world: 
 const quorumPreset = (question: Omit<Parameters<typeof preset>[0], 'lab'>): Preset =>
   preset({ ...question, lab: 'quorum' })
 
-/** A message of one node to another that is lost: the first of its kind, or the nth. */
+/** A fault that drops the first or nth message of a kind from `node` to `peer`. */
 const loseMessage = (
   message: NonNullable<Fault['message']>,
   node: number,
@@ -73,7 +73,7 @@ const cutLinks = (node: number, at: number, until?: number, on = true): Fault =>
   on,
 })
 
-/** What the leader sends to the second node is lost, or what that sends to the leader. */
+/** Cuts one direction of the link between the leader and the second node. */
 const cutOneWay = (way: NonNullable<Fault['way']>): Fault => ({
   at: 0,
   kind: 'cut link',
@@ -101,7 +101,8 @@ export const quorumPresets: readonly Preset[] = [
       withFaults(release('4.4', { [FETCH]: 1000 }, '4.4, one answer lost'), [0], 1),
     ],
   }),
-  // G01, G03, G07, G08, with the record that a new leader appends: each Fetch is answered 200 ms later than there.
+  // G01, G03, G07 and G08, plus the record that a new leader appends. It delays each Fetch response by 200 ms compared
+  // with those cases.
   quorumPreset({
     id: 'kip-1236-readings',
     link: 'kip1236',
@@ -118,7 +119,8 @@ export const quorumPresets: readonly Preset[] = [
       withFaults(release('3.9.0', { [FETCH]: 1000 }, 'F = 1000, first Fetch lost'), [0], 1),
     ],
   }),
-  // G02, G03, G07, G08. From 3.9.1 on a follower fetches once before it is told who leads: the first Fetch to its leader is the second.
+  // G02, G03, G07 and G08. From 3.9.1, a voter fetches once before it knows the leader, so its first Fetch as a
+  // follower is number 2.
   quorumPreset({
     id: 'kip-1236-pre-vote',
     link: 'kip1236p',
@@ -154,7 +156,7 @@ export const quorumPresets: readonly Preset[] = [
       release('4.4', undefined, '4.4, Q = F = 2000'),
     ],
   }),
-  // G19, and beside it the answer that counts.
+  // G19, compared with a lost Fetch response.
   quorumPreset({
     id: 'begin-quorum-epoch',
     link: 'beacon',
@@ -180,7 +182,7 @@ export const quorumPresets: readonly Preset[] = [
     title: 'Nobody told it who leads',
     question: 'The first BeginQuorumEpoch of a new leader is lost: how does a voter learn who leads, in each release?',
     next: 'Set controller.quorum.request.timeout.ms to 600: then the old releases tell it again in time.',
-    // The second node waits for an election until 1519, so that a tick at 1000 would still be in time.
+    // With this seed, n2's election timer runs until 1519 ms, so a tick at 1000 ms would be in time.
     seed: 2,
     until: 4000,
     world: worldWithQuorum(3, 10, { start: 'elected', faults: [loseMessage('BeginQuorumEpoch', 0, 1)] }),
@@ -228,7 +230,7 @@ export const quorumPresets: readonly Preset[] = [
       withLatency(release('4.4', { [FETCH]: 1000 }, '4.4 at 250 ms'), 250),
     ],
   }),
-  // G09, and G10 beside it.
+  // G09 and G10.
   quorumPreset({
     id: 'below-the-bound',
     link: 'below',
@@ -367,7 +369,7 @@ export const quorumPresets: readonly Preset[] = [
     world: worldWithQuorum(3, 10, { observers: 1, faults: [cutLinks(0, 600)] }),
     variants: [release('3.8'), release('3.9.1'), release('4.4')],
   }),
-  // G02: what became of it when it was recorded.
+  // G02, as recorded.
   quorumPreset({
     id: 'update-raft-voter',
     link: 'update',
@@ -379,7 +381,6 @@ export const quorumPresets: readonly Preset[] = [
     world: worldWithQuorum(2, 100),
     variants: [release('4.0', { [FETCH]: 1000 }), release('4.1', { [FETCH]: 1000 }), release('4.2', { [FETCH]: 1000 })],
   }),
-  // kraft.md 2.1.
   quorumPreset({
     id: 'spinning-follower',
     link: 'spin',

@@ -1,9 +1,9 @@
-// What sets each release apart, and why others are named and not offered.
+// What changed in each release, and why some releases are not supported.
 
 import type { ControllerReleaseId } from '../../kafka/releases.ts'
 import type { LabForm } from '../lab.ts'
 
-/** What sets a release apart from the one listed before it. Complete by its type. */
+/** The changes since the previous release in the list. */
 export const releaseNotes: { readonly [id in ControllerReleaseId]: string } = {
   '3.7':
     'A leader that no majority fetches from resigns after 1.5 fetch timeouts (KAFKA-15489). BeginQuorumEpoch goes to a voter until it has answered one or fetched. A follower whose Fetch is lost without a word sends none before its fetch timer ends.',
@@ -21,7 +21,7 @@ export const releaseNotes: { readonly [id in ControllerReleaseId]: string } = {
   '4.4': 'Its quorum behaves as in 4.2; recorded by itself.',
 }
 
-/** Named and not offered, oldest first. */
+/** Releases that are listed but cannot be selected, oldest first. */
 export const notOffered: LabForm['notOffered'] = [
   { label: '2.8 to 3.2', reason: 'Not recorded: KRaft is early access there, not for production.' },
   {

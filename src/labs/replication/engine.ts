@@ -1,4 +1,4 @@
-// The simulation of a replicated partition and the lanes of its runs, for a worker.
+// The part of the replication lab that runs in a worker: the simulation and its lanes.
 
 import type { LabEngine } from '../lab.ts'
 import { partitionLanes } from './lanes.ts'
@@ -10,6 +10,6 @@ export const engine: LabEngine = {
   begin: ({ partition }: PartitionInput) => simulatePartition(partition),
   panelData: ({ partition }: PartitionInput) => snapshotsOf(partition.question, partition.steps),
   lanes: (trace) => ({ builder: partitionLanes(trace) }),
-  // A partition leaves nothing to chance.
+  // The simulation uses no random numbers, so there is nothing to compare across seeds.
   headline: () => undefined,
 }

@@ -1,4 +1,4 @@
-// The lab `replication`: what an acknowledgement is worth, step by step.
+// The `replication` lab shows step by step what an acknowledgment guarantees.
 
 import type { Rule } from '../../core/trace/rules.ts'
 import { causeOf, kindOf, ruleOf, type Trace } from '../../core/trace/trace.ts'
@@ -26,7 +26,7 @@ import { newReplica, type Replication } from './scenario/types.ts'
 import { ACKED_LOST } from './trace/events.ts'
 import { partitionRuleText } from './trace/rules.ts'
 
-/** A record that all replicas fetch, and learn to be safe. */
+/** Both followers fetch one record, then fetch again so that it is committed. */
 const defaultWorkload: Replication = { kind: 'replication', order: 'ABC', schedule: 'p; f B; f C; f B; f C' }
 
 function newScenario(): Scenario {
@@ -72,7 +72,7 @@ const form: LabForm = {
   compile: partitionInputOf,
 }
 
-/** What goes wrong with a partition are steps of its schedule. */
+/** This lab has no faults. Failures are steps in the schedule. */
 const faults: LabFaults = {
   kinds: {},
   momentary: [],
@@ -120,7 +120,7 @@ const events: LabEvents = {
     world: 'The schedule decides',
     client: 'Kafka decides, and no setting',
   },
-  // Nothing waits in a partition that has no clock.
+  // The model has no clock, so it has no timers.
   timers: () => [],
   topics,
   topicOf,
@@ -133,7 +133,7 @@ const events: LabEvents = {
   },
 }
 
-/** A loss with acks=all is the doing of the election that brought it. */
+/** With acks=all, a loss is attributed to the rule of the election that caused it. */
 function decidingRule(trace: Trace, row: number): Rule {
   const [own, cause] = [ruleOf(trace, row), causeOf(trace, row)]
   return kindOf(trace, row) === ACKED_LOST && own.setting === undefined && cause >= 0 ? ruleOf(trace, cause) : own

@@ -1,5 +1,6 @@
-// The lanes of the replication lab: what the producer knows of each record, what the controller decided, and a lane a replica. Instants are
-// steps. One pass over the trace; what a step changed is shown once, at its end.
+// Builds the lanes of the replication lab in one pass over the trace: the producer's view of each record, the
+// controller's decisions, and one lane per replica. The time axis counts steps. Only the state at the end of each step
+// is shown.
 
 import { finishTracks, Labels, TrackColumns } from '../../core/lanes/columns.ts'
 import type { Lane, LaneGroup, Tone } from '../../core/lanes/lane.ts'
@@ -17,7 +18,7 @@ const REPLICAS = [0, 1, 2]
 /** The lanes of one run, top to bottom. */
 export const partitionLanes = (trace: Trace): LaneBuilder => createLaneBuilder(new PartitionLanePass(trace), trace)
 
-/** A row of spans, each of which lasts until the next one that says something else. */
+/** A track of spans. Each span lasts until the label changes. */
 class SpanTrack {
   readonly track: TrackColumns
   private currentLabel = ''
@@ -39,7 +40,7 @@ class SpanTrack {
   }
 }
 
-/** A replica as the rows so far have it. */
+/** The state of a replica after the events read so far. */
 class Replica {
   readonly labels = new Labels()
   readonly role = new SpanTrack(this.labels)
@@ -48,7 +49,7 @@ class Replica {
   isUp = true
   highWatermark = 0
   records: number[] = []
-  /** The row that changed it last: what is shown of it, and its log. */
+  /** The last events that changed the replica's role (`row`) and its log (`logRow`). */
   row = 0
   logRow = 0
 
@@ -57,7 +58,10 @@ class Replica {
 
 type RecordStatus = 'sent' | 'acknowledged' | 'failed' | 'unknown'
 
-/** A record as its producer knows it. `taken`: for done, be it because nobody was asked (acks=0). */
+/**
+ * The producer's view of a record. `taken` means that the producer considers it written. With acks=0 that needs no
+ * response.
+ */
 type ProducerRecord = { readonly strip: SpanTrack; answer: RecordStatus; taken: boolean; lost: boolean; row: number }
 
 const tones: { readonly [answer in RecordStatus]: Tone } = {
@@ -94,7 +98,7 @@ class PartitionLanePass implements RowPass {
     if (replica) this.updateReplica(replica, row, at, what)
   }
 
-  /** All as it is at the end of a step. */
+  /** Adds the state at the end of a step to the tracks. */
   private show(at: number): void {
     const { leader, epoch, isr, elr } = this
     const eligible = elr.length > 0 ? ` · ELR ${brokerLetters(elr)}` : ''

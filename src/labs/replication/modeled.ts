@@ -1,8 +1,8 @@
-// What the model does with a replicated partition, and what it leaves out: the page "What is modelled" shows all of it.
+// What the replication model covers and leaves out, as shown on the page "What is modeled".
 
 import type { ModeledFact } from '../../results/modeled.ts'
 
-/** The partition, chapter by chapter. */
+/** One entry per topic. */
 export const modeledPartition: readonly ModeledFact[] = [
   {
     title: 'Replicas and the high watermark',
@@ -37,7 +37,7 @@ export const modeledPartition: readonly ModeledFact[] = [
   },
 ]
 
-/** What a partition here is not. */
+/** Known differences from real Kafka. */
 export const partitionLimitations: readonly string[] = [
   'A producer of a partition sends each record once. A retry after an error is one more record here, though a log would hold the same one twice.',
   'The controllers of KRaft from 3.0 to 3.8 take unclean.leader.election.enable for false, whatever it says; here it counts as it stands.',

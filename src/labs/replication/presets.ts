@@ -1,5 +1,6 @@
-// Questions about what a partition promises: the cases of KAFKA-1555 (G and a number in replication.md 4), and what was left to mend after
-// it (W, section 5). The schedules are those that were taken through real brokers, with a few steps behind them where that tells more.
+// The replication presets: the cases of KAFKA-1555 (G1, G2, ...) and the problems that remained after it (W1, W2, ...).
+// These names refer to the runs in realBrokers/recorded.ts. The schedules were run on real brokers. Some have a few
+// extra steps at the end to show more.
 
 import type { Config } from '../../kafka/settings/types.ts'
 import type { Preset } from '../../scenario/preset.ts'
@@ -13,10 +14,10 @@ import type { Assignment } from './scenario/world.ts'
 type Settings = NonNullable<Config['topic']>
 
 type PresetDefinition = Pick<Preset, 'id' | 'link' | 'title' | 'question' | 'next'> & {
-  /** Absent: 1. */
+  /** Defaults to 1. */
   readonly revision?: number
   readonly schedule: string
-  /** Absent: A, B, C. */
+  /** Defaults to ABC. */
   readonly order?: Assignment
   readonly variants: readonly Variant[]
 }
@@ -44,11 +45,14 @@ const MIN_ISR = 'min.insync.replicas'
 const UNCLEAN = 'unclean.leader.election.enable'
 const LAG_MAX = 'replica.lag.max.messages'
 
-/** acks=all by its name in the release. */
+/** acks=all, under the current and the old name of the setting. */
 const ACKS_ALL: Settings = { acks: 'all' }
 const OLD_ACKS_ALL: Settings = { [OLD_ACKS]: -1 }
 
-/** The recipe of KAFKA-1555. Off is the default of unclean election since 0.11, all that of acks since 3.0. */
+/**
+ * The settings that KAFKA-1555 recommends. Unclean election is off by default since 0.11, and acks=all is the default
+ * since 3.0.
+ */
 const recommended: Settings = { acks: 'all', [MIN_ISR]: 2, [UNCLEAN]: 'false' }
 const recommendedSince011: Settings = { acks: 'all', [MIN_ISR]: 2 }
 const recommendedSince3: Settings = { [MIN_ISR]: 2 }
@@ -56,7 +60,7 @@ const recommendedSince3: Settings = { [MIN_ISR]: 2 }
 const replicateOneRecord = 'p; f B; f B; f C; f C'
 
 export const partitionPresets: readonly Preset[] = [
-  // G2, G3: G1 loses by the same steps.
+  // G2 and G3. G1 loses a record with the same steps.
   replicationPreset({
     id: 'kafka-1555-case-1',
     link: 'k1555-1',
@@ -85,7 +89,7 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.8.1', OLD_ACKS_ALL, '0.8.1, acks=-1'),
     ],
   }),
-  // G5: the one point where the code disagrees with the argument.
+  // G5, the only case in which Kafka's code contradicts the analysis in KAFKA-1555.
   replicationPreset({
     id: 'kafka-1555-case-3-1',
     link: 'k1555-31',
@@ -100,7 +104,7 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('2.1', ACKS_ALL),
     ],
   }),
-  // G6 with a record more, without which 0.8.1.1 does not look at the one that waits, and acknowledges nothing.
+  // G6 with one more record. Without it, 0.8.1.1 does not recheck the waiting record and acknowledges nothing.
   replicationPreset({
     id: 'kafka-1555-case-3-2',
     link: 'k1555-32',
@@ -116,7 +120,7 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.8.2', { ...recommended, [LAG_MAX]: 0 }, '0.8.2, the recipe'),
     ],
   }),
-  // G8 with a record more.
+  // G8 with one more record.
   replicationPreset({
     id: 'one-message-behind',
     link: 'lag-one',
@@ -384,14 +388,14 @@ export const partitionPresets: readonly Preset[] = [
   }),
 ]
 
-/** The schedules of revision 1: by these a real 0.8.1.1 loses nothing. */
+/** The schedules of revision 1. A real 0.8.1.1 loses nothing with them. */
 const formerSchedules: { readonly [id: string]: string } = {
   'kafka-1555-case-3-2': 'p; m B; m C; c A; d A',
   'one-message-behind': 'p; p; m B; m C; c A; d A',
   'kafka-1555-two-failures': 'p; c B; c C; d B; r B; d C; c A; d A',
 }
 
-/** As they were asked before, for links that say so. */
+/** Earlier revisions of the presets, kept for links that refer to them. */
 export const formerPartitionPresets: readonly Preset[] = partitionPresets.flatMap((now) => {
   const schedule = formerSchedules[now.id]
   return schedule === undefined ? [] : [{ ...now, revision: 1, scenario: setReplication(now.scenario, { schedule }) }]

@@ -1,9 +1,9 @@
-// What sets each release apart, and why others are named and not offered.
+// What changed in each release, and why some releases are not offered.
 
 import type { PartitionReleaseId } from '../../kafka/releases.ts'
 import type { LabForm } from '../lab.ts'
 
-/** What sets a release apart from the one listed before it. Complete by its type. */
+/** How each release differs from the previous one in the list. The type requires an entry for every release. */
 export const releaseNotes: { readonly [id in PartitionReleaseId]: string } = {
   '0.8.1':
     'As KAFKA-1555 found it: no min.insync.replicas, every election may be unclean, acks may be any number, and replica.lag.max.messages drops whoever is too far behind. The eldest live member of the ISR leads.',
@@ -45,7 +45,7 @@ export const releaseNotes: { readonly [id in PartitionReleaseId]: string } = {
   '4.4': 'Replication behaves as in 4.1.',
 }
 
-/** Named and not offered, oldest first. */
+/** Releases that are listed but cannot be selected, oldest first. */
 export const notOffered: LabForm['notOffered'] = [
   { label: '0.8.0', reason: 'Not recorded: it flushes every 3 s, and its settings are not known here.' },
   { label: '2.0', reason: 'Not recorded: 2.0.0 compares logs as 2.1 does, and lets followers join as 0.11 does.' },

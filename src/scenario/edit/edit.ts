@@ -1,6 +1,6 @@
-// What a person does to a question: each edit is a function from a scenario to the next one, so undo is the scenario before. Edits are
-// total: what is not there (a variant, a fault) is left alone, and what cannot be (no broker, no variant) does not come about.
-// Values are taken as they are: `parse` has the last word.
+// Scenario edits. Each edit is a pure function that returns a new scenario, so undo only has to restore the previous
+// one. Edits never fail: they ignore a missing variant or fault, and never remove the last broker or variant. They do
+// not validate values, which is the job of `parse`.
 
 import { releaseName } from '../../kafka/releases.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
@@ -18,10 +18,10 @@ import {
   type World,
 } from '../scenario.ts'
 
-/** Fields to set; undefined takes one away. */
+/** Fields to set. Undefined removes a field. */
 export type Change<T> = { readonly [key in keyof T]?: T[key] | undefined }
 
-/** A copy with some fields set, and those that are undefined taken away. */
+/** A copy with the change applied and undefined fields removed. */
 function withChange<T extends object>(of: T, change: Change<T>): T {
   const entries = Object.entries({ ...of, ...change }).filter(([, value]) => value !== undefined)
   return Object.fromEntries(entries) as T
@@ -36,7 +36,7 @@ function editVariant(scenario: Scenario, index: number, edit: (variant: Variant)
   return variant ? { ...scenario, variants: replaced(scenario.variants, index, edit(variant)) } : scenario
 }
 
-/** Sets fields of the common world. Settings go along to another client, as far as it has them. */
+/** Sets fields of the shared world. If the client type changes, the settings that the new client has carry over. */
 export function setWorld(scenario: Scenario, change: Partial<World>): Scenario {
   const world = { ...scenario.world, ...change }
   const before = componentOf(scenario.world.workload)
@@ -52,17 +52,17 @@ export function setWorld(scenario: Scenario, change: Partial<World>): Scenario {
 export const setTitle = (scenario: Scenario, title: string): Scenario => ({ ...scenario, title })
 export const setSeed = (scenario: Scenario, seed: number): Scenario => ({ ...scenario, seed })
 
-/** Sets the last instant of the run; a view that lies beyond it is forgotten. */
+/** Sets the last instant of the run, and drops view state beyond it. */
 export const setUntil = (scenario: Scenario, until: number): Scenario => fitView({ ...scenario, until })
 
-/** Where the reader looks; undefined: nowhere in particular. */
+/** Sets the view state. Undefined clears it. */
 export function setView(scenario: Scenario, view: View | undefined): Scenario {
   return withChange(scenario, {
     view: view && Object.values(view).some((value) => value !== undefined) ? withChange(view, {}) : undefined,
   })
 }
 
-/** The scenario without those parts of its view that it has no room for any more. */
+/** Drops the parts of the view that are beyond the end of the run. */
 function fitView(scenario: Scenario): Scenario {
   const { view, until } = scenario
   if (!view) return scenario
@@ -74,8 +74,8 @@ function fitView(scenario: Scenario): Scenario {
 }
 
 /**
- * The scenario after its variants moved: `moved` tells where a variant is now, undefined: gone. Nothing is selected any more, since the
- * numbers of rows mean others; an overlay goes with either of its two.
+ * Updates the view after variants moved. `moved` returns a variant's new index, or undefined if it was removed. Clears
+ * the selection, which could now refer to another event. Clears the overlay if either of its variants was removed.
  */
 function withVariantsMoved(scenario: Scenario, moved: (variant: number) => number | undefined): Scenario {
   const { view } = scenario
@@ -94,7 +94,10 @@ const configOf = (values: Values, component: Component): Config =>
 
 const componentIn = ({ world }: Scenario): Component => componentOf(world.workload)
 
-/** Sets a setting of a variant to a value, or back to Kafka's default. A key that its release does not have is parked. */
+/**
+ * Sets a variant's setting. Undefined resets it to Kafka's default. If the release lacks the setting, the value is kept
+ * in `parked`.
+ */
 export function setSetting(scenario: Scenario, variant: number, key: string, value: Value | undefined): Scenario {
   return editVariant(scenario, variant, (old) => {
     const component = componentIn(scenario)
@@ -102,7 +105,7 @@ export function setSetting(scenario: Scenario, variant: number, key: string, val
   })
 }
 
-/** Sets every setting of a variant back to Kafka's default; parked values go too. */
+/** Resets all settings of a variant to Kafka's defaults, and clears `parked`. */
 export const resetSettings = (scenario: Scenario, variant: number): Scenario =>
   editVariant(scenario, variant, (old) => withSettingValues(old, componentIn(scenario), {}))
 
@@ -115,7 +118,10 @@ const withParked = (variant: Variant, component: Component): Values => ({
   ...variant.config[component],
 })
 
-/** The variant with these values: in force where its release has the setting, else parked, so that nothing typed is lost. */
+/**
+ * The variant with these values. Settings that its release has go into `config`. The rest go into `parked`, so no user
+ * input is lost.
+ */
 function withSettingValues(
   variant: Variant,
   component: Component,
@@ -132,8 +138,8 @@ function withSettingValues(
 }
 
 /**
- * Lets a variant be another release. Values for settings that it lacks are parked, and come back with a release that has them; knobs of
- * a procedure that it does not follow go.
+ * Changes a variant's release. Values of settings that it lacks are kept in `parked` until a release has them again.
+ * Switches that it lacks are removed.
  */
 export function setKafkaRelease(scenario: Scenario, variant: number, kafka: string): Scenario {
   return editVariant(scenario, variant, (whole) => {
@@ -145,7 +151,7 @@ export function setKafkaRelease(scenario: Scenario, variant: number, kafka: stri
   })
 }
 
-/** The variant with those of its knobs that a release has. */
+/** The variant with only the switches that the release has. */
 function withSwitchesOf(variant: Variant, kafka: string, scenario: Scenario): Variant {
   const there: readonly string[] = labOf(scenario).behavior.switchesOf(kafka)
   const kept = Object.entries(variant.knobs ?? {}).filter(([name]) => there.includes(name))
@@ -154,7 +160,10 @@ function withSwitchesOf(variant: Variant, kafka: string, scenario: Scenario): Va
   })
 }
 
-/** A name that is a release's, or begins with it: `Kafka 2.6, kernel-bound`. What it says of that release need not be true of another. */
+/**
+ * Whether a name starts with the release name, as in `Kafka 2.6, kernel-bound`. The rest of such a name may be wrong
+ * for another release.
+ */
 function isNamedAfter(name: string, release: string): boolean {
   return name.startsWith(release) && !/^[.\d]/.test(name.slice(release.length))
 }
@@ -162,7 +171,7 @@ function isNamedAfter(name: string, release: string): boolean {
 export const setVariantName = (scenario: Scenario, variant: number, name: string): Scenario =>
   editVariant(scenario, variant, (old) => ({ ...old, name }))
 
-/** Sets what differs in a variant's world from the common one; undefined: as common. */
+/** Sets a variant's overrides of the shared world. Undefined removes an override. */
 export function setVariantWorld(
   scenario: Scenario,
   variant: number,
@@ -174,7 +183,7 @@ export function setVariantWorld(
   })
 }
 
-/** Sets knobs of a variant against its release; undefined: as the release has it. */
+/** Overrides behavior switches in a variant. Undefined restores the release's value. */
 export function setSwitchOverrides(
   scenario: Scenario,
   variant: number,
@@ -186,14 +195,14 @@ export function setSwitchOverrides(
   })
 }
 
-/** Adds a variant of a release, with its defaults, as long as there is room. */
+/** Adds a variant with the release's defaults, unless the variant limit is reached. */
 export function addVariant(scenario: Scenario, kafka: string): Scenario {
   if (scenario.variants.length >= limits.variants) return scenario
   const added: Variant = { name: releaseName(kafka), kafka, config: {} }
   return { ...scenario, variants: [...scenario.variants, added] }
 }
 
-/** Adds a copy of a variant after it, as long as there is room. */
+/** Inserts a copy after a variant, unless the variant limit is reached. */
 export function copyVariant(scenario: Scenario, index: number): Scenario {
   const variant = scenario.variants[index]
   if (!variant || scenario.variants.length >= limits.variants) return scenario
@@ -201,7 +210,7 @@ export function copyVariant(scenario: Scenario, index: number): Scenario {
   return withVariantsMoved(copied, (old) => (old > index ? old + 1 : old))
 }
 
-/** Removes a variant, unless it is the last. */
+/** Removes a variant, unless it is the only one. */
 export function removeVariant(scenario: Scenario, index: number): Scenario {
   if (scenario.variants.length < 2 || !scenario.variants[index]) return scenario
   const rest = { ...scenario, variants: without(scenario.variants, index) }
@@ -210,7 +219,7 @@ export function removeVariant(scenario: Scenario, index: number): Scenario {
 
 // Brokers.
 
-/** Sets fields of one broker; `membership: undefined`: it is known and listed. */
+/** Sets fields of a broker. `membership: undefined` means that the client knows it and metadata lists it. */
 export function setNode(scenario: Scenario, index: number, change: Change<Node>): Scenario {
   const node = scenario.world.nodes[index]
   const { nodes } = scenario.world
@@ -218,8 +227,8 @@ export function setNode(scenario: Scenario, index: number, change: Change<Node>)
 }
 
 /**
- * Sets the number of brokers. New ones are bootstrap servers; of fewer the last ones go. Their faults stay, and are theirs again when
- * they come back.
+ * Sets the number of brokers by adding or removing them at the end. New brokers are bootstrap servers. The faults of a
+ * removed broker are kept, and apply again if it is added back.
  */
 export function setNodeCount(scenario: Scenario, count: number): Scenario {
   const { nodes } = scenario.world
@@ -236,7 +245,7 @@ function withAddedNodes(nodes: readonly Node[], count: number): readonly Node[] 
   return all
 }
 
-/** The n-th broker is called broker n, unless somebody else is. */
+/** The number for a new broker's name: its position, or the next number that is not in use. */
 function unusedNodeNumber(nodes: readonly Node[]): number {
   let n = nodes.length + 1
   while (nodes.some(({ name }) => name === defaultBrokerNode(n).name)) n++
@@ -244,8 +253,8 @@ function unusedNodeNumber(nodes: readonly Node[]): number {
 }
 
 /**
- * Removes a broker, unless it is the last one. The brokers behind it move up with their faults; its own faults wait at the place that is
- * free then, for a broker to come.
+ * Removes a broker, unless it is the only one. Later brokers move up with their faults. Its own faults move to the
+ * freed last index, and apply to the next broker that is added.
  */
 export function removeNode(scenario: Scenario, index: number): Scenario {
   const { nodes, faults, workload } = scenario.world
@@ -266,7 +275,10 @@ export function removeNode(scenario: Scenario, index: number): Scenario {
 
 // Faults.
 
-/** A fault as the picture may leave it: whole numbers inside the possible, its end after its start, only fields that its kind has. */
+/**
+ * Makes a fault valid, for example after a drag: integers within bounds, the end after the start, and only the fields
+ * of its kind.
+ */
 function normalizeFault(scenario: Scenario, fault: Fault): Fault {
   const whole = (n: number, least: number, most: number) => Math.max(least, Math.min(most, Math.round(n) || 0))
   const at = whole(fault.at, 0, limits.untilMs - 1)
@@ -279,13 +291,13 @@ function normalizeFault(scenario: Scenario, fault: Fault): Fault {
     ...(fault.address !== undefined && { address: whole(fault.address, 1, limits.addresses) }),
     ...(fault.slower !== undefined && { slower: whole(fault.slower, 1, limits.slowerMs) }),
     ...(fault.nth !== undefined && { nth: whole(fault.nth, 1, limits.nth) }),
-    // A node has no link to itself, and nobody is told that an answer is lost.
+    // A node has no link to itself, and there is no notification for a lost response.
     ...(peer !== undefined && peer !== fault.node && { peer }),
     ...(toldAfter !== undefined && tells && { toldAfter: whole(toldAfter, 0, limits.untilMs) }),
   })
 }
 
-/** Adds a fault as long as there is room. Its index is the last. */
+/** Appends a fault, unless the fault limit is reached. */
 export function addFault(scenario: Scenario, fault: Fault): Scenario {
   const { faults } = scenario.world
   return faults.length < limits.faults
@@ -294,8 +306,8 @@ export function addFault(scenario: Scenario, fault: Fault): Scenario {
 }
 
 /**
- * Adds a copy of a fault, on in the same variants, as long as there is room. Its index is the last. `change`: what differs, such as its
- * broker or its start.
+ * Appends a copy of a fault, enabled in the same variants, unless the fault limit is reached. `change` sets fields of
+ * the copy, such as its broker or start time.
  */
 export function copyFault(scenario: Scenario, index: number, change: Change<Fault> = {}): Scenario {
   const { faults } = scenario.world
@@ -307,7 +319,7 @@ export function copyFault(scenario: Scenario, index: number, change: Change<Faul
   })
 }
 
-/** Changes a fault: moved, stretched, of another kind, on another broker, switched off. `until: undefined`: it stays for ever. */
+/** Changes fields of a fault. `until: undefined` makes it permanent. */
 export function updateFault(scenario: Scenario, index: number, change: Change<Fault>): Scenario {
   const { faults } = scenario.world
   const fault = faults[index]
@@ -316,7 +328,7 @@ export function updateFault(scenario: Scenario, index: number, change: Change<Fa
     : scenario
 }
 
-/** Moves a fault to another start, its length kept. */
+/** Moves a fault to a new start time and keeps its duration. */
 export function moveFault(scenario: Scenario, index: number, at: number): Scenario {
   const fault = scenario.world.faults[index]
   if (!fault) return scenario
@@ -327,7 +339,7 @@ export function moveFault(scenario: Scenario, index: number, at: number): Scenar
   })
 }
 
-/** Removes a fault; the variants that switched it forget it. */
+/** Removes a fault and the variants' overrides of it. */
 export function removeFault(scenario: Scenario, index: number): Scenario {
   const { faults } = scenario.world
   if (!faults[index]) return scenario
@@ -338,7 +350,7 @@ export function removeFault(scenario: Scenario, index: number): Scenario {
   )
 }
 
-/** Switches a fault on or off in one variant; undefined: as in the common world. */
+/** Enables or disables a fault in one variant. Undefined removes the override. */
 export function setVariantFault(scenario: Scenario, variant: number, fault: number, on: boolean | undefined): Scenario {
   if (!scenario.world.faults[fault]) return scenario
   const others = (scenario.variants[variant]?.world?.faults ?? []).filter(([switched]) => switched !== fault)
@@ -348,7 +360,7 @@ export function setVariantFault(scenario: Scenario, variant: number, fault: numb
 
 type FaultOverrides = NonNullable<NonNullable<Variant['world']>['faults']>
 
-/** The scenario with the switched faults of every variant edited. */
+/** Applies `edit` to the fault overrides of every variant. */
 function editFaultOverrides(scenario: Scenario, edit: (switches: FaultOverrides) => FaultOverrides): Scenario {
   return scenario.variants.reduce((edited, { world }, i) => {
     if (!world?.faults) return edited

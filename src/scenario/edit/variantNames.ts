@@ -1,4 +1,4 @@
-// A variant's name that a preset gave says what was true of the preset.
+// Renames a variant when an edit makes the name from its preset wrong.
 
 import { releaseById, releaseName } from '../../kafka/releases.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
@@ -11,11 +11,11 @@ import type { Scenario, Variant } from '../scenario.ts'
 const namesIn = (some: readonly Preset[]): ReadonlySet<string> =>
   new Set(some.flatMap(({ scenario }) => scenario.variants.map(({ name }) => name)))
 
-/** Those of variants that are told apart by their faults. */
+/** The variant names of presets whose variants differ in their faults. */
 const faultVariantNames = (presets: readonly Preset[]): ReadonlySet<string> =>
   namesIn(presets.filter(({ scenario }) => scenario.variants.some(({ world }) => world?.faults)))
 
-/** The question after an edit, each variant named after its release where its preset's name is not true of it any more. */
+/** The edited scenario. Each variant whose preset name no longer fits is renamed after its release. */
 export function renameOutdatedVariants(before: Scenario, after: Scenario): Scenario {
   if (before.lab !== after.lab || before.variants.length !== after.variants.length) return after
   const given = namesIn(relatedPresets(after))
@@ -28,7 +28,7 @@ export function renameOutdatedVariants(before: Scenario, after: Scenario): Scena
   return variants.every((variant, index) => variant === after.variants[index]) ? after : { ...after, variants }
 }
 
-/** Another release than its name begins with, other faults, or another value of what it quotes. */
+/** Whether the edit changed something that the name refers to: the release, the latency, the faults or a setting. */
 function isOutdated(before: Scenario, was: Variant, after: Scenario, is: Variant): boolean {
   if (was.kafka !== is.kafka) return is.name.startsWith(releaseById(was.kafka)?.label ?? was.kafka)
   if (latencyOf(before, was) !== latencyOf(after, is) && / ms\b/.test(is.name)) return true
@@ -39,7 +39,7 @@ function isOutdated(before: Scenario, was: Variant, after: Scenario, is: Variant
   )
 }
 
-/** Settings that are others now, with what they were. */
+/** The settings that changed, with their previous values. */
 function changedValues(component: Component, was: Variant, is: Variant): [key: string, value: string][] {
   const [old, now] = [was.config[component] ?? {}, is.config[component] ?? {}]
   const inForce = (config: typeof old, key: string) => config[key] ?? settingOf(was.kafka, key, component)?.default
@@ -49,7 +49,7 @@ function changedValues(component: Component, was: Variant, is: Variant): [key: s
   })
 }
 
-/** What names call settings whose values they do not quote as they are written. */
+/** Words that variant names use for a setting instead of its literal value. */
 const settingAliases: { readonly [key: string]: RegExp } = {
   'eligible.leader.replicas.version': /ELR/,
   'unclean.leader.election.enable': /unclean|recipe/,
@@ -58,13 +58,13 @@ const settingAliases: { readonly [key: string]: RegExp } = {
   'request.required.acks': /acks|recipe/,
 }
 
-/** Whether a name speaks of a setting that had a value: by a word for it, or by the value itself, `F = 600`. */
+/** Whether a name mentions a setting, by an alias or by its value, as in `F = 600`. */
 const mentionsSetting = (name: string, key: string, value: string): boolean =>
   settingAliases[key]?.test(name) || name.split(/[\s,=]+/).includes(value)
 
 const latencyOf = ({ world }: Scenario, variant: Variant): number => variant.world?.latency ?? world.latency
 
-/** What goes wrong in a variant, whenever it does. */
+/** A comparison key for the faults that are enabled in a variant. It ignores their timing. */
 const faultsOf = ({ world }: Scenario, variant: Variant): string =>
   JSON.stringify(
     world.faults

@@ -1,4 +1,4 @@
-// What a variant has of its own in its world.
+// Edits of a variant's overrides of the shared world.
 
 import { changedSysctls } from '../../kafka/kernel/edit.ts'
 import type { Kernel } from '../../kafka/kernel/types.ts'
@@ -7,10 +7,13 @@ import { type Change, setVariantFault, setVariantWorld } from './edit.ts'
 
 type WorldOverrides = NonNullable<Variant['world']>
 
-/** Parts of a variant's world that are one value; its switched faults are set one by one. */
+/** The overrides that are single values. Fault overrides are set individually. */
 export type OverrideField = Exclude<keyof WorldOverrides, 'faults'>
 
-/** Sets parts of a variant's own world. What is as in the common world is not named, so that it goes on to follow that. */
+/**
+ * Sets a variant's overrides. A value equal to the shared one is not stored, so the variant keeps following the shared
+ * world.
+ */
 export function setWorldOverrides(
   scenario: Scenario,
   variant: number,
@@ -30,7 +33,7 @@ export function setWorldOverrides(
   })
 }
 
-/** Whether two kernels come to the same, however they are written. */
+/** Whether two kernels are equal once defaults are filled in. */
 function sameKernel(a: Kernel, b: Kernel): boolean {
   if (!('release' in a) || !('release' in b))
     return !('release' in a) && !('release' in b) && a.giveUpAfter === b.giveUpAfter
@@ -38,11 +41,11 @@ function sameKernel(a: Kernel, b: Kernel): boolean {
   return a.release === b.release && !late && changedSysctls(a, b).length === 0
 }
 
-/** Switches a fault in one variant; as in the common world it is not named. */
+/** Enables or disables a fault in one variant. Stores no override if the value equals the shared one. */
 export const setFaultOverride = (scenario: Scenario, variant: number, fault: number, on: boolean): Scenario =>
   setVariantFault(scenario, variant, fault, on === scenario.world.faults[fault]?.on ? undefined : on)
 
-/** Lets a variant see the common world again. */
+/** Removes all of a variant's overrides of the shared world. */
 export const resetWorldOverrides = (scenario: Scenario, variant: number): Scenario =>
   setVariantWorld(scenario, variant, {
     kernel: undefined,

@@ -1,9 +1,8 @@
-// Bytes as text that a link may hold (RFC 4648 5, without padding).
+// URL-safe Base64 without padding (RFC 4648, section 5).
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
 const values = new Map([...ALPHABET].map((letter, value) => [letter, value]))
 
-/** The text of some bytes. */
 export function toBase64url(bytes: Uint8Array): string {
   let text = ''
   for (let i = 0; i < bytes.length; i += 3) {
@@ -15,7 +14,7 @@ export function toBase64url(bytes: Uint8Array): string {
   return text
 }
 
-/** The bytes of a text, undefined where it is no such text. */
+/** Returns undefined if the text is not valid base64url. */
 export function fromBase64url(text: string): Uint8Array | undefined {
   if (text.length % 4 === 1) return undefined
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4))
@@ -26,7 +25,7 @@ export function fromBase64url(text: string): Uint8Array | undefined {
     if (six === undefined) return undefined
     word = ((word << 6) | six) & 0xff_ffff
     const spare = (i % 4) * 2
-    // The second, third and fourth letter each complete a byte.
+    // The second, third and fourth character each complete a byte.
     if (i % 4 > 0) bytes[at++] = (word >>> (6 - spare)) & 0xff
   }
   return bytes

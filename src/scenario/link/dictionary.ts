@@ -1,6 +1,6 @@
-// What codec c1 takes for known when it packs a scenario: pieces of its JSON, the likeliest last. Frozen: a letter changed here, and no
-// packed link can be opened any more. A better dictionary is another codec. What comes later stands before all that was there: packed
-// text points back into the dictionary by the distance from its end.
+// The compression dictionary of codec c1: fragments of scenario JSON, with the most likely last. Do not edit the
+// existing text, or existing compressed links will break. A better dictionary needs a new codec. New entries must go at
+// the start, because compressed data refers to the dictionary by the distance from its end.
 
 const quorum = [
   '"membership":"left","observer":true,"knobs":{"beginQuorumEpoch":"until acknowledged","every voter","stale voters"},"links":[{"from":0,"to":1,"latency":',

@@ -1,10 +1,11 @@
-// The share link: the question, never the answer, in the fragment of an address, which reaches no server.
+// Share links. A link holds the scenario, never its results, in the URL fragment, which is not sent to the server.
 //
-//   c1.two-dead.1                                                a preset as it is: its name and revision
-//   c1.e.two-dead.1&v2.request.timeout.ms=5000.4f2a9c31          what differs from it, readable, and a checksum
-//   c1.z.rVbLbtswEPwVg2c5kGTHDpJT0UvRQw9FbwX….4f2a9c31           anything else: packed JSON, and a checksum
+//   c1.two-dead.1                                          an unchanged preset: name and revision
+//   c1.e.two-dead.1&v2.request.timeout.ms=5000.4f2a9c31    readable changes to a preset, and a checksum
+//   c1.z.rVbLbtswEPwVg2c5kGTHDpJT0UvRQw9FbwX….4f2a9c31     anything else: compressed JSON, and a checksum
 //
-// c1 is the codec. Another form is another codec, beside this one, which stays: test/scenario/links.fixture.json holds it to that.
+// c1 is the codec. A new format needs a new codec, and c1 must keep working. test/scenario/links.fixture.json checks
+// that.
 
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
 import { FNV_START, fnvText, hex32 } from '../../core/fnv.ts'
@@ -19,27 +20,30 @@ import { fromBase64url, toBase64url } from './base64url.ts'
 import { dictionaryText } from './dictionary.ts'
 import { DEFAULT_LAB, diffParams, inputFromParams, linkParamsOf, mergeParams } from './params.ts'
 
-/** A scenario, or one that could be kept of a bad link with what failed, what was kept and how to go on, in plain sentences. */
+/**
+ * The decoded scenario, or a message that says what failed, what was recovered and what to do next. `kept` is the
+ * recovered scenario, if any.
+ */
 export type Decoded = { readonly scenario: Scenario } | { readonly problem: string; readonly kept?: Scenario }
 
 const CODEC = 'c1.'
-/** Longer links are refused before anything is read. */
+/** Longer links are rejected without parsing. */
 export const MAX_DECODE_LENGTH = 16_000
-/** Up to here a readable link is preferred to a packed one, even where that is shorter. */
+/** Up to this length, a readable link is preferred even if the compressed link is shorter. */
 const MAX_READABLE_LENGTH = 300
-/** No scenario within the limits packs as much. */
+/** No scenario within the limits has this much JSON. */
 const MAX_JSON_BYTES = 65_536
-/** Bytes inflated at a time: what one slice can grow to is bounded. */
+/** Inflating in small chunks bounds the output of each step. */
 const INFLATE_CHUNK_BYTES = 512
 
 const dictionary = strToU8(dictionaryText)
 
-// Writing.
+// Encoding.
 
 /** The link of a scenario, without the leading #. */
 export function encode(scenario: Scenario): string {
   const parsed = parse(scenario)
-  // A question with problems travels too: whoever opens it is told them.
+  // An invalid scenario can be shared too. Its problems are reported when the link is opened.
   if ('problems' in parsed) return encodeCompressed(scenario)
   const readable = shortest(relatedPresets(scenario).map((preset) => encodeEdits(preset, parsed.scenario)))
   return readable.length <= MAX_READABLE_LENGTH ? readable : shortest([readable, encodeCompressed(parsed.scenario)])
@@ -54,7 +58,7 @@ function encodeEdits(preset: Preset, scenario: Scenario): string {
   const name = `${preset.link}.${preset.revision}`
   const pieces = [...diffParams(linkParamsOf(scenario), linkParamsOf(preset.scenario))]
   if (pieces.length === 0) return CODEC + name
-  // The seal is over the text as it reads, so that it holds where a comma travels as %2C.
+  // The checksum covers the percent-decoded text, so it still matches if a comma is rewritten as %2C.
   const link = [`${CODEC}e.${name}`, ...pieces.map(([key, value]) => `${key}=${escapeValue(value)}`)].join('&')
   return `${link}.${checksum(percentDecode(link) ?? link)}`
 }
@@ -65,7 +69,7 @@ function encodeCompressed(scenario: Scenario): string {
   )
 }
 
-/** A value as a link may hold it: letters, digits and - . , : as they are, a blank as +. */
+/** Percent-encodes a value. Letters, digits and - _ . , : stay unchanged, and a space becomes +. */
 const escapeValue = (value: string): string =>
   encodeURIComponent(value)
     .replace(/[!~*'()]/g, percent)
@@ -75,7 +79,7 @@ const escapeValue = (value: string): string =>
 
 const percent = (letter: string): string => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`
 
-/** The text with its percent signs resolved, undefined where they are broken. */
+/** Returns undefined if the percent-encoding is malformed. */
 function percentDecode(text: string): string | undefined {
   try {
     return decodeURIComponent(text)
@@ -85,7 +89,7 @@ function percentDecode(text: string): string | undefined {
   }
 }
 
-// Reading.
+// Decoding.
 
 /** The labs that must be loaded to decode a link: that of its preset, and that of its scenario. */
 export function labsInLink(fragment: string): readonly string[] {
@@ -105,7 +109,7 @@ function labNamesIn(text: string): readonly (string | undefined)[] {
   return [labOfPreset(preset), lab === '' ? DEFAULT_LAB : lab]
 }
 
-/** A scenario of a link, with or without its leading # and what stands before that. Whatever the text is, it takes a few milliseconds. */
+/** Decodes a full URL or just its fragment, with or without the #. Takes at most a few milliseconds for any input. */
 export function decode(fragment: string): Decoded {
   if (fragment.length > MAX_DECODE_LENGTH) return decodeFailure(tooLong(fragment.length))
   const text = fragment.slice(fragment.lastIndexOf('#') + 1).trim()
@@ -121,7 +125,7 @@ export function decode(fragment: string): Decoded {
   return form === 'e' ? decodeEdits(text) : decodePreset(rest)
 }
 
-/** How many of the parts between # begin as a link does. */
+/** The number of #-separated parts that start like a link. */
 const linkCount = (text: string): number => text.split('#').filter((part) => /^\s*c\d{1,6}\./.test(part)).length
 
 const OPEN_ONE_LINK = 'Open one of them alone.'
@@ -137,7 +141,7 @@ const decodeFailure = (what: string, next = 'Ask its sender for the scenario as 
 const partialRecovery = (what: string, scenario: Scenario | undefined, of: string): Decoded =>
   scenario ? { problem: `${what} ${of} was kept. ${CHECK_SCENARIO}`, kept: scenario } : decodeFailure(what, COPY_AGAIN)
 
-/** `two-dead.1` */
+/** Finds a preset by a name such as `two-dead.1`. */
 function namedPreset(name: string): Preset | undefined {
   const [, link = '', revision] = /^([a-z0-9-]{1,32})\.(\d{1,6})$/.exec(name) ?? []
   return presetOfLink(link, Number(revision))
@@ -148,7 +152,7 @@ function decodePreset(name: string): Decoded {
   return preset ? { scenario: preset.scenario } : unknownPresetFailure(name)
 }
 
-/** A name without its revision was cut. */
+/** A name without a revision means that the link was truncated. */
 const unknownPresetFailure = (name: string): Decoded =>
   /\.\d/.test(name)
     ? decodeFailure('This link names a question that this version of the lab does not know.', RELOAD)
@@ -156,24 +160,27 @@ const unknownPresetFailure = (name: string): Decoded =>
 
 const TRUNCATED_LINK = 'The end of this link is missing.'
 
-/** What became of the end of a link that has no checksum where it should stand: what looks like one may stand before. */
+/**
+ * The message for a link that does not end in a checksum. If a checksum appears earlier, text was appended. Otherwise
+ * the link was truncated.
+ */
 const missingChecksumMessage = (text: string): string =>
   /\.[0-9a-f]{8}[^.]{1,40}$/.test(text) ? 'Something was added to the end of this link.' : TRUNCATED_LINK
 
-/** The text before a checksum, and whether that holds; undefined: there is no checksum. */
+/** The text before the checksum, and whether the checksum matches. Undefined if there is no checksum. */
 function splitChecksum(text: string): { readonly body: string; readonly sound: boolean } | undefined {
   const [, body, seal] = /^(.*)\.([0-9a-f]{8})$/s.exec(text) ?? []
   return body === undefined ? undefined : { body, sound: checksum(body) === seal }
 }
 
 function decodeEdits(text: string): Decoded {
-  // Where the percent signs are broken the checksum cannot hold either.
+  // If the percent-encoding is malformed, the checksum cannot match either.
   const seal = splitChecksum(percentDecode(text) ?? text)
   const raw = seal ? text.slice(0, text.lastIndexOf('.')) : text
   const [head = '', ...edits] = raw.split('&')
   const preset = namedPreset(head.slice('c1.e.'.length))
   if (!preset) return unknownPresetFailure(head.slice('c1.e.'.length))
-  // Of a link that was cut the last piece may be half of one.
+  // The last parameter of a truncated link may be incomplete.
   const change = new Map((seal ? edits : edits.slice(0, -1)).map(parseParam))
   const { input, strange } = inputFromParams(mergeParams(linkParamsOf(preset.scenario), change))
   const parsed = parse(input)
@@ -192,7 +199,7 @@ function decodeEdits(text: string): Decoded {
   return partialRecovery(what, salvage(input), 'What is sound')
 }
 
-/** A blank where the + stands for one; a value that is broken stays as it is, and is refused later. */
+/** Parses `key=value`, with + as a space. A malformed value is left as is and rejected later. */
 function parseParam(piece: string): readonly [string, string] {
   const [key = '', ...value] = piece.split('=')
   const text = value.join('=').replaceAll('+', ' ')
@@ -222,7 +229,7 @@ function decodeCompressed(text: string, rest: string): Decoded {
     : partialRecovery(summarizeProblems(parsed.problems), salvage(input), 'What is sound')
 }
 
-/** The text of some packed bytes, undefined where they are damaged or hold more than any scenario. */
+/** Decompresses bytes to text. Undefined if they are corrupt or expand beyond MAX_JSON_BYTES. */
 function inflated(bytes: Uint8Array): string | undefined {
   const parts: Uint8Array[] = []
   let size = 0
@@ -250,7 +257,7 @@ function concatBytes(parts: readonly Uint8Array[], size: number): Uint8Array {
   return whole
 }
 
-/** The data of a JSON text, undefined where it is none. */
+/** Returns undefined if the text is not valid JSON. */
 function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text)

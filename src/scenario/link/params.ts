@@ -1,12 +1,12 @@
-// A scenario as flat `key=value` pieces that a person can read, and back. The form of codec c1, frozen: another form is another codec.
+// Converts a scenario to and from readable `key=value` parameters. This format is part of codec c1 and must not change.
 //
 //   seed=7  until=150000  latency=1  kernel=6.5-6-4  workload=leader,2
-//   nodes=3  n2.name=far  n2.boot=no  n2.addresses=2       what a fresh broker would have is not written
+//   nodes=3  n2.name=far  n2.boot=no  n2.addresses=2       a broker's default values are omitted
 //   faults=2  f1=black-hole,1,0  f2=cut-link,3,5000-9000,to-broker,off
 //   variants=2  v1.kafka=2.7  v1.request.timeout.ms=5000  v1.knob.nodeChoice=last+visited  v2.latency=200
 //   from=0  to=20300  playhead=10047  selected=2,31  axis=linear
 //
-// What came later has keys of its own:
+// Extensions use their own keys:
 //
 //   kernel.wheel=250-17  kernel.keepalive=7200000-75000-9  v1.kernel.rtoMax=60000
 //   n2.membership=left  f1.address=2  f1.message=SYN  f1.nth=2  f1.resets=yes  v1.faults=1-off,2-on
@@ -19,7 +19,8 @@
 //   lab=replication  workload=replication  order=BCA  schedule=p.f+B.c+A.c+B:h0,k1.pl+A
 //   f1=lose-message,1,500  f1.peer=2  f1.message=Fetch+answer  f1.toldAfter=20  f2.resumes=inbox
 //
-// Brokers, faults, variants, calls and batches that are shown are counted from 1, as people do; partitions from 0, as Kafka does.
+// Brokers, faults, variants, calls and displayed batches are numbered from 1. Partitions are numbered from 0, as in
+// Kafka.
 
 import type { Kernel } from '../../kafka/kernel/types.ts'
 import { releaseName } from '../../kafka/releases.ts'
@@ -39,10 +40,10 @@ import {
   yesNo,
 } from './text.ts'
 
-/** Pieces by key, in order. No value is empty: what is empty, or as it would be anyway, is not written. */
+/** Parameters by key, in order. Empty and default values are omitted. */
 export type LinkParams = ReadonlyMap<string, string>
 
-/** The lab that codec c1 does not name. */
+/** The lab of a scenario without a `lab` parameter. */
 export const DEFAULT_LAB = 'client'
 
 type Input = { [key: string]: unknown }
@@ -51,7 +52,7 @@ const onOff = (on: boolean): string => (on ? 'on' : 'off')
 const dashed = (words: string): string => words.replaceAll(' ', '-')
 const spaced = (words: string): string => words.replaceAll('-', ' ')
 
-// Writing.
+// Encoding.
 
 const kernelText = (kernel: Kernel): string =>
   'release' in kernel
@@ -93,7 +94,6 @@ const faultText = ({ kind, node, at, until, way, on }: Fault): string =>
     .filter((part) => part !== undefined)
     .join(',')
 
-/** The pieces of a scenario. */
 export function linkParamsOf(scenario: Scenario): LinkParams {
   const pieces = new Map<string, string>()
   const put = (key: string, value: Value | undefined) => {
@@ -146,7 +146,7 @@ function putClient({ service, jitter, selectOvershootMs }: World, put: PutParam)
   put('overshoot', selectOvershootMs)
 }
 
-/** What concerns a client is as it is read where nothing is said of it. */
+/** Whether the client-only fields have the values that the parser uses when they are omitted. */
 const hasDefaultClientFields = ({ kernel, service, jitter, selectOvershootMs }: World): boolean =>
   JSON.stringify({ kernel, service, jitter, selectOvershootMs }) === JSON.stringify(noClientDefaults)
 
@@ -164,14 +164,14 @@ function putVariant({ name, kafka, knobs, config, parked, world }: Variant, at: 
   put(`${at}faults`, world?.faults?.map(faultOverrideText).join(','))
 }
 
-/** What differs from other pieces: what is new or changed, and, with an empty value, what is gone. */
+/** The parameters that were added or changed relative to `from`. Removed parameters get an empty value. */
 export function diffParams(pieces: LinkParams, from: LinkParams): LinkParams {
   const changed = [...pieces].filter(([key, value]) => from.get(key) !== value)
   const gone = [...from.keys()].filter((key) => !pieces.has(key) && isWithinCount(key, pieces))
   return new Map([...changed, ...gone.map((key) => [key, ''] as const)])
 }
 
-/** Pieces with what differs from them put in place. */
+/** Applies a result of `diffParams`. */
 export function mergeParams(pieces: LinkParams, change: LinkParams): LinkParams {
   const all = new Map([...pieces, ...change])
   return new Map([...all].filter(([key, value]) => value !== '' && (change.has(key) || isWithinCount(key, all))))
@@ -179,14 +179,17 @@ export function mergeParams(pieces: LinkParams, change: LinkParams): LinkParams 
 
 const counters: { readonly [letter: string]: string } = { n: 'nodes', f: 'faults', v: 'variants', c: 'calls' }
 
-/** False for what belongs to a broker, fault, variant or call beyond the count of them: nobody needs to say that it is gone. */
+/**
+ * False for a key of a broker, fault, variant or call whose number exceeds their count. Such keys are removed
+ * implicitly.
+ */
 function isWithinCount(key: string, pieces: LinkParams): boolean {
   const [, letter = '', n] = /^([nfvc])(\d+)(?:\.|$)/.exec(key) ?? []
   const counter = counters[letter]
   return counter === undefined || Number(n) <= Number(pieces.get(counter))
 }
 
-// Reading. The result is as unchecked as its input: `parse` has the last word, and says what is wrong.
+// Reading. The result is not validated here. `parse` validates it and reports the problems.
 
 const parseOnOff = (text: string | undefined): unknown => (text === 'on' ? true : text === 'off' ? false : text)
 function kernelIn(key: string, take: TakeParam): unknown {
@@ -255,7 +258,7 @@ function openedIn(text: string | undefined): unknown {
   return [lane, toZeroBased(numberOrText(first))]
 }
 
-/** The input for `parse` that some pieces stand for, and the keys among them that mean nothing. */
+/** Converts parameters to input for `parse`. `strange` lists the unknown keys. */
 export function inputFromParams(pieces: LinkParams): { readonly input: unknown; readonly strange: readonly string[] } {
   const left = new Map(pieces)
   const take = (key: string): string | undefined => {
@@ -317,16 +320,16 @@ function worldIn(lab: string, take: TakeParam): Input {
   }
 }
 
-/** Whose settings the variants' are. */
+/** The component that the variants' settings apply to. */
 const clientIn = ({ workload }: Input): Component => componentOf(workload as Workload)
 
-/** Kafka's keys have a dot in them, but for a few. */
+/** All but a few Kafka keys contain a dot. */
 const looksLikeSetting = (key: string): boolean => key.includes('.') || settingKeys.includes(key)
 
-/** The keys of a variant with a dot in them that are no settings. */
+/** Variant keys that contain a dot but are not settings. */
 const notSettings = /^(?:knob\.|parked\.|kernel\.(?:rtoMax|dataRetries|userTimeout|keepalive|wheel)$)/
 
-/** Takes what begins with a variant's name out of the pieces that are left. */
+/** Reads the parameters with the variant's prefix `at`, and removes them from `left`. */
 function variantIn(left: Map<string, string>, at: string, component: Component): Input {
   const own = [...left]
     .filter(([key]) => key.startsWith(at))

@@ -1,29 +1,31 @@
-// How single values stand in the pieces of a link, for the shared part of a scenario and for those of the labs.
+// Reads and writes single values in link parameters. Used by shared code and by the labs.
 
 import type { Value } from '../../kafka/settings/types.ts'
 
-/** Writes a piece; undefined and an empty text are not written. */
+/** Writes a parameter. Skips undefined and empty values. */
 export type PutParam = (key: string, value: Value | undefined) => void
 
-/** Reads a piece, once. */
+/** Reads a parameter and removes it. */
 export type TakeParam = (key: string) => string | undefined
 
 export const yesNo = (yes: boolean): string => (yes ? 'yes' : 'no')
 
-/** A number where the text is one, else the text as it is. */
+/** Converts numeric text to a number. Returns other text unchanged. */
 export const numberOrText = (text: string | undefined): unknown =>
   text !== undefined && /^-?\d+(\.\d+)?(e[+-]?\d+)?$/.test(text) ? Number(text) : text
 
 export const parseYesNo = (text: string | undefined): unknown => (text === 'yes' ? true : text === 'no' ? false : text)
 
-/** People count from 1. */
+/** Indexes in links are 1-based. */
 export const toZeroBased = (index: unknown): unknown => (typeof index === 'number' ? index - 1 : index)
 
-/** The fields that are there. */
 export const definedFields = (fields: { readonly [key: string]: unknown }): { [key: string]: unknown } =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
 
-/** A list of as many items as a piece says. Of a number beyond any limit only the first items are made; the length tells of it. */
+/**
+ * Builds a list whose length is given by `text`. Creates at most `limit` items but keeps the full length, so that
+ * `parse` can report it.
+ */
 export function listFromCount(text: string | undefined, limit: number, item: (n: number) => unknown): unknown {
   const count = numberOrText(text)
   if (typeof count !== 'number' || !Number.isInteger(count) || count < 0 || count > 0xffff_ffff) return count

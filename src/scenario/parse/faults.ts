@@ -1,4 +1,4 @@
-// The faults of a world, read from anything, and which of them a variant switches.
+// Parses faults and the variants' fault overrides from untrusted input.
 
 import { labOf } from '../../labs/lab.ts'
 import {
@@ -26,7 +26,7 @@ import { childPath, type Fields, type Reader } from './reader.ts'
 
 type Lab = string
 
-/** Where each fault of the input now stands among those that were kept; undefined: it was left out. */
+/** Maps a fault's index in the input to its index in the parsed list. Undefined if the fault was dropped. */
 export type FaultIndexMap = readonly (number | undefined)[]
 
 export function readFaults(
@@ -43,7 +43,7 @@ export function readFaults(
   return { faults, places }
 }
 
-/** Its node need not be there: the fault then waits for it. */
+/** The fault's node does not have to exist. The fault applies once the node is added. */
 function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Fault | undefined {
   return readIfValid(reader, () => {
     const fields = reader.fields(input, path, ['at', 'until', 'kind', 'node', 'address', ...faultFields, 'on'])
@@ -91,7 +91,7 @@ function readUntil(input: unknown, path: string, at: number, reader: Reader): nu
   return until
 }
 
-/** The node at the other end of a link: another one. */
+/** Reads the node at the other end of a link. It must differ from `node`. */
 function readPeer(input: unknown, path: string, node: number, reader: Reader): number {
   const peer = reader.integer(input, path, fieldBounds.peer, node)
   if (peer === node && input === node)
@@ -99,14 +99,14 @@ function readPeer(input: unknown, path: string, node: number, reader: Reader): n
   return peer
 }
 
-/** Only who asked can be told that a message is lost. */
+/** Only the sender of a request can be notified of a loss. */
 function readToldAfter(input: unknown, path: string, message: unknown, reader: Reader): number {
   if (typeof message === 'string' && message.endsWith(' answer'))
     reader.add(path, 'Nobody is told that an answer is lost.', 'Take it out, or lose the request.')
   return reader.integer(input, path, fieldBounds.toldAfter, 0)
 }
 
-/** Notes the fields that the kind of a fault does not have. */
+/** Reports the fields that the fault's kind does not have. */
 function reportInapplicableFields(fields: Fields, path: string, kind: FaultKind, lab: Lab, reader: Reader): void {
   if (!faultHasDuration({ lab }, kind) && fields.has('until'))
     reader.add(childPath(path, 'until'), `This takes no time: ${kind} has no end.`, 'Take it out.')
@@ -120,7 +120,7 @@ function reportInapplicableFields(fields: Fields, path: string, kind: FaultKind,
   }
 }
 
-/** Faults that are on or off in one variant, by index, each once; undefined: none. */
+/** Reads a variant's [fault index, enabled] pairs. Each fault may appear once. Undefined if there are none. */
 export function readFaultOverrides(
   input: unknown,
   path: string,

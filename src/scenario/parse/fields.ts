@@ -1,4 +1,4 @@
-// One text, typed into one field: the value it stands for, or what is wrong with it. The bounds of every number of a scenario.
+// Parses and validates the text of a single form field. Defines the bounds of every number in a scenario.
 
 import type { Problem } from '../../core/problem.ts'
 import { releaseName } from '../../kafka/releases.ts'
@@ -20,7 +20,7 @@ export type Bounds = {
 const length = (name: string, min: number, max: number): Bounds => ({ name, min, max, unit: 'ms' })
 const count = (name: string, min: number, max: number): Bounds => ({ name, min, max, unit: '' })
 
-/** The numbers of a scenario that are no setting of Kafka's, by field. */
+/** The bounds of the numeric fields that are not Kafka settings. */
 export const fieldBounds = {
   seed: count('The seed', 0, limits.seed),
   until: length('The end of the run', 1, limits.untilMs),
@@ -64,10 +64,10 @@ export const fieldBounds = {
 
 export type FieldName = keyof typeof fieldBounds
 
-/** What a text stands for. `note`: Kafka takes it, and this is what it makes of it. */
+/** A parsed value or a problem. `note` explains how Kafka treats a value that it accepts. */
 export type Parsed<T> = { readonly value: T; readonly note?: string } | { readonly problem: Problem }
 
-/** Nobody types a longer number. */
+/** The maximum length of a typed value. */
 const MAX_TEXT_LENGTH = 64
 
 const formatWithUnit = (bounds: Bounds, n: number): string => (bounds.unit === '' ? String(n) : `${n} ${bounds.unit}`)
@@ -78,7 +78,7 @@ const rangeOf = (bounds: Bounds): string => `from ${bounds.min} to ${formatWithU
 /** `Any whole number from 0 to 60000 ms.` */
 export const boundsHint = (field: FieldName): string => `Any whole number ${rangeOf(fieldBounds[field])}.`
 
-/** What is wrong with a number in a field, undefined: nothing. */
+/** The problem with a number in a field, or undefined if it is valid. */
 export function outOfBounds(bounds: Bounds, n: number, path: string): Problem | undefined {
   const hint = `Any whole number ${rangeOf(bounds)}.`
   const { name, min, max } = bounds
@@ -93,7 +93,7 @@ export function outOfBounds(bounds: Bounds, n: number, path: string): Problem | 
 
 const units: { readonly [unit: string]: number } = { ms: 1, s: 1000, sec: 1000, m: 60_000, min: 60_000, h: 3_600_000 }
 
-/** A number that somebody seems to mean who writes `30 000`, `30,000` or `30 s`: as digits, undefined where it is anyone's guess. */
+/** The digits that the user probably means by `30 000`, `30,000` or `30 s`. Undefined if that is unclear. */
 function guessNumber(text: string): string | undefined {
   if (/^[+-]?\d{1,3}([ ,_'\u00a0\u202f]\d{3})+$/.test(text)) return text.replace(/[^\d-]/g, '')
   const [, digits, unit] = /^(\d+(?:\.\d+)?) *([a-z]+)$/i.exec(text) ?? []
@@ -101,7 +101,7 @@ function guessNumber(text: string): string | undefined {
   return factor === undefined ? undefined : String(Math.round(Number(digits) * factor))
 }
 
-/** A number in a text, or what is wrong with the text. */
+/** Parses an integer, or returns the problem with the text. */
 function numberIn(text: string, path: string, name: string): number | Problem {
   const hint = 'Write a whole number, digits only.'
   if (text.length > MAX_TEXT_LENGTH) return { path, what: `${name}: this text is too long for a number.`, hint }
@@ -114,7 +114,7 @@ function numberIn(text: string, path: string, name: string): number | Problem {
   return { path, what: `${name}: this is not a number.`, hint: better }
 }
 
-/** A text typed into a field of the world. */
+/** Parses the text of a numeric field that is not a Kafka setting. */
 export function parseField(field: FieldName, text: string, path: string = field): Parsed<number> {
   const bounds = fieldBounds[field]
   const n = numberIn(text, path, bounds.name)
@@ -131,11 +131,11 @@ export function rangeHint(row: SettingRow): string {
   return row.min === undefined ? 'Any whole number.' : `Any whole number from ${row.min} on.`
 }
 
-/** A setting's value as Kafka and the lab take it, or what is wrong with it. */
+/** The problem with a setting's value, or undefined if both Kafka and the lab accept it. */
 export function settingProblem(row: SettingRow, value: Value, path: string): Problem | undefined {
   const { says, verdict } = validateValueWithMessage(row, value)
   if (verdict === 'rejected') return { path, what: says, hint: rangeHint(row), kafka: 'refuses' }
-  // In the requests lab nobody could tell one number from another; a partition of the replication lab counts its replicas.
+  // Only the replication lab models replica counts. In the requests lab, all numbers would behave the same.
   if (row.orInteger && row.component !== 'topic' && !row.words?.includes(String(value).trim())) {
     const what = 'Kafka itself would take this number, and wait for so many replicas.'
     return { path, what, hint: `The lab shows ${rangeHint(row).replace(/^O/, 'o')}`, kafka: 'accepts' }
@@ -149,24 +149,24 @@ export function settingProblem(row: SettingRow, value: Value, path: string): Pro
 
 type LabMinimum = { readonly value: number; readonly because: string }
 
-/** Least values that the lab shows of a client's settings, where Kafka checks none. */
+/** The lab's own minimums for client settings that have none in Kafka. */
 const clientMinimums: { readonly [key: string]: LabMinimum } = {
-  // It expires when now is not before its deadline, so with 0 in the poll that sends it.
+  // A request expires when now >= its deadline. With 0, it expires in the poll that sends it.
   'request.timeout.ms': { value: 1, because: 'with 0 each request would time out in the poll that sends it' },
-  // Object.wait takes 0 for ever, and throws below it (fixed by KAFKA-1836).
+  // Object.wait waits forever with 0, and throws for a negative value (fixed by KAFKA-1836).
   'metadata.fetch.timeout.ms': {
     value: 1,
     because: 'with 0 send() would wait for ever, and below 0 it throws at once (KAFKA-1836)',
   },
 }
 
-/** To 4.0 no validator stands before the timers of a quorum (KAFKA-18837). */
+/** Up to 4.0, the quorum timeouts have no validator (KAFKA-18837). */
 const quorumMinimum: LabMinimum = {
   value: 0,
   because: 'below 0 it starts no timer: whoever builds one throws an IllegalArgumentException, and its thread ends',
 }
 
-/** And where nothing stands before what decides over a partition. */
+/** The lab's own minimums for replication settings that have none in Kafka. */
 const partitionMinimums: { readonly [key: string]: LabMinimum } = {
   // KafkaApis.handleProduceRequest of 0.8.
   'request.required.acks': { value: -1, because: 'every number below 0 means the same as -1' },
@@ -195,8 +195,8 @@ export function notInRelease(kafka: string, key: string, path: string, component
 }
 
 /**
- * A text typed into a settings field of a variant. Everything that Kafka takes is a value, however odd; the note then says what Kafka
- * makes of it. Nothing of the variant is changed.
+ * Parses the text of a setting field without changing the variant. Accepts unusual values that Kafka accepts, with a
+ * note on how Kafka treats them.
  */
 export function parseSetting(
   variant: Pick<Variant, 'kafka' | 'config'>,
@@ -208,7 +208,7 @@ export function parseSetting(
   const row = settingOf(variant.kafka, key, component)
   if (!row) return { problem: notInRelease(variant.kafka, key, path, component) }
   const value = row.words ? wordIn(row, text) : numberIn(text, path, key)
-  // Text that is no number, too: ConfigDef.parseType.
+  // Kafka also rejects text that is not a number (ConfigDef.parseType).
   if (typeof value === 'object') return { problem: { ...value, kafka: 'refuses' } }
   const problem = settingProblem(row, exact(row, text, value), path)
   if (problem) return { problem }
@@ -217,7 +217,7 @@ export function parseSetting(
   return withNote(key, value, fields, path)
 }
 
-/** What would be right where Kafka refuses a value because of others. */
+/** How to fix a value that Kafka rejects because of other settings. */
 export function rejectionHint({ refusal, key }: Pick<ExplainedField, 'refusal' | 'key'>): string {
   if (refusal === 'ordering') return `Any whole number from ${FETCH_WAIT_MAX} on.`
   if (refusal === 'X3') return 'Choose a larger value, or lower session.timeout.ms or fetch.max.wait.ms.'
@@ -229,13 +229,13 @@ export function rejectionHint({ refusal, key }: Pick<ExplainedField, 'refusal' |
   return 'Choose a smaller value.'
 }
 
-/** The word as Kafka's documentation spells it, or the text as it is. */
+/** The matching allowed value as Kafka's documentation spells it, or the trimmed text if none matches. */
 function wordIn(row: SettingRow, text: string): string {
   const trimmed = text.slice(0, MAX_TEXT_LENGTH).trim()
   return row.words?.find((word) => word === trimmed || (row.anyCase && word === trimmed.toLowerCase())) ?? trimmed
 }
 
-/** Where a number is larger than a double holds exactly, Kafka's verdict is on its digits. */
+/** A number that a double cannot represent exactly is validated as text. */
 const exact = (row: SettingRow, text: string, value: Value): Value =>
   !row.words && typeof value === 'number' && !Number.isSafeInteger(value) ? text.trim() : value
 

@@ -1,4 +1,4 @@
-// A client's kernel, read from anything.
+// Parses a client's kernel from untrusted input.
 
 import { kernelDefaults } from '../../kafka/kernel/releases.ts'
 import { defaultKernel, type Keepalive, type Kernel, kernelReleases, wheelHz } from '../../kafka/kernel/types.ts'
@@ -17,7 +17,7 @@ const kernelFields = [
   'wheel',
 ]
 
-/** undefined: it has problems. */
+/** Returns undefined if the kernel is invalid. */
 export function readKernel(input: unknown, path: string, reader: Reader): Kernel | undefined {
   const plain = typeof input === 'object' && input !== null && Object.hasOwn(input, 'giveUpAfter')
   return readIfValid(reader, () => {

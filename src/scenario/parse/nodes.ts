@@ -1,11 +1,11 @@
-// The brokers that a client knows, read from anything.
+// Parses a client's brokers from untrusted input.
 
 import { defaultBrokerNode, limits, memberships, type Node } from '../scenario.ts'
 import { fieldBounds } from './fields.ts'
 import { enumReader, optionalField } from './optional.ts'
 import { childPath, type Reader } from './reader.ts'
 
-/** Brokers, of which at least one is a bootstrap server and no two have one name. */
+/** Reads the brokers. At least one must be a bootstrap server, and names must be unique. */
 export const readNodes = (input: unknown, path: string, reader: Reader): readonly Node[] =>
   checkedNodes(
     reader
@@ -27,7 +27,7 @@ function readNode(input: unknown, index: number, path: string, reader: Reader): 
   }
 }
 
-/** The nodes, so that the client knows one and no two have one name. */
+/** Reports and repairs duplicate names and the lack of a bootstrap server. */
 function checkedNodes(nodes: readonly Node[], path: string, reader: Reader): readonly Node[] {
   const unknown = nodes.length > 0 && !nodes.some(({ bootstrap }) => bootstrap)
   if (unknown) {

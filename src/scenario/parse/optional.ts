@@ -1,12 +1,12 @@
-// Small ways to read parts of an object whose fields need not be there.
+// Helpers for parsing optional fields.
 
 import type { Bounds } from './fields.ts'
 import { childPath, type Fields, type Reader } from './reader.ts'
 
-/** Reads one field. undefined: it has a problem that was noted. */
+/** Reads one field. Undefined means that a problem was reported. */
 export type Read<T> = (input: unknown, path: string) => T | undefined
 
-/** The part `key` of an object, where it is there and has no problem. */
+/** Returns `{ [key]: value }` for spreading, or `{}` if the field is absent or `read` returns undefined. */
 export function optionalField<K extends string, T>(
   fields: Fields,
   path: string,
@@ -17,7 +17,7 @@ export function optionalField<K extends string, T>(
   return value === undefined ? {} : ({ [key]: value } as { [key in K]: T })
 }
 
-/** What `read` makes of an input without a problem; what has one is left out as a whole. */
+/** The result of `read`, or undefined if it reported any problem. */
 export function readIfValid<T>(reader: Reader, read: () => T | undefined): T | undefined {
   let value: T | undefined
   return reader.succeeds(() => {
@@ -37,10 +37,10 @@ export const enumReader =
   (input, path) =>
     reader.oneOf(input, path, words)
 
-/** The kind of the workload of a world, of anything that may be one. */
+/** The workload kind of an unvalidated world, if it has one. */
 export const workloadKindIn = (world: unknown): string | undefined => stringFieldIn(fieldIn(world, 'workload'), 'kind')
 
-/** A text field of anything that may have it. */
+/** A string field of an unvalidated value, if it has one. */
 export function stringFieldIn(input: unknown, key: string): string | undefined {
   const value = fieldIn(input, key)
   return typeof value === 'string' ? value : undefined

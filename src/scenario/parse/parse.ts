@@ -1,4 +1,4 @@
-// Whatever comes from a form, a file or a link becomes a scenario here, or a list of all that is wrong with it.
+// Parses input from a form, file or link into a scenario or a list of all its problems.
 
 import type { Problem } from '../../core/problem.ts'
 import { releaseName } from '../../kafka/releases.ts'
@@ -16,14 +16,17 @@ import { childPath, Reader } from './reader.ts'
 import { readView } from './view.ts'
 import { readVariantWorld, readWorld } from './world.ts'
 
-/** A scenario, or every problem of the input. The work is bounded whatever the input is. */
+/** Returns the scenario or all problems of the input. The work is bounded for any input. */
 export function parse(input: unknown): { readonly scenario: Scenario } | { readonly problems: readonly Problem[] } {
   const reader = new Reader()
   const scenario = readScenario(input, reader)
   return reader.problems.length === 0 ? { scenario } : { problems: reader.problems }
 }
 
-/** What is sound in an input that has problems, with defaults in the gaps; undefined where too little is left to ask a question. */
+/**
+ * Recovers the valid parts of an input and fills the rest with defaults. Undefined if the result is still not a valid
+ * scenario.
+ */
 export function salvage(input: unknown): Scenario | undefined {
   const kept = readScenario(input, new Reader())
   const again = parse(kept)
@@ -51,7 +54,7 @@ function readScenario(input: unknown, reader: Reader): Scenario {
   return { v: 1, lab, title, seed, until, world, variants, ...(view && { view }) }
 }
 
-/** Notes a lab that does not exist, or that has no such workload. */
+/** Reports a lab that does not exist or does not support the workload. */
 function checkLab(input: unknown, lab: string, kind: string | undefined, reader: Reader): void {
   const names = loadedLabs().map(({ name }) => name)
   const named = reader.oneOf(input, 'lab', names)
@@ -115,14 +118,14 @@ function readKafka(input: unknown, path: string, lab: string, reader: Reader): s
 /** A client of a release. */
 type Client = { readonly kafka: string; readonly component: Component }
 
-/** Before 0.9 there is no consumer of this kind, and before 0.11 no admin client. */
+/** The Java consumer exists since 0.9, the admin client since 0.11. */
 function checkClientExists(kafka: string, component: Component, path: string, reader: Reader): boolean {
   const missing = missingClientProblem(kafka, component)
   if (missing) reader.add(path, missing.what, missing.hint)
   return missing === undefined
 }
 
-/** undefined: none is set. */
+/** Returns undefined if no switch is set. */
 function readSwitchOverrides(
   input: unknown,
   path: string,
@@ -141,7 +144,7 @@ function readSwitchOverrides(
   return set.length > 0 ? (Object.fromEntries(set) as NonNullable<Variant['knobs']>) : undefined
 }
 
-/** The settings of one component, as pairs of key and value that are numbers or words at all. */
+/** Reads a component's settings as [key, value, path]. Only checks that each value is a number, string or boolean. */
 function readSettings(input: unknown, path: string, component: Component, reader: Reader): [string, Value, string][] {
   const fields = reader.fields(input, path, [component])
   if (!fields?.has(component)) return []
@@ -157,7 +160,7 @@ function readSettings(input: unknown, path: string, component: Component, reader
 const configOf = (pairs: readonly (readonly [string, Value])[], component: Component): Config =>
   pairs.length > 0 ? { [component]: Object.fromEntries(inOrder(pairs)) } : {}
 
-/** The settings in the order of the table, so that equal configurations are written alike. */
+/** Sorts settings in table order, so that equal configurations serialize identically. */
 const inOrder = (pairs: readonly (readonly [string, Value])[]) =>
   [...pairs].sort(([a], [b]) => settingKeys.indexOf(a) - settingKeys.indexOf(b))
 
@@ -170,7 +173,7 @@ function readConfig(input: unknown, path: string, of: Client, reader: Reader): C
       reader.add(at, `${key} must be a number.`, 'Write it without quotes.')
     else {
       const problem = settingProblem(row, value, at)
-      // What looks like a number or a truth in a file may be a word to Kafka: acks=1.
+      // A number or boolean in a file may be a string in Kafka, as in acks=1.
       if (!problem) return [[key, row.words ? String(value) : Number(value) + 0]]
       reader.problems.push(problem)
     }
@@ -182,7 +185,7 @@ function readConfig(input: unknown, path: string, of: Client, reader: Reader): C
   )
 }
 
-/** Where Kafka refuses a value because of its other settings. */
+/** Reports a problem and returns true if Kafka rejects the value because of other settings. */
 function reportIfConflicting(
   { kafka, component }: Client,
   pairs: readonly [string, Value][],
@@ -202,7 +205,7 @@ function reportIfConflicting(
   return refusal !== undefined
 }
 
-/** Values kept for a release that has them: any setting that this one lacks. */
+/** Reads the values kept for other releases. Each must be a known setting that this release lacks. */
 function readParked(input: unknown, path: string, of: Client, reader: Reader): Config | undefined {
   const { kafka, component } = of
   const pairs = readSettings(input, path, component, reader).flatMap(([key, value, at]): [string, Value][] => {

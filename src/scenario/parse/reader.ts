@@ -1,5 +1,6 @@
-// Reads plain data that nobody has checked: looks at sizes before it does work, touches own properties only, and notes every problem.
-// Where something is wrong it goes on with a fallback, so that all problems come at once and the sound rest can be kept.
+// Reads untrusted data. Checks sizes before doing any work, reads only own properties, and records every problem. After
+// a problem it continues with a fallback, so that all problems are reported together and the valid parts can be
+// recovered.
 
 import type { Problem } from '../../core/problem.ts'
 import { type Bounds, outOfBounds } from './fields.ts'
@@ -9,10 +10,10 @@ export type Fields = { has(key: string): boolean; get(key: string): unknown }
 
 const MAX_REPORTED_FIELDS = 5
 
-/** Control characters, halves of surrogate pairs, and marks that turn the direction of the text around them. */
+/** Control characters, lone surrogates and bidirectional formatting characters. */
 const FORBIDDEN_CHARACTERS = /[\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069]/u
 
-/** A typed text without the characters that no text of a scenario may have. */
+/** Removes the characters that are not allowed in a scenario's texts. */
 export const sanitizeText = (text: string): string => text.replace(new RegExp(FORBIDDEN_CHARACTERS, 'gu'), '')
 
 const kindOf = (value: unknown): string => {
@@ -21,10 +22,9 @@ const kindOf = (value: unknown): string => {
   return Array.isArray(value) ? 'a list' : `a ${typeof value}`
 }
 
-/** A text of unknown origin, short enough for a message. */
+/** Truncates untrusted text for use in a message. */
 const excerpt = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text)
 
-/** The path of a part. */
 export const childPath = (path: string, key: string | number): string => (path === '' ? String(key) : `${path}.${key}`)
 
 export class Reader {
@@ -34,14 +34,14 @@ export class Reader {
     this.problems.push({ path, what, hint })
   }
 
-  /** True where `read` noted no problem. */
+  /** Runs `read` and returns true if it reported no problem. */
   succeeds(read: () => void): boolean {
     const before = this.problems.length
     read()
     return this.problems.length === before
   }
 
-  /** The fields of an object that may have these keys and no other. undefined: it is no object. */
+  /** Reads an object that may have only these keys. Undefined if the input is not an object. */
   fields(input: unknown, path: string, keys: readonly string[]): Fields | undefined {
     const plain = this.object(input, path)
     if (!plain) return undefined
@@ -55,7 +55,7 @@ export class Reader {
     return { has, get: (key) => (has(key) ? plain[key] : undefined) }
   }
 
-  /** An object with keys of any name, at most `limit` of them, as pairs. */
+  /** Reads up to `limit` entries of an object with arbitrary keys. */
   pairs(input: unknown, path: string, limit: number): [string, unknown][] {
     const plain = this.object(input, path)
     if (!plain) return []
@@ -75,7 +75,7 @@ export class Reader {
     return undefined
   }
 
-  /** The items of a list, from `least` to `most` of them. What is over is said and left out. */
+  /** Reads a list of `least` to `most` items. Extra items are reported and dropped. */
   list(input: unknown, path: string, least: number, most: number, of: string): readonly unknown[] {
     if (!Array.isArray(input)) {
       this.add(
@@ -91,7 +91,7 @@ export class Reader {
     return Array.from({ length: Math.min(input.length, most) }, (_, i): unknown => input[i])
   }
 
-  /** A whole number within bounds. */
+  /** Reads an integer within bounds. */
   integer(input: unknown, path: string, bounds: Bounds, fallback: number): number {
     if (typeof input !== 'number') {
       const what =
@@ -101,11 +101,11 @@ export class Reader {
     }
     const problem = outOfBounds(bounds, input, path)
     if (problem) this.problems.push(problem)
-    // Minus zero would be another scenario to a test, and no other to a person.
+    // Adding 0 turns -0 into 0, so that equal scenarios compare as equal.
     return problem ? fallback : input + 0
   }
 
-  /** A number of any kind within bounds. */
+  /** Reads a number within bounds. Fractions are allowed. */
   number(input: unknown, path: string, min: number, max: number): number | undefined {
     if (typeof input === 'number' && input >= min && input <= max) return input + 0
     this.add(path, `This must be a number from ${min} to ${max}.`, 'Leave it out where it does not matter.')
@@ -122,7 +122,7 @@ export class Reader {
     return fallback
   }
 
-  /** One of some values, compared as they are. */
+  /** Reads one of `values`, using strict equality. */
   oneOf<T extends string | number | boolean>(input: unknown, path: string, values: readonly T[]): T | undefined {
     const found = values.find((value) => value === input)
     if (found !== undefined) return found
@@ -135,7 +135,10 @@ export class Reader {
     return undefined
   }
 
-  /** A text for people: trimmed, bounded, of characters that can be shown. Absent or empty: the fallback. */
+  /**
+   * Reads and trims display text, and checks its length and characters. Returns the fallback if it is absent, empty or
+   * invalid.
+   */
   text(input: unknown, path: string, longest: number, fallback: string): string {
     if (input === undefined) return fallback
     const hint = `At most ${longest} characters.`
@@ -143,7 +146,7 @@ export class Reader {
       this.add(path, `This must be a text, not ${kindOf(input)}.`, hint)
       return fallback
     }
-    // The first test spares a huge text the work of the others.
+    // Check the length first, to avoid processing a huge text.
     const text = input.length > 2 * longest ? input : input.trim()
     if (text.length > longest) this.add(path, `This text has ${text.length} characters; ${longest} are possible.`, hint)
     else if (FORBIDDEN_CHARACTERS.test(text))

@@ -1,4 +1,4 @@
-// Where the reader of a scenario looks, read from anything.
+// Parses a scenario's view state from untrusted input.
 
 import { limits, type View } from '../scenario.ts'
 import { optionalField, readIfValid } from './optional.ts'
@@ -6,7 +6,7 @@ import { childPath, type Reader } from './reader.ts'
 
 const viewFields = ['from', 'to', 'playhead', 'selected', 'axis', 'brush', 'overlay', 'only', 'opened']
 
-/** undefined: it says nothing. */
+/** Returns undefined if the view has no valid fields. */
 export function readView(
   input: unknown,
   path: string,
@@ -67,7 +67,7 @@ function readOverlay(input: unknown, path: string, variants: number, reader: Rea
   })
 }
 
-/** What a run has no lane for is not shown: which lanes there are is its answer's to say. */
+/** Does not check that the lane exists, because the lanes depend on the run. An unknown lane is not shown. */
 function readOpened(input: unknown, path: string, reader: Reader): View['opened'] {
   return readIfValid(reader, () => {
     const pair = reader.list(input, path, 2, 2, 'a lane and the first that is shown of it')

@@ -1,4 +1,4 @@
-// The world of a scenario, read from anything. What only some labs have, their labs read.
+// Parses a scenario's world from untrusted input. Each lab parses its own fields.
 
 import { defaultKernel, type Kernel } from '../../kafka/kernel/types.ts'
 import { labOf } from '../../labs/lab.ts'
@@ -11,7 +11,7 @@ import { childPath, type Fields, Reader } from './reader.ts'
 
 const worldFields = ['nodes', 'kernel', 'latency', 'service', 'jitter', 'selectOvershootMs', 'faults', 'workload']
 
-/** A world, and where each fault of the input now stands in it. */
+/** A parsed world, and the new index of each input fault. */
 export type WorldRead = { readonly world: World; readonly places: FaultIndexMap }
 
 export function readWorld(input: unknown, path: string, lab: string, reader: Reader): WorldRead {
@@ -30,10 +30,10 @@ export function readWorld(input: unknown, path: string, lab: string, reader: Rea
   return { world: { nodes, kernel, latency, ...client, faults, workload }, places }
 }
 
-/** What stands for a workload that cannot be read. */
+/** Replaces a workload that cannot be parsed. */
 const fallbackWorkload = (lab: string): Workload => labOf({ lab }).form.newScenario().world.workload
 
-/** What concerns the client; a world without one need not say it. */
+/** Reads the client-only fields. They are optional in a world without a client. */
 function readClient(
   fields: Fields,
   path: string,
@@ -50,7 +50,10 @@ function readClient(
   }
 }
 
-/** What differs in a variant's world; undefined: nothing. `places`: where the faults of the input went. */
+/**
+ * Reads a variant's overrides, or returns undefined if there are none. `places` maps input fault indexes to parsed
+ * ones.
+ */
 export function readVariantWorld(
   input: unknown,
   path: string,

@@ -1,20 +1,23 @@
-// The shared axis: instants to pixels and back, over the part of the run that the view shows.
+// The shared time axis. It converts between instants and pixels for the visible part of the run.
 //
-//   instants   0 ──── 1.2 s ═══════════════ 9.9 s ── 10.3 s      ═══ a fold: nothing begins or ends in it
-//   pixels     |  busy   |  fold, fixed width |  busy  |          busy pieces share what the folds leave
+//   instants   0 ──── 1.2 s ═══════════════ 9.9 s ── 10.3 s      ═══ fold: nothing begins or ends here
+//   pixels     |  busy   |  fold, fixed width |  busy  |          busy segments share the remaining width
 //
-// A plain axis is the same thing without folds. Zooming widens the busy pieces; a fold keeps its width, so that what lies on both
-// of its sides stays in sight.
+// A linear axis is an axis without folds. Zooming widens the busy segments. A fold keeps its width, so that the events
+// on both sides of it stay visible.
 
 import { upperBound } from '../../core/binarySearch.ts'
 
-/** The part of the run on screen, in milliseconds of the scenario's clock. */
+/** The visible part of the run, in milliseconds of simulated time. */
 export type View = { readonly from: number; readonly to: number }
 
-/** A stretch of silence that is cut short. */
+/** An idle interval that is collapsed on the axis. */
 export type Fold = { readonly from: number; readonly to: number }
 
-/** How the run is stretched, before any zoom: knots, with the busy weight and the number of folds up to each. */
+/**
+ * How the run is laid out along the axis before zooming. `at` holds the breakpoints. `busy` and `cut` hold the total
+ * busy weight and the number of folds up to each breakpoint.
+ */
 export type AxisLayout = {
   readonly until: number
   readonly at: readonly number[]
@@ -22,13 +25,13 @@ export type AxisLayout = {
   readonly cut: readonly number[]
 }
 
-/** One visible piece between two knots, in pixels. */
+/** A visible segment between two breakpoints. `from` and `to` are in ms, `left` and `right` in pixels. */
 export type AxisSegment = {
   readonly from: number
   readonly to: number
   readonly left: number
   readonly right: number
-  /** The whole silence that is cut here, undefined for a busy piece. */
+  /** The whole fold that this segment belongs to, or undefined for a busy segment. */
   readonly cut: Fold | undefined
 }
 
@@ -36,29 +39,32 @@ export type Axis = {
   readonly view: View
   readonly width: number
   readonly stretch: AxisLayout
-  /** Pixels for one unit of busy weight; undefined where the view lies within one fold. */
+  /** Pixels per unit of busy weight. Undefined if the view is entirely within one fold. */
   readonly scale: number | undefined
-  /** Pixels for one fold. */
+  /** The width of one fold in pixels. */
   readonly foldWidth: number
   readonly pieces: readonly AxisSegment[]
-  /** The pixel of an instant, from the left edge of the plot. */
+  /** Converts an instant to pixels from the left edge of the plot. */
   readonly x: (at: number) => number
-  /** The instant of a pixel. */
+  /** Converts pixels to an instant. */
   readonly at: (x: number) => number
-  /** The instants at the left edges of all pixel columns, and the end of the last one: what piles are counted by. */
+  /**
+   * The instant at the left edge of each pixel column, plus the end of the last column. Used to group marks by column.
+   */
   readonly columns: Float64Array
 }
 
-/** Pixels that a fold takes: room for `… 126.9 s …`. */
+/** The width of a fold in pixels, enough for `… 126.9 s …`. */
 export const FOLD_WIDTH = 64
-/** All folds in view take at most this share of the width. */
+/** The visible folds together take at most this fraction of the width. */
 const MAX_FOLDS_FRACTION = 0.5
-/** A busy piece gets at least this share of an even split, however short it is. */
+/** A busy segment gets at least this fraction of the average weight, however short it is. */
 const MIN_WEIGHT_FRACTION = 0.5
 
 /**
- * A run without folds is stretched evenly. With folds, a busy piece weighs the root of its length, so that 2 ms of packets can be
- * seen beside seconds of them. Folds are sorted, apart, and within the run.
+ * Lays out a run along the axis. Without folds the layout is linear. With folds, the weight of a busy segment is the
+ * square root of its duration, so that 2 ms of packets stay visible next to several seconds. The folds must be sorted,
+ * disjoint and within the run.
  */
 export function axisLayoutOf(folds: readonly Fold[], until: number): AxisLayout {
   const at = [0]
@@ -92,7 +98,7 @@ function prefixSums(values: readonly number[]): number[] {
 
 type Interpolator = (value: number) => number
 
-/** Straight lines between knots, which ascend; beyond the last knots they go on. */
+/** Linear interpolation between ascending breakpoints. It extrapolates beyond both ends. */
 function piecewiseLinear(from: readonly number[], to: readonly number[]): Interpolator {
   return (value) => {
     const i = Math.max(upperBound(from, value, 1, from.length - 1) - 1, 0)
@@ -102,7 +108,10 @@ function piecewiseLinear(from: readonly number[], to: readonly number[]): Interp
   }
 }
 
-/** The axis for a view. `straight` blends from the stretched axis (0) to a plain one (1), for the passage between the two. */
+/**
+ * The axis for a view. `straight` blends from the elastic axis (0) to the linear axis (1), for the transition between
+ * them.
+ */
 export function axisOf(stretch: AxisLayout, view: View, width: number, straight = 0): Axis {
   const busy = piecewiseLinear(stretch.at, stretch.busy)
   const cut = piecewiseLinear(stretch.at, stretch.cut)
@@ -149,7 +158,9 @@ function foldAround(stretch: AxisLayout, at: number): Fold | undefined {
   return { from: stretch.at[next - 1] as number, to: stretch.at[next] as number }
 }
 
-/** The whole run on one strip at some scale, in pixels from its start: what zoom and pan move along. */
+/**
+ * Converts between instants and pixels from the start of the whole run, at a given scale. Zooming and panning use it.
+ */
 export function wholeRunScale(
   stretch: AxisLayout,
   scale: number,

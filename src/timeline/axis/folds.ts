@@ -1,22 +1,28 @@
-// Where the elastic axis may be cut: silence, in which no lane of any variant begins or ends anything. Folds belong to the run and
-// not to the view, so that they stay where they are while one zooms and pans.
+// Chooses the folds of the elastic axis: idle intervals in which no mark of any variant begins or ends. Folds depend on
+// the run and not on the view, so they stay in place while the user zooms and pans.
 
 import type { LaneGroup, Track } from '../../core/lanes/lane.ts'
 import type { Fold } from './axis.ts'
 
-/** A silence is folded where it is longer than this share of what the folds before it have left. */
+/** An idle interval is folded only if it is longer than this fraction of the time that is not folded yet. */
 const MIN_FRACTION_OF_REST = 0.1
-/** A shorter silence than this share of the run is seen for itself when one zooms in. */
+/** An idle interval up to this fraction of the run is never folded, so it appears to scale when the user zooms in. */
 const MIN_FRACTION_OF_RUN = 0.01
-/** More folds than these would leave no room for what happens. */
+/** More folds would leave no space for the events. */
 const MAX_FOLDS = 5
-/** What stays in sight on each side of a fold: a share of the busy piece it borders on, but a share of the silence at most. */
+/**
+ * The margin that stays unfolded on each side of a fold: a fraction of the adjacent busy segment, capped at a fraction
+ * of the idle interval.
+ */
 const MARGIN_OF_BUSY = 0.25
 const MARGIN_OF_IDLE = 0.05
-/** Margin beside a lone moment, as a share of the run. */
+/** The margin next to an isolated event, as a fraction of the run. */
 const MARGIN_OF_RUN = 0.0005
 
-/** The folds of a run, in order. Steps stand as far apart as they do, whatever happens at them. The longest silence is cut first, then the next, as long as each is long beside the rest. */
+/**
+ * The folds of a run, in time order. Idle intervals are folded longest first, while each is long compared to the rest
+ * of the run. A run that counts steps has no folds.
+ */
 export function foldsOf(groups: readonly LaneGroup[], until: number): Fold[] {
   if (groups.some(({ step }) => step !== undefined)) return []
   const burnt = Math.max(...groups.map(lastSawtoothEnd))
@@ -36,7 +42,7 @@ export function foldsOf(groups: readonly LaneGroup[], until: number): Fold[] {
   return chosen.map((silence, i) => withoutMargins(silence, busyBefore(chosen, i), busyAfter(chosen, i, until), until))
 }
 
-/** When the last timer whose time left is drawn has burnt down: until then no silence is empty, and a fold would bend it. */
+/** The end of the last sawtooth mark. Nothing before it is folded, because a fold would distort the slope. */
 const lastSawtoothEnd = ({ lanes }: LaneGroup): number =>
   Math.max(0, ...lanes.flatMap(({ tracks }) => tracks.map(({ mark, to }) => (mark === 'saw' ? (to.at(-1) ?? 0) : 0))))
 
@@ -45,7 +51,7 @@ const busyBefore = (folds: readonly Fold[], i: number): number => (folds[i] as F
 const busyAfter = (folds: readonly Fold[], i: number, until: number): number =>
   (folds[i + 1]?.from ?? until) - (folds[i] as Fold).to
 
-/** A silence less its margins; none at the end of the run, where nothing borders on it. */
+/** An idle interval without its margins. There is no margin at the end of the run. */
 function withoutMargins(silence: Fold, before: number, after: number, until: number): Fold {
   const most = MARGIN_OF_IDLE * (silence.to - silence.from)
   const margin = (busy: number) => Math.min(Math.max(MARGIN_OF_BUSY * busy, MARGIN_OF_RUN * until), most)
@@ -62,7 +68,10 @@ function idleIntervalsOf(moments: Float64Array): Fold[] {
   return silences
 }
 
-/** All instants from one on at which something begins or ends, sorted, with both ends. Messages are left out: a fold still shows them. */
+/**
+ * The sorted instants in [since, until] at which a mark begins or ends, including both bounds. Messages are ignored
+ * because they are still drawn inside a fold.
+ */
 function markBoundariesOf(groups: readonly LaneGroup[], since: number, until: number): Float64Array {
   const moments = [since, until]
   for (const group of groups) {
@@ -80,7 +89,10 @@ function pushMarkBoundaries(track: Track, since: number, until: number, moments:
   }
 }
 
-/** A span that takes over from one of the same name is no moment: a loop that sleeps in steps is silent. */
+/**
+ * Whether a mark directly follows one with the same tone and label. That boundary is ignored, so a loop that sleeps
+ * repeatedly counts as idle.
+ */
 function continuesPrevious(track: Track, i: number): boolean {
   if (i === 0 || i >= track.from.length || track.mark === 'dot') return false
   return (

@@ -1,8 +1,7 @@
-// What the keys of a slider on the axis do: some pixels, and a millisecond where those are less than one.
+// Keyboard handling for sliders on the axis. A key moves the slider by a fixed number of pixels, and by at least 1 ms.
 
 import type { Axis } from './axis.ts'
 
-/** Pixels that a key moves. */
 const PIXELS_PER_KEY: Readonly<Record<string, number>> = {
   ArrowLeft: -4,
   ArrowDown: -4,
@@ -12,7 +11,7 @@ const PIXELS_PER_KEY: Readonly<Record<string, number>> = {
   PageUp: 48,
 }
 
-/** Where a key moves an instant to, within the run; undefined: the key is none of a slider. */
+/** The instant that a key moves the slider to, clamped to the run. Undefined if it is not a slider key. */
 export function instantAfterKey(axis: Axis, at: number, key: string, until: number): number | undefined {
   const pixels = PIXELS_PER_KEY[key]
   if (pixels === undefined) return undefined

@@ -1,19 +1,21 @@
-// What an edge that is dragged comes to rest at: an event near it, else a round instant that a pixel can tell.
+// Snaps a dragged edge to a nearby event, or else to a round instant at pixel resolution.
 
 import type { Axis } from './axis.ts'
 
-/** Something in the run that an edge can be put to. */
+/** An instant in the run that an edge can snap to. */
 export type SnapTarget = { readonly at: number; readonly text: string }
 
-/** What lies between two instants of the run, the more telling of one instant first. */
+/**
+ * Returns the snap targets between two instants. Among targets at the same instant, the most informative comes first.
+ */
 export type FindSnapTargets = (from: number, to: number) => readonly SnapTarget[]
 
-/** Pixels within which an edge goes to what is there. */
+/** The maximum distance for snapping, in pixels. */
 const SNAP_DISTANCE = 6
 
 type Scale = Pick<Axis, 'x' | 'at'>
 
-/** What an instant snaps to: the nearest on the screen, of one instant the first; undefined where nothing is near. */
+/** The snap target nearest to an instant on the screen. The first one wins a tie. Undefined if none is close enough. */
 export function nearestSnapTarget(axis: Scale, at: number, near: FindSnapTargets): SnapTarget | undefined {
   const x = axis.x(at)
   let best: SnapTarget | undefined
@@ -28,7 +30,7 @@ export function nearestSnapTarget(axis: Scale, at: number, near: FindSnapTargets
   return best
 }
 
-/** The largest of 1, 2, 5, 10, 20, 50 ... that a pixel is worth at an instant, in ms; at least 1. */
+/** The largest of 1, 2, 5, 10, 20, 50 ... ms that fits in one pixel at an instant. At least 1. */
 export function roundingStepAt(axis: Scale, at: number): number {
   const x = axis.x(at)
   const worth = Math.abs(axis.at(x + 1) - axis.at(x - 1)) / 2
@@ -37,7 +39,7 @@ export function roundingStepAt(axis: Scale, at: number): number {
   return size * (worth >= 5 * size ? 5 : worth >= 2 * size ? 2 : 1)
 }
 
-/** An instant as round as the screen can tell. */
+/** Rounds an instant to a multiple of `roundingStepAt`. */
 export function roundInstant(axis: Scale, at: number): number {
   const step = roundingStepAt(axis, at)
   return Math.round(at / step) * step

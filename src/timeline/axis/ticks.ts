@@ -1,57 +1,62 @@
-// What the axis says: gridlines with their labels, and how much each fold cuts. One unit for all of them, by the span of the view.
+// The gridlines and labels of the axis, including the duration of each fold. All labels use one unit, chosen by the
+// length of the view.
 
 import { tickStep, ticks } from 'd3'
 import { formatNumber } from '../../core/text/number.ts'
 import { type Axis, type AxisSegment, FOLD_WIDTH, type Fold } from './axis.ts'
 
-/** step: of a run whose instants are no time; the length of the unit is how far apart its steps stand. */
+/** `step` is for runs that count steps instead of time. Its length is the distance between two steps. */
 export type Unit = 'ms' | 's' | 'min' | 'step'
 
-/** A stretch of the axis that no label may stand in, in pixels. */
+/** A pixel range of the axis that must stay free of labels. */
 export type CoveredRange = { readonly from: number; readonly to: number }
 
-/** A gridline and its label, which runs from `textX`. */
+/** A gridline and its label, which starts at `textX`. */
 export type Tick = { readonly at: number; readonly x: number; readonly text: string; readonly textX: number }
 
-/** A fold in view and what it says, in the form that fits. */
+/** A visible fold and the longest form of its label that fits. */
 export type FoldLabel = { readonly left: number; readonly right: number; readonly text: string; readonly textX: number }
 
 export type AxisLabels = { readonly unit: Unit; readonly ticks: readonly Tick[]; readonly cuts: readonly FoldLabel[] }
 
 const UNIT_LENGTH: Record<Unit, number> = { ms: 1, s: 1000, min: 60_000, step: 1000 }
-/** From a gridline to its label, and the least gap between two labels. */
+/** The distance from a gridline to its label, and the minimum gap between two labels. */
 const INSET = 4
 const GAP = 10
-/** No label is shorter than this, in pixels. */
+/** In pixels. */
 const MIN_LABEL_WIDTH = 30
 
-/** Milliseconds below two seconds, minutes from an hour on: up to there, Kafka's people count in seconds. */
+/** Milliseconds below 2 s, minutes from 1 hour, and seconds in between, as is usual for Kafka. */
 export function unitOf(span: number): Unit {
   if (span < 2000) return 'ms'
   return span < 3_600_000 ? 's' : 'min'
 }
 
-/** Digits after the point that values in steps need. */
+/** The number of decimals needed for multiples of `step`. */
 const decimalsOf = (step: number): number => Math.max(0, Math.ceil(-Math.log10(step) - 1e-9))
 
 const formatStep = (step: number): string => (step === 0 ? 'start' : `step\u00a0${step}`)
 
-/** A length of time in a unit, as `126.9 s`. */
+/** Formats a duration in a unit, such as `126.9 s`. */
 const formatInUnit = (length: number, unit: Unit, decimals: number): string =>
   unit === 'step'
     ? formatStep(Math.floor(length / UNIT_LENGTH.step + 1e-6))
     : `${formatNumber(length / UNIT_LENGTH[unit], decimals)}\u00a0${unit}`
 
-/** The unit of what an axis shows, which may count steps. */
+/** The unit for the current view of an axis, or `step` if the axis counts steps. */
 export const axisUnitOf = ({ view: { from, to } }: Axis, byStep: boolean): Unit => (byStep ? 'step' : unitOf(to - from))
 
-/** An instant to the millisecond, as `10.047 s` or `847 ms`; of steps, the last one, as `step 4`. */
+/**
+ * Formats an instant to the millisecond, such as `10.047 s` or `847 ms`. For steps it gives the latest step, such as
+ * `step 4`.
+ */
 export const formatTimestamp = (at: number, unit: Unit): string =>
   unit === 'ms' ? formatInUnit(Math.round(at), 'ms', 0) : formatInUnit(at, unit === 'step' ? unit : 's', 3)
 
 /**
- * The labels and lines of an axis. `widthOf` measures a label in pixels. Folds have a row of their own, under that of the ticks. `covered`:
- * where other things stand, over both rows. `byStep`: instants are steps.
+ * The gridlines and labels of an axis. Fold labels have their own row below the tick labels. `widthOf` measures a label
+ * in pixels. `covered` lists the ranges that other elements occupy in both rows. `byStep` is true if the axis counts
+ * steps.
  */
 export function axisLabelsOf(
   axis: Axis,
@@ -81,10 +86,10 @@ const isClear = (covered: readonly CoveredRange[], from: number, to: number): bo
 type WidthOf = (text: string) => number
 type Label = { readonly at: number; readonly text: string }
 
-/** A fold this wide is looked into: it has labels of its own. */
+/** A fold at least this wide has been zoomed into and gets its own ticks. */
 const WIDE_FOLD = 2 * FOLD_WIDTH
 
-/** The round values of a busy piece, as close together as their labels allow. */
+/** Labels at round values in a segment, as close together as their widths allow. */
 function labelsOf(piece: AxisSegment, unit: Unit, widthOf: WidthOf): Label[] {
   const room = piece.right - piece.left
   if (piece.cut && room < WIDE_FOLD) return []
@@ -96,17 +101,20 @@ function labelsOf(piece: AxisSegment, unit: Unit, widthOf: WidthOf): Label[] {
   return roundValues(piece, unit, 1).labels
 }
 
-/** Shorter pieces of a run that is told in minutes are told by the clock, in round seconds. */
+/** When the unit is minutes, a segment shorter than this is labeled as minutes:seconds. */
 const CLOCK_BELOW = 300_000
 
-/** About so many whole milliseconds of a piece that are round in a unit; written alike, with no more digits than they need. */
+/**
+ * About `count` labels at whole milliseconds that are round in the unit. All have the same number of decimals, as few
+ * as possible.
+ */
 function roundValues(piece: AxisSegment, unit: Unit, count: number): { step: number; labels: Label[] } {
   const byClock = unit === 'min' && piece.to - piece.from < CLOCK_BELOW
   const length = UNIT_LENGTH[byClock ? 's' : unit]
   const bounds = [piece.from / length, piece.to / length, count] as const
-  // Between two steps there is nothing, as between two milliseconds.
+  // There are no fractional steps or milliseconds.
   const values = ticks(...bounds).filter((value) => isWhole(unit === 'step' ? value : value * length))
-  // Where the last step's room ends no other step begins.
+  // No new step begins at the end of the last one.
   if (unit === 'step' && values.length > 1 && values.at(-1) === bounds[1]) values.pop()
   const decimals = values.length > 1 ? decimalsOf(tickStep(...bounds)) : digitsOf(values[0] ?? 0)
   const textOf = (at: number) => (byClock ? formatClock(at, decimals) : formatInUnit(at, unit, decimals))
@@ -117,19 +125,21 @@ function roundValues(piece: AxisSegment, unit: Unit, count: number): { step: num
   return { step: tickStep(...bounds) * length, labels }
 }
 
-/** Between two whole milliseconds there is nothing to point at. */
+/** Whether a value is an integer, allowing for floating-point error. */
 const isWhole = (at: number): boolean => Math.abs(at - Math.round(at)) < 1e-6
 
-/** Digits after the point of one value. */
+/** The number of decimals in a value. */
 const digitsOf = (value: number): number => String(Number(value.toFixed(6))).split('.')[1]?.length ?? 0
 
-/** Minutes and seconds, as `73:21 min`. */
+/** Formats minutes and seconds, such as `73:21 min`. */
 function formatClock(at: number, decimals: number): string {
   const seconds = (at % UNIT_LENGTH.min) / UNIT_LENGTH.s
   return `${Math.floor(at / UNIT_LENGTH.min)}:${seconds < 10 ? '0' : ''}${seconds.toFixed(decimals)}\u00a0min`
 }
 
-/** What each fold in view says: long, then short, in the room up to half-way to its neighbours. */
+/**
+ * The label of each visible fold, in the longest form that fits. A label may extend halfway to the neighboring folds.
+ */
 function foldLabelsOf(axis: Axis, unit: Unit, widthOf: WidthOf, covered: readonly CoveredRange[]): FoldLabel[] {
   const cut = axis.pieces.filter((piece) => piece.cut)
   return cut.map((piece, i) => {

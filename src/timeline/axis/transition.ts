@@ -1,20 +1,21 @@
-// The passage from the elastic to the plain axis and back: 150 ms, none where less motion is wished for.
+// Animates the change between the elastic and the linear axis. It takes 150 ms, or no time if the user prefers reduced
+// motion.
 
 const DURATION_MS = 150
-/** After a pause the first step is that of one frame, or two. */
+/** Limits the first step after a pause to about 2 frames. */
 const MAX_FRAME_MS = 32
 
 export class AxisTransition {
   private straight: number | undefined
   private lastAt = 0
 
-  /** How straight the axis is, from 0 (elastic) to 1 (plain); `target` before the first frame. Slow at both ends. */
+  /** The blend from 0 (elastic) to 1 (linear), eased at both ends. Before the first frame it is `target`. */
   at(target: number): number {
     const t = this.straight ?? target
     return t * t * (3 - 2 * t)
   }
 
-  /** Takes the step of a frame; true while the way is not done. */
+  /** Advances by one frame. Returns true while the transition is still running. */
   step(target: number, now: number): boolean {
     const still = this.straight === undefined || window.matchMedia('(prefers-reduced-motion: reduce)').matches
     const from = this.straight ?? target

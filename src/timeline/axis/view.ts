@@ -1,15 +1,16 @@
-// Moving the view: each function gives the next view and leaves the old one as it is. They go through the axis, so that on a folded
-// axis, too, the instant under the pointer stays under it.
+// Zooming and panning. Each function returns a new view. They compute through the axis, so the instant under the
+// pointer stays there even if the axis has folds.
 
 import { type Axis, type View, wholeRunScale } from './axis.ts'
 
-/** The shortest view, in milliseconds: whole milliseconds are all there is to see. */
+/** The shortest view, in ms. The clock has a resolution of 1 ms, so zooming further would show nothing more. */
 export const MIN_VIEW_SPAN = 4
 
-/** The whole run. */
 export const wholeRunView = (until: number): View => ({ from: 0, to: Math.max(until, MIN_VIEW_SPAN) })
 
-/** A view of an allowed length within the run, moved rather than shortened where it sticks out. */
+/**
+ * Clamps a view to an allowed length within the run. A view that extends past the run is moved rather than shortened.
+ */
 export function clampView(view: View, until: number): View {
   const end = Math.max(until, MIN_VIEW_SPAN)
   const span = Math.min(Math.max(view.to - view.from, MIN_VIEW_SPAN), end)
@@ -18,7 +19,9 @@ export function clampView(view: View, until: number): View {
   return { from, to: from + span }
 }
 
-/** Zoomed about an instant that keeps its pixel: in for a factor below 1, out above it. */
+/**
+ * Zooms around an instant, which stays at the same pixel. A factor below 1 zooms in, and a factor above 1 zooms out.
+ */
 export function zoomAt(axis: Axis, factor: number, at: number): View {
   const { stretch, view } = axis
   if (axis.scale === undefined) {
@@ -31,13 +34,13 @@ export function zoomAt(axis: Axis, factor: number, at: number): View {
   return clampView(to - from < MIN_VIEW_SPAN ? narrowestView(axis, at) : { from, to }, stretch.until)
 }
 
-/** The shortest view in which an instant keeps its place. */
+/** The shortest view that keeps an instant at the same pixel. */
 function narrowestView(axis: Axis, at: number): View {
   const before = (MIN_VIEW_SPAN * axis.x(at)) / axis.width
   return { from: at - before, to: at - before + MIN_VIEW_SPAN }
 }
 
-/** Moved along by a number of pixels, later for a positive one, stopped at the ends of the run. */
+/** Pans by a number of pixels and stops at the ends of the run. A positive number moves to a later time. */
 export function pan(axis: Axis, pixels: number): View {
   const { stretch, view, width } = axis
   if (axis.scale === undefined) return clampView(shifted(view, (pixels / width) * (view.to - view.from)), stretch.until)
@@ -49,13 +52,13 @@ export function pan(axis: Axis, pixels: number): View {
 
 const shifted = (view: View, by: number): View => ({ from: view.from + by, to: view.to + by })
 
-/** Moved so that an instant stands at a share of the width, such as 0.5 for the middle, as far as the run goes. */
+/** Pans so that an instant is at a fraction of the width, such as 0.5 for the center. Stops at the ends of the run. */
 export function panToInstant(axis: Axis, at: number, share: number): View {
   const { stretch, view, width } = axis
-  // Beyond the view the axis knows of no folds; the strip of the whole run does.
+  // The axis has no folds outside the view, so use the scale of the whole run.
   const run = axis.scale === undefined ? axis : wholeRunScale(stretch, axis.scale, axis.foldWidth)
   return pan(axis, run.x(at) - run.x(view.from) - width * share)
 }
 
-/** Moved so that an instant stands in the middle, as far as the run goes. */
+/** Pans so that an instant is in the center. Stops at the ends of the run. */
 export const panToCenter = (axis: Axis, at: number): View => panToInstant(axis, at, 0.5)

@@ -1,25 +1,25 @@
-// A fault's band as elements over its lane: an outline, a handle at each end, and one thing that takes the focus for it.
+// The DOM elements of a fault's band over its lane: an outline, a handle at each end and one focusable element.
 
 import type { Axis } from '../axis/axis.ts'
 import type { Box, Layout } from '../layout.ts'
 import type { FaultInterval } from './interval.ts'
 
-/** One fault as the picture needs it. */
+/** The data that the timeline needs to show a fault. */
 export type TimelineFault = FaultInterval & {
-  /** Its number in the scenario. */
+  /** The index of the fault in the scenario. */
   readonly fault: number
-  /** The lanes it belongs to in every group, as lanes are named: `broker 1`; its own first, then that of its peer. */
+  /** The ids of the fault's lanes in every group, such as `broker 1`. Its own lane comes first, then its peer's. */
   readonly lanes: readonly string[]
   readonly kind: string
-  /** It has an end, or could have one; else it happens in a moment. */
+  /** True if the fault has or can have an end. False if it is instantaneous. */
   readonly lasts: boolean
-  /** Whether it is on, by group. */
+  /** Whether the fault is enabled, per group. */
   readonly on: readonly boolean[]
-  /** `black hole on broker 1, 3 s to 9 s`. */
+  /** A description, such as `black hole on broker 1, 3 s to 9 s`. */
   readonly words: string
 }
 
-/** Of what happens in a moment. */
+/** The width of an instantaneous fault, in pixels. */
 const INSTANT_WIDTH = 6
 
 /** Elements for one fault in one group. */
@@ -59,7 +59,7 @@ export class FaultBand {
     return layout.groups[this.group]?.lanes[this.lane]
   }
 
-  /** Its pixels in the plot, cut at its sides; undefined where the view does not show it. */
+  /** The pixel range of the band, clipped to the plot. Undefined if it is out of view. */
   extent(axis: Axis): { left: number; right: number; start: boolean; end: boolean } | undefined {
     const { at, until, lasts } = this.of
     const left = axis.x(at)
@@ -92,7 +92,7 @@ export class FaultBand {
   }
 }
 
-/** The id of the text that tells the keys of a band. */
+/** The id of the element that describes the keyboard shortcuts of a band. */
 export const KEY_HINT_ID = 'fault-keys'
 
 export function createElementWithClass<K extends keyof HTMLElementTagNameMap>(

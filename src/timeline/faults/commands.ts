@@ -55,7 +55,7 @@ export class FaultCommands {
     const { until: end } = axis.stretch
     const edge = edgeOf(of, part, end)
     const step = roundingStepAt(axis, edge)
-    // From an odd instant to the round one before or after it, then step by step.
+    // Move to the next multiple of the step in that direction.
     const to = direction > 0 ? (Math.floor(edge / step) + 1) * step : (Math.ceil(edge / step) - 1) * step
     this.doing.shape(of.fault, moveBandPart(of, part, to, end), `fault ${of.fault} ${part}`)
     if (!band.extent(axis)) this.doing.bring(to)

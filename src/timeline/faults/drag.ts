@@ -1,4 +1,5 @@
-// A fault under the pointer's hand: moved, stretched, copied or drawn, snapped to what is near, with a thin line where it has snapped.
+// Moves, resizes, copies or draws a fault by dragging. Edges snap to nearby events, and a thin line shows the snap
+// target.
 
 import { formatDuration } from '../../core/text/duration.ts'
 import { type FindSnapTargets, nearestSnapTarget, roundInstant, type SnapTarget } from '../axis/snap.ts'
@@ -9,16 +10,16 @@ import { createElementWithClass } from './band.ts'
 import type { FaultDragTarget, FaultLane } from './hitTest.ts'
 import { type BandPart, edgeOf, type FaultInterval, moveBandPart } from './interval.ts'
 
-/** What the layer does around a drag. */
+/** The callbacks that the fault layer provides to a drag. */
 type DragCallbacks = {
   readonly nextGesture: () => string
-  /** Gives a fault the focus, in a group where it is shown there, and in a lane. */
+  /** Focuses a fault, in the given group and lane if it is shown there. */
   readonly choose: (fault: number, group: number, lane: number) => void
-  /** The drag of a fault is over, and holds. */
+  /** Called when a drag ends without being canceled. */
   readonly ended: (fault: number, group: number, lane?: number) => void
-  /** Ends drawing. */
+  /** Turns drawing mode off. */
   readonly unarm: () => void
-  /** Gives the focus to the tools of the chosen fault. */
+  /** Focuses the toolbar of the selected fault. */
   readonly toTools: () => void
 }
 
@@ -41,7 +42,7 @@ export class FaultDrag {
     this.snapLine.remove()
   }
 
-  /** Of what is held, from where it was pressed. */
+  /** Starts dragging a part of an existing fault from the point that was pressed. */
   startDrag({ band, part }: FaultDragTarget, pressed: Point, copies: boolean): DragHandler {
     const { timeline, actions, callbacks } = this
     const { of, group, lane } = band
@@ -75,7 +76,7 @@ export class FaultDrag {
     }
   }
 
-  /** A new fault from where the press was to where the pointer is, either way round. */
+  /** Starts drawing a new fault from the pressed point to the pointer, in either direction. */
   startDrawing(place: FaultLane, pressed: Point): DragHandler {
     const { timeline, actions, callbacks } = this
     const gesture = callbacks.nextGesture()
@@ -116,7 +117,10 @@ export class FaultDrag {
     }
   }
 
-  /** The shape that a part makes at a pixel: snapped to what is near either edge that moves, else as round as the screen can tell. */
+  /**
+   * The interval that results from dragging a part to `x`. A moving edge snaps to a nearby target. If there is none,
+   * the instant is rounded to pixel resolution.
+   */
   private snappedInterval(
     shape: FaultInterval,
     part: BandPart,
@@ -146,7 +150,7 @@ export class FaultDrag {
     this.showSnap(undefined)
   }
 
-  /** A thin line where an edge has snapped, and what is there. */
+  /** Shows a thin line and a label at the snap target. Undefined hides them. */
   private showSnap(snap: SnapTarget | undefined): void {
     const { snapLine, timeline } = this
     snapLine.hidden = !snap

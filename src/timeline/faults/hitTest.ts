@@ -1,4 +1,4 @@
-// What a pointer would take hold of: a lane that can have faults, the faults there, and the part of one that is near enough.
+// Hit testing for faults: finds the lane, the fault and the part of the fault under the pointer.
 
 import type { Point } from '../gestures.ts'
 import { hitTest } from '../hitTest.ts'
@@ -7,20 +7,20 @@ import type { LayerHost } from '../overlay/layer.ts'
 import type { FaultBand } from './band.ts'
 import { type BandPart, bandPartAt } from './interval.ts'
 
-/** The lane of one that can have faults, in a group. */
+/** A lane that can have faults, and its group. */
 export type FaultLane = { readonly group: number; readonly lane: number; readonly name: string }
 export type FaultDragTarget = { readonly band: FaultBand; readonly part: BandPart }
 
-/** So far beyond the picture, in pixels, a lane can still be meant. */
+/** How far outside the plot a point still hits a lane, in pixels. */
 const HIT_MARGIN = 80
 
-/** The bands that are shown, and the one that was chosen. */
+/** The displayed bands and the selected one. */
 type DisplayedBands = { readonly bands: readonly FaultBand[]; readonly chosen: FaultBand | undefined }
 
 export class FaultHitTester {
   constructor(
     private readonly timeline: Pick<LayerHost, 'axis' | 'layout' | 'groups'>,
-    /** Who faults are of, as lanes are named: `broker` for `broker 1`. */
+    /** The id prefix of the lanes that can have faults, such as `broker` for `broker 1`. */
     private readonly host: () => string,
     private readonly shown: () => DisplayedBands,
   ) {}
@@ -28,7 +28,7 @@ export class FaultHitTester {
   laneAt({ x, y }: Point): FaultLane | undefined {
     const { timeline } = this
     if (x < -HIT_MARGIN || x > timeline.axis().width + HIT_MARGIN) return undefined
-    // Two groups may share their place, each with lanes of its own in it.
+    // Overlaid groups share the same area, but each has its own lanes in it.
     for (const [group, { lanes }] of timeline.layout().groups.entries()) {
       const lane = lanes.findIndex(({ top, height }) => y >= top && y < top + height)
       const name = timeline.groups()[group]?.lanes[lane]?.id
@@ -38,8 +38,9 @@ export class FaultHitTester {
   }
 
   /**
-   * What would be dragged: of what lies over one another first what is on there. A finger sees no handles but those of the chosen fault: of others it holds an end that the fault has of its
-   * own, and nothing else, as it pans with the rest.
+   * The band and the part that a drag from this point would move. Where bands overlap, enabled faults take priority.
+   * With touch, only the selected fault shows handles. Any other fault can be dragged only by its edges, and only if it
+   * has an end time, because touching elsewhere pans the view.
    */
   dragTargetAt(point: Point, place: FaultLane, touch: boolean): FaultDragTarget | undefined {
     const axis = this.timeline.axis()
@@ -61,7 +62,7 @@ export class FaultHitTester {
     return undefined
   }
 
-  /** The narrowest band at a point, of those that are on there if any is. */
+  /** The narrowest band at a point. Enabled faults take priority. */
   bandAt({ x }: Point, place: FaultLane): FaultBand | undefined {
     const axis = this.timeline.axis()
     const width = (band: FaultBand) => {
@@ -82,7 +83,7 @@ export class FaultHitTester {
     return this.timeline.groups()[group]?.lanes[lane]?.tracks[track]?.mark === 'band'
   }
 
-  /** No mark but faults is there. */
+  /** Whether there is no mark at the point other than a fault. */
   isBackground(point: Point): boolean {
     const spot = this.markAt(point)
     return !spot || this.isBand(spot)
@@ -93,6 +94,9 @@ export class FaultHitTester {
   }
 }
 
-/** It has an end of its own, and one of its ends is in view: it can be told from the ground that is panned. */
+/**
+ * Whether the fault has an end time and at least one edge in view. The user can then tell it from the background, where
+ * dragging pans.
+ */
 const isVisiblyBounded = ({ of }: FaultBand, { start, end }: { start: boolean; end: boolean }): boolean =>
   of.until !== undefined && of.lasts && (start || end)

@@ -1,18 +1,18 @@
-// A fault's stretch of time as hands change it, and what of it lies under a pointer.
+// The time interval of a fault: how dragging changes it, and which part of it is under the pointer.
 
-/** From `at` to `until`, in ms; undefined: for ever. */
+/** From `at` to `until`, in ms. If `until` is undefined, the fault never ends. */
 export type FaultInterval = { readonly at: number; readonly until: number | undefined }
 
-/** What of a fault is held: all of it, or one end. */
+/** The part of a fault that is dragged: the whole fault or one edge. */
 export type BandPart = 'whole' | 'start' | 'end'
 
-/** The instant at which a part is held; `end`: of the run. */
+/** The instant of a part. For `whole` it is the start. `end` is the end of the run. */
 export const edgeOf = ({ at, until }: FaultInterval, part: BandPart, end: number): number =>
   part === 'end' ? Math.min(until ?? end, end) : at
 
 /**
- * A fault with a part of it put to another instant: its start for the whole. Nothing begins before 0 or at the end of the run, and at
- * the end of the run a fault that is pulled there becomes one without an end.
+ * Moves a part of a fault to `to`. For `whole`, `to` is the new start. The start stays at or after 0 and before the end
+ * of the run. A fault whose end is dragged to the end of the run never ends.
  */
 export function moveBandPart({ at, until }: FaultInterval, part: BandPart, to: number, end: number): FaultInterval {
   if (part === 'end') return { at, until: to >= end ? undefined : Math.max(to, at + 1) }
@@ -21,22 +21,22 @@ export function moveBandPart({ at, until }: FaultInterval, part: BandPart, to: n
   return { at: start, until: part === 'whole' && until !== undefined ? until + start - at : until }
 }
 
-/** A fault's band on the screen: pixels of the plot. An edge that the view does not show cannot be held. */
+/** A fault's band in plot pixels. An edge that is out of view cannot be dragged. */
 export type BandBox = {
   readonly left: number
   readonly right: number
   readonly start: boolean
   readonly end: boolean
-  /** The whole of it can be held. */
+  /** Whether the band can be dragged as a whole. */
   readonly whole: boolean
 }
 
-/** An edge can be held this far about it. */
+/** The width of the draggable area around an edge, in pixels. */
 const HANDLE_WIDTH = 24
-/** At most this share of a band belongs to each of its ends, so that a narrow one can be held as a whole. */
+/** Each edge takes at most this fraction of a band, so that a narrow band can still be dragged as a whole. */
 const MAX_HANDLE_FRACTION = 0.25
 
-/** The part of a band under a pixel and how far its edge is; undefined: none. */
+/** The part of a band at `x` and the distance to its edge, or undefined if `x` misses the band. */
 function partOf({ left, right, start, end, whole }: BandBox, x: number): { part: BandPart; away: number } | undefined {
   const inner = Math.min(HANDLE_WIDTH / 2, (right - left) * MAX_HANDLE_FRACTION)
   const outer = HANDLE_WIDTH - inner
@@ -45,7 +45,10 @@ function partOf({ left, right, start, end, whole }: BandBox, x: number): { part:
   return whole && x >= left && x <= right ? { part: 'whole', away: HANDLE_WIDTH + (right - left) } : undefined
 }
 
-/** Of some bands in one lane the one that is held at a pixel: the nearest edge, else the narrowest band; the first of equal ones. */
+/**
+ * The band and the part at `x`, among the bands of one lane. The nearest edge wins, then the narrowest band, then the
+ * first.
+ */
 export function bandPartAt(
   boxes: readonly BandBox[],
   x: number,

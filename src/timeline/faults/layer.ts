@@ -1,5 +1,5 @@
-// Faults by hand: bands that are dragged, stretched, drawn and removed on the picture, by pointer, touch and key. It knows where a
-// fault is shown and what is held; what becomes of the question is its page's to say.
+// The layer for moving, resizing, drawing and removing faults on the timeline by mouse, touch or keyboard. It tracks
+// where faults are shown and what is being dragged. The page applies the changes to the scenario.
 
 import type { LaneGroup } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
@@ -15,11 +15,11 @@ import { FaultDrag } from './drag.ts'
 import { type FaultDragTarget, FaultHitTester, type FaultLane } from './hitTest.ts'
 import { FaultToolbar } from './toolbar.ts'
 
-/** Pixels of a fault that is put down without drawing it. */
+/** The width in pixels of a fault that is added without dragging. */
 const DEFAULT_WIDTH = 80
-/** So long a finger rests to put a fault down, in ms. */
+/** The duration of a long press, which adds a fault. */
 const LONG_PRESS_MS = 500
-/** A finger that moved more does not rest. */
+/** Moving more than this many pixels cancels a long press. */
 const LONG_PRESS_TOLERANCE = 8
 
 export class FaultLayer implements Layer {
@@ -39,9 +39,9 @@ export class FaultLayer implements Layer {
   private hovered: FaultBand | undefined
   private drawingMode = false
   private gestureCount = 0
-  /** A fault that was put down by the press that is not over yet. */
+  /** The lane where the current press has added a fault. */
   private addedInLane: FaultLane | undefined
-  /** The fault whose end the last finger came down on. */
+  /** The fault on whose edge the last touch started. */
   private touched: FaultBand | undefined
   private longPress:
     | { readonly timer: ReturnType<typeof setTimeout>; readonly x: number; readonly y: number }
@@ -83,14 +83,14 @@ export class FaultLayer implements Layer {
     this.listen()
   }
 
-  /** The faults as they are now, in the order of the scenario. */
+  /** Shows the current faults, given in scenario order. */
   show(faults: readonly TimelineFault[]): void {
     this.faults = faults
     this.build()
     this.timeline.redraw()
   }
 
-  /** Switches drawing on or off: the next drag on a lane that can have one draws a new fault. */
+  /** Turns drawing mode on or off. In drawing mode, the next drag on a lane that can have faults draws a new one. */
   setDrawingMode(armed: boolean): void {
     if (this.drawingMode === armed) return
     this.drawingMode = armed
@@ -103,12 +103,12 @@ export class FaultLayer implements Layer {
     this.timeline.redraw()
   }
 
-  /** Who draws aims at instants, and most of a healthy run lies in folds. */
+  /** Drawing needs a linear axis, because the user aims at specific instants and most of a healthy run is folded. */
   straightens(): boolean {
     return this.drawingMode
   }
 
-  /** Puts a fault down at an instant of a lane, and gives it the focus: for who does not draw. */
+  /** Adds a fault of the default width at an instant and focuses it. This is the alternative to dragging. */
   addFaultAt(lane: string, at: number): void {
     const axis = this.timeline.axis()
     const start = roundInstant(axis, Math.min(at, axis.stretch.until - 1))
@@ -160,15 +160,15 @@ export class FaultLayer implements Layer {
     this.addedInLane = undefined
   }
 
-  // What is shown.
+  // Rendering.
 
-  /** Bands are used again in their order, so that the focus stays at its place in the list. */
+  /** Existing bands are reused by index, so that the focus keeps its position in the list. */
   private build(): void {
     const { timeline } = this
     const groups = timeline.groups()
     const { until: end } = timeline.axis().stretch
     const had = this.selected
-    // What is taken out of the page loses the focus, and its tools leave it.
+    // Check the focus first. Removing an element from the DOM blurs it and detaches its toolbar.
     const focused = had?.element.contains(document.activeElement) ?? false
     const before = new Map(this.bands.map((band) => [`${band.group} ${band.lane} ${band.of.fault}`, band]))
     this.bands = groups.flatMap(({ lanes }, group) =>
@@ -196,7 +196,7 @@ export class FaultLayer implements Layer {
     this.toolbar.show(this.selected)
   }
 
-  /** The band that had the focus is gone: the one that has taken its number has it now, else the last one. */
+  /** If the removed band had the focus, moves it to the band that now has the same index, or else to the last band. */
   private moveFocusFrom(gone: FaultBand, focused: boolean): void {
     this.selected = undefined
     if (!focused) return
@@ -206,12 +206,12 @@ export class FaultLayer implements Layer {
     else this.focusPlayhead()
   }
 
-  /** One of all bands is a stop of the Tab key. */
+  /** Makes one band the only tab stop (roving tabindex). */
   private setTabStop(stop: FaultBand | undefined): void {
     for (const { focusTarget } of this.bands) focusTarget.tabIndex = focusTarget === stop?.focusTarget ? 0 : -1
   }
 
-  /** Of a fault with several bands the one in this lane, else the one in its own. */
+  /** Focuses a fault. If it has several bands, prefers the one in `lane`, then the one in the fault's own lane. */
   private focusFault(fault: number, group: number, lane?: number): void {
     const own = this.bands.filter((each) => each.of.fault === fault)
     const here = own.filter((each) => each.group === group)
@@ -240,7 +240,7 @@ export class FaultLayer implements Layer {
     return `fault ${this.gestureCount}`
   }
 
-  // Keys and the rest of the pointer.
+  // Keyboard events and the remaining pointer events.
 
   private listen(): void {
     const { root, body } = this.timeline
@@ -261,7 +261,7 @@ export class FaultLayer implements Layer {
     window.addEventListener('keydown', (event) => event.key === 'Escape' && this.setDrawingMode(false), { signal })
   }
 
-  /** The band whose hold is the target of an event. */
+  /** The band whose focusable element is the event target. */
   private bandOf(target: EventTarget | null): FaultBand | undefined {
     return this.bands.find(({ focusTarget }) => focusTarget === target)
   }
@@ -287,7 +287,7 @@ export class FaultLayer implements Layer {
     this.actions.settle()
   }
 
-  /** Speech software presses it. */
+  /** Handles clicks sent by assistive technology. */
   private onBandClick(event: MouseEvent): void {
     const band = this.bandOf(event.target)
     if (band) this.actions.open(band.of.fault)
@@ -302,7 +302,7 @@ export class FaultLayer implements Layer {
     act()
   }
 
-  /** What would be dragged is shown before it is. */
+  /** Highlights what a drag would move and sets the cursor. */
   private onPointerMove(event: PointerEvent): void {
     if (
       this.longPress &&
@@ -328,7 +328,7 @@ export class FaultLayer implements Layer {
     this.hovered?.element.classList.add('hovered')
   }
 
-  /** A finger that rests on an empty lane puts a fault down. */
+  /** A long press on an empty part of a lane adds a fault. */
   private startLongPress(event: PointerEvent): void {
     this.cancelLongPress()
     this.addedInLane = undefined
@@ -363,8 +363,8 @@ export class FaultLayer implements Layer {
 }
 
 /**
- * Of itself a press gives the focus to what is pressed, or takes it away: after a finger's tap, too, from the fault that the tap has
- * chosen. Only here it may.
+ * By default, a press moves the focus. After a tap, that would blur the fault that the tap has just selected. Only
+ * these targets keep the default behavior.
  */
 const takesFocusOnPress = (target: EventTarget | null): boolean =>
   target instanceof Element && target.closest('button, select, .timeline-tip') !== null

@@ -1,9 +1,9 @@
-// What can be done with the chosen fault, on the picture itself: a small bar above its band.
+// The toolbar above the band of the selected fault.
 
 import type { Axis } from '../axis/axis.ts'
 import { createElementWithClass, type FaultBand } from './band.ts'
 
-/** What its buttons do to the chosen fault. */
+/** The actions on the selected fault. */
 type ToolbarActions = Readonly<Record<'turn' | 'copy' | 'open' | 'remove' | 'leave', () => void>> & {
   readonly become: (kind: string) => void
 }
@@ -15,7 +15,7 @@ export class FaultToolbar {
   private width = 0
   private offered: readonly string[] = []
 
-  /** @param kinds that can be had now; the same list as long as they are the same */
+  /** @param kinds returns the available fault kinds, as the same array while they are unchanged */
   constructor(
     private readonly kinds: () => readonly string[],
     acts: ToolbarActions,
@@ -37,13 +37,13 @@ export class FaultToolbar {
       event.stopPropagation()
       acts.leave()
     })
-    // What is pressed here is not pressed on the marks behind it.
+    // A press on the toolbar must not reach the marks behind it.
     for (const name of ['pointerdown', 'dblclick'] as const) {
       this.bar.addEventListener(name, (event) => event.stopPropagation())
     }
   }
 
-  /** Stands at a band; undefined: nowhere. */
+  /** Attaches the toolbar to a band. Undefined removes it. */
   show(band: FaultBand | undefined): void {
     if (!band) return this.bar.remove()
     const { of, element } = band
@@ -64,7 +64,9 @@ export class FaultToolbar {
     this.kind.replaceChildren(...kinds.map((kind) => new Option(kind)))
   }
 
-  /** At the end of its band, or at the start of one that is too narrow; within the plot. */
+  /**
+   * Aligns the toolbar with the end of its band, or with the start if the band is too narrow. It stays within the plot.
+   */
   place(band: FaultBand, axis: Axis): void {
     const extent = band.extent(axis)
     if (!extent) return

@@ -1,8 +1,8 @@
-// Arrows between lanes: a message leaves the row of states of its sender and arrives at that of its receiver, as much later as it was on
-// its way. One that was lost on the way ends half-way in a cross, and one that nobody took where it arrived.
+// Draws messages between lanes as arrows, from the sender's state row at the send time to the receiver's at the arrival
+// time. A message lost in transit ends halfway with a cross. A message lost at the receiver has its cross there.
 //
-// Thousands of them would be one dark cloth. The rarest are drawn first; what goes beyond so many in all is no arrow any more, but a line
-// along the edge of its sender: the columns in which one leaves.
+// Thousands of arrows would be unreadable, so the tracks with the fewest are drawn first. Tracks over the limit are
+// drawn as a thin line along the sender's edge, in the pixel columns where a message is sent.
 
 import { lowerBound, upperBound } from '../../core/binarySearch.ts'
 import { type Lane, type Track, tones } from '../../core/lanes/lane.ts'
@@ -13,31 +13,39 @@ import { type ArrowPath, arrowPathOf, pathFractionAt } from './arrowPath.ts'
 import { type DrawContext, type LaneLabels, labelOf } from './mark.ts'
 import { anyLost, forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
 
-/** A group of lanes and what each of them says; undefined for one that is out of sight. */
+/**
+ * A group of lanes that is being drawn. `sayings` holds the labels of each lane, or undefined for a lane that is out of
+ * view.
+ */
 export type GroupDrawing = {
   readonly lanes: readonly Lane[]
   readonly box: GroupBox
   readonly sayings: readonly (LaneLabels | undefined)[]
 }
 
-/** Draws them; the answer wishes for their words, once the lanes have wished for theirs. */
+/**
+ * Draws the arrows and returns a function that requests their labels. Call it after the lanes have requested theirs.
+ */
 export type DrawArrows = (paint: DrawContext, crossing: GroupDrawing) => () => void
 
-/** Pixels that an arrow must have for itself, over all of a group, and in its own track. */
+/** The minimum average width per arrow in pixels, across the group and within one track. */
 const MIN_GROUP_SPACING = 4
 const MIN_TRACK_SPACING = 12
-/** Nearer than this to the one before it in its track, only the line is drawn, and nearer than that nothing. */
+/**
+ * Distances to the previous arrow of the track. Below the first, only the line is drawn. Below the second, nothing is
+ * drawn.
+ */
 const CROWDED_DISTANCE = 6
 const MIN_DISTANCE = 2
 const HALF_WAY = 0.5
 const CROSS = 3
-/** From a cross to the states of a lane. */
+/** The minimum distance from a cross to a state row. */
 const CROSS_CLEARANCE = 7
 const HEAD = 6
 const EDGE = 3
-/** How far a node's message to itself hops. */
+/** The height of the arrow for a message that a node sends to itself. */
 const SELF_ARROW_HEIGHT = 9
-/** Half the height of a word, and from an arrow to its own. */
+/** Half the height of a label, and the distance from an arrow to its label. */
 const HALF_LABEL_HEIGHT = 6
 const INSET = 5
 
@@ -47,7 +55,7 @@ const SEEKS = tones.indexOf('seeks')
 const LEADS = tones.indexOf('leads')
 const FAILED = tones.indexOf('failed')
 
-/** Colours for lines as thin as these, and for words. */
+/** The color of a tone for thin lines and labels. */
 const colorOf = (theme: Theme, tone: number): string =>
   tone === SETTING
     ? theme.act
@@ -61,17 +69,20 @@ const colorOf = (theme: Theme, tone: number): string =>
             ? theme.fail
             : theme.ink3
 
-/** One track on its course, and how many of it the view shows. */
+/** An arrow track with its path and the number of its arrows in view. */
 type ArrowTrack = {
   readonly lane: Lane
   readonly track: Track
   readonly course: ArrowPath
   readonly count: number
-  /** It begins and ends in one lane. */
+  /** Whether the arrows start and end in the same lane. */
   readonly hops: boolean
 }
 
-/** The tracks that are drawn as arrows, the rarest first, and those that are too many. */
+/**
+ * Splits the arrow tracks into those drawn as arrows (`apart`, fewest arrows first) and those that have too many
+ * (`dense`).
+ */
 export function arrowTracksOf(
   paint: Pick<DrawContext, 'axis'>,
   lanes: readonly Lane[],
@@ -109,7 +120,7 @@ export const drawArrows: DrawArrows = (paint, { lanes, box, sayings }) => {
   }
 }
 
-/** The columns in which one leaves, along one edge of their sender's states. */
+/** Fills the pixel columns in which a message is sent, along one edge of the sender's state row. */
 function drawDenseEdge({ canvas, axis, theme, piles }: DrawContext, flights: readonly ArrowTrack[], top: number): void {
   piles.begin(axis.columns.length - 1)
   for (const { track } of flights) {
@@ -128,7 +139,7 @@ function drawDenseEdge({ canvas, axis, theme, piles }: DrawContext, flights: rea
   canvas.globalAlpha = 1
 }
 
-/** By the edge that they leave from. */
+/** Groups tracks by the edge that their arrows start from. */
 function groupByEdge(flights: readonly ArrowTrack[]): Map<number, ArrowTrack[]> {
   const edges = new Map<number, ArrowTrack[]>()
   for (const flight of flights) {
@@ -141,12 +152,12 @@ function groupByEdge(flights: readonly ArrowTrack[]): Map<number, ArrowTrack[]> 
   return edges
 }
 
-/** An arrow as it is drawn. */
+/** The geometry of one arrow. */
 type ArrowGeometry = {
   readonly startX: number
   readonly endX: number
   readonly course: ArrowPath
-  /** The part of its way that it goes. */
+  /** The fraction of the path that is drawn. */
   readonly part: number
 }
 
@@ -160,7 +171,7 @@ function drawArrowTrack(
   const halfWay = halfWayOf(course, crossing.box)
   let lastWhole = Number.NEGATIVE_INFINITY
   let lastLine = Number.NEGATIVE_INFINITY
-  /** What is said once is known, and what goes on all the time is named by its first. */
+  /** Each label is shown once. For routine messages, only the first of each tone is labeled. */
   const said = new Set<number>()
   const named = new Set<number>()
   const draw = (i: number, lost: number) => {
@@ -192,12 +203,15 @@ function drawArrowTrack(
   }
   forEachVisibleMark(track, axis, {
     one: (i) => draw(i, track.lost[i] as number),
-    // One arrow stands for all that leave in its pixel.
+    // One arrow represents all messages sent in the same pixel column.
     pile: (first, end) => draw(first, anyLost(track, first, end) ? 1 : 0),
   })
 }
 
-/** Half of a way, or a little less where that would lie behind the states of a lane between. */
+/**
+ * The fraction of the path at which a lost message ends: half, or less if the state row of a lane in between would hide
+ * the cross.
+ */
 function halfWayOf(course: ArrowPath, { lanes }: GroupBox): number {
   const { startY, endY } = course
   const y = startY + (endY - startY) * HALF_WAY
@@ -211,14 +225,14 @@ function halfWayOf(course: ArrowPath, { lanes }: GroupBox): number {
 
 const ROUTINE = new Set([SETTING, HEALTHY, tones.indexOf('plain')])
 
-/** What changes nothing by itself is dashed. */
+/** Messages that change nothing by themselves are dashed. */
 const isDashed = (tone: number): boolean => ![SETTING, HEALTHY, SEEKS, LEADS, FAILED].includes(tone)
 
-/** What changes nothing is said last. */
+/** Lost and failed messages are labeled first, and messages that change nothing last. */
 const rankOf = (tone: number, lost: number): LabelRank =>
   lost > 0 || tone === FAILED ? LABEL_RANK.moment : isDashed(tone) ? LABEL_RANK.standing : LABEL_RANK.beside
 
-/** No word lies over it in the lanes that it crosses. */
+/** Records the arrow as an obstacle for labels in the lanes that it crosses. */
 function addLabelObstacles({ box, sayings }: GroupDrawing, ends: ArrowGeometry): void {
   const { startY, endY } = ends.course
   const [top, bottom] = startY < endY ? [startY, endY] : [endY, startY]
@@ -242,7 +256,7 @@ type LabelOptions = {
   readonly width: number
 }
 
-/** Beside it in the first gap that it crosses, on either side. */
+/** Requests a label on either side of the arrow, in the first gap between lanes that it crosses. */
 function requestLabel(
   { box, sayings }: GroupDrawing,
   ends: ArrowGeometry,
@@ -253,7 +267,8 @@ function requestLabel(
   if (!words) return
   const slope = Math.abs((ends.endX - ends.startX) / (ends.course.endY - ends.course.startY))
   const aside = slope * HALF_LABEL_HEIGHT + INSET + 2
-  // Of a loss all or nothing is said: what was lost is the point. And of a refusal, its error.
+  // The label of a lost message is never shortened, because it must say what was lost. The label of a rejection can be
+  // shortened to its error.
   const texts = lost ? [text] : tone === FAILED ? [text, text.split(' · ')[1] ?? text] : labelFormsOf(text)
   const common = { rank, ink: colorOf(theme, tone), texts }
   const slots = (box.lanes[ends.course.air]?.air ?? []).flatMap((y): LabelSlot[] => {
@@ -265,7 +280,7 @@ function requestLabel(
       { ...common, y, from: 0, to: x - aside, align: 'end' },
     ]
   })
-  // Words of votes are many where many stand for election: they give way to what they would lie over.
+  // An election with many candidates has many vote labels, so these must not overlap lines.
   const over = tone === SEEKS && !lost ? [] : slots.map((slot) => ({ ...slot, over: true }))
   words.request(ROUTINE.has(tone) && !lost ? theme.quietFont : theme.strongFont, [...slots, ...over])
 }
@@ -273,7 +288,7 @@ function requestLabel(
 type ArrowStyle = { readonly lost: boolean; readonly crowded: boolean; readonly hops: boolean; readonly quiet: boolean }
 type ColorPaths = { readonly lines: Path2D; readonly crowd: Path2D; readonly heads: Path2D; quiet: boolean }
 
-/** All arrows of one colour in three paths, and all crosses in one: a call costs more than a line. */
+/** Batches the arrows into 3 paths per color, and all crosses into 1 path. A canvas call costs more than a line. */
 class ArrowBatch {
   private readonly pathsByColor = new Map<string, ColorPaths>()
   private readonly crosses = new Path2D()

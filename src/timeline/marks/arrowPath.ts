@@ -1,16 +1,19 @@
-// The way of an arrow from the row of states of one lane to that of another.
+// The path of an arrow from the state row of one lane to the state row of another.
 
 import type { Box, GroupBox, LaneBox } from '../layout.ts'
 
-/** In pixels of the picture, from departure to arrival. */
+/** The y positions of the start and the end, in pixels. */
 export type ArrowPath = {
   readonly startY: number
   readonly endY: number
-  /** The lane under whose states its words stand: the first gap that it crosses. */
+  /** The index of the lane above the first gap that the arrow crosses. The label goes in that gap. */
   readonly air: number
 }
 
-/** From the near edge of one row to that of the other; of what a node sends to itself, a hop under its own. */
+/**
+ * The path between the facing edges of two state rows. A message from a node to itself starts and ends at the bottom of
+ * its row.
+ */
 export function arrowPathOf({ lanes }: GroupBox, lane: number, other: number): ArrowPath | undefined {
   const [start, end] = [lanes[lane]?.states, lanes[other]?.states]
   if (!start || !end) return undefined
@@ -22,7 +25,7 @@ export function arrowPathOf({ lanes }: GroupBox, lane: number, other: number): A
 
 const bottom = ({ top, height }: Box): number => top + height
 
-/** The lane right above another one. */
+/** The index of the lane directly above `lane`, or -1 if there is none. */
 function laneAbove(lanes: readonly LaneBox[], lane: number): number {
   let best = -1
   for (const [i, { top }] of lanes.entries())
@@ -30,5 +33,5 @@ function laneAbove(lanes: readonly LaneBox[], lane: number): number {
   return best
 }
 
-/** How much of its way an arrow has gone where it is at a height: 0 to 1 on its way. */
+/** The fraction of the path at `y`: 0 at the start and 1 at the end. */
 export const pathFractionAt = ({ startY, endY }: ArrowPath, y: number): number => (y - startY) / (endY - startY)

@@ -1,4 +1,4 @@
-// A fault: a soft red hatch behind everything in its lane, with its word.
+// Draws a fault as a labeled, light red hatched band behind the other marks of its lane.
 
 import { LABEL_RANK } from '../labels.ts'
 import { type DrawMark, edgesOf, fillAnchoredAt, labelOf, snapToPixel } from './mark.ts'

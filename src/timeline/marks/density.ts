@@ -1,4 +1,5 @@
-// How many marks last at each instant, as a stacked strip: one area a tone, with its word where it is large enough.
+// Draws the number of active marks over time as a stacked area chart. Each tone has one area, with a label if it is
+// large enough.
 
 import { type Tone, tones } from '../../core/lanes/lane.ts'
 import { LABEL_RANK } from '../labels.ts'
@@ -7,9 +8,8 @@ import type { ToneStyle } from '../theme.ts'
 import { type DrawContext, type DrawMark, fillAnchoredAt, type LaneLabels } from './mark.ts'
 import { heightPerMark, meanCountsOf, stackOf } from './stacks.ts'
 
-/** What is there at all is seen. */
+/** Keeps any count above 0 visible. */
 const MIN_HEIGHT = 1
-/** From the middle of a word to its upper and lower end. */
 const HALF_LABEL_HEIGHT = 5
 const INSET = 4
 
@@ -39,7 +39,7 @@ function drawBaseline({ canvas, axis, theme }: DrawContext, { top, height }: Box
   canvas.fillRect(0, top + height, axis.width, 1)
 }
 
-/** One path for all columns: along the ceiling and back along the floor. */
+/** Fills the area between `floor` and `ceiling` with one path for all columns. */
 function fillBetween(
   paint: DrawContext,
   look: ToneStyle,
@@ -59,7 +59,9 @@ function fillBetween(
   canvas.globalAlpha = 1
 }
 
-/** The area, so many pixels to the left; its upper edge, where it is, is traced on the way. */
+/**
+ * Returns the path of the area, moved left by `shift` pixels. Also adds its upper edge to `edge`, without the shift.
+ */
 function areaBetween(edge: Path2D, shift: number, floor: Float64Array, ceiling: Float64Array): Path2D {
   const area = new Path2D()
   for (let x = 0; x < floor.length; ) {
@@ -79,7 +81,10 @@ function areaBetween(edge: Path2D, shift: number, floor: Float64Array, ceiling: 
   return area
 }
 
-/** Along columns [from, to), moved by some pixels: a corner only where the height changes, as a call costs more than a pixel. */
+/**
+ * Traces a step line along columns [from, to), offset by `by` pixels. It adds points only where the height changes,
+ * because canvas calls are expensive.
+ */
 function traceSteps(path: Path2D, heights: Float64Array, from: number, to: number, by: number): void {
   for (let x = from; x < to; x++) {
     const y = heights[x] as number
@@ -88,7 +93,7 @@ function traceSteps(path: Path2D, heights: Float64Array, from: number, to: numbe
   }
 }
 
-/** The same from right to left. */
+/** Like `traceSteps`, but from right to left. */
 function traceStepsBack(path: Path2D, heights: Float64Array, from: number, to: number, by: number): void {
   for (let x = to - 1; x >= from; x--) {
     const y = heights[x] as number
@@ -97,7 +102,7 @@ function traceStepsBack(path: Path2D, heights: Float64Array, from: number, to: n
   }
 }
 
-/** The word in the widest stretch that has room for one at the height of its middle. */
+/** Requests a label centered in the widest part of the area that is tall enough for it. */
 function requestLabel(
   paint: DrawContext,
   { words }: LaneLabels,
@@ -132,7 +137,7 @@ function mean(columns: Float64Array, from: number, to: number): number {
   return sum / (to - from)
 }
 
-/** The widest stretch of columns for which something holds. */
+/** The widest range of columns for which `holds` is true. */
 function widestRange(columns: Float64Array, holds: (x: number) => boolean): [from: number, to: number] {
   let best: [number, number] = [0, 0]
   for (let x = 0; x < columns.length; x++) {

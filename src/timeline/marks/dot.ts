@@ -1,4 +1,4 @@
-// The moment at which a timer fired.
+// Draws a dot at an instant, such as when a timer fired.
 
 import { type Track, tones } from '../../core/lanes/lane.ts'
 import { LABEL_RANK, type LabelSlot, labelFormsOf } from '../labels.ts'
@@ -8,13 +8,13 @@ import { centerY, type DrawContext, type DrawMark, edgesOf, type LabelRows, labe
 import { forEachVisibleMark, isDense, topPriorityTone } from './visibleMarks.ts'
 
 const RADIUS = 4
-/** A ring in the colour of the ground sets a dot off from what it lies on. */
+/** A ring in the background color separates a dot from the marks behind it. */
 const RING = 1.25
-/** Nearer than this to its like, a dot would only thicken it. */
+/** A dot closer than this to the previous dot of the same tone is skipped. */
 const MIN_DISTANCE = 3
-/** From the middle of a dot to its label. */
+/** The distance from the center of a dot to its label. */
 const INSET = RADIUS + 6
-/** What happened without anything being wrong. */
+/** The radius for routine events. */
 const SMALL_RADIUS = 3
 const HEALTHY = tones.indexOf('healthy')
 const PLAIN = tones.indexOf('plain')
@@ -26,7 +26,7 @@ export const drawDots: DrawMark = (paint, lane, track, box, saying) => {
   else drawIndividually(paint, lane, track, box, saying)
 }
 
-/** Too many for dots: the columns in which one lies. */
+/** Fills the pixel columns that contain a dot. Used when there are too many dots to draw. */
 function drawDense({ canvas, axis, theme, piles }: DrawContext, track: Track, box: Box): void {
   const add = (x: number, tone: number) => piles.add(x, (theme.looks[tone] as ToneStyle).strong)
   piles.begin(axis.columns.length - 1)
@@ -53,7 +53,7 @@ const drawIndividually: DrawMark = (paint, lane, track, box, { words, rows }) =>
       const tone = track.tone[i] as number
       const [x] = edgesOf(paint, track, i)
       add(x, tone)
-      // What happens again and again is said once.
+      // A routine event that repeats is labeled once.
       const again = tone === PLAIN && track.label[i] === said
       if (tone === PLAIN) said = track.label[i] as number
       if (again) return
@@ -64,7 +64,7 @@ const drawIndividually: DrawMark = (paint, lane, track, box, { words, rows }) =>
   for (const [tone, xs] of dots) fillDots(paint, xs, y, tone)
 }
 
-/** Dots of one tone are one path: a call costs more than an arc. */
+/** Draws all dots of one tone as one path. A canvas call costs more than an arc. */
 function fillDots({ canvas, theme }: DrawContext, xs: readonly number[], y: number, tone: number): void {
   const size = tone === PLAIN ? SMALL_RADIUS : RADIUS
   const add = shapeOf(tone)
@@ -81,7 +81,7 @@ function fillDots({ canvas, theme }: DrawContext, xs: readonly number[], y: numb
 
 type Shape = (canvas: CanvasRenderingContext2D, x: number, y: number, radius: number) => void
 
-/** What fired is round; what only went along with it stands on its corner. */
+/** A timer that fired is a circle. A side effect of it is a diamond. */
 const shapeOf = (tone: number): Shape => (tone === COLLATERAL ? addDiamond : addCircle)
 
 const addCircle: Shape = (canvas, x, y, radius) => {
@@ -103,7 +103,7 @@ function colorOf({ good, act, ink2, fail }: Theme, tone: number): string {
   return tone === SETTING ? act : tone === PLAIN ? ink2 : fail
 }
 
-/** Beside it where its lane is empty, else in the row of words, right or left. */
+/** The label positions of a dot: next to it if the state row is empty there, or in the label row on either side. */
 function slotsOf({ axis, theme }: DrawContext, rows: LabelRows, x: number, tone: number, text: string): LabelSlot[] {
   const common = { rank: LABEL_RANK.moment, ink: colorOf(theme, tone), texts: labelFormsOf(text), over: true }
   const right = { ...common, from: x + INSET, to: axis.width, align: 'start' } as const

@@ -1,5 +1,5 @@
-// A message costs time, so it slants: from its departure at one side of the row to its arrival at the other. A lost one ends half-way
-// in a cross.
+// Draws a message as a slanted arrow, from its send time at one edge of the row to its arrival time at the other. A
+// lost message ends halfway with a cross.
 
 import type { Track } from '../../core/lanes/lane.ts'
 import { LABEL_RANK, type LabelPlacer } from '../labels.ts'
@@ -7,15 +7,17 @@ import type { Box } from '../layout.ts'
 import { centerY, type DrawContext, type DrawMark, edgesOf, type LaneLabels, labelOf } from './mark.ts'
 import { anyLost, forEachVisibleMark, isDense } from './visibleMarks.ts'
 
-/** The least slant in pixels: a millisecond on the wire must still lean. */
+/** The minimum horizontal extent in pixels, so that a message that takes 1 ms is still slanted. */
 const MIN_SLANT = 6
-/** Where a lost one ends; a little beyond the half, for its cross to stand clear of its start. */
+/**
+ * The fraction of the path at which a lost message ends. It is slightly over half to keep the cross clear of the start.
+ */
 const HALF_WAY = 0.6
 const CROSS = 2.5
 const HEAD = 4
-/** Nearer than this to the one before, only the line is drawn. */
+/** If the previous message is closer than this, only the line is drawn. */
 const CROWDED_DISTANCE = 7
-/** Nearer than this, nothing. */
+/** If the previous message is closer than this, nothing is drawn. */
 const MIN_DISTANCE = 2
 
 export const drawMessages: DrawMark = (paint, lane, track, box, saying) => {
@@ -23,7 +25,10 @@ export const drawMessages: DrawMark = (paint, lane, track, box, saying) => {
   else drawArrows(paint, lane, track, box, saying)
 }
 
-/** Too many for arrows: the columns in which one sets out, red where one is lost. */
+/**
+ * Fills the pixel columns in which a message is sent, in red if one is lost. Used when there are too many arrows to
+ * draw.
+ */
 function drawDense(
   { canvas, axis, theme, piles }: DrawContext,
   track: Track,
@@ -69,13 +74,13 @@ const drawArrows: DrawMark = (paint, lane, track, box, { words, rows }) => {
   }
   forEachVisibleMark(track, paint.axis, {
     one: (i) => draw(i, track.lost[i] === 1),
-    // One arrow stands for all that set out in its pixel.
+    // One arrow represents all messages sent in the same pixel column.
     pile: (first, end) => draw(first, anyLost(track, first, end)),
   })
   strokes.draw(paint)
 }
 
-/** All messages of a track in four paths: a call costs more than a line. */
+/** Batches all messages of a track into 4 paths. A canvas call costs more than a line. */
 class MessageBatch {
   private readonly lines = new Path2D()
   private readonly crowd = new Path2D()
@@ -123,8 +128,8 @@ function addHead(path: Path2D, { startX, startY, x, y }: Ends): void {
 type Ends = { readonly startX: number; readonly startY: number; readonly x: number; readonly y: number }
 
 /**
- * Down for what leaves the client, up for what comes back; half of the way for what is lost. A steep answer begins where the steep
- * request before it ends, so that the two do not cross.
+ * The end points of a message. It points down from the client and up toward it, and ends halfway if it is lost. A steep
+ * response starts where the steep request before it ends, so that the two do not cross.
  */
 function endsOf(track: Track, { top, height }: Box, lost: boolean, left: number, right: number): Ends {
   const back = track.way === 'back'

@@ -1,4 +1,5 @@
-// The least time left at the end of some teeth of a saw, at a cost that hardly grows with their number.
+// Finds the minimum time left in a range of a sawtooth track. Cached minimums per block keep this fast for large
+// ranges.
 
 import type { Track } from '../../core/lanes/lane.ts'
 
@@ -9,7 +10,7 @@ const blockCache = new WeakMap<Track, Float64Array>()
 const timeLeftAtEnd = ({ deadline, to }: Track, i: number): number =>
   Math.max((deadline?.[i] ?? 0) - (to[i] as number), 0)
 
-/** By blocks of 64 teeth. */
+/** The minimum time left in each block of 64 teeth. */
 function blocksOf(track: Track): Float64Array {
   const found = blockCache.get(track)
   if (found) return found
@@ -22,7 +23,7 @@ function blocksOf(track: Track): Float64Array {
   return blocks
 }
 
-/** Of the teeth [first, end), in ms. */
+/** The minimum time left at the ends of the teeth [first, end), in ms. */
 export function minTimeLeft(track: Track, first: number, end: number): number {
   const blocks = blocksOf(track)
   let least = Number.POSITIVE_INFINITY

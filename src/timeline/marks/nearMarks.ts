@@ -1,27 +1,27 @@
-// Which marks of a track are near a pointer.
+// Finds the marks of a track that are near the pointer.
 
 import { lowerBound, upperBound } from '../../core/binarySearch.ts'
 import type { Track } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import { marksEndingAfter } from './visibleMarks.ts'
 
-/** One mark of the picture. */
+/** Identifies one mark in the timeline. */
 export type MarkRef = {
   readonly group: number
   readonly lane: number
   readonly track: number
   readonly index: number
   readonly row: number
-  /** arrow: its head is meant, which leads to a row of its own. */
+  /** arrow: refers to the arrowhead, which links to its own trace row. */
   readonly head?: true
 }
 
-/** How far beside a mark a pointer may be. */
+/** The maximum distance from the pointer to a mark, in pixels. */
 export const HIT_TOLERANCE = 6
-/** At most so many marks on each side of the pointer are looked at. */
+/** The maximum number of marks checked on each side of the pointer. */
 const MAX_CANDIDATES_PER_SIDE = 32
 
-/** Marks that begin near the pointer, and those that last over it. */
+/** The indexes of the marks that begin near the pointer or extend over it. */
 export function marksNear(track: Track, axis: Axis, x: number): number[] {
   const at = axis.at(x)
   const middle = upperBound(track.from, at)

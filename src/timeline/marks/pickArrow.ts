@@ -1,4 +1,4 @@
-// The arrow at a point of the picture.
+// Hit testing for arrows between lanes.
 
 import type { Lane } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
@@ -7,13 +7,13 @@ import { arrowTracksOf } from './arrow.ts'
 import { pathFractionAt } from './arrowPath.ts'
 import { type MarkRef, marksNear } from './nearMarks.ts'
 
-/** How far beside an arrow a pointer may be. */
+/** The maximum distance from the pointer to an arrow, in pixels. */
 const HIT_TOLERANCE = 4
 
-/** The last part of an arrow's way is its head: a pointer there means the arrival. */
+/** The arrowhead starts at this fraction of the path. Pointing at it selects the arrival event. */
 const HEAD_FRACTION = 2 / 3
 
-/** The arrow at a point; behind the states of a lane it is out of reach. */
+/** The arrow at a point. An arrow cannot be hit where it passes behind a state row. */
 export function pickArrow(
   lanes: readonly Lane[],
   box: GroupBox,

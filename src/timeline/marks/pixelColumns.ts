@@ -1,5 +1,6 @@
-// Piles: where several marks begin in one pixel column, the column takes one colour. A whole row of columns is one tiny picture, one
-// pixel high, stretched over the row: one call to the canvas for each track, however many marks it has.
+// Draws piles. A pile is a set of marks that begin in the same pixel column, and it is drawn in one color. The columns
+// are written to an image 1 pixel high, which is stretched over the row. This takes one canvas call per track, however
+// many marks it has.
 
 import type { Box } from '../layout.ts'
 
@@ -11,13 +12,13 @@ export class PixelColumns {
   private pixels = new Uint32Array(0)
   private used = false
 
-  /** Fills the pixel column [x, x + 1) of the present row. */
+  /** Fills the pixel column [x, x + 1) of the current row. */
   add(x: number, colour: string): void {
     this.pixels[x] = this.colors.get(colour) ?? this.parseColor(colour)
     this.used = true
   }
 
-  /** Starts a row of so many columns. */
+  /** Starts an empty row of `width` columns. */
   begin(width: number): void {
     if (!this.context) return
     if (this.image?.width !== width) {
@@ -37,7 +38,7 @@ export class PixelColumns {
     canvas.drawImage(this.rowCanvas, 0, 0, this.image.width, 1, 0, top, this.image.width, height)
   }
 
-  /** A CSS colour as the bytes that a picture holds. */
+  /** Converts a CSS color to an ImageData pixel value and caches it. */
   private parseColor(colour: string): number {
     const pot = new OffscreenCanvas(1, 1).getContext('2d')
     if (!pot) return 0

@@ -1,9 +1,9 @@
-// The time left on a timer: an area that burns down and jumps up where the timer is set anew.
+// Draws the time left on a timer as a sawtooth. The area falls over time and jumps up when the timer is reset.
 //
 //   full  |\        |\
 //         |  \      |  \
 //   left  |    \    |    \
-//         |______\__|______\___ ●      what it has left at each jump is the margin
+//         |______\__|______\___ ●      the time left at each reset is the margin
 
 import type { Track } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
@@ -14,9 +14,9 @@ import { minTimeLeft } from './minTimeLeft.ts'
 import { forEachVisibleMark, isDense } from './visibleMarks.ts'
 
 const INSET = 4
-/** Narrower teeth are lines that fall, without the jumps between them. */
+/** A narrower tooth is drawn without its vertical edge. */
 const MIN_WIDTH_FOR_EDGE = 10
-/** Pixels that a word takes. */
+/** The width reserved for a label, in pixels. */
 const LABEL_WIDTH = 84
 
 export const drawSawtooth: DrawMark = (paint, lane, track, box, saying) => {
@@ -36,7 +36,7 @@ const drawTeeth: DrawMark = (paint, lane, track, box, saying) => {
       add(i)
       requestLabel(paint, track, i, box, y, labelOf(lane, track, i), saying)
     },
-    // The rest of a pile lies in one pixel: its first tooth stands for it.
+    // The first tooth represents all teeth in the same pixel column.
     pile: (first) => add(first),
   })
   canvas.fillStyle = theme.actSoft
@@ -46,7 +46,10 @@ const drawTeeth: DrawMark = (paint, lane, track, box, saying) => {
   canvas.stroke(edge)
 }
 
-/** Too many for teeth: of each column how little was left, solid, and from there how much, lighter. Columns that are alike are one. */
+/**
+ * Used when there are too many teeth to draw. Each column is solid up to the minimum time left and translucent up to
+ * the maximum. Equal adjacent columns are merged.
+ */
 function drawDense({ canvas, axis, theme }: DrawContext, track: Track, box: Box): void {
   const { least, most } = levelsOf(track, axis)
   const y = yScaleOf(track, box)
@@ -74,7 +77,7 @@ function drawDense({ canvas, axis, theme }: DrawContext, track: Track, box: Box)
   canvas.globalAlpha = 1
 }
 
-/** Of each pixel column the least and the most time left in it, -1 where nothing burns. */
+/** The minimum and maximum time left in each pixel column. `most` is -1 where no timer is running. */
 function levelsOf(track: Track, axis: Axis): { readonly least: Float64Array; readonly most: Float64Array } {
   const { columns } = axis
   const least = new Float64Array(columns.length - 1).fill(Number.POSITIVE_INFINITY)
@@ -100,12 +103,12 @@ function levelsOf(track: Track, axis: Axis): { readonly least: Float64Array; rea
   return { least, most }
 }
 
-/** From a time left to its height in the picture. */
+/** Returns a function that converts the time left to a y position. */
 function yScaleOf({ full = 1 }: Track, { top, height }: Box): (left: number) => number {
   return (left) => top + height - (Math.min(Math.max(left, 0), full) / full) * height
 }
 
-/** One tooth, as far as the view shows it. The axis may bend within it. */
+/** Adds the visible part of one tooth. The scale of the axis may change within the tooth. */
 function addTooth(
   paint: DrawContext,
   track: Track,
@@ -136,7 +139,7 @@ function addTooth(
   area.lineTo(right, ground)
 }
 
-/** At the end of its tooth, over the line or under it: it says what was left there. */
+/** Requests a label for the time left at the end of a tooth, above or below the line. */
 function requestLabel(
   paint: DrawContext,
   track: Track,

@@ -1,4 +1,4 @@
-// A filled span with its label: a state, a wait.
+// Draws a state or a wait as a filled bar with a label.
 
 import type { Track } from '../../core/lanes/lane.ts'
 import { LABEL_RANK, type LabelPlacer, labelFormsOf } from '../labels.ts'
@@ -8,27 +8,27 @@ import { centerY, type DrawContext, type DrawMark, edgesOf, fillAnchoredAt, labe
 import type { PixelColumns } from './pixelColumns.ts'
 import { forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
 
-/** The least width, so that a millisecond stays visible. */
+/** Keeps a span of 1 ms visible. */
 const MIN_WIDTH = 2
-/** Up to this width a span has no shape of its own: its pixel columns are filled. */
+/** A span up to this width is drawn as plain pixel columns. */
 const TINY_WIDTH = 6
 const RADIUS = 4
 const INSET = 6
-/** What waits within a state is paler than a state. */
+/** A wait within a state is drawn lighter than a state. */
 const INNER_WAIT_OPACITY = 0.45
-/** A narrower span says nothing. */
+/** A span gets no label if it has less space than this, both inside and after it. */
 const MIN_LABEL_WIDTH = 24
 
 export const drawSpans: DrawMark = (paint, lane, track, box, { words }) => {
   const { axis, theme, piles } = paint
-  // Beside what waits within a state, the time left may burn down.
+  // The space next to a wait within a state may be taken by a sawtooth.
   const hasRoom = !track.within || lane.tracks.every(({ mark }) => mark !== 'saw')
   let drawnTo = Number.NEGATIVE_INFINITY
   piles.begin(axis.columns.length - 1)
   forEachVisibleMark(track, axis, {
     one: (i) => {
       const [start, stop] = edgesOf(paint, track, i)
-      // A short span before this one was widened to be seen: begin after it.
+      // If the previous span was widened to stay visible, start after it.
       const left = snapToPixel(
         paint,
         start < drawnTo && stop > drawnTo + MIN_WIDTH ? Math.min(drawnTo, start + MIN_WIDTH) : start,
@@ -63,7 +63,7 @@ function fillColumns(piles: PixelColumns, left: number, right: number, colour: s
 
 type Area = Box & { readonly left: number; readonly right: number }
 
-/** Round where the span begins and ends, straight where the view cuts it. */
+/** Corners are rounded where the span begins and ends, and square where the view clips it. */
 function fillSpan(paint: DrawContext, track: Track, i: number, look: ToneStyle, area: Area): void {
   const { canvas } = paint
   const { left, right, top, height } = area
@@ -93,7 +93,7 @@ function outline(canvas: CanvasRenderingContext2D, ink: string, area: Area, [sta
   canvas.globalAlpha = 1
 }
 
-/** Where the next span begins, or the plot ends. */
+/** The x position where the next span begins or the plot ends. */
 function nextSpanX({ axis }: DrawContext, track: Track, i: number): number {
   const next = track.from[i + 1]
   return next === undefined ? axis.width : Math.min(axis.x(next), axis.width)
@@ -101,7 +101,7 @@ function nextSpanX({ axis }: DrawContext, track: Track, i: number): number {
 
 type SpanLabel = { left: number; right: number; text: string; room: number; inks: [inside: string, beside: string] }
 
-/** Inside, shortened if need be; else beside it, if nothing stands there. */
+/** Requests a label inside the span, shortened if necessary, or else next to it if that space is free. */
 function requestLabel(
   { axis, theme }: DrawContext,
   words: LabelPlacer,

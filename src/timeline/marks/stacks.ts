@@ -1,12 +1,12 @@
-// How many marks of a track last at each instant, stacked by tone: from columns to heights per pixel, and from a point back to the
-// mark under it.
+// Counts the active marks of a track over time, stacked by tone. Computes the height of each pixel column and finds the
+// mark at a point.
 
 import { upperBound } from '../../core/binarySearch.ts'
 import { type Track, tones } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { Box } from '../layout.ts'
 
-/** From the ground up: what is on its way, then what stands still. */
+/** From bottom to top: tones for progress, then tones for waiting. */
 const STACK_ORDER = [
   'leads',
   'seeks',
@@ -20,21 +20,24 @@ const STACK_ORDER = [
   'plain',
 ] as const
 
-/** The marks of one tone: how many last from each of the stack's instants on, and the sum of that over time up to it. */
+/**
+ * The marks of one tone. For each instant of the stack, `count` is the number of marks active from then on, and `area`
+ * is the integral of `count` up to then.
+ */
 type Layer = { readonly tone: number; readonly count: Float64Array; readonly area: Float64Array }
 
 type Stack = {
   /** All instants at which a mark begins or ends. */
   readonly at: Float64Array
-  /** From the ground up; only tones that the track has. */
+  /** From bottom to top. Includes only the tones that occur in the track. */
   readonly layers: readonly Layer[]
-  /** The most marks at one instant. */
+  /** The maximum number of marks that are active at once. */
   readonly most: number
 }
 
 const stackCache = new WeakMap<Track, Stack>()
 
-/** Worked out once a track. */
+/** Cached per track. */
 export function stackOf(track: Track): Stack {
   const found = stackCache.get(track) ?? buildStack(track)
   stackCache.set(track, found)
@@ -62,7 +65,7 @@ function layerOf(tone: number, at: Float64Array, from: Float64Array, to: Float64
   return { tone, count, area }
 }
 
-/** How many marks last from each instant on. Those that last no time are none. */
+/** The number of active marks from each instant on. Marks of zero length do not count. */
 function countsAt(at: Float64Array, from: Float64Array, to: Float64Array): Float64Array {
   const ends = to.slice().sort()
   let begun = 0
@@ -74,7 +77,7 @@ function countsAt(at: Float64Array, from: Float64Array, to: Float64Array): Float
   })
 }
 
-/** Each once, in order. */
+/** The distinct instants in ascending order. */
 function instantsOf(from: Float64Array, to: Float64Array): Float64Array {
   const all = new Float64Array(from.length + to.length)
   all.set(from)
@@ -83,7 +86,10 @@ function instantsOf(from: Float64Array, to: Float64Array): Float64Array {
   return all.filter((instant, i) => i === 0 || instant !== all[i - 1])
 }
 
-/** For each layer, how many marks a pixel column shows on average: what lasts a tenth of it counts as a tenth. */
+/**
+ * For each layer, the average number of active marks in each pixel column. A mark that covers 10% of a column counts as
+ * 0.1.
+ */
 export function meanCountsOf({ at, layers }: Stack, { columns }: Axis): Float64Array[] {
   const means = layers.map(() => new Float64Array(columns.length - 1))
   const before = new Float64Array(layers.length)
@@ -102,7 +108,7 @@ export function meanCountsOf({ at, layers }: Stack, { columns }: Axis): Float64A
   return means
 }
 
-/** The last instant until now, not before a known one: a few steps that double, then halving. */
+/** The index of the last instant <= `now`. Uses exponential search, starting at `last`. */
 function lastIndexUpTo(at: Float64Array, now: number, last: number): number {
   let low = Math.max(last, 0)
   let high = low
@@ -113,10 +119,13 @@ function lastIndexUpTo(at: Float64Array, now: number, last: number): number {
   return upperBound(at, now, low, Math.min(high, at.length)) - 1
 }
 
-/** Pixels for one mark. */
+/** The height of one mark in pixels. */
 export const heightPerMark = ({ most }: Stack, box: Box): number => box.height / Math.max(most, 1)
 
-/** The mark under a point: by its height the layer, and in that the how-manieth of those that last then, the oldest at the ground. */
+/**
+ * The index of the mark at a point. `y` selects the layer, and then one of its active marks, with the oldest at the
+ * bottom.
+ */
 export function stackedMarkAt(track: Track, box: Box, at: number, y: number): number | undefined {
   const stack = stackOf(track)
   let left = Math.floor((box.top + box.height - y) / heightPerMark(stack, box))

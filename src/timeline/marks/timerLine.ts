@@ -1,4 +1,4 @@
-// A fuse: a dotted line under a span that ends at a deadline.
+// Draws timer lines (the `fuse` mark): a dotted line under a span, up to a deadline.
 
 import type { Track } from '../../core/lanes/lane.ts'
 import type { Box } from '../layout.ts'
@@ -6,7 +6,7 @@ import type { FillStyle, ToneStyle } from '../theme.ts'
 import { centerY, type DrawContext, type DrawMark, edgesOf, snapToPixel } from './mark.ts'
 import { forEachVisibleMark, isDense, topPriorityTone } from './visibleMarks.ts'
 
-/** A shorter fuse has no room for a line. */
+/** A shorter timer line is not drawn. */
 const MIN_WIDTH = 3
 const THICKNESS = 1.5
 
@@ -15,7 +15,7 @@ export const drawTimerLines: DrawMark = (paint, lane, track, box, saying) => {
   else drawIndividually(paint, lane, track, box, saying)
 }
 
-/** Too many to tell where each ends: the columns over which one burns. */
+/** Fills the pixel columns in which a timer is running. Used when there are too many lines to tell apart. */
 function drawDense(paint: DrawContext, track: Track, box: Box): void {
   const { canvas, axis, theme, piles } = paint
   let filledTo = 0
@@ -54,7 +54,7 @@ const drawIndividually: DrawMark = (paint, _lane, track, box) => {
   piles.draw(paint.canvas, { top: box.top + 1, height: box.height - 2 })
 }
 
-/** All lines of one tone are one path: a call costs more than a rectangle. */
+/** All lines of one tone share one path. A canvas call costs more than a rectangle. */
 function pathOf(paths: Map<number, Path2D>, tone: number): Path2D {
   const path = paths.get(tone) ?? new Path2D()
   paths.set(tone, path)

@@ -1,18 +1,21 @@
-// Which marks of a track a view shows, at a cost that grows with pixels and not with marks: marks that begin in one pixel column are
-// passed over by halving and reported as a pile.
+// Finds the visible marks of a track. The cost grows with the number of pixels, not of marks. Marks that begin in the
+// same pixel column are skipped by binary search and reported together as a pile.
 
 import { lowerBound, upperBound } from '../../core/binarySearch.ts'
 import { type Track, tones } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 
 export type MarkVisitor = {
-  /** A mark that is drawn by itself. */
+  /** Called for a mark that is drawn individually. */
   readonly one: (index: number) => void
-  /** Marks [first, end) that begin in the pixel column [x, x + 1). The longest has been reported by itself if it fills the next column too. */
+  /**
+   * Called for the marks [first, end) that begin in the pixel column [x, x + 1). If the longest also covers the next
+   * column, it is passed to `one` first.
+   */
   readonly pile?: (first: number, end: number, x: number) => void
 }
 
-/** Walks what the axis shows of a track, from left to right. */
+/** Visits the visible marks of a track from left to right. */
 export function forEachVisibleMark(track: Track, axis: Axis, { one, pile }: MarkVisitor): void {
   const { from, to } = track
   const { columns } = axis
@@ -31,14 +34,14 @@ export function forEachVisibleMark(track: Track, axis: Axis, { one, pile }: Mark
   }
 }
 
-/** The column that an instant lies in, not before a known one. */
+/** The pixel column that contains an instant. The search starts at `column`. */
 function columnOf(columns: Float64Array, at: number, column: number): number {
   let high = column + 1
   for (let step = 1; high < columns.length && (columns[high] as number) <= at; step *= 2) high += step
   return upperBound(columns, at, column, Math.min(high, columns.length)) - 1
 }
 
-/** The first mark in (i, end] that begins at or after an instant: a few steps that double, then halving. */
+/** The index in (i, end] of the first mark that begins at or after an instant. Uses exponential search. */
 function endOfColumn({ from }: Track, at: number, i: number, end: number): number {
   let low = i + 1
   let high = low
@@ -50,10 +53,13 @@ function endOfColumn({ from }: Track, at: number, i: number, end: number): numbe
 }
 
 const BLOCK = 64
-/** Of the marks that began before the view and reach into it, the latest so many are drawn. */
+/** Limits how many marks are drawn that begin before the view and extend into it. The latest ones are kept. */
 const MAX_EARLIER_MARKS = 64
 
-/** What is remembered of a track: whether its marks are apart, as states are, else the latest end in each block of 64 marks. */
+/**
+ * Cached per track. `apart` is true if no marks overlap, as with states. `latest` is the latest end in each block of 64
+ * marks.
+ */
 type Ends = { readonly apart: boolean; readonly latest: Float64Array }
 
 const endsCache = new WeakMap<Track, Ends>()
@@ -74,7 +80,7 @@ function endsOf(track: Track): Ends {
   return ends
 }
 
-/** The marks before `end` that last beyond an instant, in their order. */
+/** The indexes below `end` of the marks that end after `at`, in ascending order. */
 export function marksEndingAfter(track: Track, end: number, at: number): number[] {
   const { apart, latest } = endsOf(track)
   const lasts = (i: number) => (track.to[i] as number) > at
@@ -87,7 +93,7 @@ export function marksEndingAfter(track: Track, end: number, at: number): number[
   return found.reverse()
 }
 
-/** The mark of [first, end) that ends last. */
+/** The index of the mark in [first, end) that ends last. */
 function longestOf(track: Track, first: number, end: number): number {
   const { apart, latest } = endsOf(track)
   if (apart) return end - 1
@@ -103,7 +109,7 @@ function longestOf(track: Track, first: number, end: number): number {
   return best
 }
 
-/** Of a pile, the tone that must not go unseen. */
+/** A pile is drawn in the first of these tones that it contains. */
 const TONE_PRIORITY = [
   'failed',
   'collateral',
@@ -121,7 +127,7 @@ const byRank = Uint8Array.from(TONE_PRIORITY, (tone) => tones.indexOf(tone))
 
 const toneCountCache = new WeakMap<Track, readonly (Uint32Array | undefined)[]>()
 
-/** How many marks of each tone come before each index. */
+/** Prefix sums per tone: the number of marks before each index. */
 function toneCountsOf(track: Track): readonly (Uint32Array | undefined)[] {
   const found = toneCountCache.get(track)
   if (found) return found
@@ -141,7 +147,7 @@ function fillToneCounts(tally: Uint32Array, track: Track, place: number): void {
   }
 }
 
-/** The loudest tone among the marks [first, end), as an index in `tones`. */
+/** The tone with the highest priority among the marks [first, end), as an index in `tones`. */
 export function topPriorityTone(track: Track, first: number, end: number): number {
   const counts = toneCountsOf(track)
   for (let place = 0; place < counts.length; place++) {
@@ -151,10 +157,12 @@ export function topPriorityTone(track: Track, first: number, end: number): numbe
   return track.tone[first] as number
 }
 
-/** Pixels for a mark, on average, below which marks of their own shape would only cover each other. */
+/** With fewer pixels per mark on average, individual marks would hide each other. */
 const MIN_PIXELS_PER_MARK = 5
 
-/** Whether a track's marks stand too close for their shapes: then each pixel column that has one is filled instead. */
+/**
+ * Whether the visible marks are too close together to draw individually. Their pixel columns are then filled instead.
+ */
 export function isDense(track: Track, { view, width }: Axis): boolean {
   const first = lowerBound(track.from, view.from)
   return (upperBound(track.from, view.to, first) - first) * MIN_PIXELS_PER_MARK > width

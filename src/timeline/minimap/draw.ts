@@ -1,4 +1,5 @@
-// The whole run in small: a band a variant, in it a line a lane that has spans, with its faults, and a flag where its headline came.
+// Draws the minimap of the whole run. Each variant has a band with a flag at the time of its headline result. Each lane
+// that has spans is one line in the band, with its faults.
 
 import type { Lane, LaneGroup, Track } from '../../core/lanes/lane.ts'
 import { type Axis, axisLayoutOf, axisOf } from '../axis/axis.ts'
@@ -10,29 +11,29 @@ import type { Theme, ToneStyle } from '../theme.ts'
 
 export type MinimapScene = {
   readonly groups: readonly LaneGroup[]
-  /** When each variant had its headline, undefined: never. */
+  /** The time of each variant's headline result, or undefined if it never occurred. */
   readonly headlines: readonly (number | undefined)[]
   readonly until: number
   readonly width: number
   readonly height: number
 }
 
-/** Between two variants, and above the first and under the last. */
+/** The gap between variants, above the first and below the last. */
 const GAP = 2
-/** Lines as high as this are set apart. */
+/** Lines at least this tall are separated by 1 pixel. */
 const MIN_HEIGHT_FOR_GAP = 3
-/** The least width, so that a millisecond of a day is seen. */
+/** Keeps 1 ms visible even in a run of a whole day. */
 const MIN_WIDTH = 1
 const FLAG = 5
 const POLE = 1.5
 
-/** From top to bottom, a band for each group. */
+/** One band per group, from top to bottom. */
 export function bandsOf(groups: number, height: number): Box[] {
   const each = (height - GAP * (groups + 1)) / groups
   return Array.from({ length: groups }, (_, i) => ({ top: GAP + i * (each + GAP), height: each }))
 }
 
-/** Draws it; the canvas is clear. */
+/** Draws the minimap on a cleared canvas. */
 export function drawMinimap(paint: Omit<DrawContext, 'axis'>, small: MinimapScene): void {
   const axis = axisOf(axisLayoutOf([], wholeRunView(small.until).to), wholeRunView(small.until), small.width)
   for (const [i, band] of bandsOf(small.groups.length, small.height).entries()) {
@@ -46,10 +47,10 @@ export function drawMinimap(paint: Omit<DrawContext, 'axis'>, small: MinimapScen
   }
 }
 
-/** A machine that was never tried takes no room from the others. */
+/** A lane without spans, such as a broker that was never contacted, takes no space. */
 const hasSpans = ({ tracks }: Lane): boolean => tracks.some((track) => isShownInMinimap(track) && track.from.length > 0)
 
-/** What waits within a state would hide it. */
+/** Waits within a state are left out because they would hide the state. */
 const isShownInMinimap = ({ mark, within }: Track): boolean => (mark === 'span' && !within) || mark === 'density'
 
 type MinimapDrawContext = Omit<DrawContext, 'axis'>
@@ -83,7 +84,7 @@ function fillTrack(
   })
 }
 
-/** A pole over its band with a flag on top, so that it is told from a span by its shape. It flies inwards at the end of the run. */
+/** Draws a flag on a pole, so that its shape differs from a span. Near the end of the run the flag points left. */
 function drawFlag(
   { canvas, theme }: MinimapDrawContext,
   axis: Axis,

@@ -1,5 +1,5 @@
-// The minimap behind its elements. The run is drawn once a run, theme and size; afterwards only the box, the playhead and what is
-// marked are moved, at most once a frame.
+// Renders the minimap and handles its input. The canvas is redrawn only when the run, the theme or the size changes.
+// Otherwise only the view box, the playhead and the marked range move, at most once per frame.
 
 import type { LaneGroup } from '../../core/lanes/lane.ts'
 import { rangeBetween } from '../../core/range.ts'
@@ -24,14 +24,14 @@ export type MinimapContent = {
   readonly groups: readonly LaneGroup[]
   readonly headlines: readonly (number | undefined)[]
   readonly until: number
-  /** What is in view in words, such as `10 s to 14 s of 150 s`. */
+  /** Describes the view for screen readers, such as `10 s to 14 s of 150 s`. */
   readonly spoken: (view: View) => string
   readonly onView: (view: View) => void
   readonly onMark: (marked: View | undefined) => void
   readonly onCursor: (at: number) => void
 }
 
-/** The elements that it moves, by their class. */
+/** The elements of the minimap, by CSS class. */
 export type MinimapElements = Readonly<
   Record<'root' | 'strip' | 'canvas' | 'before' | 'after' | 'box' | 'marked' | 'cursor', HTMLElement>
 >
@@ -46,7 +46,7 @@ type Drag = {
   moved: boolean
 }
 
-/** A pointer that moved less has clicked. */
+/** A movement of fewer pixels counts as a click. */
 const DRAG_THRESHOLD = 3
 const CURSORS: Record<ViewBoxPart, string> = { start: 'ew-resize', end: 'ew-resize', box: 'grab', ground: 'crosshair' }
 
@@ -86,7 +86,7 @@ export class MinimapRenderer {
     this.abortController.abort()
   }
 
-  /** What is in view, of an allowed length. */
+  /** The current view, clamped to an allowed length. */
   view(): View {
     return clampView(this.live.get().view, this.content.until)
   }
@@ -95,7 +95,7 @@ export class MinimapRenderer {
     return { until: this.content.until, width: this.width }
   }
 
-  /** Taken when it changes and not in each frame, which would lay the page out once more. */
+  /** Reads the size only when it changes. Reading it in each frame would force an extra page layout. */
   private measure(): void {
     this.width = Math.max(this.parts.strip.clientWidth, 1)
     this.height = this.parts.strip.clientHeight
@@ -129,7 +129,7 @@ export class MinimapRenderer {
       rethemed.disconnect()
       resized.disconnect()
     })
-    // On paper it has the colours of paper; no frame comes before that.
+    // Redraw in the print colors immediately, because no animation frame runs before printing.
     const print = () => {
       this.surface.invalidateTheme()
       this.drawRun()
@@ -179,7 +179,7 @@ export class MinimapRenderer {
     if (!drag.moved) this.onClick(drag)
   }
 
-  /** The view comes to where the click was; where all is in view there is nothing to move, and the playhead comes. */
+  /** Centers the view on the click. If the whole run is in view, moves the playhead instead. */
   private onClick({ startX, view }: Drag): void {
     const { until, onView, onCursor } = this.content
     const at = instantAtX(this.strip(), startX)

@@ -1,5 +1,5 @@
-// The whole run on one strip, always linear: it shows how long each thing really lasts, which the elastic axis below it does not, and
-// its box how much of the run is in view. Pixels from the left edge of the strip to views and back; nothing here draws.
+// The geometry of the minimap: converts between views and pixels from its left edge. The minimap is always linear, so
+// unlike the elastic axis it shows true durations. Its view box shows the visible part of the run.
 
 import { rangeBetween } from '../../core/range.ts'
 import type { View } from '../axis/axis.ts'
@@ -7,29 +7,29 @@ import { clampView, MIN_VIEW_SPAN, wholeRunView } from '../axis/view.ts'
 
 export type MinimapScale = { readonly until: number; readonly width: number }
 
-/** A part of the strip, in pixels. */
+/** A range of the minimap, in pixels. */
 export type Box = { readonly left: number; readonly right: number }
 
-/** What a press takes hold of. */
+/** The part of the minimap that is pressed. `ground` is the background. */
 export type ViewBoxPart = 'start' | 'end' | 'box' | 'ground'
 
-/** A narrower box could not be seen; it does not say how much is in view then, only where. */
+/** A narrower box would be invisible. At this width the box shows only the position of the view, not its length. */
 const MIN_BOX_WIDTH = 6
-/** So far from an edge of the box it is still meant, on the outside and on the inside. */
+/** How far outside and inside the box a press still hits its edge, in pixels. */
 const EDGE_TOLERANCE_OUTSIDE = 10
 const EDGE_TOLERANCE_INSIDE = 8
 
 const lengthOf = ({ until }: MinimapScale): number => wholeRunView(until).to
 
-/** The pixel of an instant. */
+/** Converts an instant to pixels. */
 export const xOf = (strip: MinimapScale, at: number): number => (at / lengthOf(strip)) * strip.width
 
-/** The instant of a pixel, within the run. */
+/** Converts pixels to an instant, clamped to the run. */
 export function instantAtX(strip: MinimapScale, x: number): number {
   return (Math.min(Math.max(x, 0), strip.width) / strip.width) * lengthOf(strip)
 }
 
-/** Where a view stands, widened about its middle where it would be too narrow to be seen, and within the strip. */
+/** The box for a view. A box that is too narrow is widened around its center and kept within the minimap. */
 export function viewBoxOf(strip: MinimapScale, { from, to }: View): Box {
   const left = xOf(strip, from)
   const right = xOf(strip, to)
@@ -38,7 +38,9 @@ export function viewBoxOf(strip: MinimapScale, { from, to }: View): Box {
   return spare > 0 ? { left: shifted, right: shifted + MIN_BOX_WIDTH } : { left, right }
 }
 
-/** What is under a pixel. A box that is the whole strip cannot be moved: there, too, one draws a new one. */
+/**
+ * The part at `x`. A box that fills the minimap cannot move, so it counts as background and dragging draws a new box.
+ */
 export function viewBoxPartAt(strip: MinimapScale, box: Box, x: number): ViewBoxPart {
   const { left, right } = box
   const inside = Math.min(EDGE_TOLERANCE_INSIDE, (right - left) / 4)
@@ -47,7 +49,7 @@ export function viewBoxPartAt(strip: MinimapScale, box: Box, x: number): ViewBox
   return x >= left && x <= right && right - left < strip.width - 1 ? 'box' : 'ground'
 }
 
-/** The view after a drag from one pixel to another. An edge stops before the other one. */
+/** The view after a drag from `startX` to `x`. An edge cannot pass the other edge. */
 export function viewAfterDrag(strip: MinimapScale, hold: ViewBoxPart, view: View, startX: number, x: number): View {
   const by = ((x - startX) / strip.width) * lengthOf(strip)
   const end = lengthOf(strip)
@@ -65,15 +67,15 @@ export function viewAfterDrag(strip: MinimapScale, hold: ViewBoxPart, view: View
   }
 }
 
-/** Later for a positive length, stopped at the ends of the run. */
+/** Moves a view by `by` ms and stops at the ends of the run. A positive value moves to a later time. */
 export const shiftView = (view: View, by: number, until: number): View =>
   clampView({ from: view.from + by, to: view.to + by }, until)
 
-/** As long as it was, with an instant in its middle as far as the run goes. */
+/** Centers a view on an instant without changing its length. Stops at the ends of the run. */
 export const centerViewOn = (view: View, at: number, until: number): View =>
   shiftView(view, at - (view.from + view.to) / 2, until)
 
-/** About its middle: shorter for a factor below 1. */
+/** Zooms around the center of a view. A factor below 1 zooms in. */
 export function zoomView(view: View, factor: number, until: number): View {
   const middle = (view.from + view.to) / 2
   const half = ((view.to - view.from) / 2) * factor

@@ -1,5 +1,6 @@
-// What can be pressed between two groups: the flag where they part first, with its line through both, and the ribbon from one answer
-// to the other. Elements of their own, so that keys reach them too; they are placed by hand each frame.
+// The controls between two groups: the flag at their first difference, with a line through both groups, and the ribbon
+// from one result to the other. They are DOM elements so that the keyboard can reach them, and are positioned in each
+// frame.
 
 import type { Axis } from '../axis/axis.ts'
 import { type Box, HEADER_HEIGHT, type Layout } from '../layout.ts'
@@ -7,7 +8,7 @@ import { FLAG_WIDTH, flagLeft, type Ribbon } from '../scene.ts'
 import type { Layer, LayerHost } from './layer.ts'
 import { placeElement } from './overlay.ts'
 
-/** What stands between a group and the next, in words for those who do not see it. */
+/** The ribbon between a group and the next, with accessible descriptions of the ribbon and the flag. */
 export type GroupComparison = {
   readonly ribbon: Ribbon | undefined
   readonly ribbonSaid: string
@@ -16,10 +17,10 @@ export type GroupComparison = {
 
 export type ComparisonActions = { readonly onFlag: (pair: number) => void; readonly onRibbon: (pair: number) => void }
 
-/** The least that a finger finds. */
+/** The minimum width of a touch target, in pixels. */
 const MIN_TOUCH_WIDTH = 24
 
-/** Lays flags and ribbons over the picture. `pairs` is read anew in each frame. */
+/** Creates the layer of flags and ribbons. `pairs` is called in each frame. */
 export function createComparisonLayer(
   under: LayerHost,
   pairs: () => readonly GroupComparison[],
@@ -80,7 +81,7 @@ function button(className: string, text: string, act: () => void): HTMLButtonEle
   element.className = className
   element.textContent = text
   element.addEventListener('click', act)
-  // What is pressed here is not pressed on the picture behind it.
+  // A press on the button must not reach the timeline behind it.
   element.addEventListener('pointerdown', (event) => event.stopPropagation())
   return element
 }
@@ -89,7 +90,7 @@ function setTitle(element: HTMLElement, text: string): void {
   if (element.title !== text) element.title = text
 }
 
-/** From the one answer to the other, as far as the view shows it; undefined where it does not. */
+/** The box from one result to the other, clipped to the view. Undefined if it is out of view. */
 function ribbonBox({ from, to }: Ribbon, { top, height }: Box, axis: Axis, edge: number) {
   const [start, end] = [axis.x(from), axis.x(to)]
   if (end < 0 || start > axis.width) return undefined
@@ -98,7 +99,7 @@ function ribbonBox({ from, to }: Ribbon, { top, height }: Box, axis: Axis, edge:
   return { x: edge + Math.min(left, axis.width - width), y: top, width, height }
 }
 
-/** Through both groups, below the names of the upper one. */
+/** The box of the line through both groups. It starts below the header of the upper group. */
 function lineBox({ groups, left }: Layout, index: number, x: number) {
   const pair = groups.slice(index, index + 2)
   const top = Math.min(...pair.map((group) => group.top)) + HEADER_HEIGHT

@@ -1,5 +1,5 @@
-// What is marked, over the picture: what lies outside it is pale, its ends can be dragged, and shift and a drag mark anew. Its
-// elements come from the page.
+// The layer for the marked time range. It dims everything outside the range. Dragging an end resizes the range, and
+// Shift+drag marks a new one. The page provides the elements.
 
 import { assert } from '../../core/assert.ts'
 import { rangeBetween } from '../../core/range.ts'
@@ -15,7 +15,10 @@ const PART_NAMES = ['before', 'after', 'start', 'end'] as const
 type Parts = Readonly<Record<(typeof PART_NAMES)[number], HTMLElement>>
 
 export type BrushOptions = {
-  /** Holds an element for each part, by its class: `marked-before`. It stands in the picture as long as the layer lies there. */
+  /**
+   * Contains one element per part, found by a class such as `marked-before`. It is attached to the timeline while the
+   * layer exists.
+   */
   readonly host: HTMLElement
   readonly live: ViewStateSource
   readonly until: () => number
@@ -23,10 +26,10 @@ export type BrushOptions = {
   readonly onMark: (marked: View | undefined) => void
 }
 
-/** The width of the tab that an end is held by. It stands outside of what is marked, inside where the picture ends. */
+/** The width of the handle at each end. A handle is outside the range, or inside it at the edge of the timeline. */
 const HANDLE_WIDTH = 24
 
-/** The layer of what is marked. */
+/** Returns a factory for the layer of the marked range. */
 export const brushLayer =
   (brushing: BrushOptions): LayerFactory =>
   (under) =>
@@ -63,14 +66,14 @@ class BrushLayer implements Layer {
     return event.shiftKey ? this.dragFrom(this.timeline.axis().at(point.x)) : undefined
   }
 
-  /** Marks from an instant that stays to where the pointer is. */
+  /** Marks the range from the fixed instant `stays` to the pointer. */
   private dragFrom(stays: number): DragHandler {
     const { live, onMark, until } = this.options
     const { marked } = live.get()
     return {
       cursor: 'ew-resize',
       move: ({ x }) => onMark(rangeBetween(stays, this.timeline.axis().at(x), until())),
-      // Its keys are at hand now: arrows move the end.
+      // Focus the end handle, so that the arrow keys move it.
       end: () => this.parts.end.focus({ preventScroll: true }),
       cancel: () => {
         if (live.get().marked !== marked) onMark(marked)
@@ -102,7 +105,7 @@ class BrushLayer implements Layer {
     parts.end.classList.toggle('inside', endInside)
   }
 
-  /** Its tabs stand on the axis. */
+  /** The handles cover parts of the axis. */
   covers(axis: Axis, layout: Layout): readonly CoveredRange[] {
     const { marked } = this.options.live.get()
     if (!marked) return []
@@ -118,7 +121,10 @@ class BrushLayer implements Layer {
   }
 }
 
-/** Where what is marked begins and ends in the plot, and whether the tab of an end must stand inside, as there is no room outside. */
+/**
+ * The ends of the marked range in plot pixels, and whether each handle must go inside because there is no space
+ * outside.
+ */
 function endsOf(marked: View, axis: Axis, { left }: Layout) {
   const inside = (at: number) => Math.min(Math.max(Math.round(axis.x(at)), 0), axis.width)
   const [from, to] = [inside(marked.from), inside(marked.to)]

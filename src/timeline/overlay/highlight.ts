@@ -1,5 +1,5 @@
-// What is pointed at and what is selected: their outlines, and the one tooltip. It shows what is hovered, else what is selected while
-// the playhead has the focus or since its mark was clicked, until Escape.
+// The outlines of the hovered and the selected mark, and the tooltip. The tooltip shows the hovered mark. Otherwise it
+// shows the selected mark if it was clicked or the playhead has the focus, until the user presses Escape.
 
 import type { LaneGroup } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
@@ -12,14 +12,14 @@ import { type Placement, placeElement, placeTooltip, renderTooltip, type Tooltip
 
 export type SelectedRow = { readonly group: number; readonly row: number }
 
-/** What there is to point at. */
+/** The content that can be hovered and selected. */
 export type SelectableContent = {
   readonly groups: readonly LaneGroup[]
   readonly layout: Layout
-  /** Find marks that few runs have, once they are here. */
+  /** Returns the tooltip of an event. */
 
   readonly tooltip: (group: number, row: number) => TooltipContent
-  /** Leads from a kept tooltip to the reasons, where they are out of sight; the same function each time. */
+  /** Goes from a pinned tooltip to the explanation when that is out of view. It must be the same function each time. */
   readonly onWhy?: (() => void) | undefined
 }
 
@@ -30,11 +30,11 @@ type CachedSelection = {
   readonly spot: MarkRef | undefined
 }
 
-/** Half of the outline around a dot. */
+/** Half the size of the outline around a dot. */
 const DOT_OUTLINE_RADIUS = 8
-/** The least outline around a message, which slants. */
+/** The minimum width of the outline around a slanted message. */
 const MIN_MESSAGE_WIDTH = 9
-/** From an arrow between lanes to its outline. */
+/** The padding between an arrow and its outline. */
 const ARROW_PADDING = 4
 
 export class MarkHighlighter {
@@ -48,15 +48,18 @@ export class MarkHighlighter {
     this.parts = parts
   }
 
-  /** The pointer is over a point of the plot, or has left. */
+  /** Sets the pointer position in the plot. Undefined means that the pointer has left. */
   hover(point: Point | undefined): void {
     this.pointer = point
   }
 
-  /** The mark at a point; a click on one keeps its tooltip, a click on none takes the tooltip away. */
+  /**
+   * Handles a click and returns the clicked mark. A click on a mark pins its tooltip. A click elsewhere hides the
+   * tooltip.
+   */
   click(picture: SelectableContent, axis: Axis, point: Point): MarkRef | undefined {
     const spot = markAt(picture, axis, point)
-    // Several lanes may lead to one row: the mark that was pressed is the one that is meant.
+    // Marks in several lanes can link to the same event, so remember which one was clicked.
     if (spot) this.found = { selected: spot, groups: picture.groups, spot }
     this.parts.slider.focus({ preventScroll: true })
     this.pinned = spot !== undefined
@@ -64,7 +67,7 @@ export class MarkHighlighter {
     return spot
   }
 
-  /** Takes the tooltip away; false where there was none. */
+  /** Hides the tooltip. Returns false if it was already hidden. */
   dismiss(): boolean {
     if (this.parts.tip.hidden) return false
     this.pinned = false
@@ -73,14 +76,14 @@ export class MarkHighlighter {
     return true
   }
 
-  /** Gives the focus to the playhead without its tooltip. */
+  /** Focuses the playhead without showing the tooltip. */
   focusPlayhead(): void {
     this.pinned = false
     this.dismissed = true
     this.parts.slider.focus({ preventScroll: true })
   }
 
-  /** Puts outlines and tooltip where the axis has them now. */
+  /** Positions the outlines and the tooltip for the current axis. */
   show(picture: SelectableContent, axis: Axis, selected: SelectedRow | undefined): void {
     const { parts, pointer } = this
     const hovered = pointer && markAt(picture, axis, pointer)
@@ -101,7 +104,7 @@ export class MarkHighlighter {
     return !this.dismissed && (this.pinned || this.parts.slider === document.activeElement)
   }
 
-  /** Looked up once a selection and run. A new selection brings the tooltip back. */
+  /** The selected mark, cached per selection and run. A new selection shows a dismissed tooltip again. */
   private selectedMark(groups: readonly LaneGroup[], selected: SelectedRow): MarkRef | undefined {
     const { found } = this
     const isSame = found?.selected.group === selected.group && found.selected.row === selected.row
@@ -132,7 +135,7 @@ function markAt({ groups, layout }: SelectableContent, axis: Axis, { x, y }: Poi
 
 type Box = Required<Placement>
 
-/** Around the head of an arrow. */
+/** The outline around an arrowhead. */
 const headBox = (x: number, y: number): Box => ({
   x: x - DOT_OUTLINE_RADIUS,
   y: y - DOT_OUTLINE_RADIUS,
@@ -140,7 +143,7 @@ const headBox = (x: number, y: number): Box => ({
   height: 2 * DOT_OUTLINE_RADIUS,
 })
 
-/** The outline of a mark in pixels of the body, undefined where the view does not show it. */
+/** The outline of a mark, in pixels relative to the timeline body. Undefined if the mark is out of view. */
 function outlineOf(
   { groups, layout }: SelectableContent,
   { group, lane, track, index, head }: MarkRef,

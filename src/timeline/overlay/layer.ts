@@ -1,4 +1,4 @@
-// A layer over the picture: it may take a pointer for itself and has elements of its own. It can come later than the picture does.
+// A layer over the timeline has its own elements and can handle drags. It can be added after the timeline is mounted.
 
 import type { LaneGroup } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
@@ -7,32 +7,41 @@ import type { DragHandler, Point } from '../gestures.ts'
 import type { Layout } from '../layout.ts'
 import type { MarkRef } from '../marks/nearMarks.ts'
 
-/** The picture that a layer lies on. */
+/** The interface that the timeline provides to a layer. */
 export type LayerHost = {
   readonly root: HTMLElement
-  /** What holds the lanes: its origin is the top of the first group and the left edge of their names. */
+  /**
+   * The element that contains the lanes. Its origin is at the top of the first group and the left edge of the lane
+   * names.
+   */
   readonly body: HTMLElement
   readonly axis: () => Axis
   readonly layout: () => Layout
   readonly groups: () => readonly LaneGroup[]
-  /** In pixels of the plot. */
+  /** The position of an event in plot pixels. */
   readonly point: (event: MouseEvent) => Point
-  /** Gives the focus to the playhead, whose tooltip waits for the next selection: it could cover what the focus comes from. */
+  /**
+   * Focuses the playhead. The tooltip stays hidden until the next selection, because it could cover the element that
+   * had the focus.
+   */
   readonly toPlayhead: () => void
-  /** Asks for a frame: `place` is called in it. */
+  /** Requests a frame, in which `place` is called. */
   readonly redraw: () => void
 }
 
 export type Layer = {
-  /** What is pressed and wants to be dragged in place of the view. Until it is let go, the axis is stretched as it was. */
+  /**
+   * Returns a handler if the layer has something to drag at the point. The folds of the axis do not change until the
+   * drag ends.
+   */
   readonly grab: (point: Point, event: PointerEvent) => DragHandler | undefined
-  /** A press and release on one spot, after the picture has taken it; the mark there, if one is. */
+  /** Called after the timeline has handled a click. `spot` is the clicked mark, if any. */
   readonly clicked?: (point: Point, spot: MarkRef | undefined) => void
-  /** The stretches of the axis that its elements cover, in pixels of the plot: no label stands there. */
+  /** The ranges of the axis that the layer's elements cover, in plot pixels. No axis label is placed there. */
   readonly covers?: (axis: Axis, layout: Layout) => readonly CoveredRange[]
-  /** While it answers true, the axis is plain: no fold lies between two places of the picture. */
+  /** While this returns true, the axis is linear and has no folds. */
   readonly straightens?: () => boolean
-  /** Puts its elements where the axis has them now: once a frame. */
+  /** Positions the layer's elements for the current axis. Called once per frame. */
   readonly place: (axis: Axis, layout: Layout) => void
   readonly leave: () => void
 }

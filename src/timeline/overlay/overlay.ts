@@ -1,12 +1,12 @@
-// What lies over the canvas as elements: the labels of the axis, outlines, and the tooltip. They are placed by hand each frame, without
-// React, and written only where something changed.
+// The DOM elements over the canvas: axis labels, outlines and the tooltip. They are positioned in each frame without
+// React. Their content is updated only when it changes.
 
 import type { AxisLabels } from '../axis/ticks.ts'
 
-/** Where an element goes, from the left edge and the top of what holds it. */
+/** The position of an element relative to the top left corner of its container. */
 export type Placement = { x: number; y?: number; width?: number; height?: number }
 
-/** Shows and moves an element, or hides it. */
+/** Shows and positions an element, or hides it if `box` is undefined. */
 export function placeElement(element: HTMLElement, box: Placement | undefined): void {
   element.hidden = !box
   if (!box) return
@@ -16,7 +16,7 @@ export function placeElement(element: HTMLElement, box: Placement | undefined): 
   if (box.height !== undefined) style.height = `${box.height}px`
 }
 
-/** Writes the axis: a strip for each fold, then a label for each tick that has room for one. Elements are used again. */
+/** Renders the axis: a strip for each fold, then the fold and tick labels. Existing elements are reused. */
 export function renderAxis(strip: HTMLElement, { ticks, cuts }: AxisLabels): void {
   let used = 0
   const next = (kind: string, text: string): HTMLElement => {
@@ -36,10 +36,10 @@ function placeText(element: HTMLElement, x: number): void {
   placeElement(element, { x })
 }
 
-/** What a tooltip says of a row: a title and some lines, such as the instant and what has passed since the fault. */
+/** The tooltip of an event: a title and a few lines, such as the time of the event and the time since the fault. */
 export type TooltipContent = { readonly title: string; readonly lines: readonly string[] }
 
-/** Fills the tooltip. `onWhy`: with a button that leads to the reasons. */
+/** Fills the tooltip. If `onWhy` is given, adds a button that goes to the explanation. */
 export function renderTooltip(element: HTMLElement, { title, lines }: TooltipContent, onWhy?: () => void): void {
   const text = [title, ...lines, onWhy ? WHY : ''].join('\n')
   if (element.dataset.text === text) return
@@ -62,10 +62,10 @@ function whyButton(onWhy: () => void): HTMLElement {
   return button
 }
 
-/** From a mark to its tooltip, and from a tooltip to the edge of the window. */
+/** The gap between a mark and its tooltip, and between the tooltip and the edge of the window. */
 const GAP = 8
 
-/** A place in the window that tooltips keep clear of. */
+/** An area of the window that tooltips must not cover. */
 export type AvoidedArea = {
   readonly left: number
   readonly right: number
@@ -74,8 +74,8 @@ export type AvoidedArea = {
 }
 
 /**
- * Puts a tooltip under a mark, or above it where the window ends; never over the mark, never outside, never over what is kept. Window
- * coordinates.
+ * Places a tooltip below a mark, or above it if there is no space below. The tooltip stays in the window and covers
+ * neither the mark nor `kept`. All coordinates are relative to the window.
  */
 export function placeTooltip(
   element: HTMLElement,
@@ -91,7 +91,7 @@ export function placeTooltip(
 
 const isBeside = ({ left, right }: AvoidedArea, from: number, to: number): boolean => to <= left || from >= right
 
-/** The top of a tooltip: under the mark or above it, else under or above both the mark and what is kept. */
+/** The top of a tooltip. It tries below the mark, above the mark, then below or above both the mark and `kept`. */
 export function tooltipTop(
   { top, bottom }: { readonly top: number; readonly bottom: number },
   height: number,

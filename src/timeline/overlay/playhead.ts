@@ -1,4 +1,4 @@
-// The playhead: a line over all lanes with its instant in a badge, and for those who hear the page a slider that speaks.
+// The playhead: a line across all lanes, a badge that shows its time, and a slider for screen readers.
 
 import type { Axis } from '../axis/axis.ts'
 import { axisUnitOf, type CoveredRange, formatTimestamp } from '../axis/ticks.ts'
@@ -6,16 +6,16 @@ import { placeElement } from './overlay.ts'
 
 type Parts = Readonly<Record<'cursor' | 'grip' | 'slider' | 'badge', HTMLElement>>
 
-/** What the playhead says and where the plot begins. */
+/** The inputs for the playhead's text, and the left edge of the plot. */
 export type PlayheadOptions = {
   readonly until: number
   readonly left: number
   readonly spoken: (at: number) => string
-  /** Its instants are steps. */
+  /** Whether the axis counts steps instead of time. */
   readonly byStep: boolean
 }
 
-/** From the badge to the edge of the picture. */
+/** The margin between the badge and the edge of the timeline. */
 const EDGE = 2
 
 export class Playhead {
@@ -26,7 +26,10 @@ export class Playhead {
     this.parts = parts
   }
 
-  /** Stands at an instant; at the edge and pale where the view does not show it. The answer: what its badge covers of the axis. */
+  /**
+   * Moves the playhead to an instant. If the instant is out of view, the playhead is dimmed and stays at the edge.
+   * Returns the range of the axis that the badge covers.
+   */
   show(at: number, axis: Axis, { until, left, spoken, byStep }: PlayheadOptions): CoveredRange {
     const { cursor, grip, slider } = this.parts
     const x = axis.x(at)
@@ -35,7 +38,7 @@ export class Playhead {
       part.classList.toggle('away', x < -0.5 || x > axis.width + 0.5)
       placeElement(part, { x: left + shown })
     }
-    // Where the room of the last step ends, it is that step still.
+    // The end of the run still belongs to the last step.
     this.setBadgeText(formatTimestamp(byStep ? Math.min(at, until - 1) : at, axisUnitOf(axis, byStep)))
     const middle = this.keepBadgeInside(left + shown, left + axis.width) - left
     slider.setAttribute('aria-valuemin', '0')
@@ -50,11 +53,11 @@ export class Playhead {
     const before = badge.textContent
     if (before === text) return
     badge.textContent = text
-    // All its letters are equally wide: it is measured only when their number changes.
+    // All characters have the same width, so measure only when the length changes.
     if (before?.length !== text.length) this.badgeWidth = badge.offsetWidth
   }
 
-  /** The badge stands on the axis with its middle at the line, but stays within the picture. Answers where that is. */
+  /** Centers the badge on the line but keeps it within the timeline. Returns the x position of its center. */
   private keepBadgeInside(x: number, right: number): number {
     const half = this.badgeWidth / 2
     const shift = Math.min(Math.max(x, half + EDGE), right - half + EDGE) - x

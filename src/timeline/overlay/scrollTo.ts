@@ -1,4 +1,5 @@
-// The lanes scroll to what is chosen elsewhere: to its whole group where that has room, else to as much above the mark as has.
+// Scrolls the lanes to an event that was selected in another panel. It shows the whole group if that fits, or else as
+// much above the mark as fits.
 
 import type { LaneGroup } from '../../core/lanes/lane.ts'
 import { markOfRow } from '../hitTest.ts'
@@ -6,12 +7,13 @@ import { type Box, HEADER_HEIGHT, type Layout } from '../layout.ts'
 import { arrowPathOf } from '../marks/arrowPath.ts'
 import type { SelectedRow } from './highlight.ts'
 
-/** Between a mark and the edge that it came in over. */
+/** The margin between a mark and the edge of the visible area. */
 const SCROLL_MARGIN = 10
 
 /**
- * How far down the picture has to be scrolled so that a row's mark is seen between two heights of it, undefined: it is seen already. A row
- * without a mark has its group's header. `opens`: as much of its group as has room is to be seen, not the mark alone.
+ * The scroll offset that brings the mark of an event into view, or undefined if it is already within `seen`. For an
+ * event without a mark, it scrolls to the group's header. With `opens`, as much of the group as fits must be visible,
+ * not only the mark.
  */
 export function scrollOffsetFor(
   groups: readonly LaneGroup[],
@@ -26,13 +28,13 @@ export function scrollOffsetFor(
   const bottom = mark.top + mark.height
   const sought = (opens && around.at(-1)) || mark
   if (sought.top >= seen.from && sought.top + sought.height <= seen.to) return undefined
-  // Of what is higher than the window, a part is seen or not.
+  // A mark that is taller than the visible area counts as visible if any part of it is.
   if (!opens && mark.height > room && mark.top < seen.to && bottom > seen.from) return undefined
   const fits = [...around].reverse().find(({ top }) => bottom + SCROLL_MARGIN - top <= room)
   return fits ? fits.top : mark.top - SCROLL_MARGIN
 }
 
-/** A row's mark, its lane and its group, without the group's header, which stays above its lanes. */
+/** The boxes of an event's mark, lane and group. The group's box excludes the sticky header. */
 function boxesOf(groups: readonly LaneGroup[], layout: Layout, { group, row }: SelectedRow): Box[] {
   const box = layout.groups[group]
   if (!box) return []

@@ -20,12 +20,12 @@ beforeEach(() => {
 })
 
 const knobs = (variant: number) => asked().variants[variant]?.knobs
-// The dialog is open in a browser only.
+// The dialog opens only in a real browser.
 const choice = (name: string) => screen.getByRole('combobox', { name, hidden: true })
 const button = (name: string) => screen.getByRole('button', { name, hidden: true })
 const rows = () => screen.getAllByRole('rowheader', { hidden: true })
 
-/** The rules that are listed, as they are worded. */
+/** The texts of the listed switches. */
 const texts = () => rows().map(({ textContent }) => textContent)
 const wordsOf = (name: SwitchName) => {
   const { label } = switchNamed(name)
@@ -131,7 +131,7 @@ describe('in the lab of records', () => {
     expect(select).toHaveClass('changed')
     expect(screen.getByText(/^Kafka 3.9: delivery timeout/)).toBeInTheDocument()
     expect(shown().scenario).toBe(asked())
-    // Nothing ends the record any more that delivery.timeout.ms ended.
+    // The record that delivery.timeout.ms expired now never completes.
     expect(ended()).toBeUndefined()
     await user.click(button('Reset When a batch is too old of variant B'))
     expect(knobs(1)).toBeUndefined()

@@ -92,7 +92,7 @@ test('a start beyond the end is complained of, and the end stays', async () => {
   expect(faults()[0]?.until).toBe(5000)
 })
 
-/** The lab on a question of these faults, with two variants and one broker of two addresses. */
+/** Opens a scenario with these faults, 2 variants, and a broker that has 2 addresses. */
 function openWith(...faults: readonly Fault[]): void {
   cleanup()
   const { scenario } = defaultPreset

@@ -167,7 +167,7 @@ test('a run that takes long is said to be under way, until it is there', () => {
   act(() => edit((scenario) => setWorld(scenario, { latency: 7 })))
   act(() => void vi.advanceTimersByTime(1000))
   quiet()
-  // The worker has not answered the newest edit yet.
+  // The worker has not replied to the latest edit yet.
   act(() => setAppState((now) => ({ asked: now.asked + 1 })))
   act(() => void vi.advanceTimersByTime(300))
   quiet()

@@ -70,7 +70,7 @@ test('a value is set in all variants by one click and taken back by one step', a
   expect(field).toHaveFocus()
   act(() => undo())
   expect([producer(0), producer(1)]).toEqual([{ 'max.block.ms': 7000 }, undefined])
-  // In a release that does not have the setting, nothing is kept for later.
+  // No value is stored for a release that lacks the setting.
   await retype(setup(), '3000')
   expect(screen.queryByRole('button', { name: /^Set .* in all/ })).toBeNull()
 })

@@ -1,4 +1,4 @@
-// What neighbours differ in: the list's filter and marks, the way to their first difference, and two in one group of lanes.
+// Comparing adjacent variants: the event list's filter and marks, jumping to the first difference, and the overlay.
 
 import { act, render, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
@@ -127,7 +127,7 @@ test('again it goes to the first difference of the next pair, and past pairs tha
   expect(visited).toEqual([1, 3, 1])
 })
 
-/** A run of so many instants at which metadata is wanted; at the last of them two of them differ. */
+/** A run that requests metadata at `instants` instants. Two such runs differ only in `last`, at the last instant. */
 function longRun(instants: number, last: Word): Trace {
   const writer = new TraceWriter('client', [{ kind: 'client', name: 'client' }])
   for (let at = 0; at < instants; at++) {

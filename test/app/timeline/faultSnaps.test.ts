@@ -1,4 +1,4 @@
-// What a fault's edge can snap to, and in which words.
+// The snap targets for a fault's edge, and their labels.
 
 import { expect, test } from 'vitest'
 import { snapTargetsOf } from '../../../src/app/timeline/faultSnaps.ts'
@@ -15,7 +15,7 @@ const question: Scenario = {
   },
 }
 
-/** What lies near an instant, each word once. */
+/** The distinct labels of the snap targets near an instant. */
 function near(at: number, besides?: number): string[] {
   openLab(question)
   const found = snapTargetsOf(shown(), asked(), besides)(at - 1, at + 1)

@@ -1,10 +1,10 @@
-// Where the playhead should stand while it plays in a view of a part of the run.
+// The position of the playhead during playback in a zoomed view.
 
 import { afterEach, expect, test, vi } from 'vitest'
 import { playheadFraction } from '../../../src/app/timeline/cursor/followPlayhead.ts'
 import { axisLayoutOf, axisOf } from '../../../src/timeline/axis/axis.ts'
 
-/** A pixel is a millisecond. */
+/** 1 pixel is 1 ms. */
 const axis = axisOf(axisLayoutOf([], 10_000), { from: 1000, to: 2000 }, 1000)
 
 afterEach(() => vi.unstubAllGlobals())

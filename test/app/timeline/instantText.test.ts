@@ -1,4 +1,4 @@
-// How instants of a run are told.
+// Formatting the instants of a run.
 
 import { expect, test } from 'vitest'
 import {

@@ -1,4 +1,4 @@
-// A lane that stands for many batches: opened, turned over, closed.
+// Expanding, paging and collapsing a lane that summarizes many batches.
 
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
@@ -12,7 +12,7 @@ import type { Lane } from '../../../src/core/lanes/lane.ts'
 import { producerScenario, send } from '../../support/client/producer.ts'
 import { openLab, shown } from '../../support/page.ts'
 
-/** A hundred and twenty batches, one each 100 ms, to one partition. */
+/** 120 batches to one partition, one every 100 ms. */
 const many = producerScenario({ calls: [send(0, { count: 120, every: 100 })], until: 13_000 })
 
 const ids = () => visibleLaneGroups(appState())[0]?.lanes.map(({ id }) => id) ?? []
@@ -61,7 +61,7 @@ test('open, and turned over, it travels in the link; a visitor of another run se
   act(() => setAppState({ ...initialAppState, run: appState().run }, true))
   expect(batches()).toEqual([])
   await act(openInitialUrl)
-  // The script that opens lanes came with the lane.
+  // The code that expands lanes was loaded with the lane.
   expect(batches()[0]).toBe('batch 50')
   expect(screen.getByText('51–100')).toBeVisible()
   act(() => setAppState({ opened: { lane: 'partition 0', first: 9_000 } }))

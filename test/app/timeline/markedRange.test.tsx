@@ -1,4 +1,4 @@
-// Marking a stretch, looking into it, the way back out, and playing within it.
+// Marking a range, zooming in and out of it, and playback within it.
 
 import { act, fireEvent, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
@@ -43,7 +43,7 @@ const until = () => shown().scenario.until
 const axis = () => axisOf(axisLayoutOf([], until()), visibleRange(appState()), 1000)
 const layout = { narrow: false, left: 140, groups: [], ribbons: [], height: 100 }
 
-/** A picture that layers can join; `place` lets them do what they do in a frame. */
+/** A fake timeline that accepts layers. `place` runs their per-frame update. */
 function pictureOf(root: HTMLElement): TimelineHandle & { place: () => void } {
   const layers = new Set<Layer>()
   const under: LayerHost = {
@@ -271,7 +271,7 @@ test('the list can be limited to the mark, and says so', async () => {
   expect(count()).toBe(all)
 })
 
-/** Frames that come when they are told to, so many milliseconds after the one before. */
+/** Fakes animation frames. The returned function runs the next frame, `length` ms after the previous one. */
 function framesByHand(): (length: number) => void {
   let next: FrameRequestCallback | undefined
   let now = 0
@@ -354,7 +354,7 @@ test('with less motion wished for, the playhead goes from event to event', () =>
   expect(seen.size).toBeGreaterThan(2)
 })
 
-/** All instants of events in any variant until then. */
+/** The event times of all variants up to `at`. */
 function lossesUntil(at: number): number[] {
   const marks = shown().answers.flatMap(({ group }) => group.lanes.flatMap(({ tracks }) => tracks))
   return marks.flatMap(({ from, to }) => [...from, ...to]).filter((instant) => instant <= at)

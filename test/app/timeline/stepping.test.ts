@@ -1,4 +1,4 @@
-// From event to event: each once, in the order of the list, at its own instant.
+// Stepping visits each event once, in list order, at the event's time.
 
 import { beforeEach, describe, expect, test } from 'vitest'
 import { lineAt, lineOf, listEvents, noFilter } from '../../../src/app/events/eventList.ts'
@@ -15,7 +15,7 @@ beforeEach(() => {
   openLab()
 })
 
-/** The selected row, and what the page shows with it. */
+/** The selected event and the related page state. */
 function here() {
   const { variant, row } = selectedEvent(appState()) ?? { variant: -1, row: -1 }
   const trace = shown().answers[variant]?.trace
@@ -24,7 +24,7 @@ function here() {
   return { variant, row, at: timeOfRow(trace, row), kind: kindOf(trace, row), name, cursor: cursorTime(appState()) }
 }
 
-/** Steps until it stays. */
+/** Steps until the selection stops changing. */
 function walk(direction: 1 | -1, alongLane = false): ReturnType<typeof here>[] {
   const passed: ReturnType<typeof here>[] = []
   for (;;) {

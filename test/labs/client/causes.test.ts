@@ -1,4 +1,4 @@
-// The chain of causes, who owned a wait, and what was armed.
+// The chain of causes, what decided a wait, and which timers were running.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -19,7 +19,7 @@ import { presetScenario, run, traceOf } from '../../support/run.ts'
 
 const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
 
-/** The first row of a kind whose first word field, where it is asked for, is this one. */
+/** The first event of a kind. If `word` is given, the event's first word field must match it. */
 function rowOf(trace: Trace, what: number, word?: string): number {
   for (let row = 0; row < trace.rows; row++) {
     if (kindOf(trace, row) !== what) continue
@@ -381,10 +381,10 @@ describe('armed timers', () => {
   })
 })
 
-/** Where a chain may end: the visitor's fault, its end, the start of the run, its limit; a draw needs no cause. */
+/** The valid root causes: the start or end of a fault, the start of the run, a limit, or a random draw. */
 const bottoms = new Set([kind.FAULT, kind.HEALED, kind.RUN, kind.LIMIT, kind.DRAW])
 
-/** What is wrong with a row's sentence or chain. */
+/** The problems in an event's sentence or chain of causes. */
 function faultsOf(trace: Trace, row: number): string[] {
   const reasons = causeChainOf(trace, row)
   const rows = reasons.filter(({ link }) => link !== 'looked').map((reason) => reason.row)

@@ -1,4 +1,4 @@
-// Headlines, and the sentences that name their owners: read off a run, whatever was asked.
+// Headline figures and the sentences that say what decided them, derived from the run of any scenario.
 
 import { describe, expect, test } from 'vitest'
 import { type RichTextParts, toPlainText } from '../../../src/core/text/richText.ts'
@@ -303,7 +303,7 @@ describe('the gap names the owner of the difference', () => {
 })
 
 test('a run that stopped at its limit says nothing of a difference', () => {
-  // Refused in no time, and tried again in no time: all of it at one instant.
+  // Connections are refused and retried without delay, so everything happens at one instant.
   const spinning = { 'reconnect.backoff.ms': 0, 'reconnect.backoff.max.ms': 0, 'retry.backoff.ms': 0 }
   const faults = [fault(1, 'refuse')]
   const scenario = clientScenario(1, 150_000, [['2.6', spinning], ['2.7']], { latency: 0, faults })

@@ -1,4 +1,5 @@
-// What is said of the clients before the API versions exchange: CONNECTED for READY, waits without an end, a choice with its reason.
+// Sentences for clients that predate the API versions exchange: CONNECTED instead of READY, unbounded waits, and the
+// reason for a node choice.
 
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
@@ -26,7 +27,7 @@ const leads: Workload = { kind: 'leader', node: 0 }
 const leader = (until: number, ...variants: VariantSpec[]) =>
   clientScenario(2, until, variants, { faults: [fault(1, 'black hole')], workload: leads })
 
-/** The n-th row of a kind; of a change of state, to that state. */
+/** The n-th event of a kind. For state changes, `state` filters by the new state. */
 function rowOf(trace: Trace, what: number, nth = 0, state?: string): number {
   const found = Array.from({ length: trace.rows }, (_, row) => row).filter(
     (row) => kindOf(trace, row) === what && (state === undefined || words[fieldOf(trace, row, 1)] === state),

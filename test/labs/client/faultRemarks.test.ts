@@ -20,7 +20,7 @@ const fault = (kind: FaultKind, at: number, until?: number, more: Partial<Fault>
 /** Three brokers, a run of 150 s, two variants. */
 const withFaults = (faults: readonly Fault[]): Scenario => edit.setWorld(defaultPreset.scenario, { faults })
 
-/** `1: ...`, with faults counted as people do. */
+/** The remarks as `1: ...`, with faults numbered from 1. */
 const said = (scenario: Scenario): string[] =>
   clientFaultRemarks(scenario).map((each) => `${each.fault + 1}: ${each.says}`)
 

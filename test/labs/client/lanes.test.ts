@@ -1,4 +1,4 @@
-// What is drawn of a client's run: lanes, tracks, and which of the waits is whose.
+// The lanes and tracks of a client run, and what decides each wait.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -27,7 +27,7 @@ function laneOf(group: LaneGroup, id: string): Lane {
   return lane
 }
 
-/** The lines of a lane's tracks of one mark. */
+/** A lane's tracks of one mark type, as lines of text. */
 function marks(scenario: Scenario, id: string, mark: Mark, variant = 0): string[] {
   const lane = laneOf(lanesOf(traceOf(scenario, variant)), id)
   return lane.tracks.filter((track) => track.mark === mark).flatMap((track) => linesOf(lane, track))
@@ -122,7 +122,7 @@ describe('a connection', () => {
 })
 
 describe('a span leads to what ended it, and one that goes on to what began it', () => {
-  /** The kinds of row that the spans of broker 1 lead to, with their instants. */
+  /** The kinds and times of the events that broker 1's spans link to. */
   function leads(scenario: Scenario): string[] {
     const trace = traceOf(scenario)
     const lane = laneOf(lanesOf(trace), 'broker 1')
@@ -227,7 +227,7 @@ describe('the poll loop', () => {
 
 const ROWS = 3_000
 
-/** Checks a law on every lane of many runs. */
+/** Checks a property on every lane of many runs. */
 function always(law: (lane: Lane, until: number) => void): void {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {

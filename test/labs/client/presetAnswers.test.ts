@@ -1,4 +1,4 @@
-// Each preset's question is answered from its run; a changed setting changes the answer.
+// Each preset's explanation is computed from its run, so it changes with the settings.
 
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
@@ -23,7 +23,7 @@ function changed(id: string, key: string, value: number): Scenario {
   return { ...scenario, variants }
 }
 
-/** A question with one more setting of every controller. */
+/** A scenario with one more controller setting in each variant. */
 const setting = (scenario: Scenario, key: string, value: number): Scenario =>
   scenario.variants.reduce((all, _, variant) => setSetting(all, variant, key, value), scenario)
 

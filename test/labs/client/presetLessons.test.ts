@@ -1,5 +1,5 @@
-// What makes each preset the lesson that it is. Where Kafka's own classes were recorded in the same situation, the numbers are those of
-// the recording, moved by what a preset has and that had not: 1 ms of latency each way, a select that returns 1 ms late, Linux 6.5.
+// Checks what each preset is meant to show. If Kafka's classes were recorded in the same situation, the numbers come
+// from the recording, adjusted for the preset's 1 ms one-way latency, its select that returns 1 ms late, and Linux 6.5.
 
 import { describe, expect, test } from 'vitest'
 import { connectionAttemptsIn } from '../../../src/labs/client/results/connectionAttempts.ts'
@@ -17,7 +17,7 @@ import * as edit from '../../../src/scenario/edit/edit.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { presetScenario as of, rowTexts, traceOf, tracesOf } from '../../support/run.ts'
 
-/** When the first metadata arrives in each variant, in ms; undefined: not within the run. */
+/** When the first metadata arrives in each variant, in ms. Undefined if it does not arrive during the run. */
 const firstMetadata = (scenario: Scenario) => tracesOf(scenario).map((trace) => headlineOf(trace, undefined))
 
 /** `0-10050 broker 1 setup timeout`: each attempt of a variant, and how it ended. */
@@ -146,7 +146,8 @@ describe('a stale connecting node (G7)', () => {
     const connects = scenario.variants.map((_, i) =>
       rowTexts(traceOf(scenario, i), [CONNECT]).map((row) => row.split(' ')[0]),
     )
-    // 2.4.0 and the draft go on at once; 2.6 and 2.7 count the lost attempt as a failed update, and wait for retry.backoff.ms.
+    // 2.4.0 and the draft continue immediately. 2.6 and 2.7 count the failed attempt as a failed update and wait for
+    // retry.backoff.ms.
     expect(connects).toEqual([
       ['0', '131000'],
       ['0', '131101'],
@@ -332,7 +333,7 @@ describe('a rolling restart', () => {
 
   test('nobody notices that a leader is cut off while nothing is sent to it, but for a kernel that probes soon', () => {
     expect(leader(2)).toEqual(['0- broker 1 ready'])
-    // Idle for 2 s since the answer at 4 ms, then three probes; the SYN at 16 055 is the first after the link is back.
+    // Idle for 2 s after the response at 4 ms, then 3 probes. The SYN at 16055 ms is the first after the link recovers.
     expect(leader(3)).toEqual(['0-9008 broker 1 ready', '9059- broker 1 ready'])
   })
 })

@@ -1,4 +1,4 @@
-// What holds for every scenario and every seed.
+// Properties that hold for every scenario and seed.
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -38,10 +38,10 @@ const DISCONNECTS: readonly number[] = [KERNEL_TIMEOUT, REFUSED, UNREACHABLE, DR
 
 const LAB = { lab: 'client' }
 
-/** Enough rows for a law, few enough for hundreds of runs. */
+/** Enough events to check a property, and few enough for hundreds of runs. */
 const ROWS = 3_000
 
-/** A fault of what crosses, while much does. */
+/** A network fault during heavy traffic. */
 const near = fc
   .record({
     at: fc.nat({ max: 20_000 }),
@@ -68,7 +68,7 @@ const near = fc
   })
   .map(({ lasts, ...fault }): Fault => withApplicableFields(LAB, { ...fault, until: fault.at + lasts, on: true }))
 
-/** Scenarios in which much crosses: near brokers, metadata that is asked for again and again, and a kernel that gives up. */
+/** Scenarios with heavy traffic: low latency, frequent metadata requests, and a kernel that times out. */
 const crowded = fc
   .record({
     of: anyClientScenario,
@@ -88,7 +88,7 @@ const crowded = fc
     }
   })
 
-/** Checks a law on the trace of every variant of many scenarios. */
+/** Checks a property on the trace of every variant of many scenarios. */
 function always(law: (trace: Trace, world: ClientWorld) => void, of = anyClientScenario): void {
   fc.assert(
     fc.property(of, (scenario) => {
@@ -128,7 +128,7 @@ test('a run done in slices is the run done at once', () => {
 })
 
 test('time never runs backwards, and no effect comes before its cause', () => {
-  // An expect a row would take most of the time.
+  // Calling expect for each event would take most of the test's time.
   const isBroken = (trace: Trace, row: number): boolean =>
     (row > 0 && timeOfRow(trace, row) < timeOfRow(trace, row - 1)) ||
     !(causeOf(trace, row) < row) ||
@@ -177,18 +177,18 @@ test('a select returns when it said, or earlier; a consumer may sleep out a back
   })
 })
 
-/** What a law may know of a connection's socket while it goes through the rows. */
+/** The socket state that a property can use while iterating over events. */
 type Socket = {
   isOpen: boolean
   tcpUp: boolean
   syns: number
-  /** By half and correlation id: sent, lost, or at the other end. */
+  /** The state of each request and response, by direction and correlation id. */
   readonly halves: Map<string, 'sent' | 'lost' | 'arrived'>
 }
 
 const freshSocket = (): Socket => ({ isOpen: true, tcpUp: false, syns: 0, halves: new Map() })
 
-/** Goes through the rows of all sockets, and tells a law of each before it is taken in. */
+/** Calls `law` for each socket event, before applying the event to the socket state. */
 function socketRows(trace: Trace, law: (socket: Socket, what: number, row: number) => void): void {
   const sockets = new Map<number, Socket>()
   const half = (row: number, field: number) => (fieldOf(trace, row, field) === word('request') ? 'request' : 'answer')
@@ -210,7 +210,7 @@ function socketRows(trace: Trace, law: (socket: Socket, what: number, row: numbe
   }
 }
 
-/** Checks a law where much crosses. */
+/** Checks a property on scenarios with heavy traffic. */
 const onWire = (law: (trace: Trace, world: ClientWorld) => void): void => always(law, crowded)
 
 const wire = [CONNECTED, SEND, REACHED, LOST, RETRANSMIT, RECEIVE]

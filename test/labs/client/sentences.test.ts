@@ -1,4 +1,4 @@
-// What each row of a run says of itself.
+// The sentence for each event of a run.
 
 import { describe, expect, test } from 'vitest'
 import { clientFaultKinds } from '../../../src/labs/client/scenario/types.ts'
@@ -13,7 +13,7 @@ const sentences = (scenario: Scenario): string[] => {
   return Array.from({ length: trace.rows }, (_, row) => sentence(trace, row).replace(/\u202f/g, ' '))
 }
 
-/** One broker that is asked for metadata by 3.9, and what goes wrong with it. */
+/** A 3.9 client requests metadata from one broker that has this fault. */
 const meets = (each: Fault, until = 20_000): Scenario =>
   clientScenario(1, until, [['3.9', { 'request.timeout.ms': 5_000 }]], { faults: [each] })
 

@@ -1,4 +1,4 @@
-// The reasons of a raft node's rows in the presets: what counts, what was lost, and what did not help.
+// The causes of raft events in the presets: what mattered, what was lost, and what did not help.
 
 import { expect, it } from 'vitest'
 import { kindOf, timeOfRow } from '../../../src/core/trace/trace.ts'
@@ -8,7 +8,7 @@ import { ROLE, SENT, SPIN } from '../../../src/labs/quorum/trace/events.ts'
 import { causeTexts, roleChangeRow, runPreset, type VariantRun, variantRun } from '../../support/quorum/run.ts'
 import { sentence } from '../../support/results.ts'
 
-/** The first row of a kind. */
+/** The first event of a kind. */
 function first({ trace }: VariantRun, kind: number): number {
   let row = 0
   while (row < trace.rows && kindOf(trace, row) !== kind) row++

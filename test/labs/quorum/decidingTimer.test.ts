@@ -1,4 +1,4 @@
-// Who decided when something happened to a raft node: the timer that ended, however many messages before.
+// Finding the timer that decided when a raft event happened, even if it expired several messages earlier.
 
 import { expect, it } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
@@ -7,7 +7,7 @@ import { MISSED, SPIN } from '../../../src/labs/quorum/trace/events.ts'
 import { roleChangeRow, runPreset, variantRun } from '../../support/quorum/run.ts'
 import { decidedBy } from '../../support/results.ts'
 
-/** Who decided at a row of a preset's variant: `owner; lead; key = value; says`. */
+/** What decided an event in a preset's variant, as `owner; lead; key = value; says`. */
 function decided(
   link: string,
   letter: 'A' | 'B' | 'C' | 'D',

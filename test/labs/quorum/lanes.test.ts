@@ -1,4 +1,4 @@
-// What is drawn of a quorum's run: who leads, and of each node its roles, its timers, what it has parked and what it sends.
+// The lanes of a quorum run: the leader, and each node's roles, timers, waiting Fetches and sent messages.
 
 import { describe, expect, test } from 'vitest'
 import { type Lane, type LaneGroup, laneBuffers, type Mark, type Track, tones } from '../../../src/core/lanes/lane.ts'
@@ -25,7 +25,7 @@ function drawn(scenario: Scenario, variant = 0): Drawn {
   return { trace, world: order.quorum, group: buildLanes(quorumLanes(trace, order.quorum, judged)) }
 }
 
-/** A preset's question in another world, or its own, for one release. */
+/** A preset's scenario for one release, with optional changes to its world. */
 function asked(preset: string, kafka: string, change: Partial<World> = {}, until?: number): Scenario {
   const scenario = presetScenario(preset)
   return {
@@ -131,7 +131,7 @@ describe('one lost answer at the defaults of 3.9.0', () => {
 })
 
 test('of two leaders at once the one of the later epoch stands above', () => {
-  // n2's voice does not reach n1, so that n3, which hears both, elects n2 while n1 goes on.
+  // n2's messages do not reach n1. n3 receives from both and elects n2, while n1 continues as leader.
   const { group } = drawn(presetScenario('one-way-cuts'), 2)
   const under = marks(group, 'leader', 'span', true)
   expect(marks(group, 'leader', 'span')).toContain('2020-5030 leads n2 · epoch 2')

@@ -1,4 +1,4 @@
-// What is said of a run that elects for hours is found without looking at all of it again for each election, or each move of the cursor.
+// A run with hours of elections is analyzed without rescanning the trace for each election or cursor move.
 
 import { expect, test } from 'vitest'
 import { instant, ms } from '../../../src/core/time.ts'
@@ -11,7 +11,7 @@ import type { QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import { cut, worldWithVoters } from '../../support/quorum/worlds.ts'
 import { run } from '../../support/run.ts'
 
-/** A quorum whose fetch timers run out at once, again and again. */
+/** A quorum whose fetch timers always expire immediately. */
 function restless(voters: number, change: Partial<QuorumWorld> = {}): QuorumWorld {
   const { config, ...plainly } = worldWithVoters(voters)
   return {

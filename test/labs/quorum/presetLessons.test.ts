@@ -1,5 +1,5 @@
-// What makes each preset about a quorum the lesson that it is: who leads in the end, how many epochs were burnt, how close it was. The
-// numbers are those of kraft.md's scenarios, whose G stands beside each preset.
+// Checks what each quorum preset is meant to show: the final leader, the number of skipped epochs, and the margin. The
+// numbers come from the golden scenarios of the KRaft specification (kraft.md). Each preset lists its G number.
 
 import { describe, expect, test } from 'vitest'
 import { quorumPresets } from '../../../src/labs/quorum/presets.ts'
@@ -26,7 +26,7 @@ const REQUEST = 'controller.quorum.request.timeout.ms'
 const inAll = (scenario: Scenario, key: string, value: number): Scenario =>
   scenario.variants.reduce((edited, _, variant) => edit.setSetting(edited, variant, key, value), scenario)
 
-/** `n2 leads epoch 2, margin 1480`: who leads at the end of each variant, and the tightest moment. */
+/** The final leader and the smallest margin of each variant, such as `n2 leads epoch 2, margin 1480`. */
 const outcomes = (scenario: Scenario): string[] =>
   tracesOf(scenario).map((trace) => {
     const leaders = finalRoles(trace).filter((end) => end.includes('Leader'))
@@ -36,7 +36,7 @@ const outcomes = (scenario: Scenario): string[] =>
 
 const burnt = (scenario: Scenario): number[] => tracesOf(scenario).map(highestEpoch)
 
-/** When each leader after the first came, by variant. */
+/** When each leader after the first was elected, by variant. */
 const came = (scenario: Scenario): string[][] => tracesOf(scenario).map((trace) => roleChanges(trace, 'Leader'))
 
 test('every preset is a lesson here', () => {

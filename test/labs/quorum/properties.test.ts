@@ -1,4 +1,4 @@
-// What holds of whatever is said of a quorum, for any world and any dice.
+// Properties of quorum results that hold for every world and seed.
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -58,7 +58,7 @@ const events = (voters: number): fc.Arbitrary<NodeEvent[]> =>
       ]
     })
 
-/** Small quorums in which much goes wrong. */
+/** Small quorums with many faults. */
 const worlds: fc.Arbitrary<QuorumWorld> = fc.integer({ min: 1, max: 5 }).chain((voters) =>
   fc
     .record({
@@ -134,7 +134,7 @@ test('the times without a leader and with several lie inside the run, and apart'
       expect(to).toBeGreaterThan(from)
       expect(to).toBeLessThanOrEqual(trace.until)
     }
-    // Who leads nobody works for nobody: the time without a working leader holds that without any.
+    // The time without a working leader includes the time without any leader.
     const idle = withoutWorkingLeader(trace, world)
     for (const { from, to } of none) expect(idle.some((each) => each.from <= from && to <= each.to)).toBe(true)
     expect(leaderlessTime(trace, world)).toBeGreaterThanOrEqual(totalDuration(none))
@@ -142,7 +142,7 @@ test('the times without a leader and with several lie inside the run, and apart'
   })
 })
 
-/** No gap shows through a sentence. */
+/** Whether a sentence is complete, with no missing values. */
 const isWhole = (text: string): boolean =>
   text.length > 1 && !/undefined|NaN|Infinity|\bnode -?\d|\s{2}|\s\./.test(text)
 

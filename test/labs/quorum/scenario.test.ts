@@ -135,7 +135,7 @@ describe('odd numbers run, and end', () => {
   const inAll = (scenario: Scenario, key: string, value: number): Scenario =>
     scenario.variants.reduce((edited, _, variant) => edit.setSetting(edited, variant, key, value), scenario)
 
-  /** A question of four eras. */
+  /** A scenario with variants from 4 generations of KRaft behavior. */
   const every: Scenario = {
     ...start,
     variants: ['3.7', '3.9.1', '4.1', '4.4'].map((kafka) => ({ name: kafka, kafka, config: {} })),

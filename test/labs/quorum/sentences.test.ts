@@ -12,7 +12,7 @@ import { sentence } from '../../support/results.ts'
 /** A sentence with ordinary spaces. */
 const plainly = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, ' ')
 
-/** The sentence of the last row that a story tells. */
+/** The sentence for the last event of a story. */
 function said(tell: (story: QuorumTraceBuilder) => number): string {
   const story = new QuorumTraceBuilder(3)
   const row = tell(story)
@@ -284,7 +284,7 @@ describe('a timer', () => {
 })
 
 describe('why a timer ran out', () => {
-  /** The chain of causes from the last row that a story tells, as kinds. */
+  /** The event kinds in the chain of causes of a story's last event. */
   const chainOf = (tell: (story: QuorumTraceBuilder) => number): string[] => {
     const story = new QuorumTraceBuilder(3)
     const row = tell(story)

@@ -13,7 +13,7 @@ type Recorded = {
   verdict: string
   keys?: string[]
   shape?: string
-  /** It is taken, and fails when the first timer of that length is started. */
+  /** Kafka accepts the value, but fails when it first starts a timer with it. */
   later?: { keys: string[]; exception: string[] }
 }
 type Case = { id: string; input: { props?: { [key: string]: string } }; verdicts: Recorded[] }
@@ -25,7 +25,7 @@ const recorded = JSON.parse(readGolden('settings.json')) as {
 }
 const keys = labOf({ lab: 'quorum' }).form.settings
 
-/** Those cases that are about the lab's settings alone. */
+/** The cases that use only settings that the lab supports. */
 const cases: Case[] = readGolden('config-verdicts.quorum.jsonl')
   .trim()
   .split('\n')
@@ -35,7 +35,7 @@ const cases: Case[] = readGolden('config-verdicts.quorum.jsonl')
     return props.length > 0 && props.every((key) => keys.includes(key))
   })
 
-/** A patch that was not asked says what the one before it in its line does. */
+/** A patch release that was not recorded uses the results of the previous patch release. */
 const place = (release: string): number => recorded.releases.indexOf(release === '3.9.1' ? '3.9.0' : release)
 
 const holding = <T extends { from: string; to: string }>(ranges: readonly T[], release: string): T | undefined =>

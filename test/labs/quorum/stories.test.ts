@@ -1,4 +1,5 @@
-// Scenarios of kraft.md section 8, run on the engine: what is said of them is what their text says. A draw that is not given is 0.
+// Runs the scenarios of the KRaft specification (kraft.md, section 8) and checks that the results match it. Unspecified
+// random draws are 0.
 
 import { describe, expect, it } from 'vitest'
 import type { RandomSource } from '../../../src/core/engine/randomSource.ts'
@@ -18,7 +19,7 @@ import { runQuorum } from '../../support/quorum/run.ts'
 import { leadershipOf } from '../../support/quorum/traceQueries.ts'
 import { cut, worldWithVoters } from '../../support/quorum/worlds.ts'
 
-/** What a node rolls first of a name, by `node name`. */
+/** The first value of each named random draw, keyed by `node name`. */
 type Rolls = { readonly [who: string]: number }
 
 function scripted(rolls: Rolls): RandomSource {
@@ -53,7 +54,7 @@ function play(era: QuorumBehaviorId, voters: number, { F = 2000, Q = 2000, rolls
 const headline = ({ trace, world }: Story) => quorumHeadline(trace, world)
 const elections = ({ trace, world }: Story) => electionsOf(trace, world)
 
-/** The first answer to a Fetch of n2 is lost, the one of 510. */
+/** The first Fetch response to n2, sent at 510 ms, is lost. */
 const lostAnswer: MessageLoss = {
   from: 1,
   to: 2,
@@ -67,12 +68,12 @@ const lostAnswer: MessageLoss = {
 
 const way = (from: number, to: number, latency: number): Latency => ({ from, to, at: instant(0), latency: ms(latency) })
 
-/** A pause of the leader for so long. */
+/** Pauses the leader for `length` ms. */
 const pause = (at: number, length: number): QuorumWorld['events'] => [
   { at: instant(at), node: 1, fault: 0, what: 'pause', until: instant(at + length), resumes: 'timers' },
 ]
 
-/** Some nodes of five are cut off from all others. */
+/** Isolates these nodes from all others in a quorum of 5. */
 const cutOff = (...nodes: number[]) =>
   [1, 2, 3, 4, 5].flatMap((from) =>
     [1, 2, 3, 4, 5].flatMap((to) =>

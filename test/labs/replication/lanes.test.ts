@@ -8,7 +8,7 @@ import { presetScenario, traceOf } from '../../support/run.ts'
 const lanesOf = (preset: string, variant: number): LaneGroup =>
   buildLanes(partitionLanes(traceOf(presetScenario(preset), variant)))
 
-/** The marks of a lane's tracks of a kind: `1-5 m0 sent`, in steps. */
+/** A lane's marks of one type, such as `1-5 m0 sent`. Times are in steps. */
 function marks(lane: Lane | undefined, mark: string, tone = false): string[] {
   return (lane?.tracks ?? [])
     .filter((track) => track.mark === mark)

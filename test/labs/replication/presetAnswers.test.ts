@@ -1,4 +1,4 @@
-// Each question about a partition, answered in its own terms from its runs.
+// The explanation of each replication preset, computed from its runs.
 
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'

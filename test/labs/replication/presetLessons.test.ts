@@ -1,5 +1,6 @@
-// What makes each preset about a partition the lesson that it is: how many of the acknowledged records are lost in each variant, by which
-// step, and whether writes go on. The outcomes are those of replication.md 4 and 5, whose G or W stands beside each.
+// Checks what each replication preset is meant to show: how many acknowledged records each variant loses, at which
+// step, and whether writes continue. The outcomes come from the replication specification (replication.md, sections 4
+// and 5). Each preset lists its G or W number.
 
 import { describe, expect, test } from 'vitest'
 import type { Trace } from '../../../src/core/trace/trace.ts'
@@ -11,7 +12,7 @@ import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { setSwitch } from '../../../src/scenario/switches.ts'
 import { presetScenario as of, tracesOf } from '../../support/run.ts'
 
-/** `m0 lost at 5`, `m0 kept`, `nothing acknowledged`, and `, blocked from 4` where writes stay so. */
+/** `m0 lost at 5`, `m0 kept` or `nothing acknowledged`, followed by `, blocked from 4` if writes stay blocked. */
 function outcome(trace: Trace): string {
   const { records, blocked } = partitionOutcomes(trace)
   const acked = records.filter((record) => record.acked !== undefined)

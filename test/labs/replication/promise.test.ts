@@ -1,4 +1,4 @@
-// The promises, cell by cell: as the recorded verdicts say, and every story plays to what it says.
+// Each promise cell matches its recorded result, and each counterexample replays to the outcome that it claims.
 
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
@@ -65,14 +65,14 @@ function decided(order: PromiseInput): PromiseResult {
   return check.result!
 }
 
-/** What a story's last step comes to where it is played again, by nobody's search. */
+/** The outcome of a counterexample's last step, replayed independently of the search. */
 function endOf({ question }: PromiseInput, { story }: PromiseResult) {
   const partition = new Partition({ ...question, order: story!.order, bounds: unbounded }, true)
   const { played, refused } = playStepTexts(partition, story!.steps)
   return { refused, verdict: played.at(-1)!.verdict[story!.breaks] }
 }
 
-/** Quick ones of every row; all the cells are held by the recorded counts. */
+/** The fast cells of every row. The recorded counts cover all cells. */
 const quick = recorded.cells.filter(({ column }) => ['H1', 'H1+S2', 'H1+P1', 'H2'].includes(column))
 
 test.each(quick.map((cell) => [`row ${cell.row}, ${cell.column}`, cell] as const))('%s', (_, cell) => {

@@ -1,4 +1,4 @@
-// The table of promises: each of its cells is a question that can be asked, and the story of each broken one plays to what it says.
+// Each cell of the promise table is a valid scenario, and each counterexample replays to the outcome that it claims.
 
 import { expect, test } from 'vitest'
 import { replicationBehaviors } from '../../../src/labs/replication/behavior/behavior.ts'
@@ -44,7 +44,7 @@ test.each(named)('%s: its story asks what the cell does', (_, cell) => {
   else expect(lagMax ?? 4000).toBe(4000)
 })
 
-/** Quick classes; each cell of the others is held by the recorded verdicts. */
+/** The fast history classes. The recorded results cover the cells of the others. */
 const quick = historyClasses.filter(({ name }) => ['H1', 'H2'].includes(name))
 
 test.each(named)('%s: its stories play to what they say', (_, cell) => {

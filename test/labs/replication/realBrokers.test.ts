@@ -1,4 +1,4 @@
-// What is said of real brokers: it is what was recorded, and the model plays to the same end, or a note says why not.
+// Statements about real brokers match the recordings. The model reaches the same outcome, or a note explains why not.
 
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
@@ -36,7 +36,7 @@ const askedOf = ({ variant, config: [acks, minIsr, unclean, lagMax] }: RealRun) 
 test('each recorded schedule is there, with its release, its end and its note', () => {
   expect(realRuns.map(({ name, release }) => `partition-real/${release}/${name}`)).toEqual(recorded.map(({ id }) => id))
   expect(realRuns.map((run) => [run.loss, run.blocked, differenceNote(run)])).toEqual(
-    // Without the place in the specification.
+    // Remove the reference to the specification.
     recorded.map(({ end, note }) => [end.loss, end.blocked, note?.replace(/ \(replication\.md .*\)/, '')]),
   )
 })

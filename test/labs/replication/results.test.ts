@@ -1,4 +1,4 @@
-// What is said of a partition's run: verdict, difference, and why.
+// The result, differences and causes of a replication run.
 
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'

@@ -1,4 +1,4 @@
-// A question about a replicated partition: what is read of it, what is wrong with it, and how it travels.
+// Replication scenarios: parsing, validation and links.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -93,7 +93,7 @@ const variant = (kafka: string, topic: NonNullable<Variant['config']['topic']> =
   config: { topic },
 })
 
-/** What a variant asks of the step machine. */
+/** The state machine input that a variant compiles to. */
 function questionOf(...of: Parameters<typeof variant>): PartitionSpec {
   const order = runInputOf({ ...start, variants: [variant(...of)] }, 0) as PartitionInput
   if (!('partition' in order)) throw new Error('no partition')

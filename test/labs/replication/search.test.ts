@@ -1,4 +1,5 @@
-// Every history of a partition: in slices, within its room, and with the shortest break. Counts and verdicts are held by recordings.
+// The search of all histories runs in slices, stays within its limits, and finds the shortest counterexample.
+// Recordings cover the counts and results.
 
 import { expect, test } from 'vitest'
 import { type CheckInput, maxCheckBytes, PartitionCheck } from '../../../src/labs/replication/promises/search.ts'
@@ -77,7 +78,7 @@ test('a check that would keep too many states stays undecided, and keeps not man
 type Config = Parameters<typeof partitionInput>[1]
 const unclean: Config = { 'unclean.leader.election.enable': true }
 
-// Counted by another program, breadth first and with states as texts.
+// These counts come from an independent breadth-first search that stores states as strings.
 test.each<[variant: PartitionSpec['variant'], config: Config, bounds: object, states: number, transitions: number]>([
   ['kafka-2.1', { 'min.insync.replicas': 2 }, { ...classNamed('H1') }, 870, 1892],
   ['kafka-0.9', unclean, { ...classNamed('H2'), records: 1 }, 504, 956],

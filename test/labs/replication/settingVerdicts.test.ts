@@ -27,7 +27,7 @@ const place = (release: string): number => recorded.releases.indexOf(release)
 const holding = <T extends { from: string; to: string }>(ranges: readonly T[], release: string): T | undefined =>
   ranges.find(({ from, to }) => place(from) <= place(release) && place(release) <= place(to))
 
-/** Whose settings they are in Kafka. */
+/** The Kafka component that defines a setting. */
 const owner = (key: string): string =>
   key === 'acks' ? 'producer' : key === 'request.required.acks' ? 'old-producer' : 'broker'
 
@@ -42,7 +42,7 @@ test.each(Object.keys(topicSettings))('%s: every range is a recorded one', (key)
     ...(min !== undefined && { min }),
     ...(words && { words }),
   }))
-  // The old producer goes on beside the new one; here it is that of 0.8.1 only.
+  // Kafka kept the old producer alongside the new one. The lab uses it only for 0.8.1.
   expect(topicSettings[key]).toEqual(key === 'request.required.acks' ? ranges.slice(0, 1) : ranges)
 })
 
@@ -64,21 +64,21 @@ describe('each offered release says what it said when asked', () => {
   test.each(cases.map((each) => [each.id, each] as const))('%s', (_, { input, verdicts }) => {
     for (const { id, settingsRelease } of partitionReleases) {
       const said = holding(verdicts, settingsRelease)
-      // Before 4.0 brokers were asked with ZooKeeper and with KRaft, each in its own releases.
+      // Before 4.0, brokers were recorded with ZooKeeper and with KRaft, each for different releases.
       if (said === undefined) continue
       const props = Object.keys(input.props)
       if (props.some((key) => !settingOf(id, key, 'topic'))) {
-        // A broker logs what it does not know and goes on; a topic refuses it. Here it cannot be set at all.
+        // A broker logs an unknown setting and continues, but a topic rejects it. In the lab it cannot be set.
         if (input.component === 'broker') expect([id, said.unknown?.length]).not.toEqual([id, undefined])
         continue
       }
-      // What only brokers have is no setting of a topic.
+      // Broker-only settings are unknown to a topic.
       if (said.shape === 'name-unknown') continue
       const { verdict, fields } = validateProperties(id, input.props, 'topic')
       expect([id, verdict]).toEqual([id, said.verdict])
       if (said.verdict !== 'rejected') continue
       const shape = fields.find((field) => field.verdict === 'rejected')?.refusal
-      // 0.8.2 names its own range, and the short of 0.8 no bound at all.
+      // 0.8.2 reports its own range. The short in 0.8 reports no bound.
       expect([id, said.shape === 'out-of-range' ? 'below-minimum' : said.shape]).toEqual([id, shape])
     }
   })

@@ -1,4 +1,4 @@
-// What a worker that knows partitions says when it stops.
+// What the replication worker reports when it stops.
 
 import { expect, test, vi } from 'vitest'
 import { startPartitionWorker } from '../../../src/labs/replication/worker/client.ts'

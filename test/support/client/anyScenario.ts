@@ -71,7 +71,7 @@ const kernel = fc.oneof(
   linux,
 )
 
-/** Of any broker, there or not. */
+/** A fault of any broker, which may not exist. */
 const fault: fc.Arbitrary<Fault> = fc
   .record(
     {
@@ -100,7 +100,7 @@ const fault: fc.Arbitrary<Fault> = fc
     }),
   )
 
-/** At any time, to any partition, there or not. */
+/** A call at any time to any partition, which may not exist. */
 const call: fc.Arbitrary<ProduceCall> = fc
   .record(
     {
@@ -135,7 +135,7 @@ const switches = (faults: number) =>
 
 const settingValue = (key: string) => {
   const row = settingInAnyRelease(key)
-  // Words that every release that has the setting takes; numbers that none refuses.
+  // Use only values that are valid in every release that has the setting.
   if (row?.words) return fc.constantFrom(row.words[row.words.length - 1] ?? '')
   // X2: it must cover linger.ms + request.timeout.ms, whatever they are.
   if (key === 'delivery.timeout.ms') return fc.constant(2 ** 31 - 1)
@@ -226,10 +226,12 @@ const view = (until: number, variants: number) => {
 const constants = <T extends object>(of: T): { [key in keyof T]: fc.Arbitrary<T[key]> } =>
   Object.fromEntries(Object.entries(of).map(([key, value]) => [key, fc.constant(value)])) as never
 
-/** What may be refused together with others, whatever they are (X3, X4, X5). */
+/** Settings that Kafka may reject in combination with others (X3, X4, X5). */
 const bound = /^(?:request|session|default\.api)\.timeout|^heartbeat|^fetch/
 
-/** A variant as one of another client: of a release that has such a client, with the settings that it has. */
+/**
+ * Adapts a variant to another client type: uses a release that has the client, and keeps only that client's settings.
+ */
 function ofClient(variant: Drawn, component: Component) {
   if (component === 'producer') return variant
   const isThere = missingClientProblem(variant.kafka, component) === undefined
@@ -245,7 +247,7 @@ function ofClient(variant: Drawn, component: Component) {
   }
 }
 
-/** Any scenario that parse takes, as parse writes it. */
+/** Any valid scenario, as normalized by `parse`. */
 export const anyClientScenario: fc.Arbitrary<Scenario> = fc
   .record({
     nodes: fc.integer({ min: 1, max: limits.nodes }),

@@ -14,13 +14,13 @@ import {
 
 export const NOW = 5_000
 
-/** A connection that the client has no entry for, but for what is named. */
+/** A connection that the client has no entry for, with `change` applied. */
 export const connection = (change: Partial<Connection> = {}): Connection => ({
   ...absentConnection(1, change.names ?? 1),
   ...change,
 })
 
-/** What an event does: the state it leads to, and the draws and changes of state that it asks for, in order. */
+/** Applies an event. Returns the new state, and the random draws and state changes that it requests, in order. */
 export function applyEvent(
   era: ClientBehaviorId,
   before: Connection,

@@ -73,7 +73,7 @@ const variant = (faults: number) =>
       world,
     }))
 
-/** Any question about a quorum that parse takes, as parse writes it. */
+/** Any valid quorum scenario, as normalized by `parse`. */
 export const anyQuorumScenario: fc.Arbitrary<Scenario> = fc
   .record({
     voters: fc.integer({ min: 1, max: limits.voters }),

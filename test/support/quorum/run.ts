@@ -14,12 +14,12 @@ import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { answerOf, sentence } from '../results.ts'
 import { run } from '../run.ts'
 
-/** A question's variants, run. */
+/** A scenario and the traces of its variants. */
 export type PresetRun = { readonly id: string; readonly scenario: Scenario; readonly traces: readonly Trace[] }
 
 export type VariantRun = { readonly trace: Trace; readonly world: QuorumWorld }
 
-/** A preset's question with its runs. `edit`: what was changed of it. */
+/** Runs a preset's scenario after applying `edit`. */
 export function runPreset(link: string, edit: (scenario: Scenario) => Scenario = (scenario) => scenario): PresetRun {
   const preset = presetOfLink(link, 1)
   if (!preset) throw new Error(`no preset ${link}`)
@@ -35,11 +35,11 @@ export function variantRun({ scenario, traces }: PresetRun, letter: 'A' | 'B' | 
   return { trace, world }
 }
 
-/** What a preset says of its runs. */
+/** The explanation of a preset's results. */
 export const answersOf = ({ id, scenario, traces }: PresetRun): string[] =>
   answerOf(id, scenario, traces).map(toPlainText)
 
-/** The row at which a node changed its state at an instant, the last of that instant. */
+/** A node's last role change event at an instant. */
 export function roleChangeRow({ trace }: VariantRun, name: string, at: number): number {
   let found = -1
   for (let row = 0; row < trace.rows; row++)
@@ -53,7 +53,7 @@ export function roleChangeRow({ trace }: VariantRun, name: string, at: number): 
   return found
 }
 
-/** A row and its reasons, in words. */
+/** An event and its causes, as text. */
 export const causeTexts = ({ trace, world }: VariantRun, row: number): string[] => [
   sentence(trace, row),
   ...quorumCauses(trace, row, world)
@@ -61,5 +61,5 @@ export const causeTexts = ({ trace, world }: VariantRun, row: number): string[] 
     .map(({ at, says }) => `${at} ${toPlainText(says)}`),
 ]
 
-/** The whole run of a quorum, by the random numbers that are handed in. */
+/** Runs a quorum to the end with the given random source. */
 export const runQuorum = (...of: Parameters<typeof simulateQuorum>) => runToEnd(simulateQuorum(...of))

@@ -8,10 +8,10 @@ import { type Word, word } from '../../../src/core/trace/words.ts'
 import { TraceWriter } from '../../../src/core/trace/writer.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
 
-/** What brought a row about: a cause, what armed the timer that fired, and its rule. */
+/** The origin of an event: its cause, the event that started the expired timer, and its rule. */
 type Because = { readonly cause?: number; readonly armedBy?: number; readonly rule?: number }
 
-/** A run that is told row by row. Nodes are numbered from 1; `at` is the instant of the rows that follow. */
+/** Builds a trace event by event. Nodes are numbered from 1. `at` is the time of the events that follow. */
 export class QuorumTraceBuilder {
   at = 0
   private readonly writer: TraceWriter
@@ -66,7 +66,7 @@ export class QuorumTraceBuilder {
     return this.row(node, kind.HAPPENED, [word(what), fault])
   }
 
-  /** `hits`: the other end of the link, which way of it, the message that is lost and its number. */
+  /** `hits` holds the peer, the direction, the lost message type and its number. */
   fault(node: number, what: Word, until: number = NEVER, ...hits: readonly (number | Word)[]): number {
     const numbers = hits.map((value) => (typeof value === 'number' ? value : word(value)))
     return this.row(node, FAULT, [0, word(what), until, ...numbers])
@@ -81,7 +81,10 @@ export class QuorumTraceBuilder {
   }
 }
 
-/** n1 leads epoch 1 of so many voters, and the others follow it with a fresh fetch timer; gives the row of each one's timer. */
+/**
+ * Makes n1 the leader of epoch 1 and the other voters followers with new fetch timers. Returns the event that started
+ * each timer.
+ */
 export function addStableLeader(story: QuorumTraceBuilder, voters: number, length = 2000): number[] {
   story.role(1, 'ABSENT', 'Leader', 1, 1)
   const timers: number[] = [-1, -1]

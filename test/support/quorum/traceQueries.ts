@@ -27,28 +27,28 @@ export function finalRoles(trace: Trace): string[] {
   return [...last].map(([name, role]) => `${name} ${role}`)
 }
 
-/** The greatest epoch that anybody reached. */
+/** The highest epoch that any node reached. */
 export const highestEpoch = (trace: Trace): number =>
   Math.max(...rowsOf(trace, ROLE).map((row) => fieldOf(trace, row, 2)))
 
-/** The least that a fetch timer had left at a good answer, in ms. */
+/** The least time left on a fetch timer at a successful response, in ms. */
 export const fetchTimerMargin = (trace: Trace): number =>
   Math.min(
     ...rowsOf(trace, FETCH_TIMER).flatMap((row) => (fieldOf(trace, row, 1) >= 0 ? [fieldOf(trace, row, 1)] : [])),
   )
 
-/** When a message of a kind was sent, to whom: `1000 n2`. */
+/** The send time and recipient of each message of a type, such as `1000 n2`. */
 export const sentMessages = (trace: Trace, message: string): string[] =>
   rowsOf(trace, SENT)
     .filter((row) => namedWord(trace, row, 'message') === message)
     .map((row) => `${timeOfRow(trace, row)} n${fieldOf(trace, row, 1)}`)
 
-/** When each tick was. */
+/** The time of each tick. */
 export const tickTimes = (trace: Trace): number[] => rowsOf(trace, TICK).map((row) => timeOfRow(trace, row))
 
-/** `600 n2`: when a thread began to spin. */
+/** When each thread entered a busy loop, such as `600 n2`. */
 export const spinStarts = (trace: Trace): string[] =>
   rowsOf(trace, SPIN).map((row) => `${timeOfRow(trace, row)} ${nameOf(trace, row)}`)
 
-/** When no node was Leader, and when several were at once. A leader that is paused or cut off is one until it knows better. */
+/** The intervals with no leader and with several leaders. A paused or isolated leader counts until it steps down. */
 export const leadershipOf = (trace: Trace) => gapsAndOverlaps(trace, leadershipsOf(quorumHistory(trace)))

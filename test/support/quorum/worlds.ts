@@ -14,7 +14,7 @@ import {
 export type Era = keyof typeof quorumBehaviors
 export const eras = Object.keys(quorumBehaviors) as Era[]
 
-/** Kafka's defaults: three voters, 10 ms apart, in their steady state. */
+/** 3 voters with Kafka's defaults, 10 ms latency and a stable leader. */
 export function worldOfEra(era: Era, until: number, asked: Partial<QuorumWorld> = {}): QuorumWorld {
   return {
     lab: 'quorum',
@@ -44,7 +44,7 @@ export const worldWithVoters = (voters: number, change: Partial<QuorumWorld> = {
     ...change,
   })
 
-/** The settings of a quorum by their letters; what is not given is Kafka's default. */
+/** Quorum settings by their one-letter abbreviations. Omitted settings have Kafka's defaults. */
 export const configOf = (letters: { F?: number; E?: number; X?: number; Q?: number; B?: number; linger?: number }) => ({
   fetchTimeout: ms(letters.F ?? 2_000),
   electionTimeout: ms(letters.E ?? 1_000),
@@ -55,7 +55,7 @@ export const configOf = (letters: { F?: number; E?: number; X?: number; Q?: numb
   maxFetchWait: ms(500),
 })
 
-/** What `from` sends to `to` is lost. */
+/** Drops messages from `from` to `to`. */
 export const cut = (from: number, to: number, at = 0, until = Number.POSITIVE_INFINITY): Cut => ({
   from,
   to,
@@ -122,7 +122,7 @@ const present =
   (node: number): boolean =>
     node <= voters + observers
 
-/** Quorums of every era in which much goes wrong. */
+/** Quorums with many faults, from every generation of KRaft behavior. */
 export const anyQuorumWorld = fc
   .record({
     era: fc.constantFrom(...eras),

@@ -10,7 +10,7 @@ import {
 import { Partition } from '../../../src/labs/replication/simulation/partition.ts'
 import { type PlayResult, playStepTexts } from '../../../src/labs/replication/simulation/play.ts'
 
-/** acks=all, unclean election only where it cannot be turned off, and nothing is out of bounds, but for what is said. */
+/** Defaults: acks=all, no bounds, and unclean election only in releases that cannot disable it. */
 export const partitionInput = (
   variant: ReplicationBehaviorId,
   config: Partial<PartitionConfig> = {},
@@ -28,6 +28,6 @@ export const partitionInput = (
   bounds: { ...unbounded, ...bounds },
 })
 
-/** Plays steps that are parted by `; `. */
+/** Plays steps separated by `; `. */
 export const playSchedule = (question: PartitionSpec, schedule: string): PlayResult =>
   playStepTexts(new Partition(question, true), schedule === '' ? [] : schedule.split('; '))

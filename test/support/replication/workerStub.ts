@@ -24,8 +24,8 @@ class InThreadWorker {
   }
 }
 
-/** From now on workers answer in this thread. */
+/** Makes new workers run in this thread. */
 export const stubWorker = (): void => void vi.stubGlobal('Worker', InThreadWorker)
 
-/** Waits for what a worker brings about, however busy the machine is. */
+/** Waits for a worker's result, with a timeout long enough for a busy machine. */
 export const waitForWorker = (check: () => void): Promise<void> => waitFor(check, { timeout: 20_000 })

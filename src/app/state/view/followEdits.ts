@@ -1,11 +1,11 @@
-// Who edits one variant looks at that one: its headline is selected when its new answer is there.
+// After the user edits one variant, selects that variant's headline event in the new run.
 
 import type { Variant } from '../../../scenario/scenario.ts'
 import { variantResultsOf } from '../results.ts'
 import { type Run, useAppState } from '../state.ts'
 import { selectEvent, selectedEvent } from './view.ts'
 
-/** The one variant that a question has changed against another; undefined: none, several, or more than that. */
+/** The index of the only variant that changed. Undefined if none or several changed, or if the world changed. */
 function changedVariant({ scenario: before }: Run, { scenario: after }: Run): number | undefined {
   if (before.variants.length !== after.variants.length || !isSame(before.world, after.world)) return undefined
   const changed = after.variants.flatMap((variant, index) =>
@@ -14,15 +14,15 @@ function changedVariant({ scenario: before }: Run, { scenario: after }: Run): nu
   return changed.length === 1 ? changed[0] : undefined
 }
 
-/** A name is nothing that is run. */
+/** The name does not affect a run. */
 const isSameExceptName = (a: Variant, b: Variant | undefined): boolean => isSame(a, b && { ...b, name: a.name })
 
 const isSame = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
-/** The gesture in which it went to a variant: while somebody types or drags, the headline may become another row. */
+/** The gesture that last moved the selection. The headline event can change while that gesture continues. */
 let followedGesture: string | undefined
 
-/** Lets the selection follow edits, as long as the page lives. */
+/** Makes the selection follow edits. Returns a function that unsubscribes. */
 export const followEdits = (): (() => void) =>
   useAppState.subscribe((now, { run: before }) => {
     const { run, gesture } = now

@@ -1,14 +1,14 @@
-// Where a selection lands when the question was edited and the run is another one.
+// Carries the selection over to the new run after an edit.
 
 import { firstRowFrom, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { EventRef, Run } from '../state.ts'
 
-/** Rows that are counted through at most; in longer runs the row nearest in time is taken. */
+/** The maximum number of rows to scan. A selection beyond this is matched by time instead. */
 const MAX_SCANNED_ROWS = 200_000
 
 /**
- * The row of the new run that tells what the selected one told: the n-th of its subject, kind and rule, as it was the n-th before.
- * Undefined where there is none.
+ * The event in the new run that corresponds to the selected one: the same occurrence of its subject, kind and rule.
+ * Undefined if there is none.
  */
 export function selectionInNewRun(
   before: Run | undefined,
@@ -42,7 +42,7 @@ function matcherFor(old: Trace, row: number): RowMatcher {
     kindOf(trace, other) === kind && ruleOf(trace, other) === rule && nameOf(trace, other) === name
 }
 
-/** The n-th such row, or the last one where there are fewer. */
+/** The nth matching row, or the last one if there are fewer. */
 function nthRow(trace: Trace, nth: number, alike: RowMatcher): number | undefined {
   let found: number | undefined
   let left = nth

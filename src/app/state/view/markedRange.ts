@@ -1,13 +1,13 @@
-// What the visitor marks on the axis, to measure it, to play it round and round, and to zoom into it; and the way back out.
+// The range that the user marks on the time axis to measure, loop or zoom into, and the zoom history.
 
 import { type Range, rangeBetween, sameRange } from '../../../core/range.ts'
 import { appState, setAppState } from '../state.ts'
 import { cursorTime, markedRange, setVisibleRange, visibleRange } from './view.ts'
 
-/** Marks a stretch; undefined: none. */
+/** Sets the marked range. Undefined clears it. */
 export const setMarkedRange = (brush: Range | undefined): void => setAppState({ brush })
 
-/** Lets the marked stretch begin at the cursor. Where none is marked, or it ended before, it reaches to the end of the view. */
+/** Starts the marked range at the cursor. If there is no end after the cursor, it extends to the end of the view. */
 export function markFromCursor(): void {
   const { run } = appState()
   if (run === undefined) return
@@ -17,7 +17,7 @@ export function markFromCursor(): void {
   setMarkedRange(rangeBetween(cursor, to, run.scenario.until))
 }
 
-/** Lets the marked stretch end at the cursor. Where none is marked, or it began later, it begins where the view does. */
+/** Ends the marked range at the cursor. If there is no start before the cursor, it extends to the start of the view. */
 export function markToCursor(): void {
   const { run } = appState()
   if (run === undefined) return
@@ -27,11 +27,11 @@ export function markToCursor(): void {
   setMarkedRange(rangeBetween(from, cursor, run.scenario.until))
 }
 
-/** An edge of the view, or the end of the run where the cursor lies at or beyond that edge. */
+/** The edge of the view, or that end of the run if the cursor is at or beyond the edge. */
 const edgeBeyondCursor = (edge: number, cursor: number, end: number): number =>
   Math.sign(edge - cursor) === Math.sign(end - cursor) ? edge : end
 
-/** Marks the middle half of what is in view: a start for fingers, which then drag its ends. */
+/** Marks the middle half of the view. Touch users can then drag the ends. */
 export function markMiddle(): void {
   const { run } = appState()
   const { from, to } = visibleRange(appState())
@@ -39,13 +39,13 @@ export function markMiddle(): void {
   if (run !== undefined) setMarkedRange(rangeBetween(from + quarter, to - quarter, run.scenario.until))
 }
 
-/** Whether the view shows something else than the marked stretch. */
+/** Whether there is a marked range that differs from the visible range. */
 export const canZoomIn = (): boolean => {
   const brush = markedRange(appState())
   return brush !== undefined && !sameRange(brush, visibleRange(appState()))
 }
 
-/** Shows the marked stretch alone, and remembers it for the way back out. */
+/** Zooms into the marked range and adds it to the zoom history. */
 export function zoomIntoMarked(): void {
   const brush = markedRange(appState())
   if (brush === undefined || !canZoomIn()) return
@@ -54,7 +54,7 @@ export function zoomIntoMarked(): void {
   setAppState({ trail: sameRange(around.at(-1), brush) ? around : [...around, brush] })
 }
 
-/** Back to the n-th of the stretches that were zoomed into, counted from 1; 0: the whole run. */
+/** Returns to the nth range in the zoom history, counted from 1. 0 is the whole run. */
 export function zoomOutTo(nth: number): void {
   const { trail } = appState()
   setVisibleRange(trail[nth - 1])

@@ -1,18 +1,18 @@
-// Lanes that stand for many: one of them at a time is open, in each variant that has it.
+// Expands lanes that have inner lanes. One lane is expanded at a time, in every variant that has it.
 
 import { firstInnerLaneAt, innerPageStart, MAX_INNER_LANES } from '../../../core/lanes/innerLanes.ts'
 import type { Lane } from '../../../core/lanes/lane.ts'
 import { appState, setAppState } from '../state.ts'
 import { visibleRange } from './view.ts'
 
-/** Opens a lane at what the view shows first, or closes it. */
+/** Expands a lane, starting at the first inner lane in the visible range, or collapses it. */
 export function toggleLane(lane: Lane): void {
   const state = appState()
   if (state.opened?.lane === lane.id) setAppState({ opened: undefined })
   else setAppState({ opened: { lane: lane.id, first: firstInnerLaneAt(lane, visibleRange(state).from) } })
 }
 
-/** Goes on to the next of what is inside an open lane, or back. */
+/** Shows the next or previous page of inner lanes. */
 export function pageInnerLanes(lane: Lane, direction: 1 | -1): void {
   const { opened } = appState()
   if (!opened) return

@@ -1,15 +1,15 @@
-// Playing: the cursor runs at the chosen pace, to the end of the run, or round and round within what is marked.
+// Playback moves the cursor at the selected pace to the end of the run, or loops within the marked range.
 
 import { timeOfRow } from '../../../core/trace/trace.ts'
 import { type AppState, appState, type Range, type Run, setAppState } from '../state.ts'
 import { cursorTime, lastEvent, markedRange, seek } from './view.ts'
 
-/** Fixed paces, in ms of a viewer's time for a second of the run, by 1, 2 and 5. */
+/** The selectable paces, in real milliseconds per simulated second. */
 export const paces: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000]
 
 export const setPace = (pace: number): void => setAppState({ pace })
 
-/** Starts or stops. It begins anew where it would end at once: at the end of the run, or of what is marked. */
+/** Starts or pauses playback. Rewinds first if the cursor is at the end of the range to play, or outside it. */
 export function playOrPause(): void {
   const { playing, run } = appState()
   if (run === undefined) return
@@ -25,14 +25,14 @@ export function playOrPause(): void {
 
 const rangeToPlay = (state: AppState, run: Run): Range => markedRange(state) ?? { from: 0, to: run.scenario.until }
 
-/** Where playing stood in the frame before: its own clock, with the fractions that the cursor cannot show, and what the cursor showed. */
+/** The previous frame: its timestamp, the playback time including fractions, and the time that the cursor showed. */
 type Tick = { readonly frameAt: number; readonly at: number; readonly shown: number }
 
 function playFrame(before: Tick, now: number): void {
   const { playing, pace, run } = appState()
   if (!playing || run === undefined) return
   const cursor = cursorTime(appState())
-  // Whoever took the cursor elsewhere in the meantime is followed.
+  // If the user moved the cursor since the last frame, continue from there.
   const from = cursor === before.shown ? before.at : cursor
   const { at, back } = wrapped(from, from + ((now - before.frameAt) * 1000) / pace, markedRange(appState()))
   const over = at >= run.scenario.until
@@ -42,16 +42,16 @@ function playFrame(before: Tick, now: number): void {
   requestAnimationFrame((later) => playFrame({ frameAt: now, at, shown }, later))
 }
 
-/** The next instant of the clock; at the end of what is marked it goes `back` to its start. */
+/** Wraps the playback time at the end of the marked range. After a wrap, `back` is the start of the range. */
 function wrapped(from: number, at: number, loop: Range | undefined): { at: number; back?: number } {
   if (loop === undefined || from > loop.to || at < loop.to) return { at }
   return { at: loop.from + ((at - loop.to) % (loop.to - loop.from)), back: loop.from }
 }
 
-/** Whether the cursor goes from event to event, as who wishes for less motion sees it. */
+/** With reduced motion, the cursor jumps from event to event. */
 const prefersReducedMotion = (): boolean => window.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false
 
-/** The last instant, until then, at which something happened in any variant. */
+/** The time of the last event at or before `at` in any variant. */
 function lastEventTime(run: Run, at: number): number {
   const moments = run.answers.map(({ trace }) => {
     const row = lastEvent(trace, at)

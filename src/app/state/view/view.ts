@@ -1,4 +1,4 @@
-// Where the visitor looks: the part of the run in view, the one cursor, the selected row. None of it changes a run.
+// The view state: visible range, cursor and selected event. None of it affects a run.
 
 import { clipRange } from '../../../core/range.ts'
 import { type Trace, timeOfRow } from '../../../core/trace/trace.ts'
@@ -8,7 +8,7 @@ import { type AppState, appState, type EventRef, type Overlay, type Range, type 
 
 const defaultSelections = new WeakMap<Run, EventRef>()
 
-/** The event that a reader should see first, in whichever variant it is. */
+/** The event that the user should see first, from any variant. */
 function defaultSelection(run: Run): EventRef {
   const known = defaultSelections.get(run)
   if (known !== undefined) return known
@@ -22,14 +22,17 @@ function defaultSelection(run: Run): EventRef {
 
 type RankedVariant = { readonly variant: number; readonly opens: InitialView }
 
-/** The variants that tell most, that where it comes first before the others; empty: the lab says no such thing. */
+/** The variants whose suggested initial view has the highest rank, earliest first. Empty if the lab suggests none. */
 function topRankedVariants({ answers }: Run): RankedVariant[] {
   const all = answers.flatMap(({ opens }, variant) => (opens ? [{ variant, opens }] : []))
   const rank = Math.max(...all.map(({ opens }) => opens.rank))
   return all.filter(({ opens }) => opens.rank === rank).sort((a, b) => a.opens.at - b.opens.at)
 }
 
-/** The part of a run that shows what to see first, in each variant that has it where there is room; undefined: all of it. */
+/**
+ * The initial visible range. It covers the suggested views of all top-ranked variants if they fit, else the first one.
+ * Undefined means the whole run.
+ */
 export function initialRange(run: Run): Range | undefined {
   const { until } = run.scenario
   const [first, ...others] = topRankedVariants(run).map(({ opens }) => opens)
@@ -41,14 +44,14 @@ export function initialRange(run: Run): Range | undefined {
   return part.to - part.from < until * MAX_INITIAL_FRACTION ? part : undefined
 }
 
-/** A part that is longer, of all of a run, is no part. */
+/** An initial range must be shorter than this fraction of the run. */
 const MAX_INITIAL_FRACTION = 0.6
 
-/** The selected row: chosen, or the one that opens the run. */
+/** The event that the user selected, or else the run's default selection. */
 export const selectedEvent = ({ run, selected }: Pick<AppState, 'run' | 'selected'>): EventRef | undefined =>
   selected ?? (run && defaultSelection(run))
 
-/** The instant of the one cursor. */
+/** The time of the playhead, or else of the selected event. */
 export function cursorTime(state: Pick<AppState, 'run' | 'selected' | 'playhead'>): number {
   const { run, playhead } = state
   if (run === undefined) return 0
@@ -58,25 +61,28 @@ export function cursorTime(state: Pick<AppState, 'run' | 'selected' | 'playhead'
   return place !== undefined && trace !== undefined && place.row < trace.rows ? timeOfRow(trace, place.row) : 0
 }
 
-/** What the timelines show: what was chosen, as far as it lies within the run. */
+/** The visible range, clipped to the run. */
 export function visibleRange({ run, range }: Pick<AppState, 'run' | 'range'>): Range {
   const until = run?.scenario.until ?? 1
   return (range && clipRange(range, until)) ?? { from: 0, to: until }
 }
 
-/** What is marked, as far as it lies within the run. */
+/** The marked range, clipped to the run. */
 export const markedRange = ({ run, brush }: Pick<AppState, 'run' | 'brush'>): Range | undefined =>
   run && brush && clipRange(brush, run.scenario.until)
 
-/** The two variants that are overlaid, where the run has both. */
+/** The two overlaid variants, if the run has both. */
 export const activeOverlay = ({ run, overlay }: Pick<AppState, 'run' | 'overlay'>): Overlay | undefined =>
   overlay && run && overlay[0] !== overlay[1] && Math.max(...overlay) < run.answers.length ? overlay : undefined
 
-/** Selects a row; the cursor goes to it. */
+/** Selects an event, moves the cursor to it and pauses playback. */
 export const selectEvent = (variant: number, row: number): void =>
   setAppState({ selected: { variant, row }, playhead: undefined, playing: false })
 
-/** Moves the cursor; the selection follows to the last event of its variant until then, of a partition to what tells of its step. */
+/**
+ * Moves the cursor and selects the current variant's last event at or before it. In the replication lab, selects the
+ * step's main event.
+ */
 export function seek(at: number): void {
   const { run } = appState()
   if (run === undefined) return
@@ -94,19 +100,22 @@ function lastEventRef(run: Run, at: number, variant: number): EventRef | undefin
   return row === undefined ? undefined : { variant, row }
 }
 
-/** The same object for the same place, so that panels do not draw again while the cursor moves between two rows. */
+/**
+ * Reuses the object if the selection is unchanged, so that panels do not render while the cursor moves between two
+ * events.
+ */
 function stableEventRef(variant: number, row: number): EventRef {
   const now = appState().selected
   return now?.variant === variant && now.row === row ? now : { variant, row }
 }
 
-/** The last telling row at or before an instant, undefined before the first. */
+/** The last notable row at or before a time, or undefined if there is none. */
 export function lastEvent(trace: Trace, at: number): number | undefined {
   const rows = notableRows(trace)
   return rows[countBefore(trace, rows, at + 1) - 1]
 }
 
-/** Shows a part of the run; undefined: all of it. From the whole run no way leads further out. */
+/** Sets the visible range. Undefined means the whole run. Showing the whole run clears the zoom history. */
 export function setVisibleRange(range: Range | undefined): void {
   const until = appState().run?.scenario.until ?? 0
   const isWhole = range === undefined || (range.from <= 0 && range.to >= until)

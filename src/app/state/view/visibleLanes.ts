@@ -1,4 +1,4 @@
-// The lanes that are drawn: those of the run, and what is inside one that is open.
+// The lanes to draw: the run's lanes, plus the inner lanes of the expanded one.
 
 import { innerLanesOf } from '../../../core/lanes/innerLanes.ts'
 import type { LaneGroup } from '../../../core/lanes/lane.ts'
@@ -10,7 +10,10 @@ const cache = new WeakMap<Run, CacheEntry>()
 
 const noGroups: readonly LaneGroup[] = []
 
-/** By variant: what is inside an open lane follows it. The same object until run or opening change. */
+/**
+ * A lane group per variant, with inner lanes after the expanded lane. Returns the same object until `run` or `opened`
+ * changes.
+ */
 export function visibleLaneGroups({ run, opened }: Pick<AppState, 'run' | 'opened'>): readonly LaneGroup[] {
   if (run === undefined) return noGroups
   const found = cache.get(run)

@@ -11,7 +11,7 @@ import { stepBy } from './stepping.ts'
 
 type Props = { readonly onQuestion?: () => void; readonly onReasons?: () => void }
 
-/** Play, step and the playhead, always in reach. On a narrow screen the question opens from here, and here is the way down to the reasons. */
+/** The play, step and playhead controls. On a narrow screen it also has buttons for the scenario and Why panels. */
 export function PlaybackBar({ onQuestion, onReasons }: Props) {
   const playing = useAppState((state) => state.playing)
   const loops = useAppState((state) => state.brush !== undefined)
@@ -54,7 +54,7 @@ export function PlaybackBar({ onQuestion, onReasons }: Props) {
   )
 }
 
-/** The playhead as a slider. It follows the cursor by hand, without React, since that moves each frame while playing. */
+/** The playhead slider. It updates the DOM directly, because the cursor moves every frame during playback. */
 function Playhead() {
   const slider = useRef<HTMLInputElement>(null)
   const clock = useRef<HTMLOutputElement>(null)

@@ -1,4 +1,4 @@
-// What the one cursor stands at, in words.
+// Describes the cursor position for screen readers.
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { timeOfRow } from '../../../core/trace/trace.ts'
@@ -7,7 +7,7 @@ import { appState } from '../../state/state.ts'
 import { lastEvent, selectedEvent } from '../../state/view/view.ts'
 import { formatShortInstant, isStepBased } from './instantText.ts'
 
-/** `10.05 s, Kafka 2.7: broker 1 …`: the instant, and the last event of the selected variant until then. */
+/** The time and the selected variant's last event at or before it, such as `10.05 s, Kafka 2.7: broker 1 …`. */
 export function describeCursor(at: number): string {
   const { run } = appState()
   const variant = selectedEvent(appState())?.variant ?? 0

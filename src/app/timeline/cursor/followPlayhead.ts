@@ -1,5 +1,5 @@
-// In a view of a part of the run, the view goes along with the playhead while it plays, and comes to whatever is chosen elsewhere; so do
-// the lanes, from top to bottom, whatever the view. Who scrolls or drags by hand is let alone until the next choice.
+// A zoomed view pans to follow the playhead during playback and to show an event selected elsewhere. At any zoom, the
+// lanes scroll vertically to the selection. Manual scrolling or dragging is not overridden until the next selection.
 
 import type { Axis } from '../../../timeline/axis/axis.ts'
 import { panToInstant } from '../../../timeline/axis/view.ts'
@@ -8,15 +8,15 @@ import { useAppState } from '../../state/state.ts'
 import { cursorTime, setVisibleRange } from '../../state/view/view.ts'
 import { scrollToSelection } from '../zoom.ts'
 
-/** The playhead runs up to here; from then on the picture moves under it. */
+/** The fraction of the width at which the playhead stops and the view starts to pan. */
 const FOLLOW_FRACTION = 0.75
-/** Where the playhead comes back to when it jumped, or when the picture goes on by a page. */
+/** The fraction of the width at which the playhead is placed after a jump, or when the view advances by a page. */
 const START_FRACTION = 0.1
 
-/** Follows until the answer is called. */
+/** Starts following. Returns a function that stops it. */
 export function followPlayhead(picture: TimelineHandle): () => void {
   const ending = new AbortController()
-  // What is dragged stays under the pointer.
+  // Do not scroll to the selection during a drag.
   let held = false
   const holds = (now: boolean) => () => {
     held = now
@@ -31,7 +31,7 @@ export function followPlayhead(picture: TimelineHandle): () => void {
   const stop = useAppState.subscribe((now, before) => {
     if (now.run !== before.run) return
     const chosen = !held && !now.playing && now.selected !== before.selected
-    // Where the playhead was moved, the selection only follows it.
+    // Do not scroll if the selection changed only because the playhead moved.
     if (chosen && now.playhead === undefined) scrollToSelection(picture)
     if (now.range === undefined || now.range !== before.range) return
     const at = cursorTime(now)
@@ -44,7 +44,7 @@ export function followPlayhead(picture: TimelineHandle): () => void {
   }
 }
 
-/** A step, a find or a link within the page led to an instant out of sight: it comes into the middle. */
+/** Centers a time if it is out of view, for example after a step, a search or a click on an event link. */
 function showInstant(picture: TimelineHandle, at: number): void {
   const axis = picture.axis()
   if (at < axis.view.from || at > axis.view.to) setVisibleRange(panToInstant(axis, at, 0.5))
@@ -58,8 +58,9 @@ function panWithPlayhead(picture: TimelineHandle, at: number, was: number | unde
 }
 
 /**
- * The share of the width at which a playhead that plays should stand; undefined: where it stands. `was`: undefined when playing begins.
- * Who pans it out of sight while it plays is not dragged back; it is followed again when it comes into view.
+ * The fraction of the width at which to place the playhead, or undefined to leave the view as is. `was` is the previous
+ * time, undefined when playback starts. If the user pans the playhead out of view, following resumes once it is visible
+ * again.
  */
 export function playheadFraction(axis: Axis, at: number, was: number | undefined): number | undefined {
   const { from, to } = axis.view

@@ -1,5 +1,5 @@
-// From event to event, in the order of the list: by instant, then variant by variant, then by row. What stands on the screen after a
-// step is the event itself, at its own instant; a span of the picture is met where it began and where it ended.
+// Steps through events in the order of the event list: by time, then variant, then row. A step selects the event at its
+// own time, so a span on the timeline is visited at both its start and its end.
 
 import { isQuiet } from '../../../core/trace/eventKinds.ts'
 import { firstRowFrom, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
@@ -8,7 +8,10 @@ import { cursorTime, selectEvent, selectedEvent } from '../../state/view/view.ts
 
 type Direction = 1 | -1
 
-/** Goes to the next (1) or previous (-1) event, of all variants or along the lane of the selected row; stays where there is none. */
+/**
+ * Selects the next (1) or previous (-1) event, in all variants or only in the selected event's lane. Does nothing if
+ * there is none.
+ */
 export function stepBy(direction: Direction, alongLane = false): void {
   const state = appState()
   const place = selectedEvent(state)
@@ -22,7 +25,8 @@ export function stepBy(direction: Direction, alongLane = false): void {
     const row = nearest(trace, first, direction, passes)
     return row === undefined ? [] : [{ variant, row, at: timeOfRow(trace, row) }]
   })
-  // Of one instant, upper variants come first: forward the first of the earliest is meant, backward the last of the latest.
+  // Events at the same time are ordered by variant. Forward takes the first of the earliest, backward the last of the
+  // latest.
   const next = found.reduce<(typeof found)[number] | undefined>((best, each) => {
     if (best === undefined) return each
     return direction > 0 ? (each.at < best.at ? each : best) : each.at >= best.at ? each : best
@@ -34,7 +38,10 @@ type RowFilter = (trace: Trace, row: number) => boolean
 
 const isEvent: RowFilter = (trace, row) => !isQuiet(kindOf(trace, row))
 
-/** Whether a row is of the same lane: of the same name, as a node may have several addresses; from a poll or a draw to the next of its kind. */
+/**
+ * Matches rows in the same lane. Subjects are compared by name, because a node may have several addresses. A poll or
+ * random draw matches only rows of its own kind.
+ */
 function sameLaneFilter(trace: Trace | undefined, of: number): RowFilter {
   if (trace === undefined || of >= trace.rows) return isEvent
   const kind = kindOf(trace, of)
@@ -45,11 +52,11 @@ function sameLaneFilter(trace: Trace | undefined, of: number): RowFilter {
 
 const nameOf = (trace: Trace, row: number): string | undefined => trace.subjects[subjectOf(trace, row)]?.name
 
-/** The first row of a variant that lies beyond where one stands: at an instant, on a row. */
+/** A variant's first row past the cursor and selection in the given direction. */
 function firstBeyond(trace: Trace, variant: number, place: EventRef, at: number, direction: Direction): number {
   const own = variant === place.variant
   if (own && place.row < trace.rows && timeOfRow(trace, place.row) === at) return place.row + direction
-  // Between two events the selected row lies behind: nothing of its variant happens here.
+  // If the cursor is between two events, the selected row is earlier and its variant has no event at this time.
   const passed = own ? direction < 0 : variant < place.variant
   const next = firstRowFrom(trace, passed ? at + 1 : at)
   return direction > 0 ? next : next - 1

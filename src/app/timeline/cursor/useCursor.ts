@@ -2,7 +2,7 @@ import { useSyncExternalStore } from 'react'
 import { appState, useAppState } from '../../state/state.ts'
 import { cursorTime } from '../../state/view/view.ts'
 
-/** While playing, words and bars follow this often; the picture itself follows each frame. */
+/** The update interval of the panels during playback. The timeline itself updates every frame. */
 const THROTTLE_MS = 100
 
 const now = (): number => cursorTime(appState())
@@ -22,5 +22,5 @@ function subscribe(changed: () => void): () => void {
   }
 }
 
-/** The instant of the one cursor, for words that follow it. */
+/** The cursor time, throttled during playback. */
 export const useCursor = (): number => useSyncExternalStore(subscribe, now)

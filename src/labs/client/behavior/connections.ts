@@ -1,14 +1,16 @@
-// One row of knobs a client era. A release picks a row and its defaults; a draft is a row plus a few knobs that differ; a person's own
-// "what if" sets knobs one by one. The machines read knobs, never a version. Knobs: spec of KIP-601 and the eras around it; sources at each.
+// Behavior switches of the network layer, one row per client generation. A release selects a row and its defaults. A
+// draft is a row with a few switches changed, and the user can override single switches. The state machines read
+// switches, never a version. The switches follow KIP-601 and the releases around it. Sources are cited per switch.
 
-/** The knobs of the client's network layer (NetworkClient, ClusterConnectionStates, Metadata). */
+/** The behavior switches of the client's network layer (NetworkClient, ClusterConnectionStates, Metadata). */
 export type ClientBehavior = {
-  /** The procedure that poll follows. Another one is not a matter of knobs. */
+  /** The poll implementation. It cannot be changed with a switch. */
   readonly procedure: 'poll since 0.10.2'
   /**
-   * leastLoadedNode takes the first of those with the fewest requests in flight, whether connected or not (one pass, to 2.2). Since then
-   * it keeps among connectable nodes: the last visited (to 2.6), the one with the fewest failed attempts (KIP-601 draft; its text leaves
-   * ties open: the last visited, or the first), the oldest attempt (KIP-601, 2.7).
+   * How leastLoadedNode chooses. Up to 2.2, a single pass takes the first node with the fewest in-flight requests,
+   * connected or not. Later releases choose among connectable nodes: the last visited (up to 2.6), the one with the
+   * fewest failed attempts (KIP-601 draft), or the one with the oldest attempt (KIP-601, 2.7). The draft does not
+   * specify ties, so either the last or the first visited can win.
    */
   readonly nodeChoice:
     | 'fewest in flight'
@@ -16,48 +18,62 @@ export type ClientBehavior = {
     | 'fewest failures'
     | 'fewest failures, first visited'
     | 'oldest attempt'
-  /** Who ends a silent connection attempt: the kernel alone, leastLoadedNode when it is called (draft), or each poll (2.7). */
+  /**
+   * What times out a connection attempt: only the kernel, leastLoadedNode when it is called (draft), or each poll
+   * (2.7).
+   */
   readonly setupTimeout: 'none' | 'lazy' | 'each poll'
-  /** KIP-144's formula (to 2.6), ExponentialBackoff (2.7), or the same capped after jitter (3.7, KIP-580). */
+  /**
+   * KIP-144's formula (up to 2.6), ExponentialBackoff (2.7), or ExponentialBackoff capped after jitter (3.7, KIP-580).
+   */
   readonly backoff: 'KIP-144' | 'exponential' | 'exponential, capped'
   /** retry.backoff.ms between metadata updates: constant, or growing to retry.backoff.max.ms (3.7, KIP-580). */
   readonly retryBackoff: 'constant' | 'exponential'
-  /** connectionDelay of a CONNECTING node: endless, or the whole setup timeout (3.0.1, KAFKA-12762). */
+  /** connectionDelay of a CONNECTING node: infinite, or the whole setup timeout (3.0.1, KAFKA-12762). */
   readonly connectingDelay: 'endless' | 'setup timeout'
   /** CHECKING_API_VERSIONS begins when TCP is up, or when the request is queued (3.0.1, KAFKA-13388). */
   readonly checkingFrom: 'tcp up' | 'request queued'
-  /** Entering CHECKING_API_VERSIONS resets the reconnect counter too (2.7.0 to 3.2; KAFKA-13879 ended it). */
+  /** Entering CHECKING_API_VERSIONS also resets the reconnect counter (2.7.0 to 3.2, fixed by KAFKA-13879). */
   readonly checkingResetsBackoff: boolean
-  /** Leaving a state in which attempts were counted draws the stored reset value anew (2.7). */
+  /** Resetting the reconnect backoff or the setup timeout draws a new value with jitter (2.7). */
   readonly resetDraws: boolean
   /**
-   * What a lost connection means to the metadata: a failed update where one is due or its request was lost, then a new request
-   * (2.4.1), or only a new request, one for all connections lost in a poll (to 2.4.0).
+   * How a disconnect affects metadata. Since 2.4.1, it fails the update if one is due or its request was lost, then
+   * requests a new one. Up to 2.4.0, it only requests an update, once for all disconnects in a poll.
    */
   readonly lostConnection: 'fails an update' | 'asks for an update'
-  /** The first update may be made at the first poll (2.4.1), waits for retry.backoff.ms (to 2.4.0), or for somebody to ask for it too (to 2.1). */
+  /**
+   * The first update can start at the first poll (2.4.1), waits for retry.backoff.ms (up to 2.4.0), or must also be
+   * requested (up to 2.1).
+   */
   readonly firstUpdate: 'at once' | 'after retry backoff' | 'when asked for'
-  /** A connection is closed when its oldest request expires (to 1.1), or any of them (2.0). */
+  /** A connection is closed when its oldest request expires (up to 1.1), or when any request does (2.0). */
   readonly expiresFor: 'its oldest request' | 'any request'
-  /** What is in flight on a lost connection is cancelled from the newest on (to 1.1), or from the oldest on (2.0). */
+  /** After a disconnect, in-flight requests are canceled newest first (up to 1.1) or oldest first (2.0). */
   readonly cancels: 'newest first' | 'oldest first'
-  /** The metadata is told of a fatal error after an authentication failure (2.6). */
+  /** An authentication failure is reported to Metadata as a fatal error (2.6). */
   readonly tellsFatal: boolean
-  /** A connection that had been established forgets its resolved addresses when it drops (2.8, KAFKA-12193). */
+  /** The resolved addresses are cleared when an established connection is lost (2.8, KAFKA-12193). */
   readonly forgetsAddresses: boolean
   /** After re-resolution the address tried last is skipped if it comes first (3.6.2, KAFKA-15817). */
   readonly skipsLastAddress: boolean
   /** close(node) leaves a CONNECTING node in the connecting set, and the next poll throws (2.7.0, KAFKA-12948). */
   readonly closeLeavesConnecting: boolean
-  /** Requests cancelled by a timeout say so (3.5, KAFKA-14317). */
+  /** Requests canceled by a timeout are flagged as timed out (3.5, KAFKA-14317). */
   readonly timedOutFlag: boolean
   /** Client-side throttle time does not count towards request expiry (3.8, KAFKA-16083). */
   readonly expiryExcludesThrottle: boolean
-  /** Nodes whose requests expire in one poll and whose ids share a hash bucket: in order of insertion, or newest first (seen in 3.9.1 and 4.4.0). */
+  /**
+   * The order of nodes whose requests expire in the same poll and whose ids share a hash bucket: insertion order, or
+   * newest first (observed in 3.9.1 and 4.4.0).
+   */
   readonly sameBucketExpiry: 'oldest first' | 'newest first'
-  /** What metadata.recovery.strategy=rebootstrap does: nothing (to 3.7), when no node is left (3.8, KIP-899), also after the trigger (4.0, KIP-1102). */
+  /**
+   * When metadata.recovery.strategy=rebootstrap applies: never (up to 3.7), when no node is available (3.8, KIP-899),
+   * or also after the trigger timeout (4.0, KIP-1102).
+   */
   readonly rebootstrap: 'none' | 'no node left' | 'trigger'
-  /** close(node) forgets the API versions learned from it (4.0). */
+  /** close(node) clears the node's cached API versions (4.0). */
   readonly closeForgetsVersions: boolean
 }
 
@@ -132,7 +148,7 @@ const current: ClientBehavior = {
 
 const current4: ClientBehavior = { ...current, rebootstrap: 'trigger', closeForgetsVersions: true }
 
-/** The rows by variant id, as recordings name them. */
+/** The behaviors by variant id, as used in recordings. */
 export const clientBehaviors = {
   'client-1.1.1': client111,
   'client-2.0.1': client211,
@@ -152,21 +168,31 @@ export const clientBehaviors = {
 
 export type ClientBehaviorId = keyof typeof clientBehaviors
 
-/** The knobs of the two eras before the API versions exchange of 0.10.2, whose poll is another procedure. */
+/**
+ * The behavior switches of 0.8.2 and 0.9. They predate the API versions exchange of 0.10.2 and have a different poll
+ * implementation.
+ */
 export type LegacyBehavior = {
   readonly procedure: 'poll before 0.10.2'
-  /** Requests are handed to poll, which keeps its caller's clock to its end (0.8.2), or to send (0.9). */
+  /**
+   * Requests are passed to poll, which uses the caller's timestamp throughout (0.8.2). Otherwise they are passed to
+   * send (0.9).
+   */
   readonly requestsGoWithPoll: boolean
   /** The reconnect backoff counts from the start of the attempt, or from its end (0.9, KAFKA-2459). */
   readonly backoffFrom: 'connect start' | 'disconnect'
   /**
-   * No request ever expires (0.8.2), a connection closes with its oldest one (0.9, KIP-19), or each ends by itself when its time is over,
-   * its connection stays open and a late answer is discarded (draft of KIP-19).
+   * Requests never expire (0.8.2), the connection is closed when its oldest request expires (0.9, KIP-19), or each
+   * request expires separately (KIP-19 draft). In the draft, the connection stays open and a late response is
+   * discarded.
    */
   readonly requestExpiry: 'none' | 'oldest' | 'each, at its deadline'
-  /** leastLoadedNode begins at one offset for the client's life (0.8.2), or draws one a scan (0.9). */
+  /** leastLoadedNode uses one offset for the client's lifetime (0.8.2), or draws a new one for each scan (0.9). */
   readonly scanOffset: 'once' | 'each scan'
-  /** An answer without brokers is ignored (0.8.2), or a failed update; with it the age counts from the last success (0.9). */
+  /**
+   * A response without brokers is ignored (0.8.2) or fails the update (0.9). In the second case, metadata age counts
+   * from the last success.
+   */
   readonly emptyAnswer: 'ignored' | 'fails'
   /** A request waits for the channel's handshake (0.9, with TLS and SASL). */
   readonly awaitsChannel: boolean
@@ -182,7 +208,7 @@ const noRequestTimeout: LegacyBehavior = {
   awaitsChannel: false,
 }
 
-/** The draft's text leaves all else as it was. */
+/** The draft changes nothing else. */
 const kip19Draft: LegacyBehavior = { ...noRequestTimeout, requestExpiry: 'each, at its deadline' }
 
 const kip19Shipped: LegacyBehavior = {
@@ -195,14 +221,14 @@ const kip19Shipped: LegacyBehavior = {
   awaitsChannel: true,
 }
 
-/** The early rows by variant id. */
+/** The behaviors before 0.10.2, by variant id. */
 export const legacyBehaviors = {
   'no-request-timeout': noRequestTimeout,
   'kip-19-draft': kip19Draft,
   'kip-19-shipped': kip19Shipped,
 } as const satisfies Record<string, LegacyBehavior>
 
-/** Every row by variant id. */
+/** All behaviors by variant id. */
 export const networkBehaviors = { ...clientBehaviors, ...legacyBehaviors } as const
 
 export type BehaviorId = keyof typeof networkBehaviors

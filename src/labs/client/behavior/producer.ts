@@ -1,57 +1,73 @@
-// One row of knobs a producer's era, above the network layer. Apart from the network's rows, since no question of the client lab has a
-// producer's.
+// Behavior switches of the producer, one row per generation. They are separate from the network layer's switches
+// because scenarios of the client lab do not use them.
 
 import type { BehaviorId } from './connections.ts'
 
-/** The knobs of the producer above the network layer (Sender, RecordAccumulator, ProducerBatch, KafkaProducer). */
+/**
+ * The behavior switches of the producer above the network layer (Sender, RecordAccumulator, ProducerBatch,
+ * KafkaProducer).
+ */
 export type ProducerBehavior = {
   /**
-   * What takes a batch that waits in the accumulator: nothing (0.8.2), request.timeout.ms from its last attempt plus linger (0.9, KIP-19),
-   * or from its last append, creation or attempt (0.10 to 2.0), or delivery.timeout.ms, in flight too (2.1, KIP-91).
+   * When a batch in the accumulator expires: never (0.8.2), request.timeout.ms after its last attempt plus linger (0.9,
+   * KIP-19), request.timeout.ms after its last append, creation or attempt (0.10 to 2.0), or after delivery.timeout.ms,
+   * even in flight (2.1, KIP-91).
    */
   readonly batchExpiry: 'none' | 'from last attempt' | 'from last append' | 'delivery timeout'
-  /** What a request that timed out comes to once retries are exhausted: a lost connection, or a timeout (draft of KIP-19; 3.5, KAFKA-14317). */
+  /**
+   * The exception for a timed-out request once retries are exhausted. It is TimeoutException in the KIP-19 draft and
+   * since 3.5 (KAFKA-14317).
+   */
   readonly timedOut: 'NetworkException' | 'TimeoutException'
-  /** What records get that a forced close() fails. */
+  /** The exception for records that a forced close() aborts. */
   readonly aborted: 'IllegalStateException' | 'KafkaException'
   readonly notLeader: 'NotLeaderForPartitionException' | 'NotLeaderOrFollowerException'
-  /** A wait for metadata of 0 ms never ends (0.8.2, Object.wait(0)). */
+  /** A metadata timeout of 0 ms blocks forever (0.8.2, Object.wait(0)). */
   readonly zeroBlocksForEver: boolean
-  /** With one request in flight a connection, a partition with a batch in flight is skipped (0.10). */
+  /** With at most one in-flight request per connection, a partition is muted while it has a batch in flight (0.10). */
   readonly mutes: boolean
-  /** retry.backoff.ms between the attempts of a batch: constant, or growing to retry.backoff.max.ms and drawn at every look (3.7, KIP-580). */
+  /**
+   * retry.backoff.ms between attempts of a batch: constant, or growing to retry.backoff.max.ms with new jitter at every
+   * check (3.7, KIP-580).
+   */
   readonly retryBackoff: 'constant' | 'exponential'
-  /** A batch whose partition has moved since its last attempt waits for no backoff (3.6.1, KAFKA-15415). */
+  /** A batch skips the backoff if its leader has changed since the last attempt (3.6.1, KAFKA-15415). */
   readonly leaderChangeEndsBackoff: boolean
-  /** A batch of one record that fills it is full at once (to 0.10), or only with another behind it, for its room is an upper bound (0.11). */
+  /**
+   * A single record can fill a batch (up to 0.10). Since 0.11 the allocated size is an upper bound, so the batch counts
+   * as full only when another is queued behind it.
+   */
   readonly singleRecordFills: boolean
-  /** A send() that finds its newest batch back for a retry, with room left, throws (0.9.0, KAFKA-3594). */
+  /** In 0.9.0, send() throws if the newest batch was re-enqueued for a retry and still has room (KAFKA-3594). */
   readonly appendToRetried: 'new batch' | 'throws'
-  /** A batch in its retry backoff goes along when something else is ready for its leader (0.8.2). */
+  /** A batch in retry backoff is drained anyway when another batch is ready for the same leader (0.8.2). */
   readonly drainsBackingOff: boolean
-  /** In which order the Sender looks at partitions: as their names hash, or by number (3.3). */
+  /** The order in which the Sender iterates over partitions: hash order, or by number (3.3). */
   readonly partitions: 'highest first' | 'lowest first'
-  /** A partition without a leader asks for metadata even when it holds no batch (to 0.9). */
+  /** A partition without a leader triggers a metadata update even if it has no batch (up to 0.9). */
   readonly emptyPartitionsAsk: boolean
   /**
-   * A topic not known yet is asked for when the next update is allowed (to 0.10.1), or at once. Since 2.5 by a request of its own
-   * (KIP-526), whose answer is looked through: a topic asked for since its request, or a partition without a leader, asks for another
-   * update.
+   * Metadata for an unknown topic is requested when the next update is allowed (up to 0.10.1), or immediately. Since
+   * 2.5 it has its own request (KIP-526). After the response, another update is requested if a topic was requested in
+   * the meantime or a partition has no leader.
    */
   readonly newTopic: 'in turn' | 'at once' | 'at once, looked through'
-  /** flush(), and close() with a timeout, are there (0.9; KIP-8, KIP-15). */
+  /** flush() and close() with a timeout are available (0.9, KIP-8, KIP-15). */
   readonly boundedClose: boolean
   /**
-   * What a send() does that finds too little of buffer.memory left: waits for ever or throws at once, as block.on.buffer.full says
-   * (0.8.2), or waits for what is left of max.block.ms and then gets a TimeoutException (0.9, KIP-19), since 2.6 its subclass
-   * BufferExhaustedException (KAFKA-3720).
+   * What send() does when buffer.memory is exhausted. In 0.8.2, it blocks forever or throws immediately, depending on
+   * block.on.buffer.full. Since 0.9 (KIP-19), it blocks for the rest of max.block.ms and fails with TimeoutException.
+   * Since 2.6, it fails with the subclass BufferExhaustedException (KAFKA-3720).
    */
   readonly memoryFull: 'block.on.buffer.full' | 'TimeoutException' | 'BufferExhaustedException'
-  /** close() ends the wait for memory at once (2.5, KAFKA-9449), or leaves it to its own end. */
+  /** close() immediately fails send() calls that are waiting for memory (2.5, KAFKA-9449). */
   readonly closeEndsMemoryWait: boolean
-  /** A batch that expires in flight gives its memory back at once, or when its request is over (3.9.2, 4.0.2, 4.1.2, 4.2; KAFKA-19012). */
+  /**
+   * A batch that expires in flight frees its memory immediately, or when its request completes (3.9.2, 4.0.2, 4.1.2,
+   * 4.2; KAFKA-19012).
+   */
   readonly expiredInFlight: 'frees its memory' | 'keeps its memory'
-  /** What a batch takes besides its records: since message format 2 (0.11) a header; before that each record stood for itself. */
+  /** The overhead per batch. Batches have a header since message format 2 (0.11). */
   readonly batchHeader: 'none' | '61 bytes'
 }
 
@@ -125,7 +141,7 @@ const producer372: ProducerBehavior = { ...producer362, retryBackoff: 'exponenti
 
 const producer392: ProducerBehavior = { ...producer372, expiredInFlight: 'keeps its memory' }
 
-/** The producer's rows: one beside each row of the network layer, and those of releases whose producers differ though their networks do not. */
+/** One id per network behavior, plus ids for releases that differ only in the producer. */
 export type ProducerBehaviorId = BehaviorId | 'producer-2.5.0' | 'producer-3.8.1'
 
 export const producerBehaviors: { readonly [id in ProducerBehaviorId]: ProducerBehavior } = {
@@ -150,7 +166,10 @@ export const producerBehaviors: { readonly [id in ProducerBehaviorId]: ProducerB
   'current-4': producer392,
 }
 
-/** The producer's knobs as they are set one by one: `producer.retryBackoff` is another than the network layer's `retryBackoff`. */
+/**
+ * The producer's switches as overrides. The prefix distinguishes `producer.retryBackoff` from the network layer's
+ * `retryBackoff`.
+ */
 export type ProducerSwitches = {
   readonly [knob in keyof ProducerBehavior as `producer.${knob}`]: ProducerBehavior[knob]
 }

@@ -1,10 +1,10 @@
-// Which row of behavior switches each release follows: that of its network layer, and that of its producer where it is another.
+// Maps each release to its network behavior id, and to its producer behavior id if that differs.
 
 import { type ClientReleaseId, clientReleases } from '../../../kafka/releases.ts'
 import type { BehaviorId } from './connections.ts'
 import type { ProducerBehaviorId } from './producer.ts'
 
-/** Complete by its type. */
+/** The type requires an entry for every release. */
 const behaviorIdsByRelease: {
   readonly [id in ClientReleaseId]: BehaviorId | readonly [BehaviorId, ProducerBehaviorId]
 } = {
@@ -38,13 +38,13 @@ const NEWEST = 'current-4'
 
 const isSupportedRelease = (kafka: string): kafka is ClientReleaseId => clientReleases.some(({ id }) => id === kafka)
 
-/** The row of a release's network layer; the newest where the release is not offered. */
+/** The network behavior id of a release. Falls back to the newest for an unsupported release. */
 export function behaviorIdOf(kafka: string): BehaviorId {
   const row = isSupportedRelease(kafka) ? behaviorIdsByRelease[kafka] : NEWEST
   return typeof row === 'string' ? row : row[0]
 }
 
-/** The row of a release's producer; the newest where the release is not offered. */
+/** The producer behavior id of a release. Falls back to the newest for an unsupported release. */
 export function producerBehaviorIdOf(kafka: string): ProducerBehaviorId {
   const row = isSupportedRelease(kafka) ? behaviorIdsByRelease[kafka] : NEWEST
   return typeof row === 'string' ? row : row[1]

@@ -1,21 +1,24 @@
-// The rules that a variant follows: its release's rows, with what it sets itself.
+// Resolves a variant's network behavior: the switches of its release plus its own overrides.
 
 import type { Variant } from '../../../scenario/scenario.ts'
 import { type ClientBehavior, type LegacyBehavior, networkBehaviors } from './connections.ts'
 import { behaviorIdOf } from './releases.ts'
 
-/** What of a variant says so. */
+/** The fields of a variant that determine its behavior. */
 export type BehaviorSelection = Pick<Variant, 'kafka' | 'knobs'>
 
 const PRODUCER_PREFIX = 'producer.'
 
-/** The name of a producer's knob in its row: `batchExpiry` of `producer.batchExpiry`; undefined: it is one of the network layer. */
+/**
+ * Strips the prefix of a producer switch: `producer.batchExpiry` becomes `batchExpiry`. Returns undefined for a network
+ * layer switch.
+ */
 export const producerSwitchName = (knob: string): string | undefined =>
   knob.startsWith(PRODUCER_PREFIX) ? knob.slice(PRODUCER_PREFIX.length) : undefined
 
-/** The rules of a variant's network layer. */
+/** The behavior of a variant's network layer. */
 export function clientBehaviorOf({ kafka, knobs = {} }: BehaviorSelection): ClientBehavior | LegacyBehavior {
   const own = Object.entries(knobs).filter(([knob]) => producerSwitchName(knob) === undefined)
-  // `parse` takes no knob of another procedure.
+  // The cast is safe: `parse` rejects switches of the other poll implementation.
   return { ...networkBehaviors[behaviorIdOf(kafka)], ...Object.fromEntries(own) } as ClientBehavior | LegacyBehavior
 }

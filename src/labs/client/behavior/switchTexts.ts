@@ -3,7 +3,7 @@
 import type { SwitchTexts } from '../../lab.ts'
 import type { ClientSwitch } from './switches.ts'
 
-/** Complete by its type. */
+/** The type requires an entry for every switch. */
 export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
   nodeChoice: {
     help: 'Which node leastLoadedNode picks for metadata: any with the fewest requests in flight, or else which of those that may be connected.',

@@ -1,4 +1,4 @@
-// What each switch of a client can be set to, and which of them a release has.
+// The allowed values of each client switch, and the switches that each release has.
 
 import type { SwitchName } from '../../../scenario/scenario.ts'
 import type { BehaviorSwitch, LabBehavior } from '../../lab.ts'
@@ -84,7 +84,7 @@ const producerValues: { readonly [name in ProducerSwitch]: BehaviorSwitch<Produc
   },
 }
 
-/** What can be set one by one: all but the procedure itself. */
+/** The switches that can be overridden: all except `procedure`. */
 export type ClientSwitch = ConnectionSwitch | LegacySwitch | ProducerSwitch
 
 const producerSwitches = Object.keys(producerValues) as readonly ProducerSwitch[]
@@ -92,7 +92,7 @@ const clientSwitches: readonly ClientSwitch[] = [
   ...(Object.keys(clientValues) as ConnectionSwitch[]),
   ...producerSwitches,
 ]
-/** Before 0.10.2 a topic is asked for as everything else: metadata are one set of nodes and leaders, updated whole. */
+/** Before 0.10.2, metadata is always updated as a whole, so new topics get no special handling. */
 const legacySwitches: readonly ClientSwitch[] = [
   ...(Object.keys(legacyValues) as LegacySwitch[]),
   ...producerSwitches.filter((name) => name !== 'producer.newTopic'),
@@ -107,7 +107,7 @@ function valueIn(kafka: string, name: SwitchName): string | boolean | undefined 
   return row[inProducer ?? name]
 }
 
-/** The behavior of clients where requests are the subject. */
+/** The behavior switches of the requests lab. */
 export const behavior: LabBehavior = {
   switches: { ...clientValues, ...legacyValues, ...producerValues },
   switchesOf: (kafka) =>
@@ -116,5 +116,5 @@ export const behavior: LabBehavior = {
   groupOf: (name) => (isProducerSwitch(name) ? 'Of the producer' : 'Of connections and metadata'),
 }
 
-/** The same where connections are the subject: no record is sent, so a producer's switches change nothing. */
+/** The behavior switches of the client lab. It sends no records, so producer switches have no effect. */
 export const connectionBehavior: LabBehavior = { ...behavior, counts: (name) => !isProducerSwitch(name) }

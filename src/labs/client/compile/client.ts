@@ -1,5 +1,5 @@
-// A variant of a scenario as the world that a client's run takes: settings after Kafka's own post-processing, faults as conditions of
-// hosts, the kernel as a schedule of SYNs. What a producer adds to it stands in producerWorld.ts, so that the first picture needs none of it.
+// Compiles a variant into the world of a client run. Settings get Kafka's post-processing, faults become host
+// conditions, and the kernel becomes a SYN schedule. The producer's part is in producer.ts.
 
 import { FOREVER, instant, type Ms, ms, START } from '../../../core/time.ts'
 import { compileKernel } from '../../../kafka/kernel/timers.ts'
@@ -14,7 +14,7 @@ import { isRequestWorkload } from '../scenario/types.ts'
 import { compileHostFaults, faultRowsOf, faultsOfNode, healthyCondition } from './hostConditions.ts'
 import type { Call, ClientConfig, ClientWorld, Host } from './world.ts'
 
-/** A variant's world by its settings, without what a producer adds to it. The scenario has passed `parse`. */
+/** Compiles a variant's world without the producer's part. The scenario must have passed `parse`. */
 export function compileClient(
   scenario: Scenario,
   variant: number,
@@ -66,13 +66,13 @@ export const maxBlock = (value: EffectiveSettings): Ms =>
 /** A node's id in metadata. */
 const brokerId = (node: number): number => node + 1
 
-/** The brokers but for those that have left, or that the client does not know yet. */
+/** The ids of all brokers except those with the given membership: left, or joined and not yet known to the client. */
 const brokerIdsExcept = ({ nodes }: World, membership: (typeof memberships)[number]): number[] =>
   nodes.flatMap((node, i) => (node.membership === membership ? [] : [brokerId(i)]))
 
 /**
- * What is asked of the client at 0. An early producer knows its bootstrap servers as if by an answer, so that send() must ask for an
- * update (KafkaProducer.waitOnMetadata); later ones begin with one that is due.
+ * The calls made at time 0. A producer before 0.10.2 treats its bootstrap servers as fresh metadata, so send() must
+ * request an update (KafkaProducer.waitOnMetadata). Later producers start with an update due.
  */
 function initialCalls(
   workload: Workload,
@@ -87,11 +87,12 @@ function initialCalls(
   return calls
 }
 
-/** What consumers and admin clients hand to their NetworkClient: nobody can set it. */
+/** The in-flight limits that consumers and admin clients pass to NetworkClient. They are not configurable. */
 const fixedMaxInFlight: { readonly [component in Component]?: number } = { consumer: 100, admin: 1 }
 const ADMIN_REQUEST_TIMEOUT = ms(3_600_000)
 
-// A base beyond its maximum (X7), and a setup timeout of 0 or less (X8), go through as they are: what they come to is the machines' to say.
+// A base above its maximum (X7) and a setup timeout of 0 or less (X8) are passed on unchanged. The state machines
+// handle them.
 function clientConfig(value: EffectiveSettings, component: Component): ClientConfig {
   const retryBackoff = settingDuration(value('retry.backoff.ms'))
   const draftSetup = value('connections.setup.timeout.ms')
@@ -112,13 +113,15 @@ function clientConfig(value: EffectiveSettings, component: Component): ClientCon
   }
 }
 
-/** The world as a client can feel it: one that knows neither TLS nor SASL (0.8.2) has no handshake that could stall. */
+/** Disables stall faults for a client without TLS and SASL (0.8.2), because it has no handshake that could stall. */
 function withApplicableFaults(behaviour: ClientBehavior | LegacyBehavior, world: World): World {
   if (behaviour.procedure === 'poll since 0.10.2' || behaviour.awaitsChannel) return world
   return { ...world, faults: world.faults.map((fault) => (fault.kind === 'stall' ? { ...fault, on: false } : fault)) }
 }
 
-/** Node i is broker i + 1 in metadata; the k-th bootstrap server is the client's node -k. Both are the same machine. */
+/**
+ * Node i is broker i + 1 in metadata. The k-th bootstrap server also has node id -k. Both ids refer to the same host.
+ */
 function hostsOf(world: World, until: number): Host[] {
   const well = healthyCondition(ms(world.latency), ms(world.service))
   let bootstrapServers = 0

@@ -1,16 +1,16 @@
-// Faults that overlap, as what a host does from one instant to the next.
+// Turns overlapping faults into a sequence of host conditions.
 //
 //   black hole      ████████████            0 ──┬── 10 ──┬── 20 ──┬── 30
 //   stop                 ██████████    =>   fine │ drops  │ drops  │ refuses ...
 //
-// Any fault that drops wins over all others; then who refuses; then the rest at once.
+// Faults that drop packets take precedence, then faults that refuse connections. The rest apply together.
 
 import { type Instant, instant, later, type Ms, ms, NEVER, plus, START } from '../../../core/time.ts'
 import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../../scenario/faults.ts'
 import { type ClientFault, clientFaultKinds, losableMessages } from '../scenario/types.ts'
 import type { ConditionCauses, FaultRow, Host, HostCondition, MessageLoss, Reset } from './world.ts'
 
-/** A fault with its index in the scenario, its end, and how much it decides: the least weight does. */
+/** A fault with its index in the scenario, its end and its weight. The lowest weight takes precedence. */
 type IndexedFault = ClientFault & { readonly index: number; readonly end: Instant; readonly weight: number }
 
 const isActiveAt = (fault: IndexedFault, at: number): boolean => fault.at <= at && at < fault.end
@@ -19,7 +19,7 @@ const affectsDirection = (fault: Fault, way: 'to broker' | 'from broker'): boole
   fault.way === undefined || fault.way === way
 const drops = (fault: Fault, way: 'to broker' | 'from broker'): boolean =>
   fault.kind === 'black hole' || (fault.kind === 'cut link' && affectsDirection(fault, way))
-/** Of several that are mute at once each swallows what it does. */
+/** Combines concurrent `mute` faults. A request gets no response if any of them applies to it. */
 function servedRequests(mute: readonly Fault[]): HostCondition['answers'] {
   if (mute.length === 0) return 'all'
   if (mute.some(({ answers }) => answers === undefined)) return 'none'
@@ -28,7 +28,7 @@ function servedRequests(mute: readonly Fault[]): HostCondition['answers'] {
 
 const refuses = (fault: Fault): boolean => fault.kind === 'refuse' || fault.kind === 'stop'
 
-/** Kinds that decide what a client meets, the strongest first, after those that drop. */
+/** Fault kinds in order of precedence. Faults that drop packets come before all of these. */
 const kindsByPrecedence = [
   'unreachable',
   'refuse',
@@ -41,8 +41,8 @@ const kindsByPrecedence = [
 ] as const
 
 /**
- * Which fault decides what a client meets, the least of them: the path before the listener, the listener before the process behind it.
- * Infinity: it makes no lasting condition.
+ * A fault's precedence, lowest value first: the network path, then the listener, then the broker process. Infinity if
+ * the fault causes no lasting condition.
  */
 export function faultPrecedence(fault: Fault): number {
   if (drops(fault, 'to broker')) return 0
@@ -51,16 +51,16 @@ export function faultPrecedence(fault: Fault): number {
   return place < 0 ? Number.POSITIVE_INFINITY : place + 2
 }
 
-/** Of two faults the one that decides; of equal ones the one that began earlier. */
+/** The fault that takes precedence. On a tie, it is the one that started earlier. */
 const dominantFault = (a: IndexedFault, b: IndexedFault): IndexedFault =>
   (a.weight - b.weight || a.at - b.at || a.index - b.index) <= 0 ? a : b
 
-/** True for what can happen to a client's broker. */
+/** Whether the fault can apply to a client's broker. */
 const isClientFault = (fault: Fault): fault is ClientFault =>
   clientFaultKinds.some((kind) => kind === fault.kind) &&
   (fault.message === undefined || losableMessages.some((message) => message === fault.message))
 
-/** The faults of a node that can happen up to an instant. */
+/** A node's enabled faults that start at or before `until`. */
 export function faultsOfNode(faults: readonly Fault[], node: number, until: number): IndexedFault[] {
   return faults.flatMap((fault, index) => {
     const happens = fault.on && fault.node === node && fault.at <= until
@@ -70,14 +70,13 @@ export function faultsOfNode(faults: readonly Fault[], node: number, until: numb
   })
 }
 
-/** The faults of a node that concern one address of its name, from 0. */
+/** The faults that affect one address of a node. `address` is zero-based. */
 const faultsOfAddress = (faults: readonly IndexedFault[], address: number): readonly IndexedFault[] =>
   faults.filter((fault) => fault.address === undefined || fault.address === address + 1)
 
-/** No fault decides anything. */
 export const NO_CAUSES: ConditionCauses = { out: -1, back: -1, listener: -1, channel: -1, answers: -1 }
 
-/** What a host does while it is well. */
+/** The condition of a host without faults. */
 export const healthyCondition = (latency: Ms, service: Ms): HostCondition => ({
   at: START,
   reaches: true,
@@ -131,7 +130,7 @@ function buildCondition(at: Instant, faults: readonly IndexedFault[], well: Host
   }
 }
 
-/** Which of the faults of an instant decides each part of a condition. */
+/** Finds the active fault that causes each part of a condition. */
 function conditionCausesOf(now: readonly IndexedFault[]): ConditionCauses {
   if (now.length === 0) return NO_CAUSES
   const decides = (test: (fault: Fault) => boolean): number => {
@@ -149,14 +148,14 @@ function conditionCausesOf(now: readonly IndexedFault[]): ConditionCauses {
   }
 }
 
-/** The conditions of an address, the first at 0, one at each instant at which a fault begins or ends. */
+/** The conditions of an address: one at time 0, and one whenever a fault starts or ends. */
 function conditionsOf(faults: readonly IndexedFault[], until: number, well: HostCondition): HostCondition[] {
   const turns = [0, ...faults.flatMap((fault) => [fault.at, fault.end])].filter((at) => at <= until)
   const instants = [...new Set(turns)].sort((a, b) => a - b)
   return instants.map((at) => buildCondition(instant(at), faults, well))
 }
 
-/** The condition that holds at an instant: the last that began by then. */
+/** The last condition that started at or before `at`. */
 export const activeCondition = (conditions: readonly HostCondition[], at: number): HostCondition =>
   conditions[activeConditionIndex(conditions, at)] as HostCondition
 
@@ -170,7 +169,7 @@ function activeConditionIndex(conditions: readonly HostCondition[], at: number):
   return low
 }
 
-/** When a process is done with a piece of work that it begins at an instant: while it is paused it does nothing. */
+/** When work that starts at `from` is finished. A paused process makes no progress. */
 export function workDoneAt(conditions: readonly HostCondition[], from: Instant, work: Ms): Instant {
   let at: number = from
   let left: number = work
@@ -178,7 +177,7 @@ export function workDoneAt(conditions: readonly HostCondition[], from: Instant, 
     const end = conditions[i + 1]?.at ?? NEVER
     const { pausedUntil } = conditions[i] as HostCondition
     if (end === NEVER) return plus(later(pausedUntil, instant(at)), ms(left))
-    // A pause that ends makes a new condition, so that one is paused all along or not at all.
+    // The end of a pause starts a new condition, so a condition is either paused throughout or not at all.
     if (pausedUntil <= at) {
       if (at + left < end) return instant(at + left)
       left -= end - at
@@ -188,8 +187,8 @@ export function workDoneAt(conditions: readonly HostCondition[], from: Instant, 
 }
 
 /**
- * When the client sees its connections reset: one way after a process ended, or, where the way back is cut just then, one way after it
- * opens again, since the host's FIN is sent again. What would come after the run is left out.
+ * When the client sees the reset: one one-way latency after the process ended. If the return path is down, the latency
+ * counts from its recovery, because the host retransmits its FIN. Undefined if that is after the end of the run.
  */
 function resetSeenAt(fault: IndexedFault, conditions: readonly HostCondition[], until: number): Instant | undefined {
   const passes = (leaves: number): Instant | undefined => {
@@ -201,7 +200,7 @@ function resetSeenAt(fault: IndexedFault, conditions: readonly HostCondition[], 
   return turns.map(passes).find((arrives) => arrives !== undefined && arrives <= until)
 }
 
-/** What the faults of a host do to its connections, by instant. */
+/** The connection resets that a host's faults cause, sorted by time. */
 function resetsOf(faults: readonly IndexedFault[], byAddress: Host['conditions'], until: number): Reset[] {
   const resets = faults.flatMap((fault): Reset[] => {
     const { index, resets: answers = false } = fault
@@ -210,7 +209,7 @@ function resetsOf(faults: readonly IndexedFault[], byAddress: Host['conditions']
     const of = (what: Reset['what'], at = since, address = only): Reset => ({ at, since, fault: index, address, what })
     if (fault.kind === 'forget connections') return [of(answers ? 'forgotten by the host' : 'forgotten by the path')]
     if (!refuses(fault)) return []
-    // Where addresses fare differently, so does the word of it on its way back.
+    // Each address can have different conditions, so the reset can reach the client at different times.
     const told = byAddress.flatMap((conditions, address) => {
       const at = only === undefined || only === address ? resetSeenAt(fault, conditions, until) : undefined
       return at === undefined ? [] : [of('told', at, byAddress.length > 1 ? address : only)]
@@ -233,7 +232,7 @@ function lossesOf(faults: readonly IndexedFault[]): MessageLoss[] {
     }))
 }
 
-/** What the faults of a node make of its host. One of an address that its name does not have makes nothing. */
+/** Compiles a node's faults into conditions, resets and losses. Faults on nonexistent addresses are ignored. */
 export function compileHostFaults(
   all: readonly IndexedFault[],
   addresses: number,
@@ -248,7 +247,7 @@ export function compileHostFaults(
   return { conditions, resets: resetsOf(faults, conditions, until), losses: lossesOf(faults) }
 }
 
-/** The faults of all nodes as the trace tells them, by instant. */
+/** The faults of all nodes for the trace, sorted by time. */
 export function faultRowsOf(faults: readonly Fault[], nodes: number, until: number): FaultRow[] {
   const rows = Array.from({ length: nodes }, (_, node) => faultsOfNode(faults, node, until)).flat()
   return rows

@@ -1,5 +1,5 @@
-// The compiled world of one variant of the client lab: what `sim/run` takes. A scenario compiles to it, and so does a recording,
-// so that a recording's odd inputs never leak into links. All times in ms on the scenario's clock.
+// The compiled world of one variant: the input of simulation/run.ts. Both scenarios and recordings compile to it, so
+// inputs that only recordings need never appear in links. All times are in ms of simulated time.
 
 import type { Instant, Ms } from '../../../core/time.ts'
 import type { KernelTimers } from '../../../kafka/kernel/types.ts'
@@ -8,7 +8,7 @@ import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import type { ProducerBehavior } from '../behavior/producer.ts'
 import type { ClientFaultKind, TcpMessage } from '../scenario/types.ts'
 
-/** The client's settings as its machines need them, after Kafka's own post-processing. */
+/** The client's settings after Kafka's post-processing. */
 export type ClientConfig = {
   readonly reconnectBackoff: Ms
   readonly reconnectBackoffMax: Ms
@@ -25,40 +25,45 @@ export type ClientConfig = {
   readonly firstAddressOnly: boolean
 }
 
-/** What a host does from `at` on, until its next condition. */
+/** The state of a host from `at` until its next condition. */
 export type HostCondition = {
   readonly at: Instant
-  /** What crosses to the host and back: nothing is lost, or all of it, in that direction. */
+  /**
+   * Whether packets get to the host (`reaches`) and back (`returns`). If false, all packets in that direction are
+   * dropped.
+   */
   readonly reaches: boolean
   readonly returns: boolean
   /** `ignores`: its accept queue is full. */
   readonly listener: 'accepts' | 'refuses' | 'ignores'
-  /** By whose word nobody can be reached; undefined: silence, or all is well. */
+  /**
+   * How the host is reported unreachable (ARP or ICMP). Undefined if it is reachable or packets are dropped silently.
+   */
   readonly unreachable: Fault['by']
   readonly channel: 'ready' | 'stalls' | 'rejects'
-  /** Which requests it answers. */
+  /** The requests that the host responds to. */
   readonly answers: 'all' | 'API versions' | 'all but PRODUCE' | 'none'
-  /** Requests wait until then (a paused process); an instant in the past: not paused. */
+  /** The process is paused and requests wait until this time. A time in the past means it is not paused. */
   readonly pausedUntil: Instant
-  /** From a SYN that arrives to the client's TCP being up (or refused): a round trip. */
+  /** The time from sending a SYN until the connection is established or refused: one round trip. */
   readonly connect: Ms
-  /** From TCP up to the channel being ready (TLS, SASL). */
+  /** The time from TCP being established until the channel is ready (TLS, SASL). */
   readonly handshake: Ms
-  /** From a request's arrival to its answer setting out. */
+  /** The time from a request's arrival until its response is sent. */
   readonly service: Ms
-  /** The same for PRODUCE; absent: as any other. */
+  /** The service time for PRODUCE. Defaults to `service`. */
   readonly produce?: Ms
-  /** One way, to the host and back. */
+  /** One-way latencies, to the host and back. */
   readonly latencyOut: Ms
   readonly latencyBack: Ms
-  /** Throttle time that every answer announces. */
+  /** The throttle time in every response. */
   readonly throttle: Ms
-  /** Newest API_VERSIONS version the broker understands. */
+  /** The newest API_VERSIONS version that the broker supports. */
   readonly apiVersionsMax: number
   readonly by: ConditionCauses
 }
 
-/** The scenario's fault that makes each part of a condition what it is, by its index; -1: none does. */
+/** For each part of a condition, the index of the fault that causes it, or -1 if none does. */
 export type ConditionCauses = {
   readonly out: number
   readonly back: number
@@ -67,22 +72,24 @@ export type ConditionCauses = {
   readonly answers: number
 }
 
-/** One machine. `boot` and `broker` are the client's two ids for it: both are the same machine, but two connections. */
+/** One host. `boot` and `broker` are the client's two node ids for it. Each id has its own connection. */
 export type Host = {
   readonly name: string
   readonly boot: number | undefined
   readonly broker: number | undefined
   readonly addresses: number
-  /** Of each address of its name, by `at`, the first at 0; one list where all fare alike. */
+  /**
+   * One list per address, sorted by `at` and starting at 0. There is a single list if all addresses behave the same.
+   */
   readonly conditions: readonly (readonly HostCondition[])[]
-  /** At these instants connections that are TCP-up end. */
+  /** The events that break established connections. */
   readonly resets: readonly Reset[]
   readonly losses: readonly MessageLoss[]
 }
 
 /**
- * What happens to connections to a host at an instant. `address`: to that one only, from 0; undefined: to all. `since`: when the host
- * lost them.
+ * An event that breaks the connections to a host. `address` is the zero-based address affected, or undefined for all.
+ * `since` is when the host lost the connections.
  */
 export type Reset = {
   readonly at: Instant
@@ -90,13 +97,14 @@ export type Reset = {
   readonly fault: number
   readonly address: number | undefined
   /**
-   * The client hears of it now; the host forgets them, so that what comes next is answered by RST; or the path forgets them, and
-   * nothing passes any more.
+   * `told`: the client sees the reset now.
+   * `forgotten by the host`: the host responds to the next segment with RST.
+   * `forgotten by the path`: all further packets are dropped.
    */
   readonly what: 'told' | 'forgotten by the host' | 'forgotten by the path'
 }
 
-/** The how-manieth message of a kind from `at` to `until` is lost; each transmission counts. */
+/** Drops the n-th message of a kind between `at` and `until`. Retransmissions count. */
 export type MessageLoss = {
   readonly at: Instant
   readonly until: Instant
@@ -106,7 +114,7 @@ export type MessageLoss = {
   readonly address: number | undefined
 }
 
-/** A fault as the trace tells it; the conditions do the work. */
+/** A fault as recorded in the trace. Its effect comes from the host conditions. */
 export type FaultRow = {
   readonly at: Instant
   readonly until: Instant
@@ -120,29 +128,29 @@ export type Call =
   | { readonly at: Instant; readonly what: 'send'; readonly node: number; readonly timeout: Ms }
   | { readonly at: Instant; readonly what: 'update' }
 
-/** What a metadata answer lists from `at` on. */
+/** The content of metadata responses from `at` on. */
 export type MetadataResponse = {
   readonly at: Instant
   readonly brokers: readonly number[]
   readonly rebootstrapRequired: boolean
 }
 
-/** The order of a client's run. */
+/** The input of a client run. */
 export type ClientInput = {
   readonly world: ClientWorld
   readonly seed: number
   readonly jitter: boolean
 }
 
-/** The producer's settings as its machines need them, after Kafka's own post-processing. */
+/** The producer's settings after Kafka's post-processing. */
 export type ProducerConfig = {
   readonly acknowledged: boolean
-  /** Brokers know a batch again by its sequence number (KIP-98). */
+  /** Brokers detect duplicate batches by sequence number (KIP-98). */
   readonly idempotent: boolean
   readonly retries: number
   readonly linger: Ms
   readonly deliveryTimeout: Ms
-  /** How long send() waits for metadata: max.block.ms, or to 0.8.2 metadata.fetch.timeout.ms. */
+  /** How long send() waits for metadata: max.block.ms, or metadata.fetch.timeout.ms up to 0.8.2. */
   readonly maxBlock: Ms
 }
 
@@ -151,20 +159,25 @@ export type MemoryConfig = {
   readonly total: number
   readonly batchSize: number
   readonly recordSize: number
-  /** What a batch takes besides its records. */
+  /** The overhead per batch, in bytes. */
   readonly header: number
-  /** A send() waits where there is too little: block.on.buffer.full, or always since it is gone. */
+  /**
+   * Whether send() blocks when memory is exhausted: block.on.buffer.full, or always true in releases with max.block.ms.
+   */
   readonly blocks: boolean
 }
 
-/** Who leads each partition from `at` on, by node id (undefined: nobody), and in which epoch (empty: answers tell none). */
+/**
+ * Each partition's leader id (undefined if it has none) and leader epoch from `at` on. `epochs` is empty if responses
+ * have no epochs.
+ */
 export type Leaders = {
   readonly at: Instant
   readonly leaders: readonly (number | undefined)[]
   readonly epochs: readonly number[]
 }
 
-/** PRODUCE requests that reach a broker from `from` to before `to` are answered with an error code. */
+/** PRODUCE requests that reach the broker in [`from`, `to`) fail with this error code. */
 export type ProduceError = {
   readonly from: Instant
   readonly to: Instant
@@ -178,46 +191,52 @@ export type ProducerCall =
   | { readonly at: Instant; readonly what: 'partitionsFor' }
   | { readonly at: Instant; readonly what: 'close'; readonly timeout: Ms }
 
-/** A producer of one topic: who uses it, and what its brokers hold. Its calls wake its Sender, and no other caller does. */
+/** A producer of one topic: the application's calls and the brokers' state. Only these calls wake up the Sender. */
 export type ProducerWorld = {
   readonly behaviour: ProducerBehavior
   readonly config: ProducerConfig
   readonly partitions: number
-  /** How many records go into a batch; Infinity: any number. */
+  /** The maximum number of records in a batch. Infinity means no limit. */
   readonly recordsPerBatch: number
-  /** How many of them fill it to the last byte; absent: all that go into it, Infinity: some room is always left. */
+  /**
+   * The number of records that fill a batch completely. Defaults to `recordsPerBatch`. Infinity means that some room is
+   * always left.
+   */
   readonly fullAt?: number
-  /** Absent: records have no size, and memory has no end. */
+  /** If absent, records have no size and memory is unlimited. */
   readonly memory?: MemoryConfig | undefined
-  /** By `at`, the first at 0. */
+  /** Sorted by `at`, starting at 0. */
   readonly leaders: readonly Leaders[]
-  /** Metadata answers tell what was so long ago, and the first entry from the start. */
+  /** Metadata responses are stale by this much. The first entry of `leaders` also applies before time 0. */
   readonly metadataLag: Ms
   readonly errors: readonly ProduceError[]
-  /** The client knows the topic from an earlier answer. */
+  /** The client already has metadata for the topic. */
   readonly topicKnown: boolean
-  /** By `at`. The k-th send is record k. */
+  /** Sorted by `at`. The k-th send is record k. */
   readonly calls: readonly ProducerCall[]
 }
 
-/** One call of a consumer (partitionsFor) or an admin client (listTopics), made at 0, and what bounds it. */
+/** One consumer call (partitionsFor) or admin client call (listTopics) made at time 0, with its timeouts. */
 export type ApiCall = {
   readonly client: 'consumer' | 'admin'
-  /** All that it may take, and what says so: a setting, or the call itself. */
+  /** The total timeout, and its origin: a setting or the call's own argument. */
   readonly budget: Ms
   readonly boundBy: 'default.api.timeout.ms' | 'request.timeout.ms' | 'the call'
-  /** Of one attempt. */
+  /** The timeout of one attempt. */
   readonly requestTimeout: Ms
-  /** How often an admin client tries again; Infinity: a consumer does until its time is over. */
+  /** The admin client's retry limit. Infinity for a consumer, which retries until the call times out. */
   readonly retries: number
   readonly retryBackoffGrows: boolean
-  /** consumer: its longest poll, whether heartbeat.interval.ms made it so, and whether it is cut to the delay of a node not ready. */
+  /**
+   * Consumer: the maximum poll duration, whether it comes from heartbeat.interval.ms, and whether the poll delay of a
+   * node that is not ready shortens it.
+   */
   readonly longestPoll: Ms
   readonly byHeartbeat: boolean
   readonly waitsForNode: boolean
-  /** consumer: a request that could not be sent ends with its poll (0.9), or when it is older than this. */
+  /** Consumer: an unsent request fails when it is older than this. If 0, it fails when its poll ends (0.9). */
   readonly unsentTimeout: Ms
-  /** admin: how long a node may take to become ready; FOREVER: as long as it likes. */
+  /** Admin client: how long a node may take to become ready. FOREVER means no limit. */
   readonly readyTimeout: Ms
 }
 
@@ -231,29 +250,33 @@ export type ClientWorld = {
   readonly hosts: readonly Host[]
   readonly kernel: KernelTimers
   /**
-   * The network of a recording: the fate of an attempt or a request is fixed when it sets out, and every event of its queue ends a
-   * select, even one for a socket closed since. Else what is on its way meets the world as it then is.
+   * True when replaying a recording. The outcome of an attempt or request is then fixed when it is sent, and every
+   * network event ends a select, even for a closed socket. If false, packets in transit are subject to the conditions
+   * at their arrival.
    */
   readonly scripted: boolean
   readonly faults: readonly FaultRow[]
   readonly metadata: {
     readonly known: 'bootstrap' | 'brokers'
-    /** The brokers that the client knows from an earlier answer; undefined: all of them. */
+    /** The brokers that the client knows from an earlier response. Undefined means all. */
     readonly knownBrokers: readonly number[] | undefined
     readonly start: 'due' | 'fresh'
-    /** The client's first node list; undefined: it shuffles. */
+    /** The client's initial node list. If undefined, the client shuffles the nodes. */
     readonly order: readonly number[] | undefined
-    /** By `at`; empty: every answer lists all brokers. */
+    /** Sorted by `at`. If empty, every response lists all brokers. */
     readonly answers: readonly MetadataResponse[]
-    /** Retry backoffs are drawn whenever they are worked out (as Kafka does), or kept: for a pair (last refresh, attempts), between retries of batches. */
+    /**
+     * `each`: retry backoffs are drawn on every computation, as in Kafka. `once`: they are cached, per (last refresh,
+     * attempts) for metadata and until the next retry for batches.
+     */
     readonly draws: 'each' | 'once'
   }
   readonly caller: {
     readonly pollTimeout: Ms
     readonly leader: number | undefined
-    /** send() at 0 waits for metadata this long; undefined: nobody waits. */
+    /** How long the send() at time 0 waits for metadata. Undefined if there is no such call. */
     readonly maxBlock: Ms | undefined
-    /** The setting that says so; absent: max.block.ms. */
+    /** The setting that `maxBlock` comes from. Defaults to max.block.ms. */
     readonly boundBy?: 'metadata.fetch.timeout.ms'
   }
   readonly calls: readonly Call[]

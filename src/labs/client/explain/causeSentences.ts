@@ -98,10 +98,10 @@ function describeDeliveredSyn(trace: Trace, row: number): RichTextParts {
   return [`${which} was the first to get through to ${peer}: no attempt can succeed between two SYNs.`]
 }
 
-/** A SYN that came to nothing: it was lost, or the listener's kernel ignored it. */
+/** Whether a SYN was lost or was ignored by the listener's kernel. */
 export const isLost = (trace: Trace, syn: number): boolean => ['lost', 'ignored'].includes(wordAt(trace, syn, 1))
 
-/** No other SYN of its attempt followed, nor was one to follow. */
+/** Whether this is the last SYN of its attempt: no other was scheduled, or the attempt moved on before it was sent. */
 function isLastSyn(trace: Trace, row: number): boolean {
   if (!Number.isFinite(fieldOf(trace, row, 2))) return true
   const subject = subjectOf(trace, row)
@@ -125,7 +125,7 @@ function describeMetadataEvent(trace: Trace, row: number): RichTextParts {
   return ['The metadata update failed, which held the next one back for ', wait, ' (', code('retry.backoff.ms'), ').']
 }
 
-/** Why an update was due again. */
+/** Explains that an update was due because the metadata had reached its maximum age. */
 export function describeExpiredMetadata(trace: Trace, row: number): RichTextParts {
   const age = formatMillis(fieldOf(trace, row, 1) - timeOfRow(trace, row))
   return [
@@ -135,12 +135,12 @@ export function describeExpiredMetadata(trace: Trace, row: number): RichTextPart
   ]
 }
 
-/** Why the loop looked then and no sooner. */
+/** Explains why the poll loop did not wake up sooner. */
 export function describePollDelay(trace: Trace, poll: number): RichTextParts {
   const term = ruleOf(trace, poll)
   const { setting } = term
   const length = fieldOf(trace, poll, 1)
-  // A select oversleeps.
+  // A select can return later than its timeout.
   const step = fieldOf(trace, poll, 2) - timeOfRow(trace, poll)
   const slept = `It had gone to sleep at ${formatMillis(timeOfRow(trace, poll))}`
   if (setting === undefined) return [`${slept}. ${clientRuleText(term).says}`]
@@ -170,7 +170,7 @@ export function describePollDelay(trace: Trace, poll: number): RichTextParts {
   ]
 }
 
-/** What a timer waited for, from the row that armed it. */
+/** Describes what a timer was waiting for, given the row that armed it. */
 export function describeArmedTimer(trace: Trace, row: number): RichTextParts {
   switch (kindOf(trace, row)) {
     case kind.CONNECT:

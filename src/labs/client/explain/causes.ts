@@ -1,5 +1,6 @@
-// Why a row happened: the chain of causes from it down to the visitor's fault or the start of the run, newest first, with the poll
-// that looked and what armed the timer. Rows that only carry a cause along are passed over.
+// Explains why an event happened. The chain of causes runs from the event back to an injected fault or the start of the
+// run, newest first. It includes the poll that detected a timeout and the event that armed the timer. Events that only
+// pass a cause on are skipped.
 
 import type { RichTextParts } from '../../../core/text/richText.ts'
 import { type Rule, rules } from '../../../core/trace/rules.ts'
@@ -22,13 +23,13 @@ import {
 } from './causeSentences.ts'
 import { previousPoll } from './previousPoll.ts'
 
-/** No chain is much longer: then only its bottom follows. */
+/** Once a chain reaches this length, only its root cause is added. */
 const MAX_CHAIN_LENGTH = 40
 
 /** Finds a cause that explains `row` better than the recorded one, in the chain of `top`. undefined: there is none. */
 type CauseFinder = (trace: Trace, row: number, top: number) => number | undefined
 
-/** The chain of causes of a row, itself first. */
+/** The chain of causes of an event, starting with the event itself. */
 export function causeChainOf(trace: Trace, row: number, betterCause?: CauseFinder): CauseLink[] {
   const chain = linksOf(trace, row, row)
   let bottom = row
@@ -42,8 +43,8 @@ export function causeChainOf(trace: Trace, row: number, betterCause?: CauseFinde
 }
 
 /**
- * A cause has the smaller number, what armed a timer a smaller one than what it ran out on; a look stays with what it saw. The bottom
- * comes last, though a fault may have begun after what armed the timer.
+ * Sorts by descending row number, since causes and events that arm a timer precede their effects. A poll stays next to
+ * the event it detected. The root cause (`bottom`) is always last, even if the fault began after the timer was armed.
  */
 function newestFirst(chain: readonly CauseLink[], bottom: number): CauseLink[] {
   const place = (reason: CauseLink): number => {
@@ -54,19 +55,19 @@ function newestFirst(chain: readonly CauseLink[], bottom: number): CauseLink[] {
   return first ? [first, ...rest.sort((a, b) => place(b) - place(a))] : []
 }
 
-/** What armed a timer may be its cause too. */
+/** The event that armed a timer can also be the cause, and would then appear twice. */
 const withoutRepeats = (chain: readonly CauseLink[]): CauseLink[] =>
   chain.filter((reason, i) => chain.findIndex(({ row }) => row === reason.row) === i)
 
-/** The cause of a row on the way down from `top`, -1 at the bottom. */
+/** The cause of `row` in the chain that starts at `top`, or -1 at the root cause. */
 function nextCause(trace: Trace, row: number, top: number, betterCause: CauseFinder | undefined): number {
-  // Metadata that had come before is only old by then: what it took to come is another story.
+  // Only the age of the earlier metadata matters here, not how it was fetched.
   if (isOutOfDate(trace, row, top)) return startOf(trace)
   if (isCallerTimeout(trace, row)) return lastFailureBefore(trace, row)
   return betterCause?.(trace, row, top) ?? causeOf(trace, row)
 }
 
-/** Metadata on the way down from an update that is due by age. */
+/** Whether `row` is an earlier metadata update that had reached its maximum age by the time of `top`. */
 const isOutOfDate = (trace: Trace, row: number, top: number): boolean =>
   row !== top &&
   isMetadata(trace, row, 'updated') &&
@@ -75,13 +76,16 @@ const isOutOfDate = (trace: Trace, row: number, top: number): boolean =>
 
 const startOf = (trace: Trace): number => (kindOf(trace, 0) === kind.RUN ? 0 : -1)
 
-/** A caller whose metadata did not come in time. */
+/** Whether a caller timed out waiting for metadata. */
 const isCallerTimeout = (trace: Trace, row: number): boolean =>
   (kindOf(trace, row) === kind.UNBLOCKED && wordAt(trace, row, 1) === 'TimeoutException') ||
   ((kindOf(trace, row) === producerKind.CALLBACK || kindOf(trace, row) === producerKind.PARTITIONS) &&
     (hasRule(trace, row, rule.SEND_TIMED_OUT) || hasRule(trace, row, rule.SEND_TIMED_OUT_FETCH)))
 
-/** What stood in the way last: a SYN or a request that came to nothing, or a failed update. */
+/**
+ * The last failure before `row`: a lost SYN, a lost or stalled request, or a failed metadata update. Defaults to the
+ * recorded cause.
+ */
 function lastFailureBefore(trace: Trace, row: number): number {
   for (let r = row - 1; r >= 0; r--) {
     const what = kindOf(trace, r)
@@ -93,7 +97,7 @@ function lastFailureBefore(trace: Trace, row: number): number {
   return causeOf(trace, row)
 }
 
-/** Rows between a cause and its effect that explain nothing by themselves. */
+/** Whether an event only connects a cause to its effect and explains nothing by itself. */
 function isPassThrough(trace: Trace, row: number): boolean {
   const caused = causeOf(trace, row) >= 0
   switch (kindOf(trace, row)) {
@@ -114,7 +118,7 @@ function isPassThrough(trace: Trace, row: number): boolean {
   }
 }
 
-/** A row, and beside it the poll that saw it and what armed its timer. */
+/** The chain entries for an event: the event, the poll that detected it, and the event that armed its timer. */
 function linksOf(trace: Trace, row: number, top: number): CauseLink[] {
   const isTop = row === top
   const says =
@@ -132,12 +136,12 @@ function linksOf(trace: Trace, row: number, top: number): CauseLink[] {
   return links
 }
 
-/** What armed the timer that a row tells of, -1 where that says nothing new. */
+/** The row that armed the event's timer, or -1 if it adds no information. */
 function armingRowOf(trace: Trace, row: number, isTop: boolean): number {
   const armedBy = armedByOf(trace, row)
   if (armedBy < 0) return -1
   const cause = causeOf(trace, row)
-  // The cause says the same.
+  // The cause already lists that row.
   if (cause >= 0 && armedByOf(trace, cause) === armedBy) return -1
   if (kindOf(trace, row) !== kind.SYN) return armsTimer(trace, armedBy) ? armedBy : -1
   if (isTop) return armedBy
@@ -160,7 +164,10 @@ const reason = (trace: Trace, row: number, link: CauseLink['link'], says: RichTe
   link,
 })
 
-/** The rule of what armed a timer: a SYN arms the kernel's next one, after the same wait once more or after twice that. */
+/**
+ * The rule of an event that armed a timer. A SYN arms the kernel's next retransmission, with the same delay or twice
+ * the delay.
+ */
 function armingRule(trace: Trace, row: number): Rule {
   if (kindOf(trace, row) !== kind.SYN) return citedRule(trace, row)
   const before = armedByOf(trace, row)
@@ -170,7 +177,7 @@ function armingRule(trace: Trace, row: number): Rule {
   return rules[isLinear ? rule.SYN_RETRANSMITTED : rule.SYN_DOUBLED] as Rule
 }
 
-/** The rule of a row; of one that bears none, that of what it follows from. */
+/** The rule to cite for an event. An event without its own rule uses the rule of what led to it. */
 function citedRule(trace: Trace, row: number): Rule {
   const cause = causeOf(trace, row)
   switch (kindOf(trace, row)) {
@@ -187,7 +194,7 @@ function citedRule(trace: Trace, row: number): Rule {
   }
 }
 
-/** Kafka notices it only when its loop comes round. */
+/** Whether Kafka detects this event only when its poll loop next wakes up. */
 function isDetectedByPoll(trace: Trace, row: number): boolean {
   if (kindOf(trace, row) === kind.CHOSEN) {
     const armedBy = armedByOf(trace, row)
@@ -200,11 +207,14 @@ function isDetectedByPoll(trace: Trace, row: number): boolean {
   )
 }
 
-/** Before delivery.timeout.ms no sleep was cut short for the age of a batch: when that was seen is another wait's doing. */
+/**
+ * Before delivery.timeout.ms existed, batch expiry did not shorten the poll timeout. Another wait decided when expiry
+ * was detected.
+ */
 const isExpiryDetectedLate = (trace: Trace, row: number): boolean =>
   hasRule(trace, row, producerRule.BATCH_EXPIRED_UNSENT) && previousPoll(trace, row) >= 0
 
-/** A row that armed a timer, and not merely an earlier one of the same exchange. */
+/** Whether an event armed a timer, rather than just being an earlier step of the same exchange. */
 function armsTimer(trace: Trace, row: number): boolean {
   const what = kindOf(trace, row)
   if (what === kind.METADATA) return wordAt(trace, row, 0) === 'failed'

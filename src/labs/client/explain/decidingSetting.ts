@@ -1,4 +1,4 @@
-// Who owned the wait that a row ended, and what the owner's value is in a variant.
+// Finds what decided the wait that an event ended, and the value of that setting in a variant.
 
 import type { RichTextParts } from '../../../core/text/richText.ts'
 import { type Rule, rules } from '../../../core/trace/rules.ts'
@@ -19,7 +19,10 @@ import { explainUnfinishedAttempt } from './unfinishedAttempt.ts'
 /** What the requests lab adds: the rule that decided a batch's wait, and where a record's time went. */
 type RecordWaits = { ruleAt(row: number): Rule | undefined; readonly says: RichTextParts | undefined }
 
-/** Who owned the wait that a row ended; of a connection that goes on at the end of the run, who would end it. */
+/**
+ * What decided the wait that an event ended. For a connection attempt still in progress at the end of the run, what
+ * would end it.
+ */
 export function decidingSettingOf(
   trace: Trace,
   row: number,
@@ -29,7 +32,7 @@ export function decidingSettingOf(
 ): DecidingFactor {
   const found =
     explainUnfinishedAttempt(trace, row, scenario, variant) ?? explainTimeBeforeReady(trace, row, scenario, variant)
-  // A look begins a wait of its own, whoever ended the one before.
+  // A poll starts its own wait, regardless of what ended the previous one.
   const own = kindOf(trace, row) === kind.POLL ? ruleOf(trace, row) : decidingRule(trace, row, records)
   const rule = found?.rule ?? own
   const says = found?.says ?? records?.says ?? describeLateDetection(trace, row, scenario, variant)
@@ -38,7 +41,7 @@ export function decidingSettingOf(
   )
 }
 
-/** The rule that names the owner: the row's own, or that of what it follows from at the same instant. */
+/** The rule that decided the wait: the event's own rule, or that of its cause at the same instant. */
 function decidingRule(trace: Trace, row: number, records: RecordWaits | undefined): Rule {
   const ofBatch = records?.ruleAt(row)
   if (ofBatch) return ofBatch
@@ -47,10 +50,10 @@ function decidingRule(trace: Trace, row: number, records: RecordWaits | undefine
   const armedBy = armedByOf(trace, row)
   if (armedBy >= 0) {
     const what = kindOf(trace, armedBy)
-    // A backoff is owned by the row that began it.
+    // A backoff is decided by the event that started it.
     if (what === kind.METADATA) return ruleOf(trace, armedBy)
     if (what === kind.STATE) return rules[RECONNECT_BACKOFF] as Rule
-    // What the loop slept for, and nothing woke it.
+    // Nothing woke the loop early, so the poll timeout decided.
     if (what === kind.POLL) return ruleOf(trace, armedBy)
   }
   const own = ruleOf(trace, row)
@@ -60,7 +63,10 @@ function decidingRule(trace: Trace, row: number, records: RecordWaits | undefine
   return decidingRule(trace, cause, records)
 }
 
-/** Who sent a SYN again: the linear phase, in which each wait is the first one once more, or the doubling after it, which no sysctl owns. */
+/**
+ * The rule that retransmitted a SYN: the linear phase, which repeats the first delay, or the doubling after it, which
+ * no sysctl controls.
+ */
 function synRule(trace: Trace, row: number): Rule {
   const before = armedByOf(trace, row)
   const wait = timeOfRow(trace, row) - timeOfRow(trace, before)
@@ -69,7 +75,10 @@ function synRule(trace: Trace, row: number): Rule {
   return rules[isLinear ? SYN_RETRANSMITTED : SYN_DOUBLED] as Rule
 }
 
-/** A failed update, a lost connection, a batch and a request begin a wait of their own; what ended the one before is their cause. */
+/**
+ * A failed update, a lost connection, a new batch and a request each start a new wait. Their cause is what ended the
+ * previous one.
+ */
 const endsWait = (trace: Trace, row: number): boolean => {
   const what = kindOf(trace, row)
   if (what === producerKind.BATCH) return wordAt(trace, row, 2) !== 'OPEN'

@@ -35,7 +35,9 @@ export function describeFaultStart(trace: Trace, row: number): string {
   return `${peerOf(trace, row)} ${does}${ends}.`
 }
 
-/** What a broker that is mute answers all the same, as far as it was asked: it may be stuck in one place only. */
+/**
+ * Lists the APIs that an unresponsive broker still responded to during the fault. It may be stuck on some APIs only.
+ */
 function responsiveApisText(trace: Trace, fault: number): string {
   const { host } = subjectAt(trace, fault)
   const answered = new Set<Word>()

@@ -1,4 +1,5 @@
-// A timeout that was over before anybody looked: two settings decide, the one that was over and the one that the loop slept for.
+// Explains a timeout that was detected late. Two settings are involved: the one that expired and the one that set the
+// poll timeout.
 
 import { formatMillis, formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { code, linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
@@ -8,10 +9,13 @@ import { CLOSE, CONNECT, SEND } from '../trace/events.ts'
 import { previousPoll } from './previousPoll.ts'
 import { settingInForce } from './settingValue.ts'
 
-/** A comparison that is strict finds a timeout no sooner than 1 ms after it is over. */
+/** A strict comparison (`>`) detects a timeout no sooner than 1 ms after its deadline. */
 const MIN_DETECTION_DELAY_MS = 1
 
-/** How late the timeout of a row was seen, and what the loop slept for; undefined where it was seen at once. */
+/**
+ * Describes how late a timeout was detected and which setting caused the delay. Undefined if it was detected
+ * immediately.
+ */
 export function describeLateDetection(
   trace: Trace,
   row: number,
@@ -34,11 +38,11 @@ export function describeLateDetection(
   ]
 }
 
-/** When the timeout that a row tells of was over. */
+/** The deadline of the timeout that a CLOSE row reports. */
 function deadlineOf(trace: Trace, row: number): number | undefined {
   const armedBy = armedByOf(trace, row)
   if (kindOf(trace, row) !== CLOSE || armedBy < 0) return undefined
-  // A timeout below zero is over before it begins.
+  // A negative timeout expires immediately.
   if (kindOf(trace, armedBy) === CONNECT) return timeOfRow(trace, armedBy) + Math.max(fieldOf(trace, armedBy, 1), 0)
   return kindOf(trace, armedBy) === SEND ? fieldOf(trace, armedBy, 3) : undefined
 }

@@ -1,4 +1,4 @@
-// The events of a client's run that are worth a word where a range of it is summed up.
+// The client events that are mentioned in the summary of a time range.
 
 import { rules } from '../../../core/trace/rules.ts'
 import { fieldOf, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
@@ -7,7 +7,7 @@ import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../trace/rules.ts'
 
-/** What is worth a word beside the number of events, in the order in which it is said: one of it, and many. */
+/** The singular and plural labels shown next to the event count, in display order. */
 export const notable = [
   ['fault begins', 'faults begin'],
   ['record failed', 'records failed'],
@@ -26,7 +26,7 @@ export const notable = [
 ] as const
 type Notable = (typeof notable)[number][0]
 
-/** Which of them an event is. */
+/** The singular label of an event, or undefined if the event is not notable. */
 export function notableOf(trace: Trace, row: number): Notable | undefined {
   switch (kindOf(trace, row)) {
     case kind.FAULT:

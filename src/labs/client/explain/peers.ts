@@ -1,16 +1,19 @@
-// What the brokers of a client are called in sentences.
+// The names of brokers in event descriptions.
 
 import { kindOf, type Subject, subjectOf, type Trace } from '../../../core/trace/trace.ts'
 import { subjectAt } from '../../../results/names.ts'
 import { CONNECT } from '../trace/events.ts'
 
-/** Whose connection a row is about. The client knows a bootstrap server by a second id once metadata lists it: `broker 1 as node 1`. */
+/**
+ * The name of the broker that a row is about. A bootstrap server gets a second id once metadata lists it: `broker 1 as
+ * node 1`.
+ */
 export function peerOf(trace: Trace, row: number): string {
   const subject = subjectAt(trace, row)
   return subject.node === undefined ? subject.name : peerName(trace, subject)
 }
 
-/** A node by the client's id of it. */
+/** The name of a node, given the client's id for it. */
 export function nodeName(trace: Trace, node: number): string {
   const subject = trace.subjects.find((each) => each.node === node)
   return subject ? peerName(trace, subject) : `node ${node}`
@@ -23,7 +26,7 @@ function peerName(trace: Trace, { name, node, host }: Subject): string {
 
 const usedTwice = new WeakMap<Trace, ReadonlySet<number | undefined>>()
 
-/** The machines that a run connects to by both of the client's ids for them. */
+/** The hosts that the client connects to under both their bootstrap id and their broker id. */
 function hostsUsedTwice(trace: Trace): ReadonlySet<number | undefined> {
   const known = usedTwice.get(trace)
   if (known) return known
@@ -39,6 +42,6 @@ function hostsUsedTwice(trace: Trace): ReadonlySet<number | undefined> {
   return twice
 }
 
-/** The client's caller is a producer's Sender. */
+/** Whether the client's caller is a producer's Sender. */
 export const isProducerTrace = ({ subjects }: Trace): boolean =>
   subjects.some((subject) => subject.kind === 'partition')

@@ -1,4 +1,5 @@
-// One clear sentence for each row of a trace, for the list, for screen readers and for the transcript. Kafka's and TCP's own words.
+// One sentence for each event of a trace, in Kafka and TCP terms. Used by the event list, screen readers and the
+// transcript.
 
 import { formatMillis, formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../core/text/grammar.ts'
@@ -15,11 +16,10 @@ import { nodeName, peerOf } from './peers.ts'
 
 type RowDescriber = (trace: Trace, row: number) => string
 
-/** What happened at a row, in one sentence without its instant. */
+/** Describes an event in one sentence, without its time. */
 export const describeClientEvent = (trace: Trace, row: number): string =>
   describers.get(kindOf(trace, row))?.(trace, row) ?? ''
 
-/** The rule of a row is this one. */
 const hasRule = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]
 
 /** The text that a table has for the rule of an event. */
@@ -52,7 +52,7 @@ function describeUnblocked(trace: Trace, row: number): string {
   return `${what} gives up after ${waited}: its future and callback get a TimeoutException.`
 }
 
-/** What a select waits for, after `at most ... ms`. */
+/** The reason for a select's timeout, by rule. The text follows `at most ... ms`. */
 const waitTexts: readonly (readonly [rule: number, says: string])[] = [
   [rule.WAIT_CALLER, 'its caller wants no longer wait'],
   [
@@ -106,7 +106,10 @@ function describeMetadata(trace: Trace, row: number): string {
   }
 }
 
-/** How long a failed update holds the next one back. From 3.7 on each look draws it anew, so that a row only knows it before jitter. */
+/**
+ * The backoff after a failed metadata update. Since 3.7 each check draws new jitter, so the row only has the value
+ * before jitter.
+ */
 export function metadataBackoffText(trace: Trace, failed: number): string {
   const nominal = fieldOf(trace, failed, 1) - timeOfRow(trace, failed)
   for (let row = failed + 1; row < trace.rows && kindOf(trace, row) !== kind.POLL; row++) {
@@ -116,7 +119,7 @@ export function metadataBackoffText(trace: Trace, failed: number): string {
   return formatMillis(nominal)
 }
 
-/** The brokers of a metadata answer, by name and in order of their ids. */
+/** The names of the brokers in a metadata response, ordered by id. */
 const brokersOf = (trace: Trace, row: number): string[] =>
   restFieldsOf(trace, row)
     .sort((a, b) => a - b)
@@ -217,7 +220,7 @@ function describeDropped(trace: Trace, row: number): string {
 }
 const describeAuthFailure: RowDescriber = (trace, row) => `${peerOf(trace, row)} rejects the handshake.`
 
-/** How old something is that an earlier row began. */
+/** The time since the event that armed this row's timer, in ms. */
 const ageOf = (trace: Trace, row: number): number => timeOfRow(trace, row) - timeOfRow(trace, armedByOf(trace, row))
 
 function describeClose(trace: Trace, row: number): string {
@@ -236,13 +239,13 @@ function describeClose(trace: Trace, row: number): string {
   return `${what}. ${clientRuleText(ruleOf(trace, row)).says}`.replace(/\. $/, '.')
 }
 
-/** A request by its API and correlation id, the first two fields of its rows: `METADATA request 4`. */
+/** Names a request by API and correlation id, the first two fields of its rows: `METADATA request 4`. */
 const requestName = (trace: Trace, row: number): string => {
   const api = wordAt(trace, row, 0)
   return `${api === 'USER' ? "the caller's" : api} request ${fieldOf(trace, row, 1)}`
 }
 
-/** Which batches a PRODUCE carries: ` with batch 4`; nothing for other requests. */
+/** The batches in a PRODUCE request: `, with batch 4`. Empty for other requests. */
 function requestBatchesText(trace: Trace, row: number): string {
   const batches = restFieldsOf(trace, row)
   if (batches.length === 0) return ''
@@ -286,7 +289,7 @@ function describeReceive(trace: Trace, row: number): string {
   return hasExpired(trace, row) ? `${what} too late and is discarded: the request has timed out.` : `${what}.`
 }
 
-/** The request of an answer had timed out before it came. */
+/** Whether the request had timed out before its response arrived. */
 function hasExpired(trace: Trace, received: number): boolean {
   const sent = armedByOf(trace, received)
   for (let row = received - 1; row > sent; row--)

@@ -1,4 +1,4 @@
-// The events of a client's run that one would put the edge of a fault to, in a word.
+// Short labels for the client events that the start or end of a fault can snap to.
 
 import { fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'

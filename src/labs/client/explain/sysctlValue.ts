@@ -1,4 +1,4 @@
-// What a sysctl is in a variant, and by which rule a setup timeout ends an attempt there.
+// Looks up the sysctl values and the connection setup timeout rule of a variant.
 
 import { formatNumber } from '../../../core/text/number.ts'
 import { rules } from '../../../core/trace/rules.ts'
@@ -14,7 +14,10 @@ import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import { componentOf } from '../../lab.ts'
 import { SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../trace/rules.ts'
 
-/** The rule by which a setup timeout ends an attempt; undefined where nobody looks: the draft does so only for metadata. */
+/**
+ * The rule by which a setup timeout ends an attempt. Undefined if the timeout is never checked: the draft checks it
+ * only when it needs metadata.
+ */
 export function setupTimeoutRule(scenario: Scenario, variant: number): number | undefined {
   const { workload } = scenario.world
   const key = rules[SETUP_TIMED_OUT_LAZY]?.setting ?? ''
@@ -23,10 +26,10 @@ export function setupTimeoutRule(scenario: Scenario, variant: number): number | 
   return workload.kind === 'leader' ? undefined : SETUP_TIMED_OUT_LAZY
 }
 
-/** Whether a name is one of Linux's. */
+/** Whether a key names a Linux sysctl. */
 export const isSysctl = (key: string): boolean => key.startsWith('tcp_')
 
-/** A sysctl of a variant by Linux's name for it. */
+/** The value and origin of a sysctl in a variant, given its Linux name. */
 export function sysctlInForce(scenario: Scenario, variant: number, key: string): SettingWithOrigin | undefined {
   const { kernel } = worldOf(scenario, variant)
   const name = sysctls.find((each) => sysctlNames[each] === key)
@@ -38,7 +41,10 @@ export function sysctlInForce(scenario: Scenario, variant: number, key: string):
   return { key: sysctlNames[decides], value: formatNumber(value), origin }
 }
 
-/** TCP_USER_TIMEOUT decides in place of a sysctl: of data always, of attempts and idle connections where that makes a difference. */
+/**
+ * Whether TCP_USER_TIMEOUT overrides a sysctl. If set, it always does for data. For connection attempts and idle
+ * connections, it does only if it changes the timeout.
+ */
 function isOverriddenByUserTimeout(kernel: LinuxKernel, name: Sysctl): boolean {
   const { userTimeout } = sysctlsOf(kernel)
   if (userTimeout === 0) return false

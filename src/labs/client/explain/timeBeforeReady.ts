@@ -1,5 +1,5 @@
-// What the time was spent on before the first metadata, or before a leader was ready: an answer that comes is the network's, and what
-// it had to wait for is somebody else's.
+// Explains the time spent before the first metadata arrived or a leader became ready. The response itself is attributed
+// to the network, and the waits before it to a setting or the kernel.
 
 import { formatDuration, formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
@@ -17,17 +17,19 @@ import { isProducerTrace } from './peers.ts'
 import { settingInForce } from './settingValue.ts'
 import { setupTimeoutRule } from './sysctlValue.ts'
 
-/** So many owners are worth a word. */
 const MAX_DESCRIBED_WAITS = 3
 
-/** Who took most of the time up to a row, with the others; undefined where the row tells of no arrival, or nothing was waited for. */
+/**
+ * The rule that decided most of the time up to `row`, and a breakdown. Undefined if the row is not an arrival (see
+ * `isArrival`), or if there was no wait.
+ */
 export function explainTimeBeforeReady(
   trace: Trace,
   row: number,
   scenario: Scenario,
   variant: number,
 ): { readonly rule: Rule; readonly says: RichTextParts } | undefined {
-  // Where no send() waits for metadata, the time of records counts.
+  // If no send() of a producer waits for metadata, the time of its records is explained instead.
   const isBeside = isProducerTrace(trace) && firstRowOfKind(trace, AWAITS) < 0
   if (isBeside || !isArrival(trace, row)) return undefined
   const waits = waitsWithin(trace, row + 1, setupTimeoutRule(scenario, variant)).filter(isConfiguredWait)
@@ -45,17 +47,17 @@ export function explainTimeBeforeReady(
   }
 }
 
-/** The first metadata, or a connection that is ready before that. */
+/** Whether a row is the first metadata update, or a connection that becomes ready before it. */
 function isArrival(trace: Trace, row: number): boolean {
   const first = firstMetadataRow(trace)
   if (row === first) return true
   return kindOf(trace, row) === STATE && isReadyState(wordAt(trace, row, 1)) && (first < 0 || row < first)
 }
 
-/** A wait that somebody chose the length of. */
+/** Whether a setting or the kernel decides the length of the wait. */
 const isConfiguredWait = ({ owner }: WaitTotals): boolean => owner === 'kernel' || owner === 'setting'
 
-/** `131 s until the kernel gave up (tcp_syn_retries = 6)`; `three waits, 20.1 s in all, for retry.backoff.ms = 100`. */
+/** `131 s for the kernel (tcp_syn_retries = 6)`. */
 function describeWaitTotals(
   { owner, setting, total, times }: WaitTotals,
   scenario: Scenario,

@@ -1,4 +1,5 @@
-// Which timers are armed at an instant, and which of them fires first. A run is read once; the cursor then asks as often as it moves.
+// Finds the timers that are armed at an instant. A trace is scanned once and cached, because each cursor move makes a
+// query.
 
 import { type DecidedBy, rules } from '../../../core/trace/rules.ts'
 import {
@@ -21,22 +22,22 @@ import * as producerKind from '../trace/producerEvents.ts'
 import { WAIT_RESPONSE } from '../trace/rules.ts'
 import { peerOf } from './peers.ts'
 
-/** A timer of the run: armed by a row, until it fired, was answered, or lost its reason. */
+/** A timer. `until` is when it fired, got its response, or was canceled. */
 type Timer = ArmedTimer & { readonly until: number }
 
-/** The timers that are armed at an instant in a variant's run, the first to fire first. */
+/** The timers armed at an instant in a variant's run, earliest deadline first. */
 export const armedTimersInVariant = (trace: Trace, at: number, scenario: Scenario, variant: number): ArmedTimer[] =>
   armedTimersAt(trace, at, batchExpirySetting(scenario, variant))
 
 /**
- * The timers that are armed at an instant, the first to fire first; one that is overdue has only not been looked at yet. `bound`: of the
- * run's batches, always the same for one run.
+ * The timers armed at an instant, earliest deadline first. An overdue timer has not been checked yet. `bound` is the
+ * setting that expires batches, and must always be the same for one trace.
  */
 export function armedTimersAt(trace: Trace, at: number, bound?: BatchExpirySetting): ArmedTimer[] {
   const armed: ArmedTimer[] = []
   for (const { until, ...timer } of timersOf(trace, bound)) {
     if (timer.armedAt > at) break
-    // At its last instant it is still there if that is when it fires.
+    // A timer is still listed at its last instant if it fires then.
     if (at < until || (at === until && timer.deadline <= at)) armed.push(timer)
   }
   const wait = pollAt(trace, at)
@@ -78,9 +79,11 @@ type MutableTimer = { name: string; row: number; armedAt: number; deadline: numb
 
 class TimerCollector {
   private readonly timers: MutableTimer[] = []
-  /** Open timers by what would end them. */
+  /** The running timers, by the key used to end them. */
   private readonly open = new Map<string, MutableTimer>()
-  /** Each look draws a batch's backoff anew; the batch itself only knows its length before jitter. */
+  /**
+   * The label of a batch's backoff. Each check draws new jitter, so the BATCH row only has the length before jitter.
+   */
   private readonly retryBackoff: string
 
   constructor(
@@ -188,7 +191,10 @@ class TimerCollector {
       this.arm(`awaits ${row} partitions`, 'max.block.ms, partitionsFor()', row, deadline, 'setting')
   }
 
-  /** A batch lingers or backs off, and grows older: in the accumulator, or since 2.1 wherever it is. */
+  /**
+   * Tracks the linger, backoff and expiry timers of a batch. Before 2.1 a batch expires only in the accumulator; since
+   * 2.1, in flight too.
+   */
   private batch(row: number, batch: number): void {
     const { trace, bound } = this
     const state = wordAt(trace, row, 2)
@@ -204,7 +210,7 @@ class TimerCollector {
     else this.end(`too old ${batch}`, row)
   }
 
-  /** What gets through is acknowledged, as a rule before its timer fires. */
+  /** A segment that gets through is normally acknowledged before its timer fires. */
   private retransmitted(row: number, subject: number): void {
     const { trace } = this
     const key = `data ${subject} ${wordAt(trace, row, 2)}`
@@ -225,7 +231,7 @@ class TimerCollector {
         break
       case 'requested':
       case 'rebootstrap':
-        // Due now, whatever its age.
+        // An update is due now, regardless of the metadata's age.
         this.end('age', row)
         break
     }
@@ -243,12 +249,12 @@ class TimerCollector {
       this.arm(`backoff ${subject}`, `reconnect backoff, ${peerOf(trace, row)}`, row, fieldOf(trace, row, 2), 'setting')
   }
 
-  /** A timer under a key, in place of an older one. */
+  /** Arms a timer, replacing any earlier one with the same key. */
   private arm(key: string, name: string, row: number, deadline: number, owner: DecidedBy): void {
     this.end(key, row)
     if (!Number.isFinite(deadline)) return
     const armedAt = timeOfRow(this.trace, row)
-    // A backoff or an age is over by itself; what has to be looked at or answered stays until it is.
+    // Backoff, linger and age timers end at their deadline. The others stay until a check or a response ends them.
     const until = selfEndingTimerPrefixes.some((word) => key.startsWith(word)) ? deadline : Number.POSITIVE_INFINITY
     const timer = { name, row, armedAt, deadline, owner, until }
     this.timers.push(timer)
@@ -271,7 +277,7 @@ class TimerCollector {
   }
 }
 
-/** Some backoff of a batch was drawn longer or shorter than its nominal length. */
+/** Whether jitter changed the retry backoff of any batch. */
 function isJittered(trace: Trace): boolean {
   for (let row = 0; row < trace.rows; row++)
     if (kindOf(trace, row) === kind.DRAW && wordAt(trace, row, 0) === 'retry')

@@ -1,10 +1,10 @@
-// What the list of a client's events can be limited to.
+// The categories by which the client's event list can be filtered.
 
 import * as callKind from '../trace/callEvents.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 
-/** `events` leaves polls and draws out, which are most of a run and tell little. */
+/** `events` omits polls and random draws, which make up most of a run and explain little. */
 export const topics = [
   'events',
   'faults',

@@ -1,4 +1,4 @@
-// A client's run line by line: looks of the poll loop that repeat are told once, draws are left out.
+// Prints a client's run line by line. Repeated polls are collapsed and random draws are omitted.
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
@@ -19,7 +19,7 @@ export function transcript(trace: Trace, line: LineWriter): void {
     if (what === kind.DRAW || isImmediatePoll(trace, row)) continue
     if (what === kind.POLL) looks.add(trace, row)
     else if (looks.continuesPast(what)) {
-      // What the world does while the loop sleeps does not end its series of looks.
+      // External events that happen while the loop sleeps do not end a series of polls.
       line(timeOfRow(trace, row), subjectAt(trace, row).name, sentenceOf(trace, row))
     } else {
       looks.end(timeOfRow(trace, row))
@@ -32,7 +32,10 @@ export function transcript(trace: Trace, line: LineWriter): void {
 const isImmediatePoll = (trace: Trace, row: number): boolean =>
   kindOf(trace, row) === kind.POLL && ruleOf(trace, row) === rules[WAIT_NOTHING]
 
-/** Looks of the same term and length that follow one another: told when the first begins, counted when the last is over. */
+/**
+ * Consecutive polls with the same rule and timeout. Prints the first poll when it starts and the count when the series
+ * ends.
+ */
 class PollSeries {
   private times = 0
   private from = 0
@@ -56,12 +59,14 @@ class PollSeries {
     this.line(this.from, sentenceOf(trace, row))
   }
 
-  /** Rows of this kind come from outside of the process: the loop sleeps on. */
+  /**
+   * Whether the series continues past a row of this kind. Such events happen outside the poll loop and do not wake it.
+   */
   continuesPast(what: number): boolean {
     return this.times > 0 && externalKinds.has(what)
   }
 
-  /** Something else happens: the looks so far are told. */
+  /** Ends the series, and prints its count if it had more than one poll. */
   end(at: number): void {
     const waited =
       this.length > 0

@@ -1,4 +1,4 @@
-// A connection that is still being set up at the end of the run: who would end that, and when.
+// Explains what would end a connection attempt that is still in progress at the end of the run, and when.
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import type { RichTextParts } from '../../../core/text/richText.ts'
@@ -13,7 +13,9 @@ import { KERNEL_GAVE_UP, UNBOUNDED_WAIT } from '../trace/rules.ts'
 import { clientRuleText } from '../trace/ruleTexts.ts'
 import { setupTimeoutRule } from './sysctlValue.ts'
 
-/** Who would end what a row began; undefined where it does not go on at the end of the run. */
+/**
+ * What would end the wait that `row` started. Undefined unless that wait is still in progress at the end of the run.
+ */
 export function explainUnfinishedAttempt(
   trace: Trace,
   row: number,
@@ -37,7 +39,7 @@ export function explainUnfinishedAttempt(
   }
 }
 
-/** A state in which an answer is waited for. */
+/** Whether the connection enters a state in which it waits for a response. */
 function beginsWait(trace: Trace, row: number): boolean {
   if (kindOf(trace, row) !== STATE) return false
   const to = wordAt(trace, row, 1)

@@ -1,5 +1,5 @@
-// One machine as a client sees it: its faults, the states of the client's connections to it, what crossed the wire, and what ran out.
-// The client has up to two ids for a machine, a bootstrap server's and a broker's: two connections, each a track of spans.
+// The lane of one broker as the client sees it: faults, connection states, packets and timeouts. The client has up to
+// two ids for a host, a bootstrap id and a broker id. Each has its own connection and its own track of spans.
 
 import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane } from '../../../core/lanes/lane.ts'
@@ -19,31 +19,30 @@ export class BrokerLane {
   private readonly faults: string[] = []
   private readonly connections: ConnectionTrack[] = []
 
-  /** @param latency one way, for what the trace does not tell the arrival of, in ms */
+  /** @param latency the one-way latency in ms, used for packets whose arrival time is not in the trace */
   constructor(
     readonly index: number,
     readonly name: string,
     readonly latency: number,
   ) {}
 
-  /** The client's connection by one of its ids for this machine. */
+  /** Adds the track of the connection for one of the client's ids for this host. */
   addConnection(node: number): ConnectionTrack {
     const track = new ConnectionTrack(this, node)
     this.connections.push(track)
     return track
   }
 
-  /** A FAULT row. */
   onFault(at: number, row: number, what: Word, until: number): void {
     this.bands.push(at, until, 'fault', what, row)
-    // What happens in a moment is too thin for a band.
+    // An instantaneous fault is too thin to be seen as a band.
     if (until === at) this.dots.push(at, at, 'failed', what, row)
     const from = at > 0 ? ` from ${formatDuration(at)}` : ''
     const to = Number.isFinite(until) ? ` until ${formatDuration(until)}` : ''
     this.faults.push(until > at ? `${what}${from}${to}` : `${what} at ${formatDuration(at)}`)
   }
 
-  /** An APPENDED row: a batch is in the log, so many times by now. */
+  /** Handles an APPENDED row. `times` is the number of copies of the batch now in the log. */
   onAppended(at: number, row: number, offset: number, times: number): void {
     const again = times > 1
     this.dots.push(
@@ -55,7 +54,7 @@ export class BrokerLane {
     )
   }
 
-  /** A KNOWN_AGAIN row: a batch came again, and was not written. */
+  /** Handles a KNOWN_AGAIN row: the broker recognized a duplicate batch and did not append it. */
   onDeduplicated(at: number, row: number, offset: number): void {
     this.dots.push(at, at, 'healthy', `known again: at offset ${offset} already`, row)
   }

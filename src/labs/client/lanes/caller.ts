@@ -1,14 +1,16 @@
-// The caller: how long its send() is blocked and how that ends, what it asks of the client, and what it is told.
+// The caller's lane: how long its call blocks and how it ends, its calls to the client, and their outcomes.
 
 import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane } from '../../../core/lanes/lane.ts'
 import { formatDuration } from '../../../core/text/duration.ts'
 import type { Word } from '../../../core/trace/words.ts'
 
-/** One attempt at a time of the call itself, and of the metadata that an admin client needs first. */
+/**
+ * A track of consecutive attempts, either of the call itself or of the metadata request that an admin client needs
+ * first.
+ */
 type AttemptTrack = { readonly spans: TrackColumns; open: number; text: string }
 
-/** What comes of an attempt. */
 const outcomeLabels: { readonly [outcome in Word]?: string } = {
   response: 'answered',
   disconnected: 'connection lost',
@@ -28,11 +30,10 @@ export class CallerLane {
   private blockedSpan = -1
   private blockedWedge = -1
   private about = 'asks for nothing'
-  /** The node that the caller waits for, and the span of that. */
+  /** The node that the caller is waiting for, and the span of that wait. */
   private wanted = -1
   private wantedSpan = -1
 
-  /** A BLOCKED row. */
   onBlocked(at: number, row: number, what: Word, deadline: number, setting: string): void {
     this.about = what === 'send()' ? 'waits for metadata' : `calls ${what}`
     this.blockedSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'setting', `${what} blocked`, row)
@@ -45,7 +46,6 @@ export class CallerLane {
     )
   }
 
-  /** An UNBLOCKED row. */
   onUnblocked(at: number, row: number, what: Word, outcome: Word): void {
     const failed = outcome === 'TimeoutException'
     if (this.blockedSpan >= 0) {
@@ -55,18 +55,18 @@ export class CallerLane {
     }
     this.dots.push(at, at, failed ? 'failed' : 'healthy', `${outcome} at ${formatDuration(at)}`, row)
     this.blockedSpan = -1
-    // Nobody waits any more for an attempt that is under way.
+    // The caller no longer waits for attempts in progress.
     for (const { spans, open } of [this.callAttempts, this.metadataAttempts]) if (open >= 0) spans.shortenTo(open, at)
   }
 
-  /** An ATTEMPT row: of what, the how-manieth, and at whom. */
+  /** Handles an ATTEMPT row. `nth` is the attempt number and `name` is the target node. */
   onAttemptStart(at: number, row: number, what: Word, nth: number, name: string): void {
     const attempts = what === 'metadata' ? this.metadataAttempts : this.callAttempts
     attempts.text = `${what === 'metadata' ? 'metadata attempt' : 'attempt'} ${nth}, ${name}`
     attempts.open = attempts.spans.push(at, Number.POSITIVE_INFINITY, 'plain', attempts.text, row)
   }
 
-  /** An ATTEMPTED row. */
+  /** Handles an ATTEMPTED row. */
   onAttemptEnd(at: number, row: number, what: Word, outcome: Word, retryAt: number): void {
     const attempts = what === 'metadata' ? this.metadataAttempts : this.callAttempts
     const isAnswered = outcome === 'response'
@@ -88,16 +88,15 @@ export class CallerLane {
     return { spans: new TrackColumns('span', this.labels), open: -1, text: '' }
   }
 
-  /** The client connects to a node (by its subject) because the caller asked for it. */
+  /** The client connects to a node because the caller asked for it. `node` is a subject index. */
   onNodeRequested(at: number, row: number, node: number, name: string): void {
-    // The attempts of a call tell it.
+    // For an API call, the attempt spans already show this wait.
     if (this.wanted >= 0 || this.about.startsWith('calls ')) return
     if (this.about === 'asks for nothing') this.about = `asks for ${name}`
     this.wanted = node
     this.wantedSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'plain', `waits for ${name}`, row)
   }
 
-  /** A node is ready. */
   onNodeReady(at: number, row: number, node: number, name: string): void {
     if (node !== this.wanted) return
     this.spans.setEnd(this.wantedSpan, at)
@@ -105,13 +104,11 @@ export class CallerLane {
     this.wanted = -1
   }
 
-  /** A CALL row. */
   onCall(at: number, row: number, what: Word, node: string): void {
     if (this.about === 'asks for nothing' && node) this.about = `asks for ${node}`
     this.dots.push(at, at, 'plain', node ? `${what} ${node}` : what, row)
   }
 
-  /** A COMPLETED row. */
   onCompleted(at: number, row: number, request: number, outcome: Word): void {
     this.dots.push(at, at, outcome === 'response' ? 'healthy' : 'failed', `request ${request}: ${outcome}`, row)
   }

@@ -1,4 +1,5 @@
-// The lanes of the client lab: caller, poll loop, one lane a machine. One pass over the trace, chunk by chunk.
+// Builds the lanes of the client lab: the caller, the poll loop, and one lane per broker. Makes one pass over the
+// trace, chunk by chunk.
 
 import { assert } from '../../../core/assert.ts'
 import type { Lane, LaneGroup } from '../../../core/lanes/lane.ts'
@@ -15,7 +16,7 @@ import { CallerLane } from './caller.ts'
 import type { ConnectionTrack } from './connection.ts'
 import { PollLoopLane } from './pollLoop.ts'
 
-/** What the poll loop finds when it looks: these rules are dots on its lane. */
+/** The timeouts that the poll loop detects, by rule. They are drawn as dots on its lane. */
 const detectedTimeoutLabels = new Map<number, string>([
   [rule.SETUP_TIMED_OUT, 'setup timeout'],
   [rule.SETUP_TIMED_OUT_LAZY, 'setup timeout'],
@@ -23,31 +24,31 @@ const detectedTimeoutLabels = new Map<number, string>([
   [rule.REBOOTSTRAP_TRIGGERED, 'rebootstrap trigger'],
 ])
 
-/** What only the run of a producer shows. It is told every row but for draws. */
+/** Builds the lanes that only a producer's run has. Receives every row except random draws. */
 export type ProducerLanes = {
   row(row: number, at: number, kind: number, rule: number): void
-  /** What stands beside the arrow of a SEND row. */
+  /** The label for the arrow of a SEND row. */
   request(row: number): string | undefined
-  /** What stands above the poll loop. */
+  /** The lanes shown above the poll loop. */
   finish(until: number): readonly Lane[]
 }
 
 /**
  * The lanes of one run, top to bottom.
- * @param latency one way, in ms: how long the arrow of a packet is that reached nobody, as the trace cannot tell it
- * @param producer for the run of a producer (fetched.ts)
+ * @param latency the one-way latency in ms, used for the arrow of a lost packet, which has no arrival time in the trace
+ * @param producer the extra lanes of a producer's run (see producer.ts)
  */
 export const clientLanes = (trace: Trace, latency = 1, producer?: ProducerLanes): LaneBuilder =>
   createLaneBuilder(new ClientLanePass(trace, latency, producer), trace)
 
-/** All of them at once. */
+/** Builds all lanes in one step. */
 export const lanesOf = (...run: Parameters<typeof clientLanes>): LaneGroup => buildLanes(clientLanes(...run))
 
 class ClientLanePass implements RowPass {
   private readonly caller = new CallerLane()
   private readonly loop = new PollLoopLane()
   private readonly brokers: BrokerLane[] = []
-  /** By subject; what is no machine or connection has none. */
+  /** Indexed by subject. Undefined for subjects that are neither a broker nor a connection. */
   private readonly lanes: (BrokerLane | undefined)[] = []
   private readonly connections: (ConnectionTrack | undefined)[] = []
   private readonly nodeNames = new Map<number, string>()
@@ -75,7 +76,7 @@ class ClientLanePass implements RowPass {
   }
 
   row(row: number, at: number, subject: number, what: number, why: number): void {
-    // By far the most frequent, and nothing to draw.
+    // Random draws are by far the most frequent rows, and are not shown.
     if (what === kind.DRAW) return
     this.producer?.row(row, at, what, why)
     switch (what) {

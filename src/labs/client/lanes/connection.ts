@@ -1,5 +1,5 @@
-// The states of one connection as spans without gaps, and its attempts, requests and timers as marks beside them. What a state is
-// called depends on how it ended, so a span gets its name when it is over.
+// Draws the states of one connection as contiguous spans, with its attempts, requests and timers as marks beside them.
+// A span is labeled when it ends, because the label depends on how the state ended.
 
 import { type Labels, MemoizedLabel, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Tone } from '../../../core/lanes/lane.ts'
@@ -17,7 +17,7 @@ import {
   SETUP_TIMED_OUT_LAZY,
 } from '../trace/rules.ts'
 
-/** The lane that a connection is drawn in, as far as it draws there. */
+/** The parts of the broker's lane that a connection draws on. */
 type ParentLane = {
   readonly labels: Labels
   readonly latency: number
@@ -39,22 +39,22 @@ export class ConnectionTrack {
   private state: Word = 'ABSENT'
   private span = -1
   private backoffUntil = FOREVER
-  // The attempt under way.
+  // The current connection attempt.
   private setupTimeout = FOREVER
   private kernelGivesUpAfter = FOREVER
   private setupWedge = -1
   private syn = -1
   private syns = 0
   private synRow = -1
-  /** TCP is up, and the handshake above it never ends. */
+  /** TCP is connected, but the TLS or SASL handshake never completes. */
   isStalled = false
-  /** What ended the connection last, and by which rule: a kind and a rule, -1 for nothing. */
+  /** The kind, rule and row of the event that last ended the connection, or -1. */
   private lostKind = -1
   private lostRule = -1
   private lostRow = -1
-  /** The errno of an attempt at an unreachable host. */
+  /** The errno of a failed connection, such as one to an unreachable host. */
   private error = ''
-  /** Requests in flight by correlation id: their fuse, their arrow out, and their answer's. */
+  /** The timer wedge, request arrow and response arrow of each in-flight request, by correlation id. */
   private readonly requestWedges = new Map<number, number>()
   private readonly requestArrows = new Map<number, number>()
   private readonly responseArrows = new Map<number, number>()
@@ -73,7 +73,6 @@ export class ConnectionTrack {
     this.spans = new TrackColumns('span', lane.labels)
   }
 
-  /** A STATE row. */
   onStateChange(at: number, row: number, state: Word, until: number): void {
     this.endState(at, state, row)
     this.state = state
@@ -89,7 +88,6 @@ export class ConnectionTrack {
     this.isStalled = false
   }
 
-  /** A CONNECT row. */
   onConnect(at: number, row: number, setupTimeout: number, kernelGivesUpAt: number): void {
     this.setupTimeout = setupTimeout
     this.kernelGivesUpAfter = kernelGivesUpAt - at
@@ -100,7 +98,6 @@ export class ConnectionTrack {
       : setups.push(at, kernelGivesUpAt, 'kernel', this.kernelPhrase.of(this.kernelGivesUpAfter), row)
   }
 
-  /** A SYN row. */
   onSyn(at: number, row: number, nth: number, fate: Word): void {
     this.syns = nth + 1
     this.synRow = row
@@ -109,18 +106,17 @@ export class ConnectionTrack {
     if (fate === 'lost' || fate === 'ignored') out.markLost(this.syn)
   }
 
-  /** A STALLED row. */
   onStalled(): void {
     this.isStalled = true
   }
 
-  /** A router answered the last SYN with an ICMP error. */
+  /** A router responded to the last SYN with an ICMP error. */
   onIcmpError(at: number, row: number): void {
     const { back, latency } = this.lane
     back.push(Math.max(at - latency, 0), at, 'plain', 'ICMP', row)
   }
 
-  /** CONNECTED or REFUSED: the answer to the last SYN is here. */
+  /** Handles a CONNECTED or REFUSED row: the response to the last SYN has arrived. */
   onSynResponse(at: number, row: number, label: string): void {
     if (this.syn < 0) return
     const { out, back } = this.lane
@@ -131,7 +127,7 @@ export class ConnectionTrack {
     this.syn = -1
   }
 
-  /** The connection is gone: by a row of that kind and rule, whose dot says what. */
+  /** Records the kind and rule of the event that ended the connection, and adds a dot for it. */
   onConnectionLost(at: number, row: number, kind: number, why: number, error = ''): void {
     this.lostKind = kind
     this.lostRule = why
@@ -140,7 +136,7 @@ export class ConnectionTrack {
     this.lane.dots.push(at, at, kind === CLOSE && !isTimeoutRule(why) ? 'plain' : 'failed', this.lossLabel(), row)
   }
 
-  /** What the dot of the last loss says. */
+  /** The label for the dot of the last connection loss. */
   lossLabel(): string {
     if (this.lostKind === KERNEL_TIMEOUT) return 'the kernel gives up: ETIMEDOUT'
     if (this.lostKind === REFUSED) return 'refused: RST'
@@ -153,7 +149,6 @@ export class ConnectionTrack {
     return isTimeoutRule(this.lostRule) ? 'setup timeout seen' : 'closed'
   }
 
-  /** A SEND row. */
   onSend(at: number, row: number, name: string, correlation: number, expiresAt: number, arrivesAt: number): void {
     const { requests, out } = this.lane
     if (Number.isFinite(expiresAt))
@@ -164,7 +159,7 @@ export class ConnectionTrack {
     this.requestArrows.set(correlation, out.push(at, arrivesAt === NONE ? at : arrivesAt, 'plain', name, row))
   }
 
-  /** A REACHED row whose answer will be back at an instant. */
+  /** Handles a REACHED row. The response arrives at `backAt`. */
   onReached(row: number, api: Word, correlation: number, backAt: number): void {
     if (!Number.isFinite(backAt)) return
     this.responseArrows.set(
@@ -173,7 +168,7 @@ export class ConnectionTrack {
     )
   }
 
-  /** A LOST row. */
+  /** Handles a LOST row. */
   onMessageLost(row: number, api: Word, correlation: number, what: Word, sentAt: number): void {
     const { out, back } = this.lane
     const request = this.requestArrows.get(correlation)
@@ -187,7 +182,7 @@ export class ConnectionTrack {
     )
   }
 
-  /** A RETRANSMIT row: one half of an exchange, lost before, goes out again. */
+  /** Handles a RETRANSMIT row: a lost request or response is sent again. */
   onRetransmit(at: number, row: number, api: Word, correlation: number, isRequest: boolean, isLost: boolean): void {
     const { out, back } = this.lane
     const track = isRequest ? out : back
@@ -196,7 +191,7 @@ export class ConnectionTrack {
     if (isLost) track.markLost(arrow)
   }
 
-  /** An EXPIRED row: the connection stays open, and an answer may still come. */
+  /** Handles an EXPIRED row. The connection stays open, and a response may still arrive. */
   onExpired(at: number, row: number, correlation: number): void {
     const fuse = this.requestWedges.get(correlation)
     if (fuse !== undefined) this.lane.requests.shortenTo(fuse, at)
@@ -204,7 +199,6 @@ export class ConnectionTrack {
     this.lane.dots.push(at, at, 'failed', 'request timeout, the connection stays open', row)
   }
 
-  /** A RECEIVE row. */
   onReceive(at: number, correlation: number): void {
     const fuse = this.requestWedges.get(correlation)
     if (fuse !== undefined) this.lane.requests.shortenTo(fuse, at)
@@ -213,7 +207,7 @@ export class ConnectionTrack {
     this.responseArrows.delete(correlation)
   }
 
-  /** The run is over: what is still open ends with it. */
+  /** Ends the current span at the end of the run. */
   finish(until: number): void {
     this.endState(until, undefined, -1)
   }
@@ -228,12 +222,12 @@ export class ConnectionTrack {
     return this.setupTimeout < this.kernelGivesUpAfter
   }
 
-  /** Neither a setting nor the kernel ever gives the attempt up. */
+  /** Whether neither a setting nor the kernel ever times out the attempt. */
   private isEndless(): boolean {
     return this.setupTimeout === FOREVER && this.kernelGivesUpAfter === FOREVER
   }
 
-  /** The present state is over, by a row. `next` undefined: with the run. */
+  /** Ends the current state at `row`. `next` is undefined at the end of the run. */
   private endState(at: number, next: Word | undefined, row: number): void {
     const { spans, span, lane } = this
     if (span < 0) return
@@ -246,7 +240,9 @@ export class ConnectionTrack {
     this.span = -1
   }
 
-  /** A span that is over leads to what ended it, and one that goes on to what began it. */
+  /**
+   * Labels a span. A finished span links to the event that ended it, an unfinished one to the event that started it.
+   */
   private labelSpan(span: number, start: number, at: number, next: Word | undefined, row: number): void {
     const { spans, backoffUntil, state } = this
     if (Number.isFinite(backoffUntil)) {
@@ -258,18 +254,21 @@ export class ConnectionTrack {
     spans.setToneAndLabel(span, tone, label)
   }
 
-  /** The row that ended the present state: what was lost, the SYN that got through at last, else the change of state itself. */
+  /**
+   * The row that ended the current state: the connection loss, the SYN that finally got through, or else the state
+   * change itself.
+   */
   private endRowOf(next: Word, row: number): number {
     if (this.lostRow >= 0) return this.lostRow
     return this.waitedForSyn(next) ? this.synRow : row
   }
 
-  /** Connected by a later SYN: until the kernel sent it, nothing could happen. */
+  /** Whether a retransmitted SYN made the connection, so that the kernel's schedule decided the wait. */
   private waitedForSyn(next: Word): boolean {
     return this.state === 'CONNECTING' && this.syns > 1 && next !== 'DISCONNECTED' && next !== 'ABSENT'
   }
 
-  /** A lost connection: hatched while it is backed off, quiet after that. */
+  /** Labels the time after a connection loss: hatched during the backoff, plain after it. */
   private labelBackoff(span: number, start: number, at: number, row: number): void {
     const { spans, backoffUntil, state } = this
     const ender = row < 0 ? spans.rowOf(span) : row
@@ -297,7 +296,7 @@ export class ConnectionTrack {
   private connectingStyle(next: Word | undefined): SpanStyle {
     if (this.lostKind === REFUSED) return ['failed', 'CONNECTING · refused']
     if (this.lostKind === UNREACHABLE) {
-      // Who waits for ARP waits for the kernel's neighbour table; an ICMP error comes after a round trip.
+      // The kernel's neighbor table decides how long ARP takes to fail. An ICMP error arrives after one round trip.
       return [this.lostRule === ARP_FAILED ? 'kernel' : 'failed', `CONNECTING · ${this.error}`]
     }
     const bySetting = this.connectingPhrase.of(this.setupTimeout)
@@ -323,6 +322,6 @@ export class ConnectionTrack {
   }
 }
 
-/** Rules by which a client closes what has run out. */
+/** Whether a rule closes the connection because of a timeout. */
 const isTimeoutRule = (why: number): boolean =>
   why === SETUP_TIMED_OUT || why === SETUP_TIMED_OUT_LAZY || why === REQUEST_TIMED_OUT

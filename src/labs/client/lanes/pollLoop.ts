@@ -1,5 +1,5 @@
-// The poll loop: what each select waited for, and where it saw that something had run out. Waits of the same term and length that
-// follow one another are one span, so that a loop which ticks every 50 ms for two minutes stays quiet.
+// The poll loop's lane: what each select waited for, and when the loop detected a timeout. Consecutive waits with the
+// same rule and timeout are merged, so that polling every 50 ms for two minutes is a single span.
 
 import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane, Tone } from '../../../core/lanes/lane.ts'
@@ -8,7 +8,7 @@ import { rules } from '../../../core/trace/rules.ts'
 import * as producerRule from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
 
-/** The terms of the wait that no setting owns. */
+/** Labels for the waits that no setting decides. */
 const waitLabels = new Map<number, string>([
   [rule.WAIT_CALLER, 'as its caller asked'],
   [rule.WAIT_RESPONSE, 'for its metadata answer'],
@@ -18,7 +18,7 @@ const waitLabels = new Map<number, string>([
   [rule.WAIT_SPIN, 'spins, a wait of 0'],
 ])
 
-/** Waits that are a backoff, and not a tick or a limit. */
+/** The waits that are a backoff rather than a polling interval or a limit. */
 const backoffRules = new Set<number>([rule.WAIT_RETRY, rule.WAIT_RECONNECT, producerRule.WAIT_BATCH_BACKOFF])
 
 const toneOf = (why: number): Tone => {
@@ -42,19 +42,19 @@ export class PollLoopLane {
   private readonly labels = new Labels()
   private readonly spans = new TrackColumns('span', this.labels)
   private readonly dots = new TrackColumns('dot', this.labels)
-  /** The select that is waiting: its row, -1 for none. */
+  /** The row of the current select, or -1. */
   private row = -1
   private at = 0
   private why = 0
   private timeout = 0
   private wakesAt = 0
-  /** The span added last: its term, how many waits are in it, and whether the last of them ran its full length. */
+  /** The last span: its rule, its timeout, its number of waits, and whether the last wait ran its full length. */
   private spanWhy = -1
   private spanTimeout = 0
   private times = 0
   private ranOut = false
 
-  /** A POLL row: the wait before it is over. */
+  /** Handles a POLL row, which also ends the previous wait. */
   onPoll(at: number, row: number, why: number, timeout: number, wakesAt: number): void {
     this.endWait(at)
     this.row = row
@@ -64,7 +64,6 @@ export class PollLoopLane {
     this.wakesAt = wakesAt
   }
 
-  /** The loop found something that had run out. */
   onTimeoutDetected(at: number, row: number, what: string): void {
     this.dots.push(at, at, 'failed', what, row)
   }
@@ -103,7 +102,6 @@ export class PollLoopLane {
     this.ranOut = at >= this.wakesAt
   }
 
-  /** The span added last is complete: it gets its label. */
   private labelLastSpan(): void {
     const { spans, spanWhy } = this
     if (spanWhy < 0) return

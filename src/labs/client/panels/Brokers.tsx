@@ -12,7 +12,7 @@ import type { Parsed } from '../../../scenario/parse/fields.ts'
 import { sanitizeText } from '../../../scenario/parse/reader.ts'
 import { limits, memberships, type Node, type Scenario } from '../../../scenario/scenario.ts'
 
-/** Each broker, folded: its name, and once it is opened how the client knows it. */
+/** The collapsible list of brokers. Each entry shows the name, and expands to show how the client knows the broker. */
 export function Brokers() {
   const nodes = useAppState((state) => state.draft.scenario.world.nodes)
   const [opened, setOpened] = useState<number>()
@@ -115,7 +115,7 @@ function Broker({ node, index, nodes, open, onOpen, onRemove }: BrokerProps) {
   )
 }
 
-/** Two brokers of one name, or one without any, could not be told apart. */
+/** The name field of a broker. Names must be unique and not empty. */
 function BrokerNameField({ node, index }: Pick<BrokerProps, 'node' | 'index'>) {
   const path = `world.nodes.${index}.name`
   const slip = useAppState((state) => state.draft.slips[path]?.text)
@@ -215,7 +215,10 @@ function BrokerFields({ node, index, nodes }: Pick<BrokerProps, 'node' | 'index'
   )
 }
 
-/** Nobody can ask for a broker before any metadata that is no bootstrap server: what was busy with it turns to the first that is. */
+/**
+ * Only bootstrap servers can be requested before the first metadata arrives. If the `busy` workload's node is no longer
+ * one, the workload moves to the first bootstrap server.
+ */
 function setBootstrap(scenario: Scenario, index: number, bootstrap: boolean): Scenario {
   const edited = setNode(scenario, index, { bootstrap })
   const { workload, nodes } = edited.world

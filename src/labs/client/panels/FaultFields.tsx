@@ -15,7 +15,7 @@ import { type ClientFaultKind, losableMessages } from '../scenario/types.ts'
 
 const CLIENT = { lab: 'client' }
 
-/** What a fault of a client's broker has besides broker, kind and time. */
+/** The fields of a broker fault other than its broker, kind and time. */
 export function FaultFields({ fault, index, nodes, onChange }: FaultFieldsProps) {
   return (
     <>
@@ -26,7 +26,6 @@ export function FaultFields({ fault, index, nodes, onChange }: FaultFieldsProps)
   )
 }
 
-/** What only this kind has. */
 function KindSpecificRows({ fault, index, onChange }: Omit<FaultFieldsProps, 'nodes'>) {
   const { kind, way, by, message, resets, slower, nth, answers, partition, error } = fault
   const place = (name: OptionalFaultField) => faultFieldBinding(index, name)
@@ -128,7 +127,7 @@ const unreachableLabels: { readonly [by in (typeof unreachableBy)[number]]: stri
   'ICMP port': 'ICMP: port unreachable',
 }
 
-/** One address of several that the broker's name has; empty: all of them. */
+/** Limits the fault to one of the broker's addresses. Empty means all addresses. */
 function AddressRow({ fault, index, nodes }: Omit<FaultFieldsProps, 'onChange'>) {
   const addresses = nodes[fault.node]?.addresses ?? 1
   if (addresses === 1 && fault.address === undefined) return null

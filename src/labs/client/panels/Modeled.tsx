@@ -14,7 +14,7 @@ import {
 import { workloadTexts } from '../scenario/applicationTexts.ts'
 import { clientFaultKinds } from '../scenario/types.ts'
 
-/** What is simulated of a client, and what is left out. */
+/** What the client simulation models and what it leaves out. */
 export const modeled: Modeled = {
   chapters: [
     { title: 'The client', Contents: () => <Facts facts={modeledClient} /> },

@@ -17,7 +17,7 @@ import { workloadTexts } from '../scenario/applicationTexts.ts'
 import { isClientWorkload, isRequestWorkload } from '../scenario/types.ts'
 import { Brokers } from './Brokers.tsx'
 
-/** The common world: brokers, latency, kernel; folded away, what is turned more rarely. */
+/** Edits the world that all variants share: brokers, latency and kernel. Advanced options are collapsed. */
 export function World() {
   const scenario = useAppState((state) => state.draft.scenario)
   const { world, seed, until } = scenario
@@ -80,7 +80,7 @@ export function World() {
   )
 }
 
-/** The kernel of the common world, for its form. */
+/** Binds the kernel form to the shared world. */
 const commonKernel = ({ kernel, latency }: WorldData): KernelBinding => ({
   path: 'world.kernel',
   of: '',
@@ -150,7 +150,7 @@ function WorkloadRow({ world }: { readonly world: WorldData }) {
   )
 }
 
-/** `leader 2`: the kind, and the broker it is about. */
+/** Parses an option value such as `leader 2`: the workload kind and its broker index. */
 function parseWorkloadOption(chosen: string): Workload | undefined {
   const [kind, node] = chosen.split(' ')
   if (kind === 'leader' || kind === 'busy') return { kind, node: Number(node) }

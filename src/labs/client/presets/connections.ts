@@ -1,10 +1,11 @@
-// Presets about connections: how long it takes to get metadata, and who decides when an attempt ends. The page opens with the first.
+// Presets about connections: how long it takes to get metadata, and which timeout ends an attempt. The page opens with
+// the first one.
 
 import type { Preset } from '../../../scenario/preset.ts'
 import { preset } from '../../../scenario/preset.ts'
 import { variant, world } from './world.ts'
 
-/** Nothing in a run lasts as long: 24.8 days. */
+/** 24.8 days, longer than any run. */
 const MAX_TIMEOUT_MS = 2_147_483_647
 
 /** The preset that the page opens with. */
@@ -16,7 +17,7 @@ export const defaultPreset: Preset = preset({
   question:
     'How long does a producer wait for its first metadata when two of its three bootstrap servers drop every packet?',
   next: 'Lower socket.connection.setup.timeout.ms to 3000, or tcp_syn_retries to 5, and see which variant moves.',
-  // The dice of this seed let 2.6 draw one dead server, and 2.7 both before the living one.
+  // With this seed, 2.6 tries one unreachable server before the healthy one, and 2.7 tries both.
   seed: 22,
   until: 150_000,
   world: world(3, 2),
@@ -32,10 +33,10 @@ export const connectionPresets: readonly Preset[] = [
     title: 'The claim: 127 s for each dead server',
     question: 'With four of five bootstrap servers dead, does an old client lose 127 s times four, as is often said?',
     next: 'Change the seed a few times: 2.6 draws its next server with replacement, so only luck bounds it.',
-    // Both variants of the oldest attempt meet all four dead servers before the living one.
+    // With this seed, both 2.7 variants try all four unreachable servers before the healthy one.
     seed: 13,
     until: 700_000,
-    // Before Linux 6.5 an attempt took 127 s; the claim counts with that.
+    // The claim assumes 127 s per attempt, as before Linux 6.5.
     world: world(5, 4, { kernel: { release: '3.7', synRetries: 6, linearTimeouts: 0 } }),
     variants: [
       variant('Kafka 2.6', '2.6'),
@@ -55,7 +56,7 @@ export const connectionPresets: readonly Preset[] = [
     question:
       'When no bootstrap server answers, in which order does a client try them, and how long does each try last?',
     next: 'Let one fault end at 60 s and see which variant notices first.',
-    // 2.6 draws the same server three times.
+    // With this seed, 2.6 picks the same server three times.
     seed: 33,
     until: 300_000,
     world: world(3, 3),
@@ -85,10 +86,10 @@ export const connectionPresets: readonly Preset[] = [
     title: 'The tick that sees a timeout late',
     question: 'How late is a setup timeout of 10 s seen when the client looks only every reconnect.backoff.ms?',
     next: 'Raise reconnect.backoff.ms to 7000: 10 s are seen at 14 s.',
-    // Both variants meet the two dead servers before the living one.
+    // With this seed, both variants try the two unreachable servers before the healthy one.
     seed: 2,
     until: 30_000,
-    // An exact clock, so that ten looks of 1000 ms come to 10 000, which is not yet past the timeout.
+    // Without select overshoot, 10 polls of 1000 ms take exactly 10000 ms, which does not yet exceed the timeout.
     world: world(3, 2, { selectOvershootMs: 0 }),
     variants: [
       variant('2.7, looks every 50 ms', '2.7'),

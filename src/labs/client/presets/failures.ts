@@ -1,4 +1,4 @@
-// Questions about how a connection can fail, and who puts a bound to it: the network, the kernel, or a setting.
+// Presets about the ways a connection can fail, and what limits the wait: the network, the kernel or a setting.
 
 import { defaultKernelOf } from '../../../kafka/kernel/releases.ts'
 import type { Kernel } from '../../../kafka/kernel/types.ts'
@@ -11,13 +11,13 @@ import { variant, world } from './world.ts'
 /** A variant with its own kernel. */
 const onKernel = (of: Variant, kernel: Kernel): Variant => ({ ...of, world: { kernel } })
 
-/** A variant in which one of so many faults is on. */
+/** A variant with only one fault enabled. `faults` is the number of faults. */
 const withOnlyFault = (of: Variant, fault: number, faults: number): Variant => ({
   ...of,
   world: { faults: Array.from({ length: faults }, (_, i) => [i, i === fault] as const) },
 })
 
-/** Linux before 6.5: an attempt of 2^(retries+1) - 1 s. */
+/** Linux before 6.5, where an attempt takes 2^(retries+1) - 1 s. */
 const exponentialSynKernel = (synRetries: number): Kernel => ({ release: '3.7', synRetries, linearTimeouts: 0 })
 
 const SETUP = 'socket.connection.setup.timeout.ms'
@@ -30,14 +30,14 @@ const waysToFail: readonly Fault[] = [
   { at: 0, kind: 'black hole', node: 0, on: false },
 ]
 
-/** One broker after the other, 10 s each. */
+/** Applies a fault to each broker in turn, for 10 s each. */
 const restarts = (kind: Fault['kind'], on: boolean): Fault[] =>
   [0, 1, 2].map((node) => ({ at: 5000 + node * 15_000, until: 15_000 + node * 15_000, kind, node, on }))
 
-/** The brokers are cut off in place of stopped. */
+/** Enables the `black hole` faults instead of the `stop` faults. */
 const blackHoleOverrides = [0, 1, 2, 3, 4, 5].map((fault) => [fault, fault > 2] as const)
 
-/** A kernel that asks an idle peer soon whether it is there. */
+/** A kernel with short keepalive timers. */
 const fastKeepaliveKernel: Kernel = {
   release: '6.5',
   synRetries: 6,
@@ -53,7 +53,7 @@ export const failurePresets: readonly Preset[] = [
     title: 'Refused, unreachable, black hole',
     question: 'One of two bootstrap servers cannot be reached: how much does it matter in which way?',
     next: 'Lower tcp_syn_retries to 2: only the variant that hears nothing at all moves.',
-    // 2.6 draws the dead server first, and then the living one.
+    // With this seed, 2.6 tries the failed server first, then the healthy one.
     seed: 9,
     until: 150_000,
     world: world(2, 0, { faults: waysToFail }),
@@ -71,7 +71,7 @@ export const failurePresets: readonly Preset[] = [
     title: 'Old kernel, new kernel',
     question: 'The same Kafka 2.6 on four generations of Linux: how long does one dead bootstrap server cost it?',
     next: 'Give each kernel tcp_syn_retries 3, and see how much of the difference is left.',
-    // 2.6 draws the dead server first, and then the living one.
+    // With this seed, 2.6 tries the unreachable server first, then the healthy one.
     seed: 9,
     until: 200_000,
     world: world(2, 1),
@@ -94,7 +94,7 @@ export const failurePresets: readonly Preset[] = [
     title: 'tcp_syn_retries from 6 down to 2',
     question: 'How much sooner does a client without a setup timeout go on when the kernel sends fewer SYNs?',
     next: 'Pick the kernel 6.5 in each variant: four more SYNs come a second apart before the wait doubles.',
-    // 2.6 draws the dead server first, and then the living one.
+    // With this seed, 2.6 tries the unreachable server first, then the healthy one.
     seed: 9,
     until: 150_000,
     world: world(2, 1, { kernel: exponentialSynKernel(6) }),

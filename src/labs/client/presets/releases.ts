@@ -1,4 +1,4 @@
-// Questions about what changed between releases in how a client chooses its nodes.
+// Presets about how node selection changed between releases.
 
 import { defaultKernelOf } from '../../../kafka/kernel/releases.ts'
 import type { Fault } from '../../../scenario/faults.ts'
@@ -7,7 +7,7 @@ import { preset } from '../../../scenario/preset.ts'
 import { defaultBrokerNode, type Variant } from '../../../scenario/scenario.ts'
 import { variant, world } from './world.ts'
 
-/** Linux 3.7 to 6.4, on which clients of their time ran: an attempt of 127 s. */
+/** Linux 3.7 to 6.4, which these older clients ran on. An attempt takes 127 s. */
 const kernelBefore65 = defaultKernelOf('3.7')
 
 const refuseFaults: readonly Fault[] = [0, 1].map((node) => ({ at: 0, kind: 'refuse', node, on: true }))
@@ -15,10 +15,10 @@ const blackHoleFaults: readonly Fault[] = [0, 1].map((node) => ({ at: 0, kind: '
 
 const rebootstraps = { 'metadata.recovery.strategy': 'rebootstrap' }
 
-/** Long enough for every broker to be in its backoff at one instant. */
+/** Long enough for all brokers to be in backoff at the same time. */
 const longBackoff = { 'reconnect.backoff.max.ms': 10_000 }
 
-/** A variant in which the old brokers are silent, not refusing. */
+/** A variant in which the old brokers drop packets instead of refusing connections. */
 const withBlackHoles = (of: Variant): Variant => ({
   ...of,
   world: { faults: [...refuseFaults, ...blackHoleFaults].map(({ kind }, i) => [i, kind === 'black hole'] as const) },
@@ -33,7 +33,8 @@ export const releasePresets: readonly Preset[] = [
     question:
       'With four of five bootstrap servers dead, is the drafted choice of nodes any quicker than the shipped one?',
     next: 'Change the seeds: the draft leaves open who wins a tie, and only the dice say whether that helps.',
-    // The draft and what shipped both meet all four dead servers; by the other reading of the draft the same dice meet none.
+    // The draft and 2.7 both try all four unreachable servers. With the other tie-break and the same seed, the draft
+    // tries none of them.
     seed: 42,
     until: 60_000,
     world: world(5, 4),
@@ -56,7 +57,7 @@ export const releasePresets: readonly Preset[] = [
     title: 'Starved by one dead server of five',
     question: 'Four of five bootstrap servers are healthy: can the dead one keep a producer from all of them?',
     next: 'Let the fault refuse instead: 0.8.2 then tries the same closed port whenever retry.backoff.ms is over.',
-    // All three meet the dead server first.
+    // With this seed, all three variants try the unreachable server first.
     seed: 5,
     until: 300_000,
     world: world(5, 1, { kernel: kernelBefore65 }),
@@ -70,7 +71,7 @@ export const releasePresets: readonly Preset[] = [
     question:
       'With four of five bootstrap servers dead, can an older client find the living one sooner than a newer one?',
     next: 'Make broker 5 dead, too, and count how many attempts 0.9 leaves to the kernel.',
-    // 2.6 meets one dead server before the living one, 2.7 meets two.
+    // With this seed, 2.6 tries one unreachable server before the healthy one, and 2.7 tries two.
     seed: 6,
     until: 140_000,
     world: world(5, 4, { kernel: kernelBefore65 }),

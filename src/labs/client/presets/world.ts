@@ -1,4 +1,4 @@
-// How the worlds and variants of a client's presets are put together.
+// Helpers that build the worlds and variants of client presets.
 
 import type { Config } from '../../../kafka/settings/types.ts'
 import type { Fault } from '../../../scenario/faults.ts'
@@ -6,7 +6,7 @@ import { defaultBrokerNode, type Node, type Variant, type World } from '../../..
 
 const brokers = (count: number): readonly Node[] => Array.from({ length: count }, (_, i) => defaultBrokerNode(i + 1))
 
-/** The first brokers are unreachable from the start, for ever. */
+/** The first `count` brokers drop all packets for the whole run. */
 const blackHoles = (count: number): readonly Fault[] =>
   Array.from({ length: count }, (_, node) => ({ at: 0, kind: 'black hole', node, on: true }))
 

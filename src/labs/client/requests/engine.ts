@@ -20,7 +20,7 @@ export const engine: LabEngine = {
     mayFillMemory(input.world) ? sendHeadline(trace).headline : client.headline(trace, input),
 }
 
-/** Whether its question is about send() itself (asksOfSends), by what the run takes. */
+/** Whether send() can run out of memory. Equivalent to `mayExhaustBufferMemory`, but computed from the run input. */
 function mayFillMemory({ producer }: ClientWorld): boolean {
   if (!producer?.memory) return false
   return mayExceedMemory(producer.calls.filter(({ what }) => what === 'send').length, producer.memory)

@@ -17,6 +17,6 @@ const createApplication: CreateApplication = (world, ...parts) => {
 export const simulateRequests = (world: ClientWorld, chance: RandomSource): Simulation<ClientRun> =>
   simulate(world, chance, createApplication)
 
-/** The random numbers come from `chance`: seeded in a run, as recorded in a replay. */
+/** The random source is seeded in a normal run and returns recorded values in a replay. */
 export const runClient = (world: ClientWorld, chance: RandomSource): ClientRun =>
   runToEnd(simulateRequests(world, chance))

@@ -1,11 +1,11 @@
-// What bounds the age of a producer's batches.
+// Finds the setting that expires a producer's batches.
 
 import { effectiveValueOf } from '../../../kafka/settings/validation.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { ProducerBehavior } from '../behavior/producer.ts'
 import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
 
-/** The setting that a batch grows too old by; undefined: none does. */
+/** The setting that expires a batch, or undefined if batches never expire. */
 export type BatchExpirySetting = 'delivery.timeout.ms' | 'request.timeout.ms' | undefined
 
 const settingByExpiry: { readonly [expiry in ProducerBehavior['batchExpiry']]: BatchExpirySetting } = {
@@ -16,8 +16,8 @@ const settingByExpiry: { readonly [expiry in ProducerBehavior['batchExpiry']]: B
 }
 
 /**
- * The setting that a variant's batches grow too old by: wherever they are, or in the accumulator (to 2.0). None where its release has no
- * such setting, whatever its rules are.
+ * The setting that expires a variant's batches, either anywhere or (up to 2.0) only in the accumulator. Undefined if
+ * the release has no such setting, regardless of the behavior switches.
  */
 export function batchExpirySetting(scenario: Scenario, variant: number): BatchExpirySetting {
   const asked = scenario.variants[variant]

@@ -1,5 +1,5 @@
-// The sentence between two neighbouring variants: how far apart their headlines are, and whose waits make the difference. The owners
-// are those that took most of each run up to its headline; nothing here knows a version.
+// Compares two adjacent variants: how far apart their headline times are, and which waits cause the difference. It uses
+// the waits that took most of each run up to its headline event. Nothing here depends on a Kafka version.
 
 import { formatDuration, formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
@@ -17,19 +17,19 @@ import { type ConnectionAttempt, connectionAttemptsIn } from './connectionAttemp
 import { connectionResult, rowCountToResult } from './connections.ts'
 import { type WaitTotals, waitsSinceLost, waitsWithin } from './waits.ts'
 
-/** One of the two: its verdict and where its time went. */
+/** One of the two variants, with its result and the time it spent. */
 type ComparedVariant = {
   readonly name: string
   readonly variant: number
   readonly verdict: VariantResult
-  /** A setting or sysctl of its variant. */
+  /** Looks up a setting or sysctl in this variant. */
   readonly setting: (key: string) => SettingWithOrigin | undefined
   readonly waits: readonly WaitTotals[]
   readonly attempts: readonly ConnectionAttempt[]
   readonly lost: ConnectionAttempt | undefined
 }
 
-/** The gap between two variants' runs of one scenario, by their settings. */
+/** The difference between two variants' runs of one scenario, explained by their settings. */
 export function connectionDifference(
   scenario: Scenario,
   traces: readonly Trace[],
@@ -42,7 +42,7 @@ export function connectionDifference(
   return headlineDifference(scenario, traces, [first, second], headlines, () => explainDifference(scenario, a, b))
 }
 
-/** How far apart two variants' headlines are, if their runs can tell it. `says`: by whose doing. */
+/** The difference between two headline times, if the runs are long enough to show it. `says` builds the explanation. */
 export function headlineDifference(
   scenario: Scenario,
   traces: readonly Trace[],
@@ -88,7 +88,7 @@ function comparedVariantOf(scenario: Scenario, traces: readonly Trace[], variant
   }
 }
 
-/** A run that did not reach its end says nothing of what would have come. */
+/** A run that stopped early cannot be compared. */
 const describeTruncatedRun = (name: string, { until }: Trace): RichTextParts => [
   strong(name),
   `: its run stopped at ${formatDuration(until)}, before its end. How far apart the two are cannot be told.`,
@@ -102,13 +102,16 @@ function explainDifference(scenario: Scenario, a: ComparedVariant, b: ComparedVa
   return [...lead, ...describeMainWait(scenario, a, mostA), ' ', ...describeMainWait(scenario, b, mostB, mostA)]
 }
 
-/** What a workload is after, for two that do not get it. */
+/** The goal of the workload, for the case that neither variant reaches it. */
 function goalText({ world }: Scenario, { lost }: ComparedVariant): string {
   if (world.workload.kind !== 'leader') return 'has metadata'
   return lost ? 'has its leader again' : 'gives its leader up'
 }
 
-/** The connection to the leader that was ready and went away; undefined: none, or the leader is not what is waited for. */
+/**
+ * The connection to the leader that was ready and then lost. Undefined if there is none, or if the workload is not
+ * `leader`.
+ */
 function lostLeader({ world }: Scenario, attempts: readonly ConnectionAttempt[]): ConnectionAttempt | undefined {
   const { workload, nodes } = world
   if (workload.kind !== 'leader') return undefined
@@ -116,7 +119,7 @@ function lostLeader({ world }: Scenario, attempts: readonly ConnectionAttempt[])
   return first?.readyAt === undefined ? undefined : first
 }
 
-/** Where not a millisecond was waited. */
+/** The totals of a run that did not wait at all. */
 const noWait: WaitTotals = {
   owner: 'world',
   setting: undefined,
@@ -130,7 +133,10 @@ const noWait: WaitTotals = {
 
 const isSameDecider = (a: WaitTotals, b: WaitTotals): boolean => a.owner === b.owner && a.setting === b.setting
 
-/** `2.6: the kernel ends the wait (tcp_syn_retries = 6).` Against one that ends it otherwise: `2.7: a setting does (...).` */
+/**
+ * `2.6: the kernel ends the wait (tcp_syn_retries = 6).` Shortened after the `other` variant's sentence: `2.7: a
+ * setting does (...).`
+ */
 function describeMainWait(
   scenario: Scenario,
   side: ComparedVariant,
@@ -151,7 +157,7 @@ function describeMainWait(
   ]
 }
 
-/** What an owner did, or would have done had the run gone on; after one that did the same, in short. */
+/** The verb for what decided the wait, or would have in a longer run. Shortened if `other` has the same verb. */
 function verbOf(most: WaitTotals, other?: WaitTotals): string {
   if (isLate(most))
     return isUnfinished(most) ? ' would decide when the timeout is seen' : ' decides when the timeout is seen'
@@ -160,10 +166,10 @@ function verbOf(most: WaitTotals, other?: WaitTotals): string {
   return again ? ' does' : ' ends the wait'
 }
 
-/** Most of what it took goes on, and it has ended nothing. */
+/** Whether most of the time belongs to an unfinished wait, and no attempt was ended. */
 const isUnfinished = ({ open, ended, total }: WaitTotals): boolean => ended === 0 && open > total / 2
 
-/** Attempts that all went to one broker though there were others, and did not get there. */
+/** Notes that all attempts went to one broker without success, although there were other brokers. */
 function describeSingleTarget({ world }: Scenario, { attempts, verdict }: ComparedVariant): RichTextPart[] {
   const first = attempts[0]
   const all = attempts.length > 1 && attempts.every(({ host }) => host === first?.host)
@@ -173,7 +179,7 @@ function describeSingleTarget({ world }: Scenario, { attempts, verdict }: Compar
   return [`; ${most} went to ${first.name}, and none to another broker`]
 }
 
-/** Who ended attempts before the one that goes on. */
+/** Describes what ended the attempts before the unfinished one. */
 function describeEarlierAttempts(scenario: Scenario, side: ComparedVariant, most: WaitTotals): RichTextPart[] {
   const found = side.waits.find(({ ended, owner }) => ended > 0 && !isNetwork({ owner }))
   if (!isUnfinished(most) || !found || isSameDecider(found, most)) return []
@@ -181,7 +187,10 @@ function describeEarlierAttempts(scenario: Scenario, side: ComparedVariant, most
   return ['; ', ...describeDecider(found, most.owner === 'setting'), what, ...describeValue(scenario, side, found)]
 }
 
-/** A real client closes a channel that is idle for long, be it only connecting (Selector.maybeCloseOldestConnection). */
+/**
+ * A real client closes a channel that is idle for too long, even if it is still connecting
+ * (Selector.maybeCloseOldestConnection).
+ */
 const endlessWaitText: RichTextParts = [
   strong('nothing'),
   ' that is modelled here ends the wait; from Kafka 0.9 on ',
@@ -191,13 +200,13 @@ const endlessWaitText: RichTextParts = [
 
 const isNetwork = ({ owner }: Pick<WaitTotals, 'owner'>): boolean => owner === 'world'
 
-/** TCP is up, nothing was asked, and no timer runs. */
+/** Whether the wait has no end: TCP is connected, no request is in flight, and no timer is running. */
 const isEndless = ({ owner }: WaitTotals): boolean => owner === 'client'
 
-/** Something ended it, at its own length. */
+/** Whether a timer decided the length of the wait. */
 const isEnded = (waited: WaitTotals): boolean => !isNetwork(waited) && !isEndless(waited) && !isLate(waited)
 
-/** Most of it came after the timeout itself: the wait is for somebody to look. */
+/** Whether most of the time passed between a timeout's deadline and its detection. */
 const isLate = ({ late, total }: WaitTotals): boolean => late > total / 2
 
 function describeDecider({ owner, setting }: WaitTotals, again = false): RichTextPart[] {
@@ -211,7 +220,7 @@ function describeValue(scenario: Scenario, side: ComparedVariant, waited: WaitTo
   return value === '' ? [] : [' (', code(value), ')']
 }
 
-/** `tcp_syn_retries = 6`; the plain length where the scenario says no more of its kernel. */
+/** `tcp_syn_retries = 6`, or just the duration if the scenario defines the kernel only by its timeout. */
 function settingText(scenario: Scenario, side: ComparedVariant, { owner, setting }: WaitTotals): string {
   if (setting === undefined) return ''
   const found = side.setting(setting)
@@ -221,7 +230,7 @@ function settingText(scenario: Scenario, side: ComparedVariant, { owner, setting
   return kernel.giveUpAfter === null ? '' : `it gives up after ${formatSecondsOrMillis(kernel.giveUpAfter)}`
 }
 
-/** Both wait mostly for the same: what is it, then, that differs? */
+/** Explains the difference when the same thing decides most of the wait in both variants. */
 function describeSameDecider(
   scenario: Scenario,
   a: ComparedVariant,
@@ -242,7 +251,7 @@ function describeSameDecider(
   ]
 }
 
-/** What the one owner of both did; in a run that was cut short it only would have. */
+/** The verb for what decided the wait in both variants. Uses "would" if a run ended first. */
 function verbInBoth(a: WaitTotals, b: WaitTotals): string {
   if (isUnfinished(a) && isUnfinished(b)) return verbOf(a)
   if (isLate(a)) return ' decides when the timeout is seen'
@@ -264,13 +273,13 @@ function describeRemainingDifference(
   return [`: ${formatWaits(mostA)} in `, strong(a.name), `, ${formatWaits(mostB)} in `, strong(b.name), ...own, '.']
 }
 
-/** `one wait of 131 s`, `eleven waits of up to 80 s`; for what came after a timeout only `20 s late`. */
+/** `one wait of 131 s`, `eleven waits of up to 80 s`. For late detection: `20 s late`. */
 function formatWaits(waited: WaitTotals): string {
   if (isLate(waited)) return `${formatDuration(waited.late)} late`
   return `${formatCount(waited.times, 'wait')} of ${waited.times > 1 ? 'up to ' : ''}${formatDuration(waited.longest)}`
 }
 
-/** A setup timeout that the kernel's outlasted, since nobody looked. */
+/** Notes a setup timeout that expired but was not checked before the kernel timed out. */
 function describeUncheckedTimeout({ name, attempts }: ComparedVariant): RichTextPart[] {
   const found = attempts.find(({ end, at, endAt, setupTimeout }) => end === 'kernel' && endAt - at > setupTimeout)
   return found
@@ -282,7 +291,7 @@ function describeUncheckedTimeout({ name, attempts }: ComparedVariant): RichText
     : []
 }
 
-/** Where a wait grows to another maximum, that is why one waits longer. */
+/** Names the `.max.ms` setting if different maximums explain why one variant waits longer. */
 function describeMaximums(
   scenario: Scenario,
   a: ComparedVariant,
@@ -296,7 +305,7 @@ function describeMaximums(
   return inA === inB ? [] : [' (', code(key), `: ${inA ?? 'none'} against ${inB ?? 'none'})`]
 }
 
-/** Another owner made the difference: how late a timeout was seen, or a backoff. */
+/** Explains a difference caused by a secondary wait, such as late detection or a backoff. */
 function describeSecondaryWait(
   scenario: Scenario,
   a: ComparedVariant,
@@ -325,7 +334,7 @@ function describeSecondaryWait(
 
 type WaitPair = { readonly a: WaitTotals; readonly b: WaitTotals }
 
-/** The owner whose totals are furthest apart, undefined where none are. */
+/** The pair of waits whose totals differ most, or undefined if none differ. */
 function largestDifference(a: readonly WaitTotals[], b: readonly WaitTotals[]): WaitPair | undefined {
   const pairs = [
     ...a.map((each) => pairOf(each, b)),

@@ -1,4 +1,4 @@
-// Each connection that a run opened: when, how long it took to be ready, and how it ended.
+// The connection attempts of a run: when each started, when it became ready, and how it ended.
 
 import { rules } from '../../../core/trace/rules.ts'
 import { armedByOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
@@ -16,7 +16,7 @@ import {
   WAIT_DEADLINE,
 } from '../trace/rules.ts'
 
-/** open: it goes on. closed: by the client, for no timeout of its own. */
+/** `open`: not ended yet. `closed`: closed by the client for a reason other than a timeout. */
 export type AttemptEnd =
   | 'open'
   | 'kernel'
@@ -32,40 +32,40 @@ export type AttemptEnd =
 export type ConnectionAttempt = {
   readonly name: string
   readonly host: number
-  /** Its CONNECT row, and when that was. */
+  /** The row and time of its CONNECT event. */
   readonly row: number
   readonly at: number
   readonly setupTimeout: number
   readonly kernelGivesUpAfter: number
   syns: number
   synsLost: number
-  /** When its last SYN left, and the row that says so. */
+  /** The time and row of its last SYN. */
   synAt: number
   synRow: number
   readyAt: number | undefined
-  /** The row at which it was ready, -1: never. */
+  /** The row at which it became ready, or -1. */
   readyRow: number
-  /** TCP is up; it is in CHECKING_API_VERSIONS; a request on it is in flight. */
+  /** `tcpUp`: TCP is connected. `checking`: the state is CHECKING_API_VERSIONS. `asking`: a request is in flight. */
   tcpUp: boolean
   checking: boolean
   asking: boolean
-  /** The row of the last request on it, -1: none. */
+  /** The row of its last request, or -1. */
   askedRow: number
-  /** The handshake above TCP never ends. */
+  /** The TLS or SASL handshake never completes. */
   stalled: boolean
-  /** When the last request on it would expire, Infinity: never; and by which rule. */
+  /** The deadline of its last request (Infinity if there is none), and the rule that enforces it. */
   expiresAt: number
   readonly expiryRule: number
-  /** Requests on it that timed out alone, and the row of the first, -1: none. */
+  /** The number of requests that timed out without closing the connection, and the row of the first one, or -1. */
   expired: number
   expiredRow: number
   end: AttemptEnd
-  /** The row that ended it, -1: none; and when that was. */
+  /** The row that ended it, or -1, and the time of that event. */
   endRow: number
   endAt: number
 }
 
-/** The attempts of the first `rows` rows, in order, as they stood after them. */
+/** The attempts in the first `rows` rows, in order, each in its state after those rows. */
 export function connectionAttemptsIn(trace: Trace, rows: number): ConnectionAttempt[] {
   const all: ConnectionAttempt[] = []
   const open: (ConnectionAttempt | undefined)[] = []
@@ -87,7 +87,10 @@ export function connectionAttemptsIn(trace: Trace, rows: number): ConnectionAtte
 
 const expiryRules = new WeakMap<Trace, number>()
 
-/** The rule by which a request in flight would time out: alone, where selects wait for its deadline, or with its connection. */
+/**
+ * The rule by which an in-flight request would time out. If selects wait for request deadlines, only the request fails.
+ * Otherwise its connection is closed.
+ */
 export function expiryRule(trace: Trace): number {
   const known = expiryRules.get(trace)
   if (known !== undefined) return known
@@ -129,13 +132,13 @@ function newAttempt(trace: Trace, row: number): ConnectionAttempt {
   }
 }
 
-/** Takes a row of its connection into an attempt; true where that row ends it. */
+/** Updates an attempt with a row of its connection. Returns true if the row ends the attempt. */
 function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAttempt): boolean {
   if (what === kind.SYN) {
     attempt.syns++
     attempt.synAt = timeOfRow(trace, row)
     attempt.synRow = row
-    // What a full backlog ignores is as good as lost.
+    // A SYN ignored because of a full backlog counts as lost.
     if (['lost', 'ignored'].includes(wordAt(trace, row, 1))) attempt.synsLost++
     return false
   }
@@ -164,7 +167,7 @@ function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAt
   return true
 }
 
-/** A request timed out alone; its connection asks for nothing more, if that was the last one. */
+/** Records a request timeout that leaves the connection open. If it was the last request, none is in flight anymore. */
 function recordRequestTimeout(trace: Trace, row: number, attempt: ConnectionAttempt): void {
   attempt.expired++
   if (attempt.expired === 1) attempt.expiredRow = row
@@ -184,14 +187,14 @@ function endOf(trace: Trace, row: number, what: number): AttemptEnd | undefined 
   return why === rules[REQUEST_TIMED_OUT] ? 'request timeout' : 'closed'
 }
 
-/** The kernel gave an open connection up: nothing it sent was acknowledged, or no probe was answered. */
+/** Whether the kernel timed out an established connection, because data or keepalive probes were not acknowledged. */
 const isKernelTimeout = (trace: Trace, row: number): boolean =>
   [rules[DATA_GAVE_UP], rules[KEEPALIVE_GAVE_UP]].includes(ruleOf(trace, row))
 
-/** Somebody said no at once: nobody gave the attempt up. */
+/** Whether the attempt failed with an error instead of timing out. */
 export const wasRefusedOrUnreachable = ({ end }: ConnectionAttempt): boolean =>
   end === 'refused' || end === 'unreachable'
 
-/** Who ends an attempt that nothing answers, as things stand when it begins. */
+/** Whether the setup timeout is shorter than the kernel's timeout, as known at the start of the attempt. */
 export const isSetupTimeoutFirst = (attempt: ConnectionAttempt): boolean =>
   attempt.setupTimeout < attempt.kernelGivesUpAfter

@@ -1,4 +1,4 @@
-// A variant's headline: how long it took to what its workload is after, in one line, with what the caller saw.
+// The one-line result of a variant: how long the workload took to reach its goal, and what the caller saw.
 
 import { formatDuration, formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
@@ -11,13 +11,13 @@ import * as kind from '../trace/events.ts'
 import { type ConnectionAttempt, connectionAttemptsIn, wasRefusedOrUnreachable } from './connectionAttempts.ts'
 import { firstMetadataRow, firstRowOfKind, leaderHeadlineRow } from './headlineEvent.ts'
 
-/** The verdict on one variant's run, in the client lab. */
+/** The result of one variant's run in the client lab. */
 export function connectionResult(trace: Trace, scenario: Scenario): VariantResult {
   const { workload, nodes } = scenario.world
   return workload.kind === 'leader' ? leaderResult(trace, nodes[workload.node]?.name ?? '') : metadataResult(trace)
 }
 
-/** How many rows lead to a verdict: up to its headline's, else all of them. */
+/** The number of rows up to and including the headline event, or all rows if there is no such event. */
 export const rowCountToResult = (trace: Trace, verdict: VariantResult): number =>
   verdict.row < 0 ? trace.rows : verdict.row + 1
 
@@ -31,7 +31,9 @@ function metadataResult(trace: Trace): VariantResult {
   return { headline, row, sentence: [lead, ...summarizeAttempts(attempts, row >= 0)], caller: says, tone }
 }
 
-/** The first attempt at the leader: given up, by whomever; ready, and lost; or ready, and nothing to give up. */
+/**
+ * The result of connecting to the leader: the first attempt was abandoned, became ready and was lost, or stayed ready.
+ */
 function leaderResult(trace: Trace, leader: string): VariantResult {
   const attempts = connectionAttemptsIn(trace, trace.rows)
   const row = leaderHeadlineRow(trace, leader)
@@ -56,7 +58,7 @@ function leaderResult(trace: Trace, leader: string): VariantResult {
   return { headline: undefined, row: -1, sentence, caller: [], tone: 'bad' }
 }
 
-/** A leader that was ready and went away: when it is ready again, after which attempts. */
+/** The result when a ready connection to the leader was lost: when it is ready again, and after which attempts. */
 function lostLeaderResult(
   trace: Trace,
   lost: ConnectionAttempt,
@@ -82,7 +84,9 @@ function lostLeaderResult(
 
 const isOpen = ({ end }: ConnectionAttempt): boolean => end === 'open'
 
-/** A leader that answered, at once or after it had turned others away. */
+/**
+ * The result when the leader became ready, either immediately or after it was unreachable or refused earlier attempts.
+ */
 function readyLeaderResult(ready: ConnectionAttempt, before: readonly ConnectionAttempt[], row: number): VariantResult {
   const headline = ready.readyAt ?? ready.at
   const lost = describeLostSyns([ready])
@@ -99,7 +103,7 @@ function readyLeaderResult(ready: ConnectionAttempt, before: readonly Connection
   }
 }
 
-/** What it took: nodes tried, who ended the attempts, SYNs lost. */
+/** Summarizes the attempts: the nodes tried, what ended the attempts, and the SYNs lost. */
 function summarizeAttempts(attempts: readonly ConnectionAttempt[], reached: boolean): RichTextPart[] {
   const vain = attempts.filter((attempt) => attempt.end !== 'open')
   const hanging = reached ? [] : attempts.filter((attempt) => attempt.end === 'open' && attempt.readyAt === undefined)
@@ -123,7 +127,7 @@ function summarizeAttempts(attempts: readonly ConnectionAttempt[], reached: bool
   return ['; ', ...joinWithCommas(parts)]
 }
 
-/** Connections that are up and whose request nobody has answered yet. */
+/** Describes established connections that are still waiting for a response. */
 function describeInFlightRequests(asked: readonly ConnectionAttempt[]): RichTextPart[] {
   const waiting = asked.filter(({ asking }) => asking)
   const what = `${formatCount(waiting.length, 'request')} not answered yet`
@@ -140,13 +144,13 @@ function describeExpiredRequests(attempts: readonly ConnectionAttempt[]): RichTe
 const joinWithCommas = (parts: readonly RichTextPart[]): RichTextPart[] =>
   parts.flatMap((part, i) => (i === 0 ? [part] : [', ', part]))
 
-/** What else was being opened when the metadata came: 0.9 asks several nodes at once. */
+/** Describes other attempts in progress when the metadata arrived. 0.9 connects to several nodes at once. */
 function describeParallelAttempts(attempts: readonly ConnectionAttempt[]): RichTextPart[] {
   const others = attempts.filter(({ end, readyAt }) => end === 'open' && readyAt === undefined).length
   return others > 0 ? [`, while ${formatCount(others, 'attempt')} at other nodes went on`] : []
 }
 
-/** The first node did it, if not by its first SYN. */
+/** Describes success with the first node tried, possibly after lost SYNs. */
 function describeFirstNodeSuccess(attempts: readonly ConnectionAttempt[]): RichTextPart[] {
   const lost = describeLostSyns(attempts)
   return lost === ''
@@ -195,7 +199,9 @@ function describeAttemptEnds(vain: readonly ConnectionAttempt[]): RichTextPart[]
 
 const formatTimes = (n: number): string => (n === 1 ? 'once' : n === 2 ? 'twice' : formatCount(n, 'time'))
 
-/** `at 10 s each`, `at 8.05 s to 11.9 s`; `at the first look, as a setup timeout of −5 ms is past at once`. */
+/**
+ * Formats the setup timeouts: `at 10 s each`, `at 8.05 s to 11.9 s`. A timeout of 0 or less expires at the first check.
+ */
 function formatSetupTimeouts(setups: readonly ConnectionAttempt[]): string {
   const values = setups.map((attempt) => attempt.setupTimeout).sort((a, b) => a - b)
   const least = formatDuration(values[0] ?? 0)
@@ -208,7 +214,7 @@ function formatSetupTimeouts(setups: readonly ConnectionAttempt[]): string {
     : `${length}, seen ${setups.length > 1 ? 'up to ' : ''}${formatDuration(late)} late`
 }
 
-/** A timeout that was seen as late as this, in ms, is worth a word. */
+/** Late detection of a timeout is mentioned from this delay on. */
 const NOTABLE_DELAY_MS = 1000
 
 function describeLostSyns(attempts: readonly ConnectionAttempt[]): RichTextPart {
@@ -216,7 +222,7 @@ function describeLostSyns(attempts: readonly ConnectionAttempt[]): RichTextPart 
   return lost > 0 ? `${formatCount(lost, 'SYN')} lost` : ''
 }
 
-/** What the caller of send() saw; nothing where nobody waited. */
+/** What the caller of send() saw. Empty if no call blocked. */
 function callerOutcome(trace: Trace, headline: number | undefined): { says: RichTextParts; failed: boolean } {
   const blocked = firstRowOfKind(trace, kind.BLOCKED)
   if (blocked < 0) return { says: [], failed: false }

@@ -1,4 +1,4 @@
-// The event that a reader of a client's run should see first.
+// Chooses the event to show first for a client's run.
 
 import { kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
@@ -9,8 +9,9 @@ import { BATCH } from '../trace/producerEvents.ts'
 import { firstSendProblemRow, lastRecordEndRow } from './headlineEvent.ts'
 
 /**
- * Of the last variant: where its client first lets a connection go; where it lets none go, where a batch first fails or has to be sent
- * again, else where the last record is done; else how its run begins. Where memory may be full, which send() first fails for it, or waits.
+ * Chooses from the last variant, in order of preference: the first lost or closed connection, the first failed or
+ * retried batch, the completion of the last record, or the start of the run. If buffer.memory can fill up, the first
+ * send() that fails or waits for memory takes priority.
  */
 export function firstEvent(
   scenario: Scenario,
@@ -21,13 +22,13 @@ export function firstEvent(
   return { variant, row: trace === undefined ? 0 : firstRowToShow(trace, scenario) }
 }
 
-/** Later events than these do not open a run. */
+/** Only this many rows are searched for a lost connection or a failed batch. */
 const MAX_SEARCHED_ROWS = 20_000
 
-/** The row that ended an attempt, whoever did it. */
+/** The row kinds that end a connection attempt. */
 const attemptEndKinds: readonly number[] = [CLOSE, KERNEL_TIMEOUT, REFUSED, DROPPED]
 
-/** What a batch comes to that is not done at its first attempt. */
+/** The states of a batch that does not succeed on its first attempt. */
 const unsuccessfulStates: readonly unknown[] = ['RETRYING', 'FAILED', 'ABORTED']
 
 function firstRowToShow(trace: Trace, scenario: Scenario): number {
@@ -42,7 +43,7 @@ function firstRowToShow(trace: Trace, scenario: Scenario): number {
   return setBack >= 0 ? setBack : Math.max(lastRecordEndRow(trace), 0)
 }
 
-/** The first such row of those that may open a run, -1 where none is. */
+/** The first matching row within MAX_SEARCHED_ROWS, or -1. */
 function firstWhere(trace: Trace, isSuch: (row: number) => boolean): number {
   for (let row = 0; row < Math.min(trace.rows, MAX_SEARCHED_ROWS); row++) if (isSuch(row)) return row
   return -1

@@ -1,4 +1,4 @@
-// When a run reached what its workload is after: the row of its headline.
+// Finds the headline event of a run: the event at which the workload reached its goal.
 
 import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
@@ -7,13 +7,13 @@ import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { connectionAttemptsIn, wasRefusedOrUnreachable } from './connectionAttempts.ts'
 
-/** The first row of a kind from some row on, -1 where there is none. */
+/** The first row of a kind at or after `from`, or -1. */
 export function firstRowOfKind(trace: Trace, what: number, from = 0): number {
   for (let row = from; row < trace.rows; row++) if (kindOf(trace, row) === what) return row
   return -1
 }
 
-/** The row of the first metadata, -1 where it never came. */
+/** The row of the first successful metadata update, or -1. */
 export function firstMetadataRow(trace: Trace): number {
   let row = firstRowOfKind(trace, kind.METADATA)
   while (row >= 0 && wordAt(trace, row, 0) !== 'updated') row = firstRowOfKind(trace, kind.METADATA, row + 1)
@@ -21,8 +21,9 @@ export function firstMetadataRow(trace: Trace): number {
 }
 
 /**
- * The row at which the first attempt at the leader was given up, by whomever; where a connection to it was lost that had been ready,
- * that at which one is ready again; where neither, that at which it was ready, be it after it had turned others away; -1: none of them.
+ * The row at which the first attempt to connect to the leader was abandoned. If that connection had been ready, the row
+ * at which one is ready again. If none was abandoned or lost, the row at which one became ready. Refused and
+ * unreachable attempts are skipped. Returns -1 if there is no such row.
  */
 export function leaderHeadlineRow(trace: Trace, leader: string): number {
   const attempts = connectionAttemptsIn(trace, trace.rows).filter(({ name }) => name === leader)
@@ -32,7 +33,10 @@ export function leaderHeadlineRow(trace: Trace, leader: string): number {
   return attempts.find(({ at, readyAt }) => at >= lost.endAt && readyAt !== undefined)?.readyRow ?? -1
 }
 
-/** The row at which the last record of a producer was done or failed, -1 where one is open at the end, or there is none. */
+/**
+ * The row at which the last record succeeded or failed. Returns -1 if there are no records, or if one is unfinished at
+ * the end of the run.
+ */
 export function lastRecordEndRow(trace: Trace): number {
   let open = 0
   let last = -1
@@ -46,10 +50,10 @@ export function lastRecordEndRow(trace: Trace): number {
   return open > 0 ? -1 : last
 }
 
-/** A send() that failed or threw itself, as its record was in no batch yet: at which row, and how long after it was called. */
+/** A send() that failed or threw before its record was in a batch. `waited` is the time since the call, in ms. */
 export type FailedSend = { readonly row: number; readonly record: number; readonly waited: number }
 
-/** The send()s of a run that failed themselves, in the order in which they did. */
+/** The failed send() calls of a run, in order of failure. */
 export function failedSends(trace: Trace): FailedSend[] {
   const calledAt: number[] = []
   const taken = new Set<number>()
@@ -65,11 +69,14 @@ export function failedSends(trace: Trace): FailedSend[] {
   return failed
 }
 
-/** The row that opens a run whose question is about send() itself: at which one fails first, else at which one first has to wait. */
+/**
+ * The row to show first in a scenario about send() itself: the first failed send(), or else the first that waits for
+ * memory.
+ */
 export const firstSendProblemRow = (trace: Trace): number =>
   failedSends(trace)[0]?.row ?? firstRowOfKind(trace, producerKind.AWAITS_MEMORY)
 
-/** How long after its call the first send() failed, in ms; the word for it where it did at once, or never. */
+/** How long after its call the first send() failed, in ms. `word` is set if it failed immediately or none failed. */
 export function sendHeadline(trace: Trace): Pick<VariantResult, 'headline' | 'row' | 'of' | 'word'> {
   const [first] = failedSends(trace)
   if (!first) return { headline: undefined, row: -1, of: 'send() fails', word: 'never' }
@@ -79,26 +86,26 @@ export function sendHeadline(trace: Trace): Pick<VariantResult, 'headline' | 'ro
     : { headline, row, of: 'send() fails', word: 'at once' }
 }
 
-/** The row at which a call of a consumer or an admin client ended, -1 where none did. */
+/** The row at which a consumer or admin client call ended, or -1. */
 export function callEndRow(trace: Trace): number {
   const row = firstRowOfKind(trace, kind.UNBLOCKED)
   return row >= 0 && wordAt(trace, row, 0) !== 'send()' ? row : -1
 }
 
-/** The row at which a consumer or an admin client is called, -1 where a run is about no such call. */
+/** The row at which a consumer or admin client call started, or -1 if the run has no such call. */
 export function callStartRow(trace: Trace): number {
   const row = firstRowOfKind(trace, kind.BLOCKED)
   return row >= 0 && wordAt(trace, row, 0) !== 'send()' ? row : -1
 }
 
-/** The row of the headline, -1 where it never came. `leader`: whom the workload asks for, if it does. */
+/** The row of the headline event, or -1. `leader` is the broker that the workload connects to, if any. */
 function headlineRow(trace: Trace, leader: string | undefined): number {
   if (trace.subjects.some((subject) => subject.kind === 'partition')) return lastRecordEndRow(trace)
   if (callStartRow(trace) >= 0) return callEndRow(trace)
   return leader === undefined ? firstMetadataRow(trace) : leaderHeadlineRow(trace, leader)
 }
 
-/** When the headline was reached, in ms, undefined where it never was. */
+/** The time of the headline event in ms, or undefined if it never happened. */
 export function headlineOf(trace: Trace, leader: string | undefined): number | undefined {
   const row = headlineRow(trace, leader)
   return row < 0 ? undefined : timeOfRow(trace, row)

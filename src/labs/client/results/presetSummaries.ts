@@ -1,4 +1,4 @@
-// Each preset's question, answered from its run: nothing is known beforehand, so a changed setting changes the answer.
+// Summarizes the result of each preset. The text is computed from the run, so it changes when a setting changes.
 
 import { formatDuration, formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
@@ -21,7 +21,10 @@ export type Summarizer = (
   headlines: Headlines | undefined,
 ) => RichTextParts[]
 
-/** The answer to a preset's question, a paragraph a thought; none where the scenario is no preset's. `headlines`: over many seeds. */
+/**
+ * The summary of a preset's run, as paragraphs. Empty for an unknown preset. `headlines` has the results over many
+ * seeds.
+ */
 export const summarizeClientPreset = (
   preset: string,
   scenario: Scenario,
@@ -84,7 +87,7 @@ function summarizeDurations(
   return [describeHeadlines(scenario, traces), ...owners, ...(over ? [describeSeedRanges(scenario, over)] : [])]
 }
 
-/** How far the headlines spread over seeds. */
+/** Describes the range of headline times over the seeds. */
 export function describeSeedRanges(scenario: Scenario, over: Headlines): RichTextParts {
   const seeds = over[0]?.length ?? 0
   const parts = over.flatMap((column, i): RichTextPart[][] =>
@@ -93,7 +96,7 @@ export function describeSeedRanges(scenario: Scenario, over: Headlines): RichTex
   return [`Over ${formatCount(seeds, 'seed')}: `, ...joinWithSeparator(parts, '; '), '.']
 }
 
-/** Two variants that differ in nothing but their seed have the same range. */
+/** Variants that differ only in their seed have the same range, which is shown once. */
 const isRepeated = (scenario: Scenario, over: Headlines, variant: number): boolean =>
   over.some(
     (column, i) =>
@@ -116,7 +119,7 @@ function formatSeedRange(column: readonly (number | undefined)[], until: number)
   return least === most ? `always ${formatDuration(least)}` : `${formatDuration(least)} to ${formatDuration(most)}`
 }
 
-/** The claim is M times the kernel's timeout, M the unreachable nodes. */
+/** Checks the claim that the wait is M times the kernel's timeout, where M is the number of unreachable nodes. */
 function summarizeClaim(scenario: Scenario, traces: readonly Trace[], over: Headlines | undefined): RichTextParts[] {
   const { world } = scenario
   const dead = new Set(world.faults.filter(({ on, at }) => on && at === 0).map(({ node }) => node)).size
@@ -133,7 +136,7 @@ function summarizeClaim(scenario: Scenario, traces: readonly Trace[], over: Head
   ]
 }
 
-/** How one variant's run stands to the claim, and what it did instead. */
+/** Compares one variant's run with the claim, and describes what happened. */
 function compareWithClaim(scenario: Scenario, variant: number, trace: Trace, claimed: number): RichTextParts {
   const { headline, sentence } = labOf(scenario).results.resultOf(trace, scenario, variant)
   const took = headline ?? scenario.until
@@ -161,7 +164,7 @@ function summarizeAttemptOrder(scenario: Scenario, traces: readonly Trace[]): Ri
   })
 }
 
-/** `broker 1` ... ` for 10.05 s`; `, ready after 4 ms`; `, still open`. */
+/** The text after a broker's name, such as ` for 10.05 s` or `, ready after 4 ms`. */
 function describeAttemptLength({ at, end, endAt, endRow, readyAt, readyRow, row }: ConnectionAttempt): RichTextPart[] {
   if (end !== 'open') return [' for ', linkedNumber(formatDuration(endAt - at), endRow)]
   return readyAt === undefined
@@ -198,7 +201,7 @@ function summarizeBackoffs(scenario: Scenario, traces: readonly Trace[]): RichTe
   })
 }
 
-/** Which connections that were ready were lost, and when there was one again. */
+/** Describes which ready connections were lost, and when each broker was ready again. */
 function summarizeOutages(scenario: Scenario, traces: readonly Trace[]): RichTextParts[] {
   return traces.map((trace, i) => {
     const attempts = connectionAttemptsIn(trace, trace.rows)
@@ -224,7 +227,7 @@ function describeOutage(lost: ConnectionAttempt, attempts: readonly ConnectionAt
   ]
 }
 
-/** Who ended the first attempt at the leader. */
+/** Describes what ended the first attempt to connect to the leader. */
 function summarizeDetection(scenario: Scenario, traces: readonly Trace[]): RichTextParts[] {
   return traces.map((trace, i) => [
     nameOf(scenario, i),
@@ -259,14 +262,14 @@ function describeDetection(trace: Trace, first: ConnectionAttempt | undefined): 
   ]
 }
 
-/** Which wait the look came after, where it came late. */
+/** Names the setting whose wait delayed the detection of a setup timeout. Empty if it was detected on time. */
 function describePollDelay(trace: Trace, attempt: ConnectionAttempt): RichTextPart[] {
   const inTime = formatDuration(attempt.endAt - attempt.at) === formatDuration(attempt.setupTimeout)
   const setting = ruleOf(trace, previousPoll(trace, attempt.endRow)).setting
   return inTime || setting === undefined ? [] : [', when a wait of ', code(setting), ' was over']
 }
 
-/** How late the first setup timeout was seen. */
+/** Describes how late the first setup timeout was detected. */
 function summarizeLateDetection(scenario: Scenario, traces: readonly Trace[]): RichTextParts[] {
   return traces.map((trace, i) => {
     const first = connectionAttemptsIn(trace, trace.rows).find((attempt) => attempt.end === 'setup timeout')
@@ -279,6 +282,5 @@ function summarizeLateDetection(scenario: Scenario, traces: readonly Trace[]): R
   })
 }
 
-/** Parts with a separator between them. */
 const joinWithSeparator = (parts: readonly RichTextPart[][], separator: string): RichTextPart[] =>
   parts.flatMap((part, i) => (i === 0 ? part : [separator, ...part]))

@@ -1,5 +1,5 @@
-// Where the time went: every stretch of a run up to some row, by who owned it. A stretch in which a connection was being set up
-// belongs to whoever ended the attempt; the rest to the term that the poll loop waited for.
+// Totals the time of a run up to a row by what decided each wait. Connection setup time is attributed to what ended the
+// attempt. The rest is attributed to the rule that set the poll timeout.
 
 import { type DecidedBy, LATENCY, NO_RULE, type Rule, rules } from '../../../core/trace/rules.ts'
 import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
@@ -9,8 +9,8 @@ import { KERNEL_GAVE_UP, WAIT_RECONNECT } from '../trace/rules.ts'
 import { type ConnectionAttempt, connectionAttemptsIn, isSetupTimeoutFirst } from './connectionAttempts.ts'
 
 /**
- * What one owner took: in all, how often, and its longest; how much of it came after a timeout that nobody had looked at yet, and how
- * much of it goes on. `ended`: the attempts that it ended.
+ * The waits decided by one setting or other source: their total, count and maximum. `late` is the time between a
+ * deadline and its detection. `open` is the time in unfinished waits. `ended` is the number of attempts that it ended.
  */
 export type WaitTotals = {
   readonly owner: DecidedBy
@@ -24,8 +24,9 @@ export type WaitTotals = {
 }
 
 /**
- * The waits of the first `rows` rows, the owner that took most first.
- * @param setupRule the rule by which a setup timeout would end an attempt that goes on, undefined where nobody looks at it
+ * The wait totals of the first `rows` rows, largest first.
+ * @param setupRule the rule by which a setup timeout would end an unfinished attempt, or undefined if it is never
+ * checked
  */
 export function waitsWithin(trace: Trace, rows: number, setupRule: number | undefined): WaitTotals[] {
   const book = new WaitAccumulator()
@@ -39,8 +40,8 @@ export function waitsWithin(trace: Trace, rows: number, setupRule: number | unde
 }
 
 /**
- * The waits for one node, as Waited, since a connection to it was lost: its attempts, and its reconnect backoffs between them. The
- * first `rows` rows count.
+ * The wait totals for one node since a connection to it was lost: its attempts and the reconnect backoffs between them.
+ * Only the first `rows` rows count.
  */
 export function waitsSinceLost(
   trace: Trace,
@@ -61,19 +62,21 @@ export function waitsSinceLost(
   return book.entries()
 }
 
-/** An attempt that nobody waited for: it goes on where another one has already brought what was wanted. */
+/**
+ * Whether an attempt is still connecting. If another attempt has already reached the goal, nothing waited for this one.
+ */
 const isStillConnecting = ({ end, readyAt }: ConnectionAttempt): boolean => end === 'open' && readyAt === undefined
 
 class WaitAccumulator {
   private readonly waits: WaitTotals[] = []
 
-  /** An attempt that an owner ended. */
+  /** Adds an attempt that the rule ended. */
   addEnded(rule: Rule, length: number): void {
     this.add(rule, length)
     this.totalsFor(rule).ended++
   }
 
-  /** A wait that goes on: its owner would end it. */
+  /** Adds an unfinished wait that the rule would end. */
   addUnfinished(rule: Rule, length: number): void {
     this.add(rule, length)
     if (length > 0) this.totalsFor(rule).open += length
@@ -87,7 +90,7 @@ class WaitAccumulator {
     if (length > waited.longest) waited.longest = length
   }
 
-  /** What came after a timeout that nobody had looked at yet. */
+  /** Adds the time between a timeout's deadline and its detection. */
   addLate(rule: Rule, length: number): void {
     if (length <= 0) return
     const waited = this.totalsFor(rule)
@@ -95,7 +98,7 @@ class WaitAccumulator {
     waited.late += length
   }
 
-  /** The same, and still nobody has. */
+  /** Like `addLate`, for a timeout that has still not been detected. */
   addUndetected(rule: Rule, length: number): void {
     this.addLate(rule, length)
     if (length > 0) this.totalsFor(rule).open += length
@@ -116,13 +119,15 @@ class WaitAccumulator {
 
 const ruleByNumber = (number: number): Rule => rules[number] as Rule
 
-/** What of a run is looked at: so many rows, until an instant; and the rule by which a setup timeout would end an attempt. */
+/**
+ * The part of a run to analyze (row count and end time), and the rule by which a setup timeout would end an attempt.
+ */
 type Extent = { readonly rows: number; readonly end: number; readonly setupRule: number | undefined }
 
 function addAttempt(book: WaitAccumulator, trace: Trace, attempt: ConnectionAttempt, extent: Extent): void {
   const { at } = attempt
   if (attempt.readyAt !== undefined) {
-    // The kernel's schedule owns the time until the SYN that got through.
+    // The time until the successful SYN is attributed to the kernel's retransmission schedule.
     book.add(ruleOf(trace, attempt.synRow), attempt.synAt - at)
     book.add(ruleByNumber(LATENCY), attempt.readyAt - attempt.synAt)
     return
@@ -143,7 +148,10 @@ function addAttempt(book: WaitAccumulator, trace: Trace, attempt: ConnectionAtte
   else addUnfinishedAttempt(book, trace, attempt, extent)
 }
 
-/** An attempt that goes on belongs to whoever would end it; once TCP is up and nothing is asked, nobody would. Nor would a kernel that never gives up. */
+/**
+ * An unfinished attempt is attributed to what would end it. That may be nothing: if TCP is connected with no request in
+ * flight, or if the kernel never times out.
+ */
 function addUnfinishedAttempt(
   book: WaitAccumulator,
   trace: Trace,
@@ -162,7 +170,7 @@ function addUnfinishedAttempt(
   book.addUndetected(looks, end - deadline)
 }
 
-/** The rule by which an attempt that goes on would end. */
+/** The rule that would end an unfinished attempt, or NO_RULE. */
 export function expectedEndRule(attempt: ConnectionAttempt, setupRule: number | undefined): number {
   if (attempt.asking) return Number.isFinite(attempt.expiresAt) ? attempt.expiryRule : NO_RULE
   if (attempt.checking) return NO_RULE
@@ -170,13 +178,13 @@ export function expectedEndRule(attempt: ConnectionAttempt, setupRule: number | 
   return attempt.tcpUp || !Number.isFinite(attempt.kernelGivesUpAfter) ? NO_RULE : KERNEL_GAVE_UP
 }
 
-/** When what ended an attempt ran out: its setup timeout, or its request's. */
+/** The deadline of the setup timeout or request timeout that ended an attempt. */
 function deadlineOf(trace: Trace, attempt: ConnectionAttempt): number {
   if (attempt.end === 'setup timeout') return attempt.at + attempt.setupTimeout
   return fieldOf(trace, armedByOf(trace, attempt.endRow), 3)
 }
 
-/** The timeout owns what came before its deadline; how late that was seen belongs to what the poll loop was waiting for. */
+/** The time up to the deadline is attributed to the timeout. The detection delay is attributed to the poll's rule. */
 function addTimeout(
   book: WaitAccumulator,
   timeout: Rule,
@@ -190,7 +198,7 @@ function addTimeout(
 
 type SetupRange = readonly [from: number, to: number]
 
-/** When some connection was being set up, without overlaps. */
+/** The time ranges in which any connection was being set up, with overlaps merged. */
 function setupRangesOf(attempts: readonly ConnectionAttempt[], end: number): SetupRange[] {
   const busy: SetupRange[] = []
   for (const attempt of attempts) {
@@ -202,7 +210,7 @@ function setupRangesOf(attempts: readonly ConnectionAttempt[], end: number): Set
   return busy
 }
 
-/** What the loop waited for while nothing was being set up. A wait that was cut short belongs to the network that ended it. */
+/** Adds the poll waits outside of connection setup. A wait that ended early is attributed to the network. */
 function addPolls(book: WaitAccumulator, trace: Trace, rows: number, end: number, busy: readonly SetupRange[]): void {
   let poll = -1
   let next = 0
@@ -220,7 +228,7 @@ function addPolls(book: WaitAccumulator, trace: Trace, rows: number, end: number
     close(timeOfRow(trace, r))
     poll = r
   }
-  // Where the run ends, the wait goes on.
+  // At the end of the run, the last wait is unfinished.
   if (poll >= 0 && rows === trace.rows) book.addUnfinished(ruleOf(trace, poll), freeUntil(end))
   else close(end)
 }

@@ -1,9 +1,10 @@
-// What the application does with the client, in the words of its menu and of the page "What is modelled". Complete by its type.
+// The text of each workload, for the menu and the page "What is modeled". The type requires an entry for every
+// workload.
 
 import type { ClientWorkload } from './types.ts'
 
 export type WorkloadTexts = {
-  /** As the menu has it, with `broker`, a name or what stands for one, where the choice is about one of them. */
+  /** The menu label. `broker` is a name or a placeholder, for workloads that refer to one broker. */
   readonly choice: (broker: string) => string
   readonly help: string
 }

@@ -1,5 +1,4 @@
-// What a person may not see at once in a list of calls: which of them do nothing, or not all that they say. Nothing here is a problem:
-// such calls are kept, and run.
+// Remarks on calls that have no effect or only a partial effect. They are not errors: the calls are kept and run.
 
 import { formatPreciseDuration } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
@@ -18,7 +17,7 @@ export type CallRemark = {
   readonly says: string
 }
 
-/** All that is to be said about the calls of a scenario, call by call. */
+/** The remarks on all calls of a scenario. */
 export function callRemarksOn(scenario: Scenario): readonly CallRemark[] {
   const produce = produceOf(scenario)
   if (!produce) return []
@@ -37,7 +36,9 @@ export function callRemarksOn(scenario: Scenario): readonly CallRemark[] {
   })
 }
 
-/** The call whose records pass the limit, as the calls are listed; undefined: they do not. */
+/**
+ * The index of the first call, in list order, at which the record limit is exceeded. Undefined if it is not exceeded.
+ */
 function firstCallOverLimit({ calls, partitions }: ProduceWorkload, until: number): number | undefined {
   let records = 0
   const over = calls.findIndex((call) => {
@@ -47,7 +48,7 @@ function firstCallOverLimit({ calls, partitions }: ProduceWorkload, until: numbe
   return over < 0 ? undefined : over
 }
 
-/** Why a call or its last records never come, whatever the others are; undefined: all of it comes. */
+/** Explains why a call or its last records are skipped, regardless of other calls. Undefined if nothing is skipped. */
 function skippedCallRemark(
   call: ProduceCall,
   { partitions }: ProduceWorkload,
@@ -66,7 +67,7 @@ function skippedCallRemark(
   return `Only ${formatNumber(within)} of its ${formatNumber(count)} records come before the run ends at ${formatPreciseDuration(until)}.`
 }
 
-/** What the first close() means to a call. */
+/** Describes how the first close() affects a call. */
 function afterCloseRemarks(
   index: number,
   close: number | undefined,
@@ -98,11 +99,11 @@ function afterCloseRemarks(
 
 const BOUNDED_CLOSE_SWITCH = 'producer.boundedClose'
 
-/** What releases cannot do that have neither flush() nor a close() with a time. */
+/** Remarks for variants that have neither flush() nor close() with a timeout. */
 function unsupportedCallRemarks(call: ProduceCall, { variants }: Scenario): string[] {
   const old = variants.filter((variant) => !producerBehaviorOf(variant).boundedClose)
   if (old.length === 0) return []
-  // A release that has both, and a variant of it that does without, are two things.
+  // Name the variant instead of the release if the variant turned the switch off.
   const names = [
     ...new Set(
       old.map(({ name, kafka, knobs }) => (knobs?.[BOUNDED_CLOSE_SWITCH] === false ? name : releaseName(kafka))),

@@ -1,4 +1,4 @@
-// From a question about connections to the same one about requests, and back.
+// Converts scenarios between the client lab and the requests lab.
 
 import type { Component } from '../../../kafka/settings/types.ts'
 import { setView, setWorld } from '../../../scenario/edit/edit.ts'
@@ -9,8 +9,9 @@ import { isClientWorkload, isRequestWorkload } from './types.ts'
 const clientLabNames: readonly string[] = ['client', 'requests']
 
 /**
- * Asks the same of the other lab of a client: brokers, faults and variants stay, and the application does what that lab is about. The
- * records of the client lab's question go one to each broker, or to the leader that it asks for. Of a quorum or a partition nothing is the same.
+ * Converts a scenario to the other lab. Brokers, faults and variants are kept, and the workload is replaced. A client
+ * lab scenario becomes one record to each broker, or one record to its leader. Quorum and partition scenarios are
+ * returned unchanged.
  */
 export function convertToLab(scenario: Scenario, lab: string): Scenario {
   if (scenario.lab === lab || !clientLabNames.includes(lab) || !isClientWorkload(scenario.world.workload))
@@ -20,7 +21,7 @@ export function convertToLab(scenario: Scenario, lab: string): Scenario {
   return setView(setWorld({ ...scenario, lab }, { workload }), undefined)
 }
 
-/** Lets the application of the requests lab be that of another client. Its call is a fresh one, and so are the records of a producer. */
+/** Changes the client type in the requests lab. The call or the records are reset to their defaults. */
 export function setClient(scenario: Scenario, client: Exclude<Component, 'controller' | 'topic'>): Scenario {
   if (componentOf(scenario.world.workload) === client) return scenario
   const { world } = scenario
@@ -45,7 +46,7 @@ function toConnectionWorkload({ nodes, workload }: World): Workload {
   return workload.topicKnown ? { kind: 'leader', node: (first?.partition ?? 0) % nodes.length } : { kind: 'send' }
 }
 
-/** A workload once brokers were removed. `moved`: where a broker is now. */
+/** Updates a workload after brokers were removed. `moved` returns a broker's new index. */
 export const withNodesMoved = (
   workload: Workload,
   moved: (node: number) => number,
@@ -53,7 +54,10 @@ export const withNodesMoved = (
 ): Workload =>
   'node' in workload ? { ...workload, node: replacementNode(workload, moved(workload.node), nodes) } : workload
 
-/** The broker that a workload is about once `node` may be gone: the last one, of bootstrap servers where it must be one. */
+/**
+ * The broker that the workload refers to after a removal. Falls back to the last broker, or to the last bootstrap
+ * server if the workload needs one.
+ */
 function replacementNode({ kind }: Workload, node: number, rest: readonly Node[]): number {
   const last = Math.min(node, rest.length - 1)
   if (kind === 'leader' || rest[last]?.bootstrap) return last

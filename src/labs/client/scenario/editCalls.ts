@@ -1,10 +1,11 @@
-// What a person does to the application of a producer: the same kind of edits as edit.ts has, total and without a last word.
+// Edits to a producer's workload. Like those in src/scenario/edit/edit.ts, they always return a scenario and leave
+// validation to `parse`.
 
 import { type Change, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Scenario } from '../../../scenario/scenario.ts'
 import type { ProduceCall, ProduceWorkload } from './types.ts'
 
-/** A call with all that any kind of call may have; what its kind lacks is left out of the question. */
+/** The fields of all call kinds. Fields that do not apply to a call's kind are not stored in the scenario. */
 export type CallFields = {
   readonly at: number
   readonly what: ProduceCall['what']
@@ -14,11 +15,11 @@ export type CallFields = {
   readonly timeout?: number
 }
 
-/** The application of a question, undefined where nobody sends records. */
+/** The scenario's producer workload, or undefined if it sends no records. */
 export const produceOf = ({ world: { workload } }: Scenario): ProduceWorkload | undefined =>
   workload.kind === 'produce' ? workload : undefined
 
-/** The call with only those fields that its kind has, and none that says what holds anyway. */
+/** Removes fields that do not apply to the call's kind or have their default value. */
 export function normalizeCall({ at, what, partition, count, every, timeout }: CallFields): ProduceCall {
   if (what === 'flush' || what === 'partitionsFor') return { at, what }
   if (what === 'close') return { at, what, ...(timeout !== undefined && { timeout }) }
@@ -41,7 +42,10 @@ const editCalls = (
   edit: (calls: readonly ProduceCall[]) => readonly ProduceCall[] | undefined,
 ): Scenario => editProduce(scenario, (produce) => ({ ...produce, calls: edit(produce.calls) ?? produce.calls }))
 
-/** Sets fields of the application; `recordsPerBatch`, `recordSize`, `metadataLag` undefined: as many records as come, of no size, no lag. */
+/**
+ * Sets workload fields. For `recordsPerBatch`, `recordSize` and `metadataLag`, undefined means no limit, no size and no
+ * lag.
+ */
 export function setProduce(scenario: Scenario, change: Change<Omit<ProduceWorkload, 'kind' | 'calls'>>): Scenario {
   return editProduce(scenario, (produce) => {
     const { recordsPerBatch, recordSize, metadataLag, topicKnown, partitions } = { ...produce, ...change }
@@ -60,11 +64,11 @@ export function setProduce(scenario: Scenario, change: Change<Omit<ProduceWorklo
 /** How many records a call sends. */
 export const callRecordCount = (call: ProduceCall): number => (call.what === 'send' ? (call.count ?? 1) : 0)
 
-/** How many records the application sends in all. */
+/** The total number of records that the application sends. */
 export const totalRecordCount = ({ calls }: ProduceWorkload): number =>
   calls.reduce((sum, call) => sum + callRecordCount(call), 0)
 
-/** Adds a call as long as there is room for it and its records. Its index is the last. */
+/** Appends a call, unless that would exceed the call limit or the record limit. */
 export function addCall(scenario: Scenario, parts: CallFields): Scenario {
   const produce = produceOf(scenario)
   const call = normalizeCall(parts)
@@ -73,13 +77,13 @@ export function addCall(scenario: Scenario, parts: CallFields): Scenario {
   return editCalls(scenario, (calls) => [...calls, call])
 }
 
-/** Adds a copy of a call, at the same instant, as long as there is room. Its index is the last. */
+/** Appends a copy of a call with the same time, unless that would exceed a limit. */
 export function copyCall(scenario: Scenario, index: number): Scenario {
   const call = produceOf(scenario)?.calls[index]
   return call ? addCall(scenario, call) : scenario
 }
 
-/** Changes a call: its instant, its kind, and what its kind has. */
+/** Changes a call's time, kind or parameters. */
 export function updateCall(scenario: Scenario, index: number, change: Change<CallFields>): Scenario {
   return editCalls(scenario, (calls) => {
     const call = calls[index]
@@ -87,17 +91,16 @@ export function updateCall(scenario: Scenario, index: number, change: Change<Cal
   })
 }
 
-/** Removes a call. */
 export const removeCall = (scenario: Scenario, index: number): Scenario =>
   editCalls(scenario, (calls) => (calls[index] ? calls.toSpliced(index, 1) : undefined))
 
-/** The indices of some calls in the order in which they happen: by time, at one instant as they are listed. */
+/** The indices of the calls, sorted by time and then by list order. */
 export const callIndicesByTime = (calls: readonly ProduceCall[]): readonly number[] =>
   calls.map((_, index) => index).sort((a, b) => (calls[a]?.at ?? 0) - (calls[b]?.at ?? 0) || a - b)
 
 /**
- * Lets a call happen before the one before it (-1), or after the one after it (1): it takes that one's instant, and its place in the
- * list. The first and the last have nowhere to go.
+ * Moves a call before the previous call (-1) or after the next one (1). It takes that call's time and list position.
+ * Does nothing if there is no such call.
  */
 export function moveCall(scenario: Scenario, index: number, direction: -1 | 1): Scenario {
   return editCalls(scenario, (calls) => {

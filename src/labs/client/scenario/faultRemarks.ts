@@ -1,5 +1,5 @@
-// What a person may not see at once in a list of faults: which of them do nothing, and which of two decides. Nothing here is a problem:
-// such faults are kept, and run.
+// Remarks on faults that have no effect or are overridden by another fault. They are not errors: the faults are kept
+// and run.
 
 import { formatPreciseDuration } from '../../../core/text/duration.ts'
 import { faultHasDuration } from '../../../scenario/faultFields.ts'
@@ -8,7 +8,7 @@ import { type Fault, type FaultKind, linkDirections } from '../../../scenario/fa
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { faultPrecedence } from '../compile/hostConditions.ts'
 
-/** A fault with its index, its end, what it weighs, and the variants in which it is on. */
+/** A fault with its index, end, precedence and the variants in which it is enabled. */
 type IndexedFault = Fault & {
   readonly index: number
   readonly end: number
@@ -16,10 +16,10 @@ type IndexedFault = Fault & {
   readonly variants: readonly number[]
 }
 
-/** A fault that more others overlap says no more of them. */
+/** The maximum number of overlaps reported per fault. */
 const MAX_OVERLAP_REMARKS = 3
 
-/** All that is to be said about the faults of a scenario, fault by fault. */
+/** The remarks on all faults of a scenario. */
 export function clientFaultRemarks(scenario: Scenario): readonly FaultRemark[] {
   const faults = indexedFaults(scenario)
   return faults.flatMap((fault) => {
@@ -40,7 +40,7 @@ function indexedFaults({ lab, world, variants }: Scenario): readonly IndexedFaul
   }))
 }
 
-/** The other faults that are on in one variant with this one, and concern one address with it. */
+/** Matches other faults that affect the same address and are enabled in a common variant. */
 const sharesTargetWith =
   (fault: IndexedFault) =>
   (other: IndexedFault): boolean =>
@@ -49,7 +49,7 @@ const sharesTargetWith =
     (other.address === undefined || fault.address === undefined || other.address === fault.address) &&
     other.variants.some((variant) => fault.variants.includes(variant))
 
-/** Why a fault cannot happen, whatever the others are; undefined: it can. */
+/** Explains why a fault cannot occur, regardless of other faults. Undefined if it can. */
 function inapplicableRemark(
   { node, address, at, kind, partition }: IndexedFault,
   { world, until, lab }: Scenario,
@@ -70,13 +70,13 @@ function inapplicableRemark(
   return undefined
 }
 
-/** Who leads is not decided on the way to a broker: nothing hides that. */
+/** Leadership does not depend on the network path, so no other fault masks these. */
 const leadershipFaults: readonly FaultKind[] = ['take over', 'no leader']
 const producerOnlyFaults: readonly FaultKind[] = [...leadershipFaults, 'answer error']
 
 const formatFault = ({ index, kind }: IndexedFault): string => `fault ${index + 1} (${kind})`
 
-/** What a fault comes to beside the others that it meets. */
+/** Describes how a fault interacts with the others on the same address. */
 function interactionRemarks(fault: IndexedFault, others: readonly IndexedFault[]): readonly string[] {
   for (const other of others.filter((each) => covers(each, fault))) {
     const why = maskingReason(fault, other)
@@ -93,14 +93,14 @@ function sameStartRemarks(fault: IndexedFault, others: readonly IndexedFault[]):
   return first ? [`It begins in the same millisecond as ${formatFault(first)}, which comes first.`] : []
 }
 
-/** True where `a` holds wherever and whenever `b` does. */
+/** Whether `a` is active wherever and whenever `b` is. */
 const covers = (a: IndexedFault, b: IndexedFault): boolean =>
   a.at <= b.at &&
   b.end <= a.end &&
   (a.address === undefined || a.address === b.address) &&
   b.variants.every((variant) => a.variants.includes(variant))
 
-/** Of two faults the one that a condition names, as conditions.ts weighs them. */
+/** Whether `a` takes precedence over `b`, by the same order as in compile/hostConditions.ts. */
 const takesPrecedence = (a: IndexedFault, b: IndexedFault): boolean =>
   (a.weight - b.weight || a.at - b.at || a.index - b.index) < 0
 
@@ -109,7 +109,7 @@ type Direction = (typeof linkDirections)[number]
 const drops = ({ kind, way }: Fault, on: Direction): boolean =>
   kind === 'black hole' || (kind === 'cut link' && (way === undefined || way === on))
 
-/** What a fault leaves of the path or the listener, in a sentence; undefined: all of both. */
+/** Describes how a fault blocks the path or the listener. Undefined if it blocks neither. */
 function describeBlocking(fault: Fault): string | undefined {
   const [out, back] = linkDirections.map((way) => drops(fault, way))
   if (out && back) return 'nothing passes either way'
@@ -122,7 +122,7 @@ function describeBlocking(fault: Fault): string | undefined {
 const behindListener: readonly FaultKind[] = ['backlog full', 'stall', 'mute', 'pause', 'answer error']
 const oncePerCondition: readonly FaultKind[] = ['unreachable', 'refuse', 'stop', ...behindListener]
 
-/** Why a fault that another one covers changes nothing; undefined: it may change something. */
+/** Explains why `cover` masks the fault completely. Undefined if the fault may still have an effect. */
 function maskingReason(fault: IndexedFault, cover: IndexedFault): string | undefined {
   if (fault.kind === 'lose message') return lostAnyway(fault, cover) ? describeBlocking(cover) : undefined
   if (leadershipFaults.includes(fault.kind) || leadershipFaults.includes(cover.kind)) return undefined
@@ -138,14 +138,17 @@ function maskingReason(fault: IndexedFault, cover: IndexedFault): string | undef
   return before && behindListener.includes(fault.kind) ? describeBlocking(cover) : undefined
 }
 
-/** What a fault of the same kind leaves of another: a broker that is mute to less than all leaves the rest to be mute to. */
+/**
+ * Explains why a fault of the same kind masks this one. A `mute` fault limited to some requests does not mask a
+ * different `mute` fault.
+ */
 function sameKindMaskingReason(fault: IndexedFault, cover: IndexedFault): string | undefined {
   if (fault.by === cover.by && fault.error === cover.error && fault.answers === cover.answers) return 'does the same'
   if (fault.kind !== 'mute') return 'decides'
   return cover.answers === undefined ? 'nothing is answered' : undefined
 }
 
-/** True where each message of the kind is lost, or never sent, while the other fault lasts. */
+/** Whether every message of this kind is dropped or never sent while `cover` is active. */
 function lostAnyway({ message = 'request' }: Fault, cover: Fault): boolean {
   const [out, back] = linkDirections.map((way) => drops(cover, way))
   if (message === 'SYN' || message === 'request') return out === true
@@ -153,7 +156,7 @@ function lostAnyway({ message = 'request' }: Fault, cover: Fault): boolean {
   return out === true || back === true || ['unreachable', 'refuse', 'stop', 'backlog full'].includes(cover.kind)
 }
 
-/** Who decides, or that both hold, while stronger faults last. */
+/** For each overlap with a fault of higher precedence, reports whether that fault overrides this one or both apply. */
 function overlapRemarks(fault: IndexedFault, others: readonly IndexedFault[]): string[] {
   return others
     .filter((other) => takesPrecedence(other, fault) && Number.isFinite(fault.weight))
@@ -181,7 +184,7 @@ function describeOverlap(fault: IndexedFault, other: IndexedFault): string {
     : `${formatFault(other)} holds too.`
 }
 
-/** True where a client does not get to see the fault while the other one lasts. */
+/** Whether `other`, while it is active, hides the fault from the client. */
 function isMaskedBy(fault: IndexedFault, other: IndexedFault): boolean {
   if (linkDirections.some((way) => drops(fault, way) && !drops(other, way))) return false
   if (fault.kind === 'slow link') return linkDirections.some((way) => drops(other, way))

@@ -1,4 +1,5 @@
-// An application in the pieces of a link: `workload=leader,2`, or `workload=produce  partitions=3  calls=1  c1=send,0`.
+// Encodes and decodes a workload as link parameters: `workload=leader,2`, or `workload=produce  partitions=3  calls=1
+// c1=send,0`.
 
 import {
   definedFields,

@@ -1,4 +1,4 @@
-// The application of a producer, and the call of a consumer or an admin client, read from anything.
+// Parses producer, consumer and admin client workloads from untrusted input.
 
 import { type Bounds, type FieldName, fieldBounds } from '../../../scenario/parse/fields.ts'
 import { readIfValid, stringFieldIn } from '../../../scenario/parse/optional.ts'
@@ -26,7 +26,9 @@ const callFields = {
 const kinds = Object.keys(callFields) as ProduceCall['what'][]
 const everyCallField = ['at', 'what', ...Object.values(callFields).flatMap((fields) => Object.keys(fields))]
 
-/** undefined: it is no object. What has a problem is left out or as it comes. */
+/**
+ * Returns undefined if the input is not an object. Invalid fields are reported, and omitted or given a fallback value.
+ */
 function readProduce(input: unknown, path: string, reader: Reader): ProduceWorkload | undefined {
   const fields = reader.fields(input, path, produceFields)
   if (!fields) return undefined
@@ -48,7 +50,7 @@ function readProduce(input: unknown, path: string, reader: Reader): ProduceWorkl
   }
 }
 
-/** undefined: it is no object. */
+/** Returns undefined if the input is not an object. */
 function readApiCall(input: unknown, path: string, reader: Reader): ApiWorkload | undefined {
   const fields = reader.fields(input, path, ['kind', 'known', 'timeout'])
   if (!fields) return undefined
@@ -59,7 +61,7 @@ function readApiCall(input: unknown, path: string, reader: Reader): ApiWorkload 
   }
 }
 
-/** Reads a number that need not be there. */
+/** Returns a function that reads an optional number. */
 const optionalNumberReader =
   (fields: Fields, path: string, reader: Reader) =>
   <K extends string>(key: K, bounds: Bounds): { readonly [key in K]?: number } => {
@@ -71,7 +73,7 @@ const optionalNumberReader =
     return (sound ? { [key]: value } : {}) as { readonly [key in K]?: number }
   }
 
-/** undefined: nobody knows what is called. */
+/** Returns undefined if the kind of call cannot be determined. */
 function readCall(input: unknown, path: string, reader: Reader): ProduceCall | undefined {
   const fields = reader.fields(input, path, everyCallField)
   if (!fields) return undefined
@@ -86,7 +88,7 @@ function readCall(input: unknown, path: string, reader: Reader): ProduceCall | u
   return normalizeCall({ at, what, ...Object.assign({}, ...parts) })
 }
 
-/** What an application does; undefined: it cannot be read. */
+/** Parses a workload. Returns undefined if it cannot be read. */
 export function readWorkload(
   input: unknown,
   path: string,
@@ -117,7 +119,7 @@ export function readWorkload(
   })
 }
 
-/** The index of a broker that exists. */
+/** Reads a broker index and reports a problem if the broker does not exist. */
 function readNodeIndex(input: unknown, path: string, nodes: number, reader: Reader): number {
   const node = reader.integer(input, path, { ...fieldBounds.faultNode, name: 'The broker' }, 0)
   if (node >= nodes) {

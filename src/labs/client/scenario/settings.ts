@@ -1,6 +1,6 @@
-// The settings that a client's runs depend on, in the order of the form.
+// The settings that affect a client run, in form order.
 
-/** Where connections are the subject. */
+/** The settings of the client lab. */
 export const connectionSettings = [
   'socket.connection.setup.timeout.ms',
   'socket.connection.setup.timeout.max.ms',
@@ -20,7 +20,7 @@ export const connectionSettings = [
   'client.dns.lookup',
 ] as const
 
-/** What decides over records and calls. */
+/** The settings that control records and calls. */
 export const mainRequestSettings = [
   'delivery.timeout.ms',
   'request.timeout.ms',
@@ -36,7 +36,7 @@ export const mainRequestSettings = [
   'batch.size',
 ] as const
 
-/** Where records and calls are the subject: what decides over them comes first. */
+/** The settings of the requests lab, main settings first. */
 export const requestSettings: readonly string[] = [
   ...new Set<string>([
     ...mainRequestSettings,

@@ -1,4 +1,4 @@
-// What only scenarios about a client have: its applications, its faults, its behavior switches.
+// Scenario types specific to clients: workloads, faults and behavior switches.
 
 import type { Fault } from '../../../scenario/faults.ts'
 import type { Workload } from '../../../scenario/scenario.ts'
@@ -22,7 +22,7 @@ declare module '../../../scenario/faults.ts' {
   }
 }
 
-/** What can go wrong with a client's broker. */
+/** The kinds of faults that a client's broker can have. */
 export const clientFaultKinds = [
   'black hole',
   'unreachable',
@@ -42,7 +42,7 @@ export const clientFaultKinds = [
 ] as const
 export type ClientFaultKind = (typeof clientFaultKinds)[number]
 
-/** What can be lost one by one: TCP sends each of them again. */
+/** Messages that can be dropped individually. TCP retransmits each of them. */
 export const losableMessages = ['SYN', 'SYN-ACK', 'request', 'answer'] as const
 export type TcpMessage = (typeof losableMessages)[number]
 
@@ -53,9 +53,11 @@ export type ClientFault = Omit<Fault, 'kind' | 'message'> & {
 }
 
 /**
- * What the application does. `send`: it calls send() at 0 and waits for the topic's metadata, at most max.block.ms. `leader`: metadata
- * is fresh and the producer keeps asking for one broker, the leader (index in world.nodes). `busy`: as `send`, while something else
- * has asked for one bootstrap server just before. `refresh`: as `send`, but the client has known its brokers for long.
+ * What the application does.
+ * `send`: calls send() at time 0 and waits up to max.block.ms for the topic's metadata.
+ * `leader`: metadata is fresh, and the producer needs a connection to the leader (index in world.nodes).
+ * `busy`: like `send`, but a connection attempt to one bootstrap server has just started.
+ * `refresh`: like `send`, but the client already knows its brokers.
  */
 export type ClientWorkload =
   | { readonly kind: 'send' | 'refresh' }
@@ -64,10 +66,13 @@ export type ClientWorkload =
   | ApiWorkload
 
 /**
- * The application of a producer of one topic. Partition p is led by node p, counted round and round, until a fault moves it.
- * `topicKnown`: the client knows the topic from an earlier answer; else its first send() waits for metadata. `recordsPerBatch`: so many
- * fill a batch; absent: as many as come while it lingers. `recordSize`: bytes that a record takes in its batch, so that batch.size and
- * buffer.memory count; absent: records take no room. `metadataLag`: answers tell who led so long ago, in ms.
+ * The workload of a producer of one topic. Leaders are assigned round-robin (partition p to node p) until a fault moves
+ * them.
+ * `topicKnown`: the client already has the topic's metadata. Otherwise the first send() waits for it.
+ * `recordsPerBatch`: the number of records that fill a batch. If absent, a batch takes all that arrive while it
+ * lingers.
+ * `recordSize`: bytes per record, counted against batch.size and buffer.memory. If absent, records have no size.
+ * `metadataLag`: how stale the leaders in metadata responses are, in ms.
  */
 export type ProduceWorkload = {
   readonly kind: 'produce'
@@ -80,8 +85,8 @@ export type ProduceWorkload = {
 }
 
 /**
- * `send`: `count` records (absent: one), the first at `at`, one each `every` ms (absent: all at once), to a partition, or absent: to each in
- * turn. `close`: `timeout` absent: as long as it takes.
+ * `send` sends `count` records (default 1), starting at `at` and `every` ms apart (default 0), to `partition` (default
+ * round-robin). `close` without a `timeout` waits indefinitely.
  */
 export type ProduceCall =
   | {
@@ -96,8 +101,9 @@ export type ProduceCall =
   | { readonly at: number; readonly what: 'close'; readonly timeout?: number }
 
 /**
- * One call of a consumer, partitionsFor(), or of an admin client, listTopics(), at 0. `known`: the client has long known its brokers, else
- * only its bootstrap servers. `timeout`: of the call itself, in ms; absent: what its settings say.
+ * One call at time 0: a consumer's partitionsFor() or an admin client's listTopics(). `known` means that the client
+ * already knows its brokers, not only its bootstrap servers. `timeout` is the call's own timeout in ms. If it is
+ * absent, the settings apply.
  */
 export type ApiWorkload = {
   readonly kind: 'consumer' | 'admin'
@@ -105,15 +111,14 @@ export type ApiWorkload = {
   readonly timeout?: number
 }
 
-/** The kinds of application that each of the two labs is about. */
+/** The workload kinds of each of the two labs. */
 export const connectionWorkloads = ['send', 'refresh', 'leader', 'busy'] as const
 export const requestWorkloads = ['produce', 'consumer', 'admin'] as const
 
 const kinds: readonly string[] = [...connectionWorkloads, ...requestWorkloads]
 
-/** True for what an application does with a client. */
 export const isClientWorkload = (workload: Workload): workload is ClientWorkload => kinds.includes(workload.kind)
 
-/** True where a workload is about records or calls, and not about connections alone. */
+/** Whether a workload involves records or API calls, not only connections. */
 export const isRequestWorkload = ({ kind }: Pick<Workload, 'kind'>): boolean =>
   requestWorkloads.some((each) => each === kind)

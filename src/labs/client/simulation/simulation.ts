@@ -1,4 +1,5 @@
-// A run under way: a compiled world, a seam of chance, the client that its behaviour asks for and who uses it.
+// Sets up a run from a compiled world and a random source: the network client for its behavior, and the client's
+// caller.
 
 import { Engine, RANK_PROCESS } from '../../../core/engine/engine.ts'
 import type { RandomSource } from '../../../core/engine/randomSource.ts'
@@ -20,7 +21,7 @@ import type { FinalConnectionState, FinalMetadataState, PollingClient } from './
 import type { FinalProducerState, Producer } from './producer/producer.ts'
 import { createTraceContext, type TraceContext } from './subjects.ts'
 
-/** The client at the end of a run. `at`: the instant of its last select, or of the throw. */
+/** The client at the end of a run. `at` is when the last select started or poll threw. */
 export type FinalClientState = {
   readonly at: number
   readonly connections: readonly (FinalConnectionState & { readonly inFlight: number })[]
@@ -38,7 +39,7 @@ export type CreateApplication = (
   client: PollingClient,
 ) => ClientCaller | undefined
 
-/** Begins a run of one client's world. */
+/** Starts a client run. */
 export function simulate(world: ClientWorld, chance: RandomSource, create?: CreateApplication): Simulation<ClientRun> {
   const engine = new Engine(world.until, MAX_EVENTS_PER_INSTANT)
   let isFull = false
@@ -69,7 +70,7 @@ export function simulate(world: ClientWorld, chance: RandomSource, create?: Crea
   }
 }
 
-/** One class a procedure of its poll. */
+/** Each poll implementation has its own class. */
 function createClient(world: ClientWorld, engine: Engine, ledger: TraceContext, chance: RandomSource): PollingClient {
   const { behaviour } = world
   return behaviour.procedure === 'poll before 0.10.2'
@@ -79,7 +80,7 @@ function createClient(world: ClientWorld, engine: Engine, ledger: TraceContext, 
 
 type ClientCaller = Application | Producer | ConsumerCall | AdminCall
 
-/** The first row is the run itself; the world's faults of instant 0 come before the client's first poll. */
+/** The first row is RUN. Faults at time 0 take effect before the client's first poll. */
 function start(engine: Engine, ledger: TraceContext, client: PollingClient, application: ClientCaller): void {
   const row = ledger.writer.row(START, RUN_SUBJECT, RUN, rule.NO_RULE, -1, -1)
   const first = engine.on(() => {

@@ -1,10 +1,10 @@
-// What the nodes of one run write their trace with: the writer, and who is who in it.
+// The trace writer and subject ids shared by all components of a run.
 
 import type { Subject } from '../../../core/trace/trace.ts'
 import { TraceWriter } from '../../../core/trace/writer.ts'
 import type { ClientWorld } from '../compile/world.ts'
 
-/** Subjects that every client run has, by number. */
+/** The ids of the subjects that every client run has. */
 export const CALLER_SUBJECT = 1
 export const CLIENT_SUBJECT = 2
 
@@ -15,7 +15,10 @@ export type TraceContext = {
   readonly partition: (partition: number) => number
 }
 
-/** `full` is told when the world's limit of rows is reached. The subjects of a client's world: run, caller, client, then each machine's connections and itself, then partitions. */
+/**
+ * The subjects are, in order: run, caller, client, each host's connections and broker, then partitions. `full` is
+ * called when the row limit is reached.
+ */
 export function createTraceContext(world: ClientWorld, full: () => void): TraceContext {
   const subjects: Subject[] = [
     { kind: 'run', name: 'run' },

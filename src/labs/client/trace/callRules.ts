@@ -1,10 +1,10 @@
-// The rules that only a row of one call of a consumer or an admin client can name.
+// The trace rules specific to a consumer or admin client call.
 
 import { defineRulesFrom } from '../../../core/trace/rules.ts'
 
 const rule = defineRulesFrom(768)
 
-// A call of a consumer or an admin client, by what bounds it.
+// Blocking and timing out have one rule for each origin of the timeout.
 export const API_BLOCKS = rule('api-blocks', 'setting', 'default.api.timeout.ms')
 export const API_BLOCKS_REQUEST = rule('api-blocks-request', 'setting', 'request.timeout.ms')
 export const API_BLOCKS_GIVEN = rule('api-blocks-given', 'client')

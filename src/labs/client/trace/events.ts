@@ -1,4 +1,4 @@
-// The kinds of events that the run of a client writes. Those of a producer and of a single call have files of their own.
+// The event kinds of a client run. See also producerEvents.ts and callEvents.ts.
 
 import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
 
@@ -7,7 +7,7 @@ export { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../core/trace/eventKinds.
 const kind = defineKindsFrom(4)
 
 // The caller of the client.
-/** The caller asks the client for something (ready, send, disconnect, close, update). Subject: the caller. */
+/** The caller invokes the client (ready, send, disconnect, close, update). Subject: the caller. */
 export const CALL = kind('CALL', { what: 'word', node: 'node' })
 /** The caller begins to wait for metadata. `deadline`: max.block.ms. */
 export const BLOCKED = kind('BLOCKED', { what: 'word', deadline: 'instant' })
@@ -15,11 +15,17 @@ export const BLOCKED = kind('BLOCKED', { what: 'word', deadline: 'instant' })
 export const UNBLOCKED = kind('UNBLOCKED', { what: 'word', outcome: 'word', waited: 'ms' })
 
 // The poll loop (NetworkClient.poll). Subject: the client.
-/** The select is called. `callerWait`: poll's argument; `timeout`: what the select may wait; the row's rule is the term that won. */
+/**
+ * A select starts. `callerWait` is poll's argument and `timeout` is the select timeout. The event's rule identifies the
+ * shortest candidate timeout.
+ */
 export const POLL = kind('POLL', { callerWait: 'ms', timeout: 'ms', wakesAt: 'instant' }, undefined, 'quiet')
-/** Metadata was told something. `retryAt`: the earliest next attempt after a failed update; the rest: a node order. */
+/**
+ * The metadata state changed. `retryAt` is the earliest next attempt after a failed update. The remaining fields are
+ * the node list.
+ */
 export const METADATA = kind('METADATA', { what: 'word', retryAt: 'instant' }, 'node')
-/** leastLoadedNode chose a node for metadata. Recorded where the choice led to a connect or a send. */
+/** leastLoadedNode chose a node for metadata. Recorded only if the choice led to a connect or a send. */
 export const CHOSEN = kind('CHOSEN', { node: 'node', offset: 'count' })
 export const DRAW = kind(
   'DRAW',
@@ -27,44 +33,50 @@ export const DRAW = kind(
   undefined,
   'quiet',
 )
-/** Poll threw: the client is broken. */
+/** poll threw an exception, and the client is unusable. */
 export const THROWN = kind('THROWN', { class: 'word' })
 
 // One connection: a client's view of a node. Subject: the connection.
-/** `until`: when this state's own timer runs out (setup timeout, reconnect backoff); `count`: consecutive failed attempts. */
+/**
+ * `until` is when the state's timer expires (setup timeout, reconnect backoff). `count` is the number of consecutive
+ * failed attempts.
+ */
 export const STATE = kind('STATE', { from: 'word', to: 'word', until: 'instant', count: 'count' })
 export const CONNECT = kind('CONNECT', { address: 'count', setupTimeout: 'ms', kernelGivesUpAt: 'instant' })
 export const SYN = kind('SYN', { nth: 'count', fate: 'word', nextAt: 'instant' })
 export const CONNECTED = kind('CONNECTED', {})
 export const CHANNEL_READY = kind('CHANNEL_READY', {})
-/** TCP is up, and the handshake above it (TLS, SASL) never ends. */
+/** TCP is established, but the TLS or SASL handshake never completes. */
 export const STALLED = kind('STALLED', {})
 export const KERNEL_TIMEOUT = kind('KERNEL_TIMEOUT', {})
 export const REFUSED = kind('REFUSED', {})
-/** Nobody answered ARP, or an ICMP error came back: the attempt ends with an errno. */
+/** The attempt fails with an errno after an ARP timeout or an ICMP error. */
 export const UNREACHABLE = kind('UNREACHABLE', { error: 'word' })
-/** An open connection is gone. `error`: what a read fails with. */
+/** An established connection is lost. `error` is the errno of the next read. */
 export const DROPPED = kind('DROPPED', { error: 'word' })
 export const AUTH_FAILED = kind('AUTH_FAILED', {})
 export const CLOSE = kind('CLOSE', {})
 
 // Requests. Subject: the connection.
 /**
- * `request`: the caller's own number for it (NONE: internal); `expiresAt`: request.timeout.ms from now; `arrivesAt`: at the broker; the
- * rest: the batches of a PRODUCE.
+ * `request` is the caller's id for the request (NONE if internal). `expiresAt` is now plus request.timeout.ms.
+ * `arrivesAt` is when it reaches the broker. The remaining fields are the batches of a PRODUCE.
  */
 export const SEND = kind(
   'SEND',
   { api: 'word', correlation: 'count', request: 'count', expiresAt: 'instant', arrivesAt: 'instant' },
   'count',
 )
-/** A request reached the broker. `fate`: answers, waits (paused), swallowed; `arrivesAt`: when the answer is back. */
+/**
+ * A request reached the broker. `fate` is `answers`, `waits` (paused) or `swallowed` (no response). `arrivesAt` is when
+ * the response reaches the client.
+ */
 export const REACHED = kind('REACHED', { api: 'word', correlation: 'count', fate: 'word', arrivesAt: 'instant' })
-/** A request or its answer was lost on the way. `sentAt`: when that half of the exchange set out. */
+/** A request or response was lost in transit. `sentAt` is when it was sent. */
 export const LOST = kind('LOST', { api: 'word', correlation: 'count', what: 'word', sentAt: 'instant' })
 /**
- * TCP sends a lost half of an exchange again. `half`: request, answer; `nth`: its how-manieth retransmission, from 1; `fate`: lost,
- * answered; `nextAt`: the next one, or when the kernel gives the connection up.
+ * TCP retransmits a request or response. `half` is `request` or `answer`. `nth` counts retransmissions from 1. `fate`
+ * is `lost` or `answered`. `nextAt` is the next retransmission, or when the kernel times out the connection.
  */
 export const RETRANSMIT = kind('RETRANSMIT', {
   api: 'word',
@@ -75,7 +87,7 @@ export const RETRANSMIT = kind('RETRANSMIT', {
   nextAt: 'instant',
 })
 export const RECEIVE = kind('RECEIVE', { api: 'word', correlation: 'count' })
-/** A request has timed out by itself, and its connection stays open (draft of KIP-19). */
+/** A single request timed out, and its connection stays open (KIP-19 draft). */
 export const EXPIRED = kind('EXPIRED', { api: 'word', correlation: 'count' })
-/** The rest: the error of each batch of a PRODUCE that was answered, in the order of its SEND (NONE: it was written). */
+/** For a PRODUCE response, the remaining fields are the errors of the batches, in SEND order. NONE means success. */
 export const COMPLETED = kind('COMPLETED', { request: 'count', outcome: 'word' }, 'word')

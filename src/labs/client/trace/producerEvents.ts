@@ -1,29 +1,35 @@
-// The kinds of rows that only a producer's run writes.
+// The event kinds specific to a producer run.
 
 import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
 
 const kind = defineKindsFrom(64)
 
 // The application of a producer. Subject: the caller. The k-th send is record k.
-/** It calls send, partitionsFor, flush or close. `deadline`: max.block.ms of the first two, the timeout of a close (Infinity: none). */
+/**
+ * The application calls send, partitionsFor, flush or close. `deadline` comes from max.block.ms for the first two and
+ * from the timeout for close. Infinity means no deadline.
+ */
 export const ASKED = kind('ASKED', { what: 'word', record: 'count', partition: 'count', deadline: 'instant' })
-/** A send() waits for the metadata of its topic, to `deadline` at most. */
+/** A send() waits for topic metadata, until `deadline` at the latest. */
 export const AWAITS = kind('AWAITS', { record: 'count', deadline: 'instant' })
-/** What a record came to, in its future and callback. `outcome`: ok or an exception. */
+/** A record's future and callback complete. `outcome` is ok or an exception. */
 export const CALLBACK = kind('CALLBACK', { record: 'count', outcome: 'word' })
 /** send() itself throws. */
 export const THREW = kind('THREW', { record: 'count', class: 'word' })
-/** flush() returns; the time of a close() is up; the Sender has ended and close() returns. */
+/**
+ * FLUSHED: flush() returns. FORCE: the timeout of close() expires. CLOSED: the Sender has stopped and close() returns.
+ */
 export const FLUSHED = kind('FLUSHED', {})
 export const FORCE = kind('FORCE', {})
 export const CLOSED = kind('CLOSED', {})
 
-// A partition as the producer holds it. Subject: the partition.
-/** A record is in a batch. */
+// A partition's queue in the producer. Subject: the partition.
+/** A record is appended to a batch. */
 export const APPEND = kind('APPEND', { record: 'count', batch: 'count' })
 /**
- * A batch changes its state. `until`: its own timer, after which it may be sent (linger, retry backoff; Infinity: none runs);
- * `attempts`: retries so far; `expiresAt`: when it counts as too old (the first look from then on, or after).
+ * A batch changes state. `until` is the end of its linger or retry backoff, or Infinity if neither applies. `attempts`
+ * is the number of retries so far. The batch expires at the first check at or after `expiresAt` (strictly after, under
+ * the older rules).
  */
 export const BATCH = kind('BATCH', {
   batch: 'count',
@@ -33,17 +39,26 @@ export const BATCH = kind('BATCH', {
   attempts: 'count',
   expiresAt: 'instant',
 })
-/** The first batch of a partition is not sent in this iteration; the row's rule is the reason. Told where the reason is new, or its connection. */
+/**
+ * A partition's first batch is not sent in this iteration. The event's rule is the reason. Recorded only when the
+ * reason or the connection changes.
+ */
 export const HELD = kind('HELD', { batch: 'count' })
-/** A broker writes a batch into its log. `times`: how often it has by now; more than once is a duplicate. Subject: the broker. */
+/**
+ * A broker appends a batch to its log. `times` counts the appends of this batch, so more than 1 is a duplicate.
+ * Subject: the broker.
+ */
 export const APPENDED = kind('APPENDED', { batch: 'count', partition: 'count', offset: 'count', times: 'count' })
-/** A broker knows a batch again by its sequence number, and appends nothing. `offset`: where it stands already. Subject: the broker. */
+/**
+ * A broker detects a duplicate batch by its sequence number and does not append it. `offset` is the original offset.
+ * Subject: the broker.
+ */
 export const KNOWN_AGAIN = kind('KNOWN_AGAIN', { batch: 'count', partition: 'count', offset: 'count' })
 
 // Memory. Subject: the caller.
 /**
- * A send() waits for so many bytes of buffer.memory, of which so many are left; `batch`: the oldest one that holds some (NONE: none does,
- * for others wait for it already), `ahead`: how many wait already.
+ * A send() waits for `needs` bytes of buffer.memory, with `left` bytes free. `batch` is the oldest batch that holds
+ * memory, or NONE if only waiters hold any. `ahead` is the number of earlier waiters.
  */
 export const AWAITS_MEMORY = kind('AWAITS_MEMORY', {
   record: 'count',
@@ -53,7 +68,10 @@ export const AWAITS_MEMORY = kind('AWAITS_MEMORY', {
   batch: 'count',
   ahead: 'count',
 })
-/** A batch gives its memory back, and so many bytes are free now. Told where somebody waits for it. Subject: its partition. */
+/**
+ * A batch frees its memory, and `left` bytes are now free. Recorded only if a send() is waiting. Subject: its
+ * partition.
+ */
 export const FREED = kind('FREED', { batch: 'count', bytes: 'count', left: 'count' })
 /** partitionsFor() returns (ok), or throws. Its cause is the call. Subject: the caller. */
 export const PARTITIONS = kind('PARTITIONS', { outcome: 'word' })

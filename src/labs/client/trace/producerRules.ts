@@ -1,15 +1,15 @@
-// The rules that only a row of a producer's run can name; numbered as in producerKinds.ts.
+// The trace rules specific to a producer run. Like the kinds in producerEvents.ts, they have their own id range.
 
 import { defineRulesFrom } from '../../../core/trace/rules.ts'
 
 const rule = defineRulesFrom(256)
 
-// The Sender: what it waits for.
+// The Sender's poll timeouts.
 export const WAIT_LINGER = rule('wait-linger', 'setting', 'linger.ms')
 export const WAIT_BATCH_BACKOFF = rule('wait-batch-backoff', 'setting', 'retry.backoff.ms')
 export const WAIT_DELIVERY = rule('wait-delivery-timeout', 'setting', 'delivery.timeout.ms')
 
-// Batches: why they wait in the accumulator, and what becomes of them.
+// Batches: why they wait in the accumulator, and their outcomes.
 export const HELD_BY_LINGER = rule('held-by-linger', 'setting', 'linger.ms')
 export const HELD_BY_BACKOFF = rule('held-by-backoff', 'setting', 'retry.backoff.ms')
 export const HELD_BY_ORDER = rule('held-by-order', 'setting', 'max.in.flight.requests.per.connection')
@@ -36,7 +36,7 @@ export const LEADER_UNKNOWN = rule('leader-unknown', 'client')
 export const ERROR_ASKS_FOR_UPDATE = rule('error-asks-for-update', 'client')
 export const UPDATE_INCOMPLETE = rule('update-not-enough', 'client')
 
-// Memory: what a send() waits for, and what it gets that waits in vain or asks for too much.
+// Memory: why a send() blocks, times out or is rejected.
 export const MEMORY_BLOCKS = rule('memory-blocks', 'setting', 'max.block.ms')
 export const MEMORY_BLOCKS_FOREVER = rule('memory-blocks-for-ever', 'setting', 'block.on.buffer.full')
 export const MEMORY_TIMED_OUT = rule('memory-timed-out', 'setting', 'max.block.ms')

@@ -1,9 +1,9 @@
-// What each rule of a client's run says, and where it comes from.
+// The explanation and source of each trace rule of a client run.
 
 import type { RuleText } from '../../../core/trace/rules.ts'
 import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../core/trace/rules.ts'
 
-/** Complete by its type: a rule without its text does not compile. */
+/** The type requires a text for every rule. */
 const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
   // The kernel.
   syn: { source: 'RFC 9293 3.5; Linux tcp_connect', says: 'connect() sends the first SYN at once.' },
@@ -50,7 +50,7 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
     source: 'KafkaChannel.prepare',
     says: 'TCP is up, and the handshake of TLS or SASL above it never ends.',
   },
-  // NetworkClient: what a poll waits for. The term that wins the min owns the wait.
+  // NetworkClient's poll timeouts. The shortest one decides the wait.
   'wait-caller': { source: 'NetworkClient.poll', says: 'The caller asked for no longer wait.' },
   'wait-reconnect-backoff': {
     source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate',
@@ -229,7 +229,7 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
   },
   'send-goes-on': { source: 'KafkaProducer.waitOnMetadata', says: 'The metadata is there: send() goes on.' },
   called: { source: 'the caller', says: 'The caller did this.' },
-  // Kafka's own bugs, kept as they were.
+  // Kafka bugs that the model reproduces.
   'connecting-set-bug': {
     source: 'KAFKA-12948',
     says: 'A removed node was left in the connecting set: the next poll throws.',
@@ -238,14 +238,14 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
     source: 'KAFKA-9261',
     says: "Another node's disconnect made the client forget its metadata request: the answer throws.",
   },
-  // What is not modelled.
+  // Not modeled.
   'nothing-ends': {
     source: 'Selector.maybeCloseOldestConnection',
     says: 'Nothing that is modelled here would end it; from Kafka 0.9 on connections.max.idle.ms (9 min by default) would.',
   },
 }
 
-/** The sentence of a rule and its source. */
+/** Returns a rule's explanation and source. */
 export const clientRuleText = createRuleTextLookup(texts)
 
 /** The requests lab adds the texts of its rules when it is loaded. */

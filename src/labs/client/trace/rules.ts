@@ -1,4 +1,5 @@
-// The rules that an event of a client's run can name: who decides, and the setting that owns the wait, if one does.
+// The rules that client events refer to. Each names what decides the event, and the setting that controls the wait, if
+// any.
 
 import { defineRulesFrom } from '../../../core/trace/rules.ts'
 
@@ -24,7 +25,7 @@ export const KEEPALIVE_GAVE_UP = rule('keepalive-gave-up', 'kernel', 'tcp_keepal
 
 export const HANDSHAKE_STALLS = rule('handshake-stalls', 'world')
 
-// NetworkClient: what a poll waits for. The term that wins the min owns the wait.
+// NetworkClient's poll timeouts. The shortest one decides the wait.
 export const WAIT_CALLER = rule('wait-caller', 'client')
 export const WAIT_BACKOFF = rule('wait-reconnect-backoff', 'setting', 'reconnect.backoff.ms')
 export const WAIT_RETRY = rule('wait-retry-backoff', 'setting', 'retry.backoff.ms')
@@ -92,9 +93,9 @@ export const SEND_TIMED_OUT_FETCH = rule('send-timed-out-fetch', 'setting', 'met
 export const SEND_CONTINUES = rule('send-goes-on', 'client')
 export const CALLED = rule('called', 'client')
 
-// Kafka's own bugs, kept as they were.
+// Kafka bugs that the model reproduces.
 export const CONNECTING_SET_BUG = rule('connecting-set-bug', 'client')
 export const METADATA_FORGOTTEN_BUG = rule('metadata-forgotten-bug', 'client')
 
-/** Nothing ends this wait: that something would, is not modeled. */
+/** Nothing in the model ends this wait. What would end it in Kafka is not modeled. */
 export const UNBOUNDED_WAIT = defineRulesFrom(75)('nothing-ends', 'world')

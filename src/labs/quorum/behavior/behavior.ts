@@ -1,28 +1,62 @@
-// One row of knobs an era of KafkaRaftClient. The machines read knobs, never a release.
+// One set of behavior switches for each version of KafkaRaftClient. The simulation reads switches, never a release
+// number.
 
-/** The knobs of a raft node (kraft.md 1.1, 2, 4). */
+/** The behavior switches of a Raft node. */
 export type QuorumBehavior = {
-  /** Until a voter has answered one or fetched, at every poll (to 3.8); to every voter each half fetch timeout (KAFKA-16536, 3.9); then only to those that have not fetched lately (KAFKA-16926, 4.2). */
+  /**
+   * Who receives BeginQuorumEpoch. Up to 3.8: at every poll, each voter that has not acknowledged it or fetched. From
+   * 3.9: every voter, every half fetch timeout (KAFKA-16536). From 4.2: only voters that have not fetched recently
+   * (KAFKA-16926).
+   */
   readonly beginQuorumEpoch: 'until acknowledged' | 'every voter' | 'stale voters'
-  /** A voter asks whether it would be elected before it burns an epoch (KIP-996, 4.0). */
+  /** Whether a voter requests pre-votes before it increments the epoch (KIP-996, 4.0). */
   readonly preVote: 'none' | 'asked'
-  /** What a voter that has granted its vote is: a state of its own (to 3.8), or Unattached with a vote (KAFKA-17067, 3.9). */
+  /**
+   * The state of a voter that has granted its vote: Voted (up to 3.8), or Unattached with a vote (KAFKA-17067, 3.9).
+   */
   readonly votedState: 'its own' | 'Unattached'
-  /** A lost candidate waits min(100 rnd(2^k), X); min(50 (1 + rnd(2^k)), X + rnd(50)), also with 2^k - 1; or only for its election timer (KAFKA-18345, 4.1). */
+  /**
+   * The backoff in ms after k failed elections. X is the maximum election backoff.
+   * hundreds: min(100 * rnd(2^k), X)
+   * fifties: min(50 * (1 + rnd(2^k)), X + rnd(50))
+   * fifties less one: the same with 2^k - 1
+   * none: the candidate only waits for its election timer (KAFKA-18345, 4.1)
+   */
   readonly candidateBackoff: 'hundreds' | 'fifties' | 'fifties less one' | 'none'
-  /** A leader that resigned and heard of no other: Candidate in the next epoch (to 3.9), or Unattached in it (4.0). */
+  /**
+   * The state in the next epoch of a resigned leader that finds no new leader: Candidate (up to 3.9) or Unattached
+   * (4.0).
+   */
   readonly afterResigned: 'Candidate' | 'Unattached'
-  /** Slots by id: a wait without end after a send, a late answer is taken (to 3.7); by node: the wait is the request timeout, an expired slot is forgotten (3.8). */
+  /**
+   * `by id` (up to 3.7): sending a request does not limit the poll timeout, and a late response is accepted. `by node`
+   * (3.8): the request timeout limits the poll timeout, and an expired slot is reset.
+   */
   readonly requestSlots: 'by id' | 'by node'
-  /** Where a voter fetches from: its leader alone; or a bootstrap node where its leader fails or is unknown (KAFKA-17030, 3.9.1). */
+  /**
+   * A voter fetches only from its leader, or also from a bootstrap node if the leader fails or is unknown (KAFKA-17030,
+   * 3.9.1).
+   */
   readonly voterFetches: 'leader' | 'best node'
-  /** Where an observer fetches from once its fetch timer has ended: bootstrap nodes until one is the leader; or as before (KAFKA-19354, 4.2). */
+  /**
+   * After its fetch timer expires, an observer fetches from bootstrap nodes until it finds the leader, or keeps
+   * fetching from the best node (KAFKA-19354, 4.2).
+   */
   readonly observerFetches: 'bootstrap once timed out' | 'best node'
-  /** UpdateRaftVoter: no timer (to 3.8); a timer of 3 fetch timeouts that bounds the wait (3.9); sent once a leader after one fetch timeout (4.1), which then no longer bounds the wait (4.2). */
+  /**
+   * UpdateRaftVoter. Up to 3.8: no timer. 3.9: a timer of 3 fetch timeouts that limits the poll timeout. 4.1: sent once
+   * per leader, after 1 fetch timeout. 4.2: the timer no longer limits the poll timeout.
+   */
   readonly updateVoter: 'none' | 'timer only' | 'sent, bounds the wait' | 'sent'
-  /** A Fetch is answered early when the log grows; from 4.1 also when the high watermark is newer than the asker's (KIP-1166). */
+  /**
+   * A Fetch completes early when the log grows. From 4.1, it also does when the leader's high watermark is ahead of the
+   * follower's (KIP-1166).
+   */
   readonly earlyAnswer: 'records' | 'records or mark'
-  /** EndQuorumEpoch to one who is not among the successors: it runs at once (to 3.8), or after the longest backoff (3.9). */
+  /**
+   * When a voter starts an election if EndQuorumEpoch does not list it as a successor: immediately (up to 3.8), or
+   * after the maximum backoff (3.9).
+   */
   readonly noSuccessor: 'at once' | 'longest backoff'
 }
 
@@ -67,7 +101,7 @@ const kraft42: QuorumBehavior = {
   updateVoter: 'sent',
 }
 
-/** The rows by the ids that recordings use; kraft-4.0 is 4.0.1. */
+/** The behaviors by the ids that recordings use. kraft-4.0 is 4.0.1. */
 export const quorumBehaviors = {
   'kraft-3.7': kraft37,
   'kraft-3.8': kraft38,

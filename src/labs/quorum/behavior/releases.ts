@@ -1,9 +1,8 @@
-// Which row of behavior switches each release follows.
+// Maps each release to its behavior switches.
 
 import { type ControllerReleaseId, controllerReleases } from '../../../kafka/releases.ts'
 import { type QuorumBehavior, type QuorumBehaviorId, quorumBehaviors } from './behavior.ts'
 
-/** Complete by its type. */
 const behaviorIdByRelease: { readonly [id in ControllerReleaseId]: QuorumBehaviorId } = {
   '3.7': 'kraft-3.7',
   '3.8': 'kraft-3.8',
@@ -18,8 +17,7 @@ const behaviorIdByRelease: { readonly [id in ControllerReleaseId]: QuorumBehavio
 
 const isOffered = (kafka: string): kafka is ControllerReleaseId => controllerReleases.some(({ id }) => id === kafka)
 
-/** The row of a release; the newest where the release is not offered. */
+/** Falls back to the newest behavior if the release is not supported. */
 const behaviorIdOf = (kafka: string): QuorumBehaviorId => (isOffered(kafka) ? behaviorIdByRelease[kafka] : 'kraft-4.4')
 
-/** How a release behaves. */
 export const behaviorOf = (kafka: string): QuorumBehavior => quorumBehaviors[behaviorIdOf(kafka)]

@@ -3,7 +3,6 @@
 import type { SwitchTexts } from '../../lab.ts'
 import type { QuorumBehavior } from './behavior.ts'
 
-/** Complete by its type. */
 export const switchTexts: { readonly [name in keyof QuorumBehavior]: SwitchTexts } = {
   beginQuorumEpoch: {
     help: 'At every poll, to a voter that has neither answered one nor fetched; each half fetch timeout, to every voter; or each half fetch timeout, only to voters that have not fetched for as long.',

@@ -1,10 +1,10 @@
-// What each switch of a quorum can be set to.
+// The allowed values of each behavior switch.
 
 import type { BehaviorSwitch, LabBehavior } from '../../lab.ts'
 import type { QuorumBehavior } from './behavior.ts'
 import { behaviorOf } from './releases.ts'
 
-/** Complete by its type, in the order of the form. */
+/** In the order in which the form shows them. */
 const values: { readonly [name in keyof QuorumBehavior]: BehaviorSwitch<QuorumBehavior[name]> } = {
   beginQuorumEpoch: {
     label: 'BeginQuorumEpoch goes to',

@@ -1,16 +1,22 @@
-// npm run bench:quorum -- '<workload json>': the steady quorum of a workload, every event traced, and how many million of its events a
-// second. Prints one line of JSON. What counts as an event is what the workload itself counts, whatever else the trace tells.
+// npm run bench:quorum -- '<workload json>': simulates a stable quorum with full tracing and prints one line of JSON
+// with the throughput in millions of events per second. `real` counts only the events that the workload defines. `rows`
+// counts all trace rows.
 
 import type { QuorumWorld } from '../scenario/world.ts'
 import { simulateQuorum } from '../simulation/quorum.ts'
 import { countWorkloadEvents, firstVoter, type Workload, worldOf } from './workload.ts'
 
-/** Simulated time of all runs together, in ms: a short workload is run often, so that it is measured warm. */
+/**
+ * The total simulated time of all runs, in ms. A short workload is repeated more often, so that warm code is measured.
+ */
 const TOTAL_SIMULATED_MS = 200_000_000
 const MIN_RUNS = 15
 const MAX_RUNS = 2001
 
-/** Runs the work to its end, all rows written; the digest of the trace, which no other engine makes, is not in the time. */
+/**
+ * Times one complete run, including writing all rows. The trace digest is not timed, because no other engine computes
+ * one.
+ */
 function timeOneRun(world: QuorumWorld) {
   const from = performance.now()
   const simulation = simulateQuorum(world, firstVoter)

@@ -1,6 +1,6 @@
-// A workload of the steady quorum as a world of the engine's. Its dice fall in an order of the workload's own (one roll a message, as they
-// are sent; at equal instants as they were asked for), which is not that of a quorum's instants: so they are rolled here, once, and the
-// world is told which message of each kind is lost on each way.
+// Converts a stable-quorum workload to a QuorumWorld. The workload draws one random number per message in send order,
+// and breaks ties in scheduling order. The quorum simulation uses a different order. So all draws are made here in
+// advance, and the world lists the lost messages by kind and direction.
 
 import { EventQueue } from '../../../core/engine/eventQueue.ts'
 import type { RandomSource } from '../../../core/engine/randomSource.ts'
@@ -11,10 +11,13 @@ import { quorumBehaviors } from '../behavior/behavior.ts'
 import type { MessageKind, MessageLoss, QuorumWorld } from '../scenario/world.ts'
 import { ARRIVED, REQUEST_TIMEOUT, TICK, UNPARKED } from '../trace/events.ts'
 
-/** Times in ms. Each follower has its one-way latencies to (`up`) and from (`down`) the leader; `loss`: the chance of a message. */
+/**
+ * Times are in ms. `up` and `down` are each follower's one-way latencies to and from the leader. `loss` is the
+ * probability that a message is lost.
+ */
 export type Workload = {
   readonly nodes: number
-  /** Fetch timeout, longest wait of a Fetch, request timeout. */
+  /** F is the fetch timeout, W the maximum Fetch wait, and Q the request timeout. */
   readonly F: number
   readonly W: number
   readonly Q: number
@@ -60,10 +63,13 @@ export function worldOf(workload: Workload): QuorumWorld {
   }
 }
 
-/** Whose Fetch went unanswered asks a voter by chance (3.9.1); in the workload it asks the leader again, who is the first. */
+/**
+ * In 3.9.1, a follower whose Fetch gets no response picks a random voter. In the workload it retries the leader, which
+ * is the first voter.
+ */
 export const firstVoter: RandomSource = { draw: () => 0, order: (_at, _name, keys) => [...keys] }
 
-// What comes off the workload's queue, as far as it sends anything.
+// The kinds of events in the workload's queue, as far as they affect which messages are sent.
 const [FETCH, PARK, ANSWER, TICKS, BEGIN, ACK, TIMER] = [0, 1, 2, 3, 4, 5, 6] as const
 const sentAs: { readonly [kind: number]: MessageKind } = {
   [FETCH]: 'Fetch',
@@ -72,7 +78,7 @@ const sentAs: { readonly [kind: number]: MessageKind } = {
   [ACK]: 'BeginQuorumEpoch answer',
 }
 
-/** Rolls the dice of a workload in its own order. */
+/** Determines the lost messages, drawing random numbers in the workload's order. */
 function lossesOf({ F, W, Q, until, loss, seed, up, down }: Workload): MessageLoss[] {
   const lost: MessageLoss[] = []
   const limit = Math.floor(loss * 0x1_0000_0000)
@@ -134,7 +140,7 @@ function lossesOf({ F, W, Q, until, loss, seed, up, down }: Workload): MessageLo
 const FETCH_WORD = word('Fetch')
 const arrivals = new Set(Object.values(sentAs).map(word))
 
-/** The rows that are what the workload counts as events, whatever else the trace tells. */
+/** Counts the trace rows that the workload defines as events. */
 export function countWorkloadEvents(trace: Trace): number {
   let real = 0
   for (let row = 0; row < trace.rows; row++) if (isWorkloadEvent(trace, row)) real++
@@ -144,7 +150,7 @@ export function countWorkloadEvents(trace: Trace): number {
 function isWorkloadEvent(trace: Trace, row: number): boolean {
   const kind = kindOf(trace, row)
   if (kind === ARRIVED) return arrivals.has(fieldOf(trace, row, 0))
-  // A slot of the leader's that is too old is no event there: its next tick finds it so.
+  // The workload has no timeout event for a request of the leader. The next tick detects that it has expired.
   if (kind === REQUEST_TIMEOUT) return fieldOf(trace, row, 0) === FETCH_WORD
   return kind === UNPARKED || kind === TICK
 }

@@ -1,4 +1,5 @@
-// What a raft thread spins for: its poll asks for a wait of 0, since something is due that it cannot do yet (kraft.md 2.1).
+// Explains a busy loop of a Raft thread. The poll timeout is 0 because an action is due that the thread cannot perform
+// yet.
 
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
@@ -8,17 +9,22 @@ import * as kind from '../trace/events.ts'
 import { nodeOf } from './events.ts'
 
 export type BusyLoop = {
-  /** update voter: UpdateRaftVoter is due; fetch timer: an observer's has ended; election timer: an observer's first one has. */
+  /**
+   * `update voter`: UpdateRaftVoter is due. `fetch timer`: an observer's fetch timer has expired. `election timer`: an
+   * observer's initial election timer has expired.
+   */
   readonly why: 'update voter' | 'fetch timer' | 'election timer'
-  /** The state in which it spins. */
+  /** The node's state during the loop. */
   readonly stay: StateInterval
-  /** The request whose answer it waits for, -1: it was on its way when the run began. */
+  /** The row of the in-flight request, or -1 if it was sent before the run. */
   readonly inFlight: number
-  /** When it stops, undefined: not within the run. Messages that come in between are handled, and it spins on. */
+  /**
+   * When the loop ends, or undefined if it lasts to the end of the run. The thread still handles messages until then.
+   */
   readonly until: number | undefined
 }
 
-/** A spin, by the row that tells of it; undefined: its node is in no state. */
+/** The busy loop that starts at a SPIN row, or undefined if the node has no state. */
 export function busyLoopOf(trace: Trace, row: number): BusyLoop | undefined {
   const stay = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
   if (!stay) return undefined
@@ -29,7 +35,7 @@ export function busyLoopOf(trace: Trace, row: number): BusyLoop | undefined {
   return { why, stay, inFlight: requestBefore(trace, row), until: busyLoopEnd(trace, row) }
 }
 
-/** A thread that spins no more tells what it waits for instead. */
+/** The loop ends at the node's next WAIT event, or when the node stops or pauses. */
 function busyLoopEnd(trace: Trace, spin: number): number | undefined {
   for (let row = spin + 1; row < trace.rows; row++) {
     if (subjectOf(trace, row) !== subjectOf(trace, spin)) continue
@@ -41,7 +47,7 @@ function busyLoopEnd(trace: Trace, spin: number): number | undefined {
   return undefined
 }
 
-/** The fetch timer that runs at a row of a state. */
+/** The row of the node's last fetch timer between `began` and `row`, or -1. */
 function lastTimer(trace: Trace, row: number, began: number): number {
   for (let at = row - 1; at >= began; at--)
     if (kindOf(trace, at) === kind.FETCH_TIMER && subjectOf(trace, at) === subjectOf(trace, row)) return at

@@ -1,5 +1,5 @@
-// Why something happened to a raft node: from message to message and timer to timer, down to the visitor's fault or the start of the run.
-// A timer that ran out is explained by what kept it from being reset.
+// Builds the chain of causes of an event. It follows messages and timers back to an injected fault or the start of the
+// run. The cause of an expired timer is whatever prevented its reset.
 
 import type { RichTextParts } from '../../../core/text/richText.ts'
 import { FAULT, LIMIT, NONE, RUN } from '../../../core/trace/eventKinds.ts'
@@ -26,12 +26,15 @@ import { errorOf, sentRowOf } from './messageSentences.ts'
 import { lastLoss, resetBlockerOf, stateEndedBy } from './missingReset.ts'
 import { sentence } from './sentences.ts'
 
-/** No chain is longer: its bottom follows then. */
+/** A longer chain is cut here and ends with its root cause. */
 const MAX_CHAIN_LENGTH = 40
 
-/** The chain of causes of a row of a quorum's run, itself first. `world`: what the run took; without it nothing is said of its settings. */
+/**
+ * The chain of causes of an event, starting with the event itself. Without `world`, the reasons that depend on settings
+ * are omitted.
+ */
 export function quorumCauses(trace: Trace, row: number, world?: QuorumWorld): CauseLink[] {
-  // What is said of a row in full stands before its own sentence, and once.
+  // Only the first reason for each row is kept, so the detailed reasons go before the generic ones.
   const [own, ...armed] = reasonsFor(trace, row)
   const chain = [...(own ? [own] : []), ...(world ? contributingReasons(trace, row, world) : []), ...armed]
   let bottom = row
@@ -42,7 +45,8 @@ export function quorumCauses(trace: Trace, row: number, world?: QuorumWorld): Ca
   }
   if (chain.length >= MAX_CHAIN_LENGTH) chain.push(...reasonsFor(trace, bottom))
   const once = chain.filter((reason, i) => chain.findIndex((other) => other.row === reason.row) === i)
-  // A cause has the smaller number. Faults and the bottom come last, though a fault may have begun after what armed the timer.
+  // Sort by descending row, since a cause precedes its effect. Faults and the root cause go last, even if a fault began
+  // after the timer was set.
   const place = ({ row: at }: CauseLink): number => (at === bottom ? -2 : kindOf(trace, at) === FAULT ? -1 : at)
   const [first, ...rest] = once
   const inOrder = rest.sort((a, b) => place(b) - place(a))
@@ -50,7 +54,7 @@ export function quorumCauses(trace: Trace, row: number, world?: QuorumWorld): Ca
   return first ? [first, ...need, ...inOrder.filter((reason) => reason.row !== need[0]?.row)] : []
 }
 
-/** A row, and what armed the timer that it tells of. */
+/** The reasons for an event and for the event that set its timer. */
 function reasonsFor(trace: Trace, row: number): CauseLink[] {
   const links = [reason(trace, row, 'happened', whatHappened(trace, row))]
   const armedBy = armedByOf(trace, row)
@@ -87,14 +91,14 @@ const timers = new Set([kind.FETCH_TIMER, kind.ELECTION_TIMER, kind.BACKOFF, kin
 
 const isTimer = (trace: Trace, row: number): boolean => timers.has(kindOf(trace, row))
 
-/** Rows between a cause and its effect that explain nothing by themselves. */
+/** Whether an event only connects a cause to its effect and adds no explanation. */
 function isIntermediate(trace: Trace, row: number): boolean {
   const cause = causeOf(trace, row)
   switch (kindOf(trace, row)) {
     case kind.WAIT:
       return cause >= 0
     case kind.ARRIVED:
-      // What was sent says it already.
+      // The SENT event already describes the message.
       return sentRowOf(trace, row) >= 0
     case kind.HAPPENED:
       return cause >= 0 && kindOf(trace, cause) === FAULT
@@ -103,7 +107,10 @@ function isIntermediate(trace: Trace, row: number): boolean {
   }
 }
 
-/** The cause of a row on the way down, -1 at the bottom. What nothing else brought about comes of the state that its node is in. */
+/**
+ * The next cause in the chain, or -1 at the root. An event without a direct cause is attributed to the state of its
+ * node.
+ */
 export function nextCause(trace: Trace, row: number, world: QuorumWorld | undefined): number {
   const cause = directCause(trace, row, world)
   if (cause >= 0 || rootKinds.has(kindOf(trace, row))) return cause
@@ -111,7 +118,7 @@ export function nextCause(trace: Trace, row: number, world: QuorumWorld | undefi
   return kindOf(trace, row) === kind.ROLE || state === undefined ? startOf(trace) : state.row
 }
 
-/** A visitor's doing, the start of a run and its limit need no cause. */
+/** Injected faults, the start of the run and run limits have no cause. */
 const rootKinds = new Set([FAULT, RUN, LIMIT, kind.HAPPENED])
 
 function directCause(trace: Trace, row: number, world: QuorumWorld | undefined): number {
@@ -131,7 +138,7 @@ function directCause(trace: Trace, row: number, world: QuorumWorld | undefined):
   }
 }
 
-/** A state that a timer ended is explained by what kept the timer from being reset. */
+/** If a timer triggered the transition, the cause is whatever prevented its reset. */
 function causeOfTransition(trace: Trace, row: number, world: QuorumWorld | undefined): number {
   const armedBy = armedByOf(trace, row)
   if (armedBy < 0) return previousStateRow(trace, row) ?? causeOf(trace, row)
@@ -143,7 +150,8 @@ function causeOfTransition(trace: Trace, row: number, world: QuorumWorld | undef
     case kind.QUORUM_TIMER:
       return orStart(trace, world ? checkQuorumFailureOf(trace, row, world).lost : lastLoss(trace, row, armedBy))
     default: {
-      // What kept it from hearing of a leader, or of a majority; else the state that armed the timer.
+      // Prefer the loss that kept the node from reaching a leader or a majority. Otherwise, use the state that set the
+      // timer.
       const lost = lastLoss(trace, row, armedBy)
       if (lost >= 0) return lost
       return causeOf(trace, armedBy) >= 0 ? causeOf(trace, armedBy) : causeOf(trace, row)
@@ -151,7 +159,7 @@ function causeOfTransition(trace: Trace, row: number, world: QuorumWorld | undef
   }
 }
 
-/** The state that a node left as a timer ran out in the very step that began it. */
+/** The row of the previous state, for a timer that expired in the same step that set it. */
 function previousStateRow(trace: Trace, row: number): number | undefined {
   return expiredTimerOf(trace, row) === undefined ? undefined : stateEndedBy(trace, row)?.row
 }
@@ -159,14 +167,16 @@ function previousStateRow(trace: Trace, row: number): number | undefined {
 const startOf = (trace: Trace): number => (kindOf(trace, 0) === RUN ? 0 : -1)
 const orStart = (trace: Trace, row: number): number => (row >= 0 ? row : startOf(trace))
 
-/** What was lost was lost to a fault, where the run has one. */
+/** Attributes a lost message to its fault, if there is one. */
 function causeOfLoss(trace: Trace, row: number): number {
   const armedBy = armedByOf(trace, row)
   if (armedBy >= 0 && kindOf(trace, armedBy) === FAULT) return armedBy
   return causeOf(trace, row)
 }
 
-/** Each good answer lets the next Fetch out: how it came to the first of them explains nothing of the last. */
+/**
+ * Each successful response triggers the next Fetch. That sequence explains nothing, so skip to the start of the run.
+ */
 function causeOfSend(trace: Trace, row: number): number {
   const cause = causeOf(trace, row)
   const isNextFetch =
@@ -180,7 +190,7 @@ const isSuccessfulFetchResponse = (trace: Trace, row: number): boolean =>
 
 const isDelayedByPause = (trace: Trace, row: number): boolean => pauseBefore(trace, row) >= 0
 
-/** The pause that an answer left right after, -1: none. */
+/** The row of the pause that ended just as the message was sent, or -1. */
 function pauseBefore(trace: Trace, sent: number): number {
   const at = timeOfRow(trace, sent)
   const out = quorumHistory(trace).outs.find(
@@ -189,14 +199,16 @@ function pauseBefore(trace: Trace, sent: number): number {
   return out === undefined ? -1 : happenedAt(trace, out.at, nodeOf(trace, sent))
 }
 
-/** The row that says what was done to a node at an instant. */
+/** The node's HAPPENED row at an instant, or -1. */
 function happenedAt(trace: Trace, at: number, node: number): number {
   for (let row = firstRowFrom(trace, at); row < trace.rows && timeOfRow(trace, row) === at; row++)
     if (kindOf(trace, row) === kind.HAPPENED && nodeOf(trace, row) === node) return row
   return -1
 }
 
-/** Where a request that went unanswered was lost, or its answer; undefined: neither was so far. */
+/**
+ * The row at which a timed-out request or its response was lost, or undefined if neither was lost before the timeout.
+ */
 function lossBefore(trace: Trace, timeout: number): number | undefined {
   const [node, peer] = [nodeOf(trace, timeout), fieldOf(trace, timeout, 1)]
   const request = wordAt(trace, timeout, 0)

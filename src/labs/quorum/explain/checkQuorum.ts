@@ -1,5 +1,6 @@
-// Why check-quorum ran out on a leader: whose Fetches came since it last started anew, and what became of those of the others. Votes and
-// acknowledgements of BeginQuorumEpoch do not count (LeaderState.updateCheckQuorumForFollowingVoter).
+// Explains why a leader's check-quorum timer expired: which voters fetched since the last reset, and what happened to
+// the other Fetches. Votes and BeginQuorumEpoch responses do not count
+// (LeaderState.updateCheckQuorumForFollowingVoter).
 
 import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
@@ -9,21 +10,24 @@ import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { nodeOf } from './events.ts'
 
-/** A voter that the leader missed: the row at which a Fetch of it last came, and that of the first one since then that did not; -1: none. */
+/**
+ * A voter that did not fetch in time. `heard` is the row of its last received Fetch. `lost` is the row of the first
+ * lost or late Fetch after that. -1 means none.
+ */
 export type MissingVoter = { readonly node: number; readonly heard: number; readonly lost: number }
 
 export type CheckQuorumFailure = {
-  /** How many others the leader needs, and those that came since check-quorum started. */
+  /** How many other voters must fetch. `came` lists those that did since the last reset. */
   readonly needed: number
   readonly came: readonly number[]
   readonly missed: readonly MissingVoter[]
-  /** The first Fetch that was lost or late, -1: none was. */
+  /** The row of the first lost or late Fetch, or -1. */
   readonly lost: number
 }
 
 const countedRequests: readonly Word[] = ['Fetch', 'UpdateRaftVoter']
 
-/** What a leader lacked when its check-quorum ran out. `fired`: the row at which it resigned. */
+/** `fired` is the row at which the leader resigned. */
 export function checkQuorumFailureOf(trace: Trace, fired: number, { voters }: QuorumWorld): CheckQuorumFailure {
   const leader = nodeOf(trace, fired)
   const armed = armedByOf(trace, fired)
@@ -33,7 +37,7 @@ export function checkQuorumFailureOf(trace: Trace, fired: number, { voters }: Qu
   for (let row = fired - 1; row >= 0 && heard.size < others.length; row--) {
     const from = handledFetchSender(trace, row, leader)
     if (from !== undefined && !heard.has(from)) heard.set(from, row)
-    // Of those that did not come, the first after the last one that did.
+    // The scan runs backward, so this keeps the first missing Fetch after the last received one.
     const sender = heard.size < others.length ? missingFetchSender(trace, row, leader, fired) : undefined
     if (sender !== undefined && !heard.has(sender)) lost.set(sender, row)
   }
@@ -53,18 +57,18 @@ export function checkQuorumFailureOf(trace: Trace, fired: number, { voters }: Qu
 const isOfLeader = (trace: Trace, row: number, leader: number): boolean =>
   nodeOf(trace, row) === leader && countedRequests.includes(wordAt(trace, row, 0))
 
-/** What came while the leader was paused lies in its inbox. */
+/** A message that arrives during a pause stays in the inbox. */
 const isQueuedInInbox = (trace: Trace, row: number, leader: number): boolean =>
   kindOf(trace, row) === kind.ARRIVED && outageAt(quorumHistory(trace), leader, timeOfRow(trace, row)) === 'paused'
 
-/** Whose Fetch the leader took in with this row, undefined: none. */
+/** The sender of the Fetch that the leader handled at this row, if any. */
 function handledFetchSender(trace: Trace, row: number, leader: number): number | undefined {
   const what = kindOf(trace, row)
   if ((what !== kind.ARRIVED && what !== kind.HANDLED) || !isOfLeader(trace, row, leader)) return undefined
   return isQueuedInInbox(trace, row, leader) ? undefined : fieldOf(trace, row, 1)
 }
 
-/** Whose Fetch to the leader was lost with this row, or came too late for it. */
+/** The sender of the Fetch at this row, if it was lost or reached the leader too late. */
 function missingFetchSender(trace: Trace, row: number, leader: number, fired: number): number | undefined {
   const what = kindOf(trace, row)
   if (what === kind.ARRIVED)

@@ -1,4 +1,4 @@
-// Reasons beside the chain of causes of a raft node's row: what else was so, and decided.
+// Conditions that contributed to an event but are not in its chain of causes.
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../core/text/grammar.ts'
@@ -35,7 +35,10 @@ const asReason = (
   link: 'happened',
 })
 
-/** What stands beside the chain of causes of a row: what held a request back, what did not help, whom a leader missed, what a thread spins for. */
+/**
+ * Additional reasons for an event: a blocked request, a BeginQuorumEpoch without effect, missing voters, a busy loop,
+ * the origin of an epoch.
+ */
 export const contributingReasons = (trace: Trace, row: number, world: QuorumWorld): CauseLink[] => [
   ...slotReason(trace, row, world),
   ...beginQuorumEpochReason(trace, row),
@@ -44,11 +47,11 @@ export const contributingReasons = (trace: Trace, row: number, world: QuorumWorl
   ...epochReason(trace, row),
 ]
 
-/** A fetch timer ran out, and nothing had shortened it. */
+/** Whether a fetch timer expired that EndQuorumEpoch had not shortened. */
 const isFetchTimeout = (trace: Trace, row: number): boolean =>
   expiredTimerOf(trace, row) === 'fetch timer' && shortenedBy(trace, row) < 0
 
-/** That BeginQuorumEpoch came while a fetch timer ran, and did not help. */
+/** Points out a BeginQuorumEpoch that arrived but did not reset the fetch timer. */
 function beginQuorumEpochReason(trace: Trace, row: number): CauseLink[] {
   const armedBy = isFetchTimeout(trace, row) ? armedByOf(trace, row) : -1
   for (let at = row - 1; armedBy >= 0 && at > armedBy; at--) {
@@ -60,7 +63,7 @@ function beginQuorumEpochReason(trace: Trace, row: number): CauseLink[] {
   return []
 }
 
-/** Whom a leader missed until its check-quorum ran out, and who came. */
+/** Lists which voters did and did not fetch before the check-quorum timer expired. */
 function checkQuorumReasons(trace: Trace, row: number, world: QuorumWorld): CauseLink[] {
   const armedBy = expiredTimerOf(trace, row) === 'check-quorum' ? armedByOf(trace, row) : -1
   if (armedBy < 0) return []
@@ -84,7 +87,7 @@ function checkQuorumReasons(trace: Trace, row: number, world: QuorumWorld): Caus
   ]
 }
 
-/** What became of a voter's Fetches, and by which fault. */
+/** Explains what happened to a voter's Fetches and which fault caused it. */
 function missingVoterReasons(trace: Trace, row: number, { node, heard, lost }: MissingVoter): CauseLink[] {
   const [leader, voter] = [subjectAt(trace, row).name, raftNodeName(trace, node)]
   const last =
@@ -118,13 +121,13 @@ function describeMissingFetch(trace: Trace, row: number, leader: string): string
   }
 }
 
-/** How the epoch came about that a node learns of by an answer. */
+/** Explains the origin of an epoch that a node learned from a response. */
 function epochReason(trace: Trace, row: number): CauseLink[] {
   const came = epochOriginOf(trace, row)
   return came < 0 ? [] : [asReason(trace, came, [sentence(trace, came)], 'setting', 'QuorumState')]
 }
 
-/** What a thread that spins has to send, and what it waits for. */
+/** Explains what a thread in a busy loop has to send and what it is waiting for. */
 function busyLoopReasons(trace: Trace, row: number, { config }: QuorumWorld): CauseLink[] {
   const spin = kindOf(trace, row) === SPIN ? busyLoopOf(trace, row) : undefined
   if (!spin) return []
@@ -154,7 +157,7 @@ function busyLoopReasons(trace: Trace, row: number, { config }: QuorumWorld): Ca
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 
-/** Why no other Fetch went out before the fetch timer ran out: the one in flight held its slot. */
+/** Explains that the in-flight Fetch held the request slot, so no retry was sent before the fetch timer expired. */
 function slotReason(trace: Trace, row: number, { config, behaviour }: QuorumWorld): CauseLink[] {
   if (!isFetchTimeout(trace, row)) return []
   const held = heldSlot(trace, config, row, resetBlockerOf(trace, row))
@@ -182,10 +185,10 @@ function slotReason(trace: Trace, row: number, { config, behaviour }: QuorumWorl
   ]
 }
 
-/** Who says so: neither Kafka nor the scenario. */
+/** The source shown for conclusions that come from neither Kafka nor the scenario. */
 const ANALYSIS_SOURCE = 'judged from the run: who led, ran and could be reached'
 
-/** That an election was needless, or what it was to repair: at the row that set it off and at the one that began it. */
+/** Explains whether an election was necessary. Applies to the row of its trigger and the row of its start. */
 export function electionNecessityReason(trace: Trace, row: number, world: QuorumWorld): CauseLink[] {
   const election = electionsOf(trace, world).find((each) => each.row === row || each.trigger.row === row)
   const { old, need } = election ?? {}

@@ -1,4 +1,4 @@
-// Which timer decided when something happened to a raft node: the last one that ended on the way to it, from message to message.
+// Finds the timer that decided when an event happened: the last one that expired in its chain of causes.
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
@@ -25,7 +25,7 @@ import { epochOriginOf } from './epochOrigin.ts'
 import { expiredTimerOf, nodeOf, raftNodeName, type StateTimer, shortenedBy } from './events.ts'
 import { sentRowOf } from './messageSentences.ts'
 
-/** Who decided, by the rule that says so. `lead`: in place of the usual words for that owner. */
+/** What decided an event, and by which rule. `lead` overrides the default text for `owner`. */
 export type TimerDecision = {
   readonly owner: DecidedBy
   readonly rule: Rule
@@ -35,7 +35,6 @@ export type TimerDecision = {
 
 const ruleByNumber = (number: number): Rule => rules[number] as Rule
 
-/** Who decided over a row of a quorum's run. */
 export function decidedBy(trace: Trace, row: number, world: QuorumWorld | undefined): TimerDecision {
   const own = directDecision(trace, row) ?? timerDecision(trace, row, world)
   if (own) return own
@@ -49,26 +48,32 @@ export function decidedBy(trace: Trace, row: number, world: QuorumWorld | undefi
   return { owner: by.owner, rule: by }
 }
 
-/** What came before a row: of a state that an answer's epoch brought about, how its sender came to that. */
+/**
+ * The cause of an event. If a response raised the node's epoch, this is the event at which the sender entered that
+ * epoch.
+ */
 function precedingCause(trace: Trace, row: number, world: QuorumWorld | undefined): number {
   const origin = epochOriginOf(trace, row)
   return origin >= 0 ? origin : nextCause(trace, row, world)
 }
 
-/** The rule that a row tells. What EndQuorumEpoch set runs out by that rule, and not by that of a timer that was full. */
+/**
+ * The rule to show for an event. A fetch timer that EndQuorumEpoch shortened gets that rule instead of the normal
+ * timeout rule.
+ */
 export const displayedRule = (trace: Trace, row: number): Rule =>
   kindOf(trace, row) === kind.ROLE && shortenedBy(trace, row) >= 0
     ? ruleByNumber(rule.FETCH_TIMER_SHORTENED)
     : ruleOf(trace, row)
 
-/** What comes of a fault, or of what was asked of a node, with no timer between. */
+/** For an event that follows from an injected fault or action with no timer in between. */
 const faultDecision = (trace: Trace, row: number): TimerDecision => ({
   owner: 'world',
   rule: ruleOf(trace, row),
   lead: 'What you did decides: no timeout ran out for this',
 })
 
-/** Who decides over a row that follows from nothing else. */
+/** For an event that needs no search of its causes: a lost message, or a rule that names a setting. */
 function directDecision(trace: Trace, row: number): TimerDecision | undefined {
   const what = kindOf(trace, row)
   const by = ruleOf(trace, row)
@@ -79,7 +84,7 @@ function directDecision(trace: Trace, row: number): TimerDecision | undefined {
     : { owner: by.owner, rule: by }
 }
 
-/** The timer that ended with a row; undefined: none did. */
+/** For an event that a timer triggered directly. Returns undefined for other events. */
 function timerDecision(trace: Trace, row: number, world: QuorumWorld | undefined): TimerDecision | undefined {
   const by = ruleOf(trace, row)
   switch (kindOf(trace, row)) {
@@ -143,7 +148,7 @@ function busyLoopDecision(trace: Trace, row: number): TimerDecision {
   return { owner: 'setting', rule: busyLoopRules[why] }
 }
 
-/** EndQuorumEpoch sets the fetch timer by the place among the successors (endEpochElectionBackoff). */
+/** EndQuorumEpoch sets the fetch timer by the node's position in the successor list (endEpochElectionBackoff). */
 function endQuorumEpochDecision(trace: Trace, node: number, end: number, world: QuorumWorld): TimerDecision {
   const sent = sentRowOf(trace, end)
   const successors = sent < 0 ? [] : restFieldsOf(trace, sent)
@@ -168,7 +173,10 @@ function endQuorumEpochDecision(trace: Trace, node: number, end: number, world: 
   }
 }
 
-/** How long a successor waits, in ms: the first not at all, each later one twice as long, to the maximum. */
+/**
+ * In ms. The first successor does not wait. After the second, the backoff doubles with each position, up to the
+ * maximum.
+ */
 function successorBackoff(place: number, count: number, { config }: QuorumWorld): number {
   if (place === 0) return 0
   let wait = Math.floor(config.electionBackoffMax / powerOfTwo(count - 1))
@@ -182,7 +190,7 @@ function powerOfTwo(exponent: number): number {
   return power
 }
 
-/** Whose timer it was that ended, where a row only follows from it. */
+/** Describes the expired timer that indirectly caused an event. */
 function describeExpiry(trace: Trace, row: number): RichTextParts {
   return [
     `${subjectAt(trace, row).name}'s ${expiryText(trace, row)} at `,

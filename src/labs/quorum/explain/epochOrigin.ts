@@ -1,4 +1,5 @@
-// Where an epoch came from that a raft node learned of by an answer to its own request: who sent that had stood for it, or heard of it.
+// Finds the origin of an epoch that a node learned from a response. The sender either was a candidate in that epoch or
+// learned it from another node.
 
 import { causeOf, fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
@@ -6,7 +7,7 @@ import { quorumHistory, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
 import { isReceivedMessage, nodeOf } from './events.ts'
 
-/** A message by which a node came to a higher epoch, -1: it did not, or by no message. `row`: at which its state was replaced. */
+/** The row of the message that raised a node's epoch at the ROLE event `row`, or -1 if no message did. */
 export function epochRaisedBy(trace: Trace, row: number): number {
   const cause = kindOf(trace, row) === kind.ROLE ? causeOf(trace, row) : -1
   if (cause < 0 || !isReceivedMessage(trace, cause)) return -1
@@ -14,7 +15,7 @@ export function epochRaisedBy(trace: Trace, row: number): number {
   return before !== undefined && before.epoch < fieldOf(trace, row, 2) ? cause : -1
 }
 
-/** The row at which the sender of such an answer came to its epoch, -1: no answer raised it. */
+/** The row at which the sender of the response entered the epoch, or -1 if no response raised the epoch. */
 export function epochOriginOf(trace: Trace, row: number): number {
   const cause = epochRaisedBy(trace, row)
   if (cause < 0 || !wordAt(trace, cause, 0).endsWith(' answer')) return -1

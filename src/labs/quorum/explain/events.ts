@@ -1,4 +1,4 @@
-// What a row of a quorum's run is about.
+// Basic queries about the events of a quorum run.
 
 import { rules } from '../../../core/trace/rules.ts'
 import {
@@ -15,14 +15,13 @@ import { subjectAt, wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 
-/** The number of the node that a row is about. */
+/** The id of the node that an event belongs to. */
 export const nodeOf = (trace: Trace, row: number): number => subjectAt(trace, row).node as number
 
-/** A row that tells of a message that came. */
 export const isReceivedMessage = (trace: Trace, row: number): boolean =>
   row >= 0 && (kindOf(trace, row) === kind.ARRIVED || kindOf(trace, row) === kind.HANDLED)
 
-/** A timer of a raft node that makes it change its state. */
+/** A timer whose expiry causes a state transition. */
 export type StateTimer = 'fetch timer' | 'election timer' | 'backoff' | 'check-quorum'
 
 const timerByKind = new Map<number, StateTimer>([
@@ -40,7 +39,10 @@ const timerByRule: readonly (readonly [rule: number, timer: StateTimer])[] = [
   [rule.CHECK_QUORUM_EXPIRED, 'check-quorum'],
 ]
 
-/** The timer that ran out and made a node change its state, undefined: none did. One that is over in the step that sets it has no row of its own. */
+/**
+ * The timer that caused a transition, if any. A timer that expires in the step that sets it has no row, so the rule
+ * identifies it.
+ */
 export function expiredTimerOf(trace: Trace, role: number): StateTimer | undefined {
   const armedBy = armedByOf(trace, role)
   const armer = armedBy < 0 ? undefined : timerByKind.get(kindOf(trace, armedBy))
@@ -50,12 +52,12 @@ export function expiredTimerOf(trace: Trace, role: number): StateTimer | undefin
 const isEndQuorumEpoch = (trace: Trace, row: number): boolean =>
   isReceivedMessage(trace, row) && wordAt(trace, row, 0) === 'EndQuorumEpoch'
 
-/** A fetch timer that EndQuorumEpoch set. */
+/** Whether EndQuorumEpoch set this fetch timer. */
 export const isShortened = (trace: Trace, timer: number): boolean => isEndQuorumEpoch(trace, causeOf(trace, timer))
 
 /**
- * The EndQuorumEpoch that had set the fetch timer by which a node changed its state, -1: none had. One that is over in the very step in
- * which it is set has no row of its own: it is armed by the message.
+ * The row of the EndQuorumEpoch that set the expired fetch timer, or -1. A timer that expires in the step that sets it
+ * has no row, so `armedBy` points to the message.
  */
 export function shortenedBy(trace: Trace, fired: number): number {
   const timer = armedByOf(trace, fired)
@@ -68,10 +70,9 @@ export function shortenedBy(trace: Trace, fired: number): number {
   return -1
 }
 
-/** A message was lost with all others on its way. */
 export const isLostOnCutLink = (trace: Trace, missed: number): boolean =>
   ruleOf(trace, missed) === rules[rule.LOST_BY_CUT]
 
-/** A raft node by its number. It has one only, whatever is asked about it: nothing of the run has to be read for it. */
+/** The name of a node by its id. It never changes, so no events need to be read. */
 export const raftNodeName = ({ subjects }: Trace, node: number): string =>
   subjects.find((subject) => subject.node === node)?.name ?? `node ${node}`

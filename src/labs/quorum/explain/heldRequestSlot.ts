@@ -1,4 +1,4 @@
-// The one request that a raft node has in flight to another, and what that kept it from: as long as a Fetch holds the slot, no other goes out.
+// A Raft node has at most one in-flight request per destination. While a Fetch holds that slot, no other Fetch is sent.
 
 import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
@@ -6,12 +6,13 @@ import type { QuorumConfig } from '../scenario/world.ts'
 import { MISSED, SENT } from '../trace/events.ts'
 import { isLostOnCutLink } from './events.ts'
 
-/** `row`: at which the Fetch set out, -1: before the run. `until`: when its request timeout is over. */
+/** `row` is the SENT event of the Fetch, or -1 if it was sent before the run. `until` is when the request times out. */
 export type HeldSlot = { readonly row: number; readonly until: number }
 
 /**
- * The slot that kept a follower from asking again after a Fetch or its answer was lost alone, until its fetch timer ran out; undefined:
- * it asked again, or something else was in the way (RequestManager.isReady). `fired`: the row at which the timer ran out.
+ * The slot that kept a follower from retrying after a single lost Fetch or response (RequestManager.isReady). Returns
+ * undefined if the follower retried or the timeout had another cause. `fired` is the row at which the fetch timer
+ * expired.
  */
 export function heldSlot(
   trace: Trace,

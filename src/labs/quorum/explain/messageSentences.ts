@@ -1,4 +1,4 @@
-// What happens to the messages of a quorum, one sentence a row. What a message brings about stands in the rows after it.
+// One sentence for each message event. The effects of a message are separate events.
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../core/text/grammar.ts'
@@ -24,7 +24,7 @@ import { rejectionReason } from './votes.ts'
 const isResponse = (message: Word): boolean => message.endsWith(' answer')
 const requestOf = (message: Word): string => message.replace(/ answer$/, '')
 
-/** The row that sent the message of a row, -1: it was on its way when the run began. */
+/** The SENT row of an event's message, or -1 if it was sent before the run. */
 export function sentRowOf(trace: Trace, row: number): number {
   const cause = causeOf(trace, row)
   if (cause < 0) return -1
@@ -32,17 +32,16 @@ export function sentRowOf(trace: Trace, row: number): number {
   return kindOf(trace, cause) === kind.ARRIVED ? sentRowOf(trace, cause) : -1
 }
 
-/** The error of an answer by the row that sent it, undefined where it has none. */
+/** The error of the response at a SENT row, or undefined on success. */
 export function errorOf(trace: Trace, sent: number): Word | undefined {
   const error = sent < 0 ? NONE : fieldOf(trace, sent, 4)
   const word = error === NONE ? undefined : words[error]
   return word === 'NONE' ? undefined : word
 }
 
-/** `n1's Fetch answer 3`, `n2's Fetch 4`; of a message between the subject of the row and another node. */
+/** Examples: `n1's Fetch answer 3`, `n2's Fetch 4`. */
 const formatMessage = (sender: string, message: Word, nth: number): string => `${sender}'s ${message} ${nth}`
 
-/** A message leaves. */
 export function describeSent(trace: Trace, row: number): string {
   const message = wordAt(trace, row, 0)
   const from = subjectAt(trace, row).name
@@ -55,7 +54,6 @@ export function describeSent(trace: Trace, row: number): string {
   return `${from} sends ${to} ${message} ${fieldOf(trace, row, 2)}${requestDetails(trace, row, message)}${when}.`
 }
 
-/** What a request says. */
 function requestDetails(trace: Trace, row: number, message: Word): string {
   const epoch = `epoch ${fieldOf(trace, row, 3)}`
   const [first, second] = restFieldsOf(trace, row)
@@ -76,7 +74,6 @@ function requestDetails(trace: Trace, row: number, message: Word): string {
   }
 }
 
-/** What an answer says. */
 function responseDetails(trace: Trace, row: number, message: Word): string {
   const error = errorOf(trace, row)
   const [first = NONE, second = NONE] = restFieldsOf(trace, row)
@@ -100,7 +97,7 @@ const leaderDetails = (trace: Trace, leader: number, epoch: number): string =>
       : `; epoch ${epoch}, leader unknown`
     : `; ${raftNodeName(trace, leader)} leads epoch ${epoch}`
 
-/** An idle log has nothing to give; one that parts from the follower's says where. */
+/** A Fetch response has no records if the log is idle or the logs diverge. */
 function emptyFetchDetails(trace: Trace, row: number): string {
   const [, , , epoch, end] = restFieldsOf(trace, row)
   return epoch === undefined || epoch === NONE
@@ -108,7 +105,7 @@ function emptyFetchDetails(trace: Trace, row: number): string {
     : `: its log parts from here on, epoch ${epoch} ends at offset ${end}`
 }
 
-/** A message is in the inbox, or taken out of it. */
+/** Describes an ARRIVED or HANDLED event. */
 export function describeArrived(trace: Trace, row: number): string {
   const to = subjectAt(trace, row).name
   const what = formatMessage(raftNodeName(trace, fieldOf(trace, row, 1)), wordAt(trace, row, 0), fieldOf(trace, row, 2))
@@ -116,7 +113,7 @@ export function describeArrived(trace: Trace, row: number): string {
   return `${gets}${effectNote(trace, row)}.`
 }
 
-/** What it means where that is easily missed. */
+/** A note on the effect of a message, if it is not obvious. */
 function effectNote(trace: Trace, row: number): string {
   const message = wordAt(trace, row, 0)
   const sentRow = sentRowOf(trace, row)
@@ -130,7 +127,7 @@ function effectNote(trace: Trace, row: number): string {
   return ''
 }
 
-/** A message made its receiver change its state. */
+/** Whether a message caused a state transition in its receiver. */
 function changesRole(trace: Trace, row: number): boolean {
   const at = timeOfRow(trace, row)
   for (let r = row + 1; r < trace.rows && timeOfRow(trace, r) === at; r++)
@@ -138,7 +135,7 @@ function changesRole(trace: Trace, row: number): boolean {
   return false
 }
 
-/** A message is lost on its way, or where it arrives. */
+/** Describes a message that was lost in transit or at its destination. */
 export function describeLost(trace: Trace, row: number): string {
   const what = formatMessage(subjectAt(trace, row).name, wordAt(trace, row, 0), fieldOf(trace, row, 2))
   const to = raftNodeName(trace, fieldOf(trace, row, 1))
@@ -156,7 +153,6 @@ export const describeIgnored = (trace: Trace, row: number): string => {
 export const describeDisconnected = (trace: Trace, row: number): string =>
   `${subjectAt(trace, row).name} is told BROKER_NOT_AVAILABLE for its ${wordAt(trace, row, 0)} ${fieldOf(trace, row, 2)} to ${raftNodeName(trace, fieldOf(trace, row, 1))}: its slot backs off for controller.quorum.retry.backoff.ms.`
 
-/** A request's slot is free again. */
 export function describeRequestTimeout(trace: Trace, row: number): string {
   const armedBy = armedByOf(trace, row)
   const waited = armedBy < 0 ? '' : ` for ${formatMillis(timeOfRow(trace, row) - timeOfRow(trace, armedBy))}`
@@ -164,14 +160,12 @@ export function describeRequestTimeout(trace: Trace, row: number): string {
   return `${subjectAt(trace, row).name}'s ${what} has gone unanswered${waited} (controller.quorum.request.timeout.ms): the slot is free for another request.`
 }
 
-/** A Fetch is parked at the leader. */
 export function describeWaitingFetch(trace: Trace, row: number): string {
   const until = fieldOf(trace, row, 2)
   const whose = `${raftNodeName(trace, fieldOf(trace, row, 0))}'s Fetch ${fieldOf(trace, row, 1)}`
   return `${subjectAt(trace, row).name} has nothing new for ${whose} and parks it, until ${formatMillis(until)} at the latest (the Fetch's own maximum wait of ${formatMillis(until - timeOfRow(trace, row))}).`
 }
 
-/** A parked Fetch is answered. */
 export function describeCompletedFetch(trace: Trace, row: number): string {
   const whose = `${raftNodeName(trace, fieldOf(trace, row, 0))}'s parked Fetch ${fieldOf(trace, row, 1)}`
   return `${subjectAt(trace, row).name} answers ${whose}${completionReason(trace, row)}.`
@@ -186,7 +180,7 @@ function completionReason(trace: Trace, row: number): string {
   return says === '' ? '' : `: ${says.charAt(0).toLowerCase()}${says.slice(1)}`
 }
 
-/** A BeginQuorumEpoch tick, told with those who were left out as their slots were busy. */
+/** Describes a BeginQuorumEpoch tick, including the voters skipped because their slots were busy. */
 export function describeTick(trace: Trace, row: number): string {
   const leader = subjectAt(trace, row).name
   const next = `the next one is due at ${formatMillis(fieldOf(trace, row, 0))}`
@@ -202,7 +196,7 @@ export function describeTick(trace: Trace, row: number): string {
   return `${leader}'s BeginQuorumEpoch tick, for ${formatList(targets.map((node) => raftNodeName(trace, node)))}${skipped}; ${next}.`
 }
 
-/** Whom the leader sent a BeginQuorumEpoch in the step of a tick, which comes after them. */
+/** The voters that were sent BeginQuorumEpoch in a tick. The SENT rows precede the TICK row. */
 function tickRecipients(trace: Trace, row: number): number[] {
   const found: number[] = []
   for (let r = row - 1; r >= 0 && timeOfRow(trace, r) === timeOfRow(trace, row); r--) {

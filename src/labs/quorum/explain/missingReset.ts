@@ -1,4 +1,4 @@
-// What kept a raft node's timer from being reset until it ran out: what was lost, failed, came too late, or stood still.
+// Finds why a timer was not reset in time: a lost, failed or late message, or a paused or stopped node.
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
@@ -9,27 +9,29 @@ import * as kind from '../trace/events.ts'
 import { isLostOnCutLink, nodeOf, raftNodeName } from './events.ts'
 import { errorOf, sentRowOf } from './messageSentences.ts'
 
-/** The stay that a row ended. */
 export function stateEndedBy(trace: Trace, row: number): StateInterval | undefined {
   const stay = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
   return stay?.endRow === row ? stay : undefined
 }
 
 /**
- * What kept a follower's fetch timer from being reset until it ran out: the last message between it and its leader that was lost, failed, or
- * came too late; -1: nothing of the kind. `fired`: the row at which it ran out.
+ * The last event that prevented the reset of a fetch timer, such as a lost, failed or late message between follower and
+ * leader. Returns -1 if there is none. `fired` is the row at which the timer expired.
  */
 export function resetBlockerOf(trace: Trace, fired: number): number {
   const node = nodeOf(trace, fired)
   const leader = stateEndedBy(trace, fired)?.leader ?? NONE
-  // What happened in the step that armed it, such as the next Fetch, stands before its row.
+  // Compare times, not rows. Events of the step that set the timer, such as the next Fetch, precede the timer's row.
   const from = timeOfRow(trace, armedByOf(trace, fired))
   for (let row = fired - 1; row >= 0 && timeOfRow(trace, row) >= from; row--)
     if (blocksReset(trace, row, node, leader, fired)) return row
   return -1
 }
 
-/** The loss while a fetch timer ran whose request timeout ended before an obstacle that is none itself; -1: there was none. */
+/**
+ * If `obstacle` is not a loss, finds an earlier loss during the same fetch timer whose request timed out before it.
+ * Returns -1 if there is none.
+ */
 export function lostEarlier(trace: Trace, fired: number, obstacle: number): number {
   if (obstacle < 0 || kindOf(trace, obstacle) === kind.MISSED) return -1
   const node = nodeOf(trace, fired)
@@ -75,13 +77,18 @@ const isFetch = (trace: Trace, row: number, to: number): boolean =>
 const isFetchResponse = (trace: Trace, row: number, to: number): boolean =>
   wordAt(trace, row, 0) === 'Fetch answer' && fieldOf(trace, row, 1) === to
 
-/** A message that is still on its way when a timer runs out. One that is lost says so itself. */
+/**
+ * Whether a message is still in transit when the timer expires. A lost message has its own event and does not count.
+ */
 const isLate = (trace: Trace, sent: number, fired: number): boolean => {
   const arrives = fieldOf(trace, sent, 5)
   return Number.isFinite(arrives) && arrives >= timeOfRow(trace, fired)
 }
 
-/** The last message to or from a node that was lost while its timer ran out, or the last node that stopped; -1: none. */
+/**
+ * The last row, while a node's timer ran, at which a message to or from it was lost, or any node stopped or paused.
+ * Returns -1 if there is none.
+ */
 export function lastLoss(trace: Trace, fired: number, armedBy: number): number {
   const own = subjectOf(trace, fired)
   const number = nodeOf(trace, fired)
@@ -94,7 +101,7 @@ export function lastLoss(trace: Trace, fired: number, armedBy: number): number {
   return -1
 }
 
-/** What an obstacle is, in a half-sentence after `n2's fetch timer runs out`; empty: nothing to say. */
+/** A clause that explains why a fetch timer expired. Empty if `row` is -1. */
 export function describeResetBlocker(trace: Trace, row: number): string {
   if (row < 0) return ''
   const what = kindOf(trace, row)

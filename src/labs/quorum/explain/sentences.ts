@@ -1,4 +1,4 @@
-// One clear sentence for each row that only a quorum's run has, in the words of Kafka's raft.
+// One sentence for each kind of quorum event, in KRaft terms.
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../core/trace/eventKinds.ts'
@@ -47,7 +47,7 @@ function formatState(trace: Trace, role: Word, epoch: number, leader: number): s
 const newStateText = (trace: Trace, row: number): string =>
   formatState(trace, wordAt(trace, row, 1), fieldOf(trace, row, 2), fieldOf(trace, row, 3))
 
-/** One state was replaced by another: by a timer that ran out, by a message, by what was done to the node. */
+/** Describes a state transition caused by a timer, a message or an injected action. */
 function describeTransition(trace: Trace, row: number): string {
   const from = wordAt(trace, row, 0)
   if (from === 'ABSENT')
@@ -57,7 +57,7 @@ function describeTransition(trace: Trace, row: number): string {
   return describeMessageTransition(trace, row, from)
 }
 
-/** The timer that ran out and made a node change its state; undefined: none did. */
+/** Returns undefined if no timer caused the transition. */
 function describeExpiredTimer(trace: Trace, row: number): string | undefined {
   const armedBy = armedByOf(trace, row)
   const name = subjectName(trace, row)
@@ -102,7 +102,10 @@ function describeMessageTransition(trace: Trace, row: number, from: Word): strin
   return `${name}: ${from} → ${newStateText(trace, row)}.`
 }
 
-/** What brought a state about: where a vote is stored in the same step as another state, the Vote that brought that one about. */
+/**
+ * If a vote is stored in the same step as another transition, the cause is the Vote that triggered the first
+ * transition.
+ */
 function transitionCause(trace: Trace, row: number): number {
   const cause = causeOf(trace, row)
   const isSecond = ruleOf(trace, row) === rules[VOTE_STORED] && isKind(trace, cause, kind.ROLE)
@@ -115,13 +118,13 @@ function formatRejections(trace: Trace, row: number): string {
   return refusals.length > 0 ? ` (${refusals.join('; ')})` : ''
 }
 
-/** A vote is stored in a state that is replaced by its like, to 3.8 by Voted. */
+/** Storing a vote re-enters the same state in the same epoch. Up to 3.8, it enters Voted. */
 function storesVote(trace: Trace, row: number, from: Word): boolean {
   const to = wordAt(trace, row, 1)
   return to === 'Voted' || (to === from && fieldOf(trace, row, 2) === epochBefore(trace, row))
 }
 
-/** The epoch that a node was in before its state was replaced, undefined: it was in none. */
+/** The node's epoch before a transition, or undefined if this is its first state. */
 function epochBefore(trace: Trace, row: number): number | undefined {
   for (let r = row - 1; r >= 0; r--)
     if (kindOf(trace, r) === kind.ROLE && subjectOf(trace, r) === subjectOf(trace, row)) return fieldOf(trace, r, 2)
@@ -168,7 +171,6 @@ function quorumTimer(trace: Trace, row: number): string {
   return `${why}${subjectName(trace, row)}'s check-quorum timer ${starts ? 'starts anew' : 'starts'}, until ${formatMillis(deadline)}.`
 }
 
-/** What it spins for, and how long. */
 function describeBusyLoop(trace: Trace, row: number): string {
   const found = busyLoopOf(trace, row)
   const name = subjectName(trace, row)
@@ -210,7 +212,7 @@ const faultTexts: { readonly [what in Word]?: readonly [begins: string, ends: st
   'shut down': ['is asked to shut down', ''],
 }
 
-/** A fault of a raft node begins or ends, in one sentence; undefined: it is no raft node. */
+/** Describes the start or end of a fault. */
 function describeNodeFault(trace: Trace, row: number): string {
   const what = wordAt(trace, row, 1)
   const ends = formatFaultEnd(trace, row)
@@ -227,7 +229,7 @@ function formatFaultEnd(trace: Trace, row: number): string {
   return Number.isFinite(until) && until > timeOfRow(trace, row) ? `, until ${formatMillis(until)}` : ''
 }
 
-/** Which links, and whether that is several: `the link from n1 to n2`, `both links between n1 and n2`, `all links to n1`. */
+/** The text for the affected links, and whether it is plural: `The link from n1 to n2`, `All links to n1`. */
 function describeLinks(
   name: string,
   peer: string | undefined,
@@ -240,7 +242,7 @@ function describeLinks(
   return [way === 'out' ? `All links from ${name}` : `All links to ${name}`, true]
 }
 
-/** A fault that hits links, or a message on them, begins or ends. */
+/** Describes the start or end of a fault on links or on a single message. */
 function describeLinkFault(
   trace: Trace,
   row: number,
@@ -294,5 +296,5 @@ const describers = new Map<number, EventDescriber>([
   [kind.HAPPENED, describeNodeEvent],
 ])
 
-/** What happened, in one sentence without its instant. */
+/** Describes an event in one sentence, without its time. */
 export const sentence = (trace: Trace, row: number): string => describers.get(kindOf(trace, row))?.(trace, row) ?? ''

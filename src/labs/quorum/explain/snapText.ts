@@ -1,4 +1,4 @@
-// The events of a quorum's run that one would put the edge of a fault to, in a word.
+// Short labels for the events that the start or end of a fault can snap to.
 
 import { kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'

@@ -1,5 +1,4 @@
-// Which timers of a quorum are armed at an instant, and in which state each node is then. A run is read once; the cursor then asks as
-// often as it moves.
+// The running timers and the node states at an instant. The trace is indexed once, since every cursor move queries it.
 
 import { countUpTo } from '../../../core/binarySearch.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
@@ -11,10 +10,13 @@ import { outageAt, quorumHistory } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
 import { raftNodeName } from './events.ts'
 
-/** A timer of the run: armed by a row, until it fired, was set anew, or lost its reason. */
+/** A timer runs from the row that set it until it expires, is reset or is canceled. */
 type Timer = Pick<ArmedTimer, 'row' | 'armedAt' | 'deadline'> & { readonly until: number }
 
-/** The timers that are armed at an instant, the first to fire first. `requestTimeout`: Q of the run's nodes, always the same for one run. */
+/**
+ * The timers running at an instant, earliest deadline first. `requestTimeout` must be the same in all calls for a
+ * trace.
+ */
 export function quorumTimersAt(trace: Trace, at: number, requestTimeout: number): ArmedTimer[] {
   const pass = indexCache.get(trace) ?? new TimerIndex(trace, requestTimeout)
   indexCache.set(trace, pass)
@@ -37,7 +39,7 @@ const indexCache = new WeakMap<Trace, TimerIndex>()
 
 type MutableTimer = { -readonly [key in keyof Timer]: Timer[key] }
 
-/** What a timer is of, as a number: its sort, whose it is, and who else it is about. */
+/** The timer types. A key combines the type, the node and its peer. */
 const FETCH = 0
 const ELECTION = 1
 const BACKOFF = 2
@@ -47,16 +49,16 @@ const REQUEST = 5
 const PARKED = 6
 const TIMER_TYPE_COUNT = 7
 
-/** A number for all timers of one sort, of which only the last runs; `other`: a node's number, 0 where it is about nobody else. */
+/** Only the latest timer with a given key runs. `other` is the peer's node id, or 0 if there is no peer. */
 const keyOf = (sort: number, subject: number, other = 0): number =>
   (subject * TIMER_TYPE_COUNT + sort) * 0x10000 + other
 
-/** A run is read as far as it was asked for: nobody waits for the end of a long one to hear of its beginning. */
+/** Reads the trace lazily, so that a query near the start of a long run is fast. */
 class TimerIndex {
   private next = 0
-  /** Of each key, by the rows that armed them. */
+  /** The timers of each key, in row order. */
   private readonly timers = new Map<number, MutableTimer[]>()
-  /** The keys of each subject that go with its state; and all of its keys. */
+  /** The timer keys of each subject. */
   private readonly keys = new Map<number, number[]>()
 
   constructor(
@@ -64,13 +66,13 @@ class TimerIndex {
     private readonly requestTimeout: number,
   ) {}
 
-  /** Reads on to the last row of an instant. */
+  /** Indexes all rows up to and including `at`. */
   readUpTo(at: number): void {
     const { trace } = this
     for (; this.next < trace.rows && timeOfRow(trace, this.next) <= at; this.next++) this.row(this.next)
   }
 
-  /** Those armed at an instant; what fired at it is seen at it. */
+  /** Includes timers that expire exactly at `at`. */
   armedAt(at: number): Timer[] {
     const armed: Timer[] = []
     for (const timers of this.timers.values()) {
@@ -121,8 +123,8 @@ class TimerIndex {
         this.end(keyOf(REQUEST, node, fieldOf(trace, row, 1)), row)
         break
       case kind.ROLE:
-        // What starts with the new state comes after its row. A vote stored in a state of its like lets requests go on; a parked Fetch
-        // goes with no state.
+        // The timers of the new state follow in later rows. Re-entering the same state to store a vote keeps requests
+        // in flight. Waiting Fetches do not depend on the state.
         this.endUpTo(fieldOf(trace, row, 0) === fieldOf(trace, row, 1) ? TICK : REQUEST, row, node)
         break
       case kind.HAPPENED:
@@ -131,7 +133,7 @@ class TimerIndex {
     }
   }
 
-  /** A timer under a key, in place of an older one. */
+  /** Starts a timer and ends the previous one with the same key. */
   private arm(key: number, row: number, deadline: number): void {
     this.end(key, row)
     if (!Number.isFinite(deadline)) return
@@ -159,7 +161,7 @@ class TimerIndex {
     if (timer?.until === Number.POSITIVE_INFINITY) timer.until = timeOfRow(this.trace, row)
   }
 
-  /** All timers of a node end, up to a sort. */
+  /** Ends all timers of a node whose type is <= `sort`. */
   private endUpTo(sort: number, row: number, subject: number): void {
     for (const key of this.keys.get(subject) ?? [])
       if (Math.floor(key / 0x10000) % TIMER_TYPE_COUNT <= sort) this.end(key, row)
@@ -168,7 +170,7 @@ class TimerIndex {
 
 const isResponse = (trace: Trace, row: number): boolean => wordAt(trace, row, 0).endsWith(' answer')
 
-/** Whose and what a timer is, by the row that armed it. */
+/** The display name of the timer set at a row. */
 function nameOf(trace: Trace, row: number): string {
   const { name } = subjectAt(trace, row)
   switch (kindOf(trace, row)) {
@@ -189,7 +191,10 @@ function nameOf(trace: Trace, row: number): string {
   }
 }
 
-/** A node as it is at an instant. `role`: ABSENT where it does not run. `left`: on its fetch timer, undefined: none runs. */
+/**
+ * A node's state at an instant. `role` is ABSENT if it is not running. `left` is the time left on its fetch timer, or
+ * undefined if it has none.
+ */
 export type NodeState = {
   readonly node: number
   readonly name: string
@@ -200,11 +205,10 @@ export type NodeState = {
   readonly highWatermark: number | undefined
   readonly left: number | undefined
   readonly paused: boolean
-  /** The row that its state began with, -1: it has none. */
+  /** The row at which the state began, or -1. */
   readonly row: number
 }
 
-/** In which state every node is at an instant. */
 export function nodeStatesAt(trace: Trace, at: number): NodeState[] {
   const run = quorumHistory(trace)
   return trace.subjects.flatMap(({ kind: what, node, name }, subject) => {
@@ -232,7 +236,7 @@ export function nodeStatesAt(trace: Trace, at: number): NodeState[] {
 
 const columns = new WeakMap<Trace, ReadonlyMap<number, readonly number[]>>()
 
-/** The first field of the last row of a kind about a subject up to an instant, undefined: there is none. */
+/** The first field of a subject's last event of a kind, at or before `at`. Undefined if there is none. */
 function lastField(trace: Trace, subject: number, what: number, at: number): number | undefined {
   const rows = columnsOf(trace).get(columnOf(what, subject)) ?? []
   const row = rows[countUpTo(rows, at, (each) => timeOfRow(trace, each)) - 1]

@@ -1,8 +1,8 @@
-// What the list of a quorum's events can be limited to.
+// The filters of the event list.
 
 import * as kind from '../trace/events.ts'
 
-/** `events` leaves waits and draws out, which are most of a run and tell little. */
+/** `events` omits waits and random draws, which are frequent and rarely useful. */
 export const topics = [
   'events',
   'faults',

@@ -1,4 +1,4 @@
-// Why a raft node did not give its vote (canGrantVote of each state).
+// Explains why a node rejected a vote (canGrantVote of each state).
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
@@ -8,14 +8,14 @@ import { quorumHistory, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
 import { nodeOf, raftNodeName } from './events.ts'
 
-/** A vote or a pre-vote was refused by this answer, by the row that sent it. */
+/** Whether a SENT row is a response that rejects a vote or pre-vote. */
 const isRejection = (trace: Trace, sent: number): boolean =>
   sent >= 0 &&
   kindOf(trace, sent) === kind.SENT &&
   (wordAt(trace, sent, 0) === 'Vote answer' || wordAt(trace, sent, 0) === 'PreVote answer') &&
   restFieldsOf(trace, sent)[1] !== 1
 
-/** Why, in a sentence's end after `n2 rejects it: `. Told from what the voter was as it answered. */
+/** The reason as a clause, derived from the voter's state when it responded. */
 export function rejectionReason(trace: Trace, sent: number): string {
   const run = quorumHistory(trace)
   const node = nodeOf(trace, sent)
@@ -48,11 +48,11 @@ export function rejectionReason(trace: Trace, sent: number): string {
 
 const longerLog = 'its own log reaches further'
 
-/** A follower in whose state the run begins has fetched before. */
+/** A node that starts the run as a follower counts as having fetched. */
 const hasFetched = (trace: Trace, sent: number, began: number): boolean =>
   timeOfRow(trace, began) === 0 && subjectOf(trace, began) === subjectOf(trace, sent)
 
-/** Whom a node gave its vote in the epoch of its answer, undefined: nobody. */
+/** The candidate that the node voted for in the epoch of this response, if any. */
 function votedFor(trace: Trace, sent: number): number | undefined {
   for (let row = sent - 1; row >= 0; row--) {
     if (kindOf(trace, row) !== kind.SENT || subjectOf(trace, row) !== subjectOf(trace, sent)) continue
@@ -62,7 +62,10 @@ function votedFor(trace: Trace, sent: number): number | undefined {
   return undefined
 }
 
-/** Who refused a node its pre-vote, and why: `n1 leads epoch 1, and n2 hears n1`. `left`: the row at which it gave up; empty: nobody did. */
+/**
+ * The rejections of a node's pre-vote, such as `n1: it leads epoch 1`. `left` is the row at which the node left
+ * Prospective.
+ */
 export function preVoteRejections(trace: Trace, left: number): string[] {
   const stay = stateBefore(quorumHistory(trace), nodeOf(trace, left), left)
   const said: string[] = []

@@ -1,24 +1,24 @@
-// What a node sends: arrows to the lanes of the others, those of one receiver and sort a track. The traffic of fetching is by far the most, and
-// the rest must not drown in it, least of all what was lost.
+// Draws a node's messages as arrows, with one track per receiver and category. Fetch traffic has its own track so that
+// it does not hide other messages, especially lost ones.
 
 import { type Labels, NumberedLabel, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Tone } from '../../../core/lanes/lane.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 
-/** A message as its SENT row tells it. */
+/** The fields of a SENT row. */
 export type SentMessage = {
   readonly message: string
   readonly epoch: number
   readonly error: string
-  /** What an answer says: how many records a Fetch is answered with, 1 for a vote that is granted. NONE of others. */
+  /** The record count of a Fetch response, or 1 for a granted vote. NONE for other kinds of messages. */
   readonly says: number
 }
 
-/** An arrow that was drawn, to be changed by what becomes of it. */
+/** A reference to an arrow, so that later events can update it. */
 export type Arrow = { readonly track: TrackColumns; readonly mark: number }
 
-/** What keeps apart in tracks what drowns the rest, and what must not drown. */
+/** The arrow categories. Each has its own track. */
 const FETCHING = 0
 const OTHER = 1
 const LOST = 2
@@ -39,7 +39,7 @@ const isFetching = (message: string): boolean => message === 'Fetch' || message 
 
 const isVoteResponse = (message: string): boolean => message === 'Vote answer' || message === 'PreVote answer'
 
-/** Whether a message says something of its own in the second value after the declared ones. */
+/** Whether the second extra field of the SENT row holds a record count or a vote result. */
 export const hasResultField = (message: string): boolean => message === 'Fetch answer' || isVoteResponse(message)
 
 const messagesWithEpoch = ['Vote', 'PreVote', 'BeginQuorumEpoch', 'EndQuorumEpoch']
@@ -48,7 +48,7 @@ export const isBeginQuorumEpoch = (message: string): boolean => message === 'Beg
 
 const joinedLabels = new Map<string, Map<string, string>>()
 
-/** `Vote answer · granted`: two texts as one, which is made once. */
+/** Joins two labels and caches the result: `Vote answer · granted`. */
 function joinLabels(first: string, second: string): string {
   const known = joinedLabels.get(first) ?? new Map<string, string>()
   joinedLabels.set(first, known)
@@ -57,7 +57,7 @@ function joinLabels(first: string, second: string): string {
   return text
 }
 
-/** An arrow's words: of a request its epoch where that is its point, of an answer what it says. */
+/** The label of a request includes its epoch if that matters. The label of a response includes its result. */
 class ArrowLabels {
   private readonly epochs: ReadonlyMap<string, NumberedLabel>
   private readonly records: NumberedLabel
@@ -82,17 +82,17 @@ class ArrowLabels {
     return epoch === NONE ? message : (this.epochs.get(message)?.of(epoch) ?? message)
   }
 
-  /** Of a BeginQuorumEpoch that changes what its receiver knows. */
+  /** The label of a BeginQuorumEpoch that changes its receiver's state. */
   beginQuorumEpoch(epoch: number): string | number {
     return this.epochs.get('BeginQuorumEpoch')?.of(epoch) ?? ''
   }
 }
 
-/** The arrows of one node. An arrow has a number among those to one lane, as no object is made for each. */
+/** The arrows of one node. To avoid allocations, an arrow is identified by its receiver's lane and a number. */
 export class ArrowColumns {
-  /** In the order in which they were begun. */
+  /** In order of creation. */
   readonly all: TrackColumns[] = []
-  /** By the lane of the receiver, and by sort. */
+  /** Indexed by the receiver's lane and the category. */
   private readonly tracks: (TrackColumns | undefined)[] = []
 
   private readonly arrowLabels: ArrowLabels
@@ -102,9 +102,9 @@ export class ArrowColumns {
   }
 
   /**
-   * A SENT row; gives the arrow's number.
-   * @param other the lane of its receiver
-   * @param to when it arrives, or would have
+   * Adds the arrow for a SENT row and returns its number.
+   * @param other the receiver's lane
+   * @param to when the message arrives, or would have arrived
    */
   add(at: number, row: number, other: number, sent: SentMessage, to: number, isLost: boolean): number {
     const sort = isLost ? LOST : isFetching(sent.message) ? FETCHING : OTHER
@@ -116,12 +116,12 @@ export class ArrowColumns {
     return mark * CATEGORY_COUNT + sort
   }
 
-  /** An arrow to a lane, by its number. */
+  /** Looks up an arrow by its receiver's lane and its number. */
   arrow(other: number, number: number): Arrow {
     return { track: this.track(other, number % CATEGORY_COUNT), mark: Math.floor(number / CATEGORY_COUNT) }
   }
 
-  /** A BeginQuorumEpoch told its receiver of the epoch after all. */
+  /** Restores the label of a BeginQuorumEpoch that did change its receiver's state. */
   markEpochAccepted({ track, mark }: Arrow, epoch: number): void {
     track.setToneAndLabel(mark, 'plain', this.arrowLabels.beginQuorumEpoch(epoch))
   }
@@ -136,18 +136,18 @@ export class ArrowColumns {
   }
 }
 
-/** Nobody took it: nobody ran where it arrived, or its asker has begun anew. */
+/** The receiver was not running, or has restarted since it sent the request. */
 export function markUndelivered({ track, mark }: Arrow, message: string): void {
   track.markLost(mark, 'there')
   track.setToneAndLabel(mark, 'plain', joinLabels(message, 'missed'))
 }
 
-/** Its answer was dropped: nothing waited for it any more. */
+/** The receiver no longer expected this response. */
 export function markIgnored({ track, mark }: Arrow, message: string): void {
   track.setToneAndLabel(mark, 'plain', joinLabels(message, 'ignored'))
 }
 
-/** A BeginQuorumEpoch that came to nothing: a follower that follows already takes it so. */
+/** BeginQuorumEpoch has no effect on a node that already follows the leader. */
 export function markNoEffect({ track, mark }: Arrow): void {
   track.setToneAndLabel(mark, 'plain', 'BeginQuorumEpoch · resets nothing')
 }

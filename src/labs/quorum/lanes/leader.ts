@@ -1,18 +1,20 @@
-// Who leads: above, the working leader of the highest epoch, or that there is none; under it, those that lead beside it, and those that take
-// themselves for the leader while they can lead nobody.
+// The leader lane. The top track shows the working leader of the highest epoch, or that there is none. The lower tracks
+// show concurrent leaders and unavailable leaders.
 
 import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane, Tone } from '../../../core/lanes/lane.ts'
 import { formatDuration } from '../../../core/text/duration.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
-/** No node. */
 const NO_NODE = -1
 
-/** An election that nothing called for: no leader had failed. What calls for one is for others to judge. */
+/** An election although no leader had failed. results/elections.ts classifies elections. */
 export type UnnecessaryElection = { readonly from: number; readonly to: number; readonly row: number }
 
-/** A stretch in which a leader could lead nobody, and why: it was paused, cut off. `row`: what began it, -1: the run. */
+/**
+ * An interval in which a leader could not work, for example because it was paused or cut off. `row` is the event that
+ * began it, or -1 for the start of the run.
+ */
 export type UnavailableLeaderSpan = {
   readonly node: number
   readonly from: number
@@ -21,13 +23,13 @@ export type UnavailableLeaderSpan = {
   readonly why: string
 }
 
-/** What of a run is a judgement and not an event. */
+/** Conclusions about a run that are not events in its trace. */
 export type RunAnalysis = {
   readonly needless: readonly UnnecessaryElection[]
   readonly inNameOnly: readonly UnavailableLeaderSpan[]
 }
 
-/** A run was stopped by a limit: what was asked for to `to` is not seen. */
+/** A limit stopped the run before its planned end, `to`. */
 export type LimitStop = { readonly to: number; readonly limit: string; readonly row: number }
 
 type Leadership = {
@@ -36,10 +38,9 @@ type Leadership = {
   readonly epoch: number
   readonly row: number
   readonly from: number
-  /** Why it leads in name only, undefined: it leads. */
+  /** Why the leader is unavailable, or undefined if it is working. */
   readonly why?: string
 }
-/** A stretch of it, with what ended it. */
 type LeadershipInterval = Leadership & { readonly to: number; readonly endRow: number }
 type OpenSpan = Pick<Leadership, 'node' | 'epoch' | 'why'> & { readonly mark: number }
 
@@ -52,24 +53,22 @@ export class LeaderLane {
   private readonly leaderships: LeadershipInterval[] = []
   private readonly terms = new Set<string>()
   private without = 0
-  /** In the gap under way somebody led in name. */
+  /** Whether the current interval without a working leader has had an unavailable leader. */
   private hadUnavailableLeader = false
 
-  /** A node is leader of an epoch from that row on. */
   startLeadership(at: number, row: number, node: number, name: string, epoch: number): void {
     this.endLeadership(at, row, node)
     this.terms.add(`${name} ${epoch}`)
     this.leading.set(node, { node, name, epoch, row, from: at })
   }
 
-  /** A node leads no more. */
   endLeadership(at: number, row: number, node: number): void {
     const reign = this.leading.get(node)
     if (reign) this.leaderships.push({ ...reign, to: at, endRow: row })
     this.leading.delete(node)
   }
 
-  /** `stop`: where and how the run was stopped before its end. */
+  /** `stop` is set if a limit ended the run early. */
   finish(until: number, { needless, inNameOnly }: RunAnalysis, stop?: LimitStop): Lane {
     for (const node of [...this.leading.keys()]) this.endLeadership(until, -1, node)
     this.showAll(splitLeaderships(this.leaderships, inNameOnly))
@@ -87,7 +86,7 @@ export class LeaderLane {
     }
   }
 
-  /** All turns that last, in the order in which they begin and end. */
+  /** Adds spans for all non-empty intervals, in time order. */
   private showAll(all: readonly LeadershipInterval[]): void {
     const turns = all.filter(({ from, to }) => from < to)
     const events = [
@@ -103,7 +102,7 @@ export class LeaderLane {
     }
   }
 
-  /** The order of those that lead now, as spans: what is as it was goes on. */
+  /** Assigns the current leaders to tracks. A span continues if its leader is unchanged. */
   private show(at: number, row: number, turns: ReadonlySet<LeadershipInterval>): void {
     const order: Leadership[] = [...turns].sort(
       (a, b) => Number(a.why !== undefined) - Number(b.why !== undefined) || b.epoch - a.epoch,
@@ -152,7 +151,7 @@ export class LeaderLane {
   }
 }
 
-/** Reigns, each cut where its leader could lead nobody. Those of one node come in their order, and so do its stretches. */
+/** Splits each leadership where the leader was unavailable. The leaderships of each node must be in time order. */
 function splitLeaderships(
   reigns: readonly LeadershipInterval[],
   inNameOnly: readonly UnavailableLeaderSpan[],
@@ -173,7 +172,7 @@ function splitLeaderships(
   })
 }
 
-/** A reign, cut by stretches from the given one on. */
+/** Splits one leadership by the intervals from index `first` on. */
 function splitLeadership(
   reign: LeadershipInterval,
   stretches: readonly UnavailableLeaderSpan[],

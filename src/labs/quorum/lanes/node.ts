@@ -1,4 +1,4 @@
-// One node of a quorum: its roles, the timers that burn under them, the Fetches that it has parked as leader, and what it sends.
+// The lane of one node: its roles, its timers, the Fetches waiting at it, and the messages it sends.
 
 import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane, Tone } from '../../../core/lanes/lane.ts'
@@ -17,9 +17,9 @@ const tones = new Map<string, Tone>([
   ['Candidate', 'seeks'],
 ])
 
-/** Timers that burn under a role as a fuse. */
+/** The timers that are drawn as wedges under the role. */
 export type Timer = 'election' | 'backoff' | 'check-quorum'
-/** And the one that is a saw. */
+/** Also includes the fetch timer, which is drawn as a sawtooth. */
 export type ExpiredTimer = Timer | 'fetch'
 
 type TimerStyle = { readonly says: (ms: number) => string; readonly tone: Tone }
@@ -37,7 +37,7 @@ const expiryLabels: { readonly [timer in ExpiredTimer]: string } = {
   'check-quorum': 'check-quorum fires · no majority has fetched',
 }
 
-/** Why a parked Fetch was answered. */
+/** Why a waiting Fetch completed. */
 export type FetchCompletion = 'time' | 'append' | 'mark' | 'failed'
 
 const earlyCompletionLabels: { readonly [why in Exclude<FetchCompletion, 'time'>]: string } = {
@@ -48,13 +48,13 @@ const earlyCompletionLabels: { readonly [why in Exclude<FetchCompletion, 'time'>
 
 type WaitingFetch = { readonly track: TrackColumns; readonly mark: number; readonly name: string }
 
-/** The Fetches of one node, a row of spans. */
+/** The track for the waiting Fetches of one follower. */
 type WaitingFetchTrack = { readonly track: TrackColumns; readonly label: NumberedLabel }
 
-/** A node and the number of its Fetch as one number. */
+/** Packs a node id and a Fetch sequence number into one key. */
 const fetchKey = (from: number, nth: number): number => nth * 0x10000 + from
 
-/** A BeginQuorumEpoch that came, by the row of that. */
+/** A received BeginQuorumEpoch and the row at which it was received. */
 type ReceivedBeginEpoch = {
   readonly row: number
   readonly arrow: Arrow
@@ -68,7 +68,7 @@ export class NodeLane {
   readonly labels = new Labels()
   readonly arrows = new ArrowColumns(this.labels)
   readonly dots = new TrackColumns('dot', this.labels)
-  /** What it has just taken in. */
+  /** The last BeginQuorumEpoch that this node received. */
   begun: ReceivedBeginEpoch | undefined
   private readonly spans = new TrackColumns('span', this.labels)
   private readonly wedges = new TrackColumns('fuse', this.labels)
@@ -77,34 +77,34 @@ export class NodeLane {
   private readonly bands = new TrackColumns('band', this.labels)
   private readonly peerBands = new TrackColumns('band', this.labels, undefined, { refers: true })
   private readonly faults: string[] = []
-  /** Losses of single messages, by the row of their fault: the bands that wait for it. */
+  /** The bands of `lose message` faults that have not dropped their message yet, by FAULT row. */
   private readonly pendingLosses = new Map<number, { readonly bands: TrackColumns; readonly mark: number }>()
-  /** The role span that is open: -1 for none. */
+  /** The open role span, or -1. */
   private span = -1
   private role = ''
-  /** NONE: no process runs. */
+  /** NONE if the process is not running. */
   private epoch = NONE
   private roleRow = -1
   private roleTone: Tone = 'plain'
-  /** The fuses that burn, and the spin under way, with its row. */
+  /** The wedges of the running timers. */
   private readonly runningTimers = new Map<Timer, number>()
   private spin = -1
   private spinRow = -1
   private readonly margins = new NumberedLabel(this.labels, (ms) => `margin ${formatNumber(ms)} ms`)
   private readonly lengths: { readonly [timer in Timer]: NumberedLabel }
-  /** By the state, and whom it follows. */
+  /** Cached labels, by role and leader. */
   private readonly roles = new Map<string, NumberedLabel>()
   private readonly fetchTracks = new Map<number, WaitingFetchTrack>()
-  /** By whose Fetch it is, and its number. */
+  /** Keyed by `fetchKey`. */
   private readonly waitingFetches = new Map<number, WaitingFetch>()
-  /** The good fetch that came closest to the deadline. */
+  /** The successful fetch that came closest to the deadline. */
   private tightest: { readonly at: number; readonly row: number; readonly left: number } | undefined
   private hasFired = false
 
   /**
-   * @param index of the lane in its group
-   * @param host index of the node in the world
-   * @param fetchTimeout F, in ms
+   * @param index the index of the lane in its group
+   * @param host the index of the node in the world
+   * @param fetchTimeout in ms
    */
   constructor(
     readonly index: number,
@@ -122,7 +122,7 @@ export class NodeLane {
     }
   }
 
-  /** A ROLE row. `by`: the timer that fired. */
+  /** Handles a ROLE row. `by` is the timer that expired. */
   changeRole(at: number, row: number, role: string, epoch: number, leader: string, by: ExpiredTimer | undefined): void {
     if (by) this.markExpiry(at, row, by)
     this.stopTimers(at, row)
@@ -135,7 +135,10 @@ export class NodeLane {
     )
   }
 
-  /** A FETCH_TIMER row. `left`: of the one before, -Infinity where none ran; `deadline` Infinity: none runs now. */
+  /**
+   * Handles a FETCH_TIMER row. `left` is the time left on the previous timer, or -Infinity if none was running. A
+   * `deadline` of Infinity stops the timer.
+   */
   fetchTimer(at: number, row: number, deadline: number, left: number): void {
     const isReset = Number.isFinite(left)
     this.saw.end(at, row, isReset ? this.margins.of(left) : 'fetch timer')
@@ -143,7 +146,7 @@ export class NodeLane {
     if (Number.isFinite(deadline)) this.saw.set(at, row, deadline)
   }
 
-  /** A timer is set, or with a deadline of Infinity none runs any more. */
+  /** Sets a timer. A `deadline` of Infinity stops it. */
   timer(at: number, row: number, timer: Timer, deadline: number): void {
     this.stopTimer(at, timer)
     if (!Number.isFinite(deadline)) return
@@ -151,13 +154,12 @@ export class NodeLane {
     this.runningTimers.set(timer, this.wedges.push(at, deadline, timers[timer].tone, label, row))
   }
 
-  /** A SPIN row: whatever comes, the thread spins on until it waits for something. */
+  /** Handles a SPIN row. Incoming messages do not end the loop. The next wait does. */
   startBusyLoop(at: number, row: number): void {
     this.spinRow = row
     this.spin = this.wedges.push(at, FOREVER, 'failed', 'spins · asks for a wait of 0 again and again', row)
   }
 
-  /** Its thread waits for something again. */
   endBusyLoop(at: number): void {
     this.closeBusyLoopWedge(at)
     this.spinRow = -1
@@ -168,7 +170,7 @@ export class NodeLane {
     this.spin = -1
   }
 
-  /** A PARKED row. */
+  /** Handles a PARKED row. */
   startFetchWait(at: number, row: number, from: number, name: string, nth: number, until: number): void {
     const parkRow = this.fetchTracks.get(from) ?? {
       track: new TrackColumns('span', this.labels, undefined, { within: true }),
@@ -180,7 +182,7 @@ export class NodeLane {
     this.waitingFetches.set(fetchKey(from, nth), { track, mark, name })
   }
 
-  /** An UNPARKED row. */
+  /** Handles an UNPARKED row. */
   endFetchWait(at: number, row: number, from: number, nth: number, why: FetchCompletion): void {
     const key = fetchKey(from, nth)
     const known = this.waitingFetches.get(key)
@@ -197,7 +199,7 @@ export class NodeLane {
     track.setRow(mark, row)
   }
 
-  /** HAPPENED rows. */
+  /** Handles a HAPPENED row. */
   addNodeEvent(at: number, row: number, what: string): void {
     switch (what) {
       case 'pause':
@@ -221,7 +223,10 @@ export class NodeLane {
     }
   }
 
-  /** A FAULT row of its own, or of its peer. `hits`: the links or the message that it hits, empty: the node. */
+  /**
+   * Handles a FAULT row of this node or its peer. `hits` names the affected links or message. It is empty if the fault
+   * affects the node itself.
+   */
   fault(at: number, row: number, what: string, hits: string, until: number, isPeers = false): void {
     const bands = isPeers ? this.peerBands : this.bands
     const mark = bands.push(at, until, 'fault', hits === '' ? what : `${what} · ${hits}`, row)
@@ -233,7 +238,7 @@ export class NodeLane {
     this.faults.push(until > at ? `${what}${from}${to}` : `${what} at ${formatDuration(at)}`)
   }
 
-  /** A message was lost by a fault, by the row of that: one that takes a single message is over. */
+  /** Ends the band of a `lose message` fault once it has dropped its message. `fault` is its FAULT row. */
   endLossFault(fault: number, at: number): void {
     const waiting = this.pendingLosses.get(fault)
     waiting?.bands.shortenTo(waiting.mark, at)
@@ -281,7 +286,7 @@ export class NodeLane {
     if (timer === 'fetch') this.hasFired = true
   }
 
-  /** Of a state by its like the span goes on. */
+  /** The span continues if the role and epoch are unchanged. */
   private enter(at: number, row: number, tone: Tone, role: string, epoch: number): void {
     if (this.span >= 0 && this.role === role && this.epoch === epoch) return
     this.leave(at)
@@ -308,7 +313,7 @@ export class NodeLane {
     this.span = -1
   }
 
-  /** The timers of a state go with it. */
+  /** Timers end with their state. */
   private stopTimers(at: number, row: number): void {
     this.saw.end(at, row, 'fetch timer')
     for (const timer of this.runningTimers.keys()) this.stopTimer(at, timer)

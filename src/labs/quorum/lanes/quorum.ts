@@ -1,4 +1,4 @@
-// The lanes of the quorum lab: who leads, then one lane a node. One pass over the trace, chunk by chunk.
+// Builds the leader lane and one lane per node, in a single chunked pass over the trace.
 
 import type { LaneGroup } from '../../../core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core/lanes/laneBuilder.ts'
@@ -15,7 +15,7 @@ import { type Arrow, hasResultField, isBeginQuorumEpoch, markIgnored, markNoEffe
 import { LeaderLane, type LimitStop, type RunAnalysis } from './leader.ts'
 import { type ExpiredTimer, type FetchCompletion, NodeLane, type Timer } from './node.ts'
 
-/** What of a world its picture needs. */
+/** The parts of the world that the lanes need. */
 export type LaneWorld = Pick<
   QuorumWorld,
   'until' | 'observers' | 'config' | 'latency' | 'latencies' | 'cuts' | 'losses' | 'faults'
@@ -23,7 +23,7 @@ export type LaneWorld = Pick<
 
 /**
  * The lanes of one run, top to bottom.
- * @param judged what of it is a judgement and not an event
+ * @param judged the unnecessary elections and unavailable leaders
  */
 export const quorumLanes = (
   trace: Trace,
@@ -38,30 +38,30 @@ const timers = new Map<number, Timer>([
   [quorumKind.QUORUM_TIMER, 'check-quorum'],
 ])
 
-/** Why a Fetch is answered before its time, by the rule of that. */
+/** The reason why a Fetch completed early, by rule. */
 const completionByRule = new Map<number, FetchCompletion>([
   [rule.FETCH_WAIT_LOG_GREW, 'append'],
   [rule.FETCH_WAIT_HIGH_WATERMARK_MOVED, 'mark'],
   [rule.FETCH_WAIT_FAILED, 'failed'],
 ])
 
-/** Of a SENT row: the second value after the declared ones. */
+/** The index of the second extra field of a SENT row. */
 const RESULT_FIELD = 7
 
-/** A sender, a receiver and a message (0: any) as one number. */
+/** Packs a sender, a receiver and a message kind (0 for any) into one key. */
 const messageKey = (from: number, to: number, message: number): number => (from * 0x10000 + to) * 0x100 + message
 
 class QuorumLanePass implements RowPass {
   private readonly leader = new LeaderLane()
   private readonly nodes: NodeLane[] = []
-  /** By subject, and by the node's number. */
+  /** The node lanes by subject and by node id. */
   private readonly bySubject: (NodeLane | undefined)[] = []
   private readonly byNumber = new Map<number, NodeLane>()
   private readonly numbers: number[] = []
-  /** The numbers of arrows by sender, receiver and message, and in that by its `nth`. */
+  /** Arrow numbers by `messageKey`, then by sequence number. */
   private readonly arrows = new Map<number, number[]>()
   private readonly latencies: ReadonlyMap<number, readonly Latency[]>
-  /** By fault, the node at the other end of it. */
+  /** The lane of each fault's peer, by fault index. */
   private readonly peers: ReadonlyMap<number, NodeLane>
 
   constructor(
@@ -72,7 +72,7 @@ class QuorumLanePass implements RowPass {
     for (const [subject, { name, node, host }] of trace.subjects.entries()) {
       if (node === undefined || host === undefined) continue
       const isObserver = world.observers.includes(node)
-      // The strip of leaders is the first lane.
+      // Lane 0 is the leader lane.
       const lane = new NodeLane(this.nodes.length + 1, host, name, isObserver, world.config.fetchTimeout)
       this.nodes.push(lane)
       this.bySubject[subject] = lane
@@ -135,7 +135,7 @@ class QuorumLanePass implements RowPass {
     }
   }
 
-  /** Where a limit stopped the run: its last row says so. */
+  /** If a limit stopped the run, the last row is a LIMIT event. */
   private stop(): LimitStop | undefined {
     const row = this.trace.rows - 1
     if (this.trace.ended === 'until' || kindOf(this.trace, row) !== kind.LIMIT) return undefined
@@ -211,7 +211,7 @@ class QuorumLanePass implements RowPass {
     known[this.field(row, 2)] = number
   }
 
-  /** A message is where it was sent to: the head of its arrow leads to the row that says so. */
+  /** Links the head of an arrow to its ARRIVED row. */
   private linkArrival(from: number, to: number, row: number): void {
     const arrow = this.arrowOf(from, to, row)
     arrow?.track.setArrivalRow(arrow.mark, row)
@@ -227,7 +227,7 @@ class QuorumLanePass implements RowPass {
     lane.begun = { row, arrow, epoch, sender: this.byNumber.get(this.field(row, 1)) }
   }
 
-  /** Subject: the sender. What was lost on the way has been drawn so. */
+  /** The subject is the sender. A message lost in transit was already drawn as lost. */
   private missed(from: number, row: number, at: number): void {
     const fault = armedByOf(this.trace, row)
     if (fault >= 0) for (const lane of this.nodes) lane.endLossFault(fault, at)
@@ -253,7 +253,7 @@ class QuorumLanePass implements RowPass {
     if (begun?.row === causeOf(this.trace, row)) begun.sender?.arrows.markEpochAccepted(begun.arrow, begun.epoch)
   }
 
-  /** The timer whose end brought a ROLE row about. */
+  /** The timer whose expiry caused a ROLE event. */
   private firedBy(row: number): ExpiredTimer | undefined {
     const armed = armedByOf(this.trace, row)
     if (armed < 0) return undefined
@@ -274,7 +274,7 @@ class QuorumLanePass implements RowPass {
     this.peers.get(index)?.fault(at, row, what, hits, until, true)
   }
 
-  /** What a fault hits besides its node: `n1 → n2`, `n1 ⇄ all`, `Fetch answer 2, n1 → n3`; empty: nothing. */
+  /** Examples: `n1 → n2`, `n1 ⇄ all`, `Fetch answer 2, n1 → n3`. Empty if the fault affects only the node. */
   private describeFaultTarget({ name }: NodeLane, row: number): string {
     const hit = faultTargetOf(this.trace, row)
     if (!hit) return ''
@@ -289,14 +289,14 @@ class QuorumLanePass implements RowPass {
     return `tick · for ${targets.map((node) => this.nameOf(node)).join(', ')}`
   }
 
-  /** The arrow of the message that a row tells of. */
+  /** The arrow of an event's message. */
   private arrowOf(from: number, to: number, row: number): Arrow | undefined {
     const number = this.arrows.get(messageKey(from, to, this.field(row, 0)))?.[this.field(row, 2)]
     const receiver = this.byNumber.get(to)
     return number === undefined || !receiver ? undefined : this.byNumber.get(from)?.arrows.arrow(receiver.index, number)
   }
 
-  /** One way, in ms: what of a link is in force at an instant. */
+  /** The one-way latency of a link at an instant, in ms. */
   private latency(from: number, to: number, at: number): number {
     const own = this.latencies.get(messageKey(from, to, 0))?.findLast((link) => link.at <= at)
     return (own ?? this.world).latency
@@ -315,7 +315,7 @@ class QuorumLanePass implements RowPass {
   }
 }
 
-/** The latencies of each way that has some of its own, by instant. */
+/** The latency overrides of each directed link, in time order. */
 function latenciesByLink({ latencies }: LaneWorld): Map<number, readonly Latency[]> {
   const ways = new Map<number, Latency[]>()
   for (const link of latencies) {
@@ -327,7 +327,7 @@ function latenciesByLink({ latencies }: LaneWorld): Map<number, readonly Latency
   return ways
 }
 
-/** Of the faults that concern one other node, which that is. */
+/** The peer of each fault that involves exactly one other node. */
 function peersOf(world: LaneWorld, lanes: ReadonlyMap<number, NodeLane>): Map<number, NodeLane> {
   const peers = new Map<number, NodeLane>()
   for (const { index, node } of world.faults) {

@@ -6,7 +6,7 @@ import { settingPath } from '../../../kafka/settings/settings.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { type TimeoutAdvice, timeoutAdviceFor } from '../scenario/advice.ts'
 
-/** Whether the timeouts of each variant leave room for its latencies, sum by sum: known before anything runs. */
+/** Shows whether each variant's timeouts are long enough for its latencies. This needs no run. */
 export default function AdvicePanel() {
   const scenario = useAppState((state) => state.draft.scenario)
   const groups = useMemo(() => groupByAdvice(scenario), [scenario])
@@ -33,7 +33,7 @@ export default function AdvicePanel() {
   )
 }
 
-/** What does not fit is told; of the rest only what the latency leaves, which everybody wants to know. */
+/** Failed checks and the fetch timeout margin (I1) are always shown. */
 const isAlwaysShown = ({ holds, rule }: TimeoutAdvice): boolean => !holds || rule === 'I1'
 
 type ChecksProps = { readonly advice: readonly TimeoutAdvice[]; readonly variant: number }
@@ -58,7 +58,7 @@ function Checks({ advice, variant }: ChecksProps) {
   )
 }
 
-/** The sums that come out, folded. */
+/** The other checks that pass, collapsed. */
 function PassedChecks({ advice, variant }: ChecksProps) {
   if (advice.length === 0) return null
   return (
@@ -71,7 +71,7 @@ function PassedChecks({ advice, variant }: ChecksProps) {
 
 type Group = { readonly variants: readonly number[]; readonly advice: readonly TimeoutAdvice[] }
 
-/** Variants of which the same is to be said, together. */
+/** Groups variants that have identical advice. */
 function groupByAdvice(scenario: Scenario): readonly Group[] {
   const groups = new Map<string, { variants: number[]; advice: readonly TimeoutAdvice[] }>()
   scenario.variants.forEach((_, variant) => {

@@ -8,10 +8,10 @@ import type { QuorumWorld } from '../scenario/world.ts'
 
 type Props = { readonly variant: number; readonly trace: Trace; readonly world: QuorumWorld }
 
-/** So many elections are listed, until somebody looks at the list of all events. */
+/** Further elections appear only in the event list. */
 const MAX_ELECTIONS = 30
 
-/** Each election of a run, what set it off, who won it, and whether it was needless. */
+/** Lists each election with its trigger, its winner and whether it was necessary. */
 export function Elections({ variant, trace, world }: Props) {
   const elections = electionsOf(trace, world)
   const narrow = useScreenSize() === 'narrow'
@@ -30,7 +30,7 @@ export function Elections({ variant, trace, world }: Props) {
   )
 }
 
-/** What the words mean here. */
+/** Defines the terms used in the election list. */
 export function ElectionTerms() {
   return (
     <p className="quiet election-terms">

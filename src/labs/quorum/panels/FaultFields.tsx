@@ -10,7 +10,7 @@ import type { QuorumFaultKind } from '../scenario/world.ts'
 
 const QUORUM = { lab: 'quorum' }
 
-/** What only a fault of a quorum has: the node at the other end, the message, how a pause ends. */
+/** The fault fields specific to a quorum, such as the peer, the message and how a pause ends. */
 export default function FaultFields({ fault, index, nodes, onChange }: FaultFieldsProps) {
   const { kind, way, message, slower, nth, resumes } = fault
   const node = nodes[fault.node]?.name ?? `n${fault.node + 1}`
@@ -103,7 +103,6 @@ function PeerRow({ fault, nodes, onChange }: Omit<FaultFieldsProps, 'index'>) {
 
 const isQuorumFault = (kind: FaultKind): kind is QuorumFaultKind => Object.hasOwn(kindHelp, kind)
 
-/** What each kind does to a node of a quorum. */
 const kindHelp: { readonly [kind in QuorumFaultKind]: string } = {
   'lose message':
     'The nth message of a kind that this node sends, counted from then on, is lost for good and without a word, as with a connection that dies silently; or its sender is told BROKER_NOT_AVAILABLE, as by a connection that resets. A lost TCP packet is no such thing: it is sent again, and the message is late. That is a slow link.',

@@ -11,7 +11,10 @@ import type { QuorumWorld } from '../scenario/world.ts'
 
 type Props = { readonly variant: number; readonly trace: Trace; readonly world: QuorumWorld }
 
-/** The rules by which a fetch timer never runs out, with the run's own numbers: for followers whose numbers are the same, once. */
+/**
+ * Shows the conditions under which a fetch timer never expires, with the run's values. Followers with equal values
+ * share one list.
+ */
 export function Formula({ variant, trace, world }: Props) {
   const leader = leadershipsOf(quorumHistory(trace))[0]?.node ?? world.voters[0] ?? 1
   const followers = world.voters.filter((voter) => voter !== leader)
@@ -29,7 +32,7 @@ export function Formula({ variant, trace, world }: Props) {
   )
 }
 
-/** Followers whose rules have the same numbers, together. */
+/** Groups followers whose conditions have the same values. */
 function groupFollowers(world: QuorumWorld, leader: number, followers: readonly number[]): number[][] {
   const groups = new Map<string, number[]>()
   for (const follower of followers) {
@@ -95,7 +98,7 @@ function Rule({ condition, variant, names, children }: RuleProps) {
   )
 }
 
-/** Terms with their numbers, and what they add up to where they are several. */
+/** Shows terms with their values, and the total if there are several. */
 function Sum({ terms, variant }: { readonly terms: readonly Term[]; readonly variant: number }) {
   return (
     <>
@@ -116,7 +119,7 @@ function Sum({ terms, variant }: { readonly terms: readonly Term[]; readonly var
   )
 }
 
-/** A setting's number leads to its field; the latency's to that of the world. */
+/** A value that links to the form field of its setting or latency. */
 function Value({ term: { value, key, from, symbol }, variant }: { readonly term: Term; readonly variant: number }) {
   const shown = formatNumber(value)
   if (from === 'constant') {

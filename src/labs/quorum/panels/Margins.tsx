@@ -16,15 +16,15 @@ import { Elections, ElectionTerms } from './Elections.tsx'
 import { Formula } from './Formula.tsx'
 import { worldsOf } from './worlds.ts'
 
-/** How near each follower of a quorum came to the end of its fetch timer, by which rule, and which elections there were. */
+/** Shows how close each fetch timer came to expiring, the conditions that explain it, and the elections. */
 export default function MarginsPanel() {
-  // The picture comes first.
+  // Deferred so that the timeline renders first.
   const run = useDeferredValue(useAppState((state) => state.run))
   return run?.scenario.lab === 'quorum' ? <RunMargins run={run} /> : null
 }
 
 function RunMargins({ run }: { readonly run: Run }) {
-  // Three variants and more leave the picture too little room beside it, and so does a window of middling size.
+  // Start collapsed if the timeline needs the space: in a medium window, or in a wide one with 3 or more variants.
   const size = useScreenSize()
   const [open, setOpen] = useState(size === 'narrow' || (size === 'wide' && run.answers.length < 3))
   const [table, setTable] = useState(false)
@@ -70,7 +70,7 @@ type VariantProps = { readonly variant: number; readonly trace: Trace; readonly 
 function VariantMargins({ variant, trace, world, table }: VariantProps & { readonly table: boolean }) {
   const leaders = new Set(leadershipsOf(quorumHistory(trace)).map(({ node }) => node))
   const ranOut = new Set(fetchTimeouts(trace).map(({ node }) => node))
-  // Who led all along has no fetch timer.
+  // A node that was leader for the whole run has no fetch timer.
   const all = marginsOf(trace, [...world.voters, ...world.observers]).filter(
     ({ node, resets }) => resets.length > 0 || ranOut.has(node) || !leaders.has(node),
   )
@@ -93,7 +93,7 @@ function VariantMargins({ variant, trace, world, table }: VariantProps & { reado
 
 type ChartProps = VariantProps & { readonly margins: NodeMargins }
 
-/** What was left at each good fetch, over the run: from 0 at the bottom to the whole timeout. */
+/** Plots the time left at each successful fetch. The y axis runs from 0 to the fetch timeout. */
 function Chart({ margins, variant, trace, world }: ChartProps) {
   const { node, resets, least } = margins
   const name = raftNodeName(trace, node)
@@ -151,7 +151,7 @@ function Chart({ margins, variant, trace, world }: ChartProps) {
   )
 }
 
-/** More marks than these would hide one another. */
+/** More marks would overlap. */
 const MAX_MARKS = 24
 
 type SmallestMarginProps = {
@@ -180,10 +180,10 @@ const chartAriaLabel = ({ resets, least }: NodeMargins, name: string, ranOut: nu
   return `${name} had ${resets.length} good fetches, with ${formatMillis(least.left)} left at the tightest${out}`
 }
 
-/** Columns of a chart: of the fetches in one only the tightest shows. */
+/** Each column of a chart shows only its smallest margin. */
 const COLUMNS = 200
 
-/** A stroke up from 0 to what was left, for each column that has a fetch. */
+/** A vertical line from 0 to the margin, for each column that has a fetch. */
 function pathOf(resets: readonly FetchTimerReset[], until: number, whole: number): string {
   const tightest = new Map<number, number>()
   for (const { at, left } of resets) {
@@ -196,7 +196,7 @@ function pathOf(resets: readonly FetchTimerReset[], until: number, whole: number
 
 type TableProps = { readonly variant: number; readonly trace: Trace; readonly all: readonly NodeMargins[] }
 
-/** So many fetches of a node are listed. */
+/** The maximum number of fetches listed per node. */
 const MAX_ROWS = 200
 
 function MarginTable({ variant, trace, all }: TableProps) {

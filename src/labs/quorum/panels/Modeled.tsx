@@ -3,7 +3,7 @@ import type { Modeled } from '../../panels.ts'
 import { switchTexts } from '../behavior/switchTexts.ts'
 import { modeledQuorum, modeledQuorumFaults, quorumLimitations } from '../modeled.ts'
 
-/** What is simulated of a quorum, and what is left out. */
+/** What the quorum model covers and what it leaves out. */
 export const modeled: Modeled = {
   chapters: [
     { title: 'The quorum', Contents: () => <Facts facts={modeledQuorum} /> },

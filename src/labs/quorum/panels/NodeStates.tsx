@@ -8,7 +8,7 @@ import type { Trace } from '../../../core/trace/trace.ts'
 import { raftNodeName } from '../explain/events.ts'
 import { type NodeState, nodeStatesAt } from '../explain/timers.ts'
 
-/** In which state each node of a quorum is at the cursor. */
+/** Shows the state of each node at the cursor. */
 export default function NodeStates({ run }: { readonly run: Run }) {
   const at = useCursor()
   return (
@@ -45,7 +45,7 @@ type LineProps = {
   readonly state: NodeState
   readonly variant: number
   readonly trace: Trace
-  /** How many variants there are. */
+  /** The number of variants. */
   readonly among: number
 }
 

@@ -24,7 +24,7 @@ import {
 } from '../scenario/edit.ts'
 import type { Quorum } from '../scenario/types.ts'
 
-/** The world of a quorum: who votes, how far everybody is from everybody, how the run begins. */
+/** The form for a quorum's nodes, latencies and initial state. */
 export default function WorldPanel() {
   const scenario = useAppState((state) => state.draft.scenario)
   const { world, seed, until } = scenario
@@ -85,7 +85,7 @@ function formatNodeCounts(nodes: readonly Node[]): string {
   return observers === 0 ? said : `${said}, ${observers === 1 ? '1 observer' : `${observers} observers`}`
 }
 
-/** Each node, folded: whether it votes, and the way to remove it. */
+/** A collapsed list for adding and removing nodes and making them voters or observers. */
 function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
   const list = useRef<HTMLElement>(null)
   const goToNext = useFocusAfterRemoval(list, 'select')
@@ -170,7 +170,7 @@ function NodeRow({ node, index, nodes, onRemove }: NodeProps) {
   )
 }
 
-/** How long a message takes from each node to each other. */
+/** The one-way latency between each pair of nodes. */
 function LatencyMatrix({ world, quorum }: { readonly world: World; readonly quorum: Quorum }) {
   const { nodes, latency } = world
   const own = quorum.links?.length ?? 0

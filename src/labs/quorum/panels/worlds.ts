@@ -1,4 +1,4 @@
-// What follows from a run of quorums, worked out when it is first asked for and remembered with the run.
+// Values derived from a run, computed on first use and cached with the run.
 
 import { memoizePerRun } from '../../../app/state/perRun.ts'
 import { quorumWorldOf } from '../results/variantRuns.ts'

@@ -1,4 +1,4 @@
-// What of a quorum's run is a judgement: which elections were needless, when a leader led in name only, and what to see first.
+// Conclusions drawn from a run for the timeline: unnecessary elections, unavailable leaders and the initial view.
 
 import type { Trace } from '../../../core/trace/trace.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
@@ -6,10 +6,10 @@ import { electionsOf } from './elections.ts'
 import { openingViewOf, type QuorumOpeningView } from './openingView.ts'
 import { type UnavailableLeader, unavailableLeaders } from './workingLeader.ts'
 
-/** A stretch of the picture. `row`: what it leads to. */
+/** `row` is the event that the span links to. */
 type TimelineSpan = { readonly from: number; readonly to: number; readonly row: number }
 
-/** Needless elections from what set each off to who won it, leaders in name only, and where the run opens. */
+/** An unnecessary election spans from its trigger to the win, or to the first candidacy if no node won. */
 export function analyzeRun(
   trace: Trace,
   world: QuorumWorld,

@@ -1,4 +1,5 @@
-// What one variant of a quorum question has to say to it, in a clause: each read from the run, whatever was asked of it.
+// Clauses that summarize the result of one variant. They are derived from the run, so they stay correct when the
+// scenario is edited.
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
@@ -34,7 +35,7 @@ export function firstRow(trace: Trace, isSuch: (row: number) => boolean, from = 
 const isSent = (trace: Trace, row: number, message: Word): boolean =>
   kindOf(trace, row) === kind.SENT && wordAt(trace, row, 0) === message
 
-/** `300 ms are left at the tightest moment, on n2's fetch timer`, or whose timer ran out, and the elections. */
+/** The smallest fetch timer margin, or else the first fetch timeout and the number of elections. */
 export function describeOutcome({ trace, world }: QuorumVariantRun): RichTextParts {
   const headline = quorumHeadline(trace, world)
   if (headline.of === 'margin') {
@@ -55,7 +56,7 @@ export function describeOutcome({ trace, world }: QuorumVariantRun): RichTextPar
   ]
 }
 
-/** How many rounds of pre-votes came to nothing; where there was none, or an election, what came of it. */
+/** Counts the failed pre-vote rounds. Falls back to `describeOutcome` if none failed or there was an election. */
 export function describeFailedPreVotes(answer: QuorumVariantRun): RichTextParts {
   const { trace, world } = answer
   const vain = failedPreVotes(trace)
@@ -70,7 +71,7 @@ export function describeFailedPreVotes(answer: QuorumVariantRun): RichTextParts 
   ]
 }
 
-/** What prevented an election, or that there was one. */
+/** Describes what prevented an election. Falls back to `describeOutcome`. */
 export function describePreventedElection(answer: QuorumVariantRun): RichTextParts {
   const { trace, world } = answer
   const elections = electionsOf(trace, world)
@@ -93,7 +94,10 @@ export function describePreventedElection(answer: QuorumVariantRun): RichTextPar
   ]
 }
 
-/** A BeginQuorumEpoch that came to a follower whose fetch timer ran out all the same, with that; undefined: there was none. */
+/**
+ * A BeginQuorumEpoch that reached a follower whose fetch timer expired anyway, together with that timeout. Undefined if
+ * there is none.
+ */
 export function ineffectiveBeginEpoch(
   trace: Trace,
 ): { readonly beacon: number; readonly timeout: StateInterval } | undefined {
@@ -108,11 +112,11 @@ export function ineffectiveBeginEpoch(
   return undefined
 }
 
-/** The first BeginQuorumEpoch that was lost, -1: none was. */
+/** The row of the first lost BeginQuorumEpoch, or -1. */
 export const firstLostBeginEpoch = (trace: Trace): number =>
   firstRow(trace, (row) => kindOf(trace, row) === kind.MISSED && wordAt(trace, row, 0) === 'BeginQuorumEpoch')
 
-/** What BeginQuorumEpoch did, or what came of a lost one. */
+/** Describes the effect of a received or lost BeginQuorumEpoch. */
 export function describeBeginEpoch(answer: QuorumVariantRun): RichTextParts {
   const { trace } = answer
   const useless = ineffectiveBeginEpoch(trace)
@@ -132,7 +136,7 @@ export function describeBeginEpoch(answer: QuorumVariantRun): RichTextParts {
     : ['one is lost at ', timeFigure(trace, lost), ', and ', ...describeOutcome(answer)]
 }
 
-/** How each voter that began without a leader learned of the first that it followed. */
+/** Describes how each voter that started without a leader discovered one. */
 export function describeLeaderDiscovery({ trace, world }: QuorumVariantRun): RichTextParts {
   const run = quorumHistory(trace)
   const told = world.voters.flatMap((voter): RichTextPart[][] => {
@@ -161,7 +165,10 @@ function describeCauseMessage(trace: Trace, { row }: StateInterval): string {
     : `${from}'s ${message}`
 }
 
-/** The ways to the first leader and back of the follower that is furthest away, undefined: there is none. */
+/**
+ * The latencies to and from the first leader of the follower with the longest round trip. Undefined without a leader or
+ * follower.
+ */
 function farthestLatencies({ trace, world }: QuorumVariantRun): readonly [up: number, down: number] | undefined {
   const leader = leadershipsOf(quorumHistory(trace))[0]?.node
   if (leader === undefined) return undefined
@@ -171,14 +178,14 @@ function farthestLatencies({ trace, world }: QuorumVariantRun): readonly [up: nu
     .sort((a, b) => b[0] + b[1] - a[0] - a[1])[0]
 }
 
-/** What an idle log leaves of the fetch timeout to the follower that is furthest away, undefined: there is none. */
+/** The fetch timer margin of the farthest follower on an idle log, or undefined if there is no follower. */
 export function idleFetchMargin(answer: QuorumVariantRun): number | undefined {
   const ways = farthestLatencies(answer)
   const { fetchTimeout, maxFetchWait } = answer.world.config
   return ways && fetchTimeout - maxFetchWait - ways[0] - ways[1]
 }
 
-/** How long the answer to a parked Fetch takes, and what that leaves. */
+/** Describes how long an idle Fetch takes and the margin that remains. */
 export function describeRoundTrip(answer: QuorumVariantRun): RichTextParts {
   const [ways, left] = [farthestLatencies(answer), idleFetchMargin(answer)]
   if (!ways || left === undefined) return describeOutcome(answer)
@@ -195,10 +202,9 @@ function oneWay({ latency, latencies }: QuorumWorld, from: number, to: number): 
 /** The lower bound that KIP-1236 proposes for controller.quorum.fetch.timeout.ms, in ms. */
 const PROPOSED_BOUND = 1000
 
-/** The proposed lower bound refuses the fetch timeout of a variant. */
 export const isBelowProposedBound = ({ world }: QuorumVariantRun): boolean => world.config.fetchTimeout < PROPOSED_BOUND
 
-/** Whether the proposed lower bound takes a fetch timeout, and what came of that. */
+/** Describes whether the proposed lower bound accepts the fetch timeout, and the outcome of the run. */
 export function describeProposedBound(answer: QuorumVariantRun): RichTextParts {
   const { fetchTimeout } = answer.world.config
   return [
@@ -207,7 +213,7 @@ export function describeProposedBound(answer: QuorumVariantRun): RichTextParts {
   ]
 }
 
-/** Whom an observer asked after it had lost its leader, and when it followed the next one. */
+/** Describes which nodes an observer tried after losing its leader, and when it found the next one. */
 export function describeObservers({ trace, world }: QuorumVariantRun): RichTextParts {
   const run = quorumHistory(trace)
   const told = world.observers.flatMap((observer): RichTextPart[][] => {
@@ -226,7 +232,10 @@ export function describeObservers({ trace, world }: QuorumVariantRun): RichTextP
   return told.length > 0 ? joinRichText(told, '; ') : ['there is no observer']
 }
 
-/** The first Fetch to each node in turn that an observer sent to others than its leader, until it had found one. */
+/**
+ * An observer's Fetches to nodes other than its leader, until it found a new leader. Skips consecutive Fetches to the
+ * same node and returns at most 6.
+ */
 function discoveryFetches(
   trace: Trace,
   node: number,
@@ -243,7 +252,10 @@ function discoveryFetches(
   return asks
 }
 
-/** When UpdateRaftVoter took the place of a Fetch, how much later that left, and whom a leader that looks for late ones tells for it. */
+/**
+ * Describes when UpdateRaftVoter replaced a Fetch, how long it delayed the Fetch, and whether the delay triggered a
+ * BeginQuorumEpoch.
+ */
 export function describeUpdateVoter({ trace, world }: QuorumVariantRun): RichTextParts {
   const update = firstRow(trace, (row) => isSent(trace, row, 'UpdateRaftVoter'))
   if (update < 0) return ['none is sent, and each Fetch leaves with the answer to the one before']
@@ -274,7 +286,7 @@ export function describeUpdateVoter({ trace, world }: QuorumVariantRun): RichTex
 
 const arrivalOf = (trace: Trace, sent: number): number => fieldOf(trace, sent, 5)
 
-/** How long a thread spun. */
+/** Describes the duration of the first busy loop. */
 export function describeBusyLoop({ trace }: QuorumVariantRun): RichTextParts {
   const spin = firstRow(trace, (row) => kindOf(trace, row) === kind.SPIN)
   const found = spin < 0 ? undefined : busyLoopOf(trace, spin)

@@ -1,4 +1,4 @@
-// What is simulated, in words: the head of a transcript.
+// Describes a scenario for the header of a transcript.
 
 import { formatDuration, formatMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'

@@ -1,4 +1,4 @@
-// The elections of a quorum's run: what set each off, who won it, and whether it was needless.
+// Finds the elections of a run, each with its trigger, its winner and whether it was necessary.
 
 import { lowerBound } from '../../../core/binarySearch.ts'
 import { formatMillis } from '../../../core/text/duration.ts'
@@ -17,18 +17,18 @@ import {
 } from './history.ts'
 import { isConnectedToMajority } from './workingLeader.ts'
 
-/** What ran out, or was done, so that somebody stood for election. */
+/** The timer or action that started an election. */
 export type Trigger = {
   readonly by: StateTimer | 'resignation' | 'start'
-  /** Whose timer it was, or who resigned; and the row at which that was so. */
+  /** The node whose timer expired or that resigned. */
   readonly node: number
   readonly row: number
   readonly at: number
 }
 
 /**
- * Why an election was needed, or that it was not. Of a leader that was in office no more when the timer fired: resigned, as asked; gave up,
- * by its check-quorum; deposed, by a higher epoch.
+ * Why an election was necessary, or `needless` if it was not. 3 values mean that the leadership had already ended when
+ * the timer expired: `resigned` (on request), `gave up` (check-quorum) and `deposed` (a higher epoch).
  */
 export type ElectionReason =
   | 'needless'
@@ -40,26 +40,29 @@ export type ElectionReason =
   | 'cut off'
   | 'no leader'
 
-/** An epoch that somebody stood for. Who else stood for it is no election of his own; a round of pre-votes that comes to nothing is none. */
+/**
+ * An epoch with at least one candidate. Several candidates in one epoch count as one election. A failed pre-vote round
+ * does not count.
+ */
 export type Election = {
   readonly epoch: number
-  /** Who stood for it first. */
+  /** The first candidate. */
   readonly node: number
   readonly row: number
   readonly at: number
   readonly trigger: Trigger
-  /** Who won it, undefined: nobody did within the run. */
+  /** The winner's Leader state, or undefined if no node won during the run. */
   readonly won: StateInterval | undefined
-  /** The leader that it was to replace, undefined: there had been none. */
+  /** The previous leader, if any. */
   readonly old: StateInterval | undefined
   readonly need: ElectionReason
-  /** Some other node came to this epoch. Who is cut off stands alone, and deposes nobody. */
+  /** Whether another node learned of this epoch. An isolated candidate does not disrupt the leader. */
   readonly isHeard: boolean
 }
 
 const electionCache = new WeakMap<Trace, readonly Election[]>()
 
-/** The elections of a run, by the epochs that were stood for. `world`: always the same for one run. */
+/** Cached per trace, so `world` must be the same in all calls for a trace. */
 export function electionsOf(trace: Trace, world: QuorumWorld): readonly Election[] {
   const found = electionCache.get(trace) ?? readElections(trace, world)
   electionCache.set(trace, found)
@@ -86,13 +89,13 @@ function readElections(trace: Trace, world: QuorumWorld): Election[] {
   return [...elections.values()]
 }
 
-/** The epochs that anybody heard of but who stood for them: by a Vote, or as one came to them otherwise. */
+/** The epochs that a node other than the candidate learned of, from a Vote or another message. */
 function propagatedEpochs({ stays, voted }: QuorumHistory): ReadonlySet<number> {
   const others = stays.filter(({ epoch, before, role }) => role !== 'Candidate' && before?.epoch !== epoch)
   return new Set([...voted, ...others.map(({ epoch }) => epoch)])
 }
 
-/** The timer that made a node stand, through the pre-votes that it took. */
+/** The timer that made a node a candidate, traced back through its Prospective states. */
 function candidacyTrigger(trace: Trace, run: QuorumHistory, stay: StateInterval): Trigger {
   for (let each: StateInterval | undefined = stay; each; each = each.before) {
     const trigger = triggerOf(trace, run, each)
@@ -115,7 +118,7 @@ function triggerOf(trace: Trace, run: QuorumHistory, { node, row, at }: StateInt
   return { by, node, row, at }
 }
 
-/** A leader that had resigned before a timer fired is what set an election off: as asked, or by check-quorum. */
+/** If the leader resigned before the timer expired, on request or by check-quorum, the resignation is the trigger. */
 function resignationOf(trace: Trace, old: StateInterval, fired: Trigger): Trigger {
   const { endRow, node, to } = old
   const resigned = endRow >= 0 && endRow <= fired.row && isResignation(trace, endRow)
@@ -128,8 +131,9 @@ const isResignation = (trace: Trace, row: number): boolean =>
   kindOf(trace, row) === kind.ROLE && wordAt(trace, row, 1) === 'Resigned'
 
 /**
- * Needless: when the timer fired, a leader was in office, was running, not paused, and had both directions open to a majority of voters. What
- * follows to replace one that has resigned or was deposed mends that, whatever had brought it about.
+ * An election is unnecessary if, when the timer expired, a leader was running, not paused, and connected in both
+ * directions to a majority of voters. Replacing a leader that resigned or stepped down is always necessary, whatever
+ * the original cause.
  */
 function electionReasonOf(
   trace: Trace,
@@ -145,13 +149,13 @@ function electionReasonOf(
   return isConnectedToMajority(run, world, old.node, at) ? 'needless' : 'cut off'
 }
 
-/** How a leader that runs on left its office. */
+/** Why a node that is still running stopped being leader. */
 function stepDownReason(trace: Trace, row: number): ElectionReason {
   if (!isResignation(trace, row)) return 'deposed'
   return expiredTimerOf(trace, row) === 'check-quorum' ? 'gave up' : 'resigned'
 }
 
-/** Epochs above the first one that nobody led in. */
+/** The number of epochs after the first that had no leader. */
 export function skippedEpochCount(trace: Trace): number {
   const run = quorumHistory(trace)
   const first = run.stays[0]?.epoch ?? 0
@@ -162,7 +166,7 @@ export function skippedEpochCount(trace: Trace): number {
   return burnt
 }
 
-/** Rounds of pre-votes that came to nothing: the epoch stayed, and so did the leader. */
+/** The states that nodes returned to after a failed pre-vote round. The epoch and leader are unchanged. */
 export const failedPreVotes = (trace: Trace): readonly StateInterval[] =>
   quorumHistory(trace).stays.filter(
     ({ before, role, epoch }) =>
@@ -171,7 +175,7 @@ export const failedPreVotes = (trace: Trace): readonly StateInterval[] =>
 
 const timeoutCache = new WeakMap<Trace, readonly StateInterval[]>()
 
-/** The rows at which a voter's fetch timer ran out, that no resignation had shortened. They are looked for once a run. */
+/** The states entered because a fetch timer expired, except timers shortened by a resignation. Cached per trace. */
 export function fetchTimeouts(trace: Trace): readonly StateInterval[] {
   const isTimeout = ({ row }: StateInterval): boolean =>
     expiredTimerOf(trace, row) === 'fetch timer' && shortenedBy(trace, row) < 0
@@ -180,7 +184,6 @@ export function fetchTimeouts(trace: Trace): readonly StateInterval[] {
   return found
 }
 
-/** Why an election was needless, or was not. */
 export function describeElectionReason(trace: Trace, election: Election): string {
   const { need, old, isHeard, node } = election
   const leader = old ? raftNodeName(trace, old.node) : ''

@@ -1,30 +1,35 @@
-// The rules by which a follower's fetch timer never runs out, with the numbers of a run filled in (kraft.md 7.1). All of them for an idle
-// log, where each Fetch is parked for its whole maximum wait: records shorten it.
+// The conditions under which a follower's fetch timer never expires, with the values of a run. They assume an idle log,
+// where each Fetch waits for the maximum time. New records shorten that wait.
 
 import type { QuorumWorld } from '../scenario/world.ts'
 
-/** A summand: so many times a value, in ms. `key`: the setting that it is. */
+/** One term of a sum: `times` * `value`, in ms. `key` is its setting, if any. */
 export type Term = {
   readonly symbol: string
   readonly times: number
   readonly value: number
-  /** setting: of every node; link: the latency of a way, at its slowest; constant: no release makes it a setting. */
+  /**
+   * `setting`: shared by all nodes. `link`: the highest one-way latency. `constant`: not configurable in any release.
+   */
   readonly from: 'setting' | 'link' | 'constant'
   readonly key?: string
 }
 
-/** One rule: `left` is to be greater or less than `right`, strictly. */
+/** A strict inequality between two sums. */
 export type Condition = {
   readonly id: 'I1' | 'I2' | 'I4' | 'I5'
-  /** What holds where it does. */
+  /** What the condition guarantees. */
   readonly property: string
   readonly left: readonly Term[]
   readonly than: '>' | '<'
   readonly right: readonly Term[]
-  /** By how much it holds; 0 and less: it does not. A reply that is due at the deadline comes too late. */
+  /**
+   * The margin in ms. The condition fails if it is <= 0, because a response that arrives exactly at the deadline is too
+   * late.
+   */
   readonly spare: number
   readonly holds: boolean
-  /** Why it does not hold whatever the numbers, or what it takes for granted. */
+  /** An assumption, or the reason why the condition fails for any values. */
   readonly note?: string
 }
 
@@ -32,7 +37,7 @@ const F = 'controller.quorum.fetch.timeout.ms'
 const Q = 'controller.quorum.request.timeout.ms'
 const B = 'controller.quorum.retry.backoff.ms'
 
-/** One way from one node to another, at its slowest in the run, in ms. */
+/** The highest one-way latency of a link during the run, in ms. */
 function maxLatency({ latency, latencies }: QuorumWorld, from: number, to: number): number {
   const own = latencies.filter((entry) => entry.from === from && entry.to === to)
   const atFirst = own.some(({ at }) => at <= 0) ? [] : [latency]
@@ -48,7 +53,7 @@ const setting = (symbol: string, key: string, value: number, times = 1): Term =>
 })
 const link = (symbol: string, value: number, times = 1): Term => ({ symbol, value, times, from: 'link' })
 
-/** The rules for one follower of a leader. */
+/** The conditions for one follower of a leader. */
 export function conditionsOf(world: QuorumWorld, leader: number, follower: number): Condition[] {
   const { config, behaviour } = world
   const [up, down] = [maxLatency(world, follower, leader), maxLatency(world, leader, follower)]
@@ -72,7 +77,10 @@ export function conditionsOf(world: QuorumWorld, leader: number, follower: numbe
   ]
 }
 
-/** I5: one silent loss. The request has to time out in time, and from 3.9.1 on the next Fetch may go to a node that does not lead. */
+/**
+ * I5: the follower survives one silently lost message. The request must time out early enough for a retry. From 3.9.1,
+ * the retry may first go to a node that is not the leader.
+ */
 function silentLoss(world: QuorumWorld, leader: number, follower: number, left: Term[], right: Term[]): Condition {
   const property = 'it survives one silent loss'
   const { requestSlots, voterFetches } = world.behaviour
@@ -102,5 +110,4 @@ function condition(
   return { id, property, left, than, right, spare, holds: spare > 0 }
 }
 
-/** What terms add up to. */
 export const sumOf = (terms: readonly Term[]): number => terms.reduce((sum, { value, times }) => sum + value * times, 0)

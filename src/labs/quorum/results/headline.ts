@@ -1,4 +1,4 @@
-// The number that a quorum's run is known by.
+// The main metric of a quorum run.
 
 import type { Trace } from '../../../core/trace/trace.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
@@ -6,14 +6,17 @@ import { electionsOf, fetchTimeouts } from './elections.ts'
 import { type FetchTimerReset, quorumHistory, tightestReset } from './history.ts'
 import { leaderlessTime } from './workingLeader.ts'
 
-/** What the number is: what was left on a voter's fetch timer at the tightest moment, or how long no leader worked. In ms. */
+/** The smallest margin on any voter's fetch timer, or the time without a working leader, in ms. */
 export type QuorumHeadline =
   | { readonly of: 'margin'; readonly ms: number; readonly reset: FetchTimerReset }
   | { readonly of: 'without a working leader'; readonly ms: number }
 
 const headlineCache = new WeakMap<Trace, QuorumHeadline>()
 
-/** The tightest margin; where a voter's fetch timer ran out or there was an election, the time without a working leader. `world`: always the same for one run. */
+/**
+ * Uses the smallest margin, unless a voter's fetch timer expired or there was an election. Cached per trace, so `world`
+ * must be the same in all calls for a trace.
+ */
 export function quorumHeadline(trace: Trace, world: QuorumWorld): QuorumHeadline {
   const found = headlineCache.get(trace) ?? readHeadline(trace, world)
   headlineCache.set(trace, found)

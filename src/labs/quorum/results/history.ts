@@ -1,4 +1,4 @@
-// A quorum's run read once: who was in which state when, what was left on each fetch timer whenever it was reset, and who led.
+// An index of a run, built in one pass: the states and outages of each node, and the margin at each fetch timer reset.
 
 import { countUpTo } from '../../../core/binarySearch.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
@@ -10,23 +10,23 @@ import * as kind from '../trace/events.ts'
 
 const NEVER = Number.POSITIVE_INFINITY
 
-/** A stretch in which a node was in one state: from the row that began it, to before `to`. */
+/** The interval [at, to) that a node spent in one state. `row` is the ROLE event that began it. */
 export type StateInterval = {
   readonly node: number
   readonly row: number
   readonly at: number
   readonly role: Word
   readonly epoch: number
-  /** Whom it knew as leader, NONE: nobody. */
+  /** The leader known to the node, or NONE. */
   readonly leader: number
-  /** When the state was left, and by which row; the end of the run and -1 where it was not. */
+  /** When and at which row the state ended. If it never did, these are the end of the run and -1. */
   readonly to: number
   readonly endRow: number
-  /** The stay of the same node before this one. */
+  /** The node's previous state. */
   readonly before: StateInterval | undefined
 }
 
-/** A fetch timer was reset by a good answer: `left` is its old deadline minus the instant at which the answer came. */
+/** A reset by a successful response. `left` is the old deadline minus the time of the response. */
 export type FetchTimerReset = {
   readonly node: number
   readonly row: number
@@ -34,18 +34,18 @@ export type FetchTimerReset = {
   readonly left: number
 }
 
-/** A node did not run, or stood still, from `at` to before `to`. */
+/** A node was stopped or paused during [at, to). */
 type Outage = { readonly node: number; readonly what: 'paused' | 'stopped'; readonly at: number; readonly to: number }
 
 export type QuorumHistory = {
-  /** By the rows that began them. */
+  /** In row order. */
   readonly stays: readonly StateInterval[]
-  /** By the rows. */
+  /** In row order. */
   readonly resets: readonly FetchTimerReset[]
   readonly outs: readonly Outage[]
-  /** The epochs whose Votes came to somebody. */
+  /** The epochs for which a Vote request reached another node. */
   readonly voted: ReadonlySet<number>
-  /** Its states and stops of one node. */
+  /** The states and outages of one node. */
   of(node: number): NodeHistory
 }
 
@@ -53,7 +53,7 @@ type NodeHistory = Pick<QuorumHistory, 'stays' | 'outs'>
 
 const historyCache = new WeakMap<Trace, QuorumHistory>()
 
-/** What is known of a quorum's run. It is read once a run. */
+/** Cached per trace. */
 export function quorumHistory(trace: Trace): QuorumHistory {
   const found = historyCache.get(trace)
   if (found) return found
@@ -101,7 +101,7 @@ class HistoryBuilder implements QuorumHistory {
     }
   }
 
-  /** A message that was on its way when the run began tells no epoch. */
+  /** A message sent before the run has no SENT row, so its epoch is unknown. */
   private arrived(row: number, sent: number): void {
     if (sent >= 0 && wordAt(this.trace, row, 0) === 'Vote') this.voted.add(fieldOf(this.trace, sent, 3))
   }
@@ -127,7 +127,7 @@ class HistoryBuilder implements QuorumHistory {
     stays.push(stay)
   }
 
-  /** The present stay of a node ends. */
+  /** Ends the node's current state. */
   private leave(row: number, node: number): void {
     const stay = this.of(node).stays.at(-1)
     if (!stay || stay.endRow >= 0) return
@@ -135,13 +135,13 @@ class HistoryBuilder implements QuorumHistory {
     stay.endRow = row
   }
 
-  /** A timer that starts with a state, or that EndQuorumEpoch sets, was reset by no answer. */
+  /** Records only resets by a response, not timers set by a new state or by EndQuorumEpoch. */
   private fetchTimer(row: number, node: number): void {
     const { trace } = this
     const left = fieldOf(trace, row, 1)
     const began = this.of(node).stays.at(-1)?.row ?? -1
     const isAnswered = isReceivedMessage(trace, causeOf(trace, row)) && !isShortened(trace, row)
-    // In the step that entered the state, the timer that was reset is that of the state before.
+    // In the step that enters a state, the time left belongs to the previous state's timer.
     const isFresh = began >= 0 && causeOf(trace, began) === causeOf(trace, row)
     if (left === NONE || !isAnswered || isFresh) return
     this.resets.push({ node, row, at: timeOfRow(trace, row), left })
@@ -177,7 +177,10 @@ class HistoryBuilder implements QuorumHistory {
   }
 }
 
-/** Why a node could not act at an instant; undefined: it ran. One that has not begun yet is stopped. */
+/**
+ * Whether a node was paused or stopped at an instant, or undefined if it was running. A node that has not started yet
+ * counts as stopped.
+ */
 export function outageAt(run: QuorumHistory, node: number, at: number): Outage['what'] | undefined {
   const { outs, stays } = run.of(node)
   const out = outs[countUpTo(outs, at, (each) => each.at) - 1]
@@ -191,16 +194,16 @@ export function stateBefore(run: QuorumHistory, node: number, row: number): Stat
   return stays[countUpTo(stays, row - 1, (stay) => stay.row) - 1]
 }
 
-/** The stays as leader, by the rows that began them. */
+/** All Leader states, in row order. */
 export const leadershipsOf = ({ stays }: QuorumHistory): StateInterval[] =>
   stays.filter(({ role }) => role === 'Leader')
 
-/** A stretch of the run. `row`: what began it, -1: the start of the run. */
+/** `row` is the event that began the interval, or -1 for the start of the run. */
 export type RunInterval = { readonly from: number; readonly to: number; readonly row: number }
 
 type GapsAndOverlaps = { readonly none: readonly RunInterval[]; readonly several: readonly RunInterval[] }
 
-/** When none of some stays went on, and when several did at once. */
+/** Finds when none of the given intervals was active, and when several were. */
 export function gapsAndOverlaps(
   trace: Trace,
   stays: readonly Pick<StateInterval, 'at' | 'row' | 'to' | 'endRow'>[],
@@ -221,7 +224,6 @@ export function gapsAndOverlaps(
   return { none: mergeAdjacent(none), several: mergeAdjacent(several) }
 }
 
-/** Stretches that follow one another without a break, as one. */
 function mergeAdjacent(stretches: readonly RunInterval[]): RunInterval[] {
   const all: RunInterval[] = []
   for (const each of stretches) {
@@ -232,18 +234,17 @@ function mergeAdjacent(stretches: readonly RunInterval[]): RunInterval[] {
   return all
 }
 
-/** How long some stretches are in all, in ms. */
+/** In ms. */
 export const totalDuration = (stretches: readonly RunInterval[]): number =>
   stretches.reduce((sum, { from, to }) => sum + to - from, 0)
 
-/** What was left on a node's fetch timer whenever it was reset, and the least of it. */
+/** A node's fetch timer resets, and the one with the least time left. */
 export type NodeMargins = {
   readonly node: number
   readonly resets: readonly FetchTimerReset[]
   readonly least: FetchTimerReset | undefined
 }
 
-/** The margins of these nodes. */
 export function marginsOf(trace: Trace, nodes: readonly number[]): NodeMargins[] {
   const { resets } = quorumHistory(trace)
   return nodes.map((node) => {
@@ -252,7 +253,7 @@ export function marginsOf(trace: Trace, nodes: readonly number[]): NodeMargins[]
   })
 }
 
-/** The first of the resets with the least time left, undefined where there is none. */
+/** The earliest reset wins a tie. Undefined for an empty list. */
 export const tightestReset = (resets: readonly FetchTimerReset[]): FetchTimerReset | undefined =>
   resets.reduce<FetchTimerReset | undefined>(
     (least, each) => (least && least.left <= each.left ? least : each),

@@ -1,4 +1,4 @@
-// What one variant of a quorum question has to say of its leaders, in a clause.
+// Clauses that summarize the leadership in one variant's run.
 
 import { formatDuration, formatMillis } from '../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../core/text/grammar.ts'
@@ -16,7 +16,7 @@ import { leadershipsOf, quorumHistory, totalDuration } from './history.ts'
 import { describeElectionCount, type QuorumVariantRun } from './result.ts'
 import { concurrentLeaders, leaderlessTime, unavailableLeaders, withoutWorkingLeader } from './workingLeader.ts'
 
-/** Why the leader that the run begins with went, or that it stayed. */
+/** Describes why the first leader stepped down, or that it remained leader. */
 export function describeFirstLeader(answer: QuorumVariantRun): RichTextParts {
   const { trace } = answer
   const [first] = leadershipsOf(quorumHistory(trace))
@@ -46,7 +46,7 @@ export function describeFirstLeader(answer: QuorumVariantRun): RichTextParts {
 const formatTimes = (times: number): string =>
   times === 1 ? 'once' : times === 2 ? 'twice' : formatCount(times, 'time')
 
-/** How long no leader worked, and how long who could lead nobody took itself for one. */
+/** Describes the time without a working leader, and how long an unavailable leader stayed in the Leader state. */
 export function describeLeaderOutage(answer: QuorumVariantRun): RichTextParts {
   const { trace, world } = answer
   const [gap] = withoutWorkingLeader(trace, world)
@@ -65,13 +65,13 @@ export function describeLeaderOutage(answer: QuorumVariantRun): RichTextParts {
 const leadershipEndRow = (trace: Trace, node: number, at: number): number =>
   leadershipsOf(quorumHistory(trace)).find((reign) => reign.node === node && reign.to === at)?.endRow ?? -1
 
-/** How long a node was first paused, in ms; undefined: none was. */
+/** In ms. Undefined if no node paused. */
 export function firstPauseDuration({ trace }: QuorumVariantRun): number | undefined {
   const out = quorumHistory(trace).outs.find(({ what }) => what === 'paused')
   return out && out.to - out.at
 }
 
-/** How long the leader was paused, and what came of it. */
+/** Describes the length and outcome of the first pause. */
 export function describePause(answer: QuorumVariantRun): RichTextParts {
   const { trace, world } = answer
   const [out] = quorumHistory(trace).outs.filter(({ what }) => what === 'paused')
@@ -89,7 +89,7 @@ function describeFirstWinner({ trace, world }: QuorumVariantRun): RichTextPart[]
   return won ? [`: ${raftNodeName(trace, won.node)} leads from `, timeFigure(trace, won.row)] : []
 }
 
-/** Who came after the leader that resigned, and how long none worked. */
+/** Names the successor of a resigned leader and the time without a working leader. */
 export function describeSuccessor(answer: QuorumVariantRun): RichTextParts {
   const { trace, world } = answer
   const won = electionsOf(trace, world).find((election) => election.won)?.won
@@ -102,7 +102,7 @@ export function describeSuccessor(answer: QuorumVariantRun): RichTextParts {
   ]
 }
 
-/** Who leads in the end, how many led, and whether two did at once. */
+/** Names the final leader and says whether two leaders ever worked at the same time. */
 export function describeFinalLeader({ trace, world }: QuorumVariantRun): RichTextParts {
   const reigns = leadershipsOf(quorumHistory(trace))
   const last = reigns.findLast(({ endRow }) => endRow < 0)
@@ -121,7 +121,7 @@ export function describeFinalLeader({ trace, world }: QuorumVariantRun): RichTex
   ]
 }
 
-/** When check-quorum made a leader resign and whom it missed, or that it never did. */
+/** Describes whether and when check-quorum made a leader resign, and which voters were fetching. */
 export function describeCheckQuorum({ trace, world }: QuorumVariantRun): RichTextParts {
   const resigned = quorumHistory(trace).stays.find(({ row }) => expiredTimerOf(trace, row) === 'check-quorum')
   const [leader] = leadershipsOf(quorumHistory(trace))
@@ -154,7 +154,6 @@ const hasReceivedFetch = (trace: Trace, leader: number, voter: number): boolean 
       wordAt(trace, row, 0) === 'Fetch',
   ) >= 0
 
-/** How often the leader changed. */
 export function describeLeaderChanges(answer: QuorumVariantRun): RichTextParts {
   const { trace, world } = answer
   const elections = electionsOf(trace, world)
@@ -171,7 +170,7 @@ export function describeLeaderChanges(answer: QuorumVariantRun): RichTextParts {
   return [...describeElectionCount(elections), ...each]
 }
 
-/** What a follower that is too far away cost the others, and whether it ever had a good answer. */
+/** Describes how a distant follower affected the quorum, and whether it ever fetched successfully. */
 export function describeSlowFollower({ trace, world }: QuorumVariantRun): RichTextParts {
   const run = quorumHistory(trace)
   const starved = world.voters.filter((voter) => {

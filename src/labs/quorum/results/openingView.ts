@@ -1,4 +1,4 @@
-// What of a quorum's run a reader should see first: what tells most, and the part of the run that shows how it came about.
+// Chooses the initial view of a run: the most important event and the time range that explains it.
 
 import { armedByOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { busyLoopOf } from '../explain/busyLoop.ts'
@@ -9,7 +9,10 @@ import { quorumHeadline } from './headline.ts'
 import { quorumHistory } from './history.ts'
 import { withoutWorkingLeader } from './workingLeader.ts'
 
-/** `rank`: of several variants that with the highest comes first. `row`, at `at`: what to see; `from` to `to`: what shows it. */
+/**
+ * The variant with the highest `rank` is shown first. `row` and `at` identify the event. `from` and `to` are the
+ * visible range.
+ */
 export type QuorumOpeningView = {
   readonly rank: number
   readonly row: number
@@ -18,22 +21,21 @@ export type QuorumOpeningView = {
   readonly to: number
 }
 
-/** Where a run opens. */
 export function openingViewOf(trace: Trace, world: QuorumWorld): QuorumOpeningView {
   const [rank, row, from, to] = highlightOf(trace, world)
   const pad = Math.max(Math.round((to - from) * PAD), 3 * world.latency)
   return { rank, row, at: timeOfRow(trace, row), from: Math.max(from - pad, 0), to: Math.min(to + pad, trace.until) }
 }
 
-/** So much more is shown on either side of an event. */
+/** The padding on each side, as a fraction of the range. */
 const PAD = 0.15
 
 type Highlight = readonly [rank: number, row: number, from: number, to: number]
 
 /**
- * The first needless election that asked anybody, from the timer that set it off to a leader, and where nobody won it all of the time without
- * one; else the first time without a leader, the
- * first fetch timer that ran out, a thread that spins, or the tightest moment.
+ * Prefers the first unnecessary election whose Vote reached another node. Its range runs from the triggering timer to
+ * the new leader, or covers the time without a leader if no node won. The fallbacks, in order: the first interval
+ * without a leader, the first fetch timeout, a busy loop, the smallest margin.
  */
 function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
   const { voted } = quorumHistory(trace)
@@ -41,7 +43,8 @@ function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
   if (needless) {
     const { trigger, won, at, old } = needless
     if (won) return [RANK_LEADER_LOST, trigger.row, armedAt(trace, trigger.row), won.at]
-    // Who is deposed for an epoch that nobody wins is missed for longer than it took to come to that.
+    // If the leader stepped down for an epoch that no node won, the time without a leader matters more than the
+    // lead-up.
     const missed = withoutWorkingLeader(trace, world).find(({ from }) => from === old?.to)
     if (missed) return [RANK_LEADER_LOST, trigger.row, trigger.at, missed.to]
     return [RANK_LEADER_LOST, trigger.row, armedAt(trace, trigger.row), nextWorkingLeaderAt(trace, world, at)]
@@ -66,7 +69,7 @@ const RANK_FETCH_TIMEOUT = 2
 const RANK_BUSY_LOOP = 1
 const RANK_MARGIN = 0
 
-/** When a leader works from an instant on, at the latest at the end. */
+/** The first instant >= `at` with a working leader, or the end of the run. */
 const nextWorkingLeaderAt = (trace: Trace, world: QuorumWorld, at: number): number =>
   withoutWorkingLeader(trace, world).find(({ from, to }) => from <= at && at < to)?.to ?? at
 
@@ -84,7 +87,7 @@ function busyLoopHighlight(trace: Trace): Highlight | undefined {
   return undefined
 }
 
-/** From the reset before to that with the least time left. */
+/** The range from the previous reset to the reset with the smallest margin. */
 function marginHighlight(trace: Trace, row: number): Highlight {
   for (let before = row - 1; before >= 0; before--)
     if (kindOf(trace, before) === kind.FETCH_TIMER && subjectOf(trace, before) === subjectOf(trace, row))

@@ -1,4 +1,5 @@
-// Each quorum preset's question, answered in a sentence from its runs: nothing is known beforehand, so a changed setting changes the answer.
+// Summarizes the result of each preset in one sentence. The text is derived from the runs, so it changes with the
+// settings.
 
 import { formatMillis } from '../../../core/text/duration.ts'
 import { formatList } from '../../../core/text/grammar.ts'
@@ -11,7 +12,7 @@ import { quorumHeadline } from './headline.ts'
 import * as leader from './leaderClauses.ts'
 import { type QuorumVariantRun, quorumResult, stopRow } from './result.ts'
 
-/** The answer to a question about quorums: its own, in a sentence, then the headline of each variant, whose doing it is, and what it cost. */
+/** The preset's one-sentence summary, then each variant's main metric, cause and consequences. */
 export const summarizeQuorumPreset = (preset: string, answers: readonly QuorumVariantRun[]): RichTextParts[] => [
   ...shortSummary(preset, answers),
   ...answers.map(({ name, trace, world }): RichTextParts => {
@@ -25,7 +26,10 @@ type VariantRuns = readonly QuorumVariantRun[]
 
 type VariantDescriber = (answer: QuorumVariantRun) => RichTextParts
 
-/** `lead`: the answer in a word, where all variants together give one. `tells`: what a variant has to say to the question; absent: the word is all. */
+/**
+ * `lead` gives a short conclusion across all variants. `tells` describes one variant. Without `tells`, only the
+ * conclusion is shown.
+ */
 type Summarizer = { readonly lead?: (answers: VariantRuns) => string; readonly tells?: VariantDescriber }
 
 const summarizers: { readonly [preset: string]: Summarizer } = {
@@ -51,7 +55,7 @@ const summarizers: { readonly [preset: string]: Summarizer } = {
   'spinning-follower': { tells: clause.describeBusyLoop },
 }
 
-/** The answer in a sentence: `No. A, C: …; B: ….` A run that a limit stopped has not answered. */
+/** Example: `No. A, C: …; B: ….` Empty if a limit stopped any run. */
 function shortSummary(preset: string, answers: VariantRuns): RichTextParts[] {
   const answerer = summarizers[preset]
   if (!answerer || answers.length === 0 || answers.some(({ trace }) => stopRow(trace) >= 0)) return []
@@ -61,7 +65,7 @@ function shortSummary(preset: string, answers: VariantRuns): RichTextParts[] {
   return [[...(lead === '' ? [] : [strong(lead), ' ']), ...joinRichText(told, '; '), '.']]
 }
 
-/** Variants by their letters. */
+/** The letters that label the variants in `some`. */
 const lettersOf = (answers: VariantRuns, some: VariantRuns): string =>
   variantLetters(some.map((answer) => answers.indexOf(answer)))
 
@@ -74,7 +78,7 @@ function summarizeTimeouts(answers: VariantRuns): string {
   return out.length === answers.length ? 'All of them.' : `${lettersOf(answers, out)}.`
 }
 
-/** What is left of the elections: `Pre-votes in vain, and no election.` */
+/** Says whether elections still occur with pre-vote. */
 function summarizePreVotes(answers: VariantRuns): string {
   const elected = answers.filter(({ trace, world }) => electionsOf(trace, world).length > 0)
   if (elected.length > 0) return `Elections in ${lettersOf(answers, elected)} all the same.`
@@ -91,7 +95,7 @@ function summarizeElections(answers: VariantRuns): string {
     : `There is an election in ${lettersOf(answers, elected)}.`
 }
 
-/** Whether anybody's fetch timer ran out though a BeginQuorumEpoch had come, and whether a lost one alone was followed by anything. */
+/** Says whether a fetch timer expired despite a BeginQuorumEpoch, and whether losing one had any effect. */
 function summarizeBeginEpoch(answers: VariantRuns): string {
   const useless = answers.some(({ trace }) => clause.ineffectiveBeginEpoch(trace) !== undefined)
   const lost = answers.filter(({ trace, world }) => clause.firstLostBeginEpoch(trace) >= 0 && world.losses.length === 1)
@@ -100,7 +104,7 @@ function summarizeBeginEpoch(answers: VariantRuns): string {
   return `${lives}, and a lost one ${lost.every(isStable) ? 'hurts nobody' : 'was followed by more'}.`
 }
 
-/** Whether the proposed bound refuses what worked, or takes what did not. */
+/** Says whether the proposed bound rejects a working configuration or accepts a failing one. */
 function summarizeProposedBound(answers: VariantRuns): string {
   const refused = answers.filter(clause.isBelowProposedBound)
   const [harsh, loose] = [
@@ -111,7 +115,7 @@ function summarizeProposedBound(answers: VariantRuns): string {
   return `No, it ${formatList([...(harsh ? ['refuses what works'] : []), ...(loose ? ['takes what does not'] : [])])}.`
 }
 
-/** Whether what the sum of both ways leaves is what was left, or ran out. */
+/** Says whether the round-trip time predicts the margin or the timeout of every run. */
 function summarizeRoundTrips(answers: VariantRuns): string {
   const fits = answers.every((answer) => {
     const left = clause.idleFetchMargin(answer)
@@ -120,7 +124,7 @@ function summarizeRoundTrips(answers: VariantRuns): string {
   return fits ? 'The sum of both counts.' : ''
 }
 
-/** The longest pause after which nobody stood for election, and the shortest after which somebody did. */
+/** Gives the longest pause without a timeout or election, and the shortest pause with one. */
 function summarizePauses(answers: VariantRuns): string {
   const lengths = (some: VariantRuns): number[] => some.flatMap((answer) => leader.firstPauseDuration(answer) ?? [])
   const kept = lengths(answers.filter(isStable))
@@ -138,13 +142,13 @@ function summarizeLeaderStability(answers: VariantRuns): string {
   return kept.length === 0 ? 'It does not.' : `It keeps the leader in ${lettersOf(answers, kept)}.`
 }
 
-/** The least margin of some runs, undefined where some timer ran out or there was an election. */
+/** The smallest margin across runs, or undefined if any had a fetch timeout or an election. */
 function leastMargin(answers: readonly QuorumVariantRun[]): number | undefined {
   const headlines = answers.map(({ trace, world }) => quorumHeadline(trace, world))
   return headlines.every(({ of }) => of === 'margin') ? Math.min(...headlines.map(({ ms }) => ms)) : undefined
 }
 
-/** `Enough by 100 ms, and not for one lost answer.` Where variants have several fetch timeouts, each says its own, with its value. */
+/** Says whether the fetch timeout is long enough. Each distinct fetch timeout gets its own sentence. */
 function summarizeMargins(answers: VariantRuns): string {
   const timeouts = [...new Set(answers.map(({ world }) => world.config.fetchTimeout))]
   if (timeouts.length < 2) return asSentence(describeMargin(answers, answers))
@@ -159,8 +163,8 @@ function summarizeMargins(answers: VariantRuns): string {
 const asSentence = (says: string): string => (says === '' ? '' : `${says.charAt(0).toUpperCase()}${says.slice(1)}.`)
 
 /**
- * Whether the fetch timeout of `some` is enough, and by how much. Where variants without a fault stand beside others, the least margin of all
- * without.
+ * Says whether the fetch timeout of `some` is long enough, and by how much. The smallest margin of the variants without
+ * faults comes first.
  */
 function describeMargin(answers: VariantRuns, some: VariantRuns): string {
   const quiet = some.filter(({ world }) => world.faults.length === 0)
@@ -180,7 +184,7 @@ function describeMargin(answers: VariantRuns, some: VariantRuns): string {
   return `enough by ${formatMillis(margin)}${parts.length > 0 ? `, and ${formatList(parts)}` : ''}`
 }
 
-/** What happens in a world, in a few words: `one lost answer`, `a cut link`. */
+/** A short text for a world's faults, such as `a cut link`. */
 function describeFaults({ faults, losses }: QuorumWorld): string[] {
   const [fault, ...others] = faults
   if (!fault) return []

@@ -1,4 +1,4 @@
-// What a quorum's run came to, in words: its tightest moment, or who set off an election, whether that was needless, and what it cost.
+// The result of a quorum run as text: the smallest margin, or the trigger, necessity and cost of its elections.
 
 import { formatDuration, formatMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
@@ -35,10 +35,8 @@ import { quorumHeadline } from './headline.ts'
 import { leadershipsOf, quorumHistory, totalDuration } from './history.ts'
 import { concurrentLeaders, leaderlessTime, unavailableLeaders, withoutWorkingLeader } from './workingLeader.ts'
 
-/** A variant of the quorum lab that has run. */
 export type QuorumVariantRun = { readonly name: string; readonly trace: Trace; readonly world: QuorumWorld }
 
-/** The verdict on a quorum's run. */
 export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
   const headline = quorumHeadline(trace, world)
   const row =
@@ -46,7 +44,7 @@ export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
       ? headline.reset.row
       : (leaderlessRow(trace, world) ?? firstTrigger(trace, world)?.row ?? -1)
   return {
-    // A run that was stopped before anything was seen has come to nothing, and not to 0 ms.
+    // A run that was stopped before anything happened has no value. 0 ms would be misleading.
     headline: row < 0 && stopRow(trace) >= 0 ? undefined : headline.ms,
     of: headline.of === 'margin' ? 'tightest margin' : headline.of,
     row,
@@ -56,13 +54,13 @@ export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
   }
 }
 
-/** The row at which a limit stopped a run, -1: it reached its end. */
+/** The row at which a limit stopped the run, or -1 if the run completed. */
 export function stopRow(trace: Trace): number {
   const last = trace.rows - 1
   return trace.ended !== 'until' && kindOf(trace, last) === LIMIT ? last : -1
 }
 
-/** `stopped at 749 980 ms, at its limit of 1 000 000 rows; until then: `. Empty where it was not. */
+/** A prefix that says when a limit stopped the run. Empty if the run completed. */
 function describeLimitStop(trace: Trace): RichTextParts {
   const row = stopRow(trace)
   if (row < 0) return []
@@ -75,7 +73,10 @@ function describeLimitStop(trace: Trace): RichTextParts {
   ]
 }
 
-/** Nobody stood for election and a leader worked all along once there was one, or one resigned as asked and another took over. */
+/**
+ * A run is good if it had no election and never lost its working leader, or if each election followed a requested
+ * resignation and had a winner.
+ */
 function isGood(trace: Trace, world: QuorumWorld): boolean {
   if (stopRow(trace) >= 0) return false
   const elections = electionsOf(trace, world)
@@ -83,13 +84,16 @@ function isGood(trace: Trace, world: QuorumWorld): boolean {
   return withoutWorkingLeader(trace, world).every(({ row, to }) => row < 0 && to < trace.until)
 }
 
-/** The row at which the run's first time without a working leader began, undefined: there was none, or it began with the run. */
+/**
+ * The row that began the first interval without a working leader. Undefined if there is no such interval or the run
+ * began with it.
+ */
 function leaderlessRow(trace: Trace, world: QuorumWorld): number | undefined {
   const row = withoutWorkingLeader(trace, world)[0]?.row ?? -1
   return row < 0 ? undefined : row
 }
 
-/** What went wrong first: a voter's fetch timer that ran out, or what set off an election. */
+/** The first fetch timeout or election trigger, whichever is earlier. */
 function firstTrigger(trace: Trace, world: QuorumWorld): Trigger | undefined {
   const [timeout] = fetchTimeouts(trace)
   const [election] = electionsOf(trace, world)
@@ -108,7 +112,7 @@ const FETCH = 'controller.quorum.fetch.timeout.ms'
 
 const setting = (key: string, value: number): RichTextPart => code(`${key} = ${formatNumber(value)}`)
 
-/** Whose doing the headline is. */
+/** Describes the cause of the main metric. */
 function sentenceOf(trace: Trace, world: QuorumWorld): RichTextParts {
   const headline = quorumHeadline(trace, world)
   if (headline.of === 'margin') {
@@ -122,7 +126,7 @@ function sentenceOf(trace: Trace, world: QuorumWorld): RichTextParts {
   }
   const gone = leaderlessRow(trace, world)
   const raised = gone === undefined ? -1 : epochRaisedBy(trace, gone)
-  // Whose Vote deposed the leader stood for it; by an answer it only learned that somebody had.
+  // A Vote comes from the candidate itself. A response only shows that some node was a candidate.
   const asked = raised >= 0 && electionsOf(trace, world).find(({ epoch }) => epoch === fieldOf(trace, gone ?? 0, 2))
   if (asked && wordAt(trace, raised, 0) === 'Vote') return describeTrigger(trace, world, asked.trigger)
   if (raised >= 0 && gone !== undefined) return describeStepDown(trace, gone, raised)
@@ -164,7 +168,7 @@ function describeTrigger(trace: Trace, { config }: QuorumWorld, { by, node, row,
       const runsOut = [`${name}'s fetch timer runs out at `, when]
       const owner = [' (', setting(FETCH, config.fetchTimeout), ')']
       if (why === '') return [...runsOut, ...owner]
-      // Where the request timeout kept the next Fetch back, it is the one to look at.
+      // If the request timeout blocked the retry, name that setting instead of the fetch timeout.
       const held = describeBlockedRetry(trace, config, row, obstacle)
       return [...runsOut, ...(held.length > 0 ? [] : owner), ': ', linkedText(why, obstacle), ...held]
     }
@@ -192,7 +196,7 @@ function describeTrigger(trace: Trace, { config }: QuorumWorld, { by, node, row,
   }
 }
 
-/** What was lost before, so that the Fetch that came too late was only asked for after its request timeout; empty: nothing. */
+/** Describes an earlier loss that delayed the late Fetch by a request timeout. Empty if there was none. */
 function describeLateRetry(
   trace: Trace,
   { requestTimeout }: QuorumWorld['config'],
@@ -206,7 +210,10 @@ function describeLateRetry(
   ]
 }
 
-/** What kept the next Fetch back after one was lost with nobody told: its request timeout, or to 3.7 that nothing wakes the thread then. */
+/**
+ * Describes what blocked the retry after a silent loss: the request timeout, or up to 3.7, that the thread does not
+ * wake up for it.
+ */
 function describeBlockedRetry(
   trace: Trace,
   config: QuorumWorld['config'],
@@ -221,7 +228,7 @@ function describeBlockedRetry(
     : [', and ', q, ' let no other out in time']
 }
 
-/** `three elections, two of them needless; one epoch burnt; two leaders at once for 1 000 ms`. */
+/** Summarizes the elections, failed pre-votes, skipped epochs and concurrent leaders. */
 function describeElections(trace: Trace, world: QuorumWorld): RichTextParts {
   const elections = electionsOf(trace, world)
   const several = concurrentLeaders(trace, world)
@@ -244,7 +251,7 @@ function describeElections(trace: Trace, world: QuorumWorld): RichTextParts {
   return joinRichText(says, '; ')
 }
 
-/** Who could lead nobody and took itself for the leader beside one that led: `n1, paused, still believed for 2 596 ms that it led`. */
+/** Describes how long each unavailable leader stayed in the Leader state while another node was leader. */
 function describeStaleLeaders(trace: Trace, world: QuorumWorld): RichTextPart[][] {
   const reigns = leadershipsOf(quorumHistory(trace))
   const byNode = new Map<number, { readonly why: string; length: number; readonly row: number }>()
@@ -263,7 +270,7 @@ function describeStaleLeaders(trace: Trace, world: QuorumWorld): RichTextPart[][
   ])
 }
 
-/** `five elections, one needless, four to repair it`, `four elections, all needless, which nobody heard of`. */
+/** Counts all elections, the unnecessary ones, and those needed to recover from them. */
 export function describeElectionCount(elections: readonly Election[]): RichTextPart[] {
   const needless = elections.filter(({ need }) => need === 'needless')
   const [first] = needless
@@ -282,7 +289,7 @@ export function describeElectionCount(elections: readonly Election[]): RichTextP
   return [count, ', ', linkedText(`${numeral(needless.length)} needless`, first.row), heard, ...repaired]
 }
 
-/** Where a leader that could lead resigned by its own check-quorum, who stands after it is right to. */
+/** Counts the elections after a check-quorum resignation. They are necessary even if the leader was healthy. */
 function describeCheckQuorumElections(elections: readonly Election[]): RichTextPart[] {
   const after = elections.filter(({ need }) => need === 'gave up')
   if (!after[0]) return []
@@ -293,7 +300,7 @@ function describeCheckQuorumElections(elections: readonly Election[]): RichTextP
 
 const numeral = (count: number): string => formatCount(count, '', '').trim()
 
-/** Who leads in the end, or who led last, where that changed. */
+/** Names the last election winner. Empty if there was no election. */
 function describeLastWinner(trace: Trace, elections: readonly Election[]): RichTextPart[] {
   const won = elections.findLast((election) => election.won)?.won
   if (elections.length === 0) return []
@@ -304,7 +311,7 @@ function describeLastWinner(trace: Trace, elections: readonly Election[]): RichT
   return [`: ${name} wins epoch ${won.epoch}, the last that is won, at `, at, ' and leads for ', led]
 }
 
-/** The gap between two variants' runs. Where one is known by its margin and the other is not, it is the time without a working leader. */
+/** Compares the margins if both runs have one. Otherwise, compares the time without a working leader. */
 export function quorumDifference(a: QuorumVariantRun, b: QuorumVariantRun): ResultDifference {
   const cut = [a, b].find(({ trace }) => trace.ended !== 'until')
   if (cut) return { ms: 0, atLeast: true, none: true, sentence: describeIncompleteRun(cut) }
@@ -320,7 +327,7 @@ export function quorumDifference(a: QuorumVariantRun, b: QuorumVariantRun): Resu
       equal: 'in margin',
     }
   const ms = leaderlessTime(b.trace, b.world) - leaderlessTime(a.trace, a.world)
-  // Who ran out of time had none left at all, or less: of how long the others had there is nothing more to say.
+  // A run that timed out had a margin <= 0, so the other run's margin is a lower bound on the difference.
   const margin = from.of === 'margin' ? from : to.of === 'margin' ? to : undefined
   if (ms === 0 && margin && from.of !== to.of) {
     const words = ['more margin', 'less margin'] as const
@@ -332,7 +339,7 @@ export function quorumDifference(a: QuorumVariantRun, b: QuorumVariantRun): Resu
 
 type Headline = ReturnType<typeof quorumHeadline>
 
-/** A run that did not reach its end says nothing of what would have come. */
+/** A run that stopped early cannot be compared. */
 const describeIncompleteRun = ({ name, trace }: QuorumVariantRun): RichTextParts => [
   strong(name),
   `: its run stopped at ${formatDuration(trace.until)}, before its end. How far apart the two are cannot be told.`,
@@ -345,7 +352,7 @@ function describeDifference(a: QuorumVariantRun, b: QuorumVariantRun): RichTextP
   return [strong(a.name), ': ', ...inA, '. ', strong(b.name), ': ', ...inB, '.']
 }
 
-/** Which of two asks for pre-votes before it burns an epoch, where one does. */
+/** Names the variant that uses pre-vote, if only one does. */
 function describePreVoteDifference(...both: readonly [QuorumVariantRun, QuorumVariantRun]): RichTextPart[] {
   const [asks, ...others] = both.filter(({ world }) => world.behaviour.preVote === 'asked')
   return asks && others.length === 0 ? ['; ', strong(asks.name), ' asks for pre-votes first (KIP-996)'] : []
@@ -353,7 +360,7 @@ function describePreVoteDifference(...both: readonly [QuorumVariantRun, QuorumVa
 
 const textOf = (part: RichTextPart): string => (typeof part === 'string' ? part : part.text)
 
-/** Whose doing a run's headline is, and what came of it. */
+/** Describes the cause of a run's main metric and its consequences. */
 function describeCause({ trace, world }: QuorumVariantRun): RichTextParts {
   const headline = quorumHeadline(trace, world)
   if (headline.of === 'margin')

@@ -1,4 +1,4 @@
-// What is said of the variants of a question about a quorum.
+// Pairs the variants of a scenario with their compiled worlds and traces.
 
 import type { Trace } from '../../../core/trace/trace.ts'
 import { variantName } from '../../../results/names.ts'
@@ -10,7 +10,7 @@ import { type QuorumVariantRun, quorumDifference } from './result.ts'
 
 const worldCache = new WeakMap<Scenario, (QuorumWorld | undefined)[]>()
 
-/** The world that a variant's run took, undefined where it was no quorum's. */
+/** The compiled world of a variant, or undefined if the scenario has no quorum. */
 export function quorumWorldOf(scenario: Scenario, variant: number): QuorumWorld | undefined {
   const worlds = worldCache.get(scenario) ?? []
   worldCache.set(scenario, worlds)
@@ -21,14 +21,13 @@ export function quorumWorldOf(scenario: Scenario, variant: number): QuorumWorld 
   return worlds[variant]
 }
 
-/** The variants of a question about a quorum, with their runs. */
 export const quorumVariantRuns = (scenario: Scenario, traces: readonly Trace[]): QuorumVariantRun[] =>
   traces.flatMap((trace, variant) => {
     const world = quorumWorldOf(scenario, variant)
     return world ? [{ name: variantName(scenario, variant), trace, world }] : []
   })
 
-/** The gap between two variants, undefined where the question is about no quorum. */
+/** The difference between two variants, or undefined if the scenario has no quorum. */
 export function quorumVariantDifference(
   scenario: Scenario,
   traces: readonly Trace[],

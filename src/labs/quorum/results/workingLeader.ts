@@ -1,5 +1,6 @@
-// When a quorum had a leader that could work: who holds itself for leader while it is paused, stopped, or cut off from a majority leads
-// nobody. Told from the world and not from what the leader knows; a needless election is one that such a leader was replaced by.
+// Finds when the quorum had a working leader. A leader is unavailable while it is paused, stopped or cut off from a
+// majority. This depends on the real state of the cluster, not on what the leader knows. An election that replaces a
+// working leader is unnecessary.
 
 import { countUpTo } from '../../../core/binarySearch.ts'
 import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
@@ -19,7 +20,9 @@ import {
   totalDuration,
 } from './history.ts'
 
-/** A leader's links to a majority of the voters are open both ways, itself included; to one that does not run no link is. */
+/**
+ * Whether a leader has links in both directions to a majority of voters, counting itself. Stopped voters do not count.
+ */
 export function isConnectedToMajority(run: QuorumHistory, world: QuorumWorld, leader: number, at: number): boolean {
   const { voters } = world
   const cuts = cutsOf(world)
@@ -39,7 +42,7 @@ type CutsByLink = ReadonlyMap<number, ReadonlyMap<number, readonly Cut[]>>
 
 const cutCache = new WeakMap<QuorumWorld, CutsByLink>()
 
-/** The cuts of a world by the way that they cut: by sender, then by receiver. */
+/** The cuts by sender, then by receiver. */
 function cutsOf(world: QuorumWorld): CutsByLink {
   const found = cutCache.get(world) ?? groupByLink(world.cuts)
   cutCache.set(world, found)
@@ -56,7 +59,7 @@ function groupByLink(cuts: readonly Cut[]): CutsByLink {
   return ways
 }
 
-/** A stretch in which a leader could lead nobody. `row`: what began it, -1: it began with the run. */
+/** An interval in which a leader was unavailable. `row` is the event that began it, or -1 for the start of the run. */
 export type UnavailableLeader = {
   readonly node: number
   readonly from: number
@@ -75,25 +78,24 @@ function leaderAvailabilityOf(trace: Trace, world: QuorumWorld): LeaderAvailabil
   return found
 }
 
-/** The stretches in which no leader worked: none there was, or it was paused, stopped, or cut off from a majority by a cut that something met. */
+/** The intervals in which there was no leader or it was unavailable. A cut counts only if it dropped a message. */
 export const withoutWorkingLeader = (trace: Trace, world: QuorumWorld): readonly RunInterval[] =>
   leaderAvailabilityOf(trace, world).none
 
-/** The stretches in which several leaders worked at once. */
+/** The intervals with more than one working leader. */
 export const concurrentLeaders = (trace: Trace, world: QuorumWorld): readonly RunInterval[] =>
   leaderAvailabilityOf(trace, world).several
 
-/** The stretches in which a node took itself for the leader and could lead nobody. */
 export const unavailableLeaders = (trace: Trace, world: QuorumWorld): readonly UnavailableLeader[] =>
   leaderAvailabilityOf(trace, world).inName
 
-/** How long no leader worked in a run, in ms. */
+/** The total time without a working leader, in ms. */
 export const leaderlessTime = (trace: Trace, world: QuorumWorld): number =>
   totalDuration(withoutWorkingLeader(trace, world))
 
-/** A stretch of a reign, with what began and what ended it. */
+/** An interval with the rows that began and ended it. */
 type RowInterval = Pick<StateInterval, 'at' | 'row' | 'to' | 'endRow'>
-/** And why its node could not lead then, undefined: it could. */
+/** `why` is the reason that the node was unavailable, or undefined if it was available. */
 type AvailabilityInterval = RowInterval & { readonly why: UnavailableLeader['why'] | undefined }
 
 function computeAvailability(trace: Trace, world: QuorumWorld): LeaderAvailability {
@@ -109,7 +111,7 @@ function computeAvailability(trace: Trace, world: QuorumWorld): LeaderAvailabili
   return { ...gapsAndOverlaps(trace, worked), inName }
 }
 
-/** A cut that no message ran into cost nobody anything: only those count that something met. */
+/** Removes the cuts that dropped no message. */
 const withEffectiveCuts = (trace: Trace, world: QuorumWorld): QuorumWorld => ({
   ...world,
   cuts: world.cuts.filter(({ fault }) => {
@@ -118,7 +120,7 @@ const withEffectiveCuts = (trace: Trace, world: QuorumWorld): QuorumWorld => ({
   }),
 })
 
-/** Of several stretches that follow one another for one reason, one is made. */
+/** Merges adjacent intervals with the same node and reason. */
 function appendMerged(inName: UnavailableLeader[], next: UnavailableLeader): void {
   const last = inName.at(-1)
   const goesOn = last && last.node === next.node && last.to === next.from && last.why === next.why
@@ -126,7 +128,10 @@ function appendMerged(inName: UnavailableLeader[], next: UnavailableLeader): voi
   else inName.push(next)
 }
 
-/** When each node could lead if it were leader, and why not else. It changes only when the world does: a process starts or stops, a cut begins or ends. */
+/**
+ * When each node would be able to work as leader. This changes only when an outage or a cut begins or ends, or a node
+ * starts.
+ */
 function nodeAvailabilityOf(
   trace: Trace,
   run: QuorumHistory,
@@ -152,7 +157,7 @@ function nodeAvailabilityOf(
   }
 }
 
-/** Why a node could lead nobody at an instant, undefined: it could. */
+/** Undefined if the node is available. */
 const unavailabilityReason = (
   run: QuorumHistory,
   world: QuorumWorld,
@@ -161,14 +166,14 @@ const unavailabilityReason = (
 ): UnavailableLeader['why'] | undefined =>
   outageAt(run, node, at) ?? (isConnectedToMajority(run, world, node, at) ? undefined : 'cut off')
 
-/** What changed the world at an instant. */
+/** The first fault or node event at an instant, or -1. */
 function rowAt(trace: Trace, at: number): number {
   for (let row = firstRowFrom(trace, at); row < trace.rows && timeOfRow(trace, row) === at; row++)
     if ([FAULT, HEALED, HAPPENED].includes(kindOf(trace, row))) return row
   return -1
 }
 
-/** The parts of a reign that lie in some stretches, which ascend. */
+/** Clips intervals to a leadership. They must be in ascending order. */
 function clipToLeadership(reign: StateInterval, stretches: readonly AvailabilityInterval[]): AvailabilityInterval[] {
   const parts: AvailabilityInterval[] = []
   for (let i = countUpTo(stretches, reign.at, ({ to }) => to); i < stretches.length; i++) {

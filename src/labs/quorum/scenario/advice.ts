@@ -1,6 +1,6 @@
-// What the numbers of a question about a quorum say before anything runs: whether its timeouts leave room for its latencies, with the
-// sum in the sentence (kraft.md 7, "The invariant"). What a proposed lower bound would refuse, and what it would let through all the same.
-// Nothing here is a problem: such questions run.
+// Checks, without a run, whether a scenario's timeouts are long enough for its latencies. Also reports what the lower
+// bound of KIP-1236 would reject and accept. A failed check does not prevent the run. See `QuorumConfig` for the
+// letters F, E, Q and W.
 
 import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
 import type { Fault } from '../../../scenario/faults.ts'
@@ -17,33 +17,32 @@ const FETCH = 'controller.quorum.fetch.timeout.ms'
 const REQUEST = 'controller.quorum.request.timeout.ms'
 const ELECTION = 'controller.quorum.election.timeout.ms'
 
-/** KIP-1236 proposes it for the fetch timeout; no release to 4.4 has it. */
+/** The minimum fetch timeout that KIP-1236 proposes, in ms. No release up to 4.4 enforces it. */
 const PROPOSED_BOUND = 1000
 
-/** One thing that should hold, and whether it does. */
+/** The result of one check. */
 export type TimeoutAdvice = {
   /** The setting that would have to change. */
   readonly key: string
-  /** Which condition of kraft.md 7.1; `request` and `election` are beyond it. */
+  /** Identifies the check. The functions below describe each one. */
   readonly rule: 'I1' | 'I2' | 'I5' | 'I9' | 'request' | 'election'
   readonly holds: boolean
-  /** It comes to nothing as something else does not hold: neither does this, whatever its own numbers. */
+  /** The check does not apply because another one fails. `holds` is then false. */
   readonly moot?: true
-  /** What it is about, in a few words. */
+  /** A short title. */
   readonly about: string
-  /** The sum, in a sentence. */
+  /** The calculation as a sentence. */
   readonly says: string
 }
 
-/** What a variant's advice is worked out from. */
 type AdviceInput = {
   readonly world: World
   readonly quorum: Quorum
   readonly config: QuorumConfig
   readonly behaviour: QuorumBehavior
-  /** Index of who leads at the start. */
+  /** The index of the initial leader. */
   readonly leader: number
-  /** Those with a vote but for the leader. */
+  /** The other voters. */
   readonly followers: readonly number[]
 }
 
@@ -72,11 +71,11 @@ const nameOf = ({ world }: AdviceInput, node: number): string => world.nodes[nod
 const namesOf = (sums: AdviceInput, nodes: readonly number[]): string =>
   nodes.map((node) => nameOf(sums, node)).join(', ')
 
-/** How much of the fetch timeout an idle Fetch of a follower leaves: F - W - up - down, the M of kraft.md. */
+/** The fetch timer margin on an idle log: F - W - round trip. */
 const idleMargin = (sums: AdviceInput, node: number): number =>
   sums.config.fetchTimeout - MAX_FETCH_WAIT - roundTrip(sums, node, sums.leader)
 
-/** All that is to be said about the timeouts of a variant. */
+/** Runs all checks for a variant. */
 export function timeoutAdviceFor(scenario: Scenario, variant: number): readonly TimeoutAdvice[] {
   const sums = adviceInputOf(scenario, variant)
   if (!sums || sums.followers.length === 0) return []
@@ -90,7 +89,7 @@ export function timeoutAdviceFor(scenario: Scenario, variant: number): readonly 
   ]
 }
 
-/** The followers by what their round trip to the leader is made of, in the order of their numbers. */
+/** Groups followers with the same latencies to and from the leader, in node order. */
 function byRoundTrip(sums: AdviceInput): (readonly number[])[] {
   const groups = new Map<string, number[]>()
   for (const node of sums.followers) {
@@ -100,7 +99,10 @@ function byRoundTrip(sums: AdviceInput): (readonly number[])[] {
   return [...groups.values()]
 }
 
-/** I1: a healthy follower never times out. A Fetch that finds nothing new is parked for W, and the answer must come before the timer ends. */
+/**
+ * I1: a healthy follower never times out. An idle Fetch waits for W, and its response must arrive before the fetch
+ * timer expires.
+ */
 function checkIdleFetch(sums: AdviceInput, nodes: readonly number[]): TimeoutAdvice {
   const [node = 0] = nodes
   const { config, leader } = sums
@@ -125,7 +127,7 @@ function checkIdleFetch(sums: AdviceInput, nodes: readonly number[]): TimeoutAdv
 const farthestFollower = (sums: AdviceInput): number =>
   sums.followers.reduce((a, b) => (idleMargin(sums, b) < idleMargin(sums, a) ? b : a), sums.followers[0] ?? 0)
 
-/** From 3.8 on an answer that comes after its request timed out is ignored: a Fetch that is parked must not take as long (kraft.md 4.1). */
+/** From 3.8, a response that arrives after the request timeout is ignored. An idle Fetch must complete before then. */
 function checkRequestTimeout(sums: AdviceInput): TimeoutAdvice[] {
   if (sums.behaviour.requestSlots === 'by id') return []
   const trip = roundTrip(sums, farthestFollower(sums), sums.leader)
@@ -146,7 +148,7 @@ function checkRequestTimeout(sums: AdviceInput): TimeoutAdvice[] {
   ]
 }
 
-/** I5: a Fetch or an answer that is lost without a word is followed by another one that is still in time. */
+/** I5: after a Fetch or its response is silently lost, the retry completes in time. */
 function checkSingleLoss(sums: AdviceInput): TimeoutAdvice {
   const { config, behaviour } = sums
   const node = farthestFollower(sums)
@@ -174,7 +176,7 @@ function checkSingleLoss(sums: AdviceInput): TimeoutAdvice {
   }
 }
 
-/** A fetch timeout and a request timeout with which one silent loss is survived: the least that fit, to the next 100 ms. */
+/** The smallest timeouts, in steps of 100 ms, that survive one silent loss. */
 export type SuggestedTimeouts = { readonly fetchTimeout: number; readonly requestTimeout: number }
 
 function suggestTimeouts(sums: AdviceInput): SuggestedTimeouts {
@@ -184,7 +186,7 @@ function suggestTimeouts(sums: AdviceInput): SuggestedTimeouts {
   return { requestTimeout, fetchTimeout: nextHundred(requestTimeout + idle + retryDetour(sums, node)) }
 }
 
-/** The first hundred above a length, in ms. */
+/** The smallest multiple of 100 that is > `length`. */
 const nextHundred = (length: number): number => (Math.floor(length / 100) + 1) * 100
 
 function describeSuggestion(sums: AdviceInput): string {
@@ -192,7 +194,7 @@ function describeSuggestion(sums: AdviceInput): string {
   return `F ${fetchTimeout} with Q ${requestTimeout} would do.`
 }
 
-/** The pair that the advice on a variant names; undefined where no request timeout helps, or there is nobody to ask again. */
+/** Undefined if no request timeout would help or there are no followers. */
 export function suggestedTimeoutsFor(scenario: Scenario, variant: number): SuggestedTimeouts | undefined {
   const sums = adviceInputOf(scenario, variant)
   return sums && sums.followers.length > 0 && sums.behaviour.requestSlots !== 'by id'
@@ -200,15 +202,15 @@ export function suggestedTimeoutsFor(scenario: Scenario, variant: number): Sugge
     : undefined
 }
 
-/** What the detour over another node takes, where a release makes one. */
+/** The extra time for a retry through another node, or 0 if the release fetches only from the leader. */
 const retryDetour = (sums: AdviceInput, node: number): number =>
   sums.behaviour.voterFetches === 'best node' ? longestDetour(sums, node) : 0
 
-/** From 3.9.1 on the next Fetch may first go to a voter that turns it away. */
+/** From 3.9.1, the retry may first go to a voter that rejects it. */
 const longestDetour = (sums: AdviceInput, node: number): number =>
   Math.max(0, ...sums.followers.filter((other) => other !== node).map((other) => roundTrip(sums, node, other)))
 
-/** I2: where only voters are told that have not fetched lately, a healthy one never is. */
+/** I2: if BeginQuorumEpoch goes only to stale voters, a healthy voter never receives it. */
 function checkBeginEpochTicks(sums: AdviceInput): TimeoutAdvice[] {
   if (sums.behaviour.beginQuorumEpoch !== 'stale voters') return []
   const node = farthestFollower(sums)
@@ -230,7 +232,7 @@ function checkBeginEpochTicks(sums: AdviceInput): TimeoutAdvice[] {
   ]
 }
 
-/** An election is over, and heard of, before the others stand for election too. */
+/** An election completes and is announced before another voter starts one. */
 function checkElectionTimeout(sums: AdviceInput): TimeoutAdvice {
   const { config, behaviour, followers, leader } = sums
   const voters = [leader, ...followers]
@@ -252,7 +254,7 @@ function checkElectionTimeout(sums: AdviceInput): TimeoutAdvice {
   }
 }
 
-/** I9: a leader whose one follower loops in pre-vote is not taken for cut off itself. */
+/** I9: check-quorum does not expire while the leader's only follower repeats pre-vote rounds. */
 function checkLeaderSurvivesPreVote(sums: AdviceInput): TimeoutAdvice[] {
   const { config, behaviour, leader } = sums
   if (behaviour.preVote !== 'asked') return []
@@ -277,7 +279,7 @@ function checkLeaderSurvivesPreVote(sums: AdviceInput): TimeoutAdvice[] {
 const REFUSES = 'KIP-1236 refuses'
 const LETS_THROUGH = 'KIP-1236 lets through'
 
-/** What the lower bound of KIP-1236 would refuse of a variant, and what that is bad for its quorum it would let through. */
+/** Marks the settings that the KIP-1236 bound would reject, and the harmful ones that it would accept. */
 export function proposedBoundMarks(scenario: Scenario, variant: number): readonly SettingMark[] {
   const sums = adviceInputOf(scenario, variant)
   if (!sums?.quorum.proposedBound) return []
@@ -292,7 +294,7 @@ export function proposedBoundMarks(scenario: Scenario, variant: number): readonl
   return [{ key: FETCH, text: REFUSES, says }, ...rest.filter(({ key }) => key !== FETCH)]
 }
 
-/** What is to be said about the faults of a quorum, fault by fault. */
+/** Warnings about faults that cannot have an effect. */
 export function quorumFaultRemarks(scenario: Scenario): readonly FaultRemark[] {
   return scenario.world.faults.flatMap((fault, index) => {
     const says = noEffectReason(fault, scenario)
@@ -302,7 +304,7 @@ export function quorumFaultRemarks(scenario: Scenario): readonly FaultRemark[] {
 
 const leaderOnlyFaults: readonly Fault['kind'][] = ['resign', 'append']
 
-/** Why a fault cannot happen, or comes to nothing; undefined: it may come to something. */
+/** Undefined if the fault may have an effect. */
 function noEffectReason({ at, node, peer, kind, message }: Fault, scenario: Scenario): string | undefined {
   const { nodes } = scenario.world
   const gone = [node, peer].find((each) => each !== undefined && !nodes[each])
@@ -312,7 +314,7 @@ function noEffectReason({ at, node, peer, kind, message }: Fault, scenario: Scen
   return lateFaultRemark(at, scenario.until) ?? (message && neverSentReason(message, scenario))
 }
 
-/** Why nobody sends such a message. */
+/** Explains that no variant sends this kind of message. Undefined if one may. */
 function neverSentReason(message: NonNullable<Fault['message']>, { variants }: Scenario): string | undefined {
   const behaviours = variants.map(quorumBehaviorOf)
   if (message.startsWith('PreVote') && behaviours.every(({ preVote }) => preVote === 'none'))

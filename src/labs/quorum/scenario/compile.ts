@@ -1,5 +1,5 @@
-// A variant of a question about a quorum as the world that its run takes: faults as cuts, losses, latencies and events, settings after
-// Kafka's own post-processing. Node i of the scenario is number i + 1.
+// Compiles a variant into the input of a run. Faults become cuts, losses, latencies and node events. Settings get their
+// effective values. The node at index i has id i + 1.
 
 import { assert } from '../../../core/assert.ts'
 import { type Instant, instant, type Ms, ms, NEVER, START } from '../../../core/time.ts'
@@ -28,26 +28,27 @@ import type {
 } from './world.ts'
 import { quorumFaultKinds } from './world.ts'
 
-/** KafkaRaftClient.MAX_FETCH_WAIT_MS: how long a Fetch asks to be parked. No release makes it a setting. */
+/**
+ * KafkaRaftClient.MAX_FETCH_WAIT_MS: how long a Fetch may wait at the leader. It is not configurable in any release.
+ */
 export const MAX_FETCH_WAIT: Ms = ms(500)
 
-/** The number of a node in controller.quorum.voters, by its index in the scenario. */
+/** The id of a node in controller.quorum.voters, by its index in the scenario. */
 const nodeId = (index: number): number => index + 1
 
-/** True for what can happen to a node of a quorum. */
 const isQuorumFault = (kind: FaultKind): kind is QuorumFaultKind => quorumFaultKinds.some((each) => each === kind)
 
-/** What happens to a quorum, with its index in the scenario and its end. */
+/** An enabled fault with its index in the scenario and its end time. */
 type ActiveFault = Fault & { readonly kind: QuorumFaultKind; readonly index: number; readonly end: Instant }
 
-/** What the run of a variant takes. The scenario has passed `parse`. */
+/** The scenario must have passed `parse`. */
 export function quorumInputOf(scenario: Scenario, variant: number, rowLimit?: number): QuorumInput {
   const quorum = quorumOf(scenario)
   assert(quorum !== undefined, 'the scenario is about no quorum')
   return { quorum: compileQuorum(scenario, variant, quorum, rowLimit), seed: seedOf(scenario, variant) }
 }
 
-/** A variant's world. The scenario has passed `parse`, and asks about a quorum. */
+/** The scenario must have passed `parse` and have a quorum workload. */
 export function compileQuorum(
   scenario: Scenario,
   variant: number,
@@ -77,13 +78,13 @@ export function compileQuorum(
   }
 }
 
-/** The knobs of a variant: its release's row, with what it sets itself. */
+/** The behavior of the variant's release, with the variant's overrides. */
 export function quorumBehaviorOf({ kafka, knobs }: Pick<Variant, 'kafka' | 'knobs'>): QuorumBehavior {
   const row = behaviorOf(kafka)
   return { ...row, ...knobs }
 }
 
-/** The settings of every node of a variant, as they are in force. */
+/** The effective settings, which all nodes share. */
 export function quorumConfigOf(asked: Variant): QuorumConfig {
   const value = effectiveSettings(asked, 'controller')
   const of = (name: string): Ms => settingDuration(value(`controller.quorum.${name}.ms`))
@@ -98,7 +99,7 @@ export function quorumConfigOf(asked: Variant): QuorumConfig {
   }
 }
 
-/** What is on, of nodes that are there. */
+/** The enabled faults whose nodes exist. */
 function activeFaultsIn({ nodes, faults }: World): ActiveFault[] {
   return faults.flatMap((fault, index) => {
     const { kind, on, node, peer = 0, until } = fault
@@ -109,11 +110,11 @@ function activeFaultsIn({ nodes, faults }: World): ActiveFault[] {
 
 type DirectedLink = { readonly from: number; readonly to: number }
 
-/** The nodes, by index, at the other ends of the links that a fault is about. */
+/** The indexes of the nodes at the other end of a fault's links. */
 const peersOf = ({ node, peer }: Fault, { nodes }: World): readonly number[] =>
   peer === undefined ? nodes.map((_, index) => index).filter((index) => index !== node) : [peer]
 
-/** The ways of the links that a fault is about, by the numbers of the nodes. */
+/** The directed links that a fault affects, by node id. */
 const affectedLinks = (fault: Fault, world: World): DirectedLink[] =>
   peersOf(fault, world).flatMap((peer) => [
     ...(fault.way === 'from broker' ? [] : [{ from: nodeId(peer), to: nodeId(fault.node) }]),
@@ -141,10 +142,10 @@ function lossesOf(fault: ActiveFault, world: World): MessageLoss[] {
   }))
 }
 
-/** Which message a fault loses: `parse` lets those of a quorum pass only. */
+/** The cast is safe because `parse` accepts only quorum messages here. */
 const lostMessage = ({ message = 'Fetch' }: Fault): MessageKind => message as MessageKind
 
-/** Every way that is not as the world's latency all along, from each instant at which it changes. */
+/** One entry for each time that a directed link's latency changes, starting from the world's default. */
 function latenciesOf(world: World, { links = [] }: Quorum, happenings: readonly ActiveFault[]): Latency[] {
   const slow = happenings
     .filter(({ kind }) => kind === 'slow link')
@@ -174,7 +175,7 @@ function latenciesOfLink(way: DirectedLink, base: number, usual: number, slow: r
     })
 }
 
-/** What happens to nodes, by instant; at one instant in the order of the faults. */
+/** Sorted by time, then by fault index. */
 function eventsOf(happenings: readonly ActiveFault[]): NodeEvent[] {
   const nodes = [...new Set(happenings.map(({ node }) => node))]
   const events = nodes.flatMap((node) => {
@@ -184,7 +185,7 @@ function eventsOf(happenings: readonly ActiveFault[]): NodeEvent[] {
   return events.sort((a, b) => a.at - b.at || a.fault - b.fault)
 }
 
-/** Faults of one kind that overlap or touch, together: a process that is stopped or paused twice over is so once, for longer. */
+/** Merges faults of one kind that overlap or touch. For example, two overlapping pauses become one longer pause. */
 function mergeOverlapping(
   faults: readonly ActiveFault[],
   kind: Fault['kind'],

@@ -1,17 +1,15 @@
-// What a person does to a quorum: the same kind of edits as edit.ts has, total and without a last word.
+// Edits of a quorum scenario. Like those in src/scenario/edit/edit.ts, they never fail and do not validate the result.
 
 import { type Change, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Node, type Scenario, type World } from '../../../scenario/scenario.ts'
 import { defaultQuorumNode, type Link, type Quorum } from './types.ts'
 
-/** What a question says of its quorum, undefined where it has none. */
 export const quorumOf = ({ world: { workload } }: Scenario): Quorum | undefined =>
   workload.kind === 'quorum' ? workload : undefined
 
-/** How many nodes have a vote. */
 export const voterCount = (nodes: readonly Node[]): number => nodes.filter(({ observer }) => !observer).length
 
-/** Sets how the run begins, and whether the proposed bound is shown. */
+/** Updates the initial state, the link latencies or the display of the proposed bound. */
 export function setQuorum(scenario: Scenario, change: Change<Omit<Quorum, 'kind'>>): Scenario {
   const quorum = quorumOf(scenario)
   if (!quorum) return scenario
@@ -26,11 +24,11 @@ export function setQuorum(scenario: Scenario, change: Change<Omit<Quorum, 'kind'
   })
 }
 
-/** The latency from one node to another where it is not that of the world. */
+/** The latency override of a directed link, if any. */
 export const linkLatencyOf = ({ links = [] }: Quorum, from: number, to: number): number | undefined =>
   links.find((link) => link.from === from && link.to === to)?.latency
 
-/** Sets the latency one way; undefined: as that of the world. */
+/** Sets a one-way latency. Undefined restores the world's default. */
 export function setLinkLatency(scenario: Scenario, from: number, to: number, latency: number | undefined): Scenario {
   const others = (quorumOf(scenario)?.links ?? []).filter((link) => link.from !== from || link.to !== to)
   const links = latency === undefined || from === to ? others : [...others, { from, to, latency }]
@@ -39,14 +37,14 @@ export function setLinkLatency(scenario: Scenario, from: number, to: number, lat
 
 const inOrder = (links: readonly Link[]): readonly Link[] => [...links].sort((a, b) => a.from - b.from || a.to - b.to)
 
-/** Adds a node with a vote or without, as long as there is room. Its index is the last. */
+/** Appends a voter or observer, unless a limit has been reached. */
 export function addNode(scenario: Scenario, observer: boolean): Scenario {
   const { nodes } = scenario.world
   if (nodes.length >= limits.nodes || (!observer && voterCount(nodes) >= limits.voters)) return scenario
   return setWorld(scenario, { nodes: [...nodes, createNode(nodes.length, observer)] })
 }
 
-/** Sets the number of voters: new ones come behind all nodes, or where there is no room for one the first observer votes; of fewer the last ones go. */
+/** Appends voters or removes the last ones. At the node limit, it promotes the first observer instead of appending. */
 export function setVoters(scenario: Scenario, count: number): Scenario {
   const wanted = Math.max(1, Math.min(limits.voters, Math.trunc(count) || 1))
   const change = wanted - voterCount(scenario.world.nodes)
@@ -66,7 +64,7 @@ export function setVoters(scenario: Scenario, count: number): Scenario {
   }, scenario)
 }
 
-/** Gives a node its vote or takes it, unless nobody would have one, or more than may. */
+/** Does nothing if the change would leave no voters or too many. */
 export function setObserver(scenario: Scenario, index: number, observer: boolean): Scenario {
   const { nodes } = scenario.world
   const node = nodes[index]
@@ -81,13 +79,13 @@ const createNode = (index: number, observer: boolean): Node => ({
   ...(observer && { observer }),
 })
 
-/** Whether a node can go: somebody with a vote must be left. */
+/** At least one voter must remain. */
 export const canRemoveNode = ({ nodes }: Pick<World, 'nodes'>, index: number): boolean =>
   nodes[index] !== undefined && voterCount(nodes) > (nodes[index].observer ? 0 : 1)
 
 /**
- * Removes a node, unless it is the last with a vote. The nodes behind it take the numbers before theirs, with their links and faults; its
- * own faults wait at the number that is free then, for a node to come.
+ * Removes a node unless it is the last voter. Later nodes move down by one index, with their links and faults. The
+ * removed node's faults move to the freed last index and apply again when a node is added.
  */
 export function removeQuorumNode(scenario: Scenario, index: number): Scenario {
   const { nodes, faults } = scenario.world

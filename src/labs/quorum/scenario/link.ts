@@ -1,4 +1,4 @@
-// A quorum in the pieces of a link: `start=elected  links=1-2-300,2-1-50  proposedBound=yes`.
+// Encodes and decodes the quorum parameters of a shared link: `start=elected  links=1-2-300,2-1-50  proposedBound=yes`.
 
 import {
   definedFields,

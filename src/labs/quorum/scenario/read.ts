@@ -1,4 +1,4 @@
-// What only a world with a KRaft quorum has, read from anything: its nodes, their links, how the run begins.
+// Parses the quorum parts of a scenario from untrusted input: nodes, links and initial state.
 
 import { fieldBounds } from '../../../scenario/parse/fields.ts'
 import { enumReader, optionalField, readIfValid } from '../../../scenario/parse/optional.ts'
@@ -6,7 +6,7 @@ import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
 import { limits, type Node } from '../../../scenario/scenario.ts'
 import { defaultQuorumNode, type Link, type Quorum, quorumStarts } from './types.ts'
 
-/** The nodes, of which one to nine have a vote. What is wrong with one leaves it as it comes. */
+/** Requires 1 to 9 voters. Invalid values are reported and replaced by defaults. */
 export function readQuorumNodes(input: unknown, path: string, reader: Reader): readonly Node[] {
   const nodes = reader
     .list(input, path, 1, limits.nodes, 'nodes')
@@ -23,7 +23,7 @@ export function readQuorumNodes(input: unknown, path: string, reader: Reader): r
   return voters === 0 || voters > limits.voters ? nodes.map((_, i) => fallbackNode(i, nodes)) : nodes
 }
 
-/** The first nodes vote, as many as may. */
+/** The first nodes become voters, up to the limit. */
 const fallbackNode = (index: number, nodes: readonly Node[]): Node => ({
   ...defaultQuorumNode(index + 1),
   ...(index >= Math.min(nodes.length, limits.voters) && { observer: true }),
@@ -40,7 +40,7 @@ function readNode(input: unknown, id: number, path: string, reader: Reader): Nod
   return { ...fresh, ...(observer && { observer }) }
 }
 
-/** undefined: it is no object. What has a problem is left out or as it comes. */
+/** Returns undefined if the input is not an object. Invalid fields are omitted or get their defaults. */
 export function readQuorum(input: unknown, path: string, nodes: number, reader: Reader): Quorum | undefined {
   const fields = reader.fields(input, path, ['kind', 'start', 'links', 'proposedBound'])
   if (!fields) return undefined
@@ -57,7 +57,7 @@ export function readQuorum(input: unknown, path: string, nodes: number, reader: 
   }
 }
 
-/** Each way once, in the order of its nodes, so that equal links are written alike. */
+/** Rejects duplicates and sorts by node, so that equal sets of links serialize identically. */
 function readLinks(input: unknown, path: string, nodes: number, reader: Reader): readonly Link[] {
   const seen = new Set<string>()
   const links = reader.list(input, path, 0, limits.nodes * (limits.nodes - 1), 'links').flatMap((each, i) => {

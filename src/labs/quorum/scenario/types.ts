@@ -1,4 +1,4 @@
-// What only scenarios about a KRaft quorum have.
+// The scenario types specific to a KRaft quorum.
 
 import type { Node } from '../../../scenario/scenario.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
@@ -21,10 +21,12 @@ declare module '../../../scenario/faults.ts' {
 }
 
 /**
- * A KRaft quorum, and no client: node i of the world is number i + 1 of controller.quorum.voters, or an observer. `start`: `steady`, the
- * first voter leads epoch 1 and all have just fetched; `elected`, it has just won epoch 1. `links`: one way from one node to another
- * (indices), where that is not the world's latency, in ms. `proposedBound`: beside each fetch timeout stands what a lower bound of
- * 1000 ms would refuse (KIP-1236, never released); it changes no run.
+ * A KRaft quorum without clients. The node at index i has id i + 1 and is a voter or an observer.
+ * `start`: the first voter leads epoch 1 and all nodes have just fetched (`steady`), or it has just won epoch 1
+ * (`elected`).
+ * `links`: one-way latency overrides in ms, by node index.
+ * `proposedBound`: marks the fetch timeouts that a lower bound of 1000 ms would reject (KIP-1236, never released). It
+ * does not affect the run.
  */
 export type Quorum = {
   readonly kind: 'quorum'
@@ -37,5 +39,5 @@ export const quorumStarts = ['steady', 'elected'] as const
 
 export type Link = { readonly from: number; readonly to: number; readonly latency: number }
 
-/** A node of a quorum goes by its number in controller.quorum.voters, from 1: `n1`. */
+/** A node is named after its id in controller.quorum.voters, starting with `n1`. */
 export const defaultQuorumNode = (id: number): Node => ({ name: `n${id}`, bootstrap: true, addresses: 1 })

@@ -1,10 +1,10 @@
-// The compiled world of one variant of the quorum lab: what its run takes. A scenario compiles to it, and so does a recording. All
-// times in ms on the scenario's clock. Nodes are numbers, as in controller.quorum.voters.
+// The compiled input of a quorum run, built from a scenario or a recording. Times are in ms of simulated time. Nodes
+// are identified by id, as in controller.quorum.voters.
 
 import type { Instant, Ms } from '../../../core/time.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 
-/** The settings of every node, by the letters of the lab's formulas. */
+/** The settings that all nodes share. The letters are their symbols in formulas. */
 export type QuorumConfig = {
   /** F: controller.quorum.fetch.timeout.ms. */
   readonly fetchTimeout: Ms
@@ -18,11 +18,11 @@ export type QuorumConfig = {
   readonly retryBackoff: Ms
   /** controller.quorum.append.linger.ms. */
   readonly appendLinger: Ms
-  /** W: how long a Fetch may be parked; KafkaRaftClient.MAX_FETCH_WAIT_MS, no setting. */
+  /** W: how long a Fetch may wait at the leader (KafkaRaftClient.MAX_FETCH_WAIT_MS). Not configurable. */
   readonly maxFetchWait: Ms
 }
 
-/** What can go wrong with a node of a quorum, or is asked of it. */
+/** The faults and actions that can be injected into a quorum. */
 export const quorumFaultKinds = [
   'lose message',
   'cut link',
@@ -44,13 +44,16 @@ export const messageKinds = [
   'UpdateRaftVoter',
 ] as const
 export type RequestKind = (typeof messageKinds)[number]
-/** A request, or the answer to one. */
+/** A request or a response. */
 export type MessageKind = RequestKind | `${RequestKind} answer`
 
-/** One way, from one node to another: `latency` from `at` on, until the link's next entry. */
+/** The one-way latency of a link from `at` until the link's next entry. */
 export type Latency = { readonly from: number; readonly to: number; readonly at: Instant; readonly latency: Ms }
 
-/** What `from` sends to `to` at `at` <= t < `until` is lost. `fault`: its index in the scenario, -1 in a recording. */
+/**
+ * Drops messages from `from` to `to` that are sent at `at` <= t < `until`. `fault` is the index in the scenario, or -1
+ * in a recording.
+ */
 export type Cut = {
   readonly from: number
   readonly to: number
@@ -60,8 +63,9 @@ export type Cut = {
 }
 
 /**
- * The nth message of a kind from one node to another, counted from `since` on, from 1, lost ones too, is lost. `toldAfter`: a request
- * whose connection resets: its sender is told BROKER_NOT_AVAILABLE so long after it sent it; undefined: nobody is told.
+ * Drops the nth message of a kind on a link. The count starts with 1 at `since` and includes lost messages. `toldAfter`
+ * models a connection reset: the sender gets BROKER_NOT_AVAILABLE that long after sending the request. If it is
+ * undefined, the loss is silent.
  */
 export type MessageLoss = {
   readonly from: number
@@ -69,30 +73,36 @@ export type MessageLoss = {
   readonly message: MessageKind
   readonly nth: number
   readonly since: Instant
-  /** It is lost only if it is sent before that; NEVER: whenever. */
+  /** Only a message sent before this instant is dropped. NEVER means no limit. */
   readonly until: Instant
   readonly toldAfter: Ms | undefined
   readonly fault: number
 }
 
-/** What happens to a node. `resumes`: a paused process takes its timers first, or its inbox. */
+/** An action on a node. `resumes` says whether it handles its timers or its inbox first after a pause. */
 export type NodeEvent = { readonly at: Instant; readonly node: number; readonly fault: number } & (
   | { readonly what: 'pause'; readonly until: Instant; readonly resumes: 'timers' | 'inbox' }
   | { readonly what: 'resign' | 'append' | 'shutdown' | 'stop' | 'start' }
 )
 
-/** A fault as the trace tells it begins and ends; cuts, losses and events do the work. `node`: whose lane shows it. */
+/**
+ * Only writes the start and end of a fault to the trace. Cuts, losses and events apply its effect. The lane of `node`
+ * shows it.
+ */
 export type QuorumFaultRow = {
   readonly at: Instant
   readonly until: Instant
   readonly node: number
   readonly what: QuorumFaultKind
   readonly index: number
-  /** What of the node's links it hits; undefined: the node itself. */
+  /** The affected links, or undefined if the fault affects the node itself. */
   readonly hits?: CompiledFaultTarget
 }
 
-/** `peer`: the other end, undefined: every other node. `way`: as the node has it. `message`: the one that is lost, and its number. */
+/**
+ * `peer` is the other end, or undefined for all other nodes. `way` is relative to the fault's node. `message` and `nth`
+ * identify the lost message.
+ */
 export type CompiledFaultTarget = {
   readonly peer: number | undefined
   readonly way: 'both' | 'out' | 'in'
@@ -101,20 +111,24 @@ export type CompiledFaultTarget = {
 }
 
 /**
- * How the run begins. `steady`: the first voter leads epoch 1, logs are equal, every follower has just been answered and fetches again
- * (kraft.md's S0); `elected`: the first voter has won epoch 1 at 0, the others voted for it (S1). A recording brings every node's state.
+ * The initial state. `steady`: the first voter leads epoch 1, all logs are equal, and each follower has just received a
+ * response and fetches again. `elected`: the first voter wins epoch 1 at time 0 with all votes. A recording supplies
+ * the state of each node.
  */
 export type QuorumStart = 'steady' | 'elected' | RecordedStart
 
-/** FORMAT.md's `start`, as it stands in a recording. What a role does not hold is absent; null: none, never. */
+/** The `start` field of a recording. Fields that a role does not have are absent. Null means none or never. */
 export type RecordedStart = {
   readonly nodes: { readonly [id: string]: RecordedNode }
-  /** On its way at 0: when it arrives, from, to, its kind as recordings write it, its number, and the fields of its kind. */
+  /**
+   * The messages in transit at time 0: arrival time, sender, receiver, recorded kind, sequence number, then the fields
+   * of that kind.
+   */
   readonly wire: readonly (readonly unknown[])[]
 }
 
 export type RecordedNode = {
-  /** null: the process does not run yet. */
+  /** Null if the process has not started yet. */
   readonly role: string | null
   readonly epoch?: number
   readonly leader?: number | null
@@ -134,11 +148,10 @@ export type RecordedNode = {
   readonly fetched?: readonly number[]
   /** By voter: end offset, last fetch, acknowledged. */
   readonly replicas?: { readonly [id: string]: readonly [number | null, number | null, boolean] }
-  /** Requests in flight: to whom, since when. */
+  /** The destination and send time of each in-flight request. */
   readonly awaiting?: readonly (readonly [number, number])[]
 }
 
-/** All that a run of one variant takes: its world and its dice. */
 export type QuorumInput = { readonly quorum: QuorumWorld; readonly seed: number }
 
 export type QuorumWorld = {
@@ -148,12 +161,12 @@ export type QuorumWorld = {
   readonly config: QuorumConfig
   readonly voters: readonly number[]
   readonly observers: readonly number[]
-  /** One way between any two nodes, and of a node to itself, where `latencies` say nothing else. */
+  /** The default one-way latency, also from a node to itself. `latencies` overrides it. */
   readonly latency: Ms
   readonly latencies: readonly Latency[]
   readonly cuts: readonly Cut[]
   readonly losses: readonly MessageLoss[]
-  /** By `at`; those of one instant in the order of the list. */
+  /** Sorted by `at`. Simultaneous events run in list order. */
   readonly events: readonly NodeEvent[]
   readonly faults: readonly QuorumFaultRow[]
   readonly start: QuorumStart

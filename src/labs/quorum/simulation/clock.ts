@@ -1,10 +1,10 @@
-// One clock for all nodes: what happens to them, parked fetches, nodes that wake, messages that arrive, each of one instant in this order.
-// A general queue would do; here each kind lies in what costs it least, since a steady run is made of little else.
+// The scheduler that all nodes share. Simultaneous entries run in the order below. Each kind has its own data
+// structure, which is faster than one general queue.
 //
-//   happenings   few, known from the start: the general queue
-//   parks        every Fetch is parked equally long: first in, first out
-//   wakes        one a node, moved at every step: the nodes themselves, and a bound below which nobody wakes
-//   arrivals     a heap of (instant, order of sending) in one number
+// events       few and known in advance: the general event queue
+// Fetch waits  all equally long: a FIFO queue
+// wake-ups     one per node, changed at every step: stored on the nodes, with a cached lower bound
+// arrivals     a heap of (time, send order), packed into one number
 
 import { assert } from '../../../core/assert.ts'
 import type { Handler, Progress } from '../../../core/engine/engine.ts'
@@ -15,12 +15,12 @@ import type { Message } from './messages.ts'
 
 const NEVER = Number.POSITIVE_INFINITY
 
-/** Messages a run may send, and the last instant it may reach: their product is a whole number that a double holds exactly. */
+/** The limits on a run's message count and duration. A double represents their product exactly. */
 const MAX_MESSAGES = 0x400_0000
 const MAX_TIME = 0x800_0000
 const KEY_TO_TIME = 1 / MAX_MESSAGES
 
-/** A node as far as its clock knows it. */
+/** The fields of a node that the clock reads. */
 export type ScheduledNode = {
   readonly index: number
   readonly role: number
@@ -28,10 +28,10 @@ export type ScheduledNode = {
   readonly wakesAt: number
 }
 
-/** Its process runs and does not stand still. */
+/** Whether the process is running and not paused. */
 const isRunning = ({ role, pausedUntil }: ScheduledNode): boolean => role !== ABSENT && pausedUntil === UNSET
 
-/** Who handles what is due; nodes by their index. */
+/** The callbacks for due entries. Nodes are passed by index. */
 export type Handlers = {
   readonly endPark: (node: number, message: Message) => void
   readonly wake: (node: number) => void
@@ -68,17 +68,17 @@ export class Clock {
     assert(until < MAX_TIME, 'a run ends within 37 hours')
   }
 
-  /** The nodes that it wakes, in the order of their ids. */
+  /** The nodes must be sorted by id. */
   setNodes(nodes: readonly ScheduledNode[]): void {
     this.nodes = nodes
   }
 
-  /** No further entry is taken. */
+  /** Stops processing entries. */
   stop(): void {
     this.stopped = true
   }
 
-  /** Gives a kind of happening its handler, and the kind its number. */
+  /** Registers a handler and returns its event kind for `scheduleEvent`. */
   registerEvent(handler: Handler): number {
     return this.eventHandlers.push(handler) - 1
   }
@@ -87,7 +87,7 @@ export class Clock {
     if (at <= this.until) this.events.push(at, 0, 0, kind, a, b, -1)
   }
 
-  /** The end of a parked Fetch of a node. Ends come in the order in which they are asked for. */
+  /** Schedules the expiry of a waiting Fetch. Calls must be in order of `at`. */
   scheduleFetchExpiry(at: number, node: number, message: Message): void {
     if (this.fetchCount === this.fetchDeadlines.length) this.growFetchQueue()
     const slot = (this.fetchHead + this.fetchCount++) & (this.fetchDeadlines.length - 1)
@@ -96,12 +96,12 @@ export class Clock {
     this.fetchMessages[slot] = message
   }
 
-  /** A node's wait has become another. */
+  /** Call this after a node's `wakesAt` changes. */
   scheduleWake(node: ScheduledNode): void {
     if (node.wakesAt < this.earliestWake) this.earliestWake = node.wakesAt
   }
 
-  /** A message arrives. Those of one instant arrive in the order in which they were sent. */
+  /** Messages with the same arrival time are delivered in send order. */
   scheduleArrival(at: number, message: Message): void {
     if (at > this.until) return
     if (this.size === this.keys.length) this.growArrivals()
@@ -120,7 +120,7 @@ export class Clock {
     messages[i] = message
   }
 
-  /** Takes up to `budget` entries. */
+  /** Processes up to `budget` entries. */
   advance(budget: number): Progress {
     const { handlers, events } = this
     for (let left = budget; left > 0; left--) {
@@ -154,17 +154,17 @@ export class Clock {
     return 'more'
   }
 
-  /** The clock stands at an instant; false where that holds too much. */
+  /** Moves the clock to `at`. Returns false if there are too many entries at that instant. */
   private moveTo(at: number): boolean {
     if (at > this.now) {
       this.atThisInstant = 0
-      // A small whole number, which costs nothing to hand on.
+      // `| 0` makes the value a small integer, which is cheap to pass around.
       this.now = (at | 0) as Instant
     }
     return ++this.atThisInstant <= this.maxEntriesPerInstant
   }
 
-  /** The first node whose wait is over, and the bound for all others. */
+  /** Returns the first node that is due, and recomputes the earliest wake-up of the others. */
   private dueAt(at: number): ScheduledNode | undefined {
     let due: ScheduledNode | undefined
     let earliest = NEVER
@@ -205,7 +205,7 @@ export class Clock {
     this.keys = keys
   }
 
-  /** Twice the room, the first park in the first place. */
+  /** Doubles the ring buffer and moves its head to index 0. */
   private growFetchQueue(): void {
     const { fetchDeadlines, fetchNodes, fetchMessages, fetchHead } = this
     const length = fetchDeadlines.length

@@ -1,10 +1,10 @@
-// What a quorum's engine counts in small numbers, and the words that the trace has for it.
+// The simulation's numeric codes for roles, messages and errors, and their names in the trace.
 
 import { type Word, word } from '../../../core/trace/words.ts'
 
 const numbered = (list: readonly Word[]): readonly number[] => list.map(word)
 
-// Roles: QuorumState's states. Only what a node may be is in order; nothing compares them.
+// Roles: the states of QuorumState. ABSENT comes first. The order of the others has no meaning.
 export const ABSENT = 0
 export const UNATTACHED = 1
 export const VOTED = 2
@@ -25,7 +25,7 @@ export const roles = [
 ] as const
 export const roleWords = numbered(roles)
 
-// Messages: an answer is its request's number plus ANSWER.
+// Messages: the code of a response is the code of its request plus RESPONSE.
 export const FETCH = 0
 export const VOTE = 1
 export const PRE_VOTE = 2
@@ -49,7 +49,7 @@ export const messageWords = numbered([
   'UpdateRaftVoter answer',
 ])
 
-// Errors, as protocol/Errors spells them.
+// Errors, named as in protocol/Errors.
 export const NO_ERROR = 0
 export const NOT_LEADER = 1
 export const FENCED_EPOCH = 2
@@ -67,5 +67,5 @@ export const errorWords = numbered([
   'REQUEST_TIMED_OUT',
 ])
 
-/** No node, no offset, no epoch: what is -1 in Kafka's own messages. */
+/** No node, offset or epoch. Kafka's messages also use -1. */
 export const UNSET = -1

@@ -1,4 +1,4 @@
-// What all nodes of one run share.
+// The state that all nodes of a run share.
 
 import type { RandomSource } from '../../../core/engine/randomSource.ts'
 import type { TraceWriter } from '../../../core/trace/writer.ts'
@@ -9,7 +9,7 @@ import type { MessagePool } from './messages.ts'
 import type { Network } from './network.ts'
 
 export type QuorumContext = {
-  /** The row of the run itself. */
+  /** The RUN row. */
   readonly firstRow: number
   readonly clock: Clock
   readonly writer: TraceWriter
@@ -18,9 +18,9 @@ export type QuorumContext = {
   readonly network: Network
   readonly config: QuorumConfig
   readonly behaviour: QuorumBehavior
-  /** The nodes' ids by index, ascending; and the indices of the voters. */
+  /** The node ids by index, in ascending order. `voters` holds indexes. */
   readonly ids: readonly number[]
   readonly voters: readonly number[]
-  /** checkQuorumTimeoutMs: one and a half fetch timeouts, as an int. */
+  /** checkQuorumTimeoutMs: 1.5 times the fetch timeout, truncated to an integer. */
   readonly checkQuorum: number
 }

@@ -1,11 +1,14 @@
-// Models      messages that are lost on one way: the nth of a kind, counted from an instant on.
-// Kafka       nothing; the world takes them.
+// Models      message loss on one directed link: the nth message of a kind, counted from a given instant.
+// Kafka       nothing; this is an injected fault.
 // Leaves out  nothing.
 
 import type { MessageLoss } from '../scenario/world.ts'
 import { MESSAGE_KIND_COUNT } from './codes.ts'
 
-/** Losses that count the same messages, by the number of their message; `seen`: how many it has seen, `next`: the first loss not past. */
+/**
+ * Losses that count the same messages, sorted by `nth`. `seen` is the count so far. `next` is the index of the first
+ * loss that the count has not passed.
+ */
 type LossCounter = {
   readonly since: number
   readonly until: number
@@ -34,7 +37,7 @@ export class Losses {
     return this.counters[kind] as LossCounter[]
   }
 
-  /** One more message of a kind is sent: what takes it, if anything does. Of several the one that was added first. */
+  /** Counts a sent message and returns the loss that drops it, if any. If several match, the first one added wins. */
   take(kind: number, now: number): MessageLoss | undefined {
     let lost: MessageLoss | undefined
     for (const watch of this.of(kind))
@@ -45,7 +48,7 @@ export class Losses {
     return lost
   }
 
-  /** So many of a kind were sent before the run began. */
+  /** Sets how many messages of a kind were sent before the run. */
   sentBefore(kind: number, sent: number): void {
     for (const watch of this.of(kind)) if (watch.since <= 0) watch.seen = sent
   }

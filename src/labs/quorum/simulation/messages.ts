@@ -1,4 +1,4 @@
-// The messages of a run: each is made, sent, perhaps parked, and done; what is done is used again for another.
+// Messages, and a pool that reuses them to avoid allocations.
 
 import { RESPONSE } from './codes.ts'
 import type { Epochs } from './node/raftLog.ts'
@@ -6,40 +6,44 @@ import type { Epochs } from './node/raftLog.ts'
 const NO_NODES: readonly number[] = []
 const NO_EPOCHS: Epochs = []
 
-/** A request or an answer. All but its kind, its ends and its epoch are those of whatever it was before, until they are written. */
+/** A request or a response. Fields that `MessagePool.make` does not set keep their values from the previous use. */
 export class Message {
   kind = 0
-  /** Its sender and its receiver, by index. */
+  /** The indexes of the sender and the receiver. */
   from = 0
   to = 0
   error = 0
-  /** It could not be delivered, and its sender is told so. */
+  /** Delivery failed, and the sender will be notified. */
   isReturned = false
-  /** The how-manieth of its kind on its way. */
+  /** The sequence number among messages of this kind on this link. */
   nth = 0
   epoch = 0
-  /** A request's number in the run; an answer bears its request's. */
+  /** The correlation id. It is unique per request and shared with the response. */
   correlation = 0
-  /** Which life of the asking process asked. */
+  /** The incarnation of the process that sent the request. */
   incarnation = 0
-  /** Its last row: SENT, ARRIVED, PARKED. */
+  /** The message's latest row: SENT, ARRIVED or PARKED. */
   row = 0
-  /** A parked Fetch: until when; its reply's epoch and high watermark are in d and e. */
+  /** When a waiting Fetch expires. While it waits, `d` and `e` hold the epoch and high watermark of its response. */
   until = 0
   /**
-   * By kind. Fetch: offset, last epoch, high watermark; its answer: leader, records, high watermark, then epoch and end where the logs
-   * diverge. Vote, PreVote: last offset, last epoch; their answers: leader, granted. Other answers: leader. NOBODY: none.
+   * The payload. UNSET means no value.
+   * Fetch: offset, last epoch, high watermark
+   * Fetch response: leader, record count, high watermark, diverging epoch, its end offset
+   * Vote, PreVote: last offset, last epoch
+   * Vote and PreVote responses: leader, granted
+   * Other responses: leader
    */
   a = 0
   b = 0
   c = 0
   d = 0
   e = 0
-  /** EndQuorumEpoch: the successors; Fetch answer: the epochs of its records. */
+  /** `successors` is for EndQuorumEpoch. `records` holds the epochs of the records in a Fetch response. */
   successors = NO_NODES
   records = NO_EPOCHS
 
-  /** A request becomes its answer, on the way back; its number and its asker's life stay. */
+  /** Turns a request into its response in place. The correlation id and incarnation are kept. */
   becomeResponse(epoch: number, error: number): void {
     const { from, to } = this
     this.kind += RESPONSE
@@ -69,7 +73,7 @@ export class MessagePool {
     return ++this.correlations
   }
 
-  /** It is done: another may use it. */
+  /** Returns a message to the pool. */
   release(message: Message): void {
     message.successors = NO_NODES
     message.records = NO_EPOCHS

@@ -1,6 +1,6 @@
-// Models      the ways between nodes: latency by direction, cuts, the nth message of a kind lost, connections that reset.
-// Kafka       raft/KafkaNetworkChannel as a raft thread sees it.
-// Leaves out  connections, their setup and their backoff (kraft.md 4.4).
+// Models      links between nodes: latency per direction, cuts, single lost messages, connection resets.
+// Kafka       raft/KafkaNetworkChannel, as seen by the Raft thread.
+// Leaves out  connections, their setup and their backoff.
 
 import { type Instant, NEVER } from '../../../core/time.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
@@ -13,12 +13,11 @@ import { BEGIN_EPOCH, END_EPOCH, errorWords, FETCH, messageWords, RESPONSE, UNSE
 import { Losses } from './lostMessages.ts'
 import type { Message, MessagePool } from './messages.ts'
 
-/** From one node to another. */
 class DirectedLink {
-  /** How many cuts lie over it, and the fault of the one that came last. */
+  /** The number of active cuts, and the fault of the latest one. */
   cuts = 0
   cutBy = UNSET
-  /** By kind: how many messages were sent. */
+  /** The number of messages sent, by kind. */
   readonly sent = messageWords.map(() => 0)
   losses: Losses | undefined
 
@@ -29,8 +28,8 @@ export class Network {
   private readonly links: readonly DirectedLink[]
 
   /**
-   * @param ids the nodes by index
-   * @param faultRow the row with which a fault began, -1 for none
+   * @param ids the node ids by index
+   * @param faultRow returns the row at which a fault began, or -1
    */
   constructor(
     world: QuorumWorld,
@@ -46,7 +45,7 @@ export class Network {
     this.registerLosses(world)
   }
 
-  /** The place of a way among all, by the ids of its ends. */
+  /** `from` and `to` are node ids. */
   private linkIndex(from: number, to: number): number {
     return this.ids.indexOf(from) * this.ids.length + this.ids.indexOf(to)
   }
@@ -93,7 +92,9 @@ export class Network {
     }
   }
 
-  /** Sends a message. Its row is its SENT row then. `cause`: the row that made it be sent; `why`: the rule. */
+  /**
+   * Sends a message and sets `message.row` to its SENT row. `cause` is the row that triggered it. `why` is the rule.
+   */
   send(message: Message, cause: number, why: number): void {
     const { clock } = this
     const { kind, from, to } = message
@@ -112,7 +113,7 @@ export class Network {
     clock.scheduleArrival(arrivesAt, message)
   }
 
-  /** What had been sent before the run began counts too. */
+  /** Counts messages that were sent before the run. */
   sentBefore(from: number, to: number, kind: number, nth: number): void {
     const way = this.linkAt(from * this.ids.length + to)
     const sent = Math.max(way.sent[kind] as number, nth)
@@ -120,7 +121,7 @@ export class Network {
     way.losses?.sentBefore(kind, sent)
   }
 
-  /** A message that was sent before the run began. */
+  /** Schedules the arrival of a message that was sent before the run. */
   addInTransit(message: Message, nth: number, arrivesAt: number, cause: number): void {
     this.sentBefore(message.from, message.to, message.kind, nth)
     message.nth = nth
@@ -137,7 +138,7 @@ export class Network {
     clock.scheduleArrival(clock.now + toldAfter, message)
   }
 
-  /** Says that a message is gone. `fault`: the visitor's that took it, NOBODY for none. */
+  /** Writes a MISSED row. `fault` is the index of the fault that dropped the message, or UNSET. */
   traceLost(message: Message, why: number, fault: number): void {
     const { writer } = this
     writer.row(this.clock.now, message.from + 1, MISSED, why, message.row, fault === UNSET ? -1 : this.faultRow(fault))
@@ -197,7 +198,7 @@ export class Network {
     }
   }
 
-  /** A high watermark of a Fetch or its answer. */
+  /** The high watermark of a Fetch or its response, as a trace field. */
   private highWatermarkField(message: Message): number {
     const mark = message.c
     return mark === UNSET ? NONE : mark

@@ -1,7 +1,7 @@
-// A run of a quorum: its nodes, its network, and what is done to them.
+// Runs a quorum: its nodes, its network and the injected faults.
 //
-// Kafka       one raft/KafkaRaftClient a node, each with a thread of its own; here they share one clock.
-// Leaves out  the time that work takes.
+// Kafka       one raft/KafkaRaftClient per node, each with its own thread. Here they share one clock.
+// Leaves out  processing time.
 
 import type { RandomSource } from '../../../core/engine/randomSource.ts'
 import type { Simulation } from '../../../core/engine/simulation.ts'
@@ -27,7 +27,7 @@ import { RaftNode } from './node/raftNode.ts'
 import { drainInbox, failRequest, receiveMessage, stopProcess, wake } from './node/raftThread.ts'
 import { beginElected, beginRecorded, beginSteady, initialize } from './node/start.ts'
 
-/** A node at the end of a run; undefined where no process runs. */
+/** Undefined if the node is not running at the end of the run. */
 export type FinalNodeState =
   | {
       readonly role: string
@@ -40,7 +40,7 @@ export type FinalNodeState =
 
 export type QuorumRun = { readonly trace: Trace; readonly end: ReadonlyMap<number, FinalNodeState> }
 
-/** How long a graceful shutdown may take, as the recordings and KafkaRaftManager have it. */
+/** The graceful shutdown timeout in ms, as in KafkaRaftManager and the recordings. */
 const SHUTDOWN_TIMEOUT = 5000
 
 class Quorum {
@@ -113,7 +113,7 @@ class Quorum {
     }
   }
 
-  // What is due.
+  // Clock handlers.
 
   private wake(index: number): void {
     const node = this.nodes[index] as RaftNode
@@ -140,7 +140,7 @@ class Quorum {
     messages.release(message)
   }
 
-  // What is done to nodes.
+  // Faults and node events.
 
   private scheduleFaultRows(cause: number): void {
     const { clock, writer, world, faultRows } = this
@@ -174,7 +174,7 @@ class Quorum {
     })
   }
 
-  /** What of its node's links a fault hits (quorumFaults.ts). */
+  /** Appends the affected links to the FAULT row. trace/faultTarget.ts reads them. */
   private traceFaultTarget({ hits }: QuorumFaultRow): void {
     if (!hits) return
     const { writer } = this
@@ -254,7 +254,7 @@ class Quorum {
     return row
   }
 
-  /** It looks in this instant, without a message. */
+  /** Schedules a poll at the current instant. */
   private wakeNow(node: RaftNode, row: number): void {
     node.wakesAt = this.clock.now
     node.waitRule = WAIT_MESSAGE
@@ -262,7 +262,7 @@ class Quorum {
     this.clock.scheduleWake(node)
   }
 
-  /** A record is handed to the leader; the first one begins the linger. */
+  /** Gives the leader a record to append. The first pending record starts the linger timer. */
   private append(node: RaftNode, row: number): void {
     const { leaderState } = node
     const { now } = this.clock
@@ -275,7 +275,7 @@ class Quorum {
     if (isFirst || now >= leaderState.lingerUntil) this.wakeNow(node, row)
   }
 
-  /** Parked fetches that ended meanwhile are answered first. */
+  /** Waiting Fetches that expired during the pause complete first. */
   private resume(event: NodeEvent & { readonly what: 'pause' }): void {
     const node = this.nodes[this.ids.indexOf(event.node)]
     if (node === undefined || node.pausedUntil !== event.until) return
@@ -290,7 +290,6 @@ class Quorum {
     this.clock.scheduleWake(node)
   }
 
-  /** Every node as it is. */
   finalStates(): ReadonlyMap<number, FinalNodeState> {
     return new Map(
       this.nodes.map(({ id, role, epoch, leader, log, highWatermark }) => [
@@ -315,7 +314,7 @@ class Quorum {
   }
 }
 
-/** Begins a run of a quorum's world. */
+/** Creates a simulation that the caller advances in steps. */
 export function simulateQuorum(world: QuorumWorld, chance: RandomSource): Simulation<QuorumRun> {
   const quorum = new Quorum(world, chance)
   const { clock, writer } = quorum

@@ -1,66 +1,83 @@
-// The kinds of rows that only a quorum's run writes. Subject: the node, where nothing else is said.
+// The event kinds specific to a quorum run. The subject is the node unless stated otherwise.
 
 import { defineKindsFrom } from '../../../core/trace/eventKinds.ts'
 
 const kind = defineKindsFrom(128)
 
 // The loop of a raft thread (KafkaRaftClient.poll).
-/** It waits for a message, to `wakesAt` at most; the row's rule is the term that won. Told where it is another term than before. */
+/**
+ * The thread waits for a message until `wakesAt`. The rule identifies the earliest deadline. Written only when that
+ * rule changes.
+ */
 export const WAIT = kind('WAIT', { wakesAt: 'instant' }, undefined, 'quiet')
 
-// Messages. `message`: Fetch, Fetch answer, Vote, ...; `nth`: the how-manieth of its kind from this node to that one.
+// Messages. `message` is the kind. `nth` is the sequence number among messages of that kind on the link.
 /**
- * A message leaves. `epoch`: the request's, or the leader epoch of an answer (NONE: a top-level error); `error`: an answer's (NONE in a
- * request); `arrivesAt`: NEVER for one that is lost on the way, whose row's rule says by what. The rest, by kind: Fetch: offset, last
- * epoch, high watermark; Fetch answer: leader, records, high watermark, then epoch and end offset where logs diverge; Vote, PreVote: last
- * offset, last epoch; their answers: leader, granted (1 or 0); BeginQuorumEpoch and EndQuorumEpoch answers: leader; EndQuorumEpoch: the
- * successors.
+ * A message is sent. `epoch` is the request's epoch or the response's leader epoch (NONE for a top-level error).
+ * `error` is NONE in a request. `arrivesAt` is NEVER if the message is lost in transit, and the rule gives the reason.
+ * The extra fields depend on the kind:
+ * Fetch: offset, last epoch, high watermark
+ * Fetch response: leader, record count, high watermark, then epoch and end offset if the logs diverge
+ * Vote, PreVote: last offset, last epoch
+ * Vote and PreVote responses: leader, granted (1 or 0)
+ * EndQuorumEpoch: the successors
+ * BeginQuorumEpoch and EndQuorumEpoch responses: leader
  */
 export const SENT = kind(
   'SENT',
   { message: 'word', to: 'count', nth: 'count', epoch: 'count', error: 'word', arrivesAt: 'instant' },
   'count',
 )
-/** It is in the inbox. Its cause is the row that sent it. `from`: the sender. */
+/** A message reaches the inbox. The cause is its SENT row. */
 export const ARRIVED = kind('ARRIVED', { message: 'word', from: 'count', nth: 'count' })
-/** A message that came during a pause is taken out of the inbox. */
+/** The node handles a message that was queued during a pause. */
 export const HANDLED = kind('HANDLED', { message: 'word', from: 'count', nth: 'count' })
-/** A message was lost on the way, or where it arrived: nobody ran there, or its asker has begun anew. Subject: the sender. */
+/**
+ * A message is lost in transit, or its receiver is not running or has restarted since the request. The subject is the
+ * sender.
+ */
 export const MISSED = kind('MISSED', { message: 'word', to: 'count', nth: 'count' })
-/** An answer is dropped: nothing waits for it (any more). */
+/** The node drops a response that it does not expect. */
 export const IGNORED = kind('IGNORED', { message: 'word', from: 'count', nth: 'count' })
-/** The channel tells the sender BROKER_NOT_AVAILABLE for a request. */
+/** The channel fails a request with BROKER_NOT_AVAILABLE. */
 export const DISCONNECTED = kind('DISCONNECTED', { message: 'word', to: 'count', nth: 'count' })
 
-// Roles, the log, the tally.
-/** One state was replaced by another. `leader`: NONE where none is known. */
+// Roles, the log and votes.
+/** A state transition. `leader` is NONE if it is unknown. */
 export const ROLE = kind('ROLE', { from: 'word', to: 'word', epoch: 'count', leader: 'count' })
-/** The end of the log, and the epoch of its last record. */
+/** The log end offset and the epoch of the last record. */
 export const LOG = kind('LOG', { end: 'count', epoch: 'count' })
-/** NONE: this state holds none. */
+/** `mark` is NONE if the current state has no high watermark. */
 export const HIGH_WATERMARK = kind('HIGH_WATERMARK', { mark: 'count' })
-/** The tally of a candidate. The rest: who granted, then who rejected, by id. */
+/** A candidate's vote count. The extra fields are the ids of the granting voters, then of the rejecting voters. */
 export const VOTES = kind('VOTES', { granted: 'count', rejected: 'count' }, 'count')
 
-// The leader's books.
-/** A Fetch is parked. `nth`: of the Fetch; `until`: when it is answered at the latest. */
+// Leader state.
+/** A Fetch starts waiting at the leader. `nth` is its sequence number. `until` is when the wait expires. */
 export const PARKED = kind('PARKED', { from: 'count', nth: 'count', until: 'instant' })
-/** A parked Fetch is answered; the rule says why. Its armedBy is the row that parked it. */
+/** A waiting Fetch completes. The rule gives the reason. `armedBy` is its PARKED row. */
 export const UNPARKED = kind('UNPARKED', { from: 'count', nth: 'count' })
-/** A BeginQuorumEpoch tick. The rest: whom it was for, by id; those whose slot was free are sent one. */
+/**
+ * A BeginQuorumEpoch tick. The extra fields are the ids of the target voters. Only those with a free slot get a
+ * request.
+ */
 export const TICK = kind('TICK', { next: 'instant' }, 'count')
 
-// Timers: NEVER where none runs. What fires names in `armedBy` the row of its timer.
-/** `left`: what was left when it was set anew (NONE: it was not running). */
+// Timers. A deadline of NEVER means that the timer is stopped. An event triggered by a timer has the timer's row in
+// `armedBy`.
+/** `left` is the time that remained at the reset, or NONE if the timer was not running. */
 export const FETCH_TIMER = kind('FETCH_TIMER', { deadline: 'instant', left: 'ms' })
 export const ELECTION_TIMER = kind('ELECTION_TIMER', { deadline: 'instant' })
 /** A candidate lost and backs off. */
 export const BACKOFF = kind('BACKOFF', { until: 'instant' })
 export const QUORUM_TIMER = kind('QUORUM_TIMER', { deadline: 'instant' })
-/** A request has gone unanswered for controller.quorum.request.timeout.ms: its slot is free. `to`: the node asked. */
+/** A request got no response within controller.quorum.request.timeout.ms, which frees its slot. */
 export const REQUEST_TIMEOUT = kind('REQUEST_TIMEOUT', { message: 'word', to: 'count', nth: 'count' })
-/** A loop asks for a wait of 0 again and again. */
+/** The thread enters a busy loop: it polls repeatedly with a timeout of 0. */
 export const SPIN = kind('SPIN', {})
 
-/** What was done to a node took place: pause, resume, resign, append, shutdown, left, stop, start. `fault`: its index in the scenario, NONE in a recording. */
+/**
+ * A node event: pause, resume, resign, append, shutdown, left, stop or start. `fault` is the index in the scenario, or
+ * NONE in a recording.
+ */
 export const HAPPENED = kind('HAPPENED', { what: 'word', fault: 'count' })

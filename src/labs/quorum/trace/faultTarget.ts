@@ -1,24 +1,23 @@
-// What a fault of a quorum hits besides a node: links, or one message. Its FAULT row tells it after the declared fields.
+// Reads the links or the message that a fault affects from the extra fields of its FAULT row.
 
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
 import { type Word, words } from '../../../core/trace/words.ts'
 
-/** Ways of a link, by their number in a row, as its node has them. */
+/** Directions relative to the fault's node. A row stores the index. */
 export const linkDirections = ['both', 'out', 'in'] as const
 export type LinkDirection = (typeof linkDirections)[number]
 
-/** The links between a node and another one, and which message on them. */
 export type FaultTarget = {
-  /** The number of the other node, NONE: every other one. */
+  /** The id of the other node, or NONE for all other nodes. */
   readonly peer: number
   readonly way: LinkDirection
-  /** The message that is lost, and the how-manieth of its kind; undefined where all of the link is hit. */
+  /** The kind of the lost message, or undefined if the fault affects all traffic. `nth` selects which one is lost. */
   readonly message: Word | undefined
   readonly nth: number
 }
 
-/** What a FAULT row hits, undefined: the node itself. */
+/** Undefined if the fault affects the node itself. */
 export function faultTargetOf(trace: Trace, fault: number): FaultTarget | undefined {
   const [peer, way = 0, message = NONE, nth = 1] = restFieldsOf(trace, fault)
   if (peer === undefined) return undefined

@@ -1,8 +1,8 @@
-// What each rule of a quorum says, and where it comes from.
+// The explanation and source of each quorum rule.
 
 import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../core/trace/rules.ts'
 
-/** Complete by its type: a rule without its text does not compile. */
+/** The type requires a text for every rule. */
 const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
   'wait-fetch-timer': {
     source: 'KafkaRaftClient.pollFollowerAsVoter; FollowerState.remainingFetchTimeMs',
@@ -83,7 +83,7 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
     source: 'KafkaRaftClient.handleFetchRequest',
     says: 'There are records, a newer high watermark, a divergence or an error to tell: the Fetch is not parked.',
   },
-  // What became of it.
+  // What happened to a message.
   'lost-by-cut': { source: 'the scenario', says: 'The way to the other node is cut: it is lost, and nobody is told.' },
   'lost-alone': { source: 'the scenario', says: 'You asked for this message to be lost; nobody is told.' },
   'lost-by-reset': {
@@ -108,7 +108,7 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
     source: 'RequestManager.hasRequestTimedOut',
     says: 'No answer within the request timeout: the slot is free again.',
   },
-  // Why a role was replaced.
+  // State transitions.
   'role-at-start': { source: 'QuorumState.initialize', says: 'The role that a node begins with, by its vote file.' },
   'lone-voter': {
     source: 'KafkaRaftClient.initialize',
@@ -162,7 +162,7 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
     source: 'KafkaRaftClient.pollResigned',
     says: 'The election timer of the resigned leader ended.',
   },
-  // Logs, marks, votes.
+  // Logs, high watermarks and votes.
   'quorum-at-start': { source: 'the scenario', says: 'As it stood when the run, or the process, began.' },
   'leader-change-appended': {
     source: 'LeaderState.appendStartOfEpochControlRecords',
@@ -188,7 +188,7 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
   'mark-unknown': { source: 'QuorumState', says: 'This state knows no high watermark.' },
   'votes-begun': { source: 'CandidateState; ProspectiveState', says: 'A tally begins with its own vote.' },
   'vote-counted': { source: 'KafkaRaftClient.handleVoteResponse', says: 'An answer was counted.' },
-  // The leader's books.
+  // Leader state.
   'fetch-parked': {
     source: 'KafkaRaftClient.handleFetchRequest; MAX_FETCH_WAIT_MS',
     says: 'Nothing new to tell: the Fetch is parked for its maximum wait of 500 ms.',
@@ -255,5 +255,5 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
   },
 }
 
-/** The sentence of a rule and its source. */
+/** Returns a rule's explanation and source. */
 export const textOf = /* @__PURE__ */ createRuleTextLookup(texts)

@@ -1,4 +1,4 @@
-// The rules that only a row of a quorum's run can name; numbered as in quorumKinds.ts.
+// The rules specific to quorum events. They are numbered consecutively, like the kinds in events.ts.
 
 import { defineRulesFrom } from '../../../core/trace/rules.ts'
 
@@ -11,7 +11,7 @@ const REQUEST = 'controller.quorum.request.timeout.ms'
 const RETRY = 'controller.quorum.retry.backoff.ms'
 const LINGER = 'controller.quorum.append.linger.ms'
 
-// What a raft thread waits for: the term that won.
+// The deadline that limits a Raft thread's wait.
 export const WAIT_FETCH_TIMER = rule('wait-fetch-timer', 'setting', FETCH)
 export const WAIT_UPDATE_VOTER = rule('wait-update-voter', 'setting', FETCH)
 export const WAIT_ELECTION = rule('wait-election-timer', 'setting', ELECTION)
@@ -36,7 +36,7 @@ export const UPDATE_VOTER_SENT = rule('update-voter-sent', 'setting', FETCH)
 export const RESPONDED = rule('quorum-answered', 'client')
 export const FETCH_COMPLETED_IMMEDIATELY = rule('fetch-answered-at-once', 'client')
 
-// What became of it.
+// What happened to a message.
 export const LOST_BY_CUT = rule('lost-by-cut', 'world')
 export const LOST_SINGLE_MESSAGE = rule('lost-alone', 'world')
 export const LOST_BY_RESET = rule('lost-by-reset', 'world')
@@ -47,7 +47,7 @@ export const RESPONSE_NOT_EXPECTED = rule('answer-not-awaited', 'client')
 export const FAILED_NOT_AVAILABLE = rule('told-not-available', 'world')
 export const QUORUM_REQUEST_TIMED_OUT = rule('quorum-request-timed-out', 'setting', REQUEST)
 
-// Why a role was replaced.
+// State transitions.
 export const ROLE_AT_START = rule('role-at-start', 'client')
 export const LONE_VOTER = rule('lone-voter', 'client')
 export const FETCH_TIMED_OUT = rule('fetch-timed-out', 'setting', FETCH)
@@ -63,7 +63,7 @@ export const CHECK_QUORUM_EXPIRED = rule('check-quorum-expired', 'setting', FETC
 export const RESIGN_REQUESTED = rule('resign-asked', 'world')
 export const RESIGNED_TIMED_OUT = rule('resigned-long-enough', 'setting', ELECTION)
 
-// Logs, marks, votes.
+// Logs, high watermarks and votes.
 export const AT_START = rule('quorum-at-start', 'world')
 export const LEADER_CHANGE_APPENDED = rule('leader-change-appended', 'client')
 export const RECORDS_APPENDED = rule('records-appended', 'setting', LINGER)
@@ -75,7 +75,7 @@ export const HIGH_WATERMARK_UNKNOWN = rule('mark-unknown', 'client')
 export const VOTES_BEGUN = rule('votes-begun', 'client')
 export const VOTE_COUNTED = rule('vote-counted', 'client')
 
-// The leader's books.
+// Leader state.
 export const FETCH_WAIT_STARTED = rule('fetch-parked', 'client')
 export const FETCH_WAIT_EXPIRED = rule('park-ended', 'client')
 export const FETCH_WAIT_LOG_GREW = rule('park-log-grew', 'client')

@@ -1,38 +1,66 @@
-// One row of knobs a replication era: what a partition's leader, its followers and the controller do. The step machine reads knobs, never a
-// version. Knobs: specification of KAFKA-1555 and the eras around it; sources at each.
+// The behavior switches of each replication era (a range of releases that behave alike): what the leader, the followers
+// and the controller do. The simulation reads switches, never a version. They cover KAFKA-1555 and the eras around it.
 
-/** The knobs of a replicated partition (Partition, ReplicaManager, ReplicaFetcherThread, the controller's election). */
+/**
+ * The behavior switches of a replicated partition (Partition, ReplicaManager, ReplicaFetcherThread, the controller's
+ * leader election).
+ */
 export type ReplicationBehavior = {
   /**
-   * When a follower's fetch arrives, the leader notes its position, and may move ISR and high watermark, before it reads what it answers
-   * (to 0.8.1, KafkaApis.handleFetchRequest), or after (0.8.2, ReplicaManager.fetchMessages).
+   * On a follower's fetch, the leader records the follower's position and may update the ISR and the high watermark. It
+   * does so before reading the data for the response (up to 0.8.1, KafkaApis.handleFetchRequest) or after (0.8.2,
+   * ReplicaManager.fetchMessages).
    */
   readonly fetch: 'position first' | 'read first'
-  /** A clean election takes the first live member in the stored order of the ISR, which is seniority (to 0.8.1), or in the assignment's (0.8.2). */
+  /**
+   * A clean election picks the first live ISR member in stored order, which is join order (up to 0.8.1), or in
+   * assignment order (0.8.2).
+   */
   readonly electionOrder: 'ISR' | 'assignment'
-  /** A follower cuts its log to its own high watermark at once (to 0.10), by one question about its last epoch (KIP-101, 0.11), or to the longest common prefix (KIP-279, 2.0). */
+  /**
+   * A follower truncates its log immediately to its own high watermark (up to 0.10), after one request for the end of
+   * its last epoch (KIP-101, 0.11), or to the longest common prefix (KIP-279, 2.0).
+   */
   readonly truncation: 'high watermark' | 'one epoch round' | 'common prefix'
-  /** A follower joins the ISR at the leader's high watermark (Partition.maybeExpandIsr), and not below the start of its epoch (2.0.1, KAFKA-7128). */
+  /**
+   * To join the ISR, a follower must reach the leader's high watermark (Partition.maybeExpandIsr). Since 2.0.1 it must
+   * also reach the start offset of the leader epoch (KAFKA-7128).
+   */
   readonly join: 'high watermark' | 'high watermark and epoch start'
-  /** The last member of the ISR leaves it when it dies (to 0.8.1), stays unless unclean election is on (0.8.2), or stays (1.1). */
+  /**
+   * When the last ISR member fails, it leaves the ISR (up to 0.8.1), stays unless unclean election is enabled (0.8.2),
+   * or always stays (1.1).
+   */
   readonly lastInSync: 'leaves' | 'stays unless unclean' | 'stays'
-  /** replica.lag.max.messages drops followers that are so many records behind (to 0.8.2; gone with KAFKA-1546). */
+  /**
+   * Followers more than replica.lag.max.messages behind are removed from the ISR (up to 0.8.2, removed by KAFKA-1546).
+   */
   readonly lagMaxMessages: boolean
-  /** min.insync.replicas is there (0.8.2, KAFKA-1555). */
+  /** min.insync.replicas exists (0.8.2, KAFKA-1555). */
   readonly minInsyncReplicas: boolean
-  /** unclean.leader.election.enable is there (0.8.2, KAFKA-1028); without it every election may be unclean. */
+  /** unclean.leader.election.enable exists (0.8.2, KAFKA-1028). Without it, unclean election is always allowed. */
   readonly uncleanSetting: boolean
-  /** acks may be any number (to 0.8.2); since 0.9 only -1, 0 and 1 (KAFKA-1697). */
+  /** acks may be any number (up to 0.8.2). Since 0.9 only -1, 0 and 1 are valid (KAFKA-1697). */
   readonly anyAcks: boolean
-  /** The high watermark stands still while the ISR has fewer than min.insync.replicas (3.7, KAFKA-15583). */
+  /** The high watermark does not advance while the ISR is smaller than min.insync.replicas (3.7, KAFKA-15583). */
   readonly watermarkNeedsMinIsr: boolean
-  /** Members that left the ISR below min.insync.replicas stay eligible leaders (KIP-966). */
+  /**
+   * A replica that leaves the ISR remains an eligible leader if the ISR is then smaller than min.insync.replicas
+   * (KIP-966).
+   */
   readonly eligibleLeaders: boolean
-  /** A follower that holds all of the leader's log is never dropped for slowness (2.1, Replica.isCaughtUp). */
+  /**
+   * A follower that has the leader's entire log is never removed from the ISR for being slow (2.1, Replica.isCaughtUp).
+   */
   readonly slowDropNeedsLag: boolean
-  /** A leader that is told of a shrunk ISR forgets the positions of its followers (to 0.8.2, Partition.makeLeader). */
+  /**
+   * The leader resets its follower positions when the controller shrinks the ISR (up to 0.8.2, Partition.makeLeader).
+   */
   readonly shrinkForgetsPositions: boolean
-  /** A restarted broker cuts its log though the partition has no leader (to 0.8.1, ReplicaManager.makeFollowers). */
+  /**
+   * A restarted broker truncates its log even if the partition has no leader (up to 0.8.1,
+   * ReplicaManager.makeFollowers).
+   */
   readonly cutsWithoutLeader: boolean
 }
 
@@ -82,7 +110,7 @@ const kafka21: ReplicationBehavior = {
 
 const kafka37: ReplicationBehavior = { ...kafka21, watermarkNeedsMinIsr: true }
 
-/** The rows by variant id, as recordings name them. */
+/** The behavior of each era, by the variant id used in recordings. */
 export const replicationBehaviors = {
   'kafka-0.8.1': kafka081,
   'kafka-0.8.2': kafka082,

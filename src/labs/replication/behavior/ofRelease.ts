@@ -1,9 +1,9 @@
-// Which row of behavior switches each release follows, and in what a release differs from the others of its era.
+// Maps each release to the behavior of its era, and lists the exceptions.
 
 import { type PartitionReleaseId, partitionReleases } from '../../../kafka/releases.ts'
 import { type ReplicationBehavior, type ReplicationBehaviorId, replicationBehaviors } from './behavior.ts'
 
-/** Complete by its type. */
+/** The type requires an entry for every release. */
 const eraByRelease: { readonly [id in PartitionReleaseId]: ReplicationBehaviorId } = {
   '0.8.1': 'kafka-0.8.1',
   '0.8.2': 'kafka-0.8.2',
@@ -37,12 +37,15 @@ const eraByRelease: { readonly [id in PartitionReleaseId]: ReplicationBehaviorId
   '4.4': 'kafka-4.0-elr',
 }
 
-/** The last member of the ISR stays in it with unclean election, too (KafkaController of 1.1.1; recorded from it without). */
+/**
+ * In 1.1 the last ISR member stays in the ISR even with unclean election enabled (KafkaController of 1.1.1). The
+ * recordings of 1.1.1 have it disabled.
+ */
 const exceptions: { readonly [id: string]: Partial<ReplicationBehavior> } = { '1.1': { lastInSync: 'stays' } }
 
 const isOffered = (kafka: string): kafka is PartitionReleaseId => partitionReleases.some(({ id }) => id === kafka)
 
-/** The row of a release's era; the newest where the release is not offered. */
+/** The era of a release, or the newest era if the release is not offered. */
 export const behaviorIdOf = (kafka: string): ReplicationBehaviorId =>
   isOffered(kafka) ? eraByRelease[kafka] : 'kafka-4.0-elr'
 
@@ -52,7 +55,7 @@ export const firstReleaseOf = (era: ReplicationBehaviorId): string =>
 
 export const differsFromEra = (kafka: string): boolean => Object.hasOwn(exceptions, kafka)
 
-/** How a release behaves. */
+/** The behavior of a release, including its exceptions. */
 export const replicationBehaviorOf = (kafka: string): ReplicationBehavior => ({
   ...replicationBehaviors[behaviorIdOf(kafka)],
   ...exceptions[kafka],

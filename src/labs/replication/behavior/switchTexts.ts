@@ -3,7 +3,7 @@
 import type { SwitchTexts } from '../../lab.ts'
 import type { ReplicationBehavior } from './behavior.ts'
 
-/** Complete by its type. */
+/** The type requires an entry for every switch. */
 export const switchTexts: { readonly [name in keyof ReplicationBehavior]: SwitchTexts } = {
   truncation: {
     help: 'To its own high watermark, at once and without a question; to where the leader says that its last epoch ends; or to the longest part that both logs have in common.',

@@ -1,4 +1,4 @@
-// What each switch of a replicated partition can be set to.
+// The allowed values of each replication behavior switch.
 
 import type { BehaviorSwitch, LabBehavior } from '../../lab.ts'
 import type { ReplicationBehavior } from './behavior.ts'
@@ -6,7 +6,7 @@ import { replicationBehaviorOf } from './ofRelease.ts'
 
 const booleans = [false, true] as const
 
-/** Complete by its type, in the order of the form. */
+/** In the order of the form. The type requires an entry for every switch. */
 const values: { readonly [name in keyof ReplicationBehavior]: BehaviorSwitch<ReplicationBehavior[name]> } = {
   truncation: { label: 'A new follower cuts its log', values: ['high watermark', 'one epoch round', 'common prefix'] },
   join: { label: 'A follower joins the ISR', values: ['high watermark', 'high watermark and epoch start'] },

@@ -1,4 +1,5 @@
-// The checker of partitions, packed, beside the same rules with a string for each state's key: what packing and typed arrays bring.
+// Compares the partition checker, which packs states into typed arrays, with a search that uses the same rules and
+// string keys.
 
 import { PartitionCheck } from '../promises/search.ts'
 import type { PartitionSpec } from '../scenario/world.ts'
@@ -23,7 +24,7 @@ export const benchmarkSpec = (records: number): PartitionSpec => ({
   },
 })
 
-/** States of the whole space, by the product's checker. */
+/** Counts all reachable states with PartitionCheck. */
 export function countPackedStates(asked: PartitionSpec): number {
   const check = new PartitionCheck({
     question: asked,
@@ -36,7 +37,7 @@ export function countPackedStates(asked: PartitionSpec): number {
   return check.result().states
 }
 
-/** The same, with a set of strings. */
+/** Counts all reachable states with a set of strings. */
 export function countStringStates(asked: PartitionSpec): number {
   const partition = new Partition(asked, false)
   const start = partition.initialState()

@@ -2,7 +2,7 @@
 
 import { benchmarkSpec, countPackedStates, countStringStates } from './checker.ts'
 
-/** Processor time, not the wall's: a check is long enough to be disturbed. */
+/** Measures CPU time, because a check runs long enough for other processes to distort wall-clock time. */
 function cpuSeconds(work: () => void): number {
   const before = process.cpuUsage()
   work()

@@ -1,5 +1,5 @@
-// npm run --silent check -- --variant ID [options]: every history of a partition within bounds. The verdict goes to stdout, what went wrong
-// to stderr; exit 0 where it holds, 1 where it is broken, 2 on what cannot be read, 3 where it stays undecided.
+// npm run --silent check -- --variant ID [options]: checks every history of a partition within bounds. The result goes
+// to stdout and errors to stderr. Exit codes: 0 the requirement holds, 1 it is broken, 2 invalid input, 3 undecided.
 
 import { formatNumber } from '../../../core/text/number.ts'
 import { partitionReleases } from '../../../kafka/releases.ts'
@@ -20,7 +20,7 @@ import {
 
 const EXIT = { holds: 0, broken: 1, unreadable: 2, undecided: 3 } as const
 
-/** States between two looks at the clock. */
+/** The number of states to expand between clock checks. */
 const STATES_PER_SLICE = 20_000
 
 const help = `npm run --silent check -- --variant ID [options]
@@ -77,7 +77,7 @@ function checkAll(order: CheckInput): number {
   return EXIT[result.verdict]
 }
 
-/** Plays one schedule, within what fits. */
+/** Plays one schedule, bounded only by `partitionLimits`. */
 function playOne({ question, properties }: CheckInput, text: string): number {
   const schedule = readSchedule(text)
   if ('what' in schedule) return printError(formatErrorAt(text, schedule.at, schedule.what))
@@ -96,7 +96,7 @@ function playOne({ question, properties }: CheckInput, text: string): number {
   return properties.some((property) => last.verdict[property]) ? EXIT.broken : EXIT.holds
 }
 
-/** Runs a check to its end, and tells a person at the terminal how far it is. */
+/** Runs a check to completion. Reports progress if stderr is a terminal. */
 function runWithProgress(check: PartitionCheck): void {
   let told = performance.now()
   let states = 0

@@ -9,16 +9,16 @@ const BROKERS = [0, 1, 2].map(letterOf)
 type Props = {
   readonly name: string
   readonly moments: readonly Snapshot[]
-  /** With acks=0 nobody acknowledges anything. */
+  /** With acks=0, no record is shown as acknowledged. */
   readonly acks: number
-  /** Records that the leader serves without. */
+  /** The ids of acknowledged or visible records that are missing from the leader's log. */
   readonly lost: ReadonlySet<number>
   readonly step: number
-  /** Places for records in each log. */
+  /** The number of record slots to draw per log. */
   readonly slots: number
 }
 
-/** The three logs of a partition as they are drawn; whoever reads by ear has the same as a table. */
+/** Draws the logs of the three replicas. Screen readers get the same data as a table. */
 export function Logs({ name, moments, acks, lost, step, slots }: Props) {
   const moment = moments[step]
   if (!moment) return null
@@ -64,9 +64,12 @@ type LogProps = {
   readonly index: number
   readonly acked: ReadonlySet<number>
   readonly lost: ReadonlySet<number>
-  /** What it had once, by offset. */
+  /** The records that this replica no longer has, by offset. */
   readonly ghosts: ReturnType<typeof removedRecordsAt>
-  /** The first and the last of the ISR; between them, whether it is in or not. */
+  /**
+   * The position in the frame around the ISR: first member, last member, or between them (`isBeside`, also for a
+   * non-member).
+   */
   readonly isFirst: boolean
   readonly isLast: boolean
   readonly isBeside: boolean
@@ -145,7 +148,7 @@ function membershipOf({ isr, elr, lastKnown }: State, broker: string): string {
   return lastKnown === broker ? 'last known leader' : 'not in ISR'
 }
 
-/** `, m0 is gone` */
+/** For example, `; gone: m0`. */
 function describeRemovedRecords(ghosts: ReturnType<typeof removedRecordsAt>): string {
   const gone = ghosts.flatMap((id) => (id === undefined ? [] : [`m${id}`]))
   return gone.length === 0 ? '' : `; gone: ${gone.join(', ')}`

@@ -37,9 +37,12 @@ import { goToStep, type RunSnapshots, showPromises, stepAt, usePartitionPanel } 
 
 const Promises = lazy(() => import('./promises/Promises.tsx'))
 
-/** A partition as it stands at the cursor's step, in every variant: its logs, its producer, its ledger; and what may happen next. */
+/**
+ * Shows the partition at the cursor's step for every variant (logs, producer and record list), and the possible next
+ * steps.
+ */
 export default function Partition() {
-  // The timelines come first.
+  // Deferred so that the timelines render first.
   const run = useDeferredValue(useAppState((state) => state.run))
   return run?.scenario.lab === 'replication' ? <PartitionSection run={run} /> : null
 }
@@ -81,7 +84,7 @@ function PartitionSection({ run }: { readonly run: Run }) {
   )
 }
 
-/** Steps of a schedule, which are the same in every variant. */
+/** The number of steps in the schedule, which is the same in every variant. */
 const stepCount = ({ scenes }: RunSnapshots): number => (scenes[0]?.length ?? 1) - 1
 
 /** The step at the cursor. */
@@ -129,12 +132,12 @@ function StepNavigation({ shown }: { readonly shown: RunSnapshots }) {
   )
 }
 
-/** At the foot, so that no picture that grows moves what is being pressed. */
+/** Placed at the bottom, so that a growing diagram does not move the button under the pointer. */
 function NextSteps({ shown }: { readonly shown: RunSnapshots }) {
   return <Steps shown={shown} step={useStep(shown)} last={stepCount(shown)} />
 }
 
-/** So many places a log has at the least, so that it does not jump with each record. */
+/** The minimum number of slots per log, so that the layout does not shift with each record. */
 const MIN_SLOTS = 3
 
 type DiagramsProps = { readonly shown: RunSnapshots; readonly body: RefObject<HTMLDivElement | null> }
@@ -159,7 +162,10 @@ function Diagrams({ shown, body }: DiagramsProps) {
   )
 }
 
-/** Where not all variants have room, the one that the reasons speak of comes into sight. A page that scrolls as a whole stays where it is. */
+/**
+ * Scrolls the selected variant into view if not all variants fit. Does nothing in the narrow layout, where the whole
+ * page scrolls.
+ */
 function useScrollToSelected(shown: RunSnapshots, body: RefObject<HTMLDivElement | null>): void {
   const variant = useAppState((state) => selectedEvent(state)?.variant)
   const narrow = useScreenSize() === 'narrow'
@@ -168,14 +174,14 @@ function useScrollToSelected(shown: RunSnapshots, body: RefObject<HTMLDivElement
     const frame = body.current
     const picture = variant === undefined ? undefined : frame?.querySelectorAll<HTMLElement>('.picture-of')[variant]
     if (!frame || !picture || narrow) return undefined
-    // The steps below it may unfold.
+    // The frame shrinks when the steps panel below it expands.
     const resized = new ResizeObserver(() => scrollIntoFrame(frame, picture))
     resized.observe(frame)
     return () => resized.disconnect()
   }, [variant, narrow, shown])
 }
 
-/** Scrolls as little as it takes; of what is too high its beginning counts. */
+/** Scrolls as little as possible. If the element is too tall, its top is shown. */
 function scrollIntoFrame(frame: HTMLElement, part: HTMLElement): void {
   const [seen, own] = [frame.getBoundingClientRect(), part.getBoundingClientRect()]
   if (own.top < seen.top) frame.scrollTop -= seen.top - own.top
@@ -225,7 +231,7 @@ type StepEffectsProps = Pick<VariantProps, 'trace' | 'step'> & {
   readonly onRow: (row: number) => void
 }
 
-/** What the step at the cursor did here, or why it could not be. */
+/** The effects of the step at the cursor in this variant, or the reason why it was skipped. */
 function StepEffects({ moment, trace, step, onRow }: StepEffectsProps) {
   return (
     <p className="happened">
@@ -247,7 +253,7 @@ function StepEffects({ moment, trace, step, onRow }: StepEffectsProps) {
   )
 }
 
-/** Whether real brokers were taken through just these steps, or the first of them, and whether they did the same. */
+/** Lists the runs of this schedule, or of a prefix of it, on real brokers, and whether they match the model. */
 function RealRunNotes({ variant, shown }: Pick<VariantProps, 'variant' | 'shown'>) {
   return (
     <>
@@ -258,7 +264,7 @@ function RealRunNotes({ variant, shown }: Pick<VariantProps, 'variant' | 'shown'
   )
 }
 
-/** Why they differ is for whoever asks. */
+/** The explanation of a difference is collapsed by default. */
 function RealRunNote({ real, last }: { readonly real: RealRun; readonly last: number }) {
   const note = differenceNote(real)
   const taken = realStepCount(real)

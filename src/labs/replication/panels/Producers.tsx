@@ -28,7 +28,7 @@ const tones: { readonly [told in RecordStatus]: string } = {
 
 const lossOf = ({ lost, unseen }: RecordOutcome): number | undefined => lost ?? unseen
 
-/** What the producer knows of a record. With acks=0 it asks for no answer. */
+/** The status of a record as the producer sees it. With acks=0 there is no response. */
 function recordStatus({ acked, failed, unknown }: RecordOutcome, acks: number): RecordStatus {
   if (acked !== undefined) return acks === 0 ? 'sent' : 'acknowledged'
   if (failed !== undefined) return 'failed'
@@ -37,11 +37,14 @@ function recordStatus({ acked, failed, unknown }: RecordOutcome, acks: number): 
 
 type ProducerProps = Omit<Props, 'name' | 'moments'> & {
   readonly acks: number
-  /** The row from which writes are blocked by now. */
+  /** The event since which writes are blocked, or undefined if they are not blocked at this step. */
   readonly blocked: number | undefined
 }
 
-/** What the producer knows of each record by now, and of those that were refused before they were written, or found no leader. */
+/**
+ * The producer's view of each record at a step, including writes that were rejected before the append or found no
+ * leader.
+ */
 export function Producers({ trace, step, acks, blocked, onRow }: ProducerProps) {
   const { records, refused, leaderless } = outcomesAt(trace, step)
   return (
@@ -90,10 +93,12 @@ export function Producers({ trace, step, acks, blocked, onRow }: ProducerProps) 
   )
 }
 
-/** Each record that was sent: when it was acknowledged, when consumers could read it, and when it was lost and by what. */
+/**
+ * Lists each sent record: when it was acknowledged, when it became visible to consumers, and when and why it was lost.
+ */
 export function RecordList({ name, trace, moments, step, onRow }: Props) {
   const { records } = outcomesAt(trace, step)
-  // What is lost at one step is lost by one election: that is told once.
+  // Records lost in the same step were lost by the same election, so the cause is shown once.
   const isLostWith = (other: number | undefined, lost: number): boolean =>
     other !== undefined && stepAt(trace, other) === stepAt(trace, lost)
   return (

@@ -12,7 +12,10 @@ import { SCHEDULE_PATH as PATH, replicationOf, setReplication } from '../scenari
 import { validateSchedule } from '../scenario/read.ts'
 import { formatSchedule } from '../scenario/schedule.ts'
 
-/** The schedule as text. What cannot be read stays as typed, with the step and the column, while the last good one holds. */
+/**
+ * The text field for the schedule. Invalid text stays as typed, with an error that gives the step and column. The last
+ * valid schedule remains in effect.
+ */
 export function ScheduleField() {
   const shown = useAppState(({ draft }) => replicationOf(draft.scenario)?.schedule ?? '')
   const slip = useAppState((state) => state.draft.slips[PATH])
@@ -55,10 +58,10 @@ export function ScheduleField() {
   )
 }
 
-/** So many steps are told one by one. */
+/** The maximum number of skipped steps to list individually. */
 const MAX_LISTED = 3
 
-/** The steps of the schedule in force that could not be taken, in which variants, and why. */
+/** Lists the skipped steps of the current schedule, with the affected variants and the reason. */
 function SkippedSteps() {
   const run = useAppState((state) => state.run)
   if (run?.scenario.lab !== 'replication') return null

@@ -9,7 +9,7 @@ import { type RunSnapshots, takeStep, undoStep } from './schedule.ts'
 
 type Props = { readonly shown: RunSnapshots; readonly step: number; readonly last: number }
 
-/** The kinds of steps by their words, as buttons name them and as they are told. */
+/** The notation, button label and description of each kind of step. */
 const kinds = [
   ['f', 'fetch', 'fetches, and gets the answer'],
   ['fl', 'fetch, lost', 'fetches, and the answer is lost'],
@@ -21,27 +21,27 @@ const kinds = [
   ['pl', 'preferred', 'gets the leadership back, as the preferred leader'],
 ] as const
 
-/** Beside so many pictures there is room for all steps. */
+/** The panel is expanded by default with up to this many variants. */
 const MAX_VARIANTS_EXPANDED = 2
 
 const BROKERS = [0, 1, 2].map(letterOf)
 
-/** A step as it could be taken: where it is possible, and why it is not elsewhere. */
+/** A candidate for the next step, across all variants. */
 type StepOption = {
   readonly words: string
   readonly says: string
-  /** Variants in which it is possible. */
+  /** The variants in which the step is possible. */
   readonly where: readonly number[]
-  /** Why it is impossible in the others, by variant. */
+  /** Why the step is impossible, by variant. Undefined if it is possible there. */
   readonly refusals: readonly (string | undefined)[]
 }
 
-/** What may happen next at the cursor: each possible step a button, each impossible one with its reason. */
+/** Buttons for the next step at the cursor. An impossible step shows the reason. */
 export function Steps({ shown, step, last }: Props) {
   const [told, tell] = useState<StepOption>()
   const group = useRef<HTMLDivElement>(null)
   const variants = shown.scenes.length
-  // The pictures of more variants come first.
+  // With many variants the panel starts collapsed, to leave space for the diagrams.
   const [chosen, setOpen] = useState<boolean>()
   const open = chosen ?? variants <= MAX_VARIANTS_EXPANDED
   const full = step >= limits.steps
@@ -100,7 +100,7 @@ export function Steps({ shown, step, last }: Props) {
   )
 }
 
-/** How many steps are possible somewhere; a crash is one, whatever it loses. */
+/** The number of steps that are possible in at least one variant. All forms of a broker's crash count as one. */
 const possibleStepCount = ({ scenes }: RunSnapshots, step: number): number =>
   new Set(
     scenes.flatMap((moments) =>
@@ -194,7 +194,7 @@ function StepDescription({
   )
 }
 
-/** Crashes that keep less than they could: of the high watermark, or of the log. */
+/** A menu of crashes that leave a stale high watermark or lose the end of the log. */
 function LossyCrashMenu({
   shown,
   step,
@@ -226,7 +226,7 @@ function LossyCrashMenu({
 const isLossyCrash = ({ words, refusal }: StepChoice, broker: string): boolean =>
   refusal === undefined && words.startsWith(`c ${broker}[`)
 
-/** `c A[h=0,k=1]` as what is kept. */
+/** Describes what a crash such as `c A[h=0,k=1]` keeps. */
 function describeLossyCrash(words: string): string {
   const of = (key: string): string | undefined => new RegExp(`${key}=(\\d+)`).exec(words)?.[1]
   const [watermark, end] = [of('h'), of('k')]
@@ -236,7 +236,7 @@ function describeLossyCrash(words: string): string {
   ].join(', ')
 }
 
-/** Arrows go from button to button, up and down from broker to broker. */
+/** The left and right arrow keys move between buttons. Up and down move between brokers. */
 function moveFocus(event: KeyboardEvent, group: HTMLElement | null): void {
   const by = { ArrowRight: [0, 1], ArrowLeft: [0, -1], ArrowDown: [1, 0], ArrowUp: [-1, 0] }[event.key]
   const here = document.activeElement

@@ -7,7 +7,7 @@ import { replicationOf, setReplication } from '../scenario/edit.ts'
 import { assignments } from '../scenario/world.ts'
 import { ScheduleField } from './ScheduleField.tsx'
 
-/** The world of a replicated partition: how its replicas are assigned, and what happens to it: the steps of its schedule. */
+/** The form for the replica assignment and the schedule. */
 export default function World() {
   const asked = useAppState((state) => replicationOf(state.draft.scenario))
   const title = useAppState((state) => state.draft.scenario.title)
@@ -41,7 +41,7 @@ export default function World() {
   )
 }
 
-/** What was asked where the question is a story of the table of promises, and within which bounds. */
+/** Shows the requirement and the search bounds if the scenario is a counterexample from the promise table. */
 function CounterexampleNote({ title }: { readonly title: string }) {
   const told = explainCounterexampleTitle(title)
   if (told === undefined) return null

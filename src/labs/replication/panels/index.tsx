@@ -1,4 +1,4 @@
-// The panels of the lab `replication`.
+// The panels of the `replication` lab.
 
 import type { LabPanels } from '../../panels.ts'
 import Partition from './Partition.tsx'

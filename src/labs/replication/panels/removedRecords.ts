@@ -1,10 +1,12 @@
-// What is missing where it was: records that a replica had once, at offsets where it has none now.
+// Finds the records that a replica used to have at offsets that are now empty.
 
 import type { Snapshot } from '../simulation/snapshots.ts'
 
 type RemovedRecords = readonly (number | undefined)[]
 
-/** By offset, the record that a replica lost there last, up to a step; where another one took its place there is none. */
+/**
+ * By offset, the id of the record that a replica last lost there, as of `step`. Undefined if the offset holds a record.
+ */
 export function removedRecordsAt(moments: readonly Snapshot[], step: number, replica: number): RemovedRecords {
   const had: (number | undefined)[] = []
   for (const { state } of moments.slice(0, step + 1)) {

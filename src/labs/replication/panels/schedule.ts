@@ -1,4 +1,5 @@
-// The schedule of a partition as its picture shows it, worked out behind the page, and what a visitor plays on it.
+// The state of the partition panel. Requests the snapshots of a schedule from a worker, and applies the steps that the
+// user takes.
 
 import { create } from 'zustand'
 import { navigateToScenario } from '../../../app/state/addressBar.ts'
@@ -14,7 +15,7 @@ import type { PartitionInput } from '../scenario/world.ts'
 import { type PartitionSpec, STEP_MS } from '../scenario/world.ts'
 import type { Snapshot } from '../simulation/snapshots.ts'
 
-/** What is shown of a run: for each variant what it asks, and its moments, the start and then one a step. */
+/** The data shown for a run. Each variant has a spec and snapshots: the initial state, then one per step. */
 export type RunSnapshots = {
   readonly run: Run
   readonly questions: readonly PartitionSpec[]
@@ -22,7 +23,7 @@ export type RunSnapshots = {
 }
 
 type PartitionPanelState = {
-  /** The table of promises is open, whatever becomes of the panel that opened it. */
+  /** Whether the promise table is open. Stored here so that it outlives the panel that opened it. */
   readonly promises: boolean
 }
 
@@ -30,7 +31,7 @@ export const usePartitionPanel = create<PartitionPanelState>()(() => ({ promises
 
 export const showPromises = (promises: boolean): void => usePartitionPanel.setState({ promises })
 
-/** The step that was taken last, until its scene is here: then the cursor goes to it. */
+/** The step to move the cursor to when the next snapshots arrive. */
 let pendingStep: number | undefined
 
 export const shownOf = (run: Run): RunSnapshots => ({
@@ -46,7 +47,7 @@ export function placeCursor(): void {
   pendingStep = undefined
 }
 
-/** Where the cursor stays at its step, the reasons tell of that one too: what was told before may now be a row of another. */
+/** Keeps the selected event at the cursor's step. After a new run, the selected row may belong to a different step. */
 function syncSelectionWithCursor(): void {
   const { run, selected, playhead } = appState()
   const trace = selected && run?.answers[selected.variant]?.trace
@@ -54,42 +55,45 @@ function syncSelectionWithCursor(): void {
   seek(playhead)
 }
 
-/** The step at which an instant of the axis stands: between two, the one before. */
+/** The step at an instant on the time axis, rounded down. */
 export const stepAt = (at: number): number => Math.floor(at / STEP_MS)
 
-/** The present step, as far as the question has steps. */
+/** The step at the cursor, limited to the length of the schedule. */
 function currentStep(steps: number): number {
   const state = appState()
   return Math.min(pendingStep ?? stepAt(state.playhead ?? cursorTime(state)), steps)
 }
 
-/** The cursor goes to a step. */
+/** Moves the cursor to a step. */
 export function goToStep(step: number): void {
   pendingStep = undefined
   seek(step * STEP_MS)
 }
 
-/** The steps of the present question; none where it is about something else. */
+/** The steps of the current scenario. Empty if it is not a replication scenario. */
 function currentSchedule(): readonly Step[] {
   const asked = replicationOf(appState().draft.scenario)
   const read = asked && readSchedule(asked.schedule)
   return read && 'steps' in read ? read.steps : []
 }
 
-/** Opens the story of a broken promise; the cursor goes to the step that breaks it, and its row is what is told of. */
+/** Opens the counterexample of a broken promise. Moves the cursor to the violating step and selects its event. */
 export async function openCounterexample(told: CellCounterexample): Promise<void> {
   pendingStep = told.steps.length
   await navigateToScenario(counterexampleScenario(told))
 }
 
-/** The schedule that was played: what was typed in its place and could not be read gives way. */
+/** Sets the schedule and discards any invalid text in the schedule field. */
 function setSchedule(steps: readonly Step[]): void {
   endGesture()
   edit((scenario) => setReplication(scenario, { schedule: formatSchedule(steps) }), SCHEDULE_PATH)
   endGesture()
 }
 
-/** Takes a step at the cursor: where it stands there already, the cursor moves on; else it takes the place of all that came after. */
+/**
+ * Takes a step at the cursor. If it is already the next step, only the cursor moves. Otherwise it replaces all later
+ * steps.
+ */
 export function takeStep(words: string): void {
   const steps = currentSchedule()
   const at = currentStep(steps.length)
@@ -100,7 +104,7 @@ export function takeStep(words: string): void {
   setSchedule([...steps.slice(0, at), ...read.steps])
 }
 
-/** Takes the step at the cursor back, and with it what came after. */
+/** Removes the step at the cursor and all later steps. */
 export function undoStep(): void {
   const steps = currentSchedule()
   const at = currentStep(steps.length)

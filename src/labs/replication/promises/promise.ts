@@ -1,5 +1,5 @@
-// Whether a promise holds in a class of histories, whatever the assignment order, and where it does not, the shortest story that breaks it.
-// Done in slices, like the checks that it is made of.
+// Checks whether a promise holds in a history class for every assignment order. If not, finds the shortest
+// counterexample. Runs in slices, like the PartitionChecks that it uses.
 
 import { type Assignment, assignments, forbiddenBy, type PartitionSpec, type Requirement } from '../scenario/world.ts'
 import { type CheckProgress, PartitionCheck, type Violation } from './search.ts'
@@ -7,11 +7,11 @@ import { type CheckProgress, PartitionCheck, type Violation } from './search.ts'
 export type PromiseInput = {
   readonly question: Omit<PartitionSpec, 'order'>
   readonly requirement: Requirement
-  /** The most states that each of its checks keeps, one after the other. */
+  /** The maximum number of states per check. The checks run one after another. */
   readonly statesMax: number
 }
 
-/** A history that breaks a promise, in the words of the schedule. */
+/** A history that breaks a promise, in schedule notation. */
 export type Counterexample = {
   readonly breaks: 'ackedLoss' | 'blocked'
   readonly order: Assignment
@@ -19,19 +19,27 @@ export type Counterexample = {
 }
 
 export type PromiseResult = {
-  /** `holds`: for every assignment order, within the bounds. `undecided`: more states than may be kept. */
+  /**
+   * `holds` applies to every assignment order, within the bounds. `undecided` means that the state limit was exceeded.
+   */
   readonly verdict: 'holds' | 'broken' | 'undecided'
   readonly story?: Counterexample
-  /** It holds where A is first in the ISR when all begins, as in each story; it would not where another member is senior. */
+  /**
+   * Set if the promise holds only because A is first in the initial ISR, as it is in every schedule. It would break if
+   * another member were first.
+   */
   readonly seniorFirst?: true
-  /** States met, over all checks of this promise. */
+  /** The number of states visited by all checks of this promise. */
   readonly states: number
 }
 
-/** A promise under way: first under every order at once; where that breaks, order by order until a story is found that is as short. */
+/**
+ * Checks a promise for all assignment orders at once. If that finds a violation, checks each order until one has an
+ * equally short counterexample.
+ */
 export class PromiseCheck {
   private check: PartitionCheck
-  /** The order that is checked: -1 is all of them at once. */
+  /** The index in `assignments` of the order being checked, or -1 for all orders at once. */
   private orderIndex = -1
   private shortest = 0
   private best: Counterexample | undefined
@@ -43,7 +51,7 @@ export class PromiseCheck {
     this.check = this.createCheck('any')
   }
 
-  /** Expands up to so many states more; true when the verdict is there. */
+  /** Expands up to `states` more states. Returns true when the result is available. */
   advance(states: number): boolean {
     if (this.finalResult) return true
     if (!this.check.advance(states) && !this.isTooDeep()) return false
@@ -56,7 +64,7 @@ export class PromiseCheck {
     return { ...now, states: now.states + this.earlierStates }
   }
 
-  /** Undefined until `advance` says that it is there. */
+  /** Undefined until `advance` returns true. */
   get result(): PromiseResult | undefined {
     return this.finalResult
   }
@@ -72,7 +80,7 @@ export class PromiseCheck {
     })
   }
 
-  /** Nothing shorter than the best story can come any more. */
+  /** Whether the current check can no longer find a shorter counterexample than the best so far. */
   private isTooDeep(): boolean {
     return this.best !== undefined && this.check.progress().depth >= this.best.steps.length
   }

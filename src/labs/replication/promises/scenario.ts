@@ -1,4 +1,5 @@
-// A cell of the table of promises as a question of its own: its release, its settings and the schedule that breaks the promise.
+// Converts a cell of the promise table to a scenario with its release, its settings and the schedule that breaks the
+// promise.
 
 import type { Config, Value } from '../../../kafka/settings/types.ts'
 import { noClientDefaults, type Scenario, type Variant } from '../../../scenario/scenario.ts'
@@ -8,7 +9,7 @@ import type { Replication } from '../scenario/types.ts'
 import { type Assignment, type PartitionConfig, partitionDefaults, STEP_MS } from '../scenario/world.ts'
 import type { PromiseColumn, PromiseRow } from './table.ts'
 
-/** A cell of the table of promises whose promise is broken, and by what. */
+/** A cell of the promise table with its counterexample. */
 export type CellCounterexample = {
   readonly row: PromiseRow
   readonly column: PromiseColumn
@@ -17,7 +18,7 @@ export type CellCounterexample = {
   readonly title: string
 }
 
-/** The question that a story answers: one release, so set, taken through these steps. It opens where the promise is broken. */
+/** A scenario with one variant that plays the counterexample. It opens at the step that breaks the promise. */
 export function counterexampleScenario({ row, column, order, steps, title }: CellCounterexample): Scenario {
   const workload: Replication = { kind: 'replication', order, schedule: steps.join('; ') }
   const variant: Variant = {
@@ -37,10 +38,10 @@ export function counterexampleScenario({ row, column, order, steps, title }: Cel
   }
 }
 
-/** A lag in messages that no log here reaches. */
+/** A value of replica.lag.max.messages that no log in the model can reach. */
 const UNREACHABLE_LAG = 4000
 
-/** What differs from the release's defaults, by the keys that it has. */
+/** The settings that differ from the release's defaults, under the names that the release uses. */
 function configOf(config: PartitionConfig, { variant, release }: PromiseColumn): Config {
   const defaults = partitionDefaults[variant]
   const { acks, 'replica.lag.max.messages': lagMax = UNREACHABLE_LAG, ...others } = config

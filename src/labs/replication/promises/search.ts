@@ -1,5 +1,5 @@
-// Every history of a partition within bounds, breadth first: whether a property holds, and the shortest history that breaks it. Done in
-// slices, so that a worker can be stopped and can go on later.
+// A breadth-first search of all histories of a partition within bounds. Shows that a property holds, or finds the
+// shortest history that violates it. Runs in slices, so that a worker can pause and resume it.
 
 import { assert } from '../../../core/assert.ts'
 import { FNV_START, fnvAscii, hex32 } from '../../../core/fnv.ts'
@@ -16,15 +16,18 @@ import { MAX_TABLE_STATES, maxTableBytes, StateTable } from './stateTable.ts'
 export type CheckInput = {
   readonly question: PartitionSpec
   readonly properties: readonly Property[]
-  /** The most states that are kept: a check that meets more stays undecided. */
+  /** The maximum number of stored states. A check that exceeds it is undecided. */
   readonly statesMax: number
-  /** Whether states tell which records consumers could see: visibleLoss needs it, and states are more then. */
+  /**
+   * Whether states track which records were visible to consumers. visibleLoss requires this. It increases the number of
+   * states.
+   */
   readonly tracksSeen: boolean
-  /** When the check is over: at the first break, when each property is broken, or at the end of all histories. */
+  /** When to stop: at the first violation, when every property is violated, or after all histories. */
   readonly until: 'first break' | 'all broken' | 'end'
 }
 
-/** The shortest history that breaks a property; its steps lead there from the start. */
+/** The shortest sequence of steps from the initial state that violates a property. */
 export type Violation = { readonly property: Property; readonly steps: readonly Step[] }
 
 export type CheckProgress = {
@@ -32,29 +35,29 @@ export type CheckProgress = {
   readonly transitions: number
   /** Steps from the start to the states that are being expanded. */
   readonly depth: number
-  /** States met and not yet expanded. */
+  /** The number of states found but not yet expanded. */
   readonly frontier: number
 }
 
 export type CheckResult = CheckProgress & {
-  /** Undecided: the check was stopped, or met more states than it may keep, before it found a break. */
+  /** `undecided` means that the check was stopped or exceeded its state limit before it found a violation. */
   readonly verdict: 'holds' | 'broken' | 'undecided'
   readonly breaks: readonly Violation[]
-  /** States first met after so many steps. */
+  /** The number of new states at each depth. */
   readonly levels: readonly number[]
-  /** Transitions by the word of their step. */
+  /** The number of transitions by step keyword. */
   readonly byAction: { readonly [word: string]: number }
-  /** States in which each property is broken. */
+  /** The number of states that violate each property. */
   readonly violating: { readonly [property in Property]?: number }
 }
 
-/** The most that one state adds before the check looks at its end again. */
+/** The maximum number of states that one expansion adds before the limit is checked again. */
 const OVERSHOOT = MAX_POSSIBLE_STEPS * 3
 
-/** What a check may take, in bytes, known before it starts. */
+/** An upper bound on the memory that a check uses, in bytes. */
 export const maxCheckBytes = (statesMax: number): number => maxTableBytes(statesMax + OVERSHOOT)
 
-/** A check under way. */
+/** A resumable search. */
 export class PartitionCheck {
   readonly partition: Partition
   readonly table = new StateTable()
@@ -84,7 +87,10 @@ export class PartitionCheck {
     this.recordViolations(this.partition.initialState())
   }
 
-  /** Expands up to so many states more; true when the check is over. A few thousand take some milliseconds. */
+  /**
+   * Expands up to `states` more states. Returns true when the check is done. A few thousand states take a few
+   * milliseconds.
+   */
   advance(states: number): boolean {
     const { table, input } = this
     for (let left = states; left > 0 && !this.isOver; left--) {
@@ -107,7 +113,7 @@ export class PartitionCheck {
     }
   }
 
-  /** What is known so far; the check can go on afterwards. */
+  /** The result so far. The check can continue afterward. */
   result(): CheckResult {
     const last = this.table.size - this.levelEnd
     const isExhausted = this.expanded === this.table.size
@@ -125,7 +131,7 @@ export class PartitionCheck {
     }
   }
 
-  /** Steps from the start as the words of a schedule. */
+  /** Formats steps in schedule notation, starting from the initial state. */
   formatSteps(steps: readonly Step[]): string[] {
     const s = this.partition.initialState()
     return steps.map((step) => {
@@ -135,7 +141,7 @@ export class PartitionCheck {
     })
   }
 
-  /** FNV-1a over the line of each state, summed: equal for equal sets of states, in whatever order. */
+  /** The sum of the FNV-1a hashes of all state keys. Equal sets of states have equal digests, regardless of order. */
   digest(): string {
     let sum = 0
     for (let state = 0; state < this.table.size; state++) {
@@ -160,7 +166,7 @@ export class PartitionCheck {
       for (let choice = 0; ; ) {
         work.copy(base)
         partition.apply(work, step)
-        // Judging what is reached holds elections of its own.
+        // Read this now, because recordViolations runs elections that overwrite it.
         const { candidates } = partition
         work.pack(packed, 0)
         if ((kind !== FETCH && kind !== FETCH_LOST) || !table.matches(state, packed)) {
@@ -174,7 +180,7 @@ export class PartitionCheck {
     }
   }
 
-  /** Notes what the state that was added last breaks. */
+  /** Records which properties the most recently added state violates. */
   private recordViolations(s: State): void {
     const { properties, until } = this.input
     for (const property of properties) {

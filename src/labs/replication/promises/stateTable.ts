@@ -1,9 +1,9 @@
-// States that were met, numbered in the order of their arrival and found by open addressing. Columns come in chunks and slots in shards,
-// each of which grows alone and at its own time, so that no single state is ever long in coming.
+// A hash set of visited states with open addressing. States are numbered in insertion order and stored in chunks. The
+// slots are split into shards that grow at different times, so that no insertion causes a long pause.
 
 import { STATE_WORDS, type State } from '../simulation/state.ts'
 
-/** Of a state: its words, the state before it, the step between. */
+/** The 32-bit words per entry: the packed state, its parent, and the step from the parent. */
 const WIDTH = STATE_WORDS + 2
 const PARENT = STATE_WORDS
 const STEP = STATE_WORDS + 1
@@ -14,43 +14,48 @@ const SHARD_BITS = 6
 const SHARDS = 1 << SHARD_BITS
 const INITIAL_SLOTS = 1 << 6
 
-/** A slot holds a state's number plus one, and above it six bits of its hash, so that most others need not be looked at. */
+/**
+ * The low 26 bits of a slot hold the state's number plus one. The high 6 bits hold a hash tag, which avoids most state
+ * comparisons.
+ */
 const NUMBER_MASK = (1 << 26) - 1
-/** The six bits below the shard's, which a shard's own slots hardly ever go by. */
+/** The 6 hash bits below the shard bits. They rarely overlap with the bits of the slot index. */
 const tagOf = (key: number): number => (key << SHARD_BITS) & ~NUMBER_MASK
 
-/** The most states that a table can hold. */
 export const MAX_TABLE_STATES = NUMBER_MASK
 
-/** How many states a shard of so many slots takes before it is doubled: from 3/8 of them in the first shard to 5/8 in the last. */
+/**
+ * The number of states at which a shard doubles. The load factor ranges from 3/8 in the first shard to about 5/8 in the
+ * last.
+ */
 const shardCapacity = (shard: number, slots: number): number => (slots * (24 + (shard >> 2))) >> 6
-/** A shard that was just doubled is 3/16 full at the least. */
+/** A shard is at least 3/16 full after it doubles. */
 const MAX_SLOTS_PER_STATE = 16 / 3
 
-/** The most bytes that a table of so many states takes. */
+/** An upper bound on the size of a table with this many states. */
 export const maxTableBytes = (states: number): number =>
   4 * ((states + CHUNK) * WIDTH + Math.ceil(states * MAX_SLOTS_PER_STATE) + SHARDS * INITIAL_SLOTS)
 
 export class StateTable {
   size = 0
   private readonly chunks = [new Int32Array(CHUNK * WIDTH)]
-  /** By the hash's highest bits. */
+  /** Indexed by the highest bits of the hash. */
   private readonly shards = Array.from({ length: SHARDS }, () => new Int32Array(INITIAL_SLOTS))
   private readonly remainingCapacity = Int32Array.from({ length: SHARDS }, (_, shard) =>
     shardCapacity(shard, INITIAL_SLOTS),
   )
 
-  /** What the table takes now, in bytes. */
+  /** The current memory use. */
   get bytes(): number {
     return [...this.chunks, ...this.shards].reduce((sum, { byteLength }) => sum + byteLength, 0)
   }
 
-  /** Reads a state. */
+  /** Unpacks the state with the given number. */
   read(state: number, into: State): void {
     into.unpack(this.chunkOf(state), offsetInChunk(state))
   }
 
-  /** The state from which one was first reached; -1 for the first. */
+  /** The state from which `state` was first reached, or -1 for the initial state. */
   parentOf(state: number): number {
     return this.chunkOf(state)[offsetInChunk(state) + PARENT] as number
   }
@@ -60,7 +65,7 @@ export class StateTable {
     return this.chunkOf(state)[offsetInChunk(state) + STEP] as number
   }
 
-  /** Whether a state has these words. */
+  /** Whether a stored state equals the packed state in `words`. */
   matches(state: number, words: Int32Array): boolean {
     const chunk = this.chunkOf(state)
     const at = offsetInChunk(state)
@@ -73,7 +78,7 @@ export class StateTable {
     )
   }
 
-  /** Adds a state where it is new; true if it was. `words` holds it from index 0 on. */
+  /** Adds the state packed at index 0 of `words`. Returns false if it was already present. */
   add(words: Int32Array, before: number, step: number): boolean {
     const key = hashAt(words, 0)
     const number = key >>> (32 - SHARD_BITS)
@@ -121,10 +126,9 @@ export class StateTable {
   }
 }
 
-/** Where a state begins in its chunk. */
 const offsetInChunk = (state: number): number => (state & (CHUNK - 1)) * WIDTH
 
-/** Multiply and fold, so that each bit of each word reaches the low ones and the high ones. */
+/** A multiply-xorshift hash, so that every input bit affects both the low and the high bits. */
 function hashAt(words: Int32Array, at: number): number {
   let h = Math.imul(words[at] as number, 0x9e3779b1)
   h = Math.imul(h ^ (h >>> 15) ^ (words[at + 1] as number), 0x85ebca77)

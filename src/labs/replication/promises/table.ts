@@ -1,4 +1,5 @@
-// The table of promises: configurations by releases, in classes of histories. Its cells are questions; nothing in it is an answer.
+// Defines the promise table: configurations by releases, checked in each history class. It contains only inputs. All
+// results are computed.
 
 import type { PartitionReleaseId } from '../../../kafka/releases.ts'
 import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
@@ -15,11 +16,11 @@ export type PromiseColumn = {
   readonly variant: ReplicationBehaviorId
   readonly name: string
   readonly about: string
-  /** Of the era, for its stories. */
+  /** The release that represents the era in counterexample scenarios. */
   readonly release: PartitionReleaseId
 }
 
-/** The eras, each with what came with it. */
+/** One column per era, with the change that it introduced. */
 export const promiseColumns: readonly PromiseColumn[] = [
   { variant: 'kafka-0.8.1', release: '0.8.1', name: '0.8.1', about: 'as KAFKA-1555 found it' },
   { variant: 'kafka-0.8.2', release: '0.8.2', name: '0.8.2', about: 'min.insync.replicas' },
@@ -32,11 +33,11 @@ export const promiseColumns: readonly PromiseColumn[] = [
 
 export type PromiseRow = {
   readonly name: string
-  /** Settings in a word each. */
+  /** A short summary of the settings. */
   readonly says: string
-  /** acks, min.insync.replicas, unclean.leader.election.enable, replica.lag.max.messages (absent: never reached). */
+  /** If replica.lag.max.messages is absent, that limit is never reached. */
   readonly config: PartitionConfig
-  /** Where the code disagrees with what KAFKA-1555 argued, or sharpens it. */
+  /** How Kafka's code contradicts or refines the analysis in KAFKA-1555. */
   readonly note?: string
 }
 
@@ -75,7 +76,7 @@ const notes = {
     'With KRaft, 3.0 to 3.8 take unclean.leader.election.enable=true for false; ZooKeeper mode and 3.9 on honour it. These cells honour it.',
 } as const
 
-/** KAFKA-1555's cases first, then what was done about them. */
+/** The cases of KAFKA-1555, followed by the fixes. */
 export const promiseRows: readonly PromiseRow[] = [
   row('Case 1, acks=0', 0, 1, true, undefined, notes.one),
   row('Case 1, acks=1', 1, 1, true, undefined, notes.one),
@@ -92,7 +93,7 @@ export const promiseRows: readonly PromiseRow[] = [
   row('acks=1 without unclean', 1, 1, false),
 ]
 
-/** What a visitor may add to each class. */
+/** The bounds that the user can override in every history class. */
 export type BoundOverrides = Pick<PartitionBounds, 'records' | 'slowDrops' | 'preferredMoves' | 'crashMayLoseLog'>
 
 export const defaultOverrides: BoundOverrides = { records: 2, slowDrops: 0, preferredMoves: 0, crashMayLoseLog: false }
@@ -100,7 +101,7 @@ export const defaultOverrides: BoundOverrides = { records: 2, slowDrops: 0, pref
 export type PromiseCell = {
   readonly row: PromiseRow
   readonly column: PromiseColumn
-  /** Why this release cannot be set so; undefined where it can. */
+  /** Why the release does not support these settings, or undefined if it does. */
   readonly impossible?: string
 }
 
@@ -112,7 +113,7 @@ export const cellsOf = (row: PromiseRow): PromiseCell[] =>
     return { row, column, ...(problem && { impossible: problem.what }) }
   })
 
-/** What a cell asks in a class of histories. */
+/** The spec to check for a cell and a history class. */
 export const cellSpec = (
   { config }: Pick<PromiseRow, 'config'>,
   { variant }: Pick<PromiseColumn, 'variant'>,
@@ -122,7 +123,10 @@ export const cellSpec = (
 
 const defaultHistoryClass = historyClasses[0] as HistoryClass
 
-/** A class in words, such as `1 crash, no restart, 2 records`: always said with a verdict. */
+/**
+ * Describes the bounds, such as `1 crash, one down at once, no restart, 2 records`. Every result is shown with its
+ * bounds.
+ */
 export function describeBounds(bounds: PartitionBounds): string {
   const many = (count: number, one: string, more = `${one}s`): string => `${count} ${count === 1 ? one : more}`
   return [

@@ -1,4 +1,5 @@
-// What a story of the table of promises is called, and what was asked there: the title alone travels in a link, and says all of it.
+// Formats and parses the title of a counterexample. The title encodes the whole query, because a link stores nothing
+// else about it.
 
 import { type HistoryClass, historyClasses, type Requirement } from '../scenario/world.ts'
 import { type BoundOverrides, defaultOverrides, describeBounds, type PromiseRow, promiseRows } from './table.ts'
@@ -30,7 +31,7 @@ function formatOverrides({ records, slowDrops, preferredMoves, crashMayLoseLog }
   return said.length === 0 ? '' : ` with ${said.join(', ')}`
 }
 
-/** What a title says that was asked; undefined where it is no story's. */
+/** Returns undefined if the title is not that of a counterexample. */
 function readTitle(title: string): TitleFields | undefined {
   const read = /^(.+), (\d[\d.]*): R[12] in (H\w+)(?: with (.+))? (?:blocks|loses) in \d+$/.exec(title)
   const [, name, release = '', className, added = ''] = read ?? []
@@ -55,7 +56,10 @@ const requirementTexts: { readonly [requirement in Requirement]: string } = {
   R2: 'with two brokers down at once, is nothing acknowledged lost?',
 }
 
-/** What was asked where a title is a story's, and within which bounds its answer was searched for, in two sentences. */
+/**
+ * Describes the requirement and the search bounds that a counterexample's title encodes. Returns undefined for other
+ * titles.
+ */
 export function explainCounterexampleTitle(
   title: string,
 ): { readonly question: string; readonly bounds: string } | undefined {

@@ -1,11 +1,14 @@
-// Where real brokers came to another end than the model, in words beside the verdict.
+// Describes where real brokers ended differently from the model. The text is shown next to the result.
 
 import type { RichTextPart } from '../../../core/text/richText.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { coversSchedule, realRunsOfVariant, realStepCount } from './realBrokers.ts'
 import type { RealRun } from './realRun.ts'
 
-/** What real brokers came to that took all steps of a variant, where that is not what its run says. */
+/**
+ * Describes the real runs of a variant's full schedule that had a different outcome, and any that elected a different
+ * leader.
+ */
 export function describeRealDifferences(scenario: Scenario, variant: number): RichTextPart[][] {
   const { workload } = scenario.world
   if (workload.kind !== 'replication') return []
@@ -18,7 +21,7 @@ export function describeRealDifferences(scenario: Scenario, variant: number): Ri
   })
 }
 
-/** How real brokers parted from the model, behind their release: `: ELR = BC, B leads`. */
+/** How a real run differed from the model, as text that follows its release number: `: ELR = BC, B leads`. */
 export function realDifferenceSuffix({ differs = [], eligible, leads }: RealRun): string {
   if (differs.some((what) => what !== 'steps')) return ' differs'
   const others = [...(eligible ? [`ELR = ${eligible}`] : []), ...(leads ? [`${leads} leads`] : [])]

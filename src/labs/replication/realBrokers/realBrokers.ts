@@ -1,4 +1,5 @@
-// What real brokers did: three of them, each replica fetch let through one by one, killed and restarted as a schedule says.
+// Looks up recorded runs on three real brokers. In these runs, replica fetches were let through one at a time, and
+// brokers were killed and restarted according to a schedule.
 
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
@@ -14,7 +15,7 @@ import {
 import type { RealRun } from './realRun.ts'
 import { realNotes, realRuns } from './recorded.ts'
 
-/** A variant under its settings, as both a cell and a run of real brokers have it. */
+/** An era and its settings, used to match table cells with real runs. */
 export type EraConfig = { readonly variant: ReplicationBehaviorId; readonly config: PartitionConfig }
 
 const matchesEraConfig = (run: RealRun, { variant, config }: EraConfig): boolean =>
@@ -24,12 +25,12 @@ const matchesEraConfig = (run: RealRun, { variant, config }: EraConfig): boolean
   run.config[2] === config['unclean.leader.election.enable'] &&
   effectiveLagLimit(run.config[3]) === effectiveLagLimit(config['replica.lag.max.messages'])
 
-/** The lag limits that no schedule here ever reaches come to the same. */
+/** A lag limit that no schedule can reach is equivalent to no limit. */
 const effectiveLagLimit = (lagMax: number | undefined): number | undefined =>
   lagMax === undefined || lagMax > MAX_LAG ? undefined : lagMax
 const MAX_LAG = 6
 
-/** Steps written alike, whatever stands between them. */
+/** Normalizes the separators and whitespace between steps. */
 const normalizeSchedule = (schedule: string): string =>
   schedule
     .split(/[;\n]/)
@@ -37,7 +38,7 @@ const normalizeSchedule = (schedule: string): string =>
     .filter((step) => step !== '')
     .join('; ')
 
-/** The runs of real brokers that took just this schedule or its beginning: of each release the longest, in the order of releases. */
+/** The real runs of this schedule or a prefix of it. Returns the longest per release, in release order. */
 export function runsOfSchedule(asked: EraConfig, order: Assignment, schedule: string): RealRun[] {
   const steps = `${normalizeSchedule(schedule)}; `
   const found = realRuns.filter(
@@ -48,12 +49,11 @@ export function runsOfSchedule(asked: EraConfig, order: Assignment, schedule: st
   return found.filter((run) => !found.some(isLonger(run)))
 }
 
-/** How many steps real brokers were taken through. */
 export const realStepCount = ({ schedule }: RealRun): number => schedule.split('; ').length
 
 /**
- * What real brokers did in a variant's schedule or its beginning. A release of an era speaks for the others, but for those that are unlike it;
- * nothing is known of somebody's own knobs, which are no release.
+ * The real runs of a variant's schedule or a prefix of it. A run applies to all releases of its era, unless either
+ * release differs from the era. A variant with overridden switches has no real runs.
  */
 export function realRunsOfVariant(scenario: Scenario, variant: number): RealRun[] {
   const { workload } = scenario.world
@@ -72,10 +72,10 @@ const hasReleaseBehavior = (question: PartitionSpec, kafka: string): boolean =>
 const representsRelease = (exact: string, kafka: string): boolean =>
   exact.startsWith(`${kafka}.`) || ![exact.replace(/\.\d+$/, ''), kafka].some(differsFromEra)
 
-/** True where real brokers took all steps of a schedule. */
+/** Whether the real run covers the whole schedule. */
 export const coversSchedule = (run: RealRun, schedule: string): boolean => run.schedule === normalizeSchedule(schedule)
 
-/** The runs of real brokers that broke a promise in the same way, within the same bounds. */
+/** The real runs that violated the same property within the given bounds. */
 export function violatingRuns(asked: EraConfig, bounds: PartitionBounds, breaks: 'ackedLoss' | 'blocked'): RealRun[] {
   return realRuns.filter(
     (run) =>
@@ -85,11 +85,10 @@ export function violatingRuns(asked: EraConfig, bounds: PartitionBounds, breaks:
   )
 }
 
-/** Why the brokers and the model part there, in a sentence; undefined where they do not. */
+/** Explains why the real run differs from the model. Undefined if they agree. */
 export const differenceNote = ({ note }: RealRun): string | undefined =>
   note === undefined ? undefined : realNotes[note]
 
-/** Whether a schedule takes no more than bounds allow. */
 function isWithinBounds(schedule: string, bounds: PartitionBounds): boolean {
   const steps = schedule.split('; ')
   const count = (word: string): number => steps.filter((step) => step.split(' ')[0] === word).length

@@ -1,21 +1,27 @@
 import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
 import type { Assignment } from '../scenario/world.ts'
 
-/** A run of real brokers, as recorded. `differs`: in what the model's end is another, `note` (index in realNotes) says why. */
+/**
+ * A recorded run on real brokers. `differs` lists how it differs from the model. `note` is the index of the explanation
+ * in realNotes.
+ */
 export type RealRun = {
-  /** The case of the specification. */
+  /** The name of the case, such as G4 or W1 (see presets.ts). */
   readonly name: string
   readonly release: string
   readonly variant: ReplicationBehaviorId
   readonly config: readonly [acks: number, minIsr: number, unclean: boolean, lagMax: number | undefined]
   readonly order: Assignment
   readonly schedule: string
-  /** An acknowledged record was lost; writes stayed blocked. */
+  /** `loss`: an acknowledged record was lost. `blocked`: writes stayed blocked. */
   readonly loss: boolean
   readonly blocked: boolean
   readonly differs?: readonly ('steps' | 'loss' | 'blocked')[]
   readonly note?: number
-  /** The eligible leader replicas where the model first has others, and who leads in the end where the model has another. */
+  /**
+   * Set only if they differ from the model: the eligible leader replicas at their first difference, and the final
+   * leader (`leads`).
+   */
   readonly eligible?: string
   readonly leads?: string
 }

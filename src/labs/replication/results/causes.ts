@@ -1,5 +1,5 @@
-// Why something happened to a partition: what brought it about within its step, down to the step itself, and what it goes back to in the
-// steps before: the crash that was noticed, the answer that is broken, the cut of a log that leads.
+// Finds the causes of a partition event. They include events in the same step, the step itself, and earlier events such
+// as a crash, the acknowledgment of a lost record, or the truncation of the new leader's log.
 
 import { armedByOf, causeOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { CauseLink } from '../../../results/result.ts'
@@ -8,7 +8,7 @@ import { sentence } from './sentences.ts'
 
 const MAX_CAUSES = 40
 
-/** The chain of causes of a row of a partition's run, itself first, then newest first. */
+/** The event followed by its causes, newest first. */
 export function partitionCauses(trace: Trace, row: number): CauseLink[] {
   const rows = new Set<number>()
   const open = [row]

@@ -1,11 +1,11 @@
-// Where a partition's run tells most, for whoever comes to it first.
+// Chooses the most informative event to select when the user opens a run or moves to a step.
 
 import { firstRowFrom, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import { STEP_MS } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { partitionOutcomes, type RecordOutcome, stepAt } from './recordOutcomes.ts'
 
-/** Rows of a run that tell of one thing, in order. */
+/** Returns the rows of one category of events, in order. */
 type EventFinder = (trace: Trace) => readonly number[]
 
 const ofRecords =
@@ -23,7 +23,7 @@ function blockedFrom(trace: Trace): number[] {
   return blocked === undefined ? [] : [blocked]
 }
 
-/** A promise that held is told by the last election that put it to the test. */
+/** If a promise held, the last election is the event that tested it. */
 function lastElection(trace: Trace): number[] {
   for (let row = trace.rows - 1; row >= 0; row--) if (kindOf(trace, row) === kind.ELECTED) return [row]
   return []
@@ -36,11 +36,11 @@ const ofKind =
       (row) => kindOf(trace, row) === what && (rule === undefined || ruleOf(trace, row).id === rule),
     )
 
-/** What may be told, what weighs most first. */
+/** The categories of events, most important first. */
 const findersByPriority: readonly EventFinder[] = [
   ofRecords('lost'),
   ofRecords('unseen'),
-  // Who leads where others stand still says more than that they do.
+  // An election from the ELR is more informative than the blocked writes in other variants.
   ofKind(kind.ELECTED, 'elected-eligible'),
   blockedFrom,
   refused,
@@ -52,8 +52,8 @@ const findersByPriority: readonly EventFinder[] = [
 ]
 
 /**
- * Variant and row of what weighs most: at the first step by which the variants part in it; where they do not, at the first one of all.
- * Undefined where nothing is told.
+ * An event from the most important category that occurs. Picks the first step at which the variants differ in that
+ * category, or else its first occurrence. Returns undefined if no category occurs.
  */
 export function openingEvent(traces: readonly Trace[]): { readonly variant: number; readonly row: number } | undefined {
   for (const telling of findersByPriority) {
@@ -73,7 +73,7 @@ export function openingEvent(traces: readonly Trace[]): { readonly variant: numb
   return undefined
 }
 
-/** How much a kind of row tells of its step; those that are not here tell little. */
+/** The importance of each event kind within a step. Other kinds have weight 1. */
 const weights = new Map<number, number>([
   [kind.ACKED_LOST, 9],
   [kind.VISIBLE_LOST, 8],
@@ -97,7 +97,7 @@ const weights = new Map<number, number>([
 
 const weightOf = (trace: Trace, row: number): number => weights.get(kindOf(trace, row)) ?? 1
 
-/** The row of a step that tells most of it, the first of several; undefined where the run has no such step. */
+/** The row with the highest weight in a step, the first one on a tie. Undefined if the run has no such step. */
 function mainRowAt(trace: Trace, step: number): number | undefined {
   let best: number | undefined
   for (let row = firstRowFrom(trace, step * STEP_MS); row < trace.rows && stepAt(trace, row) === step; row++)
@@ -105,7 +105,10 @@ function mainRowAt(trace: Trace, step: number): number | undefined {
   return best
 }
 
-/** Variant and row that tell of a step: the variant that is looked at where anything happens there, else the one where most does. */
+/**
+ * The event to select for a step. Prefers the given variant if the step has any effect there, otherwise the variant
+ * with the most important event.
+ */
 export function mainEventOfStep(
   traces: readonly Trace[],
   step: number,

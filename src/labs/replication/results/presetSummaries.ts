@@ -1,4 +1,5 @@
-// Each question about a partition, answered in a sentence from its runs: nothing is known beforehand, so a changed setting changes the answer.
+// Summarizes the result of each replication preset in one sentence. The text is computed from the runs, so it follows
+// changes to the settings.
 
 import { letterOf } from '../../../core/text/letter.ts'
 import { joinRichText, type RichTextPart, type RichTextParts, strong } from '../../../core/text/richText.ts'
@@ -13,17 +14,17 @@ import { formatRecordIds as named } from '../trace/sentences.ts'
 import { partitionOutcomes } from './recordOutcomes.ts'
 import * as verdict from './result.ts'
 
-/** The answer to a question about a partition: its own, in a sentence, then each variant's verdict. */
+/** The preset's one-sentence summary, followed by the result of each variant. */
 export const describePartitionPreset = (
   preset: string,
   scenario: Scenario,
   traces: readonly Trace[],
 ): RichTextParts[] => [summarySentence(preset, scenario, traces), ...verdict.describeVariantResults(scenario, traces)]
 
-/** What a variant has to say to the question. */
+/** Produces one variant's part of the summary. */
 type VariantDescriber = (trace: Trace, scenario: Scenario, variant: number) => RichTextPart[]
 
-/** `lead`: the answer in a word, where all variants together give one. */
+/** `lead` produces a short opening such as `Yes.` from all variants together. */
 type Summarizer = { readonly lead?: (traces: readonly Trace[]) => string; readonly tells: VariantDescriber }
 
 const summarizers: { readonly [preset: string]: Summarizer } = {
@@ -51,7 +52,7 @@ const summarizers: { readonly [preset: string]: Summarizer } = {
   'zombie-leader': { tells: describeOutcomeWithUnacked },
 }
 
-/** The answer in a sentence: `No. A and C: …; B: ….` */
+/** For example, `No. A and C: …; B: ….` */
 function summarySentence(preset: string, scenario: Scenario, traces: readonly Trace[]): RichTextParts {
   const answerer = summarizers[preset]
   if (!answerer) return verdict.describeHeadlines(scenario, traces)
@@ -60,7 +61,9 @@ function summarySentence(preset: string, scenario: Scenario, traces: readonly Tr
   return [...(lead === '' ? [] : [strong(lead), ' ']), ...joinRichText(said, '; '), '.']
 }
 
-/** `yes` where it is so in all variants, `no` where in none, else in which. */
+/**
+ * `Yes.` if the condition holds in all variants and `No.` if in none. Otherwise lists the variants in which it holds.
+ */
 function whether(traces: readonly Trace[], isSo: (trace: Trace) => boolean): string {
   const so = traces.flatMap((trace, variant) => (isSo(trace) ? [variant] : []))
   if (so.length === 0) return 'No.'
@@ -81,7 +84,7 @@ function whetherJoined(traces: readonly Trace[]): string {
   return whether(traces, (trace) => kindOf(trace, lastJoin(trace)) === kind.IN_SYNC)
 }
 
-/** The last row of a kind up to a row, -1 where there is none. */
+/** The last matching row before `until`, or -1. */
 function lastRow(trace: Trace, is: (row: number) => boolean, until = trace.rows): number {
   for (let row = until - 1; row >= 0; row--) if (is(row)) return row
   return -1
@@ -90,12 +93,12 @@ function lastRow(trace: Trace, is: (row: number) => boolean, until = trace.rows)
 const lastOf = (trace: Trace, what: number, until?: number): number =>
   lastRow(trace, (row) => kindOf(trace, row) === what, until)
 
-/** What came to records that were acknowledged, and whether writes stood still. */
+/** Describes what happened to acknowledged records, and whether writes were blocked. */
 function describeOutcome(trace: Trace): RichTextPart[] {
   return [...describeRecords(trace, () => []), ...blockedWritesSuffix(trace)]
 }
 
-/** The same, and by what a record is lost. */
+/** Like describeOutcome, with the cause of each loss. */
 function describeOutcomeWithCause(trace: Trace): RichTextPart[] {
   return [
     ...describeRecords(trace, (row, of) => verdict.describeLossCause(trace, row, of)),
@@ -103,7 +106,7 @@ function describeOutcomeWithCause(trace: Trace): RichTextPart[] {
   ]
 }
 
-/** The same, and beside what was acknowledged what never was. */
+/** Like describeOutcomeWithCause, and also lists the records that were never acknowledged. */
 function describeOutcomeWithUnacked(trace: Trace): RichTextPart[] {
   const never = partitionOutcomes(trace).records.filter(({ acked }) => acked === undefined)
   if (never.length === 0 || verdict.ackedRecords(trace).length === 0) return describeOutcomeWithCause(trace)
@@ -131,14 +134,14 @@ function describeRecords(trace: Trace, by: (row: number, records: number) => Ric
 const blockedWritesSuffix = (trace: Trace): RichTextPart[] =>
   verdict.describeBlockedWrites(trace).flatMap(({ says }) => [', and ', ...says])
 
-/** The row of the last follower that joined the ISR, or had to stay out. */
+/** The last event in which a follower joined the ISR or failed to join it, or -1. */
 const lastJoin = (trace: Trace): number =>
   lastRow(trace, (row) => {
     const what = kindOf(trace, row)
     return what === kind.STAYS_OUT || (what === kind.IN_SYNC && fieldOf(trace, row, 0) !== NONE)
   })
 
-/** Whether a follower was let into the ISR, and what came of it. */
+/** Describes whether a follower joined the ISR, and any loss that followed. */
 function describeIsrJoin(trace: Trace): RichTextPart[] {
   const row = lastJoin(trace)
   if (row < 0) return ['nobody asks to join the ISR']
@@ -153,7 +156,7 @@ function describeIsrJoin(trace: Trace): RichTextPart[] {
   return [`${subjectAt(trace, row).name} fetches below ${below} at `, verdict.stepLink(trace, row), ' and stays out']
 }
 
-/** Who leads in the end, and what it lacks. */
+/** Describes the final leader and the records that it lacks. */
 function describeLeader(trace: Trace): RichTextPart[] {
   const elected = lastOf(trace, kind.ELECTED)
   const offline = lastOf(trace, kind.OFFLINE)
@@ -166,7 +169,7 @@ function describeLeader(trace: Trace): RichTextPart[] {
   return [`${leader} leads from `, verdict.stepLink(trace, elected), ' on', ...describeMissingRecords(trace, elected)]
 }
 
-/** What was sent before an election and its leader has not. */
+/** Describes which records sent before an election are missing from the new leader's log. */
 function describeMissingRecords(trace: Trace, elected: number): RichTextPart[] {
   const log = restFieldsOf(trace, elected)
   const before = partitionOutcomes(trace).records.filter(({ sent }) => sent < elected)
@@ -179,14 +182,14 @@ function describeMissingRecords(trace: Trace, elected: number): RichTextPart[] {
   return [` without ${verdict.recordNames(of)}, which ${was} ${promised.length > 0 ? '' : 'never '}acknowledged`]
 }
 
-/** Who leads, whether writes are taken, and whether real brokers chose another. */
+/** Describes the final leader, whether writes are accepted, and whether real brokers elected a different leader. */
 function describeLeaderAndWrites(trace: Trace, scenario: Scenario, variant: number): RichTextPart[] {
   const still = blockedWritesSuffix(trace)
   const others = describeRealDifferences(scenario, variant).flatMap((says) => [' (', ...says, ')'])
   return [...describeLeader(trace), ...others, ...(still.length > 0 ? still : [', and writes are taken'])]
 }
 
-/** Who alone was in sync, and is gone. */
+/** Explains an offline partition by the crash of its only in-sync replica. */
 function describeOfflineCause(trace: Trace): RichTextPart[] {
   const offline = lastOf(trace, kind.OFFLINE)
   if (offline < lastOf(trace, kind.ELECTED) || offline < 0) return describeLeader(trace)
@@ -202,7 +205,7 @@ function describeOfflineCause(trace: Trace): RichTextPart[] {
   ]
 }
 
-/** What the producer is told of each record, and what the log of the leader has in the end. */
+/** Describes the producer's response for each record, and the leader's final log. */
 function describeResponses(trace: Trace): RichTextPart[] {
   const says = partitionOutcomes(trace).records.map(({ id, acked, failed }): RichTextPart[] => {
     if (acked !== undefined) return [`m${id} is acknowledged at `, verdict.stepLink(trace, acked)]

@@ -1,41 +1,43 @@
-// What a partition's run came to: what became of each record, by which steps, and whether writes go on.
+// Reads from a trace what happened to each record and when, and whether writes were blocked.
 
 import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { STEP_MS } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 
-/** What a producer and its consumers know of a record, each with its row; absent: it did not come to that. */
+/** What happened to a record. Every field except `id` is a trace row, and is absent if that event did not occur. */
 export type RecordOutcome = {
   readonly id: number
   readonly sent: number
   readonly acked?: number
   readonly failed?: number
   readonly unknown?: number
-  /** It was acknowledged, and a leader serves without it; of those that only were visible, `unseen`. */
+  /** The leader lacks the record although it was acknowledged (`lost`) or only visible to consumers (`unseen`). */
   readonly lost?: number
   readonly unseen?: number
 }
 
 type MutableOutcome = { -readonly [key in keyof RecordOutcome]: RecordOutcome[key] }
 
-/** A stretch in which writes were blocked, by its rows; one that lasts to the end has no other. */
+/** The rows between which writes were blocked. `to` is absent if they stay blocked to the end. */
 export type BlockedInterval = { readonly from: number; readonly to?: number }
 
 export type PartitionOutcomes = {
   readonly records: readonly RecordOutcome[]
-  /** The row from which writes stay blocked to the end, undefined where they go on. */
+  /** The row from which writes stay blocked to the end, or undefined if they do not. */
   readonly blocked: number | undefined
   readonly standstills: readonly BlockedInterval[]
-  /** Steps that were impossible, by row. */
+  /** The rows of impossible steps. */
   readonly skipped: readonly number[]
-  /** Writes that were refused for want of replicas in sync, and those that found no leader, by row. */
+  /**
+   * The rows of writes that were rejected for too few in-sync replicas (`refused`) or found no leader (`leaderless`).
+   */
   readonly refused: readonly number[]
   readonly leaderless: readonly number[]
 }
 
 const outcomeCache = new WeakMap<Trace, PartitionOutcomes>()
 
-/** The fates of a run's records, worked out once. */
+/** The outcomes at the end of a run, cached per trace. */
 export function partitionOutcomes(trace: Trace): PartitionOutcomes {
   const found = outcomeCache.get(trace)
   if (found) return found
@@ -52,7 +54,7 @@ const fieldByKind = new Map<number, Exclude<keyof RecordOutcome, 'id' | 'sent'>>
   [kind.VISIBLE_LOST, 'unseen'],
 ])
 
-/** The same as it stood after a step. */
+/** The outcomes after the given step. */
 export const outcomesAt = (trace: Trace, step: number): PartitionOutcomes => readOutcomes(trace, step * STEP_MS)
 
 function readOutcomes(trace: Trace, until = Number.POSITIVE_INFINITY): PartitionOutcomes {
@@ -80,20 +82,20 @@ function readOutcomes(trace: Trace, until = Number.POSITIVE_INFINITY): Partition
   return { records, blocked, standstills, skipped, refused, leaderless }
 }
 
-/** Whether a producer asks for no answer, acks=0: what it counts as sent was acknowledged by nobody. */
+/** Whether a record was sent with acks=0. It then has an `acked` row, although no broker acknowledged it. */
 export const isFireAndForget = (trace: Trace, { acked }: RecordOutcome): boolean =>
   acked !== undefined && ruleOf(trace, acked).id === 'sent-blindly'
 
-/** A record that a later leader has again is not lost in the end. */
+/** A record is no longer lost if a later leader has it. */
 function clearLoss(record: MutableOutcome | undefined): void {
   delete record?.lost
   delete record?.unseen
 }
 
-/** The step of a row, from 1; 0 before the first. */
+/** The step of a row, counted from 1. Rows before the first step have step 0. */
 export const stepAt = (trace: Trace, row: number): number => stepOfInstant(timeOfRow(trace, row))
 
-/** The last step at an instant. */
+/** The last step at or before an instant. */
 export const stepOfInstant = (at: number): number => Math.floor(at / STEP_MS)
 
 /** `step 4`, or `the start`. */

@@ -1,5 +1,5 @@
-// What a partition's run came to, in words: how many of the acknowledged records are lost and by which step, what producers know of the
-// others, and whether writes go on.
+// Describes the result of a run: how many acknowledged records are lost and at which step, what the producer knows
+// about the other records, and whether writes are blocked.
 
 import { formatCount } from '../../../core/text/grammar.ts'
 import {
@@ -31,15 +31,15 @@ export const lostRecords = (trace: Trace): LostRecord[] =>
   ackedRecords(trace).filter((record): record is LostRecord => record.lost !== undefined)
 
 /**
- * The verdict on a partition's run: the headline counts acknowledged records that are lost in the end; where none is, and writes are blocked,
- * that is said in its place.
+ * The result of a run. The headline is the number of acknowledged records that are lost at the end. If none is lost and
+ * writes are blocked, it says `blocked` instead.
  */
 export function partitionResult(scenario: Scenario, variant: number, trace: Trace): VariantResult {
   const acked = ackedRecords(trace)
   const lost = lostRecords(trace)
   const { blocked } = partitionOutcomes(trace)
   const told = [...describeUnackedRecords(trace), ...describeBlockedWrites(trace)]
-  // What is bad stands behind the mark that says so.
+  // Failures come first, directly after the failure icon.
   const others = [...told.filter(({ isBad }) => isBad), ...told.filter(({ isBad }) => !isBad)]
   return {
     headline: lost.length,
@@ -72,11 +72,11 @@ function shortOutcome(trace: Trace, acked: readonly RecordOutcome[], lost: reado
   return [first?.join(' lost '), ...later.map((words) => words.join(' '))].join(', ')
 }
 
-/** Those that were lost together, in the order in which they were. */
+/** Groups records by the event in which they were lost. */
 const groupByLoss = (lost: readonly LostRecord[]): (readonly [row: number, of: readonly LostRecord[]])[] =>
   [...new Set(lost.map((record) => record.lost))].map((row) => [row, lost.filter((record) => record.lost === row)])
 
-/** What stands in place of a number that would say nothing, or that would hide a standstill. */
+/** Replaces the headline number if writes are blocked or nothing was acknowledged. */
 function headlineOverride(
   trace: Trace,
   acked: readonly RecordOutcome[],
@@ -86,7 +86,7 @@ function headlineOverride(
   return acked.length === 0 ? { word: '0', of: 'acknowledged', row: -1 } : undefined
 }
 
-/** How a producer knows of records that it takes for done; with acks=0 by itself. */
+/** The word for records that the producer considers written: `sent` with acks=0, otherwise `acknowledged`. */
 const successWord = (trace: Trace, [first]: readonly RecordOutcome[]): 'sent' | 'acknowledged' =>
   first && isFireAndForget(trace, first) ? 'sent' : 'acknowledged'
 
@@ -94,7 +94,7 @@ export const stepLink = (trace: Trace, row: number): RichTextPart => linkedNumbe
 
 export const recordNames = (records: readonly RecordOutcome[]): string => named(records.map(({ id }) => id))
 
-/** `m0, acknowledged at step 5, is lost at step 9: C had cut its log to its high watermark at step 8`. */
+/** For example, `m0, acknowledged at step 5, is lost at step 9`, followed by the cause. */
 function describeLosses(trace: Trace, lost: readonly LostRecord[]): RichTextPart[] {
   return joinRichText(
     groupByLoss(lost).map(([row, of]) => {
@@ -117,7 +117,10 @@ const elections: { readonly [rule: string]: string } = {
   preferred: 'a move to the preferred leader',
 }
 
-/** What brought the loss about: the election of a leader that lacks them, and what cut its log before, if anything did. `records`: how many it is told of. */
+/**
+ * Describes the election that caused a loss, and any earlier truncation of the new leader's log. `records` is the
+ * number of lost records.
+ */
 export function describeLossCause(trace: Trace, row: number, records = 1): RichTextPart[] {
   const elected = causeOf(trace, row)
   if (elected < 0 || kindOf(trace, elected) !== kind.ELECTED) return []
@@ -140,10 +143,9 @@ function describeKeptRecords(trace: Trace, acked: readonly RecordOutcome[]): Ric
   ]
 }
 
-/** What else is said, and whether it is bad: what is open, and what a producer did not even send, is neither. */
+/** An additional remark on a result. `isBad` marks a failure. A pending or unknown outcome is not a failure. */
 type Remark = { readonly says: RichTextPart[]; readonly isBad?: boolean }
 
-/** What is known of records that were not acknowledged. */
 function describeUnackedRecords(trace: Trace): Remark[] {
   const { records, refused, leaderless } = partitionOutcomes(trace)
   const others = records.filter(({ acked }) => acked === undefined)
@@ -184,8 +186,8 @@ export function describeBlockedWrites(trace: Trace): Remark[] {
 }
 
 /**
- * The gap between two variants: how many acknowledged records fewer the second loses, and whether writes go on in
- * one of them alone; where neither differs, how many more it acknowledges.
+ * The difference between two variants: how many fewer acknowledged records the second loses, and whether writes are
+ * blocked in only one. If both are equal, compares the numbers of acknowledged records.
  */
 export function partitionDifference(
   scenario: Scenario,
@@ -228,7 +230,7 @@ export function partitionDifference(
   }
 }
 
-/** 1 where writes are blocked in the end. */
+/** 1 if writes are blocked at the end, otherwise 0. */
 const blockedAtEnd = (trace: Trace): number => (partitionOutcomes(trace).blocked === undefined ? 0 : 1)
 
 function describeVariantResult(scenario: Scenario, traces: readonly Trace[], variant: number): RichTextPart[] {
@@ -236,7 +238,7 @@ function describeVariantResult(scenario: Scenario, traces: readonly Trace[], var
   return caller.length === 0 ? [...says] : [...says, '; ', ...caller]
 }
 
-/** The figures of all variants, the answer where a question has none of its own. */
+/** The headlines of all variants. Used for scenarios without a summary of their own. */
 export function describeHeadlines(scenario: Scenario, traces: readonly Trace[]): RichTextParts {
   const figures = traces.map((trace, variant): RichTextPart[] => [
     strong(variantName(scenario, variant)),
@@ -246,7 +248,7 @@ export function describeHeadlines(scenario: Scenario, traces: readonly Trace[]):
   return [...joinRichText(figures, '; '), '.']
 }
 
-/** What the answer comes from: each variant's verdict, and what its schedule could not do there. */
+/** The details below the summary: each variant's result and its first skipped step. */
 export const describeVariantResults = (scenario: Scenario, traces: readonly Trace[]): RichTextParts[] =>
   traces.map((trace, variant) => [
     strong(variantName(scenario, variant)),
@@ -272,13 +274,13 @@ function describeSkippedSteps(trace: Trace): RichTextPart[][] {
   return [[`${formatCount(skipped.length, 'step')} are impossible here, from `, stepLink(trace, first), ' on']]
 }
 
-/** Why the first step of those that could not be taken could not. */
+/** Explains why the first skipped step was impossible. */
 function explainFirstSkippedStep(trace: Trace): RichTextPart[] {
   const [first] = partitionOutcomes(trace).skipped
   return first === undefined ? [] : [' ', linkedNumber(sentence(trace, first), first)]
 }
 
-/** What a step did to the partition itself is told; what it came to stands in the ledger, by each record, and with the verdict. */
+/** The event kinds that the record list and the result already show. */
 const outcomeKinds: readonly number[] = [
   kind.ACKNOWLEDGED,
   kind.ACKED_LOST,
@@ -288,7 +290,7 @@ const outcomeKinds: readonly number[] = [
   kind.WRITES_GO_ON,
 ]
 
-/** What followed from a step, in words, and what of it is bad. Neither the step itself is told again nor what the ledger tells. */
+/** Describes the effects of a step and marks failures. Omits the step itself and the events in `outcomeKinds`. */
 export function describeStepEffects(
   trace: Trace,
   step: number,

@@ -1,4 +1,4 @@
-// One sentence for each event of a partition's run, in the words of trace/sentences.ts.
+// Describes each event of a partition's trace in one sentence, using the texts in trace/sentences.ts.
 
 import { letterOf } from '../../../core/text/letter.ts'
 import { kinds, LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
@@ -7,10 +7,8 @@ import { describeLimitReached, subjectAt } from '../../../results/names.ts'
 import type { PartitionRuleId } from '../trace/rules.ts'
 import { describePartitionEvent } from '../trace/sentences.ts'
 
-/** How each run begins. */
 const INITIAL_STATE_TEXT = 'A leads, all are in sync, and their logs are empty.'
 
-/** What a row says. */
 function describeRow(trace: Trace, row: number): string {
   const what = kindOf(trace, row)
   const declared = kinds[what]?.fields ?? []
@@ -23,7 +21,7 @@ function describeRow(trace: Trace, row: number): string {
   })
 }
 
-/** What happened, in one sentence. */
+/** Describes an event in one sentence. */
 export function sentence(trace: Trace, row: number): string {
   const what = kindOf(trace, row)
   if (what === RUN) return INITIAL_STATE_TEXT

@@ -1,13 +1,13 @@
-// Steps of a schedule that could not be taken, with the reason of each.
+// Lists the skipped steps of a schedule with their reasons.
 
 import { type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { partitionOutcomes } from './recordOutcomes.ts'
 import { sentence } from './sentences.ts'
 
-/** A step that was skipped for one reason, in one variant or more; `row` is of the first of them. */
+/** A step that one or more variants skipped for the same reason. `row` refers to the first variant in `variants`. */
 export type SkippedStep = { readonly says: string; readonly row: number; readonly variants: readonly number[] }
 
-/** What the schedule could not do, in the order of its steps; the same step is told once where its reason is the same. */
+/** The skipped steps in schedule order. Variants that skip a step for the same reason share an entry. */
 export function skippedSteps(traces: readonly Trace[]): SkippedStep[] {
   const found = new Map<string, { at: number; says: string; row: number; variants: number[] }>()
   traces.forEach((trace, variant) => {

@@ -1,4 +1,4 @@
-// What the list of a partition's events can be limited to.
+// The categories by which the event list can be filtered.
 
 import * as kind from '../trace/events.ts'
 

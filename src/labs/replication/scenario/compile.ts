@@ -1,4 +1,4 @@
-// A variant of a question about a replicated partition as what its run takes: its row of knobs, its settings as they decide, its steps.
+// Compiles a variant of a replication scenario to a run input: behavior switches, effective settings and steps.
 
 import { assert } from '../../../core/assert.ts'
 import { instant } from '../../../core/time.ts'
@@ -14,7 +14,7 @@ import { validateSchedule } from './read.ts'
 import type { Replication } from './types.ts'
 import { type PartitionConfig, type PartitionInput, type PartitionSpec, unbounded } from './world.ts'
 
-/** What a run of a variant takes. The scenario has passed `parse`, and asks about a partition. */
+/** The run input of a variant. The scenario must be a validated replication scenario. */
 export function partitionInputOf(scenario: Scenario, variant: number, rowLimit: number = limits.rows): PartitionInput {
   const asked = replicationOf(scenario)
   assert(asked !== undefined, 'the scenario is about no partition')
@@ -31,11 +31,11 @@ export function partitionInputOf(scenario: Scenario, variant: number, rowLimit: 
   }
 }
 
-/** A variant as a question to the step machine, with nothing forbidden that fits. */
+/** The spec of a variant, bounded only by `partitionLimits`. */
 export function partitionSpecOf(variant: Variant, { order }: Pick<Replication, 'order'>): PartitionSpec {
   const value = effectiveSettings(variant, 'topic')
   const behaviour = partitionBehaviorOf(variant)
-  // Only a feature that is on counts, where the release has it as one.
+  // If the release has the ELR feature flag, the flag must also be enabled.
   const feature = value('eligible.leader.replicas.version')
   const eligibleLeaders = behaviour.eligibleLeaders && (feature === undefined || String(feature) === '1')
   return {
@@ -47,13 +47,13 @@ export function partitionSpecOf(variant: Variant, { order }: Pick<Replication, '
   }
 }
 
-/** The knobs of a variant: its release's row, with what it sets itself. */
+/** The behavior of the variant's release, with the variant's overrides. */
 function partitionBehaviorOf({ kafka, knobs = {} }: Variant): ReplicationBehavior {
   const own = switchNames.flatMap((knob) => (knobs[knob] === undefined ? [] : [[knob, knobs[knob]] as const]))
   return { ...replicationBehaviorOf(kafka), ...Object.fromEntries(own) }
 }
 
-/** The settings as they decide: what a rule does without stands at what that comes to. */
+/** The effective settings. A setting that does not exist in this behavior gets the value with the same effect. */
 function configOf(value: (key: string) => Value | undefined, knobs: ReplicationBehavior): PartitionConfig {
   const minIsr = knobs.minInsyncReplicas ? Number(value('min.insync.replicas') ?? 1) : 1
   const unclean = !knobs.uncleanSetting || String(value('unclean.leader.election.enable') ?? true) === 'true'
@@ -67,7 +67,7 @@ function configOf(value: (key: string) => Value | undefined, knobs: ReplicationB
   }
 }
 
-/** replica.lag.max.messages as 0.8 has it, for a release that gets the rule and has no such setting. */
+/** The 0.8 default of replica.lag.max.messages. Used when the switch is turned on for a release without the setting. */
 const DEFAULT_LAG_MAX_MESSAGES = 4000
 
 const parseAcks = (acks: Value): number => (String(acks).trim() === 'all' ? -1 : Number(acks))

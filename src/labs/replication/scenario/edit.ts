@@ -1,18 +1,19 @@
-// What a person does to a replicated partition: the same kind of edits as edit.ts has, total and without a last word.
+// Edits of a replication scenario. Like those in src/scenario/edit/edit.ts, they never fail and do not validate the
+// result.
 
 import { type Change, setUntil, setWorld } from '../../../scenario/edit/edit.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { endOfSchedule } from './read.ts'
 import type { Replication } from './types.ts'
 
-/** Where a schedule stands in a question, as slips and complaints name it. */
+/** The path of the schedule in a scenario, used for invalid input and error messages. */
 export const SCHEDULE_PATH = 'world.workload.schedule'
 
-/** What a question says of its partition, undefined where it has none. */
+/** The scenario's replication workload, or undefined if it has another kind. */
 export const replicationOf = ({ world: { workload } }: Scenario): Replication | undefined =>
   workload.kind === 'replication' ? workload : undefined
 
-/** Sets the schedule or the order of the assignment; the end of the run follows from how many steps there are. */
+/** Sets the schedule or the assignment order, and derives the end of the run from the number of steps. */
 export function setReplication(scenario: Scenario, change: Change<Omit<Replication, 'kind'>>): Scenario {
   const asked = replicationOf(scenario)
   if (!asked) return scenario

@@ -1,9 +1,9 @@
-// A partition in the pieces of a link: `order=BCA  schedule=p.f+B.c+A.c+B:h0,k1.pl+A`.
+// Encodes a replication workload as link parameters: `order=BCA  schedule=p.f+B.c+A.c+B:h0,k1.pl+A`.
 
 import type { PutParam, TakeParam } from '../../../scenario/link/text.ts'
 import type { Replication } from './types.ts'
 
-/** All that such a world has of its own: its instants follow from how many steps there are. */
+/** Writes the workload. The end of the run is not stored, because it follows from the number of steps. */
 export function encodeReplication({ kind, order, schedule }: Replication, put: PutParam): void {
   put('workload', kind)
   if (order !== 'ABC') put('order', order)
@@ -13,7 +13,7 @@ export function encodeReplication({ kind, order, schedule }: Replication, put: P
   )
 }
 
-/** `p.f B.c A:h0,k1` */
+/** Reads the workload. In a link, a schedule looks like `p.f B.c A:h0,k1`. */
 export const decodeReplication = (take: TakeParam): object => ({
   kind: 'replication',
   order: take('order') ?? 'ABC',

@@ -1,4 +1,5 @@
-// What only a world with one replicated partition has, read from anything: its replicas, the order of their assignment, its schedule.
+// Reads and validates the parts of a world that are specific to replication: the replicas, the assignment order and the
+// schedule.
 
 import { enumReader, optionalField, readIfValid } from '../../../scenario/parse/optional.ts'
 import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
@@ -9,10 +10,12 @@ import { assignments, STEP_MS } from './world.ts'
 
 const REPLICAS = 3
 
-/** Always three, by their letters. */
+/** The replicas are always A, B and C. */
 export const replicas: readonly Node[] = Array.from({ length: REPLICAS }, (_, i) => newReplica(i + 1))
 
-/** The three replicas; anything else that is said of them is a problem. Absent: as they come. */
+/**
+ * Always returns the three standard replicas. The input may be absent. Any other replicas are reported as a problem.
+ */
 export function readReplicas(input: unknown, path: string, reader: Reader): readonly Node[] {
   if (input === undefined) return replicas
   const nodes = reader.list(input, path, REPLICAS, REPLICAS, 'replicas')
@@ -27,7 +30,10 @@ export function readReplicas(input: unknown, path: string, reader: Reader): read
   return replicas
 }
 
-/** undefined: it is no object. What has a problem is as it comes: no step at all. */
+/**
+ * Returns undefined if the input is not an object. An invalid field gets its default, so an invalid schedule becomes
+ * empty.
+ */
 export function readReplication(input: unknown, path: string, reader: Reader): Replication | undefined {
   const fields = reader.fields(input, path, ['kind', 'order', 'schedule'])
   if (!fields) return undefined
@@ -37,7 +43,7 @@ export function readReplication(input: unknown, path: string, reader: Reader): R
   return { kind: 'replication', order, schedule }
 }
 
-/** The steps of a schedule in one spelling; each mistake tells the step and the column. */
+/** Returns the schedule in canonical form. An error gives the step and the column. */
 function readSteps(input: unknown, path: string, reader: Reader): string {
   const text = typeof input === 'string' ? input : reader.text(input, path, limits.scheduleLength, '')
   const read = validateSchedule(text)
@@ -47,7 +53,7 @@ function readSteps(input: unknown, path: string, reader: Reader): string {
 
 const SCHEDULE_HINT = 'Steps are p, f B, fl B, m B, s B, c A, c A[h=0,k=1], d A, r A and pl A, with ; between them.'
 
-/** The steps of a text, or what is wrong with it: which step, and at which column of the text, both counted from 1. */
+/** Parses a schedule and checks its length. A syntax error gives the step and the column, both counted from 1. */
 export function validateSchedule(text: string): Schedule | { readonly problem: string; readonly hint: string } {
   if (text.length > limits.scheduleLength)
     return {
@@ -69,7 +75,7 @@ export function validateSchedule(text: string): Schedule | { readonly problem: s
   }
 }
 
-/** The last instant of a run: one step's room behind the last one. */
+/** The last instant of a run, STEP_MS after its last step. */
 export const endOfSchedule = ({ schedule }: Replication): number => {
   const read = validateSchedule(schedule)
   return STEP_MS * (('steps' in read ? read.steps.length : 0) + 1)

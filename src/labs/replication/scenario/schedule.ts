@@ -1,56 +1,56 @@
-// Steps of a schedule: what may happen next to a partition, each a small number, and the words that write them down.
+// The steps of a schedule, encoded as small integers, and their text notation:
 //
 //   p   f B   fl C   m B   s C   c A   c A[h=0,k=1]   d A   r A   pl B
 
 import { letterOf } from '../../../core/text/letter.ts'
 
-/** A step as a number: kind, broker, choice, and what a crash keeps. */
+/** A step packed into a number: its kind, its broker, the election candidate, and what a crash keeps. */
 export type Step = number & { readonly step?: true }
 
 export const PRODUCE = 0
 export const FETCH = 1
 /** A fetch whose response is lost. */
 export const FETCH_LOST = 2
-/** Dropped by replica.lag.max.messages. */
+/** A follower is removed from the ISR because of replica.lag.max.messages. */
 export const DROP_BEHIND = 3
-/** Dropped by replica.lag.time.max.ms. */
+/** A follower is removed from the ISR because of replica.lag.time.max.ms. */
 export const DROP_SLOW = 4
 export const CRASH = 5
-/** The controller learns of a crash. */
+/** The controller detects a crash. */
 export const DETECT = 6
 export const RESTART = 7
-/** A move of the leadership to the preferred leader. */
+/** Leadership moves to the preferred leader. */
 export const PREFER = 8
 
-/** The words of the kinds, by number. */
+/** The notation of each step kind, indexed by kind. */
 export const stepKeywords: readonly string[] = ['p', 'f', 'fl', 'm', 's', 'c', 'd', 'r', 'pl']
 
-/** What a crash keeps where nothing is said: the whole log, and as much of the high watermark as fits. */
+/** The default for a crash: it keeps the whole log, and the high watermark up to the log end offset. */
 export const KEEP_ALL = 7
 
 export const kindOf = (step: Step): number => step & 15
 export const brokerOf = (step: Step): number => (step >> 4) & 3
-/** Which of an election's candidates leads, in election order. */
+/** The index of the candidate that wins an election, in election order. */
 export const choiceOf = (step: Step): number => (step >> 6) & 3
 
-/** A step of a broker; PRODUCE has none. */
+/** Creates a step. PRODUCE has no broker. */
 export const stepOf = (kind: number, broker = 0): Step => kind | (broker << 4) | (KEEP_ALL << 8) | (KEEP_ALL << 11)
 
-/** A crash that keeps so much of the high watermark and of the log. */
+/** Creates a crash step that keeps the given high watermark and log end offset. */
 export const crashOf = (broker: number, watermark: number, end: number): Step =>
   CRASH | (broker << 4) | (watermark << 8) | (end << 11)
 
-/** The same step with another of an election's candidates. */
+/** The same step with a different election candidate. */
 export const withChoice = (step: Step, choice: number): Step => (step & ~(3 << 6)) | (choice << 6)
 
-/** The number of the broker with a letter; -1 for any other text. */
+/** The index of broker A, B or C, or -1 for any other text. */
 export const brokerNamed = (letter: string): number => (letter.length === 1 ? 'ABC'.indexOf(letter) : -1)
 
-/** What a crash is said to keep of its high watermark and of its log; ALL where nothing is said. */
+/** The high watermark and the log end offset that a crash step specifies, or KEEP_ALL if unspecified. */
 export const specifiedWatermark = (step: Step): number => (step >> 8) & 7
 export const specifiedLogEnd = (step: Step): number => (step >> 11) & 7
 
-/** A step as somebody would write it: `c A[h=0]`. */
+/** For example, `c A[h=0]`. */
 function formatStep(step: Step): string {
   const kind = kindOf(step)
   const word = stepKeywords[kind] ?? ''
@@ -60,10 +60,10 @@ function formatStep(step: Step): string {
   return `${word} ${letterOf(brokerOf(step))}${kept.length > 0 && kind === CRASH ? `[${kept.join(',')}]` : ''}`
 }
 
-/** A schedule as it is written: `p; f B; c A[h=0]`. */
+/** For example, `p; f B; c A[h=0]`. */
 export const formatSchedule = (steps: readonly Step[]): string => steps.map(formatStep).join('; ')
 
-/** Why a text is no step, and where in it, counted from 0. */
+/** A syntax error. `at` is the position in the text, counted from 0. */
 export type ScheduleError = { readonly at: number; readonly what: string }
 
 /** Reads one step: `p`, `f B`, `c A[h=0,k=1]`. */
@@ -81,7 +81,7 @@ export function readStep(text: string): Step | ScheduleError {
   return readCrashOptions(text, at + 1, broker)
 }
 
-/** What a crash keeps: `[h=0]`, `[k=1]` or `[h=0,k=1]`. */
+/** Parses what a crash keeps: `[h=0]`, `[k=1]` or `[h=0,k=1]`. */
 function readCrashOptions(text: string, from: number, broker: number): Step | ScheduleError {
   if (text[from] !== '[') return { at: from, what: 'What a crash keeps stands in brackets, such as [h=0,k=1].' }
   const kept = { h: KEEP_ALL, k: KEEP_ALL }
@@ -103,10 +103,10 @@ function readCrashOptions(text: string, from: number, broker: number): Step | Sc
   return crashOf(broker, kept.h, kept.k)
 }
 
-/** A schedule: its steps with the place of each in the text, or the first place that cannot be read. */
+/** A parsed schedule: its steps and their positions in the text. */
 export type Schedule = { readonly steps: readonly Step[]; readonly places: readonly number[] }
 
-/** Reads steps parted by `;` or line ends. */
+/** Parses steps separated by `;` or newlines. Stops at the first error. */
 export function readSchedule(text: string): Schedule | ScheduleError {
   const steps: Step[] = []
   const places: number[] = []

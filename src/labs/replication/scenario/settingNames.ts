@@ -1,11 +1,11 @@
-// A partition's settings by the names that they have in a release; what it has no setting for is not said.
+// Formats a partition's settings under the names that a release uses. Settings that the release lacks are omitted.
 
 import { formerNames, settingOf } from '../../../kafka/settings/settings.ts'
 import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
 import { firstReleaseOf } from '../behavior/ofRelease.ts'
 import type { PartitionConfig } from './world.ts'
 
-/** The name of a setting in a release, undefined where it has none of that kind. */
+/** The name of a setting in a release, or undefined if the release has no such setting. */
 export function settingNameIn(kafka: string, key: keyof PartitionConfig): string | undefined {
   return [key, formerNames[key]].find((name) => name !== undefined && settingOf(kafka, name, 'topic') !== undefined)
 }

@@ -1,4 +1,4 @@
-// What only scenarios about a replicated partition have.
+// The scenario types that are specific to the replication lab.
 
 import { letterOf } from '../../../core/text/letter.ts'
 import type { Node } from '../../../scenario/scenario.ts'
@@ -13,9 +13,10 @@ declare module '../../../scenario/scenario.ts' {
 }
 
 /**
- * One partition on the brokers A, B and C, step by step, without a clock: A leads and all are in sync with empty logs. `order`: the
- * replicas as they are assigned, the preferred leader first. `schedule`: the steps, `p; f B; c A[h=0]` (partitionSteps.ts), the same for
- * every variant; one that is impossible in a variant is told there and skipped.
+ * One partition on brokers A, B and C, simulated in steps without a clock. Initially A is the leader, all replicas are
+ * in sync and the logs are empty. `order` is the replica assignment, preferred leader first. `schedule` lists the steps
+ * for all variants, such as `p; f B; c A[h=0]` (see schedule.ts). A variant reports and skips a step that is impossible
+ * in it.
  */
 export type Replication = {
   readonly kind: 'replication'
@@ -23,5 +24,5 @@ export type Replication = {
   readonly schedule: string
 }
 
-/** A replica goes by its letter, from A. */
+/** Replicas are named by letter. Replica 1 is A. */
 export const newReplica = (n: number): Node => ({ name: letterOf(n - 1), bootstrap: true, addresses: 1 })

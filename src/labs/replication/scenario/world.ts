@@ -1,38 +1,38 @@
-// A question to the replication lab: one partition on the brokers A, B and C, its settings, and how much may go wrong.
+// The input of the replication model: one partition on brokers A, B and C, its settings, and the bounds on failures.
 
 import type { Problem } from '../../../core/problem.ts'
 import type { Instant } from '../../../core/time.ts'
 import { type ReplicationBehavior, type ReplicationBehaviorId, replicationBehaviors } from '../behavior/behavior.ts'
 import type { Step } from './schedule.ts'
 
-/** Assignment orders of three replicas; the first is the preferred leader. */
+/** The assignment orders of three replicas. The first replica is the preferred leader. */
 export const assignments = ['ABC', 'ACB', 'BAC', 'BCA', 'CAB', 'CBA'] as const
 export type Assignment = (typeof assignments)[number]
 
-/** The settings that decide, by their exact names. */
+/** The settings that affect the model, by their Kafka names. */
 export type PartitionConfig = {
-  /** -1 is `all`; in 0.8 the producer's request.required.acks. */
+  /** -1 means `all`. In 0.8 this is the producer's request.required.acks. */
   readonly acks: number
-  /** 1 where the release has no such setting. */
+  /** 1 if the release has no such setting. */
   readonly 'min.insync.replicas': number
-  /** True where the release has no such setting. */
+  /** True if the release has no such setting. */
   readonly 'unclean.leader.election.enable': boolean
-  /** Absent: no follower is ever dropped for it. */
+  /** If absent, no follower is removed from the ISR for its lag in messages. */
   readonly 'replica.lag.max.messages'?: number
 }
 
-/** How much may happen in a history; all counts are over the whole of it. */
+/** Limits on what can happen in a history (a sequence of steps). Counts apply to the whole history. */
 export type PartitionBounds = {
   readonly records: number
   readonly crashes: number
   readonly downAtOnce: number
   readonly restarts: boolean
-  /** Live followers that leave the ISR because they are slow. */
+  /** How many times a live follower may be removed from the ISR for being slow. */
   readonly slowDrops: number
   readonly preferredMoves: number
-  /** A crash may also take any end of the log: page cache or disk lost. */
+  /** Whether a crash may lose any suffix of the log, as when the page cache or the disk is lost. */
   readonly crashMayLoseLog: boolean
-  /** The next crash only after full repair. */
+  /** Whether the partition must recover fully before the next crash. */
   readonly repairBeforeNextCrash: boolean
 }
 
@@ -43,7 +43,7 @@ const defaults = (acks: number, unclean: boolean, lagMax?: number): PartitionCon
   ...(lagMax !== undefined && { 'replica.lag.max.messages': lagMax }),
 })
 
-/** What a release does where nothing is set; acks is its producer's. */
+/** The default settings of each era. acks is the default of that era's producer. */
 export const partitionDefaults: { readonly [id in ReplicationBehaviorId]: PartitionConfig } = {
   'kafka-0.8.1': defaults(0, true, 4000),
   'kafka-0.8.2': defaults(1, true, 4000),
@@ -56,21 +56,24 @@ export const partitionDefaults: { readonly [id in ReplicationBehaviorId]: Partit
 
 export type PartitionSpec = {
   readonly variant: ReplicationBehaviorId
-  /** Knobs that differ from the variant's row: somebody's own "what if". */
+  /** Overrides of the era's behavior switches. */
   readonly knobs?: Partial<ReplicationBehavior>
   readonly config: PartitionConfig
-  /** `any`: an election may take each candidate, a preferred move each live in-sync replica; what holds then holds for every order. */
+  /**
+   * With `any`, an election may pick any candidate and a preferred leader election any live in-sync replica. A property
+   * that holds then holds for every order.
+   */
   readonly order: Assignment | 'any'
   readonly bounds: PartitionBounds
 }
 
-/** How far apart two steps stand on an axis that knows only instants, in ms: step n stands at n times this, and no time passes. */
+/** The distance between two steps on the time axis. Step n is placed at n * STEP_MS, although the model has no time. */
 export const STEP_MS = 1000
 
-/** All that a run of one variant takes. Nothing of it is left to chance. */
+/** The run input of one variant. The run uses no random numbers. */
 export type PartitionInput = { readonly partition: PartitionWorld }
 
-/** A partition whose schedule is played. */
+/** A partition and the schedule to play on it. */
 export type PartitionWorld = {
   readonly lab: 'replication'
   readonly question: PartitionSpec
@@ -79,19 +82,25 @@ export type PartitionWorld = {
   readonly rowLimit: number
 }
 
-/** The row of a question, with what differs from it. */
+/** The behavior of the spec's era, with the spec's overrides. */
 export const effectiveBehavior = ({ variant, knobs }: PartitionSpec): ReplicationBehavior => ({
   ...replicationBehaviors[variant],
   ...knobs,
 })
 
-/** What fits the packed state (sim/replication/state.ts); of `each` of crashes, drops and moves only what is checked has to. */
+/**
+ * The limits of the packed state (simulation/state.ts). `each` limits the numbers of crashes, slow drops and preferred
+ * moves, and applies only to searches.
+ */
 export const partitionLimits = { records: 6, epochs: 15, each: 15, acks: 32_767 } as const
 
-/** More than any schedule has steps. */
+/** Larger than the number of steps in any schedule. */
 const UNLIMITED = 1_000_000
 
-/** Nothing is forbidden that fits, for schedules that somebody wrote or that really happened: what is only counted has no end there. */
+/**
+ * The bounds for handwritten and recorded schedules. They allow everything that the state can represent, with no limit
+ * on crashes, slow drops or preferred moves.
+ */
 export const unbounded: PartitionBounds = {
   records: partitionLimits.records,
   crashes: UNLIMITED,
@@ -105,11 +114,14 @@ export const unbounded: PartitionBounds = {
 
 export type Requirement = 'R1' | 'R2'
 
-/** What must not come about where a promise is kept: R1 asks for both, R2 lets writes be blocked. */
+/** R1 forbids both the loss of acknowledged records and blocked writes. R2 forbids only the loss. */
 export const forbiddenBy = (requirement: Requirement): readonly ('ackedLoss' | 'blocked')[] =>
   requirement === 'R1' ? ['ackedLoss', 'blocked'] : ['ackedLoss']
 
-/** A class of histories; R1: nothing acknowledged is lost and writes go on, R2: nothing acknowledged is lost. */
+/**
+ * A named set of bounds and its requirement. R1: no acknowledged record is lost and writes continue. R2: no
+ * acknowledged record is lost.
+ */
 export type HistoryClass = {
   readonly name: string
   readonly requirement: Requirement
@@ -133,7 +145,7 @@ const history = (name: string, requirement: Requirement, bounds: Partial<Partiti
   bounds: { ...baseBounds, ...bounds },
 })
 
-/** The classes of the analysis of KAFKA-1555, with two records. */
+/** The history classes used to analyze KAFKA-1555, each with 2 records. */
 export const historyClasses: readonly HistoryClass[] = [
   history('H1', 'R1', {}),
   history('H1R', 'R1', { restarts: true }),
@@ -144,7 +156,7 @@ export const historyClasses: readonly HistoryClass[] = [
   history('H2a', 'R2', { crashes: 3, downAtOnce: 2, restarts: true }),
 ]
 
-/** All that is wrong with a question, by path; none where it can be asked. */
+/** All problems of a spec, with their paths. Empty if it is valid. */
 export function partitionProblems(question: PartitionSpec): Problem[] {
   return [...configProblems(question), ...boundsProblems(question.bounds)]
 }

@@ -1,15 +1,15 @@
-// Brokers as small numbers and sets of them as bits.
+// Brokers are small integers. Sets of brokers are bit masks.
 
 import { letterOf } from '../../../core/text/letter.ts'
 
-/** No broker; also what two bits hold beside 0, 1 and 2. */
+/** The only 2-bit value that is not a broker. */
 export const NO_BROKER = 3
 
 export const ALL_BROKERS = 0b111
 
 export const has = (set: number, broker: number): boolean => ((set >> broker) & 1) === 1
 
-/** How many a set of three has. */
+/** The number of brokers in a set. */
 export const sizeOf = (set: number): number => (set & 1) + ((set >> 1) & 1) + ((set >> 2) & 1)
 
 /** The members of a set. */
@@ -18,14 +18,17 @@ export const brokersIn = (set: number): number[] => [0, 1, 2].filter((b) => has(
 /** A set as letters, such as `AC`. */
 export const lettersOf = (set: number): string => brokersIn(set).map(letterOf).join('')
 
-/** A list of brokers as seniority holds them: two bits each, the number plus one, first lowest. */
+/**
+ * Packs an ordered list of brokers, as in State.isrOrder. Each entry is the broker plus one in 2 bits. The first entry
+ * is in the lowest bits.
+ */
 export const packList = (brokers: readonly number[]): number =>
   brokers.reduce((list, b, i) => list | ((b + 1) << (2 * i)), 0)
 
-/** The members of such a list, in its order. */
+/** The brokers of a packed list, in order. */
 export const unpackList = (list: number): number[] => (list === 0 ? [] : [(list & 3) - 1, ...unpackList(list >> 2)])
 
-/** A list without those that are not in a set. */
+/** Keeps only the entries of a packed list that are in `set`. */
 export function filterList(list: number, set: number): number {
   let kept = 0
   let at = 0
@@ -37,6 +40,6 @@ export function filterList(list: number, set: number): number {
   return kept
 }
 
-/** A list with one more at its end. */
+/** Appends a broker to a packed list. */
 export const appendToList = (list: number, broker: number): number =>
   list | ((broker + 1) << (list === 0 ? 0 : list < 4 ? 2 : 4))

@@ -1,10 +1,13 @@
-// Which row of a partition's run brought another one about: within its step, and from a step before.
+// Tracks which event caused another, within a step and across steps.
 
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import * as kind from '../trace/events.ts'
 import type { PartitionEvent } from '../trace/sentences.ts'
 
-/** What brings a kind about within its step, the nearest first; else it is the first thing that the step did. */
+/**
+ * The possible causes of each event kind within its step, most direct first. If none occurred, the cause is the step's
+ * first effect.
+ */
 const causeKinds: { readonly [kind: number]: readonly number[] } = {
   [kind.ELECTED]: [kind.DETECTED, kind.RESTARTED],
   [kind.OFFLINE]: [kind.DETECTED],
@@ -26,7 +29,7 @@ const causeKinds: { readonly [kind: number]: readonly number[] } = {
 export class CauseTracker {
   private stepRow = -1
   private firstEffectRow = -1
-  /** Rows of the step under way by kind, the last of each. */
+  /** The last row of each kind in the current step. */
   private readonly lastRowByKind = new Map<number, number>()
   private readonly crashes = new Map<string, number>()
   private readonly ackRows = new Map<number, number>()
@@ -34,14 +37,14 @@ export class CauseTracker {
   private readonly drops = new Map<string, number>()
   private isrShrinkRow = -1
 
-  /** A step begins with its row. */
+  /** Starts a new step, given the row of the step itself. */
   begin(row: number): void {
     this.stepRow = row
     this.firstEffectRow = -1
     this.lastRowByKind.clear()
   }
 
-  /** The row that brings something about in its step, and one of an earlier step that it goes back to; -1 for none. */
+  /** The rows that caused an event: `cause` in the same step and `armedBy` in an earlier one. -1 means none. */
   of(happened: PartitionEvent): { readonly cause: number; readonly armedBy: number } {
     const near = (causeKinds[happened.kind] ?? [])
       .map((what) => this.lastRowByKind.get(what))
@@ -52,7 +55,7 @@ export class CauseTracker {
     }
   }
 
-  /** A row was written. */
+  /** Records an event that was written to the trace. */
   record({ kind: what, broker = '', facts }: PartitionEvent, row: number): void {
     if (this.firstEffectRow < 0) this.firstEffectRow = row
     this.lastRowByKind.set(what, row)
@@ -63,7 +66,10 @@ export class CauseTracker {
     if (what === kind.IN_SYNC && facts[0] === NONE) this.isrShrinkRow = row
   }
 
-  /** Dead brokers go back to their crash, what is lost to the answer that promised it, a leader to what its log lacks and why it may lead. */
+  /**
+   * Links a detection or restart to the crash, and a loss to the acknowledgment. Links an election to the truncation of
+   * the new leader's log, or to the ISR change that preceded it.
+   */
   private earlierCause({ kind: what, broker = '', facts }: PartitionEvent): number | undefined {
     switch (what) {
       case kind.DETECTED:
@@ -84,6 +90,6 @@ export class CauseTracker {
     }
   }
 
-  /** A row of an earlier step. */
+  /** Returns the row if it belongs to an earlier step, otherwise undefined. */
   private readonly earlier = (row: number): number | undefined => (row >= 0 && row < this.stepRow ? row : undefined)
 }

@@ -1,6 +1,9 @@
-// Models      one replicated partition step by step: produce, replica fetches, ISR, high watermark, elections, truncation, crashes.
-// Kafka       cluster/Partition.scala, server/ReplicaManager, ReplicaFetcherThread; the controller's PartitionLeaderSelector, Election, PartitionChangeBuilder.
-// Leaves out  time, batches, retries, leaders that do not know they were deposed, controlled shutdown, followers caught up outside the ISR in the high watermark.
+// Models      one replicated partition step by step: produce, replica fetches, ISR, high watermark, elections,
+//             truncation, crashes.
+// Kafka       cluster/Partition.scala, server/ReplicaManager, ReplicaFetcherThread; the controller's
+//             PartitionLeaderSelector, Election, PartitionChangeBuilder.
+// Leaves out  time, batches, retries, zombie leaders, controlled shutdown, the effect of caught-up followers
+//             outside the ISR on the high watermark.
 
 import * as step from '../scenario/schedule.ts'
 import { ALL_BROKERS, appendToList, filterList, has, NO_BROKER, sizeOf } from './brokerSet.ts'
@@ -13,13 +16,18 @@ export type Step = step.Step
 
 const UNKNOWN = -1
 
-/** The rules of one question, applied to a state in place. It holds no state of its own but the choice of the election under way. */
+/** Applies the rules of one spec to a State, in place. Its only mutable fields describe the current election. */
 export class Partition extends PartitionRules {
-  /** How many candidates the last step's elections had to choose from: 0 none held, 1 where the order decides. */
+  /**
+   * The number of candidates in the last step's election. 0 if there was no election or the assignment order is fixed.
+   */
   candidates = 0
   private choice = 0
 
-  /** A leads, whatever the order; all are in sync with empty logs, and both followers have fetched once. */
+  /**
+   * The initial state. A is the leader regardless of the assignment order. All replicas are in sync with empty logs,
+   * and both followers have fetched once.
+   */
   initialState(): State {
     const s = new State()
     s.leader = 0
@@ -30,7 +38,7 @@ export class Partition extends PartitionRules {
     return s
   }
 
-  /** Takes a step that is possible (possible.ts). */
+  /** Applies a step, which must be possible (possibleSteps.ts). */
   apply(s: State, taken: Step): void {
     const b = step.brokerOf(taken)
     this.candidates = 0
@@ -69,7 +77,7 @@ export class Partition extends PartitionRules {
     this.finishStep(s)
   }
 
-  /** The preferred leader that a move may lead to; undefined where every in-sync replica may be it. */
+  /** The preferred leader. Undefined with order `any`, where it can be any in-sync replica. */
   get preferred(): number | undefined {
     return this.anyOrder ? undefined : (this.order & 3) - 1
   }
@@ -79,13 +87,16 @@ export class Partition extends PartitionRules {
     return sizeOf(s.isr) >= this.minIsr
   }
 
-  /** Whether a follower is dropped by replica.lag.max.messages at the leader's next look (Partition.getOutOfSyncReplicas, strictly). */
+  /**
+   * Whether the leader's next check removes a follower because its lag is > replica.lag.max.messages
+   * (Partition.getOutOfSyncReplicas).
+   */
   isFarBehind(s: State, f: number): boolean {
     const position = s.remoteEnd[f] as number
     return position >= 0 && logEndOffset(s.log[s.leader] as number) - position > this.lagMax
   }
 
-  /** The offset to which a follower has to cut its log before it can fetch, or -1. */
+  /** The offset to which a follower must truncate its log before it can fetch, or -1. */
   truncationOffset(s: State, f: number): number {
     const log = s.log[f] as number
     const end = logEndOffset(log)
@@ -102,7 +113,10 @@ export class Partition extends PartitionRules {
     return end > leadingEnd ? leadingEnd : UNKNOWN
   }
 
-  /** What the leader answers to "where does your epoch end" (KIP-101, LeaderEpochFileCache.endOffsetFor); unknown: the asker's own high watermark. */
+  /**
+   * The end offset of an epoch at the leader (KIP-101, LeaderEpochFileCache.endOffsetFor). If the epoch is unknown
+   * there, the follower's own high watermark.
+   */
   private endOfEpoch(s: State, f: number, epoch: number): number {
     const log = s.log[s.leader] as number
     const end = logEndOffset(log)
@@ -125,7 +139,10 @@ export class Partition extends PartitionRules {
     this.ackWaiting(s)
   }
 
-  /** A follower's fetch, answered (KafkaApis.handleFetchRequest, Partition.fetchRecords; ReplicaFetcherThread.processPartitionData). */
+  /**
+   * A follower's fetch and its response (KafkaApis.handleFetchRequest, Partition.fetchRecords,
+   * ReplicaFetcherThread.processPartitionData).
+   */
   fetch(s: State, f: number): void {
     const cut = this.truncationOffset(s, f)
     if (cut >= 0) {
@@ -144,7 +161,10 @@ export class Partition extends PartitionRules {
     s.hw[f] = Math.min(logEndOffset(log), answered)
   }
 
-  /** What a fetch tells the leader: the follower's position, and with it who is in sync (Partition.updateFollowerFetchState, maybeExpandIsr). */
+  /**
+   * The leader's side of a fetch. Records the follower's position and may add it to the ISR
+   * (Partition.updateFollowerFetchState, maybeExpandIsr).
+   */
   private updateFollowerFetchState(s: State, f: number, from: number): void {
     if (this.truncatesToEpochEnd) s.epochRequested |= 1 << f
     s.remoteEnd[f] = from
@@ -158,7 +178,7 @@ export class Partition extends PartitionRules {
     this.ackWaiting(s)
   }
 
-  /** A follower leaves the ISR by the leader's own look (Partition.maybeShrinkIsr). */
+  /** The leader removes a follower from the ISR (Partition.maybeShrinkIsr). */
   private shrinkIsr(s: State, f: number): void {
     this.removeFromIsr(s, f)
     this.raiseWatermark(s)
@@ -173,13 +193,16 @@ export class Partition extends PartitionRules {
     if (this.repairs) s.repairing = 1
   }
 
-  /** The controller takes a broker for dead, and an election takes its first candidate. */
+  /** Like detectFailure, but an election always picks its first candidate. */
   detectFailureElectingFirst(s: State, b: number): void {
     this.choice = 0
     this.detectFailure(s, b)
   }
 
-  /** The controller takes a broker for dead (KafkaController.onBrokerFailure; ReplicationControlManager.handleBrokerFenced). */
+  /**
+   * The controller marks a broker as failed (KafkaController.onBrokerFailure,
+   * ReplicationControlManager.handleBrokerFenced).
+   */
   private detectFailure(s: State, b: number): void {
     s.live &= ~(1 << b)
     if (b === s.leader) this.replaceLeader(s, b)
@@ -201,7 +224,7 @@ export class Partition extends PartitionRules {
     if (!this.hasElr && this.mayLeaveIsr(s, dead)) this.removeFromIsr(s, dead)
   }
 
-  /** A new incarnation registers: its log is there as far as disk and page cache held it. */
+  /** The broker registers again, with the part of its log that survived on disk or in the page cache. */
   private restart(s: State, b: number): void {
     s.up |= 1 << b
     s.live |= 1 << b
@@ -215,7 +238,10 @@ export class Partition extends PartitionRules {
     if (isOffline) this.elect(s)
   }
 
-  /** False where nobody can be elected (PartitionLeaderSelector.selectLeader; PartitionChangeBuilder.electAnyLeader). */
+  /**
+   * Returns false if no replica can be elected (PartitionLeaderSelector.selectLeader,
+   * PartitionChangeBuilder.electAnyLeader).
+   */
   private elect(s: State): boolean {
     const inSync = s.isr & s.live
     if (inSync !== 0) {
@@ -243,7 +269,7 @@ export class Partition extends PartitionRules {
     return true
   }
 
-  /** The first of some in a list, or where every order is asked for, the one whose turn it is. */
+  /** The first broker of `list` that is in the set `among`. With order `any`, the candidate at index `choice`. */
   private choose(list: number, among: number): number {
     const candidates = filterList(list, among)
     if (!this.anyOrder) return (candidates & 3) - 1
@@ -251,14 +277,17 @@ export class Partition extends PartitionRules {
     return ((candidates >> (2 * this.choice)) & 3) - 1
   }
 
-  /** Leader of an ISR of its own. */
+  /** Makes a broker the leader and the only ISR member. */
   private makeLeaderAndResetIsr(s: State, leader: number): void {
     s.isr = 1 << leader
     if (this.electsInIsrOrder) s.isrOrder = leader + 1
     this.makeLeader(s, leader)
   }
 
-  /** A leader epoch begins (Partition.makeLeader), and followers that go by their high watermark cut to it at once (makeFollowers). */
+  /**
+   * Starts a leader epoch (Partition.makeLeader). Followers that truncate to their high watermark do so immediately
+   * (makeFollowers).
+   */
   private makeLeader(s: State, leader: number): void {
     s.epoch++
     s.leader = leader
@@ -272,7 +301,7 @@ export class Partition extends PartitionRules {
     this.raiseWatermark(s)
   }
 
-  /** The high watermark is the least position in the ISR, and rises only (Partition.maybeIncrementLeaderHW). */
+  /** The high watermark is the lowest position in the ISR, and never decreases (Partition.maybeIncrementLeaderHW). */
   private raiseWatermark(s: State): void {
     if (!isLeaderUp(s)) return
     const leader = s.leader
@@ -287,7 +316,10 @@ export class Partition extends PartitionRules {
     for (let offset = from; offset < least; offset++) this.ack(s, idAt(log, offset))
   }
 
-  /** acks=n of 0.8: n replicas in the ISR hold the record (Partition.checkEnoughReplicasReachOffset). */
+  /**
+   * With acks=n in 0.8, acknowledges the records that at least n ISR members have
+   * (Partition.checkEnoughReplicasReachOffset).
+   */
   private ackWaiting(s: State): void {
     if (this.acks < 2 || !isLeaderUp(s)) return
     const log = s.log[s.leader] as number
@@ -299,7 +331,10 @@ export class Partition extends PartitionRules {
     }
   }
 
-  /** A producer waits only where its record was appended in this epoch: a new leader answers none of the old one's requests. */
+  /**
+   * Only a record appended in this epoch is acknowledged. A new leader does not respond to requests sent to the old
+   * one.
+   */
   private ack(s: State, id: number): void {
     if (epochOfRecord(s, id) === s.epoch) s.acked |= 1 << id
   }
@@ -308,7 +343,7 @@ export class Partition extends PartitionRules {
     return this.hasElr || !this.keepsLastIsrMember || (s.isr & ~(1 << b)) !== 0
   }
 
-  /** Leaves the ISR; where there are eligible leader replicas, they follow from it (PartitionChangeBuilder.maybeUpdateElr). */
+  /** Removes a broker from the ISR and updates the ELR, if enabled (PartitionChangeBuilder.maybeUpdateElr). */
   private removeFromIsr(s: State, b: number): void {
     const before = s.isr
     this.retainInIsr(s, ~(1 << b))
@@ -328,7 +363,10 @@ export class Partition extends PartitionRules {
     clearUnusedEpochs(s)
   }
 
-  /** What no leader holds is unknown, so that equal states are equal; what consumers see and whether all is repaired is noted. */
+  /**
+   * Without a running leader, clears the leader's fields so that equivalent states compare equal. Otherwise updates
+   * `seen` and `repairing`.
+   */
   finishStep(s: State): void {
     if (!isLeaderUp(s)) {
       s.remoteEnd.fill(UNKNOWN)

@@ -5,7 +5,7 @@ import * as step from '../scenario/schedule.ts'
 import { effectiveBehavior, type PartitionSpec, partitionLimits } from '../scenario/world.ts'
 import { packList } from './brokerSet.ts'
 
-/** No replica.lag.max.messages: no follower is ever so far behind. */
+/** Used when replica.lag.max.messages is not set. No follower can be this far behind. */
 export const NO_LAG_LIMIT = 1 << 29
 const REPLICAS = 3
 
@@ -15,7 +15,7 @@ export abstract class PartitionRules {
   readonly minIsr: number
   readonly unclean: boolean
   readonly lagMax: number
-  /** Assignment order as a list (broker.ts). */
+  /** The assignment order as a packed list (brokerSet.ts). */
   readonly order: number
   readonly anyOrder: boolean
   readonly records: number
@@ -39,7 +39,7 @@ export abstract class PartitionRules {
   protected readonly forgetsPositions: boolean
   protected readonly truncatesWithoutLeader: boolean
 
-  /** `tracksSeen`: whether states tell which records were ever visible to consumers. */
+  /** `tracksSeen`: whether states track which records were ever visible to consumers. */
   constructor(
     readonly spec: PartitionSpec,
     protected readonly tracksSeen: boolean,
@@ -49,7 +49,8 @@ export abstract class PartitionRules {
     this.behavior = knobs
     this.acks = config.acks
     const minIsr = config['min.insync.replicas']
-    // Since KAFKA-15583 (Partition.effectiveMinIsr) no more count than there are replicas; before, nothing is ever enough.
+    // Since KAFKA-15583 the value is capped at the replica count (Partition.effectiveMinIsr). Before that, a larger
+    // value can never be met.
     this.minIsr = knobs.watermarkNeedsMinIsr ? Math.min(minIsr, REPLICAS) : minIsr
     this.unclean = config['unclean.leader.election.enable']
     this.lagMax = Math.min(config['replica.lag.max.messages'] ?? NO_LAG_LIMIT, NO_LAG_LIMIT)

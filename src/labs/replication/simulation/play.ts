@@ -1,4 +1,4 @@
-// A schedule played step by step: after each step the state, what happened and why, what is lost or blocked, and what may happen next.
+// Plays a schedule. For each step, returns the state, the events, the violated properties and the possible next steps.
 
 import { CRASH, PRODUCE, readStep, type Step, stepKeywords, stepOf } from '../scenario/schedule.ts'
 import type { Partition } from './partition.ts'
@@ -12,27 +12,27 @@ import { formatStepInState } from './steps.ts'
 export type ViolatedProperties = { readonly [property in Property]: boolean }
 
 export type PlayedStep = {
-  /** The step in the DSL's words; `start` before the first. */
+  /** The step in schedule notation, or `start` for the initial state. */
   readonly words: string
-  /** What it did; the first is the step itself. */
+  /** The events of the step, starting with its direct effect. */
   readonly reasons: readonly DescribedEvent[]
   readonly state: PlainState
-  /** Visible loss is known where the partition tracks what was seen. */
+  /** `visibleLoss` is detected only if the Partition was created with `tracksSeen`. */
   readonly verdict: ViolatedProperties
-  /** What keeps writes blocked, in a sentence, where something does. */
+  /** Explains why writes are blocked. Undefined if they are not. */
   readonly blockedBy: string | undefined
-  /** The steps that are possible next and change something, sorted. */
+  /** The possible next steps that change the state, sorted. */
   readonly enabled: readonly string[]
 }
 
 export type PlayResult = {
-  /** The start, then a state for each step that was taken. */
+  /** The initial state, then one entry per step taken. */
   readonly played: readonly PlayedStep[]
-  /** Why the next step of the schedule could not be taken, or not be read. */
+  /** Why the next step was impossible or could not be parsed. */
   readonly refused?: string
 }
 
-/** Plays a schedule until a step is impossible; a fetch that changes nothing is taken too. */
+/** Plays a schedule up to the first impossible step. A fetch that changes nothing is allowed. */
 export function play(partition: Partition, steps: readonly Step[]): PlayResult {
   const blockage = new BlockedWritesCheck(partition)
   const s = partition.initialState()
@@ -50,7 +50,7 @@ export function play(partition: Partition, steps: readonly Step[]): PlayResult {
   return { played }
 }
 
-/** Plays a schedule in words, until one cannot be read or taken. */
+/** Plays steps given as text, up to the first one that is invalid or impossible. */
 export function playStepTexts(partition: Partition, schedule: readonly string[]): PlayResult {
   const steps: Step[] = []
   for (const words of schedule) {
@@ -64,7 +64,7 @@ export function playStepTexts(partition: Partition, schedule: readonly string[])
   return play(partition, steps)
 }
 
-/** A moment of a play: the state, what the step to it did, and what is wrong with it. */
+/** Builds the PlayedStep for a state, given the step that led to it. */
 export function playedStepOf(
   partition: Partition,
   blockage: BlockedWritesCheck,
@@ -83,17 +83,20 @@ export function playedStepOf(
   }
 }
 
-/** A step that could be asked for, and why it is not enabled, if it is not. */
+/** A candidate for the next step. `refusal` is the reason if it is not enabled. */
 export type StepChoice = { readonly words: string; readonly refusal?: string }
 
-/** After a schedule that can be taken: each kind of step for each broker, possible or not, and each crash that keeps less. */
+/** The choices after a schedule whose steps are all possible. See choicesIn. */
 export function choicesAfter(partition: Partition, steps: readonly Step[]): StepChoice[] {
   const s = partition.initialState()
   for (const step of steps) partition.apply(s, step)
   return choicesIn(partition, s)
 }
 
-/** The same of a state. */
+/**
+ * Every kind of step for every broker, possible or not, and every possible crash that loses records or leaves a stale
+ * high watermark.
+ */
 export function choicesIn(partition: Partition, s: State): StepChoice[] {
   const plain = stepKeywords.flatMap((_, kind) =>
     kind === PRODUCE ? [stepOf(kind)] : [0, 1, 2].map((b) => stepOf(kind, b)),

@@ -1,4 +1,4 @@
-// Which steps are possible in a state, and why another is not.
+// Determines which steps are possible in a state, and why the others are not.
 
 import { letterOf } from '../../../core/text/letter.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
@@ -112,12 +112,12 @@ function checkStep(p: Partition, s: State, taken: Step): number {
   }
 }
 
-/** Room for the steps of one state. */
+/** An upper bound on the number of possible steps in one state. */
 export const MAX_POSSIBLE_STEPS = 128
 
 /**
- * Writes the steps that a state allows, and tells how many. A fetch may be among them that changes nothing, and counts as no step then.
- * Of an election only its first choice is.
+ * Writes the possible steps to `out` and returns their count. They may include fetches that change nothing, which do
+ * not count as transitions. A step with an election is listed only with its first candidate.
  */
 export function possibleSteps(p: Partition, s: State, out: Int32Array): number {
   let n = 0
@@ -146,7 +146,7 @@ function addCrashSteps(p: Partition, s: State, b: number, out: Int32Array, from:
   return n
 }
 
-/** The steps that a state allows and that change it, each once, in the order of the DSL's words. */
+/** The possible steps that change the state, in schedule notation, sorted and without duplicates. */
 export function enabledSteps(p: Partition, s: State): string[] {
   const out = new Int32Array(MAX_POSSIBLE_STEPS)
   const n = possibleSteps(p, s, out)
@@ -164,16 +164,19 @@ function changesState(p: Partition, s: State, taken: Step): boolean {
   return a.some((word, i) => word !== b[i])
 }
 
-/** Why a step is impossible, in a sentence; undefined where it is possible. */
+/** Explains why a step is impossible. Returns undefined if it is possible. */
 export function impossibleReason(p: Partition, s: State, taken: Step): string | undefined {
   const refusal = stepRefusal(p, s, taken)
   return refusal && describeRefusal(refusal.why, letterOf(step.brokerOf(taken)), refusal.facts)
 }
 
-/** Whether a producer may send all the same: that its record is refused is an answer of Kafka's, and no step that cannot be. */
+/** Whether the refusal is an error response from Kafka. The producer can still send, so the step is not skipped. */
 export const isRejectedWrite = (why: number): boolean => why === code['not enough replicas']
 
-/** Why a step is not worth taking: it is impossible, or a fetch that changes nothing; undefined where it is enabled, or Kafka refuses it. */
+/**
+ * Explains why a step is impossible or is a fetch that changes nothing. Returns undefined for an enabled step and for a
+ * write that Kafka rejects.
+ */
 export function notEnabledReason(p: Partition, s: State, taken: Step): string | undefined {
   if (isRejectedWrite(checkStep(p, s, taken))) return undefined
   const refusal = impossibleReason(p, s, taken)
@@ -181,7 +184,10 @@ export function notEnabledReason(p: Partition, s: State, taken: Step): string | 
   return `A fetch of ${letterOf(step.brokerOf(taken))} would change nothing.`
 }
 
-/** Why a step is impossible, as a number (trace/partitionRefusals.ts), and the facts of its sentence; undefined where it is possible. */
+/**
+ * The refusal code of an impossible step (trace/refusals.ts) and the values for its message. Undefined if the step is
+ * possible.
+ */
 export function stepRefusal(
   p: Partition,
   s: State,
@@ -194,7 +200,7 @@ export function stepRefusal(
 
 type Facts = (p: Partition, s: State, broker: number) => readonly number[]
 
-/** What the sentence of a refusal tells besides the broker, where it does. */
+/** The values that each refusal message needs in addition to the broker. */
 const facts: { readonly [refusal in Refusal]?: Facts } = {
   'no records left': (p) => [p.records],
   'no leader': (_, s) => [s.live === s.up ? 1 : 0],

@@ -1,4 +1,4 @@
-// What producers come to know beside success: an error after the append, or no answer at all.
+// The outcomes of a write other than success: a rejection, an error after the append, or an unknown outcome.
 
 import * as kind from '../trace/events.ts'
 import type { PartitionEvent } from '../trace/sentences.ts'
@@ -7,26 +7,32 @@ import type { Partition } from './partition.ts'
 import { epochOfRecord, isLeaderUp, type State } from './state.ts'
 import { idsIn } from './stateText.ts'
 
-/** What a step told, or will never tell, those that wait at the leader. */
+/** The events for pending writes that fail in a step or whose outcome becomes unknown. */
 export function producerFailures(p: Partition, before: State, after: State): PartitionEvent[] {
   return [...failuresAfterAppend(p, before, after), ...unknownOutcomes(p, before, after)]
 }
 
-/** What the producer is told where the leader appends nothing (possible.ts, `isTurnedAway`): `facts` are min.insync.replicas and who is in sync. */
+/**
+ * The event for a write that is rejected before the append (`isRejectedWrite` in possibleSteps.ts). `facts` holds
+ * min.insync.replicas, then the ISR members.
+ */
 export const rejectedWriteEvent = (facts: readonly number[]): PartitionEvent => ({
   kind: kind.WRITE_REFUSED,
   rule: 'too-few-in-sync',
   facts,
 })
 
-/** The high watermark passes a record, and the ISR is too small to call that a success (Partition.checkEnoughReplicasReachOffset). */
+/**
+ * A write fails if the high watermark passes its record while the ISR is too small
+ * (Partition.checkEnoughReplicasReachOffset).
+ */
 function failuresAfterAppend(p: Partition, before: State, after: State): PartitionEvent[] {
   if (p.acks !== -1 || !isLeaderUp(after) || after.epoch !== before.epoch) return []
   const ids = idsIn(committedRecords(after) & ~committedRecords(before) & currentEpochRecords(after) & ~after.acked)
   return ids.length === 0 ? [] : [{ kind: kind.FAILED_AFTER_APPEND, rule: 'after-append', facts: ids }]
 }
 
-/** Whoever took the records of a producer that still waits leads no more. */
+/** The outcome of a pending write is unknown if its leader crashes or is replaced. */
 function unknownOutcomes(p: Partition, before: State, after: State): PartitionEvent[] {
   if (!isLeaderUp(before) || (after.epoch === before.epoch && isLeaderUp(after))) return []
   const ids = idsIn(pendingRecords(p, before))
@@ -38,7 +44,7 @@ function unknownOutcomes(p: Partition, before: State, after: State): PartitionEv
 const committedRecords = (s: State): number =>
   recordIdSet(truncatedTo(s.log[s.leader] as number, s.hw[s.leader] as number))
 
-/** The records at a leader that it appended itself, in its epoch. */
+/** The records that the leader appended in the current epoch. */
 function currentEpochRecords(s: State): number {
   const log = s.log[s.leader] as number
   let ids = 0
@@ -49,9 +55,9 @@ function currentEpochRecords(s: State): number {
   return ids
 }
 
-/** Those of them whose producers have had no answer yet. */
+/** The records of the current epoch for which the producer has no response yet. */
 function pendingRecords(p: Partition, s: State): number {
   if (p.acks === 0 || p.acks === 1 || !isLeaderUp(s)) return 0
-  // With acks=all whatever lies below the high watermark is answered, be it with an error.
+  // With acks=all, every record below the high watermark already has a response, possibly an error.
   return currentEpochRecords(s) & ~s.acked & ~(p.acks === -1 ? committedRecords(s) : 0)
 }

@@ -1,4 +1,5 @@
-// What must not be: acknowledged records lost, visible records lost, writes blocked (the two promises of KAFKA-1555).
+// The violations to check for: loss of acknowledged records, loss of visible records, and blocked writes. KAFKA-1555 is
+// about the first and the last.
 
 import { brokersIn, has, lettersOf, sizeOf } from './brokerSet.ts'
 import { recordIdSet } from './log.ts'
@@ -7,18 +8,21 @@ import { isLeaderUp, STATE_WORDS, State } from './state.ts'
 
 export type Property = 'ackedLoss' | 'visibleLoss' | 'blocked'
 
-/** A live leader lacks a record whose success was told to a producer. */
+/** Whether a running leader lacks an acknowledged record. */
 export const hasAckedLoss = (s: State): boolean =>
   isLeaderUp(s) && (s.acked & ~recordIdSet(s.log[s.leader] as number)) !== 0
 
-/** A live leader lacks a record that a consumer could have read. */
+/** Whether a running leader lacks a record that a consumer could have read. */
 export const hasVisibleLoss = (s: State): boolean =>
   isLeaderUp(s) && (s.seen & ~recordIdSet(s.log[s.leader] as number)) !== 0
 
-/** More rounds of fetches than any log here is long. */
+/** Larger than the maximum log length. */
 const MAX_FETCH_ROUNDS = 8
 
-/** Whether writes stay refused when every crash is detected and every live follower fetches to its end, with no other event. */
+/**
+ * Checks whether writes still fail after every crash is detected and every running follower has caught up, assuming
+ * that nothing else happens.
+ */
 export class BlockedWritesCheck {
   private readonly s = new State()
   private readonly before = new Int32Array(STATE_WORDS)
@@ -34,14 +38,14 @@ export class BlockedWritesCheck {
     return partition.acks >= 2 && sizeOf(s.isr) < partition.acks
   }
 
-  /** What keeps writes blocked, as the facts of a WRITES_BLOCKED row; undefined where nothing does. */
+  /** The fields of a WRITES_BLOCKED event, or undefined if writes are not blocked. */
   eventFields(state: State): readonly number[] | undefined {
     if (!this.isBlocked(state)) return undefined
     const { s, partition } = this
     return [isLeaderUp(s) ? 1 : 0, partition.acks, partition.minIsr, ...(isLeaderUp(s) ? brokersIn(s.isr) : [])]
   }
 
-  /** The same in a sentence. */
+  /** Explains why writes are blocked. Returns undefined if they are not. */
   explain(state: State): string | undefined {
     if (!this.isBlocked(state)) return undefined
     const { s, partition } = this
@@ -62,7 +66,7 @@ export class BlockedWritesCheck {
     for (let round = 0; round < MAX_FETCH_ROUNDS && isLeaderUp(s); round++) if (!this.fetchRound()) break
   }
 
-  /** Whether a round of fetches changed anything. */
+  /** Lets every running follower fetch once. Returns whether the state changed. */
   private fetchRound(): boolean {
     const { s, partition, before, after } = this
     s.pack(before, 0)

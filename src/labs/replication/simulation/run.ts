@@ -1,7 +1,7 @@
-// A run of a replicated partition: its schedule played to the end, a row a step and a row for each thing that followed from it.
+// Plays a schedule to the end and writes the trace: one row per step and one per effect.
 //
-// Kafka       as partition.ts has it. An impossible step is told and skipped.
-// Leaves out  time: step n stands at n times STEP.
+// Kafka       see partition.ts. An impossible step is reported and skipped.
+// Leaves out  time. Step n is placed at n * STEP_MS.
 
 import type { Simulation } from '../../../core/engine/simulation.ts'
 import { instant, START } from '../../../core/time.ts'
@@ -52,14 +52,14 @@ const producerKinds = new Set([
 ])
 const controllerKinds = new Set([kind.DETECTED, kind.OFFLINE, kind.ELIGIBLE])
 
-/** Who a row is about. */
+/** The trace subject of an event. */
 function subjectOf({ kind: what, broker }: PartitionEvent): number {
   if (producerKinds.has(what)) return PRODUCER
   if (controllerKinds.has(what) || broker === undefined) return CONTROLLER
   return FIRST_BROKER + step.brokerNamed(broker)
 }
 
-/** Who acts in a step. */
+/** The trace subject that performs a step. */
 function actorOf(taken: step.Step): number {
   const what = step.kindOf(taken)
   if (what === step.PRODUCE) return PRODUCER
@@ -74,7 +74,7 @@ class PartitionSimulation implements Simulation {
   private readonly causes = new CauseTracker()
   private readonly s: State
   private readonly before = new State()
-  /** Records that the last leader served without: acknowledged, and only visible. */
+  /** Bit sets of the records that the last leader lacked: acknowledged ones, and ones that were only visible. */
   private lostAcked = 0
   private lostVisible = 0
   private isBlocked = false
@@ -168,7 +168,7 @@ class PartitionSimulation implements Simulation {
     this.causes.record(happened, row)
   }
 
-  /** What a leader serves without, each record once, and what one has again. */
+  /** Emits events for newly lost records, and for lost records that the current leader has again. */
   private emitLosses(): void {
     const { s } = this
     if (!isLeaderUp(s)) return
@@ -184,7 +184,7 @@ class PartitionSimulation implements Simulation {
     this.lostVisible = visible
   }
 
-  /** Whether writes stay refused whatever is detected and fetched, told when it changes. */
+  /** Emits an event when writes become blocked or unblocked (see BlockedWritesCheck). */
   private emitBlockedChange(): void {
     const blocked = this.blockedWrites.eventFields(this.s)
     const was = this.isBlocked
@@ -194,18 +194,21 @@ class PartitionSimulation implements Simulation {
   }
 }
 
-/** By which rule writes stay blocked, from the facts of it. */
+/** The rule for a WRITES_BLOCKED event with the given fields. */
 function blockedRule([led, acks = 0]: readonly number[]): PartitionRuleId {
   if (led === 0) return 'writes-blocked'
   return acks < 0 ? 'blocked-by-min-isr' : 'blocked-by-acks'
 }
 
-/** What a crash is said to keep: high watermark and log end offset, NONE where nothing is said of one. */
+/**
+ * The high watermark and log end offset that a crash step specifies, with NONE for an unspecified one. Empty if it
+ * specifies neither.
+ */
 function crashFields(taken: step.Step): number[] {
   const kept = [step.specifiedWatermark(taken), step.specifiedLogEnd(taken)]
   if (step.kindOf(taken) !== step.CRASH || kept.every((said) => said === step.KEEP_ALL)) return []
   return kept.map((said) => (said === step.KEEP_ALL ? NONE : said))
 }
 
-/** Begins the run of a partition. */
+/** Creates the simulation of a partition. */
 export const simulatePartition = (world: PartitionWorld): Simulation => new PartitionSimulation(world)

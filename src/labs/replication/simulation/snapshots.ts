@@ -1,4 +1,5 @@
-// A whole schedule as a picture shows it, step by step: where a step is impossible, it is told why, and the next one is tried.
+// Computes a snapshot after each step of a schedule, for display. An impossible step is skipped and its reason is
+// recorded.
 
 import type { Step } from '../scenario/schedule.ts'
 import { type PartitionSpec, unbounded } from '../scenario/world.ts'
@@ -11,14 +12,14 @@ import { State } from './state.ts'
 import { stepEvents, withDescription } from './stepEvents.ts'
 import { formatStepInState } from './steps.ts'
 
-/** The state after a step, and what could come next. */
+/** The state after a step, and the choices for the next step. */
 export type Snapshot = PlayedStep & {
-  /** Why the step was impossible here; the state is the one before it. */
+  /** Why the step was impossible. If set, the state is unchanged. */
   readonly skipped?: string
   readonly choices: readonly StepChoice[]
 }
 
-/** Plays all of a schedule that can be played, whatever it takes: the start, then a moment a step. */
+/** Plays a whole schedule, ignoring the spec's bounds. Returns the initial snapshot, then one per step. */
 export function snapshotsOf(question: PartitionSpec, steps: readonly Step[]): Snapshot[] {
   const partition = new Partition({ ...question, bounds: unbounded }, true)
   const blockage = new BlockedWritesCheck(partition)

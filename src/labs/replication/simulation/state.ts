@@ -1,49 +1,54 @@
-// The state of one partition on three brokers: what the controller decided, what the leader knows, what each broker holds. Brokers are 0, 1, 2
-// (A, B, C), sets of brokers and of record ids are bits. Every field fits a small integer, and the whole fits five words.
+// The state of one partition: the controller's decisions, the leader's view of its followers, and each broker's log.
+// Brokers A, B and C are 0, 1 and 2. Sets of brokers and of record ids are bit masks. The whole state packs into five
+// 32-bit words.
 
 import { ALL_BROKERS, NO_BROKER } from './brokerSet.ts'
 import { logEndOffset, recordIdSet } from './log.ts'
 
-/** Words of a packed state. */
+/** The number of 32-bit words in a packed state. */
 export const STATE_WORDS = 5
 
 export class State {
   /** The leader epoch. */
   epoch = 0
-  /** The elected leader, or NOBODY. */
+  /** The elected leader, or NO_BROKER. */
   leader = NO_BROKER
   isr = 0
-  /** The ISR in order of joining, two bits a member, its number plus one, eldest lowest; 0 where elections do not go by it. */
+  /**
+   * The ISR in join order, oldest member first, as a packed list (brokerSet.ts). 0 if elections do not use this order.
+   */
   isrOrder = 0
   /** Eligible leader replicas (KIP-966). */
   elr = 0
-  /** The last member of an ISR and ELR that are empty now, or NOBODY. */
+  /**
+   * The last known leader, set when the ISR becomes empty, or NO_BROKER. It can be elected once the ELR is also empty.
+   */
   lastKnownLeader = NO_BROKER
-  /** The brokers that the controller takes for live. */
+  /** The brokers that the controller considers live. */
   live = 0
-  /** The brokers that run. */
+  /** The brokers that are running. */
   up = 0
-  /** By broker, see log.ts. */
+  /** The packed log of each broker (log.ts). */
   readonly log = new Int32Array(3)
   /** High watermark by broker. */
   readonly hw = new Int32Array(3)
-  /** The offset that each follower fetched last, as the leader knows it; -1 unknown, and in the leader's own place. */
+  /** The last fetch offset of each follower, as known to the leader. -1 if unknown, and for the leader itself. */
   readonly remoteEnd = new Int32Array(3)
   /** The leader's log end offset when its epoch began. */
   epochStart = 0
-  /** The epoch of each record that some log holds, four bits an id. */
+  /** The leader epoch of each record that is in any log, 4 bits per record id. */
   epochs = 0
   /** The id of the next record. */
   nextRecordId = 0
   acked = 0
-  /** Ids that ever lay below a leader's high watermark; 0 where nobody keeps it. */
+  /** The records that were ever below a leader's high watermark. 0 unless `tracksSeen` is set. */
   seen = 0
   crashes = 0
   slowDrops = 0
   moves = 0
-  /** Followers that have asked for the end of their epoch since the leader changed (KIP-101). */
+  /** The followers that have requested the end offset of their epoch since the leader changed (KIP-101). */
   epochRequested = 0
-  /** 1 from a crash to full repair, where the next crash has to wait for it. */
+  /** 1 from a crash until full recovery, if `repairBeforeNextCrash` is set. */
   repairing = 0
 
   copy(from: State): void {
@@ -72,7 +77,7 @@ export class State {
     }
   }
 
-  /** Writes the five words from `at` on. */
+  /** Writes the packed state to `words`, starting at index `at`. */
   pack(words: Int32Array, at: number): void {
     words[at] = this.replica(0) | (this.nextRecordId << 24) | (this.epochStart << 27) | (this.leader << 30)
     words[at + 1] = this.replica(1) | (this.acked << 24) | (this.lastKnownLeader << 30)
@@ -131,26 +136,25 @@ export class State {
   }
 }
 
-/** Whether there is a leader and it runs. */
 export const isLeaderUp = (s: State): boolean => ((s.up >> s.leader) & 1) === 1
 
-/** The epoch of a record that some log holds. */
+/** The leader epoch of a record that is in at least one log. */
 export const epochOfRecord = (s: State, id: number): number => (s.epochs >>> (4 * id)) & 15
 
-// For a set of ids, the bits that keep their epochs.
+// Maps a set of record ids to the mask of their bits in State.epochs.
 const epochMasks = Int32Array.from({ length: 64 }, (_, set) => {
   let mask = 0
   for (let id = 0; id < 6; id++) if ((set >> id) & 1) mask |= 15 << (4 * id)
   return mask
 })
 
-/** Forgets the epochs of records that no log holds any more: a state is told by its logs alone. */
+/** Clears the epochs of records that are no longer in any log, so that they do not make equivalent states differ. */
 export function clearUnusedEpochs(s: State): void {
   const held = recordIdSet(s.log[0] as number) | recordIdSet(s.log[1] as number) | recordIdSet(s.log[2] as number)
   s.epochs &= epochMasks[held] as number
 }
 
-/** All run, are in sync, hold the same log, and the leader knows it. */
+/** Whether all brokers are running and in sync, have the same log, and have fetched at its end offset. */
 export function isRepaired(s: State): boolean {
   if ((s.up & s.live & s.isr) !== ALL_BROKERS) return false
   const log = s.log[s.leader] as number

@@ -1,25 +1,25 @@
-// A state as it is told: plain data for the page and recordings, one line of text for digests.
+// Converts a State to plain data for the page and for recordings, and to one line of text for digests.
 
 import { letterOf } from '../../../core/text/letter.ts'
 import { has, lettersOf, NO_BROKER, unpackList } from './brokerSet.ts'
 import { idAt, logEndOffset } from './log.ts'
 import { epochOfRecord, type State } from './state.ts'
 
-/** A state in words; sets of brokers are letters. Lists by broker are in the order A, B, C. */
+/** A state as plain data. Sets of brokers are strings of letters. Per-broker lists are in the order A, B, C. */
 export type PlainState = {
   readonly epoch: number
   readonly leader: string | undefined
-  /** In the order of joining where elections go by it. */
+  /** In join order if elections use that order. */
   readonly isr: string
   readonly elr: string
   readonly lastKnown: string | undefined
-  /** Whom the controller takes for live. */
+  /** The brokers that the controller considers live. */
   readonly live: string
   readonly up: string
-  /** Records from offset 0 on. */
+  /** The records of each broker, in offset order. */
   readonly logs: readonly (readonly { readonly id: number; readonly epoch: number }[])[]
   readonly highWatermarks: readonly number[]
-  /** The follower positions that the leader knows, -1 unknown. */
+  /** The follower positions as known to the leader, -1 if unknown. */
   readonly remoteEnds: readonly number[]
   readonly epochStart: number
   /** The id of the next record. */
@@ -27,19 +27,19 @@ export type PlainState = {
   readonly acked: readonly number[]
   readonly seen: readonly number[]
   readonly used: { readonly crashes: number; readonly slowDrops: number; readonly preferredMoves: number }
-  /** Followers that asked for the end of their epoch since the leader changed (KIP-101). */
+  /** The followers that have requested the end offset of their epoch since the leader changed (KIP-101). */
   readonly epochDone: string
   readonly repairing: boolean
 }
 
 const BROKERS = [0, 1, 2]
 
-/** The ids of a set of bits. */
+/** The record ids in a bit set. */
 export const idsIn = (set: number): number[] => [0, 1, 2, 3, 4, 5].filter((id) => has(set, id))
 
 const nameOf = (broker: number): string | undefined => (broker === NO_BROKER ? undefined : letterOf(broker))
 
-/** The ISR as letters: by seniority where it is kept, else by name. */
+/** The ISR as letters, in join order if that is tracked, otherwise alphabetically. */
 const isrLetters = (s: State): string =>
   s.isrOrder === 0 ? lettersOf(s.isr) : unpackList(s.isrOrder).map(letterOf).join('')
 
@@ -76,7 +76,7 @@ function recordsOf(s: State, b: number): { id: number; epoch: number }[] {
 const SETS = Array.from({ length: 8 }, (_, set) => lettersOf(set))
 const IDS = Array.from({ length: 64 }, (_, set) => idsIn(set).join(','))
 
-/** One line for a state, equal for equal states; digests are over it. */
+/** One line of text that is equal for equal states. Digests are computed from it. */
 export function stateKey(s: State, tracksSeen: boolean): string {
   const { hw, remoteEnd } = s
   const line = `${s.epoch}|${nameOf(s.leader) ?? ''}|${isrLetters(s)}|${SETS[s.elr]}|${nameOf(s.lastKnownLeader) ?? ''}|${SETS[s.live]}|${SETS[s.up]}|${logLine(s, 0)}|${logLine(s, 1)}|${logLine(s, 2)}|${hw[0]},${hw[1]},${hw[2]}|${remoteEnd[0]},${remoteEnd[1]},${remoteEnd[2]}|${s.epochStart}|${s.nextRecordId}|${IDS[s.acked]}|${s.crashes}|${s.slowDrops}|${s.moves}|${SETS[s.epochRequested]}|${s.repairing}`

@@ -1,4 +1,5 @@
-// What a step did and why, told from the states before and after it: the checker never pays for a word.
+// Derives the events of a step from the states before and after it, so that the search does not pay for creating events
+// or text.
 
 import { letterOf } from '../../../core/text/letter.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
@@ -13,10 +14,9 @@ import { hasAckedLoss, hasVisibleLoss } from './properties.ts'
 import { isLeaderUp, type State } from './state.ts'
 import { idsIn } from './stateText.ts'
 
-/** One thing that a step did, the rule behind it (trace/partitionRules.ts), the broker that it is about, and all that in a sentence. */
+/** An event with its description. The rules are in trace/rules.ts. */
 export type DescribedEvent = PartitionEvent & { readonly what: string }
 
-/** What happened with its sentence. */
 export const withDescription = (happened: PartitionEvent): DescribedEvent => ({
   ...happened,
   what: describePartitionEvent(happened),
@@ -24,7 +24,7 @@ export const withDescription = (happened: PartitionEvent): DescribedEvent => ({
 
 type Emit = (kind: number, rule: PartitionRuleId, facts: readonly number[], broker?: number) => void
 
-/** What a step did: first the step itself, then what followed from it, in the order in which it happened. */
+/** The events of a step: its direct effect first, then the consequences in order. */
 export function stepEvents(p: Partition, before: State, taken: step.Step, after: State): DescribedEvent[] {
   const reasons: DescribedEvent[] = []
   const tell: Emit = (what, rule, facts, broker) => {
@@ -49,14 +49,14 @@ export function stepEvents(p: Partition, before: State, taken: step.Step, after:
   return reasons
 }
 
-/** What a success was worth that is broken, by what its producer asked for. */
+/** The rule for the loss of a record that the producer considers written. It depends on acks. */
 export function lossRule({ acks }: Partition): PartitionRuleId {
   if (acks === 0) return 'sent-lost'
   if (acks === 1) return 'acked-by-one-lost'
   return acks === -1 ? 'acked-lost' : 'acked-by-number-lost'
 }
 
-/** All that a step did, as one line. */
+/** Joins the descriptions of a step's events into one line. */
 export const joinDescriptions = (reasons: readonly DescribedEvent[]): string =>
   reasons.map(({ what }) => what).join(' ')
 
@@ -118,7 +118,7 @@ function emitLeaderChange(p: Partition, before: State, taken: step.Step, after: 
   tell(kind.ELECTED, electionRule(p, before, taken, after), [after.epoch, isUp, ...recordsIn(after, leader)], leader)
 }
 
-/** By which rule the new leader was elected. */
+/** The rule by which the new leader was elected. */
 function electionRule(p: Partition, before: State, taken: step.Step, after: State): PartitionRuleId {
   const { behavior } = p
   if (step.kindOf(taken) === step.PREFER) return 'preferred'
@@ -170,7 +170,10 @@ function emitIsrChanges(p: Partition, before: State, taken: step.Step, after: St
   }
 }
 
-/** Why a follower that fetches is not in sync all the same; one that has to cut its log first does not say where it stands. */
+/**
+ * Emits why a fetching follower does not join the ISR. A follower that must truncate first does not report a position,
+ * so it gets no event.
+ */
 function emitFailedJoin(p: Partition, before: State, f: number, tell: Emit): void {
   if (p.truncationOffset(before, f) >= 0) return
   const from = logEndOffset(before.log[f] as number)
@@ -179,7 +182,7 @@ function emitFailedJoin(p: Partition, before: State, f: number, tell: Emit): voi
   tell(kind.STAYS_OUT, 'stays-out-of-epoch', [from, before.epochStart], f)
 }
 
-/** Why the ISR is another one, where nobody joined it: a leader that was not in it stands alone. */
+/** The rule for an ISR change other than a join. A leader elected from outside the ISR becomes its only member. */
 function isrShrinkRule(p: Partition, before: State, taken: step.Step, after: State): PartitionRuleId {
   const asked = step.kindOf(taken)
   if (asked === step.DROP_BEHIND) return 'too-far-behind'
@@ -209,10 +212,10 @@ function emitAcks(p: Partition, before: State, after: State, tell: Emit): void {
   tell(kind.ACKNOWLEDGED, rule, idsIn(acked), after.leader)
 }
 
-/** The ISR in its own order. */
+/** The ISR members, in join order if that is tracked. */
 const membersInSync = (s: State): number[] => (s.isrOrder === 0 ? brokersIn(s.isr) : unpackList(s.isrOrder))
 
-/** The ids of a broker's log, in its own order. */
+/** The record ids in a broker's log, in offset order. */
 function recordsIn(s: State, b: number): number[] {
   const log = s.log[b] as number
   return Array.from({ length: logEndOffset(log) }, (_, offset) => idAt(log, offset))

@@ -1,4 +1,4 @@
-// What a step (scenario/partitionSteps.ts) comes to in a state.
+// Resolves the defaults of a step (scenario/schedule.ts) against a state.
 
 import { letterOf } from '../../../core/text/letter.ts'
 import {
@@ -15,19 +15,19 @@ import {
 import { logEndOffset } from './log.ts'
 import type { State } from './state.ts'
 
-/** The log end offset that a crash leaves. */
+/** The log end offset after a crash. */
 export function logEndAfterCrash(step: Step, s: State): number {
   const end = specifiedLogEnd(step)
   return end === KEEP_ALL ? logEndOffset(s.log[brokerOf(step)] as number) : end
 }
 
-/** The high watermark that a crash leaves on disk. */
+/** The high watermark on disk after a crash. */
 export function watermarkAfterCrash(step: Step, s: State): number {
   const watermark = specifiedWatermark(step)
   return watermark === KEEP_ALL ? Math.min(s.hw[brokerOf(step)] as number, logEndAfterCrash(step, s)) : watermark
 }
 
-/** A step as it is written from a state: what a crash keeps is told where it is less than it could. */
+/** Formats a step taken in state `s`. A crash shows `h=` and `k=` only if it keeps less than it could. */
 export function formatStepInState(step: Step, s: State): string {
   const kind = kindOf(step)
   const word = stepKeywords[kind] ?? ''

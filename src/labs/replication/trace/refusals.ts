@@ -1,9 +1,9 @@
-// Why a step of a schedule is impossible: what there is to say, as a number, and its sentence.
+// The reasons why a step can be impossible, with their codes and messages.
 
 import { letterOf } from '../../../core/text/letter.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 
-/** Why a step is impossible, by number; 0 where it is possible. */
+/** The index is the refusal code. 0 means that the step is possible. */
 export const refusals = [
   'possible',
   'no records left',
@@ -35,12 +35,12 @@ export const refusals = [
 
 export type Refusal = (typeof refusals)[number]
 
-/** The numbers by word. */
+/** The refusal codes by name. */
 export const refusalCodes = Object.fromEntries(refusals.map((word, i) => [word, i])) as {
   readonly [word in Refusal]: number
 }
 
-/** The sentence of a refusal: about which broker, and with what facts. */
+/** The message for a refusal code, filled in with the broker and the values in `facts`. */
 export const describeRefusal = (why: number, broker: string, facts: readonly number[]): string =>
   sentences[refusals[why] ?? 'possible'](broker, facts)
 

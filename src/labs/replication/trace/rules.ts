@@ -1,5 +1,5 @@
-// The rules that a step of a replicated partition follows: what each says, where Kafka does it, and the setting that owns it, if one does.
-// Numbered in this order from 1024: a new one comes last.
+// The rules of the replication model, each with a description, its source in Kafka, and the setting that controls it,
+// if any. Rules are numbered in this order from 1024, so add new ones at the end.
 
 import { createRuleTextLookup, defineRulesFrom } from '../../../core/trace/rules.ts'
 
@@ -243,7 +243,7 @@ export const partitionRules = {
 
 export type PartitionRuleId = keyof typeof partitionRules
 
-/** What the schedule asks for itself. */
+/** The rules for events that the schedule causes directly. */
 const scheduleRules: readonly PartitionRuleId[] = [
   'step',
   'impossible',
@@ -269,5 +269,5 @@ const numbers = new Map(
 /** The number of a rule in a trace. */
 export const partitionRuleNumber = (id: PartitionRuleId): number => numbers.get(id) as number
 
-/** The sentence of a rule and its source. */
+/** The description and source of a rule. */
 export const partitionRuleText = createRuleTextLookup(partitionRules)

@@ -1,4 +1,4 @@
-// What each row of a replicated partition's run says, in one sentence.
+// The description of each kind of partition event.
 
 import { letterOf } from '../../../core/text/letter.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
@@ -6,7 +6,10 @@ import * as kind from './events.ts'
 import { describeRefusal, refusalCodes } from './refusals.ts'
 import type { PartitionRuleId } from './rules.ts'
 
-/** One thing that happened: its kind, its rule, the letter of the broker that it is about, the declared fields and then the rest. */
+/**
+ * An event. `broker` is the letter of the affected broker. `facts` holds the declared fields, followed by the remaining
+ * values.
+ */
 export type PartitionEvent = {
   readonly kind: number
   readonly rule: PartitionRuleId
@@ -14,19 +17,18 @@ export type PartitionEvent = {
   readonly facts: readonly number[]
 }
 
-/** The sentence of what happened. */
 export const describePartitionEvent = (happened: PartitionEvent): string =>
   describers.get(happened.kind)?.(happened) ?? ''
 
 type EventDescriber = (happened: PartitionEvent) => string
 
-/** `c A`, by the number of a kind of step and of its broker; what a crash is said to keep stands as it is in the scenario. */
+/** A step's notation without crash options, such as `c A`. */
 const stepNotation = (step: number, broker: number): string =>
   `${stepKeywords[step] ?? ''}${broker === NONE ? '' : ` ${letterOf(broker)}`}`
 
 const stepKeywords = ['p', 'f', 'fl', 'm', 's', 'c', 'd', 'r', 'pl']
 
-/** What a step asks for, by its kind. */
+/** Indexed by step kind. */
 const stepDescriptions: readonly ((broker: string) => string)[] = [
   () => 'a producer sends a record',
   (broker) => `${broker} fetches`,
@@ -45,7 +47,7 @@ function describeStep({ facts }: PartitionEvent): string {
   return `Step ${nth}, ${stepNotation(step, broker)}: ${stepDescriptions[step]?.(letter) ?? ''}${describeCrashOptions(kept)}.`
 }
 
-/** What a crash is said to keep; NONE of what nothing is said of. */
+/** Describes what a crash step keeps. NONE means that a value is not specified. */
 function describeCrashOptions([mark = NONE, end = NONE]: readonly number[]): string {
   const kept = [
     ...(end === NONE ? [] : [`its log up to offset ${end}`]),
@@ -81,7 +83,7 @@ function describeBlockedWrites({ facts: [led, acks = 0, minIsr, ...members] }: P
   return `Writes are blocked: when every crash is detected and every live follower has fetched, the ISR is ${brokerLetters(members)}, too few for ${describeRequiredIsr(acks, minIsr)}.`
 }
 
-/** How many the ISR must have: acks below 0 is all. */
+/** Describes the required ISR size. A negative `acks` means `all`. */
 const describeRequiredIsr = (acks: number, minIsr = 1): string =>
   acks < 0 ? `min.insync.replicas=${minIsr}` : `${acks} acknowledgements`
 
@@ -193,7 +195,7 @@ const were = (ids: readonly number[]): string => (isOne(ids) ? 'was' : 'were')
 /** Brokers as letters, in the order given. */
 export const brokerLetters = (brokers: readonly number[]): string => brokers.map(letterOf).join('')
 
-/** Records by their names: `m0`, `m0 and m1`, `m0, m1 and m2`. */
+/** For example, `m0`, `m0 and m1` or `m0, m1 and m2`. */
 export function formatRecordIds(ids: readonly number[]): string {
   const names = ids.map((id) => `m${id}`)
   const last = names.pop() ?? ''

@@ -1,12 +1,15 @@
-// The page's side of a worker that knows partitions. Each is its owner's alone, and lives until it is closed.
+// The page's client for a partition worker. Each client has its own worker, which runs until the client is closed.
 
 import { maxCheckBytes } from '../promises/search.ts'
 import type { PartitionRequest, PartitionResponse } from './messages.ts'
 
-/** A worker as it is used here, so that a test can stand in for it. */
+/** The minimal interface to the worker, so that tests can replace it. */
 export type PartitionWorkerClient = { ask(question: PartitionRequest): void; close(): void }
 
-/** Opens one; what the worker cannot say itself, such as memory that ran out, comes as `failed` with the last question's id. */
+/**
+ * Starts a worker. An error that the worker cannot report itself, such as running out of memory, arrives as `failed`
+ * with the id of the last request.
+ */
 export function startPartitionWorker(onReply: (reply: PartitionResponse) => void): PartitionWorkerClient {
   let asked = 0
   let isThere = false
@@ -30,8 +33,8 @@ export function startPartitionWorker(onReply: (reply: PartitionResponse) => void
   }
 }
 
-/** How many searches may go on at once: a core stays with the page. */
+/** Leaves one core for the page. */
 export const maxConcurrentSearches = (): number => Math.min(Math.max((navigator.hardwareConcurrency || 2) - 1, 1), 4)
 
-/** What a search may take that keeps so many states, in bytes. */
+/** An upper bound on the memory of a search with the given state limit. */
 export const maxSearchBytes = (statesMax: number): number => maxCheckBytes(statesMax)

@@ -1,4 +1,4 @@
-// What passes between the page and its workers about partitions. Plain data.
+// The messages between the page and its partition workers. They are plain data.
 
 import type { PromiseInput, PromiseResult } from '../promises/promise.ts'
 import type { CheckProgress } from '../promises/search.ts'
@@ -7,9 +7,9 @@ export type { Counterexample, PromiseInput, PromiseResult } from '../promises/pr
 export type { CheckProgress } from '../promises/search.ts'
 
 export type PartitionRequest =
-  /** Check a promise, in the place of what is checked. */
+  /** Starts a promise check, replacing the current one. */
   | { readonly kind: 'promise'; readonly id: number; readonly order: PromiseInput }
-  /** Stop where it stands, and go on from there. */
+  /** Pauses or resumes the current check. */
   | { readonly kind: 'halt' | 'go on'; readonly id: number }
 
 export type PartitionResponse =

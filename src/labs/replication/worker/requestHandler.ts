@@ -1,20 +1,18 @@
-// The worker's part that knows partitions: a schedule as a picture shows it, and promises, which are checked in slices so that they can
-// stop within one and go on later.
+// Handles the requests to a partition worker: snapshots of schedules, and promise checks. A check runs in slices, so
+// that it can be paused and resumed.
 
 import { PromiseCheck } from '../promises/promise.ts'
 import type { PartitionRequest, PartitionResponse } from './messages.ts'
 
-/** How long it works before it looks for a message. */
+/** How long the worker computes before it checks for messages. */
 const SLICE_MS = 8
-/** States between two looks at the clock. */
 const STATES_PER_CLOCK_CHECK = 500
-/** How often it tells how far it is. */
 const PROGRESS_INTERVAL_MS = 100
 
-/** A promise under way, by the id of its question. */
+/** A promise check in progress, with the id of its request. */
 type Job = { readonly id: number; readonly promise: PromiseCheck }
 
-/** What answers questions about partitions. Whatever is thrown is our own slip, and told. */
+/** Creates the message handler. Any exception is a bug and is reported as `failed`. */
 export function createRequestHandler(
   post: (reply: PartitionResponse) => void,
 ): (event: { readonly data: PartitionRequest }) => void {
@@ -29,7 +27,7 @@ export function createRequestHandler(
     if (!isWorking) void work()
   }
 
-  /** Works until it is halted or done; a newer promise takes the place of the one under way. */
+  /** Runs the job until it is paused or done. A new promise request replaces the current job. */
   async function work(): Promise<void> {
     isWorking = true
     let told = performance.now()
@@ -46,7 +44,7 @@ export function createRequestHandler(
     isWorking = false
   }
 
-  /** False where it failed, which is told. */
+  /** Runs `act`. If it throws, reports the error and returns false. */
   function guarded(id: number, act: () => void): boolean {
     try {
       act()
@@ -65,7 +63,7 @@ function runSlice(promise: PromiseCheck): void {
   while (!promise.advance(STATES_PER_CLOCK_CHECK) && performance.now() < end);
 }
 
-/** Lets messages in. */
+/** Lets the worker handle pending messages. */
 function yieldToEventLoop(): Promise<void> {
   const { port1: here, port2: there } = new MessageChannel()
   return new Promise((resolve) => {

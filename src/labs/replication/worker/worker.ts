@@ -1,4 +1,4 @@
-// A worker of its own for schedules and promises: a search may take long, and must not hold up the page's runs.
+// A separate worker for schedules and promise checks, so that a long search does not delay the page's runs.
 
 import { createRequestHandler } from './requestHandler.ts'
 

@@ -1,4 +1,4 @@
-// Who the application is: the selector under "The application", and what a consumer's or an admin client's call brings along.
+// The application selector, and what changes for a consumer or admin call.
 
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'

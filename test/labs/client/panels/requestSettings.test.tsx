@@ -41,7 +41,7 @@ test('X2: request.timeout.ms that does not fit into delivery.timeout.ms is refus
     /Kafka refuses this.*less than linger\.ms \+ request\.timeout\.ms, which is 50000/,
   )
   const notes = screen.getAllByRole('note')
-  // At request.timeout.ms and at linger.ms: the rule names both.
+  // One note each for request.timeout.ms and linger.ms, because the rule involves both.
   expect(notes).toHaveLength(2)
   expect(notes[0]).toHaveTextContent(/delivery\.timeout\.ms: Kafka refuses less than/)
   await user.click(within(notes[0] as HTMLElement).getByRole('button', { name: 'Go to its field' }))

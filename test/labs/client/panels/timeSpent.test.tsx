@@ -16,7 +16,7 @@ import { muteAt50, producerScenario, send } from '../../../support/client/produc
 import { openLab, shown } from '../../../support/page.ts'
 import { presetScenario } from '../../../support/run.ts'
 
-/** A record of a broker that falls mute, and one after that, in 2.0 and 3.9. */
+/** One record before the broker stops responding and one after, in 2.0 and 3.9. */
 const both = producerScenario({
   calls: [send(0), send(100)],
   faults: [muteAt50],
@@ -136,7 +136,7 @@ test('what nothing ends is still open, and so is said', () => {
 test('many records are told by what they have in common', async () => {
   const user = userEvent.setup()
   const calls = [{ at: 0, what: 'send', count: 300, every: 1 }] as const
-  // Those that come while the broker turns PRODUCE away try again.
+  // Records that arrive while the broker rejects PRODUCE are retried.
   const faults: Fault[] = [{ at: 100, until: 200, kind: 'answer error', node: 0, on: true }]
   open(producerScenario({ calls, faults, until: 3000 }))
   const named = () => of('Kafka 3.9').getAllByRole('button', { name: /^(\d+ records,|records? \d)/ })

@@ -1,4 +1,4 @@
-// The caller's lane of a call of a consumer or an admin client: its budget is one fuse, its attempts stand below it.
+// The caller lane of a consumer or admin call: one timer wedge for its timeout, with the attempts below it.
 
 import { expect, test } from 'vitest'
 import type { Track } from '../../../../src/core/lanes/lane.ts'

@@ -1,4 +1,4 @@
-// Edits of what an application calls.
+// Edits of an application's calls.
 
 import { describe, expect, test } from 'vitest'
 import { defaultPreset } from '../../../../src/labs/client/presets/connections.ts'

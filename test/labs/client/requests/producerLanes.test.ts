@@ -1,4 +1,4 @@
-// What is drawn of a producer's run: its application, and each batch from its first wait to its end.
+// The lanes of a producer run: the application, and each batch from its first wait to completion.
 
 import { describe, expect, test } from 'vitest'
 import { firstInnerLaneAt, innerLanesOf, MAX_INNER_LANES } from '../../../../src/core/lanes/innerLanes.ts'
@@ -140,7 +140,7 @@ describe('a batch', () => {
     expect(timeOfRow(trace, row)).toBe(refers?.from[0])
   })
 
-  // The recording of a mute broker whose API versions nobody asks for, on an exact clock.
+  // Matches the recording of an unresponsive broker, with no API versions request and an exact clock.
   test('may go down with an older metadata request', async () => {
     const constant = { ...impatient, 'retry.backoff.max.ms': 100 }
     const order = producerOrder({
@@ -340,7 +340,7 @@ describe('more than fifty batches', () => {
     const [opened] = innerLanesOf(lane, first, 1)
     expect(opened && marksOf(opened, 'span')).toEqual(['2000-2002 healthy in flight, attempt 1'])
     expect(innerLanesOf(lane, 75)).toHaveLength(5)
-    // More than there are any more: the last fifty.
+    // An offset beyond the end shows the last 50.
     expect(innerLanesOf(lane, 80).map(({ id }) => id)).toEqual(innerLanesOf(lane, 30).map(({ id }) => id))
     expect(firstInnerLaneAt(lane, 4_000)).toBe(79)
   })

@@ -1,5 +1,6 @@
-// What makes each preset about records the lesson that it is. The first part asks what was recorded of Kafka's own Sender, with the
-// recording's exact clock and no latency, and so gets its very numbers; the presets have 1 ms each way and a select that is 1 ms late.
+// Checks what each preset of the requests lab is meant to show. The first part reproduces recordings of Kafka's Sender
+// exactly, with an exact clock and no latency. The presets have 1 ms of one-way latency and a select that returns 1 ms
+// late.
 
 import { describe, expect, test } from 'vitest'
 import type { Trace } from '../../../../src/core/trace/trace.ts'
@@ -22,7 +23,7 @@ import { presetScenario as of, rowTexts, traceOf, tracesOf } from '../../../supp
 
 type Settings = NonNullable<Config['producer']>
 
-/** `120000 0 TimeoutException`: when each record of a run has its callback, and with what. */
+/** The time and outcome of each record's callback, such as `120000 0 TimeoutException`. */
 const callbacks = (trace: Trace): string[] =>
   rowTexts(trace, [CALLBACK], 2).map((each) => each.replace('CALLBACK caller ', ''))
 
@@ -32,7 +33,7 @@ const outcomes = (scenario: Scenario): string[][] => tracesOf(scenario).map(call
 const timesOf = (trace: Trace, kind: number): number[] =>
   rowTexts(trace, [kind]).map((each) => Number(each.split(' ')[0]))
 
-/** How many PRODUCE requests went out. */
+/** The number of PRODUCE requests sent. */
 const attempts = (trace: Trace): number => rowTexts(trace, [SEND], 1).filter((each) => each.endsWith('PRODUCE')).length
 
 describe('on the recorder’s clock', () => {
@@ -40,7 +41,7 @@ describe('on the recorder’s clock', () => {
   const atOnce: Partial<World> = { latency: 0, selectOvershootMs: 0, kernel: { giveUpAfter: 127_000 } }
   const record = { kind: 'produce', partitions: 1, topicKnown: true, calls: [{ at: 0, what: 'send' }] } as const
 
-  /** Constant backoffs and setup timeouts, as there. */
+  /** Constant backoffs and setup timeouts, as in the recordings. */
   const constant: Settings = {
     'reconnect.backoff.ms': 50,
     'reconnect.backoff.max.ms': 50,
@@ -108,7 +109,7 @@ describe('on the recorder’s clock', () => {
   })
 
   test('G20: a refused connection is tried again after each backoff', () => {
-    // There a refusal took 1 ms, and the period was 51.
+    // In the recording, a refused connection took 1 ms and the period was 51 ms.
     const refused: Fault = { at: 0, kind: 'refuse', node: 0, on: true }
     expect(timesOf(recorded('3.9', {}, 160, refused), CONNECT)).toEqual([0, 50, 100, 150])
   })
@@ -132,7 +133,8 @@ describe('on the recorder’s clock', () => {
   test('G24: in 0.9 a batch without a leader expires at the first turn past its time, with its linger', () => {
     const leaderless: Fault = { at: 0, kind: 'no leader', node: 0, on: true }
     const at = (settings: Settings) => callbacks(recorded('0.9', settings, 31_000, leaderless, { service: 1 }))
-    // Turns come at the requests for metadata: there at 200 + 101 k, since the connection took 1 ms, and so at 30 096; here at 100 + 101 k.
+    // The Sender loop runs at each metadata request. In the recording, connecting took 1 ms, so it ran at 200 + 101 k
+    // ms, including 30096. Here it runs at 100 + 101 k ms.
     expect(at({})).toEqual(['30097 0 TimeoutException'])
     expect(at({ 'linger.ms': 50 })).toEqual(['30097 0 TimeoutException'])
   })

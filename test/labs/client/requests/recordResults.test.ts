@@ -1,4 +1,4 @@
-// What is said of a producer's run: what became of its records, whose doing that was, why, and what was armed meanwhile.
+// The results of a producer run: the outcome of its records, what decided it, the causes, and the running timers.
 
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
@@ -22,7 +22,7 @@ type Asking = Partial<Omit<ProduceWorkload, 'kind' | 'calls'>> & {
   readonly until?: number
 }
 
-/** A broker and a producer that calls these. */
+/** A scenario with one broker and a producer that makes these calls. */
 function produce(calls: readonly ProduceCall[], variants: readonly VariantSpec[], asking: Asking = {}): Scenario {
   const { faults = [], until = 8_000, ...topic } = asking
   const workload: ProduceWorkload = { kind: 'produce', partitions: 1, topicKnown: true, ...topic, calls }

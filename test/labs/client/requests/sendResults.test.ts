@@ -1,4 +1,5 @@
-// What is said where records may fill buffer.memory: when send() itself first fails, what its callers got, and whose doing that is.
+// The results when records can fill buffer.memory: when send() first fails, what its callers get, and what decided
+// that.
 
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
@@ -14,7 +15,7 @@ import { presetScenario, traceOf, tracesOf } from '../../../support/run.ts'
 
 const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
 
-/** Batches of 1000 bytes, records of 900: one goes into each, and two into memory. */
+/** Batches of 1000 bytes and records of 900 bytes. A batch holds 1 record, and the buffer holds 2 batches. */
 const SMALL = { 'batch.size': 1_000, 'buffer.memory': 2_000 }
 
 function sends(
@@ -30,7 +31,8 @@ function sends(
 
 const send = (at: number, count = 1): ProduceCall => ({ at, what: 'send', ...(count > 1 && { count }) })
 
-// A record makes the connection; the next two hold all memory in front of a broker that is mute by then, and another two find none.
+// The first record opens the connection. Then the broker stops responding, 2 records fill the buffer, and 2 more find
+// no memory.
 const calls = [send(0), send(100, 2), send(200, 2)]
 const mute = [fault(1, 'mute', 50)]
 const paused = [fault(1, 'pause', 50, 1_000)]

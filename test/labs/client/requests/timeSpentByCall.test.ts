@@ -1,4 +1,4 @@
-// The stretches of the life of a consumer's or an admin client's call.
+// The intervals that make up a consumer or admin call.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -39,7 +39,7 @@ function called(
   return traceOf(scenario)
 }
 
-/** `4-30004 in flight request.timeout.ms`, with the attempt where it is no first one. */
+/** Such as `4-30004 in flight request.timeout.ms`. Retries include the attempt number. */
 const told = (trace: Trace): string[] => {
   const call = apiCallIn(trace)
   return (call ? callIntervalsOf(trace, call) : []).map(
@@ -84,7 +84,7 @@ describe('what the time of a call is spent on', () => {
 const releases = ['0.9', '1.1', '2.0', '2.1', '2.4.0', '2.7', '2.8', '3.1', '3.4', '3.7', '3.9', '4.4'] as const
 const kinds = ['black hole', 'pause', 'mute', 'cut link', 'slow link', 'lose message', 'stop', 'refuse'] as const
 
-/** Any call in any small trouble. */
+/** An arbitrary call in a small scenario with faults. */
 const troubles = fc.record({
   kafka: fc.constantFrom(...releases),
   client: fc.constantFrom('consumer', 'admin'),
@@ -110,7 +110,7 @@ const troubles = fc.record({
   ),
 })
 
-/** Checks a law on the runs of many calls. */
+/** Checks a property on the runs of many calls. */
 const always = (law: (trace: Trace) => void): void =>
   fc.assert(
     fc.property(troubles, ({ kafka, client, known, timeout, nodes, seed, settings, faults }) => {

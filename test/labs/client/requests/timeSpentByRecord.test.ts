@@ -1,4 +1,4 @@
-// The stretches of a record's life, and the columns that they are read from.
+// The intervals that make up a record's lifetime, and the columns they are computed from.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -21,7 +21,7 @@ import { close, flush, producerTrace, send } from '../../../support/client/produ
 import { fault } from '../../../support/client/scenario.ts'
 import { sentence } from '../../../support/results.ts'
 
-/** A record's life as text: `0-2 connection latency`, with the setting instead of the rule where there is one. */
+/** A record's intervals, such as `0-2 connection latency`. Shows the setting instead of the rule if there is one. */
 const told = (trace: Trace, record: number): string[] =>
   recordIntervalsOf(trace, record).map(
     ({ from, to, what, rule, collateralOf, behind }) =>
@@ -117,7 +117,7 @@ const releases = [
 ] as const
 const kinds = ['black hole', 'pause', 'mute', 'cut link', 'slow link', 'lose message', 'stop', 'refuse'] as const
 
-/** Any producer in any small trouble. */
+/** An arbitrary producer in a small scenario with faults. */
 const troubles = fc.record({
   kafka: fc.constantFrom(...releases),
   brokers: fc.integer({ min: 1, max: 3 }),
@@ -175,7 +175,7 @@ function troubled(of: typeof troubles extends fc.Arbitrary<infer T> ? T : never)
   })
 }
 
-/** Checks a law on the run of many producers. */
+/** Checks a property on the runs of many producers. */
 const always = (law: (trace: Trace) => void, runs = 40): void =>
   fc.assert(
     fc.property(troubles, (trouble) => law(troubled(trouble))),

@@ -1,4 +1,4 @@
-// Records that lived alike, told as one.
+// Grouping records that have the same history.
 
 import { expect, test } from 'vitest'
 import { type Rule, rules } from '../../../../src/core/trace/rules.ts'

@@ -1,4 +1,4 @@
-// How long a record may live by its release's settings.
+// The maximum lifetime of a record under a release's settings.
 
 import { expect, test } from 'vitest'
 import type { ProducerBehavior } from '../../../../src/labs/client/behavior/producer.ts'

@@ -1,5 +1,5 @@
-// One call of a consumer or an admin client: how long it blocks, how often it is tried, and what ends it. The lengths follow from the
-// clients' own settings of each release; the network has 1 ms each way and a select that is 1 ms late.
+// A consumer or admin call: how long it blocks, how many attempts it makes, and what ends it. The durations follow from
+// each release's client settings. The one-way latency is 1 ms, and a select returns 1 ms late.
 
 import { describe, expect, test } from 'vitest'
 import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
@@ -36,7 +36,7 @@ function run(kafka: string, workload: ApiWorkload, faults: readonly Fault[], set
 const rowsOf = (trace: Trace, kind: number): number[] =>
   Array.from({ length: trace.rows }, (_, row) => row).filter((row) => kindOf(trace, row) === kind)
 
-/** `60001 TimeoutException api-timed-out`, and when each attempt at the call began. */
+/** The outcome, such as `60001 TimeoutException api-timed-out`, and the start time of each attempt. */
 function ended(trace: Trace): [string, number[]] {
   const row = rowsOf(trace, UNBLOCKED)[0] ?? -1
   const attempts = rowsOf(trace, ATTEMPT).filter((each) => words[fieldOf(trace, each, 0)] !== 'metadata')

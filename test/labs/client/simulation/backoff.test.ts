@@ -16,7 +16,7 @@ test.each<Row>([
   ['equal base and maximum: constant', 10_000, 10_000, 'exponential', [10_000, 10_000]],
   ['to 3.6 a base above the maximum is kept', 100, 50, 'exponential', [100, 100]],
   ['from 3.7 the maximum holds', 100, 50, 'exponential, capped', [50, 50]],
-  // Java's own arithmetic: 20 x 2^log2(50) is a hair under 1000 and truncated.
+  // In Java, 20 x 2^log2(50) is slightly below 1000 and is truncated.
   ['20 to 1000 stops at 999, as in Java', 20, 1_000, 'exponential', [20, 40, 80, 160, 320, 640, 999, 999]],
 ])('%s', (_, initial, max, shape, lengths) => {
   const b = createBackoff(initial, max, shape)

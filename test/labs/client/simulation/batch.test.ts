@@ -14,7 +14,7 @@ import {
   rules,
 } from '../../../../src/labs/client/simulation/producer/batch.ts'
 
-/** A batch of one record, created at 0, but for what is named. */
+/** A batch of one record, created at 0, with `change` applied. */
 const batch = (change: Partial<Batch> = {}): Batch => ({ ...newBatch(0, 0, instant(0)), records: [0], ...change })
 
 describe('what happens to a batch', () => {

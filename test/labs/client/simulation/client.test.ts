@@ -1,4 +1,4 @@
-// What a whole client does in a world like a visitor's: each a golden scenario of KIP-601 or a fault turned by hand.
+// The whole client in realistic scenarios. Each is a golden scenario of KIP-601 or has a handwritten fault.
 
 import { describe, expect, test } from 'vitest'
 import { type RandomSource, uniformIntBelow } from '../../../../src/core/engine/randomSource.ts'
@@ -30,7 +30,10 @@ import { clientScenario, fault } from '../../../support/client/scenario.ts'
 import { rowTexts, run } from '../../../support/run.ts'
 
 describe('the draft of KIP-601, which never shipped', () => {
-  /** N bootstrap servers of which the first are dark; one scan offset for all; no jitter. */
+  /**
+   * N bootstrap servers, of which the first ones drop all packets. All scans use the same offset, and there is no
+   * jitter.
+   */
   function draft(
     nodes: number,
     dead: number,
@@ -117,7 +120,7 @@ describe('the draft of KIP-601, which never shipped', () => {
   })
 })
 
-/** One client's run against brokers some of which are at fault, on an exact clock. */
+/** Runs one client against brokers with these faults, on an exact clock. */
 const against = (kafka: string, brokers: number, until: number, faults: Fault[], change: Partial<World> = {}) =>
   run(
     clientInputOf(clientScenario(brokers, until, [[kafka]], { selectOvershootMs: 0, faults, ...change }), 0),
@@ -184,7 +187,8 @@ describe('what a fault does to a client', () => {
 
   test('a mute broker swallows the API versions request: its timeout is the only end', () => {
     const { trace } = against('3.9', 1, 61_000, [fault(1, 'mute')])
-    // The exact clock looks at 30 002, when 30 000 is not yet past, and again a whole timeout later.
+    // With an exact clock, the client polls at 30002 ms, when the 30000 ms timeout is not yet exceeded. The next poll
+    // is a full timeout later.
     expect(rowTexts(trace, [CLOSE])).toEqual(['60002 CLOSE broker 1'])
   })
 

@@ -1,4 +1,5 @@
-// The clients before the API versions exchange, in a world like a visitor's: golden scenarios and what sets the two apart.
+// The two clients that predate the API versions exchange, in realistic scenarios: golden scenarios, and how the two
+// differ.
 
 import { describe, expect, test } from 'vitest'
 import { type RandomSource, uniformIntBelow } from '../../../../src/core/engine/randomSource.ts'
@@ -20,7 +21,10 @@ import type { Variant, Workload } from '../../../../src/scenario/scenario.ts'
 import { clientScenario, fault } from '../../../support/client/scenario.ts'
 import { rowTexts } from '../../../support/run.ts'
 
-/** Brokers in the order of their numbers; the i-th scan begins at the i-th offset, later ones at the last. */
+/**
+ * A fixed random source. Brokers stay in numeric order. Scan i starts at `offsets[i]`, and later scans use the last
+ * offset.
+ */
 function frozen(offsets: readonly number[]): RandomSource {
   let scans = 0
   return {
@@ -40,7 +44,7 @@ type World = {
   readonly knobs?: Variant['knobs']
 }
 
-/** What a client did, on an exact clock with a kernel that gives up after 127 s. */
+/** The client's events, with an exact clock and a kernel connect timeout of 127 s. */
 function did(kafka: string, faults: readonly Fault[], until: number, world: World = {}): string[] {
   const { brokers = 5, offsets = [0], workload = { kind: 'send' }, config = {}, knobs = {} } = world
   const asked = clientScenario(brokers, until, [[kafka, config]], {

@@ -1,4 +1,4 @@
-// What each fault does to a SYN, to a connection that is open, to a request on its way and to an answer on its way.
+// The effect of each fault on a SYN, an open connection, a request in transit and a response in transit.
 
 import { describe, expect, test } from 'vitest'
 import { FAULT } from '../../../../src/core/trace/eventKinds.ts'
@@ -40,7 +40,7 @@ const WIRE = [
 /** A fault of the only broker. */
 const faultOf = (fault: Partial<Fault>): Fault => ({ at: 0, kind: 'black hole', node: 0, on: true, ...fault })
 
-/** What happens on the wire to the only broker, 10 ms away, that takes 10 ms to answer. */
+/** The network events for a single broker with 10 ms of latency and 10 ms of service time. */
 function wire(
   faults: readonly Partial<Fault>[],
   {
@@ -59,8 +59,8 @@ function wire(
   return rowTexts(traceOf(scenario), kinds, 6).map((row) => row.replace(' broker 1', ''))
 }
 
-//  0   SYN leaves          20  TCP is up, a request leaves       40  its answer leaves
-//  10  it is answered      30  the request is there              50  the answer is there
+// 0 ms: SYN sent. 10 ms: SYN-ACK sent. 20 ms: connected, request sent.
+// 30 ms: request arrives. 40 ms: response sent. 50 ms: response arrives.
 const CROSSING = { syn: 5, request: 25, answer: 45, idle: 200 }
 
 const up = ['0 SYN 0 answered 1000', '20 CONNECTED']
@@ -198,7 +198,7 @@ describe('a broker at work', () => {
   ])('%s', (_, faults, expected) => expect(wire(faults).slice(2, 2 + expected.length)).toEqual(expected))
 })
 
-/** The fault that a row of a kind was caused by, the first such row with so many fields of it. */
+/** The fault that caused the first event of a kind. */
 function blamed(faults: readonly Partial<Fault>[], what: number, { until = 1000, world = {} as Partial<World> } = {}) {
   const scenario = clientScenario(1, until, [patient], {
     latency: 10,
@@ -318,7 +318,7 @@ describe('nobody has the address', () => {
     [0, 18_000],
     [4, 14_000],
   ] as const)('where somebody had it the entry must first fail; %s linear timeouts', (linear, after) => {
-    // The connection is reset at 200, and a new attempt leaves for an address that has gone since.
+    // The connection is reset at 200 ms, and the next attempt goes to an address that no longer exists.
     const faults = [
       { at: CROSSING.idle, kind: 'stop', until: 210 },
       { ...arp, at: 212 },

@@ -1,4 +1,4 @@
-// A broker that knows a batch again: by which settings, and what it makes of retries.
+// Duplicate detection in the broker: which settings enable it, and how it handles retries.
 
 import { describe, expect, test } from 'vitest'
 import type { Trace } from '../../../../src/core/trace/trace.ts'
@@ -16,10 +16,10 @@ function ran([kafka, config]: VariantSpec, faults: readonly Fault[], change: Par
   return traceOf(clientScenario(1, 8_000, [[kafka, { ...SHORT, ...config }]], { faults, workload }))
 }
 
-/** How often a broker wrote a batch, and how often it knew one again. */
+/** The number of batches that the broker appended, and the number of duplicates that it detected. */
 const counts = (trace: Trace) => [APPENDED, KNOWN_AGAIN].map((kind) => rowTexts(trace, [kind]).length)
 
-/** Longer than request.timeout.ms: the first attempt of the second record is given up, and written. */
+/** Longer than request.timeout.ms, so the second record's first attempt times out but is still written. */
 const slow = [fault(1, 'pause', 50, 2_500)]
 
 describe('what arrives twice', () => {

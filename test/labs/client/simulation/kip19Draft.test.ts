@@ -21,7 +21,7 @@ const mute = [fault(1, 'mute')]
 const dead = [fault(1, 'black hole')]
 const second = { 'request.timeout.ms': 1_000 }
 
-/** The instants of CONNECT, CLOSE and CALLBACK rows, with what a record came to. */
+/** The times of CONNECT, CLOSE and CALLBACK events, with each record's outcome. */
 const did = (options: ProducerOptions, count = 12, kinds = ROUND): string[] =>
   rowTexts(idealProducerTrace(options), kinds, 2)
     .map((line) => line.replace(/ broker \d.*| caller/, '').replace(/-Infinity/g, ''))
@@ -31,10 +31,10 @@ describe('the draft of KIP-19', () => {
   const draft = { kafka: 'kip-19-draft', settings: second } as const
   const apart = { recordsPerBatch: 1, calls: [send(0), send(100), send(900)] }
   const kinds = [CLOSE, EXPIRED, COMPLETED, CALLBACK, RECEIVE]
-  /** It answers again before the last two requests are over. */
+  /** The broker resumes before the last 2 requests time out. */
   const paused = [fault(1, 'pause', 0, 1_050)]
 
-  /** What happened, with the fields that say to whom. */
+  /** The events of these kinds, with the fields that identify their subject. */
   const all = (options: Omit<ProducerOptions, 'kafka'>, what: readonly number[]): string[] =>
     rowTexts(idealProducerTrace({ ...draft, ...options }), what, 2).map((line) =>
       line.replace(/ (broker \d|caller|client)/, ''),

@@ -1,4 +1,4 @@
-// send() against buffer.memory: who waits, for how long, what comes of it, and when a batch gives its memory back.
+// send() and buffer.memory: which calls block, for how long, with what outcome, and when a batch releases its memory.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -21,7 +21,7 @@ import { clientScenario, fault, type VariantSpec } from '../../../support/client
 import { sentence } from '../../../support/results.ts'
 import { rowTexts, traceOf } from '../../../support/run.ts'
 
-/** Batches of 1000 bytes, records of 900: one goes into each. */
+/** Batches of 1000 bytes and records of 900 bytes, so a batch holds 1 record. */
 const SMALL = { 'batch.size': 1_000, 'buffer.memory': 2_000 }
 
 type Sent = { readonly faults?: readonly Fault[]; readonly calls: readonly ProduceCall[] } & Partial<ProduceWorkload>
@@ -42,18 +42,18 @@ function ran([kafka, config]: VariantSpec, until: number, { faults = [], calls, 
 
 const send = (at: number, count = 1): ProduceCall => ({ at, what: 'send', ...(count > 1 && { count }) })
 
-/** Instants, with the record and what it came to. */
+/** The time, record and outcome of each completion. */
 const came = (trace: Trace): string[] =>
   rowTexts(trace, [CALLBACK, THREW], 2).map((line) => line.replace(' CALLBACK caller', '').replace(' caller', ''))
 
-/** `5 record 2`: when each record came into a batch. */
+/** When each record was appended to a batch, such as `5 record 2`. */
 const appends = (trace: Trace): string[] =>
   rowTexts(trace, [APPEND], 1).map((line) => line.replace(/ APPEND .* (\d+)$/, ' record $1'))
 
 const mute = [fault(1, 'mute', 50)]
 
 describe('what a send() gets that finds no memory', () => {
-  // A record makes the connection; the next two hold all memory in front of a broker that is mute by then.
+  // The first record opens the connection. Then the broker stops responding, and the next 2 records fill the buffer.
   const calls = [send(0), send(100, 2), send(200)]
   const short = { 'max.block.ms': 400 }
 
@@ -234,7 +234,7 @@ test('the stretches tile each life, and no more than buffer.memory is ever taken
   )
 })
 
-/** What the batches that are not done take together, at most. */
+/** The peak memory used by incomplete batches. */
 function mostTaken(trace: Trace, recordSize: number): number {
   let open = 0
   let most = 0

@@ -30,19 +30,19 @@ const dead = [fault(1, 'black hole')]
 const second = { 'request.timeout.ms': 1_000 }
 const setup = { 'socket.connection.setup.timeout.max.ms': 10_000 }
 
-/** 4.x goes back to its bootstrap servers unless it is told not to. */
+/** Disables rebootstrapping, which is the default in 4.x. */
 const none = (kafka: string): NonNullable<ProducerOptions['settings']> => ({
   ...second,
   ...(kafka === '4.4' && { 'metadata.recovery.strategy': 'none' }),
 })
 
-/** The instants of CONNECT, CLOSE and CALLBACK rows, with what a record came to. */
+/** The times of CONNECT, CLOSE and CALLBACK events, with each record's outcome. */
 const did = (options: ProducerOptions, count = 12, kinds = ROUND): string[] =>
   rowTexts(idealProducerTrace(options), kinds, 2)
     .map((line) => line.replace(/ broker \d.*| caller/, '').replace(/-Infinity/g, ''))
     .slice(0, count)
 
-/** The instants at which a PRODUCE left, with its batch. */
+/** The send time and batch of each PRODUCE request. */
 function sends(options: ProducerOptions): string[] {
   const trace = idealProducerTrace(options)
   return rowTexts(trace, [SEND], 2).flatMap((line) => (line.includes('PRODUCE') ? [line.split(' ')[0] ?? ''] : []))

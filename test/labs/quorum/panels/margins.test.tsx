@@ -11,10 +11,10 @@ import { FETCH_TIMER, ROLE } from '../../../../src/labs/quorum/trace/events.ts'
 import { openLab, shown } from '../../../support/page.ts'
 import { presetScenario } from '../../../support/run.ts'
 
-// As on a page whose first picture stands.
+// Load what the page has loaded after its first render.
 await import('../../../support/results.ts')
 
-/** Four variants at 200 ms with F = 1000: 3.9.1 and 4.4, each with nothing and with one answer lost. */
+/** 4 variants with 200 ms latency and F = 1000: 3.9.1 and 4.4, each with no loss and with 1 lost response. */
 const enough = presetScenario('thousand-at-200')
 const [QUIET, LOST, , PRE_VOTE] = enough.variants.map(({ name }) => name) as [string, string, string, string]
 
@@ -33,7 +33,7 @@ const selectedRow = () => {
   }
 }
 
-/** With so many variants it is folded at first. */
+/** With this many variants, the section starts collapsed. */
 function open() {
   openLab(enough)
   render(<MarginsPanel />)
@@ -73,7 +73,8 @@ test('the rules stand with the run’s own numbers, and those of settings lead t
   expect(first?.textContent).toBe(
     '✓ n2, n3: a healthy follower never times out since F 1000 > W 500 + L↑ 200 + L↓ 200 = 900: holds, with 100 ms to spare; in this run at least 100',
   )
-  // 3.9.1 has no ticks for stale voters only; a lost answer is survived neither told nor silently.
+  // 3.9.1 does not limit its ticks to stale voters. A lost response is not tolerated, whether the loss is reported or
+  // silent.
   expect(others.map(({ textContent }) => textContent?.slice(0, 36))).toEqual([
     '✕ n2, n3: it survives one lost answe',
     '✕ n2, n3: it survives one silent los',

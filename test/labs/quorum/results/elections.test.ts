@@ -9,7 +9,7 @@ import { addStableLeader, QuorumTraceBuilder } from '../../../support/quorum/tra
 import { leadershipOf } from '../../../support/quorum/traceQueries.ts'
 import { cut, worldWithVoters } from '../../../support/quorum/worlds.ts'
 
-/** n2's fetch timer runs out at 2000 and n2 wins; what was done to n1 before, at 500. */
+/** n2's fetch timer expires at 2000 ms and n2 wins the election. `done` is a fault of n1 at 500 ms. */
 function deposed(voters: number, done?: Word, back?: { at: number; what: Word }) {
   const story = new QuorumTraceBuilder(voters)
   const timers = addStableLeader(story, voters)

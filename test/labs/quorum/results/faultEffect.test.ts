@@ -11,7 +11,7 @@ import { presetScenario, run } from '../../../support/run.ts'
 
 const quiet = presetScenario('thousand-at-200')
 
-/** Whether a fault of a quorum that is quiet without it was met by anything. */
+/** Whether a fault affects anything in an otherwise stable quorum. */
 const met = (fault: Omit<Fault, 'on'>) => {
   const scenario: Scenario = {
     ...quiet,

@@ -5,7 +5,7 @@ import { type Condition, conditionsOf } from '../../../../src/labs/quorum/result
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
 import { worldWithVoters } from '../../../support/quorum/worlds.ts'
 
-/** A world of three voters with this F and one-way latency, and the knobs that the rules read. */
+/** A world of 3 voters with this fetch timeout (F), this one-way latency, and the switches that the rules read. */
 const world = (
   fetchTimeout: number,
   latency: number,

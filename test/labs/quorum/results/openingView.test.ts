@@ -1,4 +1,4 @@
-// What a question about quorums opens on: the variant, the row in words, and the part of the run that shows it.
+// The initial view of a quorum scenario: the variant, the event and the time range.
 
 import { expect, test } from 'vitest'
 import type { Run } from '../../../../src/app/state/state.ts'
@@ -7,7 +7,7 @@ import { openingViewOf } from '../../../../src/labs/quorum/results/openingView.t
 import { runPreset, variantRun } from '../../../support/quorum/run.ts'
 import { sentence } from '../../../support/results.ts'
 
-/** `B 0-2000: n2's fetch timer runs out`; no part: all of the run. */
+/** The variant, range and event text, as `B 0-2000: ...`. No range means the whole run. */
 function opened(link: string): string {
   const question = runPreset(link)
   const { scenario, traces } = question

@@ -1,4 +1,4 @@
-// What each preset of the quorum lab says to its own question, in one sentence, of its runs as they are.
+// The one-sentence explanation of each quorum preset, computed from its runs.
 
 import { expect, it, test } from 'vitest'
 import { quorumPresets } from '../../../../src/labs/quorum/presets.ts'
@@ -94,7 +94,7 @@ test.each(told)('%s', (link, says) => {
   expect(ordinary(answersOf(runPreset(link))[0])).toBe(says)
 })
 
-/** The same question with none of its faults. */
+/** The same scenario without faults. */
 const quiet = (scenario: Scenario): Scenario => ({
   ...scenario,
   world: { ...scenario.world, faults: [] },

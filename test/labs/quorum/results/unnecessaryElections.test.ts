@@ -1,4 +1,4 @@
-// Which elections of the presets were needless, and which repaired what those had broken.
+// Which elections in the presets were unnecessary, and which recovered from an unnecessary one.
 
 import { expect, it } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
@@ -84,7 +84,7 @@ it('says what each election was, with the instant at which the leader had left',
   ])
 })
 
-/** A quorum of the preset `enough`, one variant of it with its own release, F, links and faults. */
+/** The preset `enough` with one variant and a custom release, fetch timeout, links and faults. */
 const own = (change: Partial<World>, kafka: string, controller: Readonly<Record<string, number>>) =>
   variantRun(
     runPreset('enough', (scenario) => ({

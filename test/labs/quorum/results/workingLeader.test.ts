@@ -9,7 +9,7 @@ import { cut, worldWithVoters } from '../../../support/quorum/worlds.ts'
 
 type Done = readonly [at: number, node: number, what: Word]
 
-/** n1 leads all along of so many voters until 4 s; what was done meanwhile. */
+/** A run of 4 s in which n1 is always the leader. `done` lists the faults. */
 function led(voters: number, ...done: readonly Done[]) {
   const story = new QuorumTraceBuilder(voters)
   addStableLeader(story, voters)

@@ -5,7 +5,7 @@ import { countWorkloadEvents, firstVoter, type Workload, worldOf } from '../../.
 import { simulateQuorum } from '../../../../src/labs/quorum/simulation/quorum.ts'
 import { MISSED, REQUEST_TIMEOUT, ROLE } from '../../../../src/labs/quorum/trace/events.ts'
 
-/** One in a hundred is lost; and Kafka's own timeouts, for a moment, without losses. */
+/** One workload with 1% message loss, and a short one with Kafka's default timeouts and no loss. */
 const lossy: Workload = {
   nodes: 5,
   F: 3000,

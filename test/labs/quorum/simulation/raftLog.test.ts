@@ -1,10 +1,10 @@
-// A replica's log, held against one that is looked through from end to end.
+// Compares a replica's log with a reference that uses a linear scan.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Epochs, RaftLog } from '../../../../src/labs/quorum/simulation/node/raftLog.ts'
 
-/** Epochs that take over after so many records each, and the log that they make. */
+/** A log with the given number of records in each epoch. */
 function logOf(lengths: readonly number[]): RaftLog {
   const log = new RaftLog()
   log.reset(0, 0)

@@ -1,4 +1,4 @@
-// What a quorum does, case by case; what the real classes do is held in golden/quorum.test.ts.
+// Quorum behavior, case by case. test/golden/quorum.test.ts compares it with the real classes.
 
 import { describe, expect, test } from 'vitest'
 import { instant, ms, NEVER } from '../../../../src/core/time.ts'
@@ -11,20 +11,20 @@ import { run } from '../../../support/run.ts'
 
 const traceOf = (world: QuorumWorld): Trace => run({ quorum: world, seed: 1 }).trace
 
-/** The rows of a kind about a node, from the first instant on after the start. */
+/** A node's events of one kind, excluding those that set up the initial state. */
 const rowsOf = (trace: Trace, what: number, node: number): number[] =>
   Array.from({ length: trace.rows }, (_, row) => row).filter(
     (row) =>
       kindOf(trace, row) === what && subjectOf(trace, row) === node && ruleOf(trace, row).id !== 'quorum-at-start',
   )
 
-/** The roles that a node took, each with when and the epoch. */
+/** The roles that a node entered, each with its time and epoch. */
 const rolesOf = (trace: Trace, node: number): string[] =>
   rowsOf(trace, kind.ROLE, node).map(
     (row) => `${timeOfRow(trace, row)} ${words[fieldOf(trace, row, 1)]} ${fieldOf(trace, row, 2)}`,
   )
 
-/** What was left of a node's fetch timer at each good fetch. */
+/** The time left on a node's fetch timer at each successful Fetch. */
 const marginsOf = (trace: Trace, node: number): number[] =>
   rowsOf(trace, kind.FETCH_TIMER, node)
     .filter((row) => ruleOf(trace, row).id === 'fetch-timer-reset')

@@ -1,4 +1,4 @@
-// What holds for every quorum and every seed.
+// Properties that hold for every quorum and seed.
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -26,7 +26,7 @@ const RUNS = { numRuns: 100 }
 
 const traceOf = (quorum: QuorumWorld, seed = 1): Trace => run({ quorum, seed }).trace
 
-/** Holds a law against every row of every run; a law gives what is wrong with a row, if anything is. */
+/** Checks a property on every event of every run. `law` returns the violation, or undefined if there is none. */
 const everyRow = (law: (trace: Trace, row: number) => string | undefined): void =>
   fc.assert(
     fc.property(anyQuorumWorld, fc.integer({ min: 1, max: 1_000 }), (world, seed) => {
@@ -132,7 +132,7 @@ test('a timer that fires was armed by a row whose deadline has come', () => {
   const timers = [kind.FETCH_TIMER, kind.ELECTION_TIMER, kind.BACKOFF, kind.QUORUM_TIMER, kind.TICK]
   everyRow((trace, row) => {
     const armedBy = armedByOf(trace, row)
-    // A wait names what it waits for.
+    // A WAIT event refers to a timer that has not fired yet.
     if (armedBy < 0 || !timers.includes(kindOf(trace, armedBy)) || kindOf(trace, row) === kind.WAIT) return undefined
     if (subjectOf(trace, armedBy) !== subjectOf(trace, row)) return 'was armed elsewhere'
     return fieldOf(trace, armedBy, 0) > timeOfRow(trace, row)

@@ -1,4 +1,4 @@
-// A quorum's run that a limit stopped says so first, and where; what it came to holds for what was seen until then.
+// If a limit stops a quorum run, the result first says so and when. It covers only the events until then.
 
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'

@@ -1,4 +1,5 @@
-// The picture of a partition: what is drawn is told as a table, what may happen next can be played, and broken promises open as stories.
+// The partition panel: the diagram has a table equivalent, possible next steps can be played, and broken promises open
+// as schedules.
 
 import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
@@ -18,7 +19,7 @@ import { stubWorker, waitForWorker } from '../../../support/replication/workerSt
 
 beforeEach(stubWorker)
 
-// jsdom lays nothing out, so that nothing is ever resized.
+// jsdom has no layout, so nothing is ever resized.
 beforeEach(() => {
   vi.stubGlobal(
     'ResizeObserver',
@@ -70,7 +71,7 @@ const rows = (table: HTMLElement) =>
     .slice(1)
     .map((row) => [...row.children].map(({ textContent }) => textContent))
 
-/** Two crashes cut the log of the last one that holds the record. */
+/** 2 crashes truncate the log of the last replica that has the record. */
 const twoCrashes = 'p; f B; f B; f C; f C; c A; c B; d A; d B'
 
 const knows = (name: string) =>

@@ -1,4 +1,4 @@
-// What was found of promises outlives the page, and never the engine that found it.
+// Cached promise results survive a reload, but not a change of the engine.
 
 import { beforeEach, expect, test, vi } from 'vitest'
 import { loadCachedResults, saveCachedResults } from '../../../../src/labs/replication/panels/promises/cache.ts'

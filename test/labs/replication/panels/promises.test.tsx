@@ -1,4 +1,4 @@
-// The table of promises: it is searched through here, stops and goes on, and what is broken opens as a story that breaks it.
+// The promise table: running, stopping and resuming the search, and opening the counterexample of a broken promise.
 
 import { act, cleanup, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
@@ -24,7 +24,7 @@ beforeEach(() => {
   usePromises.setState({ known: new Map() })
 })
 
-/** By its name, without working out those of all the others. */
+/** Finds a cell by its name, without computing the accessible names of all other cells. */
 function chip(row: string, release: string, history: string): HTMLElement {
   const of = history.startsWith('H1') ? 'R1' : 'R2'
   const found = document.querySelector<HTMLElement>(
@@ -39,7 +39,7 @@ async function open() {
   show()
 }
 
-/** jsdom opens no dialog by itself. */
+/** jsdom cannot open dialogs. */
 function show() {
   render(<Promises onClose={() => undefined} />)
   document.querySelector('dialog')?.setAttribute('open', '')
@@ -75,7 +75,7 @@ test('the search stops where it stands, says so, and goes on from there', async 
   await userEvent.click(screen.getByText('Stop'))
   const known = usePromises.getState().known.size
   await new Promise((resolve) => setTimeout(resolve, 60))
-  // What was on its way as it stopped may still arrive, one a search; nothing else is begun.
+  // Each search that was running may still deliver 1 result. No new search starts.
   expect(usePromises.getState().known.size).toBeLessThanOrEqual(known + memoryEstimate(stateLimits[0]).searches)
   await userEvent.click(screen.getByText('Go on'))
   await waitForWorker(() => expect(usePromises.getState().known.size).toBeGreaterThan(known + 4))
@@ -151,7 +151,7 @@ test('a finger that points at a broken cell opens nothing: its story has a butto
 type Known =
   ReturnType<typeof usePromises.getState>['known'] extends ReadonlyMap<string, infer Verdict> ? Verdict : never
 
-/** What is found of a cell, without a search. */
+/** Sets the result of a cell without running a search. */
 function found(row: string, variant: string, history: string, story: NonNullable<Known['story']>): void {
   const cell = promiseQueries.find(
     (each) => each.cell.row.name === row && each.cell.column.variant === variant && each.history.name === history,

@@ -103,7 +103,7 @@ test('the list of a partition has topics of its own, and each has its rows', () 
   const count = (topic: string) => listEvents(run, { ...noFilter, topic }).length
   const topics = topicsOf('replication').filter((topic) => topic !== 'events')
   for (const topic of topics) expect([topic, count(topic) > 0]).toEqual([topic, true])
-  // The first row of each run is of no topic.
+  // The first event of each run has no category.
   expect(topics.reduce((sum, topic) => sum + count(topic), 0)).toBe(count('events') - run.answers.length)
   expect(topicsOf('client')).not.toContain('ISR')
   expect(topicsOf('quorum')).not.toContain('crashes')
@@ -129,7 +129,7 @@ test('what its schedule could not do is told below it, with the variants where i
     'Step 9, p, is impossible here and is skipped. All 6 records of this question are sent.',
   )
   expect(notes).not.toHaveTextContent('more')
-  // That the lab follows no more records is nobody's refusal.
+  // Reaching the lab's record limit does not count as a rejected write.
   for (const { trace } of shown().answers) expect(partitionOutcomes(trace).refused).toEqual([])
 })
 

@@ -1,4 +1,4 @@
-// What holds for every partition and every history.
+// Properties that hold for every partition and history.
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'

@@ -1,4 +1,4 @@
-// By which rules a step goes; what the states are is held by recordings.
+// The rules that each step applies. Recordings cover the resulting states.
 
 import { expect, test } from 'vitest'
 import type { PartitionSpec } from '../../../../src/labs/replication/scenario/world.ts'

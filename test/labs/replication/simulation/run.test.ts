@@ -1,4 +1,4 @@
-// The run of a schedule as rows, against the states of the same steps.
+// Compares the events of a schedule's run with the states after the same steps.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -105,7 +105,7 @@ describe('for any schedule', () => {
       steps.forEach((taken, i) => {
         const refusal = impossibleReason(partition, s, taken)
         const row = rows[i] as number
-        // That Kafka refuses a record is no step that cannot be.
+        // A step in which Kafka rejects a record is still a valid step.
         const isRefused = refusal?.startsWith('NOT_ENOUGH_REPLICAS') ?? false
         expect(kindOf(trace, row)).toBe(refusal === undefined || isRefused ? kind.STEP : kind.SKIPPED)
         if (refusal === undefined) partition.apply(s, taken)

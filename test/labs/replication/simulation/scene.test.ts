@@ -1,4 +1,4 @@
-// A schedule as a picture shows it: with the steps that could not be, and what could come next.
+// A schedule as the diagram shows it, with skipped steps and possible next steps.
 
 import { expect, test } from 'vitest'
 import type { ReplicationBehaviorId } from '../../../../src/labs/replication/behavior/behavior.ts'

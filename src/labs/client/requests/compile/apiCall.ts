@@ -1,4 +1,5 @@
-// One call of a consumer or an admin client, as a run takes it: what bounds it and its attempts in a release.
+// Compiles a consumer or admin client call into run input: the timeouts of the call and of its attempts in a given
+// release.
 
 import { FOREVER, ms } from '../../../../core/time.ts'
 import { effectiveSettings, settingDuration } from '../../../../kafka/settings/effective.ts'
@@ -8,14 +9,17 @@ import { behaviorIdOf } from '../../behavior/releases.ts'
 import type { ApiCall, ClientWorld } from '../../compile/world.ts'
 import type { ApiWorkload } from '../../scenario/types.ts'
 
-/** The knobs of the two clients above the network layer. */
+/** The behavior switches of the consumer and the admin client above the network layer. */
 type CallBehavior = {
   /**
-   * consumer: a poll lasts as long as it is asked to, and what it could not send fails at its end (0.9); or at most 5 s, or the heartbeat
-   * if that is less (2.0, when it also waits for the delay of a node that is not ready).
+   * Consumer: the maximum duration of a poll. In 0.9, it is as requested, and unsent requests fail when the poll ends.
+   * Later it is at most 5 s. Since 2.0, it is also limited by the heartbeat interval and by the poll delay of a node
+   * that is not ready.
    */
   readonly poll: 'as asked' | 'at most 5 s' | 'at most a heartbeat'
-  /** admin: a node that does not become ready within request.timeout.ms loses its calls (KAFKA-12432). */
+  /**
+   * Admin client: calls are unassigned from a node that does not become ready within request.timeout.ms (KAFKA-12432).
+   */
   readonly readyTimeout: boolean
 }
 
@@ -24,7 +28,7 @@ const call111: CallBehavior = { poll: 'at most 5 s', readyTimeout: false }
 const call201: CallBehavior = { poll: 'at most a heartbeat', readyTimeout: false }
 const call312: CallBehavior = { ...call201, readyTimeout: true }
 
-/** The row beside each row of the network layer. */
+/** The call behavior for each network behavior. */
 const callBehaviors: { readonly [id in BehaviorId]: CallBehavior } = {
   'no-request-timeout': legacyCall,
   'kip-19-draft': legacyCall,
@@ -45,17 +49,17 @@ const callBehaviors: { readonly [id in BehaviorId]: CallBehavior } = {
   'current-4': call312,
 }
 
-/** A consumer's poll is never longer, in ms. */
+/** The maximum duration of a consumer's poll, in ms. */
 const MAX_POLL_MS = 5_000
 
-/** The call of a question in one of its variants. */
+/** Compiles the scenario's API call for one variant. */
 export function compileApiCall({ kind, timeout }: ApiWorkload, variant: Variant, { behaviour }: ClientWorld): ApiCall {
   const value = effectiveSettings(variant, kind)
   const row = behaviorIdOf(variant.kafka)
   const { poll, readyTimeout } = callBehaviors[row]
   const requestTimeout = settingDuration(value('request.timeout.ms'))
   const setting = value('default.api.timeout.ms')
-  // Before a call could bring its own (KIP-266) a consumer takes none.
+  // A consumer call has no timeout parameter before KIP-266.
   const own = kind === 'admin' || setting !== undefined ? timeout : undefined
   const heartbeat = poll === 'at most a heartbeat' ? Number(value('heartbeat.interval.ms') ?? MAX_POLL_MS) : MAX_POLL_MS
   return {

@@ -1,4 +1,4 @@
-// A variant of a scenario as what the run of its client takes.
+// Compiles a variant of a scenario into the input of a client run.
 
 import { effectiveSettings } from '../../../../kafka/settings/effective.ts'
 import { limits, type Scenario } from '../../../../scenario/scenario.ts'
@@ -11,11 +11,11 @@ import type { ClientInput, ClientWorld } from '../../compile/world.ts'
 import { compileApiCall } from './apiCall.ts'
 import { compileProducer } from './producer.ts'
 
-/** What a run of a variant takes. */
+/** The run input of a variant. */
 export const clientInputOf = (scenario: Scenario, variant: number, rowLimit?: number): ClientInput =>
   withRandomness(compile(scenario, variant, rowLimit), scenario, variant)
 
-/** A variant's world that has a client. The scenario has passed `parse`. */
+/** Compiles a variant's world. The scenario must have passed `parse`. */
 export function compile(scenario: Scenario, variant: number, rowLimit: number = limits.rows): ClientWorld {
   const asked = variantOf(scenario, variant)
   const world = worldOf(scenario, variant)

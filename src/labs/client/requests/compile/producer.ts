@@ -1,4 +1,4 @@
-// The application of a producer and the topic that it sends to, as a run takes them: calls one by one, leaders from instant to instant.
+// Compiles a producer's workload and topic into run input: individual calls, and partition leaders over time.
 
 import { FOREVER, type Instant, instant, ms, NEVER } from '../../../../core/time.ts'
 import { type EffectiveSettings, settingDuration } from '../../../../kafka/settings/effective.ts'
@@ -17,7 +17,7 @@ import type {
 } from '../../compile/world.ts'
 import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 
-/** The part of a world that a producer of records adds to a client's. `behaviour`: its rules; `value`: its settings in force. */
+/** Compiles the producer's part of a client world. `value` looks up the effective settings. */
 export function compileProducer(
   world: World,
   produce: ProduceWorkload,
@@ -52,7 +52,7 @@ const producerConfig = (value: EffectiveSettings): ProducerConfig => ({
 
 // Memory.
 
-/** Where records have a size, memory has an end. */
+/** Memory is limited only if records have a size. */
 const memoryOf = (
   { recordSize }: ProduceWorkload,
   { batchHeader }: ProducerBehavior,
@@ -70,7 +70,7 @@ const memoryOf = (
 
 const isTrue = (value: Value): boolean => String(value).trim().toLowerCase() === 'true'
 
-/** How many records go into a batch: the number that is asked for, or as many as its bytes hold, and always one. */
+/** The number of records per batch: the configured number or as many as fit, whichever is less. It is at least 1. */
 function batchCapacity(
   { recordsPerBatch = Number.POSITIVE_INFINITY }: ProduceWorkload,
   memory: MemoryConfig | undefined,
@@ -88,13 +88,16 @@ function batchCapacity(
 const endOf = ({ until }: Fault): Instant => (until === undefined ? NEVER : instant(until))
 const isActiveAt = (fault: Fault, at: number): boolean => fault.at <= at && at < endOf(fault)
 
-/** The faults of a kind that are on, of brokers that are there, by their start; of two at once the later in the list comes later. */
+/** The enabled faults of the given kinds on existing brokers, sorted by start time. Ties keep their list order. */
 const faultsOf = ({ faults, nodes }: World, ...kinds: Fault['kind'][]): readonly Fault[] =>
   faults
     .filter(({ on, node, kind }) => on && node < nodes.length && kinds.includes(kind))
     .toSorted((a, b) => a.at - b.at)
 
-/** Who leads each partition by node id, from each instant at which that changes; each change is another epoch, also that to nobody. */
+/**
+ * The partition leaders by node id, with one entry per change. Each change increments the epoch, including a change to
+ * no leader.
+ */
 function leadersOf(world: World, partitions: number, until: number): Leaders[] {
   const faults = faultsOf(world, 'take over', 'no leader')
   const turns = [0, ...faults.flatMap((fault) => [fault.at, endOf(fault)])].filter((at) => at <= until)
@@ -112,7 +115,10 @@ function leadersOf(world: World, partitions: number, until: number): Leaders[] {
   return entries
 }
 
-/** The broker that took over last leads, or the one whose turn it is; nobody, where that one's partitions have no leader. */
+/**
+ * The broker that took over last, or else the round-robin leader. Undefined if that broker has an active `no leader`
+ * fault.
+ */
 function leaderAt(at: number, partition: number, faults: readonly Fault[], { nodes }: World): number | undefined {
   const now = faults.filter((fault) => isActiveAt(fault, at))
   const taken = now.findLast(({ kind, partition: of = partition }) => kind === 'take over' && of === partition)
@@ -130,7 +136,7 @@ const errorCodes: { readonly [error in (typeof produceErrors)[number]]: number }
   NOT_ENOUGH_REPLICAS: 19,
 }
 
-/** Of errors that overlap the one that began earlier is answered. */
+/** If error faults overlap, the one that started earlier applies. */
 const errorsOf = (world: World): ProduceError[] =>
   faultsOf(world, 'answer error').map((fault) => ({
     from: instant(fault.at),
@@ -141,7 +147,7 @@ const errorsOf = (world: World): ProduceError[] =>
 
 // Calls.
 
-/** A call of the question while it is spread out: how many of its records have come. */
+/** A scenario call being expanded. `come` counts the individual calls emitted so far. */
 type CallCursor = { readonly call: ProduceCall; come: number }
 
 const repeatCount = (call: ProduceCall): number => (call.what === 'send' ? (call.count ?? 1) : 1)
@@ -149,8 +155,9 @@ const nextAt = ({ call, come }: CallCursor): number =>
   call.at + (call.what === 'send' ? come * Math.max(call.every ?? 0, 0) : 0)
 
 /**
- * The calls one by one, by instant; at one instant in the order of the list. Records for no partition in particular go to each in turn.
- * What comes after the run, beyond the limit of records, or goes to a partition that is not there, is left out.
+ * Expands the scenario's calls into individual calls, sorted by time and then by list order. Records without a
+ * partition are assigned round-robin. Calls after the end of the run, over the record limit or to a nonexistent
+ * partition are omitted.
  */
 function expandCalls({ calls, partitions }: ProduceWorkload, until: number): ProducerCall[] {
   const spread: CallCursor[] = calls.map((call) => ({ call, come: 0 }))
@@ -173,7 +180,7 @@ function expandCalls({ calls, partitions }: ProduceWorkload, until: number): Pro
   return expanded
 }
 
-/** The call that comes next, undefined: none within the run. */
+/** The next call, or undefined if none is left within the run. */
 function earliest(spread: readonly CallCursor[], until: number): CallCursor | undefined {
   let first: CallCursor | undefined
   for (const each of spread) {
@@ -183,7 +190,7 @@ function earliest(spread: readonly CallCursor[], until: number): CallCursor | un
   return first
 }
 
-/** flush() came with 0.9 (KIP-8). */
+/** flush() was added in 0.9 (KIP-8). */
 const isSupportedBy =
   ({ boundedClose }: ProducerBehavior) =>
   ({ what }: ProducerCall): boolean =>

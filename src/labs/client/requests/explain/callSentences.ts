@@ -1,4 +1,4 @@
-// The sentences of a call of a consumer or an admin client: what bounds it, its attempts, and how it ends.
+// Describes the events of a consumer or admin client call: its timeout, its attempts, and how it ends.
 
 import { formatMillis, formatSecondsOrMillis } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
@@ -12,10 +12,9 @@ import { clientRuleText } from '../../trace/ruleTexts.ts'
 
 type RowDescriber = (trace: Trace, row: number) => string
 
-/** True for the rows of such a call among those of callers that wait. */
+/** Whether a BLOCKED or UNBLOCKED row belongs to a consumer or admin client call rather than to send(). */
 export const isApiCallRow = (trace: Trace, row: number): boolean => wordAt(trace, row, 0) !== 'send()'
 
-/** The call begins to block. */
 export function describeCallStart(trace: Trace, row: number): string {
   const most = formatMillis(fieldOf(trace, row, 1) - timeOfRow(trace, row))
   const { setting } = ruleOf(trace, row)
@@ -23,7 +22,7 @@ export function describeCallStart(trace: Trace, row: number): string {
   return `The application calls ${wordAt(trace, row, 0)}, which blocks until it is answered, at most for ${bound}.`
 }
 
-/** The call returns, or throws. */
+/** Describes how the call returns or throws. */
 export function describeCallEnd(trace: Trace, row: number): string {
   const what = `${wordAt(trace, row, 0)}`
   const waited = formatSecondsOrMillis(fieldOf(trace, row, 2))
@@ -61,14 +60,14 @@ export const callDescribers: readonly (readonly [kind: number, teller: RowDescri
   [callKind.ATTEMPTED, describeAttemptEnd],
 ]
 
-/** What a select waits for, after `at most ... ms`. */
+/** The reason for a select's timeout, by rule. The text follows `at most ... ms`. */
 export const callWaitTexts: readonly (readonly [rule: number, says: string])[] = [
   [callRule.WAIT_API, 'then the time of a call is over'],
   [callRule.WAIT_HEARTBEAT, 'no poll of a consumer is longer than heartbeat.interval.ms'],
   [callRule.WAIT_ATTEMPT, 'a call is not sent yet, so it looks again after retry.backoff.ms'],
 ]
 
-/** How many attempts at the call itself were made up to a row. */
+/** The number of attempts of the call before row `end`. Metadata attempts do not count. */
 export function attemptsBefore(trace: Trace, end: number): number {
   let attempts = 0
   for (let row = 0; row < end; row++)

@@ -15,7 +15,10 @@ export const decidedForRecords: LabEvents['decided'] = (trace, row, scenario, va
     says: describeRecordLifetime(trace, row, scenario, variant),
   })
 
-/** Who owned the wait of a batch that goes out, or comes back; undefined: it had not waited, or the row tells of no such thing. */
+/**
+ * The rule that decided the wait of a batch that is sent or re-enqueued. Undefined if the batch did not wait, or for
+ * any other event.
+ */
 function batchWaitRule(trace: Trace, row: number): Rule | undefined {
   if (kindOf(trace, row) !== producerKind.BATCH) return undefined
   const to = wordAt(trace, row, 2)

@@ -1,4 +1,5 @@
-// What stood in the way of a record: the cause of a row where the row that it names only tells who looked, or who had asked.
+// Finds what delayed a record, for events whose recorded cause is only the poll that detected them or the original
+// call.
 
 import { rules } from '../../../../core/trace/rules.ts'
 import { armedByOf, causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace } from '../../../../core/trace/trace.ts'
@@ -12,7 +13,7 @@ import { isErrorResponse } from './recordSentences.ts'
 
 const hasRule = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]
 
-/** The cause of a row on the way down from `top`, undefined: the one that it names. */
+/** The cause of `row` in the chain that starts at `top`. Undefined means that the recorded cause applies. */
 export function recordCause(trace: Trace, row: number, top: number): number | undefined {
   switch (kindOf(trace, row)) {
     case producerKind.BATCH:
@@ -34,18 +35,18 @@ export function recordCause(trace: Trace, row: number, top: number): number | un
   }
 }
 
-/** A look found a batch too old. */
+/** Whether a poll found that the batch had expired. */
 const isExpired = (trace: Trace, row: number): boolean =>
   wordAt(trace, row, 2) === 'FAILED' && armedByOf(trace, row) >= 0
 
-/** What kept a batch that grew too old: what became of its request, or what held the front of its partition. */
+/** What delayed an expired batch: the outcome of its request, or what blocked the first batch of its partition. */
 function expiryCause(trace: Trace, row: number): number | undefined {
   const batch = fieldOf(trace, row, 0)
   if (wordAt(trace, row, 1) === 'IN_FLIGHT') return requestOutcomeRow(trace, lastSendRow(trace, batch, row), row)
   return heldBefore(trace, subjectOf(trace, row), row)
 }
 
-/** What held the front of a partition before a row. */
+/** The HELD row that blocked the first batch of a partition just before `row`. */
 function heldBefore(trace: Trace, partition: number, row: number): number | undefined {
   const front = recordIndexOf(trace).fronts.get(partition)
   const before = front?.rows.findLastIndex((each) => each < row) ?? -1
@@ -53,11 +54,14 @@ function heldBefore(trace: Trace, partition: number, row: number): number | unde
   return why >= 0 && kindOf(trace, why) === producerKind.HELD ? why : undefined
 }
 
-/** A send() waited for memory in vain. */
+/** Whether a send() failed while waiting for memory. */
 const lackedMemory = (trace: Trace, row: number): boolean =>
   hasRule(trace, row, producerRule.MEMORY_TIMED_OUT) || hasRule(trace, row, producerRule.MEMORY_CLOSED)
 
-/** What kept the oldest batch that held memory when a send() began to wait: its request, or what held its partition. */
+/**
+ * What delayed the oldest batch that held memory when a send() began to wait: its request, or what blocked its
+ * partition.
+ */
 function memoryShortageCause(trace: Trace, row: number): number | undefined {
   const awaits = recordIndexOf(trace).memory[fieldOf(trace, row, 0)] ?? -1
   const batch = awaits < 0 ? -1 : fieldOf(trace, awaits, 4)
@@ -70,7 +74,7 @@ function memoryShortageCause(trace: Trace, row: number): number | undefined {
   return heldBefore(trace, subjectOf(trace, last), row)
 }
 
-/** What became of a request until some row: it was lost, or reached a broker; else that it was sent. */
+/** The row before `until` at which a request was lost or reached the broker. Defaults to its SEND row. */
 function requestOutcomeRow(trace: Trace, sent: number, until: number): number | undefined {
   if (sent < 0) return undefined
   for (let row = sent + 1; row < until; row++) {
@@ -96,7 +100,7 @@ function holdCause(trace: Trace, row: number, top: number): number | undefined {
   return undefined
 }
 
-/** What last went wrong on a connection: a SYN or a request that came to nothing, or its end. */
+/** The last failure on a connection: a lost SYN, a lost, stalled or timed-out request, or the end of the connection. */
 function lastConnectionFailure(trace: Trace, subject: number, before: number): number | undefined {
   for (let row = before - 1; row >= 0; row--)
     if (subjectOf(trace, row) === subject && isConnectionFailure(trace, row)) return row
@@ -122,14 +126,17 @@ function isConnectionFailure(trace: Trace, row: number): boolean {
 
 const errorResponseFaults: readonly Word[] = ['answer error', 'take over', 'no leader']
 
-/** The last fault of some kinds that began before a row. */
+/** The last fault of the given kinds that began before a row. */
 function faultBefore(trace: Trace, before: number, what: readonly Word[]): number | undefined {
   for (let row = before - 1; row >= 0; row--)
     if (kindOf(trace, row) === kind.FAULT && what.includes(wordAt(trace, row, 1))) return row
   return undefined
 }
 
-/** What flush() or close() had waited for last: a batch that was done; close() waits for every request in flight, too. */
+/**
+ * The last event that flush() or close() waited for: a batch that completed. close() also waits for all in-flight
+ * requests.
+ */
 function lastCompletionBefore(trace: Trace, row: number): number | undefined {
   const isClose = kindOf(trace, row) === producerKind.CLOSED
   for (let r = row - 1; r > causeOf(trace, row); r--) {

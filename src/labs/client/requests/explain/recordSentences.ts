@@ -1,4 +1,4 @@
-// The sentences of a producer's rows: its application, its batches, and what its brokers write.
+// Describes producer events: application calls, batches, and log appends on the brokers.
 
 import { formatMillis, formatSecondsOrMillis } from '../../../../core/text/duration.ts'
 import { formatCount, formatList, withArticle } from '../../../../core/text/grammar.ts'
@@ -90,7 +90,7 @@ function describeThrow(trace: Trace, row: number): string {
   return `${what}${timeSinceSendText(trace, row, record)}. ${clientRuleText(ruleOf(trace, row)).says}`
 }
 
-/** ` after 14 ms`; nothing where it came at once. */
+/** The time since send() was called: ` after 14 ms` or ` at once`. */
 function timeSinceSendText(trace: Trace, row: number, record: number): string {
   const begun = recordIndexOf(trace).asked[record] ?? row
   const age = timeOfRow(trace, row) - timeOfRow(trace, begun)
@@ -163,7 +163,7 @@ function batchRecordsText(trace: Trace, row: number, one: string, many: string):
   return size === 1 ? `its record ${one}` : `its ${formatCount(size, 'record')} ${many}`
 }
 
-/** With acks = 0 nothing is answered, and to be written is all. */
+/** With acks=0 there is no response. A batch succeeds once it is written to the socket. */
 function successText(trace: Trace, row: number): string {
   const told = causeOf(trace, causeOf(trace, row))
   const isAnswered = told >= 0 && kindOf(trace, told) === kind.RECEIVE
@@ -188,7 +188,7 @@ function expiredStateText(trace: Trace, row: number): string {
   return from === 'RETRYING' ? 'still waits to be sent again' : 'was never sent'
 }
 
-/** What a batch waits for, by the row that says so. */
+/** Describes what a batch is waiting for, given its HELD row. */
 function describeBatchWait(trace: Trace, row: number): string {
   const what = `Batch ${fieldOf(trace, row, 0)} waits`
   const cause = causeOf(trace, row)
@@ -219,7 +219,7 @@ function describeLogAppend(trace: Trace, row: number): string {
 const describeDeduplication: RowDescriber = (trace, row) =>
   `${peerOf(trace, row)} knows batch ${fieldOf(trace, row, 0)} again by its sequence number (partition ${fieldOf(trace, row, 1)}, offset ${fieldOf(trace, row, 2)}): it answers that all is well, and writes nothing.`
 
-/** A batch had failed before a row. */
+/** Whether a batch had failed before `row`. */
 function hasFailed(trace: Trace, number: number, row: number): boolean {
   const changes = recordIndexOf(trace).rowsOf(number)
   return changes.some(
@@ -229,7 +229,6 @@ function hasFailed(trace: Trace, number: number, row: number): boolean {
 
 const isFailure = (state: Word): boolean => state === 'FAILED' || state === 'ABORTED'
 
-/** How a PRODUCE ended. */
 function describeProduceOutcome(trace: Trace, row: number): string {
   const what = `PRODUCE request ${fieldOf(trace, row, 0)} to ${peerOf(trace, row)}`
   if (wordAt(trace, row, 1) === 'response') return `${what} is answered${errorsText(trace, row)}.`
@@ -244,11 +243,14 @@ function describeProduceOutcome(trace: Trace, row: number): string {
   return `${what}, ${formatMillis(timeOfRow(trace, row) - timeOfRow(trace, sent))} old, goes down with its connection: ${other} on it has timed out.`
 }
 
-/** An answer was an error, for one batch of its request at least. */
+/** Whether a response has an error for at least one batch. */
 export const isErrorResponse = (trace: Trace, completed: number): boolean =>
   restFieldsOf(trace, completed).some((error) => words[error] !== 'NONE')
 
-/** ` with NOT_ENOUGH_REPLICAS`, and for which batches where others were written; nothing where all were. */
+/**
+ * The errors in a response: ` with NOT_ENOUGH_REPLICAS`. Names the batches if their results differ. Empty if all
+ * succeeded.
+ */
 function errorsText(trace: Trace, completed: number): string {
   const errors = restFieldsOf(trace, completed).map((error) => words[error])
   const [first] = errors
@@ -258,7 +260,7 @@ function errorsText(trace: Trace, completed: number): string {
   return ` with ${formatList(errors.flatMap((error, i) => (error === 'NONE' ? [] : [`${error} for batch ${batches[i]}`])))}`
 }
 
-/** The error that a broker answered to a batch's attempt, by a row of the batch; undefined: it answered none. */
+/** The error that the broker returned for a batch's attempt, given a BATCH row. Undefined if it returned none. */
 function errorOf(trace: Trace, row: number): string | undefined {
   const completed = causeOf(trace, row)
   if (completed < 0 || kindOf(trace, completed) !== kind.COMPLETED) return undefined
@@ -267,7 +269,7 @@ function errorOf(trace: Trace, row: number): string | undefined {
   return words[errors[restFieldsOf(trace, sendRowOf(trace, completed)).indexOf(fieldOf(trace, row, 0))] ?? -1]
 }
 
-/** The PRODUCE that a row says is over, -1: not found. */
+/** The SEND row of the PRODUCE request that a COMPLETED row ends, or -1. */
 function sendRowOf(trace: Trace, completed: number): number {
   const correlation = fieldOf(trace, completed, 0)
   for (let row = completed - 1; row >= 0; row--)
@@ -275,11 +277,11 @@ function sendRowOf(trace: Trace, completed: number): number {
   return -1
 }
 
-/** What a caller is told of its request, where it is a producer. */
+/** Describes a COMPLETED row of a producer. Undefined for other callers. */
 export const describeProducerCompletion = (trace: Trace, row: number): string | undefined =>
   isProducerTrace(trace) ? describeProduceOutcome(trace, row) : undefined
 
-/** By the kind of the row. */
+/** Keyed by row kind. */
 export const recordDescribers: readonly (readonly [kind: number, teller: RowDescriber])[] = [
   [producerKind.ASKED, describeCall],
   [producerKind.AWAITS, describeMetadataWait],
@@ -298,14 +300,14 @@ export const recordDescribers: readonly (readonly [kind: number, teller: RowDesc
   [producerKind.KNOWN_AGAIN, describeDeduplication],
 ]
 
-/** What the Sender waits for, after `at most ... ms`. */
+/** The reason for the Sender's poll timeout, by rule. The text follows `at most ... ms`. */
 export const senderWaitTexts: readonly (readonly [rule: number, says: string])[] = [
   [producerRule.WAIT_LINGER, 'a batch lingers for linger.ms'],
   [producerRule.WAIT_BATCH_BACKOFF, 'a batch waits for its retry backoff, retry.backoff.ms'],
   [producerRule.WAIT_DELIVERY, 'the oldest batch has so much left of delivery.timeout.ms'],
 ]
 
-/** Why a producer wants new metadata. */
+/** The reasons why a producer requests a metadata update, by rule. */
 export const producerUpdateTexts: readonly (readonly [rule: number, says: string])[] = [
   [producerRule.LEADER_UNKNOWN, 'A batch has no known leader: new metadata is wanted.'],
   [

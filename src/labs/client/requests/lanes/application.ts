@@ -1,5 +1,5 @@
-// The application of a producer: each send(), partitionsFor(), flush() and close(), from the call to what it got. Sends that share a batch are one
-// mark; where too many would lie beside one another they are stacked.
+// The lane of a producer's application: each send(), partitionsFor(), flush() and close(), from the call to its
+// outcome. Sends that share a batch are one mark. If too many calls overlap, they are stacked.
 
 import { finishTracks, Labels, TrackColumns } from '../../../../core/lanes/columns.ts'
 import type { Lane, Tone, Track } from '../../../../core/lanes/lane.ts'
@@ -7,7 +7,7 @@ import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import type { Word } from '../../../../core/trace/words.ts'
 
-/** So many calls are drawn beside one another. */
+/** The maximum number of overlapping calls drawn on separate tracks. */
 const MAX_CALL_TRACKS = 4
 
 const toneLabels = {
@@ -17,7 +17,10 @@ const toneLabels = {
   plain: 'unanswered to the end',
 } as const
 
-/** Calls that share what becomes of them. `appendedAt`: since when the first of them has a batch; Infinity: it has none. */
+/**
+ * Calls with a shared outcome. `appendedAt` is when the first record was appended to a batch, or Infinity if it never
+ * was.
+ */
 export type CallGroup = {
   readonly what: 'send' | 'partitionsFor' | 'flush' | 'close'
   readonly from: number
@@ -31,7 +34,7 @@ export type CallGroup = {
 
 export class ApplicationLane {
   private readonly calls: CallGroup[] = []
-  /** By what they share. */
+  /** Keyed by the `shared` argument of `addSend`. */
   private readonly sends = new Map<string | number, CallGroup>()
   private readonly labels = new Labels()
   private readonly dots = new TrackColumns('dot', this.labels)
@@ -39,7 +42,10 @@ export class ApplicationLane {
   private failed = 0
   private unanswered = 0
 
-  /** A record with all that became of it; `shared`: what it shares with others. `to` Infinity: nothing yet. */
+  /**
+   * Adds a record and its outcome. Records with the same `shared` key are drawn as one mark. `to` is Infinity if there
+   * is no outcome yet.
+   */
   addSend(
     shared: string | number,
     from: number,
@@ -62,7 +68,7 @@ export class ApplicationLane {
     this.calls.push(calls)
   }
 
-  /** Another call than send(); `to` Infinity, without an outcome: it has not returned. */
+  /** Adds a call other than send(). If it has not returned, `to` is Infinity and `outcome` is undefined. */
   addCall(
     what: CallGroup['what'],
     from: number,
@@ -74,7 +80,7 @@ export class ApplicationLane {
     this.calls.push({ what, from, row, count: 1, appendedAt: from, to, outcome, endRow })
   }
 
-  /** The time of a close() is up. */
+  /** Marks the instant at which the timeout of close() expires. */
   addForcedClose(at: number, row: number): void {
     this.dots.push(at, at, 'failed', `timeout of close() over at ${formatDuration(at)}`, row)
   }
@@ -96,7 +102,7 @@ export class ApplicationLane {
     }
   }
 
-  /** Sends in a stack; what else was called lies beneath, as far as there is room. */
+  /** Stacks the sends. Other calls get their own tracks below, as long as there is room. */
   private stackedTracks(): TrackColumns[] {
     const sends = this.calls.filter(({ what }) => what === 'send')
     const others = assignToTracks(this.calls.filter(({ what }) => what !== 'send'))
@@ -120,7 +126,10 @@ export class ApplicationLane {
   }
 }
 
-/** A blocked call first, then what is to come of it; a call that is over at once is a moment of its own. */
+/**
+ * Draws the time a call was blocked, then the wait for its outcome. A call that ends immediately gets a mark of zero
+ * length.
+ */
 function pushCalls(track: TrackColumns, calls: CallGroup): void {
   const { what, from, count, appendedAt, to, outcome, row, endRow } = calls
   const name = `${what}()${count > 1 ? ` ×${formatNumber(count)}` : ''}`
@@ -136,7 +145,7 @@ function pushCalls(track: TrackColumns, calls: CallGroup): void {
   track.push(begun, to, tone, `${name} · ${got}`, outcome === undefined ? row : endRow)
 }
 
-/** Calls side by side: each goes to the first row that is free again, and to the last where there are more than can be drawn. */
+/** Assigns each call to the first free track. Calls that do not fit share one extra track at the end. */
 function assignToTracks(calls: readonly CallGroup[]): CallGroup[][] {
   const rows: CallGroup[][] = []
   const freeAt: number[] = []

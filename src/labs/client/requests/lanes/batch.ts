@@ -1,5 +1,5 @@
-// The life of one batch, or of records that never came into one: what it waited for, its attempts, the fuses that burned, its end.
-// A phase gets its name when it is over, as what it is called depends on how it ended.
+// The timeline of one batch, or of records that never got into a batch: its waits, attempts, timer wedges and outcome.
+// A phase is labeled when it ends, because the label depends on how it ended.
 
 import { MemoizedLabel } from '../../../../core/lanes/columns.ts'
 import type { Tone } from '../../../../core/lanes/lane.ts'
@@ -10,13 +10,13 @@ import * as rule from '../../trace/rules.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
 
-/** A mark that lasts, or with to = from does not. */
+/** A mark on the timeline. It is a point if `to` equals `from`. */
 export type TimelineEntry = { from: number; to: number; tone: Tone; label: string; row: number }
 
-/** A phase and what it counts as where many lives are stacked: waiting, backing off, in flight and how that ended. */
+/** `stacked` is the phase's tone when many batches are stacked: waiting, backing off, or in flight (by outcome). */
 export type Phase = TimelineEntry & { stacked: Tone }
 
-/** How an attempt ended, as its name says it. */
+/** The tone and label suffix that show how an attempt ended. */
 export type AttemptEndStyle = readonly [tone: Tone, suffix: string]
 
 /** Why a batch waits in the accumulator, by the rule of its HELD row. */
@@ -30,7 +30,7 @@ const holdStyles = new Map<number, readonly [tone: Tone, label: string]>([
   [producerRule.HELD_BY_UPDATE, ['plain', 'waits for a metadata update']],
 ])
 
-/** What ended a life, beside its exception. */
+/** What ended a batch or record, by rule. Shown next to its exception. */
 const failureReasons = new Map<number, string>([
   [producerRule.BATCH_EXPIRED, 'delivery.timeout.ms'],
   [producerRule.BATCH_EXPIRED_UNSENT, 'too old unsent'],
@@ -43,7 +43,7 @@ const failureReasons = new Map<number, string>([
   [producerRule.SEND_AFTER_CLOSE, 'closed'],
 ])
 
-/** What an exception came of, by the rule of the row that ended a life. */
+/** An exception and its reason, given the rule of the row that ended the batch or record. */
 const failureLabel = (exception: Word, why: number): string => {
   const by = failureReasons.get(why)
   return by ? `${exception} · ${by}` : exception
@@ -51,7 +51,7 @@ const failureLabel = (exception: Word, why: number): string => {
 
 const none: readonly TimelineEntry[] = []
 
-/** A wait of a send(), the row that it began with, and the one that it leads to. */
+/** A wait inside send(). `began` is the row that started it, and `ended` is the row that its span links to. */
 export type SendWait = {
   readonly what: 'metadata' | 'memory'
   readonly from: number
@@ -63,10 +63,13 @@ export type SendWait = {
 
 export class BatchTimeline {
   readonly phases: Phase[] = []
-  /** The fuses under single phases, and the one under all of them. */
+  /** Timer wedges: `timerWedges` belong to single phases, and `expiryWedges` to the batch as a whole. */
   readonly timerWedges: TimelineEntry[] = []
   readonly expiryWedges: TimelineEntry[] = []
-  /** Where a request timeout ran out; the end of all; and whose timeout took an attempt along. Few lives have the first and the last. */
+  /**
+   * Dots for the batch's own request timeouts, its outcome, and attempts canceled by another request's timeout. Few
+   * batches have the first or the last.
+   */
   timeouts: readonly TimelineEntry[] = none
   readonly ends: TimelineEntry[] = []
   collaterals: readonly TimelineEntry[] = none
@@ -78,7 +81,7 @@ export class BatchTimeline {
   endedBy = -1
   isOver = false
 
-  /** @param number of the batch, or of the first record where there is none */
+  /** @param number the batch number, or the number of the first record if there is no batch */
   constructor(
     readonly number: number,
     readonly partition: number,
@@ -89,7 +92,7 @@ export class BatchTimeline {
     return this.phases[0]?.from ?? 0
   }
 
-  /** Its records waited for metadata or memory before there was a batch. What came first is told last. */
+  /** Prepends a wait for metadata or memory from before the batch existed. Add the waits in reverse order. */
   prependSendWait({ what, from, to, deadline, began, ended: row }: SendWait): void {
     const label = what === 'metadata' ? 'waits for metadata · max.block.ms' : 'waits for memory · buffer.memory'
     this.phases.unshift({ from, to, tone: 'setting', stacked: 'plain', label, row })
@@ -97,12 +100,12 @@ export class BatchTimeline {
       this.timerWedges.unshift(timerWedge(from, Math.min(deadline, to), blockPhrase.of(deadline - from), began))
   }
 
-  /** It lies in the accumulator. */
+  /** The batch enters the accumulator. */
   onQueued(at: number, row: number, isRetry: boolean): void {
     this.startPhase(at, 'plain', isRetry ? 'queued again' : 'queued', row)
   }
 
-  /** A HELD row. */
+  /** Handles a HELD row. */
   onHeld(at: number, row: number, why: number): void {
     const [tone, label] = holdStyles.get(why) ?? ['plain', 'queued']
     this.endPhase(at)
@@ -119,7 +122,7 @@ export class BatchTimeline {
     if (phase) phase.stacked = 'healthy'
   }
 
-  /** A SEND row that carries it. */
+  /** Handles the SEND row of a request that contains the batch. */
   onSend(at: number, row: number, expiresAt: number): void {
     this.sentRow = row
     this.expiresAt = expiresAt
@@ -127,7 +130,7 @@ export class BatchTimeline {
       this.timerWedges.push(timerWedge(at, expiresAt, requestPhrase.of(expiresAt - at), row))
   }
 
-  /** The attempt is over: its span leads to that row. */
+  /** Ends the current attempt and links its span to `row`. */
   endAttempt(at: number, row: number, [tone, suffix]: AttemptEndStyle): void {
     const phase = this.phases.at(-1)
     const last = this.timerWedges.at(-1)
@@ -140,7 +143,7 @@ export class BatchTimeline {
     this.endPhase(at)
   }
 
-  /** A request timeout ended the attempt: its own, or with a label whose. */
+  /** Marks a request timeout that ended the attempt. `whose` names the timeout if it was another request's. */
   addRequestTimeout(at: number, row: number, whose?: string): void {
     if (whose === undefined)
       this.timeouts = [...this.timeouts, { from: at, to: at, tone: 'failed', label: 'request timeout', row }]
@@ -150,12 +153,12 @@ export class BatchTimeline {
     }
   }
 
-  /** It may lie unsent, or be under way, until an instant. */
+  /** Adds the timer wedge for the batch's expiry at `until`. */
   addExpiryWedge(at: number, row: number, until: number, phrase: MemoizedLabel): void {
     this.expiryWedges.push(timerWedge(at, until, phrase.of(until - at), row))
   }
 
-  /** What it may last is used up or no longer counts. */
+  /** Ends the last expiry wedge, because its timer expired or no longer applies. */
   endExpiryWedge(at: number): void {
     const last = this.expiryWedges.at(-1)
     if (!last || last.to <= at) return
@@ -163,14 +166,13 @@ export class BatchTimeline {
     else last.to = at
   }
 
-  /** All is over. */
+  /** Ends the current phase and the expiry wedge, and marks the batch as finished. */
   finish(at: number): void {
     this.endPhase(at)
     this.endExpiryWedge(at)
     this.isOver = true
   }
 
-  /** What it all came to. */
   addOutcome(at: number, row: number, outcome: Word, why: number): void {
     const ok = outcome === 'ok'
     this.ends.push({
@@ -187,7 +189,7 @@ export class BatchTimeline {
     this.phases.push({ from: at, to: FOREVER, tone, stacked, label, row })
   }
 
-  /** The present phase ends; one that lasted no time is none. */
+  /** Ends the current phase. A phase of zero length is dropped. */
   private endPhase(at: number): void {
     const phase = this.phases.at(-1)
     if (!phase || phase.to !== FOREVER) return
@@ -201,7 +203,7 @@ const formatTimeout = (ms: number): string => (Number.isFinite(ms) ? `${formatNu
 const attemptPhrase = new MemoizedLabel((nth) => `in flight, attempt ${nth}`)
 const requestPhrase = new MemoizedLabel((ms) => `request timeout ${formatTimeout(ms)}`)
 const blockPhrase = new MemoizedLabel((ms) => `max.block.ms ${formatTimeout(ms)}`)
-/** How long a batch may take in all (2.1), or lie unsent. */
+/** Labels for the limit on a batch's total time (since 2.1) and on its time unsent (before 2.1). */
 export const deliveryPhrase = new MemoizedLabel((ms) => `delivery.timeout.ms ${formatTimeout(ms)}`)
 export const unsentPhrase = new MemoizedLabel((ms) => `unsent at most ${formatTimeout(ms)} · request.timeout.ms`)
 

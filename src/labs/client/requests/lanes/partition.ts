@@ -1,4 +1,4 @@
-// The lives of a partition's batches as one lane: stacked, with each of them inside, to be had one by one.
+// Stacks the batches of a partition in one lane, which can be expanded into one lane per batch.
 
 import { Labels, MemoizedLabel, TrackColumns } from '../../../../core/lanes/columns.ts'
 import type { InnerLaneColumns, Lane, Mark, Tone, Track } from '../../../../core/lanes/lane.ts'
@@ -10,10 +10,10 @@ type InnerTrack = InnerLaneColumns['tracks'][number]
 
 const recordsPhrase = new MemoizedLabel((n) => `${formatNumber(n)} record${n === 1 ? '' : 's'}`)
 
-/** Stable over edits, and its name. */
+/** The lane id of a batch, also used as its name. It is stable across edits. */
 export const batchLaneId = ({ isBatch, number }: BatchTimeline): string => `${isBatch ? 'batch' : 'record'} ${number}`
 
-/** One record that has no batch is named already. */
+/** A single record without a batch needs no count, since the lane name identifies it. */
 const subtitleOf = ({ isBatch, partition, records }: BatchTimeline): string =>
   `partition ${partition} · ${isBatch || records > 1 ? recordsPhrase.of(records) : 'no batch'}`
 
@@ -26,7 +26,7 @@ const toneLabels = {
   plain: 'waiting',
 } as const
 
-/** One lane for a partition, with a lane inside for each life, in the order in which they began. */
+/** The lane of a partition. It has an inner lane for each batch, ordered by start time. */
 export function partitionLane(partition: number, lives: readonly BatchTimeline[], until: number): Lane {
   const labels = new Labels()
   const track = (
@@ -62,7 +62,10 @@ export function partitionLane(partition: number, lives: readonly BatchTimeline[]
 
 const withoutOwner = ({ owner: _, apart: __, ...track }: InnerTrack): Track => track
 
-/** The marks of all lives in one track, by their beginning; what begins after the run is left out. */
+/**
+ * Merges the marks of all batches into one track, ordered by start time. Omits marks that start after the end of the
+ * run.
+ */
 function innerTrack(
   lives: readonly BatchTimeline[],
   of: (life: BatchTimeline) => readonly TimelineEntry[],
@@ -89,7 +92,7 @@ function innerTrack(
 const pushEntry = (columns: TrackColumns, { from, to, tone, label, row }: TimelineEntry): number =>
   columns.push(from, to, tone, label, row)
 
-/** What each phase counts as in a stack. */
+/** The tone of each phase in the stacked view. */
 function stackedTones(lives: readonly BatchTimeline[], { owner }: InnerTrack): Uint8Array {
   const next = lives.map(() => 0)
   return Uint8Array.from(owner, (life) => {
@@ -99,7 +102,7 @@ function stackedTones(lives: readonly BatchTimeline[], { owner }: InnerTrack): U
   })
 }
 
-/** How many are open at once, at most. One that ends at an instant makes room for one that begins then. */
+/** The maximum number of overlapping spans. A span that ends at an instant does not overlap one that starts then. */
 function peakOverlap({ from, to }: Pick<Track, 'from' | 'to'>): number {
   const ends = to.slice().sort()
   let most = 0

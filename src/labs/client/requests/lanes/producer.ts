@@ -1,5 +1,5 @@
-// What only the run of a producer shows: its application, and its batches, each in a lane of its own or, where they are too many, in
-// one lane a partition.
+// The lanes that only a producer's run has: the application and the batches. Each batch gets its own lane. If there are
+// too many, they share one lane per partition.
 
 import { innerLanesOf, MAX_INNER_LANES } from '../../../../core/lanes/innerLanes.ts'
 import type { Lane } from '../../../../core/lanes/lane.ts'
@@ -25,16 +25,16 @@ import { type AttemptEndStyle, BatchTimeline, deliveryPhrase, type SendWait, uns
 import { batchLaneId, partitionLane } from './partition.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
-/** From the end of an attempt back to what closed its connection. */
+/** How far to follow causes back, for example from the end of an attempt to the event that closed its connection. */
 const MAX_CAUSE_STEPS = 6
-/** So many batches of one request are named beside its arrow. */
+/** The maximum number of batches listed in the label of a request's arrow. */
 const MAX_NAMED_BATCHES = 3
 
 type SentRecord = {
   readonly at: number
   readonly row: number
   readonly partition: number
-  /** What its send() waits for, one after the other. */
+  /** The waits inside its send(), in order. */
   waits: readonly StartedWait[]
   appendedAt: number
   batch: number
@@ -54,10 +54,10 @@ export function producerLanes(trace: Trace, { behaviour }: Pick<ProducerWorld, '
 
 class ProducerLanePass implements ProducerLanes {
   private readonly records: SentRecord[] = []
-  /** By the batch's number. */
+  /** Indexed by batch number. */
   private readonly batches: BatchTimeline[] = []
   private readonly application = new ApplicationLane()
-  /** Calls of flush() and close(), by their row. */
+  /** Calls other than send(), keyed by row. */
   private readonly calls = new Map<
     number,
     { what: CallGroup['what']; at: number; to: number; endRow: number; outcome: Word | undefined }
@@ -168,11 +168,11 @@ class ProducerLanePass implements ProducerLanes {
     record.appendedAt = at
     record.batch = batch
     life.records++
-    // The records of a batch waited together: the first of them waited longest.
+    // Only the wait of the batch's first record is shown, since it waited longest.
     if (life.records === 1) this.addSendWaits(life, record, at, row)
   }
 
-  /** What a record waited for until it was in a batch, or failed. */
+  /** Adds the waits of a record up to when it was appended to a batch or failed. */
   private addSendWaits(life: BatchTimeline, { waits }: SentRecord, at: number, row: number): void {
     for (let i = waits.length - 1; i >= 0; i--) {
       const wait = waits[i] as StartedWait
@@ -212,7 +212,10 @@ class ProducerLanePass implements ProducerLanes {
     }
   }
 
-  /** Since 2.1 one from its creation on; before that a new one whenever it comes into the accumulator. */
+  /**
+   * Since 2.1 one expiry timer runs from the batch's creation. Before 2.1 a new one starts each time it enters the
+   * accumulator.
+   */
   private startExpiryWedge(life: BatchTimeline, at: number, row: number, expiresAt: number): void {
     if (!Number.isFinite(expiresAt)) return
     if (this.expiry !== 'delivery timeout') life.addExpiryWedge(at, row, expiresAt, unsentPhrase)
@@ -242,7 +245,7 @@ class ProducerLanePass implements ProducerLanes {
     return ['collateral', `collateral of ${whose}`]
   }
 
-  /** The error that was answered to the attempt of a batch. */
+  /** The error that the broker returned for a batch's attempt. */
   private errorOf(life: BatchTimeline, completed: number): string {
     const batches = life.sentRow < 0 ? [] : restFieldsOf(this.trace, life.sentRow)
     const error = restFieldsOf(this.trace, completed)[batches.indexOf(life.number)]
@@ -289,7 +292,10 @@ class ProducerLanePass implements ProducerLanes {
       this.application.addCall(what, at, row, to, endRow, outcome)
   }
 
-  /** Records that waited for metadata or memory and never came into a batch; those that share all of it are one. */
+  /**
+   * Timelines for records that waited for metadata or memory and never got into a batch. Records with the same waits,
+   * partition and outcome share one.
+   */
   private unbatchedTimelines(until: number): BatchTimeline[] {
     const lives = new Map<string, BatchTimeline>()
     for (const [number, record] of this.records.entries()) {
@@ -332,7 +338,7 @@ class ProducerLanePass implements ProducerLanes {
   }
 }
 
-/** Few enough to be seen one by one, in the order in which they began. */
+/** Expands the partition lanes into one lane per batch, ordered by start time. */
 function lanesPerBatch(lanes: readonly Lane[], order: readonly BatchTimeline[]): Lane[] {
   const byId = new Map(lanes.flatMap((lane) => innerLanesOf(lane, 0)).map((lane) => [lane.id, lane]))
   return order.flatMap((life) => byId.get(batchLaneId(life)) ?? [])

@@ -14,7 +14,7 @@ import type { ApiWorkload, ProduceWorkload } from '../../scenario/types.ts'
 import { Calls } from './Calls.tsx'
 import { describeTopic } from './callTexts.ts'
 
-/** Who the application is and what it does: the calls of a producer by time and its topic, or the one call of another client. */
+/** Edits the application: the calls and topic of a producer, or the single call of a consumer or admin client. */
 export default function Application() {
   const workload = useAppState((state) => state.draft.scenario.world.workload)
   if (workload.kind === 'produce')
@@ -37,7 +37,7 @@ const CLIENT = 'world.workload.kind'
 
 type RequestsWorkload = ProduceWorkload | ApiWorkload
 
-/** Which client the application has. */
+/** Selects the type of client. */
 function ClientRow({ workload }: { readonly workload: RequestsWorkload }) {
   return (
     <>
@@ -49,7 +49,7 @@ function ClientRow({ workload }: { readonly workload: RequestsWorkload }) {
           onChange={(event) => {
             const kind = event.target.value
             const client = kind === 'consumer' || kind === 'admin' ? kind : 'producer'
-            // Another client has another section: the focus goes on in it.
+            // Changing the client type replaces the section. Render it now, so that the focus can move into it.
             flushSync(() => edit((scenario) => setClient(scenario, client)))
             focusField(CLIENT)
           }}
@@ -66,7 +66,7 @@ function ClientRow({ workload }: { readonly workload: RequestsWorkload }) {
   )
 }
 
-/** What the call of a consumer or an admin client brings along. */
+/** The options of a consumer or admin client call. */
 function CallRows({ workload }: { readonly workload: ApiWorkload }) {
   const set = (change: Partial<ApiWorkload>) => (scenario: Scenario) =>
     setWorld(scenario, { workload: { ...workload, ...change } })
@@ -100,7 +100,7 @@ function CallRows({ workload }: { readonly workload: ApiWorkload }) {
 
 const PATH = 'world.workload'
 
-/** The topic that the records are for, and what the client knows of it. */
+/** Edits the topic and what the client knows about it. */
 function Topic({ produce }: { readonly produce: ProduceWorkload }) {
   const { partitions, recordsPerBatch, recordSize, topicKnown, metadataLag = 0 } = produce
   return (

@@ -26,9 +26,9 @@ import {
 import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 import { describeProducerCall, formatCallTime } from './callTexts.ts'
 
-/** So many calls are listed unasked. */
+/** The number of calls listed until the user asks for all. */
 const MAX_LISTED_CALLS = 24
-/** How long after the last call a new one comes, in ms. */
+/** The delay between the last call and a newly added one, in ms. */
 const NEW_CALL_DELAY_MS = 1_000
 
 const currentCalls = (): readonly ProduceCall[] => {
@@ -39,8 +39,8 @@ const currentCalls = (): readonly ProduceCall[] => {
 type CallsProps = { readonly produce: ProduceWorkload; readonly client: ReactNode; readonly children: ReactNode }
 
 /**
- * What the application calls, by time: each call in a line, its parts when it is opened; above them which client it has, below them
- * whatever else there is of it.
+ * Lists the application's calls in time order. Each line expands to show its fields. `client` is rendered above the
+ * list and `children` below it.
  */
 export function Calls({ produce, client, children }: CallsProps) {
   const { calls, partitions } = produce
@@ -129,7 +129,7 @@ export function Calls({ produce, client, children }: CallsProps) {
   )
 }
 
-/** All remarks on a call in one text. */
+/** Joins the remarks on each call into one text. */
 function remarksByCall(remarks: ReturnType<typeof callRemarksOn>): ReadonlyMap<number, string> {
   const texts = new Map<number, string>()
   for (const { call, says } of remarks) texts.set(call, texts.has(call) ? `${texts.get(call)} ${says}` : says)
@@ -138,7 +138,7 @@ function remarksByCall(remarks: ReturnType<typeof callRemarksOn>): ReadonlyMap<n
 
 const formatRecordCount = (count: number): string => (count === 1 ? '1 record' : `${formatNumber(count)} records`)
 
-/** A record where the last one went, after all that there is. */
+/** The default for a new call: a send() after the last call, to the partition of the last send(). */
 function nextCall(calls: readonly ProduceCall[]): CallFields {
   const [last] = callIndicesByTime(calls).slice(-1)
   const before = last === undefined ? undefined : calls[last]
@@ -150,7 +150,10 @@ function nextCall(calls: readonly ProduceCall[]): CallFields {
 const endOf = (call: ProduceCall): number =>
   call.at + (call.what === 'send' ? (callRecordCount(call) - 1) * (call.every ?? 0) : 0)
 
-/** The calls by time; while one is open they stay where they are, so that none jumps away from who types its instant. */
+/**
+ * The call indexes in time order. The order is frozen while a call is expanded, so that it does not move while the user
+ * types its time.
+ */
 function useOrder(calls: readonly ProduceCall[], opened: number | undefined): readonly number[] {
   const held = useRef<readonly number[]>([])
   const keeps = opened !== undefined && held.current.length === calls.length
@@ -158,7 +161,7 @@ function useOrder(calls: readonly ProduceCall[], opened: number | undefined): re
   return held.current
 }
 
-/** What the lines tell the list; the same object for as long as the list is there. */
+/** Callbacks from a line to the list. The object stays the same while the list is mounted. */
 type ListActions = {
   readonly open: (index: number) => void
   readonly removed: (place: number) => void
@@ -173,7 +176,7 @@ type LineProps = {
   readonly last: boolean
   readonly partitions: number
   readonly remarks: string
-  /** How many records it may send, so that all together are not too many. */
+  /** How many records this call may send without exceeding the limit for all calls. */
   readonly room: number
   readonly open: boolean
   readonly acts: ListActions
@@ -181,7 +184,7 @@ type LineProps = {
 
 const directions: { readonly [key: string]: -1 | 1 } = { ArrowUp: -1, ArrowDown: 1 }
 
-/** Remembered, so that an edit of one call draws one line and not two hundred. */
+/** Memoized, so that editing one call renders only its own line. */
 const CallLine = memo(function CallLine(props: LineProps) {
   const { call, index, place, last, partitions, remarks, room, open, acts } = props
   const at = formatCallTime(call)
@@ -270,7 +273,6 @@ const kindHelp: { readonly [what in ProduceCall['what']]: string } = {
   close: 'It sends no more; what is not done when its timeout is over is aborted. With 0 that is at once.',
 }
 
-/** All that can be said of one call. */
 function CallFields({ call, index, partitions, room, first, last, onMove }: CallFieldsProps) {
   const { what } = call
   const path = `world.workload.calls.${index}`

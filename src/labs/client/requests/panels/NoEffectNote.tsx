@@ -1,7 +1,7 @@
 import { focusField } from '../../../../app/controls/focus.ts'
 import { useAppState } from '../../../../app/state/state.ts'
 
-/** That a setting of memory does nothing yet, and the way to what makes it count. */
+/** Notes that a memory setting has no effect without a record size, and links to that field. */
 export function NoEffectNote({ name }: { readonly name: string }) {
   const workload = useAppState((state) => state.draft.scenario.world.workload)
   if (workload.kind !== 'produce' || workload.recordSize !== undefined || !sizeDependentSettings.includes(name))
@@ -22,5 +22,5 @@ export function NoEffectNote({ name }: { readonly name: string }) {
   )
 }
 
-/** What bounds nothing while records take no room. */
+/** Settings that have no effect unless records have a size. */
 const sizeDependentSettings: readonly string[] = ['batch.size', 'buffer.memory', 'block.on.buffer.full']

@@ -20,16 +20,16 @@ import { TimeSpentTable } from './TimeSpentTable.tsx'
 import { advanceLifetimes, lifetimesOf } from './timeSpentOfRun.ts'
 import { decidedByLabel, describeInterval, lifetimeGroupName } from './timeSpentTexts.ts'
 
-/** Where the time of each record, or of a call, went: one bar that its owners share, which add up to its life. */
+/** Shows how each record or call spent its time, as a bar of intervals that add up to its lifetime. */
 export default function TimeSpent() {
-  // The picture comes first.
+  // Deferred, so that the timeline renders first.
   const run = useDeferredValue(useAppState((state) => state.run))
   return run?.scenario.lab === 'requests' ? <RunTimeSpent run={run} /> : null
 }
 
 function RunTimeSpent({ run }: { readonly run: Run }) {
   const all = useLifetimes(run)
-  // Between, it would take the room of the picture.
+  // Starts collapsed on medium screens, where it would take space from the timeline.
   const [open, setOpen] = useState(useScreenSize() !== 'middle')
   const [table, setTable] = useState(false)
   const [pointed, point] = useState<HoveredSegment>()
@@ -79,7 +79,7 @@ function RunTimeSpent({ run }: { readonly run: Run }) {
   )
 }
 
-/** The lives in each variant, as far as they are known; drawn again when more is. */
+/** The lifetimes computed so far for each variant. Renders again as more are computed. */
 function useLifetimes(run: Run): readonly RunLifetimes[] {
   const all = lifetimesOf(run)
   const [, drawAgain] = useState(0)
@@ -130,7 +130,10 @@ function WorstCaseLine({ run, variant, lives }: VariantProps) {
 
 type TermProps = VariantProps & { readonly term: WorstCaseTerm }
 
-/** The number leads to the longest stretch that it owned here, else to where it ended a life, else to its field. */
+/**
+ * One term of the worst case. It links to the longest interval that the setting decided, else to where it ended a
+ * record or call, else to its field.
+ */
 function TermLink({ run, variant, lives, term: { key, value, times } }: TermProps) {
   const row = longestIntervalRow(lives, key) ?? firstRowEndedBy(run.answers[variant]?.trace, lives, key)
   const { workload } = run.scenario.world
@@ -156,20 +159,20 @@ function TermLink({ run, variant, lives, term: { key, value, times } }: TermProp
   )
 }
 
-/** The row that tells of the longest stretch that a setting owned, undefined where it owned none. */
+/** The row of the longest interval that a setting decided, or undefined if there is none. */
 function longestIntervalRow({ groups }: RunLifetimes, key: string): number | undefined {
   const owned = groups.flatMap((each) => groupTimeShares(each)).filter(({ rule }) => rule.setting === key)
   return owned.sort((a, b) => b.longest - a.longest)[0]?.row
 }
 
-/** The row at which a setting first ended a life, undefined where it ended none. */
+/** The first row at which a setting ended a record or call, or undefined if there is none. */
 function firstRowEndedBy(trace: Trace | undefined, { groups }: RunLifetimes, key: string): number | undefined {
   if (trace === undefined) return undefined
   const ends = groups.map(({ row }) => row).filter((row) => row >= 0)
   return ends.find((row) => [row, causeOf(trace, row)].some((each) => each >= 0 && ruleOf(trace, each).setting === key))
 }
 
-/** The stretch that somebody points at, in words; who cannot point hears the same from the stretch itself. */
+/** Describes the hovered segment. Screen readers get this information from the segment's own label. */
 function SegmentDetails({ run, pointed }: { readonly run: Run; readonly pointed: HoveredSegment | undefined }) {
   if (pointed === undefined)
     return (

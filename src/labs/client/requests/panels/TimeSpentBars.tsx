@@ -26,7 +26,7 @@ import {
   segmentAriaLabel,
 } from './timeSpentTexts.ts'
 
-/** A stretch that somebody points at. */
+/** The bar segment that is hovered or focused. */
 export type HoveredSegment = { readonly variant: number; readonly lives: LifetimeGroup; readonly piece: BarSegment }
 
 export type VariantProps = { readonly run: Run; readonly variant: number; readonly lives: RunLifetimes }
@@ -57,7 +57,7 @@ export function Bars({ variant, lives, longest, onPoint }: BarsProps) {
   )
 }
 
-/** The first of those that lived longest: it is opened unasked. */
+/** The index of the first group with the longest lifetime. It is expanded by default. */
 const longestGroupIndex = (groups: readonly LifetimeGroup[]): number =>
   groups.reduce((best, { total }, index) => (total > (groups[best]?.total ?? -1) ? index : best), 0)
 
@@ -67,7 +67,7 @@ type LineProps = Pick<BarsProps, 'variant' | 'longest' | 'onPoint'> & {
   readonly onOpen: () => void
 }
 
-/** One record, several that lived alike, or a call: its bar, how long it lived and what it came to; opened, what the parts add up to. */
+/** The bar, duration and outcome of a record, a group of similar records, or a call. Expands to show the breakdown. */
 function LifetimeLine({ variant, longest, onPoint, lives, open, onOpen }: LineProps) {
   const name = lifetimeGroupName(lives)
   return (
@@ -85,7 +85,7 @@ function LifetimeLine({ variant, longest, onPoint, lives, open, onOpen }: LinePr
   )
 }
 
-/** What it came to and after how long, which leads to that moment. */
+/** The outcome and the duration, which links to the final event. */
 function LifetimeOutcome({ variant, lives }: Pick<LineProps, 'variant' | 'lives'>) {
   const { outcome, row } = lives
   const [tone, mark] = outcome === undefined ? ['open', '…'] : isSuccessful(lives) ? ['good', '✓'] : ['bad', '✕']
@@ -112,7 +112,7 @@ type BarProps = Pick<LineProps, 'variant' | 'lives' | 'onPoint'> & { readonly na
 
 const steps: { readonly [key: string]: -1 | 1 } = { ArrowLeft: -1, ArrowRight: 1 }
 
-/** One stop of the tab key; the arrows go from stretch to stretch. */
+/** The bar is a single tab stop. The arrow keys move between its segments. */
 function Bar({ variant, lives, name, share, onPoint }: BarProps) {
   const pieces = useMemo(() => barSegmentsOf(lives), [lives, lives.stretches])
   const [at, setAt] = useState(0)
@@ -149,7 +149,10 @@ function Bar({ variant, lives, name, share, onPoint }: BarProps) {
   )
 }
 
-/** Colour says who owns it; what nothing bounds is not good, though the world be in order. */
+/**
+ * The color shows what decides an interval. An unbounded wait has its own color, because it is a problem even without a
+ * fault.
+ */
 const colorClassOf = (rule: Rule): string => (isUnbounded(rule) ? 'by-nobody' : `by-${rule.owner}`)
 
 type SegmentProps = {
@@ -189,7 +192,7 @@ function SegmentButton({ variant, piece, tabIndex, onPoint, onFocus }: SegmentPr
   )
 }
 
-/** What each owner took in all, as a sum. */
+/** The total time per deciding rule, written as a sum. */
 function Breakdown({ variant, lives }: Pick<LineProps, 'variant' | 'lives'>) {
   const several = lives.records.length > 1
   return (

@@ -12,7 +12,7 @@ import {
 
 type Props = { readonly run: Run; readonly variant: number; readonly lives: RunLifetimes }
 
-/** The same as a table: each record, or several that lived alike, with what it spent how long on. */
+/** The table view of the time spent by each record, group of similar records, or call. */
 export function TimeSpentTable({ run, variant, lives }: Props) {
   const isCall = lives.groups.some(({ call }) => call !== undefined)
   return (

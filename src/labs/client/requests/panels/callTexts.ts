@@ -1,11 +1,11 @@
-// What the list of calls says and knows of them.
+// Texts for the list of producer calls.
 
 import { formatDuration, formatPreciseDuration } from '../../../../core/text/duration.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import { callRecordCount } from '../../scenario/editCalls.ts'
 import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 
-/** The instant of a call as it is listed: `at 0`, `at 3.2 s`. */
+/** The time of a call: `at 0`, `at 3.2 s`. */
 export const formatCallTime = ({ at }: ProduceCall): string => `at ${at === 0 ? '0' : formatPreciseDuration(at)}`
 
 /** `send() 10 records to partition 2, one each 100 ms`, `flush()`, `close(), 5 s at most`. */
@@ -18,7 +18,7 @@ export function describeProducerCall(call: ProduceCall, partitions: number): str
   return `${what}${partitionText(call.partition, count, partitions)}${sendRateText(call.every, count)}`
 }
 
-/** Nothing where there is only one partition to send to. */
+/** Empty if the call names no partition and there is only one record or one partition. */
 function partitionText(partition: number | undefined, count: number, partitions: number): string {
   if (partition !== undefined) return ` to partition ${partition}`
   return count > 1 && partitions > 1 ? ', to each partition in turn' : ''
@@ -29,7 +29,7 @@ function sendRateText(every: number | undefined, count: number): string {
   return every === undefined || every === 0 ? ', all at once' : `, one each ${formatDuration(every)}`
 }
 
-/** `3 partitions · topic not known yet · 12 records`. */
+/** The summary of the topic: `3 partitions · topic not known yet · records of 100 bytes`. */
 export function describeTopic({ partitions, topicKnown, recordSize, metadataLag }: ProduceWorkload): string {
   return [
     partitions === 1 ? '1 partition' : `${partitions} partitions`,

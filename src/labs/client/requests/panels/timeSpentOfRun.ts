@@ -1,19 +1,19 @@
-// The lives of a run's records: read when somebody asks, at once for as many as most questions have, else in pieces between which the page
-// goes on.
+// Computes the lifetimes of a run's records on demand. Most scenarios finish in the first call. Larger ones continue in
+// time slices, so that the page stays responsive.
 
 import type { Run } from '../../../../app/state/state.ts'
 import { RunLifetimes } from '../timeSpent/lifetimes.ts'
 
-/** Records that are read in any case while the page waits. */
+/** The number of records per variant that are always computed synchronously. */
 const INITIAL_RECORDS = 20
-/** How long it waits for more, in ms. */
+/** How long one time slice may block the page. */
 const TIME_SLICE_MS = 10
-/** Records that are read between two looks at the clock. */
+/** The number of records computed between two checks of the clock. */
 const RECORDS_PER_STEP = 5
 
 const lifetimeCache = new WeakMap<Run, readonly RunLifetimes[]>()
 
-/** The lives in each variant. In a run of many records they may not be all read yet. */
+/** The lifetimes for each variant. They may still be incomplete if the run has many records. */
 export function lifetimesOf(run: Run): readonly RunLifetimes[] {
   const found = lifetimeCache.get(run)
   if (found) return found
@@ -24,7 +24,7 @@ export function lifetimesOf(run: Run): readonly RunLifetimes[] {
   return lives
 }
 
-/** Reads on for a moment. */
+/** Computes more lifetimes for one time slice. */
 export function advanceLifetimes(lives: readonly RunLifetimes[]): void {
   const start = performance.now()
   for (const each of lives)

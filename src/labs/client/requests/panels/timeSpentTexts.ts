@@ -1,4 +1,4 @@
-// What the stretches of a record's life are called.
+// Labels for the intervals in the lifetime of a record or call.
 
 import { formatMillis } from '../../../../core/text/duration.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
@@ -26,7 +26,7 @@ const ownerLabels: { readonly [owner in DecidedBy]: string } = {
   client: 'the client',
 }
 
-/** What no setting owns, by what it is. */
+/** Labels for rules without a setting, by rule id. */
 const ruleLabels: { readonly [rule: string]: string } = {
   latency: 'latency',
   service: 'the broker’s own time',
@@ -39,24 +39,27 @@ const ruleLabels: { readonly [rule: string]: string } = {
   'attempt-begins': 'the connection',
 }
 
-/** Who owns it, by the name that a reader can look up: a setting's key, else `latency`, `the kernel`. */
+/** The name of what decides a wait: the key of a setting, or a label such as `latency` or `the kernel`. */
 export const decidedByLabel = ({ setting, id, owner }: Rule): string => setting ?? ruleLabels[id] ?? ownerLabels[owner]
 
-/** Nothing bounds such a wait, or nothing but what waits for something else. */
+/** Whether the wait has no timeout of its own. */
 export const isUnbounded = ({ id }: Rule): boolean => id === 'nothing-ends' || id === 'held-without-leader'
 
-/** `in flight, attempt 2`; an attempt that is no retry needs no number. */
+/** `in flight, attempt 2`. The first attempt has no number. */
 export const describeInterval = (stretch: Pick<WaitInterval, 'what' | 'attempt' | 'forMetadata'>): string =>
   stretch.attempt > 1 ? `${intervalKindLabel(stretch)}, attempt ${stretch.attempt}` : intervalKindLabel(stretch)
 
-/** An admin client's call waits for metadata first, and has attempts at that. */
+/** The label of an interval kind. An admin client's attempts to fetch metadata first get a prefix. */
 export const intervalKindLabel = ({ what, forMetadata }: Pick<WaitInterval, 'what' | 'forMetadata'>): string =>
   forMetadata ? `waits for metadata: ${kindLabels[what]}` : kindLabels[what]
 
 const intervalAriaLabel = (stretch: WaitInterval): string =>
   `${formatMillis(stretch.to - stretch.from)} of ${decidedByLabel(stretch.rule)}: ${describeInterval(stretch)}, ${formatNumber(stretch.from)} to ${formatMillis(stretch.to)}`
 
-/** `30 000 ms of request.timeout.ms: in flight, attempt 2, 30 100 to 60 100 ms`; `12 short stretches, 340 ms; the longest: …`. */
+/**
+ * The screen reader label of a segment. For merged intervals, it gives their count and total, then describes the
+ * longest.
+ */
 export const segmentAriaLabel = ({ stretch, parts, from, to }: BarSegment): string =>
   parts === 1
     ? intervalAriaLabel(stretch)
@@ -76,7 +79,7 @@ export function lifetimeGroupName({ records, call }: LifetimeGroup): string {
   return `${formatNumber(records.length)} records, ${formatNumber(first)} to ${formatNumber(last)}`
 }
 
-/** What it came to: `ok`, `returns`, `TimeoutException`, `still open`. */
+/** The outcome of a record or call, such as `ok`, `returns` or `TimeoutException`. */
 export function describeOutcome({ outcome, call }: LifetimeGroup): string {
   if (outcome === undefined) return call === undefined ? 'still open' : 'still blocks'
   return outcome === 'response' ? 'returns' : outcome

@@ -1,4 +1,4 @@
-// Questions about calls of consumers and admin clients: how long they block, and how many attempts fit in.
+// Presets about consumer and admin client calls: how long they block and how many attempts they make.
 
 import type { Config } from '../../../../kafka/settings/types.ts'
 import type { Fault } from '../../../../scenario/faults.ts'
@@ -12,7 +12,7 @@ const variantWithConfig = (name: string, kafka: string, config: Config = {}): Va
   config,
 })
 
-/** From the start, and for ever: it lets a client connect, and answers nothing else. */
+/** For the whole run, the broker accepts connections but responds only to API_VERSIONS. */
 const unresponsiveBroker: Fault = { at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }
 
 export const callPresets: readonly Preset[] = [

@@ -1,4 +1,4 @@
-// Questions about what becomes of a record when its broker does not answer, and which setting puts an end to its waiting.
+// Presets about what happens to a record when its broker does not respond, and which setting ends the wait.
 
 import type { Fault } from '../../../../scenario/faults.ts'
 import type { Preset } from '../../../../scenario/preset.ts'
@@ -7,7 +7,7 @@ import type { Variant, World } from '../../../../scenario/scenario.ts'
 import { variant, world } from '../../presets/world.ts'
 import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 
-/** A topic of one partition that the producer knows, and what its application calls. */
+/** A workload that makes the given calls on a known topic with one partition. */
 const produceWorkload = (calls: readonly ProduceCall[], change: Partial<ProduceWorkload> = {}): ProduceWorkload => ({
   kind: 'produce',
   partitions: 1,
@@ -18,7 +18,7 @@ const produceWorkload = (calls: readonly ProduceCall[], change: Partial<ProduceW
 
 const sendAt = (at = 0): ProduceCall => ({ at, what: 'send' })
 
-/** So many healthy brokers and the faults of them. */
+/** A world with `nodes` brokers and the given workload and faults. */
 const produceWorld = (
   nodes: number,
   workload: ProduceWorkload,
@@ -26,7 +26,7 @@ const produceWorld = (
   change: Partial<World> = {},
 ): World => world(nodes, 0, { faults, workload, ...change })
 
-/** A variant in which one of so many faults is on. */
+/** A variant with only one fault enabled. `faults` is the number of faults. */
 const withOnlyFault = (of: Variant, fault: number, faults: number): Variant => ({
   ...of,
   world: { faults: Array.from({ length: faults }, (_, i) => [i, i === fault] as const) },
@@ -35,7 +35,7 @@ const withOnlyFault = (of: Variant, fault: number, faults: number): Variant => (
 const requestPreset = (question: Omit<Parameters<typeof preset>[0], 'lab' | 'seed'>): Preset =>
   preset({ ...question, lab: 'requests', seed: 1 })
 
-/** From the start, and for ever: it lets a producer connect, and answers nothing else. */
+/** For the whole run, the broker accepts connections but responds only to API_VERSIONS. */
 const unresponsiveBroker: Fault = { at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }
 
 const REQUEST = 'request.timeout.ms'
@@ -43,7 +43,7 @@ const DELIVERY = 'delivery.timeout.ms'
 const MAX_BLOCK = 'max.block.ms'
 const LINGER = 'linger.ms'
 
-/** Four batches, each of two records at most. */
+/** Room for 4 batches of at most 2 records each. */
 const MEMORY = { 'buffer.memory': 8400, 'batch.size': 2100 }
 
 export const requestPresets: readonly Preset[] = [

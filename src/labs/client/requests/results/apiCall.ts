@@ -1,4 +1,5 @@
-// The headline of a call of a consumer or an admin client: when it returned or threw, by whose doing, after how many attempts.
+// The result of a consumer or admin client call: when it returned or threw, what ended it, and how many attempts it
+// made.
 
 import { formatDuration, formatSecondsOrMillis } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
@@ -16,7 +17,6 @@ import { API_RETRIES_EXHAUSTED, API_TIMED_OUT_GIVEN } from '../../trace/callRule
 import * as kind from '../../trace/events.ts'
 import { attemptsBefore } from '../explain/callSentences.ts'
 
-/** The verdict on the run of one call. */
 export function apiCallResult(trace: Trace): VariantResult {
   const row = callEndRow(trace)
   const what = code(callNameOf(trace))
@@ -64,7 +64,7 @@ function describeAttempts(trace: Trace, end: number): RichTextPart[] {
   return [parts.filter((part) => part !== '').join(', ')]
 }
 
-/** `one of them never sent`; of all there were: `never sent`, `both never sent`. */
+/** `one of them never sent`. If it applies to all attempts: `never sent`, `both never sent`. */
 function describeSubset(n: number, all: number, what: string): string {
   if (n === 0) return ''
   if (n < all) return `${formatCount(n, 'of them', 'of them')} ${what}`
@@ -79,7 +79,7 @@ function describeEndReason(trace: Trace, row: number): RichTextPart[] {
   return ['ended by ', code(setting)]
 }
 
-/** The gap between two variants' calls, and which setting ended each. */
+/** The difference between the calls of two variants, and which setting ended each. */
 export function apiCallDifference(
   scenario: Scenario,
   traces: readonly Trace[],

@@ -1,4 +1,4 @@
-// What the application of a producer saw of its calls besides send(): partitionsFor(), flush() and close().
+// The outcomes of producer calls other than send(): partitionsFor(), flush() and close().
 
 import { formatSecondsOrMillis } from '../../../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
@@ -13,7 +13,7 @@ import { causeOf, kindOf, type Trace, timeOfRow } from '../../../../core/trace/t
 import { wordAt } from '../../../../results/names.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 
-/** What each call saw; nothing where there was none. */
+/** Describes the outcome of each call. Empty if there are no such calls. */
 export function describeOtherCalls(trace: Trace): RichTextParts {
   const says: RichTextPart[][] = []
   const returned = new Map<number, number>()
@@ -58,5 +58,5 @@ function describePartitionsFor(trace: Trace, call: number, end: number): RichTex
   ]
 }
 
-/** So many calls are worth a word. */
+/** Further calls are only counted. */
 const MAX_DESCRIBED_CALLS = 2

@@ -42,7 +42,7 @@ const answers: { readonly [preset: string]: Summarizer } = {
   'buffer-full': summarizeCalls,
 }
 
-/** When each variant was done with its records, how, and what else the question is about. */
+/** Summarizes when and how each variant finished its records. `also` adds paragraphs specific to the preset. */
 function recordSummarizer(also?: (scenario: Scenario, traces: readonly Trace[]) => RichTextParts[]): Summarizer {
   return (scenario, traces, over) => [
     describeHeadlines(scenario, traces),
@@ -52,7 +52,7 @@ function recordSummarizer(also?: (scenario: Scenario, traces: readonly Trace[]) 
   ]
 }
 
-/** How each variant's call ended, or what its calls of send() got, and which setting decided. */
+/** Summarizes how each variant's API call or send() calls ended, and which setting decided. */
 function summarizeCalls(scenario: Scenario, traces: readonly Trace[], over: Headlines | undefined): RichTextParts[] {
   const ends = traces.map(
     (trace, i): RichTextParts => [nameOf(scenario, i), ': ', ...resultOf(trace, scenario).sentence, '.'],

@@ -1,4 +1,4 @@
-// Whose doing the end of a record was, and what its time went on: which setting ended it, or would.
+// Explains which setting ended a record, or would end it, and how the record spent its time.
 
 import { formatSecondsOrMillis } from '../../../../core/text/duration.ts'
 import { withArticle } from '../../../../core/text/grammar.ts'
@@ -30,7 +30,6 @@ type RecordsByOutcome = {
   readonly open: number[]
 }
 
-/** The records of a run by what they came to. */
 export function recordsByOutcome(trace: Trace): RecordsByOutcome {
   const { count } = recordIndexOf(trace)
   const ends: RecordsByOutcome = { count, ok: [], failed: [], open: [] }
@@ -42,13 +41,16 @@ export function recordsByOutcome(trace: Trace): RecordsByOutcome {
   return ends
 }
 
-/** How often the batch of a record was handed to the network. */
+/** How many times the record's batch was sent. */
 export function attemptCountOf(trace: Trace, record: number): number {
   const { batch, rowsOf } = recordIndexOf(trace)
   return rowsOf(batch[record] ?? -1).filter((row) => kindOf(trace, row) === kind.SEND).length
 }
 
-/** The record that says most of how a run ended: the first that is open, else the last that failed, else the last; -1: there is none. */
+/**
+ * The record that best explains how a run ended: the first unfinished one, else the last to fail, else the last to
+ * succeed. Returns -1 if there are no records.
+ */
 export function decisiveRecord(trace: Trace): number {
   const { ok, failed, open } = recordsByOutcome(trace)
   const { ended } = recordIndexOf(trace)
@@ -63,8 +65,8 @@ export function decisiveRecord(trace: Trace): number {
 export const textOfPart = (part: RichTextPart): string => (typeof part === 'string' ? part : part.text)
 
 /**
- * `delivery.timeout.ms = 120 000 ends it; it spent 90 s of its 120 s in flight (request.timeout.ms = 30 000)`. `named`: with the exception
- * that it ends in.
+ * `delivery.timeout.ms = 120 000 ends it; it spent 90 s of its 120 s in flight (request.timeout.ms = 30 000)`. If
+ * `named` is true, the text includes the exception.
  */
 export function describeDecisiveRecord(
   scenario: Scenario,
@@ -89,7 +91,7 @@ export function describeDecisiveRecord(
   ]
 }
 
-/** Which setting ended a record, or what else did; of one that is open, which would. */
+/** Describes the setting or other cause that ended a record. For an unfinished record, describes what would end it. */
 export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: number, record: number): RichTextPart[] {
   const row = recordIndexOf(trace).ended[record] ?? -1
   if (row < 0) return describeExpectedEnd(scenario, trace, variant, record)
@@ -129,7 +131,7 @@ export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: num
   }
 }
 
-/** A batch that was not full counted its age from the end of its linger. */
+/** The age of a batch that is not full counts from the end of linger.ms. */
 function describeLingerOffset(scenario: Scenario, trace: Trace, variant: number, ended: number): RichTextPart[] {
   const opened = armedByOf(trace, causeOf(trace, ended))
   const linger = settingInForce(scenario, variant, 'linger.ms')?.value ?? '0'
@@ -137,14 +139,14 @@ function describeLingerOffset(scenario: Scenario, trace: Trace, variant: number,
   return [', counted from the end of ', ...formatSetting(scenario, variant, 'linger.ms'), ',']
 }
 
-/** The rule that ended a record: of its batch, or of its own. */
+/** The rule that ended a record: its own, or else that of its batch. */
 function endRule(trace: Trace, ended: number): Rule {
   const own = ruleOf(trace, ended)
   const cause = causeOf(trace, ended)
   return own === rules[rule.NO_RULE] && cause >= 0 ? ruleOf(trace, cause) : own
 }
 
-/** What would end a record that is open at the end of the run. */
+/** Describes what would end a record that is unfinished at the end of the run. */
 function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, record: number): RichTextPart[] {
   const { appended, batch, opened } = recordIndexOf(trace)
   if ((appended[record] ?? -1) < 0) {
@@ -173,7 +175,7 @@ function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, 
   ]
 }
 
-/** A batch that is queued at the end of the run and would never be too old. */
+/** Whether a batch is queued at the end of the run and would never expire. */
 function waitsForever(trace: Trace, batch: number): boolean {
   const last = recordIndexOf(trace)
     .rowsOf(batch)
@@ -182,7 +184,7 @@ function waitsForever(trace: Trace, batch: number): boolean {
   return !Number.isFinite(fieldOf(trace, last, 5))
 }
 
-/** What took most of a life. A setting that ends it, as `ending` says, is not named again. */
+/** Describes what took most of a record's lifetime. Does not repeat a setting that `ending` already names. */
 function describeLargestShares(
   scenario: Scenario,
   trace: Trace,
@@ -236,10 +238,12 @@ function describeTimeShare(scenario: Scenario, variant: number, { what, rule: by
   return by.setting === undefined ? [words] : [`${words} (`, ...formatSetting(scenario, variant, by.setting), ')']
 }
 
-/** So many owners are worth a word. */
 const MAX_DESCRIBED_SHARES = 3
 
-/** Where the time of a record went, for the row that ends it; undefined where the row ends none, or at once. */
+/**
+ * Describes how a record spent its time, given the row that ends it. Undefined if the row ends no record, or if the
+ * record took no time.
+ */
 export function describeRecordLifetime(
   trace: Trace,
   row: number,
@@ -262,7 +266,7 @@ export function describeRecordLifetime(
   return [`Of its ${formatSecondsOrMillis(to - from)}: `, ...joinRichText(says, '; '), '.']
 }
 
-/** `retries = 0`, as one name; the key alone where the release's value is not known. */
+/** `retries = 0` as one code span, or only the key if its value in this release is unknown. */
 function formatSetting(scenario: Scenario, variant: number, key: string): RichTextPart[] {
   const value = settingInForce(scenario, variant, key)?.value
   return [code(value === undefined ? key : `${key} = ${value}`)]

@@ -1,5 +1,6 @@
-// The records of a producer's run by number: where each begins, is in a batch and ends; and what held the front of each partition.
-// A run is read once, into columns; what else is said of a record is worked out when somebody asks (life.ts).
+// Indexes the records of a producer's run by number: the rows at which each is sent, appended to a batch and completed.
+// Also tracks what blocked the first batch of each partition. A trace is read once, into columns. Intervals are
+// computed on demand (timeSpent/record.ts).
 
 import { kinds } from '../../../../core/trace/eventKinds.ts'
 import { rules } from '../../../../core/trace/rules.ts'
@@ -18,44 +19,47 @@ import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import { BATCH_RETRIED_IN_ORDER } from '../../trace/producerRules.ts'
 
-/** What held the first batch of a partition, from each row on: that batch (-1: none is queued) and the row that says why. */
+/**
+ * The history of the head of a partition's queue. From `rows[i]` on, the first batch is `batches[i]` (-1 if the queue
+ * is empty), and row `why[i]` explains why it waits.
+ */
 export type QueueHeadHistory = {
   readonly rows: readonly number[]
   readonly batches: readonly number[]
   readonly why: readonly number[]
 }
 
-/** Rows and batches are -1 where there is none. */
+/** A row or batch number is -1 if there is none. */
 export type RecordIndex = {
   readonly count: number
-  // By record.
+  // Indexed by record.
   readonly asked: Int32Array
   readonly awaits: Int32Array
-  /** The row that says that it waits for memory. */
+  /** The row at which it starts to wait for memory. */
   readonly memory: Int32Array
   readonly appended: Int32Array
   /** The row of its CALLBACK, or of the exception that send() threw. */
   readonly ended: Int32Array
   readonly batch: Int32Array
-  // By batch.
+  // Indexed by batch.
   readonly batches: number
   readonly opened: Int32Array
-  /** How many records are in it. */
+  /** The number of records in the batch. */
   readonly size: Int32Array
-  /** The row that tells of its latest copy in the log, and how many there are. */
+  /** The row of its latest append to the log, and the number of copies in the log. */
   readonly written: Int32Array
   readonly copies: Int32Array
-  /** The row at which a broker knew it again, and did not write it. */
+  /** The row at which a broker recognized it as a duplicate and did not append it. */
   readonly knownAgain: Int32Array
-  /** The rows of its changes and of its PRODUCE requests, ascending. */
+  /** The rows of its state changes and PRODUCE requests, in ascending order. */
   readonly rowsOf: (batch: number) => readonly number[]
-  /** By the subject of a partition. */
+  /** Keyed by the partition's subject index. */
   readonly fronts: ReadonlyMap<number, QueueHeadHistory>
 }
 
 const indexCache = new WeakMap<Trace, RecordIndex>()
 
-/** The records of a run; none where nothing is produced. */
+/** The record index of a trace, cached. Empty if the run produces no records. */
 export function recordIndexOf(trace: Trace): RecordIndex {
   const found = indexCache.get(trace)
   if (found) return found
@@ -64,7 +68,7 @@ export function recordIndexOf(trace: Trace): RecordIndex {
   return records
 }
 
-/** What a record came to, undefined: it is open at the end of the run. */
+/** The outcome of a record, or undefined if it is unfinished at the end of the run. */
 export function recordOutcomeOf(trace: Trace, record: number): Word | undefined {
   const row = recordIndexOf(trace).ended[record] ?? -1
   return row < 0 ? undefined : (words[fieldOf(trace, row, 1)] as Word)
@@ -83,7 +87,7 @@ const RETRYING = word('RETRYING')
 
 const IN_ORDER = rules[BATCH_RETRIED_IN_ORDER]
 
-/** A batch that comes back stands in front of all, or of those that were created later. */
+/** Re-enqueues a batch at the front of the queue or, if `inOrder`, before the batches that were created later. */
 function reenqueue(queue: number[], batch: number, inOrder: boolean): void {
   const later = inOrder ? queue.findIndex((other) => other > batch) : 0
   queue.splice(later < 0 ? queue.length : later, 0, batch)
@@ -91,7 +95,7 @@ function reenqueue(queue: number[], batch: number, inOrder: boolean): void {
 
 const noRows: readonly number[] = []
 
-/** The kinds that tell of records, 1 each. */
+/** Indexed by row kind: 1 if the kind concerns records. */
 const isRecordKind = new Uint8Array(kinds.length)
 for (const what of [
   producerKind.ASKED,
@@ -121,7 +125,7 @@ class RecordIndexBuilder {
   private readonly copies: number[] = []
   private readonly knownAgain: number[] = []
   private readonly rows: number[][] = []
-  /** The row that says why a batch waits: of its last change, or HELD. */
+  /** By batch, the row that explains why it waits: its last state change or HELD row. */
   private readonly waitReasonRows: number[] = []
   private readonly queues = new Map<number, PartitionQueue>()
 
@@ -129,7 +133,8 @@ class RecordIndexBuilder {
 
   read(): RecordIndex {
     const { trace } = this
-    // Most rows are polls, draws and the network's: the column itself says so soonest.
+    // Most rows are polls, random draws and network events. Reading the kind column directly is the fastest way to skip
+    // them.
     let row = 0
     for (const { kind: column } of trace.chunks)
       for (const what of column)
@@ -227,7 +232,7 @@ class RecordIndexBuilder {
     this.recordQueueHead(row, line)
   }
 
-  /** Notes what holds the front of a partition, where that is new. */
+  /** Records the first batch of a partition and why it waits, if either has changed. */
   private recordQueueHead(row: number, { queue, rows, batches, why }: PartitionQueue): void {
     const front = queue[0] ?? -1
     const reason = front < 0 ? -1 : (this.waitReasonRows[front] ?? -1)
@@ -247,21 +252,24 @@ class RecordIndexBuilder {
   }
 }
 
-/** A record's whole life: from its send() to its end, or to that of the run. */
+/** A record's lifetime: from its send() to its completion or the end of the run. */
 export function recordLifetimeOf(trace: Trace, record: number): { readonly from: number; readonly to: number } {
   const { asked, ended } = recordIndexOf(trace)
   const end = ended[record] ?? -1
   return { from: timeOfRow(trace, asked[record] ?? 0), to: end < 0 ? trace.until : timeOfRow(trace, end) }
 }
 
-/** What took a connection away, by a request that it cancelled: CLOSE, or what the selector reported. */
+/**
+ * The row that ended a connection, given the COMPLETED row of a canceled request: a CLOSE row, or the failure that the
+ * selector reported.
+ */
 export function closingRowOf(trace: Trace, completed: number): number {
   const state = causeOf(trace, completed)
   if (state < 0) return completed
   return kindOf(trace, state) === kind.STATE && causeOf(trace, state) >= 0 ? causeOf(trace, state) : state
 }
 
-/** The last PRODUCE that carried a batch before a row, -1: none did. */
+/** The SEND row of the last PRODUCE request with this batch before a row, or -1. */
 export const lastSendRow = (trace: Trace, batch: number, before: number): number =>
   recordIndexOf(trace)
     .rowsOf(batch)

@@ -1,5 +1,5 @@
-// The answers to questions about records, from their runs: when each variant was done with them, whose doing that was, and what became of
-// requests and logs on the way.
+// Summaries for scenarios about records: when each variant finished them, what decided that, and what happened to
+// requests and logs.
 
 import { formatSecondsOrMillis } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
@@ -18,7 +18,9 @@ import { producerResult } from './records.ts'
 
 const nameOf = (scenario: Scenario, variant: number): RichTextPart => strong(scenario.variants[variant]?.name ?? '')
 
-/** What became of the records of each variant, what their application saw, and who put an end to the last of them. */
+/**
+ * Describes, for each variant, the outcome of its records, what the application saw, and what ended the last record.
+ */
 export const summarizeRecords = (scenario: Scenario, traces: readonly Trace[]): RichTextParts[] =>
   traces.map((trace, variant) => {
     const { sentence, caller } = producerResult(trace)
@@ -34,13 +36,13 @@ export const summarizeRecords = (scenario: Scenario, traces: readonly Trace[]): 
     ]
   })
 
-/** A sentence of its own: a name keeps its first letter. */
+/** Capitalizes the first part, unless it is formatted text such as a setting's name. */
 function capitalize([first, ...rest]: readonly RichTextPart[]): RichTextPart[] {
   if (first === undefined) return []
   return [typeof first === 'string' ? first.charAt(0).toUpperCase() + first.slice(1) : first, ...rest]
 }
 
-/** How old the request was that timed out first, and how late that was seen. */
+/** Describes the age of the first request that timed out, and how late the timeout was detected. */
 export const summarizeRequestTimeouts = (scenario: Scenario, traces: readonly Trace[]): RichTextParts[] =>
   traces.map((trace, variant) => [nameOf(scenario, variant), ': ', ...describeFirstTimeout(trace)])
 
@@ -60,7 +62,7 @@ function describeFirstTimeout(trace: Trace): RichTextPart[] {
   ]
 }
 
-/** The rows at which a request timed out alone, or its connection was closed, since it had timed out. */
+/** The rows at which a request timed out, whether or not its connection was closed. */
 function requestTimeoutRows(trace: Trace): number[] {
   const found: number[] = []
   for (let row = 0; row < trace.rows; row++) {
@@ -72,7 +74,7 @@ function requestTimeoutRows(trace: Trace): number[] {
   return found
 }
 
-/** Attempts that went down with a connection, as another request on it had timed out; in the order in which their callers heard of it. */
+/** Describes attempts that failed because another request's timeout closed their connection, in callback order. */
 export const summarizeCollateralFailures = (scenario: Scenario, traces: readonly Trace[]): RichTextParts[] =>
   traces.map((trace, variant) => [nameOf(scenario, variant), ': ', ...describeCollateralFailures(trace)])
 
@@ -103,7 +105,7 @@ function describeCollateralFailures(trace: Trace): RichTextPart[] {
   ]
 }
 
-/** Each attempt of the first record, and what came between. */
+/** Describes how long each attempt of the first record was in flight. */
 export const summarizeRecordAttempts = (scenario: Scenario, traces: readonly Trace[]): RichTextParts[] =>
   traces.map((trace, variant) => {
     const tries = inFlightIntervals(trace)
@@ -130,7 +132,7 @@ function joinWithAnd(parts: readonly RichTextPart[][]): RichTextPart[] {
 const joinWithCommas = (parts: readonly RichTextPart[][]): RichTextPart[] =>
   parts.flatMap((part, i) => (i === 0 ? part : [', ', ...part]))
 
-/** The attempts of the first record in flight; one that was over before anybody looked is one still. */
+/** The in-flight intervals of the first record. Each includes the time until its timeout was detected. */
 function inFlightIntervals(trace: Trace): WaitInterval[] {
   if (recordIndexOf(trace).count === 0) return []
   const tries: WaitInterval[] = []

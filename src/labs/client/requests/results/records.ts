@@ -1,4 +1,4 @@
-// What a producer's run came to: its records, what flush() and close() saw, and whose doing the end of the last record was.
+// The result of a producer's run: the outcomes of its records, flush() and close(), and what ended the last record.
 
 import { formatDuration, formatSecondsOrMillis } from '../../../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
@@ -30,7 +30,7 @@ import {
 } from './recordEnds.ts'
 import { recordIndexOf, recordOutcomeOf } from './recordIndex.ts'
 
-/** The verdict on a producer's run: when the last of its records was done or failed. */
+/** The result of a producer's run. The headline is the time at which its last record succeeded or failed. */
 export function producerResult(trace: Trace): VariantResult {
   const row = lastRecordEndRow(trace)
   const { open, failed, count } = recordsByOutcome(trace)
@@ -59,7 +59,7 @@ function describeSingleRecord(trace: Trace): RichTextPart[] {
   return ['the record fails with ', linkedNumber(withArticle(outcome), row), sent]
 }
 
-/** Of a record without an attempt: how far it came. */
+/** Describes how far a record got that was never sent. */
 function describeUnsent(trace: Trace, record: number): string {
   const { appended, memory, awaits } = recordIndexOf(trace)
   if ((appended[record] ?? -1) >= 0) return ', never sent'
@@ -126,7 +126,10 @@ function describeFinalState(trace: Trace, record: number): RichTextPart[] {
   return [linkedNumber(where[last.what] ?? 'still open', last.row), tries]
 }
 
-/** What stands in the logs more than once, or would without idempotence, and what stands there though it has failed. */
+/**
+ * Describes batches that are in the log more than once, were deduplicated by idempotence, or are in the log although
+ * they failed in the producer.
+ */
 function describeLogCopies(trace: Trace): RichTextPart[] {
   const { batches, copies: times, written, knownAgain } = recordIndexOf(trace)
   const known = [...knownAgain].filter((row) => row >= 0)
@@ -178,7 +181,7 @@ function hasFailed(trace: Trace, batch: number): boolean {
   return state === 'FAILED' || state === 'ABORTED'
 }
 
-/** The gap between two variants' runs of one scenario. */
+/** The difference between two variants' runs of one scenario. */
 export function producerDifference(
   scenario: Scenario,
   traces: readonly Trace[],
@@ -197,7 +200,7 @@ export function producerDifference(
 
 const atOfRow = (trace: Trace, row: number): number | undefined => (row < 0 ? undefined : timeOfRow(trace, row))
 
-/** Whose doing the ends of two variants' last records were, and what most of their time went on. */
+/** Describes what ended the last record of each variant, and what took most of its time. */
 function explainRecordDifference(
   scenario: Scenario,
   traces: readonly Trace[],
@@ -216,11 +219,11 @@ function explainRecordDifference(
   return [name(first), ': ', ...a, '. ', name(second), ': ', ...b, '.']
 }
 
-/** Two that say the same, be it of other rows. */
+/** Whether two rich texts read the same, even if they link to different rows. */
 export const hasSameText = (a: readonly RichTextPart[], b: readonly RichTextPart[]): boolean =>
   JSON.stringify(a.map(textOfPart)) === JSON.stringify(b.map(textOfPart))
 
-/** A record fails, and another one is the last to be done: the headline is not about what went wrong. */
+/** Whether a record failed but another one finished last, so that the headline is not about the failure. */
 function headlineHidesFailure(trace: Trace): boolean {
   const row = lastRecordEndRow(trace)
   return (

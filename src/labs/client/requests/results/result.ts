@@ -1,4 +1,4 @@
-// What a client's run came to, by what its application is after.
+// Computes the result of a client's run, depending on its workload.
 
 import type { Trace } from '../../../../core/trace/trace.ts'
 import type { ResultDifference, VariantResult } from '../../../../results/result.ts'

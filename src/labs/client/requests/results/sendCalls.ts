@@ -1,5 +1,5 @@
-// What the callers of send() got from it itself, in a world in which its records may fill buffer.memory: when it first fails, whose doing that
-// is, and who waits.
+// The result of send() itself in scenarios where records can fill buffer.memory: when it first fails, which setting
+// decides that, and which calls wait.
 
 import { formatSecondsOrMillis } from '../../../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
@@ -14,7 +14,7 @@ import { describeRecordEnd } from './recordEnds.ts'
 import { recordIndexOf, recordLifetimeOf } from './recordIndex.ts'
 import { hasSameText, producerResult } from './records.ts'
 
-/** The verdict on such a run: how long after its call the first send() failed; then what became of the records. */
+/** The headline is how long after its call the first send() failed. The outcomes of the records follow. */
 export function sendResult(trace: Trace): VariantResult {
   const { sentence, caller } = producerResult(trace)
   const waiting = blockedSends(trace).filter((record) => isStillBlocked(trace, record))
@@ -52,7 +52,7 @@ function describeSends(trace: Trace): RichTextPart[] {
   return says.length === 0 ? ['no ', code('send()'), ' has to wait for memory'] : joinRichText(says, '; ')
 }
 
-/** The failures by exception, those at once apart from those after a wait. */
+/** Describes the failures, grouped by exception and by whether the call waited first. */
 function describeFailures(trace: Trace): RichTextPart[][] {
   const kinds = new Map<string, FailedSend[]>()
   for (const failed of failedSends(trace)) {
@@ -68,7 +68,7 @@ function describeFailures(trace: Trace): RichTextPart[][] {
   })
 }
 
-/** How often a send() waited for memory, and the longest of it. */
+/** Describes how many send() calls waited for memory, and the longest wait. */
 function describeMemoryWaits(trace: Trace, records: readonly number[], until: string, verb: string): RichTextPart[][] {
   const { memory, appended } = recordIndexOf(trace)
   const waits = records.map((record) => {
@@ -97,7 +97,10 @@ function describeMemoryWaits(trace: Trace, records: readonly number[], until: st
 
 const formatTimes = (n: number): string => (n === 1 ? '' : n === 2 ? ', twice' : `, ${formatCount(n, 'time')}`)
 
-/** The gap between two variants' runs: by how much sooner send() fails in the second, counted from its call, and whose doing that is. */
+/**
+ * The difference between two variants: how much sooner after its call send() fails in the second, and which setting
+ * decides that.
+ */
 export function sendDifference(
   scenario: Scenario,
   traces: readonly Trace[],
@@ -117,12 +120,13 @@ export function sendDifference(
     return [name(first), ': ', ...partsA, '. ', name(second), ': ', ...partsB, '.']
   })
   if (gap.none || !gap.atLeast) return gap
-  // One that still waits has waited at least so long; where none does, none will fail later than another.
+  // A send() that is still blocked gives a lower bound. If a variant has no failed or blocked send(), there is nothing
+  // to compare.
   const [waitsA, waitsB] = [failsA ?? longestUnfinishedWait(a), failsB ?? longestUnfinishedWait(b)]
   return waitsA === undefined || waitsB === undefined ? { ...gap, ms: 0, none: true } : { ...gap, ms: waitsA - waitsB }
 }
 
-/** For how long a send() has waited that still does; undefined: none does. */
+/** How long the oldest send() that is still blocked has waited, or undefined if there is none. */
 function longestUnfinishedWait(trace: Trace): number | undefined {
   const [first] = blockedSends(trace).filter((record) => isStillBlocked(trace, record))
   return first === undefined ? undefined : trace.until - recordLifetimeOf(trace, first).from

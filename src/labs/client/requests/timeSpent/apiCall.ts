@@ -1,5 +1,6 @@
-// The life of one call of a consumer or an admin client in stretches, from the call to its return or the end of the run: its attempts, the
-// backoffs between them, and the metadata that an admin client waits for first. They add up to the life to the millisecond.
+// Splits a consumer or admin client call into intervals, from the call to its return or the end of the run. They cover
+// its attempts, the backoffs between them, and an admin client's initial wait for metadata. They add up exactly to the
+// call's lifetime.
 
 import { type Rule, rules } from '../../../../core/trace/rules.ts'
 import {
@@ -23,17 +24,17 @@ import * as kind from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
 import { IntervalBuilder, type IntervalDetails, ruleByNumber, type WaitInterval } from './intervals.ts'
 
-/** The call that a run is about. */
+/** The rows and times of a run's API call. */
 export type CallRows = {
   readonly name: Word
   readonly row: number
-  /** The row at which it returned or threw, -1: it still blocks at the end of the run. */
+  /** The row at which it returned or threw, or -1 if it is still blocked at the end of the run. */
   readonly end: number
   readonly from: number
   readonly to: number
 }
 
-/** The call of a run; undefined where it is about none. */
+/** The API call of a run, or undefined if there is none. */
 export function apiCallIn(trace: Trace): CallRows | undefined {
   const row = callStartRow(trace)
   if (row < 0) return undefined
@@ -47,14 +48,14 @@ export function apiCallIn(trace: Trace): CallRows | undefined {
   }
 }
 
-/** What a call spent its time on. Empty where it began and ended in the same millisecond. */
+/** The intervals of a call. Empty if it began and ended in the same millisecond. */
 export const callIntervalsOf = (trace: Trace, call: CallRows): WaitInterval[] =>
   new CallIntervalBuilder(trace, call).build()
 
 type AttemptPurpose = Pick<IntervalDetails, 'forMetadata'>
 
 class CallIntervalBuilder extends IntervalBuilder {
-  /** The rows of the attempts at the call, and at the metadata that an admin client has of its own. */
+  /** The attempt rows of the call itself, and of the admin client's internal metadata requests. */
   private readonly callAttemptRows: number[] = []
   private readonly metadataAttemptRows: number[] = []
 
@@ -74,7 +75,7 @@ class CallIntervalBuilder extends IntervalBuilder {
 
   build(): WaitInterval[] {
     const [first] = this.callAttemptRows
-    // No node is given a call before there is metadata, and none is missing it later.
+    // A call is not assigned to a node until there is metadata, and never waits for metadata after that.
     if (this.metadataAttemptRows.length > 0) {
       const until = first === undefined ? this.call.to : timeOfRow(this.trace, first)
       this.addAttempts(this.metadataAttemptRows, until, { forMetadata: true })
@@ -83,7 +84,7 @@ class CallIntervalBuilder extends IntervalBuilder {
     return this.finish()
   }
 
-  /** Attempts at one thing up to an instant, and what lies between them. */
+  /** Adds a series of attempts and the time between them, up to `to`. */
   private addAttempts(rows: readonly number[], to: number, whatFor: AttemptPurpose): void {
     const { trace } = this
     rows.forEach((row, i) => {
@@ -96,7 +97,10 @@ class CallIntervalBuilder extends IntervalBuilder {
     this.addIdleTime(rows.at(-1) ?? this.call.row, to, whatFor)
   }
 
-  /** With a node: its connection, and from its request to its answer. `next`: the row that ends the attempt, -1: the call does. */
+  /**
+   * Adds one attempt: the wait for the connection, then for the response. `next` is the row that ends the attempt, or
+   * -1 if it lasts as long as the call.
+   */
   private addAttempt(row: number, next: number, to: number, whatFor: AttemptPurpose): void {
     const { trace } = this
     const tile = { batch: -1, attempt: fieldOf(trace, row, 1), ...whatFor }
@@ -108,7 +112,7 @@ class CallIntervalBuilder extends IntervalBuilder {
       this.addRequest(sent, next, to, { ...tile, what: 'in flight', row: sent, rule: this.requestTimeoutRule })
   }
 
-  /** The request of an attempt: the next one of the client's user on its connection; -1: none was sent. */
+  /** The SEND row of an attempt: the caller's next request on its connection. Returns -1 if none was sent. */
   private sendRowOf(row: number, next: number, subject: number): number {
     const { trace } = this
     const last = next < 0 ? (this.call.end < 0 ? trace.rows : this.call.end) : next
@@ -116,7 +120,7 @@ class CallIntervalBuilder extends IntervalBuilder {
     return -1
   }
 
-  /** For the connection, or for the answer to a request that the same node was sent before. */
+  /** Adds the wait for the connection, or for the response to an earlier request to the same node. */
   private addWaitUntilSent(
     subject: number,
     row: number,
@@ -150,7 +154,7 @@ class CallIntervalBuilder extends IntervalBuilder {
       )
   }
 
-  /** After an attempt that failed, to the next one. */
+  /** Adds the backoff between a failed attempt and the next one. */
   private addBackoff(row: number, next: number, to: number, whatFor: AttemptPurpose): void {
     const { trace } = this
     const retryAt = fieldOf(trace, row, 3)
@@ -164,14 +168,17 @@ class CallIntervalBuilder extends IntervalBuilder {
     this.addTimeout(retryAt, to, { ...tile, what: 'backoff', rule: ruleByNumber(callRule.ATTEMPT_FAILED), row }, look)
   }
 
-  /** With no node, and no backoff: what the loop waited for. */
+  /** Adds time in which the call has no node and is not backing off. It is attributed to the poll timeout. */
   private addIdleTime(row: number, to: number, whatFor: AttemptPurpose): void {
     const look = previousPoll(this.trace, row)
     const by = look < 0 ? { rule: ruleByNumber(rule.WAIT_NOTHING), row } : { rule: this.pollRule(look), row: look }
     this.add(to, { ...by, ...whatFor, what: 'no node', batch: -1, attempt: 0 })
   }
 
-  /** A poll that waits for the end of a call waits for what bounds that; one that would spin, for what the one before did. */
+  /**
+   * A poll that waits for the call's deadline is attributed to the call's timeout. A poll that would spin uses the rule
+   * of the previous poll.
+   */
   protected override pollRule(look: number): Rule {
     const { trace } = this
     const by = ruleOf(trace, look)
@@ -191,7 +198,6 @@ class CallIntervalBuilder extends IntervalBuilder {
     return fieldOf(this.trace, this.call.row, 1)
   }
 
-  /** What bounds the call. */
   private get callTimeoutRule(): Rule {
     return ruleOf(this.trace, this.call.row)
   }
@@ -201,6 +207,6 @@ class CallIntervalBuilder extends IntervalBuilder {
   }
 }
 
-/** A request of the client's user, not one that the client sends for itself. */
+/** Whether a row sends a request for the caller, rather than an internal request of the client. */
 const isCallerRequest = (trace: Trace, row: number): boolean =>
   kindOf(trace, row) === kind.SEND && wordAt(trace, row, 0) === 'USER'

@@ -1,5 +1,5 @@
-// Lays the stretches of a life, of a record or of a call: what a wait for a connection and for an answer was spent on, by whose rule, and the
-// row that tells of it. They follow one another without a gap, so that they add up to the life to the millisecond.
+// Builds the intervals in which a record or call waits for a connection or a response. Each has a kind, a deciding rule
+// and a row. The intervals are contiguous, so they add up exactly to the lifetime.
 
 import { type Rule, rules } from '../../../../core/trace/rules.ts'
 import {
@@ -21,9 +21,13 @@ import * as rule from '../../trace/rules.ts'
 import { closingRowOf } from '../results/recordIndex.ts'
 
 /**
- * metadata, memory: send() waits for it. queued: in the accumulator, held by the rule. connection: in the accumulator, for the connection to the
- * leader is not ready, by what that one itself waits for. in flight: sent, and not answered yet. late: a timeout was over, and nobody had
- * looked yet. Of a call of a consumer or an admin client: backoff: between two attempts. no node: it is with none.
+ * metadata, memory: send() is blocked waiting for it.
+ * queued: in the accumulator, held back by the rule.
+ * connection: waiting for the connection to be ready. The rule is what the connection waits for.
+ * in flight: sent, with no response yet.
+ * late: a timeout has expired but has not been detected yet.
+ * backoff: a consumer or admin client call is between two attempts.
+ * no node: a consumer or admin client call is not assigned to a node.
  */
 export type IntervalKind =
   | 'metadata'
@@ -39,28 +43,31 @@ export type WaitInterval = {
   readonly from: number
   readonly to: number
   readonly what: IntervalKind
-  /** Who owns it: what ended it, or would. */
+  /** The rule that ended the interval, or would end it. */
   readonly rule: Rule
-  /** The row that tells of it. */
+  /** The event that explains the interval. */
   readonly row: number
-  /** -1: before there was one. */
+  /** The batch number, or -1 if there is no batch yet. */
   readonly batch: number
-  /** The how-manieth attempt, from 1: the one in flight, else the next one. */
+  /** The number of the attempt in flight, or else of the next one. Starts at 1. */
   readonly attempt: number
-  /** The batch that stood before it in its partition, if one did. */
+  /** The batch ahead of it in its partition, if any. */
   readonly behind?: number
-  /** Another request's row: that one had timed out, and the connection took this one with it. */
+  /** The row of another request whose timeout closed the connection and canceled this request. */
   readonly collateralOf?: number
-  /** The call waits for the metadata that its client needs first, and this is an attempt at that. */
+  /** Set if the interval belongs to an attempt to fetch the metadata that the call needs first. */
   readonly forMetadata?: true
 }
 
-/** A comparison that is strict, and a select that oversleeps, find a timeout no sooner than 1 ms after it is over. */
+/**
+ * With a strict comparison (`>`) or a select that returns late, a timeout is detected no sooner than 1 ms after its
+ * deadline.
+ */
 const MIN_DETECTION_DELAY_MS = 1
 
 export type IntervalDetails = Omit<WaitInterval, 'from' | 'to'>
 
-/** Lays stretches one after another: each begins where the one before ends, and none reaches beyond the end. */
+/** Builds contiguous intervals. Each starts where the previous one ends, and none extends past `end`. */
 export class IntervalBuilder {
   private readonly intervals: WaitInterval[] = []
 
@@ -70,7 +77,7 @@ export class IntervalBuilder {
     private readonly end: number,
   ) {}
 
-  /** Up to an instant; one that is past by now adds nothing. */
+  /** Adds an interval up to `to`. Does nothing if that time is already covered. */
   add(to: number, tile: IntervalDetails): void {
     const until = Math.min(to, this.end)
     if (until <= this.at) return
@@ -80,14 +87,17 @@ export class IntervalBuilder {
     this.at = until
   }
 
-  /** What a timeout took up to its deadline, and what came after it until somebody looked. */
+  /**
+   * Adds the wait up to a deadline, then a `late` interval until the timeout is detected. `look` is the POLL row that
+   * detected it, or -1.
+   */
   addTimeout(deadline: number, to: number, tile: IntervalDetails, look: number): void {
     this.add(to - deadline <= MIN_DETECTION_DELAY_MS ? to : deadline, tile)
     if (look >= 0) this.add(to, { ...tile, what: 'late', rule: this.pollRule(look), row: look })
     else this.add(to, tile)
   }
 
-  /** Who kept the loop from looking sooner: what its poll waited for. */
+  /** The rule that set a poll's timeout and so kept the loop from waking sooner. */
   protected pollRule(look: number): Rule {
     return ruleOf(this.trace, look)
   }
@@ -96,7 +106,10 @@ export class IntervalBuilder {
     return this.intervals
   }
 
-  /** For a connection, by its subject (-1: none): attempts to open it, and backoffs between them; `held`: what nobody else owns. */
+  /**
+   * Adds the wait for a connection: its attempts and the backoffs between them. `subject` is -1 if there is no
+   * connection. Remaining time is attributed to `held`.
+   */
   addConnectionWait(subject: number, to: number, held: IntervalDetails): void {
     const { trace } = this
     const attempts = attemptsBySubject(trace).get(subject) ?? []
@@ -115,7 +128,7 @@ export class IntervalBuilder {
     const { end, endRow, endAt, readyAt, synAt, synRow } = attempt
     const by = (owner: Rule, row: number): IntervalDetails => ({ ...held, rule: owner, row })
     if (readyAt !== undefined) {
-      // The kernel's schedule owns the time until the SYN that got through.
+      // The time until the successful SYN is attributed to the kernel's retransmission schedule.
       this.add(Math.min(synAt, to), by(ruleOf(trace, synRow), synRow))
       this.add(Math.min(readyAt, to), by(ruleByNumber(rule.LATENCY), attempt.readyRow))
     } else if (end === 'setup timeout' || end === 'request timeout') {
@@ -137,7 +150,10 @@ export class IntervalBuilder {
     }
   }
 
-  /** An attempt that goes on and that nothing would end: the network owns it up to TCP, and nobody what comes after. */
+  /**
+   * Adds an unfinished attempt that nothing would end. The time until TCP connects is attributed to the kernel and the
+   * network, and the rest to NOTHING_ENDS.
+   */
   private addUnboundedAttempt(
     attempt: ConnectionAttempt,
     to: number,
@@ -152,7 +168,7 @@ export class IntervalBuilder {
     this.add(to, by(ruleByNumber(rule.UNBOUNDED_WAIT), attempt.row))
   }
 
-  /** From the end of an attempt to the next one: its reconnect backoff, and what the loop waited for after that. */
+  /** Adds the time between two attempts: the reconnect backoff, then the rest of the poll's wait. */
   private addReconnectWait(
     before: ConnectionAttempt | undefined,
     next: ConnectionAttempt | undefined,
@@ -169,7 +185,7 @@ export class IntervalBuilder {
     }
   }
 
-  /** From a request, which nobody has answered yet. `tile`: whose rule ends it where it has a timeout. */
+  /** Adds a request that has no response yet. If the request has a timeout, the rule in `tile` would end it. */
   addPendingRequest(sent: number, to: number, tile: IntervalDetails): void {
     const { trace } = this
     const expiresAt = fieldOf(trace, sent, 3)
@@ -177,7 +193,7 @@ export class IntervalBuilder {
     else this.addTimeout(expiresAt, to, tile, previousPoll(trace, trace.rows))
   }
 
-  /** From a request to its answer, or to whatever ended the wait for it. */
+  /** Adds the time from a request to its response, or to whatever else ended the wait. */
   addCompletedRequest(sent: number, completed: number, to: number, tile: IntervalDetails): void {
     const { trace } = this
     if (wordAt(trace, completed, 1) === 'response') {
@@ -186,7 +202,10 @@ export class IntervalBuilder {
     } else this.addCanceledRequest(tile, sent, closingRowOf(trace, completed), to)
   }
 
-  /** It timed out alone, or its connection was lost: for its own timeout, for another's, or for what happened to the connection. */
+  /**
+   * Adds a request that ended without a response, because of its own timeout, another request's timeout, or a
+   * connection failure.
+   */
   private addCanceledRequest(tile: IntervalDetails, sent: number, closing: number, to: number): void {
     const { trace } = this
     const by = ruleOf(trace, closing)
@@ -201,7 +220,7 @@ export class IntervalBuilder {
   }
 }
 
-/** The same wait goes on, only told again. */
+/** Whether `tile` continues the same wait as the last interval. */
 const isContinued = (last: WaitInterval, tile: IntervalDetails): boolean =>
   last.rule === tile.rule &&
   last.row === tile.row &&
@@ -212,7 +231,7 @@ const isContinued = (last: WaitInterval, tile: IntervalDetails): boolean =>
 
 export const ruleByNumber = (number: number): Rule => rules[number] as Rule
 
-/** The last of some attempts, in order, that began at an instant or before it; -1: none did. */
+/** The index of the last attempt that started at or before `at`, or -1. `attempts` must be in order. */
 function lastStartedIndex(attempts: readonly ConnectionAttempt[], at: number): number {
   let low = 0
   let high = attempts.length
@@ -226,7 +245,7 @@ function lastStartedIndex(attempts: readonly ConnectionAttempt[], at: number): n
 
 const attemptCache = new WeakMap<Trace, ReadonlyMap<number, readonly ConnectionAttempt[]>>()
 
-/** The attempts of a run by the subject of their connection. */
+/** The attempts of a run, keyed by the subject index of their connection. */
 function attemptsBySubject(trace: Trace): ReadonlyMap<number, readonly ConnectionAttempt[]> {
   const found = attemptCache.get(trace)
   if (found) return found
@@ -241,13 +260,13 @@ function attemptsBySubject(trace: Trace): ReadonlyMap<number, readonly Connectio
   return bySubject
 }
 
-/** When the timeout that ended an attempt was over, or that which would. */
+/** The deadline of the timeout that ended an attempt, or would end it. */
 function deadlineOf(trace: Trace, { end, endRow, asking, expiresAt, at, setupTimeout }: ConnectionAttempt): number {
   if (end === 'request timeout') return fieldOf(trace, armedByOf(trace, endRow), 3)
   return end === 'open' && asking ? expiresAt : at + Math.max(setupTimeout, 0)
 }
 
-/** The row at which TCP was up in an attempt, -1: not found. */
+/** The CONNECTED row of an attempt, or -1. */
 function connectedRow(trace: Trace, { row }: ConnectionAttempt): number {
   const subject = subjectOf(trace, row)
   for (let r = row + 1; r < trace.rows; r++)
@@ -255,7 +274,7 @@ function connectedRow(trace: Trace, { row }: ConnectionAttempt): number {
   return -1
 }
 
-/** The row at which a connection is disconnected after its attempt, which knows how long its backoff is; -1: none. */
+/** The STATE row that follows the end of an attempt and has the deadline of its backoff, or -1. */
 function stateAfter(trace: Trace, { endRow, endAt }: ConnectionAttempt): number {
   const subject = subjectOf(trace, endRow)
   for (let row = endRow; row < trace.rows && timeOfRow(trace, row) === endAt; row++)
@@ -263,11 +282,14 @@ function stateAfter(trace: Trace, { endRow, endAt }: ConnectionAttempt): number 
   return -1
 }
 
-/** A request was older than its timeout when its connection was closed. */
+/** Whether a request had exceeded its own timeout when its connection was closed. */
 const hadTimedOut = (trace: Trace, sent: number, closing: number): boolean =>
   sent === armedByOf(trace, closing) || timeOfRow(trace, closing) > fieldOf(trace, sent, 3)
 
-/** Who owned the wait for an answer that came: TCP where it had to send again, the broker where it took its time, else the way there and back. */
+/**
+ * What decided the wait for a response: TCP if it retransmitted, the broker if it needed processing time, or else the
+ * latency.
+ */
 function responseWaitRule(trace: Trace, sent: number, received: number, to: number): Rule {
   for (let row = received; row > sent; row = causeOf(trace, row))
     if (kindOf(trace, row) === kind.RETRANSMIT) return ruleOf(trace, row)

@@ -1,4 +1,5 @@
-// The lives of a run's records, or of its one call: records that are alike as one. A run of many records is read in pieces, between which the page goes on.
+// The lifetimes of a run's records, or of its single call. Similar records are grouped. Large runs are processed
+// incrementally, so that the page stays responsive.
 
 import type { Trace } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
@@ -10,36 +11,39 @@ import type { WaitInterval } from './intervals.ts'
 import { recordIntervalsOf, type TimeShare, timeSharesOf } from './record.ts'
 
 /**
- * Records that lived alike, to the same end: of few records those that spent the same time on the same things in the same order, of many
- * those that spent any on the same things.
+ * Records with the same outcome and similar lifetimes. In a small run, their intervals match in kind, rule, length and
+ * order. In a large run, lengths and repeats are ignored.
  */
 export type LifetimeGroup = {
-  /** By number, ascending. */
+  /** The record numbers, in ascending order. */
   readonly records: number[]
-  /** undefined: open at the end of the run. */
+  /** Undefined if the records are unfinished at the end of the run. */
   readonly outcome: Word | undefined
-  /** The one that lived longest stands for all: its number, how long it lived, in ms, and what on. */
+  /** The record with the longest lifetime represents the group: its number, its lifetime in ms, and its intervals. */
   record: number
   total: number
   stretches: readonly WaitInterval[]
-  /** How long the one lived that lived shortest. */
+  /** The shortest lifetime in the group, in ms. */
   least: number
-  /** The row at which that one ended, -1: it is open at the end of the run. */
+  /** The row at which `record` ended, or -1 if it is unfinished at the end of the run. */
   row: number
-  /** What was called, where it is the life of a call. */
+  /** The name of the call, if this is the lifetime of a call. */
   readonly call?: Word
 }
 
-/** More records than these are told by what they have in common, whatever its length. */
+/** With more records than this, grouping ignores the lengths of intervals. */
 export const MAX_RECORDS_FOR_EXACT_GROUPING = 50
 
-/** The lives of a run's records, as far as they have been read. */
+/** The lifetimes of the records that have been processed so far. */
 export class RunLifetimes {
   readonly groups: LifetimeGroup[] = []
   readonly count: number
   private processed = 0
   private readonly groupsByKey = new Map<string, LifetimeGroup>()
-  /** The life of the first record of a batch holds those of its others. Batches that were opened long ago get no more records. */
+  /**
+   * The intervals of each batch's first record, which contain those of its later records. Old batches get no more
+   * records and are evicted.
+   */
   private readonly firstRecordIntervals = new Map<number, readonly WaitInterval[]>()
 
   constructor(private readonly trace: Trace) {
@@ -52,7 +56,7 @@ export class RunLifetimes {
     return this.processed === this.count
   }
 
-  /** Reads so many more records. */
+  /** Processes up to `records` more records. */
   advance(records: number): void {
     const to = Math.min(this.processed + records, this.count)
     for (; this.processed < to; this.processed++) this.add(this.processed)
@@ -98,7 +102,7 @@ function callLifetime(trace: Trace, call: CallRows): LifetimeGroup {
   return { records: [0], outcome, record: 0, total, stretches, least: total, row: call.end, call: call.name }
 }
 
-/** What of some stretches lies after an instant. */
+/** Clips intervals to the time after `at`. */
 const intervalsSince = (stretches: readonly WaitInterval[], at: number): readonly WaitInterval[] =>
   stretches.flatMap((each) => (each.to <= at ? [] : [each.from < at ? { ...each, from: at } : each]))
 
@@ -110,10 +114,10 @@ function groupKeyOf(outcome: Word | undefined, stretches: readonly WaitInterval[
   return [outcome, ...(exactly ? things : new Set(things))].join()
 }
 
-/** The shares of the one that stands for its like. */
+/** The time shares of the record that represents a group. */
 export const groupTimeShares = ({ stretches }: LifetimeGroup): readonly TimeShare[] => timeSharesOf(stretches)
 
-/** A stretch as it is drawn; `parts`: how many it stands for, of which it is the longest. */
+/** A segment of a bar. It merges `parts` intervals, of which `stretch` is the longest. */
 export type BarSegment = {
   readonly from: number
   readonly to: number
@@ -121,10 +125,12 @@ export type BarSegment = {
   readonly parts: number
 }
 
-/** More stretches than these cannot be told apart in a bar. */
+/** A bar cannot show more intervals than this separately. */
 const MAX_SEPARATE_SEGMENTS = 60
 
-/** A life in pieces that can be drawn: its stretches, or where they are too many those that are short with their neighbours. */
+/**
+ * Splits a lifetime into bar segments, one per interval. If there are too many, adjacent short intervals are merged.
+ */
 export function barSegmentsOf({ stretches, total }: LifetimeGroup): readonly BarSegment[] {
   const least = stretches.length <= MAX_SEPARATE_SEGMENTS ? 0 : total / MAX_SEPARATE_SEGMENTS
   const pieces: BarSegment[] = []

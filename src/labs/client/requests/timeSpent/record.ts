@@ -1,5 +1,5 @@
-// One record's life in stretches, from its send() to its callback or the end of the run: what each was spent on, by whose rule, and the
-// row that tells of it. They follow one another without a gap, so that they add up to the life to the millisecond.
+// Splits a record's lifetime into intervals, from its send() to its callback or the end of the run. Each has a kind, a
+// deciding rule and a row. The intervals are contiguous, so they add up exactly to the lifetime.
 
 import { type Rule, rules } from '../../../../core/trace/rules.ts'
 import { causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
@@ -18,7 +18,7 @@ import {
   type WaitInterval,
 } from './intervals.ts'
 
-/** A record's life. Empty where it began and ended in the same millisecond. */
+/** The intervals of a record. Empty if it began and ended in the same millisecond. */
 export function recordIntervalsOf(trace: Trace, record: number): WaitInterval[] {
   const { awaits, memory, appended, batch } = recordIndexOf(trace)
   const { from, to } = recordLifetimeOf(trace, record)
@@ -34,7 +34,7 @@ export function recordIntervalsOf(trace: Trace, record: number): WaitInterval[] 
   return tiles.finish()
 }
 
-/** A batch's life since its creation, to its end or that of the run. */
+/** The intervals of a batch, from its creation to its completion or the end of the run. */
 export function batchIntervalsOf(trace: Trace, batch: number): WaitInterval[] {
   const { opened } = recordIndexOf(trace)
   const tiles = new BatchIntervalBuilder(trace, timeOfRow(trace, opened[batch] ?? 0), trace.until)
@@ -42,7 +42,7 @@ export function batchIntervalsOf(trace: Trace, batch: number): WaitInterval[] {
   return tiles.finish()
 }
 
-/** What one owner took of a life: in all and how often; `row` tells of its longest stretch. */
+/** The total time and count of the intervals with one kind and deciding rule. `row` belongs to the longest of them. */
 export type TimeShare = {
   readonly what: IntervalKind
   readonly forMetadata?: true
@@ -53,7 +53,7 @@ export type TimeShare = {
   row: number
 }
 
-/** Stretches by kind and owner, in the order in which they came first. Their totals add up to the life. */
+/** Groups intervals by kind and deciding rule, in order of first appearance. The totals add up to the lifetime. */
 export function timeSharesOf(stretches: readonly WaitInterval[]): TimeShare[] {
   const shares: TimeShare[] = []
   for (const { from, to, what, rule: by, row, forMetadata } of stretches) {
@@ -75,10 +75,9 @@ export function timeSharesOf(stretches: readonly WaitInterval[]): TimeShare[] {
   return shares
 }
 
-/** Of settings it is the setting that counts; of all else, what happened. */
+/** Rules with a setting are compared by setting, and all others by id. */
 const isSameDecider = (a: Rule, b: Rule): boolean => (a.setting === undefined ? a.id === b.id : a.setting === b.setting)
 
-/** What a batch waited for. */
 class BatchIntervalBuilder extends IntervalBuilder {
   addBatch(batch: number): void {
     const { trace } = this
@@ -95,7 +94,7 @@ class BatchIntervalBuilder extends IntervalBuilder {
     })
   }
 
-  /** In the accumulator: what holds the front of its partition holds every batch behind it. */
+  /** Adds time in the accumulator. Whatever blocks the first batch of a partition also blocks the batches behind it. */
   private addQueued(batch: number, attempt: number, row: number, to: number): void {
     const { trace } = this
     const front = recordIndexOf(trace).fronts.get(subjectOf(trace, row)) as QueueHeadHistory
@@ -115,7 +114,10 @@ class BatchIntervalBuilder extends IntervalBuilder {
     this.add(to, { what: 'queued', rule: ruleByNumber(rule.WAIT_NOTHING), row, batch, attempt })
   }
 
-  /** From a PRODUCE to its answer, or to whatever ended the wait for it. `next`: the batch's next change, -1: none. */
+  /**
+   * Adds the time from a PRODUCE request to its response, or to whatever else ended the wait. `next` is the batch's
+   * next state change, or -1.
+   */
   private addInFlight(batch: number, attempt: number, row: number, next: number, to: number): void {
     const { trace } = this
     const sent = recordIndexOf(trace)
@@ -131,11 +133,14 @@ class BatchIntervalBuilder extends IntervalBuilder {
   }
 }
 
-/** Who holds a batch, by the row that says so; before its first look, by its own timer. */
+/**
+ * The rule that holds a batch back, given its HELD row. Before the Sender first checks the batch, its own linger or
+ * backoff timer applies.
+ */
 function holdingRule(trace: Trace, row: number): Rule {
   const cause = causeOf(trace, row)
   if (kindOf(trace, row) === producerKind.HELD) {
-    // A rebootstrap forgets who leads.
+    // A rebootstrap clears the known leaders.
     const forgot = cause >= 0 && kindOf(trace, cause) === kind.METADATA && wordAt(trace, cause, 0) === 'rebootstrap'
     return ruleOf(trace, forgot ? cause : row)
   }
@@ -143,7 +148,7 @@ function holdingRule(trace: Trace, row: number): Rule {
   return ruleByNumber(wordAt(trace, row, 2) === 'RETRYING' ? producerRule.HELD_BY_BACKOFF : producerRule.HELD_BY_LINGER)
 }
 
-/** The last of some rows, which ascend, that is at an instant or before it; 0 where none is. */
+/** The index of the last row at or before `at`, or 0 if there is none. `rows` must be ascending. */
 function lastIndexAtOrBefore(trace: Trace, rows: readonly number[], at: number): number {
   let low = 0
   let high = rows.length

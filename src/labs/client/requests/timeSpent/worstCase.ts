@@ -1,4 +1,4 @@
-// How long a record may live, or a call block, by its release's settings, whatever the world does: the sum that people get wrong.
+// Computes the longest time that a record or call can take under a release's settings, regardless of faults.
 
 import { effectiveValueOf } from '../../../../kafka/settings/validation.ts'
 import type { Scenario, Variant } from '../../../../scenario/scenario.ts'
@@ -7,26 +7,26 @@ import { producerBehaviorOf } from '../../behavior/resolveProducer.ts'
 import { batchExpirySetting } from '../../results/batchExpiry.ts'
 import { compile } from '../compile/compile.ts'
 
-/** So many times a setting's value, in ms. */
+/** One term of the sum: a setting's value in ms, multiplied by `times`. */
 export type WorstCaseTerm = { readonly key: string; readonly value: number; readonly times: number }
 
 /**
- * `ends`: false where nothing bounds what comes after the terms. `alone`: true where a record that waits behind others may take longer.
- * Each timeout may be seen late, by as long as the loop then sleeps.
+ * `ends` is false if nothing limits the time after the terms. `alone` is true if a record that waits behind others can
+ * take longer. Each timeout can also be detected late, by up to the length of the current poll.
  */
 export type WorstCase = {
   readonly terms: readonly WorstCaseTerm[]
   readonly total: number
   readonly ends: boolean
   readonly alone: boolean
-  /** What bounds each attempt of a call within that. */
+  /** The timeout of each attempt of a call, within the total. */
   readonly each?: WorstCaseTerm
 }
 
-/** What stands for a setting's key where a call brings its own timeout. */
+/** Shown instead of a setting's key if the call has its own timeout argument. */
 export const OWN_TIMEOUT = 'the call’s own timeout'
 
-/** The longest life that a variant's settings allow a record of the question, or its call. */
+/** The longest lifetime that a variant's settings allow for the scenario's records or call. */
 export function worstCaseOf(scenario: Scenario, variant: number): WorstCase {
   const asked = scenario.variants[variant]
   const { workload } = scenario.world
@@ -35,7 +35,7 @@ export function worstCaseOf(scenario: Scenario, variant: number): WorstCase {
   const ends = batchExpirySetting(scenario, variant) !== undefined
   const expiry = producerBehaviorOf(asked).batchExpiry
   const blocks = !workload.topicKnown || workload.recordSize !== undefined
-  // Of memory nothing but max.block.ms bounds the wait; before 0.9 nothing does.
+  // Only max.block.ms limits the wait for memory. Before 0.9, nothing does.
   const fetch = workload.topicKnown ? [] : term(asked, 'metadata.fetch.timeout.ms')
   const block = !blocks ? [] : [...term(asked, 'max.block.ms'), ...fetch]
   const first = block.slice(0, 1)
@@ -44,7 +44,10 @@ export function worstCaseOf(scenario: Scenario, variant: number): WorstCase {
   return { terms, total, ends, alone: ends && expiry !== 'delivery timeout' }
 }
 
-/** One budget for the whole call: its own, since KIP-266 (a consumer) and KIP-533 that of a setting, before that of one request. */
+/**
+ * One timeout covers the whole call: its own argument, or else default.api.timeout.ms (KIP-266 for consumers, KIP-533
+ * for admin clients). Earlier releases use the request timeout.
+ */
 function worstCaseOfCall(scenario: Scenario, variant: number): WorstCase {
   const call = compile(scenario, variant).apiCall
   if (!call) return { terms: [], total: 0, ends: false, alone: false }
@@ -55,9 +58,10 @@ function worstCaseOfCall(scenario: Scenario, variant: number): WorstCase {
 }
 
 /**
- * Since 2.1 one setting bounds all that follows (KIP-91). Before, each attempt has request.timeout.ms in flight, and as long in the
- * accumulator: in 0.9 after linger.ms each time, from 0.10 after linger.ms the first time and retry.backoff.ms then
- * (RecordBatch.maybeExpire).
+ * Since 2.1, delivery.timeout.ms covers everything after the append (KIP-91). Before that, each attempt can spend
+ * request.timeout.ms in flight and the same time in the accumulator. In 0.9, the accumulator time counts from the end
+ * of linger.ms on each attempt. From 0.10, it counts from the end of linger.ms on the first attempt and of
+ * retry.backoff.ms on retries (RecordBatch.maybeExpire).
  */
 function termsAfterAppend(variant: Variant, expiry: ProducerBehavior['batchExpiry']): readonly WorstCaseTerm[] {
   if (expiry === 'delivery timeout') return term(variant, 'delivery.timeout.ms')
@@ -70,7 +74,7 @@ function termsAfterAppend(variant: Variant, expiry: ProducerBehavior['batchExpir
   return all.filter(({ value, times }) => value * times > 0)
 }
 
-/** None where the release has no such setting. */
+/** Empty if the release has no such setting. */
 function term(variant: Variant, key: string, times = 1): readonly WorstCaseTerm[] {
   const value = effectiveValueOf(variant, key)?.value
   return value === undefined ? [] : [{ key, value: Number(value), times }]

@@ -1,6 +1,6 @@
-// Models      an admin client and one call of listTopics(): the metadata that it needs first, attempts, retries, its own look at deadlines.
+// Models      an admin client's listTopics() call: the initial metadata fetch, attempts, retries and deadline checks.
 // Kafka       KafkaAdminClient.AdminClientRunnable.processRequests and Call.fail; internals/AdminMetadataManager.
-// Leaves out  rebootstrapping (KIP-899), calls to the controller or to one broker, shutting down.
+// Leaves out  rebootstrapping (KIP-899), calls to the controller or to a specific broker, shutdown.
 
 import type { Engine } from '../../../../core/engine/engine.ts'
 import { elapsed, FOREVER, type Instant, ms, NEVER, plus, remaining } from '../../../../core/time.ts'
@@ -40,7 +40,7 @@ export class AdminCall implements Caller {
   private fetchedAt = Number.NEGATIVE_INFINITY as Instant
   private updatedAt: Instant
   private metadataRow = 0
-  /** Since when each node has been waited for. */
+  /** The time by which each node must become ready. */
   private readonly readyDeadlines = new Map<number, Instant>()
 
   constructor(
@@ -69,7 +69,10 @@ export class AdminCall implements Caller {
     return NEVER
   }
 
-  /** One round of processRequests up to its poll; undefined once the call is over, for then the application closes the client. */
+  /**
+   * One iteration of processRequests, up to its poll. Returns undefined once the call is complete, because the
+   * application then closes the client.
+   */
   turn(): Wait | undefined {
     this.unassign(({ node }) => connectionFailed(this.client, node), 'disconnected')
     this.handleResponses()
@@ -112,14 +115,14 @@ export class AdminCall implements Caller {
     }
     this.fetch = 'quiescent'
     this.updatedAt = this.engine.now
-    // A cluster without nodes counts as not there.
+    // Metadata without nodes counts as not ready.
     this.ready = brokers.length > 0
     if (this.ready) this.client.learn(brokers, told)
     this.metadataRow = told
     this.unassign(() => true, 'metadata')
   }
 
-  /** Call.fail, of what may be retried. */
+  /** Call.fail, for retriable errors. */
   private fail(call: Call, outcome: Word, why: number, cause: number): void {
     const { caller, engine } = this
     const failures = call.tries++
@@ -145,7 +148,7 @@ export class AdminCall implements Caller {
     else caller.end('TimeoutException', callRule.API_RETRIES_EXHAUSTED, call.row)
   }
 
-  /** timeoutPendingCalls, timeoutCallsToSend, timeoutCallsInFlight: strictly past the deadline. */
+  /** timeoutPendingCalls, timeoutCallsToSend, timeoutCallsInFlight. A call times out when now > deadline. */
   private handleTimeouts(): Wait {
     const { client, engine } = this
     let least: Wait = { wait: MAX_POLL_MS, rule: rule.WAIT_CALLER, armedBy: -1 }
@@ -160,7 +163,7 @@ export class AdminCall implements Caller {
     return least
   }
 
-  /** maybeDrainPendingCalls: a node for each that is not backing off. */
+  /** maybeDrainPendingCalls: assigns a node to each pending call that is not backing off. */
   private drainPending(): Wait {
     let wait: Wait = { wait: FOREVER, rule: callRule.WAIT_ATTEMPT, armedBy: this.caller.row }
     for (const call of this.calls) {
@@ -202,7 +205,7 @@ export class AdminCall implements Caller {
     return least
   }
 
-  /** Since KAFKA-12432 a node that does not become ready loses its calls. */
+  /** Since KAFKA-12432, calls are unassigned from a node that does not become ready in time. */
   private awaitReady(node: number, call: Call): Wait | undefined {
     const { client, engine } = this
     if (this.call.readyTimeout === FOREVER) return undefined
@@ -230,7 +233,7 @@ export class AdminCall implements Caller {
     client.sendUser(call.node, call.request, timeout)
   }
 
-  /** unassignUnsentCalls: back among those without a node. No try is counted. */
+  /** unassignUnsentCalls: moves calls back to pending. This does not count as a try. */
   private unassign(which: (call: Call) => boolean, outcome: Word, why: number = callRule.ATTEMPT_UNASSIGNED): void {
     for (const call of this.calls) {
       if (call.place !== 'to send' || !which(call)) continue

@@ -1,4 +1,4 @@
-// Who makes a call: a consumer or an admin client.
+// Creates the consumer or admin client that makes an API call.
 
 import type { Engine } from '../../../../core/engine/engine.ts'
 import type { ApiCall, ClientWorld } from '../../compile/world.ts'

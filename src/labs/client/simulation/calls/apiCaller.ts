@@ -1,6 +1,8 @@
-// Models      one call of a client's API that blocks until it is answered or its time is over: what is common to consumer and admin client.
-// Kafka       KafkaConsumer (KIP-266), KafkaAdminClient (KIP-533): a budget over all attempts, retry.backoff.ms between them.
-// Leaves out  calls beside the one, and what an answer holds.
+// Models      an API call that blocks until it gets a response or times out. Shared by the consumer and the admin
+//             client.
+// Kafka       KafkaConsumer (KIP-266), KafkaAdminClient (KIP-533): one timeout for all attempts, retry.backoff.ms
+//             between them.
+// Leaves out  concurrent calls, response contents.
 
 import type { Engine } from '../../../../core/engine/engine.ts'
 import { jittered } from '../../../../core/engine/randomSource.ts'
@@ -22,7 +24,7 @@ const timeoutRules: { readonly [by in ApiCall['boundBy']]: readonly [blocks: num
 }
 
 export class ApiCaller {
-  /** The row of the call. */
+  /** The call's BLOCKED row. */
   row = -1
   deadline = 0 as Instant
   isDone = false
@@ -42,7 +44,7 @@ export class ApiCaller {
     this.backoff = createBackoff(retryBackoff, max, call.retryBackoffGrows ? 'exponential, capped' : 'exponential')
   }
 
-  /** It is called now. */
+  /** Starts the call at the current time. */
   begin(cause: number): void {
     const { engine, ledger, call } = this
     this.startedAt = engine.now
@@ -52,12 +54,12 @@ export class ApiCaller {
     ledger.writer.field(this.deadline)
   }
 
-  /** Its time is over. */
+  /** Fails the call with a TimeoutException. */
   timeOut(): void {
     this.end('TimeoutException', timeoutRules[this.call.boundBy][1], this.row, this.row)
   }
 
-  /** It returns or throws. */
+  /** Records that the call returns or throws. */
   end(outcome: Word, why: number, cause: number, armedBy = -1): void {
     const { engine, ledger } = this
     this.isDone = true
@@ -67,7 +69,7 @@ export class ApiCaller {
     ledger.writer.field(engine.now - this.startedAt)
   }
 
-  /** The n-th attempt at something is given to a node. Gives its row. */
+  /** Records that the n-th attempt is assigned to a node. Returns the row. */
   recordAttempt(what: Word, nth: number, node: number, cause: number): number {
     const { engine, ledger } = this
     const row = ledger.writer.row(engine.now, CALLER_SUBJECT, ATTEMPT, callRule.ATTEMPT_BEGINS, cause, -1)
@@ -77,7 +79,7 @@ export class ApiCaller {
     return row
   }
 
-  /** What came of an attempt. `retryAt`: Infinity where there is no other. Gives its row. */
+  /** Records an attempt's outcome and returns the row. `retryAt` is Infinity if there is no retry. */
   recordAttemptResult(what: Word, nth: number, outcome: Word, retryAt: number, why: number, cause: number): number {
     const { engine, ledger } = this
     const row = ledger.writer.row(engine.now, CALLER_SUBJECT, ATTEMPTED, why, cause, -1)
@@ -88,7 +90,7 @@ export class ApiCaller {
     return row
   }
 
-  /** The wait after so many failed attempts before this one; drawn from 3.7 on (KIP-580). */
+  /** The backoff after `failures` earlier failed attempts. It has jitter since 3.7 (KIP-580). */
   retryBackoff(failures: number): Ms {
     const { backoff: b, client, engine } = this
     if (b.exponentMax === 0) return ms(b.initial)
@@ -99,7 +101,7 @@ export class ApiCaller {
   }
 }
 
-/** ClusterConnectionStates.isDisconnected, as callers ask (connectionFailed). */
+/** ClusterConnectionStates.isDisconnected, which callers use through connectionFailed. */
 export function connectionFailed(client: PollingClient, node: number): boolean {
   const { state } = client.connection(node)
   return state === 'DISCONNECTED' || state === 'AUTHENTICATION_FAILED'

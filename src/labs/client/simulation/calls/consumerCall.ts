@@ -1,6 +1,6 @@
-// Models      a consumer that is new and whose application calls partitionsFor(): one request to any node, retried until its time is over.
+// Models      partitionsFor() on a new consumer: one request to any node, retried until the call times out.
 // Kafka       KafkaConsumer.partitionsFor; Fetcher.getTopicMetadata (TopicMetadataFetcher); ConsumerNetworkClient.poll.
-// Leaves out  groups, fetches, offsets; what runs beside the call. A topic that is not there.
+// Leaves out  groups, fetches, offsets, concurrent activity, nonexistent topics.
 
 import type { Engine } from '../../../../core/engine/engine.ts'
 import { type Instant, type Ms, ms, NEVER, plus, remaining } from '../../../../core/time.ts'
@@ -14,7 +14,7 @@ import { ApiCaller, connectionFailed } from './apiCaller.ts'
 
 const CALL_NAME: Word = 'partitionsFor()'
 
-/** The future of one attempt. */
+/** The RequestFuture of one attempt. */
 type Attempt = {
   readonly nth: number
   readonly node: number | undefined
@@ -30,7 +30,7 @@ export class ConsumerCall implements Caller {
   private attempts = 0
   private backoffEndsAt = 0 as Instant
   private cause = 0
-  /** ConsumerNetworkClient.poll has called poll, and its second half is to come. */
+  /** ConsumerNetworkClient.poll has called poll, and `afterPoll` has not run yet. */
   private polling = false
 
   constructor(
@@ -59,7 +59,7 @@ export class ConsumerCall implements Caller {
     return this.backoffEndsAt
   }
 
-  /** The next poll of the call; undefined once it has returned, for then nobody polls any more. */
+  /** Prepares the next poll. Returns undefined once the call is complete, because polling stops then. */
   turn(): Wait | undefined {
     this.afterPoll()
     if (this.caller.isDone) return undefined
@@ -75,11 +75,11 @@ export class ConsumerCall implements Caller {
     return this.beforePoll()
   }
 
-  /** Before poll: what can be sent is, and the wait is worked out. */
+  /** Sends the request if possible and computes the poll timeout. */
   private beforePoll(): Wait {
     this.trySend()
     const { attempt, call, client, engine } = this
-    // A future that is done needs no wait: poll(0).
+    // A completed future needs no wait: poll(0).
     if (attempt?.node === undefined || attempt.over)
       return { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: this.cause }
     const waits: Wait[] = [
@@ -97,7 +97,10 @@ export class ConsumerCall implements Caller {
     return this.client.world.config.retryBackoff
   }
 
-  /** After poll: lost nodes, what can be sent now, what was never sent; then the loops around it. */
+  /**
+   * Handles disconnects, tries to send again and expires an unsent request. Then decides whether the call retries or
+   * times out.
+   */
   private afterPoll(): void {
     if (!this.polling) return
     this.polling = false
@@ -125,7 +128,8 @@ export class ConsumerCall implements Caller {
     const node = client.leastLoaded()
     const nth = ++this.attempts
     const createdAt = engine.now
-    // Without a node its future fails at once (RequestFuture.noBrokersAvailable), which is seen once poll has returned.
+    // Without a node, the future fails immediately (RequestFuture.noBrokersAvailable). The caller sees this after poll
+    // returns.
     const row = node === undefined ? this.cause : this.caller.recordAttempt(CALL_NAME, nth, node, this.cause)
     this.attempt = { nth, node, createdAt, row, sent: false, over: false }
   }
@@ -138,7 +142,7 @@ export class ConsumerCall implements Caller {
     client.sendUser(attempt.node, attempt.nth, call.requestTimeout)
   }
 
-  /** The future failed; the backoff begins once poll has returned. */
+  /** Fails the current attempt. The backoff starts after poll returns. */
   private failAttempt(outcome: Word, why: number, cause: number): void {
     const { attempt, caller, engine } = this
     if (!attempt) return

@@ -9,7 +9,7 @@ import type { Connection, ConnectionEvent } from './connection.ts'
 import { type Api, canSendMore, type InFlightRequest } from './inFlightRequests.ts'
 import type { PollingClient } from './pollingClient.ts'
 
-/** Newest API_VERSIONS version of the client: newer than any that a scripted broker refuses. */
+/** The client's newest API_VERSIONS version. A scripted broker with a lower maximum rejects it. */
 const NEWEST_API_VERSIONS = 3
 
 /** What the exchange needs from its network client. */
@@ -21,7 +21,7 @@ interface NegotiatingClient extends PollingClient {
 }
 
 export class ApiVersions {
-  /** Nodes that still have to be asked for their API versions, with the newest version to ask in. */
+  /** Nodes that still need an API_VERSIONS request, with the newest request version to use. */
   private readonly versionsToFetch = new JavaHashMap<number>()
   /** API_VERSIONS version learned from a node. */
   private readonly versions = new Map<number, number>()

@@ -1,5 +1,5 @@
-// Models      who uses the client: calls at given instants, an outbox of requests, a leader that is asked for each turn, and a send()
-//             that waits for metadata.
+// Models      the client's caller: scheduled calls, queued requests, a ready() check of the leader in each iteration,
+//             and a send() that waits for metadata.
 // Kafka       producer/internals/Sender.runOnce (ready, pollDelay, poll); KafkaProducer.waitOnMetadata (max.block.ms).
 // Leaves out  records and batches.
 
@@ -29,7 +29,7 @@ export class Application {
     private readonly client: PollingClient,
   ) {}
 
-  /** send() is called at the present instant and waits for metadata. */
+  /** Calls send() at the current time. It blocks until metadata arrives or it times out. */
   start(cause: number): void {
     const { maxBlock } = this.world.caller
     if (maxBlock === undefined) return
@@ -45,12 +45,15 @@ export class Application {
     engine.schedule(plus(engine.now, maxBlock), RANK_CALLER, giveUp, 0, 0, this.blockedRow)
   }
 
-  /** The metadata is there. */
+  /** Unblocks send(). */
   metadataArrived(cause: number): void {
     this.unblock(word('metadata'), rule.SEND_CONTINUES, cause, -1)
   }
 
-  /** One turn before a poll: the calls that are due, the outbox, the leader. Says how long it would wait, and for what. */
+  /**
+   * One iteration before a poll: makes due calls, sends queued requests and checks the leader. Returns the poll timeout
+   * and its reason.
+   */
   turn(): Wait {
     this.makeCalls()
     this.awaitedNodes.clear()
@@ -97,7 +100,7 @@ export class Application {
     return row
   }
 
-  /** Oldest first; a node that is not ready is held for this turn. */
+  /** Sends queued requests, oldest first. A node that is not ready is skipped for the rest of the iteration. */
   private sendQueued(): void {
     const { client, awaitedNodes } = this
     this.outbox = this.outbox.filter(({ request, node, timeout }) => {

@@ -1,5 +1,6 @@
-// Models      the growth of a wait with consecutive failures.
-// Kafka       common/utils/ExponentialBackoff (2.7 on); clients/ClusterConnectionStates.updateReconnectBackoff (KIP-144, to 2.6).
+// Models      exponential backoff after consecutive failures.
+// Kafka       common/utils/ExponentialBackoff (since 2.7); ClusterConnectionStates.updateReconnectBackoff (KIP-144, up
+//             to 2.6).
 // Leaves out  nothing.
 
 import { log, powerOfTwo } from '../../../../core/javaMath.ts'
@@ -7,22 +8,25 @@ import type { ClientBehavior } from '../../behavior/connections.ts'
 
 export type BackoffFormula = ClientBehavior['backoff']
 
-/** Long.MAX_VALUE, as near as a double comes: what Kafka takes for a wait without end. */
+/** The double closest to Long.MAX_VALUE, which Kafka uses for an infinite wait. */
 const LONG_MAX = 9.223372036854776e18
 
 export type Backoff = {
   readonly initial: number
-  /** The exponent at which the wait stops growing; 0: it never grows and nothing is drawn. */
+  /** The exponent at which the backoff stops growing. If 0, it is constant and has no jitter. */
   readonly exponentMax: number
-  /** initial 2^exponentMax: nearly `max`, as far off as Java's arithmetic leaves it. */
+  /** initial * 2^exponentMax. This is `max` with the same rounding error as in Java. */
   readonly largest: number
-  /** After jitter no value passes this. */
+  /** The upper limit after jitter. */
   readonly cap: number
-  /** KIP-144 truncates the nominal length once before jitter. */
+  /** KIP-144 truncates the nominal value before applying jitter. */
   readonly truncatesFirst: boolean
 }
 
-/** A backoff from `initial` to `max`, both in ms. Where max <= initial it is constant: initial, or from 3.7 the smaller of the two. */
+/**
+ * Creates a backoff from `initial` to `max`, in ms. If max <= initial, it is constant: `initial`, or the smaller of the
+ * two since 3.7.
+ */
 export function createBackoff(initial: number, max: number, shape: BackoffFormula): Backoff {
   const capped = shape === 'exponential, capped'
   const exponentMax = max > initial ? maxDoublings(initial, max) : 0
@@ -35,11 +39,14 @@ export function createBackoff(initial: number, max: number, shape: BackoffFormul
   }
 }
 
-/** How often the base can double before it reaches the maximum. Java's logarithm of 0 or less is no number, and its wait then 0. */
+/**
+ * How often the base can double before it reaches the maximum. If max <= 0, Java's logarithm is not finite and the
+ * backoff is 0.
+ */
 const maxDoublings = (initial: number, max: number): number =>
   max > 0 ? log(Math.min(max, LONG_MAX) / Math.max(initial, 1)) / log(2) : Number.NEGATIVE_INFINITY
 
-/** The length after `failures` earlier ones, before jitter, in ms (not truncated, but for KIP-144). */
+/** The backoff in ms after `failures` earlier failures, before jitter. It is truncated only for KIP-144. */
 export function nominalBackoff(b: Backoff, failures: number): number {
   if (b.exponentMax === 0) return b.initial
   let length = b.largest

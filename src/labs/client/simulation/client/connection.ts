@@ -1,6 +1,6 @@
 // Models      one client's connection to one node: its state, reconnect backoff, setup timeout, resolved addresses.
-// Kafka       clients/ClusterConnectionStates; who lets what happen is NetworkClient.
-// Leaves out  names that resolve to other addresses later.
+// Kafka       clients/ClusterConnectionStates. NetworkClient triggers the transitions.
+// Leaves out  DNS results that change over time.
 
 import type { Rules } from '../../../../core/engine/stateMachine.ts'
 import { elapsed, type Instant, type Ms, ms, remaining } from '../../../../core/time.ts'
@@ -36,27 +36,27 @@ export type Connection = {
   failedConnectAttempts: number
   setupTimeout: Ms
   throttledUntil: Instant
-  /** Addresses resolved, 0: to be resolved again at the next attempt; and the index of the one in use. */
+  /** The number of resolved addresses (0 means resolve again at the next attempt), and the index of the current one. */
   addresses: number
   address: number
   addressTriedLast: number
-  /** The row of its last change of state. */
+  /** The row of the last state change. */
   row: number
 }
 
-/** What a connection's rules may know and ask for. */
+/** The data and callbacks available to connection transitions. */
 export type ConnectionContext = {
   readonly now: Instant
   readonly behaviour: ClientBehavior
   readonly reconnect: Backoff
   readonly setup: Backoff
-  /** Draws a length for this node; constant where the backoff does not grow. */
+  /** Draws a duration with jitter for this node. It is constant if the backoff does not grow. */
   draw(name: 'reconnect' | 'setup', node: number, failures: number, backoff: Backoff): Ms
-  /** The connection changed its state. */
+  /** Called after a state change. */
   became(connection: Connection, from: ConnectionState): void
 }
 
-/** A node that the client has no entry for. */
+/** The initial state of a node that the client has no entry for. */
 export const absentConnection = (node: number, names: number): Connection => ({
   node,
   names,
@@ -93,7 +93,7 @@ export const isConnected = (c: Connection): boolean => c.state === 'CHECKING_API
 export const canConnect = (c: Connection, now: Instant): boolean =>
   c.state === 'ABSENT' || (isDisconnected(c) && elapsed(c.attemptAt, now) >= c.reconnectBackoff)
 
-/** isReady: a request may go out as far as the state and the throttle say. */
+/** isReady: the connection is READY and not throttled. */
 export const isReady = (c: Connection, now: Instant): boolean => c.state === 'READY' && c.throttledUntil <= now
 
 /** isConnectionSetupTimeout, strictly: elapsed > setup timeout. */
@@ -131,11 +131,11 @@ function nextAttempt(c: Connection, x: ConnectionContext): void {
   enter(c, 'CONNECTING', x)
 }
 
-/** NodeConnectionState.currentAddress: resolves where no address is left. */
+/** NodeConnectionState.currentAddress: resolves the name again if no address is left. */
 function resolve(c: Connection, x: ConnectionContext): void {
   if (c.addresses === 0) {
     c.addresses = c.names
-    // KAFKA-15817: not the same address twice in a row.
+    // KAFKA-15817: avoid trying the same address twice in a row.
     c.address = x.behaviour.skipsLastAddress && c.names > 1 && c.addressTriedLast === 0 ? 1 : 0
   }
   c.addressTriedLast = c.address
@@ -161,14 +161,14 @@ function ready(c: Connection, x: ConnectionContext): void {
   enter(c, 'READY', x)
 }
 
-// The wait is taken before the count grows, so the first one is the base itself (updateReconnectBackoff).
+// The backoff is computed before the count is incremented, so the first one is the base value (updateReconnectBackoff).
 function updateReconnectBackoff(c: Connection, x: ConnectionContext): void {
   c.attemptAt = x.now
   c.reconnectBackoff = x.draw('reconnect', c.node, c.failedAttempts, x.reconnect)
   if (countsFailures(x)) c.failedAttempts += 1
 }
 
-/** KIP-144 does not even count where the backoff cannot grow; the draft of KIP-601 chooses by the count. */
+/** KIP-144 counts failures only if the backoff can grow. The KIP-601 draft always needs the count to choose a node. */
 const countsFailures = ({ behaviour, reconnect }: ConnectionContext): boolean =>
   behaviour.backoff !== 'KIP-144' || reconnect.exponentMax > 0 || behaviour.setupTimeout === 'lazy'
 

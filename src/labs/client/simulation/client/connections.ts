@@ -1,6 +1,6 @@
-// Models      the client's entries for its nodes, and what their rules ask for.
+// Models      the client's connection state per node, and the context for its transitions.
 // Kafka       clients/ClusterConnectionStates: its map of states and its set of connecting nodes.
-// Leaves out  nothing; the rules themselves are machines/connection.ts.
+// Leaves out  nothing. The transitions are in connection.ts.
 
 import { jittered } from '../../../../core/engine/randomSource.ts'
 import { happen } from '../../../../core/engine/stateMachine.ts'
@@ -24,7 +24,9 @@ const stateWords: { readonly [state in ConnectionState]: number } = {
   AUTHENTICATION_FAILED: word('AUTHENTICATION_FAILED'),
 }
 
-/** Why an event happens to a connection: the rule of its STATE row, what caused it, and what armed the timer that fired. */
+/**
+ * The reason for a transition: the rule of its STATE row, the event that caused it, and the event that armed the timer.
+ */
 type TransitionReason = { readonly rule: number; readonly cause: number; readonly armedBy: number }
 
 const NO_REASON: TransitionReason = { rule: 0, cause: -1, armedBy: -1 }
@@ -40,7 +42,7 @@ export class Connections {
     private readonly behaviour: ClientBehavior,
   ) {
     const { config } = client.world
-    // Before KIP-601 nothing grows here: there is no setup timeout, or the draft's fixed one.
+    // Before KIP-601, the setup timeout does not grow: there is none, or it is fixed (draft).
     const setupMax = behaviour.setupTimeout === 'each poll' ? config.setupTimeoutMax : config.setupTimeout
     this.context = {
       now: client.engine.now,
@@ -52,7 +54,7 @@ export class Connections {
     }
   }
 
-  /** The entry for a node, ABSENT where there is none. */
+  /** The entry for a node. Its state is ABSENT if the node had no entry. */
   of(node: number): Connection {
     const known = this.entries.get(node)
     if (known) return known
@@ -61,7 +63,7 @@ export class Connections {
     return fresh
   }
 
-  /** Lets an event happen to a connection. */
+  /** Applies an event to a connection's state machine. */
   applyEvent(c: Connection, event: ConnectionEvent, rule: number, cause: number, armedBy = -1): void {
     this.reason = { rule, cause, armedBy }
     this.context.now = this.client.engine.now
@@ -70,13 +72,16 @@ export class Connections {
     if (event === 'removed') this.remove(c)
   }
 
-  /** close(node) forgets the entry; up to 2.7.1 it left a connecting node in the set (KAFKA-12948). */
+  /** close(node) removes the entry. Up to 2.7.1, it left a connecting node in the set (KAFKA-12948). */
   private remove(c: Connection): void {
     this.entries.delete(c.node)
     if (!this.behaviour.closeLeavesConnecting) this.connecting.delete(c.node)
   }
 
-  /** The connecting set holds a node that is not connecting: isConnectionSetupTimeout throws (KAFKA-12948). */
+  /**
+   * Whether the connecting set contains a node that is not connecting. isConnectionSetupTimeout then throws
+   * (KAFKA-12948).
+   */
   hasStrayConnecting(): boolean {
     return this.connecting.size > 0 && this.connecting.keys().some((node) => this.of(node).state !== 'CONNECTING')
   }
@@ -112,7 +117,7 @@ export class Connections {
     ledger.writer.field(c.state === 'CONNECTING' ? c.failedConnectAttempts : c.failedAttempts)
   }
 
-  /** When the state's own timer runs out: the setup timeout of an attempt, the backoff of a lost connection. */
+  /** When the current state's timer expires: the setup timeout while connecting, or the backoff while disconnected. */
   private stateDeadline(c: Connection): number {
     if (machine.isDisconnected(c)) return c.attemptAt + c.reconnectBackoff
     if (c.state === 'CONNECTING' && this.behaviour.setupTimeout !== 'none') return c.attemptAt + c.setupTimeout

@@ -1,4 +1,4 @@
-// Models      the requests on one connection that wait for an answer, oldest first.
+// Models      the in-flight requests of one connection, oldest first.
 // Kafka       clients/InFlightRequests.
 // Leaves out  nothing.
 
@@ -6,7 +6,7 @@ import { elapsed, type Instant, type Ms, plus } from '../../../../core/time.ts'
 
 export type Api = 'METADATA' | 'API_VERSIONS' | 'USER' | 'PRODUCE'
 
-/** What a PRODUCE carries, batch by batch. `acknowledged`: it expects an answer (acks is not 0). */
+/** The batches of a PRODUCE request. `acknowledged` means that a response is expected (acks is not 0). */
 export type ProducePayload = {
   readonly batches: readonly number[]
   readonly partitions: readonly number[]
@@ -16,25 +16,25 @@ export type ProducePayload = {
 export type InFlightRequest = {
   readonly api: Api
   readonly correlation: number
-  /** The caller's own number for it, undefined for the client's internal requests. */
+  /** The caller's id for the request. Undefined for internal requests. */
   readonly request: number | undefined
   readonly version: number
   readonly produce: ProducePayload | undefined
-  /** METADATA: the topic is asked for. */
+  /** METADATA: whether the request includes the topic. */
   readonly topic: boolean
   readonly sentAt: Instant
   readonly timeout: Ms
-  /** Throttle time announced to the node since it was sent (3.8, KAFKA-16083). */
+  /** The throttle time reported by the node since the request was sent (3.8, KAFKA-16083). */
   throttle: Ms
-  /** All of it has been handed to the network. */
+  /** The request has been written to the network completely. */
   written: boolean
-  /** What became of it last: its SEND, REACHED or LOST row. */
+  /** The request's latest row, such as SEND, REACHED or LOST. */
   row: number
   /** Its SEND row. */
   readonly sentRow: number
 }
 
-/** canSendMore: nothing in flight, or the newest request is written and the connection holds fewer than `most`. */
+/** canSendMore: nothing is in flight, or the newest request is written and fewer than `most` are in flight. */
 export function canSendMore(requests: readonly InFlightRequest[] | undefined, most: number): boolean {
   const newest = requests?.at(-1)
   return newest === undefined || requests === undefined || (newest.written && requests.length < most)
@@ -44,5 +44,5 @@ export function canSendMore(requests: readonly InFlightRequest[] | undefined, mo
 export const isRequestExpired = (request: InFlightRequest, now: Instant): boolean =>
   elapsed(request.sentAt, now) - request.throttle > request.timeout
 
-/** When a request expires by the draft of KIP-19: now >= sent + timeout. */
+/** A request's deadline in the KIP-19 draft. It expires when now >= sent + timeout. */
 export const deadlineOf = ({ sentAt, timeout }: InFlightRequest): Instant => plus(sentAt, timeout)

@@ -1,25 +1,28 @@
-// Models      which node the client talks to when any will do.
-// Kafka       clients/NetworkClient.leastLoadedNode (2.3 on: ready, preparing, connectable); LeastLoadedNode (3.8).
+// Models      node selection for requests that can go to any node.
+// Kafka       clients/NetworkClient.leastLoadedNode (since 2.3: ready, preparing, connectable); LeastLoadedNode (3.8).
 // Leaves out  nothing.
 
 import type { Instant } from '../../../../core/time.ts'
 import type { ClientBehavior } from '../../behavior/connections.ts'
 import { type Connection, canConnect, isDisconnected, isReady } from './connection.ts'
 
-/** What the choice looks at of a client. */
+/** The client state that node selection reads. */
 export type NodeSelectionContext = {
   readonly behaviour: ClientBehavior
   readonly network: { isChannelReady(node: number): boolean }
   connection(node: number): Connection
-  /** A request could go to the node now (canSendRequest). */
+  /** Whether a request can be sent to the node now (canSendRequest). */
   sendable(node: number): boolean
   inFlightTo(node: number): number
 }
 
-/** `node` undefined: none can take a request or be connected. `connectionReady`: some node visited is READY, even if saturated (3.8). */
+/**
+ * `node` is undefined if no node can take a request or be connected. `connectionReady` means that a visited node is
+ * READY, even if it is at its in-flight limit (3.8).
+ */
 export type NodeSelection = { node: number | undefined; connectionReady: boolean }
 
-/** Among candidates the lowest wins. */
+/** The candidate with the lowest rank is chosen. */
 const ranks: { readonly [choice in ClientBehavior['nodeChoice']]: (c: Connection, inFlight: number) => number } = {
   'fewest in flight': (_, inFlight) => inFlight,
   'last visited': () => 0,
@@ -29,8 +32,11 @@ const ranks: { readonly [choice in ClientBehavior['nodeChoice']]: (c: Connection
 }
 
 /**
- * Visits the list from `offset` on, wrapping. An idle ready node wins at once, else the ready one with the fewest requests in flight
- * (ties: first visited), else a node in CONNECTING or CHECKING_API_VERSIONS (the last visited), else a connectable one by the era's choice.
+ * Scans the list from `offset`, wrapping around. In order of preference:
+ * 1. An idle ready node.
+ * 2. The ready node with the fewest in-flight requests (first visited on a tie).
+ * 3. The last visited node in CONNECTING or CHECKING_API_VERSIONS.
+ * 4. A connectable node, according to `nodeChoice`.
  */
 export function leastLoadedNode(
   client: NodeSelectionContext,
@@ -39,7 +45,7 @@ export function leastLoadedNode(
   now: Instant,
 ): NodeSelection {
   const { nodeChoice } = client.behaviour
-  // One pass, to 2.2: no node counts as ready while an update is due, so that an idle one does not win at once.
+  // Single pass, up to 2.2. No node counts as ready while an update is due, so an idle node is not returned early.
   const onePass = nodeChoice === 'fewest in flight'
   const lastWinsTies = nodeChoice === 'last visited' || nodeChoice === 'fewest failures'
   let ready: number | undefined

@@ -12,7 +12,7 @@ export type LegacyEvent = 'connecting' | 'connected' | 'disconnected' | 'removed
 export type LegacyConnection = {
   readonly node: number
   state: LegacyState
-  /** When the last attempt began; from 0.9 on also when the connection was lost. */
+  /** When the last attempt started. Since 0.9, a disconnect also updates it. */
   attemptAt: Instant
   row: number
 }
@@ -38,7 +38,7 @@ export const canConnect = (c: LegacyConnection, now: Instant, backoff: Ms): bool
 export const isBlackedOut = (c: LegacyConnection, now: Instant, backoff: Ms): boolean =>
   c.state === 'DISCONNECTED' && elapsed(c.attemptAt, now) < backoff
 
-/** connectionDelay: what is left of the backoff; a node that connects or is connected has none of its own. */
+/** connectionDelay: the remaining backoff. FOREVER for a node that is connecting or connected. */
 export function connectionDelay(c: LegacyConnection, now: Instant, backoff: Ms): Ms {
   if (c.state === 'ABSENT') return ms(0)
   return c.state === 'DISCONNECTED' ? remaining((c.attemptAt + backoff) as Instant, now) : FOREVER
@@ -59,7 +59,7 @@ function connected(c: LegacyConnection, x: LegacyConnectionContext): void {
   enter(c, 'CONNECTED', x)
 }
 
-// KAFKA-2459: in 0.8 the backoff goes on counting from the start of the attempt.
+// KAFKA-2459: in 0.8, the backoff counts from the start of the attempt.
 function disconnected(c: LegacyConnection, x: LegacyConnectionContext): void {
   if (x.behaviour.backoffFrom === 'disconnect') c.attemptAt = x.now
   enter(c, 'DISCONNECTED', x)

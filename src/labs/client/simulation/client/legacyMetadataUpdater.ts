@@ -12,7 +12,7 @@ import { CLIENT_SUBJECT } from '../subjects.ts'
 import { canConnect, isBlackedOut, type LegacyConnection } from './legacyConnection.ts'
 import type { FinalMetadataState, PollingClient, Wait } from './pollingClient.ts'
 
-/** What Random.nextInt() is scaled to: 0.8 draws its scan offset once, from all positive ints. */
+/** The bound for Random.nextInt(). 0.8 draws its scan offset once, from all positive ints. */
 const INT_MAX = 2_147_483_647
 
 /** What the updater needs from its network client. */
@@ -67,7 +67,7 @@ export class EarlyMetadataUpdater {
     this.client.onMetadataUpdate(this.metadataRow)
   }
 
-  /** timeToNextUpdate, without a floor: what is due has 0 or less. */
+  /** Metadata.timeToNextUpdate: 0 if an update is due. */
   private timeToNextUpdate(now: Instant): number {
     const { metadataMaxAge, retryBackoff } = this.client.world.config
     const since = this.client.behaviour.emptyAnswer === 'fails' ? this.lastSuccessAt : this.lastRefreshAt
@@ -79,7 +79,10 @@ export class EarlyMetadataUpdater {
     return !this.fetchInProgress && this.timeToNextUpdate(now) === 0
   }
 
-  /** What is due is done at once, and the select that follows does not wait: so one turn after the other connects elsewhere. */
+  /**
+   * Starts a due update immediately. The next select does not block, so consecutive iterations can connect to different
+   * nodes.
+   */
   maybeUpdate(): Wait {
     const { now } = this.client.engine
     const toNext = this.timeToNextUpdate(now)
@@ -94,7 +97,7 @@ export class EarlyMetadataUpdater {
     return { wait: ms(wait), rule: why, armedBy: this.metadataRow }
   }
 
-  /** The next update has to wait for the retry backoff, and not for the metadata to age. */
+  /** Whether the next update is waiting for the retry backoff rather than for the metadata to expire. */
   private isHeldByRetry(now: Instant, toNext: number): boolean {
     return this.requested || toNext === this.lastRefreshAt + this.client.world.config.retryBackoff - now
   }
@@ -115,7 +118,10 @@ export class EarlyMetadataUpdater {
     }
   }
 
-  /** One pass: an idle connected node wins at once, else the one with the fewest requests in flight that is not blacked out. */
+  /**
+   * A single pass. Returns the first idle connected node, or else the node with the fewest in-flight requests that is
+   * not blacked out.
+   */
   leastLoadedNode(now: Instant): number | undefined {
     const { order } = this
     const offset = this.client.behaviour.scanOffset === 'once' ? this.offset : this.drawOffset(order.length)
@@ -135,7 +141,7 @@ export class EarlyMetadataUpdater {
     return found
   }
 
-  /** Held back by what the last select waited for, if that ran to its end. */
+  /** Writes a CHOSEN row. It is armed by the last select if that select used its full timeout. */
   private tellChoice(node: number): number {
     const { writer } = this.client.ledger
     const why = this.client.behaviour.scanOffset === 'once' ? rule.CHOSEN_FIXED_OFFSET : rule.CHOSEN_RANDOM_OFFSET
@@ -156,7 +162,7 @@ export class EarlyMetadataUpdater {
     return this.client.chance.draw(this.client.engine.now, word('offset'), 0, this.scans++, bound, uniformIntBelow, 0)
   }
 
-  /** Metadata.requestUpdate, told only where it was not requested already. */
+  /** Metadata.requestUpdate. It is recorded only if no update was requested yet. */
   request(why: number, cause: number): void {
     if (this.requested) return
     this.requested = true

@@ -1,6 +1,8 @@
-// Models      one client's network layer before 0.10.2: no API versions exchange, a constant backoff, connects in parallel.
-// Kafka       clients/NetworkClient 0.8.2 (requests go in with poll, which keeps its caller's clock) and 0.9.0 (KIP-19), and the draft of KIP-19.
-// Leaves out  0.10's throttling metrics.
+// Models      a client's network layer before 0.10.2: no API versions exchange, constant backoff, parallel connection
+//             attempts.
+// Kafka       clients/NetworkClient in 0.8.2 (poll takes the requests and the caller's timestamp), 0.9.0 (KIP-19) and
+//             the KIP-19 draft.
+// Leaves out  the throttling metrics of 0.10.
 
 import type { Engine } from '../../../../core/engine/engine.ts'
 import type { RandomSource } from '../../../../core/engine/randomSource.ts'
@@ -51,12 +53,12 @@ const stateWords: { readonly [state in LegacyState]: number } = {
 
 export class LegacyNetworkClient extends PollingClient {
   private readonly connections = new Map<number, LegacyConnection>()
-  /** Requests that go in with the next poll (0.8). */
+  /** Requests to pass to the next poll (0.8). */
   private readonly outgoing: { readonly sending: OutgoingRequest; readonly correlation: number }[] = []
   private readonly updater: EarlyMetadataUpdater = new EarlyMetadataUpdater(this)
-  /** The clock that poll's handlers read. */
+  /** The timestamp that poll's handlers use. */
   private clock = 0 as Instant
-  /** What the last select waited for; undefined in a turn that something else woke. */
+  /** What the last select waited for. Undefined if it was woken up early or did not wait. */
   private lastWait: { readonly rule: number; readonly until: Instant } | undefined
   private cause = 0
   private transitionRule = 0
@@ -108,7 +110,7 @@ export class LegacyNetworkClient extends PollingClient {
   }
 
   disconnect(): void {
-    // There is no such call before 0.11.
+    // This method does not exist before 0.11.
   }
 
   close(node: number, cause: number): void {
@@ -149,7 +151,7 @@ export class LegacyNetworkClient extends PollingClient {
     return { wait: requestTimeout, rule: rule.WAIT_REQUEST, armedBy: -1 }
   }
 
-  /** Draft of KIP-19: the select looks at each deadline in flight. */
+  /** KIP-19 draft: limits the select timeout to the earliest in-flight deadline. */
   private untilDeadline(least: Wait): Wait {
     let first = least
     for (const requests of this.inFlight.values()) {
@@ -161,7 +163,7 @@ export class LegacyNetworkClient extends PollingClient {
     return first
   }
 
-  // What is due is done, and then there is less to do; but for a client that found nobody and waits for nothing.
+  // A zero timeout normally means progress. The loop spins only if no node was available and there is no retry backoff.
   protected override wouldSpin(): boolean {
     return this.updater.noNodeAvailableAt === this.engine.now && this.world.config.retryBackoff <= 0
   }
@@ -182,7 +184,7 @@ export class LegacyNetworkClient extends PollingClient {
   private handleResponse(answer: BrokerResponse): void {
     const { node } = answer.channel
     const requests = this.inFlight.get(node)
-    // Its request has timed out meanwhile: the answer is taken from the connection in its turn, and discarded.
+    // The request has already timed out, so its response is read and discarded.
     if (requests?.[0] !== answer.request) return
     const request = requests.shift()
     this.cause = answer.row
@@ -196,7 +198,7 @@ export class LegacyNetworkClient extends PollingClient {
     if (this.network.disconnected.length > 0) this.updater.request(rule.UPDATE_ON_DISCONNECT, this.cause)
   }
 
-  /** KIP-19: only the oldest request of a connection is looked at. */
+  /** KIP-19: only the oldest request of a connection is checked. */
   private handleTimedOutRequests(): void {
     const { now } = this.engine
     const late = this.inFlight.keys().filter((node) => {
@@ -211,7 +213,10 @@ export class LegacyNetworkClient extends PollingClient {
     if (late.length > 0) this.updater.request(rule.UPDATE_ON_DISCONNECT, this.cause)
   }
 
-  /** Draft of KIP-19: a request whose time is over ends alone, oldest first. Like all handlers of 0.8.2 it has the clock of poll's caller. */
+  /**
+   * KIP-19 draft: requests expire individually, oldest first. Like all handlers in 0.8.2, this uses the timestamp
+   * passed to poll.
+   */
   private expireRequests(): void {
     for (const node of this.inFlight.keys()) {
       const requests = this.inFlight.get(node) ?? []
@@ -233,7 +238,7 @@ export class LegacyNetworkClient extends PollingClient {
     this.updater.handleExpiry(row)
   }
 
-  /** What was in flight is cancelled, the newest first. */
+  /** Cancels in-flight requests, newest first. */
   private processDisconnection(node: number, cause: number, why: number): void {
     const c = this.connection(node)
     this.applyEvent(c, 'disconnected', why, cause)

@@ -1,6 +1,6 @@
 // Models      when a metadata update is due, and the node list of the current cluster.
 // Kafka       clients/Metadata (timeToNextUpdate, timeToAllowUpdate, failedUpdate, update, rebootstrap).
-// Leaves out  what an answer tells of topics: nodes/topic.ts.
+// Leaves out  topic metadata (see producer/topicMetadata.ts).
 
 import { elapsed, type Instant, type Ms, ms } from '../../../../core/time.ts'
 import type { ClientConfig } from '../../compile/world.ts'
@@ -10,30 +10,30 @@ export type Metadata = {
   /** The node list of the current cluster, shuffled when it was built. */
   order: readonly number[]
   requested: boolean
-  /** An update for new topics alone is asked for too (2.5, needPartialUpdate). */
+  /** An update for new topics only has been requested (2.5, needPartialUpdate). */
   partial: boolean
   lastRefreshAt: Instant
   lastSuccessAt: Instant
-  /** Consecutive failed updates, and consecutive answers that brought nothing new (3.7, KIP-580). */
+  /** The numbers of consecutive failed updates and of consecutive responses without changes (3.7, KIP-580). */
   attempts: number
   equivalent: number
-  /** The row of the last thing it was told. */
+  /** The row of the latest metadata event. */
   row: number
 }
 
 export type MetadataContext = {
   readonly now: Instant
   readonly config: ClientConfig
-  /** undefined: retry.backoff.ms does not grow (to 3.6). */
+  /** Undefined if retry.backoff.ms does not grow (up to 3.6). */
   readonly retry: Backoff | undefined
-  /** The retry backoff after so many failures, drawn anew at every look. */
+  /** The retry backoff for a number of failures. It is drawn again at every check. */
   drawRetry(failures: number, backoff: Backoff, lastRefreshAt: Instant): Ms
 }
 
-/** What a look at the metadata clock found: how long until the next update is allowed and due, and which setting says so. */
+/** The time until the next update is both allowed and due, and the setting that determines it. */
 export type UpdateWait = { wait: Ms; owner: 'retry' | 'age' }
 
-/** timeToNextUpdate at x.now, into `found`. */
+/** Computes timeToNextUpdate at `x.now` and also stores it in `found`. */
 export function timeToNextUpdate(m: Metadata, x: MetadataContext, found: UpdateWait): Ms {
   const toExpire = m.requested || m.partial ? 0 : Math.max(x.config.metadataMaxAge - elapsed(m.lastSuccessAt, x.now), 0)
   const toAllow = timeToAllowUpdate(m, x)
@@ -46,14 +46,14 @@ function timeToAllowUpdate(m: Metadata, x: MetadataContext): number {
   const since = elapsed(m.lastRefreshAt, x.now)
   if (x.retry === undefined) return Math.max(x.config.retryBackoff - since, 0)
   const afterFailures = Math.max(x.drawRetry(Math.max(m.attempts - 1, 0), x.retry, m.lastRefreshAt) - since, 0)
-  // An update that is due by age is no hurry: it does not count as an equivalent one.
+  // An update that is due because of age resets the equivalent response count.
   if (x.config.metadataMaxAge - elapsed(m.lastSuccessAt, x.now) <= 0) m.equivalent = 0
   const afterEquivalent =
     m.equivalent > 0 ? Math.max(x.drawRetry(m.equivalent - 1, x.retry, m.lastRefreshAt) - since, 0) : 0
   return Math.max(afterFailures, afterEquivalent)
 }
 
-/** When the next attempt is allowed after a failure at `now`, before jitter. */
+/** When the next attempt is allowed after the last failure, before jitter. */
 export const retryAt = (m: Metadata, x: MetadataContext): Instant =>
   (m.lastRefreshAt +
     (x.retry ? Math.floor(nominalBackoff(x.retry, Math.max(m.attempts - 1, 0))) : x.config.retryBackoff)) as Instant
@@ -64,7 +64,7 @@ export function failedUpdate(m: Metadata, now: Instant): void {
   m.equivalent = 0
 }
 
-/** A full update, or one that was asked for new topics alone (`part`). */
+/** Applies a successful update. `part` means that it covered new topics only. */
 export function applyUpdate(m: Metadata, now: Instant, order: readonly number[], part: boolean): void {
   m.lastRefreshAt = now
   if (!part) {
@@ -83,7 +83,7 @@ export function requestUpdate(m: Metadata, byCaller: boolean): void {
   if (byCaller) m.equivalent = 0
 }
 
-/** rebootstrap: back to the bootstrap list; when the last refresh was stays as it is. */
+/** rebootstrap: returns to the bootstrap list. The time of the last refresh is unchanged. */
 export function applyRebootstrap(m: Metadata, order: readonly number[]): void {
   m.order = order
   m.requested = true

@@ -1,6 +1,6 @@
-// Models      who keeps a client's metadata fresh, and what a lost connection means to it.
+// Models      a client's metadata updates, and how disconnects affect them.
 // Kafka       clients/NetworkClient.DefaultMetadataUpdater; Metadata.rebootstrap (KIP-899, KIP-1102).
-// Leaves out  what an admin client does in its place (adminCall.ts).
+// Leaves out  the admin client's own updater (see calls/adminCall.ts).
 
 import { jittered, uniformIntBelow } from '../../../../core/engine/randomSource.ts'
 import { elapsed, FOREVER, type Instant, type Ms, ms } from '../../../../core/time.ts'
@@ -20,7 +20,7 @@ import type { Metadata, MetadataContext, UpdateWait } from './metadata.ts'
 import * as machine from './metadata.ts'
 import type { PollingClient, Wait } from './pollingClient.ts'
 
-/** By which rule a node is chosen that has to be connected first. */
+/** The trace rule for choosing a node that is not connected yet. */
 const choiceRules: { readonly [choice in ClientBehavior['nodeChoice']]: number } = {
   'fewest in flight': rule.CHOSEN_FEWEST_IN_FLIGHT,
   'last visited': rule.CHOSEN_LAST_VISITED,
@@ -32,24 +32,24 @@ const choiceRules: { readonly [choice in ClientBehavior['nodeChoice']]: number }
 const LONG_AGO = Number.NEGATIVE_INFINITY as Instant
 const ZERO = ms(0)
 
-/** What the updater needs of its client. */
+/** The client interface that the updater uses. */
 export type UpdatingClient = Omit<PollingClient, 'connection'> &
   NodeSelectionContext & {
     readonly connections: Connections
     /** initiateConnect. */
     connect(node: number, why: number, cause: number, armedBy: number): void
     send(node: number, api: Api, request: undefined, timeout: Ms, why: number, cause: number): number
-    /** Closes a connection whose setup took too long; gives its CLOSE row. */
+    /** Closes a connection whose setup timed out. Returns the CLOSE row. */
     closeLateConnection(node: number, why: number): number
   }
 
 export class MetadataUpdater {
   readonly metadata: Metadata
-  /** Who keeps the metadata in its place, and is told of lost connections (AdminMetadataManager.AdminMetadataUpdater). */
+  /** The disconnect callback of an updater that replaces this one (AdminMetadataManager.AdminMetadataUpdater). */
   externalUpdater: ((cause: number) => void) | undefined
   private fetchInProgress = false
   private fetchRow = -1
-  /** The row that holds the next update back: a failed update; -1: none does. */
+  /** The row of the failed update that delays the next one, or -1. */
   private delayedBy = -1
   /** How many scans have led to a connect or a send. */
   private choices = 0
@@ -58,7 +58,7 @@ export class MetadataUpdater {
   private readonly bootstrapNodes: readonly number[]
   private readonly context: MetadataContext & { now: Instant }
   private readonly nextUpdate: UpdateWait = { wait: ZERO, owner: 'retry' }
-  /** Draws since the last refresh, by failures. */
+  /** Backoffs drawn since the last refresh, by failure count. */
   private readonly cachedDraws = new Map<number, number>()
   private cachedSince = Number.NaN
 
@@ -82,13 +82,13 @@ export class MetadataUpdater {
       lastRefreshAt: waits ? client.engine.now : LONG_AGO,
       lastSuccessAt: waits ? client.engine.now : LONG_AGO,
       attempts: 0,
-      // An answer that listed the brokers was the first equivalent one.
+      // The response that listed the brokers counts as the first equivalent response.
       equivalent: metadata.known === 'brokers' ? 1 : 0,
       row: 0,
     }
   }
 
-  /** The first cluster: as the scenario gives it, else shuffled. */
+  /** Shuffles the initial node list, unless the world specifies its order. */
   start(): void {
     if (!this.client.world.metadata.order) this.metadata.order = this.client.shuffled(this.client.knownNodes())
   }
@@ -100,7 +100,7 @@ export class MetadataUpdater {
     return machine.timeToNextUpdate(this.metadata, this.context, this.nextUpdate) === 0
   }
 
-  /** maybeUpdate: does what is due and says how long the select may wait for it. */
+  /** maybeUpdate: starts an update if one is due. Returns how long the select may block. */
   maybeUpdate(): Wait {
     const { client, metadata } = this
     if (this.externalUpdater) return { wait: FOREVER, rule: rule.WAIT_NOTHING, armedBy: -1 }
@@ -147,7 +147,7 @@ export class MetadataUpdater {
       this.delayedBy = -1
       return { wait: requestTimeout, rule: rule.WAIT_METADATA, armedBy: this.fetchRow }
     }
-    // One connection at a time, whichever it is (KAFKA-4024).
+    // Do not connect while any node is connecting (KAFKA-4024).
     if (metadata.order.some((id) => client.connection(id).state === 'CONNECTING')) return this.reconnectBackoffWait()
     if (canConnect(client.connection(node), now)) {
       client.connect(
@@ -162,14 +162,14 @@ export class MetadataUpdater {
     return { wait: FOREVER, rule: rule.WAIT_NOTHING, armedBy: -1 }
   }
 
-  /** leastLoadedNode for the client's user. */
+  /** leastLoadedNode for the client's caller. */
   leastLoaded(): number | undefined {
     const { node } = this.choose(this.client.engine.now).choice
     if (node !== undefined) this.choices++
     return node
   }
 
-  /** The nodes that an answer told of which somebody else asked for. */
+  /** Sets the node list from a response that the external updater requested. */
   setNodes(nodes: readonly number[], cause: number): void {
     const { client, metadata } = this
     metadata.order = client.shuffled(nodes)
@@ -185,7 +185,7 @@ export class MetadataUpdater {
     return { choice: leastLoadedNode(client, order, offset, now), offset }
   }
 
-  /** KIP-601's draft: leastLoadedNode itself closes what has been connecting for too long; that is no failed update. */
+  /** KIP-601 draft: leastLoadedNode closes timed-out connection attempts. This does not count as a failed update. */
   private closeLateConnections(): void {
     const { client } = this
     for (const node of client.connections.nodesWithSetupTimeout()) {
@@ -203,7 +203,7 @@ export class MetadataUpdater {
     return row
   }
 
-  /** What armed the sending of an internal request: the failed update that held it back. */
+  /** The row of the failed update that delayed a METADATA request, or -1. */
   armedBy(api: Api): number {
     return api === 'METADATA' ? this.delayedBy : -1
   }
@@ -242,7 +242,7 @@ export class MetadataUpdater {
     if (this.disconnectFailsUpdate()) this.failUpdate(why, cause)
   }
 
-  /** handleFatalException, to 2.4.0: a rejected handshake fails the update that is asked for. */
+  /** handleFatalException, up to 2.4.0: a rejected handshake fails the requested update. */
   handleRejection(cause: number): void {
     if (this.disconnectFailsUpdate()) return
     this.fetchInProgress = false
@@ -263,7 +263,7 @@ export class MetadataUpdater {
     this.requestUpdate(false, rule.UPDATE_ON_DISCONNECT, cause)
   }
 
-  /** To 2.4.0: one request for all connections lost in a poll. */
+  /** Up to 2.4.0: requests one update for all disconnects in a poll. */
   afterDisconnects(cause: number): void {
     if (!this.disconnectFailsUpdate() && !this.externalUpdater)
       this.requestUpdate(false, rule.UPDATE_ON_DISCONNECT, cause)
@@ -277,7 +277,7 @@ export class MetadataUpdater {
   requestUpdate(byCaller: boolean, why: number, cause: number): void {
     machine.requestUpdate(this.metadata, byCaller)
     const row = this.client.tellMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
-    // A failed update goes on being the reason for the wait.
+    // A failed update remains the reason for the wait.
     if (this.delayedBy < 0) this.metadata.row = row
   }
 
@@ -288,7 +288,7 @@ export class MetadataUpdater {
     this.delayedBy = metadata.row
   }
 
-  /** needsRebootstrap, strictly: longer than the trigger without metadata. */
+  /** needsRebootstrap: the time without metadata is strictly greater than the trigger. */
   needsRebootstrap(): boolean {
     if (this.attemptsSince === undefined || !this.hasRebootstrapTrigger()) return false
     return elapsed(this.attemptsSince, this.client.engine.now) > this.client.world.config.rebootstrapTrigger

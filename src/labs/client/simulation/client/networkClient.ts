@@ -43,7 +43,7 @@ import {
   type Wait,
 } from './pollingClient.ts'
 
-/** How a connection ended: what its callers are told, and whether the broker rejected the handshake. */
+/** How a connection ended: the outcome reported to callers, and whether the broker rejected the handshake. */
 type Disconnection = { readonly outcome: Outcome; readonly rejected: boolean }
 
 const CONNECTION_LOST: Disconnection = { outcome: 'disconnected', rejected: false }
@@ -54,7 +54,7 @@ export class NetworkClient extends PollingClient {
 
   private readonly apiVersions: ApiVersions = new ApiVersions(this)
   private readonly abortedSends: Completion[] = []
-  /** Why the present rows happen. */
+  /** The cause of the events being written. */
   cause = 0
 
   constructor(
@@ -155,7 +155,7 @@ export class NetworkClient extends PollingClient {
     return this.updater.metadata.row
   }
 
-  /** Sends a request; gives its SEND row. */
+  /** Sends a request and returns its SEND row. */
   send(
     node: number,
     api: Api,
@@ -169,7 +169,7 @@ export class NetworkClient extends PollingClient {
     return this.dispatch({ node, api, request, timeout, version, rule: why, cause, armedBy }, this.nextCorrelation())
   }
 
-  /** NetworkClient.disconnect: what is in flight is told of it at the next poll. */
+  /** NetworkClient.disconnect: in-flight requests complete as disconnected at the next poll. */
   disconnect(node: number, cause: number): void {
     const c = this.connection(node)
     if (c.state === 'ABSENT' || isDisconnected(c)) return
@@ -178,7 +178,7 @@ export class NetworkClient extends PollingClient {
     this.applyEvent(c, 'disconnected', rule.RECONNECT_BACKOFF, row)
   }
 
-  /** NetworkClient.close: the node is forgotten, and what is in flight with it. */
+  /** NetworkClient.close: removes the node's state and discards its in-flight requests. */
   close(node: number, cause: number): void {
     const row = this.closeChannel(node, rule.CALLER_CLOSED, cause, -1)
     this.cancelInFlight(node, 'disconnected', row, undefined)
@@ -187,7 +187,7 @@ export class NetworkClient extends PollingClient {
     if (this.behaviour.closeForgetsVersions) this.apiVersions.forgetVersion(node)
   }
 
-  /** How long a caller that waits for this node would poll, and why (pollDelayMs). */
+  /** pollDelayMs: the poll timeout of a caller that waits for this node, and its reason. */
   pollDelay(node: number): Wait {
     const { now } = this.engine
     const c = this.connection(node)
@@ -216,7 +216,7 @@ export class NetworkClient extends PollingClient {
   protected turn(caller: Caller): boolean {
     let callerWait = caller.turn()
     while (callerWait && this.abortedSends.length > 0) {
-      // Such a poll delivers them and returns at once: no select, no timeouts.
+      // A poll with aborted sends completes them and returns immediately, without a select or timeout checks.
       this.complete(this.abortedSends)
       callerWait = caller.turn()
     }
@@ -225,7 +225,7 @@ export class NetworkClient extends PollingClient {
     return true
   }
 
-  /** What poll waits for: the least of its caller's wait, the metadata's, and the constant request timeout. */
+  /** The select timeout: the minimum of the caller's timeout, the metadata timeout and the default request timeout. */
   private shortestWait(caller: Wait): Wait {
     const { requestTimeout } = this.world.config
     const update = this.updater.maybeUpdate()
@@ -256,7 +256,7 @@ export class NetworkClient extends PollingClient {
   }
 
   private handleDisconnections(): void {
-    // The selector keeps what it lost in a HashMap.
+    // Kafka's selector stores disconnects in a HashMap, which determines their order.
     const lost = new JavaHashMap<Disconnect>()
     for (const loss of this.network.disconnected) lost.set(loss.node, loss)
     for (const { node, rejected, row } of lost.values()) {
@@ -289,7 +289,7 @@ export class NetworkClient extends PollingClient {
     }
   }
 
-  /** Closes a connection whose setup took too long; gives its CLOSE row. */
+  /** Closes a connection whose setup timed out. Returns the CLOSE row. */
   closeLateConnection(node: number, why: number): number {
     const channel = this.network.channelTo(node)
     return this.closeChannel(node, why, channel?.row ?? this.cause, channel?.connectRow ?? -1)
@@ -315,7 +315,7 @@ export class NetworkClient extends PollingClient {
     if (nodes.length > 0) this.updater.afterDisconnects(this.cause)
   }
 
-  /** KIP-1102: no metadata for longer than the trigger. */
+  /** KIP-1102: rebootstraps if there has been no metadata for longer than the trigger. */
   private handleRebootstrap(): void {
     if (!this.updater.needsRebootstrap()) return
     const cause = this.updater.metadata.row
@@ -327,7 +327,7 @@ export class NetworkClient extends PollingClient {
     this.updater.rebootstrap(rule.REBOOTSTRAP_TRIGGERED, cause)
   }
 
-  /** processDisconnection, in Kafka's order. `how`: what callers are told, and whether the handshake was rejected. */
+  /** processDisconnection, with the steps in Kafka's order. */
   private processDisconnection(node: number, why: number, cause: number, how: Disconnection = CONNECTION_LOST): void {
     const c = this.connection(node)
     this.applyEvent(c, 'disconnected', why, cause)
@@ -341,7 +341,7 @@ export class NetworkClient extends PollingClient {
     this.updater.handleServerDisconnect(c.row, how.rejected)
   }
 
-  /** cancelInFlightRequests, in the era's order. `into` undefined: nobody is told. */
+  /** cancelInFlightRequests, in the release's order. If `into` is undefined, callers are not notified. */
   private cancelInFlight(node: number, outcome: Outcome, row: number, into: Completion[] | undefined): void {
     const requests = this.inFlight.get(node)
     if (!requests) return
@@ -352,7 +352,7 @@ export class NetworkClient extends PollingClient {
     }
   }
 
-  /** Lets an event happen to a connection, and remembers its cause for what follows. */
+  /** Applies an event to a connection and keeps its cause for the following events. */
   applyEvent(c: Connection, event: ConnectionEvent, why: number, cause: number): void {
     this.cause = cause
     this.connections.applyEvent(c, event, why, cause)

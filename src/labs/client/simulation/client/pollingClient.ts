@@ -1,6 +1,7 @@
-// Models      what the network layers of all eras share: one select at a time, requests in flight, what is told of them.
-// Kafka       clients/NetworkClient: poll, doSend, completeResponses; KafkaClient is what callers see of it.
-// Leaves out  what each era's own procedure says.
+// Models      what the network layers of all releases share: one select at a time, in-flight requests and their
+//             completion.
+// Kafka       clients/NetworkClient: poll, doSend, completeResponses. KafkaClient is the interface for callers.
+// Leaves out  the release-specific steps of poll, which subclasses implement.
 
 import { type Engine, RANK_PROCESS } from '../../../../core/engine/engine.ts'
 import type { RandomSource } from '../../../../core/engine/randomSource.ts'
@@ -20,7 +21,7 @@ import { CLIENT_SUBJECT, type TraceContext } from '../subjects.ts'
 import type { Api, InFlightRequest, ProducePayload } from './inFlightRequests.ts'
 import type { Metadata } from './metadata.ts'
 
-/** What a caller is told when its request is over. */
+/** The outcome of a request, as reported to the caller. */
 export type Outcome = 'response' | 'disconnected' | 'timedOut'
 
 export type Completion = {
@@ -28,37 +29,37 @@ export type Completion = {
   readonly node: number
   readonly outcome: Outcome
   readonly row: number
-  /** The rule, where neither an answer nor a lost connection ended it. */
+  /** The rule that ended the request, if it was neither a response nor a disconnect. */
   readonly rule?: number
-  /** The error code of each batch of a PRODUCE, where an answer told them. */
+  /** The error code of each batch, if there was a PRODUCE response. */
   readonly codes?: readonly number[]
-  /** The brokers that an answer could list. */
+  /** The brokers that the response lists, if it is used as metadata. */
   readonly brokers?: readonly number[]
 }
 
-/** How long somebody would wait in poll, and why: the rule of that term and the row that armed it. */
+/** A candidate poll timeout, with its rule and the row that armed it. */
 export type Wait = { readonly wait: Ms; readonly rule: number; readonly armedBy: number }
 
 /**
- * The caller: one turn makes its calls and says how long it would wait (undefined: its loop has ended); `nextCallAt` is when it wakes the
- * client for its next one.
+ * The code that polls the client. `turn` runs one iteration and returns the poll timeout, or undefined if the loop has
+ * ended. `nextCallAt` is when its next call wakes up the client.
  */
 export type Caller = {
   turn(): Wait | undefined
   nextCallAt(): Instant
-  /** It does nothing until then, not even poll (Time.sleep). */
+  /** The caller sleeps until this time and does not poll (Time.sleep). */
   sleepsUntil?(): Instant
-  /** The client is there; what is called now comes before its first poll and wakes nothing. */
+  /** Called when the client starts. Calls made here precede the first poll and cause no wakeup. */
   begins?(cause: number): void
-  /** The select returned with these writes done that expect no answer (handleCompletedSends). */
+  /** Called after a select with the completed writes that expect no response (handleCompletedSends). */
   written?(writes: readonly ChannelWrite[]): void
-  /** The errors that an answer told of, by name. */
+  /** The names of the errors in a response. */
   errors?(completion: Completion): readonly Word[]
-  /** A request of its own is over, as a row tells. */
+  /** Called when one of the caller's requests completes, with its COMPLETED row. */
   completed?(completion: Completion, row: number): void
 }
 
-/** What one send is. `request`: the caller's number for it, undefined for an internal one. */
+/** A request to send. `request` is the caller's id for it, or undefined for an internal request. */
 export type OutgoingRequest = {
   readonly node: number
   readonly api: Api
@@ -71,7 +72,7 @@ export type OutgoingRequest = {
   readonly armedBy: number
 }
 
-/** One connection at the end of a run; lengths in ms. */
+/** A connection at the end of a run. Durations are in ms. */
 export type FinalConnectionState = {
   readonly node: number
   readonly state: string
@@ -95,16 +96,16 @@ export type FinalMetadataState = {
 export abstract class PollingClient {
   readonly inFlight = new JavaHashMap<InFlightRequest[]>()
   readonly network: Selector
-  /** The instant of the select called last, or of the throw. */
+  /** When the last select started, or when poll threw. */
   selectAt = 0 as Instant
   thrown = false
-  /** What it knows of its producer's topic. */
+  /** The metadata of the producer's topic. */
   topic: TopicMetadata | undefined
-  /** Told of each metadata answer, with its row. */
+  /** Called after each metadata update, with its row. */
   onMetadataUpdate: (row: number) => void = () => {}
 
   protected pollRow = -1
-  /** What is over by the end of this poll, in order. */
+  /** The requests completed in this poll, in order. */
   readonly completions: Completion[] = []
   private caller: Caller | undefined
   private correlation = 0
@@ -138,7 +139,7 @@ export abstract class PollingClient {
     })
   }
 
-  /** The client's first turn, at the present instant. */
+  /** Runs the client's first iteration at the current time. */
   start(caller: Caller, cause: number): void {
     this.caller = caller
     this.begin(cause)
@@ -147,7 +148,7 @@ export abstract class PollingClient {
     this.runNextIteration()
   }
 
-  /** The caller's next turn and the poll that follows, unless its loop has ended. */
+  /** Runs the caller's next iteration and the following poll, unless its loop has ended. */
   private runNextIteration(): void {
     const { caller, engine } = this
     const sleepsUntil = caller?.sleepsUntil?.() ?? engine.now
@@ -162,78 +163,84 @@ export abstract class PollingClient {
     for (const { node } of this.connectionEnds()) this.network.close(node)
   }
 
-  /** KafkaClient.wakeup: the select that waits, or else the next one, returns at once. */
+  /** KafkaClient.wakeup: makes the current select, or else the next one, return immediately. */
   wakeup(row: number): void {
     if (this.selecting) this.wakeSelect(row)
     else this.wakeupPending = true
   }
 
-  // What a caller sees.
+  // The interface for callers.
 
-  /** NetworkClient.ready: true where the node may take a request now; else starts to connect where it may. */
+  /**
+   * NetworkClient.ready: returns true if the node can take a request now. Otherwise starts connecting, if that is
+   * allowed.
+   */
   abstract ready(node: number, cause: number): boolean
-  /** The metadata's machine, from 0.10.2 on. */
+  /** The metadata state. Undefined before 0.10.2. */
   metadata(): Metadata | undefined {
     return undefined
   }
 
-  /** The row of the last thing that the metadata was told. */
+  /** The row of the latest metadata event. */
   abstract metadataTold(): number
-  /** The clock that its callbacks read: in 0.8.2 that of the poll's caller. */
+  /** The timestamp that callbacks use. In 0.8.2, it is the one passed to poll. */
   callbackClock(): Instant {
     return this.engine.now
   }
 
-  /** leastLoadedNode, for a caller to whom any node will do; undefined: there is none. */
+  /** leastLoadedNode. Undefined if no node is available. */
   abstract leastLoaded(): number | undefined
-  /** An admin client keeps its metadata itself (AdminMetadataManager): nobody here does, and `lost` is told of lost connections. */
+  /**
+   * Disables metadata updates, because an admin client manages its own (AdminMetadataManager). The callback is notified
+   * of disconnects.
+   */
   keepNoMetadata(_lost: (cause: number) => void): void {}
-  /** Such a client's metadata: it knows these nodes from now on. */
+  /** Sets the known nodes of a client whose metadata is managed externally. */
   learn(_nodes: readonly number[], _cause: number): void {}
-  /** Hands a request of the caller's to the client. */
+  /** Sends a request for the caller. */
   abstract sendUser(node: number, request: number, timeout: Ms): void
-  /** Hands a PRODUCE to the client, under the correlation id that it gives. */
+  /** Sends a PRODUCE request and returns its correlation id. */
   abstract sendProduce(node: number, produce: ProducePayload, why: number): number
-  /** Metadata.requestUpdate; `byCaller`: by the client's user and not for what befell a connection or a batch. */
+  /** Metadata.requestUpdate. `byCaller` means that the application requested it, not a connection or batch failure. */
   abstract askForUpdate(byCaller: boolean, why: number, cause: number): void
   abstract disconnect(node: number, cause: number): void
   abstract close(node: number, cause: number): void
-  /** How long a caller that waits for this node would poll. */
+  /** The poll timeout of a caller that waits for this node. */
   abstract pollDelay(node: number): Wait
-  /** The client's entry for a node, ABSENT where it has none; `row`: of its last change of state, -1: none. */
+  /** A node's connection state, or ABSENT if there is none. `row` is the last state change, or -1. */
   abstract connection(node: number): { readonly state: string; readonly row: number }
 
   abstract connectionEnds(): FinalConnectionState[]
   abstract metadataEnd(): FinalMetadataState
 
-  // What each era does in its own order.
+  // Release-specific steps.
 
   protected abstract begin(cause: number): void
-  /** After a wait of 0 the next turn would find the same, for ever: some real time has to pass. */
+  /** Whether a zero timeout would repeat the same iteration forever unless time advances. */
   protected wouldSpin(): boolean {
     return true
   }
   /** The rest of poll, after its select. */
   protected abstract selectReturned(): void
-  /** The caller's turn, and poll up to its select; false where the caller has ended. */
+  /** Runs the caller's iteration, then poll up to its select. Returns false if the caller has finished. */
   protected abstract turn(caller: Caller): boolean
 
-  /** The network has something for the select that is waiting. */
+  /** Ends the current select because of a network event or a wakeup. */
   private wakeSelect(row: number): void {
     if (this.sleeping || this.wokenAt === this.engine.now) return
     this.wokenAt = this.engine.now
     this.engine.schedule(this.engine.now, RANK_PROCESS, this.onWake, this.selectGeneration, 0, row)
   }
 
-  /** Calls the select. `caller` is poll's own argument, `winner` the term that won the min. */
+  /** Starts a select. `caller` is the argument of poll, and `winner` is the shortest candidate timeout. */
   protected select(caller: Wait, winner: Wait, nextCallAt: Instant, cause: number): void {
     const { engine, ledger, world } = this
     const { now } = engine
-    // A negative setup timeout is taken for none; Kafka's selector would refuse it.
+    // A negative setup timeout is treated as 0. Kafka's selector would reject it.
     const timeout = ms(Math.max(winner.wait, 0))
     const atOnce = this.network.beginSelect() || this.wakeupPending
     this.wakeupPending = false
-    // Real time passes between two looks of a loop that does not wait; a recording's clock stands still.
+    // Real time passes between iterations of a busy loop. The clock of a recording does not advance.
     const spins = timeout === 0 && !atOnce && !world.scripted && this.wouldSpin()
     const full = plus(plus(now, timeout), spins ? ms(1) : timeout > 0 ? world.selectOvershoot : ms(0))
     const called = nextCallAt < full
@@ -249,12 +256,12 @@ export abstract class PollingClient {
     engine.schedule(wakesAt, RANK_PROCESS, this.onWake, this.selectGeneration, 0, this.pollRow)
   }
 
-  /** The number that the next request gets. */
+  /** Allocates the next correlation id. */
   protected nextCorrelation(): number {
     return this.correlation++
   }
 
-  /** doSend: into the requests in flight and to the selector. Gives the SEND row. */
+  /** doSend: adds the request to the in-flight requests and passes it to the selector. Returns the SEND row. */
   protected dispatch(sending: OutgoingRequest, correlation: number): number {
     const { engine, ledger } = this
     const { node, api, request, timeout, version, produce } = sending
@@ -295,14 +302,14 @@ export abstract class PollingClient {
     return row
   }
 
-  /** Selector.close, as a CLOSE row where there was a channel; gives that row, else the cause. */
+  /** Selector.close. Writes and returns a CLOSE row if there was a channel. Otherwise returns `cause`. */
   protected closeChannel(node: number, why: number, cause: number, armedBy: number): number {
     const { engine, ledger } = this
     if (!this.network.close(node)) return cause
     return ledger.writer.row(engine.now, ledger.connection(node), CLOSE, why, cause, armedBy)
   }
 
-  /** Tells callers what became of their requests, and forgets it. */
+  /** Reports the completed requests to the caller and clears the list. */
   protected complete(completions: Completion[]): void {
     const { engine, ledger } = this
     for (const completion of completions) {
@@ -317,7 +324,7 @@ export abstract class PollingClient {
     completions.length = 0
   }
 
-  /** A METADATA row; `order`: the node list of a new cluster. */
+  /** Writes a METADATA row. `order` is the node list of a new cluster. */
   tellMetadata(what: Word, why: number, cause: number, retryAt: number, order: readonly number[]): number {
     const { writer } = this.ledger
     const row = writer.row(this.engine.now, CLIENT_SUBJECT, METADATA, why, cause, -1)
@@ -327,7 +334,7 @@ export abstract class PollingClient {
     return row
   }
 
-  /** A draw, as a row of its own. `node`: NONE where the client as a whole draws. */
+  /** Writes a DRAW row. `node` is NONE if the draw is not for a specific node. */
   recordDraw(name: Word, node: number, k: number, argument: number, value: number): void {
     const { writer } = this.ledger
     writer.row(
@@ -345,21 +352,21 @@ export abstract class PollingClient {
     writer.field(value)
   }
 
-  /** A new cluster's node list: shuffled when it is built. */
+  /** Shuffles the node list of a new cluster. */
   shuffled(nodes: readonly number[]): number[] {
     const order = this.chance.order(this.engine.now, word('shuffle'), nodes)
     this.recordDraw('shuffle', NONE, 0, nodes.length, order[0] ?? NONE)
     return order
   }
 
-  /** The nodes that the client knows before its first answer. */
+  /** The nodes that the client knows before its first metadata response. */
   knownNodes(): number[] {
     const { hosts, metadata } = this.world
     if (metadata.known === 'bootstrap') return hosts.flatMap(({ boot }) => boot ?? [])
     return hosts.flatMap(({ broker }) => broker ?? []).filter((node) => metadata.knownBrokers?.includes(node) ?? true)
   }
 
-  /** Poll threw: the client is broken and the run ends. */
+  /** Records an exception from poll and ends the run. */
   throw(what: Word, why: number, cause: number): void {
     const { writer } = this.ledger
     writer.row(this.engine.now, RUN_SUBJECT, THROWN, why, cause, -1)
@@ -370,7 +377,7 @@ export abstract class PollingClient {
   }
 }
 
-/** The completion of a caller's request that was answered. */
+/** The completion of a caller's request that got a response. */
 export const responseCompletion = (
   { request }: InFlightRequest,
   { channel, row, codes, brokers }: BrokerResponse,

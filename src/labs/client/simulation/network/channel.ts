@@ -1,4 +1,4 @@
-// A socket of the client, and what is on its way over it.
+// A client socket and the data in transit on it.
 
 import { type Instant, later, type Ms, ms, NEVER } from '../../../../core/time.ts'
 import type { DataTimer } from '../../../../kafka/kernel/dataSchedule.ts'
@@ -6,91 +6,106 @@ import type { SynSchedule } from '../../../../kafka/kernel/types.ts'
 import type { HostCondition, Leaders } from '../../compile/world.ts'
 import type { InFlightRequest } from '../client/inFlightRequests.ts'
 
-/** One socket of the client, as its selector, the wire and the exchange on it know it (KafkaChannel). */
+/** A client socket, shared by the selector, the transport and the exchange (KafkaChannel). */
 export type Channel = {
   readonly id: number
   readonly node: number
   readonly host: number
-  /** Index of the host's address that it goes to. */
+  /** The index of the destination address among the host's addresses. */
   readonly address: number
   readonly startedAt: Instant
-  /** When its SYNs leave while nobody answers. */
+  /** When SYNs are sent if there is no response. */
   readonly attempt: SynSchedule
-  /** Open as far as the client knows: neither closed here nor reported gone. */
+  /** Open from the client's point of view: neither closed locally nor reported as disconnected. */
   open: boolean
-  /** The client closed it while TCP was up: its kernel still sends what it had been given. */
+  /** The client closed the established connection. Its kernel still sends the data already written. */
   closedHere: boolean
   tcpUp: boolean
-  /** When the host took its SYN, and when the handshake was done there; NEVER: not yet. */
+  /** When the host accepted the SYN, and when the handshake completed on the host. NEVER until then. */
   acceptedAt: Instant
   establishedAt: Instant
-  /** How long its handshake took, out and back. */
+  /** The round-trip time of the TCP handshake. */
   roundTrip: Ms
   /** The handshakes of TLS and SASL are done. */
   ready: boolean
-  /** A request on it was never answered: no later one is. And the fault that did it, -1: none. */
+  /** A request got no response, so later requests get none either. `silencedBy` is the responsible fault, or -1. */
   silent: boolean
   silencedBy: number
-  /** The row since which the host knows nothing of it: it answers RST; undefined: it knows it. */
+  /**
+   * The row at which the host lost the connection's state. It responds with RST from then on. Undefined while it has
+   * the state.
+   */
   forgotten: number | undefined
-  /** The fault whose path forgot it: nothing passes any more; -1: none did. */
+  /** The fault that made the path drop all packets of this connection, or -1. */
   cutBy: number
   lastAnswerAt: Instant
-  /** When the client last heard of the host on it; how many keepalive probes it sent since, and when the timer fires next. */
+  /**
+   * When the client last received a packet, the number of keepalive probes since then, and when the keepalive timer
+   * fires next.
+   */
   heardAt: Instant
   probes: number
   probesAt: number
-  /** The last error that ICMP or ARP told of data on it, -1: none since data was acknowledged; and when it did. */
+  /**
+   * The ICMP or ARP error for sent data, and when it was reported. -1 if there was none since data was last
+   * acknowledged.
+   */
   softError: number
   softErrorAt: Instant
-  /** What is on its way to the host and back, once there is an exchange. */
+  /** The streams to and from the host, created on first use. */
   out: Stream | undefined
   back: Stream | undefined
-  /** Its CONNECT row, and the row of what happened to it last. */
+  /** The channel's CONNECT row and its latest row. */
   readonly connectRow: number
   row: number
 }
 
-/** One direction of an established connection, as the kernel of its sender knows it. */
+/** One direction of an established connection, as seen by the sender's kernel. */
 export type Stream = {
   readonly half: 'request' | 'answer'
-  /** Sent and not known to have got through, in order: what comes behind a hole waits for it. */
+  /** Messages sent but not yet delivered, in order. A lost message blocks the later ones. */
   waiting: BrokerResponse[]
-  /** The last one that got through while the timer ran, and when the sender learns of it; NEVER: its acknowledgement is lost. */
+  /**
+   * The last message delivered while the timer was running, and when its ACK reaches the sender. NEVER if the ACK is
+   * lost.
+   */
   unacknowledged: BrokerResponse | undefined
   acknowledgedAt: Instant
-  /** The retransmission timer; undefined: nothing is missing. */
+  /** The retransmission timer. Undefined if nothing needs retransmission. */
   timer: DataTimer | undefined
-  /** Counts the timers: what an older one had scheduled does nothing. */
+  /** The timer generation. Events scheduled by an older timer are ignored. */
   armed: number
-  /** Nothing overtakes what was sent before. */
+  /** The latest arrival time, used to keep messages in order. */
   lastArrivalAt: Instant
 }
 
-/** What a broker sends back. */
+/** A broker's response. It is created when the request is written, and tracks the request's transit too. */
 export type BrokerResponse = {
-  /** Its number among all of the run. */
+  /** The index among all responses of the run. */
   readonly index: number
   readonly channel: Channel
   readonly request: InFlightRequest
-  /** API_VERSIONS: the broker did not understand the version asked; this is its newest. */
+  /** API_VERSIONS: the broker's newest version, and whether the requested version is unsupported. */
   readonly newestVersion: number
   readonly unsupported: boolean
   readonly throttle: Ms
-  /** METADATA: the brokers listed; and the broker asked for a rebootstrap (KIP-1102). */
+  /** METADATA: the listed brokers, and whether the broker requires a rebootstrap (KIP-1102). */
   readonly brokers: readonly number[]
   readonly rebootstrapRequired: boolean
-  /** METADATA: what it tells of the topic; undefined: nothing. */
+  /** METADATA: the topic's leaders. Undefined if the topic is not included. */
   readonly leaders: Leaders | undefined
-  /** PRODUCE: the error code of each batch; known when the broker has the request. */
+  /** PRODUCE: the error code of each batch. Set when the broker handles the request. */
   codes: readonly number[]
   row: number
-  /** Of the half that is on its way: when it set out, and whether it is at the other end, behind a hole. */
+  /**
+   * When the request or response in transit was sent, and whether it has arrived but is blocked by an earlier lost
+   * message.
+   */
   sentAt: Instant
   isThere: boolean
 }
 
-/** A direction that nothing has gone yet. */
+/** Creates an empty stream. */
 const newStream = (half: Stream['half']): Stream => ({
   half,
   waiting: [],
@@ -151,11 +166,11 @@ export function streamOf(channel: Channel, half: Direction): Stream {
   return channel.back
 }
 
-/** The sender waits for an acknowledgement, and its timer runs. */
+/** Whether the sender is waiting for an ACK with its timer running. */
 export const isAwaitingAck = ({ timer, waiting, acknowledgedAt }: Stream, now: Instant): boolean =>
   timer !== undefined && (waiting.length > 0 || now < acknowledgedAt)
 
-/** Something is heard of the host at an instant. */
+/** Notes that a packet from the host is received at `at`, which resets the probe count. */
 export function markReceived(channel: Channel, at: Instant): void {
   channel.heardAt = later(at, channel.heardAt)
   channel.probes = 0

@@ -1,7 +1,7 @@
-// Models      a request's way to its broker and the answer's way back, over one TCP connection.
-// Kafka       nothing of it: the wire and the broker. A broker answers the requests of a connection in their order, so after one that is
-//             never answered no later one is.
-// Leaves out  windows and congestion; the broker's kernel has the same sysctls as the client's.
+// Models      the round trip of a request and its response over one TCP connection.
+// Kafka       no client code, only the network and the broker. A broker responds to a connection's requests in order,
+//             so a request without a response blocks all later ones.
+// Leaves out  windows and congestion. The broker's kernel has the same sysctls as the client's.
 
 import { type Engine, RANK_NETWORK } from '../../../../core/engine/engine.ts'
 import { type Instant, later, type Ms, NEVER, plus } from '../../../../core/time.ts'
@@ -23,17 +23,17 @@ const answers = word('answers')
 const waits = word('waits')
 const swallowed = word('swallowed')
 
-/** What the exchange tells the selector. */
+/** Callbacks from the exchange to the selector. */
 export type ExchangeListener = {
   arrived(answer: BrokerResponse): void
-  /** An event came to nothing. */
+  /** An event had no effect. */
   idle(row: number): void
-  /** The connection is gone, by a rule and a row, and with an error. */
+  /** The connection was lost, with the given rule, cause and error. */
   gone(channel: Channel, why: number, cause: number, armedBy: number, error: number): void
 }
 
 export class Exchange {
-  /** What the brokers hold of a producer's topic. */
+  /** The broker-side state of the producer's topic. */
   partitions: Partitions | undefined
 
   private readonly responses: BrokerResponse[] = []
@@ -60,12 +60,12 @@ export class Exchange {
     })
   }
 
-  /** A connection is up. */
+  /** Called when a connection is established. */
   begin(channel: Channel): void {
     if (!this.scripted) this.transport.startKeepalive(channel)
   }
 
-  /** A request leaves. */
+  /** Writes a request to the network. */
   write(channel: Channel, request: InFlightRequest): void {
     request.written = true
     const { engine, hosts } = this
@@ -99,7 +99,7 @@ export class Exchange {
     })
   }
 
-  /** What the answer holds, as the broker knows it when the request is written. */
+  /** The response contents, based on the broker's state when the request is written. */
   private contents(request: InFlightRequest, condition: HostCondition) {
     const { brokers, rebootstrapRequired } = this.hosts.metadataAt(this.engine.now)
     return {
@@ -117,20 +117,23 @@ export class Exchange {
     if (answer.request.produce) this.partitions?.scheduleProduce(at, answer)
   }
 
-  /** Scripted: the answer is there at an instant, or when the one before it is. */
+  /** Scripted runs only: delivers the response at `at`, but not before the previous response. */
   private scheduleResponse(answer: BrokerResponse, at: Instant): void {
     const { channel } = answer
     channel.lastAnswerAt = later(at, channel.lastAnswerAt)
     this.engine.schedule(channel.lastAnswerAt, RANK_NETWORK, this.onResponseArrival, answer.index, 0, answer.row)
   }
 
-  /** The answer is at the client, after what became of it last. */
+  /** Handles a response that reaches the client. Its cause is the request's latest row. */
   private deliverResponse(answer: BrokerResponse): void {
     answer.row = answer.request.row
     this.selector.arrived(answer)
   }
 
-  /** The request is at the broker, and nobody waits for its answer: of that only records in the log are left. */
+  /**
+   * Handles a request that arrives after the client closed the connection. Records are still appended, but no response
+   * is sent.
+   */
   private handleRequestAfterClose(answer: BrokerResponse): void {
     const { now } = this.engine
     const condition = this.hosts.conditionAt(answer.channel, now)
@@ -138,7 +141,7 @@ export class Exchange {
     this.scheduleProduce(later(condition.pausedUntil, now), answer)
   }
 
-  /** The request is at the broker. */
+  /** Handles a request that reaches the broker. */
   private handleRequest(answer: BrokerResponse): void {
     const { engine, hosts, ledger } = this
     const { channel, request } = answer

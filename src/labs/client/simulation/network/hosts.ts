@@ -1,5 +1,5 @@
-// Models      the machines at the other end of the wire, and what the visitor's faults make of them.
-// Kafka       nothing of it: a broker is what a client can see of one.
+// Models      the remote hosts, and how the scenario's faults affect them.
+// Kafka       no Kafka code. A broker is modeled only as far as a client can observe it.
 // Leaves out  how a broker spends its service time.
 
 import { type Engine, RANK_WORLD } from '../../../../core/engine/engine.ts'
@@ -11,13 +11,13 @@ import type { ClientWorld, FaultRow, Host, HostCondition, MessageLoss, MetadataR
 import * as rule from '../../trace/rules.ts'
 import type { TraceContext } from '../subjects.ts'
 
-/** Which machine, and which of its addresses. */
+/** A host and one of its addresses. */
 export type HostAddress = { readonly host: number; readonly address: number }
 
 export class Hosts {
   private readonly byNode = new Map<number, number>()
   private readonly faultRows: number[] = []
-  /** How many messages each loss has seen. */
+  /** The number of messages that have matched each loss so far. */
   private readonly messageCounts = new Map<MessageLoss, number>()
 
   constructor(
@@ -31,12 +31,12 @@ export class Hosts {
     this.scheduleFaults()
   }
 
-  /** Which machine a node id of the client's is. */
+  /** The host index for a node id. */
   hostOf(node: number): number {
     return this.byNode.get(node) as number
   }
 
-  /** The condition of an address of a machine at an instant: the last that began by then. */
+  /** The condition of a host address at the given time. */
   conditionAt(place: HostAddress, at: Instant): HostCondition {
     return activeCondition(this.conditionsOf(place), at)
   }
@@ -46,7 +46,7 @@ export class Hosts {
     return (conditions[address] ?? conditions[0]) as readonly HostCondition[]
   }
 
-  /** The fault that loses a message which sets out now, -1: none does. Each message must be asked for once. */
+  /** The fault that drops a message sent now, or -1. This counts messages, so call it exactly once per message. */
   checkLoss({ host, address }: HostAddress, message: MessageLoss['message']): number {
     const { losses } = this.world.hosts[host] as Host
     const { now } = this.engine
@@ -61,24 +61,24 @@ export class Hosts {
     return by
   }
 
-  /** The row of a fault, else `otherwise`. */
+  /** The row of a fault, or `otherwise` if it has none. */
   faultRow(fault: number, otherwise: number): number {
     return this.faultRows[fault] ?? otherwise
   }
 
-  /** When the process of a place is done with so much work, begun at an instant. */
+  /** When the broker finishes work that starts at `from`. */
   servedAt(place: HostAddress, from: Instant, work: Ms): Instant {
     return workDoneAt(this.conditionsOf(place), from, work)
   }
 
-  /** Something took all connections of a place away since an instant. */
+  /** Whether the connections to this address were reset at or after `since`. */
   wasReset({ host, address }: HostAddress, since: Instant): boolean {
     const { resets } = this.world.hosts[host] as Host
     const { now } = this.engine
     return resets.some((reset) => reset.at >= since && reset.at <= now && (reset.address ?? address) === address)
   }
 
-  /** A firewall that forgets the connections of a place before an instant: its fault, -1: none does. */
+  /** The fault that makes a firewall drop the connections to this address in (now, `until`], or -1. */
   firewallFaultUntil({ host, address }: HostAddress, until: Instant): number {
     const { resets } = this.world.hosts[host] as Host
     const { now } = this.engine
@@ -92,7 +92,7 @@ export class Hosts {
     return found?.fault ?? -1
   }
 
-  /** What a metadata answer written at an instant lists: what was scripted, else all brokers. */
+  /** The content of a metadata response written at `at`: the scripted entry, or else all brokers. */
   metadataAt(at: Instant): Pick<MetadataResponse, 'brokers' | 'rebootstrapRequired'> {
     const scripted = this.world.metadata.answers.findLast((answer) => answer.at <= at)
     return scripted ?? { brokers: this.world.hosts.flatMap(({ broker }) => broker ?? []), rebootstrapRequired: false }
@@ -104,7 +104,7 @@ export class Hosts {
     const onHealed = engine.on((index) => this.recordHealed(world.faults[index] as FaultRow))
     world.faults.forEach((fault, index) => {
       engine.schedule(fault.at, RANK_WORLD, onFault, index, 0, -1)
-      // What happens in a moment has no end to tell of.
+      // An instantaneous fault has no HEALED event.
       if (fault.until > fault.at) engine.schedule(fault.until, RANK_WORLD, onHealed, index, 0, -1)
     })
   }

@@ -8,5 +8,5 @@ const apiWords: { readonly [api in Api]: number } = {
   PRODUCE: word('PRODUCE'),
 }
 
-/** The word of an API in the trace. */
+/** The code of an API's name in the trace. */
 export const apiWord = (api: Api): number => apiWords[api]

@@ -33,23 +33,23 @@ import { apiWord } from './requestName.ts'
 import { answered, fateOfSyn, ignored, lost, refused, synRule } from './syn.ts'
 import { Reachability } from './unreachable.ts'
 
-/** A connection that the selector reports gone. `row` tells of it. */
+/** A disconnect reported by the selector, with its trace row. */
 export type Disconnect = { readonly node: number; readonly rejected: boolean; readonly row: number }
 
-/** A request and the socket it goes by. */
+/** A request and the channel it is written to. */
 export type ChannelWrite = { readonly channel: Channel; readonly request: InFlightRequest }
 
 const ECONNRESET = word('ECONNRESET')
 
 export class Selector {
-  /** What the select that returned last reports, in order. */
+  /** The results of the last select, in order. */
   readonly connected: Channel[] = []
   readonly disconnected: Disconnect[] = []
   readonly received: BrokerResponse[] = []
-  /** Requests that expect no answer, written by the last select. */
+  /** Requests written by the last select that expect no response. */
   readonly written: ChannelWrite[] = []
 
-  /** When something last happened that was not for the client. */
+  /** The time of the last event that had no effect on the client. */
   idleAt = 0 as Instant
 
   private readonly hosts: Hosts
@@ -69,10 +69,10 @@ export class Selector {
   private readonly onResetArrival: number
   private readonly onHandshake: number
   private readonly unreachables: Reachability
-  /** The schedule of every attempt, where it does not depend on when it begins. */
+  /** The SYN schedule shared by all attempts. Undefined if it depends on the start time. */
   private readonly sharedSynSchedule: SynSchedule | undefined
 
-  /** @param wake tells the client that its select has something to report, with the row of it */
+  /** @param wake notifies the client that its select has a result, with the event's row */
   constructor(
     private readonly world: ClientWorld,
     private readonly engine: Engine,
@@ -124,7 +124,10 @@ export class Selector {
     this.sendSyn(channel, 0)
   }
 
-  /** Selector.close. Gives the channel that existed, if one did: nothing of it is heard any more, though what was sent may get there. */
+  /**
+   * Selector.close. Returns the channel, if there was one. It reports no more events, but data already sent may still
+   * arrive.
+   */
   close(node: number): Channel | undefined {
     const channel = this.byNode.get(node)
     if (channel) {
@@ -143,20 +146,23 @@ export class Selector {
     return this.byNode.get(node)
   }
 
-  /** Selector.send: the request leaves with the next select. There must be a socket to the node. */
+  /** Selector.send: the request is written in the next select. The node must have a channel. */
   send(node: number, request: InFlightRequest): void {
     this.writes.push({ channel: this.byNode.get(node) as Channel, request })
   }
 
-  /** When something sent now would be at the node. */
+  /** When a packet sent now would reach the node. */
   arrivalAt(node: number): Instant {
     const { now } = this.engine
     return plus(now, this.hosts.conditionAt(this.byNode.get(node) as Channel, now).latencyOut)
   }
 
-  /** A select begins: forgets what the last one reported and lets the writes go. True where it will return at once. */
+  /**
+   * Starts a select: clears the previous results and performs pending writes. Returns true if the select will return
+   * immediately.
+   */
   beginSelect(): boolean {
-    // What came while nobody polled is for this select.
+    // This select reports the events that occurred while the client was not polling.
     const had = this.suspended && this.connected.length + this.disconnected.length > 0
     if (!this.suspended) this.clearResults()
     this.suspended = false
@@ -171,7 +177,7 @@ export class Selector {
     return wrote || had || this.arrived.length > 0
   }
 
-  /** Its client does something else for a while: what happens meanwhile is for its next select. */
+  /** Called when the client stops polling for a while. Events are kept for the next select. */
   suspend(): void {
     this.clearResults()
     this.suspended = true
@@ -184,7 +190,10 @@ export class Selector {
     this.written.length = 0
   }
 
-  /** The select returns: at most one answer a channel is handed over, in order of arrival; the rest waits for the next select. */
+  /**
+   * Ends a select. It delivers at most one response per channel, in order of arrival. The rest wait for the next
+   * select.
+   */
   endSelect(): void {
     if (this.arrived.length === 0) return
     const rest: BrokerResponse[] = []
@@ -213,7 +222,7 @@ export class Selector {
     this.wake(answer.row)
   }
 
-  /** An event of a socket; one that was closed since does nothing. */
+  /** Registers a handler for channel events. Events for closed channels are ignored. */
   private registerChannelHandler(handle: (channel: Channel, b: number, cause: number) => void): number {
     return this.engine.on((id, b, cause) => {
       const channel = this.channels[id] as Channel
@@ -222,7 +231,7 @@ export class Selector {
     })
   }
 
-  /** Nothing came of an event; a scripted select returns all the same, but for a producer's. */
+  /** Handles an event that had no effect. A scripted select returns anyway, except in a producer run. */
   private handleIdleEvent(cause: number): void {
     this.idleAt = this.engine.now
     if (this.world.scripted && !this.world.producer) this.wake(cause)
@@ -237,7 +246,7 @@ export class Selector {
     })
   }
 
-  /** Something happens to every connection of the host. */
+  /** Applies a reset to all affected connections of the host. */
   private reset(host: number, reset: Reset): void {
     const cause = this.hosts.faultRow(reset.fault, -1)
     for (const channel of [...this.byNode.values()]) {
@@ -254,7 +263,7 @@ export class Selector {
     } else if (what === 'forgotten by the host') {
       if (channel.acceptedAt <= engine.now) channel.forgotten = cause
     } else if (channel.establishedAt <= since) {
-      // It does not overtake the answers that left before, and a read hands those over first.
+      // The reset arrives after the responses sent before it, and a read returns those first.
       const lastArrivalAt = channel.back?.lastArrivalAt ?? START
       if (lastArrivalAt < engine.now) this.reportReset(channel, cause)
       else engine.schedule(plus(lastArrivalAt, ms(1)), RANK_NETWORK, this.onResetArrival, channel.id, 0, cause)
@@ -265,7 +274,7 @@ export class Selector {
     this.reportDisconnect(channel, DROPPED, rule.CONNECTION_RESET, cause, -1, ECONNRESET)
   }
 
-  /** The n-th SYN of an attempt leaves and meets the world as it is. */
+  /** Sends the n-th SYN of an attempt under the current conditions. */
   private sendSyn(channel: Channel, nth: number): void {
     // The SYN-ACK came first.
     if (channel.tcpUp) return
@@ -286,12 +295,15 @@ export class Selector {
     engine.schedule(outcomeAt, RANK_NETWORK, outcome, channel.id, engine.now, channel.row)
     const timerAt = next === undefined ? plus(channel.startedAt, givesUpAfter) : nextAt
     const timer = next === undefined ? this.onGiveUp : this.onSyn
-    // An answer that is slower than the timer does not stop it.
+    // The timer still fires if the response arrives later than its deadline.
     if (timerAt < (world.scripted && fate !== lost ? START : outcomeAt))
       engine.schedule(timerAt, RANK_NETWORK, timer, channel.id, nth + 1, channel.row)
   }
 
-  /** A SYN sets out to where nobody is. Linux takes each error as final while it opens a connection (tcp_v4_err). */
+  /**
+   * Schedules the error for a SYN to an unreachable host. Linux treats every such error as fatal while connecting
+   * (tcp_v4_err).
+   */
   private scheduleUnreachableError(channel: Channel, leaving: HostCondition): void {
     const told = this.unreachables.errorFor(channel, leaving, this.engine.now)
     if (!told) return
@@ -299,7 +311,7 @@ export class Selector {
     this.engine.schedule(told.at, RANK_NETWORK, kind, channel.id, told.errno, channel.row)
   }
 
-  /** Nobody answered ARP in time, unless somebody has the address again. */
+  /** Fails the attempt after an ARP timeout, unless the address is reachable again. */
   private handleArpTimeout(channel: Channel, errno: number, cause: number): void {
     if (this.hosts.conditionAt(channel, this.engine.now).unreachable === 'ARP')
       this.failAttempt(channel, errno, rule.ARP_FAILED, cause)
@@ -311,13 +323,13 @@ export class Selector {
   }
 
   private giveUp(channel: Channel): void {
-    // A slow link may bring the SYN-ACK after the last SYN, but not after this.
+    // On a slow link, the SYN-ACK may have arrived between the last SYN and this timeout.
     if (channel.tcpUp) return
     this.reportDisconnect(channel, KERNEL_TIMEOUT, rule.KERNEL_GAVE_UP, channel.row, channel.connectRow)
   }
 
   private tcpUp(channel: Channel, sentAt: Instant, cause: number): void {
-    // Two SYNs may be answered, where the link is slow.
+    // On a slow link, more than one SYN may get a SYN-ACK.
     if (channel.tcpUp) return
     const { engine, hosts, world } = this
     const row = this.recordEvent(channel, CONNECTED, rule.TCP_UP, cause)
@@ -345,7 +357,7 @@ export class Selector {
     this.wake(this.recordEvent(channel, CHANNEL_READY, rule.NO_RULE, cause))
   }
 
-  /** The selector will report the connection gone. */
+  /** Removes the channel and queues a disconnect for the select to report. */
   private reportDisconnect(
     channel: Channel,
     kind: number,

@@ -13,14 +13,14 @@ export const answered = word('answered')
 export const refused = word('refused')
 export const ignored = word('ignored')
 
-/** What becomes of a SYN that arrives. */
+/** The outcome of a SYN that reaches the host. */
 const synOutcomes: { readonly [listener in HostCondition['listener']]: number } = {
   accepts: answered,
   refuses: refused,
   ignores: ignored,
 }
 
-/** What becomes of a SYN, by which fault, and when the client hears of it; NEVER: it does not. */
+/** The outcome of a SYN, the responsible fault, and when the client sees the outcome (NEVER if it does not). */
 export function fateOfSyn(
   channel: Channel,
   leaving: HostCondition,
@@ -50,7 +50,10 @@ export function fateOfSyn(
   return { fate, fault: -1, outcomeAt }
 }
 
-/** Which rule sends the n-th SYN: the first wait again is the linear phase, the first wait itself or a longer one is plain doubling. */
+/**
+ * The rule for the n-th SYN. A later wait that equals the first one belongs to the linear phase. Any other wait counts
+ * as doubling.
+ */
 export function synRule(syns: readonly Ms[], nth: number): number {
   if (nth === 0) return rule.SYN_SENT
   const wait = (n: number): number => (syns[n] ?? 0) - (syns[n - 1] ?? 0)

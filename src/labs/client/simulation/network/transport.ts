@@ -1,9 +1,9 @@
-// Models      data on established connections: what is lost on the way is sent again until it gets through or a kernel gives up; idle
-//             connections are probed.
-// Kafka       nothing of it, but for SO_KEEPALIVE, which its selector sets. Linux: tcp_retransmit_timer, tcp_write_timeout,
+// Models      data on established connections. Lost data is retransmitted until it arrives or a kernel times out.
+//             Idle connections get keepalive probes.
+// Kafka       only SO_KEEPALIVE, which the selector sets. Linux: tcp_retransmit_timer, tcp_write_timeout,
 //             tcp_keepalive_timer, tcp_v4_send_reset; RFC 9293 3.8, RFC 6298.
-// Leaves out  acknowledgements that are lost alone and none after them; selective ones, which fill a hole before its timer does; what the
-//             broker's side does about a client that is gone; what is lost once the client has closed is not sent again.
+// Leaves out  the loss of a single ACK; selective ACKs, which recover a loss before the timer fires; how the broker
+//             handles a client that is gone; retransmission after the client has closed the connection.
 
 import { type Engine, RANK_NETWORK } from '../../../../core/engine/engine.ts'
 import { elapsed, type Instant, instant, later, type Ms, NEVER, plus } from '../../../../core/time.ts'
@@ -27,16 +27,16 @@ const answered = word('answered')
 const ETIMEDOUT = word('ETIMEDOUT')
 const ECONNRESET = word('ECONNRESET')
 
-/** What comes of what was sent. */
+/** Callbacks for the outcome of sent data. */
 type TransportListener = {
   arrived(answer: BrokerResponse, half: Direction): void
-  /** A request is at the broker after the client has closed the connection. */
+  /** A request reached the broker after the client closed the connection. */
   unheard(answer: BrokerResponse): void
-  /** A kernel gave the connection up, or the host reset it: what a read fails with. */
+  /** The kernel timed out the connection, or the host reset it. `error` is the errno of the next read. */
   gone(channel: Channel, why: number, cause: number, armedBy: number, error: number): void
 }
 
-/** A kind of entry for each direction. */
+/** An event handler id for each direction. */
 type DirectionHandlers = { readonly [half in Direction]: number }
 
 export class Transport {
@@ -48,8 +48,8 @@ export class Transport {
   private readonly onKeepalive: number
 
   /**
-   * @param channels all of the run, by their ids
-   * @param sent all exchanges of the run, by their indices
+   * @param channels all channels of the run, by id
+   * @param sent all exchanges of the run, by index
    */
   constructor(
     private readonly kernel: Pick<KernelTimers, 'data' | 'keepalive' | 'wheel'>,
@@ -73,16 +73,16 @@ export class Transport {
     this.onKeepalive = engine.on((id) => this.handleKeepaliveTimer(this.channel(id)))
   }
 
-  /** A connection is up: from now on it is kept alive. */
+  /** Starts the keepalive timer of a newly established connection. */
   startKeepalive(channel: Channel): void {
     markReceived(channel, this.engine.now)
     this.armKeepalive(channel, this.engine.now, this.kernel.keepalive.idle)
   }
 
-  /** A half of an exchange sets out. */
+  /** Sends the request or the response of an exchange. */
   send(answer: BrokerResponse, half: Direction): void {
     const { channel, request } = answer
-    // The process that would answer is gone, and its connections with it.
+    // The broker has lost the connection, so it cannot respond.
     if (half === 'answer' && channel.forgotten !== undefined) return
     const { now } = this.engine
     const stream = streamOf(channel, half)
@@ -97,7 +97,7 @@ export class Transport {
     else {
       stream.lastArrivalAt = later(plus(now, latencyOf(condition, half)), stream.lastArrivalAt)
       this.engine.schedule(stream.lastArrivalAt, RANK_NETWORK, this.onArrival[half], answer.index, 0, request.row)
-      // Slower than its timer: it is sent again though nothing is lost.
+      // The round trip exceeds the retransmission timeout, so the data is retransmitted although nothing was lost.
       if (condition.latencyOut + condition.latencyBack > this.timeoutOf(channel)) this.arm(channel, stream, now)
     }
   }
@@ -122,7 +122,7 @@ export class Transport {
     return channel.cutBy < 0 && (half === 'request' ? condition.reaches : condition.returns)
   }
 
-  /** It is at the other end, if the path still is what it was. */
+  /** Handles a message at its arrival time. It is lost if the path has failed in the meantime. */
   private handleArrival(answer: BrokerResponse, half: Direction): void {
     const { channel } = answer
     const stream = streamOf(channel, half)
@@ -132,12 +132,14 @@ export class Transport {
     if (!this.isPathOpen(channel, condition, half)) this.drop(answer, stream, condition)
     else if (half === 'request' && channel.forgotten !== undefined)
       this.sendReset(channel, stream, answer.sentAt, condition)
-    // Behind a hole it is kept until that is filled.
+    // Buffer the message until the earlier ones arrive.
     else if (stream.waiting[0] !== answer) answer.isThere = true
     else this.deliver(stream, answer, 1, answer.sentAt, condition)
   }
 
-  /** close() sends FIN behind what was sent before, in order; the broker takes that, and its answer meets RST. */
+  /**
+   * close() sends FIN after the data already written. The broker still handles that data, and its response gets an RST.
+   */
   private handleArrivalAfterClose(answer: BrokerResponse, stream: Stream): void {
     const { channel } = answer
     const passes = this.isPathOpen(channel, this.hosts.conditionAt(channel, this.engine.now), 'request')
@@ -148,8 +150,8 @@ export class Transport {
   }
 
   /**
-   * What was sent again is at the other end, and with it all that had been sent by then: small segments are sent again as one. What came
-   * behind it is there already.
+   * Handles the arrival of a retransmission. It contains all data sent before `sentAt`, because small segments are
+   * merged. Later messages that are already buffered are delivered too.
    */
   private handleRetransmission(answer: BrokerResponse, half: Direction, sentAt: Instant): void {
     const { channel } = answer
@@ -162,7 +164,9 @@ export class Transport {
     this.deliver(stream, answer, still < 0 ? stream.waiting.length : still, sentAt, condition)
   }
 
-  /** So many of those that wait have got through by what is there now, which may have come for its acknowledgement only. */
+  /**
+   * Delivers the first `count` waiting messages. `count` can be 0 if the segment was retransmitted only to get an ACK.
+   */
   private deliver(
     stream: Stream,
     what: BrokerResponse,
@@ -173,7 +177,7 @@ export class Transport {
     const through = stream.waiting.splice(0, count)
     const { channel } = what
     const { now } = this.engine
-    // What comes twice was acknowledged before.
+    // This is a duplicate that was already acknowledged.
     if (through.length === 0 && stream.acknowledgedAt !== NEVER) return
     const acknowledged = this.isPathOpen(channel, condition, stream.half === 'request' ? 'answer' : 'request')
     const heardAt = plus(now, stream.half === 'request' ? condition.latencyBack : condition.latencyOut)
@@ -190,7 +194,7 @@ export class Transport {
     for (const answer of through) this.outcomes.arrived(answer, stream.half)
   }
 
-  /** @param by the fault that lost this one message; absent: the path loses all */
+  /** @param by the fault that dropped this single message, omitted if the path drops all packets */
   private drop(answer: BrokerResponse, stream: Stream, condition: HostCondition, by = -1): void {
     const { channel, request, sentAt } = answer
     const { writer } = this.ledger
@@ -201,14 +205,14 @@ export class Transport {
     this.arm(channel, stream, sentAt)
   }
 
-  /** The fault that keeps a half from passing: that of this one message, else of the path, else of the link. */
+  /** The row of the fault that drops a message: a single-message fault, or else a path fault, or else a link fault. */
   private lossCause(channel: Channel, half: Direction, { by }: HostCondition, otherwise: number, lost = -1): number {
     const link = half === 'request' ? by.out : by.back
     const path = channel.cutBy < 0 ? link : channel.cutBy
     return this.hosts.faultRow(lost < 0 ? path : lost, otherwise)
   }
 
-  /** Starts the retransmission timer of a direction, unless it runs. */
+  /** Starts the stream's retransmission timer, unless it is already running. */
   private arm(channel: Channel, stream: Stream, sentAt: Instant): void {
     if (!isAwaitingAck(stream, this.engine.now)) this.restartTimer(channel, stream, sentAt)
   }
@@ -249,7 +253,10 @@ export class Transport {
     this.retransmit(head, stream, timer.at, condition)
   }
 
-  /** When the client's kernel is told that what it sends now cannot be delivered; undefined: it is not. */
+  /**
+   * Stores the ARP or ICMP error for data sent now. Returns when the client's kernel receives it, or undefined if there
+   * is none.
+   */
   private checkSoftError(channel: Channel, condition: HostCondition): Instant | undefined {
     const told = this.unreachables.errorFor(channel, condition, this.engine.now)
     if (told && channel.softError < 0) {
@@ -261,7 +268,7 @@ export class Transport {
 
   private failOnDataTimeout({ channel, request }: BrokerResponse, stream: Stream): void {
     stream.timer = undefined
-    // The broker's kernel gave up: it knows nothing of the connection any more, and the client hears nothing of that.
+    // The broker's kernel timed out and discarded the connection. The client is not notified.
     if (stream.half === 'answer') channel.forgotten = request.row
     else {
       const isTold = channel.softError >= 0 && channel.softErrorAt <= this.engine.now
@@ -293,13 +300,13 @@ export class Transport {
     this.scheduleTimer(channel, stream, nextAt)
   }
 
-  /** Why what gets through is sent again: its acknowledgement will be lost, or what became of it before. */
+  /** The cause of a retransmission that is delivered: the fault that will drop its ACK, or else the previous event. */
   private retransmitCause(channel: Channel, half: Direction, arriving: HostCondition, before: number): number {
     const back = half === 'request' ? 'answer' : 'request'
     return this.isPathOpen(channel, arriving, back) ? before : this.lossCause(channel, back, arriving, before)
   }
 
-  /** A segment of a connection that the host knows nothing of: RST goes back. Until that is there, the segment is sent again. */
+  /** The host sends RST for a segment of an unknown connection. The segment is retransmitted until the RST arrives. */
   private sendReset(channel: Channel, stream: Stream, sentAt: Instant, condition: HostCondition): void {
     const { engine } = this
     this.arm(channel, stream, sentAt)
@@ -323,14 +330,14 @@ export class Transport {
     if (channel.open) this.outcomes.gone(channel, why, cause, armedBy, error)
   }
 
-  /** The keepalive timer of a connection is armed at an instant, for a length. */
+  /** Arms the keepalive timer at time `at` for `length` ms. */
   private armKeepalive(channel: Channel, at: number, length: number): void {
     channel.probesAt = this.timers(at, length)
     const next = later(instant(Math.round(channel.probesAt)), this.engine.now)
     this.engine.schedule(next, RANK_NETWORK, this.onKeepalive, channel.id, 0, -1)
   }
 
-  /** tcp_keepalive_timer: while data waits for its acknowledgement there are no probes. */
+  /** tcp_keepalive_timer. No probes are sent while data is unacknowledged. */
   private handleKeepaliveTimer(channel: Channel): void {
     if (!channel.open) return
     const { idle, interval } = this.kernel.keepalive
@@ -342,7 +349,7 @@ export class Transport {
     else this.probe(channel, interval)
   }
 
-  /** With TCP_USER_TIMEOUT the number of probes does not count. */
+  /** With TCP_USER_TIMEOUT, the probe limit is ignored. */
   private hasKeepaliveExpired({ probes }: Channel, quiet: Ms): boolean {
     const { data, keepalive } = this.kernel
     return data.userTimeout > 0 ? probes > 0 && quiet >= data.userTimeout : probes >= keepalive.probes
@@ -355,7 +362,7 @@ export class Transport {
     this.reportDisconnect(channel, rule.KEEPALIVE_GAVE_UP, cause, channel.connectRow, ETIMEDOUT)
   }
 
-  /** A probe goes out. The next timer is armed as if nobody answered; an answer has it wait from then. */
+  /** Sends a probe and arms the timer as if there will be no response. A response restarts the idle time. */
   private probe(channel: Channel, interval: number): void {
     const { engine } = this
     const condition = this.hosts.conditionAt(channel, engine.now)
@@ -368,7 +375,7 @@ export class Transport {
     this.armKeepalive(channel, channel.probesAt, interval)
   }
 
-  /** A row about a request on its way: what became of it last. Two more fields follow. */
+  /** Starts a row about a request in transit. The caller writes the remaining fields. */
   private recordEvent({ channel, request }: BrokerResponse, kind: number, why: number, cause: number): number {
     const { writer } = this.ledger
     const row = writer.row(this.engine.now, this.ledger.connection(channel.node), kind, why, cause, request.row)

@@ -1,7 +1,8 @@
-// Models      who has an address on the client's link (ARP), and how often a router says that it cannot be reached (ICMP).
-// Kafka       nothing of it. Linux: neigh_event_send, neigh_timer_handler (arp(7)); inet_peer_xrlim_allow (icmp_ratelimit).
-// Leaves out  garbage collection of entries, gc_stale_time; limits other than by destination; that a SYN which waits for ARP goes out by
-//             itself when somebody answers: the next one does.
+// Models      address resolution on the client's link (ARP), and the rate limit of a router's ICMP errors.
+// Kafka       no Kafka code. Linux: neigh_event_send, neigh_timer_handler (arp(7)); inet_peer_xrlim_allow
+//             (icmp_ratelimit).
+// Leaves out  garbage collection of entries, gc_stale_time; limits other than by destination; sending a queued SYN
+//             when the ARP reply arrives (the next SYN gets through instead).
 
 import { type Instant, instant, ms, plus } from '../../../../core/time.ts'
 import { word } from '../../../../core/trace/words.ts'
@@ -9,26 +10,29 @@ import type { Timers } from '../../../../kafka/kernel/timerWheel.ts'
 import type { HostCondition } from '../../compile/world.ts'
 import type { HostAddress } from './hosts.ts'
 
-/** mcast_solicit probes, and as many unicast ones, each for retrans_time_ms. */
+/** mcast_solicit: the number of probes, also used for unicast probes. They are retrans_time_ms apart. */
 const PROBES = 3
 const PROBE_INTERVAL_MS = 1000
-/** delay_first_probe_time: so long an entry that was good once passes for valid before it is probed. */
+/** delay_first_probe_time: how long a stale entry is used before it is probed. */
 const FIRST_PROBE_DELAY_MS = 5000
 
-/** What becomes of a packet to an address that nobody has: it waits for ARP until an instant, or it goes to where somebody once was. */
+/**
+ * The outcome of a packet to an unreachable address. It waits until ARP fails at `failsAt`, or it is sent using the
+ * stale entry.
+ */
 export type ArpOutcome = { readonly waits: true; readonly failsAt: Instant } | { readonly waits: false }
 
-/** The client's neighbour entry for one address. */
+/** The client's neighbor (ARP cache) entry for one address. */
 export class NeighborEntry {
-  /** Somebody has had it. */
+  /** The address was resolved before. */
   private known = false
-  /** Until when it passes for valid though packets go there unanswered; undefined: none has gone. */
+  /** Until when the stale entry is used despite getting no response. Undefined until the first such packet is sent. */
   private validUntil: number | undefined
   private failsAt: Instant | undefined
 
   constructor(private readonly timers: Timers) {}
 
-  /** A packet sets out while nobody has the address. */
+  /** Sends a packet while no host has the address. */
   send(now: Instant): ArpOutcome {
     if (this.failsAt !== undefined && now < this.failsAt) return { waits: true, failsAt: this.failsAt }
     if (this.known && this.failsAt === undefined) {
@@ -39,14 +43,14 @@ export class NeighborEntry {
     return { waits: true, failsAt: this.failsAt }
   }
 
-  /** When the last probe has gone unanswered, the first being sent at an instant. */
+  /** When the last probe times out, if the first is sent at `at`. */
   private probesEndAt(at: number): number {
     let over = at
     for (let probe = 0; probe < PROBES; probe++) over = this.timers(over, PROBE_INTERVAL_MS)
     return over
   }
 
-  /** Somebody answered from there. */
+  /** Marks the address as reachable. */
   confirm(): void {
     this.known = true
     this.validUntil = undefined
@@ -54,7 +58,7 @@ export class NeighborEntry {
   }
 }
 
-/** icmp_ratelimit by destination: XRLIM_BURST_FACTOR answers at once, then one a second. */
+/** icmp_ratelimit per destination: a burst of XRLIM_BURST_FACTOR errors, then one per second. */
 const BURST = 6
 const ICMP_INTERVAL_MS = 1000
 
@@ -62,7 +66,7 @@ export class IcmpLimit {
   private tokens = BURST * ICMP_INTERVAL_MS
   private lastAt = 0
 
-  /** Whether an ICMP error is sent for a packet that arrives at an instant. */
+  /** Whether an ICMP error is sent for a packet that arrives now. If so, this uses up a token. */
   allows(now: Instant): boolean {
     this.tokens = Math.min(this.tokens + now - this.lastAt, BURST * ICMP_INTERVAL_MS)
     this.lastAt = now
@@ -72,7 +76,7 @@ export class IcmpLimit {
   }
 }
 
-/** What connect() or a read fails with: ARP, ICMP 3/0, 3/1, 3/3. */
+/** The errno of connect() or a read, for ARP and ICMP 3/0, 3/1 and 3/3. */
 const errnos: { readonly [by in NonNullable<HostCondition['unreachable']>]: number } = {
   ARP: word('EHOSTUNREACH'),
   'ICMP net': word('ENETUNREACH'),
@@ -80,17 +84,17 @@ const errnos: { readonly [by in NonNullable<HostCondition['unreachable']>]: numb
   'ICMP port': word('ECONNREFUSED'),
 }
 
-/** An error that the client's kernel is told of, and when. */
+/** An error, and when the client's kernel receives it. */
 export type UnreachableError = { readonly errno: number; readonly at: Instant }
 
-/** What the client's kernel is told of packets that set out to where nobody is. */
+/** Produces the ARP and ICMP errors for packets to unreachable hosts. */
 export class Reachability {
   private readonly neighbors = new Map<string, NeighborEntry>()
   private readonly icmp = new IcmpLimit()
 
   constructor(private readonly timers: Timers) {}
 
-  /** The error for a packet that sets out now; undefined: nobody says a word. */
+  /** The error for a packet sent now. Undefined if none is reported. */
   errorFor(
     place: HostAddress,
     { unreachable, latencyOut, latencyBack }: HostCondition,
@@ -104,7 +108,7 @@ export class Reachability {
     return fate.waits ? { errno, at: fate.failsAt } : undefined
   }
 
-  /** A packet got through to a place. */
+  /** Marks an address as reachable after a packet was delivered to it. */
   confirm(place: HostAddress): void {
     this.neighbor(place).confirm()
   }

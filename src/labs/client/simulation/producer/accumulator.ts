@@ -1,5 +1,6 @@
-// Models      the batches of a producer that are not done: queued by partition, drained, put back, grown too old.
-// Kafka       producer/internals/RecordAccumulator: append, ready, drain, expiredBatches (abortExpiredBatches), reenqueue.
+// Models      a producer's incomplete batches: queuing by partition, draining, re-enqueuing and expiry.
+// Kafka       producer/internals/RecordAccumulator: append, ready, drain, expiredBatches (abortExpiredBatches),
+//             reenqueue.
 // Leaves out  the partitioner, transactions.
 
 import { jittered } from '../../../../core/engine/randomSource.ts'
@@ -40,7 +41,10 @@ const stateWords: { readonly [state in BatchState | 'ABSENT']: number } = {
   ABORTED: word('ABORTED'),
 }
 
-/** What ready() found: leaders with something to send, how long until there may be more, and whether some batch has no known leader. */
+/**
+ * The result of ready(): the leaders with data to send, the delay until the next check, and whether any leader is
+ * unknown.
+ */
 export type ReadyCheckResult = {
   readonly nodes: readonly number[]
   readonly wait: Wait
@@ -48,10 +52,10 @@ export type ReadyCheckResult = {
 }
 
 export class Accumulator {
-  /** All that are not done, in order of creation. */
+  /** All incomplete batches, in order of creation. */
   readonly incomplete = new Set<Batch>()
   readonly muted = new Set<number>()
-  /** Nothing lingers any more: close() was called, or so many flushes wait. */
+  /** Whether close() was called, and the number of flushes in progress. Either one disables lingering. */
   closed = false
   flushes = 0
 
@@ -59,13 +63,13 @@ export class Accumulator {
   private readonly order: readonly number[]
   private readonly expiryConfig: ExpiryConfig
   private readonly backoff: Backoff
-  /** Draws are kept between retries, where the world says so. */
+  /** Backoffs cached until the next retry. Used only if `world.metadata.draws` is `once`. */
   private cachedDraws = new Map<number, number>()
   private readonly drainFrom = new Map<number, number>()
-  /** What held each batch last, a rule and the node whose connection it is about; and those that something holds in this iteration. */
+  /** The last reason that each batch was held back (rule and node), and the batches held back in this iteration. */
   private readonly heldBy = new Map<Batch, { readonly why: number; readonly node: number }>()
   private readonly held = new Set<Batch>()
-  /** Partitions that ever held a batch; a recorder has made room for all of them. */
+  /** Partitions that have ever had a batch. In a recording, all partitions have a queue from the start. */
   private readonly touched: boolean[] = []
   private created = 0
   private reason = { rule: 0, cause: -1, armedBy: -1 }
@@ -90,19 +94,22 @@ export class Accumulator {
     this.context = { now: client.engine.now, became: (batch, from) => this.onStateChange(batch, from) }
   }
 
-  /** The batch that the next record of a partition goes into; undefined: a new one has to be opened. */
+  /** The batch for the partition's next record. Undefined if a new batch is needed. */
   appendableBatch(partition: number): Batch | undefined {
     const newest = this.queues[partition]?.at(-1)
     return newest?.state === 'OPEN' && this.hasRoom(newest) ? newest : undefined
   }
 
-  /** The newest batch is back for a retry and looks as if it had room (KAFKA-3594). */
+  /** Whether the newest batch was re-enqueued for a retry and appears to have room (KAFKA-3594). */
   wouldAppendToRetried(partition: number): boolean {
     const newest = this.queues[partition]?.at(-1)
     return newest?.state === 'RETRYING' && this.hasRoom(newest)
   }
 
-  /** Puts a record into a batch. True where the Sender has to know: the batch is new, full or not alone. */
+  /**
+   * Appends a record. `wakes` is true if the Sender must wake up: the batch is new, full or not the only one in its
+   * queue.
+   */
   append(record: number, partition: number, cause: number): { readonly batch: Batch; readonly wakes: boolean } {
     const queue = this.queueOf(partition)
     this.touched[partition] = true
@@ -117,7 +124,7 @@ export class Accumulator {
     return this.queues.some((queue) => queue.length > 0)
   }
 
-  /** ready(). */
+  /** RecordAccumulator.ready. */
   ready(): ReadyCheckResult {
     const nodes = new Set<number>()
     let wait: Wait = { wait: FOREVER, rule: rule.WAIT_CALLER, armedBy: -1 }
@@ -131,12 +138,15 @@ export class Accumulator {
       const waits = this.checkReady(batch, leader, nodes)
       if (waits && waits.wait < wait.wait) wait = waits
     }
-    // In the order of the brokers, whatever a hash of theirs would say.
+    // Use broker order, not hash order.
     const known = this.world.hosts.flatMap(({ broker }) => broker ?? [])
     return { nodes: known.filter((node) => nodes.has(node)), wait, leaderUnknown }
   }
 
-  /** partitionReady, batchReady: adds the leader to the nodes with something to send, or says what the batch waits for by itself. */
+  /**
+   * partitionReady, batchReady: adds the leader to `nodes` if the batch is ready, or returns its remaining linger or
+   * backoff.
+   */
   private checkReady(batch: Batch, leader: number | undefined, nodes: Set<number>): Wait | undefined {
     const { linger } = this.producer.config
     const changed = this.leaderChanged(batch)
@@ -157,12 +167,12 @@ export class Accumulator {
     return undefined
   }
 
-  /** Threads that wait, for memory or for a flush(), are let on as soon as can be. */
+  /** Batches do not linger after close(), or while threads wait for memory or for a flush(). */
   private get skipsLinger(): boolean {
     return this.closed || this.flushes > 0 || this.memory?.hasWaiters === true
   }
 
-  /** drain: the first batch of every partition that a node leads, but for those that wait for their backoff. */
+  /** drain: takes the first batch of each partition that the node leads, except batches in backoff. */
   drain(node: number): Batch[] {
     const drained: Batch[] = []
     const led = this.queues
@@ -185,7 +195,9 @@ export class Accumulator {
     return drained
   }
 
-  /** Queued batches that are too old, taken out: in each partition from the first on, up to one that is not. */
+  /**
+   * Removes and returns the expired queued batches. Each queue is scanned up to the first batch that has not expired.
+   */
   removeExpired(): Batch[] {
     const { behaviour } = this.producer
     const { now } = this.client.engine
@@ -198,7 +210,7 @@ export class Accumulator {
         if (isBatchExpired(batch, this.countsAsFull(batch, queue), now, behaviour, this.expiryConfig)) {
           queue.splice(i, 1)
           taken.push(batch)
-          // The next one was not looked at in this iteration: what held the first one goes on.
+          // The next batch was not checked in this iteration, so it inherits the reason that held back the first.
           const [next] = queue
           const by = this.heldBy.get(batch)
           if (next && by) this.hold(next, by.why, batch.row, by.node)
@@ -216,7 +228,10 @@ export class Accumulator {
     return isBatchExpired(batch, false, this.client.engine.now, behaviour, this.expiryConfig)
   }
 
-  /** By the first batch of each queue, when the next one will be too old; NEVER in eras that do not look ahead. */
+  /**
+   * Lowers `found` to the earliest expiry among the first batches of the queues. Does nothing in releases without
+   * delivery.timeout.ms.
+   */
   findNextExpiry(found: { at: Instant; row: number }): void {
     if (this.producer.behaviour.batchExpiry !== 'delivery timeout') return
     for (const [batch] of this.queues) if (batch) this.maybeUpdateNextExpiry(batch, found)
@@ -230,7 +245,7 @@ export class Accumulator {
     found.row = batch.openedRow
   }
 
-  /** reenqueue: to the front of its partition, or of an idempotent producer by its sequence number. */
+  /** reenqueue: inserts the batch at the front of its queue, or in sequence order for an idempotent producer. */
   reenqueue(batch: Batch, now: Instant, cause: number): void {
     const { idempotent } = this.producer.config
     const why = idempotent ? producing.BATCH_RETRIED_IN_ORDER : producing.BATCH_RETRIED
@@ -242,17 +257,17 @@ export class Accumulator {
     this.cachedDraws.clear()
   }
 
-  /** abortIncompleteBatches: nothing is queued any more. */
+  /** abortIncompleteBatches: empties all queues. */
   clear(): void {
     for (const queue of this.queues) queue.length = 0
   }
 
-  /** deallocate: a batch that is done gives its memory back. */
+  /** deallocate: frees the memory of a completed batch. */
   free(batch: Batch, cause: number): void {
     this.memory?.release(batch, cause)
   }
 
-  /** Lets an event happen to a batch. */
+  /** Applies an event to a batch's state machine. */
   applyEvent(
     batch: Batch,
     event: BatchEvent,
@@ -267,8 +282,8 @@ export class Accumulator {
   }
 
   /**
-   * The first batch of a partition does not leave the accumulator: tells why, where that is new.
-   * @param node whose connection keeps it, NONE: no connection does
+   * Marks a partition's first batch as held back. Writes a HELD row if the reason has changed.
+   * @param node the node whose connection blocks the batch, or NONE
    */
   hold(batch: Batch, why: number, cause: number, node = NONE): void {
     this.held.add(batch)
@@ -280,7 +295,7 @@ export class Accumulator {
     writer.field(batch.number)
   }
 
-  /** What a node could be sent now: the first batch of each partition that it leads, but for those that something holds already. */
+  /** The first batch of each partition that the node leads, except batches that are already held back. */
   readyFor(node: number): Batch[] {
     return this.queues.flatMap(([batch], partition) =>
       batch && !this.held.has(batch) && this.topic.leader(partition) === node ? [batch] : [],
@@ -332,12 +347,12 @@ export class Accumulator {
     return batch.records.length < this.producer.recordsPerBatch
   }
 
-  /** Full, or with another behind it. */
+  /** Whether the batch is full or another batch is queued behind it. */
   private isFull(batch: Batch): boolean {
     return this.queueOf(batch.partition).length > 1 || isFull(batch, this.fullAt, this.producer.behaviour)
   }
 
-  /** What expiry takes for full: in 0.9 only the batch itself counts. */
+  /** Whether the batch counts as full for expiry. In 0.9, batches queued behind it do not matter. */
   private countsAsFull(batch: Batch, queue: readonly Batch[]): boolean {
     const { behaviour } = this.producer
     const behind = behaviour.batchExpiry === 'from last append' && queue.at(-1) !== batch
@@ -357,7 +372,7 @@ export class Accumulator {
     return waits && !leaderHasChanged
   }
 
-  /** The retry backoff after so many attempts, drawn at every look (3.7). */
+  /** The retry backoff after a number of attempts. It is drawn again at every check (3.7). */
   private retryBackoff(attempts: number): Ms {
     const { backoff: b, client } = this
     if (b.exponentMax === 0) return ms(b.initial)

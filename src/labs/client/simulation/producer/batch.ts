@@ -1,5 +1,6 @@
-// Models      a batch of records of one partition: where it is, how often it was tried, since when it waits.
-// Kafka       producer/internals/ProducerBatch (RecordBatch before 0.11); who lets what happen is Sender and RecordAccumulator.
+// Models      a batch of records for one partition: its state, attempts and timestamps.
+// Kafka       producer/internals/ProducerBatch (RecordBatch before 0.11). Sender and RecordAccumulator trigger the
+//             transitions.
 // Leaves out  sizes in bytes, compression, splitting, sequence numbers.
 
 import type { Rules } from '../../../../core/engine/stateMachine.ts'
@@ -15,17 +16,17 @@ export type Batch = {
   readonly number: number
   readonly partition: number
   readonly createdAt: Instant
-  /** By number, in order of append. */
+  /** Record numbers, in append order. */
   readonly records: number[]
   state: BatchState
   attempts: number
-  /** Creation, or when it came back for a retry: ready() counts from it. */
+  /** When the batch was created or last re-enqueued. ready() measures the wait from this time. */
   lastAttemptAt: Instant
   lastAppendAt: Instant
-  /** The newest leader epoch it has seen, and how many attempts it had then; -1: none. */
+  /** The newest leader epoch seen, and the attempt count at that time. Both are -1 until an epoch is seen. */
   leaderEpoch: number
   attemptsAtLeaderChange: number
-  /** The row of its last change of state, and of its creation. */
+  /** The rows of the batch's last state change and of its creation. */
   row: number
   openedRow: number
 }
@@ -85,13 +86,16 @@ export const isDone = (b: Batch): boolean => b.state === 'SUCCEEDED' || b.state 
 export const waitedTimeMs = (b: Batch, now: Instant): number => Math.max(elapsed(b.lastAttemptAt, now), 0)
 
 /**
- * isFull: closed for appends since it was drained, or at its number of records; from 0.11 the room reserved for a single record is an
- * upper bound that it does not fill.
+ * isFull: the batch was drained and is closed for appends, or it has `most` records. Since 0.11, the size allocated for
+ * a single record is an upper bound, so one record never fills a batch.
  */
 export const isFull = (b: Batch, most: number, behaviour: ProducerBehavior): boolean =>
   b.state !== 'OPEN' || (b.records.length >= most && (b.records.length > 1 || behaviour.singleRecordFills))
 
-/** maybeUpdateLeaderEpoch, then hasLeaderChangedForTheOngoingRetry (3.6.1, KAFKA-15415). `epoch` undefined: not known. */
+/**
+ * maybeUpdateLeaderEpoch, then hasLeaderChangedForTheOngoingRetry (3.6.1, KAFKA-15415). `epoch` is undefined if
+ * unknown.
+ */
 export function leaderChanged(b: Batch, epoch: number | undefined): boolean {
   if (epoch !== undefined && b.leaderEpoch < epoch) {
     b.leaderEpoch = epoch
@@ -100,13 +104,13 @@ export function leaderChanged(b: Batch, epoch: number | undefined): boolean {
   return b.attempts > 0 && b.attempts === b.attemptsAtLeaderChange
 }
 
-/** How a batch grows too old. */
+/** The settings that determine when a batch expires. */
 export type ExpiryConfig = Pick<ProducerConfig, 'linger' | 'deliveryTimeout'> &
   Pick<ClientConfig, 'requestTimeout' | 'retryBackoff'>
 
 /**
- * When a batch in the accumulator counts as too old: from that instant on by delivery.timeout.ms (`>=`), after it by the older rules
- * (`>`). `full`: or another batch stands behind it.
+ * The deadline of a batch in the accumulator. It is compared with `>=` for delivery.timeout.ms and with `>` for the
+ * older rules. `full` can also mean that another batch is queued behind it.
  */
 export function expiresAt(b: Batch, full: boolean, behaviour: ProducerBehavior, by: ExpiryConfig): Instant {
   const after = (at: Instant, more: number): Instant => plus(at, (by.requestTimeout + more) as Ms)

@@ -1,15 +1,17 @@
-// Models      the bytes of buffer.memory: how many are left, and who waits for some, in order.
+// Models      buffer.memory: the free bytes and the queue of waiting threads.
 // Kafka       producer/internals/BufferPool: allocate, deallocate.
-// Leaves out  the buffers that are kept to be used again: only bytes count.
+// Leaves out  buffer reuse. Only bytes are counted.
 
-/** Somebody who waits for so many bytes, and has got some of them already. */
+/** A thread that needs `size` bytes and has received `got` of them. */
 type Waiter = { readonly id: number; readonly size: number; got: number }
 
 export type BufferPool = { left: number; waiters: Waiter[] }
 
 export const bufferPool = (total: number): BufferPool => ({ left: total, waiters: [] })
 
-/** Takes so many bytes at once; false: too few are left, and none is taken. Whoever finds enough passes those that wait. */
+/**
+ * Allocates `size` bytes immediately, even ahead of waiters. Returns false and allocates nothing if too few are free.
+ */
 export function tryAllocate(pool: BufferPool, size: number): boolean {
   if (size > pool.left) return false
   pool.left -= size
@@ -17,25 +19,30 @@ export function tryAllocate(pool: BufferPool, size: number): boolean {
   return true
 }
 
-/** Waits at the end of the line. What is left is handed out when the pool changes next. */
+/** Adds a waiter to the end of the queue. Free bytes are distributed at the next change of the pool. */
 export function addWaiter(pool: BufferPool, id: number, size: number): void {
   pool.waiters.push({ id, size, got: 0 })
 }
 
-/** Gives bytes back, to who has waited longest first. Tells who has all that it waited for now. */
+/**
+ * Frees bytes and distributes them, oldest waiter first. Returns the ids of the waiters that now have all they need.
+ */
 export function deallocate(pool: BufferPool, size: number): readonly number[] {
   pool.left += size
   return serveWaiters(pool)
 }
 
-/** Waits no longer, and gives back what it had got by then. */
+/** Removes a waiter and frees the bytes that it has received. */
 export function removeWaiter(pool: BufferPool, id: number): readonly number[] {
   const index = pool.waiters.findIndex((waiter) => waiter.id === id)
   const [waiter] = pool.waiters.splice(index, 1)
   return deallocate(pool, waiter?.got ?? 0)
 }
 
-/** The first in line gets what is left, be it a part of what it needs; the next one only after it. */
+/**
+ * Gives free bytes to the first waiter, even if they are not enough. The next waiter is served only after that one is
+ * done.
+ */
 function serveWaiters(pool: BufferPool): readonly number[] {
   const served: number[] = []
   for (let first = pool.waiters[0]; first && pool.left > 0; first = pool.waiters[0]) {

@@ -13,10 +13,10 @@ import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
 import type { Batch } from './batch.ts'
 import { addWaiter, bufferPool, deallocate, removeWaiter, tryAllocate } from './bufferPool.ts'
 
-/** A send() under way, and when its max.block.ms is over. */
+/** A send() in progress, with its max.block.ms deadline. */
 export type PendingSend = { readonly record: number; readonly partition: number; readonly deadline: Instant }
 
-/** Told of what send()s come to, and which of them go on. */
+/** Callbacks for send() calls that get their memory or fail. */
 export type MemoryListener = {
   granted(send: PendingSend, cause: number): void
   tell(kind: number, why: number, cause: number, record: number, outcome: Word): void
@@ -24,9 +24,9 @@ export type MemoryListener = {
 
 export class ProducerMemory {
   private readonly pool
-  /** What each new batch takes. */
+  /** The bytes allocated for each new batch. */
   private readonly size: number
-  /** By number, in order of creation. */
+  /** The numbers of the batches that hold memory, in order of creation. */
   private readonly holders = new Set<number>()
   private readonly blocked = new Map<number, PendingSend & { readonly row: number }>()
   private readonly onTimeout: number
@@ -43,17 +43,20 @@ export class ProducerMemory {
     this.onTimeout = engine.on((record) => this.handleTimeout(record))
   }
 
-  /** Somebody waits: nothing lingers any more. */
+  /** Whether any send() is waiting for memory. If so, batches do not linger. */
   get hasWaiters(): boolean {
     return this.blocked.size > 0
   }
 
-  /** The records that wait, in order. */
+  /** The records waiting for memory, in order. */
   get waiting(): readonly number[] {
     return [...this.blocked.keys()]
   }
 
-  /** True where a send() may append now: into a batch that there is, or with the memory of a new one. Else it waits, or fails. */
+  /**
+   * Returns true if the send() can append now, to an existing batch or to a newly allocated one. Otherwise the send()
+   * blocks or fails.
+   */
   reserve(send: PendingSend, opensBatch: boolean, cause: number): boolean {
     const { plan, size } = this
     const fails = (kind: number, why: number, exception: Word): boolean => {
@@ -70,12 +73,12 @@ export class ProducerMemory {
     return false
   }
 
-  /** A batch holds what its first send() took. */
+  /** Assigns to a batch the memory that its first send() allocated. */
   assignTo({ number }: Batch): void {
     this.holders.add(number)
   }
 
-  /** A batch gives its memory back, unless it has before. */
+  /** Frees a batch's memory, unless it is already freed. */
   release({ number, partition }: Batch, cause: number): void {
     if (!this.holders.delete(number)) return
     if (!this.hasWaiters) {
@@ -88,7 +91,10 @@ export class ProducerMemory {
     this.grant(deallocate(this.pool, this.size), row)
   }
 
-  /** Memory that a send() had waited for and needs no more: another one has opened a batch meanwhile, or the producer is closed. */
+  /**
+   * Frees memory that a send() waited for but no longer needs, because another send() opened a batch or the producer is
+   * closed.
+   */
   releaseUnused(cause: number): void {
     this.grant(deallocate(this.pool, this.size), cause)
   }
@@ -102,7 +108,7 @@ export class ProducerMemory {
     for (const record of waiting) this.senders.tell(THREW, producing.MEMORY_CLOSED, cause, record, 'KafkaException')
   }
 
-  /** Bytes of a batch with one record. */
+  /** The size of a batch with one record, in bytes. */
   private get singleRecordBatchSize(): number {
     return this.plan.header + this.plan.recordSize
   }

@@ -1,7 +1,8 @@
-// Models      the brokers' side of a topic: who leads which partition, what a PRODUCE is answered, what stands in the log.
-// Kafka       ReplicaManager.appendRecords, as far as a producer can see it.
-//             ProducerStateManager, as far as it knows a batch again.
-// Leaves out  replication and acks=all; leader epochs in requests; producer ids and epochs, and sequence numbers that are out of order.
+// Models      the broker side of a topic: partition leaders, PRODUCE responses and the log.
+// Kafka       ReplicaManager.appendRecords, as far as a producer can observe it.
+//             ProducerStateManager, for duplicate detection only.
+// Leaves out  replication and acks=all; leader epochs in requests; producer ids and epochs; out-of-order sequence
+//             numbers.
 
 import { type Engine, RANK_NETWORK } from '../../../../core/engine/engine.ts'
 import type { Instant } from '../../../../core/time.ts'
@@ -16,7 +17,7 @@ const NOT_LEADER = 6
 
 export class Partitions {
   private readonly logEnds: number[] = []
-  /** How often each batch stands in the log, and where it did first. */
+  /** How often each batch was appended to the log, and its first offset. */
   private readonly copies = new Map<number, { times: number; readonly offset: number }>()
   private readonly scheduled: BrokerResponse[] = []
   private readonly onProduce: number
@@ -30,13 +31,16 @@ export class Partitions {
     this.onProduce = engine.on((nth) => this.handleProduce(this.scheduled[nth] as BrokerResponse))
   }
 
-  /** What an answer to a metadata request written now tells. A scripted broker tells of the topic whether it was asked for or not. */
+  /**
+   * The leaders in the response to a metadata request written now. A scripted broker includes the topic even if it was
+   * not requested.
+   */
   reportedLeaders(topic: boolean): Leaders | undefined {
     if (!topic && !this.world.scripted) return undefined
     return this.leadersAt((this.engine.now - this.producer.metadataLag) as Instant)
   }
 
-  /** The broker takes a PRODUCE at an instant: its log is written whether the client still waits for it or not. */
+  /** Makes the broker handle a PRODUCE at `at`. It appends to the log even if the client is no longer waiting. */
   scheduleProduce(at: Instant, answer: BrokerResponse): void {
     if (at <= this.engine.now) this.handleProduce(answer)
     else this.engine.schedule(at, RANK_NETWORK, this.onProduce, this.scheduled.push(answer) - 1, 0, answer.row)
@@ -73,7 +77,7 @@ export class Partitions {
     told(APPENDED, rule.NO_RULE, offset, copy.times)
   }
 
-  /** What was so at an instant; the first entry from the start. */
+  /** The leaders at the given time. The first entry also applies before time 0. */
   private leadersAt(at: Instant): Leaders {
     const { leaders } = this.producer
     return leaders.findLast((entry) => entry.at <= at) ?? (leaders[0] as Leaders)

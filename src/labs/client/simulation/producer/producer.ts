@@ -1,6 +1,6 @@
-// Models      a producer's application: send(), partitionsFor(), flush() and close() at given instants, each on a thread of its own, and
-//             what it gets back.
-// Kafka       KafkaProducer: doSend, partitionsFor, waitOnMetadata, flush, close; Sender.run, as far as when it ends.
+// Models      an application's scheduled send(), partitionsFor(), flush() and close() calls, and their results.
+//             Each call runs on its own thread.
+// Kafka       KafkaProducer: doSend, partitionsFor, waitOnMetadata, flush, close; the exit condition of Sender.run.
 // Leaves out  interceptors, serializers, the partitioner.
 
 import { type Engine, RANK_CALLS, RANK_NETWORK } from '../../../../core/engine/engine.ts'
@@ -31,7 +31,10 @@ import { Partitions } from './partitions.ts'
 import { Sender } from './sender.ts'
 import { TopicMetadata } from './topicMetadata.ts'
 
-/** The producer at the end of a run: records without a callback, those of them that wait for metadata, and batches that are not done. */
+/**
+ * The producer at the end of a run: records without a callback (`open`), those of them waiting for metadata
+ * (`blocked`), and incomplete batches.
+ */
 export type FinalProducerState = {
   readonly closed: boolean
   readonly open: readonly number[]
@@ -39,30 +42,30 @@ export type FinalProducerState = {
   readonly batches: readonly Pick<Batch, 'number' | 'state' | 'attempts'>[]
 }
 
-/** A call that waits for metadata: a send(), or undefined: partitionsFor(). */
+/** A call that is waiting for metadata. `send` is undefined for partitionsFor(). */
 type MetadataWaiter = { readonly send: PendingSend | undefined; readonly row: number }
 
 export class Producer implements Caller {
-  /** When it was last called, or a wait of it ended. */
+  /** The time of the last call or metadata wait deadline. */
   private calledAt = 0 as Instant
 
   private readonly accumulator: Accumulator
   private readonly sender: Sender
   private readonly topic: TopicMetadata
   private readonly memory: ProducerMemory | undefined
-  /** What waits for metadata, in order, and how many ever did. */
+  /** The calls waiting for metadata, in order, and the total number that have waited. */
   private waiting = new Map<number, MetadataWaiter>()
   private waiterCount = 0
   /** Flushes and the batches that each waits for. */
   private flushes: { readonly batches: readonly Batch[]; readonly row: number }[] = []
-  /** An answer came since the waiting sends looked last: its row, -1: none did. */
+  /** The row of a metadata update that the waiting calls have not checked yet, or -1. */
   private updatedRow = -1
   private closing = false
   private forced = false
   private stopped = false
   private closeRow = -1
   private records = 0
-  /** The rules of a send() that waits for metadata: by the setting that bounds it. */
+  /** The trace rules for a send() that waits for metadata. They depend on the setting that limits the wait. */
   private readonly blockRule: number
   private readonly timeoutRule: number
   private readonly onMaxBlock: number
@@ -97,12 +100,12 @@ export class Producer implements Caller {
     for (const call of this.producer.calls) if (call.at <= this.engine.now) this.call(call, cause)
   }
 
-  /** A metadata answer was handled. */
+  /** Called after a metadata response is handled. */
   metadataArrived(cause: number): void {
     this.updatedRow = cause
   }
 
-  /** Sender.run: one iteration, or undefined at its end. */
+  /** One iteration of Sender.run. Returns undefined when the loop ends. */
   turn(): Wait | undefined {
     if (this.shouldStop()) {
       this.end()
@@ -134,12 +137,14 @@ export class Producer implements Caller {
     }
   }
 
-  /** The records of a batch have their future and callback, in order of append. */
+  /** Completes the futures and callbacks of a batch's records, in append order. */
   done({ records, row }: Batch, outcome: Word): void {
     for (const record of records) this.tell(CALLBACK, rule.NO_RULE, row, record, outcome)
   }
 
-  /** The last instant that its select, or who calls it, saw: a select goes on waiting when something happens that is not for it. */
+  /**
+   * The last time observed by the select or the application. This includes network events that did not end the select.
+   */
   lastActivityAt(): number {
     const { selectAt, network } = this.client
     return Math.max(selectAt, this.calledAt, this.stopped ? 0 : network.idleAt)
@@ -186,14 +191,13 @@ export class Producer implements Caller {
     else this.waitOnMetadata({ send: undefined, row }, deadline)
   }
 
-  /** When a call that begins now has blocked for as long as it may. */
+  /** The deadline of a blocking call that starts now. */
   private blockDeadline(): Instant {
     const { behaviour, config } = this.producer
     const forEver = config.maxBlock === 0 && behaviour.zeroBlocksForEver
     return forEver ? NEVER : plus(this.engine.now, config.maxBlock)
   }
 
-  /** Waits for metadata. */
   private waitOnMetadata(call: MetadataWaiter, deadline: Instant): void {
     const nth = this.waiterCount++
     this.waiting.set(nth, call)
@@ -217,7 +221,7 @@ export class Producer implements Caller {
     if (!this.memory || this.memory.reserve(send, opensBatch, cause)) this.appendToBatch(send, cause)
   }
 
-  /** A send() has the memory that it waited for. */
+  /** Resumes a send() that has received its memory. */
   granted(send: PendingSend, cause: number): void {
     const isSpare = this.closing || this.accumulator.appendableBatch(send.partition) !== undefined
     const { aborted } = this.producer.behaviour
@@ -278,7 +282,7 @@ export class Producer implements Caller {
     this.client.wakeup(this.closeRow)
   }
 
-  /** The Sender's loop ends: by force, or with nothing queued and nothing in flight. */
+  /** Whether the Sender's loop ends after close(): it was forced, or nothing is queued or in flight. */
   private shouldStop(): boolean {
     if (!this.closing) return false
     return (
@@ -300,7 +304,7 @@ export class Producer implements Caller {
     this.waiting.clear()
   }
 
-  /** What waits looks whether it may go on. */
+  /** Resumes the calls whose flush has completed or whose metadata has arrived. */
   private resumeBlockedCalls(): void {
     this.completeFlushes()
     if (this.updatedRow < 0) return
@@ -335,7 +339,7 @@ export class Producer implements Caller {
     return row
   }
 
-  /** partitionsFor() returns, or throws. */
+  /** Records that partitionsFor() returns or throws. */
   private completePartitionsFor(asked: number, outcome: Word, why: number = rule.NO_RULE): void {
     this.recordEvent(PARTITIONS, why, asked)
     this.ledger.writer.field(word(outcome))

@@ -1,6 +1,7 @@
-// Models      the producer's I/O thread: one iteration after the other, in Kafka's own order, and what it makes of answers.
+// Models      the producer's I/O thread: the steps of each iteration in Kafka's order, and response handling.
 // Kafka       producer/internals/Sender: runOnce, sendProducerData, completeBatch, canRetry, failBatch.
-// Leaves out  InitProducerId, one retry in flight at a time and unresolved sequences of an idempotent producer; transactions; splitting of batches; node latency statistics.
+// Leaves out  for idempotence: InitProducerId, the limit of one retry in flight, unresolved sequences.
+//             Also transactions, batch splitting, node latency statistics.
 
 import { type Instant, ms, NEVER, remaining } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
@@ -13,7 +14,7 @@ import type { Accumulator } from './accumulator.ts'
 import { type Batch, isDone } from './batch.ts'
 import type { TopicMetadata } from './topicMetadata.ts'
 
-/** What an error means to the Sender. `name`: as the protocol has it. */
+/** How the Sender handles an error. `name` is its name in the protocol. */
 type Failure = {
   readonly name: Word
   readonly class: Word
@@ -29,7 +30,7 @@ const failure = (name: Word, exception: Word, retriable: boolean, asksForUpdate 
   asksForUpdate,
 })
 
-/** The connection is gone: NETWORK_EXCEPTION, which no broker answers. */
+/** A disconnect: NETWORK_EXCEPTION, which no broker returns. */
 const DISCONNECTED = failure('NONE', 'NetworkException', true, true)
 
 /** By Kafka's error code. */
@@ -39,20 +40,20 @@ const failures: { readonly [code: number]: Failure } = {
   19: failure('NOT_ENOUGH_REPLICAS', 'NotEnoughReplicasException', true),
 }
 
-/** A leader that is none any more, under its name before 2.6 and since. */
+/** The not-leader error, with its names before and since 2.6. */
 const notLeader = {
   NotLeaderForPartitionException: failure('NOT_LEADER_FOR_PARTITION', 'NotLeaderForPartitionException', true, true),
   NotLeaderOrFollowerException: failure('NOT_LEADER_OR_FOLLOWER', 'NotLeaderOrFollowerException', true, true),
 }
 
-/** Told of what records come to. */
+/** Receives the outcome of each batch. */
 export type BatchListener = {
   done(batch: Batch, outcome: Word): void
 }
 
 export class Sender {
   private readonly inFlight = new Map<number, readonly Batch[]>()
-  /** In flight and not too old, by partition, in order of sending (KIP-91). */
+  /** Unexpired in-flight batches by partition, in send order (KIP-91). */
   private readonly inFlightBatches = new Map<number, Batch[]>()
   private readonly guaranteeMessageOrder: boolean
 
@@ -67,7 +68,7 @@ export class Sender {
     this.guaranteeMessageOrder = world.config.maxInFlight === 1 && producer.behaviour.mutes
   }
 
-  /** One iteration up to its poll; gives what poll may wait, and for what. */
+  /** Runs one iteration up to its poll. Returns the poll timeout and its reason. */
   runOnce(): Wait {
     const { accumulator } = this
     const found = accumulator.ready()
@@ -91,7 +92,7 @@ export class Sender {
     return ready.length > 0 ? { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: -1 } : least
   }
 
-  /** A PRODUCE is over. */
+  /** Handles a completed PRODUCE request. */
   completed({ request, outcome, codes }: Completion, cause: number): void {
     const batches = this.inFlight.get(request)
     if (batches === undefined) return
@@ -100,13 +101,13 @@ export class Sender {
       const failed = this.failureOf(outcome, codes?.[i] ?? 0)
       if (failed) this.retryOrFail(batch, failed, cause)
       else this.finish(batch, 'succeeded', 'ok', rule.RESPONSE_HANDLED, cause)
-      // One that had expired in flight may have kept it until now.
+      // A batch that expired in flight may still hold its memory.
       if (isDone(batch)) this.accumulator.free(batch, cause)
       if (this.guaranteeMessageOrder) this.accumulator.muted.delete(batch.partition)
     })
   }
 
-  /** forceClose: what is not done fails. */
+  /** forceClose: aborts all incomplete batches. */
   abort(cause: number): void {
     const { accumulator, producer } = this
     const left = [...accumulator.incomplete]
@@ -127,7 +128,7 @@ export class Sender {
     return batches
   }
 
-  /** Batches that are too old fail, the queued ones first; says when the next one will be. */
+  /** Fails expired batches, queued ones first. Returns the next expiry time. */
   private expire(): { at: Instant; row: number } {
     const { accumulator } = this
     const next = { at: NEVER, row: -1 }
@@ -163,7 +164,7 @@ export class Sender {
     return this.failureForCode(code)?.name ?? 'NONE'
   }
 
-  /** What an attempt failed with, undefined: it did not. */
+  /** The error of an attempt, or undefined if it succeeded. */
   private failureOf(outcome: Completion['outcome'], code: number): Failure | undefined {
     if (outcome === 'response') return this.failureForCode(code)
     if (outcome === 'timedOut' && this.producer.behaviour.timedOut === 'TimeoutException') return failures[7]
@@ -195,7 +196,7 @@ export class Sender {
     return retriable && batch.attempts < this.producer.config.retries
   }
 
-  /** The batch is done, unless it was before. */
+  /** Completes a batch, unless it is already complete. */
   private finish(
     batch: Batch,
     event: 'succeeded' | 'failed' | 'aborted',
@@ -220,12 +221,12 @@ export class Sender {
     if (index >= 0) sent?.splice(index, 1)
   }
 
-  /** What the Sender asks for a node's connection for: the batch that waits for it. */
+  /** The cause of a connection attempt: the row of the first batch waiting for the node. */
   private causeFor(node: number): number {
     return this.accumulator.readyFor(node)[0]?.row ?? -1
   }
 
-  /** The node takes nothing now: its batches wait. */
+  /** Holds back the batches of a node that is not ready, and records the reason. */
   private holdFor(node: number): void {
     const c = this.client.connection(node)
     const up = c.state === 'READY' || c.state === 'CONNECTED'

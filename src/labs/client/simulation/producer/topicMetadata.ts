@@ -1,5 +1,6 @@
-// Models      what a client knows of the one topic of its producer, and how it asks for more.
-// Kafka       producer/internals/ProducerMetadata (newTopics); Metadata.updateLatestMetadata, requestUpdateForNewTopics; Cluster.leaderFor.
+// Models      the client's metadata for the producer's single topic, and how updates are requested.
+// Kafka       producer/internals/ProducerMetadata (newTopics); Cluster.leaderFor;
+//             Metadata.updateLatestMetadata, requestUpdateForNewTopics.
 // Leaves out  metadata.max.idle.ms.
 
 import { elapsed, type Instant } from '../../../../core/time.ts'
@@ -8,7 +9,7 @@ import type { ClientConfig, Leaders, ProducerWorld } from '../../compile/world.t
 import * as producing from '../../trace/producerRules.ts'
 import type { Metadata } from '../client/metadata.ts'
 
-/** What a topic asks of its client. */
+/** The client interface that TopicMetadata uses. */
 type MetadataClient = {
   readonly world: { readonly config: Pick<ClientConfig, 'metadataMaxAge'> }
   metadata(): Metadata | undefined
@@ -18,15 +19,15 @@ type MetadataClient = {
 }
 
 export class TopicMetadata {
-  /** It is in the client's metadata: answers tell of it from now on. */
+  /** The topic was added to the client's metadata, so responses include it. */
   added: boolean
-  /** Its leaders as the last answer told them; undefined: not known, or no longer. */
+  /** The leaders from the last response. Undefined if they are unknown or were cleared. */
   current: Leaders | undefined
-  /** The request in flight asks for new topics alone (2.5). */
+  /** The in-flight request covers new topics only (2.5). */
   isPartialUpdate = false
-  /** The epochs told last; undefined: never any answer told of it. */
+  /** The last seen leader epochs. Undefined if no response has included the topic. */
   private lastSeenEpochs: readonly number[] | undefined
-  /** How often it was asked for as a new topic, by now and before the request in flight. */
+  /** How often the topic was requested as a new topic: in total, and before the in-flight request. */
   private requestVersion = 0
   private sentRequestVersion = 0
 
@@ -39,7 +40,7 @@ export class TopicMetadata {
     this.lastSeenEpochs = this.current?.epochs
   }
 
-  /** The client's first metadata is there: as an answer that told of the topic, or with an update that is asked for. */
+  /** Called when the client starts. Requests an update if one is pending or a partition has no leader. */
   start(): void {
     const metadata = this.client.metadata()
     if (metadata === undefined) return
@@ -56,7 +57,9 @@ export class TopicMetadata {
     return this.current?.epochs[partition]
   }
 
-  /** requestUpdateForTopic: without a wait where no answer has told of it yet, else requestUpdate. */
+  /**
+   * requestUpdateForTopic: skips the backoff if no response has included the topic yet. Otherwise calls requestUpdate.
+   */
   requestUpdate(why: number, cause: number): void {
     const { client } = this
     const { newTopic } = this.producer.behaviour
@@ -75,7 +78,7 @@ export class TopicMetadata {
     client.tellMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
   }
 
-  /** The client sends a metadata request. */
+  /** Called when the client sends a metadata request. */
   onRequestSent(now: Instant): void {
     const metadata = this.client.metadata()
     this.sentRequestVersion = this.requestVersion
@@ -85,8 +88,8 @@ export class TopicMetadata {
   }
 
   /**
-   * An answer tells of it, and is heard if the client wants to know (retainTopic). True where that is news: an epoch not seen before
-   * (3.7: then the answer is no equivalent one).
+   * Applies the leaders from a response if the client tracks the topic (retainTopic). Returns true if there is a new
+   * epoch or no epochs at all. The response then does not count as equivalent (3.7).
    */
   applyLeaders(told: Leaders | undefined): boolean {
     if (told === undefined || !this.added) return false
@@ -98,7 +101,10 @@ export class TopicMetadata {
     return news
   }
 
-  /** The answer was handled: it may leave a partition without a leader, or the topic may have been asked for since its request. */
+  /**
+   * Called after a response is handled. Requests another update if a partition has no leader or the topic was requested
+   * again in the meantime.
+   */
   onResponseHandled(): void {
     const { client } = this
     const metadata = client.metadata()
@@ -108,13 +114,13 @@ export class TopicMetadata {
     } else if (this.needsLeaderUpdate()) client.askForUpdate(false, producing.UPDATE_INCOMPLETE, client.metadataTold())
   }
 
-  /** A rebootstrap forgets the leaders, and the topic's id: the next answer is news. */
+  /** A rebootstrap clears the leaders and the topic id, so the next response counts as new. */
   clear(): void {
     this.current = undefined
     if (this.lastSeenEpochs) this.lastSeenEpochs = []
   }
 
-  /** LEADER_NOT_AVAILABLE for a partition asks for another update (2.3). */
+  /** LEADER_NOT_AVAILABLE for a partition triggers another update (2.3). */
   private needsLeaderUpdate(): boolean {
     const { newTopic } = this.producer.behaviour
     return newTopic === 'at once, looked through' && (this.current?.leaders.includes(undefined) ?? false)

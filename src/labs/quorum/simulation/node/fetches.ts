@@ -1,7 +1,7 @@
-// Fetch at a leader: answered at once, or parked.
+// Handles Fetch requests at the leader. A Fetch completes immediately or waits for new data (long poll).
 //
 // Kafka       raft/KafkaRaftClient (handleFetchRequest, tryCompleteFetchRequest), internals/ThresholdPurgatory.
-// Leaves out  snapshots, sizes: an answer brings all records there are.
+// Leaves out  snapshots and size limits: a response contains all available records.
 
 import { PARKED, UNPARKED } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
@@ -32,10 +32,10 @@ export function handleFetch(node: RaftNode, message: Message): void {
   } else startFetchWait(node, message)
 }
 
-/** What the last look at a Fetch found; one object for all, since each look is used at once. */
+/** The result of the last `tryFetch`. One object is enough, since each result is used immediately. */
 const fetchResult = { error: NO_ERROR, records: 0, divergingEpoch: UNSET, divergingEnd: UNSET }
 
-/** tryCompleteFetchRequest: what a Fetch would be answered now, which counts as a fetch where its offset is valid. */
+/** tryCompleteFetchRequest: computes the response. If the offset is valid, it also records the fetch. */
 function tryFetch(node: RaftNode, message: Message): void {
   const { log } = node
   const error = leaderOnlyError(node, message.epoch)
@@ -43,14 +43,14 @@ function tryFetch(node: RaftNode, message: Message): void {
   const isValid = error !== NO_ERROR || log.isValidOffset(offset, message.b)
   const { foundEpoch, foundEnd } = log
   if (error === NO_ERROR && isValid) updateReplicaState(node, message.from, offset)
-  // A mark that moved has answered others meanwhile: this look's findings come last.
+  // Write the result last. If the high watermark advanced, other Fetches have completed and overwritten `fetchResult`.
   fetchResult.error = error
   fetchResult.divergingEpoch = isValid ? UNSET : foundEpoch
   fetchResult.divergingEnd = foundEnd
   fetchResult.records = error === NO_ERROR && isValid ? log.end - offset : 0
 }
 
-/** A Fetch becomes its answer, as the last look found it. */
+/** Turns a Fetch into its response, using `fetchResult`. */
 function buildFetchResponse(node: RaftNode, message: Message): void {
   const offset = message.a
   buildEmptyFetchResponse(node, message, fetchResult.error)
@@ -87,7 +87,9 @@ export function updateCheckQuorum(node: RaftNode, replica: number): void {
     node.setQuorumTimer(now + context.checkQuorum, rule.CHECK_QUORUM_RESTARTED)
 }
 
-/** maybeUpdateHighWatermark, onUpdateLeaderHighWatermark: from 4.1 on it completes every parked Fetch. */
+/**
+ * maybeUpdateHighWatermark, onUpdateLeaderHighWatermark. From 4.1, a new high watermark completes all waiting Fetches.
+ */
 export function advanceHighWatermark(node: RaftNode): void {
   const mark = node.leaderState.nextHighWatermark(node.highWatermark)
   if (mark === node.highWatermark) return
@@ -96,7 +98,7 @@ export function advanceHighWatermark(node: RaftNode): void {
   completeWaitingFetches(node, Number.POSITIVE_INFINITY, rule.FETCH_WAIT_HIGH_WATERMARK_MOVED)
 }
 
-/** ThresholdPurgatory.maybeComplete: those that wait for something past an offset below `end`. */
+/** ThresholdPurgatory.maybeComplete: completes the waiting Fetches whose offset is < `end`. */
 export function completeWaitingFetches(node: RaftNode, end: number, why: number): void {
   const { leaderState } = node
   for (const message of [...leaderState.waitingFetches])
@@ -129,7 +131,7 @@ function startFetchWait(node: RaftNode, message: Message): void {
   context.clock.scheduleFetchExpiry(until, node.index, message)
 }
 
-/** A parked Fetch is answered early: with an error, or by a new look that counts as a new fetch. */
+/** Completes a waiting Fetch early. Without an error, it is evaluated again and counts as a new fetch. */
 export function completeWaitingFetch(node: RaftNode, message: Message, error: number, why: number): void {
   const { context, leaderState } = node
   if (!leaderState.removeWaitingFetch(message)) return
@@ -141,7 +143,7 @@ export function completeWaitingFetch(node: RaftNode, message: Message, error: nu
   context.network.send(message, row, why)
 }
 
-/** The maximum wait is over: the reply that was made when the Fetch arrived. */
+/** After the maximum wait, sends the response that was computed when the Fetch arrived. */
 export function expireWaitingFetch(node: RaftNode, message: Message): void {
   const { context, leaderState, index } = node
   if (!leaderState.removeWaitingFetch(message)) return

@@ -1,7 +1,7 @@
-// Models      what a leader knows of the others: how far each has fetched and when, who has acknowledged, who has fetched since
-//             check-quorum was restarted; its ticks; what waits to be appended; the fetches that are parked.
+// Models      a leader's state: replica progress, acknowledgments, check-quorum, BeginQuorumEpoch ticks,
+//             pending appends and waiting Fetches.
 // Kafka       raft/LeaderState, internals/BatchAccumulator (linger), internals/ThresholdPurgatory.
-// Leaves out  describing the quorum, changes of voters.
+// Leaves out  DescribeQuorum, voter changes.
 
 import { UNSET } from '../codes.ts'
 import type { Message } from '../messages.ts'
@@ -11,28 +11,28 @@ export class LeaderState {
   epochStart = 0
   quorumDeadline = 0
   quorumRow = -1
-  /** When the next BeginQuorumEpoch tick is due, Infinity where this era has none. */
+  /** When the next BeginQuorumEpoch tick is due. Infinity if the release has no ticks. */
   tickAt = Number.POSITIVE_INFINITY
   tickRow = -1
   tickTargets: number[] = []
-  /** By node: how far it has fetched, NOBODY: not known; when it last did. */
+  /** The log end offset and last fetch time of each node. UNSET if unknown. */
   readonly endOffsets: Int32Array
   readonly lastFetch: Float64Array
   readonly acknowledged: Uint8Array
-  /** Who has fetched since check-quorum was restarted, a bit a node. */
+  /** A bit mask of the voters that have fetched since check-quorum was reset. */
   private fetched = 0
   private fetchedCount = 0
-  /** How many besides the leader make a majority. */
+  /** The number of other voters needed for a majority. */
   private readonly needed: number
   private readonly isVoter: Uint8Array
-  /** Records that wait to be drained, and until when; a leader's first one waits for nothing. */
+  /** The records to append when the linger time ends. The leader change record does not linger. */
   pendingRecords = 0
   lingerUntil = Number.POSITIVE_INFINITY
   isLeaderChangeWaiting = false
   resignRequested = false
   resignRow = -1
   appendRow = -1
-  /** Parked fetches, by their message, in the order in which they came. */
+  /** In order of arrival. */
   readonly waitingFetches: Message[] = []
 
   constructor(
@@ -49,7 +49,7 @@ export class LeaderState {
     for (const voter of voters) this.isVoter[voter] = 1
   }
 
-  /** A new leader's books. */
+  /** Resets the state for a new epoch. */
   begin(epochStart: number, now: number, checkQuorum: number): void {
     this.epochStart = epochStart
     this.quorumDeadline = now + checkQuorum
@@ -70,7 +70,7 @@ export class LeaderState {
     this.fetchedCount = 0
   }
 
-  /** updateCheckQuorumForFollowingVoter: true where a majority, the leader among them, has fetched. */
+  /** updateCheckQuorumForFollowingVoter: returns true once a majority, counting the leader, has fetched. */
   countForCheckQuorum(voter: number): boolean {
     if (this.isVoter[voter] === 0) return false
     if ((this.fetched & (1 << voter)) === 0) {
@@ -89,14 +89,17 @@ export class LeaderState {
     this.acknowledged[node] = 1
   }
 
-  /** maybeUpdateHighWatermark: the offset that a majority has reached, if it lies past the start of this epoch; else `mark`. */
+  /**
+   * maybeUpdateHighWatermark: the offset that a majority has reached, if it is > the epoch start offset and > `mark`.
+   * Otherwise `mark`.
+   */
   nextHighWatermark(mark: number): number {
     const reached = this.descending(this.voters)[this.voters.length >> 1] as number
     const end = this.endOffsets[reached] as number
     return end > this.epochStart && end > mark ? end : mark
   }
 
-  /** nonLeaderVotersByDescendingFetchOffset: ties by id, unknown last. */
+  /** nonLeaderVotersByDescendingFetchOffset. Ties are sorted by id. Unknown offsets come last. */
   successors(): number[] {
     return this.descending(this.voters.filter((voter) => voter !== this.self))
   }
@@ -106,12 +109,11 @@ export class LeaderState {
     return [...voters].sort((a, b) => (endOffsets[b] as number) - (endOffsets[a] as number) || a - b)
   }
 
-  /** A Fetch waits. */
   addWaitingFetch(message: Message): void {
     this.waitingFetches.push(message)
   }
 
-  /** True where it was parked, and is not any longer. */
+  /** Returns false if the Fetch was not waiting. */
   removeWaitingFetch(message: Message): boolean {
     const { waitingFetches } = this
     const last = waitingFetches.length - 1

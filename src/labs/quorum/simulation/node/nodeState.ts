@@ -24,11 +24,11 @@ export abstract class NodeState {
   leader = UNSET
   voted = UNSET
   highWatermark = UNSET
-  // What the vote file holds.
+  // The persisted election state.
   storedEpoch = 0
   storedLeader = UNSET
   storedVote = UNSET
-  // Deadlines of the present state, and the rows that armed them.
+  // The deadlines of the current state, and the rows that set them.
   fetchDeadline = 0
   updateVoterAt = 0
   electionDeadline = 0
@@ -39,32 +39,32 @@ export abstract class NodeState {
   retries = 1
   hasFetched = false
   hasUpdatedLeader = false
-  /** Resigned: who has acknowledged it, and who should succeed. */
+  /** In Resigned: the voters that acknowledged EndQuorumEpoch, and the preferred successors. */
   readonly endAcknowledged: Uint8Array
   successors: readonly number[] = []
 
   // The process.
-  /** When it first looks by itself, and the high watermark it knows when it first starts. */
+  /** The time of the first poll, and the high watermark when the process first starts. */
   firstWake = 0
   initialHighWatermark = UNSET
-  /** How many times it has begun. */
+  /** Incremented each time the process stops. */
   incarnation = 0
   pausedUntil = UNSET
   shutdownDeadline = Number.POSITIVE_INFINITY
   isShuttingDown = false
-  /** What came during a pause. */
+  /** The messages that arrived during a pause. */
   readonly inbox: Message[] = []
-  /** The row that explains what it does now, and the row of the timer that woke it. */
+  /** The row that caused the current step, and the row of the timer that triggered it. */
   cause = -1
   armedBy = -1
-  // The present wait, and why.
+  // The current wait and its reason.
   wakesAt = Number.POSITIVE_INFINITY
   waitRule: number = rule.WAIT_MESSAGE
   waitRow = -1
   tracedWaitRule = -1
   isSpinning = false
   spunAt = UNSET
-  /** Whether the present step has changed anything. */
+  /** Whether the current step has changed anything. */
   hasActed = false
 
   constructor(

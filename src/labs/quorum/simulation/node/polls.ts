@@ -1,7 +1,7 @@
-// What a raft thread does in each state when it looks, and how long it would wait then.
+// What a Raft thread does in a poll in each state, and how long it waits afterward.
 //
 // Kafka       raft/KafkaRaftClient (pollCurrentState, pollLeader, pollFollower, pollCandidate, ...).
-// Leaves out  the snapshot cleaner; listeners; UpdateRaftVoter of a dynamic quorum.
+// Leaves out  the snapshot cleaner, listeners, UpdateRaftVoter in a dynamic quorum.
 
 import * as rule from '../../trace/rules.ts'
 import {
@@ -68,14 +68,14 @@ function pollFollowerAsVoter(node: RaftNode): void {
   else {
     if (behaviour.voterFetches === 'best node') fetchFromBestNode(node)
     else fetchFromLeader(node)
-    // With nothing to tell the timer starts anew.
+    // There is no update to send, so restart the timer.
     if (now >= node.updateVoterAt) node.updateVoterAt = now + updateVoterPeriod(node)
   }
   node.wait(node.fetchDeadline, rule.WAIT_FETCH_TIMER)
   if (behaviour.updateVoter !== 'sent') node.wait(node.updateVoterAt, rule.WAIT_UPDATE_VOTER, node.roleRow)
 }
 
-/** maybeSendUpdateVoterRequest: the timer starts anew only where the request could go out. */
+/** maybeSendUpdateVoterRequest: the timer restarts only if the request is sent. */
 function updateVoter(node: RaftNode): void {
   const { leader, context } = node
   if (!isReady(node, leader)) return
@@ -94,7 +94,7 @@ function pollFollowerAsObserver(node: RaftNode): void {
   node.wait(node.fetchDeadline, rule.WAIT_FETCH_TIMER)
 }
 
-// Those without a leader.
+// Nodes without a leader.
 
 function pollUnattachedAsVoter(node: RaftNode): void {
   const { context, now } = node
@@ -133,7 +133,7 @@ function pollProspective(node: RaftNode): void {
   waitForElection(node)
 }
 
-/** Back to the leader where it is known. */
+/** Returns to Follower if the leader is known, and to Unattached otherwise. */
 export function giveUpPreVote(node: RaftNode, why: number): void {
   if (node.leader === UNSET) toUnattached(node, node.epoch, why)
   else toFollower(node, node.epoch, node.leader, why)
@@ -166,7 +166,7 @@ function pollCandidate(node: RaftNode): void {
   waitForElection(node)
 }
 
-/** maybeSendVoteRequests: as long as it can still win. */
+/** maybeSendVoteRequests: sends only while the node can still win. */
 function sendVoteRequests(node: RaftNode, kind: number): void {
   const { tally, context, log } = node
   if (tally.isLost) return
@@ -183,7 +183,7 @@ function sendVoteRequests(node: RaftNode, kind: number): void {
   }
 }
 
-/** binaryExponentialElectionBackoffMs, by chance. */
+/** binaryExponentialElectionBackoffMs: starts a random backoff. */
 export function backOff(node: RaftNode, why: number): void {
   const { context, retries } = node
   const { candidateBackoff } = context.behaviour
@@ -199,7 +199,7 @@ export function backOff(node: RaftNode, why: number): void {
   node.setBackoff(node.now + length, why)
 }
 
-// Leaders, and those who were.
+// Leaders and resigned leaders.
 
 function pollLeader(node: RaftNode): void {
   const { leaderState, now, context } = node
@@ -232,11 +232,11 @@ function drain(node: RaftNode): void {
   leaderState.endOffsets[node.index] = log.end
   if (context.voters.length === 1 || log.end > node.highWatermark) advanceHighWatermark(node)
   completeWaitingFetches(node, log.end, rule.FETCH_WAIT_LOG_GREW)
-  // To 3.8 the wait is what it was before the drain: none.
+  // Up to 3.8, the poll timeout is computed before the drain, so it is 0.
   if (context.behaviour.beginQuorumEpoch === 'until acknowledged') node.pollAgain()
 }
 
-/** To 3.8: at every poll to those that have neither acknowledged nor fetched. */
+/** Up to 3.8, each poll sends BeginQuorumEpoch to the voters that have neither acknowledged it nor fetched. */
 function notifyUnacknowledgedVoters(node: RaftNode): void {
   const { leaderState, context } = node
   for (const voter of context.voters)
@@ -244,7 +244,7 @@ function notifyUnacknowledgedVoters(node: RaftNode): void {
       sendBeginQuorumEpoch(node, voter, rule.BEGIN_UNACKNOWLEDGED)
 }
 
-/** maybeSendBeginQuorumEpochRequests: the timer starts anew with the tick's own time, whether or not a slot was free. */
+/** maybeSendBeginQuorumEpochRequests: the timer restarts from now, even if no slot was free. */
 function tick(node: RaftNode): void {
   const { leaderState, context, now } = node
   const half = Math.trunc(context.config.fetchTimeout / 2)

@@ -4,17 +4,22 @@
 
 import { lowerBound, upperBound } from '../../../../core/binarySearch.ts'
 
-/** Where the records of some epochs begin, ascending. */
+/** The start offset of each epoch, in ascending order. */
 export type Epochs = readonly { readonly epoch: number; readonly from: number }[]
 
 export class RaftLog {
   end = 0
-  /** lastFetchedEpoch: the epoch of the last record; of a leader, its own from the start. */
+  /**
+   * lastFetchedEpoch: the epoch of the last record. On a leader, it is the current epoch even before the first append.
+   */
   lastEpoch = 0
-  /** Its epochs, and where each begins; both ascend. Changed in place: who elects for a day goes through many thousands. */
+  /**
+   * The epochs and their start offsets, both ascending. Mutated in place, since a long run can have many thousands of
+   * epochs.
+   */
   private readonly epochs: number[] = []
   private readonly startOffsets: number[] = []
-  /** What `endOfEpoch` found. */
+  /** The result of `endOfEpoch`. */
   foundEpoch = 0
   foundEnd = 0
 
@@ -24,26 +29,26 @@ export class RaftLog {
     this.lastEpoch = epoch
   }
 
-  /** Leaves the first so many epochs. */
+  /** Keeps only the first `count` epochs. */
   private keep(count: number): void {
     this.epochs.length = count
     this.startOffsets.length = count
     this.lastEpoch = this.epochs.at(-1) ?? 0
   }
 
-  /** A log that ends at `end`, all of one epoch; 0: of none. */
+  /** Resets the log to `end` records of one epoch. Epoch 0 means no epoch. */
   reset(end: number, epoch: number): void {
     this.end = end
     this.keep(0)
     if (epoch > 0) this.push(epoch, 0)
   }
 
-  /** initializeLeaderEpoch: a leader's epoch begins here, before its first record. */
+  /** initializeLeaderEpoch: starts an epoch at the log end offset, before its first record is appended. */
   beginEpoch(epoch: number): void {
     if (epoch > this.lastEpoch) this.push(epoch, this.end)
   }
 
-  /** endOffsetForEpoch: the end of the last epoch that is not above `epoch`, into `foundEpoch` and `foundEnd`. */
+  /** endOffsetForEpoch: stores the last epoch <= `epoch` in `foundEpoch` and its end offset in `foundEnd`. */
   endOfEpoch(epoch: number): void {
     const { epochs, startOffsets } = this
     const next = upperBound(epochs, epoch)
@@ -52,7 +57,7 @@ export class RaftLog {
     this.foundEnd = isLast ? this.end : (startOffsets[next] as number)
   }
 
-  /** validateOffsetAndEpoch: this log holds `offset` in `epoch`; else `foundEpoch` and `foundEnd` say where they diverge. */
+  /** validateOffsetAndEpoch. If it returns false, `foundEpoch` and `foundEnd` give the point of divergence. */
   isValidOffset(offset: number, epoch: number): boolean {
     if (offset === this.end && epoch === this.lastEpoch) return true
     if (offset === 0 && epoch === 0) return true
@@ -60,7 +65,7 @@ export class RaftLog {
     return this.foundEpoch === epoch && this.foundEnd >= offset
   }
 
-  /** The epochs of the records from `offset` on; those that hold none are left out. */
+  /** The epochs of the records from `offset` on. Empty epochs are omitted. */
   epochsFrom(offset: number): Epochs {
     const { epochs, startOffsets, end } = this
     const found: { epoch: number; from: number }[] = []
@@ -71,13 +76,13 @@ export class RaftLog {
     return found
   }
 
-  /** appendAsFollower: the records of `epochs`, up to `end`. */
+  /** Appends the records of `epochs`, up to offset `end`. */
   appendAsFollower(epochs: Epochs, end: number): void {
     for (const { epoch, from } of epochs) if (epoch > this.lastEpoch) this.push(epoch, from)
     this.end = end
   }
 
-  /** truncateToEndOffset: cuts the log back to where it agrees with one whose `epoch` ends at `end`. */
+  /** truncateToEndOffset: truncates to the common prefix with a log in which `epoch` ends at `end`. */
   truncate(epoch: number, end: number): void {
     this.endOfEpoch(epoch)
     const at = this.foundEpoch === epoch ? Math.min(this.foundEnd, end) : this.foundEnd

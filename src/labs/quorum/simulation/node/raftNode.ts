@@ -1,5 +1,5 @@
-// One raft node: what it holds, what it tells, and how it replaces one state by another. What it does with it stands in polls.ts,
-// requests.ts and answers.ts; its loop in raftThread.ts.
+// The state of one Raft node and the trace events that it writes. Its logic is in polls.ts, requests.ts and
+// responses.ts. Its loop is in raftThread.ts.
 //
 // Kafka       raft/QuorumState and its states (FollowerState, CandidateState, ...), KafkaRaftClient.
 // Leaves out  snapshots, dynamic voters, listeners.
@@ -17,7 +17,7 @@ const ELECTION = word('election')
 const BACKOFF = word('backoff')
 const BOOTSTRAP = word('bootstrap')
 
-// What a step may have changed, in the order in which it is told at the end of the step.
+// The changes that a step can make, in the order in which they are traced at the end of the step.
 const LOG = 0
 const HIGH_WATERMARK = 1
 const VOTES = 2
@@ -28,7 +28,7 @@ const QUORUM_TIMER = 6
 const TICK = 7
 const CHANGE_COUNT = 8
 
-/** Nothing of the kind has been told in this state. */
+/** No deadline has been traced in the current state. */
 const NOT_TRACED = -2
 
 export class RaftNode extends NodeState {
@@ -44,7 +44,7 @@ export class RaftNode extends NodeState {
   private fetchTimeLeft = NONE
   private readonly drawn = { election: 0, backoff: 0, bootstrap: 0 }
 
-  // Chance.
+  // Random draws.
 
   /** randomElectionTimeoutMs: E + rnd(E). */
   drawElectionTimeout(): number {
@@ -65,15 +65,15 @@ export class RaftNode extends NodeState {
     return this.context.chance.draw(this.now, name, this.id, nth, bound, uniformIntBelow, 0)
   }
 
-  // Rows.
+  // Trace rows.
 
-  /** Begins a row about this node. */
+  /** Starts a trace row for this node. */
   row(what: number, why: number, cause = this.cause, armedBy = this.armedBy): number {
     this.hasActed = true
     return this.context.writer.row(this.now, this.subject, what, why, cause, armedBy)
   }
 
-  /** A row about a message to or from another node. */
+  /** Writes a row for a message to or from another node. */
   messageRow(what: number, why: number, message: Message, other: number, cause: number): number {
     const { writer, ids } = this.context
     this.hasActed = true
@@ -90,9 +90,12 @@ export class RaftNode extends NodeState {
     )
   }
 
-  // The wait.
+  // The poll timeout.
 
-  /** A term of the wait: the earliest wins, of equal ones the first in Kafka's order. `row`: what armed it, where it is no timer of the state. */
+  /**
+   * Limits the wait to `at`. The earliest deadline wins, and on a tie the first in Kafka's order. `row` is the event
+   * that set the deadline, unless it is a timer of the state.
+   */
   wait(at: number, why: number, row = -1): void {
     if (at >= this.wakesAt) return
     this.wakesAt = at
@@ -100,14 +103,14 @@ export class RaftNode extends NodeState {
     this.waitRow = row
   }
 
-  /** The next step follows at once. */
+  /** Polls again without waiting. */
   pollAgain(): void {
     this.wait(this.now, rule.WAIT_ZERO)
   }
 
   /**
-   * The next instant at which a look could find anything else than one now, if nothing comes: the first end of a timer or of a slot that
-   * lies ahead. A thread that spins for a day would look each millisecond, and find nothing.
+   * The next future deadline of any timer or request slot. Without a message, polls before then change nothing, so a
+   * busy loop can skip them.
    */
   nextDeadline(): number {
     const { now, leaderState } = this
@@ -125,7 +128,7 @@ export class RaftNode extends NodeState {
     )
   }
 
-  /** The row that armed the present wait; without one, what explained its last step. */
+  /** The row that set the deadline of the current wait. Falls back to the cause of the last step. */
   waitArmedBy(): number {
     switch (this.waitRule) {
       case rule.WAIT_FETCH_TIMER:
@@ -142,7 +145,7 @@ export class RaftNode extends NodeState {
     }
   }
 
-  // Changes of a step.
+  // Change tracking.
 
   private changed(what: number, why: number): void {
     this.changes |= 1 << what
@@ -165,11 +168,10 @@ export class RaftNode extends NodeState {
     this.changed(VOTES, why)
   }
 
-  /** The fetch timer now ends at `deadline`. */
   setFetchTimer(deadline: number, why: number): void {
     this.fetchTimeLeft = this.tracedDeadline === NOT_TRACED ? NONE : Math.max(0, this.fetchDeadline - this.now)
     this.fetchDeadline = deadline
-    // Until its own row is told, at the end of the step.
+    // A placeholder until the timer's own row is written at the end of the step.
     this.timerRow = this.cause
     this.changed(FETCH_TIMER, why)
   }
@@ -196,7 +198,7 @@ export class RaftNode extends NodeState {
     this.changed(TICK, rule.TICKED)
   }
 
-  /** Tells what the step has changed. */
+  /** Writes a row for each change in this step. */
   traceChanges(): void {
     const { changes } = this
     if (changes === 0) return
@@ -286,7 +288,7 @@ export class RaftNode extends NodeState {
 
   // States.
 
-  /** One state replaces another; from here on its ROLE row is the cause of what follows. */
+  /** Enters a new state. Its ROLE row becomes the cause of the following events. */
   become(role: number, epoch: number, leader: number, voted: number, why: number): void {
     const from = this.role
     this.role = role
@@ -311,14 +313,14 @@ export class RaftNode extends NodeState {
     if (role !== PROSPECTIVE && role !== RESIGNED) this.store()
   }
 
-  /** Writes the vote file. */
+  /** Persists the election state. */
   store(): void {
     this.storedEpoch = this.epoch
     this.storedLeader = this.leader
     this.storedVote = this.voted
   }
 
-  /** As it stands at the start of the run: what it holds has been told. */
+  /** Marks the initial values as traced without writing rows. */
   markAllTraced(): void {
     this.changes = 0
     this.tracedEnd = this.log.end

@@ -1,7 +1,7 @@
-// The loop of a raft thread: a step takes at most one message, handles it, looks at what its state has to do, and computes its wait.
+// The loop of a Raft thread. Each step handles at most one message, polls the current state and computes the next wait.
 //
 // Kafka       raft/KafkaRaftClient.poll, maybeCompleteShutdown; KafkaRaftClientDriver.
-// Leaves out  the time that any of it takes.
+// Leaves out  processing time.
 
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { LATENCY } from '../../../../core/trace/rules.ts'
@@ -17,10 +17,10 @@ import { handleResponse } from './responses.ts'
 
 const LEFT = word('left')
 
-/** A loop that has changed something so often at one instant goes on in the next millisecond: here nothing takes time. */
+/** Steps take no simulated time, so after this many the loop continues in the next millisecond. */
 const MAX_STEPS_PER_INSTANT = 16
 
-/** A message is in the inbox of a thread that waits: it is handled at once. */
+/** Handles a message immediately, or queues it if the node is paused. */
 export function receiveMessage(node: RaftNode, message: Message): void {
   const sent = message.row
   const row = node.messageRow(ARRIVED, LATENCY, message, message.from, sent)
@@ -33,27 +33,27 @@ function deliver(node: RaftNode, message: Message, row: number): void {
     node.inbox.push(message)
     return
   }
-  // A thread that spins has looked at this instant before anything came.
+  // A thread in a busy loop has already polled at this instant, before the message arrived.
   if (node.isSpinning) node.spunAt = node.now
   beginStep(node, row, -1)
   handle(node, message)
   run(node)
 }
 
-/** The channel tells a sender that its request could not be delivered: BROKER_NOT_AVAILABLE in place of an answer. */
+/** The channel completes an undeliverable request with BROKER_NOT_AVAILABLE. */
 export function failRequest(node: RaftNode, message: Message): void {
   const row = node.messageRow(DISCONNECTED, rule.FAILED_NOT_AVAILABLE, message, message.to, message.row)
   message.becomeResponse(UNSET, NOT_AVAILABLE)
   deliver(node, message, row)
 }
 
-/** Its wait is over, or something has woken it. */
+/** Runs the loop after a timeout or an explicit wake-up. */
 export function wake(node: RaftNode, cause: number): void {
   beginStep(node, cause, -1)
   run(node)
 }
 
-/** The next message of those that came during a pause. */
+/** Handles the next message that was queued during a pause. */
 function handleNextQueued(node: RaftNode): void {
   const message = node.inbox.shift() as Message
   const from = message.from
@@ -61,7 +61,7 @@ function handleNextQueued(node: RaftNode): void {
   handle(node, message)
 }
 
-/** A pause is over, and messages are taken before timers are looked at. */
+/** After a pause, handles a queued message before checking timers. */
 export function drainInbox(node: RaftNode): void {
   if (node.inbox.length === 0) return
   handleNextQueued(node)
@@ -78,7 +78,7 @@ function handle(node: RaftNode, message: Message): void {
   else handleResponse(node, message)
 }
 
-/** Looks, and looks again as long as it would not wait or there are messages. */
+/** Polls until the inbox is empty and the thread has to wait. */
 function run(node: RaftNode): void {
   const { now } = node
   for (let steps = 1; ; steps++) {
@@ -99,11 +99,11 @@ function run(node: RaftNode): void {
   node.context.clock.scheduleWake(node)
 }
 
-/** A wait of 0 is another step at once; but one that spins looks once a millisecond. */
+/** A wait of 0 starts another step immediately. A busy loop polls only once per millisecond. */
 const shouldPollAgain = ({ hasActed, isSpinning, spunAt, now }: RaftNode, steps: number): boolean =>
   hasActed && !isSpinning && spunAt !== now && steps < MAX_STEPS_PER_INSTANT
 
-/** It asks for a wait of 0 again and again: in the simulation it looks each millisecond, where it could find anything else than now. */
+/** Simulates repeated waits of 0. It polls once per millisecond and skips the polls that cannot change anything. */
 function spin(node: RaftNode): void {
   node.spunAt = node.now
   if (!node.isSpinning) {
@@ -123,7 +123,10 @@ function traceWait(node: RaftNode): void {
   node.context.writer.field(node.wakesAt)
 }
 
-/** maybeCompleteShutdown: at once where another leads or nobody needs it, else when its time is over. True: it has left. */
+/**
+ * maybeCompleteShutdown: completes immediately if another node is leader, or this node is an observer or the only
+ * voter. Otherwise, it waits for the deadline. Returns true if the node has stopped.
+ */
 function completeShutdown(node: RaftNode): boolean {
   const { context, now, index } = node
   const isOnlyVoter = context.voters.length === 1 && node.isVoter
@@ -137,7 +140,7 @@ function completeShutdown(node: RaftNode): boolean {
   return true
 }
 
-/** The process is gone, and what it held in memory with it. */
+/** Discards the node's in-memory state. */
 export function stopProcess(node: RaftNode): void {
   const { leaderState, inbox, context } = node
   node.role = ABSENT

@@ -1,24 +1,24 @@
-// Models      one request in flight to each node: a slot is ready, waits for an answer, or backs off after a failure.
-// Kafka       raft/RequestManager and its ConnectionState, to 3.7 by id, from 3.8 by node.
-// Leaves out  connections below it (spec kraft.md 4.4).
+// Models      one in-flight request per destination. A slot is ready, awaiting a response, or backing off.
+// Kafka       raft/RequestManager and its ConnectionState: keyed by id up to 3.7, by node from 3.8.
+// Leaves out  the underlying connections.
 
 export const READY = 0
 export const AWAITING = 1
 export const BACKING_OFF = 2
 
-/** A node's slot for another. */
+/** The request state for one destination. */
 export class Slot {
   state = READY
   correlation = 0
-  /** When what it waits for is over: its request times out, or its backoff ends. */
+  /** When the request times out or the backoff ends. */
   until = 0
-  /** The row of the request that it waits for, or of its failure. */
+  /** The row of the in-flight request or of its failure. */
   row = 0
-  /** The kind and number of that request. */
+  /** The kind and sequence number of that request. */
   kind = 0
   nth = 0
 
-  /** @param to the other's index */
+  /** @param to the index of the destination node */
   constructor(readonly to: number) {}
 
   /** isResponseExpected. */
@@ -35,7 +35,7 @@ export class Slot {
     return this.state === BACKING_OFF && now < this.until
   }
 
-  /** isReady: nothing is in flight, and no backoff runs. */
+  /** isReady: there is no request or backoff, or it has expired. */
   ready(now: number): boolean {
     return this.state === READY || now >= this.until
   }
@@ -43,9 +43,9 @@ export class Slot {
 
 /** The slots of one node. */
 export class RequestSlots {
-  /** By the index of the other. */
+  /** Indexed by destination node. */
   readonly all: readonly Slot[]
-  /** Slots that are not ready, expired ones among them. */
+  /** The number of slots that are not READY, including expired ones. */
   busy = 0
 
   constructor(
@@ -68,28 +68,26 @@ export class RequestSlots {
     slot.until = now + this.requestTimeout
   }
 
-  /** onResponseResult, where the answer could not be used. */
+  /** onResponseResult, for a failed request. */
   failed(slot: Slot, now: number, row: number): void {
     slot.state = BACKING_OFF
     slot.until = now + this.retryBackoff
     slot.row = row
   }
 
-  /** The slot is as if nothing had ever been sent. */
   reset(slot: Slot): void {
     if (slot.state === READY) return
     slot.state = READY
     this.busy--
   }
 
-  /** resetAll. */
   resetAll(): void {
     if (this.busy === 0) return
     for (const slot of this.all) slot.state = READY
     this.busy = 0
   }
 
-  /** The first end, past `now`, of what any slot waits for; Infinity: none waits. */
+  /** The earliest slot deadline > `now`, or Infinity if there is none. */
   nextDeadline(now: number): number {
     let first = Number.POSITIVE_INFINITY
     if (this.busy === 0) return first

@@ -1,4 +1,4 @@
-// What a node does with a request.
+// Handles incoming requests.
 //
 // Kafka       raft/KafkaRaftClient (handleRequest, handleVoteRequest, handleBeginQuorumEpochRequest, ...).
 // Leaves out  cluster ids, directory ids, voter keys.
@@ -26,7 +26,7 @@ import { handleFetch, leaderOnlyError, updateCheckQuorum } from './fetches.ts'
 import type { RaftNode } from './raftNode.ts'
 import { maybeTransition, storeVote, toUnattached } from './transitions.ts'
 
-/** handleRequest; the message becomes its answer, or is parked. */
+/** The message is reused as its response. A Fetch may wait first. */
 export function handleRequest(node: RaftNode, message: Message): void {
   switch (message.kind) {
     case FETCH:
@@ -43,7 +43,7 @@ export function handleRequest(node: RaftNode, message: Message): void {
   }
 }
 
-/** Answers with the epoch and leader of now. `granted`: of a vote, else nothing. */
+/** Responds with the current epoch and leader. `granted` applies only to votes. */
 function respond(node: RaftNode, message: Message, error: number, granted: number): void {
   message.becomeResponse(node.epoch, error)
   message.a = node.leader
@@ -51,7 +51,7 @@ function respond(node: RaftNode, message: Message, error: number, granted: numbe
   node.context.network.send(message, node.cause, rule.RESPONDED)
 }
 
-/** handleVoteRequest: a higher epoch is taken over first, whatever becomes of the vote. */
+/** handleVoteRequest: the node first adopts a higher epoch, even if it then rejects the vote. */
 function handleVote(node: RaftNode, message: Message): void {
   const { log } = node
   const isPreVote = message.kind === PRE_VOTE
@@ -68,20 +68,20 @@ function handleVote(node: RaftNode, message: Message): void {
   respond(node, message, NO_ERROR, isGranted ? 1 : 0)
 }
 
-/** canGrantVote, of a standard vote. */
+/** canGrantVote, for a standard vote. */
 function grantsVote({ role, voted, leader }: RaftNode, candidate: number, isUpToDate: boolean): boolean {
   if (role === FOLLOWER || role === CANDIDATE || role === LEADER || role === RESIGNED) return false
   if (voted !== UNSET) return voted === candidate
   return leader === UNSET && isUpToDate
 }
 
-/** canGrantVote, of a pre-vote: never where a leader has just been heard of. */
+/** canGrantVote, for a pre-vote. A leader always rejects it, and so does a follower that has fetched successfully. */
 function grantsPreVote({ role, hasFetched }: RaftNode, isUpToDate: boolean): boolean {
   if (role === LEADER || (role === FOLLOWER && hasFetched)) return false
   return isUpToDate
 }
 
-/** handleBeginQuorumEpochRequest: to one who follows already it changes nothing. */
+/** handleBeginQuorumEpochRequest: has no effect on a node that already follows this leader. */
 function handleBeginQuorumEpoch(node: RaftNode, message: Message): void {
   const epoch = message.epoch
   if (epoch < node.epoch) return respond(node, message, FENCED_EPOCH, 0)
@@ -89,7 +89,7 @@ function handleBeginQuorumEpoch(node: RaftNode, message: Message): void {
   respond(node, message, NO_ERROR, 0)
 }
 
-/** handleEndQuorumEpochRequest: the fetch timer of a follower gets short, the first successor's most. */
+/** handleEndQuorumEpochRequest: shortens a follower's fetch timer. The first successor gets the shortest one. */
 function handleEndQuorumEpoch(node: RaftNode, message: Message): void {
   const epoch = message.epoch
   if (epoch < node.epoch) return respond(node, message, FENCED_EPOCH, 0)
@@ -102,18 +102,18 @@ function handleEndQuorumEpoch(node: RaftNode, message: Message): void {
   respond(node, message, NO_ERROR, 0)
 }
 
-/** endEpochElectionBackoff, strictExponentialElectionBackoffMs, in Java's ints. */
+/** endEpochElectionBackoff, strictExponentialElectionBackoffMs. Uses Java's int arithmetic. */
 function successorBackoff(node: RaftNode, successors: readonly number[]): number {
   const { config, behaviour } = node.context
   const max = config.electionBackoffMax
   const position = successors.indexOf(node.index)
-  // A leader that has just begun anew names nobody: then nobody waits.
+  // A leader that has just restarted lists no successors, so no voter waits.
   if (position === 0 || successors.length === 0) return 0
   if (position < 0) return behaviour.noSuccessor === 'at once' ? 0 : max
   return Math.min(max, (max >> (successors.length - 1)) << (position - 1))
 }
 
-/** handleUpdateVoterRequest of a static quorum: it counts for check-quorum, and not as a fetch. */
+/** handleUpdateVoterRequest in a static quorum. It counts for check-quorum, but not as a fetch. */
 function handleUpdateVoter(node: RaftNode, message: Message): void {
   let error = leaderOnlyError(node, message.epoch)
   if (error === NO_ERROR) {

@@ -1,7 +1,8 @@
-// Asking others: the slot of each, a request put on its way, and whom a node fetches from.
+// Sends requests through their slots and chooses the node to fetch from.
 //
-// Kafka       raft/KafkaRaftClient (maybeSendRequest, maybeSendFetch...), RequestManager (findReadyBootstrapServer, ...).
-// Leaves out  FetchSnapshot; a bootstrap list of its own.
+// Kafka       raft/KafkaRaftClient (maybeSendRequest, maybeSendFetch...), RequestManager (findReadyBootstrapServer,
+//             ...).
+// Leaves out  FetchSnapshot, a bootstrap list that differs from the voters.
 
 import { REQUEST_TIMEOUT } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
@@ -12,7 +13,7 @@ import { AWAITING, BACKING_OFF, READY, type Slot } from './requestSlots.ts'
 
 // Slots.
 
-/** A request that was in flight for too long: its slot is free. */
+/** Traces a request timeout and frees the slot. */
 function timeOut(node: RaftNode, slot: Slot): void {
   const { slots, context } = node
   const { writer } = context
@@ -24,7 +25,7 @@ function timeOut(node: RaftNode, slot: Slot): void {
   node.cause = row
 }
 
-/** The slot is forgotten where what it waited for is over. */
+/** Frees the slot if its request has timed out or its backoff has ended. */
 function freeIfExpired(node: RaftNode, slot: Slot): void {
   if (slot.state === READY || node.now < slot.until) return
   if (slot.state === AWAITING) timeOut(node, slot)
@@ -34,12 +35,12 @@ function freeIfExpired(node: RaftNode, slot: Slot): void {
   }
 }
 
-/** Waits for what a slot waits for. */
+/** Limits the wait to the slot's deadline. */
 function waitForSlot(node: RaftNode, slot: Slot): void {
   node.wait(slot.until, slot.state === AWAITING ? rule.WAIT_REQUEST : rule.WAIT_RETRY_BACKOFF, slot.row)
 }
 
-/** Puts a request on its way. The message's own fields are filled by now. */
+/** The caller must set the payload first. */
 export function sendRequest(node: RaftNode, message: Message, why: number, cause: number): void {
   const { context, slots } = node
   const slot = slots.of(message.to)
@@ -47,7 +48,7 @@ export function sendRequest(node: RaftNode, message: Message, why: number, cause
   message.incarnation = node.incarnation
   slots.sent(slot, message.correlation, node.now)
   slot.kind = message.kind
-  // A lost message is gone once it is sent.
+  // If the message is lost, `send` may return it to the pool.
   context.network.send(message, cause, why)
   slot.row = message.row
   slot.nth = message.nth
@@ -55,7 +56,8 @@ export function sendRequest(node: RaftNode, message: Message, why: number, cause
 }
 
 /**
- * maybeSendRequest: true where the slot is ready for one. To 3.7 the wait after a send has no end; else it is what the slot waits for.
+ * maybeSendRequest: returns true if the slot can take a request. Otherwise, limits the wait to the slot's deadline. Up
+ * to 3.7, the poll that sends a request sets no such limit (see `waitAfterSend`).
  */
 export function isReady(node: RaftNode, to: number): boolean {
   const slot = node.slots.of(to)
@@ -90,7 +92,7 @@ export function fetchFromLeader(node: RaftNode): void {
   if (isReady(node, node.leader)) sendFetch(node, node.leader, rule.FETCH_SENT)
 }
 
-/** hasAnyInflightRequest: frees what is over on its way. */
+/** hasAnyInflightRequest. Also frees the expired slots that it checks. */
 function hasAnyInFlight(node: RaftNode): boolean {
   const { slots } = node
   if (slots.busy === 0) return false
@@ -101,7 +103,7 @@ function hasAnyInFlight(node: RaftNode): boolean {
   return false
 }
 
-/** maybeSendFetchToAnyBootstrap: the first ready one from a random place on; the voters in order of their ids. */
+/** maybeSendFetchToAnyBootstrap: picks the first ready voter in id order, starting at a random position. */
 export function fetchFromBootstrap(node: RaftNode): void {
   const { voters, behaviour } = node.context
   if (behaviour.requestSlots === 'by id') return fetchFromAnyVoter(node)
@@ -134,7 +136,10 @@ function waitForBootstrap(node: RaftNode): void {
   else node.wait(backoffUntil, rule.WAIT_RETRY_BACKOFF, row)
 }
 
-/** findReadyVoter of 3.7: it draws at every look, keeps the last ready one, and none while a request is in flight. */
+/**
+ * findReadyVoter in 3.7: draws a start position at every poll and picks the last ready voter. Picks none while a
+ * request is in flight.
+ */
 export function fetchFromAnyVoter(node: RaftNode): void {
   const { slots, now, context } = node
   const { voters, config } = context
@@ -167,11 +172,13 @@ export function fetchFromAnyVoter(node: RaftNode): void {
   node.wait(backoffUntil, rule.WAIT_RETRY_BACKOFF, row)
 }
 
-/** maybeSendFetchToBestNode: the leader, or a bootstrap node where its slot has failed. */
+/**
+ * maybeSendFetchToBestNode: uses the leader, or a bootstrap node if the leader's slot has timed out or is backing off.
+ */
 export function fetchFromBestNode(node: RaftNode): void {
   const { slots, leader, now } = node
   const slot = slots.of(leader)
-  // Mostly its Fetch is with the leader, and there is nothing else.
+  // Fast path: the only in-flight request is the one to the leader.
   if (slots.busy === 1 && slot.state === AWAITING && now < slot.until) waitForSlot(node, slot)
   else if (slot.timedOut(now)) {
     timeOut(node, slot)

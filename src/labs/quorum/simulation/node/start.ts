@@ -1,4 +1,4 @@
-// How a run begins: in the middle of a steady quorum, right after an election, or as a recording tells; and how a node begins anew.
+// Sets up the initial state of a run (stable, newly elected or recorded) and of a restarted node.
 //
 // Kafka       raft/QuorumState.initialize.
 
@@ -24,7 +24,7 @@ import { toCandidate, toProspective, updateVoterPeriod } from './transitions.ts'
 
 const NEVER = Number.POSITIVE_INFINITY
 
-/** A quorum in its middle: the first voter leads epoch 1, logs are equal, every follower has just been answered (kraft.md 8, S0). */
+/** The first voter leads epoch 1, all logs are equal, and each follower has just received a Fetch response. */
 export function beginSteady(nodes: readonly RaftNode[], leader: number): void {
   for (const node of nodes) {
     const { context, index } = node
@@ -48,7 +48,7 @@ export function beginSteady(nodes: readonly RaftNode[], leader: number): void {
   }
 }
 
-/** Right after an election: the first voter has won epoch 1 at 0 and has not looked since; the others have voted for it (S1). */
+/** The first voter wins epoch 1 at time 0 and has not polled yet. All other voters have voted for it. */
 export function beginElected(nodes: readonly RaftNode[], leader: number): void {
   for (const node of nodes) {
     const { context, index } = node
@@ -65,7 +65,7 @@ export function beginElected(nodes: readonly RaftNode[], leader: number): void {
   }
 }
 
-/** The state of every node and what is on its way, as a recording has them. */
+/** Loads the node states and the messages in transit from a recording. */
 export function beginRecorded(nodes: readonly RaftNode[], start: RecordedStart, ids: readonly number[]): void {
   const indexOf = (id: number | null | undefined): number => (typeof id === 'number' ? ids.indexOf(id) : UNSET)
   const entries = nodes.map((node) => {
@@ -82,7 +82,7 @@ export function beginRecorded(nodes: readonly RaftNode[], start: RecordedStart, 
   for (const message of start.wire) putOnWire(nodes, message, indexOf)
 }
 
-/** A process that starts later: its vote file names the leader of the start, and it knows how far its log is committed. */
+/** Prepares a node that starts later. It has persisted the initial leader and knows its high watermark. */
 function waitToStart(node: RaftNode, { logEnd, logEpoch }: RecordedNode, leader: number, epoch: number): void {
   node.log.reset(logEnd, logEpoch)
   node.storedEpoch = epoch
@@ -101,7 +101,7 @@ function load(
   assert(role > ABSENT, `no role is called ${entry.role}`)
   node.log.reset(entry.logEnd, entry.logEpoch)
   node.highWatermark = entry.hw ?? UNSET
-  // Of 3.8 the recorder could not see whom a follower follows.
+  // Recordings of 3.8 do not include a follower's leader.
   const follows = role === FOLLOWER && entry.leader === null ? leader : indexOf(entry.leader)
   enterInitialState(node, role, entry.epoch ?? 0, follows, indexOf(entry.voted))
   node.fetchDeadline = entry.fetchTimer ?? 0
@@ -116,7 +116,7 @@ function load(
     const slot = node.slots.of(indexOf(to))
     node.slots.sent(slot, UNSET, since)
     slot.row = node.cause
-    // Without a leader that is its first Fetch to a bootstrap node, whether it is still on its way or lost.
+    // An Unattached node has sent its first Fetch to a bootstrap node. It counts whether it is in transit or lost.
     if (role === UNATTACHED) node.context.network.sentBefore(node.index, indexOf(to), FETCH, 1)
   }
 }
@@ -128,7 +128,7 @@ function loadLeaderState(
 ): void {
   const { leaderState, log } = node
   leaderState.begin(entry.epochStart ?? 0, 0, 0)
-  // Where its own record is missing, the first poll appends it.
+  // If the leader change record is missing, the first poll appends it.
   leaderState.isLeaderChangeWaiting = log.end <= leaderState.epochStart
   leaderState.quorumDeadline = entry.quorumTimer ?? NEVER
   leaderState.tickAt = entry.tickTimer ?? NEVER
@@ -141,13 +141,13 @@ function loadLeaderState(
   }
 }
 
-/** A state at the start of the run, which nothing brought about. */
+/** The cause of an initial state is the start of the run. */
 function enterInitialState(node: RaftNode, role: number, epoch: number, leader: number, voted: number): void {
   node.cause = node.context.firstRow
   node.become(role, epoch, leader, voted, rule.AT_START)
 }
 
-/** What runs and what is known at the start. */
+/** Traces the initial log, high watermark and timer. */
 function traceInitialState(node: RaftNode): void {
   node.logChanged(rule.AT_START)
   node.setHighWatermark(node.highWatermark, rule.AT_START)
@@ -160,7 +160,7 @@ function traceInitialState(node: RaftNode): void {
 
 const recordedKinds = ['Fetch', 'Vote', 'PreVote', 'BQE', 'EQE', 'UpdateVoter']
 
-/** A message that was sent before 0, in the fields of a recording's SEND. */
+/** Adds a message sent before time 0. Its fields are those of a recording's SEND. */
 function putOnWire(
   nodes: readonly RaftNode[],
   recorded: readonly unknown[],
@@ -183,7 +183,7 @@ function putOnWire(
   message.correlation = UNSET
   message.incarnation = 0
   const numbers = rest.filter((_, n) => n > 0 || !isAnswer).map((value) => (typeof value === 'number' ? value : UNSET))
-  // Of 3.7 the recorder could not see which slots wait; who is answered has asked.
+  // Recordings of 3.7 do not include slot states. A response in transit implies an in-flight request.
   const { slots } = nodes[indexOf(to)] as RaftNode
   if (isAnswer) {
     const slot = slots.of(indexOf(from))
@@ -197,7 +197,7 @@ function putOnWire(
   network.addInTransit(message, nth, arrivesAt, context.firstRow)
 }
 
-/** QuorumState.initialize: the role of a process that begins, by its vote file. */
+/** QuorumState.initialize: derives the role from the persisted election state. */
 function roleAtStart({ index, context, storedLeader, storedVote }: RaftNode): number {
   if (storedLeader === index) return RESIGNED
   if (storedVote === index) return CANDIDATE
@@ -205,7 +205,7 @@ function roleAtStart({ index, context, storedLeader, storedVote }: RaftNode): nu
   return storedVote !== UNSET && context.behaviour.votedState === 'its own' ? VOTED : UNATTACHED
 }
 
-/** A process begins with what its log and its vote file hold. */
+/** Starts a process from its log and persisted election state. */
 export function initialize(node: RaftNode): void {
   const { context, index, storedEpoch, storedLeader, storedVote } = node
   const role = roleAtStart(node)
@@ -228,7 +228,7 @@ export function initialize(node: RaftNode): void {
     node.tally.begin(index)
     node.votesChanged(rule.VOTES_BEGUN)
   }
-  // A lone voter needs nobody's vote.
+  // A single voter elects itself immediately.
   if (context.voters.length === 1 && node.isVoter && role !== CANDIDATE) {
     if (context.behaviour.preVote === 'asked') toProspective(node, rule.LONE_VOTER)
     else toCandidate(node, rule.LONE_VOTER)

@@ -1,7 +1,7 @@
-// From state to state: what each inherits, draws and forgets.
+// State transitions, and the timers and votes that each one keeps or resets.
 //
 // Kafka       raft/QuorumState (transitionTo...), KafkaRaftClient (transitionTo..., onBecome...).
-// Leaves out  what listeners are told.
+// Leaves out  listener notifications.
 
 import * as rule from '../../trace/rules.ts'
 import { CANDIDATE, FOLLOWER, LEADER, NOT_LEADER, PROSPECTIVE, RESIGNED, UNATTACHED, UNSET, VOTED } from '../codes.ts'
@@ -10,7 +10,7 @@ import type { RaftNode } from './raftNode.ts'
 
 const NEVER = Number.POSITIVE_INFINITY
 
-/** transitionToUnattached: the election timer goes on where it ran already. */
+/** transitionToUnattached: most states pass on their running election timer. */
 export function toUnattached(node: RaftNode, epoch: number, why: number): void {
   const { role, electionDeadline, context } = node
   const later = context.behaviour.preVote === 'asked'
@@ -23,7 +23,7 @@ export function toUnattached(node: RaftNode, epoch: number, why: number): void {
   const voted = epoch === node.epoch ? node.voted : UNSET
   const left = Math.max(0, electionDeadline - node.now)
   leaveState(node)
-  // An observer's first state has a timer of its own; what follows has none.
+  // An observer has an election timer only in its initial state.
   const timeout = !node.isVoter ? NEVER : inherits ? left : node.drawElectionTimeout()
   node.become(UNATTACHED, epoch, UNSET, voted, why)
   const timer = !node.isVoter ? rule.ELECTION_NEVER : inherits ? rule.ELECTION_INHERITED : rule.ELECTION_DRAWN
@@ -31,7 +31,7 @@ export function toUnattached(node: RaftNode, epoch: number, why: number): void {
   node.slots.resetAll()
 }
 
-/** A granted vote is stored before it is answered, with a fresh election timer. */
+/** Persists a granted vote before the response is sent, and restarts the election timer. */
 export function storeVote(node: RaftNode, candidate: number): void {
   const { votedState } = node.context.behaviour
   const { role, epoch, leader } = node
@@ -65,14 +65,14 @@ export function toFollower(node: RaftNode, epoch: number, leader: number, why: n
   failWaitingFetches(node)
 }
 
-/** How long after it began to follow a voter would tell the leader of itself. */
+/** The time from becoming a follower until UpdateRaftVoter is due. */
 export function updateVoterPeriod(node: RaftNode): number {
   const { config, behaviour } = node.context
   if (behaviour.updateVoter === 'none') return NEVER
   return behaviour.updateVoter === 'timer only' ? 3 * config.fetchTimeout : config.fetchTimeout
 }
 
-/** transitionToProspective: the epoch stays, and the leader where it is known. */
+/** transitionToProspective: keeps the epoch and any known leader. */
 export function toProspective(node: RaftNode, why: number): void {
   const { epoch, leader, voted, role } = node
   const retries = role === CANDIDATE ? node.retries + 1 : 1
@@ -103,14 +103,14 @@ function startVoteRound(node: RaftNode, timeout: number): void {
   node.slots.resetAll()
 }
 
-/** maybeTransitionForward, maybeTransitionToLeader: a lone voter needs nobody else. */
+/** maybeTransitionForward, maybeTransitionToLeader. A single voter wins with its own vote. */
 export function maybeTransitionForward(node: RaftNode): void {
   if (!node.tally.isWon) return
   if (node.role === PROSPECTIVE) toCandidate(node, rule.PRE_VOTES_GRANTED)
   else toLeader(node)
 }
 
-/** onBecomeLeader: the leader-change record waits for the next poll. */
+/** onBecomeLeader: the next poll appends the leader change record. */
 function toLeader(node: RaftNode): void {
   const { leaderState, log, epoch } = node
   leaveState(node)
@@ -123,7 +123,7 @@ function toLeader(node: RaftNode): void {
   node.slots.resetAll()
 }
 
-/** transitionToResigned: parked fetches fail first, while this node still names itself as leader. */
+/** transitionToResigned: waiting Fetches fail first, so their responses still name this node as leader. */
 export function toResigned(node: RaftNode, why: number): void {
   failWaitingFetches(node)
   const { epoch, leaderState } = node
@@ -136,7 +136,7 @@ export function toResigned(node: RaftNode, why: number): void {
   node.slots.resetAll()
 }
 
-/** A state ends; what it held is gone. */
+/** Discards a pending leader change record. */
 function leaveState(node: RaftNode): void {
   node.leaderState.isLeaderChangeWaiting = false
 }
@@ -147,7 +147,7 @@ function failWaitingFetches(node: RaftNode): void {
     completeWaitingFetch(node, message, NOT_LEADER, rule.FETCH_WAIT_FAILED)
 }
 
-/** maybeTransition: a message tells of an epoch, and perhaps of its leader. */
+/** Applies the epoch of a message, and its leader if it names one. */
 export function maybeTransition(node: RaftNode, leader: number, epoch: number): void {
   if (epoch > node.epoch) {
     if (leader === UNSET) toUnattached(node, epoch, rule.HIGHER_EPOCH)

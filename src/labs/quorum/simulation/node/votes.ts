@@ -20,7 +20,7 @@ export class Tally {
     this.majority = (voters.length >> 1) + 1
   }
 
-  /** A new tally with one's own vote. */
+  /** Resets the tally and records the node's own vote. */
   begin(self: number): void {
     this.votes.fill(UNRECORDED)
     this.granted = 0
@@ -44,12 +44,12 @@ export class Tally {
     return this.granted >= this.majority
   }
 
-  /** isVoteRejected: those that have not rejected it are fewer than a majority. */
+  /** isVoteRejected: a majority is no longer possible. */
   get isLost(): boolean {
     return this.voters.length - this.rejected < this.majority
   }
 
-  /** Those who granted it, or who rejected it, by index. */
+  /** The indexes of the voters that granted or rejected the vote. */
   votersByResult(isGranted: boolean): number[] {
     return this.voters.filter((voter) => this.votes[voter] === (isGranted ? GRANTED : REJECTED))
   }

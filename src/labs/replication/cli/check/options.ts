@@ -1,4 +1,4 @@
-// What a check is asked on the command line.
+// Parses the command-line options of `check`.
 
 import { partitionReleases } from '../../../../kafka/releases.ts'
 import { type ReplicationBehaviorId, replicationBehaviors } from '../../behavior/behavior.ts'
@@ -16,7 +16,7 @@ import {
 } from '../../scenario/world.ts'
 
 const DEFAULT_MAX_STATES = 10_000_000
-/** More than any memory here would hold. */
+/** More states than are expected to fit in memory. */
 const STATES_LIMIT = 50_000_000
 
 const requirements = {
@@ -25,10 +25,10 @@ const requirements = {
   visible: ['visibleLoss'],
 } as const satisfies { readonly [name: string]: CheckInput['properties'] }
 
-/** What is asked: a check, or one schedule under the same settings. */
+/** A check to run or, if `schedule` is set, one schedule to play with the same settings. */
 export type CheckCommand = { readonly order: CheckInput; readonly schedule?: string }
 
-/** What the options ask, or what is wrong with them, a sentence each. */
+/** Returns the parsed command, or one message per error. */
 export function parseCheckCommand(args: readonly string[]): CheckCommand | readonly string[] {
   const options = new Options(args)
   const order = checkInputOf(options)
@@ -43,7 +43,7 @@ const optionNames = [
   ...['down', 'restarts', 'slow-drops', 'moves', 'lose-log', 'repair', 'states', 'schedule'],
 ]
 
-/** What is given, read option by option; every slip is noted. */
+/** Typed access to the options. Collects all errors. */
 class Options {
   readonly errors: string[] = []
   private readonly given = new Map<string, string>()
@@ -89,7 +89,7 @@ class Options {
   }
 }
 
-/** Options with their values, written `--acks 1` or `--acks=1`. */
+/** Splits the arguments into options and values. Accepts `--acks 1` and `--acks=1`. */
 function pairsIn(args: readonly string[]): (readonly [option: string, value: string | undefined])[] {
   const pairs: (readonly [string, string | undefined])[] = []
   for (let i = 0; i < args.length; i++) {
@@ -102,7 +102,7 @@ function pairsIn(args: readonly string[]): (readonly [option: string, value: str
 
 const eras = Object.keys(replicationBehaviors) as ReplicationBehaviorId[]
 
-/** An era by its own defaults, or a release by those that it has. */
+/** The behavior and default settings of the era or release that --variant names. */
 function variantDefaults(options: Options): Pick<PartitionSpec, 'variant' | 'knobs' | 'config'> | undefined {
   const asked = options.oneOf('variant', [...eras, ...partitionReleases.map(({ id }) => id)])
   if (asked === undefined) return undefined
@@ -124,7 +124,7 @@ function checkInputOf(options: Options): CheckInput | undefined {
   const statesMax = options.integer('states') ?? DEFAULT_MAX_STATES
   if (statesMax < 1 || statesMax > STATES_LIMIT) options.errors.push(`--states lies between 1 and ${STATES_LIMIT}.`)
   if (options.text('variant') === undefined) options.errors.push('Name an era or a release with --variant.')
-  // Read without a variant too, so that every slip is told at once.
+  // Parse these even without a variant, so that all errors are reported at once.
   const config = configOf(options, release?.config ?? partitionDefaults['kafka-4.0-elr'])
   const bounds = boundsOf(options, history?.bounds ?? unbounded)
   if (release === undefined || history === undefined) return undefined

@@ -1,4 +1,4 @@
-// What a check found, in words: the question, the verdict, and the shortest history that breaks it as a story, a line a step.
+// Formats the output of a check: the settings, the result, and the shortest counterexample with one line per step.
 
 import { formatNumber } from '../../../../core/text/number.ts'
 import { replicationBehaviors } from '../../behavior/behavior.ts'
@@ -25,7 +25,7 @@ const brokenTexts = ({ config: { acks } }: PartitionSpec): PropertyTexts => ({
   blocked: 'writes stay blocked, with no broker coming back',
 })
 
-/** Lines for a person, the last one with the counts. */
+/** The human-readable report. The last line has the counts. */
 export function formatReport(order: CheckInput, partition: Partition, result: CheckResult): string {
   const { question, properties } = order
   const lines = [
@@ -54,7 +54,7 @@ function resultLines(
 const describeProperties = (question: PartitionSpec, properties: readonly Property[]): string =>
   properties.map((property) => holdsTexts(question)[property]).join(', and ')
 
-/** What one schedule came to. */
+/** Describes the result of one schedule. */
 export function describeScheduleResult(
   question: PartitionSpec,
   properties: readonly Property[],
@@ -78,11 +78,11 @@ function violationLines(question: PartitionSpec, partition: Partition, { propert
   ]
 }
 
-/** Of which histories all are known. */
+/** Describes which histories were searched completely. */
 const describeSearchDepth = (steps: number): string =>
   steps < 1 ? 'at the start' : `among the histories of up to ${count(steps, 'step')}`
 
-/** What is wrong at a place of a text, with the line and a mark below it. */
+/** Formats an error message, followed by the offending line and a caret under the position. */
 export function formatErrorAt(text: string, place: number, what: string): string {
   const from = text.lastIndexOf('\n', place - 1) + 1
   const end = text.indexOf('\n', from)
@@ -90,7 +90,7 @@ export function formatErrorAt(text: string, place: number, what: string): string
   return `${what}\n  ${line}\n  ${' '.repeat(place - from)}^`
 }
 
-/** A line a step: its number, its words, and what it did. */
+/** One line per step, with its number, its notation and its effects. */
 export function stepLines(played: readonly PlayedStep[]): string[] {
   const width = Math.max(...played.map(({ words }) => words.length))
   const digits = String(played.length - 1).length
@@ -99,7 +99,7 @@ export function stepLines(played: readonly PlayedStep[]): string[] {
   })
 }
 
-/** The row of knobs and the settings. */
+/** Describes the era, the overridden behavior switches, the settings and the assignment order. */
 export function describeSpec(question: PartitionSpec): string {
   const { variant, config, order } = question
   const row = replicationBehaviors[variant]
@@ -110,7 +110,7 @@ export function describeSpec(question: PartitionSpec): string {
   return [variant, ...rules, formatSettings(variant, config), `assignment order ${order}`].join(', ')
 }
 
-/** How much may happen, such as `2 records, 1 crash, 1 down at once, no restarts`. */
+/** For example, `2 records, 1 crash, 1 down at once, no restarts`. */
 export function formatBounds(bounds: PartitionBounds): string {
   const { records, crashes, downAtOnce, slowDrops, preferredMoves } = bounds
   const told = [count(records, 'record'), count(crashes, 'crash', 'es'), `${downAtOnce} down at once`]

@@ -16,7 +16,7 @@ import {
 } from './searchQueue.ts'
 import { PromiseTable } from './Table.tsx'
 
-/** The table of promises: what each release keeps of R1 and R2, searched for in this browser. */
+/** The promise table shows which releases meet the requirements R1 and R2. The search runs in the browser. */
 export default function Promises({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title="What each release promises" kind="promises" onClose={onClose}>
@@ -46,7 +46,7 @@ function Legend() {
   )
 }
 
-/** The classes of histories, and what a visitor adds to all of them. */
+/** The history classes, and the bounds that the user can override in all of them. */
 function Histories() {
   const extras = usePromises((state) => state.extras)
   const set = (to: Partial<BoundOverrides>) => setSearchOptions({ extras: { ...extras, ...to } })
@@ -119,7 +119,7 @@ function NumberSelect({ label, value, from, to, onPick }: NumberSelectProps) {
 
 const megabytes = (bytes: number): string => `${formatNumber(Math.ceil(bytes / 1_000_000))} MB`
 
-/** More than most devices give a page: it is said before anything starts. */
+/** More memory than most devices allow a page. The user is warned before the search starts. */
 const MEMORY_WARNING_BYTES = 1_000_000_000
 
 function Progress() {
@@ -173,11 +173,11 @@ function Progress() {
 
 type SearchesProps = Pick<ReturnType<typeof usePromises.getState>, 'searching' | 'rate' | 'phase'>
 
-/** Nothing is told of a search before its first slice is done. */
+/** A search has no progress to report until its first slice is done. */
 const formatProgress = ({ states, depth, frontier }: CheckProgress): string =>
   states === 0 ? 'begins' : `${formatNumber(states)} states, depth ${depth}, ${formatNumber(frontier)} to expand`
 
-/** What is searched through at this moment. */
+/** Lists the searches in progress. */
 function Searches({ searching, rate, phase }: SearchesProps) {
   if (searching.length === 0) return null
   return (

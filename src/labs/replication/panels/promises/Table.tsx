@@ -25,7 +25,7 @@ import {
 
 type Props = { readonly onStory: () => void }
 
-/** Rows are configurations, columns releases; on a narrow screen one release at a time. */
+/** Rows are configurations and columns are releases. A narrow screen shows one release at a time. */
 export function PromiseTable({ onStory }: Props) {
   const narrow = useScreenSize() === 'narrow'
   const [only, pick] = useState<string>(promiseColumns[1]?.variant ?? '')
@@ -85,7 +85,7 @@ const requirements = ['R1', 'R2'] as const
 const classesOf = (requirement: string): readonly HistoryClass[] =>
   historyClasses.filter((history) => history.requirement === requirement)
 
-/** The classes, as the chips of a cell stand. */
+/** The names of the history classes, laid out like the chips in a cell. */
 function HistoryClassLabels() {
   return (
     <span className="classes" aria-hidden="true">
@@ -101,9 +101,9 @@ function HistoryClassLabels() {
   )
 }
 
-/** Told what the verdict says that is pointed at, or has the focus. */
+/** `onTell` is called when a result is hovered or focused. */
 type InteractionProps = Props & {
-  /** A finger points by touching, and opens nothing by that. */
+  /** If true, a tap shows the details and does not open the counterexample. */
   readonly byTouch: boolean
   readonly onTell: (told: PromiseQuery) => void
 }
@@ -163,7 +163,7 @@ function Cell({ cell, ...telling }: InteractionProps & { readonly cell: PromiseC
 
 type ChipProps = InteractionProps & PromiseQuery
 
-/** What is known of a cell in a class of histories, and how it is told. */
+/** The result of a cell for one history class, with its description. */
 function useCellResult(promised: PromiseQuery) {
   const { cell, history } = promised
   const extras = usePromises((state) => state.extras)
@@ -190,14 +190,14 @@ function useCellResult(promised: PromiseQuery) {
 const matchesCounterexample = (run: RealRun, { order, steps }: Counterexample): boolean =>
   run.order === order && coversSchedule(run, steps.join('; '))
 
-/** `Seen on real Kafka 0.8.2.2 by another story (W1: p; f B; ...).` */
+/** Describes a run on real brokers that broke the promise. Includes its schedule if that is not the counterexample. */
 function describeRealRun(run: RealRun, isOwn: boolean): string {
   const note = differenceNote(run)
   const by = isOwn ? `(${run.name})` : `by another story (${run.name}: ${run.schedule})`
   return `Seen on real Kafka ${run.release} ${by}${note === undefined ? '' : `; ${note}`}.`
 }
 
-/** Real brokers that were taken through the story, and did not break the promise. */
+/** Describes the runs of the counterexample on real brokers that did not break the promise. */
 const describeContradictingRuns = (cell: PromiseCell, story: Counterexample): string[] =>
   runsOfSchedule(eraConfigOf(cell), story.order, story.steps.join('; '))
     .filter((run) => matchesCounterexample(run, story) && !(story.breaks === 'ackedLoss' ? run.loss : run.blocked))
@@ -212,7 +212,9 @@ function showCounterexample({ cell, history }: PromiseQuery, story: Counterexamp
   void openCounterexample({ ...cell, ...story, title: counterexampleTitle(told, story.breaks, story.steps.length) })
 }
 
-/** One verdict: it opens its story where it is broken, and is searched for where it is not known. */
+/**
+ * One result. A click opens the counterexample if the promise is broken, or starts the search if the result is unknown.
+ */
 function Chip({ cell, history, byTouch, onStory, onTell }: ChipProps) {
   const promised = { cell, history }
   const { verdict, isSearched, seenAs, whole } = useCellResult(promised)
@@ -236,7 +238,7 @@ function Chip({ cell, history, byTouch, onStory, onTell }: ChipProps) {
 
 type CellDetailsProps = Props & { readonly promised: PromiseQuery; readonly byTouch: boolean }
 
-/** What the verdict says that is pointed at, as it is by now. */
+/** The current description of the hovered or focused result. */
 function CellDetails({ promised, byTouch, onStory }: CellDetailsProps) {
   const { verdict, whole } = useCellResult(promised)
   const story = verdict?.story
@@ -262,7 +264,7 @@ function signOf(verdict: PromiseResult | undefined, isSearched: boolean): string
   return verdict.story ? `${violationSigns[verdict.story.breaks]}${verdict.story.steps.length}` : '?'
 }
 
-/** Loss and standstill are two things, which is what KAFKA-1555 is about. */
+/** Data loss and blocked writes have different signs, because KAFKA-1555 is about the difference between them. */
 const violationSigns: { readonly [breaks in Counterexample['breaks']]: string } = { ackedLoss: '✕', blocked: '‖' }
 
 function describeResult({ row }: PromiseCell, verdict: PromiseResult | undefined): string {
@@ -277,7 +279,7 @@ function describeResult({ row }: PromiseCell, verdict: PromiseResult | undefined
   return `is broken: ${describeViolation(row, story)} in ${long}, ${story.steps.join('; ')}`
 }
 
-/** A shorter standstill ends the search before a loss is found that takes longer. */
+/** The search stops at the first violation, so blocked writes can hide a loss that needs more steps. */
 function describeViolation({ config }: PromiseRow, { breaks }: Counterexample): string {
   if (breaks === 'blocked') return 'writes are blocked (whether a longer story loses, too, is not searched here)'
   return config.acks === 0 ? 'a record that was sent is lost' : 'an acknowledged record is lost'

@@ -1,4 +1,4 @@
-// What was found of promises stays with this browser, under the name of the engine that found it: another engine asks anew.
+// Caches promise results in the browser, tagged with the engine build that computed them. Another build ignores them.
 
 import { readStored, writeStored } from '../../../../app/state/localStorage.ts'
 import { assignments } from '../../scenario/world.ts'
@@ -8,20 +8,23 @@ export type PromiseResults = ReadonlyMap<string, PromiseResult>
 
 const STORAGE_KEY = 'promises'
 
-/** Beyond so many the oldest are forgotten, as a browser keeps a few megabytes: three times what the table asks at once. */
+/** Older entries are evicted, because a browser stores only a few megabytes. This is about three full tables. */
 const MAX_ENTRIES = 1500
 
 declare global {
   interface ImportMetaEnv {
-    /** The name of a built page's engine (vite.config.ts); absent where it may change under the page, as it is developed. */
+    /**
+     * Identifies the engine of a production build (vite.config.ts). Absent in development, where the engine can change
+     * at any time.
+     */
     readonly ENGINE?: string
   }
 }
 
-/** Without a name nothing is kept. */
+/** Nothing is cached if this is undefined. */
 const engineBuild = (): string | undefined => import.meta.env.ENGINE
 
-/** What this engine found before, oldest first; nothing where the browser kept nothing that can be read. */
+/** The cached results of this engine build, oldest first. Empty if the cache is missing or unreadable. */
 export function loadCachedResults(): Map<string, PromiseResult> {
   const text = readStored(STORAGE_KEY)
   if (text === undefined || engineBuild() === undefined) return new Map()
@@ -30,12 +33,12 @@ export function loadCachedResults(): Map<string, PromiseResult> {
     if (by !== engineBuild() || !Array.isArray(found)) return new Map()
     return new Map(found.filter(isCacheEntry))
   } catch {
-    // Somebody else wrote there, or it was cut short: it is asked anew.
+    // The entry is truncated or was written by something else. The results will be recomputed.
     return new Map()
   }
 }
 
-/** Keeps what was found, where the browser lets it. What ran out of room was not found. */
+/** Saves the results if the browser allows it. Undecided results are not saved. */
 export function saveCachedResults(known: PromiseResults): void {
   if (engineBuild() === undefined) return
   const found = [...known].filter(([, { verdict }]) => verdict !== 'undecided').slice(-MAX_ENTRIES)

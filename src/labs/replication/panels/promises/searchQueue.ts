@@ -1,5 +1,5 @@
-// The table of promises under way: which are asked, which are known, and who works on them. What was found stays with
-// this browser.
+// The state of the promise table: the queue of searches, the workers that run them, and the results. Results are cached
+// in the browser.
 
 import { create } from 'zustand'
 import {
@@ -22,26 +22,25 @@ import { loadCachedResults, saveCachedResults } from './cache.ts'
 
 export type { CheckProgress, Counterexample, PromiseResult } from '../../worker/messages.ts'
 
-/** A cell in a class of histories. */
+/** A table cell combined with one history class. */
 export type PromiseQuery = { readonly cell: PromiseCell; readonly history: HistoryClass }
 
-/** A search that is under way. */
 export type ActiveSearch = { readonly promised: PromiseQuery; readonly progress: CheckProgress }
 
 export type PromisesState = {
   readonly extras: BoundOverrides
-  /** The most states that each search keeps. */
+  /** The maximum number of states per search. */
   readonly statesMax: number
-  /** What is known, by `keyOf`. */
+  /** The results, by `resultKey`. */
   readonly known: ReadonlyMap<string, PromiseResult>
   readonly phase: 'idle' | 'running' | 'halted'
   readonly searching: readonly ActiveSearch[]
-  /** States a second over all searches, by the last second. */
+  /** States per second across all searches, measured over the last second. */
   readonly rate: number
   readonly trouble: string | undefined
 }
 
-/** How many states a search may keep. */
+/** The state limits that the user can choose from. */
 export const stateLimits = [400_000, 2_000_000, 10_000_000] as const
 
 export const usePromises = create<PromisesState>()(() => ({
@@ -56,13 +55,13 @@ export const usePromises = create<PromisesState>()(() => ({
 
 const { getState: promises, setState: setPromises } = usePromises
 
-/** What a question is known by: all that decides its answer. */
+/** The cache key of a query. It includes everything that affects the result. */
 export const resultKey = ({ cell, history }: PromiseQuery, extras: BoundOverrides): string => {
   const { variant, config, bounds } = cellSpec(cell.row, cell.column, history, extras)
   return JSON.stringify([history.requirement, variant, config, bounds])
 }
 
-/** All that the table asks, quick classes first, so that it fills as a whole. */
+/** All queries in the table. Fast history classes come first, so that the table fills evenly. */
 export const promiseQueries: readonly PromiseQuery[] = ['H1', 'H1R', 'H2', 'H2R', 'H1s', 'H1a', 'H2a'].flatMap(
   (name) => {
     const history = historyClasses.find((known) => known.name === name)
@@ -71,7 +70,7 @@ export const promiseQueries: readonly PromiseQuery[] = ['H1', 'H1R', 'H2', 'H2R'
   },
 )
 
-/** What all searches at once may take, in bytes, and how many there are. */
+/** The number of concurrent searches and their maximum total memory, in bytes. */
 export const memoryEstimate = (statesMax: number): { readonly bytes: number; readonly searches: number } => {
   const searches = maxConcurrentSearches()
   return { bytes: maxSearchBytes(statesMax) * searches, searches }
@@ -84,13 +83,16 @@ let workers: Worker[] = []
 let queue: PromiseQuery[] = []
 let lastId = 0
 
-/** Whether a verdict still stands with so much room: one that ran out of a smaller room does not. */
+/** Whether a query already has a result for the current bounds. */
 const isKnown = (asked: PromiseQuery): boolean => {
   const { known, extras } = promises()
   return known.has(resultKey(asked, extras))
 }
 
-/** Starts on all that is not known yet, or on one alone, which comes first where others are under way; goes on where it was halted. */
+/**
+ * Starts all searches that have no result yet, or resumes paused ones. If `first` is given, only that query is added,
+ * at the front of the queue.
+ */
 export function startSearches(first?: PromiseQuery): void {
   const { phase } = promises()
   if (phase === 'idle' || first) {
@@ -113,14 +115,17 @@ const isSame = (a: PromiseQuery, b: PromiseQuery): boolean =>
 
 const isSearched = (asked: PromiseQuery): boolean => workers.some(({ job }) => job && isSame(job.promised, asked))
 
-/** Stops all searches where they stand. */
+/** Pauses all searches. `startSearches` resumes them. */
 export function pauseSearches(): void {
   for (const { hatch, job } of workers) if (job) hatch.ask({ kind: 'halt', id: job.id })
   stopClock()
   setPromises({ phase: 'halted', rate: 0 })
 }
 
-/** Other histories or another room: what is under way is dropped, what is known stays for when it is asked again. */
+/**
+ * Changes the bounds or the state limit and cancels all searches. Results are kept, except that a new state limit
+ * discards undecided ones.
+ */
 export function setSearchOptions(to: Partial<Pick<PromisesState, 'extras' | 'statesMax'>>): void {
   cancelAll()
   setPromises({ ...to, phase: 'idle' })
@@ -160,7 +165,7 @@ function startNextJob(worker: Worker): void {
 
 const noProgress: CheckProgress = { states: 0, transitions: 0, depth: 0, frontier: 0 }
 
-/** The last one closes all: their memory is free again. */
+/** Closes all workers to free their memory once the last job is done. */
 function finishIfIdle(): void {
   if (workers.some(({ job }) => job)) return
   cancelAll()
@@ -177,7 +182,7 @@ function receive(worker: Worker, reply: PartitionResponse): void {
     setPromises({ known: new Map(promises().known).set(job.key, reply.verdict) })
     scheduleSave()
     worker.job = undefined
-    // Halted between two: the next one waits.
+    // If the searches were paused in the meantime, the next job waits.
     if (promises().phase === 'running') startNextJob(worker)
   } else if (reply.kind === 'failed') {
     cancelAll()
@@ -185,7 +190,10 @@ function receive(worker: Worker, reply: PartitionResponse): void {
   }
 }
 
-/** Hundreds are found in a second at first; writing them all each time would hold the page up. */
+/**
+ * Saves are batched. At first hundreds of results arrive per second, and rewriting the cache for each would block the
+ * page.
+ */
 const SAVE_DELAY_MS = 1000
 
 let saveTimer: ReturnType<typeof setTimeout> | undefined
@@ -201,15 +209,15 @@ function saveNow(): void {
   saveCachedResults(promises().known)
 }
 
-// Whoever leaves the page within that second.
+// Saves pending results when the user leaves the page.
 window.addEventListener('pagehide', saveNow)
 
 const PROGRESS_INTERVAL_MS = 200
-/** The rate is that of the last second. */
+/** The number of progress intervals in the rate, which add up to 1 s. */
 const SAMPLES = 5
 
 let clock: ReturnType<typeof setInterval> | undefined
-/** States of the searches that are done. */
+/** The total number of states in completed searches. */
 let completedStates = 0
 let samples: number[] = []
 
@@ -223,7 +231,6 @@ function stopClock(): void {
   clock = undefined
 }
 
-/** Tells how far the searches are. */
 function publishProgress(): void {
   setPromises({
     searching: workers.flatMap(({ job }) => (job ? [{ promised: job.promised, progress: job.progress }] : [])),
