@@ -83,10 +83,10 @@ const presets = allPresets()
 const [defaultPreset] = presets
 
 const runAndBuildLanes = (scenario: Scenario): number =>
-  runInputsOf(scenario).reduce((rows, order) => {
+  runInputsOf(scenario).reduce((rows, input) => {
     const engine = engines.get(scenario.lab) as LabEngine
-    const { trace } = runToEnd(engine.begin(order))
-    buildLanes(engine.lanes(trace, order).builder)
+    const { trace } = runToEnd(engine.begin(input))
+    buildLanes(engine.lanes(trace, input).builder)
     return rows + trace.rows
   }, 0)
 

@@ -84,18 +84,18 @@ export function casesOf(document: Document): Fields[] {
 const MAX_STATES = 50_000_000
 
 /** Returns NotBuilt if the bounds do not fit the packed state. */
-function unsupportedBounds(question: PartitionSpec): NotBuilt | undefined {
-  const unfit = partitionProblems(question).find(({ path }) => path.startsWith('bounds.'))
+function unsupportedBounds(spec: PartitionSpec): NotBuilt | undefined {
+  const unfit = partitionProblems(spec).find(({ path }) => path.startsWith('bounds.'))
   return unfit && { what: 'not built', reason: `${unfit.path}: ${unfit.what} ${unfit.hint}` }
 }
 
 export function replayCount({ variant, input, end }: Recording): Difference | NotBuilt | undefined {
   const count = end as Count
-  const question = specOf(variant, input as Input)
-  const unfit = unsupportedBounds(question)
+  const spec = specOf(variant, input as Input)
+  const unfit = unsupportedBounds(spec)
   if (unfit) return unfit
   const properties = Object.keys(count.violating) as Property[]
-  const check = runCheck(question, properties, (input as Input).bounds.trackSeen, 'end')
+  const check = runCheck(spec, properties, (input as Input).bounds.trackSeen, 'end')
   const { states, transitions, depth, levels, byAction, violating, breaks } = check.result()
   const none = Object.fromEntries(properties.map((property) => [property, 0]))
   const got = { states, transitions, depth, levels, byAction, violating: { ...none, ...violating } }

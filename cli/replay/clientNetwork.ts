@@ -89,27 +89,27 @@ export const networkBehaviors: { readonly [variant: string]: ClientBehavior | Le
   ...legacyBehaviors,
 }
 
-export const isEarly = (behaviour: ClientBehavior | LegacyBehavior): behaviour is LegacyBehavior =>
-  behaviour.procedure === 'poll before 0.10.2'
+export const isEarly = (behavior: ClientBehavior | LegacyBehavior): behavior is LegacyBehavior =>
+  behavior.procedure === 'poll before 0.10.2'
 
 export const replayClientNetwork: Replay = (recording) => {
   const input = recording.input as Input
-  const behaviour = networkBehaviors[recording.variant] as ClientBehavior | LegacyBehavior
-  const { chance, difference } = recordedRandom(recording.draws, input.offsets)
-  const run = runClient(worldOf(input, behaviour), chance)
+  const behavior = networkBehaviors[recording.variant] as ClientBehavior | LegacyBehavior
+  const { random, difference } = recordedRandom(recording.draws, input.offsets)
+  const run = runClient(worldOf(input, behavior), random)
   const events = eventsOf(run.trace, input.polls)
   return (
-    firstDifference('events', recording.events, isEarly(behaviour) ? reorderAsRecorded(events) : events) ??
+    firstDifference('events', recording.events, isEarly(behavior) ? reorderAsRecorded(events) : events) ??
     difference() ??
-    endDifference(recording, run.end, isEarly(behaviour) ? undefined : behaviour)
+    endDifference(recording, run.end, isEarly(behavior) ? undefined : behavior)
   )
 }
 
 /** Builds the world in which a recording was made. */
-function worldOf(input: Input, behaviour: ClientBehavior | LegacyBehavior): ClientWorld {
+function worldOf(input: Input, behavior: ClientBehavior | LegacyBehavior): ClientWorld {
   return {
     until: instant(input.until),
-    behaviour,
+    behavior,
     config: configOf(input),
     selectOvershoot: ms(input.selectOvershootMs),
     asksApiVersions: input.apiVersions,
@@ -221,7 +221,7 @@ export function recordedRandom(draws: readonly Draw[], offsets: readonly number[
     asked.push([at, name, argument, value])
     return value
   }
-  const chance: RandomSource = {
+  const random: RandomSource = {
     draw(at, name, node, k, argument) {
       const text = words[name] as string
       if (text === 'offset') {
@@ -237,7 +237,7 @@ export function recordedRandom(draws: readonly Draw[], offsets: readonly number[
       return Array.isArray(value) ? value.map(Number) : [...keys]
     },
   }
-  return { chance, difference: () => firstDifference('draws', draws, asked) }
+  return { random, difference: () => firstDifference('draws', draws, asked) }
 }
 
 /**
@@ -321,7 +321,7 @@ export function plainValue(value: number, type: FieldType): unknown {
 function endDifference(
   recording: Recording,
   end: FinalClientState,
-  behaviour: ClientBehavior | undefined,
+  behavior: ClientBehavior | undefined,
 ): Difference | undefined {
   const expected = recording.end as
     | { readonly nodes?: unknown; readonly metadata?: { readonly [key: string]: unknown } }
@@ -329,9 +329,9 @@ function endDifference(
   if (expected === undefined) return undefined
   const got = {
     t: end.at,
-    nodes: Object.fromEntries(end.connections.map((c) => [c.node, nodeEndState(c, behaviour)])),
+    nodes: Object.fromEntries(end.connections.map((c) => [c.node, nodeEndState(c, behavior)])),
     order: end.metadata.order,
-    metadata: metadataEndState(end.metadata, behaviour, expected.metadata ?? {}),
+    metadata: metadataEndState(end.metadata, behavior, expected.metadata ?? {}),
   }
   return canonicalJson(expected) === canonicalJson(got) ? undefined : { what: 'end', index: 0, expected, got }
 }
@@ -339,13 +339,13 @@ function endDifference(
 const finiteOrNull = (value: number): number | null => (Number.isFinite(value) ? value : null)
 
 /** Before 0.10.2 the recorder could not read attempt counters or backoffs. */
-export function nodeEndState(c: FinalClientState['connections'][number], behaviour: ClientBehavior | undefined) {
+export function nodeEndState(c: FinalClientState['connections'][number], behavior: ClientBehavior | undefined) {
   return {
     state: c.state,
     lastAttempt: c.lastAttempt,
     inFlight: c.inFlight,
-    ...(behaviour && { failedAttempts: c.failedAttempts, reconnectBackoffMs: c.reconnectBackoff }),
-    ...(behaviour?.setupTimeout === 'each poll' && {
+    ...(behavior && { failedAttempts: c.failedAttempts, reconnectBackoffMs: c.reconnectBackoff }),
+    ...(behavior?.setupTimeout === 'each poll' && {
       failedConnectAttempts: c.failedConnectAttempts,
       setupTimeoutMs: finiteOrNull(c.setupTimeout),
     }),
@@ -354,14 +354,14 @@ export function nodeEndState(c: FinalClientState['connections'][number], behavio
 
 function metadataEndState(
   end: FinalClientState['metadata'],
-  behaviour: ClientBehavior | undefined,
+  behavior: ClientBehavior | undefined,
   expected: { readonly [key: string]: unknown },
 ) {
   return {
     lastRefresh: finiteOrNull(end.lastRefresh),
     ...('lastSuccess' in expected && { lastSuccess: finiteOrNull(end.lastSuccess) }),
     ...('attempts' in expected && { attempts: end.attempts }),
-    ...(behaviour?.retryBackoff === 'exponential' && { equivalent: end.equivalent }),
+    ...(behavior?.retryBackoff === 'exponential' && { equivalent: end.equivalent }),
     requested: end.requested,
   }
 }

@@ -93,13 +93,13 @@ export const producerBehaviorIds: { readonly [variant: string]: BehaviorId } = {
 export const replayClientProducer: Replay = (recording) => {
   const input = recording.input as Input
   const id = producerBehaviorIds[recording.variant] as BehaviorId
-  const { chance, difference } = splitRecordedRandom(recording.draws, input.offsets)
+  const { random, difference } = splitRecordedRandom(recording.draws, input.offsets)
   const world = worldOf(input, id)
-  const run = runClient(world, chance)
+  const run = runClient(world, random)
   return (
     firstDifference('events', recording.events, eventsOf(run.trace, input.polls)) ??
     difference() ??
-    endDifference(recording, run.end, world.behaviour)
+    endDifference(recording, run.end, world.behavior)
   )
 }
 
@@ -122,29 +122,29 @@ function splitRecordedRandom(draws: readonly Draw[], offsets: readonly number[] 
     draws.filter(([, name]) => name !== 'shuffle'),
     offsets,
   )
-  const chance: RandomSource = {
+  const random: RandomSource = {
     draw(at, name, node, k, argument, ...how) {
       const told = words[name] === 'offset' ? Math.min(argument, MAX_OFFSET_BOUND) : argument
-      return others.chance.draw(at, name, node, k, told, ...how)
+      return others.random.draw(at, name, node, k, told, ...how)
     },
-    order: shuffles.chance.order,
+    order: shuffles.random.order,
   }
-  return { chance, difference: () => others.difference() ?? shuffles.difference() }
+  return { random, difference: () => others.difference() ?? shuffles.difference() }
 }
 
 /**
  * Builds the world in which a recording was made. `memory` is optional because records have no size in most recordings.
  */
 export function worldOf(input: Input, id: BehaviorId, memory?: MemoryConfig): ClientWorld {
-  const behaviour: ClientBehavior | LegacyBehavior = networkBehaviors[id]
+  const behavior: ClientBehavior | LegacyBehavior = networkBehaviors[id]
   const { settings } = input
-  const early = behaviour.procedure === 'poll before 0.10.2'
-  const noRequestTimeout = early && behaviour.requestExpiry === 'none'
+  const early = behavior.procedure === 'poll before 0.10.2'
+  const noRequestTimeout = early && behavior.requestExpiry === 'none'
   const number = (key: string): number => Number(settings[key])
   const bootstrap = input.metadata.start === 'bootstrap'
   return {
     until: instant(input.until),
-    behaviour,
+    behavior,
     config: configOf({ settings, maxInFlight: number('max.in.flight.requests.per.connection') }),
     selectOvershoot: ms(input.selectOvershootMs),
     asksApiVersions: input.apiVersions && !early,
@@ -163,7 +163,7 @@ export function worldOf(input: Input, id: BehaviorId, memory?: MemoryConfig): Cl
     caller: { pollTimeout: msOrForever(null), leader: undefined, maxBlock: undefined },
     calls: [],
     producer: {
-      behaviour: producerBehaviors[id],
+      behavior: producerBehaviors[id],
       config: {
         acknowledged: number('acks') !== 0,
         // The recorder disables idempotence regardless of the release's default.
@@ -324,7 +324,7 @@ const isCausedByTimer = (trace: Trace, row: number): boolean => armedByOf(trace,
 function endDifference(
   recording: Recording,
   end: FinalClientState,
-  behaviour: ClientBehavior | LegacyBehavior,
+  behavior: ClientBehavior | LegacyBehavior,
 ): Difference | undefined {
   const expected = recording.end
   if (expected === undefined || !end.producer) return undefined
@@ -341,7 +341,7 @@ function endDifference(
       attempts,
     ]),
     nodes: Object.fromEntries(
-      end.connections.map((c) => [c.node, nodeEndState(c, isEarly(behaviour) ? undefined : behaviour)]),
+      end.connections.map((c) => [c.node, nodeEndState(c, isEarly(behavior) ? undefined : behavior)]),
     ),
     metadata: { requested: end.metadata.requested, lastRefresh: known(end.metadata.lastRefresh) },
   }

@@ -65,8 +65,8 @@ export function replayRecording(recording: Recording): ReplayResult {
     const difference = layer?.replay(recording)
     if (difference === undefined) return { passed: true }
     return 'reason' in difference ? aside(difference.what, difference.reason) : failed(formatDifference(difference))
-  } catch (slip) {
-    return failed(`crashed: ${slip instanceof Error ? slip.message : String(slip)}`)
+  } catch (error) {
+    return failed(`crashed: ${error instanceof Error ? error.message : String(error)}`)
   }
 }
 

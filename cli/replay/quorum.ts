@@ -47,10 +47,10 @@ type Input = {
 
 export const replayQuorum: Replay = (recording) => {
   const input = recording.input as Input
-  const behaviour = quorumBehaviors[recording.variant as QuorumBehaviorId]
-  const { chance, difference } = recordedRandomPerNode(recording.draws)
+  const behavior = quorumBehaviors[recording.variant as QuorumBehaviorId]
+  const { random, difference } = recordedRandomPerNode(recording.draws)
   const seesLeaders = recording.variant !== VARIANT_WITHOUT_LEADER_ID
-  const run = runToEnd(simulateQuorum(worldOf(input, behaviour), chance))
+  const run = runToEnd(simulateQuorum(worldOf(input, behavior), random))
   return (
     firstDifference('events', recording.events.filter(isCompared), eventsOf(run.trace, seesLeaders)) ??
     difference() ??
@@ -75,12 +75,12 @@ const recordedNames = new Map(
 )
 
 /** Builds the world in which a recording was made. */
-function worldOf(input: Input, behaviour: QuorumBehavior): QuorumWorld {
+function worldOf(input: Input, behavior: QuorumBehavior): QuorumWorld {
   const { config } = input
   return {
     lab: 'quorum',
     until: instant(input.until),
-    behaviour,
+    behavior,
     config: {
       fetchTimeout: ms(config.F),
       electionTimeout: ms(config.E),
@@ -139,7 +139,7 @@ function recordedRandomPerNode(draws: readonly Draw[]) {
   const asked: Draw[] = []
   const streams = new Map<string, Draw[]>()
   for (const draw of draws) streams.set(draw[1], [...(streams.get(draw[1]) ?? []), draw])
-  const chance: RandomSource = {
+  const random: RandomSource = {
     draw(at, name, node, _k, bound) {
       const stream = `n${node}.${words[name]}`
       const value = Number(streams.get(stream)?.shift()?.[3] ?? 0)
@@ -148,7 +148,7 @@ function recordedRandomPerNode(draws: readonly Draw[]) {
     },
     order: (_at, _name, keys) => [...keys],
   }
-  return { chance, difference: () => firstDifference('draws', draws, asked) }
+  return { random, difference: () => firstDifference('draws', draws, asked) }
 }
 
 const orNull = (value: number): number | null => (Number.isFinite(value) ? value : null)

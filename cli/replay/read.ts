@@ -17,8 +17,8 @@ export function readRecordings(file: string): Recording[] | string {
     return odd < 0
       ? cases.filter(isRecording)
       : `${file}: case ${odd + 1} lacks one of ${requiredKeys.slice(0, -1).join(', ')} and ${requiredKeys.at(-1)}.`
-  } catch (slip) {
-    return `${file} cannot be read: ${slip instanceof Error ? slip.message : String(slip)}`
+  } catch (error) {
+    return `${file} cannot be read: ${error instanceof Error ? error.message : String(error)}`
   }
 }
 
@@ -40,8 +40,8 @@ function parseCases(text: string): unknown[] {
 function parseCase(line: string, nth: number): unknown {
   try {
     return JSON.parse(line)
-  } catch (slip) {
-    const why = slip instanceof Error ? slip.message : String(slip)
+  } catch (error) {
+    const why = error instanceof Error ? error.message : String(error)
     throw new Error(`line ${nth} is no case (${why}). A file holds a case a line, or one document of verdicts.`)
   }
 }

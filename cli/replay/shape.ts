@@ -57,8 +57,8 @@ export const optional =
 
 function firstError(complaints: Iterable<() => string | undefined>): string | undefined {
   for (const complaint of complaints) {
-    const said = complaint()
-    if (said !== undefined) return said
+    const description = complaint()
+    if (description !== undefined) return description
   }
   return undefined
 }

@@ -67,7 +67,7 @@ function CenterColumn() {
 
 /** Renders the "What is modeled" dialog while it is open. */
 function ModeledDialog() {
-  const at = useModeledDialog((state) => state.modelled)
+  const at = useModeledDialog((state) => state.modeled)
   if (at === undefined) return null
   return (
     <ErrorBoundary>

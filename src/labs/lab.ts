@@ -199,13 +199,13 @@ export type ComparisonRules = {
 /** The part of a lab that runs in a worker. */
 export type LabEngine = {
   /** Starts a run from input that the lab has compiled. */
-  begin(order: RunInput): Simulation
+  begin(input: RunInput): Simulation
   /** Starts building the lanes of a finished run. `opens` is what to show first. */
-  lanes(trace: Trace, order: RunInput): { readonly builder: LaneBuilder; readonly opens?: InitialView }
+  lanes(trace: Trace, input: RunInput): { readonly builder: LaneBuilder; readonly opens?: InitialView }
   /** Plain data for the lab's own panels. It reaches the page together with the trace. */
-  panelData?(order: RunInput): unknown
+  panelData?(input: RunInput): unknown
   /** The headline figure in ms, which may vary with the seed. Undefined if the measured event did not occur. */
-  headline(trace: Trace, order: RunInput): number | undefined
+  headline(trace: Trace, input: RunInput): number | undefined
 }
 
 /** What to show first: an event and the time range around it. The variant with the highest `rank` is shown. */

@@ -229,12 +229,12 @@ export function describeFirstDifference(
   scenario: Scenario,
   traces: readonly Trace[],
   [first, second]: readonly [number, number],
-  parting: FirstDifference | undefined,
+  firstDifference: FirstDifference | undefined,
 ): RichTextParts {
   const nameOf = (variant: number) => strong(variantName(scenario, variant))
-  if (!parting)
+  if (!firstDifference)
     return [nameOf(first), ' and ', nameOf(second), ' do not differ: in both the same happens at the same instants.']
-  const { at, rows } = parting
+  const { at, rows } = firstDifference
   const does = (variant: number, row: number | undefined): RichTextPart[] => [
     ' ',
     nameOf(variant),
@@ -248,7 +248,7 @@ export function describeFirstDifference(
     linkedNumber(formatTraceInstant(traces[first] as Trace, at), -1),
     '.',
     ...both,
-    ...describeInputDifference(traces[first], traces[second], parting),
+    ...describeInputDifference(traces[first], traces[second], firstDifference),
   ]
 }
 

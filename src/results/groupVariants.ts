@@ -11,13 +11,15 @@ export const formatVariantLetters = (variants: readonly number[]): string => for
  * Returns each distinct text once, prefixed with the letters of its variants. There is no prefix if there is only one
  * variant.
  */
-export function groupVariantsByText(said: readonly RichTextParts[]): RichTextPart[][] {
+export function groupVariantsByText(texts: readonly RichTextParts[]): RichTextPart[][] {
   const groups: { readonly of: number[]; readonly says: RichTextParts; readonly text: string }[] = []
-  said.forEach((says, variant) => {
+  texts.forEach((says, variant) => {
     const text = toPlainText(says)
     const alike = groups.find((group) => group.text === text)
     if (alike) alike.of.push(variant)
     else groups.push({ of: [variant], says, text })
   })
-  return groups.map(({ of, says }) => (said.length < 2 ? [...says] : [strong(formatVariantLetters(of)), ': ', ...says]))
+  return groups.map(({ of, says }) =>
+    texts.length < 2 ? [...says] : [strong(formatVariantLetters(of)), ': ', ...says],
+  )
 }

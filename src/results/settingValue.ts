@@ -8,9 +8,9 @@ import type { SettingWithOrigin } from './result.ts'
 
 /** A setting's effective value in a variant and its origin. Undefined if the variant has no such setting. */
 export function settingValue(scenario: Scenario, variant: number, key: string): SettingWithOrigin | undefined {
-  const asked = scenario.variants[variant]
+  const spec = scenario.variants[variant]
   const component = componentOf(scenario.world.workload)
-  const find = (name: string | undefined) => (name && asked ? effectiveValueOf(asked, name, component) : undefined)
+  const find = (name: string | undefined) => (name && spec ? effectiveValueOf(spec, name, component) : undefined)
   const found = find(key) ?? find(formerNames[key])
   return found && { key: found.key, value: formatSettingValue(found.value), origin: found.origin }
 }

@@ -20,8 +20,8 @@ import type { ResultDifference } from './result.ts'
 const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, ' ')
 
 /** Converts rich text to plain text and quotes variant names that contain a comma. */
-const withQuotedNames = (prose: RichTextParts): string =>
-  toPlainText(prose.map((part) => (needsQuotes(part) ? `“${toPlainText([part])}”` : part)))
+const withQuotedNames = (richText: RichTextParts): string =>
+  toPlainText(richText.map((part) => (needsQuotes(part) ? `“${toPlainText([part])}”` : part)))
 
 const needsQuotes = (part: RichTextPart): boolean =>
   typeof part !== 'string' && part.as === 'strong' && part.text.includes(',')
@@ -72,12 +72,12 @@ function rowLines(trace: Trace): string[] {
 
 function resultLines(scenario: Scenario, traces: readonly Trace[]): string[] {
   const verdicts = traces.map((trace, i) => {
-    const verdict = labOf(scenario).results.resultOf(trace, scenario, i)
-    const { headline, unit, of, word, sentence: says, caller } = verdict
+    const result = labOf(scenario).results.resultOf(trace, scenario, i)
+    const { headline, unit, of, word, sentence: says, caller } = result
     const seen = caller.length > 0 ? `; ${toPlainText(caller)}` : ''
     const number =
       headline === undefined ? '' : `${unit ? `${headline} ${unit}` : formatMillis(headline)}${of ? ` ${of}` : ''}: `
-    const figure = word === undefined ? number : `${formatWordHeadline(verdict)}: `
+    const figure = word === undefined ? number : `${formatWordHeadline(result)}: `
     return `${variantName(scenario, i)}: ${figure}${toPlainText(says)}${seen}.`
   })
   const gaps = traces.slice(1).flatMap((_, i) => {

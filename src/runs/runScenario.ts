@@ -11,4 +11,4 @@ import type { Scenario } from '../scenario/scenario.ts'
  * run.
  */
 export const runScenario = (scenario: Scenario, engine: LabEngine, rowLimit?: number): Trace[] =>
-  runInputsOf(scenario, rowLimit).map((order) => runToEnd(engine.begin(order)).trace)
+  runInputsOf(scenario, rowLimit).map((input) => runToEnd(engine.begin(input)).trace)

@@ -40,11 +40,11 @@ class IncrementalSeedSweep implements SeedSweep {
   advance(entries: number): boolean {
     if (this.done === this.of) return true
     const variant = this.done % this.orders.length
-    const order = this.orders[variant] as RunInput
-    this.running ??= this.engine.begin({ ...order, seed: Math.floor(this.done / this.orders.length) + 1 })
+    const input = this.orders[variant] as RunInput
+    this.running ??= this.engine.begin({ ...input, seed: Math.floor(this.done / this.orders.length) + 1 })
     if (!this.running.advance(entries)) return false
     const { trace } = this.running.finish()
-    this.found[variant]?.push(this.engine.headline(trace, order))
+    this.found[variant]?.push(this.engine.headline(trace, input))
     this.running = undefined
     this.done++
     return this.done === this.of

@@ -34,7 +34,7 @@ export type LaneBox = Box & {
   readonly air: readonly number[]
   readonly heights: readonly number[]
   /** In an overlay, the other variant's half of this lane is directly below. */
-  readonly goesOn?: boolean
+  readonly continues?: boolean
 }
 
 export type GroupBox = Box & { readonly lanes: readonly LaneBox[] }
@@ -176,7 +176,7 @@ function laneBox(lane: Lane, top: number, { narrow, half, isLast = false }: Lane
     mark === 'band' ? { top, height: height - 1 } : (boxes[i] ?? states),
   )
   const rows = { span: rowTop + SPAN_HEIGHT / 2, words }
-  return { top, height, rows, states, air, heights, tracks, ...(half === 'upper' && { goesOn: true }) }
+  return { top, height, rows, states, air, heights, tracks, ...(half === 'upper' && { continues: true }) }
 }
 
 /** The box of each track in a lane, and the bottom of the lane. An undefined box means the state row. */

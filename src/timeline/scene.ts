@@ -26,7 +26,7 @@ export type Ribbon = {
   readonly text: string
   readonly open?: boolean
   /** The time of the first difference between the groups. It has a flag, which labels must not overlap. */
-  readonly parting?: number | undefined
+  readonly firstDifference?: number | undefined
 }
 
 /** In pixels. */
@@ -90,7 +90,7 @@ function drawBackground(paint: DrawContext, { marking, top, bottom, height, layo
     canvas.fillRect(snapToPixel(paint, x), top, 1 / Math.min(paint.density, 1), end - top)
   canvas.fillStyle = theme.line2
   for (const group of layout.groups) {
-    for (const lane of group.lanes) if (!lane.goesOn) canvas.fillRect(0, lane.top + lane.height - 1, axis.width, 1)
+    for (const lane of group.lanes) if (!lane.continues) canvas.fillRect(0, lane.top + lane.height - 1, axis.width, 1)
   }
 }
 
@@ -155,8 +155,8 @@ function drawRibbon(paint: DrawContext, ribbon: Ribbon, box: Box, widthOf: Width
   if (ribbon.to <= view.to && !ribbon.open) canvas.fillRect(right - EDGE, box.top, EDGE, box.height)
   const common = { y: centerY(box), rank: LABEL_RANK.inside, ink: theme.act, texts: labelFormsOf(ribbon.text) }
   const words = new LabelPlacer()
-  if (ribbon.parting !== undefined) {
-    const flag = flagLeft(axis.x(ribbon.parting), width)
+  if (ribbon.firstDifference !== undefined) {
+    const flag = flagLeft(axis.x(ribbon.firstDifference), width)
     words.keepClear(common.y, flag, flag + FLAG_WIDTH)
   }
   words.request(theme.strongFont, [

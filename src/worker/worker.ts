@@ -30,8 +30,8 @@ async function handleRequest(question: WorkerRequest): Promise<void> {
   try {
     if (question.kind === 'run') await handleRun(question)
     else await handleSeeds(question)
-  } catch (slip) {
-    if (!(slip instanceof SupersededError)) reportCrash(question, slip)
+  } catch (error) {
+    if (!(error instanceof SupersededError)) reportCrash(question, error)
   }
 }
 
@@ -42,11 +42,11 @@ async function handleRun({ id, lab, orders }: WorkerRequest): Promise<void> {
   const begun = performance.now()
   const engine = await loadEngine(lab)
   const answers: VariantOutput[] = []
-  for (const order of orders) {
-    const trace = await traceOf(id, engine.begin(order))
-    const { builder, opens } = engine.lanes(trace, order)
+  for (const input of orders) {
+    const trace = await traceOf(id, engine.begin(input))
+    const { builder, opens } = engine.lanes(trace, input)
     await runInSlices(id, (rows) => builder.advance(rows))
-    answers.push({ trace, group: builder.finish(), panelData: engine.panelData?.(order), ...(opens && { opens }) })
+    answers.push({ trace, group: builder.finish(), panelData: engine.panelData?.(input), ...(opens && { opens }) })
   }
   const digest = digestOf(answers.map(({ trace }) => trace))
   const buffers = answers.flatMap(({ trace, group }) => [...buffersOf(trace), ...laneBuffers(group)])
@@ -99,8 +99,8 @@ function digestOf(traces: readonly Trace[]): number {
   return fnvBytes(FNV_START, new Uint8Array(digests.buffer))
 }
 
-function reportCrash({ id }: WorkerRequest, slip: unknown): void {
-  const message = slip instanceof Error ? slip.message : String(slip)
+function reportCrash({ id }: WorkerRequest, error: unknown): void {
+  const message = error instanceof Error ? error.message : String(error)
   post({ kind: 'crashed', id, message, at: running?.now() ?? 0 })
   running = undefined
 }

@@ -52,8 +52,8 @@ function answerLate(): () => void {
   return () => reply()
 }
 
-function answerTo(order: WorkerRequest['orders'][number]): VariantOutput {
-  const { trace } = run(order)
+function answerTo(input: WorkerRequest['orders'][number]): VariantOutput {
+  const { trace } = run(input)
   return { trace, group: lanesOf(trace) }
 }
 
@@ -146,7 +146,7 @@ test('a link put into the address bar is opened, and can be undone', async () =>
 
 test('a bad link leaves the question as it is, and says so', async () => {
   goTo('#c1.z.cut')
-  await vi.waitFor(() => expect(appState().trouble?.kind).toBe('link'))
+  await vi.waitFor(() => expect(appState().notice?.kind).toBe('link'))
   expect(asked()).toEqual(defaultPreset.scenario)
 })
 
@@ -173,7 +173,7 @@ test.each([
   ['a newer version', '{"v":9}'],
 ])('a file with %s is said', async (_, text) => {
   await act(() => openFile(new File([text], 'question.json')))
-  expect(appState().trouble).toMatchObject({
+  expect(appState().notice).toMatchObject({
     kind: 'link',
     what: expect.stringContaining('Nothing of this file was opened'),
   })

@@ -96,14 +96,14 @@ test('a fault that nothing met is told as no change, with its name', () => {
   expect(changes()).toEqual({
     verdicts: ['no change', 'no change'],
     gaps: ['no change'],
-    unmet: [2],
+    ineffective: [2],
     spoken: 'No change. Nothing met it: black hole on broker 3, 140 s to 141 s.',
   })
 })
 
 test('a fault that was moved to where nothing meets it, too, though the run has changed', () => {
   edit((scenario) => updateFault(scenario, 0, { at: 145_000 }))
-  expect(changes()?.unmet).toEqual([0])
+  expect(changes()?.ineffective).toEqual([0])
   expect(changes()?.verdicts[1]).toMatch(/^before/)
 })
 
@@ -137,15 +137,15 @@ test('the page shows it at the cards and at the fault, and speaks it', async () 
 
 test('undo and redo are spoken, until the next edit', () => {
   render(<Announcements />)
-  const said = () => screen.getAllByRole('status')[0]?.textContent
+  const textOf = () => screen.getAllByRole('status')[0]?.textContent
   act(() => edit((scenario) => addFault(scenario, fault(3, 'black hole'))))
-  expect(said()).toBe('')
+  expect(textOf()).toBe('')
   act(undo)
-  expect(said()).toBe('undone: black hole on broker 3, from 0 removed')
+  expect(textOf()).toBe('undone: black hole on broker 3, from 0 removed')
   act(redo)
-  expect(said()).toBe('redone: black hole on broker 3, from 0 added')
+  expect(textOf()).toBe('redone: black hole on broker 3, from 0 added')
   act(() => edit((scenario) => updateFault(scenario, 2, { until: 9_000 })))
-  expect(said()).toBe('')
+  expect(textOf()).toBe('')
 })
 
 test.each<readonly [name: string, change: Change, words: string]>([

@@ -12,7 +12,7 @@ test('a file gets a message if the labs cannot be loaded', async () => {
   openLab()
   await openFile(new File(['{}'], 'scenario.json'))
   load.mockRestore()
-  expect(appState().trouble).toMatchObject({ what: expect.stringContaining('could not be loaded: 404') })
+  expect(appState().notice).toMatchObject({ what: expect.stringContaining('could not be loaded: 404') })
 })
 
 test('a part that does not arrive says so in its place, and the rest of the page stays', async () => {

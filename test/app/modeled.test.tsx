@@ -53,9 +53,9 @@ describe('the page has a word on', () => {
 
   test('every fault: SYN, open connection, request and answer', () => {
     const rows = [...pageAt().querySelectorAll('tbody tr')]
-    const told = rows.map((row) => [...row.children].map(({ textContent }) => textContent ?? ''))
-    expect(told.map(([kind]) => kind)).toEqual(clientFaultKinds)
-    for (const [, ...effects] of told) expect(effects.map((effect) => effect.length > 3)).toEqual(Array(4).fill(true))
+    const texts = rows.map((row) => [...row.children].map(({ textContent }) => textContent ?? ''))
+    expect(texts.map(([kind]) => kind)).toEqual(clientFaultKinds)
+    for (const [, ...effects] of texts) expect(effects.map((effect) => effect.length > 3)).toEqual(Array(4).fill(true))
   })
 
   test('every fault of a quorum, and what a quorum is not', () => {
@@ -115,13 +115,13 @@ test('the help leads to it', async () => {
   const closed = vi.fn()
   render(<Help onClose={closed} />)
   await userEvent.click(screen.getByRole('button', { name: 'What is modelled, and what is not' }))
-  expect(useModeledDialog.getState().modelled).toBe('')
+  expect(useModeledDialog.getState().modeled).toBe('')
 })
 
 test('a setting in hand leads to what is modelled of it', async () => {
   render(<Settings />)
   await userEvent.click(screen.getByRole('button', { name: /^What is modelled: / }))
-  expect(settingKeys).toContain(useModeledDialog.getState().modelled)
+  expect(settingKeys).toContain(useModeledDialog.getState().modeled)
 })
 
 test('an address that opened it does so no more once it is closed', () => {

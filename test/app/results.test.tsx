@@ -60,7 +60,7 @@ test('of more than two variants the visitor picks the pair that is compared', as
 test('a figure and its unit stay in one line', () => {
   render(
     <RichTextView
-      prose={['it is 10 047 ms old, ', { text: '60', as: 'number', row: 1 }, ' s late; a = 5']}
+      richText={['it is 10 047 ms old, ', { text: '60', as: 'number', row: 1 }, ' s late; a = 5']}
       onRow={() => undefined}
     />,
   )

@@ -2,12 +2,12 @@ import { expect, type Page, test } from '@playwright/test'
 import { figure, NEW, OLD, openLab, pictured, SETUP, setting } from './lab.ts'
 
 /** Serves a worker with an injected bug that is triggered at this latency. */
-async function trap(page: Page, latency: number, slip: string): Promise<void> {
+async function trap(page: Page, latency: number, error: string): Promise<void> {
   const sprung = `JSON.stringify(event.data.orders).includes('"latencyOut":${latency}')`
   const code = `
     const real = self.onmessage
     self.onmessage = (event) => {
-      if (event.data.kind === 'run' && ${sprung}) { ${slip} }
+      if (event.data.kind === 'run' && ${sprung}) { ${error} }
       real(event)
     }`
   await page.route('**/worker-*.js', async (route) => {

@@ -106,15 +106,15 @@ test('min.insync.replicas above the replicas is taken, as Kafka takes it', () =>
 })
 
 test('with acks=0 a record was sent, and acknowledged by nobody', () => {
-  const said = answer('--variant kafka-0.8.1')
-  expect(said).toContain('kafka-0.8.1, request.required.acks=0, replica.lag.max.messages=4000')
-  expect(said).toContain('Broken: a record that was sent is lost.')
-  expect(said).not.toContain('acknowledged')
+  const text = answer('--variant kafka-0.8.1')
+  expect(text).toContain('kafka-0.8.1, request.required.acks=0, replica.lag.max.messages=4000')
+  expect(text).toContain('Broken: a record that was sent is lost.')
+  expect(text).not.toContain('acknowledged')
 })
 
 test('what was visible and is lost is told in the last step', () => {
-  const said = answer('--variant 2.1 --acks all --min-isr 2 --unclean on --history H1 --slow-drops 2 --require visible')
-  expect(said).toMatch(/A consumer may have read m0, which is lost: \w leads without it\.\n\d/)
+  const text = answer('--variant 2.1 --acks all --min-isr 2 --unclean on --history H1 --slow-drops 2 --require visible')
+  expect(text).toMatch(/A consumer may have read m0, which is lost: \w leads without it\.\n\d/)
 })
 
 test('what is undecided says how far it is known', () => {

@@ -7,12 +7,12 @@ import { engineFor, presetScenario, run } from '../support/run.ts'
 
 test.each(['two-dead-of-three', 'one-lost-answer', 'kip-101-two-crashes'])('%s', (preset) => {
   const orders = runInputsOf(presetScenario(preset))
-  for (const order of orders) {
-    const { trace } = run(order)
-    const drawing = engineFor(order).lanes(trace, order).builder
+  for (const input of orders) {
+    const { trace } = run(input)
+    const drawing = engineFor(input).lanes(trace, input).builder
     const slices = [...Array(trace.rows - 1).keys()].map(() => drawing.advance(1))
     expect(slices, 'no slice takes more rows than it was given').not.toContain(true)
     while (!drawing.advance(1));
-    expect(drawing.finish()).toEqual(buildLanes(engineFor(order).lanes(trace, order).builder))
+    expect(drawing.finish()).toEqual(buildLanes(engineFor(input).lanes(trace, input).builder))
   }
 })

@@ -91,7 +91,7 @@ function stretchesOf(client: string, attempts: readonly Tried[]): Stretch[] {
   })
 }
 
-function modelled(trace: Trace): Tried[] {
+function modeled(trace: Trace): Tried[] {
   const attempts: Tried[] = []
   for (let row = 0; row < trace.rows; row++) {
     const [kind, at, broker] = [kindOf(trace, row), timeOfRow(trace, row), subjectOf(trace, row)]
@@ -120,7 +120,7 @@ function rangesOf(traces: readonly Recorded[]): ReadonlyMap<string, Range> {
   const ranges = new Map<string, Range>()
   for (let seed = 1; seed <= SEEDS; seed++) {
     const { trace } = run(runInputOf(questionOf(first, until, seed), 0))
-    for (const { what, kind, ms } of stretchesOf(first.client, modelled(trace))) {
+    for (const { what, kind, ms } of stretchesOf(first.client, modeled(trace))) {
       const { least, most } = ranges.get(`${what} ${kind}`) ?? { least: ms, most: ms }
       ranges.set(`${what} ${kind}`, { least: Math.min(least, ms), most: Math.max(most, ms) })
     }

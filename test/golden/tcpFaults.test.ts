@@ -197,7 +197,7 @@ function traceAt({ faults, kernel = {}, asked = patient }: Case, phase: number, 
 }
 
 /** Simulates a case with one timer wheel phase. Returns the outcome and its time in ms. */
-function modelled(each: Case, phase: number, until: number): { readonly outcome: string; readonly ms: number } {
+function modeled(each: Case, phase: number, until: number): { readonly outcome: string; readonly ms: number } {
   const trace = traceAt(each, phase, until)
   const from = each.from(trace)
   let end = rowOf(trace, each.to ?? ENDS)
@@ -223,7 +223,7 @@ test('few are left out', () =>
 
 describe('what Linux did', () => {
   test.each(named.filter(([, each]) => typeof caseOf(each) !== 'string'))('%s', (_, each) => {
-    const ends = PHASES.map((phase) => modelled(caseOf(each) as Case, phase, Math.ceil(each.ms.max) + 2000))
+    const ends = PHASES.map((phase) => modeled(caseOf(each) as Case, phase, Math.ceil(each.ms.max) + 2000))
     const took = ends.map(({ ms }) => ms)
     expect(new Set(ends.map(({ outcome }) => outcome))).toEqual(new Set(each.outcome))
     expect(each.ms.min).toBeGreaterThanOrEqual(Math.min(...took) - WITHIN)

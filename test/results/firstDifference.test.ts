@@ -70,7 +70,7 @@ type Row = readonly [
   name: string,
   a: readonly Event[],
   b: readonly Event[],
-  parting: Comparison['firstDifference'],
+  firstDifference: Comparison['firstDifference'],
   differs: readonly [number[], number[]],
 ]
 
@@ -148,9 +148,9 @@ describe('two runs', () => {
       [[], [1]],
     ],
     ['differ by the nodes that are listed', [listed(1, 1, 2)], [listed(1, 1)], { at: 1, rows: [0, 0] }, [[0], [0]]],
-  ])('%s', (_, a, b, parting, differs) => {
+  ])('%s', (_, a, b, firstDifference, differs) => {
     const comparison = compared(runOf(a), runOf(b))
-    expect(comparison.firstDifference).toEqual(parting)
+    expect(comparison.firstDifference).toEqual(firstDifference)
     expect(comparison.differs.map(rowsIn)).toEqual(differs)
   })
 

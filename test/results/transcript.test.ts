@@ -18,7 +18,7 @@ test('looks that repeat are told once, and what the world does meanwhile does no
 test('any question can be told, verdicts and differences too', () => {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {
-      const traces = runInputsOf(scenario, 600).map((order) => run(order).trace)
+      const traces = runInputsOf(scenario, 600).map((input) => run(input).trace)
       const text = transcript(scenario, traces)
       expect(text).not.toMatch(/undefined|NaN|Infinity|\u202f/)
       expect(text.split('== Verdicts')).toHaveLength(2)

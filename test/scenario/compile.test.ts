@@ -150,8 +150,8 @@ describe('settings after Kafka has worked on them', () => {
 
 describe('the clients before the API versions exchange', () => {
   const of = (kafka: string, producer: Config['producer'] & object = {}, leads = false): ClientWorld => {
-    const asked = leads ? edit.setWorld(start, { workload: { kind: 'leader', node: 0 } }) : start
-    return compile({ ...asked, variants: [{ name: 'x', kafka, config: { producer } }] }, 0)
+    const scenario = leads ? edit.setWorld(start, { workload: { kind: 'leader', node: 0 } }) : start
+    return compile({ ...scenario, variants: [{ name: 'x', kafka, config: { producer } }] }, 0)
   }
 
   test.each([
@@ -192,9 +192,9 @@ describe('what differs in a variant', () => {
 
   test('its knobs, against its release', () => {
     const asked = edit.setSwitchOverrides(start, 0, { nodeChoice: 'oldest attempt' })
-    expect(compile(asked, 0).behaviour).toMatchObject({ nodeChoice: 'oldest attempt', setupTimeout: 'none' })
-    expect(compile(start, 0).behaviour).toMatchObject({ nodeChoice: 'last visited' })
+    expect(compile(asked, 0).behavior).toMatchObject({ nodeChoice: 'oldest attempt', setupTimeout: 'none' })
+    expect(compile(start, 0).behavior).toMatchObject({ nodeChoice: 'last visited' })
     const early = edit.setSwitchOverrides(edit.setKafkaRelease(start, 0, '0.8.2'), 0, { scanOffset: 'each scan' })
-    expect(compile(early, 0).behaviour).toMatchObject({ scanOffset: 'each scan', backoffFrom: 'connect start' })
+    expect(compile(early, 0).behavior).toMatchObject({ scanOffset: 'each scan', backoffFrom: 'connect start' })
   })
 })

@@ -7,7 +7,7 @@ import { parse } from '../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { changedSwitches, releaseSwitchValue, resetSwitches, setSwitch } from '../../src/scenario/switches.ts'
 
-const asked: Scenario = {
+const scenario: Scenario = {
   v: 1,
   lab: 'client',
   title: 'own',
@@ -31,17 +31,17 @@ const knobs = (scenario: Scenario) => scenario.variants[0]?.knobs
 
 type Case = [name: string, edited: Scenario, world: ReturnType<typeof world>]
 test.each<Case>([
-  ['another latency is named', setWorldOverrides(asked, 0, { latency: 5 }), { latency: 5 }],
+  ['another latency is named', setWorldOverrides(scenario, 0, { latency: 5 }), { latency: 5 }],
   [
     'the common latency is not',
-    setWorldOverrides(setWorldOverrides(asked, 0, { latency: 5 }), 0, { latency: 1 }),
+    setWorldOverrides(setWorldOverrides(scenario, 0, { latency: 5 }), 0, { latency: 1 }),
     undefined,
   ],
-  ['the common seed is not', setWorldOverrides(asked, 0, { seed: 3 }), undefined],
-  ['no jitter is named where the others have it', setWorldOverrides(asked, 0, { jitter: false }), { jitter: false }],
+  ['the common seed is not', setWorldOverrides(scenario, 0, { seed: 3 }), undefined],
+  ['no jitter is named where the others have it', setWorldOverrides(scenario, 0, { jitter: false }), { jitter: false }],
   [
     'a kernel that comes to the same is not, however it is written',
-    setWorldOverrides(asked, 0, {
+    setWorldOverrides(scenario, 0, {
       kernel: {
         linearTimeouts: 4,
         release: '6.5',
@@ -52,35 +52,35 @@ test.each<Case>([
     }),
     undefined,
   ],
-  ['a fault that is off here only is named', setFaultOverride(asked, 0, 0, false), { faults: [[0, false]] }],
+  ['a fault that is off here only is named', setFaultOverride(scenario, 0, 0, false), { faults: [[0, false]] }],
   [
     'a fault that is on as everywhere is not',
-    setFaultOverride(setFaultOverride(asked, 0, 0, false), 0, 0, true),
+    setFaultOverride(setFaultOverride(scenario, 0, 0, false), 0, 0, true),
     undefined,
   ],
   [
     'other parts stay',
-    setWorldOverrides(setWorldOverrides(asked, 0, { latency: 5 }), 0, { seed: 9 }),
+    setWorldOverrides(setWorldOverrides(scenario, 0, { latency: 5 }), 0, { seed: 9 }),
     { latency: 5, seed: 9 },
   ],
   [
     'nothing is left after a reset',
-    resetWorldOverrides(setWorldOverrides(setFaultOverride(asked, 0, 0, false), 0, { seed: 9 }), 0),
+    resetWorldOverrides(setWorldOverrides(setFaultOverride(scenario, 0, 0, false), 0, { seed: 9 }), 0),
     undefined,
   ],
-  ['a variant that is not there has no world', setWorldOverrides(asked, 7, { latency: 5 }), undefined],
+  ['a variant that is not there has no world', setWorldOverrides(scenario, 7, { latency: 5 }), undefined],
 ])('%s', (_, edited, expected) => {
   expect(world(edited)).toEqual(expected)
   expect(parse(edited)).toEqual({ scenario: edited })
 })
 
 test('what was named stays named when the common world comes to the same', () => {
-  const edited = setWorld(setVariantWorld(asked, 0, { latency: 5 }), { latency: 5 })
+  const edited = setWorld(setVariantWorld(scenario, 0, { latency: 5 }), { latency: 5 })
   expect(world(edited)).toEqual({ latency: 5 })
 })
 
 test('a knob that the release has anyway is not named', () => {
-  const edited = setSwitch(asked, 0, 'nodeChoice', 'last visited')
+  const edited = setSwitch(scenario, 0, 'nodeChoice', 'last visited')
   expect(knobs(edited)).toEqual({ nodeChoice: 'last visited' })
   expect(knobs(setSwitch(edited, 0, 'nodeChoice', releaseSwitchValue('2.7', 'nodeChoice')))).toBeUndefined()
   expect(knobs(resetSwitches(edited, 0))).toBeUndefined()
@@ -88,7 +88,7 @@ test('a knob that the release has anyway is not named', () => {
 })
 
 test('a rule of the producer is another than the network layer’s of the same name', () => {
-  const edited = setSwitch(asked, 0, 'producer.retryBackoff', 'exponential')
+  const edited = setSwitch(scenario, 0, 'producer.retryBackoff', 'exponential')
   expect(knobs(edited)).toEqual({ 'producer.retryBackoff': 'exponential' })
   expect(
     knobs(setSwitch(edited, 0, 'producer.retryBackoff', releaseSwitchValue('2.7', 'producer.retryBackoff'))),
@@ -110,7 +110,7 @@ test('a kernel of a whole release knows when it gave up', () => {
 })
 
 test('what is as a release comes turns to what the next one has', () => {
-  expect(withKernelRelease({ release: '3.0', synRetries: 5, linearTimeouts: 0 }, '6.5')).toEqual(asked.world.kernel)
+  expect(withKernelRelease({ release: '3.0', synRetries: 5, linearTimeouts: 0 }, '6.5')).toEqual(scenario.world.kernel)
   const set = setSysctl({ release: '6.5', synRetries: 6, linearTimeouts: 9 }, 'dataRetries', 8)
   expect(withKernelRelease(set, '6.15')).toEqual({ release: '6.15', synRetries: 6, linearTimeouts: 9, dataRetries: 8 })
   expect(withKernelRelease(set, '3.7')).toEqual({ release: '3.7', synRetries: 6, linearTimeouts: 0, dataRetries: 8 })

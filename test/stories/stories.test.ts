@@ -10,10 +10,10 @@ import { tracesOf } from '../support/run.ts'
 
 const presets = allPresets()
 
-const told = (scenario: Scenario): string => transcript(scenario, tracesOf(scenario))
+const textOf = (scenario: Scenario): string => transcript(scenario, tracesOf(scenario))
 
 test.each(presets.map((preset) => [preset.id, preset.scenario] as const))('%s', async (id, scenario) => {
-  await expect(told(scenario)).toMatchFileSnapshot(`./${id}.txt`)
+  await expect(textOf(scenario)).toMatchFileSnapshot(`./${id}.txt`)
 })
 
 const stories: readonly (readonly [name: string, file: string, scenario: Scenario])[] = [
@@ -53,5 +53,5 @@ const stories: readonly (readonly [name: string, file: string, scenario: Scenari
 ]
 
 test.each(stories)('%s', async (name, file, scenario) => {
-  await expect(told({ ...scenario, title: name })).toMatchFileSnapshot(`./${file}.txt`)
+  await expect(textOf({ ...scenario, title: name })).toMatchFileSnapshot(`./${file}.txt`)
 })

@@ -14,13 +14,13 @@ import { engineFor, run } from './run.ts'
 function replyTo(question: WorkerRequest): WorkerResponse {
   const { id, orders } = question
   if (question.kind === 'run') {
-    const answers = orders.map((order) => {
-      const { trace } = run(order)
-      const { builder, opens } = engineFor(order).lanes(trace, order)
+    const answers = orders.map((input) => {
+      const { trace } = run(input)
+      const { builder, opens } = engineFor(input).lanes(trace, input)
       return {
         trace,
         group: buildLanes(builder),
-        panelData: engineFor(order).panelData?.(order),
+        panelData: engineFor(input).panelData?.(input),
         ...(opens && { opens }),
       }
     })
@@ -38,7 +38,7 @@ export type Bench = { readonly asked: WorkerRequest[]; crashes: string | undefin
 export function openLab(scenario: Scenario = defaultPreset.scenario): Bench {
   const bench: Bench = { asked: [], crashes: undefined }
   document.documentElement.removeAttribute('data-asked')
-  setAppState({ ...initialAppState, draft: { scenario, slips: {} } }, true)
+  setAppState({ ...initialAppState, draft: { scenario, invalidInputs: {} } }, true)
   startWorker((onReply) => ({
     ask(question) {
       bench.asked.push(question)

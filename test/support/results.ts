@@ -13,7 +13,7 @@ export const variantDifference = (scenario: Scenario, traces: readonly Trace[], 
   labOf(scenario).results.difference(scenario, traces, first, second)
 
 /** Builds all lanes of a run synchronously. */
-export const lanesOfRun = (trace: Trace, order: object) => buildLanes(engineFor(order).lanes(trace, order).builder)
+export const lanesOfRun = (trace: Trace, input: object) => buildLanes(engineFor(input).lanes(trace, input).builder)
 
 export const sentence = (trace: Trace, row: number) => labOf(trace).events.sentence(trace, row)
 

@@ -10,12 +10,12 @@ import { runInputOf } from '../../src/scenario/compile.ts'
 import { presetOf } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 
-export const engineFor = (order: object) => ('quorum' in order ? quorum : 'partition' in order ? replication : client)
+export const engineFor = (input: object) => ('quorum' in input ? quorum : 'partition' in input ? replication : client)
 
-export const beginRun = (order: object) => engineFor(order).begin(order)
+export const beginRun = (input: object) => engineFor(input).begin(input)
 
 /** Runs a run input to the end. */
-export const run = (order: object) => runToEnd(beginRun(order))
+export const run = (input: object) => runToEnd(beginRun(input))
 
 /** The traces of a scenario's variants. */
 export const tracesOf = (scenario: Scenario): Trace[] => scenario.variants.map((_, i) => traceOf(scenario, i))

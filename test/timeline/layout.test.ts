@@ -126,8 +126,8 @@ describe.each([false, true])('two groups in one place (narrow: %s)', (narrow) =>
   })
 
   test('draw no line between the two halves of a lane', () => {
-    expect(first.lanes.map(({ goesOn = false }) => goesOn)).toEqual([true, true, false])
-    expect(second.lanes.map(({ goesOn = false }) => goesOn)).toEqual([false, false, false])
+    expect(first.lanes.map(({ continues = false }) => continues)).toEqual([true, true, false])
+    expect(second.lanes.map(({ continues = false }) => continues)).toEqual([false, false, false])
   })
 
   test('keep every mark within its half', () => {

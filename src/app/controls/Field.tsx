@@ -29,26 +29,26 @@ const LONG_VALUE_LENGTH = 8
 
 /** The validation problem at a path, or undefined if there is none. */
 function useProblem(path: string) {
-  const slip = useAppState((state) => state.draft.slips[path]?.problem)
+  const error = useAppState((state) => state.draft.invalidInputs[path]?.problem)
   const refused = useAppState((state) =>
-    state.trouble?.kind === 'refused' ? state.trouble.problems.find((problem) => problem.path === path) : undefined,
+    state.notice?.kind === 'refused' ? state.notice.problems.find((problem) => problem.path === path) : undefined,
   )
-  return slip ?? refused
+  return error ?? refused
 }
 
 /** A number field. Invalid input stays as typed and shows an error, while the last valid value remains in effect. */
 export function Field(props: Props) {
   const { label, path, shown, plain, changed, unit, placeholder, onText, onFocus, tellsProblem = true } = props
-  const slip = useAppState((state) => state.draft.slips[path]?.text)
+  const error = useAppState((state) => state.draft.invalidInputs[path]?.text)
   const problem = useProblem(path)
   const [typing, setTyping] = useState<string>()
   const id = useId()
   // If the value changes elsewhere during typing, for example by undo, show the new value.
   useEffect(() => {
     setTyping((text) =>
-      text === undefined || slip !== undefined || Number(digitsOf(text)) === Number(plain) ? text : undefined,
+      text === undefined || error !== undefined || Number(digitsOf(text)) === Number(plain) ? text : undefined,
     )
-  }, [plain, slip])
+  }, [plain, error])
 
   const type = (text: string) => {
     setTyping(text)
@@ -57,7 +57,7 @@ export function Field(props: Props) {
   const keyed = (event: KeyboardEvent<HTMLInputElement>) => {
     const direction = event.key === 'ArrowUp' ? 1 : event.key === 'ArrowDown' ? -1 : undefined
     const value = Number(digitsOf(typing ?? plain))
-    if (event.key === 'Escape' && slip !== undefined) {
+    if (event.key === 'Escape' && error !== undefined) {
       discardInvalidInput(path)
       setTyping(undefined)
     } else if (direction !== undefined && Number.isFinite(value) && plain !== '') {
@@ -78,7 +78,7 @@ export function Field(props: Props) {
         aria-invalid={problem !== undefined}
         aria-describedby={problem && tellsProblem ? id : undefined}
         placeholder={placeholder}
-        value={slip ?? typing ?? shown}
+        value={error ?? typing ?? shown}
         onFocus={onFocus}
         onBlur={() => {
           setTyping(undefined)
@@ -96,13 +96,13 @@ export function Field(props: Props) {
 /** The error at a path, with a button that restores the last valid value. */
 export function FieldError({ id, path }: { readonly id?: string; readonly path: string }) {
   const problem = useProblem(path)
-  const slipped = useAppState((state) => state.draft.slips[path] !== undefined)
+  const isInvalid = useAppState((state) => state.draft.invalidInputs[path] !== undefined)
   if (problem === undefined) return null
   return (
     <span className="complaint" id={id} role="alert">
       {problem.kafka === 'refuses' && <strong>Kafka refuses this. </strong>}
       {problem.what} {problem.hint}{' '}
-      {slipped && (
+      {isInvalid && (
         <button
           type="button"
           className="link"

@@ -105,8 +105,8 @@ type ResetProps = Pick<Props, 'path' | 'label'> & {
 
 /** Restores the default value and discards any invalid input. */
 function Reset({ path, label, unit, usual, changed, reset }: ResetProps) {
-  const slipped = useAppState((state) => state.draft.slips[path] !== undefined)
-  if (usual === undefined || reset === undefined || (!changed && !slipped)) return null
+  const isInvalid = useAppState((state) => state.draft.invalidInputs[path] !== undefined)
+  if (usual === undefined || reset === undefined || (!changed && !isInvalid)) return null
   return (
     <p>
       <button

@@ -2,15 +2,15 @@ import { Fragment, type KeyboardEvent } from 'react'
 import type { RichTextPart, RichTextParts } from '../../core/text/richText.ts'
 
 type Props = {
-  readonly prose: RichTextParts
+  readonly richText: RichTextParts
   /** Called when a link to an event is activated. Without it, links render as plain text. */
   readonly onRow?: (row: number) => void
 }
 
 /** Renders rich text: code, bold text, and numbers or words that link to events. */
-export function RichTextView({ prose, onRow }: Props) {
-  return prose.map((part, index) => (
-    <PartView key={index} part={index > 0 && endsInDigit(prose[index - 1]) ? withUnit(part) : part} onRow={onRow} />
+export function RichTextView({ richText, onRow }: Props) {
+  return richText.map((part, index) => (
+    <PartView key={index} part={index > 0 && endsInDigit(richText[index - 1]) ? withUnit(part) : part} onRow={onRow} />
   ))
 }
 

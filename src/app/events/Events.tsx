@@ -277,7 +277,7 @@ type LineProps = {
 
 function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) {
   const { variant, row, at, says } = lineOf(run, events, line)
-  const asked = run.scenario.variants[variant]
+  const spec = run.scenario.variants[variant]
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list box has the keys of all its lines.
     <div
@@ -295,8 +295,8 @@ function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) 
       <span className="at mono">
         {isStepBased(run.scenario) ? formatExactInstant(run.scenario, at) : formatNumber(at)}
       </span>{' '}
-      {asked && run.answers.length > 1 && <Badge index={variant} />}
-      <span className="unseen">{run.answers.length > 1 && `${asked?.name}${differs ? ', differs' : ''}:`} </span>
+      {spec && run.answers.length > 1 && <Badge index={variant} />}
+      <span className="unseen">{run.answers.length > 1 && `${spec?.name}${differs ? ', differs' : ''}:`} </span>
       {run.answers.length > 1 && (
         <span className="differs" aria-hidden="true">
           {differs && '≠'}

@@ -6,13 +6,13 @@ import { type AppError, type AppState, type Run, setAppState, useAppState } from
 
 /** Errors and warnings that apply to the whole page. */
 export function Notices() {
-  const trouble = useAppState((state) => state.trouble)
+  const notice = useAppState((state) => state.notice)
   const run = useAppState((state) => state.run)
   const ends = run === undefined ? [] : earlyEndMessages(run)
-  if (trouble === undefined && ends.length === 0) return null
+  if (notice === undefined && ends.length === 0) return null
   return (
     <div className="notices">
-      {trouble && <ErrorNotice trouble={trouble} />}
+      {notice && <ErrorNotice notice={notice} />}
       {ends.length > 0 && (
         <p className="notice warn" role="status">
           {ends.join(' ')}
@@ -22,17 +22,17 @@ export function Notices() {
   )
 }
 
-const dismiss = (): void => setAppState({ trouble: undefined } satisfies Partial<AppState>)
+const dismiss = (): void => setAppState({ notice: undefined } satisfies Partial<AppState>)
 
-function ErrorNotice({ trouble }: { readonly trouble: AppError }) {
+function ErrorNotice({ notice }: { readonly notice: AppError }) {
   return (
     <div className="notice fail" role="alert">
-      {trouble.kind === 'link' && <p>{trouble.what}</p>}
-      {trouble.kind === 'crash' && <Crash trouble={trouble} />}
-      {trouble.kind === 'refused' && (
+      {notice.kind === 'link' && <p>{notice.what}</p>}
+      {notice.kind === 'crash' && <Crash notice={notice} />}
+      {notice.kind === 'refused' && (
         <p>
           <strong>The last good run is still shown.</strong>{' '}
-          {trouble.problems.map(({ path, what, hint }) => (
+          {notice.problems.map(({ path, what, hint }) => (
             <span key={path}>
               {what} {hint}{' '}
             </span>
@@ -47,8 +47,8 @@ function ErrorNotice({ trouble }: { readonly trouble: AppError }) {
 }
 
 /** Reports a bug in the lab, with a link that reproduces it. */
-function Crash({ trouble }: { readonly trouble: Extract<AppError, { kind: 'crash' }> }) {
-  const { message, at, link } = trouble
+function Crash({ notice }: { readonly notice: Extract<AppError, { kind: 'crash' }> }) {
+  const { message, at, link } = notice
   return (
     <p>
       <strong>

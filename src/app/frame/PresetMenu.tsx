@@ -98,11 +98,11 @@ function handleListKey(event: KeyboardEvent): void {
 
 /** Whether every search word occurs in the preset's title, question or link name. */
 function matchesSearch({ title, question, link }: Preset, sought: string): boolean {
-  const said = `${title} ${question} ${link}`.toLowerCase()
+  const text = `${title} ${question} ${link}`.toLowerCase()
   return sought
     .toLowerCase()
     .split(/\s+/)
-    .every((word) => said.includes(word))
+    .every((word) => text.includes(word))
 }
 
 /**

@@ -45,7 +45,7 @@ export default function Share() {
   const length = useLinkLength()
   const [state, setState] = useState<'idle' | 'copied' | 'refused'>('idle')
   const [tooLong, setTooLong] = useState(false)
-  const isUnread = useAppState(({ draft }) => Object.keys(draft.slips).length > 0)
+  const isUnread = useAppState(({ draft }) => Object.keys(draft.invalidInputs).length > 0)
   const note = useId()
   useEffect(() => {
     if (state !== 'copied') return undefined
@@ -57,7 +57,7 @@ export default function Share() {
     if (!fitsLink(link)) return setTooLong(true)
     setState(await copyToClipboard(`${location.href.split('#')[0]}#${link}`))
   }
-  const said =
+  const text =
     length === undefined
       ? ''
       : `The link has ${formatNumber(length)} characters${length > LONG_LINK_LENGTH ? ', more than some chat programs let through' : ''}. `
@@ -90,7 +90,7 @@ export default function Share() {
           <strong>The browser did not let the page copy: take the address from the address bar. </strong>
         )}
         {state === 'idle' && (
-          <>{said}Broker names and settings travel in it; no server sees them. It opens wherever this lab is served.</>
+          <>{text}Broker names and settings travel in it; no server sees them. It opens wherever this lab is served.</>
         )}
       </p>
       {tooLong && (

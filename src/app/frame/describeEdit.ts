@@ -9,12 +9,12 @@ import { accessibleFaultLabel } from '../scenario/faultTexts.ts'
  */
 export function describeEdit(before: Scenario, after: Scenario): string {
   if (before.title !== after.title) return `the question is ${after.title}`
-  const said = [
+  const texts = [
     ...describeFaultChanges(before, after),
     ...describeVariantChanges(before, after),
     ...describeOtherChanges(before, after),
   ]
-  return said.length > 0 ? said.join('; ') : 'what was typed'
+  return texts.length > 0 ? texts.join('; ') : 'what was typed'
 }
 
 function describeFaultChanges(before: Scenario, after: Scenario): string[] {

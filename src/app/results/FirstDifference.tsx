@@ -89,7 +89,7 @@ export function FirstDifferenceNote({ run, place }: { readonly run: Run; readonl
         <p key={pair} className="parting">
           <span>
             First difference of {letterOf(pair)} and {letterOf(pair + 1)}.{' '}
-            <RichTextView prose={firstDifferenceText(run, pair)} />
+            <RichTextView richText={firstDifferenceText(run, pair)} />
           </span>
         </p>
       ),

@@ -148,7 +148,7 @@ function CardBody({ index, verdict, change, range, whole, onWhole }: CardProps) 
 function ResultSummary({ verdict, onRow }: { readonly verdict: VariantResult; readonly onRow: (row: number) => void }) {
   return useCard()
     .paragraphs(verdict)
-    .map(({ text, tone }, index) => <OutcomeSentence key={index} tone={tone} prose={text} onRow={onRow} />)
+    .map(({ text, tone }, index) => <OutcomeSentence key={index} tone={tone} richText={text} onRow={onRow} />)
 }
 
 type TruncatedProps = ExpandProps & { readonly className: string; readonly children: ReactNode }
@@ -193,17 +193,17 @@ function MoreButton({ whole, onWhole }: ExpandProps) {
 type OutcomeSentenceProps = {
   /** Undefined if the outcome is neither good nor bad. */
   readonly tone: VariantResult['tone'] | undefined
-  readonly prose: RichTextParts
+  readonly richText: RichTextParts
   readonly onRow: (row: number) => void
 }
 
 /** A sentence marked as a good or bad outcome, for the caller or for the records. */
-function OutcomeSentence({ tone, prose, onRow }: OutcomeSentenceProps) {
-  if (prose.length === 0) return null
+function OutcomeSentence({ tone, richText, onRow }: OutcomeSentenceProps) {
+  if (richText.length === 0) return null
   return (
     <p className={tone}>
       {tone && <ToneMark tone={tone} />}
-      <RichTextView prose={prose} onRow={onRow} />
+      <RichTextView richText={richText} onRow={onRow} />
     </p>
   )
 }
@@ -289,7 +289,7 @@ function DifferenceCard({ run, changes, whole, onWhole }: DifferenceCardProps) {
       {gaps.length > 1 && <PairPicker count={gaps.length} first={first} onPick={pick} />}
       <Truncated className="gap-sentence" whole={whole} onWhole={onWhole}>
         <p>
-          <RichTextView prose={gap.sentence} />
+          <RichTextView richText={gap.sentence} />
         </p>
       </Truncated>
     </article>

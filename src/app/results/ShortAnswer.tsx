@@ -12,7 +12,7 @@ export default function ShortAnswer() {
   const preset = useAppState((state) => presetOf(state.draft.scenario)?.id)
   const [answer] = usePresetAnswer(preset)
   if (preset === undefined) return null
-  return <p className="short-answer">{answer && <RichTextView prose={answer} />}</p>
+  return <p className="short-answer">{answer && <RichTextView richText={answer} />}</p>
 }
 
 /** The answer to a preset's question for the current run: the short answer first, then the explanation. */

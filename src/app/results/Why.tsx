@@ -42,7 +42,7 @@ type EventCausesProps = { readonly run: Run; readonly place: EventRef; readonly 
 
 function EventCauses({ run, place, trace }: EventCausesProps) {
   const { variant, row } = place
-  const asked = run.scenario.variants[variant]
+  const spec = run.scenario.variants[variant]
   const playing = useAppState((state) => state.playing)
   const { events } = labOf(run.scenario)
   const found = events.decided(trace, row, run.scenario, variant)
@@ -53,7 +53,7 @@ function EventCauses({ run, place, trace }: EventCausesProps) {
   return (
     <div className="part why" aria-live={playing ? 'off' : 'polite'}>
       <h3>
-        {asked && <Badge index={variant} />} <span className="unseen">{asked?.name}: </span>
+        {spec && <Badge index={variant} />} <span className="unseen">{spec?.name}: </span>
         {withNonBreakingSpaces(events.sentence(trace, row))}
       </h3>
       <DecidingFactorNote
@@ -110,7 +110,7 @@ function DecidingFactorNote({ found, says, variant, words }: DecidingFactorNoteP
       )}
       {says && (
         <span className="more-said">
-          <RichTextView prose={says} onRow={(to) => selectEvent(variant, to)} />
+          <RichTextView richText={says} onRow={(to) => selectEvent(variant, to)} />
         </span>
       )}
     </p>
@@ -127,18 +127,18 @@ type CauseItemProps = { readonly reason: CauseLink; readonly variant: number }
 
 function CauseItem({ reason, variant }: CauseItemProps) {
   const { says, at, source, owner, link, row } = reason
-  const asked = useAppState((state) => state.run?.scenario)
+  const scenario = useAppState((state) => state.run?.scenario)
   return (
     <li className={`by-${owner}`}>
-      <RichTextView prose={says} onRow={(to) => selectEvent(variant, to)} />
+      <RichTextView richText={says} onRow={(to) => selectEvent(variant, to)} />
       <span className="from">
         <button
           type="button"
           className="link mono"
-          aria-label={`Go to ${formatExactInstant(asked, at)}`}
+          aria-label={`Go to ${formatExactInstant(scenario, at)}`}
           onClick={() => selectEvent(variant, row)}
         >
-          {formatExactInstant(asked, at)}
+          {formatExactInstant(scenario, at)}
         </button>
         {causeLabels[link] && <> · {causeLabels[link]}</>}
         {source && (
@@ -198,7 +198,7 @@ type TimerLineProps = { readonly fuse: VariantTimer; readonly at: number; readon
 
 function TimerLine({ fuse, at, run, first }: TimerLineProps) {
   const { timer, variant } = fuse
-  const asked = run.scenario.variants[variant]
+  const spec = run.scenario.variants[variant]
   const left = timer.deadline - at
   const share = left <= 0 ? 0 : left / Math.max(timer.deadline - timer.armedAt, 1)
   return (
@@ -209,7 +209,7 @@ function TimerLine({ fuse, at, run, first }: TimerLineProps) {
         title="Show what armed it"
         onClick={() => selectEvent(variant, timer.row)}
       >
-        {asked && <Badge index={variant} />}
+        {spec && <Badge index={variant} />}
         <span>{timer.name}</span>{' '}
         <span className="left mono">{left < 0 ? `${formatNumber(-left)} ms over` : `${formatNumber(left)} ms`}</span>
         <span className="bar" aria-hidden="true">

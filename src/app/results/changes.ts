@@ -14,7 +14,7 @@ export type Changes = {
   /** The same for each pair of adjacent variants. */
   readonly gaps: readonly (string | undefined)[]
   /** The indexes of added or changed faults that had no effect. */
-  readonly unmet: readonly number[]
+  readonly ineffective: readonly number[]
   /** A summary for screen readers. */
   readonly spoken: string
 }
@@ -45,8 +45,8 @@ function computeChanges(before: Run, run: Run): Changes {
       ? NO_CHANGE
       : describePreviousDifference(resultDifferencesOf(before)[first], resultDifferencesOf(run)[i])
   })
-  const unmet = faultsWithoutEffect(before, run, same.every(Boolean))
-  return { verdicts, gaps, unmet, spoken: announcementOf(run, verdicts, unmet) }
+  const ineffective = faultsWithoutEffect(before, run, same.every(Boolean))
+  return { verdicts, gaps, ineffective, spoken: announcementOf(run, verdicts, ineffective) }
 }
 
 /**
@@ -112,17 +112,17 @@ function faultsWithoutEffect(before: Run, run: Run, allSame: boolean): number[] 
   })
 }
 
-function announcementOf(run: Run, verdicts: Changes['verdicts'], unmet: Changes['unmet']): string {
+function announcementOf(run: Run, verdicts: Changes['verdicts'], ineffective: Changes['ineffective']): string {
   const { scenario } = run
   const { nodes, faults } = scenario.world
-  const told = verdicts.flatMap((text, variant) => {
+  const texts = verdicts.flatMap((text, variant) => {
     if (text === undefined) return []
     const own = text === NO_CHANGE ? text : `${formatHeadline(run, variant)}, ${text.replace(':', '')}`
     return [`${scenario.variants[variant]?.name}: ${own}.`]
   })
-  const nothing = unmet.flatMap((index) => {
+  const nothing = ineffective.flatMap((index) => {
     const fault = faults[index]
     return fault ? [`Nothing met it: ${accessibleFaultLabel(fault, nodes, scenario.lab)}.`] : []
   })
-  return [...(verdicts.every((text) => text === NO_CHANGE) ? ['No change.'] : told), ...nothing].join(' ')
+  return [...(verdicts.every((text) => text === NO_CHANGE) ? ['No change.'] : texts), ...nothing].join(' ')
 }

@@ -87,7 +87,7 @@ export function Faults() {
               nodes={nodes}
               variants={scenario.variants}
               lab={scenario.lab}
-              remarks={remarks.get(index) ?? (isShown && changes?.unmet.includes(index) ? NO_EFFECT_TEXT : '')}
+              remarks={remarks.get(index) ?? (isShown && changes?.ineffective.includes(index) ? NO_EFFECT_TEXT : '')}
               open={opened === index}
               acts={acts.current as LineCallbacks}
             />

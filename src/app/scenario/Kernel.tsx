@@ -320,8 +320,8 @@ const formatRounded = (ms: number): string => formatDuration(Math.round(ms / 100
 const MAX_SYNS_SHOWN = 14
 
 function formatSynTimes(syns: readonly number[]): string {
-  const said = syns.slice(0, MAX_SYNS_SHOWN).map(formatAsSeconds).join(', ')
-  return syns.length > MAX_SYNS_SHOWN ? `${said}, … (${syns.length} in all)` : said
+  const text = syns.slice(0, MAX_SYNS_SHOWN).map(formatAsSeconds).join(', ')
+  return syns.length > MAX_SYNS_SHOWN ? `${text}, … (${syns.length} in all)` : text
 }
 
 /** Formats ms as seconds, with 2 decimals unless the value is whole: `131`, `133.82`. */

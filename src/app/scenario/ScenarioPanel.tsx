@@ -126,9 +126,9 @@ function Explanation({ preset, next }: { readonly preset: string; readonly next:
 
 function ExplanationText({ preset }: { readonly preset: string }) {
   const [, ...further] = usePresetAnswer(preset)
-  return further.map((prose) => (
-    <p key={toPlainText(prose)}>
-      <RichTextView prose={prose} />
+  return further.map((richText) => (
+    <p key={toPlainText(richText)}>
+      <RichTextView richText={richText} />
     </p>
   ))
 }

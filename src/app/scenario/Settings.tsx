@@ -167,15 +167,15 @@ type SettingErrorsProps = { readonly name: string; readonly variant: number; rea
 function SettingErrors({ name, variant, columns }: SettingErrorsProps) {
   const component = useComponent()
   const path = settingPath(variant, name, component)
-  const slipped = useAppState((state) => state.draft.slips[path] !== undefined)
-  const refused = useAppState((state) => (state.trouble?.kind === 'refused' ? state.trouble.problems : noProblems))
+  const isInvalid = useAppState((state) => state.draft.invalidInputs[path] !== undefined)
+  const refused = useAppState((state) => (state.notice?.kind === 'refused' ? state.notice.problems : noProblems))
   const others = refused.filter(
     (problem) =>
       problem.path !== path &&
       problem.path.startsWith(`variants.${variant}.config.`) &&
       mentionsSetting(problem.what, name),
   )
-  if (!slipped && others.length === 0 && !refused.some((problem) => problem.path === path)) return null
+  if (!isInvalid && others.length === 0 && !refused.some((problem) => problem.path === path)) return null
   return (
     <tr>
       <td colSpan={columns}>

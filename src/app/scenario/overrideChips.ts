@@ -51,9 +51,11 @@ function describeKernelOverride(kernel: Kernel, common: Kernel): string {
   if (!('release' in kernel)) return `kernel ${kernelSummary(kernel)}`
   if (!('release' in common) || common.release !== kernel.release) return kernelSummary(kernel)
   const numbers = sysctlsOf(kernel)
-  const said = changedSysctls(kernel, common).map((sysctl) => `${sysctlNames[sysctl]} ${numbers[sysctl]}`)
+  const texts = changedSysctls(kernel, common).map((sysctl) => `${sysctlNames[sysctl]} ${numbers[sysctl]}`)
   const late = kernel.wheel?.hz !== common.wheel?.hz || kernel.wheel?.phase !== common.wheel?.phase
-  return [...said, ...(late ? [kernel.wheel ? `timers late, HZ ${kernel.wheel.hz}` : 'timers on time'] : [])].join(', ')
+  return [...texts, ...(late ? [kernel.wheel ? `timers late, HZ ${kernel.wheel.hz}` : 'timers on time'] : [])].join(
+    ', ',
+  )
 }
 
 function faultChips({ world, lab }: Scenario, variant: Variant, index: number): OverrideChip[] {

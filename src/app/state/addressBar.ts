@@ -97,7 +97,7 @@ function applyView(scenario: Scenario): Scenario {
   return withView(scenario, undefined)
 }
 
-const reportLinkError = (problem: string): void => setAppState({ trouble: { kind: 'link', what: problem } })
+const reportLinkError = (problem: string): void => setAppState({ notice: { kind: 'link', what: problem } })
 
 /** Reports that a lab's scripts failed to load. */
 export function reportLoadError(error: unknown): void {
@@ -124,7 +124,7 @@ export async function openInitialUrl(): Promise<void> {
   lastFragment = fragment()
   const decoded = await resolveLink(lastFragment)
   const scenario = 'scenario' in decoded ? decoded.scenario : (decoded.kept ?? firstPreset())
-  setAppState({ draft: { scenario: applyView(scenario), slips: {} } })
+  setAppState({ draft: { scenario: applyView(scenario), invalidInputs: {} } })
   if ('problem' in decoded) reportLinkError(decoded.problem)
 }
 

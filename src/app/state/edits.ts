@@ -23,16 +23,16 @@ export function applyChange(scenario: Scenario, change: Change): Scenario {
 export function edit(change: Change, gesture?: string): void {
   const { draft } = appState()
   const scenario = renameOutdatedVariants(draft.scenario, applyChange(draft.scenario, change))
-  const slips = gesture === undefined ? draft.slips : withoutInvalidInput(draft.slips, gesture)
-  if (scenario === draft.scenario && slips === draft.slips) return
-  commitDraft({ scenario, slips: remainingInvalidInputs({ ...draft, slips }, scenario) }, gesture)
+  const invalidInputs = gesture === undefined ? draft.invalidInputs : withoutInvalidInput(draft.invalidInputs, gesture)
+  if (scenario === draft.scenario && invalidInputs === draft.invalidInputs) return
+  commitDraft({ scenario, invalidInputs: remainingInvalidInputs({ ...draft, invalidInputs }, scenario) }, gesture)
 }
 
 /**
  * Keeps the invalid inputs whose path still refers to the same field. Adding or removing a fault or variant shifts the
  * indexes.
  */
-function remainingInvalidInputs({ scenario: before, slips }: Draft, after: Scenario): Draft['slips'] {
+function remainingInvalidInputs({ scenario: before, invalidInputs }: Draft, after: Scenario): Draft['invalidInputs'] {
   const moved = [
     ...(before.world.nodes.length !== after.world.nodes.length ? ['world.nodes.', 'world.workload.links.'] : []),
     before.world.faults.length !== after.world.faults.length ? 'world.faults.' : undefined,
@@ -42,8 +42,10 @@ function remainingInvalidInputs({ scenario: before, slips }: Draft, after: Scena
     ...(labOf(after).form.movedFields?.(before.world.workload, after.world.workload) ?? []),
     ...before.variants.flatMap((variant, index) => staleVariantPaths(variant, after.variants[index], index)),
   ]
-  const gone = Object.keys(slips).filter((path) => moved.some((start) => start !== undefined && path.startsWith(start)))
-  return gone.reduce(withoutInvalidInput, slips)
+  const gone = Object.keys(invalidInputs).filter((path) =>
+    moved.some((start) => start !== undefined && path.startsWith(start)),
+  )
+  return gone.reduce(withoutInvalidInput, invalidInputs)
 }
 
 /** The fields that disappear when the workload becomes another kind. */
@@ -81,15 +83,15 @@ export function cancelGesture(gesture: string): void {
 }
 
 /** The invalid inputs without the one at `path`. */
-export function withoutInvalidInput(slips: Draft['slips'], path: string): Draft['slips'] {
-  if (!Object.hasOwn(slips, path)) return slips
-  const { [path]: _, ...rest } = slips
+export function withoutInvalidInput(invalidInputs: Draft['invalidInputs'], path: string): Draft['invalidInputs'] {
+  if (!Object.hasOwn(invalidInputs, path)) return invalidInputs
+  const { [path]: _, ...rest } = invalidInputs
   return rest
 }
 
 /** Discards invalid input, so that the field shows the current value again. */
 export function discardInvalidInput(path: string): void {
   const { draft } = appState()
-  const slips = withoutInvalidInput(draft.slips, path)
-  if (slips !== draft.slips) commitDraft({ ...draft, slips }, undefined)
+  const invalidInputs = withoutInvalidInput(draft.invalidInputs, path)
+  if (invalidInputs !== draft.invalidInputs) commitDraft({ ...draft, invalidInputs }, undefined)
 }

@@ -6,7 +6,7 @@ import { limits } from '../../scenario/scenario.ts'
 import { navigateToScenario, reportLoadError, scenarioWithView } from './addressBar.ts'
 import { appState, setAppState } from './state.ts'
 
-const reportFileError = (what: string): void => setAppState({ trouble: { kind: 'link', what } })
+const reportFileError = (what: string): void => setAppState({ notice: { kind: 'link', what } })
 
 /** Opens a scenario file, or reports why it is invalid. */
 export async function openFile(file: File): Promise<void> {

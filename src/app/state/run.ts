@@ -48,10 +48,10 @@ export function startWorker(open: typeof createWorkerClient = createWorkerClient
  * run.
  */
 export function requestRun(): void {
-  const { draft, asked, trouble } = appState()
+  const { draft, asked, notice } = appState()
   const problems = configRejectionsOf(draft.scenario)
-  if (problems.length > 0) return setAppState({ trouble: { kind: 'refused', problems } })
-  setAppState({ asked: asked + 1, ...(trouble?.kind === 'refused' && { trouble: undefined }) })
+  if (problems.length > 0) return setAppState({ notice: { kind: 'refused', problems } })
+  setAppState({ asked: asked + 1, ...(notice?.kind === 'refused' && { notice: undefined }) })
   setRootData('asked', asked + 1)
   send(draft.scenario, asked + 1)
 }
@@ -77,14 +77,14 @@ function receive(reply: WorkerResponse): void {
   if (reply.kind === 'crashed') return reportCrash(reply.message, reply.at, scenario)
   const { answers, digest, tookMs } = reply
   const run: Run = { scenario, answers, digest, tookMs, edits }
-  const { selected, trouble, run: last, opens } = appState()
+  const { selected, notice, run: last, opens } = appState()
   const here = selectionInNewRun(isNewScenario ? undefined : last, run, selected)
   const before = isNewScenario ? undefined : baselineRun(last, scenario)
   isNewScenario = false
   // Keep the range if the user has already chosen one.
   const range = opens === 'to come' && appState().range === undefined ? initialRange(run) : undefined
   const opening = opens === 'to come' && { opens: range, ...(range && { range }) }
-  setAppState({ run, before, selected: here, ...opening, ...(trouble?.kind === 'crash' && { trouble: undefined }) })
+  setAppState({ run, before, selected: here, ...opening, ...(notice?.kind === 'crash' && { notice: undefined }) })
   const rows = answers.reduce((sum, { trace }) => sum + trace.rows, 0)
   if (rows < SEED_RUN_ROW_LIMIT) idleTimer = setTimeout(requestSeeds, IDLE_MS)
 }
@@ -96,12 +96,12 @@ function receive(reply: WorkerResponse): void {
 function baselineRun(last: Run | undefined, scenario: Scenario): Run | undefined {
   const { before, past } = appState()
   if (past.length === 0) return undefined
-  const goesOn = before !== undefined && before.scenario === past.at(-1)?.scenario
-  return goesOn || last?.scenario === scenario ? before : last
+  const continues = before !== undefined && before.scenario === past.at(-1)?.scenario
+  return continues || last?.scenario === scenario ? before : last
 }
 
 function reportCrash(message: string, at: number, scenario: Scenario): void {
-  setAppState({ trouble: { kind: 'crash', message, at, link: encode(scenario) } })
+  setAppState({ notice: { kind: 'crash', message, at, link: encode(scenario) } })
 }
 
 let pendingSeeds: { readonly id: number; readonly scenario: Scenario } | undefined

@@ -10,7 +10,7 @@ import type { VariantOutput } from '../../worker/client.ts'
 export type InvalidInput = { readonly text: string; readonly problem: Problem }
 
 /** The scenario being edited, which is always well formed, and any invalid input by field path. */
-export type Draft = { readonly scenario: Scenario; readonly slips: Readonly<Record<string, InvalidInput>> }
+export type Draft = { readonly scenario: Scenario; readonly invalidInputs: Readonly<Record<string, InvalidInput>> }
 
 /** The last successful run: its scenario and the output of each variant. */
 export type Run = {
@@ -57,7 +57,7 @@ export type AppState = {
   /** The run before the last edit or gesture. Undefined if nothing was edited since the scenario was opened. */
   readonly before: Run | undefined
   readonly spread: SeedResults | undefined
-  readonly trouble: AppError | undefined
+  readonly notice: AppError | undefined
   /** The visible time range. Undefined means the whole run. */
   readonly range: Range | undefined
   /**
@@ -109,7 +109,7 @@ const emptyScenario: Scenario = {
 
 /** The state before a scenario is loaded. */
 export const initialAppState: AppState = {
-  draft: { scenario: emptyScenario, slips: {} },
+  draft: { scenario: emptyScenario, invalidInputs: {} },
   past: [],
   future: [],
   gesture: undefined,
@@ -117,7 +117,7 @@ export const initialAppState: AppState = {
   run: undefined,
   before: undefined,
   spread: undefined,
-  trouble: undefined,
+  notice: undefined,
   range: undefined,
   opens: undefined,
   trail: [],

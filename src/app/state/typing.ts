@@ -13,12 +13,16 @@ import { commitDraft } from './undo.ts'
 export function applyInput<T>(path: string, text: string, parsed: Parsed<T>, change: (value: T) => Change): void {
   const { draft } = appState()
   if ('problem' in parsed) {
-    commitDraft({ ...draft, slips: { ...draft.slips, [path]: { text, problem: parsed.problem } } }, path)
+    commitDraft(
+      { ...draft, invalidInputs: { ...draft.invalidInputs, [path]: { text, problem: parsed.problem } } },
+      path,
+    )
     return
   }
   const scenario = applyToEarlier(beforeTyping(path), change(parsed.value))
-  const slips = withoutInvalidInput(draft.slips, path)
-  if (scenario !== draft.scenario || slips !== draft.slips) commitDraft({ scenario, slips }, path)
+  const invalidInputs = withoutInvalidInput(draft.invalidInputs, path)
+  if (scenario !== draft.scenario || invalidInputs !== draft.invalidInputs)
+    commitDraft({ scenario, invalidInputs }, path)
 }
 
 /**

@@ -8,15 +8,15 @@ const MAX_UNDO_STEPS = 200
 
 /** Makes a draft the current one. The edits of one gesture, such as a drag or typing in a field, form one undo step. */
 export function commitDraft(draft: Draft, gesture: string | undefined): void {
-  const { draft: before, past, gesture: last, trouble } = appState()
-  const goesOn = gesture !== undefined && gesture === last
-  const remembered = goesOn ? past : [...past, before].slice(-MAX_UNDO_STEPS)
+  const { draft: before, past, gesture: last, notice } = appState()
+  const continues = gesture !== undefined && gesture === last
+  const remembered = continues ? past : [...past, before].slice(-MAX_UNDO_STEPS)
   setAppState({
     draft,
     past: remembered,
     future: [],
     gesture,
-    ...(trouble?.kind === 'crash' && { trouble: undefined }),
+    ...(notice?.kind === 'crash' && { notice: undefined }),
   })
   if (draft.scenario !== before.scenario) requestRun()
 }
@@ -46,7 +46,7 @@ export function replaceScenario(scenario: Scenario): void {
     playhead: undefined,
     selected: undefined,
     playing: false,
-    trouble: undefined,
+    notice: undefined,
   })
-  commitDraft({ scenario, slips: {} }, undefined)
+  commitDraft({ scenario, invalidInputs: {} }, undefined)
 }

@@ -79,8 +79,8 @@ function labeledRibbons(run: Run, instants: readonly (number | undefined)[]): re
     const [a, b] = [letterOf(pair), letterOf(pair + 1)]
     return {
       ribbon,
-      ribbonSaid: `From ${a} to ${b}: ${ribbon.text.split(' · ')[0]}. Shows the answer of ${b}, then that of ${a}.`,
-      flagSaid: `First difference of ${a} and ${b} (X)`,
+      ribbonText: `From ${a} to ${b}: ${ribbon.text.split(' · ')[0]}. Shows the answer of ${b}, then that of ${a}.`,
+      flagText: `First difference of ${a} and ${b} (X)`,
     }
   })
 }

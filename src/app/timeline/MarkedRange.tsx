@@ -114,9 +114,9 @@ function RangeCard({ run, picture }: Omit<Props, 'live'>) {
 
 function RangeSummary({ run, range }: { readonly run: Run; readonly range: Range }) {
   const { from, to } = range
-  const said = useMemo(() => run.answers.map(({ trace }) => summarizeRange(trace, { from, to })), [run, from, to])
-  const several = said.length > 1
-  return said.map((text, variant) => (
+  const texts = useMemo(() => run.answers.map(({ trace }) => summarizeRange(trace, { from, to })), [run, from, to])
+  const several = texts.length > 1
+  return texts.map((text, variant) => (
     <span key={variant} className="marked-variant">
       {several && <Badge index={variant} />}
       {several && <span className="unseen">{run.scenario.variants[variant]?.name}: </span>}

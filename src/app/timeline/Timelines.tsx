@@ -75,7 +75,11 @@ export function Timelines() {
       </div>
       <div className="column-body" id="picture">
         {run && (
-          <RunTimeline run={run} held={setPicture} partings={parted?.run === run ? parted.instants : undefined} />
+          <RunTimeline
+            run={run}
+            held={setPicture}
+            firstDifferences={parted?.run === run ? parted.instants : undefined}
+          />
         )}
       </div>
     </section>
@@ -140,14 +144,14 @@ const live = {
 type RunTimelineProps = {
   readonly run: Run
   readonly held: (picture: TimelineHandle | null) => void
-  readonly partings: FirstDifferenceTimes['instants'] | undefined
+  readonly firstDifferences: FirstDifferenceTimes['instants'] | undefined
 }
 
-function RunTimeline({ run, held, partings }: RunTimelineProps) {
+function RunTimeline({ run, held, firstDifferences }: RunTimelineProps) {
   const narrow = useScreenSize() === 'narrow'
   const lanes = useAppState((state) => visibleLaneGroups({ run, opened: state.opened }))
   const groups = useMemo(() => groupsOf(run, lanes), [run, lanes])
-  const ribbons = useMemo(() => ribbonsOf(run, partings), [run, partings])
+  const ribbons = useMemo(() => ribbonsOf(run, firstDifferences), [run, firstDifferences])
   const overlay = useAppState((state) => activeOverlay(state))
   return (
     <Timeline
@@ -206,7 +210,7 @@ function Tools({ picture, markTool, children }: ToolsProps) {
       <Tool name="zoomOut" label="Zoom out" keys="-" onClick={() => zoomBy(1.5)} />
       <Tool name="zoomIn" label="Zoom in" keys="+" onClick={() => zoomBy(1 / 1.5)} />
       <Tool name="fit" label="Show the whole run" keys="0" onClick={fitAll} disabled={!zoomed} />
-      <Tool name="centre" label="Show the selection in the middle" keys="F" onClick={centerSelection} />
+      <Tool name="center" label="Show the selection in the middle" keys="F" onClick={centerSelection} />
       <span className="mark-tool" ref={markTool} />
       <Tool name="previous" label="Step to the previous event" keys="," onClick={() => stepBy(-1)} />
       <Tool name="next" label="Step to the next event" keys="." onClick={() => stepBy(1)} />

@@ -33,8 +33,8 @@ function endsOf({ world, until }: Scenario, besides: number | undefined): SnapTa
 /**
  * Returns a lookup of the snap targets in a time range. It keeps using this run while the drag changes the scenario.
  */
-export function snapTargetsOf(run: Run, question: Scenario, besides: number | undefined): FindSnapTargets {
-  const ends = endsOf(question, besides)
+export function snapTargetsOf(run: Run, scenario: Scenario, besides: number | undefined): FindSnapTargets {
+  const ends = endsOf(scenario, besides)
   const traces = run.answers.map(({ trace }) => trace)
   return (from, to) => [
     ...ends.filter(({ at }) => at >= from && at <= to),

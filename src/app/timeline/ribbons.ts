@@ -8,8 +8,8 @@ import type { Ribbon } from '../../timeline/scene.ts'
 import { headlineTimes, resultDifferencesOf } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 
-/** A ribbon for each pair of adjacent variants. `partings` has the times of their first differences, where known. */
-export function ribbonsOf(run: Run, partings: readonly (number | undefined)[] = []): readonly Ribbon[] {
+/** A ribbon for each pair of adjacent variants. `firstDifferences` has the times of their first differences, where known. */
+export function ribbonsOf(run: Run, firstDifferences: readonly (number | undefined)[] = []): readonly Ribbon[] {
   const instants = headlineTimes(run)
   const { until } = run.scenario
   return resultDifferencesOf(run).map((gap, index) => {
@@ -19,7 +19,7 @@ export function ribbonsOf(run: Run, partings: readonly (number | undefined)[] = 
     const to = Math.max(first, second)
     const pair = run.answers.length > 2 ? ` · ${letterOf(index)} → ${letterOf(index + 1)}` : ''
     const text = `${formatDifference(gap, to - from, until)}${pair}`
-    return { from, to, text, parting: partings[index], ...(gap.atLeast && { open: true }) }
+    return { from, to, text, firstDifference: firstDifferences[index], ...(gap.atLeast && { open: true }) }
   })
 }
 

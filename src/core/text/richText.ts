@@ -22,8 +22,8 @@ export const linkedNumber = (text: string, row: number): RichTextPart => ({
 /** Text that links to the trace row it describes. A negative row means no link. */
 export const linkedText = (text: string, row: number): RichTextPart => ({ text, as: 'words', ...(row >= 0 && { row }) })
 
-export const toPlainText = (prose: RichTextParts): string =>
-  prose.map((part) => (typeof part === 'string' ? part : part.text)).join('')
+export const toPlainText = (richText: RichTextParts): string =>
+  richText.map((part) => (typeof part === 'string' ? part : part.text)).join('')
 
 /** Joins pieces of rich text with a separator. */
 export const joinRichText = (parts: readonly RichTextPart[][], separator: string): RichTextPart[] =>

@@ -41,6 +41,6 @@ export function lostSysctls(before: Kernel, after: Kernel): string[] {
   if (!('release' in before)) return []
   const numbers = sysctlsOf(before)
   const lost = changedSysctls(before).filter((sysctl) => !('release' in after) || !hasSysctl(after.release, sysctl))
-  const said = lost.map((sysctl) => `${sysctlNames[sysctl]} ${numbers[sysctl]}`)
-  return before.wheel && !('release' in after) ? [...said, `HZ ${before.wheel.hz}`] : said
+  const texts = lost.map((sysctl) => `${sysctlNames[sysctl]} ${numbers[sysctl]}`)
+  return before.wheel && !('release' in after) ? [...texts, `HZ ${before.wheel.hz}`] : texts
 }

@@ -11,11 +11,11 @@ function details({ kind, way, slower, message, nth, peer, toldAfter, resumes }: 
   const other = peer === undefined ? '' : `n${peer + 1}`
   const ways = { 'to broker': `from ${other || 'all'}`, 'from broker': `to ${other || 'all'}` }
   const link = way ? ways[way] : other && `with ${other}`
-  const told = toldAfter === undefined ? '' : `, told after ${formatDuration(toldAfter)}`
+  const text = toldAfter === undefined ? '' : `, told after ${formatDuration(toldAfter)}`
   const said: { readonly [kind in Fault['kind']]?: string } = {
     'cut link': link,
     'slow link': `+${formatDuration(slower ?? DEFAULT_EXTRA_LATENCY)} ${link}`,
-    'lose message': `${message ?? 'Fetch'}${(nth ?? 1) > 1 ? ` ${nth}` : ''}${other && ` to ${other}`}${told}`,
+    'lose message': `${message ?? 'Fetch'}${(nth ?? 1) > 1 ? ` ${nth}` : ''}${other && ` to ${other}`}${text}`,
     pause: resumes === 'inbox' ? 'then its inbox first' : '',
   }
   const own = said[kind]?.trim()

@@ -68,11 +68,11 @@ const drawIndividually: DrawMark = (paint, lane, track, box, { words, rows }) =>
 function fillDots({ canvas, theme }: DrawContext, xs: readonly number[], y: number, tone: number): void {
   const size = tone === PLAIN ? SMALL_RADIUS : RADIUS
   const add = shapeOf(tone)
-  for (const [radius, colour] of [
+  for (const [radius, color] of [
     [size + RING, theme.card],
     [size, (theme.looks[tone] as ToneStyle).strong],
   ] as const) {
-    canvas.fillStyle = colour
+    canvas.fillStyle = color
     canvas.beginPath()
     for (const x of xs) add(canvas, x, y, radius)
     canvas.fill()

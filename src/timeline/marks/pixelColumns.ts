@@ -13,8 +13,8 @@ export class PixelColumns {
   private used = false
 
   /** Fills the pixel column [x, x + 1) of the current row. */
-  add(x: number, colour: string): void {
-    this.pixels[x] = this.colors.get(colour) ?? this.parseColor(colour)
+  add(x: number, color: string): void {
+    this.pixels[x] = this.colors.get(color) ?? this.parseColor(color)
     this.used = true
   }
 
@@ -39,13 +39,13 @@ export class PixelColumns {
   }
 
   /** Converts a CSS color to an ImageData pixel value and caches it. */
-  private parseColor(colour: string): number {
+  private parseColor(color: string): number {
     const pot = new OffscreenCanvas(1, 1).getContext('2d')
     if (!pot) return 0
-    pot.fillStyle = colour
+    pot.fillStyle = color
     pot.fillRect(0, 0, 1, 1)
     const value = new Uint32Array(pot.getImageData(0, 0, 1, 1).data.buffer)[0] ?? 0
-    this.colors.set(colour, value)
+    this.colors.set(color, value)
     return value
   }
 }

@@ -57,8 +57,8 @@ export const drawSpans: DrawMark = (paint, lane, track, box, { words }) => {
   paint.canvas.globalAlpha = 1
 }
 
-function fillColumns(piles: PixelColumns, left: number, right: number, colour: string): void {
-  for (let x = Math.round(left); x < Math.max(Math.round(right), left + 1); x++) piles.add(x, colour)
+function fillColumns(piles: PixelColumns, left: number, right: number, color: string): void {
+  for (let x = Math.round(left); x < Math.max(Math.round(right), left + 1); x++) piles.add(x, color)
 }
 
 type Area = Box & { readonly left: number; readonly right: number }

@@ -11,8 +11,8 @@ import { placeElement } from './overlay.ts'
 /** The ribbon between a group and the next, with accessible descriptions of the ribbon and the flag. */
 export type GroupComparison = {
   readonly ribbon: Ribbon | undefined
-  readonly ribbonSaid: string
-  readonly flagSaid: string
+  readonly ribbonText: string
+  readonly flagText: string
 }
 
 export type ComparisonActions = { readonly onFlag: (pair: number) => void; readonly onRibbon: (pair: number) => void }
@@ -56,8 +56,8 @@ class ComparisonControls {
     const ribbon = between?.ribbon
     const box = layout.ribbons[index]
     placeElement(this.ribbon, ribbon && box && ribbonBox(ribbon, box, axis, layout.left))
-    if (between) setTitle(this.ribbon, between.ribbonSaid)
-    const at = ribbon?.parting
+    if (between) setTitle(this.ribbon, between.ribbonText)
+    const at = ribbon?.firstDifference
     const x = at === undefined ? Number.NaN : axis.x(at)
     const seen = box !== undefined && x >= 0 && x <= axis.width
     const left = flagLeft(x, axis.width)
@@ -66,7 +66,7 @@ class ComparisonControls {
       seen ? { x: layout.left + left, y: box.top, width: FLAG_WIDTH, height: box.height } : undefined,
     )
     this.flag.classList.toggle('left', left < x)
-    if (between) setTitle(this.flag, between.flagSaid)
+    if (between) setTitle(this.flag, between.flagText)
     placeElement(this.line, seen ? lineBox(layout, index, x) : undefined)
   }
 

@@ -79,17 +79,17 @@ test('a new edit after undo leaves nothing to do again', () => {
 test('a text that is no value is kept, and undone like any edit', () => {
   const run = shown()
   applyFieldInput('latency', 'world.latency', 'soon', (ms) => (scenario) => setWorld(scenario, { latency: ms }))
-  expect(appState().draft.slips['world.latency']?.text).toBe('soon')
+  expect(appState().draft.invalidInputs['world.latency']?.text).toBe('soon')
   expect(shown()).toBe(run)
   undo()
-  expect(appState().draft.slips).toEqual({})
+  expect(appState().draft.invalidInputs).toEqual({})
 })
 
 test('a variant that goes takes the wrong texts of its fields along', () => {
   const path = settingPath(1, 'max.block.ms')
   applyFieldInput('latency', path, 'x', () => (scenario) => scenario)
   edit((scenario) => removeVariant(scenario, 1))
-  expect(appState().draft.slips).toEqual({})
+  expect(appState().draft.invalidInputs).toEqual({})
 })
 
 test('the page opens on the moment at which the last variant’s client first lets go', () => {

@@ -91,7 +91,7 @@ test('what is no value stays beside its field and goes with a reset', async () =
   expect(latency()).toBeInvalid()
   expect(screen.getByRole('alert')).toHaveTextContent(/not a number/)
   await userEvent.setup().click(screen.getByRole('button', { name: 'Drop: latency 40 ms' }))
-  expect(appState().draft.slips).toEqual({})
+  expect(appState().draft.invalidInputs).toEqual({})
   expect(latency()).toHaveValue('1')
 })
 

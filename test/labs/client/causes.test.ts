@@ -3,9 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
-import { kinds } from '../../../src/core/trace/eventKinds.ts'
-import { fieldOf, kindOf, type Trace } from '../../../src/core/trace/trace.ts'
-import { words } from '../../../src/core/trace/words.ts'
+import { kindOf, type Trace } from '../../../src/core/trace/trace.ts'
 import { causeChainOf } from '../../../src/labs/client/explain/causes.ts'
 import { decidingSettingOf } from '../../../src/labs/client/explain/decidingSetting.ts'
 import { armedTimersAt } from '../../../src/labs/client/explain/timers.ts'
@@ -13,27 +11,10 @@ import * as kind from '../../../src/labs/client/trace/events.ts'
 import { runInputsOf } from '../../../src/scenario/compile.ts'
 import type { Scenario, World } from '../../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
+import { chain, dark, rowOf } from '../../support/client/events.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
 import { sentence } from '../../support/results.ts'
 import { presetScenario, run, traceOf } from '../../support/run.ts'
-
-const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
-
-/** The first event of a kind. If `word` is given, the event's first word field must match it. */
-function rowOf(trace: Trace, what: number, word?: string): number {
-  for (let row = 0; row < trace.rows; row++) {
-    if (kindOf(trace, row) !== what) continue
-    const first = fieldOf(trace, row, 0)
-    if (word === undefined || words[first] === word || (what === kind.SYN && String(first) === word)) return row
-  }
-  throw new Error(`no such row: ${kinds[what]?.name} ${word ?? ''}`)
-}
-
-const chain = (trace: Trace, row: number): string[] =>
-  causeChainOf(trace, row).map(({ at, link, says }) => ordinary(`${at} ${link}: ${toPlainText(says)}`))
-
-const dark = (kafka: string, until: number): Scenario =>
-  clientScenario(1, until, [[kafka]], { faults: [fault(1, 'black hole')] })
 
 const FAULT = '0 happened: Your fault: broker 1 becomes a black hole: every packet to it and from it is lost.'
 
@@ -212,136 +193,6 @@ test('a draw of the node list says who is first, and none a number that is no no
   )
 })
 
-describe('the owner of a wait', () => {
-  test.each<readonly [name: string, scenario: Scenario, what: number, word: string | undefined, owner: string]>([
-    [
-      'a setup timeout',
-      dark('2.7', 11_000),
-      kind.CLOSE,
-      undefined,
-      'setting socket.connection.setup.timeout.ms = 10 000 (default of Kafka 2.7)',
-    ],
-    [
-      'what follows from it',
-      dark('2.7', 11_000),
-      kind.STATE,
-      'CONNECTING',
-      'setting socket.connection.setup.timeout.ms = 10 000 (default of Kafka 2.7)',
-    ],
-    [
-      'the draft’s own timeout',
-      dark('kip-601-draft', 11_000),
-      kind.CLOSE,
-      undefined,
-      'setting connections.setup.timeout.ms = 10 000 (default of the KIP-601 draft)',
-    ],
-    [
-      'the kernel',
-      dark('2.6', 132_000),
-      kind.KERNEL_TIMEOUT,
-      undefined,
-      "kernel tcp_syn_retries = 6 (the kernel's default)",
-    ],
-    [
-      'a caller that waited in vain',
-      dark('2.6', 61_000),
-      kind.UNBLOCKED,
-      undefined,
-      'setting max.block.ms = 60 000 (default of Kafka 2.6)',
-    ],
-    [
-      'a changed value',
-      clientScenario(1, 9_000, [['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]], {
-        faults: [fault(1, 'black hole')],
-      }),
-      kind.CLOSE,
-      undefined,
-      'setting socket.connection.setup.timeout.ms = 3000 (changed from 10 000)',
-    ],
-    [
-      'a SYN of the linear phase',
-      dark('2.6', 9_000),
-      kind.SYN,
-      '2',
-      "kernel tcp_syn_linear_timeouts = 4 (the kernel's default)",
-    ],
-    ['a SYN after twice the wait before', dark('2.6', 9_000), kind.SYN, '6', 'kernel'],
-    ['a TCP handshake', clientScenario(1, 50, [['2.7']]), kind.CONNECTED, undefined, 'client'],
-  ])('%s', (_, scenario, what, word, expected) => {
-    const trace = traceOf(scenario)
-    const { owner, setting } = decidingSettingOf(trace, rowOf(trace, what, word), scenario, 0)
-    expect(ordinary(setting ? `${owner} ${setting.key} = ${setting.value} (${setting.origin})` : owner)).toBe(expected)
-  })
-})
-
-describe('what the owner of a wait leaves open', () => {
-  const says = (scenario: Scenario, row: (trace: Trace) => number, variant = 0): string => {
-    const trace = traceOf(scenario, variant)
-    const { owner, setting, says: more = [] } = decidingSettingOf(trace, row(trace), scenario, variant)
-    return ordinary(`${owner} ${setting?.key ?? ''}: ${toPlainText(more)}`)
-  }
-  const state = (to: string) => (trace: Trace) =>
-    [...Array(trace.rows).keys()].findLast(
-      (row) => kindOf(trace, row) === kind.STATE && words[fieldOf(trace, row, 1)] === to,
-    ) ?? -1
-
-  test('metadata: where the time before it went', () => {
-    const updated = (trace: Trace) => rowOf(trace, kind.METADATA, 'updated')
-    const scenario = presetScenario('two-dead-of-three')
-    expect(says(scenario, updated)).toBe(
-      'kernel tcp_syn_retries: Of the 131.11 s up to here: 131 s for the kernel (tcp_syn_retries = 6); 101 ms for a setting (retry.backoff.ms = 100).',
-    )
-    expect(says(scenario, updated, 1)).toMatch(
-      /^setting socket\.connection\.setup\.timeout\.ms: Of the 20\.3 s up to here: 20 s in two waits for a setting \(socket/,
-    )
-  })
-
-  test('metadata that comes at once waited for nobody', () => {
-    expect(says(clientScenario(1, 50, [['3.9']]), (trace) => rowOf(trace, kind.METADATA, 'updated'))).toBe('client : ')
-  })
-
-  test('a timeout that is seen late: both settings', () => {
-    const late = (trace: Trace) => rowOf(trace, kind.CLOSE)
-    expect(says(presetScenario('dead-leader'), late, 2)).toBe(
-      'setting socket.connection.setup.timeout.ms: It was over at 10 000 ms, and seen 20 001 ms later: request.timeout.ms = 30 000 decided when, for which the loop had gone to sleep at 0 ms.',
-    )
-    expect(says(presetScenario('dead-leader'), late, 3)).toBe('setting socket.connection.setup.timeout.ms: ')
-  })
-
-  test.each<readonly [name: string, scenario: Scenario, to: string, expected: string]>([
-    [
-      'the kernel',
-      dark('2.6', 9_000),
-      'CONNECTING',
-      'kernel tcp_syn_retries: It goes on at the end of the run: its time would be over at 131 000 ms.',
-    ],
-    [
-      'a setting',
-      dark('2.7', 9_000),
-      'CONNECTING',
-      'setting socket.connection.setup.timeout.ms: It goes on at the end of the run: its time would be over at 10 000 ms, which the first look after that would see.',
-    ],
-    [
-      'nothing',
-      clientScenario(1, 9_000, [['2.7']], { faults: [fault(1, 'stall')] }),
-      'CHECKING_API_VERSIONS',
-      'world : It goes on at the end of the run. Nothing that is modelled here would end it; from Kafka 0.9 on connections.max.idle.ms (9 min by default) would.',
-    ],
-    [
-      'a request’s timeout',
-      clientScenario(1, 9_000, [['2.7']], { faults: [fault(1, 'mute')] }),
-      'CHECKING_API_VERSIONS',
-      'setting request.timeout.ms: It goes on at the end of the run: its time would be over at 30 002 ms, which the first look after that would see.',
-    ],
-  ])('an attempt that goes on: %s would end it', (_, scenario, to, expected) => {
-    expect(says(scenario, state(to))).toBe(expected)
-  })
-
-  test('a look is owned by what the loop waits for', () => {
-    expect(says(dark('2.7', 11_000), (trace) => rowOf(trace, kind.POLL))).toBe('setting reconnect.backoff.ms: ')
-  })
-})
-
 describe('armed timers', () => {
   const armed = (scenario: Scenario, at: number, variant = 0): string[] =>
     armedTimersAt(traceOf(scenario, variant), at).map(
@@ -401,8 +252,8 @@ function faultsOf(trace: Trace, row: number): string[] {
 test('every row of every run has a sentence, and a chain that only goes back', () => {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {
-      for (const order of runInputsOf(scenario, 600)) {
-        const { trace } = run(order)
+      for (const input of runInputsOf(scenario, 600)) {
+        const { trace } = run(input)
         const rows = Array.from({ length: trace.rows }, (_, row) => row)
         expect(rows.flatMap((row) => faultsOf(trace, row))).toEqual([])
       }

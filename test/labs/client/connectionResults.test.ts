@@ -9,7 +9,7 @@ import { clientScenario, fault, type VariantSpec } from '../../support/client/sc
 import { variantDifference } from '../../support/results.ts'
 import { presetScenario, traceOf, tracesOf } from '../../support/run.ts'
 
-const text = (prose: RichTextParts): string => toPlainText(prose).replace(/\u202f/g, ' ')
+const text = (richText: RichTextParts): string => toPlainText(richText).replace(/\u202f/g, ' ')
 
 const dark = (until: number, ...variants: VariantSpec[]) =>
   clientScenario(1, until, variants, { faults: [fault(1, 'black hole')] })
@@ -66,11 +66,11 @@ describe('the headline of send() is the first metadata', () => {
       'send() goes on after 4116 ms',
     ],
   ])('%s', (_, scenario, headline, sentence, caller) => {
-    const verdict = connectionResult(traceOf(scenario), scenario)
-    expect(verdict.headline).toBe(headline)
-    expect(text(verdict.sentence)).toBe(sentence)
-    expect(text(verdict.caller)).toBe(caller)
-    expect(verdict.tone).toBe(headline === undefined ? 'bad' : 'good')
+    const result = connectionResult(traceOf(scenario), scenario)
+    expect(result.headline).toBe(headline)
+    expect(text(result.sentence)).toBe(sentence)
+    expect(text(result.caller)).toBe(caller)
+    expect(result.tone).toBe(headline === undefined ? 'bad' : 'good')
   })
 
   test('metadata that comes after max.block.ms is good for nobody', () => {
@@ -108,10 +108,10 @@ describe('the headline of a leader is when it was first given up', () => {
     ['3.9: seen at once', ['3.9'], 10_001, 'gave broker 1 up; one setup timed out at 10 s, seven SYNs lost'],
   ])('%s', (_, asked, headline, sentence) => {
     const scenario = leader(140_000, asked)
-    const verdict = connectionResult(traceOf(scenario), scenario)
-    expect(verdict.headline).toBe(headline)
-    expect(text(verdict.sentence)).toBe(sentence)
-    expect(verdict.caller).toEqual([])
+    const result = connectionResult(traceOf(scenario), scenario)
+    expect(result.headline).toBe(headline)
+    expect(text(result.sentence)).toBe(sentence)
+    expect(result.caller).toEqual([])
   })
 
   test.each<readonly [name: string, fault: Fault, headline: number | undefined, sentence: string]>([
@@ -129,16 +129,16 @@ describe('the headline of a leader is when it was first given up', () => {
     ],
   ])('%s', (_, turnsAway, headline, sentence) => {
     const scenario = clientScenario(2, 2_000, [['3.9']], { faults: [turnsAway], workload: { kind: 'leader', node: 0 } })
-    const verdict = connectionResult(traceOf(scenario), scenario)
-    expect(text(verdict.sentence)).toBe(sentence)
-    expect(verdict.headline).toBe(headline)
+    const result = connectionResult(traceOf(scenario), scenario)
+    expect(text(result.sentence)).toBe(sentence)
+    expect(result.headline).toBe(headline)
   })
 
   test('not within the run', () => {
     const scenario = leader(5_000, ['3.9'])
-    const verdict = connectionResult(traceOf(scenario), scenario)
-    expect(verdict).toMatchObject({ headline: undefined, row: -1, tone: 'bad' })
-    expect(text(verdict.sentence)).toMatch(
+    const result = connectionResult(traceOf(scenario), scenario)
+    expect(result).toMatchObject({ headline: undefined, row: -1, tone: 'bad' })
+    expect(text(result.sentence)).toMatch(
       /^broker 1 not given up within 5 s; one node tried in vain, one attempt still open/,
     )
   })
@@ -182,9 +182,9 @@ describe('the headline of a leader is when it was first given up', () => {
 
   test('a healthy leader is no trouble', () => {
     const scenario = clientScenario(2, 5_000, [['3.9']], { workload: { kind: 'leader', node: 0 } })
-    const verdict = connectionResult(traceOf(scenario), scenario)
-    expect(verdict).toMatchObject({ headline: 4, tone: 'good' })
-    expect(text(verdict.sentence)).toBe('broker 1 ready after 4 ms; nothing to give up')
+    const result = connectionResult(traceOf(scenario), scenario)
+    expect(result).toMatchObject({ headline: 4, tone: 'good' })
+    expect(text(result.sentence)).toBe('broker 1 ready after 4 ms; nothing to give up')
   })
 })
 

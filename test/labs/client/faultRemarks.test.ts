@@ -21,7 +21,7 @@ const fault = (kind: FaultKind, at: number, until?: number, more: Partial<Fault>
 const withFaults = (faults: readonly Fault[]): Scenario => edit.setWorld(defaultPreset.scenario, { faults })
 
 /** The remarks as `1: ...`, with faults numbered from 1. */
-const said = (scenario: Scenario): string[] =>
+const textOf = (scenario: Scenario): string[] =>
   clientFaultRemarks(scenario).map((each) => `${each.fault + 1}: ${each.says}`)
 
 const hole = fault('black hole', 0)
@@ -78,10 +78,10 @@ describe('what is said of calls', () => {
   })
 
   test('a newer release that is to do without them is named as the variant is', () => {
-    const asked = edit.setSwitchOverrides(asking({ calls: [{ at: 5, what: 'flush' }] }), 0, {
+    const scenario = edit.setSwitchOverrides(asking({ calls: [{ at: 5, what: 'flush' }] }), 0, {
       'producer.boundedClose': false,
     })
-    const named = edit.setVariantName(asked, 0, 'no flush')
+    const named = edit.setVariantName(scenario, 0, 'no flush')
     expect(callRemarksOn(named).map(({ says }) => says)).toEqual(['no flush has no flush(): nothing is called there.'])
   })
 
@@ -101,7 +101,7 @@ describe('what is said of faults of records', () => {
     ['of two errors the first is answered', asking({}, [fault('answer error', 0), fault('answer error', 5, 9, { error: 'REQUEST_TIMED_OUT' })]), ['2: It has no effect: fault 1 (answer error) lasts as long, and decides.']],
     ['a broker that answers nothing answers no less', asking({}, [fault('mute', 0), fault('mute', 5, 9, { answers: 'API versions' })]), ['2: It has no effect: fault 1 (mute) lasts as long, and nothing is answered.']],
     ['the other way round it is mute to more', asking({}, [fault('mute', 0, undefined, { answers: 'all but PRODUCE' }), fault('mute', 5, 9)]), ['2: From 5 ms to 9 ms fault 1 (mute) holds too.']],
-  ])('%s', (_, scenario, expected) => expect(said(scenario)).toEqual(expected))
+  ])('%s', (_, scenario, expected) => expect(textOf(scenario)).toEqual(expected))
 })
 
 describe('nothing is said', () => {
@@ -116,7 +116,7 @@ describe('nothing is said', () => {
     ['of connections that are forgotten while it pauses', [fault('pause', 0), fault('forget connections', 5)]],
   ])('%s', (_, faults) => {
     const twoAddresses = edit.setNode(withFaults(faults), 0, { addresses: 2 })
-    expect(said(twoAddresses)).toEqual([])
+    expect(textOf(twoAddresses)).toEqual([])
   })
 
   test('where one is on in this variant and the other in that', () => {
@@ -126,7 +126,7 @@ describe('nothing is said', () => {
       1,
       false,
     )
-    expect(said(apart)).toEqual([])
+    expect(textOf(apart)).toEqual([])
   })
 })
 
@@ -154,11 +154,11 @@ describe('a fault without effect beside another one', () => {
     ['a slow link in a black hole', [hole, fault('slow link', 5)], ['2: It has no effect: fault 1 (black hole) lasts as long, and nothing passes either way.']],
     ['the same again', [fault('mute', 0), fault('mute', 5, 9)], ['2: It has no effect: fault 1 (mute) lasts as long, and does the same.']],
     ['a link that is cut twice', [cutTo(0), cutTo(5)], ['2: It has no effect: fault 1 (cut link) lasts as long, and nothing arrives.']],
-  ])('%s', (_, faults, says) => expect(said(withFaults(faults))).toEqual(says))
+  ])('%s', (_, faults, says) => expect(textOf(withFaults(faults))).toEqual(says))
 
   test('has one in the variant where the other is off', () => {
     const own = edit.setVariantFault(withFaults([hole, lose('SYN')]), 1, 0, false)
-    expect(said(own)).toEqual([])
+    expect(textOf(own)).toEqual([])
   })
 })
 
@@ -177,7 +177,7 @@ describe('of two that overlap', () => {
     ['a full backlog does not keep an open connection from falling silent', [fault('backlog full', 0), fault('mute', 1000, 1500)], ['2: From 1 s to 1.5 s fault 1 (backlog full) holds too.']],
     ['the first of the list comes first where both begin in one millisecond', [fault('stall', 7), fault('mute', 7)], ['2: It begins in the same millisecond as fault 1 (stall), which comes first.', '2: From 7 ms on fault 1 (stall) holds too.']],
     ['a lost message comes after what began with it', [fault('mute', 7), fault('lose message', 7)], ['2: It begins in the same millisecond as fault 1 (mute), which comes first.']],
-  ])('%s', (_, faults, says) => expect(said(withFaults(faults))).toEqual(says))
+  ])('%s', (_, faults, says) => expect(textOf(withFaults(faults))).toEqual(says))
 
   test('two hundred on one broker say no more of each than can be read', () => {
     const all = Array.from({ length: 200 }, (_, i) => fault(i % 2 ? 'stop' : 'mute', i * 10, 100_000 + i * 10))

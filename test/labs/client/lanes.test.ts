@@ -231,8 +231,8 @@ const ROWS = 3_000
 function always(law: (lane: Lane, until: number) => void): void {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {
-      for (const order of runInputsOf(scenario, ROWS)) {
-        const { trace } = run(order)
+      for (const input of runInputsOf(scenario, ROWS)) {
+        const { trace } = run(input)
         for (const lane of lanesOf(trace, scenario.world.latency).lanes) law(lane, trace.until)
       }
     }),

@@ -11,7 +11,7 @@ import { presetScenario, tracesOf } from '../../support/run.ts'
 const presets = allPresets()
 
 const answer = (id: string, scenario: Scenario, headlines?: (number | undefined)[][]): string[] =>
-  answerOf(id, scenario, tracesOf(scenario), headlines).map((prose) => toPlainText(prose).replace(/\u202f/g, ' '))
+  answerOf(id, scenario, tracesOf(scenario), headlines).map((richText) => toPlainText(richText).replace(/\u202f/g, ' '))
 
 /** A preset with one more setting in each variant. */
 function changed(id: string, key: string, value: number): Scenario {

@@ -93,8 +93,8 @@ function always(law: (trace: Trace, world: ClientWorld) => void, of = anyClientS
   fc.assert(
     fc.property(of, (scenario) => {
       scenario.variants.forEach((_, variant) => {
-        const order = clientInputOf(scenario, variant, ROWS)
-        law(run(order).trace, order.world)
+        const input = clientInputOf(scenario, variant, ROWS)
+        law(run(input).trace, input.world)
       })
     }),
     { numRuns: 60 },
@@ -108,7 +108,7 @@ function rowsOf(trace: Trace): number[] {
 test('the same question twice gives the same bytes', () => {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {
-      for (const order of runInputsOf(scenario, ROWS)) expect(run(order).trace.digest).toBe(run(order).trace.digest)
+      for (const input of runInputsOf(scenario, ROWS)) expect(run(input).trace.digest).toBe(run(input).trace.digest)
     }),
     { numRuns: 40 },
   )
@@ -117,10 +117,10 @@ test('the same question twice gives the same bytes', () => {
 test('a run done in slices is the run done at once', () => {
   fc.assert(
     fc.property(anyClientScenario, fc.integer({ min: 1, max: 700 }), (scenario, slice) => {
-      for (const order of runInputsOf(scenario, ROWS)) {
-        const sliced = beginRun(order)
+      for (const input of runInputsOf(scenario, ROWS)) {
+        const sliced = beginRun(input)
         while (!sliced.advance(slice));
-        expect(sliced.finish().trace.digest).toBe(run(order).trace.digest)
+        expect(sliced.finish().trace.digest).toBe(run(input).trace.digest)
       }
     }),
     { numRuns: 20 },

@@ -39,11 +39,11 @@ describe('what TCP and the kernel do is told in their words', () => {
     const silent = { ...fault(1, 'black hole', 3), on: true }
     const patient = clientScenario(1, 60_000, [['3.9', { 'request.timeout.ms': 60_000 }]], { faults: [silent] })
     const kernel = { release: '6.5', synRetries: 6, linearTimeouts: 4, dataRetries: 3 } as const
-    const told = sentences({ ...patient, world: { ...patient.world, kernel } })
-    const again = told.filter((each) => each.includes('again, retransmission'))
+    const texts = sentences({ ...patient, world: { ...patient.world, kernel } })
+    const again = texts.filter((each) => each.includes('again, retransmission'))
     expect(again.length).toBeGreaterThan(1)
     expect(again[0]).toMatch(/^TCP sends .+ again, retransmission 1: it is lost; the timer runs until \d+ ms\.$/)
-    expect(told).toContain(
+    expect(texts).toContain(
       'The kernel gives the connection to broker 1 up: ETIMEDOUT, as nothing that it sent again was acknowledged.',
     )
   })

@@ -69,15 +69,15 @@ it('says who refused a pre-vote, and why', () => {
 
 it('says that a vote is refused by who stands itself, and by who has voted', () => {
   const pause = variantRun(runPreset('pause'), 'B')
-  const said = [2010, 2020].flatMap((at) => sentences(pause, SENT, at)).join('\n')
-  expect(said).toMatch(/rejected, as it (stands itself|has voted for n2)/)
+  const text = [2010, 2020].flatMap((at) => sentences(pause, SENT, at)).join('\n')
+  expect(text).toMatch(/rejected, as it (stands itself|has voted for n2)/)
 })
 
 it('says who gets a vote where that is stored in a state of its like', () => {
   const old = variantRun(runPreset('first'), 'B')
-  const said = sentences(old, ROLE, 2544)
-  expect(said).toContain('n2 gives n1 its vote in epoch 6: Unattached in epoch 6.')
-  expect(said.join()).not.toContain('→')
+  const texts = sentences(old, ROLE, 2544)
+  expect(texts).toContain('n2 gives n1 its vote in epoch 6: Unattached in epoch 6.')
+  expect(texts.join()).not.toContain('→')
 })
 
 it('says what a thread spins for, and until when, whatever comes in between', () => {

@@ -17,24 +17,24 @@ const ELECTION = 'controller.quorum.election.timeout.ms'
 const start = presetScenario('one-lost-answer')
 
 const compiled = (scenario: Scenario, variant = 0): QuorumWorld => {
-  const order = runInputOf(scenario, variant) as QuorumInput
-  return order.quorum
+  const input = runInputOf(scenario, variant) as QuorumInput
+  return input.quorum
 }
 
 describe('the world that a run takes', () => {
   const faulty = (...faults: Fault[]): QuorumWorld => compiled(edit.setWorld(start, { faults }))
 
   test('nodes go by their numbers, the settings by their letters', () => {
-    const asked = edit.setSetting(setObserver(start, 1, true), 0, ELECTION, 5)
-    expect(compiled(asked)).toMatchObject({
+    const scenario = edit.setSetting(setObserver(start, 1, true), 0, ELECTION, 5)
+    expect(compiled(scenario)).toMatchObject({
       voters: [1, 3],
       observers: [2],
       latency: 10,
       config: { fetchTimeout: 2000, electionTimeout: 5, requestTimeout: 1000, retryBackoff: 20, maxFetchWait: 500 },
-      behaviour: { preVote: 'none', requestSlots: 'by id' },
+      behavior: { preVote: 'none', requestSlots: 'by id' },
       start: 'steady',
     })
-    expect(compiled(edit.setSwitchOverrides(start, 3, { preVote: 'none' }), 3).behaviour).toMatchObject({
+    expect(compiled(edit.setSwitchOverrides(start, 3, { preVote: 'none' }), 3).behavior).toMatchObject({
       preVote: 'none',
       beginQuorumEpoch: 'stale voters',
     })
@@ -65,13 +65,13 @@ describe('the world that a run takes', () => {
   })
 
   test('latencies change where slow links begin and end, on top of what a direction has of its own', () => {
-    const asked = edit.setWorld(setLinkLatency(start, 1, 0, 50), {
+    const scenario = edit.setWorld(setLinkLatency(start, 1, 0, 50), {
       faults: [
         { at: 100, until: 300, kind: 'slow link', node: 1, peer: 0, way: 'from broker', slower: 20, on: true },
         { at: 200, kind: 'slow link', node: 0, peer: 1, on: true },
       ],
     })
-    expect(compiled(asked).latencies).toEqual([
+    expect(compiled(scenario).latencies).toEqual([
       { from: 1, to: 2, at: 200, latency: 110 },
       { from: 2, to: 1, at: 0, latency: 50 },
       { from: 2, to: 1, at: 100, latency: 70 },
@@ -117,8 +117,8 @@ describe('the world that a run takes', () => {
 
   test('each release names its row, and every setting in force', () => {
     for (const { id } of controllerReleases) {
-      const asked = edit.setKafkaRelease(start, 1, id)
-      expect([id, compiled(asked, 1).behaviour, compiled(asked, 1).config.fetchTimeout]).toEqual([
+      const scenario = edit.setKafkaRelease(start, 1, id)
+      expect([id, compiled(scenario, 1).behavior, compiled(scenario, 1).config.fetchTimeout]).toEqual([
         id,
         behaviorOf(id),
         2000,

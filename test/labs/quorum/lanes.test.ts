@@ -19,10 +19,10 @@ import { engineFor, presetScenario, run } from '../../support/run.ts'
 type Drawn = { readonly trace: Trace; readonly world: QuorumWorld; readonly group: LaneGroup }
 
 function drawn(scenario: Scenario, variant = 0): Drawn {
-  const order = runInputOf(scenario, variant) as QuorumInput
-  const { trace } = run(order)
-  const judged = analyzeRun(trace, order.quorum)
-  return { trace, world: order.quorum, group: buildLanes(quorumLanes(trace, order.quorum, judged)) }
+  const input = runInputOf(scenario, variant) as QuorumInput
+  const { trace } = run(input)
+  const judged = analyzeRun(trace, input.quorum)
+  return { trace, world: input.quorum, group: buildLanes(quorumLanes(trace, input.quorum, judged)) }
 }
 
 /** A preset's scenario for one release, with optional changes to its world. */
@@ -205,7 +205,9 @@ test('a node that stands still or is gone says so in place of its role', () => {
 
 test('a needless election stands under who led', () => {
   const { trace, world } = drawn(asked('one-lost-answer', '3.9.0'))
-  const group = buildLanes(quorumLanes(trace, world, { needless: [{ from: 2000, to: 2020, row: 7 }], inNameOnly: [] }))
+  const group = buildLanes(
+    quorumLanes(trace, world, { unnecessary: [{ from: 2000, to: 2020, row: 7 }], inNameOnly: [] }),
+  )
   expect(marks(group, 'leader', 'span', true)).toEqual(['2000-2020 failed needless election'])
 })
 
@@ -276,9 +278,9 @@ test('every arrow that arrives leads to its arrival at its head, and one that no
 
 test('a run that a limit stopped says so where the rest of it would be', () => {
   const { until, ...scenario } = asked('one-lost-answer', '3.9.0', {}, 60_000)
-  const order = runInputOf({ ...scenario, until }, 0, 200) as QuorumInput
-  const { trace } = run(order)
-  const group = buildLanes(quorumLanes(trace, order.quorum))
+  const input = runInputOf({ ...scenario, until }, 0, 200) as QuorumInput
+  const { trace } = run(input)
+  const group = buildLanes(quorumLanes(trace, input.quorum))
   expect(trace.until).toBeLessThan(until)
   expect(marks(group, 'leader', 'span').at(-1)).toBe(`${trace.until}-60000 plain stopped at its limit of 200 rows`)
   const [leaders] = tracksOf(laneOf(group, 'leader'), 'span')
@@ -288,8 +290,8 @@ test('a run that a limit stopped says so where the rest of it would be', () => {
 
 test('lanes are fetched for an order, and all their buffers can be handed over', async () => {
   const scenario = presetScenario('one-lost-answer')
-  const order = runInputOf(scenario, 0)
-  const group = buildLanes(engineFor(order).lanes(run(order).trace, order).builder)
+  const input = runInputOf(scenario, 0)
+  const group = buildLanes(engineFor(input).lanes(run(input).trace, input).builder)
   expect(group.lanes.map(({ id }) => id)).toEqual(['leader', 'node 1', 'node 2', 'node 3'])
   const buffers = laneBuffers(group)
   const deadlines = group.lanes.flatMap(({ tracks }) => tracks.flatMap(({ deadline }) => deadline?.buffer ?? []))

@@ -17,7 +17,7 @@ function restless(voters: number, change: Partial<QuorumWorld> = {}): QuorumWorl
   return {
     ...plainly,
     config: { ...config, fetchTimeout: ms(0) },
-    behaviour: quorumBehaviors['kraft-3.9'],
+    behavior: quorumBehaviors['kraft-3.9'],
     rowLimit: 2 * CHUNK_SIZE,
     ...change,
   }

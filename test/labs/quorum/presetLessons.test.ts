@@ -1,5 +1,5 @@
 // Checks what each quorum preset is meant to show: the final leader, the number of skipped epochs, and the margin. The
-// numbers come from the golden scenarios of the KRaft specification (kraft.md). Each preset lists its G number.
+// numbers come from the recordings in test/golden/quorum.spec.jsonl.gz. Each preset lists its G number.
 
 import { describe, expect, test } from 'vitest'
 import { quorumPresets } from '../../../src/labs/quorum/presets.ts'
@@ -40,8 +40,8 @@ const burnt = (scenario: Scenario): number[] => tracesOf(scenario).map(highestEp
 const came = (scenario: Scenario): string[][] => tracesOf(scenario).map((trace) => roleChanges(trace, 'Leader'))
 
 test('every preset is a lesson here', () => {
-  const told = lessons.map(([id]) => id)
-  expect([...new Set(told)].sort()).toEqual(quorumPresets.map(({ id }) => id).sort())
+  const texts = lessons.map(([id]) => id)
+  expect([...new Set(texts)].sort()).toEqual(quorumPresets.map(({ id }) => id).sort())
 })
 
 // biome-ignore format: a case is one line.
@@ -151,12 +151,12 @@ describe('what each story turns on', () => {
     expect(tracesOf(of('spinning-follower')).map(spinStarts)).toEqual([[], ['600 n2'], []]))
 
   test('the bound refuses the stable one, and lets the broken one through', () => {
-    const asked = of('below-the-bound')
-    const [refused] = proposedBoundMarks(asked, 0)
-    const [taken] = proposedBoundMarks(asked, 1)
+    const scenario = of('below-the-bound')
+    const [refused] = proposedBoundMarks(scenario, 0)
+    const [taken] = proposedBoundMarks(scenario, 1)
     expect(refused).toMatchObject({ key: FETCH, text: 'KIP-1236 refuses' })
     expect(taken).toMatchObject({ key: FETCH, text: 'KIP-1236 lets through' })
-    expect(proposedBoundMarks(setQuorum(asked, { proposedBound: undefined }), 0)).toEqual([])
+    expect(proposedBoundMarks(setQuorum(scenario, { proposedBound: undefined }), 0)).toEqual([])
   })
 })
 
@@ -176,10 +176,10 @@ describe('what the hints of the presets promise', () => {
   })
 
   test('begin-quorum-epoch: without any fault every timer runs as in the first', () => {
-    const asked = of('begin-quorum-epoch')
-    const sound = asked.variants.reduce(
+    const scenario = of('begin-quorum-epoch')
+    const sound = scenario.variants.reduce(
       (edited, _, i) => setWorldOverrides(edit.setVariantWorld(edited, i, { faults: undefined }), i, {}),
-      asked,
+      scenario,
     )
     expect(outcomes(sound)).toEqual(Array(4).fill('n1 leads epoch 1, margin 1480'))
   })

@@ -75,7 +75,7 @@ const worlds: fc.Arbitrary<QuorumWorld> = fc.integer({ min: 1, max: 5 }).chain((
       const plainly = worldWithVoters(voters, { until: instant(UNTIL), rowLimit: 4_000 })
       return {
         ...plainly,
-        behaviour: quorumBehaviors[era],
+        behavior: quorumBehaviors[era],
         config: { ...plainly.config, fetchTimeout: ms(fetch), requestTimeout: ms(request) },
         latency: ms(latency),
         start,

@@ -60,8 +60,8 @@ describe('what the timeouts leave room for', () => {
     ['from 3.9.1 on a detour may take a round trip', '3.9.1', 1460, false, /1460 is not less than F − W − round trip − 20 for a detour over another node = 1460 ms/],
     ['and 1 ms less is in time all the same', '3.9.1', 1459, true, /1459 is less/],
   ])('%s', (_, kafka, request, holds, says) => {
-    const asked = edit.setSetting(edit.setKafkaRelease(start, 0, kafka), 0, REQUEST, request)
-    const [found] = advice(asked, 0, 'I5')
+    const scenario = edit.setSetting(edit.setKafkaRelease(start, 0, kafka), 0, REQUEST, request)
+    const [found] = advice(scenario, 0, 'I5')
     expect(found?.holds).toBe(holds)
     expect(found?.says).toMatch(says)
   })
@@ -93,10 +93,10 @@ describe('what the timeouts leave room for', () => {
       for (const message of ['Fetch', 'Fetch answer'] as const) {
         const from = message === 'Fetch' ? 1 : 0
         const faults: Fault[] = [{ at: 0, kind: 'lose message', node: from, peer: 1 - from, message, on: true }]
-        const asked = edit.setKafkaRelease(edit.setWorld(start, { latency, faults }), 1, kafka)
-        const pair = suggestedTimeoutsFor(asked, 1)
+        const scenario = edit.setKafkaRelease(edit.setWorld(start, { latency, faults }), 1, kafka)
+        const pair = suggestedTimeoutsFor(scenario, 1)
         const held = edit.setSetting(
-          edit.setSetting(asked, 1, FETCH, pair?.fetchTimeout ?? 0),
+          edit.setSetting(scenario, 1, FETCH, pair?.fetchTimeout ?? 0),
           1,
           REQUEST,
           pair?.requestTimeout ?? 0,
@@ -150,7 +150,7 @@ describe('what the timeouts leave room for', () => {
     ['a fault beyond the run', { at: 6000, kind: 'stop', node: 0, on: true }, /never happens/],
     ['a link to a node that is not there', { at: 0, kind: 'cut link', node: 0, peer: 7, on: true }, /no node n8 now/],
   ])('%s is said to do nothing', (_, fault, says) => {
-    const asked = edit.removeVariant(edit.setWorld(start, { faults: [fault] }), 3)
-    expect(quorumFaultRemarks(asked).map((remark) => remark.says)).toEqual([expect.stringMatching(says)])
+    const scenario = edit.removeVariant(edit.setWorld(start, { faults: [fault] }), 3)
+    expect(quorumFaultRemarks(scenario).map((remark) => remark.says)).toEqual([expect.stringMatching(says)])
   })
 })

@@ -123,10 +123,10 @@ describe('odd numbers run, and end', () => {
     ['nothing but zeros', (s) => labOf({ lab: 'quorum' }).form.settings.reduce((all, key) => inAll(all, key, 0), edit.setWorld(s, { latency: 0 }))],
   ])('%s', (_, change) => {
     for (const begins of ['steady', 'elected'] as const) {
-      const asked = setQuorum(change(every), { start: begins })
-      expect(problemsOf(asked)).toEqual([])
-      asked.variants.forEach((_variant, i) => {
-        const { trace } = run(runInputOf(asked, i, 20_000))
+      const scenario = setQuorum(change(every), { start: begins })
+      expect(problemsOf(scenario)).toEqual([])
+      scenario.variants.forEach((_variant, i) => {
+        const { trace } = run(runInputOf(scenario, i, 20_000))
         expect(trace.rows).toBeGreaterThan(0)
       })
     }
@@ -153,8 +153,8 @@ describe('edits', () => {
   })
 
   test('the nodes behind one that goes take the numbers before theirs, with links and faults', () => {
-    const asked = setLinkLatency(setLinkLatency(start, 2, 0, 50), 1, 0, 70)
-    const less = removeQuorumNode(edit.addFault(asked, { at: 5, kind: 'cut link', node: 2, peer: 0, on: true }), 1)
+    const scenario = setLinkLatency(setLinkLatency(start, 2, 0, 50), 1, 0, 70)
+    const less = removeQuorumNode(edit.addFault(scenario, { at: 5, kind: 'cut link', node: 2, peer: 0, on: true }), 1)
     expect(less.world.workload).toEqual({ kind: 'quorum', start: 'steady', links: [{ from: 1, to: 0, latency: 50 }] })
     expect(less.world.faults.map(({ node, peer }) => [node, peer])).toEqual([
       [0, 2],
@@ -186,15 +186,22 @@ describe('edits', () => {
   test('a fault loses the other end that it becomes itself, and word of what is an answer now', () => {
     const moved = edit.updateFault(start, 0, { node: 1 })
     expect(moved.world.faults[0]?.peer).toBeUndefined()
-    const told = edit.addFault(start, { at: 0, kind: 'lose message', node: 1, message: 'Vote', toldAfter: 5, on: true })
-    const answer = edit.updateFault(told, 1, { message: 'Vote answer' })
+    const scenario = edit.addFault(start, {
+      at: 0,
+      kind: 'lose message',
+      node: 1,
+      message: 'Vote',
+      toldAfter: 5,
+      on: true,
+    })
+    const answer = edit.updateFault(scenario, 1, { message: 'Vote answer' })
     expect(answer.world.faults[1]?.toldAfter).toBeUndefined()
     expect(problemsOf(answer)).toEqual([])
   })
 
   test('another release keeps the rules that were turned and parks no setting', () => {
-    const asked = edit.setSwitchOverrides(edit.setSetting(start, 1, FETCH, 900), 1, { preVote: 'asked' })
-    const { variants } = edit.setKafkaRelease(asked, 1, '4.2')
+    const scenario = edit.setSwitchOverrides(edit.setSetting(start, 1, FETCH, 900), 1, { preVote: 'asked' })
+    const { variants } = edit.setKafkaRelease(scenario, 1, '4.2')
     expect(variants[1]).toEqual({
       name: '3.9.0, Q = F = 2000',
       kafka: '4.2',

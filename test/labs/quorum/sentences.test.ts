@@ -169,11 +169,11 @@ describe('a change of state', () => {
     ],
     ['Vote', 'Leader', 'Unattached', 3, NONE, "n2 steps down, as n1's Vote is of epoch 3: Unattached in epoch 3."],
   ] as const)('by a %s: %s → %s', (message, from, to, epoch, leader, text) => {
-    const told = said((story) => {
+    const description = said((story) => {
       const cause = story.arrived(2, message, 1)
       return story.role(2, from, to, epoch, leader, { cause })
     })
-    expect(told).toBe(text)
+    expect(description).toBe(text)
   })
 
   it('tells a vote from a new epoch', () => {

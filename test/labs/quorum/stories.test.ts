@@ -1,4 +1,4 @@
-// Runs the scenarios of the KRaft specification (kraft.md, section 8) and checks that the results match it. Unspecified
+// Runs the scenarios of the KRaft specification and checks that the results match it. Unspecified
 // random draws are 0.
 
 import { describe, expect, it } from 'vitest'
@@ -35,7 +35,7 @@ function scripted(rolls: Rolls): RandomSource {
   }
 }
 
-type Asked = Partial<Omit<QuorumWorld, 'config' | 'behaviour'>> & {
+type Asked = Partial<Omit<QuorumWorld, 'config' | 'behavior'>> & {
   readonly voters?: readonly number[]
   readonly F?: number
   readonly Q?: number
@@ -47,7 +47,7 @@ type Story = { readonly trace: Trace; readonly world: QuorumWorld }
 function play(era: QuorumBehaviorId, voters: number, { F = 2000, Q = 2000, rolls = {}, ...change }: Asked): Story {
   const plainly = worldWithVoters(voters)
   const config: QuorumConfig = { ...plainly.config, fetchTimeout: ms(F), requestTimeout: ms(Q) }
-  const world: QuorumWorld = { ...plainly, ...change, config, behaviour: quorumBehaviors[era] }
+  const world: QuorumWorld = { ...plainly, ...change, config, behavior: quorumBehaviors[era] }
   return { trace: runQuorum(world, scripted(rolls)).trace, world }
 }
 

@@ -1,6 +1,5 @@
 // Checks what each replication preset is meant to show: how many acknowledged records each variant loses, at which
-// step, and whether writes continue. The outcomes come from the replication specification (replication.md, sections 4
-// and 5). Each preset lists its G or W number.
+// step, and whether writes continue. The outcomes come from the replication specification. Each preset lists its G or W number.
 
 import { describe, expect, test } from 'vitest'
 import type { Trace } from '../../../src/core/trace/trace.ts'
@@ -16,9 +15,9 @@ import { presetScenario as of, tracesOf } from '../../support/run.ts'
 function outcome(trace: Trace): string {
   const { records, blocked } = partitionOutcomes(trace)
   const acked = records.filter((record) => record.acked !== undefined)
-  const told = acked.map(({ id, lost }) => `m${id} ${lost === undefined ? 'kept' : `lost at ${stepAt(trace, lost)}`}`)
+  const texts = acked.map(({ id, lost }) => `m${id} ${lost === undefined ? 'kept' : `lost at ${stepAt(trace, lost)}`}`)
   const stop = blocked === undefined ? '' : `, blocked from ${stepAt(trace, blocked)}`
-  return (told.join(', ') || 'nothing acknowledged') + stop
+  return (texts.join(', ') || 'nothing acknowledged') + stop
 }
 
 const outcomes = (scenario: Scenario): string[] => tracesOf(scenario).map(outcome)

@@ -59,8 +59,8 @@ function orderOf({ bounds, row, verdict }: Cell): PromiseInput {
   }
 }
 
-function decided(order: PromiseInput): PromiseResult {
-  const check = new PromiseCheck(order)
+function decided(input: PromiseInput): PromiseResult {
+  const check = new PromiseCheck(input)
   while (!check.advance(5_000)) if (check.progress().states > 4_000_000) throw new Error('It never ends.')
   return check.result!
 }
@@ -76,16 +76,16 @@ function endOf({ question }: PromiseInput, { story }: PromiseResult) {
 const quick = recorded.cells.filter(({ column }) => ['H1', 'H1+S2', 'H1+P1', 'H2'].includes(column))
 
 test.each(quick.map((cell) => [`row ${cell.row}, ${cell.column}`, cell] as const))('%s', (_, cell) => {
-  const order = orderOf(cell)
-  const found = decided(order)
+  const input = orderOf(cell)
+  const found = decided(input)
   const lengths = Object.values(cell.verdict).flatMap(({ length }) => length ?? [])
   const isHeld = Object.values(cell.verdict).every(({ holds }) => holds)
   expect(found.verdict).toBe(lengths.length > 0 ? 'broken' : 'holds')
   expect(found.seniorFirst === true).toBe(lengths.length === 0 && !isHeld)
   if (found.verdict === 'holds') return
   expect(found.story!.steps).toHaveLength(Math.min(...lengths))
-  expect(forbiddenBy(order.requirement)).toContain(found.story!.breaks)
-  expect(endOf(order, found)).toEqual({ refused: undefined, verdict: true })
+  expect(forbiddenBy(input.requirement)).toContain(found.story!.breaks)
+  expect(endOf(input, found)).toEqual({ refused: undefined, verdict: true })
 })
 
 test('a promise with too little room stays undecided', () => {
@@ -94,8 +94,8 @@ test('a promise with too little room stays undecided', () => {
 })
 
 test('slices make no difference', () => {
-  const order = orderOf(recorded.cells.find(({ column, row }) => column === 'H1+S2' && row === 12)!)
-  const check = new PromiseCheck(order)
+  const input = orderOf(recorded.cells.find(({ column, row }) => column === 'H1+S2' && row === 12)!)
+  const check = new PromiseCheck(input)
   while (!check.advance(3)) expect(check.result).toBeUndefined()
-  expect(check.result).toEqual(decided(order))
+  expect(check.result).toEqual(decided(input))
 })

@@ -25,8 +25,8 @@ const told = (cell: PromiseCell, { order, steps }: Pick<Counterexample, 'order' 
   counterexampleScenario({ ...cell, order, steps, title: 'a story' })
 
 function worldOf(scenario: Scenario): PartitionWorld {
-  const order = runInputOf(scenario, 0) as PartitionInput
-  return order.partition
+  const input = runInputOf(scenario, 0) as PartitionInput
+  return input.partition
 }
 
 test.each(named)('%s: its story asks what the cell does', (_, cell) => {

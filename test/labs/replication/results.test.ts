@@ -42,11 +42,11 @@ describe('a verdict counts acknowledged records that are lost', () => {
     expect(unit).toBe('of 2 sent')
     expect(toPlainText(says)).toMatch(/^m0, sent at step 1, is lost at step 3 /)
     const { scenario, traces } = asked('kafka-1555-case-1')
-    for (const said of [
+    for (const text of [
       answerOf('', scenario, traces)[1] ?? [],
       ...rowsOf(traces[0]!).map((row) => [sentence(traces[0]!, row)]),
     ])
-      expect(toPlainText(said)).not.toContain('acknowledged')
+      expect(toPlainText(text)).not.toContain('acknowledged')
   })
 
   test('in the fewest words: what is lost, and by which step; else what is kept', () => {

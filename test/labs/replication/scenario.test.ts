@@ -95,9 +95,9 @@ const variant = (kafka: string, topic: NonNullable<Variant['config']['topic']> =
 
 /** The state machine input that a variant compiles to. */
 function questionOf(...of: Parameters<typeof variant>): PartitionSpec {
-  const order = runInputOf({ ...start, variants: [variant(...of)] }, 0) as PartitionInput
-  if (!('partition' in order)) throw new Error('no partition')
-  return order.partition.question
+  const input = runInputOf({ ...start, variants: [variant(...of)] }, 0) as PartitionInput
+  if (!('partition' in input)) throw new Error('no partition')
+  return input.partition.question
 }
 
 describe('a variant becomes a question to the step machine', () => {
@@ -197,7 +197,7 @@ describe('it travels', () => {
   })
 
   test('steps are written as they are read', () => {
-    const order = runInputOf(setReplication(start, { schedule: 'p; fl B; c A[k=1]; pl C' }), 0) as PartitionInput
-    expect('partition' in order && formatSchedule(order.partition.steps)).toBe('p; fl B; c A[k=1]; pl C')
+    const input = runInputOf(setReplication(start, { schedule: 'p; fl B; c A[k=1]; pl C' }), 0) as PartitionInput
+    expect('partition' in input && formatSchedule(input.partition.steps)).toBe('p; fl B; c A[k=1]; pl C')
   })
 })

@@ -22,8 +22,8 @@ const orderOf = (question: PartitionSpec, changes: Partial<CheckInput> = {}): Ch
 const recipe = partitionInput('kafka-2.1', { 'min.insync.replicas': 2 }, classNamed('H1R'))
 const slow = partitionInput('kafka-2.1', { 'min.insync.replicas': 2 }, { ...classNamed('H1'), slowDrops: 2 })
 
-function finished(order: CheckInput, slice = 10_000): { check: PartitionCheck; slices: number } {
-  const check = new PartitionCheck(order)
+function finished(input: CheckInput, slice = 10_000): { check: PartitionCheck; slices: number } {
+  const check = new PartitionCheck(input)
   let slices = 1
   while (!check.advance(slice)) slices++
   return { check, slices }
@@ -62,8 +62,8 @@ test('a break that is known ends a check that only asks for the first', () => {
 })
 
 test('the start is judged too', () => {
-  const question = partitionInput('kafka-0.9', { 'min.insync.replicas': 3 }, classNamed('H1'))
-  const { check } = finished(orderOf({ ...question, config: { ...question.config, acks: 4 } }))
+  const spec = partitionInput('kafka-0.9', { 'min.insync.replicas': 3 }, classNamed('H1'))
+  const { check } = finished(orderOf({ ...spec, config: { ...spec.config, acks: 4 } }))
   expect(check.result()).toMatchObject({ verdict: 'broken', states: 1, breaks: [{ property: 'blocked', steps: [] }] })
 })
 
@@ -95,9 +95,9 @@ test.each<[variant: PartitionSpec['variant'], config: Config, bounds: object, st
 ])(
   '%s under %o: each election takes each candidate once, whatever is judged',
   (variant, config, bounds, states, transitions) => {
-    const question = partitionInput(variant, config, bounds, 'any')
+    const spec = partitionInput(variant, config, bounds, 'any')
     for (const properties of [['ackedLoss'], ['ackedLoss', 'blocked']] as const) {
-      const { check } = finished(orderOf(question, { properties, until: 'end' }))
+      const { check } = finished(orderOf(spec, { properties, until: 'end' }))
       expect(check.result()).toMatchObject({ states, transitions })
     }
   },

@@ -33,13 +33,13 @@ export function applyEvent(
 }
 
 function wishes(era: ClientBehaviorId, asked: string[]): ConnectionContext {
-  const behaviour = clientBehaviors[era]
-  const grows = behaviour.setupTimeout === 'each poll'
+  const behavior = clientBehaviors[era]
+  const grows = behavior.setupTimeout === 'each poll'
   return {
     now: instant(NOW),
-    behaviour,
-    reconnect: createBackoff(50, 1_000, behaviour.backoff),
-    setup: createBackoff(10_000, grows ? 127_000 : 10_000, behaviour.backoff),
+    behavior,
+    reconnect: createBackoff(50, 1_000, behavior.backoff),
+    setup: createBackoff(10_000, grows ? 127_000 : 10_000, behavior.backoff),
     draw(name, _node, failures, b) {
       if (b.exponentMax > 0) asked.push(`draw ${name} ${failures}`)
       return ms(Math.floor(nominalBackoff(b, failures)))

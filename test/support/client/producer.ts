@@ -93,14 +93,14 @@ export function producerOrder({
   asksApiVersions,
   ...scenario
 }: ProducerOptions): ClientInput {
-  const order = clientInputOf(producerScenario(scenario), 0)
+  const input = clientInputOf(producerScenario(scenario), 0)
   const config = { ...producerDefaults, ...producer }
   return {
-    ...order,
+    ...input,
     world: {
-      ...order.world,
-      asksApiVersions: asksApiVersions ?? order.world.asksApiVersions,
-      producer: { ...order.world.producer!, config, ...(leaders && { leaders }), ...(errors && { errors }) },
+      ...input.world,
+      asksApiVersions: asksApiVersions ?? input.world.asksApiVersions,
+      producer: { ...input.world.producer!, config, ...(leaders && { leaders }), ...(errors && { errors }) },
     },
   }
 }
@@ -109,7 +109,7 @@ export const producerTrace = (options: ProducerOptions): Trace => run(producerOr
 
 /** A run with round numbers: no latency, an exact clock, constant backoffs, no API_VERSIONS, and brokers known in a fixed order. */
 export function idealProducerTrace({ kafka = '3.9', ...options }: ProducerOptions): Trace {
-  const order = producerOrder({
+  const input = producerOrder({
     kafka,
     asksApiVersions: false,
     ...options,
@@ -120,7 +120,7 @@ export function idealProducerTrace({ kafka = '3.9', ...options }: ProducerOption
     },
     world: { selectOvershootMs: 0, latency: 0, kernel: { giveUpAfter: 127_000 }, ...options.world },
   })
-  const brokers = order.world.hosts.flatMap(({ broker }) => broker ?? [])
-  const metadata = { ...order.world.metadata, known: 'brokers', start: 'fresh', order: brokers }
-  return run({ ...order, world: { ...order.world, metadata } }).trace
+  const brokers = input.world.hosts.flatMap(({ broker }) => broker ?? [])
+  const metadata = { ...input.world.metadata, known: 'brokers', start: 'fresh', order: brokers }
+  return run({ ...input, world: { ...input.world, metadata } }).trace
 }

@@ -24,7 +24,7 @@ export function runPreset(link: string, edit: (scenario: Scenario) => Scenario =
   const preset = presetOfLink(link, 1)
   if (!preset) throw new Error(`no preset ${link}`)
   const scenario = edit(preset.scenario)
-  return { id: preset.id, scenario, traces: runInputsOf(scenario).map((order) => run(order).trace) }
+  return { id: preset.id, scenario, traces: runInputsOf(scenario).map((input) => run(input).trace) }
 }
 
 /** The run of one variant, by its letter. */

@@ -19,7 +19,7 @@ export function worldOfEra(era: Era, until: number, asked: Partial<QuorumWorld> 
   return {
     lab: 'quorum',
     until: instant(until),
-    behaviour: quorumBehaviors[era],
+    behavior: quorumBehaviors[era],
     config: configOf({}),
     voters: [1, 2, 3],
     observers: [],
@@ -38,7 +38,7 @@ export function worldOfEra(era: Era, until: number, asked: Partial<QuorumWorld> 
 /** The same defaults for any number of voters. The behavior is a stub: pass a real one to simulate this world. */
 export const worldWithVoters = (voters: number, change: Partial<QuorumWorld> = {}): QuorumWorld =>
   worldOfEra('kraft-3.9', 5000, {
-    behaviour: { beginQuorumEpoch: 'every voter' } as QuorumBehavior,
+    behavior: { beginQuorumEpoch: 'every voter' } as QuorumBehavior,
     voters: Array.from({ length: voters }, (_, i) => i + 1),
     rowLimit: 1_000_000,
     ...change,

@@ -29,5 +29,5 @@ export const partitionInput = (
 })
 
 /** Plays steps separated by `; `. */
-export const playSchedule = (question: PartitionSpec, schedule: string): PlayResult =>
-  playStepTexts(new Partition(question, true), schedule === '' ? [] : schedule.split('; '))
+export const playSchedule = (spec: PartitionSpec, schedule: string): PlayResult =>
+  playStepTexts(new Partition(spec, true), schedule === '' ? [] : schedule.split('; '))

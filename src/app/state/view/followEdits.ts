@@ -29,8 +29,8 @@ export const followEdits = (): (() => void) =>
     if (!run || !before || run === before || run.scenario.lab !== before.scenario.lab) return
     const variant = changedVariant(before, run)
     if (variant === undefined) return
-    const goesOn = gesture !== undefined && gesture === followedGesture
-    if (selectedEvent(now)?.variant === variant && !goesOn) return
+    const continues = gesture !== undefined && gesture === followedGesture
+    if (selectedEvent(now)?.variant === variant && !continues) return
     followedGesture = gesture
     const row = variantResultsOf(run)[variant]?.row ?? -1
     if (row >= 0) selectEvent(variant, row)

@@ -21,21 +21,21 @@ export function compileClient(
   value: EffectiveSettings,
   rowLimit: number = limits.rows,
 ): ClientWorld {
-  const asked = variantOf(scenario, variant)
+  const spec = variantOf(scenario, variant)
   const world = worldOf(scenario, variant)
   const { workload } = world
   const produces = workload.kind === 'produce'
   const leads = workload.kind === 'leader'
   const knowsTopic = leads || (produces && workload.topicKnown)
   const knowsBrokers = knowsTopic || workload.kind === 'refresh' || ('known' in workload && workload.known)
-  const behaviour = clientBehaviorOf(asked)
-  const hosts = hostsOf(withApplicableFaults(behaviour, world), scenario.until)
+  const behavior = clientBehaviorOf(spec)
+  const hosts = hostsOf(withApplicableFaults(behavior, world), scenario.until)
   return {
     until: instant(scenario.until),
-    behaviour,
+    behavior,
     config: clientConfig(value, componentOf(workload)),
     selectOvershoot: ms(world.selectOvershootMs),
-    asksApiVersions: behaviour.procedure === 'poll since 0.10.2',
+    asksApiVersions: behavior.procedure === 'poll since 0.10.2',
     hosts,
     kernel: compileKernel(world.kernel),
     scripted: false,
@@ -54,7 +54,7 @@ export function compileClient(
       maxBlock: leads || isRequestWorkload(workload) ? undefined : maxBlock(value),
       ...(value('max.block.ms') === undefined && { boundBy: 'metadata.fetch.timeout.ms' }),
     },
-    calls: initialCalls(workload, hosts, behaviour),
+    calls: initialCalls(workload, hosts, behavior),
     rowLimit,
   }
 }
@@ -114,8 +114,8 @@ function clientConfig(value: EffectiveSettings, component: Component): ClientCon
 }
 
 /** Disables stall faults for a client without TLS and SASL (0.8.2), because it has no handshake that could stall. */
-function withApplicableFaults(behaviour: ClientBehavior | LegacyBehavior, world: World): World {
-  if (behaviour.procedure === 'poll since 0.10.2' || behaviour.awaitsChannel) return world
+function withApplicableFaults(behavior: ClientBehavior | LegacyBehavior, world: World): World {
+  if (behavior.procedure === 'poll since 0.10.2' || behavior.awaitsChannel) return world
   return { ...world, faults: world.faults.map((fault) => (fault.kind === 'stall' ? { ...fault, on: false } : fault)) }
 }
 

@@ -193,7 +193,7 @@ export type ProducerCall =
 
 /** A producer of one topic: the application's calls and the brokers' state. Only these calls wake up the Sender. */
 export type ProducerWorld = {
-  readonly behaviour: ProducerBehavior
+  readonly behavior: ProducerBehavior
   readonly config: ProducerConfig
   readonly partitions: number
   /** The maximum number of records in a batch. Infinity means no limit. */
@@ -242,7 +242,7 @@ export type ApiCall = {
 
 export type ClientWorld = {
   readonly until: Instant
-  readonly behaviour: ClientBehavior | LegacyBehavior
+  readonly behavior: ClientBehavior | LegacyBehavior
   readonly config: ClientConfig
   readonly selectOvershoot: Ms
   /** The client asks each broker for its API versions before READY. */

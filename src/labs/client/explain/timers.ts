@@ -204,8 +204,8 @@ class TimerCollector {
     this.end(`linger ${batch}`, row)
     if (isQueued && until > timeOfRow(trace, row))
       this.arm(`linger ${batch}`, `${waits}, batch ${batch}`, row, until, 'setting')
-    const goesOn = bound === 'delivery.timeout.ms' && (state === 'RETRYING' || state === 'IN_FLIGHT')
-    if (bound === undefined || goesOn) return
+    const continues = bound === 'delivery.timeout.ms' && (state === 'RETRYING' || state === 'IN_FLIGHT')
+    if (bound === undefined || continues) return
     if (isQueued) this.arm(`too old ${batch}`, `${bound}, batch ${batch}`, row, tooOldAt, 'setting')
     else this.end(`too old ${batch}`, row)
   }

@@ -118,7 +118,7 @@ function Broker({ node, index, nodes, open, onOpen, onRemove }: BrokerProps) {
 /** The name field of a broker. Names must be unique and not empty. */
 function BrokerNameField({ node, index }: Pick<BrokerProps, 'node' | 'index'>) {
   const path = `world.nodes.${index}.name`
-  const slip = useAppState((state) => state.draft.slips[path]?.text)
+  const error = useAppState((state) => state.draft.invalidInputs[path]?.text)
   const id = useId()
   return (
     <>
@@ -127,16 +127,16 @@ function BrokerNameField({ node, index }: Pick<BrokerProps, 'node' | 'index'>) {
         className="name"
         name={path}
         aria-label={`Name of broker ${index + 1}`}
-        aria-invalid={slip !== undefined}
-        aria-describedby={slip === undefined ? undefined : id}
+        aria-invalid={error !== undefined}
+        aria-describedby={error === undefined ? undefined : id}
         autoComplete="off"
         spellCheck={false}
         maxLength={limits.nameLength}
-        value={slip ?? node.name}
+        value={error ?? node.name}
         onChange={(event) => rename(index, path, event.target.value)}
         onBlur={endGesture}
       />
-      {slip !== undefined && <FieldError id={id} path={path} />}
+      {error !== undefined && <FieldError id={id} path={path} />}
     </>
   )
 }

@@ -14,9 +14,9 @@ const createApplication: CreateApplication = (world, ...parts) => {
   return world.apiCall && createApiCall(world, world.apiCall, ...parts)
 }
 
-export const simulateRequests = (world: ClientWorld, chance: RandomSource): Simulation<ClientRun> =>
-  simulate(world, chance, createApplication)
+export const simulateRequests = (world: ClientWorld, random: RandomSource): Simulation<ClientRun> =>
+  simulate(world, random, createApplication)
 
 /** The random source is seeded in a normal run and returns recorded values in a replay. */
-export const runClient = (world: ClientWorld, chance: RandomSource): ClientRun =>
-  runToEnd(simulateRequests(world, chance))
+export const runClient = (world: ClientWorld, random: RandomSource): ClientRun =>
+  runToEnd(simulateRequests(world, random))

@@ -20,7 +20,7 @@ const settingByExpiry: { readonly [expiry in ProducerBehavior['batchExpiry']]: B
  * the release has no such setting, regardless of the behavior switches.
  */
 export function batchExpirySetting(scenario: Scenario, variant: number): BatchExpirySetting {
-  const asked = scenario.variants[variant]
-  const key = asked && settingByExpiry[producerBehaviorOf(asked).batchExpiry]
-  return asked && key && effectiveValueOf(asked, key) ? key : undefined
+  const spec = scenario.variants[variant]
+  const key = spec && settingByExpiry[producerBehaviorOf(spec).batchExpiry]
+  return spec && key && effectiveValueOf(spec, key) ? key : undefined
 }

@@ -18,8 +18,8 @@ export function connectionResult(trace: Trace, scenario: Scenario): VariantResul
 }
 
 /** The number of rows up to and including the headline event, or all rows if there is no such event. */
-export const rowCountToResult = (trace: Trace, verdict: VariantResult): number =>
-  verdict.row < 0 ? trace.rows : verdict.row + 1
+export const rowCountToResult = (trace: Trace, result: VariantResult): number =>
+  result.row < 0 ? trace.rows : result.row + 1
 
 function metadataResult(trace: Trace): VariantResult {
   const row = firstMetadataRow(trace)
@@ -91,8 +91,8 @@ function readyLeaderResult(ready: ConnectionAttempt, before: readonly Connection
   const headline = ready.readyAt ?? ready.at
   const lost = describeLostSyns([ready])
   const syns: RichTextPart[][] = lost === '' ? [] : [[lost, ' before one got through']]
-  const told = [...describeAttemptEnds(before).flatMap((part) => (part === '' ? [] : [[part]])), ...syns]
-  const what = told.flatMap((parts, i) => (i === 0 ? parts : [', ', ...parts]))
+  const texts = [...describeAttemptEnds(before).flatMap((part) => (part === '' ? [] : [[part]])), ...syns]
+  const what = texts.flatMap((parts, i) => (i === 0 ? parts : [', ', ...parts]))
   const how = what.length === 0 ? ['; nothing to give up'] : ['; ', ...what]
   return {
     headline,

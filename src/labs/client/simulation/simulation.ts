@@ -35,23 +35,23 @@ export type ClientRun = { readonly trace: Trace; readonly end: FinalClientState 
 export type CreateApplication = (
   world: ClientWorld,
   engine: Engine,
-  ledger: TraceContext,
+  tracing: TraceContext,
   client: PollingClient,
 ) => ClientCaller | undefined
 
 /** Starts a client run. */
-export function simulate(world: ClientWorld, chance: RandomSource, create?: CreateApplication): Simulation<ClientRun> {
+export function simulate(world: ClientWorld, random: RandomSource, create?: CreateApplication): Simulation<ClientRun> {
   const engine = new Engine(world.until, MAX_EVENTS_PER_INSTANT)
   let isFull = false
-  const ledger = createTraceContext(world, () => {
+  const tracing = createTraceContext(world, () => {
     isFull = true
     engine.stop()
   })
-  const client = createClient(world, engine, ledger, chance)
-  const application = create?.(world, engine, ledger, client) ?? new Application(world, engine, ledger, client)
+  const client = createClient(world, engine, tracing, random)
+  const application = create?.(world, engine, tracing, client) ?? new Application(world, engine, tracing, client)
   const producer = 'lastActivityAt' in application ? application : undefined
   client.onMetadataUpdate = (row) => application.metadataArrived(row)
-  start(engine, ledger, client, application)
+  start(engine, tracing, client, application)
   let ended: RunEndReason | undefined
   return {
     advance(entries) {
@@ -63,26 +63,26 @@ export function simulate(world: ClientWorld, chance: RandomSource, create?: Crea
     now: () => engine.now,
     finish() {
       const how = ended ?? 'rows'
-      if (how === 'rows' || how === 'events an instant') recordLimit(engine, ledger, world, how)
-      const trace = ledger.writer.finish(how === 'until' ? world.until : engine.now, how)
+      if (how === 'rows' || how === 'events an instant') recordLimit(engine, tracing, world, how)
+      const trace = tracing.writer.finish(how === 'until' ? world.until : engine.now, how)
       return { end: finalStateOf(client, producer), trace }
     },
   }
 }
 
 /** Each poll implementation has its own class. */
-function createClient(world: ClientWorld, engine: Engine, ledger: TraceContext, chance: RandomSource): PollingClient {
-  const { behaviour } = world
-  return behaviour.procedure === 'poll before 0.10.2'
-    ? new LegacyNetworkClient(world, behaviour, engine, ledger, chance)
-    : new NetworkClient(world, behaviour, engine, ledger, chance)
+function createClient(world: ClientWorld, engine: Engine, tracing: TraceContext, random: RandomSource): PollingClient {
+  const { behavior } = world
+  return behavior.procedure === 'poll before 0.10.2'
+    ? new LegacyNetworkClient(world, behavior, engine, tracing, random)
+    : new NetworkClient(world, behavior, engine, tracing, random)
 }
 
 type ClientCaller = Application | Producer | ConsumerCall | AdminCall
 
 /** The first row is RUN. Faults at time 0 take effect before the client's first poll. */
-function start(engine: Engine, ledger: TraceContext, client: PollingClient, application: ClientCaller): void {
-  const row = ledger.writer.row(START, RUN_SUBJECT, RUN, rule.NO_RULE, -1, -1)
+function start(engine: Engine, tracing: TraceContext, client: PollingClient, application: ClientCaller): void {
+  const row = tracing.writer.row(START, RUN_SUBJECT, RUN, rule.NO_RULE, -1, -1)
   const first = engine.on(() => {
     if (application instanceof Application) application.start(row)
     client.start(application, row)
@@ -92,13 +92,13 @@ function start(engine: Engine, ledger: TraceContext, client: PollingClient, appl
 
 function recordLimit(
   engine: Engine,
-  ledger: TraceContext,
+  tracing: TraceContext,
   world: ClientWorld,
   what: 'rows' | 'events an instant',
 ): void {
-  ledger.writer.row(engine.now, RUN_SUBJECT, LIMIT, rule.LIMIT_REACHED, -1, -1)
-  ledger.writer.field(word(what))
-  ledger.writer.field(what === 'rows' ? world.rowLimit : MAX_EVENTS_PER_INSTANT)
+  tracing.writer.row(engine.now, RUN_SUBJECT, LIMIT, rule.LIMIT_REACHED, -1, -1)
+  tracing.writer.field(word(what))
+  tracing.writer.field(what === 'rows' ? world.rowLimit : MAX_EVENTS_PER_INSTANT)
 }
 
 function finalStateOf(client: PollingClient, producer: Producer | undefined): FinalClientState {

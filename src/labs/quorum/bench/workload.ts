@@ -37,7 +37,7 @@ export function worldOf(workload: Workload): QuorumWorld {
   return {
     lab: 'quorum',
     until: instant(until),
-    behaviour: quorumBehaviors['kraft-3.9'],
+    behavior: quorumBehaviors['kraft-3.9'],
     config: {
       fetchTimeout: ms(F),
       electionTimeout: ms(1000),

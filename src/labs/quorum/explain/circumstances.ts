@@ -158,7 +158,7 @@ function busyLoopReasons(trace: Trace, row: number, { config }: QuorumWorld): Ca
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 
 /** Explains that the in-flight Fetch held the request slot, so no retry was sent before the fetch timer expired. */
-function slotReason(trace: Trace, row: number, { config, behaviour }: QuorumWorld): CauseLink[] {
+function slotReason(trace: Trace, row: number, { config, behavior }: QuorumWorld): CauseLink[] {
   if (!isFetchTimeout(trace, row)) return []
   const held = heldSlot(trace, config, row, resetBlockerOf(trace, row))
   if (!held || held.row < 0) return []
@@ -177,7 +177,7 @@ function slotReason(trace: Trace, row: number, { config, behaviour }: QuorumWorl
       ),
     ]
   const why =
-    behaviour.requestSlots === 'by id'
+    behavior.requestSlots === 'by id'
       ? 'nothing wakes the raft thread for it'
       : 'no other Fetch went out in time all the same'
   return [

@@ -68,12 +68,12 @@ function votedFor(trace: Trace, sent: number): number | undefined {
  */
 export function preVoteRejections(trace: Trace, left: number): string[] {
   const stay = stateBefore(quorumHistory(trace), nodeOf(trace, left), left)
-  const said: string[] = []
+  const texts: string[] = []
   for (let row = left - 1; stay && row > stay.row; row--) {
     const what = kindOf(trace, row)
     if (what !== kind.ARRIVED || subjectOf(trace, row) !== subjectOf(trace, left)) continue
     const sent = causeOf(trace, row)
-    if (isRejection(trace, sent)) said.unshift(`${subjectAt(trace, sent).name}: ${rejectionReason(trace, sent)}`)
+    if (isRejection(trace, sent)) texts.unshift(`${subjectAt(trace, sent).name}: ${rejectionReason(trace, sent)}`)
   }
-  return said
+  return texts
 }

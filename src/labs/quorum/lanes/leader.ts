@@ -25,7 +25,7 @@ export type UnavailableLeaderSpan = {
 
 /** Conclusions about a run that are not events in its trace. */
 export type RunAnalysis = {
-  readonly needless: readonly UnnecessaryElection[]
+  readonly unnecessary: readonly UnnecessaryElection[]
   readonly inNameOnly: readonly UnavailableLeaderSpan[]
 }
 
@@ -63,18 +63,18 @@ export class LeaderLane {
   }
 
   endLeadership(at: number, row: number, node: number): void {
-    const reign = this.leading.get(node)
-    if (reign) this.leaderships.push({ ...reign, to: at, endRow: row })
+    const leadership = this.leading.get(node)
+    if (leadership) this.leaderships.push({ ...leadership, to: at, endRow: row })
     this.leading.delete(node)
   }
 
   /** `stop` is set if a limit ended the run early. */
-  finish(until: number, { needless, inNameOnly }: RunAnalysis, stop?: LimitStop): Lane {
+  finish(until: number, { unnecessary, inNameOnly }: RunAnalysis, stop?: LimitStop): Lane {
     for (const node of [...this.leading.keys()]) this.endLeadership(until, -1, node)
     this.showAll(splitLeaderships(this.leaderships, inNameOnly))
     for (const { track, now } of this.ranks) if (now) this.close(track, now, until)
     const wrong = new TrackColumns('span', this.labels, undefined, { within: true })
-    for (const { from, to, row } of needless) wrong.push(from, to, 'failed', 'needless election', row)
+    for (const { from, to, row } of unnecessary) wrong.push(from, to, 'failed', 'needless election', row)
     const tracks = [...this.ranks.map(({ track }) => track), wrong]
     if (stop) this.ranks[0]?.track.push(until, stop.to, 'plain', `stopped at its limit of ${stop.limit}`, stop.row)
     return {
@@ -153,7 +153,7 @@ export class LeaderLane {
 
 /** Splits each leadership where the leader was unavailable. The leaderships of each node must be in time order. */
 function splitLeaderships(
-  reigns: readonly LeadershipInterval[],
+  leaderships: readonly LeadershipInterval[],
   inNameOnly: readonly UnavailableLeaderSpan[],
 ): LeadershipInterval[] {
   const stretches = new Map<number, UnavailableLeaderSpan[]>()
@@ -163,31 +163,31 @@ function splitLeaderships(
     else stretches.set(stretch.node, [stretch])
   }
   const passed = new Map<number, number>()
-  return reigns.flatMap((reign) => {
-    const own = stretches.get(reign.node) ?? []
-    let next = passed.get(reign.node) ?? 0
-    while ((own[next]?.to ?? FOREVER) <= reign.from) next++
-    passed.set(reign.node, next)
-    return splitLeadership(reign, own, next)
+  return leaderships.flatMap((leadership) => {
+    const own = stretches.get(leadership.node) ?? []
+    let next = passed.get(leadership.node) ?? 0
+    while ((own[next]?.to ?? FOREVER) <= leadership.from) next++
+    passed.set(leadership.node, next)
+    return splitLeadership(leadership, own, next)
   })
 }
 
 /** Splits one leadership by the intervals from index `first` on. */
 function splitLeadership(
-  reign: LeadershipInterval,
+  leadership: LeadershipInterval,
   stretches: readonly UnavailableLeaderSpan[],
   first: number,
 ): LeadershipInterval[] {
   const turns: LeadershipInterval[] = []
-  let rest = reign
+  let rest = leadership
   for (let i = first; i < stretches.length; i++) {
     const { from, to, row, why } = stretches[i] as UnavailableLeaderSpan
-    if (from >= reign.to) break
+    if (from >= leadership.to) break
     if (to <= rest.from || from >= rest.to) continue
     const [begins, beganBy] = from > rest.from ? [from, row] : [rest.from, rest.row]
     if (begins > rest.from) turns.push({ ...rest, to: begins, endRow: row })
-    turns.push({ ...rest, from: begins, row: beganBy, to: Math.min(to, reign.to), why })
-    rest = { ...rest, from: Math.min(to, reign.to) }
+    turns.push({ ...rest, from: begins, row: beganBy, to: Math.min(to, leadership.to), why })
+    rest = { ...rest, from: Math.min(to, leadership.to) }
   }
   if (rest.from < rest.to || turns.length === 0) turns.push(rest)
   return turns

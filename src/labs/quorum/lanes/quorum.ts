@@ -28,7 +28,7 @@ export type LaneWorld = Pick<
 export const quorumLanes = (
   trace: Trace,
   world: LaneWorld,
-  judged: RunAnalysis = { needless: [], inNameOnly: [] },
+  judged: RunAnalysis = { unnecessary: [], inNameOnly: [] },
 ): LaneBuilder => createLaneBuilder(new QuorumLanePass(trace, world, judged), trace)
 
 /** The timers, by the kind of row that sets them. */

@@ -57,7 +57,7 @@ type LineProps = { readonly election: Election; readonly variant: number; readon
 
 function Line({ election, variant, trace }: LineProps) {
   const { epoch, trigger, won, need } = election
-  const isNeedless = need === 'needless'
+  const isUnnecessary = need === 'needless'
   return (
     <li>
       Epoch {epoch}: {triggerTexts[trigger.by](raftNodeName(trace, trigger.node))} at{' '}
@@ -70,7 +70,7 @@ function Line({ election, variant, trace }: LineProps) {
         'nobody wins it'
       )}
       {'; '}
-      <span className={isNeedless ? 'bad' : undefined}>{describeElectionReason(trace, election)}</span>.
+      <span className={isUnnecessary ? 'bad' : undefined}>{describeElectionReason(trace, election)}</span>.
     </li>
   )
 }

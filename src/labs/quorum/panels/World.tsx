@@ -81,8 +81,8 @@ export default function WorldPanel() {
 function formatNodeCounts(nodes: readonly Node[]): string {
   const voters = voterCount(nodes)
   const observers = nodes.length - voters
-  const said = voters === 1 ? '1 voter' : `${voters} voters`
-  return observers === 0 ? said : `${said}, ${observers === 1 ? '1 observer' : `${observers} observers`}`
+  const text = voters === 1 ? '1 voter' : `${voters} voters`
+  return observers === 0 ? text : `${text}, ${observers === 1 ? '1 observer' : `${observers} observers`}`
 }
 
 /** A collapsed list for adding and removing nodes and making them voters or observers. */

@@ -14,12 +14,12 @@ export function analyzeRun(
   trace: Trace,
   world: QuorumWorld,
 ): {
-  readonly needless: readonly TimelineSpan[]
+  readonly unnecessary: readonly TimelineSpan[]
   readonly inNameOnly: readonly UnavailableLeader[]
   readonly opens: QuorumOpeningView
 } {
-  const needless = electionsOf(trace, world)
+  const unnecessary = electionsOf(trace, world)
     .filter(({ need }) => need === 'needless')
     .map(({ trigger, at, won, row }) => ({ from: trigger.at, to: won?.at ?? at, row }))
-  return { needless, inNameOnly: unavailableLeaders(trace, world), opens: openingViewOf(trace, world) }
+  return { unnecessary, inNameOnly: unavailableLeaders(trace, world), opens: openingViewOf(trace, world) }
 }

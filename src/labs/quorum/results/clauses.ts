@@ -139,7 +139,7 @@ export function describeBeginEpoch(answer: QuorumVariantRun): RichTextParts {
 /** Describes how each voter that started without a leader discovered one. */
 export function describeLeaderDiscovery({ trace, world }: QuorumVariantRun): RichTextParts {
   const run = quorumHistory(trace)
-  const told = world.voters.flatMap((voter): RichTextPart[][] => {
+  const texts = world.voters.flatMap((voter): RichTextPart[][] => {
     const { stays } = run.of(voter)
     if (stays[0] === undefined || stays[0].leader !== NONE) return []
     const follows = stays.find(({ role }) => role === 'Follower')
@@ -153,7 +153,7 @@ export function describeLeaderDiscovery({ trace, world }: QuorumVariantRun): Ric
       ],
     ]
   })
-  return told.length > 0 ? joinRichText(told, ', ') : ['every voter knows who leads from the start']
+  return texts.length > 0 ? joinRichText(texts, ', ') : ['every voter knows who leads from the start']
 }
 
 function describeCauseMessage(trace: Trace, { row }: StateInterval): string {
@@ -216,7 +216,7 @@ export function describeProposedBound(answer: QuorumVariantRun): RichTextParts {
 /** Describes which nodes an observer tried after losing its leader, and when it found the next one. */
 export function describeObservers({ trace, world }: QuorumVariantRun): RichTextParts {
   const run = quorumHistory(trace)
-  const told = world.observers.flatMap((observer): RichTextPart[][] => {
+  const texts = world.observers.flatMap((observer): RichTextPart[][] => {
     const { stays } = run.of(observer)
     const old = stays.find(({ role }) => role === 'Follower')
     const found = stays.find((stay) => stay.role === 'Follower' && old !== undefined && stay.epoch > old.epoch)
@@ -229,7 +229,7 @@ export function describeObservers({ trace, world }: QuorumVariantRun): RichTextP
       : [', and finds none']
     return [[`${name} draws whom it asks: `, ...joinRichText(whom, ', '), ...end]]
   })
-  return told.length > 0 ? joinRichText(told, '; ') : ['there is no observer']
+  return texts.length > 0 ? joinRichText(texts, '; ') : ['there is no observer']
 }
 
 /**
@@ -274,7 +274,7 @@ export function describeUpdateVoter({ trace, world }: QuorumVariantRun): RichTex
     update,
   )
   const isTold =
-    world.behaviour.beginQuorumEpoch === 'stale voters' && tick >= 0 && arrivalOf(trace, next) >= timeOfRow(trace, tick)
+    world.behavior.beginQuorumEpoch === 'stale voters' && tick >= 0 && arrivalOf(trace, next) >= timeOfRow(trace, tick)
   return isTold
     ? [
         ...says,

@@ -71,16 +71,16 @@ export function electionsOf(trace: Trace, world: QuorumWorld): readonly Election
 
 function readElections(trace: Trace, world: QuorumWorld): Election[] {
   const run = quorumHistory(trace)
-  const reigns = leadershipsOf(run)
-  const reignRows = reigns.map(({ row }) => row)
-  const won = new Map(reigns.map((reign) => [reign.epoch, reign]))
+  const leaderships = leadershipsOf(run)
+  const leadershipRows = leaderships.map(({ row }) => row)
+  const won = new Map(leaderships.map((leadership) => [leadership.epoch, leadership]))
   const elections = new Map<number, Election>()
   const heard = propagatedEpochs(run)
   for (const stay of run.stays) {
     const { epoch, node, row, at, role } = stay
     if (role !== 'Candidate' || elections.has(epoch)) continue
     const fired = candidacyTrigger(trace, run, stay)
-    const old = reigns[lowerBound(reignRows, fired.row) - 1]
+    const old = leaderships[lowerBound(leadershipRows, fired.row) - 1]
     const trigger = old ? resignationOf(trace, old, fired) : fired
     const need = electionReasonOf(trace, run, world, old, fired)
     const isHeard = heard.has(epoch)

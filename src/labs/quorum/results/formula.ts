@@ -55,7 +55,7 @@ const link = (symbol: string, value: number, times = 1): Term => ({ symbol, valu
 
 /** The conditions for one follower of a leader. */
 export function conditionsOf(world: QuorumWorld, leader: number, follower: number): Condition[] {
-  const { config, behaviour } = world
+  const { config, behavior } = world
   const [up, down] = [maxLatency(world, follower, leader), maxLatency(world, leader, follower)]
   const f = setting('F', F, config.fetchTimeout)
   const q = setting('Q', Q, config.requestTimeout)
@@ -65,7 +65,7 @@ export function conditionsOf(world: QuorumWorld, leader: number, follower: numbe
   const half = setting('F/2', F, Math.floor(config.fetchTimeout / 2))
   return [
     condition('I1', 'a healthy follower never times out', [f], '>', [w(), ...ways()]),
-    ...(behaviour.beginQuorumEpoch === 'stale voters'
+    ...(behavior.beginQuorumEpoch === 'stale voters'
       ? [condition('I2', 'no BeginQuorumEpoch goes to a healthy voter', [w(), ...ways()], '<', [half])]
       : []),
     condition('I4', 'it survives one lost answer if its connection breaks when that was due', [f], '>', [
@@ -83,7 +83,7 @@ export function conditionsOf(world: QuorumWorld, leader: number, follower: numbe
  */
 function silentLoss(world: QuorumWorld, leader: number, follower: number, left: Term[], right: Term[]): Condition {
   const property = 'it survives one silent loss'
-  const { requestSlots, voterFetches } = world.behaviour
+  const { requestSlots, voterFetches } = world.behavior
   if (requestSlots === 'by id') {
     const note = 'nothing wakes the follower at Q: it sends no other Fetch before its timer runs out'
     return { ...condition('I5', property, left, '<', right), holds: false, note }

@@ -63,7 +63,8 @@ export function describeLeaderOutage(answer: QuorumVariantRun): RichTextParts {
 }
 
 const leadershipEndRow = (trace: Trace, node: number, at: number): number =>
-  leadershipsOf(quorumHistory(trace)).find((reign) => reign.node === node && reign.to === at)?.endRow ?? -1
+  leadershipsOf(quorumHistory(trace)).find((leadership) => leadership.node === node && leadership.to === at)?.endRow ??
+  -1
 
 /** In ms. Undefined if no node paused. */
 export function firstPauseDuration({ trace }: QuorumVariantRun): number | undefined {
@@ -104,13 +105,13 @@ export function describeSuccessor(answer: QuorumVariantRun): RichTextParts {
 
 /** Names the final leader and says whether two leaders ever worked at the same time. */
 export function describeFinalLeader({ trace, world }: QuorumVariantRun): RichTextParts {
-  const reigns = leadershipsOf(quorumHistory(trace))
-  const last = reigns.findLast(({ endRow }) => endRow < 0)
+  const leaderships = leadershipsOf(quorumHistory(trace))
+  const last = leaderships.findLast(({ endRow }) => endRow < 0)
   const both = concurrentLeaders(trace, world)
   const who: RichTextParts = last
     ? [
-        `${raftNodeName(trace, last.node)} leads in the end${reigns.length > 1 ? ', from ' : ', as from the start'}`,
-        ...(reigns.length > 1 ? [timeFigure(trace, last.row)] : []),
+        `${raftNodeName(trace, last.node)} leads in the end${leaderships.length > 1 ? ', from ' : ', as from the start'}`,
+        ...(leaderships.length > 1 ? [timeFigure(trace, last.row)] : []),
       ]
     : ['nobody leads in the end']
   return [

@@ -39,9 +39,9 @@ type Highlight = readonly [rank: number, row: number, from: number, to: number]
  */
 function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
   const { voted } = quorumHistory(trace)
-  const needless = electionsOf(trace, world).find(({ need, epoch }) => need === 'needless' && voted.has(epoch))
-  if (needless) {
-    const { trigger, won, at, old } = needless
+  const unnecessary = electionsOf(trace, world).find(({ need, epoch }) => need === 'needless' && voted.has(epoch))
+  if (unnecessary) {
+    const { trigger, won, at, old } = unnecessary
     if (won) return [RANK_LEADER_LOST, trigger.row, armedAt(trace, trigger.row), won.at]
     // If the leader stepped down for an epoch that no node won, the time without a leader matters more than the
     // lead-up.

@@ -61,8 +61,8 @@ function shortSummary(preset: string, answers: VariantRuns): RichTextParts[] {
   if (!answerer || answers.length === 0 || answers.some(({ trace }) => stopRow(trace) >= 0)) return []
   const lead = answerer.lead?.(answers) ?? ''
   if (lead !== '' && !answerer.tells) return [[strong(lead)]]
-  const told = groupVariantsByText(answers.map(answerer.tells ?? clause.describeOutcome))
-  return [[...(lead === '' ? [] : [strong(lead), ' ']), ...joinRichText(told, '; '), '.']]
+  const texts = groupVariantsByText(answers.map(answerer.tells ?? clause.describeOutcome))
+  return [[...(lead === '' ? [] : [strong(lead), ' ']), ...joinRichText(texts, '; '), '.']]
 }
 
 /** The letters that label the variants in `some`. */
@@ -135,7 +135,7 @@ function summarizePauses(answers: VariantRuns): string {
 }
 
 function summarizeLeaderStability(answers: VariantRuns): string {
-  const asks = answers.filter(({ world }) => world.behaviour.preVote === 'asked')
+  const asks = answers.filter(({ world }) => world.behavior.preVote === 'asked')
   if (asks.length === 0) return ''
   const kept = asks.filter(({ trace, world }) => electionsOf(trace, world).length === 0)
   if (kept.length === asks.length) return 'It keeps the leader.'

@@ -130,8 +130,8 @@ function sentenceOf(trace: Trace, world: QuorumWorld): RichTextParts {
   const asked = raised >= 0 && electionsOf(trace, world).find(({ epoch }) => epoch === fieldOf(trace, gone ?? 0, 2))
   if (asked && wordAt(trace, raised, 0) === 'Vote') return describeTrigger(trace, world, asked.trigger)
   if (raised >= 0 && gone !== undefined) return describeStepDown(trace, gone, raised)
-  const trouble = firstTrigger(trace, world)
-  if (trouble) return describeTrigger(trace, world, trouble)
+  const notice = firstTrigger(trace, world)
+  if (notice) return describeTrigger(trace, world, notice)
   if (gone !== undefined && kindOf(trace, gone) === HAPPENED) {
     const how = outageVerbs[wordAt(trace, gone, 0)] ?? 'dies'
     return [
@@ -253,10 +253,12 @@ function describeElections(trace: Trace, world: QuorumWorld): RichTextParts {
 
 /** Describes how long each unavailable leader stayed in the Leader state while another node was leader. */
 function describeStaleLeaders(trace: Trace, world: QuorumWorld): RichTextPart[][] {
-  const reigns = leadershipsOf(quorumHistory(trace))
+  const leaderships = leadershipsOf(quorumHistory(trace))
   const byNode = new Map<number, { readonly why: string; length: number; readonly row: number }>()
   for (const { node, from, to, row, why } of unavailableLeaders(trace, world)) {
-    const other = reigns.find((reign) => reign.node !== node && reign.at < to && reign.to > from)
+    const other = leaderships.find(
+      (leadership) => leadership.node !== node && leadership.at < to && leadership.to > from,
+    )
     if (!other) continue
     const length = Math.min(to, other.to) - Math.max(from, other.at)
     const known = byNode.get(node)
@@ -272,21 +274,21 @@ function describeStaleLeaders(trace: Trace, world: QuorumWorld): RichTextPart[][
 
 /** Counts all elections, the unnecessary ones, and those needed to recover from them. */
 export function describeElectionCount(elections: readonly Election[]): RichTextPart[] {
-  const needless = elections.filter(({ need }) => need === 'needless')
-  const [first] = needless
+  const unnecessary = elections.filter(({ need }) => need === 'needless')
+  const [first] = unnecessary
   const [any] = elections
   if (!any) return ['no election']
   const count = linkedText(formatCount(elections.length, 'election'), any.row)
   if (!first)
     return [count, `, ${elections.length > 1 ? 'none' : 'not'} needless`, ...describeCheckQuorumElections(elections)]
-  const heard = needless.some(({ isHeard }) => isHeard) ? '' : ', which nobody heard of'
-  if (needless.length === elections.length)
+  const heard = unnecessary.some(({ isHeard }) => isHeard) ? '' : ', which nobody heard of'
+  if (unnecessary.length === elections.length)
     return [count, ', ', linkedText(elections.length > 1 ? 'all needless' : 'needless', first.row), heard]
   const repairs = elections.filter(({ need, row }) => (need === 'deposed' || need === 'gave up') && row > first.row)
   const repaired: RichTextPart[] = repairs[0]
     ? [', ', linkedText(`${numeral(repairs.length)} to repair it`, repairs[0].row)]
     : []
-  return [count, ', ', linkedText(`${numeral(needless.length)} needless`, first.row), heard, ...repaired]
+  return [count, ', ', linkedText(`${numeral(unnecessary.length)} needless`, first.row), heard, ...repaired]
 }
 
 /** Counts the elections after a check-quorum resignation. They are necessary even if the leader was healthy. */
@@ -354,7 +356,7 @@ function describeDifference(a: QuorumVariantRun, b: QuorumVariantRun): RichTextP
 
 /** Names the variant that uses pre-vote, if only one does. */
 function describePreVoteDifference(...both: readonly [QuorumVariantRun, QuorumVariantRun]): RichTextPart[] {
-  const [asks, ...others] = both.filter(({ world }) => world.behaviour.preVote === 'asked')
+  const [asks, ...others] = both.filter(({ world }) => world.behavior.preVote === 'asked')
   return asks && others.length === 0 ? ['; ', strong(asks.name), ' asks for pre-votes first (KIP-996)'] : []
 }
 

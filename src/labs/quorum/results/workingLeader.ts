@@ -103,10 +103,10 @@ function computeAvailability(trace: Trace, world: QuorumWorld): LeaderAvailabili
   const abilities = nodeAvailabilityOf(trace, run, withEffectiveCuts(trace, world))
   const worked: RowInterval[] = []
   const inName: UnavailableLeader[] = []
-  for (const reign of leadershipsOf(run))
-    for (const { why, at, to, row, endRow } of clipToLeadership(reign, abilities(reign.node))) {
+  for (const leadership of leadershipsOf(run))
+    for (const { why, at, to, row, endRow } of clipToLeadership(leadership, abilities(leadership.node))) {
       if (why === undefined) worked.push({ at, to, row, endRow })
-      else appendMerged(inName, { node: reign.node, from: at, to, row, why })
+      else appendMerged(inName, { node: leadership.node, from: at, to, row, why })
     }
   return { ...gapsAndOverlaps(trace, worked), inName }
 }
@@ -123,8 +123,8 @@ const withEffectiveCuts = (trace: Trace, world: QuorumWorld): QuorumWorld => ({
 /** Merges adjacent intervals with the same node and reason. */
 function appendMerged(inName: UnavailableLeader[], next: UnavailableLeader): void {
   const last = inName.at(-1)
-  const goesOn = last && last.node === next.node && last.to === next.from && last.why === next.why
-  if (goesOn) inName[inName.length - 1] = { ...last, to: next.to }
+  const continues = last && last.node === next.node && last.to === next.from && last.why === next.why
+  if (continues) inName[inName.length - 1] = { ...last, to: next.to }
   else inName.push(next)
 }
 
@@ -174,12 +174,18 @@ function rowAt(trace: Trace, at: number): number {
 }
 
 /** Clips intervals to a leadership. They must be in ascending order. */
-function clipToLeadership(reign: StateInterval, stretches: readonly AvailabilityInterval[]): AvailabilityInterval[] {
+function clipToLeadership(
+  leadership: StateInterval,
+  stretches: readonly AvailabilityInterval[],
+): AvailabilityInterval[] {
   const parts: AvailabilityInterval[] = []
-  for (let i = countUpTo(stretches, reign.at, ({ to }) => to); i < stretches.length; i++) {
+  for (let i = countUpTo(stretches, leadership.at, ({ to }) => to); i < stretches.length; i++) {
     const stretch = stretches[i] as AvailabilityInterval
-    if (stretch.at >= reign.to) break
-    const [first, last] = [stretch.at > reign.at ? stretch : reign, stretch.to < reign.to ? stretch : reign]
+    if (stretch.at >= leadership.to) break
+    const [first, last] = [
+      stretch.at > leadership.at ? stretch : leadership,
+      stretch.to < leadership.to ? stretch : leadership,
+    ]
     if (first.at < last.to)
       parts.push({ at: first.at, row: first.row, to: last.to, endRow: last.endRow, why: stretch.why })
   }

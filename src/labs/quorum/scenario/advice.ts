@@ -39,7 +39,7 @@ type AdviceInput = {
   readonly world: World
   readonly quorum: Quorum
   readonly config: QuorumConfig
-  readonly behaviour: QuorumBehavior
+  readonly behavior: QuorumBehavior
   /** The index of the initial leader. */
   readonly leader: number
   /** The other voters. */
@@ -56,7 +56,7 @@ function adviceInputOf(scenario: Scenario, index: number): AdviceInput | undefin
     world,
     quorum: world.workload,
     config: quorumConfigOf(variant),
-    behaviour: quorumBehaviorOf(variant),
+    behavior: quorumBehaviorOf(variant),
     leader,
     followers,
   }
@@ -129,7 +129,7 @@ const farthestFollower = (sums: AdviceInput): number =>
 
 /** From 3.8, a response that arrives after the request timeout is ignored. An idle Fetch must complete before then. */
 function checkRequestTimeout(sums: AdviceInput): TimeoutAdvice[] {
-  if (sums.behaviour.requestSlots === 'by id') return []
+  if (sums.behavior.requestSlots === 'by id') return []
   const trip = roundTrip(sums, farthestFollower(sums), sums.leader)
   const sum = MAX_FETCH_WAIT + trip
   const { requestTimeout } = sums.config
@@ -150,10 +150,10 @@ function checkRequestTimeout(sums: AdviceInput): TimeoutAdvice[] {
 
 /** I5: after a Fetch or its response is silently lost, the retry completes in time. */
 function checkSingleLoss(sums: AdviceInput): TimeoutAdvice {
-  const { config, behaviour } = sums
+  const { config, behavior } = sums
   const node = farthestFollower(sums)
   const common = { key: REQUEST, rule: 'I5', about: 'One Fetch, or one answer, lost for good' } as const
-  if (behaviour.requestSlots === 'by id') {
+  if (behavior.requestSlots === 'by id') {
     const says = 'Nothing wakes a follower for a request timeout: it sends no other Fetch before its fetch timer ends.'
     return { ...common, holds: false, says }
   }
@@ -197,14 +197,12 @@ function describeSuggestion(sums: AdviceInput): string {
 /** Undefined if no request timeout would help or there are no followers. */
 export function suggestedTimeoutsFor(scenario: Scenario, variant: number): SuggestedTimeouts | undefined {
   const sums = adviceInputOf(scenario, variant)
-  return sums && sums.followers.length > 0 && sums.behaviour.requestSlots !== 'by id'
-    ? suggestTimeouts(sums)
-    : undefined
+  return sums && sums.followers.length > 0 && sums.behavior.requestSlots !== 'by id' ? suggestTimeouts(sums) : undefined
 }
 
 /** The extra time for a retry through another node, or 0 if the release fetches only from the leader. */
 const retryDetour = (sums: AdviceInput, node: number): number =>
-  sums.behaviour.voterFetches === 'best node' ? longestDetour(sums, node) : 0
+  sums.behavior.voterFetches === 'best node' ? longestDetour(sums, node) : 0
 
 /** From 3.9.1, the retry may first go to a voter that rejects it. */
 const longestDetour = (sums: AdviceInput, node: number): number =>
@@ -212,7 +210,7 @@ const longestDetour = (sums: AdviceInput, node: number): number =>
 
 /** I2: if BeginQuorumEpoch goes only to stale voters, a healthy voter never receives it. */
 function checkBeginEpochTicks(sums: AdviceInput): TimeoutAdvice[] {
-  if (sums.behaviour.beginQuorumEpoch !== 'stale voters') return []
+  if (sums.behavior.beginQuorumEpoch !== 'stale voters') return []
   const node = farthestFollower(sums)
   const trip = roundTrip(sums, node, sums.leader)
   const sum = MAX_FETCH_WAIT + trip
@@ -234,12 +232,12 @@ function checkBeginEpochTicks(sums: AdviceInput): TimeoutAdvice[] {
 
 /** An election completes and is announced before another voter starts one. */
 function checkElectionTimeout(sums: AdviceInput): TimeoutAdvice {
-  const { config, behaviour, followers, leader } = sums
+  const { config, behavior, followers, leader } = sums
   const voters = [leader, ...followers]
   const pairs = voters.flatMap((a) => voters.filter((b) => b !== a).map((b) => [a, b] as const))
   const trip = Math.max(0, ...pairs.map(([a, b]) => roundTrip(sums, a, b)))
   const way = Math.max(0, ...pairs.map(([a, b]) => oneWay(sums, a, b)))
-  const rounds = behaviour.preVote === 'asked' ? 2 : 1
+  const rounds = behavior.preVote === 'asked' ? 2 : 1
   const sum = rounds * trip + way
   const holds = config.electionTimeout > sum
   const parts = `${rounds === 2 ? `pre-vote and vote, ${trip} each` : `one round of votes, ${trip}`}, and ${way} until the others hear of it: ${sum} ms`
@@ -256,8 +254,8 @@ function checkElectionTimeout(sums: AdviceInput): TimeoutAdvice {
 
 /** I9: check-quorum does not expire while the leader's only follower repeats pre-vote rounds. */
 function checkLeaderSurvivesPreVote(sums: AdviceInput): TimeoutAdvice[] {
-  const { config, behaviour, leader } = sums
-  if (behaviour.preVote !== 'asked') return []
+  const { config, behavior, leader } = sums
+  if (behavior.preVote !== 'asked') return []
   const trip = roundTrip(sums, farthestFollower(sums), leader)
   const gap = config.fetchTimeout + trip
   const check = Math.trunc(1.5 * config.fetchTimeout)
@@ -316,10 +314,10 @@ function noEffectReason({ at, node, peer, kind, message }: Fault, scenario: Scen
 
 /** Explains that no variant sends this kind of message. Undefined if one may. */
 function neverSentReason(message: NonNullable<Fault['message']>, { variants }: Scenario): string | undefined {
-  const behaviours = variants.map(quorumBehaviorOf)
-  if (message.startsWith('PreVote') && behaviours.every(({ preVote }) => preVote === 'none'))
+  const behaviors = variants.map(quorumBehaviorOf)
+  if (message.startsWith('PreVote') && behaviors.every(({ preVote }) => preVote === 'none'))
     return 'Nobody sends it: pre-vote came with Kafka 4.0.'
-  if (message.startsWith('UpdateRaftVoter') && behaviours.every(({ updateVoter }) => !updateVoter.startsWith('sent')))
+  if (message.startsWith('UpdateRaftVoter') && behaviors.every(({ updateVoter }) => !updateVoter.startsWith('sent')))
     return 'Nobody sends it: followers tell the leader of their voter entry from Kafka 4.1 on.'
   return undefined
 }

@@ -55,7 +55,7 @@ export function compileQuorum(
   quorum: Quorum,
   rowLimit: number = limits.rows,
 ): QuorumWorld {
-  const asked = variantOf(scenario, variant)
+  const spec = variantOf(scenario, variant)
   const world = worldOf(scenario, variant)
   const happenings = activeFaultsIn(world)
   const ids = world.nodes.map((_, index) => nodeId(index))
@@ -63,8 +63,8 @@ export function compileQuorum(
   return {
     lab: 'quorum',
     until: instant(scenario.until),
-    behaviour: quorumBehaviorOf(asked),
-    config: quorumConfigOf(asked),
+    behavior: quorumBehaviorOf(spec),
+    config: quorumConfigOf(spec),
     voters: ids.filter((id) => !isObserver(id)),
     observers: ids.filter(isObserver),
     latency: ms(world.latency),
@@ -85,8 +85,8 @@ export function quorumBehaviorOf({ kafka, knobs }: Pick<Variant, 'kafka' | 'knob
 }
 
 /** The effective settings, which all nodes share. */
-export function quorumConfigOf(asked: Variant): QuorumConfig {
-  const value = effectiveSettings(asked, 'controller')
+export function quorumConfigOf(variant: Variant): QuorumConfig {
+  const value = effectiveSettings(variant, 'controller')
   const of = (name: string): Ms => settingDuration(value(`controller.quorum.${name}.ms`))
   return {
     fetchTimeout: of('fetch.timeout'),

@@ -157,7 +157,7 @@ export type QuorumInput = { readonly quorum: QuorumWorld; readonly seed: number 
 export type QuorumWorld = {
   readonly lab: 'quorum'
   readonly until: Instant
-  readonly behaviour: QuorumBehavior
+  readonly behavior: QuorumBehavior
   readonly config: QuorumConfig
   readonly voters: readonly number[]
   readonly observers: readonly number[]

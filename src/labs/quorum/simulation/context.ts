@@ -13,11 +13,11 @@ export type QuorumContext = {
   readonly firstRow: number
   readonly clock: Clock
   readonly writer: TraceWriter
-  readonly chance: RandomSource
+  readonly random: RandomSource
   readonly messages: MessagePool
   readonly network: Network
   readonly config: QuorumConfig
-  readonly behaviour: QuorumBehavior
+  readonly behavior: QuorumBehavior
   /** The node ids by index, in ascending order. `voters` holds indexes. */
   readonly ids: readonly number[]
   readonly voters: readonly number[]

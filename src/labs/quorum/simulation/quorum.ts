@@ -55,7 +55,7 @@ class Quorum {
 
   constructor(
     private readonly world: QuorumWorld,
-    chance: RandomSource,
+    random: RandomSource,
   ) {
     const ids = [...world.voters, ...world.observers].sort((a, b) => a - b)
     this.ids = ids
@@ -84,11 +84,11 @@ class Quorum {
       firstRow,
       clock,
       writer,
-      chance,
+      random,
       messages,
       network,
       config: world.config,
-      behaviour: world.behaviour,
+      behavior: world.behavior,
       ids,
       voters: world.voters.map((voter) => ids.indexOf(voter)).sort((a, b) => a - b),
       checkQuorum: Math.trunc(1.5 * world.config.fetchTimeout),
@@ -315,8 +315,8 @@ class Quorum {
 }
 
 /** Creates a simulation that the caller advances in steps. */
-export function simulateQuorum(world: QuorumWorld, chance: RandomSource): Simulation<QuorumRun> {
-  const quorum = new Quorum(world, chance)
+export function simulateQuorum(world: QuorumWorld, random: RandomSource): Simulation<QuorumRun> {
+  const quorum = new Quorum(world, random)
   const { clock, writer } = quorum
   let ended: RunEndReason | undefined
   return {

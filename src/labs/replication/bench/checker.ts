@@ -25,9 +25,9 @@ export const benchmarkSpec = (records: number): PartitionSpec => ({
 })
 
 /** Counts all reachable states with PartitionCheck. */
-export function countPackedStates(asked: PartitionSpec): number {
+export function countPackedStates(spec: PartitionSpec): number {
   const check = new PartitionCheck({
-    question: asked,
+    question: spec,
     properties: ['ackedLoss'],
     tracksSeen: false,
     until: 'end',
@@ -38,8 +38,8 @@ export function countPackedStates(asked: PartitionSpec): number {
 }
 
 /** Counts all reachable states with a set of strings. */
-export function countStringStates(asked: PartitionSpec): number {
-  const partition = new Partition(asked, false)
+export function countStringStates(spec: PartitionSpec): number {
+  const partition = new Partition(spec, false)
   const start = partition.initialState()
   const known = new Set([stateKey(start, false)])
   const possible = new Int32Array(MAX_POSSIBLE_STEPS)

@@ -66,14 +66,14 @@ function main(args: readonly string[]): number {
   return asked.schedule === undefined ? checkAll(asked.order) : playOne(asked.order, asked.schedule)
 }
 
-function checkAll(order: CheckInput): number {
-  const megabytes = formatNumber(Math.ceil(maxCheckBytes(order.statesMax) / 1_000_000))
-  const states = order.statesMax === 1 ? 'At most one state is' : `At most ${formatNumber(order.statesMax)} states are`
+function checkAll(input: CheckInput): number {
+  const megabytes = formatNumber(Math.ceil(maxCheckBytes(input.statesMax) / 1_000_000))
+  const states = input.statesMax === 1 ? 'At most one state is' : `At most ${formatNumber(input.statesMax)} states are`
   process.stdout.write(`${states} kept, which takes up to ${megabytes} MB.\n`)
-  const check = new PartitionCheck(order)
+  const check = new PartitionCheck(input)
   runWithProgress(check)
   const result = check.result()
-  process.stdout.write(formatReport(order, check.partition, result))
+  process.stdout.write(formatReport(input, check.partition, result))
   return EXIT[result.verdict]
 }
 

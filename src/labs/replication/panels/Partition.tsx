@@ -153,9 +153,9 @@ function Diagrams({ shown, body }: DiagramsProps) {
       {scenes.map((moments, variant) => {
         const question = questions[variant]
         const trace = run.answers[variant]?.trace
-        const asked = run.scenario.variants[variant]
-        if (!question || !trace || !asked) return null
-        const { name } = asked
+        const spec = run.scenario.variants[variant]
+        if (!question || !trace || !spec) return null
+        const { name } = spec
         return <VariantDiagram key={variant} {...{ moments, variant, question, trace, name, step, slots, shown }} />
       })}
     </div>
@@ -245,7 +245,7 @@ function StepEffects({ moment, trace, step, onRow }: StepEffectsProps) {
         <Fragment key={nth}>
           <span className={isBad ? 'bad' : undefined}>
             {isBad && <span aria-hidden="true">✕ </span>}
-            <RichTextView prose={said} onRow={onRow} />
+            <RichTextView richText={said} onRow={onRow} />
           </span>{' '}
         </Fragment>
       ))}

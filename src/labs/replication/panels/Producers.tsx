@@ -148,7 +148,7 @@ export function RecordList({ name, trace, moments, step, onRow }: Props) {
                 <tr className="is-lost">
                   <td colSpan={4}>
                     <span aria-hidden="true">✕ </span>
-                    <RichTextView prose={['lost', ...describeLossCause(trace, lost)]} onRow={onRow} />
+                    <RichTextView richText={['lost', ...describeLossCause(trace, lost)]} onRow={onRow} />
                   </td>
                 </tr>
               )}

@@ -18,7 +18,7 @@ import { formatSchedule } from '../scenario/schedule.ts'
  */
 export function ScheduleField() {
   const shown = useAppState(({ draft }) => replicationOf(draft.scenario)?.schedule ?? '')
-  const slip = useAppState((state) => state.draft.slips[PATH])
+  const invalid = useAppState((state) => state.draft.invalidInputs[PATH])
   const [typing, setTyping] = useState<string>()
   const id = useId()
   const complaint = useId()
@@ -43,16 +43,16 @@ export function ScheduleField() {
         spellCheck={false}
         autoComplete="off"
         placeholder="p; f B; c A; d A"
-        aria-invalid={slip !== undefined}
-        aria-describedby={slip && complaint}
-        value={slip?.text ?? typing ?? shown}
+        aria-invalid={invalid !== undefined}
+        aria-describedby={invalid && complaint}
+        value={invalid?.text ?? typing ?? shown}
         onChange={(event) => type(event.target.value)}
         onBlur={() => {
           setTyping(undefined)
           endGesture()
         }}
       />
-      {slip && <FieldError id={complaint} path={PATH} />}
+      {invalid && <FieldError id={complaint} path={PATH} />}
       <SkippedSteps />
     </div>
   )
@@ -72,7 +72,7 @@ function SkippedSteps() {
       {all.slice(0, MAX_LISTED).map(({ says, row, variants }) => (
         <p key={says} className="quiet kind-help">
           {variants.length < run.answers.length && variants.map((variant) => <Badge key={variant} index={variant} />)}{' '}
-          <RichTextView prose={[linkedText(says, row)]} onRow={() => selectEvent(variants[0] ?? 0, row)} />
+          <RichTextView richText={[linkedText(says, row)]} onRow={() => selectEvent(variants[0] ?? 0, row)} />
         </p>
       ))}
       {more > 0 && <p className="quiet kind-help">So it is with {more === 1 ? 'one more' : `${more} more`}.</p>}

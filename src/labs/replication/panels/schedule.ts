@@ -36,7 +36,7 @@ let pendingStep: number | undefined
 
 export const shownOf = (run: Run): RunSnapshots => ({
   run,
-  questions: runInputsOf(run.scenario).map((order) => (order as PartitionInput).partition.question),
+  questions: runInputsOf(run.scenario).map((input) => (input as PartitionInput).partition.question),
   scenes: run.answers.map(({ panelData }) => panelData as readonly Snapshot[]),
 })
 

@@ -22,13 +22,13 @@ export function counterexampleTitle(
 }
 
 function formatOverrides({ records, slowDrops, preferredMoves, crashMayLoseLog }: BoundOverrides): string {
-  const said = [
+  const texts = [
     ...(records === defaultOverrides.records ? [] : [`${records} sent`]),
     ...(slowDrops === 0 ? [] : [`${slowDrops} slow`]),
     ...(preferredMoves === 0 ? [] : [`${preferredMoves} moved`]),
     ...(crashMayLoseLog ? ['logs lost'] : []),
   ]
-  return said.length === 0 ? '' : ` with ${said.join(', ')}`
+  return texts.length === 0 ? '' : ` with ${texts.join(', ')}`
 }
 
 /** Returns undefined if the title is not that of a counterexample. */

@@ -57,16 +57,16 @@ export const realStepCount = ({ schedule }: RealRun): number => schedule.split('
  */
 export function realRunsOfVariant(scenario: Scenario, variant: number): RealRun[] {
   const { workload } = scenario.world
-  const asked = scenario.variants[variant]
-  if (workload.kind !== 'replication' || asked === undefined) return []
-  const question = partitionSpecOf(asked, workload)
-  if (!hasReleaseBehavior(question, asked.kafka)) return []
+  const spec = scenario.variants[variant]
+  if (workload.kind !== 'replication' || spec === undefined) return []
+  const question = partitionSpecOf(spec, workload)
+  if (!hasReleaseBehavior(question, spec.kafka)) return []
   const runs = runsOfSchedule(question, workload.order, workload.schedule)
-  return runs.filter(({ release }) => representsRelease(release, asked.kafka))
+  return runs.filter(({ release }) => representsRelease(release, spec.kafka))
 }
 
-const hasReleaseBehavior = (question: PartitionSpec, kafka: string): boolean =>
-  JSON.stringify(Object.entries(effectiveBehavior(question)).sort()) ===
+const hasReleaseBehavior = (spec: PartitionSpec, kafka: string): boolean =>
+  JSON.stringify(Object.entries(effectiveBehavior(spec)).sort()) ===
   JSON.stringify(Object.entries(replicationBehaviorOf(kafka)).sort())
 
 const representsRelease = (exact: string, kafka: string): boolean =>

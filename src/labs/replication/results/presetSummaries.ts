@@ -57,8 +57,8 @@ function summarySentence(preset: string, scenario: Scenario, traces: readonly Tr
   const answerer = summarizers[preset]
   if (!answerer) return verdict.describeHeadlines(scenario, traces)
   const lead = answerer.lead?.(traces) ?? ''
-  const said = groupVariantsByText(traces.map((trace, variant) => answerer.tells(trace, scenario, variant)))
-  return [...(lead === '' ? [] : [strong(lead), ' ']), ...joinRichText(said, '; '), '.']
+  const texts = groupVariantsByText(traces.map((trace, variant) => answerer.tells(trace, scenario, variant)))
+  return [...(lead === '' ? [] : [strong(lead), ' ']), ...joinRichText(texts, '; '), '.']
 }
 
 /**

@@ -34,14 +34,14 @@ export function partitionInputOf(scenario: Scenario, variant: number, rowLimit: 
 /** The spec of a variant, bounded only by `partitionLimits`. */
 export function partitionSpecOf(variant: Variant, { order }: Pick<Replication, 'order'>): PartitionSpec {
   const value = effectiveSettings(variant, 'topic')
-  const behaviour = partitionBehaviorOf(variant)
+  const behavior = partitionBehaviorOf(variant)
   // If the release has the ELR feature flag, the flag must also be enabled.
   const feature = value('eligible.leader.replicas.version')
-  const eligibleLeaders = behaviour.eligibleLeaders && (feature === undefined || String(feature) === '1')
+  const eligibleLeaders = behavior.eligibleLeaders && (feature === undefined || String(feature) === '1')
   return {
     variant: behaviorIdOf(variant.kafka),
-    knobs: { ...behaviour, eligibleLeaders },
-    config: configOf(value, behaviour),
+    knobs: { ...behavior, eligibleLeaders },
+    config: configOf(value, behavior),
     order,
     bounds: unbounded,
   }

@@ -157,13 +157,13 @@ export const historyClasses: readonly HistoryClass[] = [
 ]
 
 /** All problems of a spec, with their paths. Empty if it is valid. */
-export function partitionProblems(question: PartitionSpec): Problem[] {
-  return [...configProblems(question), ...boundsProblems(question.bounds)]
+export function partitionProblems(spec: PartitionSpec): Problem[] {
+  return [...configProblems(spec), ...boundsProblems(spec.bounds)]
 }
 
-function configProblems(question: PartitionSpec): Problem[] {
-  const { config } = question
-  const knobs = effectiveBehavior(question)
+function configProblems(spec: PartitionSpec): Problem[] {
+  const { config } = spec
+  const knobs = effectiveBehavior(spec)
   const { acks, 'min.insync.replicas': minIsr, 'replica.lag.max.messages': lagMax } = config
   const problems: Problem[] = []
   const problem = (key: keyof PartitionConfig, what: string, hint: string, kafka?: 'accepts' | 'refuses') =>

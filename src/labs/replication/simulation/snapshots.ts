@@ -20,8 +20,8 @@ export type Snapshot = PlayedStep & {
 }
 
 /** Plays a whole schedule, ignoring the spec's bounds. Returns the initial snapshot, then one per step. */
-export function snapshotsOf(question: PartitionSpec, steps: readonly Step[]): Snapshot[] {
-  const partition = new Partition({ ...question, bounds: unbounded }, true)
+export function snapshotsOf(spec: PartitionSpec, steps: readonly Step[]): Snapshot[] {
+  const partition = new Partition({ ...spec, bounds: unbounded }, true)
   const blockage = new BlockedWritesCheck(partition)
   const s = partition.initialState()
   const moment = (words: string, reasons: PlayedStep['reasons'], skipped?: string): Snapshot => ({

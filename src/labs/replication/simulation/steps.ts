@@ -33,12 +33,12 @@ export function formatStepInState(step: Step, s: State): string {
   const word = stepKeywords[kind] ?? ''
   if (kind === PRODUCE) return word
   const broker = brokerOf(step)
-  const told: string[] = []
+  const texts: string[] = []
   if (kind === CRASH) {
     const end = logEndAfterCrash(step, s)
     const watermark = watermarkAfterCrash(step, s)
-    if (watermark !== Math.min(s.hw[broker] as number, end)) told.push(`h=${watermark}`)
-    if (end !== logEndOffset(s.log[broker] as number)) told.push(`k=${end}`)
+    if (watermark !== Math.min(s.hw[broker] as number, end)) texts.push(`h=${watermark}`)
+    if (end !== logEndOffset(s.log[broker] as number)) texts.push(`k=${end}`)
   }
-  return `${word} ${letterOf(broker)}${told.length > 0 ? `[${told.join(',')}]` : ''}`
+  return `${word} ${letterOf(broker)}${texts.length > 0 ? `[${texts.join(',')}]` : ''}`
 }

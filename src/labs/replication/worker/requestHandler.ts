@@ -49,8 +49,8 @@ export function createRequestHandler(
     try {
       act()
       return true
-    } catch (slip) {
-      post({ kind: 'failed', id, message: slip instanceof Error ? slip.message : String(slip) })
+    } catch (error) {
+      post({ kind: 'failed', id, message: error instanceof Error ? error.message : String(error) })
       return false
     }
   }

@@ -92,7 +92,7 @@ test('a number that the kernel refuses stays as typed, and goes with a release t
   expect(field('tcp_syn_linear_timeouts')).toBeInvalid()
   expect(screen.getByRole('alert')).toHaveTextContent(/at most 127/)
   await choose('Linux 3.7 to 6.4')
-  expect(appState().draft.slips).toEqual({})
+  expect(appState().draft.invalidInputs).toEqual({})
   act(undo)
   expect(field('tcp_syn_linear_timeouts')).toHaveValue('200')
 })

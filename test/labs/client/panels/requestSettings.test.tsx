@@ -48,7 +48,7 @@ test('X2: request.timeout.ms that does not fit into delivery.timeout.ms is refus
   expect(field('delivery.timeout.ms')).toHaveFocus()
   set('request.timeout.ms', '30000')
   expect(screen.queryByRole('alert')).toBeNull()
-  expect(appState().trouble).toBeUndefined()
+  expect(appState().notice).toBeUndefined()
 })
 
 test('X2: delivery.timeout.ms by default is raised, which its field and request.timeout.ms both say', async () => {

@@ -53,21 +53,24 @@ describe('the producer’s settings in force', () => {
     ['2.1', 'delivery timeout'],
     ['4.4', 'delivery timeout'],
   ])('a batch of %s expires by its own rule: %s', (kafka, expiry) => {
-    expect(producerOf(asking([kafka], produce())).behaviour.batchExpiry).toBe(expiry)
+    expect(producerOf(asking([kafka], produce())).behavior.batchExpiry).toBe(expiry)
   })
 
   test('a rule that is set by itself holds for the producer, and leaves the network layer as it is', () => {
-    const asked = asking(['3.9'], produce())
-    const turned = edit.setSwitchOverrides(asked, 0, { 'producer.retryBackoff': 'constant', 'producer.mutes': false })
-    expect(producerOf(turned).behaviour).toEqual({
-      ...producerOf(asked).behaviour,
+    const scenario = asking(['3.9'], produce())
+    const turned = edit.setSwitchOverrides(scenario, 0, {
+      'producer.retryBackoff': 'constant',
+      'producer.mutes': false,
+    })
+    expect(producerOf(turned).behavior).toEqual({
+      ...producerOf(scenario).behavior,
       retryBackoff: 'constant',
       mutes: false,
     })
-    expect(compile(turned, 0).behaviour).toEqual(compile(asked, 0).behaviour)
-    const network = edit.setSwitchOverrides(asked, 0, { retryBackoff: 'constant' })
-    expect(producerOf(network).behaviour).toEqual(producerOf(asked).behaviour)
-    expect(compile(network, 0).behaviour).toMatchObject({ retryBackoff: 'constant' })
+    expect(compile(turned, 0).behavior).toEqual(compile(scenario, 0).behavior)
+    const network = edit.setSwitchOverrides(scenario, 0, { retryBackoff: 'constant' })
+    expect(producerOf(network).behavior).toEqual(producerOf(scenario).behavior)
+    expect(compile(network, 0).behavior).toMatchObject({ retryBackoff: 'constant' })
   })
 
   test('the client lab’s world has no producer', () => {
@@ -152,7 +155,7 @@ test('what is answered with an error, from when to when, by Kafka’s codes', ()
 })
 
 describe('calls one by one', () => {
-  const told = (calls: readonly ProduceCall[], kafka = '3.9') =>
+  const textOf = (calls: readonly ProduceCall[], kafka = '3.9') =>
     producerOf(asking([kafka], produce({ calls }))).calls.map((call) =>
       call.what === 'send'
         ? `${call.at} ${call.partition}`
@@ -169,11 +172,11 @@ describe('calls one by one', () => {
     ['close() without a time waits for ever', [{ at: 50, what: 'close' }], ['50 close Infinity']],
     ['what comes after the run is left out', [{ at: 9_990, what: 'send', count: 5, every: 5 }, { at: 10_001, what: 'flush' }], ['9990 0', '9995 1', '10000 0']],
     ['and what goes nowhere', [{ at: 0, what: 'send', partition: 2, count: 9 }, { at: 1, what: 'send' }], ['1 0']],
-  ])('%s', (_, calls, expected) => expect(told(calls)).toEqual(expected))
+  ])('%s', (_, calls, expected) => expect(textOf(calls)).toEqual(expected))
 
   test('0.8.2 has neither flush() nor a close() with a time', () => {
     expect(
-      told(
+      textOf(
         [
           { at: 1, what: 'flush' },
           { at: 2, what: 'close', timeout: 5 },
@@ -182,7 +185,7 @@ describe('calls one by one', () => {
       ),
     ).toEqual(['2 close Infinity'])
     expect(
-      told(
+      textOf(
         [
           { at: 1, what: 'flush' },
           { at: 2, what: 'close', timeout: 5 },

@@ -14,9 +14,9 @@ import { engineFor, run } from '../../../support/run.ts'
 
 type Drawn = { readonly trace: Trace; readonly group: LaneGroup }
 
-async function drawn(order: ClientInput): Promise<Drawn> {
-  const { trace } = run(order)
-  return { trace, group: buildLanes(engineFor(order).lanes(trace, order).builder) }
+async function drawn(input: ClientInput): Promise<Drawn> {
+  const { trace } = run(input)
+  return { trace, group: buildLanes(engineFor(input).lanes(trace, input).builder) }
 }
 
 const releases = ['0.8.2', 'kip-19-draft', '0.9', '0.10.2', '1.1', '2.0', '2.1', '2.4', '3.4', '3.9', '4.4'] as const
@@ -65,8 +65,8 @@ const batchLanes = ({ lanes }: LaneGroup): Lane[] =>
 describe('laws', () => {
   test('the spans of a batch neither overlap nor leave a gap, and all marks lie within the run, in order', async () => {
     await fc.assert(
-      fc.asyncProperty(orders, async (order) => {
-        const { group, trace } = await drawn(order)
+      fc.asyncProperty(orders, async (input) => {
+        const { group, trace } = await drawn(input)
         for (const lane of batchLanes(group)) {
           const isLife = /^(batch|record) /.test(lane.id)
           for (const { mark, from, to, label, row } of lane.tracks) {
@@ -88,8 +88,8 @@ describe('laws', () => {
 
   test('every batch and every record is somewhere, and ends where its callback is called or its send() throws', async () => {
     await fc.assert(
-      fc.asyncProperty(orders, async (order) => {
-        const { group, trace } = await drawn(order)
+      fc.asyncProperty(orders, async (input) => {
+        const { group, trace } = await drawn(input)
         const lives = batchLanes(group).filter(({ id }) => /^(batch|record) /.test(id))
         const told = new Set<string>()
         for (let row = 0; row < trace.rows; row++) {

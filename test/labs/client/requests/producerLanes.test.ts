@@ -21,9 +21,9 @@ import { engineFor, run } from '../../../support/run.ts'
 
 type Drawn = { readonly trace: Trace; readonly group: LaneGroup }
 
-async function drawn(order: ClientInput): Promise<Drawn> {
-  const { trace } = run(order)
-  return { trace, group: buildLanes(engineFor(order).lanes(trace, order).builder) }
+async function drawn(input: ClientInput): Promise<Drawn> {
+  const { trace } = run(input)
+  return { trace, group: buildLanes(engineFor(input).lanes(trace, input).builder) }
 }
 
 const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
@@ -121,14 +121,14 @@ describe('a batch', () => {
       'batch 1',
       ['300-900 healthy in flight, attempt 1'],
     ],
-  ])('%s', async (_, order, id, spans) => {
-    const { group } = await drawn(order)
+  ])('%s', async (_, input, id, spans) => {
+    const { group } = await drawn(input)
     expect(marks(group, id, 'span')).toEqual(spans)
   })
 
   test('that another request’s timeout takes along ends in a mark that leads there', async () => {
-    const order = muteAfterFirstSend({ kafka: '3.9', settings: impatient, calls: [send(60), send(700), send(1_100)] })
-    const { group, trace } = await drawn(order)
+    const input = muteAfterFirstSend({ kafka: '3.9', settings: impatient, calls: [send(60), send(700), send(1_100)] })
+    const { group, trace } = await drawn(input)
     const [own, taken] = [laneOf(group, 'batch 1'), laneOf(group, 'batch 2')]
     expect(marksOf(own, 'span')[0]).toMatch(/setting in flight, attempt 1 · request\.timeout\.ms$/)
     expect(marksOf(own, 'dot')[0]).toMatch(/failed request timeout$/)
@@ -143,7 +143,7 @@ describe('a batch', () => {
   // Matches the recording of an unresponsive broker, with no API versions request and an exact clock.
   test('may go down with an older metadata request', async () => {
     const constant = { ...impatient, 'retry.backoff.max.ms': 100 }
-    const order = producerOrder({
+    const input = producerOrder({
       kafka: '3.9',
       settings: constant,
       until: 4_000,
@@ -152,7 +152,7 @@ describe('a batch', () => {
       producer: { deliveryTimeout: ms(3_500) },
       asksApiVersions: false,
     })
-    const { group } = await drawn(order)
+    const { group } = await drawn(input)
     expect(marks(group, 'batch 0', 'span')).toEqual([
       '0-2000 setting in flight, attempt 1 · request.timeout.ms',
       '2000-2100 backoff backing off · retry.backoff.ms',
@@ -211,14 +211,14 @@ describe('a batch', () => {
   })
 
   test('that a broker writes again after a pause is a duplicate', async () => {
-    const order = producerOrder({
+    const input = producerOrder({
       kafka: '3.9',
       settings: impatient,
       until: 6_000,
       calls: [send(0), send(60)],
       faults: [fault(1, 'pause', 50, 2_000)],
     })
-    const appended = marks((await drawn(order)).group, 'broker 1', 'dot').filter((line) => line.includes('appended'))
+    const appended = marks((await drawn(input)).group, 'broker 1', 'dot').filter((line) => line.includes('appended'))
     expect(appended.map((line) => line.replace(/^\d+ /, ''))).toEqual([
       'healthy appended at offset 0',
       'healthy appended at offset 1',
@@ -228,7 +228,7 @@ describe('a batch', () => {
 })
 
 describe('records without a batch', () => {
-  const order = producerOrder({
+  const input = producerOrder({
     kafka: '3.9',
     until: 5_000,
     topicKnown: false,
@@ -238,7 +238,7 @@ describe('records without a batch', () => {
   })
 
   test('have a lane for as long as they wait for metadata', async () => {
-    const { group } = await drawn(order)
+    const { group } = await drawn(input)
     expect(laneOf(group, 'record 0').about).toBe('partition 0 · 3 records')
     expect(laneOf(group, 'record 3').about).toBe('partition 0 · no batch')
     expect(marks(group, 'record 0', 'span')).toEqual(['0-3000 failed waits for metadata · max.block.ms'])
@@ -247,7 +247,7 @@ describe('records without a batch', () => {
   })
 
   test('are blocked calls that end in an exception', async () => {
-    const { group } = await drawn(order)
+    const { group } = await drawn(input)
     expect(marks(group, 'caller', 'span')).toEqual(['0-3000 failed send() ×3 blocked', '60-3060 failed send() blocked'])
   })
 })
@@ -307,7 +307,7 @@ describe('the application', () => {
 })
 
 describe('more than fifty batches', () => {
-  const order = producerOrder({
+  const input = producerOrder({
     kafka: '3.9',
     brokers: 2,
     until: 4_000,
@@ -316,7 +316,7 @@ describe('more than fifty batches', () => {
   })
 
   test('are one lane a partition, with every batch inside', async () => {
-    const { group } = await drawn(order)
+    const { group } = await drawn(input)
     expect(group.lanes.map(({ id }) => id)).toEqual([
       'caller',
       'partition 0',
@@ -335,7 +335,7 @@ describe('more than fifty batches', () => {
   })
 
   test('are opened at the first that the view shows', async () => {
-    const lane = laneOf((await drawn(order)).group, 'partition 0')
+    const lane = laneOf((await drawn(input)).group, 'partition 0')
     const first = firstInnerLaneAt(lane, 1_990)
     const [opened] = innerLanesOf(lane, first, 1)
     expect(opened && marksOf(opened, 'span')).toEqual(['2000-2002 healthy in flight, attempt 1'])
@@ -353,7 +353,7 @@ describe('more than fifty batches', () => {
   })
 
   test('cross the hatch in buffers that are named once', async () => {
-    const { group } = await drawn(order)
+    const { group } = await drawn(input)
     const buffers = laneBuffers(group)
     expect(new Set(buffers).size).toBe(buffers.length)
     const moved = structuredClone(group, { transfer: buffers })

@@ -57,13 +57,13 @@ describe('on the recorder’s clock', () => {
     change: Partial<World> = {},
   ): Trace {
     const known = Object.entries({ ...constant, ...settings }).filter(([key]) => settingOf(kafka, key))
-    const asked = clientScenario(1, until, [[kafka, Object.fromEntries(known)]], {
+    const scenario = clientScenario(1, until, [[kafka, Object.fromEntries(known)]], {
       ...atOnce,
       faults: [fault],
       workload: record,
       ...change,
     })
-    return traceOf({ ...asked, lab: 'requests' })
+    return traceOf({ ...scenario, lab: 'requests' })
   }
 
   const endless = { retries: 2_147_483_647 }
@@ -154,7 +154,8 @@ describe('the presets', () => {
   })
 
   test('one late answer kills its neighbours, in the order of each era', () => {
-    const failed = (scenario: Scenario) => outcomes(scenario).map((told) => told.filter((each) => !each.endsWith('ok')))
+    const failed = (scenario: Scenario) =>
+      outcomes(scenario).map((texts) => texts.filter((each) => !each.endsWith('ok')))
     expect(failed(of('late-answer'))).toEqual([
       ['2002 11 NetworkException', '2002 8 NetworkException', '2002 5 NetworkException'],
       ['2002 5 NetworkException', '2002 8 NetworkException', '2002 11 NetworkException'],

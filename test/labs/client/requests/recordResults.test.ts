@@ -67,12 +67,12 @@ describe('the verdict: when the last record was done, and what became of all', (
     ['nothing sent', produce([{ at: 5, what: 'flush' }], [['3.9']]), undefined, 'no record was sent', 'flush() returns after 0 ms'],
   ])('%s', (_, scenario, headline, sentence, caller) => {
     const trace = traceOf(scenario)
-    const verdict = variantResult(trace, scenario, 0)
-    expect(verdict.headline).toBe(headline)
+    const result = variantResult(trace, scenario, 0)
+    expect(result.headline).toBe(headline)
     expect(headlineOf(trace, undefined)).toBe(headline)
-    expect(ordinary(toPlainText(verdict.sentence))).toBe(sentence)
-    expect(ordinary(toPlainText(verdict.caller))).toBe(caller)
-    expect(verdict.tone).toBe(/fail|open|not done/.test(sentence) ? 'bad' : 'good')
+    expect(ordinary(toPlainText(result.sentence))).toBe(sentence)
+    expect(ordinary(toPlainText(result.caller))).toBe(caller)
+    expect(result.tone).toBe(/fail|open|not done/.test(sentence) ? 'bad' : 'good')
   })
 })
 
@@ -188,14 +188,14 @@ describe('why', () => {
 
 describe('which timers are armed', () => {
   test('the backoff of a batch grows, and says that jitter comes upon it', () => {
-    const asked = produce(sends(0), [['3.9', { 'retry.backoff.ms': 200, 'retry.backoff.max.ms': 1_000 }]], {
+    const scenario = produce(sends(0), [['3.9', { 'retry.backoff.ms': 200, 'retry.backoff.max.ms': 1_000 }]], {
       faults: [{ ...fault(1, 'answer error'), error: 'NOT_ENOUGH_REPLICAS' }],
       until: 6_000,
     })
     const lengths = (jitter: boolean): (string | undefined)[] => {
-      const trace = traceOf({ ...asked, world: { ...asked.world, jitter } })
+      const trace = traceOf({ ...scenario, world: { ...scenario.world, jitter } })
       const timers = Array.from({ length: 6_000 }, (_, at) =>
-        armedTimersAt(trace, at, batchExpirySetting(asked, 0)),
+        armedTimersAt(trace, at, batchExpirySetting(scenario, 0)),
       ).flat()
       const backoffs = timers.filter(({ name }) => name.startsWith('retry.backoff.ms'))
       return [...new Set(backoffs.map(({ name, deadline, armedAt: from }) => `${name}: ${deadline - from}`))]

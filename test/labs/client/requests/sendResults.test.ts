@@ -82,7 +82,7 @@ describe('the gap: which setting lets send() wait, or ends it', () => {
     ['the same', both(['3.9', short], ['4.4', short]), '0', 'In both max.block.ms = 400 ends its wait for a part of buffer.memory = 2000: a BufferExhaustedException.'],
     ['a wait that ends well against one that does not', both(['3.9', short], ['3.9'], paused), 'none', '3.9 (A): max.block.ms = 400 ends its wait for a part of buffer.memory = 2000: a BufferExhaustedException. 3.9 (B): each send() gets its memory.'],
     ['neither fails', both(['0.8.2'], ['3.9']), 'none', '0.8.2: block.on.buffer.full = true lets it wait for ever. 3.9: max.block.ms = 60 000 would end it.'],
-  ])('%s', (_, said, ms, sentence) => expect(said).toEqual([ms, sentence]))
+  ])('%s', (_, texts, ms, sentence) => expect(texts).toEqual([ms, sentence]))
 })
 
 test('the preset: when does send() itself begin to fail? Never, at once, after 2 s', () => {

@@ -40,7 +40,7 @@ function called(
 }
 
 /** Such as `4-30004 in flight request.timeout.ms`. Retries include the attempt number. */
-const told = (trace: Trace): string[] => {
+const textOf = (trace: Trace): string[] => {
   const call = apiCallIn(trace)
   return (call ? callIntervalsOf(trace, call) : []).map(
     ({ from, to, what, rule, attempt, forMetadata }) =>
@@ -78,7 +78,7 @@ describe('what the time of a call is spent on', () => {
       ['0-4 connection latency', '4-20000 in flight request.timeout.ms']],
     ['a dark broker: the kernel would end the attempt', called('2.0', consumer, [fault(1, 'black hole')], SHORT),
       ['0-1204 connection tcp_syn_retries', '1204-1504 backoff retry.backoff.ms, attempt 2', '1504-2501 connection tcp_syn_retries, attempt 2']],
-  ])('%s', (_, trace, stretches) => expect(told(trace)).toEqual(stretches))
+  ])('%s', (_, trace, stretches) => expect(textOf(trace)).toEqual(stretches))
 })
 
 const releases = ['0.9', '1.1', '2.0', '2.1', '2.4.0', '2.7', '2.8', '3.1', '3.4', '3.7', '3.9', '4.4'] as const

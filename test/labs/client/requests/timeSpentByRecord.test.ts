@@ -22,7 +22,7 @@ import { fault } from '../../../support/client/scenario.ts'
 import { sentence } from '../../../support/results.ts'
 
 /** A record's intervals, such as `0-2 connection latency`. Shows the setting instead of the rule if there is one. */
-const told = (trace: Trace, record: number): string[] =>
+const textOf = (trace: Trace, record: number): string[] =>
   recordIntervalsOf(trace, record).map(
     ({ from, to, what, rule, collateralOf, behind }) =>
       `${from}-${to} ${what} ${rule.setting ?? rule.id}${collateralOf === undefined ? '' : ', collateral'}${behind === undefined ? '' : `, behind batch ${behind}`}`,
@@ -53,7 +53,7 @@ describe('what the time of a record is spent on', () => {
       ['101-300 queued max.in.flight.requests.per.connection']],
     ['a slow broker: the world', producerTrace({ kafka: '3.9', until: 400, world: { service: 50 } }), 0,
       ['0-54 connection latency', '54-106 in flight service']],
-  ])('%s', (_, trace, record, stretches) => expect(told(trace, record)).toEqual(stretches))
+  ])('%s', (_, trace, record, stretches) => expect(textOf(trace, record)).toEqual(stretches))
 
   test('one late answer kills its neighbours: a younger request goes down with the connection', () => {
     const trace = producerTrace({
@@ -64,7 +64,7 @@ describe('what the time of a record is spent on', () => {
       producer: { retries: 0 },
       calls: [send(0), send(100), send(900), send(1_150)],
     })
-    expect(told(trace, 2)).toEqual(['900-1150 in flight request.timeout.ms, collateral'])
+    expect(textOf(trace, 2)).toEqual(['900-1150 in flight request.timeout.ms, collateral'])
     const [collateral] = recordIntervalsOf(trace, 2)
     if (collateral?.collateralOf === undefined) throw new Error('nothing took it down')
     expect(kindOf(trace, collateral.collateralOf)).toBe(SEND)
@@ -80,12 +80,12 @@ describe('what the time of a record is spent on', () => {
       recordsPerBatch: 1,
       calls: [send(0, { count: 3 })],
     })
-    expect(told(trace, 2)).toEqual(['0-5000 connection socket.connection.setup.timeout.ms, behind batch 0'])
+    expect(textOf(trace, 2)).toEqual(['0-5000 connection socket.connection.setup.timeout.ms, behind batch 0'])
   })
 
   test('2.4 opens a connection that nothing bounds when close() ends the wait: the network had it', () => {
     const trace = producerTrace({ kafka: '2.4', until: 400, calls: [send(0), close(2, 0)] })
-    expect(told(trace, 0)).toEqual(['0-2 connection latency'])
+    expect(textOf(trace, 0)).toEqual(['0-2 connection latency'])
   })
 
   test('a broker slower than request.timeout.ms has written what it is sent again', () => {
@@ -178,7 +178,7 @@ function troubled(of: typeof troubles extends fc.Arbitrary<infer T> ? T : never)
 /** Checks a property on the runs of many producers. */
 const always = (law: (trace: Trace) => void, runs = 40): void =>
   fc.assert(
-    fc.property(troubles, (trouble) => law(troubled(trouble))),
+    fc.property(troubles, (notice) => law(troubled(notice))),
     { numRuns: runs },
   )
 

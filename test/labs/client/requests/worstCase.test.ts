@@ -8,8 +8,8 @@ import type { ApiWorkload } from '../../../../src/labs/client/scenario/types.ts'
 import type { Variant } from '../../../../src/scenario/scenario.ts'
 import { producerScenario } from '../../../support/client/producer.ts'
 
-function told(asked: Variant, topicKnown = false): string {
-  const { terms, total, ends, alone } = worstCaseOf(producerScenario({ calls: [], variants: [asked], topicKnown }), 0)
+function told(spec: Variant, topicKnown = false): string {
+  const { terms, total, ends, alone } = worstCaseOf(producerScenario({ calls: [], variants: [spec], topicKnown }), 0)
   const sum = terms.map(({ key, value, times }) => `${times > 1 ? `${times} × ` : ''}${value} ${key}`).join(' + ')
   return `${sum} = ${ends ? total : 'ever'}${alone ? ', alone' : ''}`
 }
@@ -33,8 +33,8 @@ test.each<[string, Variant, string]>([
   ['3.9 by the rule of 2.0', knobbed('3.9', 'from last append', { retries: 0 }), '60000 max.block.ms + 2 × 30000 request.timeout.ms = 120000, alone'],
   ['2.0 by the rule of 2.1 has no setting for it', knobbed('2.0', 'delivery timeout'), '60000 max.block.ms = ever'],
   ['nor has 0.8.2 by that of 0.9', knobbed('0.8.2', 'from last attempt'), '60000 metadata.fetch.timeout.ms = ever'],
-])('%s', (_, asked, expected) => {
-  expect(told(asked)).toBe(expected)
+])('%s', (_, spec, expected) => {
+  expect(told(spec)).toBe(expected)
 })
 
 test('a topic that is known is waited for by nobody', () => {

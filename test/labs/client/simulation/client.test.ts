@@ -44,7 +44,7 @@ describe('the draft of KIP-601, which never shipped', () => {
     const well = { ...healthyCondition(ms(0), ms(0)), connect: ms(1), service: ms(1) }
     const world: ClientWorld = {
       until: instant(41_000),
-      behaviour: { ...clientBehaviors['kip-601-draft'], ...change },
+      behavior: { ...clientBehaviors['kip-601-draft'], ...change },
       config: {
         reconnectBackoff: ms(50),
         reconnectBackoffMax: ms(50),
@@ -85,11 +85,11 @@ describe('the draft of KIP-601, which never shipped', () => {
       calls,
       rowLimit: 100_000,
     }
-    const chance: RandomSource = {
+    const random: RandomSource = {
       draw: (_at, _name, _node, _k, argument, compute) => (compute === uniformIntBelow ? offset % argument : argument),
       order: (_at, _name, keys) => [...keys],
     }
-    return rowTexts(runClient(world, chance).trace, [CONNECT, CLOSE, SEND]).slice(0, 10)
+    return rowTexts(runClient(world, random).trace, [CONNECT, CLOSE, SEND]).slice(0, 10)
   }
 
   test('G23: each late attempt is closed and the next begun in the same look', () => {
@@ -222,17 +222,17 @@ describe('what the caller of send() sees', () => {
 
 describe('limits', () => {
   test('a loop that would spin looks again a millisecond later', () => {
-    const asked = clientScenario(1, 20, [['2.7', { 'reconnect.backoff.ms': 0, 'reconnect.backoff.max.ms': 0 }]], {
+    const scenario = clientScenario(1, 20, [['2.7', { 'reconnect.backoff.ms': 0, 'reconnect.backoff.max.ms': 0 }]], {
       faults: [fault(1, 'black hole')],
     })
-    const polls = rowTexts(run(clientInputOf(asked, 0)).trace, [POLL])
+    const polls = rowTexts(run(clientInputOf(scenario, 0)).trace, [POLL])
     expect(polls.slice(0, 3)).toEqual(['0 POLL client', '1 POLL client', '2 POLL client'])
   })
 
   test('a run stops where everything happens at one instant, and says so', () => {
     const spinning = { 'reconnect.backoff.ms': 0, 'reconnect.backoff.max.ms': 0, 'retry.backoff.ms': 0 }
-    const asked = clientScenario(1, 86_400_000, [['2.6', spinning]], { latency: 0, faults: [fault(1, 'refuse')] })
-    const { trace } = run(clientInputOf(asked, 0))
+    const scenario = clientScenario(1, 86_400_000, [['2.6', spinning]], { latency: 0, faults: [fault(1, 'refuse')] })
+    const { trace } = run(clientInputOf(scenario, 0))
     expect(trace.ended).toBe('events an instant')
   })
 })

@@ -181,7 +181,10 @@ describe('a knob of its own', () => {
 })
 
 test('a loop that would spin, without a retry backoff, looks again a millisecond later', () => {
-  const asked = clientScenario(1, 50, [['0.8.2', { 'retry.backoff.ms': 0 }]], { selectOvershootMs: 0, faults: dead(1) })
-  const { trace } = runClient(compile(asked, 0), frozen([0]))
+  const scenario = clientScenario(1, 50, [['0.8.2', { 'retry.backoff.ms': 0 }]], {
+    selectOvershootMs: 0,
+    faults: dead(1),
+  })
+  const { trace } = runClient(compile(scenario, 0), frozen([0]))
   expect([trace.ended, rowTexts(trace, [METADATA]).length]).toEqual(['until', 1])
 })

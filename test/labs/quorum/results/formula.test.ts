@@ -9,13 +9,13 @@ import { worldWithVoters } from '../../../support/quorum/worlds.ts'
 const world = (
   fetchTimeout: number,
   latency: number,
-  behaviour: Partial<QuorumBehavior> = {},
+  behavior: Partial<QuorumBehavior> = {},
   requestTimeout = 2000,
 ): QuorumWorld => {
   const plain = worldWithVoters(3)
   const config = { ...plain.config, fetchTimeout: ms(fetchTimeout), requestTimeout: ms(requestTimeout) }
-  const knobs = { beginQuorumEpoch: 'stale voters', requestSlots: 'by node', voterFetches: 'leader', ...behaviour }
-  return { ...plain, config, latency: ms(latency), behaviour: knobs as QuorumBehavior }
+  const knobs = { beginQuorumEpoch: 'stale voters', requestSlots: 'by node', voterFetches: 'leader', ...behavior }
+  return { ...plain, config, latency: ms(latency), behavior: knobs as QuorumBehavior }
 }
 
 const ruleOf = (asked: QuorumWorld, id: Condition['id']): Condition | undefined =>
@@ -23,7 +23,7 @@ const ruleOf = (asked: QuorumWorld, id: Condition['id']): Condition | undefined 
 
 const spare = (asked: QuorumWorld, id: Condition['id']) => ruleOf(asked, id)?.spare
 
-describe('the rules of the fetch timer, as kraft.md tabulates them', () => {
+describe('the rules of the fetch timer', () => {
   it.each([
     [400, 1, -102],
     [600, 50, 0],

@@ -16,8 +16,8 @@ type Run = { readonly trace: Trace; readonly world: QuorumWorld }
 
 function ran(config: Partial<QuorumConfig>, change: Partial<QuorumWorld>): Run {
   const plainly = worldWithVoters(3)
-  const behaviour = quorumBehaviors['kraft-3.9']
-  const world = { ...plainly, behaviour, ...change, config: { ...plainly.config, ...config } }
+  const behavior = quorumBehaviors['kraft-3.9']
+  const world = { ...plainly, behavior, ...change, config: { ...plainly.config, ...config } }
   return { trace: run({ quorum: world, seed: 1 }).trace, world }
 }
 

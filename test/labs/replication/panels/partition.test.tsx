@@ -93,17 +93,17 @@ test('what is drawn reads as a table, at the step of the cursor', async () => {
 
 test('the ledger says by which step a record was acknowledged, visible and lost, and by what', async () => {
   await open(twoCrashes, ['0.9', fix], ['3.9', { 'min.insync.replicas': 2 }])
-  const ledger = (name: string) => rows(screen.getByRole('table', { name: `${name}: the ledger` }))
-  expect(ledger('Kafka 0.9')).toEqual([['Nothing was sent yet.']])
+  const tracing = (name: string) => rows(screen.getByRole('table', { name: `${name}: the ledger` }))
+  expect(tracing('Kafka 0.9')).toEqual([['Nothing was sent yet.']])
   await on(8)
-  expect(ledger('Kafka 0.9')).toEqual([['m0', 'step 5', 'step 5', '–']])
+  expect(tracing('Kafka 0.9')).toEqual([['m0', 'step 5', 'step 5', '–']])
   await on(1)
-  expect(ledger('Kafka 0.9')).toEqual([
+  expect(tracing('Kafka 0.9')).toEqual([
     ['m0', 'step 5', 'step 5', 'step 9'],
     ['✕ lost by a clean election: C leads without it, for its log was cut at step 8'],
   ])
   expect(knows('Kafka 0.9')).toEqual(['m0 ✓ acknowledged, ✕ lost', '✕ blocked from step 7'])
-  expect(ledger('Kafka 3.9')).toEqual([['m0', 'step 5', 'step 5', '–']])
+  expect(tracing('Kafka 3.9')).toEqual([['m0', 'step 5', 'step 5', '–']])
 })
 
 test('what a step did stands beside the logs, and what it came to in the ledger and with the producer', async () => {
@@ -148,8 +148,8 @@ test('with acks=0 a record is sent, and nobody acknowledges it', async () => {
   await open('p; c A; d A', ['0.8.1', { 'request.required.acks': 0 }])
   await on(3)
   expect(knows('Kafka 0.8.1')).toEqual(['m0 … sent, ✕ lost'])
-  const ledger = rows(screen.getByRole('table', { name: 'Kafka 0.8.1: the ledger' }))
-  expect(ledger[0]?.[1]).toBe('not asked for')
+  const tracing = rows(screen.getByRole('table', { name: 'Kafka 0.8.1: the ledger' }))
+  expect(tracing[0]?.[1]).toBe('not asked for')
   expect(document.querySelector('.log .block i')).toBeNull()
 })
 

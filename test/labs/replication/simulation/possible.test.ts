@@ -105,8 +105,8 @@ test.each<Row>([
     'c B; d B; r B',
     'No broker is restarted',
   ],
-])('%s', (_, question, schedule, refused) => {
-  const result = playSchedule(question, schedule)
+])('%s', (_, spec, schedule, refused) => {
+  const result = playSchedule(spec, schedule)
   expect(result.played).toHaveLength(schedule.split('; ').length)
   expect(result.refused).toContain(refused)
 })

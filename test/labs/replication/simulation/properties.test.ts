@@ -42,7 +42,7 @@ const questions = fc
       order,
     ),
   )
-  .filter((question) => partitionProblems(question).length === 0)
+  .filter((spec) => partitionProblems(spec).length === 0)
 
 const histories = fc.array(fc.nat({ max: 997 }), { maxLength: 50 })
 
@@ -64,9 +64,7 @@ function walk(p: Partition, history: readonly number[], visit: Visit): void {
 }
 
 const everywhere = (visit: Visit): void =>
-  fc.assert(
-    fc.property(questions, histories, (question, history) => walk(new Partition(question, true), history, visit)),
-  )
+  fc.assert(fc.property(questions, histories, (spec, history) => walk(new Partition(spec, true), history, visit)))
 
 test('a state unpacks to what was packed', () =>
   everywhere((_p, _before, _taken, s) => {

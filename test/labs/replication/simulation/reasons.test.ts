@@ -149,8 +149,8 @@ test.each<Row>([
     ['detected', 'elected-by-seniority', 'cut-to-watermark', 'dead-leaves', 'acked-by-number-lost'],
   ],
   ['a page cache is lost', partitionInput('kafka-2.1'), 'p; c A[k=0]', ['crash', 'log-lost']],
-])('%s', (_, question, schedule, rules) => {
-  const result = playSchedule(question, schedule)
+])('%s', (_, spec, schedule, rules) => {
+  const result = playSchedule(spec, schedule)
   expect(result.refused).toBeUndefined()
   expect(result.played.at(-1)?.reasons.map(({ rule }) => rule)).toEqual(rules)
 })

@@ -72,10 +72,8 @@ const step = fc.oneof(
 )
 const schedules = fc.array(step, { maxLength: 40 }).map((all) => all.join('; '))
 
-const everywhere = (check: (trace: Trace, question: PartitionSpec, schedule: string) => void): void =>
-  fc.assert(
-    fc.property(questions, schedules, (question, schedule) => check(played(question, schedule), question, schedule)),
-  )
+const everywhere = (check: (trace: Trace, spec: PartitionSpec, schedule: string) => void): void =>
+  fc.assert(fc.property(questions, schedules, (spec, schedule) => check(played(spec, schedule), spec, schedule)))
 
 const rowsOf = ({ rows }: Trace): number[] => Array.from({ length: rows }, (_, row) => row)
 
@@ -94,13 +92,13 @@ describe('for any schedule', () => {
     }))
 
   test('a step has one row of its own, at its instant, and impossible ones say so as the step machine does', () =>
-    everywhere((trace, question, schedule) => {
+    everywhere((trace, spec, schedule) => {
       const steps = stepsOf(schedule)
       const rows = rowsOf(trace).filter((row) => [kind.STEP, kind.SKIPPED].includes(kindOf(trace, row)))
       expect(rows.map((row) => [fieldOf(trace, row, 0), timeOfRow(trace, row)])).toEqual(
         steps.map((_, i) => [i + 1, (i + 1) * STEP_MS]),
       )
-      const partition = new Partition(question, true)
+      const partition = new Partition(spec, true)
       const s = partition.initialState()
       steps.forEach((taken, i) => {
         const refusal = impossibleReason(partition, s, taken)
@@ -114,8 +112,8 @@ describe('for any schedule', () => {
     }))
 
   test('what became of the records is what the states say', () =>
-    everywhere((trace, question, schedule) => {
-      const partition = new Partition(question, true)
+    everywhere((trace, spec, schedule) => {
+      const partition = new Partition(spec, true)
       const s = partition.initialState()
       let lost = 0
       for (const taken of stepsOf(schedule)) {
@@ -130,8 +128,8 @@ describe('for any schedule', () => {
     }))
 
   test('it is the same twice', () =>
-    everywhere((trace, question, schedule) => {
-      expect(played(question, schedule).digest).toBe(trace.digest)
+    everywhere((trace, spec, schedule) => {
+      expect(played(spec, schedule).digest).toBe(trace.digest)
     }))
 })
 
@@ -142,12 +140,12 @@ const recipe: PartitionSpec = {
   bounds: unbounded,
 }
 
-const told = (trace: Trace): string[] =>
+const textOf = (trace: Trace): string[] =>
   rowsOf(trace).map((row) => `${trace.subjects[subjectOf(trace, row)]?.name} ${declarationOf(trace, row).name}`)
 
 test('a crash, its notice and what followed', () => {
   const trace = played(recipe, 'p; f B; f B; f C; f C; c A; c B; d A; d B')
-  expect(told(trace).slice(-10)).toEqual([
+  expect(textOf(trace).slice(-10)).toEqual([
     'controller STEP',
     'controller DETECTED',
     'B ELECTED',
@@ -163,7 +161,7 @@ test('a crash, its notice and what followed', () => {
 
 test('a refused record is the producer’s step, and the setting that refuses it decides', () => {
   const trace = played(recipe, 'c B; d B; c C; d C; p')
-  expect(told(trace).slice(-2)).toEqual(['producer STEP', 'producer WRITE_REFUSED'])
+  expect(textOf(trace).slice(-2)).toEqual(['producer STEP', 'producer WRITE_REFUSED'])
   expect(ruleOf(trace, trace.rows - 1)).toMatchObject({ owner: 'setting', setting: 'min.insync.replicas' })
 })
 
@@ -177,13 +175,13 @@ test('a producer that finds no leader is refused by nobody', () => {
 
 test('what no ISR can be large enough for is blocked from the start', () => {
   const config = { ...recipe.config, 'min.insync.replicas': 4 }
-  expect(told(played({ ...recipe, config }, 'p')).slice(0, 2)).toEqual(['run RUN', 'producer WRITES_BLOCKED'])
+  expect(textOf(played({ ...recipe, config }, 'p')).slice(0, 2)).toEqual(['run RUN', 'producer WRITES_BLOCKED'])
 })
 
 test('since 3.7 no more replicas count than there are', () => {
   const config = { ...recipe.config, 'min.insync.replicas': 4 }
   const trace = played({ ...recipe, variant: 'kafka-3.7', config }, 'p; c B; d B')
-  expect(told(trace).indexOf('producer WRITES_BLOCKED')).toBeGreaterThan(told(trace).indexOf('B CRASHED'))
+  expect(textOf(trace).indexOf('producer WRITES_BLOCKED')).toBeGreaterThan(textOf(trace).indexOf('B CRASHED'))
 })
 
 test('a run ends where its rows do', () => {

@@ -53,7 +53,7 @@ const callBehaviors: { readonly [id in BehaviorId]: CallBehavior } = {
 const MAX_POLL_MS = 5_000
 
 /** Compiles the scenario's API call for one variant. */
-export function compileApiCall({ kind, timeout }: ApiWorkload, variant: Variant, { behaviour }: ClientWorld): ApiCall {
+export function compileApiCall({ kind, timeout }: ApiWorkload, variant: Variant, { behavior }: ClientWorld): ApiCall {
   const value = effectiveSettings(variant, kind)
   const row = behaviorIdOf(variant.kafka)
   const { poll, readyTimeout } = callBehaviors[row]
@@ -68,7 +68,7 @@ export function compileApiCall({ kind, timeout }: ApiWorkload, variant: Variant,
     boundBy: own !== undefined ? 'the call' : setting === undefined ? 'request.timeout.ms' : 'default.api.timeout.ms',
     requestTimeout,
     retries: kind === 'admin' ? Number(value('retries')) : Number.POSITIVE_INFINITY,
-    retryBackoffGrows: 'retryBackoff' in behaviour && behaviour.retryBackoff === 'exponential',
+    retryBackoffGrows: 'retryBackoff' in behavior && behavior.retryBackoff === 'exponential',
     longestPoll: poll === 'as asked' ? FOREVER : ms(Math.min(heartbeat, MAX_POLL_MS)),
     byHeartbeat: heartbeat < MAX_POLL_MS,
     waitsForNode: poll === 'at most a heartbeat',

@@ -17,12 +17,12 @@ export const clientInputOf = (scenario: Scenario, variant: number, rowLimit?: nu
 
 /** Compiles a variant's world. The scenario must have passed `parse`. */
 export function compile(scenario: Scenario, variant: number, rowLimit: number = limits.rows): ClientWorld {
-  const asked = variantOf(scenario, variant)
+  const spec = variantOf(scenario, variant)
   const world = worldOf(scenario, variant)
-  const settings = effectiveSettings(asked, componentOf(world.workload))
+  const settings = effectiveSettings(spec, componentOf(world.workload))
   const client = compileClient(scenario, variant, settings, rowLimit)
-  if ('known' in world.workload) return { ...client, apiCall: compileApiCall(world.workload, asked, client) }
+  if ('known' in world.workload) return { ...client, apiCall: compileApiCall(world.workload, spec, client) }
   if (world.workload.kind !== 'produce') return client
-  const producer = compileProducer(world, world.workload, producerBehaviorOf(asked), settings, scenario.until)
+  const producer = compileProducer(world, world.workload, producerBehaviorOf(spec), settings, scenario.until)
   return { ...client, producer }
 }

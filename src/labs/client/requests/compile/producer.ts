@@ -21,14 +21,14 @@ import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 export function compileProducer(
   world: World,
   produce: ProduceWorkload,
-  behaviour: ProducerBehavior,
+  behavior: ProducerBehavior,
   value: EffectiveSettings,
   until: number,
 ): ProducerWorld {
   const { partitions, metadataLag = 0, topicKnown } = produce
-  const memory = memoryOf(produce, behaviour, value)
+  const memory = memoryOf(produce, behavior, value)
   return {
-    behaviour,
+    behavior,
     config: producerConfig(value),
     partitions,
     ...batchCapacity(produce, memory),
@@ -37,7 +37,7 @@ export function compileProducer(
     metadataLag: ms(metadataLag),
     errors: errorsOf(world),
     topicKnown,
-    calls: expandCalls(produce, until).filter(isSupportedBy(behaviour)).map(withSupportedTimeout(behaviour)),
+    calls: expandCalls(produce, until).filter(isSupportedBy(behavior)).map(withSupportedTimeout(behavior)),
   }
 }
 

@@ -48,8 +48,8 @@ type StartedWait = Pick<SendWait, 'what' | 'from' | 'deadline' | 'began'>
 const noWaits: readonly StartedWait[] = []
 
 /** The lanes of a producer's run, fed row by row. */
-export function producerLanes(trace: Trace, { behaviour }: Pick<ProducerWorld, 'behaviour'>): ProducerLanes {
-  return new ProducerLanePass(trace, behaviour.batchExpiry)
+export function producerLanes(trace: Trace, { behavior }: Pick<ProducerWorld, 'behavior'>): ProducerLanes {
+  return new ProducerLanePass(trace, behavior.batchExpiry)
 }
 
 class ProducerLanePass implements ProducerLanes {
@@ -65,7 +65,7 @@ class ProducerLanePass implements ProducerLanes {
 
   constructor(
     private readonly trace: Trace,
-    private readonly expiry: ProducerWorld['behaviour']['batchExpiry'],
+    private readonly expiry: ProducerWorld['behavior']['batchExpiry'],
   ) {}
 
   row(row: number, at: number, what: number, why: number): void {

@@ -28,18 +28,18 @@ export const OWN_TIMEOUT = 'the call’s own timeout'
 
 /** The longest lifetime that a variant's settings allow for the scenario's records or call. */
 export function worstCaseOf(scenario: Scenario, variant: number): WorstCase {
-  const asked = scenario.variants[variant]
+  const spec = scenario.variants[variant]
   const { workload } = scenario.world
-  if (asked !== undefined && 'known' in workload) return worstCaseOfCall(scenario, variant)
-  if (asked === undefined || workload.kind !== 'produce') return { terms: [], total: 0, ends: false, alone: false }
+  if (spec !== undefined && 'known' in workload) return worstCaseOfCall(scenario, variant)
+  if (spec === undefined || workload.kind !== 'produce') return { terms: [], total: 0, ends: false, alone: false }
   const ends = batchExpirySetting(scenario, variant) !== undefined
-  const expiry = producerBehaviorOf(asked).batchExpiry
+  const expiry = producerBehaviorOf(spec).batchExpiry
   const blocks = !workload.topicKnown || workload.recordSize !== undefined
   // Only max.block.ms limits the wait for memory. Before 0.9, nothing does.
-  const fetch = workload.topicKnown ? [] : term(asked, 'metadata.fetch.timeout.ms')
-  const block = !blocks ? [] : [...term(asked, 'max.block.ms'), ...fetch]
+  const fetch = workload.topicKnown ? [] : term(spec, 'metadata.fetch.timeout.ms')
+  const block = !blocks ? [] : [...term(spec, 'max.block.ms'), ...fetch]
   const first = block.slice(0, 1)
-  const terms = ends ? [...first, ...termsAfterAppend(asked, expiry)] : first
+  const terms = ends ? [...first, ...termsAfterAppend(spec, expiry)] : first
   const total = terms.reduce((sum, { value, times }) => sum + value * times, 0)
   return { terms, total, ends, alone: ends && expiry !== 'delivery timeout' }
 }

@@ -47,10 +47,10 @@ export class AdminCall implements Caller {
     private readonly world: ClientWorld,
     private readonly call: ApiCall,
     private readonly engine: Engine,
-    ledger: TraceContext,
+    tracing: TraceContext,
     private readonly client: PollingClient,
   ) {
-    this.caller = new ApiCaller(call, world, 'listTopics()', engine, ledger, client)
+    this.caller = new ApiCaller(call, world, 'listTopics()', engine, tracing, client)
     this.ready = world.metadata.known === 'brokers'
     this.updatedAt = engine.now
     client.keepNoMetadata((cause) => this.requestUpdate(cause))
@@ -128,19 +128,19 @@ export class AdminCall implements Caller {
     const failures = call.tries++
     call.nextTryAt = plus(engine.now, caller.retryBackoff(failures))
     const late = remaining(call.deadline, engine.now) === 0
-    const goesOn = !late && call.tries <= this.call.retries
+    const continues = !late && call.tries <= this.call.retries
     const wasAssigned = call.place !== 'pending'
-    call.place = goesOn ? 'pending' : 'done'
+    call.place = continues ? 'pending' : 'done'
     if (wasAssigned)
       call.row = caller.recordAttemptResult(
         call.what,
         call.assigned,
         outcome,
-        goesOn ? call.nextTryAt : NEVER,
+        continues ? call.nextTryAt : NEVER,
         why,
         cause,
       )
-    if (goesOn) return
+    if (continues) return
     if (call.what === 'metadata') {
       this.fetch = 'quiescent'
       this.metadataRow = call.row

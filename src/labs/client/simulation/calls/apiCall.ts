@@ -11,9 +11,9 @@ export const createApiCall = (
   world: ClientWorld,
   call: ApiCall,
   engine: Engine,
-  ledger: TraceContext,
+  tracing: TraceContext,
   client: PollingClient,
 ): ConsumerCall | AdminCall =>
   call.client === 'consumer'
-    ? new ConsumerCall(world, call, engine, ledger, client)
-    : new AdminCall(world, call, engine, ledger, client)
+    ? new ConsumerCall(world, call, engine, tracing, client)
+    : new AdminCall(world, call, engine, tracing, client)

@@ -36,7 +36,7 @@ export class ApiCaller {
     world: ClientWorld,
     private readonly what: Word,
     private readonly engine: Engine,
-    private readonly ledger: TraceContext,
+    private readonly tracing: TraceContext,
     private readonly client: PollingClient,
   ) {
     const { retryBackoff, retryBackoffMax } = world.config
@@ -46,12 +46,12 @@ export class ApiCaller {
 
   /** Starts the call at the current time. */
   begin(cause: number): void {
-    const { engine, ledger, call } = this
+    const { engine, tracing, call } = this
     this.startedAt = engine.now
     this.deadline = plus(engine.now, call.budget)
-    this.row = ledger.writer.row(engine.now, CALLER_SUBJECT, BLOCKED, timeoutRules[call.boundBy][0], cause, -1)
-    ledger.writer.field(word(this.what))
-    ledger.writer.field(this.deadline)
+    this.row = tracing.writer.row(engine.now, CALLER_SUBJECT, BLOCKED, timeoutRules[call.boundBy][0], cause, -1)
+    tracing.writer.field(word(this.what))
+    tracing.writer.field(this.deadline)
   }
 
   /** Fails the call with a TimeoutException. */
@@ -61,32 +61,32 @@ export class ApiCaller {
 
   /** Records that the call returns or throws. */
   end(outcome: Word, why: number, cause: number, armedBy = -1): void {
-    const { engine, ledger } = this
+    const { engine, tracing } = this
     this.isDone = true
-    ledger.writer.row(engine.now, CALLER_SUBJECT, UNBLOCKED, why, cause, armedBy)
-    ledger.writer.field(word(this.what))
-    ledger.writer.field(word(outcome))
-    ledger.writer.field(engine.now - this.startedAt)
+    tracing.writer.row(engine.now, CALLER_SUBJECT, UNBLOCKED, why, cause, armedBy)
+    tracing.writer.field(word(this.what))
+    tracing.writer.field(word(outcome))
+    tracing.writer.field(engine.now - this.startedAt)
   }
 
   /** Records that the n-th attempt is assigned to a node. Returns the row. */
   recordAttempt(what: Word, nth: number, node: number, cause: number): number {
-    const { engine, ledger } = this
-    const row = ledger.writer.row(engine.now, CALLER_SUBJECT, ATTEMPT, callRule.ATTEMPT_BEGINS, cause, -1)
-    ledger.writer.field(word(what))
-    ledger.writer.field(nth)
-    ledger.writer.field(node)
+    const { engine, tracing } = this
+    const row = tracing.writer.row(engine.now, CALLER_SUBJECT, ATTEMPT, callRule.ATTEMPT_BEGINS, cause, -1)
+    tracing.writer.field(word(what))
+    tracing.writer.field(nth)
+    tracing.writer.field(node)
     return row
   }
 
   /** Records an attempt's outcome and returns the row. `retryAt` is Infinity if there is no retry. */
   recordAttemptResult(what: Word, nth: number, outcome: Word, retryAt: number, why: number, cause: number): number {
-    const { engine, ledger } = this
-    const row = ledger.writer.row(engine.now, CALLER_SUBJECT, ATTEMPTED, why, cause, -1)
-    ledger.writer.field(word(what))
-    ledger.writer.field(nth)
-    ledger.writer.field(word(outcome))
-    ledger.writer.field(retryAt)
+    const { engine, tracing } = this
+    const row = tracing.writer.row(engine.now, CALLER_SUBJECT, ATTEMPTED, why, cause, -1)
+    tracing.writer.field(word(what))
+    tracing.writer.field(nth)
+    tracing.writer.field(word(outcome))
+    tracing.writer.field(retryAt)
     return row
   }
 
@@ -95,7 +95,7 @@ export class ApiCaller {
     const { backoff: b, client, engine } = this
     if (b.exponentMax === 0) return ms(b.initial)
     const argument = nominalBackoff(b, failures)
-    const value = client.chance.draw(engine.now, word('retry'), 0, failures, argument, jittered, b.cap)
+    const value = client.random.draw(engine.now, word('retry'), 0, failures, argument, jittered, b.cap)
     client.recordDraw('retry', NONE, failures, Math.floor(argument), value)
     return ms(value)
   }

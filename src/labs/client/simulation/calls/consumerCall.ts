@@ -37,10 +37,10 @@ export class ConsumerCall implements Caller {
     world: ClientWorld,
     private readonly call: ApiCall,
     private readonly engine: Engine,
-    ledger: TraceContext,
+    tracing: TraceContext,
     private readonly client: PollingClient,
   ) {
-    this.caller = new ApiCaller(call, world, CALL_NAME, engine, ledger, client)
+    this.caller = new ApiCaller(call, world, CALL_NAME, engine, tracing, client)
   }
 
   begins(cause: number): void {

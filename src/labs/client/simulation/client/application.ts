@@ -25,7 +25,7 @@ export class Application {
   constructor(
     private readonly world: ClientWorld,
     private readonly engine: Engine,
-    private readonly ledger: TraceContext,
+    private readonly tracing: TraceContext,
     private readonly client: PollingClient,
   ) {}
 
@@ -33,14 +33,14 @@ export class Application {
   start(cause: number): void {
     const { maxBlock } = this.world.caller
     if (maxBlock === undefined) return
-    const { engine, ledger } = this
+    const { engine, tracing } = this
     this.blockedAt = engine.now
     const byFetch = this.world.caller.boundBy === 'metadata.fetch.timeout.ms'
     const blocks = byFetch ? rule.SEND_BLOCKS_FETCH : rule.SEND_BLOCKS
     const timedOut = byFetch ? rule.SEND_TIMED_OUT_FETCH : rule.SEND_TIMED_OUT
-    this.blockedRow = ledger.writer.row(engine.now, CALLER_SUBJECT, BLOCKED, blocks, cause, -1)
-    ledger.writer.field(word('send()'))
-    ledger.writer.field(plus(engine.now, maxBlock))
+    this.blockedRow = tracing.writer.row(engine.now, CALLER_SUBJECT, BLOCKED, blocks, cause, -1)
+    tracing.writer.field(word('send()'))
+    tracing.writer.field(plus(engine.now, maxBlock))
     const giveUp = engine.on(() => this.unblock(word('TimeoutException'), timedOut, this.blockedRow, this.blockedRow))
     engine.schedule(plus(engine.now, maxBlock), RANK_CALLER, giveUp, 0, 0, this.blockedRow)
   }
@@ -93,7 +93,7 @@ export class Application {
   }
 
   private recordCall(call: Call): number {
-    const { writer } = this.ledger
+    const { writer } = this.tracing
     const row = writer.row(this.engine.now, CALLER_SUBJECT, CALL, rule.CALLED, 0, -1)
     writer.field(word(call.what))
     writer.field(call.what === 'update' ? NONE : call.node)
@@ -125,11 +125,11 @@ export class Application {
 
   private unblock(outcome: number, why: number, cause: number, armedBy: number): void {
     if (this.blockedRow < 0) return
-    const { engine, ledger } = this
-    ledger.writer.row(engine.now, CALLER_SUBJECT, UNBLOCKED, why, cause, armedBy)
-    ledger.writer.field(word('send()'))
-    ledger.writer.field(outcome)
-    ledger.writer.field(engine.now - this.blockedAt)
+    const { engine, tracing } = this
+    tracing.writer.row(engine.now, CALLER_SUBJECT, UNBLOCKED, why, cause, armedBy)
+    tracing.writer.field(word('send()'))
+    tracing.writer.field(outcome)
+    tracing.writer.field(engine.now - this.blockedAt)
     this.blockedRow = -1
   }
 }

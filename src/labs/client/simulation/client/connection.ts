@@ -47,7 +47,7 @@ export type Connection = {
 /** The data and callbacks available to connection transitions. */
 export type ConnectionContext = {
   readonly now: Instant
-  readonly behaviour: ClientBehavior
+  readonly behavior: ClientBehavior
   readonly reconnect: Backoff
   readonly setup: Backoff
   /** Draws a duration with jitter for this node. It is constant if the backoff does not grow. */
@@ -101,11 +101,11 @@ export const setupTimedOut = (c: Connection, now: Instant): boolean =>
   c.state === 'CONNECTING' && elapsed(c.attemptAt, now) > c.setupTimeout
 
 /** connectionDelay: how long until a connection to this node can make progress by itself, in ms. */
-export function connectionDelay(c: Connection, now: Instant, behaviour: ClientBehavior): Ms {
+export function connectionDelay(c: Connection, now: Instant, behavior: ClientBehavior): Ms {
   if (isDisconnected(c)) return remaining((c.attemptAt + c.reconnectBackoff) as Instant, now)
   if (c.state === 'ABSENT') return ms(0)
   // KAFKA-12762: the whole setup timeout, not what is left of it.
-  if (c.state === 'CONNECTING' && behaviour.connectingDelay === 'setup timeout') return c.setupTimeout
+  if (c.state === 'CONNECTING' && behavior.connectingDelay === 'setup timeout') return c.setupTimeout
   return ms(Number.POSITIVE_INFINITY)
 }
 
@@ -136,21 +136,21 @@ function resolve(c: Connection, x: ConnectionContext): void {
   if (c.addresses === 0) {
     c.addresses = c.names
     // KAFKA-15817: avoid trying the same address twice in a row.
-    c.address = x.behaviour.skipsLastAddress && c.names > 1 && c.addressTriedLast === 0 ? 1 : 0
+    c.address = x.behavior.skipsLastAddress && c.names > 1 && c.addressTriedLast === 0 ? 1 : 0
   }
   c.addressTriedLast = c.address
 }
 
 function tcpUp(c: Connection, x: ConnectionContext): void {
-  if (x.behaviour.checkingFrom === 'tcp up') checking(c, x)
+  if (x.behavior.checkingFrom === 'tcp up') checking(c, x)
 }
 
 function versionsQueued(c: Connection, x: ConnectionContext): void {
-  if (x.behaviour.checkingFrom === 'request queued') checking(c, x)
+  if (x.behavior.checkingFrom === 'request queued') checking(c, x)
 }
 
 function checking(c: Connection, x: ConnectionContext): void {
-  if (x.behaviour.checkingResetsBackoff) resetReconnectBackoff(c, x)
+  if (x.behavior.checkingResetsBackoff) resetReconnectBackoff(c, x)
   resetSetupTimeout(c, x)
   if (c.state !== 'CHECKING_API_VERSIONS') enter(c, 'CHECKING_API_VERSIONS', x)
 }
@@ -169,8 +169,8 @@ function updateReconnectBackoff(c: Connection, x: ConnectionContext): void {
 }
 
 /** KIP-144 counts failures only if the backoff can grow. The KIP-601 draft always needs the count to choose a node. */
-const countsFailures = ({ behaviour, reconnect }: ConnectionContext): boolean =>
-  behaviour.backoff !== 'KIP-144' || reconnect.exponentMax > 0 || behaviour.setupTimeout === 'lazy'
+const countsFailures = ({ behavior, reconnect }: ConnectionContext): boolean =>
+  behavior.backoff !== 'KIP-144' || reconnect.exponentMax > 0 || behavior.setupTimeout === 'lazy'
 
 function attemptFailed(c: Connection, x: ConnectionContext): void {
   updateReconnectBackoff(c, x)
@@ -182,7 +182,7 @@ function attemptFailed(c: Connection, x: ConnectionContext): void {
 function connectionLost(c: Connection, x: ConnectionContext): void {
   updateReconnectBackoff(c, x)
   resetSetupTimeout(c, x)
-  if (x.behaviour.forgetsAddresses) c.addresses = 0
+  if (x.behavior.forgetsAddresses) c.addresses = 0
   enter(c, 'DISCONNECTED', x)
 }
 
@@ -198,10 +198,10 @@ function removed(c: Connection, x: ConnectionContext): void {
 
 function resetReconnectBackoff(c: Connection, x: ConnectionContext): void {
   c.failedAttempts = 0
-  c.reconnectBackoff = x.behaviour.resetDraws ? x.draw('reconnect', c.node, 0, x.reconnect) : ms(x.reconnect.initial)
+  c.reconnectBackoff = x.behavior.resetDraws ? x.draw('reconnect', c.node, 0, x.reconnect) : ms(x.reconnect.initial)
 }
 
 function resetSetupTimeout(c: Connection, x: ConnectionContext): void {
   c.failedConnectAttempts = 0
-  c.setupTimeout = x.behaviour.resetDraws ? x.draw('setup', c.node, 0, x.setup) : ms(x.setup.initial)
+  c.setupTimeout = x.behavior.resetDraws ? x.draw('setup', c.node, 0, x.setup) : ms(x.setup.initial)
 }

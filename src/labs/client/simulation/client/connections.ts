@@ -39,16 +39,16 @@ export class Connections {
 
   constructor(
     private readonly client: PollingClient,
-    private readonly behaviour: ClientBehavior,
+    private readonly behavior: ClientBehavior,
   ) {
     const { config } = client.world
     // Before KIP-601, the setup timeout does not grow: there is none, or it is fixed (draft).
-    const setupMax = behaviour.setupTimeout === 'each poll' ? config.setupTimeoutMax : config.setupTimeout
+    const setupMax = behavior.setupTimeout === 'each poll' ? config.setupTimeoutMax : config.setupTimeout
     this.context = {
       now: client.engine.now,
-      behaviour,
-      reconnect: createBackoff(config.reconnectBackoff, config.reconnectBackoffMax, behaviour.backoff),
-      setup: createBackoff(config.setupTimeout, setupMax, behaviour.backoff),
+      behavior,
+      reconnect: createBackoff(config.reconnectBackoff, config.reconnectBackoffMax, behavior.backoff),
+      setup: createBackoff(config.setupTimeout, setupMax, behavior.backoff),
       draw: (name, node, failures, b) => this.draw(name, node, failures, b),
       became: (c, from) => this.onStateChange(c, from),
     }
@@ -75,7 +75,7 @@ export class Connections {
   /** close(node) removes the entry. Up to 2.7.1, it left a connecting node in the set (KAFKA-12948). */
   private remove(c: Connection): void {
     this.entries.delete(c.node)
-    if (!this.behaviour.closeLeavesConnecting) this.connecting.delete(c.node)
+    if (!this.behavior.closeLeavesConnecting) this.connecting.delete(c.node)
   }
 
   /**
@@ -107,28 +107,28 @@ export class Connections {
   }
 
   private onStateChange(c: Connection, from: ConnectionState): void {
-    const { engine, ledger } = this.client
+    const { engine, tracing } = this.client
     const { rule, cause, armedBy } = this.reason
     if (from === 'CONNECTING' && c.state !== 'ABSENT') this.connecting.delete(c.node)
-    c.row = ledger.writer.row(engine.now, ledger.connection(c.node), STATE, rule, cause, armedBy)
-    ledger.writer.field(stateWords[from])
-    ledger.writer.field(stateWords[c.state])
-    ledger.writer.field(this.stateDeadline(c))
-    ledger.writer.field(c.state === 'CONNECTING' ? c.failedConnectAttempts : c.failedAttempts)
+    c.row = tracing.writer.row(engine.now, tracing.connection(c.node), STATE, rule, cause, armedBy)
+    tracing.writer.field(stateWords[from])
+    tracing.writer.field(stateWords[c.state])
+    tracing.writer.field(this.stateDeadline(c))
+    tracing.writer.field(c.state === 'CONNECTING' ? c.failedConnectAttempts : c.failedAttempts)
   }
 
   /** When the current state's timer expires: the setup timeout while connecting, or the backoff while disconnected. */
   private stateDeadline(c: Connection): number {
     if (machine.isDisconnected(c)) return c.attemptAt + c.reconnectBackoff
-    if (c.state === 'CONNECTING' && this.behaviour.setupTimeout !== 'none') return c.attemptAt + c.setupTimeout
+    if (c.state === 'CONNECTING' && this.behavior.setupTimeout !== 'none') return c.attemptAt + c.setupTimeout
     return Number.POSITIVE_INFINITY
   }
 
   private draw(name: 'reconnect' | 'setup', node: number, failures: number, b: Backoff): Ms {
     if (b.exponentMax === 0) return ms(b.initial)
-    const { chance, engine } = this.client
+    const { random, engine } = this.client
     const argument = nominalBackoff(b, failures)
-    const value = chance.draw(engine.now, word(name), node, failures, argument, jittered, b.cap)
+    const value = random.draw(engine.now, word(name), node, failures, argument, jittered, b.cap)
     this.client.recordDraw(name, node, failures, Math.floor(argument), value)
     return ms(value)
   }

@@ -8,7 +8,7 @@ import { type Connection, canConnect, isDisconnected, isReady } from './connecti
 
 /** The client state that node selection reads. */
 export type NodeSelectionContext = {
-  readonly behaviour: ClientBehavior
+  readonly behavior: ClientBehavior
   readonly network: { isChannelReady(node: number): boolean }
   connection(node: number): Connection
   /** Whether a request can be sent to the node now (canSendRequest). */
@@ -44,7 +44,7 @@ export function leastLoadedNode(
   offset: number,
   now: Instant,
 ): NodeSelection {
-  const { nodeChoice } = client.behaviour
+  const { nodeChoice } = client.behavior
   // Single pass, up to 2.2. No node counts as ready while an update is due, so an idle node is not returned early.
   const onePass = nodeChoice === 'fewest in flight'
   const lastWinsTies = nodeChoice === 'last visited' || nodeChoice === 'fewest failures'

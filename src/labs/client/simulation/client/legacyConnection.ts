@@ -19,7 +19,7 @@ export type LegacyConnection = {
 
 export type LegacyConnectionContext = {
   readonly now: Instant
-  readonly behaviour: LegacyBehavior
+  readonly behavior: LegacyBehavior
   became(connection: LegacyConnection, from: LegacyState): void
 }
 
@@ -61,7 +61,7 @@ function connected(c: LegacyConnection, x: LegacyConnectionContext): void {
 
 // KAFKA-2459: in 0.8, the backoff counts from the start of the attempt.
 function disconnected(c: LegacyConnection, x: LegacyConnectionContext): void {
-  if (x.behaviour.backoffFrom === 'disconnect') c.attemptAt = x.now
+  if (x.behavior.backoffFrom === 'disconnect') c.attemptAt = x.now
   enter(c, 'DISCONNECTED', x)
 }
 

@@ -17,7 +17,7 @@ const INT_MAX = 2_147_483_647
 
 /** What the updater needs from its network client. */
 interface EarlyUpdatingClient extends PollingClient {
-  readonly behaviour: LegacyBehavior
+  readonly behavior: LegacyBehavior
   connection(node: number): LegacyConnection
   sendable(node: number): boolean
   send(node: number, api: 'METADATA', request: undefined, why: number, cause: number): number
@@ -43,13 +43,13 @@ export class EarlyMetadataUpdater {
 
   start(): void {
     this.order = this.client.world.metadata.order ?? this.client.shuffled(this.client.knownNodes())
-    if (this.client.behaviour.scanOffset === 'once') this.offset = this.drawOffset(INT_MAX)
+    if (this.client.behavior.scanOffset === 'once') this.offset = this.drawOffset(INT_MAX)
   }
 
   handleMetadata(answer: BrokerResponse): void {
     this.fetchInProgress = false
     if (answer.brokers.length === 0) {
-      if (this.client.behaviour.emptyAnswer === 'fails') this.fail(answer.row)
+      if (this.client.behavior.emptyAnswer === 'fails') this.fail(answer.row)
       return
     }
     this.lastRefreshAt = this.client.callbackClock()
@@ -70,7 +70,7 @@ export class EarlyMetadataUpdater {
   /** Metadata.timeToNextUpdate: 0 if an update is due. */
   private timeToNextUpdate(now: Instant): number {
     const { metadataMaxAge, retryBackoff } = this.client.world.config
-    const since = this.client.behaviour.emptyAnswer === 'fails' ? this.lastSuccessAt : this.lastRefreshAt
+    const since = this.client.behavior.emptyAnswer === 'fails' ? this.lastSuccessAt : this.lastRefreshAt
     const toExpire = this.requested ? 0 : Math.max(since + metadataMaxAge - now, 0)
     return Math.max(toExpire, this.lastRefreshAt + retryBackoff - now)
   }
@@ -124,7 +124,7 @@ export class EarlyMetadataUpdater {
    */
   leastLoadedNode(now: Instant): number | undefined {
     const { order } = this
-    const offset = this.client.behaviour.scanOffset === 'once' ? this.offset : this.drawOffset(order.length)
+    const offset = this.client.behavior.scanOffset === 'once' ? this.offset : this.drawOffset(order.length)
     this.scanOffset = offset % Math.max(order.length, 1)
     let found: number | undefined
     let fewest = Number.POSITIVE_INFINITY
@@ -143,8 +143,8 @@ export class EarlyMetadataUpdater {
 
   /** Writes a CHOSEN row. It is armed by the last select if that select used its full timeout. */
   private tellChoice(node: number): number {
-    const { writer } = this.client.ledger
-    const why = this.client.behaviour.scanOffset === 'once' ? rule.CHOSEN_FIXED_OFFSET : rule.CHOSEN_RANDOM_OFFSET
+    const { writer } = this.client.tracing
+    const why = this.client.behavior.scanOffset === 'once' ? rule.CHOSEN_FIXED_OFFSET : rule.CHOSEN_RANDOM_OFFSET
     const row = writer.row(
       this.client.engine.now,
       CLIENT_SUBJECT,
@@ -159,7 +159,7 @@ export class EarlyMetadataUpdater {
   }
 
   private drawOffset(bound: number): number {
-    return this.client.chance.draw(this.client.engine.now, word('offset'), 0, this.scans++, bound, uniformIntBelow, 0)
+    return this.client.random.draw(this.client.engine.now, word('offset'), 0, this.scans++, bound, uniformIntBelow, 0)
   }
 
   /** Metadata.requestUpdate. It is recorded only if no update was requested yet. */

@@ -66,13 +66,13 @@ export class LegacyNetworkClient extends PollingClient {
 
   constructor(
     world: ClientWorld,
-    readonly behaviour: LegacyBehavior,
+    readonly behavior: LegacyBehavior,
     engine: Engine,
-    ledger: TraceContext,
-    chance: RandomSource,
+    tracing: TraceContext,
+    random: RandomSource,
   ) {
-    super(world, engine, ledger, chance)
-    this.context = { now: engine.now, behaviour, became: (c, from) => this.onStateChange(c, from) }
+    super(world, engine, tracing, random)
+    this.context = { now: engine.now, behavior, became: (c, from) => this.onStateChange(c, from) }
   }
 
   protected begin(cause: number): void {
@@ -97,7 +97,7 @@ export class LegacyNetworkClient extends PollingClient {
     this.updater.request(why, cause)
   }
 
-  metadataTold(): number {
+  lastMetadataRow(): number {
     return this.updater.metadataRow
   }
 
@@ -145,7 +145,7 @@ export class LegacyNetworkClient extends PollingClient {
   private shortestWait(caller: Wait, update: Wait): Wait {
     const least = update.wait < caller.wait ? update : caller
     const { requestTimeout } = this.world.config
-    const { requestExpiry } = this.behaviour
+    const { requestExpiry } = this.behavior
     if (requestExpiry === 'each, at its deadline') return this.untilDeadline(least)
     if (requestExpiry === 'none' || least.wait <= requestTimeout) return least
     return { wait: requestTimeout, rule: rule.WAIT_REQUEST, armedBy: -1 }
@@ -169,15 +169,15 @@ export class LegacyNetworkClient extends PollingClient {
   }
 
   protected selectReturned(): void {
-    if (!this.behaviour.requestsGoWithPoll) this.clock = this.engine.now
+    if (!this.behavior.requestsGoWithPoll) this.clock = this.engine.now
     this.cause = this.pollRow
     for (const answer of this.network.received) this.handleResponse(answer)
     this.handleDisconnections()
     for (const { node, row, open } of this.network.connected) {
       if (open) this.applyEvent(this.connection(node), 'connected', rule.TCP_UP, row)
     }
-    if (this.behaviour.requestExpiry === 'oldest') this.handleTimedOutRequests()
-    if (this.behaviour.requestExpiry === 'each, at its deadline') this.expireRequests()
+    if (this.behavior.requestExpiry === 'oldest') this.handleTimedOutRequests()
+    if (this.behavior.requestExpiry === 'each, at its deadline') this.expireRequests()
     this.complete(this.completions)
   }
 
@@ -193,7 +193,7 @@ export class LegacyNetworkClient extends PollingClient {
   }
 
   private handleDisconnections(): void {
-    const why = this.behaviour.backoffFrom === 'disconnect' ? rule.DISCONNECT_SEEN : rule.BACKOFF_FROM_START
+    const why = this.behavior.backoffFrom === 'disconnect' ? rule.DISCONNECT_SEEN : rule.BACKOFF_FROM_START
     for (const { node, row } of this.network.disconnected) this.processDisconnection(node, row, why)
     if (this.network.disconnected.length > 0) this.updater.request(rule.UPDATE_ON_DISCONNECT, this.cause)
   }
@@ -226,10 +226,10 @@ export class LegacyNetworkClient extends PollingClient {
   }
 
   private expire(node: number, { api, correlation, request, row: last, sentRow }: InFlightRequest): void {
-    const { engine, ledger } = this
-    const row = ledger.writer.row(engine.now, ledger.connection(node), EXPIRED, rule.REQUEST_EXPIRED, last, sentRow)
-    ledger.writer.field(apiWord(api))
-    ledger.writer.field(correlation)
+    const { engine, tracing } = this
+    const row = tracing.writer.row(engine.now, tracing.connection(node), EXPIRED, rule.REQUEST_EXPIRED, last, sentRow)
+    tracing.writer.field(apiWord(api))
+    tracing.writer.field(correlation)
     if (api !== 'METADATA') {
       const outcome = 'timedOut'
       this.completions.push({ request: request ?? NONE, node, outcome, row, rule: rule.REQUEST_EXPIRED })
@@ -261,7 +261,7 @@ export class LegacyNetworkClient extends PollingClient {
   sendable(node: number): boolean {
     return (
       this.connection(node).state === 'CONNECTED' &&
-      (!this.behaviour.awaitsChannel || this.network.isChannelReady(node)) &&
+      (!this.behavior.awaitsChannel || this.network.isChannelReady(node)) &&
       !this.outgoing.some(({ sending }) => sending.node === node) &&
       canSendMore(this.inFlight.get(node), this.world.config.maxInFlight)
     )
@@ -275,7 +275,7 @@ export class LegacyNetworkClient extends PollingClient {
     cause: number,
     produce?: ProducePayload,
   ): number {
-    const timeout = this.behaviour.requestExpiry === 'none' ? FOREVER : this.world.config.requestTimeout
+    const timeout = this.behavior.requestExpiry === 'none' ? FOREVER : this.world.config.requestTimeout
     const correlation = this.nextCorrelation()
     const number = produce ? correlation : request
     const sending: OutgoingRequest = {
@@ -289,7 +289,7 @@ export class LegacyNetworkClient extends PollingClient {
       cause,
       armedBy: -1,
     }
-    if (this.behaviour.requestsGoWithPoll) this.outgoing.push({ sending, correlation })
+    if (this.behavior.requestsGoWithPoll) this.outgoing.push({ sending, correlation })
     else this.doSend(sending, correlation)
     return correlation
   }
@@ -324,21 +324,21 @@ export class LegacyNetworkClient extends PollingClient {
   private armedBy = -1
 
   private onStateChange(c: LegacyConnection, from: LegacyState): void {
-    const { engine, ledger } = this
-    c.row = ledger.writer.row(
+    const { engine, tracing } = this
+    c.row = tracing.writer.row(
       engine.now,
-      ledger.connection(c.node),
+      tracing.connection(c.node),
       STATE,
       this.transitionRule,
       this.cause,
       this.armedBy,
     )
-    ledger.writer.field(stateWords[from])
-    ledger.writer.field(stateWords[c.state])
-    ledger.writer.field(
+    tracing.writer.field(stateWords[from])
+    tracing.writer.field(stateWords[c.state])
+    tracing.writer.field(
       c.state === 'DISCONNECTED' ? c.attemptAt + this.world.config.reconnectBackoff : Number.POSITIVE_INFINITY,
     )
-    ledger.writer.field(0)
+    tracing.writer.field(0)
   }
 
   connectionEnds(): FinalConnectionState[] {

@@ -63,21 +63,21 @@ export class MetadataUpdater {
   private cachedSince = Number.NaN
 
   constructor(private readonly client: UpdatingClient) {
-    const { behaviour } = client
+    const { behavior } = client
     const { config, hosts, metadata } = client.world
-    const grows = behaviour.retryBackoff === 'exponential'
+    const grows = behavior.retryBackoff === 'exponential'
     this.bootstrapNodes = hosts.flatMap((host) => (host.boot === undefined ? [] : [host.boot]))
     this.context = {
       now: client.engine.now,
       config,
-      retry: grows ? createBackoff(config.retryBackoff, config.retryBackoffMax, behaviour.backoff) : undefined,
+      retry: grows ? createBackoff(config.retryBackoff, config.retryBackoffMax, behavior.backoff) : undefined,
       drawRetry: (failures, b, lastRefreshAt) => this.drawRetry(failures, b, lastRefreshAt),
     }
     const fresh = metadata.start === 'fresh'
-    const waits = fresh || behaviour.firstUpdate !== 'at once'
+    const waits = fresh || behavior.firstUpdate !== 'at once'
     this.metadata = {
       order: metadata.order ?? [],
-      requested: !fresh && behaviour.firstUpdate !== 'when asked for',
+      requested: !fresh && behavior.firstUpdate !== 'when asked for',
       partial: false,
       lastRefreshAt: waits ? client.engine.now : LONG_AGO,
       lastSuccessAt: waits ? client.engine.now : LONG_AGO,
@@ -110,7 +110,7 @@ export class MetadataUpdater {
     machine.timeToNextUpdate(metadata, this.context, this.nextUpdate)
     const inProgress = this.fetchInProgress ? config.requestTimeout : ZERO
     if (Math.max(this.nextUpdate.wait, inProgress) > 0) return this.waitUntilDue(inProgress)
-    if (client.behaviour.rebootstrap === 'trigger') this.attemptsSince ??= now
+    if (client.behavior.rebootstrap === 'trigger') this.attemptsSince ??= now
     let { choice, offset } = this.choose(now)
     if (this.isRebootstrapEnabled() && choice.node === undefined && !choice.connectionReady) {
       this.rebootstrap(rule.REBOOTSTRAPPED, metadata.row)
@@ -153,7 +153,7 @@ export class MetadataUpdater {
       client.connect(
         node,
         rule.CONNECT_METADATA,
-        this.recordChoice(node, offset, choiceRules[client.behaviour.nodeChoice]),
+        this.recordChoice(node, offset, choiceRules[client.behavior.nodeChoice]),
         this.delayedBy,
       )
       this.delayedBy = -1
@@ -179,9 +179,9 @@ export class MetadataUpdater {
 
   private choose(now: Instant): { choice: NodeSelection; offset: number } {
     const { client } = this
-    if (client.behaviour.setupTimeout === 'lazy') this.closeLateConnections()
+    if (client.behavior.setupTimeout === 'lazy') this.closeLateConnections()
     const { order } = this.metadata
-    const offset = client.chance.draw(now, word('offset'), 0, this.choices, order.length, uniformIntBelow, 0)
+    const offset = client.random.draw(now, word('offset'), 0, this.choices, order.length, uniformIntBelow, 0)
     return { choice: leastLoadedNode(client, order, offset, now), offset }
   }
 
@@ -195,7 +195,7 @@ export class MetadataUpdater {
   }
 
   private recordChoice(node: number, offset: number, why: number): number {
-    const { writer } = this.client.ledger
+    const { writer } = this.client.tracing
     this.choices++
     const row = writer.row(this.client.engine.now, CLIENT_SUBJECT, CHOSEN, why, this.metadata.row, this.delayedBy)
     writer.field(node)
@@ -258,7 +258,7 @@ export class MetadataUpdater {
       return
     }
     if (this.isUpdateDue(client.engine.now)) this.handleFailedRequest(rule.UPDATE_FAILED_DUE, cause)
-    if (rejected && client.behaviour.tellsFatal)
+    if (rejected && client.behavior.tellsFatal)
       client.tellMetadata('fatal', rule.AUTHENTICATION, cause, Number.POSITIVE_INFINITY, [])
     this.requestUpdate(false, rule.UPDATE_ON_DISCONNECT, cause)
   }
@@ -270,7 +270,7 @@ export class MetadataUpdater {
   }
 
   private disconnectFailsUpdate(): boolean {
-    return this.client.behaviour.lostConnection === 'fails an update'
+    return this.client.behavior.lostConnection === 'fails an update'
   }
 
   /** Metadata.requestUpdate. */
@@ -298,16 +298,16 @@ export class MetadataUpdater {
     const { client, metadata } = this
     machine.applyRebootstrap(metadata, client.shuffled(this.bootstrapNodes))
     client.topic?.clear()
-    if (client.behaviour.rebootstrap === 'trigger') this.attemptsSince = client.engine.now
+    if (client.behavior.rebootstrap === 'trigger') this.attemptsSince = client.engine.now
     metadata.row = client.tellMetadata('rebootstrap', why, cause, Number.POSITIVE_INFINITY, metadata.order)
   }
 
   private isRebootstrapEnabled(): boolean {
-    return this.client.world.config.rebootstraps && this.client.behaviour.rebootstrap !== 'none'
+    return this.client.world.config.rebootstraps && this.client.behavior.rebootstrap !== 'none'
   }
 
   private hasRebootstrapTrigger(): boolean {
-    return this.client.world.config.rebootstraps && this.client.behaviour.rebootstrap === 'trigger'
+    return this.client.world.config.rebootstraps && this.client.behavior.rebootstrap === 'trigger'
   }
 
   private drawRetry(failures: number, b: Backoff, lastRefreshAt: Instant): Ms {
@@ -318,7 +318,7 @@ export class MetadataUpdater {
     const kept = client.world.metadata.draws === 'once' ? this.cachedDraws.get(failures) : undefined
     if (kept !== undefined) return ms(kept)
     const argument = nominalBackoff(b, failures)
-    const value = client.chance.draw(client.engine.now, word('metadata'), 0, failures, argument, jittered, b.cap)
+    const value = client.random.draw(client.engine.now, word('metadata'), 0, failures, argument, jittered, b.cap)
     client.recordDraw('metadata', NONE, failures, Math.floor(argument), value)
     this.cachedDraws.set(failures, value)
     return ms(value)

@@ -59,13 +59,13 @@ export class NetworkClient extends PollingClient {
 
   constructor(
     world: ClientWorld,
-    readonly behaviour: ClientBehavior,
+    readonly behavior: ClientBehavior,
     engine: Engine,
-    ledger: TraceContext,
-    chance: RandomSource,
+    tracing: TraceContext,
+    random: RandomSource,
   ) {
-    super(world, engine, ledger, chance)
-    this.connections = new Connections(this, behaviour)
+    super(world, engine, tracing, random)
+    this.connections = new Connections(this, behavior)
     this.updater = new MetadataUpdater(this)
   }
 
@@ -103,7 +103,7 @@ export class NetworkClient extends PollingClient {
   connect(node: number, why: number, cause: number, armedBy: number): void {
     const c = this.connection(node)
     this.connections.applyEvent(c, 'connecting', why, cause, armedBy)
-    this.network.connect(node, c.address, this.behaviour.setupTimeout === 'none' ? FOREVER : c.setupTimeout, c.row)
+    this.network.connect(node, c.address, this.behavior.setupTimeout === 'none' ? FOREVER : c.setupTimeout, c.row)
   }
 
   leastLoaded(): number | undefined {
@@ -151,7 +151,7 @@ export class NetworkClient extends PollingClient {
     return this.updater.metadata
   }
 
-  metadataTold(): number {
+  lastMetadataRow(): number {
     return this.updater.metadata.row
   }
 
@@ -184,7 +184,7 @@ export class NetworkClient extends PollingClient {
     this.cancelInFlight(node, 'disconnected', row, undefined)
     const c = this.connection(node)
     if (c.state !== 'ABSENT') this.connections.applyEvent(c, 'removed', rule.CALLER_CLOSED, row)
-    if (this.behaviour.closeForgetsVersions) this.apiVersions.forgetVersion(node)
+    if (this.behavior.closeForgetsVersions) this.apiVersions.forgetVersion(node)
   }
 
   /** pollDelayMs: the poll timeout of a caller that waits for this node, and its reason. */
@@ -193,7 +193,7 @@ export class NetworkClient extends PollingClient {
     const c = this.connection(node)
     const throttled = remaining(c.throttledUntil, now)
     if (isConnected(c) && throttled > 0) return { wait: throttled, rule: rule.WAIT_THROTTLE, armedBy: c.row }
-    const wait = connectionDelay(c, now, this.behaviour)
+    const wait = connectionDelay(c, now, this.behavior)
     return { wait, rule: c.state === 'CONNECTING' ? rule.WAIT_SETUP : rule.WAIT_RECONNECT, armedBy: c.row }
   }
 
@@ -279,7 +279,7 @@ export class NetworkClient extends PollingClient {
   }
 
   private handleTimedOutConnections(): void {
-    if (this.behaviour.setupTimeout !== 'each poll') return
+    if (this.behavior.setupTimeout !== 'each poll') return
     if (this.connections.hasStrayConnecting()) {
       this.throw('IllegalStateException', rule.CONNECTING_SET_BUG, this.cause)
       return
@@ -297,10 +297,10 @@ export class NetworkClient extends PollingClient {
 
   private handleTimedOutRequests(): void {
     const { now } = this.engine
-    const { timedOutFlag, expiryExcludesThrottle, sameBucketExpiry } = this.behaviour
+    const { timedOutFlag, expiryExcludesThrottle, sameBucketExpiry } = this.behavior
     const late = (request: InFlightRequest) =>
       isRequestExpired(expiryExcludesThrottle ? request : { ...request, throttle: ms(0) }, now)
-    const { expiresFor } = this.behaviour
+    const { expiresFor } = this.behavior
     const lateOf = (requests: readonly InFlightRequest[] | undefined) =>
       expiresFor === 'any request' ? requests?.find(late) : requests?.slice(0, 1).find(late)
     const nodes = this.inFlight
@@ -346,7 +346,7 @@ export class NetworkClient extends PollingClient {
     const requests = this.inFlight.get(node)
     if (!requests) return
     this.inFlight.delete(node)
-    for (const request of this.behaviour.cancels === 'newest first' ? requests.toReversed() : requests) {
+    for (const request of this.behavior.cancels === 'newest first' ? requests.toReversed() : requests) {
       if (request.api === 'METADATA') this.updater.handleFailedRequest(rule.UPDATE_FAILED, row)
       else if (request.request !== undefined) into?.push({ request: request.request, node, outcome, row })
     }

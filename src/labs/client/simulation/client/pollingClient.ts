@@ -120,10 +120,10 @@ export abstract class PollingClient {
   constructor(
     readonly world: ClientWorld,
     readonly engine: Engine,
-    readonly ledger: TraceContext,
-    readonly chance: RandomSource,
+    readonly tracing: TraceContext,
+    readonly random: RandomSource,
   ) {
-    this.network = new Selector(world, engine, ledger, (row) => this.wakeSelect(row))
+    this.network = new Selector(world, engine, tracing, (row) => this.wakeSelect(row))
     this.onWake = engine.on((generation) => {
       if (generation !== this.selectGeneration) return
       this.selectGeneration++
@@ -182,7 +182,7 @@ export abstract class PollingClient {
   }
 
   /** The row of the latest metadata event. */
-  abstract metadataTold(): number
+  abstract lastMetadataRow(): number
   /** The timestamp that callbacks use. In 0.8.2, it is the one passed to poll. */
   callbackClock(): Instant {
     return this.engine.now
@@ -234,7 +234,7 @@ export abstract class PollingClient {
 
   /** Starts a select. `caller` is the argument of poll, and `winner` is the shortest candidate timeout. */
   protected select(caller: Wait, winner: Wait, nextCallAt: Instant, cause: number): void {
-    const { engine, ledger, world } = this
+    const { engine, tracing, world } = this
     const { now } = engine
     // A negative setup timeout is treated as 0. Kafka's selector would reject it.
     const timeout = ms(Math.max(winner.wait, 0))
@@ -246,10 +246,10 @@ export abstract class PollingClient {
     const called = nextCallAt < full
     const wakesAt = atOnce ? now : called ? nextCallAt : full
     const why = atOnce ? rule.WAIT_NOTHING : called ? rule.WAIT_CALL : spins ? rule.WAIT_SPIN : winner.rule
-    this.pollRow = ledger.writer.row(now, CLIENT_SUBJECT, POLL, why, cause, winner.armedBy)
-    ledger.writer.field(caller.wait)
-    ledger.writer.field(timeout)
-    ledger.writer.field(wakesAt)
+    this.pollRow = tracing.writer.row(now, CLIENT_SUBJECT, POLL, why, cause, winner.armedBy)
+    tracing.writer.field(caller.wait)
+    tracing.writer.field(timeout)
+    tracing.writer.field(wakesAt)
     this.selectAt = now
     this.wokenAt = -1
     this.selecting = true
@@ -263,23 +263,23 @@ export abstract class PollingClient {
 
   /** doSend: adds the request to the in-flight requests and passes it to the selector. Returns the SEND row. */
   protected dispatch(sending: OutgoingRequest, correlation: number): number {
-    const { engine, ledger } = this
+    const { engine, tracing } = this
     const { node, api, request, timeout, version, produce } = sending
     const topic = api === 'METADATA' && (this.topic?.added ?? false)
-    const row = ledger.writer.row(
+    const row = tracing.writer.row(
       engine.now,
-      ledger.connection(node),
+      tracing.connection(node),
       SEND,
       sending.rule,
       sending.cause,
       sending.armedBy,
     )
-    ledger.writer.field(apiWord(api))
-    ledger.writer.field(correlation)
-    ledger.writer.field(request ?? NONE)
-    ledger.writer.field(plus(engine.now, timeout))
-    ledger.writer.field(this.network.arrivalAt(node))
-    for (const batch of produce?.batches ?? []) ledger.writer.field(batch)
+    tracing.writer.field(apiWord(api))
+    tracing.writer.field(correlation)
+    tracing.writer.field(request ?? NONE)
+    tracing.writer.field(plus(engine.now, timeout))
+    tracing.writer.field(this.network.arrivalAt(node))
+    for (const batch of produce?.batches ?? []) tracing.writer.field(batch)
     const throttle = ms(0)
     const sent: InFlightRequest = {
       api,
@@ -304,21 +304,21 @@ export abstract class PollingClient {
 
   /** Selector.close. Writes and returns a CLOSE row if there was a channel. Otherwise returns `cause`. */
   protected closeChannel(node: number, why: number, cause: number, armedBy: number): number {
-    const { engine, ledger } = this
+    const { engine, tracing } = this
     if (!this.network.close(node)) return cause
-    return ledger.writer.row(engine.now, ledger.connection(node), CLOSE, why, cause, armedBy)
+    return tracing.writer.row(engine.now, tracing.connection(node), CLOSE, why, cause, armedBy)
   }
 
   /** Reports the completed requests to the caller and clears the list. */
   protected complete(completions: Completion[]): void {
-    const { engine, ledger } = this
+    const { engine, tracing } = this
     for (const completion of completions) {
       const { request, node, outcome, row } = completion
       const why = completion.rule ?? (outcome === 'response' ? rule.RESPONSE_HANDLED : rule.CANCELLED)
-      const told = ledger.writer.row(engine.now, ledger.connection(node), COMPLETED, why, row, -1)
-      ledger.writer.field(request)
-      ledger.writer.field(word(outcome))
-      for (const error of this.caller?.errors?.(completion) ?? []) ledger.writer.field(word(error))
+      const told = tracing.writer.row(engine.now, tracing.connection(node), COMPLETED, why, row, -1)
+      tracing.writer.field(request)
+      tracing.writer.field(word(outcome))
+      for (const error of this.caller?.errors?.(completion) ?? []) tracing.writer.field(word(error))
       this.caller?.completed?.(completion, told)
     }
     completions.length = 0
@@ -326,7 +326,7 @@ export abstract class PollingClient {
 
   /** Writes a METADATA row. `order` is the node list of a new cluster. */
   tellMetadata(what: Word, why: number, cause: number, retryAt: number, order: readonly number[]): number {
-    const { writer } = this.ledger
+    const { writer } = this.tracing
     const row = writer.row(this.engine.now, CLIENT_SUBJECT, METADATA, why, cause, -1)
     writer.field(word(what))
     writer.field(retryAt)
@@ -336,10 +336,10 @@ export abstract class PollingClient {
 
   /** Writes a DRAW row. `node` is NONE if the draw is not for a specific node. */
   recordDraw(name: Word, node: number, k: number, argument: number, value: number): void {
-    const { writer } = this.ledger
+    const { writer } = this.tracing
     writer.row(
       this.engine.now,
-      node === NONE ? CLIENT_SUBJECT : this.ledger.connection(node),
+      node === NONE ? CLIENT_SUBJECT : this.tracing.connection(node),
       DRAW,
       rule.NO_RULE,
       this.pollRow,
@@ -354,7 +354,7 @@ export abstract class PollingClient {
 
   /** Shuffles the node list of a new cluster. */
   shuffled(nodes: readonly number[]): number[] {
-    const order = this.chance.order(this.engine.now, word('shuffle'), nodes)
+    const order = this.random.order(this.engine.now, word('shuffle'), nodes)
     this.recordDraw('shuffle', NONE, 0, nodes.length, order[0] ?? NONE)
     return order
   }
@@ -368,7 +368,7 @@ export abstract class PollingClient {
 
   /** Records an exception from poll and ends the run. */
   throw(what: Word, why: number, cause: number): void {
-    const { writer } = this.ledger
+    const { writer } = this.tracing
     writer.row(this.engine.now, RUN_SUBJECT, THROWN, why, cause, -1)
     writer.field(word(what))
     this.thrown = true

@@ -45,7 +45,7 @@ export class Exchange {
     private readonly scripted: boolean,
     private readonly hosts: Hosts,
     private readonly engine: Engine,
-    private readonly ledger: TraceContext,
+    private readonly tracing: TraceContext,
     private readonly selector: ExchangeListener,
     kernel: KernelTimers,
     channels: readonly Channel[],
@@ -53,7 +53,7 @@ export class Exchange {
   ) {
     this.onResponseArrival = this.registerResponseHandler((answer) => selector.arrived(answer))
     this.onResponseReady = this.registerResponseHandler((answer) => this.transport.send(answer, 'answer'))
-    this.transport = new Transport(kernel, hosts, engine, ledger, channels, this.responses, unreachables, {
+    this.transport = new Transport(kernel, hosts, engine, tracing, channels, this.responses, unreachables, {
       arrived: (answer, half) => (half === 'request' ? this.handleRequest(answer) : this.deliverResponse(answer)),
       unheard: (answer) => this.handleRequestAfterClose(answer),
       gone: (channel, why, cause, armedBy, error) => selector.gone(channel, why, cause, armedBy, error),
@@ -143,7 +143,7 @@ export class Exchange {
 
   /** Handles a request that reaches the broker. */
   private handleRequest(answer: BrokerResponse): void {
-    const { engine, hosts, ledger } = this
+    const { engine, hosts, tracing } = this
     const { channel, request } = answer
     const { now } = engine
     const condition = hosts.conditionAt(channel, now)
@@ -154,12 +154,19 @@ export class Exchange {
     if (swallows && !channel.silent) channel.silencedBy = condition.by.answers
     const blamed = swallows ? channel.silencedBy : condition.by.answers
     const cause = fate === answers ? request.row : hosts.faultRow(blamed, request.row)
-    answer.row = ledger.writer.row(now, ledger.connection(channel.node), REACHED, rule.SERVICE_TIME, cause, request.row)
+    answer.row = tracing.writer.row(
+      now,
+      tracing.connection(channel.node),
+      REACHED,
+      rule.SERVICE_TIME,
+      cause,
+      request.row,
+    )
     request.row = answer.row
-    ledger.writer.field(apiWord(request.api))
-    ledger.writer.field(request.correlation)
-    ledger.writer.field(fate)
-    ledger.writer.field(swallows ? NEVER : plus(leavesAt, hosts.conditionAt(channel, leavesAt).latencyBack))
+    tracing.writer.field(apiWord(request.api))
+    tracing.writer.field(request.correlation)
+    tracing.writer.field(fate)
+    tracing.writer.field(swallows ? NEVER : plus(leavesAt, hosts.conditionAt(channel, leavesAt).latencyBack))
     if (swallows) {
       channel.silent = expectsResponse(request) || channel.silent
       return

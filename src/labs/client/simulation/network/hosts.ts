@@ -23,7 +23,7 @@ export class Hosts {
   constructor(
     private readonly world: ClientWorld,
     private readonly engine: Engine,
-    private readonly ledger: TraceContext,
+    private readonly tracing: TraceContext,
   ) {
     world.hosts.forEach(({ boot, broker }, host) => {
       for (const node of [boot, broker]) if (node !== undefined) this.byNode.set(node, host)
@@ -110,10 +110,10 @@ export class Hosts {
   }
 
   private recordFault(fault: FaultRow): void {
-    const { writer } = this.ledger
+    const { writer } = this.tracing
     this.faultRows[fault.index] = writer.row(
       this.engine.now,
-      this.ledger.broker(fault.host),
+      this.tracing.broker(fault.host),
       FAULT,
       rule.INJECTED_FAULT,
       -1,
@@ -125,9 +125,9 @@ export class Hosts {
   }
 
   private recordHealed(fault: FaultRow): void {
-    const { writer } = this.ledger
+    const { writer } = this.tracing
     const cause = this.faultRows[fault.index] ?? -1
-    writer.row(this.engine.now, this.ledger.broker(fault.host), HEALED, rule.INJECTED_FAULT, cause, -1)
+    writer.row(this.engine.now, this.tracing.broker(fault.host), HEALED, rule.INJECTED_FAULT, cause, -1)
     writer.field(fault.index)
     writer.field(word(fault.what))
   }

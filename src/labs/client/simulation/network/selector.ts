@@ -76,11 +76,11 @@ export class Selector {
   constructor(
     private readonly world: ClientWorld,
     private readonly engine: Engine,
-    private readonly ledger: TraceContext,
+    private readonly tracing: TraceContext,
     private readonly wake: (row: number) => void,
   ) {
     this.sharedSynSchedule = world.kernel.wheel ? undefined : attemptSchedule(world.kernel)
-    this.hosts = new Hosts(world, engine, ledger)
+    this.hosts = new Hosts(world, engine, tracing)
     const selector = {
       arrived: (answer: BrokerResponse) => this.queueResponse(answer),
       idle: (row: number) => this.handleIdleEvent(row),
@@ -89,7 +89,7 @@ export class Selector {
     }
     this.unreachables = new Reachability(timersOf(world.kernel.wheel))
     const { channels, hosts, unreachables } = this
-    this.exchange = new Exchange(world.scripted, hosts, engine, ledger, selector, world.kernel, channels, unreachables)
+    this.exchange = new Exchange(world.scripted, hosts, engine, tracing, selector, world.kernel, channels, unreachables)
     this.onSyn = this.registerChannelHandler((channel, nth) => this.sendSyn(channel, nth))
     this.onTcpUp = this.registerChannelHandler((channel, sentAt, cause) =>
       this.tcpUp(channel, sentAt as Instant, cause),
@@ -111,13 +111,13 @@ export class Selector {
 
   /** Selector.connect: opens a socket to the node's n-th address. */
   connect(node: number, address: number, setupTimeout: Ms, cause: number): void {
-    const { engine, ledger, world } = this
+    const { engine, tracing, world } = this
     const startedAt = engine.now
     const attempt = this.sharedSynSchedule ?? attemptSchedule(world.kernel, startedAt)
-    const row = ledger.writer.row(startedAt, ledger.connection(node), CONNECT, rule.NO_RULE, cause, -1)
-    ledger.writer.field(address)
-    ledger.writer.field(setupTimeout)
-    ledger.writer.field(plus(startedAt, attempt.givesUpAfter))
+    const row = tracing.writer.row(startedAt, tracing.connection(node), CONNECT, rule.NO_RULE, cause, -1)
+    tracing.writer.field(address)
+    tracing.writer.field(setupTimeout)
+    tracing.writer.field(plus(startedAt, attempt.givesUpAfter))
     const channel = freshChannel(this.channels.length, node, this.hosts.hostOf(node), address, startedAt, attempt, row)
     this.channels.push(channel)
     this.byNode.set(node, channel)
@@ -209,8 +209,8 @@ export class Selector {
 
   private deliverResponse(answer: BrokerResponse): void {
     const { channel, request } = answer
-    const { writer } = this.ledger
-    const subject = this.ledger.connection(channel.node)
+    const { writer } = this.tracing
+    const subject = this.tracing.connection(channel.node)
     answer.row = writer.row(this.engine.now, subject, RECEIVE, rule.NO_RULE, answer.row, request.sentRow)
     writer.field(apiWord(request.api))
     writer.field(request.correlation)
@@ -278,7 +278,7 @@ export class Selector {
   private sendSyn(channel: Channel, nth: number): void {
     // The SYN-ACK came first.
     if (channel.tcpUp) return
-    const { engine, hosts, ledger, world } = this
+    const { engine, hosts, tracing, world } = this
     const { syns, givesUpAfter } = channel.attempt
     const leaving = hosts.conditionAt(channel, engine.now)
     const { fate, fault, outcomeAt } = fateOfSyn(channel, leaving, engine.now, world, hosts, this.unreachables)
@@ -286,10 +286,10 @@ export class Selector {
     const nextAt = next === undefined ? NEVER : plus(channel.startedAt, next)
     const why = fate === lost ? rule.SYN_LOST : fate === ignored ? rule.SYN_IGNORED : synRule(syns, nth)
     const cause = fate === answered ? channel.row : hosts.faultRow(fault, channel.row)
-    channel.row = ledger.writer.row(engine.now, ledger.connection(channel.node), SYN, why, cause, channel.row)
-    ledger.writer.field(nth)
-    ledger.writer.field(fate)
-    ledger.writer.field(nextAt)
+    channel.row = tracing.writer.row(engine.now, tracing.connection(channel.node), SYN, why, cause, channel.row)
+    tracing.writer.field(nth)
+    tracing.writer.field(fate)
+    tracing.writer.field(nextAt)
     this.scheduleUnreachableError(channel, leaving)
     const outcome = fate === refused ? this.onRefused : this.onTcpUp
     engine.schedule(outcomeAt, RANK_NETWORK, outcome, channel.id, engine.now, channel.row)
@@ -366,10 +366,10 @@ export class Selector {
     armedBy = -1,
     error?: number,
   ): void {
-    const { engine, ledger } = this
+    const { engine, tracing } = this
     this.removeChannel(channel)
-    const row = ledger.writer.row(engine.now, ledger.connection(channel.node), kind, why, cause, armedBy)
-    if (error !== undefined) ledger.writer.field(error)
+    const row = tracing.writer.row(engine.now, tracing.connection(channel.node), kind, why, cause, armedBy)
+    if (error !== undefined) tracing.writer.field(error)
     this.disconnected.push({ node: channel.node, rejected: kind === AUTH_FAILED, row })
     this.wake(row)
   }
@@ -381,7 +381,7 @@ export class Selector {
   }
 
   private recordEvent(channel: Channel, kind: number, why: number, cause: number): number {
-    channel.row = this.ledger.writer.row(this.engine.now, this.ledger.connection(channel.node), kind, why, cause, -1)
+    channel.row = this.tracing.writer.row(this.engine.now, this.tracing.connection(channel.node), kind, why, cause, -1)
     return channel.row
   }
 }

@@ -55,7 +55,7 @@ export class Transport {
     private readonly kernel: Pick<KernelTimers, 'data' | 'keepalive' | 'wheel'>,
     private readonly hosts: Hosts,
     private readonly engine: Engine,
-    private readonly ledger: TraceContext,
+    private readonly tracing: TraceContext,
     private readonly channels: readonly Channel[],
     private readonly sent: readonly BrokerResponse[],
     private readonly unreachables: Reachability,
@@ -197,7 +197,7 @@ export class Transport {
   /** @param by the fault that dropped this single message, omitted if the path drops all packets */
   private drop(answer: BrokerResponse, stream: Stream, condition: HostCondition, by = -1): void {
     const { channel, request, sentAt } = answer
-    const { writer } = this.ledger
+    const { writer } = this.tracing
     const cause = this.lossCause(channel, stream.half, condition, request.row, by)
     request.row = this.recordEvent(answer, LOST, rule.INJECTED_FAULT, cause)
     writer.field(directionWords[stream.half])
@@ -280,7 +280,7 @@ export class Transport {
   private retransmit(head: BrokerResponse, stream: Stream, nextAt: number, leaving: HostCondition): void {
     const { channel, request } = head
     const { half } = stream
-    const { engine, hosts, ledger } = this
+    const { engine, hosts, tracing } = this
     const lostBy = hosts.checkLoss(channel, half)
     const arrivesAt = plus(engine.now, latencyOf(leaving, half))
     const forgotBy = hosts.firewallFaultUntil(channel, arrivesAt)
@@ -291,10 +291,10 @@ export class Transport {
       ? this.retransmitCause(channel, half, arriving, request.row)
       : this.lossCause(channel, half, leaving, request.row, lostBy)
     request.row = this.recordEvent(head, RETRANSMIT, rule.DATA_RETRANSMITTED, cause)
-    ledger.writer.field(directionWords[half])
-    ledger.writer.field(stream.timer?.fired ?? 0)
-    ledger.writer.field(passes ? answered : lost)
-    ledger.writer.field(Math.round(nextAt))
+    tracing.writer.field(directionWords[half])
+    tracing.writer.field(stream.timer?.fired ?? 0)
+    tracing.writer.field(passes ? answered : lost)
+    tracing.writer.field(Math.round(nextAt))
     if (passes)
       engine.schedule(arrivesAt, RANK_NETWORK, this.onRetransmission[half], head.index, engine.now, request.row)
     this.scheduleTimer(channel, stream, nextAt)
@@ -377,8 +377,8 @@ export class Transport {
 
   /** Starts a row about a request in transit. The caller writes the remaining fields. */
   private recordEvent({ channel, request }: BrokerResponse, kind: number, why: number, cause: number): number {
-    const { writer } = this.ledger
-    const row = writer.row(this.engine.now, this.ledger.connection(channel.node), kind, why, cause, request.row)
+    const { writer } = this.tracing
+    const row = writer.row(this.engine.now, this.tracing.connection(channel.node), kind, why, cause, request.row)
     writer.field(apiWord(request.api))
     writer.field(request.correlation)
     return row

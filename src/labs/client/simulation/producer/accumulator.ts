@@ -82,13 +82,13 @@ export class Accumulator {
     private readonly topic: TopicMetadata,
     private readonly memory: ProducerMemory | undefined,
   ) {
-    const { behaviour, partitions } = producer
+    const { behavior, partitions } = producer
     const { config } = world
     const ascending = Array.from({ length: partitions }, (_, partition) => partition)
     this.queues = ascending.map(() => [])
-    this.order = behaviour.partitions === 'lowest first' ? ascending : ascending.toReversed()
+    this.order = behavior.partitions === 'lowest first' ? ascending : ascending.toReversed()
     this.expiryConfig = { ...producer.config, requestTimeout: config.requestTimeout, retryBackoff: config.retryBackoff }
-    const grows = behaviour.retryBackoff === 'exponential'
+    const grows = behavior.retryBackoff === 'exponential'
     const max = grows ? config.retryBackoffMax : config.retryBackoff
     this.backoff = createBackoff(config.retryBackoff, max, grows ? 'exponential, capped' : 'exponential')
     this.context = { now: client.engine.now, became: (batch, from) => this.onStateChange(batch, from) }
@@ -152,7 +152,7 @@ export class Accumulator {
     const changed = this.leaderChanged(batch)
     const waitedFor = waitedTimeMs(batch, this.client.engine.now)
     const backingOff = this.shouldBackOff(batch, changed, waitedFor)
-    if (leader === undefined) this.hold(batch, producing.HELD_WITHOUT_LEADER, this.client.metadataTold())
+    if (leader === undefined) this.hold(batch, producing.HELD_WITHOUT_LEADER, this.client.lastMetadataRow())
     else if (this.muted.has(batch.partition)) this.hold(batch, producing.HELD_BY_ORDER, batch.row)
     else if (!nodes.has(leader)) {
       const length = backingOff ? this.retryBackoff(batch.attempts) : linger
@@ -188,7 +188,7 @@ export class Accumulator {
       if (batch === undefined || this.muted.has(partition)) continue
       const changed = this.leaderChanged(batch)
       const backsOff = this.shouldBackOff(batch, changed, waitedTimeMs(batch, this.client.engine.now))
-      if (backsOff && !this.producer.behaviour.drainsBackingOff) continue
+      if (backsOff && !this.producer.behavior.drainsBackingOff) continue
       queue.shift()
       drained.push(batch)
     }
@@ -199,22 +199,22 @@ export class Accumulator {
    * Removes and returns the expired queued batches. Each queue is scanned up to the first batch that has not expired.
    */
   removeExpired(): Batch[] {
-    const { behaviour } = this.producer
+    const { behavior } = this.producer
     const { now } = this.client.engine
     const taken: Batch[] = []
     for (const partition of this.order) {
-      if (behaviour.batchExpiry === 'from last append' && this.muted.has(partition)) continue
+      if (behavior.batchExpiry === 'from last append' && this.muted.has(partition)) continue
       const queue = this.queueOf(partition)
       for (let i = 0; i < queue.length; ) {
         const batch = queue[i] as Batch
-        if (isBatchExpired(batch, this.countsAsFull(batch, queue), now, behaviour, this.expiryConfig)) {
+        if (isBatchExpired(batch, this.countsAsFull(batch, queue), now, behavior, this.expiryConfig)) {
           queue.splice(i, 1)
           taken.push(batch)
           // The next batch was not checked in this iteration, so it inherits the reason that held back the first.
           const [next] = queue
           const by = this.heldBy.get(batch)
           if (next && by) this.hold(next, by.why, batch.row, by.node)
-        } else if (behaviour.batchExpiry === 'from last attempt' && batch.state === 'RETRYING') i++
+        } else if (behavior.batchExpiry === 'from last attempt' && batch.state === 'RETRYING') i++
         else break
       }
     }
@@ -223,9 +223,9 @@ export class Accumulator {
 
   /** hasReachedDeliveryTimeout. */
   hasReachedDeliveryTimeout(batch: Batch): boolean {
-    const { behaviour } = this.producer
-    if (behaviour.batchExpiry !== 'delivery timeout') return false
-    return isBatchExpired(batch, false, this.client.engine.now, behaviour, this.expiryConfig)
+    const { behavior } = this.producer
+    if (behavior.batchExpiry !== 'delivery timeout') return false
+    return isBatchExpired(batch, false, this.client.engine.now, behavior, this.expiryConfig)
   }
 
   /**
@@ -233,7 +233,7 @@ export class Accumulator {
    * delivery.timeout.ms.
    */
   findNextExpiry(found: { at: Instant; row: number }): void {
-    if (this.producer.behaviour.batchExpiry !== 'delivery timeout') return
+    if (this.producer.behavior.batchExpiry !== 'delivery timeout') return
     for (const [batch] of this.queues) if (batch) this.maybeUpdateNextExpiry(batch, found)
   }
 
@@ -290,8 +290,8 @@ export class Accumulator {
     const before = this.heldBy.get(batch)
     if (before?.why === why && before.node === node) return
     this.heldBy.set(batch, { why, node })
-    const { writer } = this.client.ledger
-    writer.row(this.client.engine.now, this.client.ledger.partition(batch.partition), HELD, why, cause, batch.row)
+    const { writer } = this.client.tracing
+    writer.row(this.client.engine.now, this.client.tracing.partition(batch.partition), HELD, why, cause, batch.row)
     writer.field(batch.number)
   }
 
@@ -314,24 +314,24 @@ export class Accumulator {
   }
 
   private onStateChange(batch: Batch, from: BatchState | 'ABSENT'): void {
-    const { engine, ledger } = this.client
+    const { engine, tracing } = this.client
     const { rule: why, cause, armedBy } = this.reason
     const { linger } = this.producer.config
     const done = batch.state !== 'OPEN' && batch.state !== 'IN_FLIGHT' && batch.state !== 'RETRYING'
     this.heldBy.delete(batch)
-    batch.row = ledger.writer.row(engine.now, ledger.partition(batch.partition), BATCH, why, cause, armedBy)
-    ledger.writer.field(batch.number)
-    ledger.writer.field(stateWords[from])
-    ledger.writer.field(stateWords[batch.state])
-    ledger.writer.field(
+    batch.row = tracing.writer.row(engine.now, tracing.partition(batch.partition), BATCH, why, cause, armedBy)
+    tracing.writer.field(batch.number)
+    tracing.writer.field(stateWords[from])
+    tracing.writer.field(stateWords[batch.state])
+    tracing.writer.field(
       batch.state === 'OPEN'
         ? batch.createdAt + linger
         : batch.state === 'RETRYING'
           ? batch.lastAttemptAt + Math.floor(nominalBackoff(this.backoff, batch.attempts - 1))
           : NEVER,
     )
-    ledger.writer.field(batch.attempts)
-    ledger.writer.field(done ? NEVER : expiresAt(batch, false, this.producer.behaviour, this.expiryConfig))
+    tracing.writer.field(batch.attempts)
+    tracing.writer.field(done ? NEVER : expiresAt(batch, false, this.producer.behavior, this.expiryConfig))
     if (done) this.incomplete.delete(batch)
   }
 
@@ -349,22 +349,22 @@ export class Accumulator {
 
   /** Whether the batch is full or another batch is queued behind it. */
   private isFull(batch: Batch): boolean {
-    return this.queueOf(batch.partition).length > 1 || isFull(batch, this.fullAt, this.producer.behaviour)
+    return this.queueOf(batch.partition).length > 1 || isFull(batch, this.fullAt, this.producer.behavior)
   }
 
   /** Whether the batch counts as full for expiry. In 0.9, batches queued behind it do not matter. */
   private countsAsFull(batch: Batch, queue: readonly Batch[]): boolean {
-    const { behaviour } = this.producer
-    const behind = behaviour.batchExpiry === 'from last append' && queue.at(-1) !== batch
-    return behind || isFull(batch, this.fullAt, behaviour)
+    const { behavior } = this.producer
+    const behind = behavior.batchExpiry === 'from last append' && queue.at(-1) !== batch
+    return behind || isFull(batch, this.fullAt, behavior)
   }
 
   private needsLeaderWhenEmpty(partition: number): boolean {
-    return this.producer.behaviour.emptyPartitionsAsk && (this.touched[partition] ?? this.world.scripted)
+    return this.producer.behavior.emptyPartitionsAsk && (this.touched[partition] ?? this.world.scripted)
   }
 
   private leaderChanged(batch: Batch): boolean {
-    return leaderChanged(batch, this.topic.epoch(batch.partition)) && this.producer.behaviour.leaderChangeEndsBackoff
+    return leaderChanged(batch, this.topic.epoch(batch.partition)) && this.producer.behavior.leaderChangeEndsBackoff
   }
 
   private shouldBackOff({ attempts }: Batch, leaderHasChanged: boolean, waitedFor: number): boolean {
@@ -380,7 +380,7 @@ export class Accumulator {
     const kept = this.world.metadata.draws === 'once' ? this.cachedDraws.get(failures) : undefined
     if (kept !== undefined) return ms(kept)
     const argument = nominalBackoff(b, failures)
-    const value = client.chance.draw(client.engine.now, word('retry'), 0, failures, argument, jittered, b.cap)
+    const value = client.random.draw(client.engine.now, word('retry'), 0, failures, argument, jittered, b.cap)
     client.recordDraw('retry', NONE, failures, Math.floor(argument), value)
     this.cachedDraws.set(failures, value)
     return ms(value)

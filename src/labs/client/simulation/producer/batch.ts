@@ -89,8 +89,8 @@ export const waitedTimeMs = (b: Batch, now: Instant): number => Math.max(elapsed
  * isFull: the batch was drained and is closed for appends, or it has `most` records. Since 0.11, the size allocated for
  * a single record is an upper bound, so one record never fills a batch.
  */
-export const isFull = (b: Batch, most: number, behaviour: ProducerBehavior): boolean =>
-  b.state !== 'OPEN' || (b.records.length >= most && (b.records.length > 1 || behaviour.singleRecordFills))
+export const isFull = (b: Batch, most: number, behavior: ProducerBehavior): boolean =>
+  b.state !== 'OPEN' || (b.records.length >= most && (b.records.length > 1 || behavior.singleRecordFills))
 
 /**
  * maybeUpdateLeaderEpoch, then hasLeaderChangedForTheOngoingRetry (3.6.1, KAFKA-15415). `epoch` is undefined if
@@ -112,9 +112,9 @@ export type ExpiryConfig = Pick<ProducerConfig, 'linger' | 'deliveryTimeout'> &
  * The deadline of a batch in the accumulator. It is compared with `>=` for delivery.timeout.ms and with `>` for the
  * older rules. `full` can also mean that another batch is queued behind it.
  */
-export function expiresAt(b: Batch, full: boolean, behaviour: ProducerBehavior, by: ExpiryConfig): Instant {
+export function expiresAt(b: Batch, full: boolean, behavior: ProducerBehavior, by: ExpiryConfig): Instant {
   const after = (at: Instant, more: number): Instant => plus(at, (by.requestTimeout + more) as Ms)
-  switch (behaviour.batchExpiry) {
+  switch (behavior.batchExpiry) {
     case 'none':
       return NEVER
     case 'delivery timeout':
@@ -136,9 +136,9 @@ export function isBatchExpired(
   b: Batch,
   full: boolean,
   now: Instant,
-  behaviour: ProducerBehavior,
+  behavior: ProducerBehavior,
   by: ExpiryConfig,
 ): boolean {
-  const at = expiresAt(b, full, behaviour, by)
-  return behaviour.batchExpiry === 'delivery timeout' ? now >= at : now > at
+  const at = expiresAt(b, full, behavior, by)
+  return behavior.batchExpiry === 'delivery timeout' ? now >= at : now > at
 }

@@ -33,9 +33,9 @@ export class ProducerMemory {
 
   constructor(
     private readonly plan: MemoryConfig,
-    private readonly behaviour: ProducerWorld['behaviour'],
+    private readonly behavior: ProducerWorld['behavior'],
     private readonly engine: Engine,
-    private readonly ledger: TraceContext,
+    private readonly tracing: TraceContext,
     private readonly senders: MemoryListener,
   ) {
     this.pool = bufferPool(plan.total)
@@ -85,8 +85,8 @@ export class ProducerMemory {
       deallocate(this.pool, this.size)
       return
     }
-    const { writer } = this.ledger
-    const row = writer.row(this.engine.now, this.ledger.partition(partition), FREED, producing.MEMORY_FREED, cause, -1)
+    const { writer } = this.tracing
+    const row = writer.row(this.engine.now, this.tracing.partition(partition), FREED, producing.MEMORY_FREED, cause, -1)
     for (const field of [number, this.size, this.pool.left + this.size]) writer.field(field)
     this.grant(deallocate(this.pool, this.size), row)
   }
@@ -101,7 +101,7 @@ export class ProducerMemory {
 
   /** BufferPool.close. */
   close(cause: number): void {
-    if (!this.behaviour.closeEndsMemoryWait) return
+    if (!this.behavior.closeEndsMemoryWait) return
     const { waiting } = this
     for (const record of waiting) removeWaiter(this.pool, record)
     this.blocked.clear()
@@ -114,9 +114,9 @@ export class ProducerMemory {
   }
 
   private block(send: PendingSend, cause: number): void {
-    const { writer } = this.ledger
+    const { writer } = this.tracing
     const { now } = this.engine
-    const forEver = this.behaviour.memoryFull === 'block.on.buffer.full'
+    const forEver = this.behavior.memoryFull === 'block.on.buffer.full'
     const deadline = forEver ? NEVER : send.deadline
     const why = forEver ? producing.MEMORY_BLOCKS_FOREVER : producing.MEMORY_BLOCKS
     const row = writer.row(now, CALLER_SUBJECT, AWAITS_MEMORY, why, cause, -1)
@@ -140,7 +140,7 @@ export class ProducerMemory {
     const send = this.blocked.get(record)
     if (!send) return
     this.blocked.delete(record)
-    const { memoryFull } = this.behaviour
+    const { memoryFull } = this.behavior
     const exception = memoryFull === 'TimeoutException' ? memoryFull : 'BufferExhaustedException'
     this.senders.tell(CALLBACK, producing.MEMORY_TIMED_OUT, send.row, record, exception)
     this.grant(removeWaiter(this.pool, record), send.row)

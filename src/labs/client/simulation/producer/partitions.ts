@@ -26,7 +26,7 @@ export class Partitions {
     private readonly world: ClientWorld,
     private readonly producer: ProducerWorld,
     private readonly engine: Engine,
-    private readonly ledger: TraceContext,
+    private readonly tracing: TraceContext,
   ) {
     this.onProduce = engine.on((nth) => this.handleProduce(this.scheduled[nth] as BrokerResponse))
   }
@@ -60,12 +60,12 @@ export class Partitions {
   }
 
   private append(host: number, batch: number, partition: number, cause: number): void {
-    const { engine, ledger } = this
+    const { engine, tracing } = this
     const offset = this.logEnds[partition] ?? 0
     const copy = this.copies.get(batch) ?? { times: 0, offset }
     const told = (kind: number, why: number, ...fields: readonly number[]): void => {
-      ledger.writer.row(engine.now, ledger.broker(host), kind, why, cause, -1)
-      for (const field of [batch, partition, ...fields]) ledger.writer.field(field)
+      tracing.writer.row(engine.now, tracing.broker(host), kind, why, cause, -1)
+      for (const field of [batch, partition, ...fields]) tracing.writer.field(field)
     }
     if (copy.times > 0 && this.producer.config.idempotent) {
       told(KNOWN_AGAIN, producing.BATCH_DEDUPLICATED, copy.offset)

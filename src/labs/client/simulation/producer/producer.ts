@@ -75,16 +75,16 @@ export class Producer implements Caller {
     world: ClientWorld,
     private readonly producer: ProducerWorld,
     private readonly engine: Engine,
-    private readonly ledger: TraceContext,
+    private readonly tracing: TraceContext,
     private readonly client: PollingClient,
   ) {
     const byFetch = world.caller.boundBy === 'metadata.fetch.timeout.ms'
     this.blockRule = byFetch ? rule.SEND_BLOCKS_FETCH : rule.SEND_BLOCKS
     this.timeoutRule = byFetch ? rule.SEND_TIMED_OUT_FETCH : rule.SEND_TIMED_OUT
-    client.network.exchange.partitions = new Partitions(world, producer, engine, ledger)
+    client.network.exchange.partitions = new Partitions(world, producer, engine, tracing)
     this.topic = new TopicMetadata(client, producer)
     client.topic = this.topic
-    this.memory = producer.memory && new ProducerMemory(producer.memory, producer.behaviour, engine, ledger, this)
+    this.memory = producer.memory && new ProducerMemory(producer.memory, producer.behavior, engine, tracing, this)
     this.accumulator = new Accumulator(client, world, producer, this.topic, this.memory)
     this.sender = new Sender(client, world, producer, this.accumulator, this.topic, this)
     const onCall = engine.on((nth, _, cause) => this.call(producer.calls[nth] as ProducerCall, cause))
@@ -174,9 +174,9 @@ export class Producer implements Caller {
     if (this.closing) this.tell(THREW, producing.SEND_AFTER_CLOSE, row, record, 'IllegalStateException')
     else if (this.topic.current) this.append(send, row)
     else {
-      const awaits = this.ledger.writer.row(this.engine.now, CALLER_SUBJECT, AWAITS, this.blockRule, row, -1)
-      this.ledger.writer.field(record)
-      this.ledger.writer.field(deadline)
+      const awaits = this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, AWAITS, this.blockRule, row, -1)
+      this.tracing.writer.field(record)
+      this.tracing.writer.field(deadline)
       this.waitOnMetadata({ send, row: awaits }, deadline)
     }
   }
@@ -184,7 +184,7 @@ export class Producer implements Caller {
   private partitionsFor(cause: number): void {
     const deadline = this.blockDeadline()
     const row = this.recordCall('partitionsFor', NONE, NONE, deadline, cause)
-    const { aborted } = this.producer.behaviour
+    const { aborted } = this.producer.behavior
     if (this.topic.current) this.completePartitionsFor(row, 'ok')
     else if (this.stopped && aborted === 'KafkaException')
       this.completePartitionsFor(row, aborted, producing.PARTITIONS_AFTER_CLOSE)
@@ -193,8 +193,8 @@ export class Producer implements Caller {
 
   /** The deadline of a blocking call that starts now. */
   private blockDeadline(): Instant {
-    const { behaviour, config } = this.producer
-    const forEver = config.maxBlock === 0 && behaviour.zeroBlocksForEver
+    const { behavior, config } = this.producer
+    const forEver = config.maxBlock === 0 && behavior.zeroBlocksForEver
     return forEver ? NEVER : plus(this.engine.now, config.maxBlock)
   }
 
@@ -213,7 +213,7 @@ export class Producer implements Caller {
 
   private append(send: PendingSend, cause: number): void {
     const { record, partition } = send
-    if (this.producer.behaviour.appendToRetried === 'throws' && this.accumulator.wouldAppendToRetried(partition)) {
+    if (this.producer.behavior.appendToRetried === 'throws' && this.accumulator.wouldAppendToRetried(partition)) {
       this.tell(THREW, producing.APPEND_TO_RETRIED_BUG, cause, record, 'IllegalStateException')
       return
     }
@@ -224,7 +224,7 @@ export class Producer implements Caller {
   /** Resumes a send() that has received its memory. */
   granted(send: PendingSend, cause: number): void {
     const isSpare = this.closing || this.accumulator.appendableBatch(send.partition) !== undefined
-    const { aborted } = this.producer.behaviour
+    const { aborted } = this.producer.behavior
     if (this.closing) this.tell(THREW, producing.SEND_AFTER_CLOSE, cause, send.record, aborted)
     else this.appendToBatch(send, cause)
     if (isSpare) this.memory?.releaseUnused(cause)
@@ -232,8 +232,8 @@ export class Producer implements Caller {
 
   private appendToBatch({ record, partition }: PendingSend, cause: number): void {
     const { batch, wakes } = this.accumulator.append(record, partition, cause)
-    const { writer } = this.ledger
-    const row = writer.row(this.engine.now, this.ledger.partition(partition), APPEND, rule.NO_RULE, cause, -1)
+    const { writer } = this.tracing
+    const row = writer.row(this.engine.now, this.tracing.partition(partition), APPEND, rule.NO_RULE, cause, -1)
     writer.field(record)
     writer.field(batch.number)
     if (wakes) this.client.wakeup(row)
@@ -296,7 +296,7 @@ export class Producer implements Caller {
     if (this.forced) this.sender.abort(this.closeRow)
     this.completeFlushes()
     this.recordEvent(CLOSED, producing.CLOSE_DONE, this.closeRow)
-    const { aborted } = this.producer.behaviour
+    const { aborted } = this.producer.behavior
     if (aborted === 'IllegalStateException') return
     for (const { send, row } of this.waiting.values())
       if (send) this.tell(THREW, producing.SEND_AFTER_CLOSE, row, send.record, aborted)
@@ -331,27 +331,27 @@ export class Producer implements Caller {
   }
 
   private recordCall(what: Word, record: number, partition: number, deadline: Instant, cause: number): number {
-    const row = this.ledger.writer.row(this.engine.now, CALLER_SUBJECT, ASKED, rule.CALLED, cause, -1)
-    this.ledger.writer.field(word(what))
-    this.ledger.writer.field(record)
-    this.ledger.writer.field(partition)
-    this.ledger.writer.field(deadline)
+    const row = this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, ASKED, rule.CALLED, cause, -1)
+    this.tracing.writer.field(word(what))
+    this.tracing.writer.field(record)
+    this.tracing.writer.field(partition)
+    this.tracing.writer.field(deadline)
     return row
   }
 
   /** Records that partitionsFor() returns or throws. */
   private completePartitionsFor(asked: number, outcome: Word, why: number = rule.NO_RULE): void {
     this.recordEvent(PARTITIONS, why, asked)
-    this.ledger.writer.field(word(outcome))
+    this.tracing.writer.field(word(outcome))
   }
 
   tell(kind: number, why: number, cause: number, record: number, outcome: Word): void {
-    this.ledger.writer.row(this.engine.now, CALLER_SUBJECT, kind, why, cause, -1)
-    this.ledger.writer.field(record)
-    this.ledger.writer.field(word(outcome))
+    this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, kind, why, cause, -1)
+    this.tracing.writer.field(record)
+    this.tracing.writer.field(word(outcome))
   }
 
   private recordEvent(kind: number, why: number, cause: number): number {
-    return this.ledger.writer.row(this.engine.now, CALLER_SUBJECT, kind, why, cause, -1)
+    return this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, kind, why, cause, -1)
   }
 }

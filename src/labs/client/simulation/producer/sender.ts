@@ -65,14 +65,14 @@ export class Sender {
     private readonly topic: TopicMetadata,
     private readonly records: BatchListener,
   ) {
-    this.guaranteeMessageOrder = world.config.maxInFlight === 1 && producer.behaviour.mutes
+    this.guaranteeMessageOrder = world.config.maxInFlight === 1 && producer.behavior.mutes
   }
 
   /** Runs one iteration up to its poll. Returns the poll timeout and its reason. */
   runOnce(): Wait {
     const { accumulator } = this
     const found = accumulator.ready()
-    if (found.leaderUnknown) this.topic.requestUpdate(producing.LEADER_UNKNOWN, this.client.metadataTold())
+    if (found.leaderUnknown) this.topic.requestUpdate(producing.LEADER_UNKNOWN, this.client.lastMetadataRow())
     let least = found.wait
     const ready: number[] = []
     for (const node of found.nodes) {
@@ -112,7 +112,7 @@ export class Sender {
     const { accumulator, producer } = this
     const left = [...accumulator.incomplete]
     accumulator.clear()
-    for (const batch of left) this.finish(batch, 'aborted', producer.behaviour.aborted, producing.CLOSE_FORCED, cause)
+    for (const batch of left) this.finish(batch, 'aborted', producer.behavior.aborted, producing.CLOSE_FORCED, cause)
   }
 
   private drain(node: number): Batch[] {
@@ -135,11 +135,11 @@ export class Sender {
     const inFlight: Batch[] = []
     for (const batches of [...this.inFlightBatches].sort(([a], [b]) => b - a).map(([, sent]) => sent)) {
       while (batches[0] && accumulator.hasReachedDeliveryTimeout(batches[0])) inFlight.push(batches.shift() as Batch)
-      if (batches[0] && this.producer.behaviour.batchExpiry === 'delivery timeout')
+      if (batches[0] && this.producer.behavior.batchExpiry === 'delivery timeout')
         accumulator.maybeUpdateNextExpiry(batches[0], next)
     }
     const why =
-      this.producer.behaviour.batchExpiry === 'delivery timeout'
+      this.producer.behavior.batchExpiry === 'delivery timeout'
         ? producing.BATCH_EXPIRED
         : producing.BATCH_EXPIRED_UNSENT
     for (const batch of [...accumulator.removeExpired(), ...inFlight])
@@ -167,12 +167,12 @@ export class Sender {
   /** The error of an attempt, or undefined if it succeeded. */
   private failureOf(outcome: Completion['outcome'], code: number): Failure | undefined {
     if (outcome === 'response') return this.failureForCode(code)
-    if (outcome === 'timedOut' && this.producer.behaviour.timedOut === 'TimeoutException') return failures[7]
+    if (outcome === 'timedOut' && this.producer.behavior.timedOut === 'TimeoutException') return failures[7]
     return DISCONNECTED
   }
 
   private failureForCode(code: number): Failure | undefined {
-    return code === 6 ? notLeader[this.producer.behaviour.notLeader] : failures[code]
+    return code === 6 ? notLeader[this.producer.behavior.notLeader] : failures[code]
   }
 
   private retryOrFail(batch: Batch, failed: Failure, cause: number): void {
@@ -211,7 +211,7 @@ export class Sender {
     const expiresInFlight = batch.state === 'IN_FLIGHT' && armedBy >= 0
     this.accumulator.applyEvent(batch, event, why, cause, armedBy)
     this.records.done(batch, outcome)
-    if (!expiresInFlight || this.producer.behaviour.expiredInFlight === 'frees its memory')
+    if (!expiresInFlight || this.producer.behavior.expiredInFlight === 'frees its memory')
       this.accumulator.free(batch, batch.row)
   }
 
@@ -232,7 +232,7 @@ export class Sender {
     const up = c.state === 'READY' || c.state === 'CONNECTED'
     const busy = up && (this.client.inFlight.get(node)?.length ?? 0) >= this.world.config.maxInFlight
     const why = !up ? producing.HELD_BY_CONNECTION : busy ? producing.HELD_BY_REQUESTS : producing.HELD_BY_UPDATE
-    const cause = why === producing.HELD_BY_UPDATE ? this.client.metadataTold() : c.row
+    const cause = why === producing.HELD_BY_UPDATE ? this.client.lastMetadataRow() : c.row
     const keeper = why === producing.HELD_BY_UPDATE ? NONE : node
     for (const batch of this.accumulator.readyFor(node)) this.accumulator.hold(batch, why, cause, keeper)
   }

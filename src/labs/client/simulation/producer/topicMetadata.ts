@@ -13,7 +13,7 @@ import type { Metadata } from '../client/metadata.ts'
 type MetadataClient = {
   readonly world: { readonly config: Pick<ClientConfig, 'metadataMaxAge'> }
   metadata(): Metadata | undefined
-  metadataTold(): number
+  lastMetadataRow(): number
   askForUpdate(byCaller: boolean, why: number, cause: number): void
   tellMetadata(what: Word, why: number, cause: number, retryAt: number, order: readonly number[]): number
 }
@@ -62,7 +62,7 @@ export class TopicMetadata {
    */
   requestUpdate(why: number, cause: number): void {
     const { client } = this
-    const { newTopic } = this.producer.behaviour
+    const { newTopic } = this.producer.behavior
     const metadata = client.metadata()
     if (metadata === undefined || this.lastSeenEpochs || newTopic === 'in turn') {
       client.askForUpdate(false, why, cause)
@@ -111,7 +111,8 @@ export class TopicMetadata {
     if (metadata && this.requestVersion > this.sentRequestVersion) {
       metadata.partial = true
       client.tellMetadata('requested', producing.UPDATE_INCOMPLETE, metadata.row, Number.POSITIVE_INFINITY, [])
-    } else if (this.needsLeaderUpdate()) client.askForUpdate(false, producing.UPDATE_INCOMPLETE, client.metadataTold())
+    } else if (this.needsLeaderUpdate())
+      client.askForUpdate(false, producing.UPDATE_INCOMPLETE, client.lastMetadataRow())
   }
 
   /** A rebootstrap clears the leaders and the topic id, so the next response counts as new. */
@@ -122,7 +123,7 @@ export class TopicMetadata {
 
   /** LEADER_NOT_AVAILABLE for a partition triggers another update (2.3). */
   private needsLeaderUpdate(): boolean {
-    const { newTopic } = this.producer.behaviour
+    const { newTopic } = this.producer.behavior
     return newTopic === 'at once, looked through' && (this.current?.leaders.includes(undefined) ?? false)
   }
 }

@@ -19,13 +19,13 @@ export function leaderOnlyError(node: RaftNode, epoch: number): number {
 
 /** handleFetchRequest. */
 export function handleFetch(node: RaftNode, message: Message): void {
-  const { behaviour, config, network } = node.context
+  const { behavior, config, network } = node.context
   tryFetch(node, message)
   const isNews =
     fetchResult.error !== NO_ERROR ||
     fetchResult.records > 0 ||
     fetchResult.divergingEpoch !== UNSET ||
-    (behaviour.earlyAnswer === 'records or mark' && message.c < node.highWatermark)
+    (behavior.earlyAnswer === 'records or mark' && message.c < node.highWatermark)
   if (isNews || config.maxFetchWait === 0) {
     buildFetchResponse(node, message)
     network.send(message, node.cause, rule.FETCH_COMPLETED_IMMEDIATELY)
@@ -94,7 +94,7 @@ export function advanceHighWatermark(node: RaftNode): void {
   const mark = node.leaderState.nextHighWatermark(node.highWatermark)
   if (mark === node.highWatermark) return
   node.setHighWatermark(mark, rule.HIGH_WATERMARK_ADVANCED)
-  if (node.context.behaviour.earlyAnswer !== 'records or mark') return
+  if (node.context.behavior.earlyAnswer !== 'records or mark') return
   completeWaitingFetches(node, Number.POSITIVE_INFINITY, rule.FETCH_WAIT_HIGH_WATERMARK_MOVED)
 }
 

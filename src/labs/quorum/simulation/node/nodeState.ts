@@ -71,12 +71,12 @@ export abstract class NodeState {
     readonly context: QuorumContext,
     readonly index: number,
   ) {
-    const { ids, voters, config, behaviour } = context
+    const { ids, voters, config, behavior } = context
     this.id = ids[index] as number
     this.subject = index + 1
     this.isVoter = voters.includes(index)
     this.slots = new RequestSlots(ids.length, config.requestTimeout, config.retryBackoff)
-    this.leaderState = new LeaderState(ids.length, voters, index, behaviour.beginQuorumEpoch !== 'until acknowledged')
+    this.leaderState = new LeaderState(ids.length, voters, index, behavior.beginQuorumEpoch !== 'until acknowledged')
     this.tally = new Tally(ids.length, voters)
     this.endAcknowledged = new Uint8Array(ids.length)
   }

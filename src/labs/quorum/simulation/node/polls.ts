@@ -55,24 +55,24 @@ export function poll(node: RaftNode): void {
 
 function pollFollowerAsVoter(node: RaftNode): void {
   const { context, now } = node
-  const { behaviour } = context
+  const { behavior } = context
   if (node.isShuttingDown) return node.pollAgain()
   if (now >= node.fetchDeadline) {
     node.armedBy = node.timerRow
-    if (behaviour.preVote === 'asked') toProspective(node, rule.FETCH_TIMED_OUT)
+    if (behavior.preVote === 'asked') toProspective(node, rule.FETCH_TIMED_OUT)
     else toCandidate(node, rule.FETCH_TIMED_OUT)
     return node.pollAgain()
   }
-  const sends = behaviour.updateVoter === 'sent' || behaviour.updateVoter === 'sent, bounds the wait'
+  const sends = behavior.updateVoter === 'sent' || behavior.updateVoter === 'sent, bounds the wait'
   if (now >= node.updateVoterAt && sends && !node.hasUpdatedLeader) updateVoter(node)
   else {
-    if (behaviour.voterFetches === 'best node') fetchFromBestNode(node)
+    if (behavior.voterFetches === 'best node') fetchFromBestNode(node)
     else fetchFromLeader(node)
     // There is no update to send, so restart the timer.
     if (now >= node.updateVoterAt) node.updateVoterAt = now + updateVoterPeriod(node)
   }
   node.wait(node.fetchDeadline, rule.WAIT_FETCH_TIMER)
-  if (behaviour.updateVoter !== 'sent') node.wait(node.updateVoterAt, rule.WAIT_UPDATE_VOTER, node.roleRow)
+  if (behavior.updateVoter !== 'sent') node.wait(node.updateVoterAt, rule.WAIT_UPDATE_VOTER, node.roleRow)
 }
 
 /** maybeSendUpdateVoterRequest: the timer restarts only if the request is sent. */
@@ -86,10 +86,10 @@ function updateVoter(node: RaftNode): void {
 }
 
 function pollFollowerAsObserver(node: RaftNode): void {
-  const { behaviour } = node.context
+  const { behavior } = node.context
   const isOver = node.now >= node.fetchDeadline
-  if (isOver && behaviour.requestSlots === 'by id') return fetchFromAnyVoter(node)
-  if (isOver && behaviour.observerFetches === 'bootstrap once timed out') fetchFromBootstrap(node)
+  if (isOver && behavior.requestSlots === 'by id') return fetchFromAnyVoter(node)
+  if (isOver && behavior.observerFetches === 'bootstrap once timed out') fetchFromBootstrap(node)
   else fetchFromBestNode(node)
   node.wait(node.fetchDeadline, rule.WAIT_FETCH_TIMER)
 }
@@ -101,11 +101,11 @@ function pollUnattachedAsVoter(node: RaftNode): void {
   if (node.isShuttingDown) return waitForShutdown(node)
   if (now >= node.electionDeadline) {
     node.armedBy = node.timerRow
-    if (context.behaviour.preVote === 'asked') toProspective(node, rule.ELECTION_TIMED_OUT)
+    if (context.behavior.preVote === 'asked') toProspective(node, rule.ELECTION_TIMED_OUT)
     else toCandidate(node, rule.ELECTION_TIMED_OUT)
     return node.pollAgain()
   }
-  if (context.behaviour.voterFetches === 'best node') fetchFromBootstrap(node)
+  if (context.behavior.voterFetches === 'best node') fetchFromBootstrap(node)
   waitForElection(node)
 }
 
@@ -141,7 +141,7 @@ export function giveUpPreVote(node: RaftNode, why: number): void {
 
 function pollCandidate(node: RaftNode): void {
   const { now, context } = node
-  const { preVote } = context.behaviour
+  const { preVote } = context.behavior
   if (node.isShuttingDown) {
     waitForShutdown(node)
     return sendVoteRequests(node, VOTE)
@@ -186,7 +186,7 @@ function sendVoteRequests(node: RaftNode, kind: number): void {
 /** binaryExponentialElectionBackoffMs: starts a random backoff. */
 export function backOff(node: RaftNode, why: number): void {
   const { context, retries } = node
-  const { candidateBackoff } = context.behaviour
+  const { candidateBackoff } = context.behavior
   const max = context.config.electionBackoffMax
   const power = 1 << Math.min(candidateBackoff === 'hundreds' ? 21 : 11, retries)
   let length: number
@@ -213,7 +213,7 @@ function pollLeader(node: RaftNode): void {
     return node.pollAgain()
   }
   drain(node)
-  if (context.behaviour.beginQuorumEpoch === 'until acknowledged') notifyUnacknowledgedVoters(node)
+  if (context.behavior.beginQuorumEpoch === 'until acknowledged') notifyUnacknowledgedVoters(node)
   else if (now < leaderState.tickAt) node.wait(leaderState.tickAt, rule.WAIT_TICK)
   else tick(node)
   if (!isAlone) node.wait(leaderState.quorumDeadline, rule.WAIT_CHECK_QUORUM)
@@ -233,7 +233,7 @@ function drain(node: RaftNode): void {
   if (context.voters.length === 1 || log.end > node.highWatermark) advanceHighWatermark(node)
   completeWaitingFetches(node, log.end, rule.FETCH_WAIT_LOG_GREW)
   // Up to 3.8, the poll timeout is computed before the drain, so it is 0.
-  if (context.behaviour.beginQuorumEpoch === 'until acknowledged') node.pollAgain()
+  if (context.behavior.beginQuorumEpoch === 'until acknowledged') node.pollAgain()
 }
 
 /** Up to 3.8, each poll sends BeginQuorumEpoch to the voters that have neither acknowledged it nor fetched. */
@@ -248,7 +248,7 @@ function notifyUnacknowledgedVoters(node: RaftNode): void {
 function tick(node: RaftNode): void {
   const { leaderState, context, now } = node
   const half = Math.trunc(context.config.fetchTimeout / 2)
-  const staleOnly = context.behaviour.beginQuorumEpoch === 'stale voters'
+  const staleOnly = context.behavior.beginQuorumEpoch === 'stale voters'
   const { cause } = node
   node.armedBy = leaderState.tickRow
   leaderState.tickTargets.length = 0
@@ -272,7 +272,7 @@ function sendBeginQuorumEpoch(node: RaftNode, voter: number, why: number): void 
 
 function pollResigned(node: RaftNode): void {
   const { context, now, successors } = node
-  const { messages, behaviour } = context
+  const { messages, behavior } = context
   const { cause } = node
   for (const voter of context.voters) {
     if (voter === node.index || node.endAcknowledged[voter] === 1 || !isReady(node, voter)) continue
@@ -285,7 +285,7 @@ function pollResigned(node: RaftNode): void {
   if (node.isShuttingDown) return waitForShutdown(node)
   if (now < node.electionDeadline) return waitForElection(node)
   node.armedBy = node.timerRow
-  if (behaviour.afterResigned === 'Candidate' && node.isVoter) toCandidate(node, rule.RESIGNED_TIMED_OUT)
+  if (behavior.afterResigned === 'Candidate' && node.isVoter) toCandidate(node, rule.RESIGNED_TIMED_OUT)
   else toUnattached(node, node.epoch + 1, rule.RESIGNED_TIMED_OUT)
   node.pollAgain()
 }

@@ -62,7 +62,7 @@ export class RaftNode extends NodeState {
   }
 
   private draw(name: number, nth: number, bound: number): number {
-    return this.context.chance.draw(this.now, name, this.id, nth, bound, uniformIntBelow, 0)
+    return this.context.random.draw(this.now, name, this.id, nth, bound, uniformIntBelow, 0)
   }
 
   // Trace rows.

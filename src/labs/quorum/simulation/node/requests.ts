@@ -104,12 +104,12 @@ function handleEndQuorumEpoch(node: RaftNode, message: Message): void {
 
 /** endEpochElectionBackoff, strictExponentialElectionBackoffMs. Uses Java's int arithmetic. */
 function successorBackoff(node: RaftNode, successors: readonly number[]): number {
-  const { config, behaviour } = node.context
+  const { config, behavior } = node.context
   const max = config.electionBackoffMax
   const position = successors.indexOf(node.index)
   // A leader that has just restarted lists no successors, so no voter waits.
   if (position === 0 || successors.length === 0) return 0
-  if (position < 0) return behaviour.noSuccessor === 'at once' ? 0 : max
+  if (position < 0) return behavior.noSuccessor === 'at once' ? 0 : max
   return Math.min(max, (max >> (successors.length - 1)) << (position - 1))
 }
 

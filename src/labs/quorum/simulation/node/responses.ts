@@ -122,7 +122,7 @@ function handleFetchResponse(node: RaftNode, message: Message): void {
 
 /** The election ends once a majority is reached or is no longer possible. */
 function handleVoteResponse(node: RaftNode, message: Message, kind: number): void {
-  const { behaviour } = node.context
+  const { behavior } = node.context
   const { tally, role } = node
   if (role !== (kind === PRE_VOTE ? PROSPECTIVE : CANDIDATE)) return
   tally.record(message.from, message.b === 1)
@@ -130,5 +130,5 @@ function handleVoteResponse(node: RaftNode, message: Message, kind: number): voi
   if (tally.isWon) return maybeTransitionForward(node)
   if (!tally.isLost) return
   if (role === PROSPECTIVE) giveUpPreVote(node, rule.PRE_VOTES_REJECTED)
-  else if (behaviour.candidateBackoff !== 'none' && node.backoffUntil === UNSET) backOff(node, rule.BACKOFF_LOST)
+  else if (behavior.candidateBackoff !== 'none' && node.backoffUntil === UNSET) backOff(node, rule.BACKOFF_LOST)
 }

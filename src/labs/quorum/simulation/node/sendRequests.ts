@@ -71,18 +71,18 @@ export function isReady(node: RaftNode, to: number): boolean {
 }
 
 export function waitAfterSend(node: RaftNode, to: number): void {
-  if (node.context.behaviour.requestSlots === 'by node') waitForSlot(node, node.slots.of(to))
+  if (node.context.behavior.requestSlots === 'by node') waitForSlot(node, node.slots.of(to))
 }
 
 // Fetching.
 
 function sendFetch(node: RaftNode, to: number, why: number): void {
   const { context, log } = node
-  const { messages, behaviour } = context
+  const { messages, behavior } = context
   const message = messages.make(FETCH, node.index, to, node.epoch)
   message.a = log.end
   message.b = log.lastEpoch
-  message.c = behaviour.earlyAnswer === 'records or mark' ? node.highWatermark : UNSET
+  message.c = behavior.earlyAnswer === 'records or mark' ? node.highWatermark : UNSET
   sendRequest(node, message, why, node.cause)
   waitAfterSend(node, to)
 }
@@ -105,8 +105,8 @@ function hasAnyInFlight(node: RaftNode): boolean {
 
 /** maybeSendFetchToAnyBootstrap: picks the first ready voter in id order, starting at a random position. */
 export function fetchFromBootstrap(node: RaftNode): void {
-  const { voters, behaviour } = node.context
-  if (behaviour.requestSlots === 'by id') return fetchFromAnyVoter(node)
+  const { voters, behavior } = node.context
+  if (behavior.requestSlots === 'by id') return fetchFromAnyVoter(node)
   if (!hasAnyInFlight(node)) {
     const start = node.drawBootstrap(voters.length)
     for (let i = 0; i < voters.length; i++) {

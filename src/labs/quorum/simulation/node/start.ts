@@ -57,7 +57,7 @@ export function beginElected(nodes: readonly RaftNode[], leader: number): void {
       node.leaderState.begin(0, 0, context.checkQuorum)
       node.log.beginEpoch(1)
     } else {
-      const isVoted = node.isVoter && context.behaviour.votedState === 'its own'
+      const isVoted = node.isVoter && context.behavior.votedState === 'its own'
       enterInitialState(node, isVoted ? VOTED : UNATTACHED, 1, UNSET, node.isVoter ? leader : UNSET)
       node.electionDeadline = node.drawElectionTimeout()
     }
@@ -202,7 +202,7 @@ function roleAtStart({ index, context, storedLeader, storedVote }: RaftNode): nu
   if (storedLeader === index) return RESIGNED
   if (storedVote === index) return CANDIDATE
   if (storedLeader !== UNSET) return FOLLOWER
-  return storedVote !== UNSET && context.behaviour.votedState === 'its own' ? VOTED : UNATTACHED
+  return storedVote !== UNSET && context.behavior.votedState === 'its own' ? VOTED : UNATTACHED
 }
 
 /** Starts a process from its log and persisted election state. */
@@ -230,7 +230,7 @@ export function initialize(node: RaftNode): void {
   }
   // A single voter elects itself immediately.
   if (context.voters.length === 1 && node.isVoter && role !== CANDIDATE) {
-    if (context.behaviour.preVote === 'asked') toProspective(node, rule.LONE_VOTER)
+    if (context.behavior.preVote === 'asked') toProspective(node, rule.LONE_VOTER)
     else toCandidate(node, rule.LONE_VOTER)
   }
   node.setHighWatermark(node.highWatermark, rule.AT_START)

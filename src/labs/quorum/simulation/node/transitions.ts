@@ -13,7 +13,7 @@ const NEVER = Number.POSITIVE_INFINITY
 /** transitionToUnattached: most states pass on their running election timer. */
 export function toUnattached(node: RaftNode, epoch: number, why: number): void {
   const { role, electionDeadline, context } = node
-  const later = context.behaviour.preVote === 'asked'
+  const later = context.behavior.preVote === 'asked'
   const inherits =
     role === CANDIDATE ||
     role === UNATTACHED ||
@@ -33,7 +33,7 @@ export function toUnattached(node: RaftNode, epoch: number, why: number): void {
 
 /** Persists a granted vote before the response is sent, and restarts the election timer. */
 export function storeVote(node: RaftNode, candidate: number): void {
-  const { votedState } = node.context.behaviour
+  const { votedState } = node.context.behavior
   const { role, epoch, leader } = node
   const timeout = node.drawElectionTimeout()
   node.become(
@@ -54,9 +54,9 @@ export function storeVote(node: RaftNode, candidate: number): void {
 
 /** transitionToFollower, onBecomeFollower. */
 export function toFollower(node: RaftNode, epoch: number, leader: number, why: number): void {
-  const { config, behaviour } = node.context
+  const { config, behavior } = node.context
   leaveState(node)
-  node.become(FOLLOWER, epoch, leader, behaviour.preVote === 'asked' && epoch === node.epoch ? node.voted : UNSET, why)
+  node.become(FOLLOWER, epoch, leader, behavior.preVote === 'asked' && epoch === node.epoch ? node.voted : UNSET, why)
   node.hasFetched = false
   node.hasUpdatedLeader = false
   node.setFetchTimer(node.now + config.fetchTimeout, rule.FETCH_TIMER_BEGUN)
@@ -67,9 +67,9 @@ export function toFollower(node: RaftNode, epoch: number, leader: number, why: n
 
 /** The time from becoming a follower until UpdateRaftVoter is due. */
 export function updateVoterPeriod(node: RaftNode): number {
-  const { config, behaviour } = node.context
-  if (behaviour.updateVoter === 'none') return NEVER
-  return behaviour.updateVoter === 'timer only' ? 3 * config.fetchTimeout : config.fetchTimeout
+  const { config, behavior } = node.context
+  if (behavior.updateVoter === 'none') return NEVER
+  return behavior.updateVoter === 'timer only' ? 3 * config.fetchTimeout : config.fetchTimeout
 }
 
 /** transitionToProspective: keeps the epoch and any known leader. */

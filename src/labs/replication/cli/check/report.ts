@@ -26,8 +26,8 @@ const brokenTexts = ({ config: { acks } }: PartitionSpec): PropertyTexts => ({
 })
 
 /** The human-readable report. The last line has the counts. */
-export function formatReport(order: CheckInput, partition: Partition, result: CheckResult): string {
-  const { question, properties } = order
+export function formatReport(input: CheckInput, partition: Partition, result: CheckResult): string {
+  const { question, properties } = input
   const lines = [
     describeSpec(question),
     `Bounds: ${formatBounds(question.bounds)}`,
@@ -38,41 +38,37 @@ export function formatReport(order: CheckInput, partition: Partition, result: Ch
 }
 
 function resultLines(
-  question: PartitionSpec,
+  spec: PartitionSpec,
   properties: readonly Property[],
   partition: Partition,
   result: CheckResult,
 ): string[] {
-  const claim = describeProperties(question, properties)
+  const claim = describeProperties(spec, properties)
   if (result.verdict === 'holds') return [`Holds within these bounds: ${claim}.`]
   if (result.verdict === 'undecided') {
     return [`Undecided: no break ${describeSearchDepth(result.depth - 1)}, and more states than may be kept.`]
   }
-  return result.breaks.flatMap((found) => violationLines(question, partition, found))
+  return result.breaks.flatMap((found) => violationLines(spec, partition, found))
 }
 
-const describeProperties = (question: PartitionSpec, properties: readonly Property[]): string =>
-  properties.map((property) => holdsTexts(question)[property]).join(', and ')
+const describeProperties = (spec: PartitionSpec, properties: readonly Property[]): string =>
+  properties.map((property) => holdsTexts(spec)[property]).join(', and ')
 
 /** Describes the result of one schedule. */
-export function describeScheduleResult(
-  question: PartitionSpec,
-  properties: readonly Property[],
-  last: PlayedStep,
-): string {
+export function describeScheduleResult(spec: PartitionSpec, properties: readonly Property[], last: PlayedStep): string {
   const broke = properties.filter((property) => last.verdict[property])
-  if (broke.length === 0) return `Holds to the end of this schedule: ${describeProperties(question, properties)}.`
-  const said = broke.map((property) => brokenTexts(question)[property]).join(', and ')
-  return `Broken at the end of this schedule: ${said}.`
+  if (broke.length === 0) return `Holds to the end of this schedule: ${describeProperties(spec, properties)}.`
+  const text = broke.map((property) => brokenTexts(spec)[property]).join(', and ')
+  return `Broken at the end of this schedule: ${text}.`
 }
 
-function violationLines(question: PartitionSpec, partition: Partition, { property, steps }: Violation): string[] {
+function violationLines(spec: PartitionSpec, partition: Partition, { property, steps }: Violation): string[] {
   const { played } = play(partition, steps)
   const blocked = property === 'blocked' ? played.at(-1)?.blockedBy : undefined
   const number = steps.length === 1 ? 'this one step' : `these ${steps.length} steps`
   const how = steps.length === 0 ? 'It takes no step: so it begins.' : `No shorter history does it than ${number}:`
   return [
-    `Broken: ${brokenTexts(question)[property]}. ${how}`,
+    `Broken: ${brokenTexts(spec)[property]}. ${how}`,
     ...stepLines(played),
     ...(blocked === undefined ? [] : [`  So it stays: ${blocked}`]),
   ]
@@ -100,12 +96,10 @@ export function stepLines(played: readonly PlayedStep[]): string[] {
 }
 
 /** Describes the era, the overridden behavior switches, the settings and the assignment order. */
-export function describeSpec(question: PartitionSpec): string {
-  const { variant, config, order } = question
+export function describeSpec(spec: PartitionSpec): string {
+  const { variant, config, order } = spec
   const row = replicationBehaviors[variant]
-  const own = Object.entries(effectiveBehavior(question)).filter(
-    ([knob, value]) => value !== row[knob as keyof typeof row],
-  )
+  const own = Object.entries(effectiveBehavior(spec)).filter(([knob, value]) => value !== row[knob as keyof typeof row])
   const rules = own.map(([knob, value]) => `${knob}: ${value}`)
   return [variant, ...rules, formatSettings(variant, config), `assignment order ${order}`].join(', ')
 }
@@ -113,13 +107,13 @@ export function describeSpec(question: PartitionSpec): string {
 /** For example, `2 records, 1 crash, 1 down at once, no restarts`. */
 export function formatBounds(bounds: PartitionBounds): string {
   const { records, crashes, downAtOnce, slowDrops, preferredMoves } = bounds
-  const told = [count(records, 'record'), count(crashes, 'crash', 'es'), `${downAtOnce} down at once`]
-  told.push(bounds.restarts ? 'restarts' : 'no restarts')
-  if (slowDrops > 0) told.push(count(slowDrops, 'slow drop'))
-  if (preferredMoves > 0) told.push(count(preferredMoves, 'preferred move'))
-  if (bounds.crashMayLoseLog) told.push('a crash may take any end of the log')
-  if (bounds.repairBeforeNextCrash) told.push('each crash after full repair')
-  return told.join(', ')
+  const texts = [count(records, 'record'), count(crashes, 'crash', 'es'), `${downAtOnce} down at once`]
+  texts.push(bounds.restarts ? 'restarts' : 'no restarts')
+  if (slowDrops > 0) texts.push(count(slowDrops, 'slow drop'))
+  if (preferredMoves > 0) texts.push(count(preferredMoves, 'preferred move'))
+  if (bounds.crashMayLoseLog) texts.push('a crash may take any end of the log')
+  if (bounds.repairBeforeNextCrash) texts.push('each crash after full repair')
+  return texts.join(', ')
 }
 
 const count = (number: number, word: string, plural = 's'): string => `${number} ${word}${number === 1 ? '' : plural}`

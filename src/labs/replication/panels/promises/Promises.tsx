@@ -123,7 +123,7 @@ const megabytes = (bytes: number): string => `${formatNumber(Math.ceil(bytes / 1
 const MEMORY_WARNING_BYTES = 1_000_000_000
 
 function Progress() {
-  const { extras, known, phase, searching, rate, statesMax, trouble } = usePromises()
+  const { extras, known, phase, searching, rate, statesMax, notice } = usePromises()
   const done = promiseQueries.filter((asked) => known.has(resultKey(asked, extras))).length
   const isRunning = phase === 'running'
   const { bytes, searches } = memoryEstimate(statesMax)
@@ -161,9 +161,9 @@ function Progress() {
         {bytes > MEMORY_WARNING_BYTES &&
           ' That is more than many devices give a page: the tab may end, and what is on it would be lost.'}
       </p>
-      {trouble && (
+      {notice && (
         <p className="bad" role="alert">
-          The search stopped: {trouble} What was found stays; search again, with fewer states if memory was short.
+          The search stopped: {notice} What was found stays; search again, with fewer states if memory was short.
         </p>
       )}
       <Searches searching={searching} rate={rate} phase={phase} />

@@ -176,13 +176,13 @@ function useCellResult(promised: PromiseQuery) {
   const story = verdict?.story
   const real = story ? violatingRuns(eraConfigOf(cell), bounds, story.breaks) : []
   const where = `${cell.row.name}, Kafka ${cell.column.name}: ${history.requirement} in ${history.name}`
-  const said = isSearched && !verdict ? 'is being searched through' : describeResult(cell, verdict)
+  const text = isSearched && !verdict ? 'is being searched through' : describeResult(cell, verdict)
   const isOwn = (run: RealRun): boolean => story !== undefined && matchesCounterexample(run, story)
   const seen = [
     ...real.map((run) => describeRealRun(run, isOwn(run))),
     ...(story ? describeContradictingRuns(cell, story) : []),
   ]
-  const whole = [`${where} ${said}. Bounds: ${describeBounds(bounds)}.`, ...seen].join(' ')
+  const whole = [`${where} ${text}. Bounds: ${describeBounds(bounds)}.`, ...seen].join(' ')
   const seenAs = real.some(isOwn) ? ' is-real' : real.length > 0 ? ' is-real by-another' : ''
   return { verdict, isSearched, seenAs, whole }
 }

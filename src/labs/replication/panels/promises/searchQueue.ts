@@ -37,7 +37,7 @@ export type PromisesState = {
   readonly searching: readonly ActiveSearch[]
   /** States per second across all searches, measured over the last second. */
   readonly rate: number
-  readonly trouble: string | undefined
+  readonly notice: string | undefined
 }
 
 /** The state limits that the user can choose from. */
@@ -50,7 +50,7 @@ export const usePromises = create<PromisesState>()(() => ({
   phase: 'idle',
   searching: [],
   rate: 0,
-  trouble: undefined,
+  notice: undefined,
 }))
 
 const { getState: promises, setState: setPromises } = usePromises
@@ -76,7 +76,7 @@ export const memoryEstimate = (statesMax: number): { readonly bytes: number; rea
   return { bytes: maxSearchBytes(statesMax) * searches, searches }
 }
 
-type Worker = { readonly hatch: PartitionWorkerClient; job: Job | undefined }
+type Worker = { readonly client: PartitionWorkerClient; job: Job | undefined }
 type Job = { readonly id: number; readonly key: string; readonly promised: PromiseQuery; progress: CheckProgress }
 
 let workers: Worker[] = []
@@ -101,11 +101,11 @@ export function startSearches(first?: PromiseQuery): void {
       (asked) => !isKnown(asked) && !isSearched(asked),
     )
   }
-  setPromises({ phase: 'running', trouble: undefined })
+  setPromises({ phase: 'running', notice: undefined })
   startClock()
   while (workers.length < maxConcurrentSearches()) workers.push(createWorker())
   for (const each of workers) {
-    if (each.job) each.hatch.ask({ kind: 'go on', id: each.job.id })
+    if (each.job) each.client.ask({ kind: 'go on', id: each.job.id })
     else startNextJob(each)
   }
 }
@@ -117,7 +117,7 @@ const isSearched = (asked: PromiseQuery): boolean => workers.some(({ job }) => j
 
 /** Pauses all searches. `startSearches` resumes them. */
 export function pauseSearches(): void {
-  for (const { hatch, job } of workers) if (job) hatch.ask({ kind: 'halt', id: job.id })
+  for (const { client, job } of workers) if (job) client.ask({ kind: 'halt', id: job.id })
   stopClock()
   setPromises({ phase: 'halted', rate: 0 })
 }
@@ -135,7 +135,7 @@ export function setSearchOptions(to: Partial<Pick<PromisesState, 'extras' | 'sta
 }
 
 function cancelAll(): void {
-  for (const { hatch } of workers) hatch.close()
+  for (const { client } of workers) client.close()
   workers = []
   queue = []
   stopClock()
@@ -143,7 +143,7 @@ function cancelAll(): void {
 }
 
 function createWorker(): Worker {
-  const made: Worker = { hatch: startPartitionWorker((reply) => receive(made, reply)), job: undefined }
+  const made: Worker = { client: startPartitionWorker((reply) => receive(made, reply)), job: undefined }
   return made
 }
 
@@ -160,7 +160,7 @@ function startNextJob(worker: Worker): void {
     requirement: history.requirement,
     statesMax,
   }
-  worker.hatch.ask({ kind: 'promise', id: lastId, order })
+  worker.client.ask({ kind: 'promise', id: lastId, order })
 }
 
 const noProgress: CheckProgress = { states: 0, transitions: 0, depth: 0, frontier: 0 }
@@ -186,7 +186,7 @@ function receive(worker: Worker, reply: PartitionResponse): void {
     if (promises().phase === 'running') startNextJob(worker)
   } else if (reply.kind === 'failed') {
     cancelAll()
-    setPromises({ phase: 'idle', trouble: reply.message })
+    setPromises({ phase: 'idle', notice: reply.message })
   }
 }
 

@@ -1,0 +1,28 @@
+// Helpers for tests of explanations.
+
+import { toPlainText } from '../../../src/core/text/richText.ts'
+import { kinds } from '../../../src/core/trace/eventKinds.ts'
+import { fieldOf, kindOf, type Trace } from '../../../src/core/trace/trace.ts'
+import { words } from '../../../src/core/trace/words.ts'
+import { causeChainOf } from '../../../src/labs/client/explain/causes.ts'
+import * as kind from '../../../src/labs/client/trace/events.ts'
+import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { clientScenario, fault } from './scenario.ts'
+
+export const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
+
+/** The first event of a kind. If `word` is given, the event's first word field must match it. */
+export function rowOf(trace: Trace, what: number, word?: string): number {
+  for (let row = 0; row < trace.rows; row++) {
+    if (kindOf(trace, row) !== what) continue
+    const first = fieldOf(trace, row, 0)
+    if (word === undefined || words[first] === word || (what === kind.SYN && String(first) === word)) return row
+  }
+  throw new Error(`no such row: ${kinds[what]?.name} ${word ?? ''}`)
+}
+
+export const chain = (trace: Trace, row: number): string[] =>
+  causeChainOf(trace, row).map(({ at, link, says }) => ordinary(`${at} ${link}: ${toPlainText(says)}`))
+
+export const dark = (kafka: string, until: number): Scenario =>
+  clientScenario(1, until, [[kafka]], { faults: [fault(1, 'black hole')] })
