@@ -80,11 +80,11 @@ const colors = process.stdout.isTTY ? '' : ' --colors=off'
 
 check('types', 'tsc --noEmit')
 check('types of the core', 'tsc -p tsconfig.core.json')
-check('form, imports, banned names', scripts.lint + colors)
+check('format and lint', scripts.lint + colors)
 check('dead code', scripts.unused)
 // A story without a snapshot fails here. Run `vitest run` manually to write the snapshot.
 check(
-  'tables, stories, laws, panels',
+  'unit tests and recordings',
   `vitest run --update=none --allowOnly=false --reporter=default --reporter=json --outputFile.json=${results}/vitest.json`,
   {
     count: vitestCounts,

@@ -113,19 +113,29 @@ const recorded = ({ attempts }: Recorded): Tried[] =>
 
 const clientOf = ({ client, config, sysctl }: Recorded): string => JSON.stringify({ client, config, sysctl })
 
-/** The model's minimum and maximum for each kind of interval, over all seeds. */
-function rangesOf(traces: readonly Recorded[]): ReadonlyMap<string, Range> {
+/** The ids of recorded intervals that are outside the model's minimum and maximum over all seeds. */
+function outsideModel(traces: readonly Recorded[]): string[] {
   const until = Math.ceil(Math.max(...traces.map(({ end_ms }) => end_ms)))
   const first = traces[0] as Recorded
   const ranges = new Map<string, Range>()
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  let outside = traces.flatMap((trace) =>
+    stretchesOf(trace.client, recorded(trace)).map((each) => ({ ...each, trace })),
+  )
+  // Ranges only grow. Once they hold every interval, more seeds cannot change the result.
+  for (let seed = 1; seed <= SEEDS && outside.length > 0; seed++) {
     const { trace } = run(runInputOf(questionOf(first, until, seed), 0))
     for (const { what, kind, ms } of stretchesOf(first.client, modeled(trace))) {
       const { least, most } = ranges.get(`${what} ${kind}`) ?? { least: ms, most: ms }
       ranges.set(`${what} ${kind}`, { least: Math.min(least, ms), most: Math.max(most, ms) })
     }
+    outside = outside.filter(({ what, kind, ms }) => {
+      const range = ranges.get(`${what} ${kind}`)
+      return !(range && ms >= range.least - GIVE_OR_TAKE && ms <= range.most + GIVE_OR_TAKE)
+    })
   }
-  return ranges
+  return [
+    ...new Set(outside.map(({ trace, index }) => `clients-blackhole/traces/${all.indexOf(trace)}/attempts/${index}`)),
+  ]
 }
 
 test('there are recordings', () => expect(traces.length).toBe(24))
@@ -134,17 +144,8 @@ test.each([...new Set(traces.map(clientOf))])(
   '%s: attempts and pauses are the model’s, but for what is doubted',
   (client) => {
     const same = traces.filter((trace) => clientOf(trace) === client)
-    const ranges = rangesOf(same)
-    const outside = same.flatMap((trace) =>
-      stretchesOf(trace.client, recorded(trace)).flatMap(({ what, kind, ms, index }) => {
-        const range = ranges.get(`${what} ${kind}`)
-        const inside = range && ms >= range.least - GIVE_OR_TAKE && ms <= range.most + GIVE_OR_TAKE
-        return inside ? [] : [`clients-blackhole/traces/${all.indexOf(trace)}/attempts/${index}`]
-      }),
-    )
     const ids = same.map((trace) => `clients-blackhole/traces/${all.indexOf(trace)}/`)
-    const expected = Object.keys(doubted).filter((id) => ids.some((start) => id.startsWith(start)))
-    expect([...new Set(outside)]).toEqual(expected)
+    expect(outsideModel(same)).toEqual(Object.keys(doubted).filter((id) => ids.some((start) => id.startsWith(start))))
   },
   120_000,
 )

@@ -4,6 +4,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { Computing } from '../../../src/app/frame/Computing.tsx'
 import { isEdited } from '../../../src/app/frame/PresetPicker.tsx'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
+import { presetOf } from '../../../src/app/results/ShortAnswer.tsx'
 import ScenarioPanel from '../../../src/app/scenario/ScenarioPanel.tsx'
 import { edit } from '../../../src/app/state/edits.ts'
 import { variantResultsOf } from '../../../src/app/state/results.ts'
@@ -12,6 +13,7 @@ import { appState, setAppState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { selectEvent } from '../../../src/app/state/view/view.ts'
 import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
+import { loadedLabs } from '../../../src/labs/lab.ts'
 import {
   removeFault,
   setKafkaRelease,
@@ -38,7 +40,10 @@ test('a preset under another title still says what is asked', async () => {
 })
 
 test('of two presets with one world the releases tell which it was', () => {
-  for (const preset of presets) {
+  for (const preset of presets) expect(presetOf({ ...preset.scenario, title: 'Mine' })).toBe(preset)
+  for (const {
+    presets: [preset],
+  } of loadedLabs()) {
     openLab({ ...preset.scenario, title: 'Mine' })
     const { unmount } = render(<ScenarioPanel />)
     expect(screen.getByText(preset.question), preset.id).toBeVisible()

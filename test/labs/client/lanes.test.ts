@@ -244,13 +244,16 @@ describe('laws', () => {
   test('columns are sorted by their beginning, end no earlier, and stay within the run', () => {
     always((lane, until) => {
       for (const { from, to, label, row } of lane.tracks) {
-        for (let i = 0; i < from.length; i++) {
-          if (i > 0) expect(from[i]).toBeGreaterThanOrEqual(from[i - 1] as number)
-          expect(to[i]).toBeGreaterThanOrEqual(from[i] as number)
-          expect(to[i]).toBeLessThanOrEqual(until)
-          expect(lane.labels[label[i] as number]).toMatch(/\S/)
-          expect(row[i]).toBeGreaterThanOrEqual(0)
-        }
+        const isValid = (at: number, i: number) =>
+          (i === 0 || at >= from[i - 1]) &&
+          to[i] >= at &&
+          to[i] <= until &&
+          /\S/.test(lane.labels[label[i]] ?? '') &&
+          row[i] >= 0
+        expect(
+          from.findIndex((at, i) => !isValid(at, i)),
+          lane.id,
+        ).toBe(-1)
       }
     })
   })

@@ -88,14 +88,26 @@ const crowded = fc
     }
   })
 
+/** The properties draw the same scenarios from the fixed seed, so each scenario runs once. */
+const knownRuns = new Map<string, { trace: Trace; world: ClientWorld }[]>()
+
+function runsOf(scenario: Scenario) {
+  const key = JSON.stringify(scenario)
+  const runs =
+    knownRuns.get(key) ??
+    scenario.variants.map((_, variant) => {
+      const input = clientInputOf(scenario, variant, ROWS)
+      return { trace: run(input).trace, world: input.world }
+    })
+  knownRuns.set(key, runs)
+  return runs
+}
+
 /** Checks a property on the trace of every variant of many scenarios. */
 function always(law: (trace: Trace, world: ClientWorld) => void, of = anyClientScenario): void {
   fc.assert(
     fc.property(of, (scenario) => {
-      scenario.variants.forEach((_, variant) => {
-        const input = clientInputOf(scenario, variant, ROWS)
-        law(run(input).trace, input.world)
-      })
+      for (const { trace, world } of runsOf(scenario)) law(trace, world)
     }),
     { numRuns: 60 },
   )
