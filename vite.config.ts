@@ -52,6 +52,9 @@ const engine = (): Plugin => ({
 
 const inSource = (id: string): string => id.replaceAll('\\', '/').split('/src/').at(-1) ?? ''
 
+/** Code that belongs neither to a lab nor to the dialog on what is modeled. */
+const isShared = (id: string): boolean => !/^labs\/\w+\/|modeled/.test(inSource(id))
+
 /** The lab whose entry file is in a chunk, by the last part of its folder. */
 const labIn = (moduleIds: readonly string[]): string | undefined =>
   moduleIds.map((id) => /^labs\/(?:\w+\/)?(\w+)\/(?:lab|engine)\.ts$/.exec(inSource(id))?.[1]).find(Boolean)
@@ -78,14 +81,17 @@ export default defineConfig({
         chunkFileNames: chunkName('worker'),
         // WebKit runs a worker's entry a second time if a later chunk imports from it. So the entry holds nothing that a lab needs.
         codeSplitting: {
-          groups: [{ name: 'core', tags: ['$initial'], test: (id) => inSource(id) !== 'worker/worker.ts' }],
+          groups: [
+            { name: 'core', tags: ['$initial'], test: (id) => inSource(id) !== 'worker/worker.ts' },
+            { name: 'core', minShareCount: 2, test: isShared },
+          ],
         },
       },
     },
   },
   build: {
     target: 'es2022',
-    sourcemap: true,
+    sourcemap: 'hidden',
     modulePreload: { polyfill: false },
     // Sizes have their own check: npm run size.
     chunkSizeWarningLimit: 600,
@@ -96,7 +102,12 @@ export default defineConfig({
         entryFileNames: 'assets/index-[hash].js',
         chunkFileNames: chunkName('page'),
         // One script for all that the first screen needs of shared code: it compresses better.
-        codeSplitting: { groups: [{ name: 'page', tags: ['$initial'] }] },
+        codeSplitting: {
+          groups: [
+            { name: 'page', tags: ['$initial'] },
+            { name: 'page', minShareCount: 2, test: isShared },
+          ],
+        },
       },
     },
   },

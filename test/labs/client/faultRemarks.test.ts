@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
-import { callRemarksOn } from '../../../src/labs/client/scenario/callRemarks.ts'
+import { callRemarksOn } from '../../../src/labs/client/requests/scenario/callRemarks.ts'
 import { clientFaultRemarks } from '../../../src/labs/client/scenario/faultRemarks.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../src/labs/client/scenario/types.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'

@@ -21,6 +21,8 @@ import { callPresets } from './presets/calls.ts'
 import { requestPresets } from './presets/records.ts'
 import { requestAnswer } from './results/presetSummaries.ts'
 import { difference, resultOf } from './results/result.ts'
+import { putRequestWorkload, takeRequestWorkload } from './scenario/link.ts'
+import { readRequestWorkload } from './scenario/read.ts'
 
 addRuleTexts(requestRuleTexts)
 
@@ -40,6 +42,9 @@ export const lab: Lab = {
     settings: requestSettings,
     mainSettings: mainRequestSettings,
     newScenario: () => convertToLab({ ...client.form.newScenario(), title: 'My records' }, 'requests'),
+    readWorkload: readRequestWorkload,
+    putWorkload: putRequestWorkload,
+    takeWorkload: takeRequestWorkload,
     movedFields,
     compile: clientInputOf,
   },

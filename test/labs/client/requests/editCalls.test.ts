@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest'
 import { defaultPreset } from '../../../../src/labs/client/presets/connections.ts'
-import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
 import {
   addCall,
   callIndicesByTime,
@@ -13,7 +12,8 @@ import {
   setProduce,
   totalRecordCount,
   updateCall,
-} from '../../../../src/labs/client/scenario/editCalls.ts'
+} from '../../../../src/labs/client/requests/scenario/editCalls.ts'
+import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
 import type { ProduceCall } from '../../../../src/labs/client/scenario/types.ts'
 import { limits, type Scenario } from '../../../../src/scenario/scenario.ts'
 

@@ -11,7 +11,8 @@ import { appState, useAppState } from '../../../../app/state/state.ts'
 import { applyFieldInput } from '../../../../app/state/typing.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import { limits } from '../../../../scenario/scenario.ts'
-import { callRemarksOn } from '../../scenario/callRemarks.ts'
+import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
+import { callRemarksOn } from '../scenario/callRemarks.ts'
 import {
   addCall,
   type CallFields,
@@ -22,8 +23,7 @@ import {
   removeCall,
   totalRecordCount,
   updateCall,
-} from '../../scenario/editCalls.ts'
-import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
+} from '../scenario/editCalls.ts'
 import { describeProducerCall, formatCallTime } from './callTexts.ts'
 
 /** The number of calls listed until the user asks for all. */

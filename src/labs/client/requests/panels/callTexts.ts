@@ -2,8 +2,8 @@
 
 import { formatDuration, formatPreciseDuration } from '../../../../core/text/duration.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
-import { callRecordCount } from '../../scenario/editCalls.ts'
 import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
+import { callRecordCount } from '../scenario/editCalls.ts'
 
 /** The time of a call: `at 0`, `at 3.2 s`. */
 export const formatCallTime = ({ at }: ProduceCall): string => `at ${at === 0 ? '0' : formatPreciseDuration(at)}`

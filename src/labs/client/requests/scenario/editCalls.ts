@@ -1,9 +1,9 @@
 // Edits to a producer's workload. Like those in src/scenario/edit/edit.ts, they always return a scenario and leave
 // validation to `parse`.
 
-import { type Change, setWorld } from '../../../scenario/edit/edit.ts'
-import { limits, type Scenario } from '../../../scenario/scenario.ts'
-import type { ProduceCall, ProduceWorkload } from './types.ts'
+import { type Change, setWorld } from '../../../../scenario/edit/edit.ts'
+import { limits, type Scenario } from '../../../../scenario/scenario.ts'
+import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 
 /** The fields of all call kinds. Fields that do not apply to a call's kind are not stored in the scenario. */
 export type CallFields = {

@@ -1,13 +1,13 @@
 // Remarks on calls that have no effect or only a partial effect. They are not errors: the calls are kept and run.
 
-import { formatPreciseDuration } from '../../../core/text/duration.ts'
-import { formatNumber } from '../../../core/text/number.ts'
-import { releaseName } from '../../../kafka/releases.ts'
-import { limits, type Scenario } from '../../../scenario/scenario.ts'
-import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
-import { recordsWithin } from './bufferMemory.ts'
+import { formatPreciseDuration } from '../../../../core/text/duration.ts'
+import { formatNumber } from '../../../../core/text/number.ts'
+import { releaseName } from '../../../../kafka/releases.ts'
+import { limits, type Scenario } from '../../../../scenario/scenario.ts'
+import { producerBehaviorOf } from '../../behavior/resolveProducer.ts'
+import { recordsWithin } from '../../scenario/bufferMemory.ts'
+import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 import { callIndicesByTime, produceOf } from './editCalls.ts'
-import type { ProduceCall, ProduceWorkload } from './types.ts'
 
 export type CallRemark = {
   readonly path: string

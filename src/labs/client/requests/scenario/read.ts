@@ -1,17 +1,13 @@
 // Parses producer, consumer and admin client workloads from untrusted input.
 
-import { type Bounds, type FieldName, fieldBounds } from '../../../scenario/parse/fields.ts'
-import { readIfValid, stringFieldIn } from '../../../scenario/parse/optional.ts'
-import { childPath, type Fields, type Reader } from '../../../scenario/parse/reader.ts'
-import { limits, type Node } from '../../../scenario/scenario.ts'
+import { type Bounds, type FieldName, fieldBounds } from '../../../../scenario/parse/fields.ts'
+import { stringFieldIn } from '../../../../scenario/parse/optional.ts'
+import { childPath, type Fields, type Reader } from '../../../../scenario/parse/reader.ts'
+import { limits } from '../../../../scenario/scenario.ts'
+import type { LabForm } from '../../../lab.ts'
+import { readWorkload } from '../../scenario/read.ts'
+import type { ApiWorkload, ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 import { normalizeCall } from './editCalls.ts'
-import {
-  type ApiWorkload,
-  type ClientWorkload,
-  connectionWorkloads,
-  type ProduceCall,
-  type ProduceWorkload,
-} from './types.ts'
 
 const produceFields = ['kind', 'partitions', 'recordsPerBatch', 'recordSize', 'topicKnown', 'metadataLag', 'calls']
 
@@ -88,43 +84,10 @@ function readCall(input: unknown, path: string, reader: Reader): ProduceCall | u
   return normalizeCall({ at, what, ...Object.assign({}, ...parts) })
 }
 
-/** Parses a workload. Returns undefined if it cannot be read. */
-export function readWorkload(
-  input: unknown,
-  path: string,
-  nodes: readonly Node[],
-  reader: Reader,
-): ClientWorkload | undefined {
-  if (stringFieldIn(input, 'kind') === 'produce') return readProduce(input, path, reader)
-  if (stringFieldIn(input, 'kind') === 'consumer' || stringFieldIn(input, 'kind') === 'admin')
-    return readApiCall(input, path, reader)
-  const names = typeof input === 'object' && input !== null && Object.hasOwn(input, 'node')
-  const fields = reader.fields(input, path, names ? ['kind', 'node'] : ['kind'])
-  if (!fields) return undefined
-  const kind = reader.oneOf(fields.get('kind'), childPath(path, 'kind'), connectionWorkloads)
-  if (kind !== 'leader' && kind !== 'busy') {
-    if (kind && names)
-      reader.add(childPath(path, 'node'), 'Only the workloads leader and busy name a broker.', 'Take it out.')
-    return kind && { kind }
-  }
-  return readIfValid(reader, () => {
-    const node = readNodeIndex(fields.get('node'), childPath(path, 'node'), nodes.length, reader)
-    if (kind === 'busy' && nodes[node]?.bootstrap === false)
-      reader.add(
-        childPath(path, 'node'),
-        `${nodes[node].name} is no bootstrap server: before any metadata nobody can ask for it.`,
-        'Pick a broker that is in bootstrap.servers.',
-      )
-    return { kind, node }
-  })
-}
-
-/** Reads a broker index and reports a problem if the broker does not exist. */
-function readNodeIndex(input: unknown, path: string, nodes: number, reader: Reader): number {
-  const node = reader.integer(input, path, { ...fieldBounds.faultNode, name: 'The broker' }, 0)
-  if (node >= nodes) {
-    const there = nodes === 0 ? 'There are no brokers.' : `Brokers are counted from 0; the last is ${nodes - 1}.`
-    reader.add(path, `There is no broker ${node + 1}.`, there)
-  }
-  return node
+export const readRequestWorkload: LabForm['readWorkload'] = (input, path, nodes, reader) => {
+  const kind = stringFieldIn(input, 'kind')
+  if (kind === 'produce') return readProduce(input, path, reader)
+  return kind === 'consumer' || kind === 'admin'
+    ? readApiCall(input, path, reader)
+    : readWorkload(input, path, nodes, reader)
 }

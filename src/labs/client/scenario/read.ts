@@ -1,0 +1,45 @@
+// Parses the workloads of the client lab from untrusted input.
+
+import { fieldBounds } from '../../../scenario/parse/fields.ts'
+import { readIfValid } from '../../../scenario/parse/optional.ts'
+import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
+import type { Node } from '../../../scenario/scenario.ts'
+import { type ClientWorkload, connectionWorkloads } from './types.ts'
+
+/** Parses a workload. Returns undefined if it cannot be read. */
+export function readWorkload(
+  input: unknown,
+  path: string,
+  nodes: readonly Node[],
+  reader: Reader,
+): ClientWorkload | undefined {
+  const names = typeof input === 'object' && input !== null && Object.hasOwn(input, 'node')
+  const fields = reader.fields(input, path, names ? ['kind', 'node'] : ['kind'])
+  if (!fields) return undefined
+  const kind = reader.oneOf(fields.get('kind'), childPath(path, 'kind'), connectionWorkloads)
+  if (kind !== 'leader' && kind !== 'busy') {
+    if (kind && names)
+      reader.add(childPath(path, 'node'), 'Only the workloads leader and busy name a broker.', 'Take it out.')
+    return kind && { kind }
+  }
+  return readIfValid(reader, () => {
+    const node = readNodeIndex(fields.get('node'), childPath(path, 'node'), nodes.length, reader)
+    if (kind === 'busy' && nodes[node]?.bootstrap === false)
+      reader.add(
+        childPath(path, 'node'),
+        `${nodes[node].name} is no bootstrap server: before any metadata nobody can ask for it.`,
+        'Pick a broker that is in bootstrap.servers.',
+      )
+    return { kind, node }
+  })
+}
+
+/** Reads a broker index and reports a problem if the broker does not exist. */
+function readNodeIndex(input: unknown, path: string, nodes: number, reader: Reader): number {
+  const node = reader.integer(input, path, { ...fieldBounds.faultNode, name: 'The broker' }, 0)
+  if (node >= nodes) {
+    const there = nodes === 0 ? 'There are no brokers.' : `Brokers are counted from 0; the last is ${nodes - 1}.`
+    reader.add(path, `There is no broker ${node + 1}.`, there)
+  }
+  return node
+}
