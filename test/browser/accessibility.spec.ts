@@ -19,7 +19,7 @@ for (const [name, viewport] of sizes) {
       browser,
     }) => {
       const page = await pageOf(browser, { viewport, colorScheme })
-      await openLab(page)
+      await openLab(page, '', { allSeeds: true })
       if (viewport.width < 500) await page.getByRole('button', { name: 'more', exact: true }).click()
       await expect(page.locator('.seeds').first()).toHaveText(/50 seeds/)
       await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)

@@ -3,8 +3,17 @@
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 
-/** Opens the lab at a link and waits until the timeline is drawn. */
-export async function openLab(page: Page, link = ''): Promise<void> {
+/** Runs in the page. After each run the page computes 50 random seeds, which takes about a fifth of a test's time. */
+function limitSeeds(): void {
+  const post = Worker.prototype.postMessage
+  Worker.prototype.postMessage = function (message) {
+    post.call(this, message.kind === 'seeds' ? { ...message, seeds: 2 } : message)
+  }
+}
+
+/** Opens a link and waits until the timeline is drawn. Tests that look at the spread over seeds set `allSeeds`. */
+export async function openLab(page: Page, link = '', { allSeeds = false } = {}): Promise<void> {
+  if (!allSeeds) await page.addInitScript(limitSeeds)
   // Changing only the fragment would not reload the page, so the previous scenario would remain briefly.
   if (page.url() !== 'about:blank') await page.goto('about:blank')
   await page.goto(link === '' ? '/' : `/#${link}`)

@@ -116,7 +116,7 @@ for (const preset of [FOUR, 'c1.answer.1', 'c1.five.1', 'c1.mute.1', 'c1.call.1'
     page,
   }) => {
     await page.setViewportSize({ width: 1024, height: 768 })
-    await openLab(page, preset)
+    await openLab(page, preset, { allSeeds: true })
     await expect(page.locator('.figure').first()).toBeVisible()
     expect((await boxOf(lanes(page))).height).toBeGreaterThanOrEqual((768 - 48) / 2)
   })
@@ -135,7 +135,7 @@ for (const [width, height] of [
   test(`the page is as high as its window and the cards leave it to the lanes: ${width}`, async ({ page }) => {
     await page.setViewportSize({ width, height })
     for (const preset of ALL_SIZES) {
-      await openLab(page, preset)
+      await openLab(page, preset, { allSeeds: true })
       await page.reload()
       await expect(page.locator('#list').or(page.getByRole('tab', { name: 'List' }))).toBeVisible()
       await expect(page.getByRole('region', { name: 'What is asked' })).toBeVisible()
@@ -178,7 +178,7 @@ for (const [width, height] of [
     page,
   }) => {
     await page.setViewportSize({ width, height })
-    await openLab(page, FOUR)
+    await openLab(page, FOUR, { allSeeds: true })
     const field = setting(page, 'controller.quorum.fetch.timeout.ms', '3.9.1, nothing is lost')
     await field.fill('900')
     await field.press('Enter')
@@ -201,7 +201,7 @@ for (const [width, height] of [
 
 test('whoever opens the next steps of a partition still sees its picture', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 640 })
-  await openLab(page, 'c1.elr.1')
+  await openLab(page, 'c1.elr.1', { allSeeds: true })
   await page.getByRole('button', { name: 'What happens next' }).click()
   await expect(page.getByRole('button', { name: 'Produce a record' })).toBeInViewport({ ratio: 1 })
   expect((await boxOf(page.locator('.partition > .column-body'))).height).toBeGreaterThanOrEqual(120)
@@ -209,7 +209,7 @@ test('whoever opens the next steps of a partition still sees its picture', async
 
 test('where the settings stand behind a tab, the way to them opens it', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
-  await openLab(page)
+  await openLab(page, '', { allSeeds: true })
   await page.getByRole('tab', { name: 'reasons' }).click()
   await page.getByRole('button', { name: 'Skip to the settings' }).focus()
   await page.keyboard.press('Enter')
@@ -225,7 +225,7 @@ for (const [width, height] of [
   test(`a low window stacks and scrolls, and its lanes have room: ${width} x ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height })
     for (const preset of [FOUR, '', 'c1.elr.1']) {
-      await openLab(page, preset)
+      await openLab(page, preset, { allSeeds: true })
       await page.evaluate(() => window.scrollTo(0, 0))
       await expect(page.getByRole('button', { name: 'Help' })).toBeInViewport({ ratio: 1 })
       await page.locator('.timeline-axis').evaluate((axis) => axis.scrollIntoView())
@@ -240,7 +240,7 @@ test.describe('on a telephone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
   test('all figures are seen at once and stay, the axis under them; labs and undo are in reach', async ({ page }) => {
-    await openLab(page, FOUR)
+    await openLab(page, FOUR, { allSeeds: true })
     const figures = page.getByRole('region', { name: 'Verdicts' }).getByTitle('Show the moment')
     await expect(figures).toHaveCount(4)
     for (const figure of await figures.all()) await expect(figure).toBeInViewport({ ratio: 1 })
@@ -256,7 +256,7 @@ test.describe('on a telephone', () => {
   })
 
   test('each card says in a word what came of it; the bar below fits, and leads to the reasons', async ({ page }) => {
-    await openLab(page, FOUR)
+    await openLab(page, FOUR, { allSeeds: true })
     const answer = page.getByText('Enough by 100 ms, and not for one lost answer.')
     await expect(answer).toBeInViewport({ ratio: 1 })
     expect((await boxOf(answer)).y).toBeLessThan((await boxOf(page.locator('.verdicts'))).y)
@@ -276,16 +276,16 @@ test.describe('on a telephone', () => {
 
   test('a loss is told in its card before a standstill, and what is kept is told as such', async ({ page }) => {
     const outcomes = page.locator('.verdicts .outcome')
-    await openLab(page, 'c1.unclean2.1')
+    await openLab(page, 'c1.unclean2.1', { allSeeds: true })
     await expect(outcomes.first()).toHaveText('✕ m0 lost at step 10')
     await expect(outcomes.first()).toHaveClass(/bad/)
-    await openLab(page, 'c1.k1555-1.1')
+    await openLab(page, 'c1.k1555-1.1', { allSeeds: true })
     await expect(outcomes.last()).toHaveText('✓ m1 acknowledged')
   })
 
   test('names that differ in their last word are not cut before it', async ({ page }) => {
     for (const preset of ['c1.unclean2.1', 'c1.beacon.1']) {
-      await openLab(page, preset)
+      await openLab(page, preset, { allSeeds: true })
       const names = page.locator('.verdicts h2 > span:last-child')
       const cut = await names.evaluateAll((all) =>
         all
@@ -299,7 +299,7 @@ test.describe('on a telephone', () => {
 
   test('a figure leads down to its lanes; the words of all come on demand', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
-    await openLab(page, FOUR)
+    await openLab(page, FOUR, { allSeeds: true })
     await page.getByRole('article', { name: '4.4, one answer lost' }).getByTitle('Show the moment').tap()
     await expect(header(page, 'D')).toBeInViewport()
     await page.evaluate(() => window.scrollTo(0, 0))

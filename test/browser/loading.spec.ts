@@ -7,7 +7,7 @@ test('the first screen takes at most 260 kB of script in 12 files, workers inclu
   page.on('response', (response) => {
     if (response.url().endsWith('.js')) sizes.push(response.body().then((body) => gzipSync(body, { level: 9 }).length))
   })
-  await openLab(page)
+  await openLab(page, '', { allSeeds: true })
   await expect(page.locator('.seeds').first()).toHaveText(/50 seeds/)
   expect(sizes.length).toBeLessThanOrEqual(12)
   expect((await Promise.all(sizes)).reduce((sum, size) => sum + size)).toBeLessThanOrEqual(260_000)

@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test'
 import { figure, NEW, OLD, openLab, pictured, pixels, SETUP, setting } from './lab.ts'
 
 test('opens finished: the verdicts, their gap and its owners, without a click', async ({ page }) => {
-  await openLab(page)
+  await openLab(page, '', { allSeeds: true })
   await expect(figure(page, OLD)).toHaveText(/^131\.\d\d s$/)
   await expect(figure(page, NEW)).toHaveText(/^20\.\d\d s$/)
   const gap = page.getByRole('article', { name: 'The difference' })
@@ -137,7 +137,7 @@ test('on paper the picture is whole and as it was on the screen, light, with not
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
   await expect(page.locator('.page')).toHaveClass(/wide/)
   for (const name of ['.transport', '.tools', '.header .actions']) await expect(page.locator(name)).toBeHidden()
-  // Lazily loaded content can still appear above the timeline. Measure everything at once, and retry until the layout
+  // The print layout takes a few frames to apply. Measure everything at once, and retry until the layout
   // is stable.
   await expect(async () => {
     const { width, right, bottom, lowest } = await page.locator('canvas.timeline-marks').evaluate((canvas) => {
