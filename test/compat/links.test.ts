@@ -45,6 +45,14 @@ test.each(['c1.e.two-dead.1&lab=x&workload=y.00000000', 'c1.e.enough.1&lab=&work
   },
 )
 
+test.each(labs)('a file of $name with an unknown kind of workload is refused', ({ name }) => {
+  const { scenario } = labOf({ lab: name }).presets[0]
+  const world = { ...scenario.world, workload: { ...scenario.world.workload, kind: 'x' } }
+  expect(fromFile(JSON.stringify({ ...scenario, world }))).toMatchObject({
+    problems: [{ path: 'world.workload.kind' }],
+  })
+})
+
 // Other tests have all labs loaded. A worker has one engine and no lab, and the page may have a single lab.
 describe.each(labs)('with nothing but $name loaded', ({ name, folder, presets }) => {
   const entries = corpus.filter(({ scenario }) => scenario.lab === name)

@@ -10,6 +10,7 @@ import {
 } from 'react'
 import type { Lane, LaneGroup } from '../../core/lanes/lane.ts'
 import { letterOf } from '../../core/text/letter.ts'
+import { faultKindsIn } from '../../scenario/faultFields.ts'
 import { Timeline, type TimelineGroup, type TimelineHandle } from '../../timeline/Timeline.tsx'
 import { Icon, type IconName } from '../controls/Icon.tsx'
 import { useScreenSize } from '../frame/screenSize.ts'
@@ -30,7 +31,6 @@ import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
 import Compare from './Compare.tsx'
 import { describeCursor } from './cursor/cursorText.ts'
 import { followPlayhead } from './cursor/followPlayhead.ts'
-import { isStepBased } from './cursor/instantText.ts'
 import { stepBy } from './cursor/stepping.ts'
 import FaultTool from './FaultTool.tsx'
 import LaneOpener from './LaneOpener.tsx'
@@ -192,11 +192,10 @@ type ToolsProps = {
 function Tools({ picture, markTool, children }: ToolsProps) {
   const axis = useAppState((state) => state.axis)
   const zoomed = useAppState((state) => state.range !== undefined)
-  // In the replication lab, failures are steps of the schedule, so there is no fault tool.
-  const byStep = useAppState((state) => isStepBased(state.draft.scenario))
+  const hasFaults = useAppState((state) => faultKindsIn(state.draft.scenario).length > 0)
   return (
     <div className="tools" role="toolbar" aria-label="View of the timelines">
-      {!byStep && <FaultTool picture={picture} />}
+      {hasFaults && <FaultTool picture={picture} />}
       {children}
       <button
         type="button"

@@ -1,6 +1,7 @@
 // Parses a scenario's world from untrusted input. Each lab parses its own fields.
 
 import { defaultKernel, type Kernel } from '../../kafka/kernel/types.ts'
+import type { LabForm } from '../../labs/lab.ts'
 import { labOf } from '../../labs/lab.ts'
 import { noClientDefaults, type Variant, type Workload, type World } from '../scenario.ts'
 import { type FaultIndexMap, readFaultOverrides, readFaults } from './faults.ts'
@@ -26,8 +27,17 @@ export function readWorld(input: unknown, path: string, lab: string, reader: Rea
     hasWorld || fields.has('latency') ? reader.integer(get('latency'), at('latency'), fieldBounds.latency, 1) : 0
   const { kernel, ...client } = readClient(fields, path, form.world === 'all', reader)
   const { faults, places } = readFaults(hasWorld ? get('faults') : (get('faults') ?? []), at('faults'), lab, reader)
-  const workload = form.readWorkload(get('workload'), at('workload'), nodes, reader) ?? fallbackWorkload(lab)
+  const read =
+    hasKindOf(form, get('workload'), at('workload'), reader) &&
+    form.readWorkload(get('workload'), at('workload'), nodes, reader)
+  const workload = read || fallbackWorkload(lab)
   return { world: { nodes, kernel, latency, ...client, faults, workload }, places }
+}
+
+/** Reports a workload whose kind the lab does not have. Input that is no object is left to the lab's parser. */
+function hasKindOf(form: LabForm, input: unknown, path: string, reader: Reader): boolean {
+  if (typeof input !== 'object' || input === null || Array.isArray(input)) return true
+  return reader.oneOf('kind' in input ? input.kind : undefined, childPath(path, 'kind'), form.workloads) !== undefined
 }
 
 /** Replaces a workload that cannot be parsed. */

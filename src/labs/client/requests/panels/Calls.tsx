@@ -236,7 +236,7 @@ const CallLine = memo(function CallLine(props: LineProps) {
         </button>
       </div>
       {remarks !== '' && <p className="fault-remark">{remarks}</p>}
-      {open && <CallFields {...{ call, index, partitions, room }} first={place === 0} last={last} onMove={move} />}
+      {open && <CallForm {...{ call, index, partitions, room }} first={place === 0} last={last} onMove={move} />}
     </div>
   )
 })
@@ -254,7 +254,7 @@ function CopyCallButton({ index, spoken, acts }: { readonly spoken: string } & P
   )
 }
 
-type CallFieldsProps = Pick<LineProps, 'call' | 'index' | 'partitions' | 'room' | 'last'> & {
+type CallFormProps = Pick<LineProps, 'call' | 'index' | 'partitions' | 'room' | 'last'> & {
   readonly first: boolean
   readonly onMove: (direction: -1 | 1) => void
 }
@@ -273,7 +273,7 @@ const kindHelp: { readonly [what in ProduceCall['what']]: string } = {
   close: 'It sends no more; what is not done when its timeout is over is aborted. With 0 that is at once.',
 }
 
-function CallFields({ call, index, partitions, room, first, last, onMove }: CallFieldsProps) {
+function CallForm({ call, index, partitions, room, first, last, onMove }: CallFormProps) {
   const { what } = call
   const path = `world.workload.calls.${index}`
   const change =

@@ -5,7 +5,6 @@ import { stringFieldIn } from '../../../../scenario/parse/optional.ts'
 import { childPath, type Fields, type Reader } from '../../../../scenario/parse/reader.ts'
 import { limits } from '../../../../scenario/scenario.ts'
 import type { LabForm } from '../../../lab.ts'
-import { readWorkload } from '../../scenario/read.ts'
 import type { ApiWorkload, ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 import { normalizeCall } from './editCalls.ts'
 
@@ -84,10 +83,5 @@ function readCall(input: unknown, path: string, reader: Reader): ProduceCall | u
   return normalizeCall({ at, what, ...Object.assign({}, ...parts) })
 }
 
-export const readRequestWorkload: LabForm['readWorkload'] = (input, path, nodes, reader) => {
-  const kind = stringFieldIn(input, 'kind')
-  if (kind === 'produce') return readProduce(input, path, reader)
-  return kind === 'consumer' || kind === 'admin'
-    ? readApiCall(input, path, reader)
-    : readWorkload(input, path, nodes, reader)
-}
+export const readRequestWorkload: LabForm['readWorkload'] = (input, path, _, reader) =>
+  stringFieldIn(input, 'kind') === 'produce' ? readProduce(input, path, reader) : readApiCall(input, path, reader)
