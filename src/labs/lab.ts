@@ -92,6 +92,8 @@ export type LabBehavior = {
   switchesOf(kafka: string): readonly SwitchName[]
   /** The value of a switch in a release. */
   valueIn(kafka: string, name: SwitchName): string | boolean | undefined
+  /** A combination of switches to try, for the behavior dialog: `X without Y`. */
+  readonly example?: string
   /** The heading of a switch, if switches are grouped. */
   groupOf?(name: SwitchName): string
   /** False if a switch has no effect in this lab. It is then listed only when set. Defaults to true. */

@@ -44,6 +44,7 @@ export default function Behavior({ first, onClose }: Props) {
   )
   const rows = only ? all.filter((name) => differs(name, variants, lab)) : all
   const groups = groupsOf(lab, rows)
+  const example = useAppState(({ draft }) => labOf(draft.scenario).behavior.example)
   return (
     <Dialog
       title="Rules of each release"
@@ -59,8 +60,8 @@ export default function Behavior({ first, onClose }: Props) {
       onClose={onClose}
     >
       <p>
-        A release is a row of rules and a column of defaults. Change one rule and keep the others:{' '}
-        {'one of a release without the others'}, or the other way round. A release in brackets marks its own rule.
+        A release is a row of rules and a column of defaults. Change one rule and keep the others
+        {example && `: ${example}, or the other way round`}. A release in brackets marks its own rule.
       </p>
       <div className="rules-tools">
         {narrow && variants.length > 1 && <VariantPicker variants={variants} shown={there} onShow={setShown} />}

@@ -110,6 +110,7 @@ function valueIn(kafka: string, name: SwitchName): string | boolean | undefined 
 /** The behavior switches of the requests lab. */
 export const behavior: LabBehavior = {
   switches: { ...clientValues, ...legacyValues, ...producerValues },
+  example: '2.7’s choice of node without its timeout',
   switchesOf: (kafka) =>
     networkBehaviors[behaviorIdOf(kafka)].procedure === 'poll before 0.10.2' ? legacySwitches : clientSwitches,
   valueIn,

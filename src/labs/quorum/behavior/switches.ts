@@ -32,6 +32,7 @@ export const switchNames = Object.keys(values) as readonly (keyof QuorumBehavior
 
 export const behavior: LabBehavior = {
   switches: values,
+  example: '4.2’s BeginQuorumEpoch without its pre-vote',
   switchesOf: () => switchNames,
   valueIn: (kafka, name) => behaviorOf(kafka)[name as keyof QuorumBehavior],
 }
