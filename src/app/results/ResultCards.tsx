@@ -274,9 +274,7 @@ function DifferenceCard({ run, changes, whole, onWhole }: DifferenceCardProps) {
   const widest = gaps.reduce((best, gap, index) => (tells(gap) > tells(gaps[best]) ? index : best), 0)
   const first = picked !== undefined && picked < gaps.length ? picked : widest
   const gap = gaps[first]
-  // Reserve the space until the difference is available.
-  if (gap === undefined)
-    return run.answers.length > 1 && <article className="verdict gap" aria-label="The difference" />
+  if (gap === undefined) return null
   const change = changes?.[first]
   return (
     <article className="verdict gap" aria-label="The difference">

@@ -22,7 +22,7 @@ export default function Compare({ run, picture, onParted }: CompareProps) {
   const instants = comparisons.map(({ firstDifference }) => firstDifference?.at)
   const known = instants.join()
   const [told, tell] = useState('')
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the instants are new objects each time, and say no more than their text.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the instants are new objects at each render, so their values are compared.
   useLayoutEffect(() => onParted({ run, instants }), [run, known, onParted])
   const go = (pair: number | undefined) => {
     if (pair === undefined) return

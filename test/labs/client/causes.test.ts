@@ -4,7 +4,6 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
 import { kindOf, type Trace } from '../../../src/core/trace/trace.ts'
-import { causeChainOf } from '../../../src/labs/client/explain/causes.ts'
 import { decidingSettingOf } from '../../../src/labs/client/explain/decidingSetting.ts'
 import { armedTimersAt } from '../../../src/labs/client/explain/timers.ts'
 import * as kind from '../../../src/labs/client/trace/events.ts'
@@ -13,7 +12,7 @@ import type { Scenario, World } from '../../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { chain, dark, rowOf } from '../../support/client/events.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
-import { sentence } from '../../support/results.ts'
+import { causesOf, sentence } from '../../support/results.ts'
 import { presetScenario, run, traceOf } from '../../support/run.ts'
 
 const FAULT = '0 happened: Your fault: broker 1 becomes a black hole: every packet to it and from it is lost.'
@@ -237,7 +236,7 @@ const bottoms = new Set([kind.FAULT, kind.HEALED, kind.RUN, kind.LIMIT, kind.DRA
 
 /** The problems in an event's sentence or chain of causes. */
 function faultsOf(trace: Trace, row: number): string[] {
-  const reasons = causeChainOf(trace, row)
+  const reasons = causesOf(trace, row)
   const rows = reasons.filter(({ link }) => link !== 'looked').map((reason) => reason.row)
   const above = rows.slice(0, -1)
   const texts = [sentence(trace, row), ...reasons.map(({ says }) => toPlainText(says))]

@@ -5,7 +5,6 @@ import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { words } from '../../../src/core/trace/words.ts'
-import { causeChainOf } from '../../../src/labs/client/explain/causes.ts'
 import { decidingSettingOf } from '../../../src/labs/client/explain/decidingSetting.ts'
 import { previousPoll } from '../../../src/labs/client/explain/previousPoll.ts'
 import { armedTimersAt } from '../../../src/labs/client/explain/timers.ts'
@@ -13,7 +12,7 @@ import { connectionResult } from '../../../src/labs/client/results/connections.t
 import * as kind from '../../../src/labs/client/trace/events.ts'
 import type { Scenario, Workload } from '../../../src/scenario/scenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { sentence, variantDifference } from '../../support/results.ts'
+import { causesOf, sentence, variantDifference } from '../../support/results.ts'
 import { traceOf, tracesOf } from '../../support/run.ts'
 
 const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
@@ -241,7 +240,7 @@ describe('who owned a wait, and why a row is there', () => {
     const trace = traceOf(dark(140_000, ['0.8.2']))
     const row = rowOf(trace, kind.CHOSEN, 1)
     expect(timeOfRow(trace, row)).toBeGreaterThan(131_000)
-    expect(causeChainOf(trace, row).map(({ link, says }) => `${link}: ${ordinary(toPlainText(says))}`)).toEqual([
+    expect(causesOf(trace, row).map(({ link, says }) => `${link}: ${ordinary(toPlainText(says))}`)).toEqual([
       'happened: leastLoadedNode chose broker 1: a metadata update was due. The scan begins at the same place for the whole life of the client, and the first node wins that has least in flight and no backoff to wait for.',
       'looked: It sleeps in steps of retry.backoff.ms here, so it looks up to 98 ms late.',
       'happened: The caller asks for new metadata.',

@@ -4,9 +4,9 @@ import { toPlainText } from '../../../src/core/text/richText.ts'
 import { kinds } from '../../../src/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, type Trace } from '../../../src/core/trace/trace.ts'
 import { words } from '../../../src/core/trace/words.ts'
-import { causeChainOf } from '../../../src/labs/client/explain/causes.ts'
 import * as kind from '../../../src/labs/client/trace/events.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { causesOf } from '../results.ts'
 import { clientScenario, fault } from './scenario.ts'
 
 export const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
@@ -22,7 +22,7 @@ export function rowOf(trace: Trace, what: number, word?: string): number {
 }
 
 export const chain = (trace: Trace, row: number): string[] =>
-  causeChainOf(trace, row).map(({ at, link, says }) => ordinary(`${at} ${link}: ${toPlainText(says)}`))
+  causesOf(trace, row).map(({ at, link, says }) => ordinary(`${at} ${link}: ${toPlainText(says)}`))
 
 export const dark = (kafka: string, until: number): Scenario =>
   clientScenario(1, until, [[kafka]], { faults: [fault(1, 'black hole')] })

@@ -1,5 +1,4 @@
-// The state of the partition panel. Requests the snapshots of a schedule from a worker, and applies the steps that the
-// user takes.
+// The state of the partition panel. Reads the snapshots of a run, and applies the steps that the user takes.
 
 import { create } from 'zustand'
 import { navigateToScenario } from '../../../app/state/addressBar.ts'

@@ -1,5 +1,4 @@
-// Handles the requests to a partition worker: snapshots of schedules, and promise checks. A check runs in slices, so
-// that it can be paused and resumed.
+// Runs promise checks in a worker. A check runs in slices, so that it can be paused and resumed.
 
 import { PromiseCheck } from '../promises/promise.ts'
 import type { PartitionRequest, PartitionResponse } from './messages.ts'

@@ -1,4 +1,4 @@
-// A separate worker for schedules and promise checks, so that a long search does not delay the page's runs.
+// A separate worker for promise checks, so that a long search does not delay the page's runs.
 
 import { createRequestHandler } from './requestHandler.ts'
 

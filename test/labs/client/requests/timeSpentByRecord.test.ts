@@ -5,7 +5,6 @@ import { describe, expect, test } from 'vitest'
 import { toPlainText } from '../../../../src/core/text/richText.ts'
 import { FAULT, RUN } from '../../../../src/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../../src/core/trace/trace.ts'
-import { causeChainOf } from '../../../../src/labs/client/explain/causes.ts'
 import {
   recordIndexOf,
   recordLifetimeOf,
@@ -19,7 +18,7 @@ import {
 import { DRAW, POLL, SEND } from '../../../../src/labs/client/trace/events.ts'
 import { close, flush, producerTrace, send } from '../../../support/client/producer.ts'
 import { fault } from '../../../support/client/scenario.ts'
-import { sentence } from '../../../support/results.ts'
+import { causesOf, sentence } from '../../../support/results.ts'
 
 /** A record's intervals, such as `0-2 connection latency`. Shows the setting instead of the rule if there is one. */
 const textOf = (trace: Trace, record: number): string[] =>
@@ -219,7 +218,7 @@ describe('in any trouble', () => {
       for (let row = 0; row < trace.rows; row += 1 + Math.floor(trace.rows / 80)) {
         expect(sentence(trace, row)).toMatch(/^[A-Zbcfls].*[^.]\.$/)
         expect(sentence(trace, row)).not.toMatch(/undefined|NaN|Infinity|-1/)
-        const chain = causeChainOf(trace, row)
+        const chain = causesOf(trace, row)
         for (const { says } of chain) expect(toPlainText(says)).not.toMatch(/undefined|NaN|Infinity/)
         expect([RUN, FAULT, DRAW, POLL]).toContain(kindOf(trace, chain.at(-1)?.row ?? row))
       }

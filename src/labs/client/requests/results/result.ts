@@ -3,8 +3,6 @@
 import type { Trace } from '../../../../core/trace/trace.ts'
 import type { ResultDifference, VariantResult } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
-import { connectionDifference } from '../../results/compareConnections.ts'
-import { connectionResult } from '../../results/connections.ts'
 import { mayExhaustBufferMemory } from '../../scenario/bufferMemory.ts'
 import { apiCallDifference, apiCallResult } from './apiCall.ts'
 import { producerDifference, producerResult } from './records.ts'
@@ -14,7 +12,6 @@ import { sendDifference, sendResult } from './sendCalls.ts'
 export function resultOf(trace: Trace, scenario: Scenario): VariantResult {
   const { workload } = scenario.world
   if ('known' in workload) return apiCallResult(trace)
-  if (workload.kind !== 'produce') return connectionResult(trace, scenario)
   return mayExhaustBufferMemory(scenario) ? sendResult(trace) : producerResult(trace)
 }
 
@@ -27,7 +24,6 @@ export function difference(
 ): ResultDifference {
   const { workload } = scenario.world
   if ('known' in workload) return apiCallDifference(scenario, traces, first, second)
-  if (workload.kind !== 'produce') return connectionDifference(scenario, traces, first, second)
   return mayExhaustBufferMemory(scenario)
     ? sendDifference(scenario, traces, first, second)
     : producerDifference(scenario, traces, first, second)
