@@ -50,17 +50,12 @@ function CenterColumn() {
   const variants = useAppState((state) => state.run?.answers.length ?? 0)
   return (
     <div className="centre" style={{ '--variants': variants } as CSSProperties}>
-      {panels?.aboveTimeline && (
-        <ErrorBoundary>
-          <panels.aboveTimeline.Contents />
-        </ErrorBoundary>
-      )}
       <Timelines />
-      {panels?.BelowTimeline && (
-        <ErrorBoundary>
-          <panels.BelowTimeline />
-        </ErrorBoundary>
-      )}
+      {panels?.sections.map(({ id, Contents }) => (
+        <Suspense key={id}>
+          <Contents />
+        </Suspense>
+      ))}
     </div>
   )
 }
@@ -116,8 +111,7 @@ export function App() {
 
 /** Skip links for keyboard users. They come first in the tab order. */
 function SkipLinks() {
-  const above = useAppState((state) => state.run && panelsOf(state.run.scenario)?.aboveTimeline)
-  const stops = ['answer', ...(above ? [above.id] : []), 'timelines', 'reasons', 'list', 'settings']
+  const stops = ['answer', 'timelines', 'reasons', 'list', 'settings']
   return (
     <nav className="skips" aria-label="Skip">
       {stops.map((stop) => (

@@ -10,7 +10,17 @@ import type { Trace } from '../core/trace/trace.ts'
 import type { Release } from '../kafka/releases.ts'
 import type { Component, Value } from '../kafka/settings/types.ts'
 import type { ResultCard } from '../results/card.ts'
-import type { ArmedTimer, CauseLink, DecidingFactor, ResultDifference, VariantResult } from '../results/result.ts'
+import type {
+  ArmedTimer,
+  CauseLink,
+  Compared,
+  ComparedVariant,
+  DecidingFactor,
+  Headline,
+  ResultDifference,
+  ShortResult,
+  VariantResult,
+} from '../results/result.ts'
 import type { Fault, FaultField, FaultKind, LosableMessage } from '../scenario/faults.ts'
 import type { Reader } from '../scenario/parse/reader.ts'
 import type { Preset } from '../scenario/preset.ts'
@@ -133,7 +143,11 @@ export type LabResults = {
   /** How a result is shown, where that differs from `defaultCard`. */
   readonly card?: Partial<ResultCard>
   resultOf(trace: Trace, scenario: Scenario, variant: number): VariantResult
-  /** The difference between two variants' runs. */
+  /** The result of each variant in a few words. */
+  shortResults(scenario: Scenario, traces: readonly Trace[]): readonly ShortResult[]
+  /** The headline about any two variants, or about the only one. */
+  headline(scenario: Scenario, traces: readonly Trace[], first: ComparedVariant, second?: ComparedVariant): Headline
+  /** The difference between any two variants' runs. */
   difference(scenario: Scenario, traces: readonly Trace[], first: number, second: number): ResultDifference
   /**
    * The explanation of a preset's results, in paragraphs. Empty if the scenario is not a preset. `headlines` covers
@@ -142,10 +156,11 @@ export type LabResults = {
   answer(preset: string, scenario: Scenario, traces: readonly Trace[], headlines?: Headlines): readonly RichTextParts[]
   /** Describes the scenario in lines of text, for the header of a transcript. */
   describe(scenario: Scenario): readonly string[]
-  /** The event to show first. */
+  /** The event to show first. It belongs to one of the compared variants. */
   firstEvent(
     scenario: Scenario,
     traces: readonly Trace[],
+    compared: Compared,
   ): { readonly variant: number; readonly row: number } | undefined
 }
 
@@ -181,6 +196,8 @@ export type LabEvents = {
   /** For labs that count steps instead of time: the name of a step, and its most relevant event. */
   readonly steps?: {
     nameOf(at: number): string
+    /** What each step does, in a few words for the axis: `A crashes`. The first entry is step 1. */
+    labels?(scenario: Scenario): readonly string[]
     eventAt(
       traces: readonly Trace[],
       at: number,

@@ -2,6 +2,7 @@
 
 import type { ComponentType, ReactNode } from 'react'
 import type { Run } from '../app/state/state.ts'
+import type { Tone } from '../core/lanes/lane.ts'
 import type { updateFault } from '../scenario/edit/edit.ts'
 import type { Fault } from '../scenario/faults.ts'
 import type { Node } from '../scenario/scenario.ts'
@@ -16,12 +17,26 @@ export type LabPanels = {
   readonly Advice?: ComponentType
   /** A note below the name of a setting in the settings table. */
   readonly SettingNote?: ComponentType<{ readonly name: string }>
-  /** A section above the timeline. `id` is that of its heading, and names it in the skip links. */
-  readonly aboveTimeline?: { readonly id: string; readonly Contents: ComponentType }
-  readonly BelowTimeline?: ComponentType
+  /** The lab's own inputs for the scenario panel, by their name in `Preset.inputs`. */
+  readonly inputs?: { readonly [name: string]: ComponentType }
+  /** Takes the place of the faults in the scenario panel, in a lab that has none. */
+  readonly Schedule?: ComponentType
+  /** The lab's sections below the timeline. They are closed at first. */
+  readonly sections: readonly Section[]
+  /** The legend of the timeline: a tone, and its meaning in one or two words. */
+  readonly legend: readonly (readonly [tone: Tone, meaning: string])[]
   readonly help: LabHelp
   /** The state at the cursor, shown next to the running timers. */
   readonly AtCursor?: ComponentType<{ readonly run: Run }>
+}
+
+export type Section = {
+  readonly id: string
+  readonly title: string
+  /** Further words that the search matches. */
+  readonly keywords: string
+  /** The body, without a heading or a frame. It is mounted while the section is open, and may be lazy. */
+  readonly Contents: ComponentType
 }
 
 export type FaultFieldsProps = {

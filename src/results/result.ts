@@ -65,7 +65,10 @@ export type ResultDifference = {
 export type CauseLink = {
   readonly row: number
   readonly at: number
+  /** One short sentence. */
   readonly says: RichTextParts
+  /** Further facts, shown on demand. */
+  readonly details?: RichTextParts
   readonly source: string
   readonly owner: DecidedBy
   /**
@@ -114,3 +117,30 @@ export function withSetting(
   const setting = key === undefined ? undefined : find(key)
   return { ...found, ...(setting && { setting }) }
 }
+
+/** The color of a result: what ended the wait, or whether the outcome is good. */
+export type ResultTone = 'kernel' | 'setting' | 'good' | 'bad' | 'plain'
+
+/** A variant's result in a few words, for its band in the timeline. */
+export type ShortResult = {
+  /** The kind of outcome, without times: `1 failed`. Never shown. Variants of different kinds are compared first. */
+  readonly kind: string
+  /** What happened: `send() failed after 60 s`, `no election`. May be empty. */
+  readonly outcome: string
+  /** The main figure: `131 s`, `100 ms margin`, `1 acknowledged record lost`. */
+  readonly figure: string
+  readonly tone: ResultTone
+}
+
+export type Headline = {
+  /** One sentence without its period. The objects are the highlighted results. */
+  readonly sentence: readonly (string | { readonly text: string; readonly tone: ResultTone })[]
+  /** One line that names the setting, the kernel or the behavior that decides. */
+  readonly reason: RichTextParts
+}
+
+/** A variant that a headline is about. `name` is how the headline refers to it. */
+export type ComparedVariant = { readonly index: number; readonly name: string }
+
+/** The indexes of the compared variants in ascending order: two, or one if the scenario has no other. */
+export type Compared = readonly [first: number, second?: number]

@@ -31,3 +31,33 @@ export const relatedPresets = ({ lab }: Scenario): readonly Preset[] =>
   loadedLabs()
     .filter(({ name, sibling }) => name === lab || sibling?.name === lab)
     .flatMap(allRevisions)
+
+/**
+ * The preset that a scenario is based on. Matches by title, or else by world. The releases decide between presets with
+ * the same world.
+ */
+export function basePresetOf(scenario: Scenario): Preset | undefined {
+  const presets = relatedPresets(scenario)
+  const titled = presets.find(({ title }) => title === scenario.title)
+  if (titled) return titled
+  const alike = presets.filter((preset) => sameWorld(preset.scenario, scenario))
+  return alike.find((preset) => releasesOf(preset.scenario) === releasesOf(scenario)) ?? alike[0]
+}
+
+const releasesOf = ({ variants }: Scenario): string => variants.map(({ kafka }) => kafka).join()
+
+/** A preset's question still applies after a setting changes, but not after the world changes. */
+export const sameWorld = (a: Scenario, b: Scenario): boolean =>
+  a.world === b.world || JSON.stringify(a.world) === JSON.stringify(b.world)
+
+/**
+ * Describes what differs from the preset: world, variants or settings. Ignores variant names. Undefined if nothing
+ * differs.
+ */
+export function describePresetChanges(preset: Scenario, scenario: Scenario): string | undefined {
+  const unnamed = ({ variants }: Scenario) => JSON.stringify(variants.map(({ name: _, ...variant }) => variant))
+  const releases = releasesOf(preset) !== releasesOf(scenario)
+  const variants = unnamed(preset) === unnamed(scenario) ? [] : [releases ? 'its variants' : 'its settings']
+  const changed = [...(sameWorld(preset, scenario) ? [] : ['its world']), ...variants]
+  return changed.length > 0 ? changed.join(' and ') : undefined
+}

@@ -12,6 +12,14 @@ export type Preset = {
   readonly question: string
   /** What to try next. */
   readonly next: string
+  /** The problem that a person has, which is its heading in the menu: `A broker is unreachable`. */
+  readonly problem?: string
+  /** Further text that the search matches: error messages, KIPs and issue keys. */
+  readonly keywords?: readonly string[]
+  /** Up to five inputs for the scenario panel: setting keys, sysctl names, or fields such as `nodes` and `latency`. */
+  readonly inputs?: readonly string[]
+  /** With more than two variants: the two that answer the question, in ascending order. */
+  readonly compare?: readonly [first: number, second: number]
   readonly scenario: Scenario
 }
 
@@ -21,8 +29,6 @@ type PresetDefinition = Omit<Preset, 'scenario' | 'revision'> &
     readonly revision?: number
   }
 
-export function preset(of: PresetDefinition): Preset {
-  const { id, link, revision = 1, lab, title, question, next, seed, until, world: asked, variants } = of
-  const scenario: Scenario = { v: 1, lab, title, seed, until, world: asked, variants }
-  return { id, link, revision, title, question, next, scenario }
+export function preset({ revision = 1, lab, seed, until, world, variants, ...about }: PresetDefinition): Preset {
+  return { ...about, revision, scenario: { v: 1, lab, title: about.title, seed, until, world, variants } }
 }

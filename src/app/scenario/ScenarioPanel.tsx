@@ -4,12 +4,12 @@ import { labs } from '../../labs/index.ts'
 import { labOf } from '../../labs/lab.ts'
 import { panelsOf } from '../../labs/loadPage.ts'
 import { setTitle } from '../../scenario/edit/edit.ts'
-import { formerPresetOf } from '../../scenario/findPreset.ts'
+import { basePresetOf, describePresetChanges, formerPresetOf, sameWorld } from '../../scenario/findPreset.ts'
 import { sanitizeText } from '../../scenario/parse/reader.ts'
 import type { Preset } from '../../scenario/preset.ts'
 import { limits, type Scenario } from '../../scenario/scenario.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
-import ShortAnswer, { describePresetChanges, presetOf, sameWorld, usePresetAnswer } from '../results/ShortAnswer.tsx'
+import ShortAnswer, { usePresetAnswer } from '../results/ShortAnswer.tsx'
 import { navigateToScenario } from '../state/addressBar.ts'
 import { edit, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
@@ -46,7 +46,7 @@ function ScenarioIntro() {
   const scenario = useAppState((state) => state.draft.scenario)
   const { title } = scenario
   const { sibling } = labOf(scenario)
-  const preset = presetOf(scenario)
+  const preset = basePresetOf(scenario)
   return (
     <section className="part asked" aria-label="What is asked">
       <textarea

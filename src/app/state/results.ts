@@ -1,9 +1,11 @@
 // Results derived from a run. They are computed on first use and cached per run.
 
+import type { Trace } from '../../core/trace/trace.ts'
 import { timeOfRow } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
+import { chooseCompared } from '../../results/answer.ts'
 import type { SeedRange } from '../../results/card.ts'
-import type { ResultDifference, VariantResult } from '../../results/result.ts'
+import type { Compared, ResultDifference, ShortResult, VariantResult } from '../../results/result.ts'
 import { mapAdjacentVariants, memoizePerRun } from './perRun.ts'
 import type { Run, SeedResults } from './state.ts'
 
@@ -36,3 +38,18 @@ export function seedRangeOf(spread: SeedResults, variant: number): SeedRange | u
   const most = came.reduce((a, b) => Math.max(a, b))
   return { least, most, never: all.length - came.length, seeds: all.length, until: spread.scenario.until }
 }
+
+export const tracesOf: (run: Run) => readonly Trace[] = memoizePerRun(({ answers }) =>
+  answers.map(({ trace }) => trace),
+)
+
+/** The result of each variant in a few words. */
+export const shortResultsOf: (run: Run) => readonly ShortResult[] = memoizePerRun((run) =>
+  labOf(run.scenario).results.shortResults(run.scenario, tracesOf(run)),
+)
+
+const defaultCompared: (run: Run) => Compared = memoizePerRun((run) => chooseCompared(run.scenario, tracesOf(run)))
+
+/** The variants that the headline is about: the user's choice if the run has both, else the default. */
+export const comparedIn = (run: Run, chosen?: Compared): Compared =>
+  chosen?.[1] !== undefined && chosen[1] < run.answers.length ? chosen : defaultCompared(run)

@@ -3,6 +3,7 @@
 import { create } from 'zustand'
 import type { Problem } from '../../core/problem.ts'
 import type { Range } from '../../core/range.ts'
+import type { Compared } from '../../results/result.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { VariantOutput } from '../../worker/client.ts'
 
@@ -74,6 +75,11 @@ export type AppState = {
   /** The event that the Why panel explains. Undefined means the run's default selection. */
   readonly selected: EventRef | undefined
   readonly axis: 'elastic' | 'linear'
+  /** The variants that the user chose to compare. Undefined means the run's default. */
+  readonly compared: Compared | undefined
+  /** Whether the timeline draws the detail lanes, and the messages outside the selected chain of causes. */
+  readonly allLanes: boolean
+  readonly allMessages: boolean
   /** Two variants drawn in one lane group. */
   readonly overlay: Overlay | undefined
   /** The expanded lane. It applies to every variant that has it. */
@@ -125,6 +131,9 @@ export const initialAppState: AppState = {
   playhead: undefined,
   selected: undefined,
   axis: 'elastic',
+  compared: undefined,
+  allLanes: false,
+  allMessages: false,
   overlay: undefined,
   opened: undefined,
   only: undefined,

@@ -56,6 +56,8 @@ export type Track = {
   readonly full?: number
   /** The marks link to events that belong to another lane. */
   readonly refers?: true
+  /** The track is drawn only together with the detail lanes. */
+  readonly detail?: true
   /** density: the label for each tone. */
   readonly says?: { readonly [tone in Tone]?: string }
   readonly from: Float64Array
@@ -80,6 +82,11 @@ export type Lane = {
   readonly name: string
   /** A subtitle: `black hole`, `healthy`, `waits for metadata`. */
   readonly about: string
+  /**
+   * When the lane is drawn. A `summary` lane is always drawn, also in a closed variant, and each group has one. A
+   * `detail` lane is drawn on demand. Other lanes are drawn in open variants.
+   */
+  readonly role?: 'summary' | 'detail'
   readonly labels: readonly string[]
   readonly tracks: readonly Track[]
   /** The lanes that this lane summarizes and can be expanded into. See innerLanes.ts. */

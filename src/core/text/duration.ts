@@ -3,13 +3,13 @@ import { formatNumber } from './number.ts'
 const trimTrailingZeros = (text: string): string => (text.includes('.') ? text.replace(/\.?0+$/, '') : text)
 
 /**
- * Formats a duration or an instant in a suitable unit: `50 ms`, `20.3 s`, `131.1 s`, `90 min`. Infinity becomes `ever`.
+ * Formats a duration or an instant in a suitable unit: `50 ms`, `1250 ms`, `1.5 s`, `131.1 s`, `90 min`. Infinity becomes `ever`.
  */
 export function formatDuration(ms: number): string {
   if (!Number.isFinite(ms)) return 'ever'
   const size = Math.abs(ms)
-  if (size < 1000) return `${formatNumber(ms)} ms`
-  if (size < 3_600_000) return `${trimTrailingZeros(formatNumber(ms / 1000, 2))} s`
+  if (size < 1000 || (size < 10_000 && size % 100 !== 0)) return `${formatNumber(ms)} ms`
+  if (size < 3_600_000) return `${trimTrailingZeros(formatNumber(ms / 1000, 1))} s`
   return `${trimTrailingZeros(formatNumber(ms / 60_000, 2))} min`
 }
 
@@ -22,9 +22,9 @@ export function formatPreciseDuration(ms: number): string {
   return `${trimTrailingZeros(formatNumber(ms / 1000, 3))} s`
 }
 
-/** Formats a duration or an instant in milliseconds: `10 047 ms`. */
+/** Formats a duration or an instant in milliseconds: `10,047 ms`. */
 export const formatMillis = (ms: number): string => (Number.isFinite(ms) ? `${formatNumber(ms)} ms` : 'ever')
 
-/** Formats whole seconds like `formatDuration` and any other duration in milliseconds: `60 s`, `10 047 ms`. */
+/** Formats whole seconds like `formatDuration` and any other duration in milliseconds: `60 s`, `10,047 ms`. */
 export const formatSecondsOrMillis = (ms: number): string =>
   ms >= 1000 && ms % 1000 === 0 ? formatDuration(ms) : formatMillis(ms)

@@ -2,25 +2,9 @@
 
 import { formatNumber } from './number.ts'
 
-const NUMBER_WORDS = [
-  'no',
-  'one',
-  'two',
-  'three',
-  'four',
-  'five',
-  'six',
-  'seven',
-  'eight',
-  'nine',
-  'ten',
-  'eleven',
-  'twelve',
-]
-
-/** A count with its noun: `one node`, `eleven SYNs`, `28 SYNs`. */
+/** A count with its noun: `no nodes`, `1 node`, `28 SYNs`. */
 export const formatCount = (n: number, one: string, many = `${one}s`): string =>
-  `${NUMBER_WORDS[n] ?? formatNumber(n)} ${n === 1 ? one : many}`
+  `${n === 0 ? 'no' : formatNumber(n)} ${n === 1 ? one : many}`
 
 /** `a`, `a and b`, `a, b and c`. */
 export function formatList(items: readonly string[]): string {

@@ -61,6 +61,8 @@ const form: LabForm = {
 }
 
 const results: LabResults = {
+  shortResults: (_, traces) => traces.map(() => ({ kind: '', outcome: '', figure: '', tone: 'plain' })),
+  headline: ({ title }) => ({ sentence: [title], reason: [] }),
   resultOf: connectionResult,
   difference: connectionDifference,
   answer: summarizeClientPreset,

@@ -80,6 +80,8 @@ const form: LabForm = {
 const LEADERLESS = 'without a working leader'
 
 const results: LabResults = {
+  shortResults: (_, traces) => traces.map(() => ({ kind: '', outcome: '', figure: '', tone: 'plain' })),
+  headline: ({ title }) => ({ sentence: [title], reason: [] }),
   card: {
     longFigure: true,
     paragraphs: (result) => defaultCard.paragraphs(result).toReversed(),

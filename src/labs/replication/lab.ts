@@ -84,6 +84,8 @@ const faults: LabFaults = {
 }
 
 const results: LabResults = {
+  shortResults: (_, traces) => traces.map(() => ({ kind: '', outcome: '', figure: '', tone: 'plain' })),
+  headline: ({ title }) => ({ sentence: [title], reason: [] }),
   card: {
     longFigure: true,
     paragraphs: recordParagraphs,

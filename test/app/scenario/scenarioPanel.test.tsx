@@ -4,7 +4,6 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { Computing } from '../../../src/app/frame/Computing.tsx'
 import { isEdited } from '../../../src/app/frame/PresetPicker.tsx'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
-import { presetOf } from '../../../src/app/results/ShortAnswer.tsx'
 import ScenarioPanel from '../../../src/app/scenario/ScenarioPanel.tsx'
 import { edit } from '../../../src/app/state/edits.ts'
 import { variantResultsOf } from '../../../src/app/state/results.ts'
@@ -22,7 +21,7 @@ import {
   setWorld,
   updateFault,
 } from '../../../src/scenario/edit/edit.ts'
-import { allPresets, presetOfLink } from '../../../src/scenario/findPreset.ts'
+import { allPresets, basePresetOf, presetOfLink } from '../../../src/scenario/findPreset.ts'
 import { asked, openLab, shown } from '../../support/page.ts'
 import { presetScenario } from '../../support/run.ts'
 
@@ -40,7 +39,7 @@ test('a preset under another title still says what is asked', async () => {
 })
 
 test('of two presets with one world the releases tell which it was', () => {
-  for (const preset of presets) expect(presetOf({ ...preset.scenario, title: 'Mine' })).toBe(preset)
+  for (const preset of presets) expect(basePresetOf({ ...preset.scenario, title: 'Mine' })).toBe(preset)
   for (const {
     presets: [preset],
   } of loadedLabs()) {

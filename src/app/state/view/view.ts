@@ -4,6 +4,7 @@ import { clipRange } from '../../../core/range.ts'
 import { type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { type InitialView, labOf } from '../../../labs/lab.ts'
 import { countBefore, notableRows } from '../../../results/notableEvents.ts'
+import { comparedIn } from '../results.ts'
 import { type AppState, appState, type EventRef, type Overlay, type Range, type Run, setAppState } from '../state.ts'
 
 const defaultSelections = new WeakMap<Run, EventRef>()
@@ -14,7 +15,7 @@ function defaultSelection(run: Run): EventRef {
   if (known !== undefined) return known
   const [telling] = topRankedVariants(run)
   const traces = run.answers.map(({ trace }) => trace)
-  const first = labOf(run.scenario).results.firstEvent(run.scenario, traces)
+  const first = labOf(run.scenario).results.firstEvent(run.scenario, traces, comparedIn(run))
   const place = telling ? { variant: telling.variant, row: telling.opens.row } : (first ?? { variant: 0, row: 0 })
   defaultSelections.set(run, place)
   return place

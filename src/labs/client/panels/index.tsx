@@ -9,6 +9,14 @@ export { lab } from '../lab.ts'
 export const panels: LabPanels = {
   World,
   FaultFields,
+  sections: [],
+  legend: [
+    ['kernel', 'kernel decides'],
+    ['setting', 'setting decides'],
+    ['backoff', 'backoff'],
+    ['healthy', 'connected'],
+    ['failed', 'failed'],
+  ],
   help: {
     subject: 'The page runs a Kafka client against brokers that misbehave as you ask, millisecond by millisecond',
     colors: [

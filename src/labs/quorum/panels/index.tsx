@@ -1,9 +1,9 @@
 // The panels of the lab `quorum`.
 
+import { lazy } from 'react'
 import type { LabPanels } from '../../panels.ts'
 import AdvicePanel from './Advice.tsx'
 import FaultFields from './FaultFields.tsx'
-import MarginsPanel from './Margins.tsx'
 import NodeStates from './NodeStates.tsx'
 import WorldPanel from './World.tsx'
 
@@ -14,7 +14,21 @@ export const panels: LabPanels = {
   FaultFields,
   Advice: AdvicePanel,
   AtCursor: NodeStates,
-  BelowTimeline: MarginsPanel,
+  sections: [
+    {
+      id: 'margins',
+      title: 'Margins and elections',
+      keywords: 'formula fetch timeout votes epoch',
+      Contents: lazy(() => import('./Margins.tsx')),
+    },
+  ],
+  legend: [
+    ['leads', 'leader'],
+    ['healthy', 'follower'],
+    ['seeks', 'candidate'],
+    ['setting', 'timer'],
+    ['failed', 'failed'],
+  ],
   help: {
     subject:
       'The page runs the nodes of a KRaft quorum, which fail and lose messages as you ask, millisecond by millisecond',

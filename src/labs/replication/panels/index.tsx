@@ -1,14 +1,27 @@
 // The panels of the `replication` lab.
 
+import { lazy } from 'react'
 import type { LabPanels } from '../../panels.ts'
-import Partition from './Partition.tsx'
 import World from './World.tsx'
 
 export { lab } from '../lab.ts'
 
 export const panels: LabPanels = {
   World,
-  aboveTimeline: { id: 'partition', Contents: Partition },
+  sections: [
+    {
+      id: 'partition',
+      title: 'Partition',
+      keywords: 'logs ISR high watermark next step',
+      Contents: lazy(() => import('./Partition.tsx')),
+    },
+  ],
+  legend: [
+    ['leads', 'leader'],
+    ['healthy', 'in sync'],
+    ['plain', 'down'],
+    ['failed', 'lost'],
+  ],
   help: {
     subject: 'The page takes one replicated partition through a schedule, step by step, as each release would',
     colors: [

@@ -1,10 +1,10 @@
 // The panels of the lab `requests`.
 
+import { lazy } from 'react'
 import type { LabPanels } from '../../../panels.ts'
 import { panels as client } from '../../panels/index.tsx'
 import Application from './Application.tsx'
 import { NoEffectNote } from './NoEffectNote.tsx'
-import TimeSpent from './TimeSpent.tsx'
 
 export { lab } from '../lab.ts'
 
@@ -19,7 +19,15 @@ export const panels: LabPanels = {
   ...client,
   World,
   SettingNote: NoEffectNote,
-  BelowTimeline: TimeSpent,
+  sections: [
+    {
+      id: 'time-spent',
+      title: 'Where the time went',
+      keywords: 'worst case breakdown latency',
+      Contents: lazy(() => import('./TimeSpent.tsx')),
+    },
+  ],
+
   help: {
     ...client.help,
     subject:

@@ -1,0 +1,95 @@
+import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import './menu.css'
+
+type MenuProps = {
+  /** The accessible name of the button. It must contain the visible text. */
+  readonly label: string
+  readonly button: ReactNode
+  readonly className?: string
+  /** Buttons and fields. They are mounted while the menu is open. */
+  readonly children: (close: () => void) => ReactNode
+}
+
+/** The smallest distance from the edge of the window, in pixels. */
+const MARGIN = 8
+
+/** A button that opens a panel of controls. Escape, or a click or focus elsewhere, closes the panel. */
+export function Menu({ label, button, className, children }: MenuProps) {
+  const [open, setOpen] = useState(false)
+  const root = useRef<HTMLDivElement>(null)
+  const opener = useRef<HTMLButtonElement>(null)
+  const panel = useRef<HTMLFieldSetElement>(null)
+  const close = (): void => {
+    setOpen(false)
+    opener.current?.focus({ preventScroll: true })
+  }
+  useLayoutEffect(() => {
+    if (open) panel.current?.showPopover?.()
+    place(panel.current, opener.current)
+  }, [open])
+  useEffect(() => {
+    if (!open) return undefined
+    const listeners = new AbortController()
+    const options = { signal: listeners.signal, capture: true }
+    for (const type of ['pointerdown', 'focusin'])
+      addEventListener(
+        type,
+        ({ target }) => setOpen(target instanceof Node && !!root.current?.contains(target)),
+        options,
+      )
+    for (const type of ['scroll', 'resize']) addEventListener(type, () => place(panel.current, opener.current), options)
+    return () => listeners.abort()
+  }, [open])
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (!open) return
+    if (event.key === 'Escape') close()
+    else if (!moveFocus(event, panel.current)) return
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  return (
+    <div className="dropdown" ref={root}>
+      <button
+        type="button"
+        ref={opener}
+        className={className}
+        aria-label={label}
+        aria-expanded={open}
+        onClick={() => setOpen(!open)}
+        onKeyDown={onKeyDown}
+      >
+        {button}
+      </button>
+      {open && (
+        <fieldset
+          className="dropdown-panel"
+          popover={'showPopover' in document.body ? 'manual' : undefined}
+          aria-label={label}
+          ref={panel}
+          onKeyDown={onKeyDown}
+        >
+          {children(close)}
+        </fieldset>
+      )}
+    </div>
+  )
+}
+
+/** Places the panel below its button, or higher if the window ends there. */
+function place(panel: HTMLElement | null, opener: HTMLElement | null): void {
+  if (!panel || !opener) return
+  const { right, bottom } = opener.getBoundingClientRect()
+  panel.style.left = `${Math.max(right - panel.offsetWidth, MARGIN)}px`
+  panel.style.top = `${Math.max(Math.min(bottom + 4, innerHeight - panel.offsetHeight - MARGIN), MARGIN)}px`
+}
+
+/** Handles the up and down keys on buttons and checkboxes. Returns false for any other key or control. */
+function moveFocus({ key, target }: KeyboardEvent, panel: HTMLElement | null): boolean {
+  const items = 'button:enabled, [type=checkbox]'
+  if (!panel || !/^Arrow(Up|Down)$/.test(key) || !(target instanceof HTMLElement) || !target.matches(items))
+    return false
+  const all = [...panel.querySelectorAll<HTMLElement>(items)]
+  const index = all.indexOf(target)
+  all.at(key === 'ArrowDown' ? (index + 1) % all.length : Math.max(index, 0) - 1)?.focus()
+  return true
+}

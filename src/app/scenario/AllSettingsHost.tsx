@@ -1,0 +1,2 @@
+/** Renders the "All settings" dialog while it is open. */
+export const AllSettingsHost = () => null
