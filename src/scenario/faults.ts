@@ -5,6 +5,34 @@
 export interface FaultKinds {}
 export type FaultKind = FaultKinds[keyof FaultKinds]
 
+/** Kinds are stored in links and files, so they never change. These labels are shown instead. */
+const faultLabels: { readonly [kind: string]: string } = {
+  'black hole': 'drops all packets',
+  unreachable: 'is unreachable',
+  'backlog full': 'has a full listen backlog',
+  refuse: 'refuses connections',
+  stop: 'stops',
+  pause: 'pauses',
+  mute: 'stops responding',
+  stall: 'stalls the handshake',
+  'cut link': 'has a cut link',
+  'slow link': 'has a slow link',
+  'lose message': 'loses a message',
+  'forget connections': 'loses its connections',
+  'take over': 'becomes the leader',
+  'no leader': 'loses leadership',
+  'answer error': 'returns an error',
+  'shut down': 'shuts down',
+  resign: 'resigns',
+  append: 'appends a record',
+} satisfies { readonly [kind in FaultKind]: string }
+
+/** What a fault does, as a verb phrase that follows a broker or node: `drops all packets`. */
+export const faultLabel = (kind: string): string => faultLabels[kind] ?? kind
+
+/** The name to show for a stored message type: `Fetch response` for `Fetch answer`. */
+export const messageLabel = (message: string): string => message.replace(/answer$/, 'response')
+
 /** The message types that a `lose message` fault can drop. Each lab adds its own. */
 // biome-ignore lint/suspicious/noEmptyInterface: labs fill it.
 export interface LosableMessages {}

@@ -7,10 +7,18 @@ export const formatCount = (n: number, one: string, many = `${one}s`): string =>
   `${n === 0 ? 'no' : formatNumber(n)} ${n === 1 ? one : many}`
 
 /** `a`, `a and b`, `a, b and c`. */
-export function formatList(items: readonly string[]): string {
+export function formatList(items: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
   const last = items.at(-1) ?? ''
-  return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} and ${last}`
+  return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} ${conjunction} ${last}`
 }
 
 /** `a TimeoutException`, `an IllegalStateException`. */
 export const withArticle = (name: string): string => `${/^[AEIOU]/.test(name) ? 'an' : 'a'} ${name}`
+
+/** `1st`, `2nd`, `11th`, `23rd`. */
+export const formatOrdinal = (n: number): string =>
+  `${n}${(Math.floor(n / 10) % 10 !== 1 && ['', 'st', 'nd', 'rd'][n % 10]) || 'th'}`
+
+/** Capitalizes a leading plain word. Names such as `n1`, `send()`, `linger.ms` and `acks=1` keep their spelling. */
+export const capitalize = (text: string): string =>
+  text.replace(/^[a-z](?=[a-z'-]*(?:[\s,:]|\.?$))/, (letter) => letter.toUpperCase())

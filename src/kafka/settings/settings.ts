@@ -174,8 +174,8 @@ export const settingPath = (variant: number, key: string, component: Component =
 /** The default of a producer setting in a release, or undefined if the release lacks the setting. */
 export const defaultOf = (kafka: string, key: string): Value | undefined => settingOf(kafka, key)?.default
 
-/** `default of Kafka 2.7`. */
+/** `the default of Kafka 2.7`. */
 export const defaultOrigin = (kafka: string): string => {
   const release = releaseById(kafka)
-  return `default of ${release?.draft ? 'the ' : ''}${release?.name ?? kafka}`
+  return `the default of ${release?.draft ? 'the ' : ''}${release?.name ?? kafka}`
 }

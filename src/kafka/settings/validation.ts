@@ -2,7 +2,6 @@
 // cross-setting rules, which this project numbers X1 to X8. Tested against recordings of real releases. The user-facing
 // texts are in messages.ts.
 
-import { formatNumber } from '../../core/text/number.ts'
 import {
   applyRules,
   overridingSetting,
@@ -63,13 +62,13 @@ export const propertiesOf = (config: Config, component: Component = 'producer'):
 
 /** Such as `changed from 2000`. An explicit value that equals the default is not described as changed. */
 const changedFrom = (usual: Value, value: Value): string =>
-  value === usual ? 'given, as its default' : `changed from ${typeof usual === 'number' ? formatNumber(usual) : usual}`
+  value === usual ? 'same as the default' : `changed from ${usual}`
 
 /** A setting's value in a variant, and where it comes from. */
 export type EffectiveValue = {
   readonly key: string
   readonly value: Value
-  /** `default of Kafka 2.7`, `changed from 2000`, or the setting and rule that override this one. */
+  /** `the default of Kafka 2.7`, `changed from 2000`, or the setting that overrides this one. */
   readonly origin: string
   readonly default: Value
   /** Whether the variant sets it explicitly. */
@@ -95,7 +94,7 @@ export function effectiveValueOf(
   )
   const { value = changed ? (given[key] ?? row.default) : row.default, rule, note } = adjusted ?? {}
   const origin = rule
-    ? `decided by ${rule === 'KIP-19' ? note?.[1] : overridingSetting(key, rule)} (rule ${rule})`
+    ? `overridden by ${rule === 'KIP-19' ? note?.[1] : overridingSetting(key, rule)}`
     : changed
       ? changedFrom(row.default, value)
       : defaultOrigin(variant.kafka)
