@@ -32,6 +32,8 @@ export type TimelineGroup = {
   /** The letter that identifies the variant on the page. */
   readonly letter: string
   readonly group: LaneGroup
+  /** Fills the band above the lanes, instead of the letter and the name. */
+  readonly header?: ReactNode
 }
 
 /** The imperative API of the timeline. */
@@ -51,7 +53,11 @@ export type TimelineHandle = {
 export type TimelineProps = {
   readonly groups: readonly TimelineGroup[]
   /** The ribbon between each group and the next. */
-  readonly ribbons: readonly (Ribbon | undefined)[]
+  readonly ribbons?: readonly (Ribbon | undefined)[]
+  /** The indexes of the groups from top to bottom. */
+  readonly order?: readonly number[] | undefined
+  /** What happens in each step, from step 1 on, for an axis that counts steps. */
+  readonly stepLabels?: readonly string[] | undefined
   /** The indexes of two groups that are overlaid. */
   readonly overlay?: readonly [first: number, second: number] | undefined
   /** Renders a control next to the name of a lane. */
@@ -78,17 +84,13 @@ export type TimelineProps = {
 const PLAYBACK_BAR_HEIGHT = 64
 
 export function Timeline(props: TimelineProps) {
-  const { groups, live, overlay } = props
+  const { groups, live, overlay, order } = props
   const root = useRef<HTMLElement>(null)
   const stage = useRef<TimelineRenderer>(undefined)
   const narrow = useNarrow(root)
   const laneGroups = useMemo(() => groups.map(({ group }) => group), [groups])
-  const layout = useMemo(
-    // Reserve space for a ribbon between groups, even before its content is known.
-    () => layoutOf(laneGroups, Array(Math.max(laneGroups.length - 1, 0)).fill(true), narrow, overlay),
-    [laneGroups, narrow, overlay],
-  )
-  const content: TimelineContent = { ...props, groups: laneGroups, layout }
+  const layout = useMemo(() => layoutOf(laneGroups, [], narrow, overlay, order), [laneGroups, narrow, overlay, order])
+  const content: TimelineContent = { ribbons: [], ...props, groups: laneGroups, layout }
 
   const latest = useRef(content)
   latest.current = content
@@ -113,10 +115,10 @@ export function Timeline(props: TimelineProps) {
       </div>
       <div className="timeline-body" style={{ minHeight: layout.height }}>
         <canvas className="timeline-marks" role="img" aria-label="The lanes; the list of events tells the same run" />
-        {groups.map((group, i) => (
+        {(order ?? [...groups.keys()]).map((i) => (
           <LaneNames
             key={i}
-            group={group}
+            group={groups[i] as TimelineGroup}
             box={layout.groups[i]}
             over={overlay?.[1] === i ? groups[overlay[0]] : undefined}
             under={overlay?.[0] === i ? groups[overlay[1]] : undefined}
@@ -161,12 +163,7 @@ const LaneNames = memo(function Names({ group, box, over, under, tool }: LaneNam
   const other = over ?? under
   return (
     <div className={`timeline-group${over ? ' under' : under ? ' over' : ''}`} style={{ top, height: box?.height }}>
-      <h3 className="timeline-header">
-        <span className="badge" aria-hidden="true">
-          {group.letter}
-        </span>
-        {group.name}
-      </h3>
+      <div className="timeline-header">{group.header ?? <h3>{`${group.letter} ${group.name}`}</h3>}</div>
       <ul>
         {group.group.lanes.map((lane, i) => {
           const shared = other?.group.lanes.find(({ id }) => id === lane.id)

@@ -53,7 +53,7 @@ export type Layout = {
 export const NARROW_BREAKPOINT = 560
 /** The margin to the right of the plot. */
 export const RIGHT_MARGIN = 14
-export const HEADER_HEIGHT = 24
+export const HEADER_HEIGHT = 44
 const NAME_COLUMN_WIDTH = 140
 const NARROW_LEFT_MARGIN = 12
 const NAME_ROW_HEIGHT = 20
@@ -96,6 +96,7 @@ export function layoutOf(
   hasRibbon: readonly boolean[],
   narrow: boolean,
   overlay?: readonly [upper: number, lower: number],
+  order: readonly number[] = [...groups.keys()],
 ): Layout {
   const boxes: GroupBox[] = []
   const ribbons: (Box | undefined)[] = groups.slice(1).map(() => undefined)
@@ -103,7 +104,8 @@ export function layoutOf(
   /** The position of a group, as a group index. */
   const placeOf = (i: number) => (i === lower ? (upper as number) : i)
   let top = 0
-  for (const [i, group] of groups.entries()) {
+  for (const i of order) {
+    const group = groups[i] as LaneGroup
     if (i === lower) continue
     const other = i === upper ? groups[lower as number] : undefined
     const [box, below] = other ? overlayOf(group, other, top, narrow) : [groupBox(group, top, narrow)]

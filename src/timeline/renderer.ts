@@ -25,6 +25,9 @@ export type TimelineViewState = {
   readonly selected: SelectedRow | undefined
   /** The range that the user has marked, to measure it or zoom into it. */
   readonly marked?: View | undefined
+  /** The selected event and its causes. Their messages are always drawn. */
+  readonly chain?: { readonly group: number; readonly rows: ReadonlySet<number> } | undefined
+  readonly allMessages?: boolean | undefined
 }
 
 /** A subscribable source of the view state, such as a store. */

@@ -92,7 +92,7 @@ export class TrackColumns {
     readonly mark: Mark,
     readonly labels: Labels,
     readonly way?: 'out' | 'back',
-    readonly traits: Pick<Track, 'apart' | 'refers' | 'says' | 'within' | 'other' | 'full'> = {},
+    readonly traits: Pick<Track, 'apart' | 'refers' | 'says' | 'within' | 'other' | 'full' | 'detail'> = {},
   ) {
     if (mark === 'arrow') this.arrival = new Int32Array(INITIAL_CAPACITY)
   }
