@@ -15,14 +15,20 @@ const variantWithConfig = (name: string, kafka: string, config: Config = {}): Va
 /** For the whole run, the broker accepts connections but responds only to API_VERSIONS. */
 const unresponsiveBroker: Fault = { at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }
 
+const CALL_TIMES_OUT = 'A consumer or admin call times out'
+
 export const callPresets: readonly Preset[] = [
   preset({
     id: 'mute-call',
     link: 'call',
     lab: 'requests',
-    title: 'A consumer’s call that nobody answers',
-    question: 'A broker accepts connections and answers no request: how long does partitionsFor() of a consumer block?',
-    next: 'Give the call a timeout of its own, 5000: the two that know KIP-266 end then, whatever their settings say.',
+    title: 'A consumer call gets no response',
+    question: 'The broker accepts connections but does not respond. How long does a consumer block in partitionsFor()?',
+    next: 'Give the call its own timeout of 5000 ms, in All settings. From Kafka 2.0 on (KIP-266), it overrides the settings.',
+    problem: CALL_TIMES_OUT,
+    keywords: ['TimeoutException: Timeout expired while fetching topic metadata', 'KIP-266'],
+    inputs: ['default.api.timeout.ms', 'request.timeout.ms'],
+    compare: [1, 2],
     seed: 1,
     until: 400_000,
     world: world(1, 0, { faults: [unresponsiveBroker], workload: { kind: 'consumer', known: false } }),
@@ -37,18 +43,22 @@ export const callPresets: readonly Preset[] = [
     id: 'admin-attempts',
     link: 'admin',
     lab: 'requests',
-    title: 'An admin call and its attempts',
+    title: 'An admin call times out without a retry',
     question:
-      'An attempt may take request.timeout.ms, a call default.api.timeout.ms: how many attempts does an admin client make?',
-    next: 'Lower request.timeout.ms to 10 000 in the second variant: still one attempt, for nothing wakes the loop to look.',
+      'The broker does not respond. When does listTopics() time out, and how many attempts does the admin client make?',
+    next: 'Set request.timeout.ms=10000 in variant B. It still makes only 1 attempt, because no poll detects the request timeout in time.',
+    problem: CALL_TIMES_OUT,
+    keywords: ['TimeoutException: Call(callName=listTopics) timed out after 1 attempt(s)', 'AdminClient', 'KIP-533'],
+    inputs: ['default.api.timeout.ms', 'request.timeout.ms', 'metadata.max.age.ms', 'retries'],
+    compare: [0, 1],
     seed: 1,
     until: 130_000,
     world: world(1, 0, { faults: [unresponsiveBroker], workload: { kind: 'admin', known: true } }),
     variants: [
       variantWithConfig('Kafka 2.4', '2.4.0'),
       variantWithConfig('Kafka 2.7', '2.7'),
-      variantWithConfig('2.7, metadata due after 10 s', '2.7', { admin: { 'metadata.max.age.ms': 10_000 } }),
-      variantWithConfig('And two retries of 5 s', '2.7', {
+      variantWithConfig('Kafka 2.7, 10 s metadata age', '2.7', { admin: { 'metadata.max.age.ms': 10_000 } }),
+      variantWithConfig('Kafka 2.7, 3 attempts of 5 s', '2.7', {
         admin: { 'request.timeout.ms': 5_000, 'metadata.max.age.ms': 1_000, retries: 2 },
       }),
     ],

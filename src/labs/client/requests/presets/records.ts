@@ -32,8 +32,8 @@ const withOnlyFault = (of: Variant, fault: number, faults: number): Variant => (
   world: { faults: Array.from({ length: faults }, (_, i) => [i, i === fault] as const) },
 })
 
-const requestPreset = (question: Omit<Parameters<typeof preset>[0], 'lab' | 'seed'>): Preset =>
-  preset({ ...question, lab: 'requests', seed: 1 })
+const requestPreset = (definition: Omit<Parameters<typeof preset>[0], 'lab' | 'seed'>): Preset =>
+  preset({ ...definition, lab: 'requests', seed: 1 })
 
 /** For the whole run, the broker accepts connections but responds only to API_VERSIONS. */
 const unresponsiveBroker: Fault = { at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }
@@ -43,6 +43,16 @@ const DELIVERY = 'delivery.timeout.ms'
 const MAX_BLOCK = 'max.block.ms'
 const LINGER = 'linger.ms'
 
+const RECORDS_TIME_OUT = 'Records time out'
+const RECORDS_FAIL = 'Records fail or are duplicated'
+const PRODUCER_BLOCKS = 'send() or close() blocks'
+
+// Kafka's messages, without their variable parts.
+const EXPIRING = 'TimeoutException: Expiring 1 record(s) for topic: ms has passed since batch creation'
+const DISCONNECTED = 'NetworkException: The server disconnected before a response was received'
+const TIMED_OUT = 'TimeoutException: Disconnected from node due to timeout'
+const RETRYING = 'Got error produce response with correlation id on topic-partition, retrying'
+
 /** Room for 4 batches of at most 2 records each. */
 const MEMORY = { 'buffer.memory': 8400, 'batch.size': 2100 }
 
@@ -50,9 +60,13 @@ export const requestPresets: readonly Preset[] = [
   requestPreset({
     id: 'mute-broker',
     link: 'mute',
-    title: 'The broker that never answers',
-    question: 'A broker accepts the connection and never answers a record: when does the application hear of it?',
-    next: 'Let each select return 1 ms late: Kafka 0.9 then gives up after 30 s, since its second look comes at once.',
+    title: 'A broker does not respond to a record',
+    question: 'The broker accepts connections but does not respond. When does the record fail?',
+    next: 'Make select() return 1 ms late, in All settings. Kafka 0.9 then detects the timeout at the first poll, after 30 s.',
+    problem: RECORDS_TIME_OUT,
+    keywords: [EXPIRING, DISCONNECTED, 'KIP-19', 'KIP-91'],
+    inputs: [DELIVERY, REQUEST, 'retries'],
+    compare: [0, 2],
     until: 150_000,
     world: produceWorld(1, produceWorkload([sendAt()]), [unresponsiveBroker], { selectOvershootMs: 0 }),
     variants: [variant('Kafka 0.8.2', '0.8.2'), variant('Kafka 0.9', '0.9'), variant('Kafka 3.9', '3.9')],
@@ -60,23 +74,30 @@ export const requestPresets: readonly Preset[] = [
   requestPreset({
     id: 'exact-boundary',
     link: 'boundary',
-    title: 'Exactly on time is not yet too late',
-    question: 'A request times out when it is older than request.timeout.ms: how much later is that seen?',
-    next: 'Let each select return 1 ms late: then both variants see it at once.',
+    title: 'A request timeout is detected one poll late',
+    question:
+      'A request times out only when it is older than request.timeout.ms. How late does the producer detect that?',
+    next: 'Make select() return 1 ms late, in All settings. Both variants then detect the timeout at the first poll.',
+    problem: RECORDS_TIME_OUT,
+    keywords: [TIMED_OUT, 'Disconnecting from node due to request timeout'],
+    inputs: [REQUEST, 'metadata.max.age.ms', 'retries'],
     until: 4000,
     world: produceWorld(1, produceWorkload([sendAt()]), [unresponsiveBroker], { selectOvershootMs: 0 }),
     variants: [
-      variant('Nothing else wakes the loop', '3.9', { [REQUEST]: 1000, retries: 0 }),
-      variant('Metadata due 1 ms after it', '3.9', { [REQUEST]: 1000, 'metadata.max.age.ms': 1005, retries: 0 }),
+      variant('Kafka 3.9', '3.9', { [REQUEST]: 1000, retries: 0 }),
+      variant('Kafka 3.9, extra poll', '3.9', { [REQUEST]: 1000, 'metadata.max.age.ms': 1005, retries: 0 }),
     ],
   }),
   requestPreset({
     id: 'late-answer',
     link: 'late',
-    title: 'One late answer kills its neighbours',
-    question:
-      'Three requests are in flight to a broker that pauses, and only the first is too old: what of the others?',
-    next: 'Let the pause end at 1900: no request grows too old, and all are answered.',
+    title: 'One timeout fails all requests on the connection',
+    question: '3 requests are in flight to a paused broker. Only the first one times out. What happens to the other 2?',
+    next: 'End the pause at 1900 ms. No request times out, and all records are delivered.',
+    problem: RECORDS_FAIL,
+    keywords: [DISCONNECTED, TIMED_OUT, 'Cancelled in-flight PRODUCE request due to node being disconnected'],
+    inputs: [REQUEST, 'retries', 'max.in.flight.requests.per.connection'],
+    compare: [1, 2],
     until: 5000,
     world: produceWorld(
       2,
@@ -99,56 +120,72 @@ export const requestPresets: readonly Preset[] = [
   requestPreset({
     id: 'retries-add-up',
     link: 'retries',
-    title: 'What retries add up to',
-    question: 'The broker never answers: how long does a record live with no retry, one, three, or any number?',
-    next: 'Set delivery.timeout.ms to 3000 in every variant: it ends the third and the fourth alike.',
+    title: 'Retries multiply the time until a record fails',
+    question: 'The broker does not respond. When does a record fail with 0, 1, 3 or unlimited retries?',
+    next: 'Set delivery.timeout.ms=3000 in all variants. Variants C and D then fail at the same time.',
+    problem: RECORDS_TIME_OUT,
+    keywords: [EXPIRING, RETRYING, 'NETWORK_EXCEPTION', 'KIP-91'],
+    inputs: ['retries', REQUEST, DELIVERY, 'retry.backoff.ms'],
+    compare: [0, 3],
     until: 12_000,
     world: produceWorld(1, produceWorkload([sendAt()]), [unresponsiveBroker]),
     variants: [
-      variant('No retry', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000, retries: 0 }),
-      variant('One retry', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000, retries: 1 }),
-      variant('Three retries', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000, retries: 3 }),
-      variant('Any number', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000 }),
+      variant('Kafka 2.7, retries=0', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000, retries: 0 }),
+      variant('Kafka 2.7, retries=1', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000, retries: 1 }),
+      variant('Kafka 2.7, retries=3', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000, retries: 3 }),
+      variant('Kafka 2.7, retries=2147483647', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000 }),
     ],
   }),
   requestPreset({
     id: 'delivery-budget',
     link: 'delivery',
-    title: 'One budget, wherever the record is',
+    title: 'The delivery timeout expires a record in any state',
     question:
-      'In flight, without a leader, or before a connection that never opens: what does delivery.timeout.ms end?',
-    next: 'Lower request.timeout.ms to 1000 in the first variant: more attempts, and the same end.',
+      'A record waits for a response, a leader or a connection. Which of these waits does delivery.timeout.ms limit?',
+    next: 'Set request.timeout.ms=1000 in variant A. The producer makes more attempts, but the record fails at the same time.',
+    problem: RECORDS_TIME_OUT,
+    keywords: [EXPIRING, 'KIP-91'],
+    inputs: [DELIVERY, REQUEST, 'retries'],
+    compare: [0, 1],
     until: 10_000,
     world: produceWorld(3, produceWorkload([sendAt()]), [
       unresponsiveBroker,
       { at: 0, kind: 'no leader', node: 0, on: false },
       { at: 0, kind: 'black hole', node: 0, on: false },
     ]),
-    variants: ['In flight', 'Without a leader', 'Never connected'].map((name, fault) =>
-      withOnlyFault(variant(name, '3.9', { [REQUEST]: 3000, [DELIVERY]: 5000 }), fault, 3),
+    variants: ['Kafka 3.9 with no response', 'Kafka 3.9 with no leader', 'Kafka 3.9 with no connection'].map(
+      (name, fault) => withOnlyFault(variant(name, '3.9', { [REQUEST]: 3000, [DELIVERY]: 5000 }), fault, 3),
     ),
   }),
   requestPreset({
     id: 'batch-expiry',
     link: 'linger',
-    title: 'Linger, and a batch too old',
-    question: 'A partition has no leader: when does a batch that was never sent expire, and does linger.ms count?',
-    next: 'Set request.timeout.ms to 1000 in every variant: only from 2.1 on is it of no account.',
+    title: 'A batch expires while its partition has no leader',
+    question: 'A partition has no leader. When does an unsent batch expire, and does linger.ms count?',
+    next: 'Set request.timeout.ms=1000 in all variants. The batch expires sooner in every release before Kafka 2.1.',
+    problem: RECORDS_TIME_OUT,
+    keywords: [`${EXPIRING} plus linger time`, 'Batch Expired', 'LEADER_NOT_AVAILABLE', 'KIP-19', 'KIP-91'],
+    inputs: [LINGER, REQUEST, DELIVERY],
+    compare: [2, 3],
     until: 6000,
     world: produceWorld(1, produceWorkload([sendAt()]), [{ at: 0, kind: 'no leader', node: 0, on: true }]),
     variants: [
-      variant('0.9 without linger', '0.9', { [REQUEST]: 2000 }),
-      variant('0.9, linger of 1 s', '0.9', { [REQUEST]: 2000, [LINGER]: 1000 }),
-      variant('2.0, linger of 1 s', '2.0', { [REQUEST]: 2000, [LINGER]: 1000 }),
-      variant('2.1, linger of 1 s', '2.1', { [REQUEST]: 2000, [DELIVERY]: 5000, [LINGER]: 1000 }),
+      variant('Kafka 0.9, linger.ms=0', '0.9', { [REQUEST]: 2000 }),
+      variant('Kafka 0.9, linger.ms=1000', '0.9', { [REQUEST]: 2000, [LINGER]: 1000 }),
+      variant('Kafka 2.0, linger.ms=1000', '2.0', { [REQUEST]: 2000, [LINGER]: 1000 }),
+      variant('Kafka 2.1, linger.ms=1000', '2.1', { [REQUEST]: 2000, [DELIVERY]: 5000, [LINGER]: 1000 }),
     ],
   }),
   requestPreset({
     id: 'dead-leader-record',
     link: 'dead',
-    title: 'A record for a dead leader',
-    question: 'The leader drops every packet and nothing is configured: how long does a record wait for it?',
-    next: 'Let another broker take partition 0 over at 20 s, and see who is quick to notice.',
+    title: 'A record waits for an unreachable leader',
+    question: 'The leader drops all packets, and all settings have their defaults. How long does a record wait?',
+    next: 'Add a fault in which another broker takes over partition 0 at 20 s. Compare how soon each release finds the new leader.',
+    problem: RECORDS_TIME_OUT,
+    keywords: [EXPIRING, 'Disconnecting from node due to socket connection setup timeout', 'KIP-91', 'KIP-601'],
+    inputs: [DELIVERY, REQUEST, 'until'],
+    compare: [0, 3],
     until: 140_000,
     world: produceWorld(3, produceWorkload([sendAt()]), [{ at: 0, kind: 'black hole', node: 0, on: true }]),
     variants: [
@@ -162,22 +199,42 @@ export const requestPresets: readonly Preset[] = [
     id: 'refused-leader',
     link: 'refused',
     title: 'The leader refuses every connection',
-    question: 'A refused connection fails within a round trip: does the record fail as fast?',
-    next: 'Let the fault end at 3000 ms: the record then goes out at the next attempt.',
+    question: 'A refused connection fails within 1 round trip. Does the record fail as fast?',
+    next: 'End the fault at 3000 ms. The record is then sent after the next connection attempt.',
+    problem: RECORDS_TIME_OUT,
+    keywords: [
+      EXPIRING,
+      'ConnectException: Connection refused',
+      'Connection to node could not be established. Broker may not be available',
+      'KIP-144',
+    ],
+    inputs: [DELIVERY, REQUEST, 'reconnect.backoff.ms'],
+    compare: [0, 2],
     until: 6000,
     world: produceWorld(1, produceWorkload([sendAt()]), [{ at: 0, kind: 'refuse', node: 0, on: true }]),
     variants: [
       variant('Kafka 0.9', '0.9', { [REQUEST]: 5000 }),
-      variant('3.9, backoff of 50 ms', '3.9', { 'reconnect.backoff.ms': 50, [REQUEST]: 5000, [DELIVERY]: 5000 }),
-      variant('3.9, backoff that grows', '3.9', { [REQUEST]: 5000, [DELIVERY]: 5000 }),
+      variant('Kafka 3.9, constant backoff', '3.9', { 'reconnect.backoff.ms': 50, [REQUEST]: 5000, [DELIVERY]: 5000 }),
+      variant('Kafka 3.9, growing backoff', '3.9', { [REQUEST]: 5000, [DELIVERY]: 5000 }),
     ],
   }),
   requestPreset({
     id: 'leader-moves',
     link: 'moves',
-    title: 'The leader moves while a record flies',
-    question: 'Another broker becomes the leader before a record arrives: how long until it is where it belongs?',
-    next: 'Set retry.backoff.ms to 100, its default, in both, and see what is left of the difference.',
+    title: 'The leader changes while a record is in flight',
+    question:
+      'Another broker becomes the leader before a record arrives. Does the record reach the new leader, and when?',
+    next: 'Compare variants B and C: Kafka 3.9 skips the backoff for a new leader. Then set retry.backoff.ms=100, the default, in both.',
+    problem: RECORDS_FAIL,
+    keywords: [
+      'NotLeaderOrFollowerException',
+      'NotLeaderForPartitionException',
+      'NOT_LEADER_OR_FOLLOWER',
+      RETRYING,
+      'KAFKA-15415',
+    ],
+    inputs: ['retries', 'retry.backoff.ms', 'latency'],
+    compare: [0, 2],
     until: 14_000,
     world: produceWorld(
       2,
@@ -186,17 +243,27 @@ export const requestPresets: readonly Preset[] = [
       { latency: 50 },
     ),
     variants: [
-      variant('2.0, which does not retry', '2.0'),
-      variant('2.7, backoff of 2 s', '2.7', { 'retry.backoff.ms': 2000 }),
-      variant('3.9, backoff of 2 s', '3.9', { 'retry.backoff.ms': 2000, 'retry.backoff.max.ms': 2000 }),
+      variant('Kafka 2.0, no retries', '2.0'),
+      variant('Kafka 2.7, 2 s backoff', '2.7', { 'retry.backoff.ms': 2000 }),
+      variant('Kafka 3.9, 2 s backoff', '3.9', { 'retry.backoff.ms': 2000, 'retry.backoff.max.ms': 2000 }),
     ],
   }),
   requestPreset({
     id: 'close-in-flight',
     link: 'close',
-    title: 'close() with work in flight',
-    question: 'An application closes its producer while a record is in flight to a broker that is silent: what then?',
-    next: 'Take the timeout out of close(): it then returns with the end of delivery.timeout.ms or of the retries.',
+    title: 'close() waits for a record in flight',
+    question:
+      'The application closes its producer while a record is in flight. The broker does not respond. When does close() return?',
+    next: 'Remove the timeout of close(), in All settings. It then waits until delivery.timeout.ms expires or no retry is left.',
+    problem: PRODUCER_BLOCKS,
+    keywords: [
+      'KafkaException: Producer is closed forcefully',
+      'IllegalStateException',
+      'Proceeding to force close the producer',
+      'KIP-15',
+    ],
+    inputs: [REQUEST, DELIVERY, 'retries'],
+    compare: [0, 2],
     until: 60_000,
     world: produceWorld(1, produceWorkload([sendAt(), sendAt(2000), { at: 3000, what: 'close', timeout: 5000 }]), [
       { at: 1000, kind: 'mute', node: 0, on: true },
@@ -205,15 +272,24 @@ export const requestPresets: readonly Preset[] = [
       variant('Kafka 0.8.2', '0.8.2'),
       variant('Kafka 1.1', '1.1'),
       variant('Kafka 3.9', '3.9'),
-      variant('3.9, delivery within 4 s', '3.9', { [REQUEST]: 1500, [DELIVERY]: 4000 }),
+      variant('Kafka 3.9, 4 s delivery timeout', '3.9', { [REQUEST]: 1500, [DELIVERY]: 4000 }),
     ],
   }),
   requestPreset({
     id: 'max-block',
     link: 'block',
-    title: 'send() that never gets its metadata',
-    question: 'All bootstrap servers are silent for the first 40 s: how long does send() wait, and what comes of it?',
-    next: 'Let the faults last: max.block.ms then ends every wait, and no other setting does.',
+    title: 'send() blocks while it waits for metadata',
+    question:
+      'All bootstrap servers drop all packets for the first 40 s. How long does send() block, and does it succeed?',
+    next: 'Remove the end time of the faults. In Kafka 3.9, only max.block.ms then ends the wait.',
+    problem: PRODUCER_BLOCKS,
+    keywords: [
+      'TimeoutException: Topic not present in metadata after 60000 ms',
+      'Failed to update metadata after 60000 ms',
+      'KIP-19',
+    ],
+    inputs: [MAX_BLOCK, 'metadata.fetch.timeout.ms', 'socket.connection.setup.timeout.ms'],
+    compare: [1, 2],
     until: 70_000,
     world: produceWorld(
       3,
@@ -221,17 +297,21 @@ export const requestPresets: readonly Preset[] = [
       [0, 1, 2].map((node) => ({ at: 0, until: 40_000, kind: 'black hole', node, on: true })),
     ),
     variants: [
-      variant('0.8.2, fetch timeout of 10 s', '0.8.2', { 'metadata.fetch.timeout.ms': 10_000 }),
-      variant('3.9, max.block.ms of 10 s', '3.9', { [MAX_BLOCK]: 10_000 }),
-      variant('3.9, 60 s by default', '3.9'),
+      variant('Kafka 0.8.2, 10 s timeout', '0.8.2', { 'metadata.fetch.timeout.ms': 10_000 }),
+      variant('Kafka 3.9, 10 s timeout', '3.9', { [MAX_BLOCK]: 10_000 }),
+      variant('Kafka 3.9', '3.9'),
     ],
   }),
   requestPreset({
     id: 'network-or-timeout',
     link: 'class',
-    title: 'NetworkException or TimeoutException',
-    question: 'An attempt is lost and there is no retry left: which exception does the application get?',
-    next: 'Set retries to 5 and delivery.timeout.ms to 2500: what delivery.timeout.ms ends is always a TimeoutException.',
+    title: 'A record fails with NetworkException or TimeoutException',
+    question: 'A request gets no response, and no retry is left. Which exception does the application get?',
+    next: 'Set retries=5 and delivery.timeout.ms=2500. A record that reaches its delivery timeout always gets a TimeoutException.',
+    problem: RECORDS_FAIL,
+    keywords: [DISCONNECTED, TIMED_OUT, 'NETWORK_EXCEPTION', 'REQUEST_TIMED_OUT', 'KAFKA-14317'],
+    inputs: [REQUEST, 'retries', DELIVERY],
+    compare: [1, 2],
     until: 5000,
     world: produceWorld(1, produceWorkload([sendAt(), sendAt(1000)]), [
       { at: 500, kind: 'mute', node: 0, on: true },
@@ -239,11 +319,11 @@ export const requestPresets: readonly Preset[] = [
       { at: 2000, until: 2500, kind: 'stop', node: 0, on: false },
     ]),
     variants: [
-      variant('2.7, no answer', '2.7', { [REQUEST]: 2000, retries: 0 }),
-      variant('3.4, no answer', '3.4', { [REQUEST]: 2000, retries: 0 }),
-      variant('3.9, no answer', '3.9', { [REQUEST]: 2000, retries: 0 }),
+      variant('Kafka 2.7', '2.7', { [REQUEST]: 2000, retries: 0 }),
+      variant('Kafka 3.4', '3.4', { [REQUEST]: 2000, retries: 0 }),
+      variant('Kafka 3.9', '3.9', { [REQUEST]: 2000, retries: 0 }),
       {
-        ...variant('3.9, connection lost', '3.9', { [REQUEST]: 2000, retries: 0 }),
+        ...variant('Kafka 3.9, connection lost', '3.9', { [REQUEST]: 2000, retries: 0 }),
         world: { faults: [0, 1, 2].map((fault) => [fault, fault > 0] as const) },
       },
     ],
@@ -251,26 +331,40 @@ export const requestPresets: readonly Preset[] = [
   requestPreset({
     id: 'duplicates',
     link: 'twice',
-    title: 'Slow broker: appended twice',
-    question: 'A broker pauses for longer than request.timeout.ms and then goes on: how often does it append a record?',
-    next: 'Lower delivery.timeout.ms to 2000 in the second variant: the record fails, and is appended all the same.',
+    title: 'A retry writes a record twice',
+    question:
+      'A broker pauses for longer than request.timeout.ms and then continues. How many times does it write the record?',
+    next: 'Set delivery.timeout.ms=2000 in variant B. The record fails in the producer, but it is in the log.',
+    problem: RECORDS_FAIL,
+    keywords: ['duplicate records', 'idempotent producer', 'at least once', RETRYING, 'KIP-98'],
+    inputs: ['enable.idempotence', REQUEST, 'retries', DELIVERY],
+    compare: [1, 2],
     until: 8000,
     world: produceWorld(1, produceWorkload([sendAt(), sendAt(2000)]), [
       { at: 1000, until: 5000, kind: 'pause', node: 0, on: true },
     ]),
     variants: [
-      variant('No retry', '2.7', { [REQUEST]: 1500, retries: 0 }),
-      variant('Retries', '2.7', { [REQUEST]: 1500, [DELIVERY]: 60_000 }),
-      variant('Idempotent', '2.7', { [REQUEST]: 1500, [DELIVERY]: 60_000, 'enable.idempotence': 'true' }),
-      variant('A timeout of 5 s', '2.7', { [REQUEST]: 5000, [DELIVERY]: 60_000 }),
+      variant('Kafka 2.7, retries=0', '2.7', { [REQUEST]: 1500, retries: 0 }),
+      variant('Kafka 2.7', '2.7', { [REQUEST]: 1500, [DELIVERY]: 60_000 }),
+      variant('Kafka 2.7, idempotent', '2.7', { [REQUEST]: 1500, [DELIVERY]: 60_000, 'enable.idempotence': 'true' }),
+      variant('Kafka 2.7, 5 s request timeout', '2.7', { [REQUEST]: 5000, [DELIVERY]: 60_000 }),
     ],
   }),
   requestPreset({
     id: 'buffer-full',
     link: 'memory',
-    title: 'send() that finds no memory',
-    question: 'A broker pauses and the application goes on sending: when does send() itself begin to fail?',
-    next: 'Let the pause end at 3000 ms: the batches are done then, and who waits for their memory goes on.',
+    title: 'send() blocks because the buffer is full',
+    question: 'A broker pauses while the application keeps sending. What does send() do when buffer.memory is full?',
+    next: 'End the pause at 3000 ms. The batches then complete and free their memory, and the blocked calls return.',
+    problem: PRODUCER_BLOCKS,
+    keywords: [
+      'BufferExhaustedException',
+      'TimeoutException: Failed to allocate memory within the configured max blocking time',
+      'KIP-19',
+      'KAFKA-3720',
+    ],
+    inputs: [MAX_BLOCK, 'buffer.memory', 'batch.size', 'block.on.buffer.full'],
+    compare: [0, 3],
     until: 12_000,
     world: produceWorld(
       1,
@@ -278,10 +372,10 @@ export const requestPresets: readonly Preset[] = [
       [{ at: 50, kind: 'pause', node: 0, on: true }],
     ),
     variants: [
-      variant('0.8.2 waits for ever', '0.8.2', MEMORY),
-      variant('0.8.2 does not wait', '0.8.2', { ...MEMORY, 'block.on.buffer.full': 'false' }),
-      variant('2.5, 2 s to block', '2.5', { [MAX_BLOCK]: 2000, ...MEMORY }),
-      variant('3.9, 2 s to block', '3.9', { [MAX_BLOCK]: 2000, ...MEMORY }),
+      variant('Kafka 0.8.2', '0.8.2', MEMORY),
+      variant('Kafka 0.8.2, non-blocking', '0.8.2', { ...MEMORY, 'block.on.buffer.full': 'false' }),
+      variant('Kafka 2.5, 2 s timeout', '2.5', { [MAX_BLOCK]: 2000, ...MEMORY }),
+      variant('Kafka 3.9, 2 s timeout', '3.9', { [MAX_BLOCK]: 2000, ...MEMORY }),
     ],
   }),
 ]
