@@ -1,104 +1,46 @@
 // The preset scenarios of the quorum lab. Random draws cannot be scripted here, so seeds and settings are chosen to
 // produce the intended outcome. G01, G02, ... are case numbers, as in test/labs/quorum/stories.test.ts.
 
-import type { Config } from '../../kafka/settings/types.ts'
-import type { Fault } from '../../scenario/faults.ts'
 import type { Preset } from '../../scenario/preset.ts'
-import { preset } from '../../scenario/preset.ts'
-import { noClientDefaults, type Variant, type World } from '../../scenario/scenario.ts'
-import { defaultQuorumNode, type Quorum } from './scenario/types.ts'
-
-type Settings = NonNullable<Config['controller']>
-
-const FETCH = 'controller.quorum.fetch.timeout.ms'
-const REQUEST = 'controller.quorum.request.timeout.ms'
-
-/** A world with voters, then observers, and the same one-way latency on every link. */
-export function worldWithQuorum(
-  voters: number,
-  latency: number,
-  {
-    observers = 0,
-    faults = [],
-    ...change
-  }: Partial<Quorum> & Partial<Pick<World, 'faults'>> & { observers?: number } = {},
-): World {
-  const { kernel, ...client } = noClientDefaults
-  const nodes = Array.from({ length: voters + observers }, (_, i) => ({
-    ...defaultQuorumNode(i + 1),
-    ...(i >= voters && { observer: true as const }),
-  }))
-  return { nodes, kernel, latency, ...client, faults, workload: { kind: 'quorum', start: 'steady', ...change } }
-}
-
-const release = (kafka: string, controller?: Settings, name = `Kafka ${kafka}`): Variant => ({
-  name,
-  kafka,
-  config: controller ? { controller } : {},
-})
-
-/** Enables only the faults whose indexes are in `on`. `faults` is the total count. */
-const withFaults = (of: Variant, on: readonly number[], faults: number): Variant => ({
-  ...of,
-  world: { ...of.world, faults: Array.from({ length: faults }, (_, i) => [i, on.includes(i)] as const) },
-})
-
-const withLatency = (of: Variant, latency: number): Variant => ({ ...of, world: { ...of.world, latency } })
-
-const quorumPreset = (question: Omit<Parameters<typeof preset>[0], 'lab'>): Preset =>
-  preset({ ...question, lab: 'quorum' })
-
-/** A fault that drops the first or nth message of a kind from `node` to `peer`. */
-const loseMessage = (
-  message: NonNullable<Fault['message']>,
-  node: number,
-  peer: number,
-  on = true,
-  nth?: number,
-): Fault => ({
-  at: 0,
-  kind: 'lose message',
-  node,
-  peer,
-  message,
-  ...(nth !== undefined && { nth }),
-  on,
-})
-
-const cutLinks = (node: number, at: number, until?: number, on = true): Fault => ({
-  at,
-  ...(until !== undefined && { until }),
-  kind: 'cut link',
-  node,
-  on,
-})
-
-/** Cuts one direction of the link between the leader and the second node. */
-const cutOneWay = (way: NonNullable<Fault['way']>): Fault => ({
-  at: 0,
-  kind: 'cut link',
-  node: 1,
-  peer: 0,
-  way,
-  on: false,
-})
+import {
+  CANDIDATE_LOG,
+  CHECK_QUORUM_LOG,
+  cutLinks,
+  cutOneWay,
+  FOLLOWER_PROBLEM,
+  fetchTimeoutLogs,
+  LEADER_UNAVAILABLE,
+  loseMessage,
+  PROSPECTIVE_LOG,
+  quorumPreset,
+  release,
+  TIMEOUT_TOO_SHORT,
+  TOO_MANY_ELECTIONS,
+  withFaults,
+  withLatency,
+  worldWithQuorum,
+} from './scenario/presetParts.ts'
+import { ELECTION, FETCH, REQUEST } from './scenario/settingKeys.ts'
 
 export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'thousand-at-200',
     link: 'enough',
-    title: '1000 ms at 200 ms, and one lost answer',
-    question:
-      'Is a fetch timeout of 1000 ms enough where a message takes 200 ms, and what does one answer do that is lost for good, as when a connection dies silently?',
-    next: 'Set the fetch timeout to 2000: the lost answer costs as much, for the request timeout is as long. A lost packet is another matter: TCP sends it again, and the answer is only late. Try a slow link for that.',
+    title: 'One lost response at 200 ms latency',
+    question: 'Is a 1000 ms fetch timeout enough if one response is lost?',
+    next: 'Set controller.quorum.fetch.timeout.ms=2000. The election still happens, because the request timeout is just as long. This response is lost permanently, as when a connection fails without a reset. A lost packet only delays the response, because TCP retransmits it. Use a slow link to simulate that.',
+    problem: TOO_MANY_ELECTIONS,
+    keywords: [...fetchTimeoutLogs, 'KIP-996', 'KIP-1236'],
+    inputs: ['nodes', 'latency', FETCH, REQUEST],
+    compare: [1, 3],
     seed: 1,
     until: 6000,
     world: worldWithQuorum(3, 200, { faults: [loseMessage('Fetch answer', 0, 1, false)] }),
     variants: [
-      release('3.9.1', { [FETCH]: 1000 }, '3.9.1, nothing is lost'),
-      withFaults(release('3.9.1', { [FETCH]: 1000 }, '3.9.1, one answer lost'), [0], 1),
-      release('4.4', { [FETCH]: 1000 }, '4.4, nothing is lost'),
-      withFaults(release('4.4', { [FETCH]: 1000 }, '4.4, one answer lost'), [0], 1),
+      release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, nothing lost'),
+      withFaults(release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 1 response lost'), [0], 1),
+      release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, nothing lost'),
+      withFaults(release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, 1 response lost'), [0], 1),
     ],
   }),
   // G01, G03, G07 and G08, plus the record that a new leader appends. It delays each Fetch response by 200 ms compared
@@ -106,17 +48,22 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'kip-1236-readings',
     link: 'kip1236',
-    title: 'The story of KIP-1236, read in four ways',
-    question: 'A new leader, 100 ms away: which reading of the proposal’s T = 0 to 800 lets its follower time out?',
-    next: 'Set controller.quorum.fetch.timeout.ms to 701 in the second reading: 1 ms more, and it is stable.',
+    title: 'A follower times out in the KIP-1236 example',
+    question:
+      'KIP-1236 describes a follower that times out 800 ms after an election. Which fetch timeout or lost message causes a timeout?',
+    next: 'Variant B matches the times in the KIP, and C uses its 500 ms timer literally. Set controller.quorum.fetch.timeout.ms=701 in B. With 1 ms more, the quorum is stable.',
+    problem: TIMEOUT_TOO_SHORT,
+    keywords: [CANDIDATE_LOG, 'KIP-1236'],
+    inputs: ['latency', FETCH],
+    compare: [0, 1],
     seed: 1,
     until: 4000,
     world: worldWithQuorum(2, 100, { start: 'elected', faults: [loseMessage('Fetch', 1, 0, false)] }),
     variants: [
-      release('3.9.0', { [FETCH]: 1000 }, 'F = 1000, nothing is lost'),
-      release('3.9.0', { [FETCH]: 700 }, 'F = 700, as T = 800 asks'),
-      release('3.9.0', { [FETCH]: 500 }, 'F = 500, taken by its word'),
-      withFaults(release('3.9.0', { [FETCH]: 1000 }, 'F = 1000, first Fetch lost'), [0], 1),
+      release('3.9.0', { [FETCH]: 1000 }, '1000 ms fetch timeout'),
+      release('3.9.0', { [FETCH]: 700 }, '700 ms fetch timeout'),
+      release('3.9.0', { [FETCH]: 500 }, '500 ms fetch timeout'),
+      withFaults(release('3.9.0', { [FETCH]: 1000 }, '1 s timeout and 1 Fetch lost'), [0], 1),
     ],
   }),
   // G02, G03, G07 and G08. From 3.9.1, a voter fetches once before it knows the leader, so its first Fetch as a
@@ -124,64 +71,81 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'kip-1236-pre-vote',
     link: 'kip1236p',
-    title: 'The same story with pre-vote',
+    title: 'Pre-vote keeps the leader in the KIP-1236 example',
     question:
-      'The four readings of KIP-1236 in Kafka 4.4: what is left of them where a follower asks before it stands?',
-    next: 'Turn Pre-vote off among the rules of the fourth reading: epochs are burnt again.',
+      'In Kafka 4.4, a follower asks for pre-votes first. Do the 4 interpretations of the KIP-1236 example still cause elections?',
+    next: 'Open Behavior for variant D and turn off Pre-vote. The quorum skips epochs again.',
+    problem: TIMEOUT_TOO_SHORT,
+    keywords: [PROSPECTIVE_LOG, 'KIP-996', 'KIP-1236'],
+    inputs: ['latency', FETCH],
+    compare: [0, 1],
     seed: 1,
     until: 4000,
     world: worldWithQuorum(2, 100, { start: 'elected', faults: [loseMessage('Fetch', 1, 0, false, 2)] }),
     variants: [
-      release('4.4', { [FETCH]: 1000 }, 'F = 1000, nothing is lost'),
-      release('4.4', { [FETCH]: 700 }, 'F = 700, as T = 800 asks'),
-      release('4.4', { [FETCH]: 500 }, 'F = 500, taken by its word'),
-      withFaults(release('4.4', { [FETCH]: 1000 }, 'F = 1000, first Fetch lost'), [0], 1),
+      release('4.4', { [FETCH]: 1000 }, '1000 ms fetch timeout'),
+      release('4.4', { [FETCH]: 700 }, '700 ms fetch timeout'),
+      release('4.4', { [FETCH]: 500 }, '500 ms fetch timeout'),
+      withFaults(release('4.4', { [FETCH]: 1000 }, '1 s timeout and 1 Fetch lost'), [0], 1),
     ],
   }),
   // G15 and G16.
   quorumPreset({
     id: 'one-lost-answer',
     link: 'answer',
-    title: 'One lost answer, and who asks again',
-    question:
-      'A single answer to a Fetch is lost for good and nobody is told: is there an election, and who could prevent it?',
-    next: 'Set controller.quorum.request.timeout.ms to 1480 in the third variant: 1 ms too much.',
+    title: 'A shorter request timeout prevents an election',
+    question: 'One Fetch response is lost without an error. Does that cause an election, and what prevents it?',
+    next: 'Set controller.quorum.request.timeout.ms=1480 in variant C. The retry is then 1 ms too late.',
+    problem: TOO_MANY_ELECTIONS,
+    keywords: [...fetchTimeoutLogs, 'KIP-996'],
+    inputs: ['latency', FETCH, REQUEST],
+    compare: [1, 2],
     seed: 1,
     until: 5000,
     world: worldWithQuorum(3, 10, { faults: [loseMessage('Fetch answer', 0, 1)] }),
     variants: [
-      release('3.7', { [REQUEST]: 1000 }, '3.7, Q = 1000'),
-      release('3.9.0', undefined, '3.9.0, Q = F = 2000'),
-      release('3.9.0', { [REQUEST]: 1000 }, '3.9.0, Q = 1000'),
-      release('4.4', undefined, '4.4, Q = F = 2000'),
+      release('3.7', { [REQUEST]: 1000 }, 'Kafka 3.7, 1 s request timeout'),
+      release('3.9.0', undefined, 'Kafka 3.9.0, 2 s request timeout'),
+      release('3.9.0', { [REQUEST]: 1000 }, 'Kafka 3.9.0, 1 s request timeout'),
+      release('4.4', undefined, 'Kafka 4.4, 2 s request timeout'),
     ],
   }),
   // G19, compared with a lost Fetch response.
   quorumPreset({
     id: 'begin-quorum-epoch',
     link: 'beacon',
-    title: 'BeginQuorumEpoch keeps nobody alive',
-    question: 'The leader sends BeginQuorumEpoch each second: does a follower live on it, and does a lost one hurt?',
-    next: 'Switch both faults off in every variant, and see that each fetch timer runs as in the first.',
+    title: 'BeginQuorumEpoch does not reset the fetch timer',
+    question:
+      'The leader announces itself with BeginQuorumEpoch every second. Does that prevent a fetch timeout, and does a lost announcement matter?',
+    next: 'Turn off both faults in every variant. All fetch timers then run as in variant A.',
+    problem: FOLLOWER_PROBLEM,
+    keywords: [...fetchTimeoutLogs, 'heartbeat', 'KAFKA-16536', 'KAFKA-16926'],
+    inputs: ['latency', FETCH, REQUEST],
+    compare: [0, 1],
     seed: 1,
     until: 5000,
     world: worldWithQuorum(3, 10, {
       faults: [loseMessage('BeginQuorumEpoch', 0, 1, false), loseMessage('Fetch answer', 0, 1, false)],
     }),
     variants: [
-      withFaults(release('3.9.1', undefined, '3.9.1, it is lost'), [0], 2),
-      withFaults(release('3.9.1', undefined, '3.9.1, an answer is lost'), [1], 2),
-      withFaults(release('4.4', undefined, '4.4, it is lost'), [0], 2),
-      withFaults(release('4.4', undefined, '4.4, an answer is lost'), [1], 2),
+      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, 1 announcement lost'), [0], 2),
+      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, 1 response lost'), [1], 2),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, 1 announcement lost'), [0], 2),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, 1 response lost'), [1], 2),
     ],
   }),
   // G20.
   quorumPreset({
     id: 'begin-quorum-epoch-lost-first',
     link: 'first',
-    title: 'Nobody told it who leads',
-    question: 'The first BeginQuorumEpoch of a new leader is lost: how does a voter learn who leads, in each release?',
-    next: 'Set controller.quorum.request.timeout.ms to 600: then the old releases tell it again in time.',
+    title: 'A voter misses the new leader’s first BeginQuorumEpoch',
+    question:
+      'The first BeginQuorumEpoch request of a new leader is lost. How does the voter find the leader in each release?',
+    next: 'Set controller.quorum.request.timeout.ms=600. The older releases then retry the request in time.',
+    problem: FOLLOWER_PROBLEM,
+    keywords: ['Completed transition to Unattached', 'KAFKA-17030'],
+    inputs: [REQUEST, ELECTION, 'seed'],
+    compare: [1, 2],
     // With this seed, n2's election timer runs until 1519 ms, so a tick at 1000 ms would be in time.
     seed: 2,
     until: 4000,
@@ -192,9 +156,14 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'return-of-a-node',
     link: 'return',
-    title: 'The node that returns and deposes',
-    question: 'A voter is cut off for 8 s and comes back: why must a healthy leader go, and what does pre-vote change?',
-    next: 'Turn Pre-vote on among the rules of 3.9.1, and leave all else as it was.',
+    title: 'A returning voter replaces a healthy leader',
+    question:
+      'A voter is cut off for 8 s and then returns. Why does the leader step down, and what does pre-vote change?',
+    next: 'Open Behavior for Kafka 3.9.1 and turn on Pre-vote. This change alone keeps the leader.',
+    problem: TOO_MANY_ELECTIONS,
+    keywords: [CANDIDATE_LOG, 'FENCED_LEADER_EPOCH', 'network partition', 'KIP-996'],
+    inputs: [FETCH, ELECTION, 'seed'],
+    compare: [1, 2],
     seed: 1,
     until: 12_000,
     world: worldWithQuorum(3, 10, { faults: [cutLinks(2, 0, 8000)] }),
@@ -204,10 +173,14 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'leader-cut-off',
     link: 'cutoff',
-    title: 'The leader that is cut off for good',
+    title: 'The leader is cut off from all voters',
     question:
-      'No message reaches the leader any more: how long is there none, and how long does it think that it leads?',
-    next: 'Change the seed a few times: the voters stand at the same moment, and dice tell them apart.',
+      'All links of the leader are cut. How long is the quorum without a leader, and when does the old leader resign?',
+    next: 'Try other random seeds. Both followers time out together, and their random timers decide the election.',
+    problem: LEADER_UNAVAILABLE,
+    keywords: [...fetchTimeoutLogs, CHECK_QUORUM_LOG, 'network partition', 'failover', 'KAFKA-15489'],
+    inputs: [FETCH, ELECTION, 'seed'],
+    compare: [1, 3],
     seed: 1,
     until: 8000,
     world: worldWithQuorum(3, 10, { faults: [cutLinks(0, 0)] }),
@@ -217,57 +190,76 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'bound-249-250',
     link: 'edge',
-    title: '1000 ms, and one millisecond too far',
-    question: 'A fetch timeout of 1000 ms, nothing fails, and messages take 249 ms or 250 ms: what is the difference?',
-    next: 'Switch the proposed bound on: it takes all four.',
+    title: '1 ms more latency causes repeated elections',
+    question:
+      'The fetch timeout is 1000 ms and nothing fails. What changes when the latency grows from 249 ms to 250 ms?',
+    next: 'Turn on the lower bound of KIP-1236 in All settings. It accepts all 4 variants.',
+    problem: TIMEOUT_TOO_SHORT,
+    keywords: [...fetchTimeoutLogs, CHECK_QUORUM_LOG, 'KIP-1236'],
+    inputs: ['nodes', 'latency', FETCH],
+    compare: [0, 1],
     seed: 1,
     until: 10_000,
     world: worldWithQuorum(2, 249),
     variants: [
-      release('3.9.1', { [FETCH]: 1000 }, '3.9.1 at 249 ms'),
-      withLatency(release('3.9.1', { [FETCH]: 1000 }, '3.9.1 at 250 ms'), 250),
-      release('4.4', { [FETCH]: 1000 }, '4.4 at 249 ms'),
-      withLatency(release('4.4', { [FETCH]: 1000 }, '4.4 at 250 ms'), 250),
+      release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 249 ms latency'),
+      withLatency(release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 250 ms latency'), 250),
+      release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, 249 ms latency'),
+      withLatency(release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, 250 ms latency'), 250),
     ],
   }),
   // G09 and G10.
   quorumPreset({
     id: 'below-the-bound',
     link: 'below',
-    title: 'Refused and stable, taken and broken',
-    question: 'Where nothing fails, would a lower bound of 1000 ms refuse what is bad and take what is good?',
-    next: 'Set 501 ms and a latency of 0 in the first variant: the least that can work.',
+    title: 'The KIP-1236 minimum rejects a stable fetch timeout',
+    question:
+      'KIP-1236 proposes a minimum fetch timeout of 1000 ms. Does that separate stable quorums from unstable ones?',
+    next: 'In variant A, set controller.quorum.fetch.timeout.ms=501 and a latency of 0 ms. This is the smallest timeout that works.',
+    problem: TIMEOUT_TOO_SHORT,
+    keywords: [PROSPECTIVE_LOG, CHECK_QUORUM_LOG, 'lower bound'],
+    inputs: ['latency', FETCH],
     seed: 1,
     until: 6000,
     world: worldWithQuorum(2, 10, { proposedBound: true }),
     variants: [
-      release('4.4', { [FETCH]: 600 }, 'F = 600 at 10 ms'),
-      withLatency(release('4.4', { [FETCH]: 1000 }, 'F = 1000 at 250 ms'), 250),
+      release('4.4', { [FETCH]: 600 }, '600 ms timeout, 10 ms latency'),
+      withLatency(release('4.4', { [FETCH]: 1000 }, '1 s timeout, 250 ms latency'), 250),
     ],
   }),
   // G21.
   quorumPreset({
     id: 'asymmetric-latency',
     link: 'asym',
-    title: 'There in 50 ms, and back in 450',
-    question: 'Only the way back from the leader is slow: does its latency count, or the sum of both?',
-    next: 'Turn the second variant round, 450 ms there and 50 back: each answer comes at the same moment.',
+    title: 'A slow return path makes a follower time out',
+    question:
+      'A Fetch reaches the leader in 50 ms, but the response takes longer. Does one direction matter, or the round trip?',
+    next: 'Swap the latencies of variant B: 450 ms to the leader and 50 ms back. Each response arrives at the same time as before.',
+    problem: TIMEOUT_TOO_SHORT,
+    keywords: [...fetchTimeoutLogs, 'asymmetric latency'],
+    inputs: ['latency', FETCH],
+    compare: [0, 1],
     seed: 1,
     until: 6000,
     world: worldWithQuorum(2, 300, { links: [{ from: 1, to: 0, latency: 50 }] }),
     variants: [
-      release('3.9.1', { [FETCH]: 1000 }, '3.9.1, 300 ms back'),
-      withLatency(release('3.9.1', { [FETCH]: 1000 }, '3.9.1, 450 ms back'), 450),
-      withLatency(release('4.4', { [FETCH]: 1000 }, '4.4, 450 ms back'), 450),
+      release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 300 ms return path'),
+      withLatency(release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 450 ms return path'), 450),
+      withLatency(release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, 450 ms return path'), 450),
     ],
   }),
   // G22 (a) and (b).
   quorumPreset({
     id: 'leader-pause',
     link: 'pause',
-    title: 'The leader pauses for 1490 ms',
-    question: 'A garbage collection stops the leader: how long may it take before its followers elect another?',
-    next: 'Let the pause last from 540 to 2500: the Fetches have just been parked, and there is more time.',
+    title: 'A 1490 ms leader pause causes an election',
+    question:
+      'Garbage collection pauses the leader. How long can the pause last before the followers elect a new leader?',
+    next: 'Let the pause last from 540 ms to 2500 ms. The fetch timers were just reset, so the followers tolerate a longer pause.',
+    problem: LEADER_UNAVAILABLE,
+    keywords: [...fetchTimeoutLogs, 'GC pause'],
+    inputs: ['latency', FETCH],
+    compare: [0, 1],
     seed: 1,
     until: 6000,
     world: worldWithQuorum(3, 10, {
@@ -277,19 +269,24 @@ export const quorumPresets: readonly Preset[] = [
       ],
     }),
     variants: [
-      withFaults(release('3.9.1', undefined, '3.9.1, 1489 ms'), [0], 2),
-      withFaults(release('3.9.1', undefined, '3.9.1, 1490 ms'), [1], 2),
-      withFaults(release('4.4', undefined, '4.4, 1489 ms'), [0], 2),
-      withFaults(release('4.4', undefined, '4.4, 1490 ms'), [1], 2),
+      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, 1489 ms pause'), [0], 2),
+      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, 1490 ms pause'), [1], 2),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, 1489 ms pause'), [0], 2),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, 1490 ms pause'), [1], 2),
     ],
   }),
   // G23.
   quorumPreset({
     id: 'clean-resign',
     link: 'resign',
-    title: 'A leader that resigns in order',
-    question: 'A leader resigns and names its successors: how long is there none, and who comes after it?',
-    next: 'Add two voters: each waits a little longer than the one before it, and fetches in vain meanwhile.',
+    title: 'The leader resigns and a successor takes over',
+    question:
+      'The leader resigns and names its preferred successors. Which one is elected, and how long is the quorum without a leader?',
+    next: 'Add 2 voters. Each successor waits longer than the previous one, and its Fetch requests fail in the meantime.',
+    problem: LEADER_UNAVAILABLE,
+    keywords: ['Completed transition to ResignedState', 'NOT_LEADER_OR_FOLLOWER', 'EndQuorumEpoch'],
+    inputs: ['nodes', 'latency'],
+    compare: [1, 2],
     seed: 1,
     until: 3000,
     world: worldWithQuorum(3, 10, { faults: [{ at: 100, kind: 'resign', node: 0, on: true }] }),
@@ -299,42 +296,55 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'one-way-cuts',
     link: 'oneway',
-    title: 'Cut one way only',
-    question: 'A voter hears its leader no more, or is not heard by it: who leads then, and do two lead at once?',
-    next: 'Let the cut end at 5 s, and see who is at peace again and who is not.',
+    title: 'A link cut in one direction causes elections',
+    question:
+      'The link between the leader n1 and n2 is cut in one direction. Does the leader change, and can there be 2 leaders?',
+    next: 'Let the cut end at 5 s, and check which variants become stable again.',
+    problem: TOO_MANY_ELECTIONS,
+    keywords: [...fetchTimeoutLogs, 'asymmetric network partition', 'split brain', 'KIP-996'],
+    inputs: [FETCH, ELECTION, 'seed'],
+    compare: [0, 1],
     seed: 1,
     until: 8000,
     world: worldWithQuorum(3, 10, { faults: [cutOneWay('to broker'), cutOneWay('from broker')] }),
     variants: [
-      withFaults(release('3.9.1', undefined, '3.9.1, n2 hears nothing'), [0], 2),
-      withFaults(release('4.4', undefined, '4.4, n2 hears nothing'), [0], 2),
-      withFaults(release('3.9.1', undefined, '3.9.1, n2 is not heard'), [1], 2),
-      withFaults(release('4.4', undefined, '4.4, n2 is not heard'), [1], 2),
+      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, link to n2 cut'), [0], 2),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, link to n2 cut'), [0], 2),
+      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, link from n2 cut'), [1], 2),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, link from n2 cut'), [1], 2),
     ],
   }),
   // G26.
   quorumPreset({
     id: 'five-voters',
     link: 'five',
-    title: 'Five voters, and who counts',
-    question: 'A leader of five still hears one follower, or two: when does it resign, and why not for the second?',
-    next: 'Let n3 fetch in the last variant, too: one more voter, and the leader stays.',
+    title: 'A leader without a majority of 5 voters resigns',
+    question: 'In a quorum of 5, either 2 or 3 voters are cut off. When does the leader resign?',
+    next: 'Turn off the fault of n3 in variant C. With 1 more follower, the leader keeps its majority.',
+    problem: LEADER_UNAVAILABLE,
+    keywords: [CHECK_QUORUM_LOG, 'check-quorum', 'KAFKA-15489'],
+    inputs: ['nodes', FETCH],
+    compare: [0, 1],
     seed: 1,
     until: 6000,
     world: worldWithQuorum(5, 10, { faults: [cutLinks(2, 0, undefined, false), cutLinks(3, 0), cutLinks(4, 0)] }),
     variants: [
-      withFaults(release('3.9.1', { [FETCH]: 1000 }, '3.9.1, three are cut off'), [0, 1, 2], 3),
-      release('3.9.1', { [FETCH]: 1000 }, '3.9.1, two are cut off'),
-      withFaults(release('4.4', { [FETCH]: 1000 }, '4.4, three are cut off'), [0, 1, 2], 3),
+      withFaults(release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 3 voters cut off'), [0, 1, 2], 3),
+      release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 2 voters cut off'),
+      withFaults(release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, 3 voters cut off'), [0, 1, 2], 3),
     ],
   }),
   // G27.
   quorumPreset({
     id: 'churn-with-pre-vote',
     link: 'churn',
-    title: 'Leaders change in spite of pre-vote',
-    question: 'Every follower times out at once, and nothing has failed: does pre-vote keep the leader?',
-    next: 'Set the fetch timeout to 701 in the last variant: it is at peace from then on.',
+    title: 'The leader keeps changing despite pre-vote',
+    question: 'Nothing fails, but all followers time out at the same time. Does pre-vote keep the leader?',
+    next: 'Set controller.quorum.fetch.timeout.ms=701 in variant C. The quorum becomes stable.',
+    problem: TOO_MANY_ELECTIONS,
+    keywords: [...fetchTimeoutLogs, 'leader churn', 'KIP-996'],
+    inputs: ['nodes', 'latency', FETCH],
+    compare: [0, 2],
     seed: 1,
     until: 10_000,
     world: worldWithQuorum(3, 100),
@@ -344,9 +354,14 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'one-slow-follower',
     link: 'slow',
-    title: 'One follower is too far away',
-    question: 'One voter of three is 100 ms away and its fetch timeout is 700 ms: what does that cost the others?',
-    next: 'Set the fetch timeout to 701: the far one fetches too.',
+    title: 'One distant follower causes repeated elections',
+    question:
+      'One of 3 voters has a latency of 100 ms, and the fetch timeout is 700 ms. How does that affect the others?',
+    next: 'Set controller.quorum.fetch.timeout.ms=701. The distant follower then gets its responses in time.',
+    problem: TOO_MANY_ELECTIONS,
+    keywords: [...fetchTimeoutLogs, 'KIP-996'],
+    inputs: ['latency', FETCH],
+    compare: [0, 2],
     seed: 1,
     until: 8000,
     world: worldWithQuorum(3, 100, {
@@ -361,9 +376,13 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'observer',
     link: 'observer',
-    title: 'An observer looks for the new leader',
-    question: 'The leader is cut off: how does an observer find the next one, which nobody tells it?',
-    next: 'Change the seed: it draws whom it asks, and each time it draws the dead one costs a request timeout.',
+    title: 'An observer searches for the new leader',
+    question: 'The leader is cut off, and the new leader does not notify observers. How does an observer find it?',
+    next: 'Try other random seeds. The observer picks bootstrap nodes at random. Each Fetch to the unreachable node costs a request timeout.',
+    problem: FOLLOWER_PROBLEM,
+    keywords: ['NOT_LEADER_OR_FOLLOWER', 'FENCED_LEADER_EPOCH', 'KAFKA-19354'],
+    inputs: [FETCH, REQUEST, 'seed'],
+    compare: [1, 2],
     seed: 1,
     until: 10_000,
     world: worldWithQuorum(3, 10, { observers: 1, faults: [cutLinks(0, 600)] }),
@@ -373,9 +392,14 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'update-raft-voter',
     link: 'update',
-    title: 'UpdateRaftVoter in place of a Fetch',
-    question: 'From 4.1 on a follower once tells its leader of its voter entry: what does that do to its next Fetch?',
-    next: 'Set UpdateRaftVoter to timer only among the rules of 4.2: the needless BeginQuorumEpoch is gone.',
+    title: 'UpdateRaftVoter delays one Fetch',
+    question:
+      'Since Kafka 4.1, a follower sends UpdateRaftVoter once to each leader. How does that affect its next Fetch?',
+    next: 'Open Behavior for Kafka 4.2 and set UpdateRaftVoter to “timer only”. The leader no longer sends an unnecessary BeginQuorumEpoch.',
+    problem: FOLLOWER_PROBLEM,
+    keywords: ['KIP-853', 'KAFKA-16926'],
+    inputs: ['latency', FETCH],
+    compare: [0, 2],
     seed: 1,
     until: 4000,
     world: worldWithQuorum(2, 100),
@@ -384,10 +408,14 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'spinning-follower',
     link: 'spin',
-    title: 'The thread of 4.1 that spins',
+    title: 'A Kafka 4.1 follower runs a busy loop',
     question:
-      'A follower of 4.1 has to send UpdateRaftVoter and waits for its Fetch: what does its thread do till then?',
-    next: 'Set the fetch timeout to 1000: it begins later, and ends all the same when the Fetch in flight is answered.',
+      'UpdateRaftVoter is due while a Fetch is still in flight. What does the follower’s Raft thread do until the response arrives?',
+    next: 'Set controller.quorum.fetch.timeout.ms=1000. The busy loop starts later, and still ends when the Fetch response arrives.',
+    problem: FOLLOWER_PROBLEM,
+    keywords: ['high CPU usage', 'spin', 'KIP-853'],
+    inputs: ['latency', FETCH],
+    compare: [1, 2],
     seed: 1,
     until: 3000,
     world: worldWithQuorum(2, 10),

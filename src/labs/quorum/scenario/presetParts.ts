@@ -1,0 +1,92 @@
+// The building blocks of the quorum presets.
+
+import type { Config } from '../../../kafka/settings/types.ts'
+import type { Fault } from '../../../scenario/faults.ts'
+import type { Preset } from '../../../scenario/preset.ts'
+import { preset } from '../../../scenario/preset.ts'
+import { noClientDefaults, type Variant, type World } from '../../../scenario/scenario.ts'
+import { defaultQuorumNode, type Quorum } from './types.ts'
+
+type Settings = NonNullable<Config['controller']>
+
+/** A world with voters, then observers, and the same one-way latency on every link. */
+export function worldWithQuorum(
+  voters: number,
+  latency: number,
+  {
+    observers = 0,
+    faults = [],
+    ...change
+  }: Partial<Quorum> & Partial<Pick<World, 'faults'>> & { observers?: number } = {},
+): World {
+  const { kernel, ...client } = noClientDefaults
+  const nodes = Array.from({ length: voters + observers }, (_, i) => ({
+    ...defaultQuorumNode(i + 1),
+    ...(i >= voters && { observer: true as const }),
+  }))
+  return { nodes, kernel, latency, ...client, faults, workload: { kind: 'quorum', start: 'steady', ...change } }
+}
+
+export const release = (kafka: string, controller?: Settings, name = `Kafka ${kafka}`): Variant => ({
+  name,
+  kafka,
+  config: controller ? { controller } : {},
+})
+
+/** Enables only the faults whose indexes are in `on`. `faults` is the total count. */
+export const withFaults = (of: Variant, on: readonly number[], faults: number): Variant => ({
+  ...of,
+  world: { ...of.world, faults: Array.from({ length: faults }, (_, i) => [i, on.includes(i)] as const) },
+})
+
+export const withLatency = (of: Variant, latency: number): Variant => ({ ...of, world: { ...of.world, latency } })
+
+export const quorumPreset = (question: Omit<Parameters<typeof preset>[0], 'lab'>): Preset =>
+  preset({ ...question, lab: 'quorum' })
+
+/** A fault that drops the first or nth message of a kind from `node` to `peer`. */
+export const loseMessage = (
+  message: NonNullable<Fault['message']>,
+  node: number,
+  peer: number,
+  on = true,
+  nth?: number,
+): Fault => ({
+  at: 0,
+  kind: 'lose message',
+  node,
+  peer,
+  message,
+  ...(nth !== undefined && { nth }),
+  on,
+})
+
+export const cutLinks = (node: number, at: number, until?: number, on = true): Fault => ({
+  at,
+  ...(until !== undefined && { until }),
+  kind: 'cut link',
+  node,
+  on,
+})
+
+/** Cuts one direction of the link between the leader and the second node. */
+export const cutOneWay = (way: NonNullable<Fault['way']>): Fault => ({
+  at: 0,
+  kind: 'cut link',
+  node: 1,
+  peer: 0,
+  way,
+  on: false,
+})
+
+// The headings of the preset menu.
+export const TOO_MANY_ELECTIONS = 'Too many elections'
+export const TIMEOUT_TOO_SHORT = 'The fetch timeout is too short'
+export const LEADER_UNAVAILABLE = 'The leader is unavailable'
+export const FOLLOWER_PROBLEM = 'A follower is late or cannot find the leader'
+
+// Log messages of KafkaRaftClient and LeaderState that people search for.
+export const CANDIDATE_LOG = 'Become candidate due to fetch timeout'
+export const PROSPECTIVE_LOG = 'Transitioning to Prospective state due to fetch timeout'
+export const CHECK_QUORUM_LOG = 'Did not receive fetch request from the majority of the voters'
+export const fetchTimeoutLogs: readonly string[] = [CANDIDATE_LOG, PROSPECTIVE_LOG]

@@ -1,0 +1,24 @@
+// The keys of the quorum's settings.
+
+import { code, type RichTextPart } from '../../../core/text/richText.ts'
+import type { QuorumConfig } from './world.ts'
+
+export const FETCH = 'controller.quorum.fetch.timeout.ms'
+export const REQUEST = 'controller.quorum.request.timeout.ms'
+export const ELECTION = 'controller.quorum.election.timeout.ms'
+
+export type SettingName = Exclude<keyof QuorumConfig, 'maxFetchWait'>
+
+/** In form order. */
+export const settingKeys: { readonly [name in SettingName]: string } = {
+  fetchTimeout: FETCH,
+  electionTimeout: ELECTION,
+  electionBackoffMax: 'controller.quorum.election.backoff.max.ms',
+  requestTimeout: REQUEST,
+  retryBackoff: 'controller.quorum.retry.backoff.ms',
+  appendLinger: 'controller.quorum.append.linger.ms',
+}
+
+/** A setting as in a properties file: `controller.quorum.fetch.timeout.ms=2000`. */
+export const settingCode = (config: QuorumConfig, name: SettingName): RichTextPart =>
+  code(`${settingKeys[name]}=${config[name]}`)
