@@ -3,7 +3,8 @@
 
 import type { Preset } from '../../../scenario/preset.ts'
 import { preset } from '../../../scenario/preset.ts'
-import { variant, world } from './world.ts'
+import { kernelTimeoutMessages, messages, problems } from './search.ts'
+import { SETUP, SETUP_MAX, variant, world } from './world.ts'
 
 /** 24.8 days, longer than any run. */
 const MAX_TIMEOUT_MS = 2_147_483_647
@@ -13,15 +14,17 @@ export const defaultPreset: Preset = preset({
   lab: 'client',
   id: 'two-dead-of-three',
   link: 'two-dead',
-  title: 'Two dead bootstrap servers of three',
-  question:
-    'How long does a producer wait for its first metadata when two of its three bootstrap servers drop every packet?',
-  next: 'Lower socket.connection.setup.timeout.ms to 3000, or tcp_syn_retries to 5, and see which variant moves.',
+  title: '2 of 3 bootstrap servers drop all packets',
+  question: 'How long does a new producer wait for its first metadata?',
+  next: 'Set socket.connection.setup.timeout.ms=3000 or tcp_syn_retries=5, and see which variant changes.',
+  problem: problems.bootstrap,
+  keywords: [...kernelTimeoutMessages, messages.setupTimeout, 'KIP-601', 'bootstrap.servers', 'firewall'],
+  inputs: ['nodes', 'latency', SETUP, 'tcp_syn_retries'],
   // With this seed, 2.6 tries one unreachable server before the healthy one, and 2.7 tries both.
   seed: 22,
   until: 150_000,
   world: world(3, 2),
-  variants: [variant('Kafka 2.6, kernel-bound', '2.6'), variant('Kafka 2.7, KIP-601', '2.7')],
+  variants: [variant('Kafka 2.6', '2.6'), variant('Kafka 2.7', '2.7')],
 })
 
 export const connectionPresets: readonly Preset[] = [
@@ -30,9 +33,13 @@ export const connectionPresets: readonly Preset[] = [
     lab: 'client',
     id: 'claim-127-times-m',
     link: 'claim',
-    title: 'The claim: 127 s for each dead server',
-    question: 'With four of five bootstrap servers dead, does an old client lose 127 s times four, as is often said?',
-    next: 'Change the seed a few times: 2.6 draws its next server with replacement, so only luck bounds it.',
+    title: '4 of 5 bootstrap servers drop all packets',
+    question: 'An old client is often said to wait 127 s for each unreachable server. Does it wait 4 × 127 s?',
+    next: 'Change the random seed a few times. Kafka 2.6 can choose a failed server again, so its wait has no upper limit.',
+    problem: problems.bootstrap,
+    keywords: [...kernelTimeoutMessages, 'KIP-601', 'leastLoadedNode'],
+    inputs: ['seed', 'tcp_syn_retries', SETUP],
+    compare: [0, 3],
     // With this seed, both 2.7 variants try all four unreachable servers before the healthy one.
     seed: 13,
     until: 700_000,
@@ -41,10 +48,7 @@ export const connectionPresets: readonly Preset[] = [
     variants: [
       variant('Kafka 2.6', '2.6'),
       { ...variant('Kafka 2.6, another seed', '2.6'), world: { seed: 18 } },
-      variant('2.7’s choice, kernel’s timeout', '2.7', {
-        'socket.connection.setup.timeout.ms': MAX_TIMEOUT_MS,
-        'socket.connection.setup.timeout.max.ms': MAX_TIMEOUT_MS,
-      }),
+      variant('Kafka 2.7, no setup timeout', '2.7', { [SETUP]: MAX_TIMEOUT_MS, [SETUP_MAX]: MAX_TIMEOUT_MS }),
       variant('Kafka 2.7', '2.7'),
     ],
   }),
@@ -52,10 +56,13 @@ export const connectionPresets: readonly Preset[] = [
     lab: 'client',
     id: 'all-dead',
     link: 'all-dead',
-    title: 'All dead: who is tried when',
-    question:
-      'When no bootstrap server answers, in which order does a client try them, and how long does each try last?',
-    next: 'Let one fault end at 60 s and see which variant notices first.',
+    title: 'All 3 bootstrap servers drop all packets',
+    question: 'In which order does a client try the servers, and how long does each attempt take?',
+    next: 'End one fault at 60 s, and see which variant connects first.',
+    problem: problems.bootstrap,
+    keywords: [...kernelTimeoutMessages, messages.setupTimeout, 'KIP-601', 'leastLoadedNode'],
+    inputs: [SETUP, SETUP_MAX, 'tcp_syn_retries', 'seed'],
+    compare: [0, 1],
     // With this seed, 2.6 picks the same server three times.
     seed: 33,
     until: 300_000,
@@ -66,9 +73,13 @@ export const connectionPresets: readonly Preset[] = [
     lab: 'client',
     id: 'dead-leader',
     link: 'leader',
-    title: 'The dead leader that nobody looks at',
-    question: 'Metadata is fresh and the leader is unreachable: who notices that the connection never opens, and when?',
-    next: 'Set request.timeout.ms to 5000: in 2.7 no select lasts longer, so the setup timeout is seen sooner.',
+    title: 'The leader is unreachable while metadata is fresh',
+    question: 'The connection to the leader never opens. When does the producer detect that?',
+    next: 'Set request.timeout.ms=5000. No poll of Kafka 2.7 waits longer than that, so it detects the setup timeout sooner.',
+    problem: problems.broker,
+    keywords: [messages.setupTimeout, messages.kernelTimeout, messages.notEstablished, 'KIP-601', 'KAFKA-12762'],
+    inputs: ['request.timeout.ms', SETUP, 'tcp_syn_retries'],
+    compare: [2, 3],
     seed: 1,
     until: 140_000,
     world: world(3, 1, { workload: { kind: 'leader', node: 0 } }),
@@ -83,17 +94,21 @@ export const connectionPresets: readonly Preset[] = [
     lab: 'client',
     id: 'tick',
     link: 'tick',
-    title: 'The tick that sees a timeout late',
-    question: 'How late is a setup timeout of 10 s seen when the client looks only every reconnect.backoff.ms?',
-    next: 'Raise reconnect.backoff.ms to 7000: 10 s are seen at 14 s.',
+    title: 'A long reconnect backoff delays the setup timeout',
+    question:
+      'The client polls every reconnect.backoff.ms while it connects. How late does it detect a setup timeout of 10 s?',
+    next: 'Set reconnect.backoff.ms=7000. The client then detects the timeout of 10 s after 14 s.',
+    problem: problems.timeout,
+    keywords: [messages.setupTimeout, 'KIP-601', 'poll loop'],
+    inputs: ['reconnect.backoff.ms', SETUP],
     // With this seed, both variants try the two unreachable servers before the healthy one.
     seed: 2,
     until: 30_000,
     // Without select overshoot, 10 polls of 1000 ms take exactly 10000 ms, which does not yet exceed the timeout.
     world: world(3, 2, { selectOvershootMs: 0 }),
     variants: [
-      variant('2.7, looks every 50 ms', '2.7'),
-      variant('2.7, looks every 1000 ms', '2.7', { 'reconnect.backoff.ms': 1000, 'reconnect.backoff.max.ms': 1000 }),
+      variant('Kafka 2.7, 50 ms backoff', '2.7'),
+      variant('Kafka 2.7, 1 s backoff', '2.7', { 'reconnect.backoff.ms': 1000, 'reconnect.backoff.max.ms': 1000 }),
     ],
   }),
 ]

@@ -6,7 +6,8 @@ import type { Fault } from '../../../scenario/faults.ts'
 import type { Preset } from '../../../scenario/preset.ts'
 import { preset } from '../../../scenario/preset.ts'
 import { defaultBrokerNode, type Variant } from '../../../scenario/scenario.ts'
-import { variant, world } from './world.ts'
+import { kernelTimeoutMessages, messages, problems } from './search.ts'
+import { SETUP, SETUP_MAX, variant, world } from './world.ts'
 
 /** A variant with its own kernel. */
 const onKernel = (of: Variant, kernel: Kernel): Variant => ({ ...of, world: { kernel } })
@@ -19,9 +20,6 @@ const withOnlyFault = (of: Variant, fault: number, faults: number): Variant => (
 
 /** Linux before 6.5, where an attempt takes 2^(retries+1) - 1 s. */
 const exponentialSynKernel = (synRetries: number): Kernel => ({ release: '3.7', synRetries, linearTimeouts: 0 })
-
-const SETUP = 'socket.connection.setup.timeout.ms'
-const SETUP_MAX = 'socket.connection.setup.timeout.max.ms'
 
 const waysToFail: readonly Fault[] = [
   { at: 0, kind: 'refuse', node: 0, on: false },
@@ -50,27 +48,40 @@ export const failurePresets: readonly Preset[] = [
     lab: 'client',
     id: 'refused-unreachable-black-hole',
     link: 'fail',
-    title: 'Refused, unreachable, black hole',
-    question: 'One of two bootstrap servers cannot be reached: how much does it matter in which way?',
-    next: 'Lower tcp_syn_retries to 2: only the variant that hears nothing at all moves.',
+    title: 'A server refuses connections, is unreachable or drops packets',
+    question: '1 of 2 bootstrap servers fails. How much does the kind of failure matter?',
+    next: 'Set tcp_syn_retries=2. Only the variant with dropped packets changes.',
+    problem: problems.broker,
+    keywords: [
+      ...kernelTimeoutMessages,
+      messages.refused,
+      'NoRouteToHostException: No route to host (EHOSTUNREACH)',
+      'firewall DROP REJECT',
+    ],
+    inputs: ['tcp_syn_retries', 'retry.backoff.ms', 'latency'],
+    compare: [0, 3],
     // With this seed, 2.6 tries the failed server first, then the healthy one.
     seed: 9,
     until: 150_000,
     world: world(2, 0, { faults: waysToFail }),
     variants: [
-      withOnlyFault(variant('The port is closed', '2.6'), 0, 4),
-      withOnlyFault(variant('A router says unreachable', '2.6'), 1, 4),
-      withOnlyFault(variant('Nobody answers ARP', '2.6'), 2, 4),
-      withOnlyFault(variant('Black hole', '2.6'), 3, 4),
+      withOnlyFault(variant('Kafka 2.6, a closed port', '2.6'), 0, 4),
+      withOnlyFault(variant('Kafka 2.6, an ICMP error', '2.6'), 1, 4),
+      withOnlyFault(variant('Kafka 2.6, no ARP response', '2.6'), 2, 4),
+      withOnlyFault(variant('Kafka 2.6, dropped packets', '2.6'), 3, 4),
     ],
   }),
   preset({
     lab: 'client',
     id: 'old-kernel-new-kernel',
     link: 'kernels',
-    title: 'Old kernel, new kernel',
-    question: 'The same Kafka 2.6 on four generations of Linux: how long does one dead bootstrap server cost it?',
-    next: 'Give each kernel tcp_syn_retries 3, and see how much of the difference is left.',
+    title: 'The Linux version changes the connect timeout',
+    question: 'Kafka 2.6 runs on 4 versions of Linux. How long does 1 unreachable bootstrap server delay it?',
+    next: 'Set tcp_syn_retries=3 in each variant, and see how much of the difference remains.',
+    problem: problems.timeout,
+    keywords: [...kernelTimeoutMessages, 'kernel', 'sysctl'],
+    inputs: ['tcp_syn_retries', 'tcp_rto_max_ms'],
+    compare: [2, 3],
     // With this seed, 2.6 tries the unreachable server first, then the healthy one.
     seed: 9,
     until: 200_000,
@@ -78,8 +89,8 @@ export const failurePresets: readonly Preset[] = [
     variants: [
       onKernel(variant('Linux before 3.1', '2.6'), defaultKernelOf('3.0')),
       onKernel(variant('Linux 3.7 to 6.4', '2.6'), defaultKernelOf('3.7')),
-      onKernel(variant('Linux 6.5 and later', '2.6'), defaultKernelOf('6.5')),
-      onKernel(variant('6.15 with tcp_rto_max_ms 10000', '2.6'), {
+      onKernel(variant('Linux 6.5+', '2.6'), defaultKernelOf('6.5')),
+      onKernel(variant('Linux 6.15, tcp_rto_max_ms=10000', '2.6'), {
         release: '6.15',
         synRetries: 6,
         linearTimeouts: 4,
@@ -91,36 +102,45 @@ export const failurePresets: readonly Preset[] = [
     lab: 'client',
     id: 'syn-retries',
     link: 'syn',
-    title: 'tcp_syn_retries from 6 down to 2',
-    question: 'How much sooner does a client without a setup timeout go on when the kernel sends fewer SYNs?',
-    next: 'Pick the kernel 6.5 in each variant: four more SYNs come a second apart before the wait doubles.',
+    title: 'Fewer SYN retries end a connection attempt sooner',
+    question:
+      'Kafka 2.6 has no setup timeout. How much sooner does it try another server if the kernel sends fewer SYNs?',
+    next: 'Choose Linux 6.5 in each variant. It sends 4 more SYNs, 1 s apart, before the interval doubles.',
+    problem: problems.timeout,
+    keywords: [...kernelTimeoutMessages, 'net.ipv4.tcp_syn_retries', 'sysctl'],
+    inputs: ['tcp_syn_retries', 'max.block.ms'],
+    compare: [0, 3],
     // With this seed, 2.6 tries the unreachable server first, then the healthy one.
     seed: 9,
     until: 150_000,
     world: world(2, 1, { kernel: exponentialSynKernel(6) }),
     variants: [
-      variant('6 retries (default)', '2.6'),
-      onKernel(variant('4 retries', '2.6'), exponentialSynKernel(4)),
-      onKernel(variant('3 retries', '2.6'), exponentialSynKernel(3)),
-      onKernel(variant('2 retries', '2.6'), exponentialSynKernel(2)),
+      variant('Kafka 2.6, 6 SYN retries', '2.6'),
+      onKernel(variant('Kafka 2.6, 4 SYN retries', '2.6'), exponentialSynKernel(4)),
+      onKernel(variant('Kafka 2.6, 3 SYN retries', '2.6'), exponentialSynKernel(3)),
+      onKernel(variant('Kafka 2.6, 2 SYN retries', '2.6'), exponentialSynKernel(2)),
     ],
   }),
   preset({
     lab: 'client',
     id: 'client-limit-kernel-limit',
     link: 'limits',
-    title: 'The shorter limit decides',
-    question: 'A setup timeout in the client, and tcp_syn_retries in the kernel: which of the two ends an attempt?',
-    next: 'Set socket.connection.setup.timeout.ms to 7000 in the second variant, as long as the kernel’s limit, and see who is first.',
+    title: 'The shorter of 2 timeouts ends a connection attempt',
+    question: 'The client has a setup timeout, and the kernel has tcp_syn_retries. Which one ends an attempt?',
+    next: 'Set socket.connection.setup.timeout.ms=7000 in variant B. Both timeouts are then equal. See which one ends the attempt.',
+    problem: problems.timeout,
+    keywords: [messages.setupTimeout, messages.kernelTimeout, 'KIP-601'],
+    inputs: [SETUP, 'tcp_syn_retries'],
+    compare: [0, 1],
     seed: 1,
     until: 60_000,
     world: world(2, 1, { kernel: exponentialSynKernel(6) }),
     variants: [
-      variant('Client 10 s and kernel 127 s', '2.7'),
-      onKernel(variant('Client 10 s and kernel 7 s', '2.7'), exponentialSynKernel(2)),
-      onKernel(variant('Client 30 s and kernel 15 s', '2.7', { [SETUP]: 30_000 }), exponentialSynKernel(3)),
+      variant('10 s timeout, 6 SYN retries', '2.7'),
+      onKernel(variant('10 s timeout, 2 SYN retries', '2.7'), exponentialSynKernel(2)),
+      onKernel(variant('30 s timeout, 3 SYN retries', '2.7', { [SETUP]: 30_000 }), exponentialSynKernel(3)),
       onKernel(
-        variant('Client 3 s and kernel 15 s', '2.7', { [SETUP]: 3000, [SETUP_MAX]: 3000 }),
+        variant('3 s timeout, 3 SYN retries', '2.7', { [SETUP]: 3000, [SETUP_MAX]: 3000 }),
         exponentialSynKernel(3),
       ),
     ],
@@ -129,9 +149,14 @@ export const failurePresets: readonly Preset[] = [
     lab: 'client',
     id: 'three-addresses',
     link: 'dns',
-    title: 'Three addresses, the first one dead',
-    question: 'The name of the only broker has three addresses, and the first is dead: does the client try the others?',
-    next: 'Set client.dns.lookup to use_all_dns_ips in the first variant.',
+    title: 'The first of 3 DNS addresses drops all packets',
+    question:
+      'The host name of the only broker has 3 addresses, and the first is unreachable. Does the client try the others?',
+    next: 'Set client.dns.lookup=use_all_dns_ips in variant A.',
+    problem: problems.broker,
+    keywords: [...kernelTimeoutMessages, 'KIP-302', 'KIP-602', 'use_all_dns_ips', 'load balancer'],
+    inputs: ['client.dns.lookup', 'tcp_syn_retries', SETUP],
+    compare: [0, 1],
     seed: 1,
     until: 280_000,
     world: world(1, 0, {
@@ -144,9 +169,13 @@ export const failurePresets: readonly Preset[] = [
     lab: 'client',
     id: 'tls-stall',
     link: 'tls',
-    title: 'TCP is up, and TLS never ends',
-    question: 'A bootstrap server accepts the connection and never ends the TLS handshake: who looks elsewhere?',
-    next: 'Pick Kafka 3.1 in the first variant: from there on the setup timeout covers TLS and SASL too (KAFKA-13388).',
+    title: 'TCP connects, but the TLS handshake stalls',
+    question:
+      'A bootstrap server accepts the connection and never completes the TLS handshake. Does the client try another server?',
+    next: 'Choose Kafka 3.1 in variant A. Since that release, the setup timeout also covers TLS and SASL (KAFKA-13388).',
+    problem: problems.timeout,
+    keywords: [messages.noMetadata, messages.setupTimeout, 'KAFKA-13388', 'CHECKING_API_VERSIONS', 'SSL', 'SASL'],
+    inputs: [SETUP, 'max.block.ms'],
     seed: 1,
     until: 90_000,
     world: world(2, 0, { faults: [{ at: 0, kind: 'stall', node: 0, on: true }] }),
@@ -156,10 +185,14 @@ export const failurePresets: readonly Preset[] = [
     lab: 'client',
     id: 'stale-connecting-node',
     link: 'stale',
-    title: 'One connecting node holds the others up',
+    title: 'A pending connection blocks the metadata request',
     question:
-      'Something else has just asked for a dead bootstrap server: when does the producer ask a healthy one for metadata?',
-    next: 'Lower tcp_syn_retries to 2: now the kernel is first in every variant.',
+      'The client is already connecting to an unreachable bootstrap server. When does it request metadata from a healthy one?',
+    next: 'Set tcp_syn_retries=2. The kernel then ends the attempt in every variant.',
+    problem: problems.bootstrap,
+    keywords: [...kernelTimeoutMessages, messages.setupTimeout, 'KIP-601', 'CONNECTING'],
+    inputs: [SETUP, 'tcp_syn_retries', 'retry.backoff.ms'],
+    compare: [1, 3],
     seed: 1,
     until: 150_000,
     world: world(3, 1, { workload: { kind: 'busy', node: 0 } }),
@@ -174,9 +207,13 @@ export const failurePresets: readonly Preset[] = [
     lab: 'client',
     id: 'backoff-growth',
     link: 'backoff',
-    title: 'Backoff: how it grows, and its jitter',
-    question: 'A leader is down for eleven seconds: how long does a producer wait before each next attempt?',
-    next: 'Set reconnect.backoff.max.ms to 10000 in every variant: the leader is then found later, and less often asked.',
+    title: 'The reconnect backoff grows while the leader is down',
+    question: 'The leader is down for 11 s. How long does the producer wait between connection attempts?',
+    next: 'Set reconnect.backoff.max.ms=10000 in every variant. The producer then makes fewer attempts and reconnects later.',
+    problem: problems.restart,
+    keywords: [messages.refused, messages.notEstablished, 'KIP-144', 'KIP-580', 'exponential backoff', 'jitter'],
+    inputs: ['reconnect.backoff.ms', 'reconnect.backoff.max.ms', 'seed'],
+    compare: [1, 2],
     seed: 1,
     until: 16_000,
     world: world(1, 0, {
@@ -184,19 +221,22 @@ export const failurePresets: readonly Preset[] = [
       workload: { kind: 'leader', node: 0 },
     }),
     variants: [
-      variant('2.7 without jitter', '2.7'),
-      { ...variant('2.7 with jitter', '2.7'), world: { jitter: true } },
-      { ...variant('3.7 with jitter', '3.7'), world: { jitter: true } },
+      variant('Kafka 2.7, no jitter', '2.7'),
+      { ...variant('Kafka 2.7, jitter', '2.7'), world: { jitter: true } },
+      { ...variant('Kafka 3.7, jitter', '3.7'), world: { jitter: true } },
     ],
   }),
   preset({
     lab: 'client',
     id: 'rolling-restart',
     link: 'rolling',
-    title: 'A rolling restart',
-    question:
-      'Each broker is gone for 10 s in turn: when does a producer lose its leader, and when does it have it again?',
-    next: 'Add a black hole to broker 1 from 15 s to 25 s: after silence the kernel’s next SYN finds it, not the backoff.',
+    title: 'A rolling restart takes each broker down for 10 s',
+    question: 'When does the producer lose the connection to its leader, and when does it reconnect?',
+    next: 'Let broker 1 drop all packets from 15 s to 25 s. The kernel’s next SYN then decides when the client reconnects, not the backoff.',
+    problem: problems.restart,
+    keywords: [messages.refused, messages.notEstablished, 'Connection reset by peer', 'Node disconnected', 'upgrade'],
+    inputs: ['reconnect.backoff.ms', 'reconnect.backoff.max.ms', 'tcp_keepalive_time'],
+    compare: [0, 2],
     seed: 1,
     until: 60_000,
     world: world(3, 0, {
@@ -204,11 +244,11 @@ export const failurePresets: readonly Preset[] = [
       workload: { kind: 'leader', node: 0 },
     }),
     variants: [
-      variant('Stopped', '3.9'),
-      variant('Stopped with backoff to 10 s', '3.9', { 'reconnect.backoff.max.ms': 10_000 }),
-      { ...variant('Cut off', '3.9'), world: { faults: blackHoleOverrides } },
+      variant('Kafka 3.9, restarts', '3.9'),
+      variant('Kafka 3.9, restarts, max 10 s', '3.9', { 'reconnect.backoff.max.ms': 10_000 }),
+      { ...variant('Kafka 3.9, cut links', '3.9'), world: { faults: blackHoleOverrides } },
       {
-        ...variant('Cut off with keepalive of 2 s', '3.9'),
+        ...variant('Kafka 3.9, cut links, keepalive', '3.9'),
         world: { kernel: fastKeepaliveKernel, faults: blackHoleOverrides },
       },
     ],

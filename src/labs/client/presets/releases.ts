@@ -5,7 +5,8 @@ import type { Fault } from '../../../scenario/faults.ts'
 import type { Preset } from '../../../scenario/preset.ts'
 import { preset } from '../../../scenario/preset.ts'
 import { defaultBrokerNode, type Variant } from '../../../scenario/scenario.ts'
-import { variant, world } from './world.ts'
+import { kernelTimeoutMessages, messages, problems } from './search.ts'
+import { SETUP, variant, world } from './world.ts'
 
 /** Linux 3.7 to 6.4, which these older clients ran on. An attempt takes 127 s. */
 const kernelBefore65 = defaultKernelOf('3.7')
@@ -29,34 +30,42 @@ export const releasePresets: readonly Preset[] = [
     lab: 'client',
     id: 'draft-against-shipped',
     link: 'draft',
-    title: 'KIP-601: the draft and what shipped',
+    title: 'The KIP-601 draft and Kafka 2.7 choose servers differently',
     question:
-      'With four of five bootstrap servers dead, is the drafted choice of nodes any quicker than the shipped one?',
-    next: 'Change the seeds: the draft leaves open who wins a tie, and only the dice say whether that helps.',
+      '4 of 5 bootstrap servers are unreachable. Does the draft find the healthy one sooner than the released client?',
+    next: 'Change the random seeds. The draft does not define how to break a tie. Variant A takes the last node visited, and variant B the first. Which one is faster depends on the seed.',
+    problem: problems.bootstrap,
+    keywords: [messages.setupTimeout, 'KAFKA-9893', 'leastLoadedNode'],
+    inputs: ['retry.backoff.ms', 'connections.setup.timeout.ms', SETUP, 'seed'],
+    compare: [0, 2],
     // The draft and 2.7 both try all four unreachable servers. With the other tie-break and the same seed, the draft
     // tries none of them.
     seed: 42,
     until: 60_000,
     world: world(5, 4),
     variants: [
-      { ...variant('Draft (last visited wins a tie)', 'kip-601-draft'), world: { seed: 9 } },
+      { ...variant('KIP-601 draft', 'kip-601-draft'), world: { seed: 9 } },
       {
-        name: 'Draft (first visited wins it)',
+        name: 'KIP-601 draft, other tie-break',
         kafka: 'kip-601-draft',
         knobs: { nodeChoice: 'fewest failures, first visited' },
         config: {},
         world: { seed: 9 },
       },
-      variant('Kafka 2.7 as shipped', '2.7'),
+      variant('Kafka 2.7', '2.7'),
     ],
   }),
   preset({
     lab: 'client',
     id: 'starved',
     link: 'starve',
-    title: 'Starved by one dead server of five',
-    question: 'Four of five bootstrap servers are healthy: can the dead one keep a producer from all of them?',
-    next: 'Let the fault refuse instead: 0.8.2 then tries the same closed port whenever retry.backoff.ms is over.',
+    title: 'An old client retries the same unreachable server forever',
+    question: '4 of 5 bootstrap servers are healthy. Can the unreachable one keep a producer from using them?',
+    next: 'Change the fault to “refuses connections”. Kafka 0.8.2 then tries the same closed port every retry.backoff.ms.',
+    problem: problems.bootstrap,
+    keywords: [messages.noUpdate, messages.kernelTimeout, 'KAFKA-2459', 'starvation'],
+    inputs: ['seed', 'retry.backoff.ms', SETUP],
+    compare: [0, 1],
     // With this seed, all three variants try the unreachable server first.
     seed: 5,
     until: 300_000,
@@ -67,10 +76,14 @@ export const releasePresets: readonly Preset[] = [
     lab: 'client',
     id: 'fan-out',
     link: 'fan-out',
-    title: 'Several connections at once',
+    title: 'Kafka 0.9 connects to several servers at once',
     question:
-      'With four of five bootstrap servers dead, can an older client find the living one sooner than a newer one?',
-    next: 'Make broker 5 dead, too, and count how many attempts 0.9 leaves to the kernel.',
+      '4 of 5 bootstrap servers are unreachable. Can an older client find the healthy one sooner than a newer client?',
+    next: 'Let broker 5 drop all packets too, and count the attempts of Kafka 0.9 that the kernel times out.',
+    problem: problems.bootstrap,
+    keywords: [...kernelTimeoutMessages, 'KAFKA-4024', 'parallel connections'],
+    inputs: ['seed', 'tcp_syn_retries', SETUP],
+    compare: [0, 1],
     // With this seed, 2.6 tries one unreachable server before the healthy one, and 2.7 tries two.
     seed: 6,
     until: 140_000,
@@ -81,9 +94,21 @@ export const releasePresets: readonly Preset[] = [
     lab: 'client',
     id: 'rebootstrap',
     link: 'reboot',
-    title: 'Every known broker has gone',
-    question: 'All brokers that a client knows have been replaced: does it go back to its bootstrap servers, and when?',
-    next: 'Reset reconnect.backoff.max.ms in the second variant: some broker is then always out of its backoff.',
+    title: 'All brokers that the client knows are replaced',
+    question:
+      'The old brokers refuse connections or drop all packets. Does the client return to its bootstrap servers, and when?',
+    next: 'Reset reconnect.backoff.max.ms in variant B. The brokers are then never all in backoff at once, so the client does not rebootstrap.',
+    problem: problems.restart,
+    keywords: [
+      messages.noMetadata,
+      messages.notEstablished,
+      messages.refused,
+      'Rebootstrapping with',
+      'KIP-899',
+      'KIP-1102',
+    ],
+    inputs: ['metadata.recovery.strategy', 'reconnect.backoff.max.ms', 'metadata.recovery.rebootstrap.trigger.ms'],
+    compare: [0, 1],
     seed: 1,
     until: 310_000,
     world: world(3, 0, {
@@ -96,10 +121,10 @@ export const releasePresets: readonly Preset[] = [
       workload: { kind: 'refresh' },
     }),
     variants: [
-      variant('3.9 (refused)', '3.9', longBackoff),
-      variant('3.9 rebootstrap (refused)', '3.9', { ...longBackoff, ...rebootstraps }),
-      withBlackHoles(variant('3.9 rebootstrap (silence)', '3.9', rebootstraps)),
-      withBlackHoles(variant('4.0 (silence)', '4.0')),
+      variant('Kafka 3.9', '3.9', longBackoff),
+      variant('Kafka 3.9, rebootstrap', '3.9', { ...longBackoff, ...rebootstraps }),
+      withBlackHoles(variant('Kafka 3.9, rebootstrap, SYN loss', '3.9', rebootstraps)),
+      withBlackHoles(variant('Kafka 4.0, SYN loss', '4.0')),
     ],
   }),
 ]

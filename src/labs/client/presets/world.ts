@@ -4,20 +4,23 @@ import type { Config } from '../../../kafka/settings/types.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { defaultBrokerNode, type Node, type Variant, type World } from '../../../scenario/scenario.ts'
 
+export const SETUP = 'socket.connection.setup.timeout.ms'
+export const SETUP_MAX = 'socket.connection.setup.timeout.max.ms'
+
 const brokers = (count: number): readonly Node[] => Array.from({ length: count }, (_, i) => defaultBrokerNode(i + 1))
 
 /** The first `count` brokers drop all packets for the whole run. */
 const blackHoles = (count: number): readonly Fault[] =>
   Array.from({ length: count }, (_, node) => ({ at: 0, kind: 'black hole', node, on: true }))
 
-export const world = (nodes: number, dead: number, change: Partial<World> = {}): World => ({
+export const world = (nodes: number, unreachable: number, change: Partial<World> = {}): World => ({
   nodes: brokers(nodes),
   kernel: { release: '6.5', synRetries: 6, linearTimeouts: 4 },
   latency: 1,
   service: 0,
   jitter: false,
   selectOvershootMs: 1,
-  faults: blackHoles(dead),
+  faults: blackHoles(unreachable),
   workload: { kind: 'send' },
   ...change,
 })
