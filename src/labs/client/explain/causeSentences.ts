@@ -1,8 +1,8 @@
 // The text of each step in a chain of causes.
 
 import { formatMillis, formatSecondsOrMillis } from '../../../core/text/duration.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import { code, linkedNumber, type RichTextPart, type RichTextParts } from '../../../core/text/richText.ts'
+import { capitalize, formatCount } from '../../../core/text/grammar.ts'
+import { code, linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
@@ -16,86 +16,100 @@ import {
 } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { sentenceOf, wordAt } from '../../../results/names.ts'
+import type { CauseLink } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { clientRuleText } from '../trace/ruleTexts.ts'
+import { faultText } from './faultSentences.ts'
 import { isProducerTrace, nodeName, peerOf } from './peers.ts'
-import { metadataBackoffText } from './sentences.ts'
+import { metadataBackoffText, textByRule } from './sentences.ts'
+
+export type CauseText = Pick<CauseLink, 'says' | 'details'>
 
 export const isMetadata = (trace: Trace, row: number, what: Word): boolean =>
   kindOf(trace, row) === kind.METADATA && wordAt(trace, row, 0) === what
 
 export const hasRule = (trace: Trace, row: number, why: number): boolean => ruleOf(trace, row) === rules[why]
 
-export function describeCause(trace: Trace, row: number): RichTextParts {
+const explained = (says: string, ...details: RichTextParts): CauseText => ({
+  says: [says],
+  ...(details.length > 0 && { details }),
+})
+
+/** The first sentence of an event's description. Its other sentences and `more` are the details. */
+export function describeEvent(trace: Trace, row: number, ...more: RichTextParts): CauseText {
+  const [first = '', ...rest] = sentenceOf(trace, row).split(/(?<=\.) (?=[A-Z])/)
+  if (rest.length === 0) return explained(first, ...more)
+  return explained(first, rest.join(' '), ...(more.length > 0 ? [' ', ...more] : []))
+}
+
+const ruleSentence = (trace: Trace, row: number): string => clientRuleText(ruleOf(trace, row)).says
+
+export function describeCause(trace: Trace, row: number): CauseText {
   switch (kindOf(trace, row)) {
     case kind.CLOSE:
       return describeClose(trace, row)
     case kind.KERNEL_TIMEOUT:
-      return [`The last SYN to ${peerOf(trace, row)} went unanswered too: the kernel gave the attempt up.`]
+      return explained(`The kernel stops retrying the SYN to ${peerOf(trace, row)}.`, 'The last SYN got no response.')
     case kind.SYN:
       return describeSyn(trace, row)
-    case kind.FAULT:
-      return [`Your fault: ${sentenceOf(trace, row)}`]
+    case kind.FAULT: {
+      const [what, ...effect] = faultText(trace, row)
+      return explained(`Fault: ${what}`, ...effect)
+    }
     case kind.CHOSEN:
-      return describeNodeChoice(trace, row)
+      return explained(
+        `The client chooses ${nodeName(trace, fieldOf(trace, row, 0))} for a metadata request.`,
+        'An update is due, so it calls ',
+        code('leastLoadedNode'),
+        `. ${ruleSentence(trace, row)}`,
+      )
     case kind.METADATA:
       return describeMetadataEvent(trace, row)
-    case kind.RUN:
-      return ['The run begins.']
     case kind.STATE:
-      return [`${sentenceOf(trace, row)} ${clientRuleText(ruleOf(trace, row)).says}`]
+      return describeEvent(trace, row, ruleSentence(trace, row))
     default:
-      return [sentenceOf(trace, row)]
+      return describeEvent(trace, row)
   }
 }
 
-function describeClose(trace: Trace, row: number): RichTextParts {
+function describeClose(trace: Trace, row: number): CauseText {
   const armedBy = armedByOf(trace, row)
-  if (armedBy < 0) return [sentenceOf(trace, row)]
+  if (armedBy < 0) return describeEvent(trace, row)
   const age = linkedNumber(formatMillis(timeOfRow(trace, row) - timeOfRow(trace, armedBy)), armedBy)
-  if (kindOf(trace, armedBy) === kind.CONNECT) {
-    const limit = formatMillis(fieldOf(trace, armedBy, 1))
-    return [
-      `The poll loop woke and found the connection to ${peerOf(trace, row)} older than its setup timeout of ${limit}: `,
-      age,
-      '.',
-    ]
+  const [what, timeout, limit] =
+    kindOf(trace, armedBy) === kind.CONNECT
+      ? ['The attempt to reach', 'setup', fieldOf(trace, armedBy, 1)]
+      : ['A request to', 'request', fieldOf(trace, armedBy, 3) - timeOfRow(trace, armedBy)]
+  return {
+    says: [`${what} ${peerOf(trace, row)} times out after `, age, '.'],
+    details: [`The ${timeout} timeout is ${formatSecondsOrMillis(limit)}. The client checks it when a poll returns.`],
   }
-  const limit = formatMillis(fieldOf(trace, armedBy, 3) - timeOfRow(trace, armedBy))
-  return [
-    `The poll loop woke and found a request to ${peerOf(trace, row)} older than its timeout of ${limit}: `,
-    age,
-    '.',
-  ]
 }
 
-function describeSyn(trace: Trace, row: number): RichTextParts {
-  const nth = fieldOf(trace, row, 0)
-  const fate = wordAt(trace, row, 1)
+function describeSyn(trace: Trace, row: number): CauseText {
+  if (!isLost(trace, row)) return describeDeliveredSyn(trace, row)
+  const count = fieldOf(trace, row, 0) + 1
   const peer = peerOf(trace, row)
-  if (fate === 'ignored') return describeIgnoredSyn(trace, row)
-  if (fate !== 'lost') return describeDeliveredSyn(trace, row)
-  if (nth === 0) return [`The SYN to ${peer} was lost.`]
-  if (!isLastSyn(trace, row)) return [`All ${formatCount(nth + 1, 'SYN')} to ${peer} so far had been lost.`]
-  return [`All ${formatCount(nth + 1, 'SYN')} to ${peer} had been lost, this one the last.`]
+  const isIgnored = wordAt(trace, row, 1) === 'ignored'
+  if (count === 1)
+    return explained(
+      isIgnored ? `${capitalize(peer)} ignores the SYN because its backlog is full.` : `The SYN to ${peer} is lost.`,
+    )
+  const syns = `${formatCount(count, 'SYN')} to ${peer}`
+  const which = isLastSyn(trace, row) ? 'This is the last SYN of the attempt.' : 'The attempt continues.'
+  return isIgnored
+    ? explained(`${syns} get no response.`, `The broker ignores this one because its backlog is full. ${which}`)
+    : explained(`${syns} are lost.`, which)
 }
 
-function describeIgnoredSyn(trace: Trace, row: number): RichTextParts {
-  const nth = fieldOf(trace, row, 0)
-  const peer = peerOf(trace, row)
-  if (nth === 0) return [`The SYN to ${peer} was ignored, as its backlog was full.`]
-  const which = isLastSyn(trace, row) ? 'this one, the last,' : 'this one'
-  return [`All ${formatCount(nth + 1, 'SYN')} to ${peer} so far had come to nothing: ${which} as its backlog was full.`]
-}
-
-function describeDeliveredSyn(trace: Trace, row: number): RichTextParts {
+function describeDeliveredSyn(trace: Trace, row: number): CauseText {
   const which = `SYN ${fieldOf(trace, row, 0) + 1}`
   const peer = peerOf(trace, row)
   const before = armedByOf(trace, row)
   if (before >= 0 && kindOf(trace, before) === kind.SYN && !isLost(trace, before))
-    return [`${which} got through to ${peer} too: the answer to an earlier one was still on its way.`]
-  return [`${which} was the first to get through to ${peer}: no attempt can succeed between two SYNs.`]
+    return explained(`${which} also reaches ${peer}.`, 'The response to an earlier SYN is still in transit.')
+  return explained(`${which} is the first to reach ${peer}.`, 'An attempt can succeed only when a SYN is sent.')
 }
 
 /** Whether a SYN was lost or was ignored by the listener's kernel. */
@@ -111,106 +125,110 @@ function isLastSyn(trace: Trace, row: number): boolean {
   return false
 }
 
-function describeNodeChoice(trace: Trace, row: number): RichTextParts {
-  const node = nodeName(trace, fieldOf(trace, row, 0))
-  return [
-    code('leastLoadedNode'),
-    ` chose ${node}: a metadata update was due. ${clientRuleText(ruleOf(trace, row)).says}`,
-  ]
-}
-
-function describeMetadataEvent(trace: Trace, row: number): RichTextParts {
-  if (!isMetadata(trace, row, 'failed')) return [sentenceOf(trace, row)]
-  const wait = linkedNumber(metadataBackoffText(trace, row), row)
-  return ['The metadata update failed, which held the next one back for ', wait, ' (', code('retry.backoff.ms'), ').']
-}
-
-/** Explains that an update was due because the metadata had reached its maximum age. */
-export function describeExpiredMetadata(trace: Trace, row: number): RichTextParts {
-  const age = formatMillis(fieldOf(trace, row, 1) - timeOfRow(trace, row))
-  return [
-    `The metadata of ${formatMillis(timeOfRow(trace, row))} had reached its age of ${age} (`,
-    code('metadata.max.age.ms'),
-    ').',
-  ]
-}
-
-/** Explains why the poll loop did not wake up sooner. */
-export function describePollDelay(trace: Trace, poll: number): RichTextParts {
-  const term = ruleOf(trace, poll)
-  const { setting } = term
-  const length = fieldOf(trace, poll, 1)
-  // A select can return later than its timeout.
-  const step = fieldOf(trace, poll, 2) - timeOfRow(trace, poll)
-  const slept = `It had gone to sleep at ${formatMillis(timeOfRow(trace, poll))}`
-  if (setting === undefined) return [`${slept}. ${clientRuleText(term).says}`]
-  const late: RichTextPart = linkedNumber(formatSecondsOrMillis(length), poll)
-  if (hasRule(trace, poll, rule.WAIT_BACKOFF) || hasRule(trace, poll, rule.WAIT_NO_NODE))
-    return [
-      'It sleeps in steps of ',
-      code(setting),
-      ' here, so it looks up to ',
-      linkedNumber(formatSecondsOrMillis(step), poll),
-      ' late.',
-    ]
-  if (hasRule(trace, poll, rule.WAIT_SETUP))
-    return [`${slept} for `, late, ', the whole ', code(setting), ' of the node that its caller waits for.']
-  if (hasRule(trace, poll, rule.WAIT_RETRY))
-    return [`${slept} for `, late, ', until a metadata update was allowed again (', code(setting), ').']
-  if (hasRule(trace, poll, rule.WAIT_RECONNECT))
-    return [`${slept} for `, late, ', until a reconnect backoff is over (', code(setting), ').']
-  if (hasRule(trace, poll, rule.WAIT_DEADLINE))
-    return [`${slept} for `, late, ', until the first request in flight would time out (', code(setting), ').']
-  return [
-    `${slept} for `,
-    late,
-    ': the shortest wait it knew of was ',
-    code(setting),
-    ', and no deadline of a connection or request counts.',
-  ]
-}
-
-/** Describes what a timer was waiting for, given the row that armed it. */
-export function describeArmedTimer(trace: Trace, row: number): RichTextParts {
-  switch (kindOf(trace, row)) {
-    case kind.CONNECT:
-      return describeConnect(trace, row)
-    case kind.SEND:
-      if (!Number.isFinite(fieldOf(trace, row, 3)))
-        return [`${sentenceOf(trace, row).slice(0, -1)}, and no timeout bounds its answer.`]
-      return [
-        `${sentenceOf(trace, row).slice(0, -1)}, to be answered within `,
-        linkedNumber(formatMillis(fieldOf(trace, row, 3) - timeOfRow(trace, row)), row),
-        '.',
-      ]
-    case kind.METADATA:
-      return describeMetadataEvent(trace, row)
-    case kind.SYN:
-      return [
-        `SYN ${fieldOf(trace, row, 0) + 1} had no answer by `,
-        linkedNumber(formatMillis(fieldOf(trace, row, 2)), row),
-        ': the kernel sends it again.',
-      ]
-    case kind.STATE:
-      return describeBackoff(trace, row)
-    default:
-      return [sentenceOf(trace, row)]
+function describeMetadataEvent(trace: Trace, row: number): CauseText {
+  if (!isMetadata(trace, row, 'failed')) return describeEvent(trace, row)
+  return {
+    says: [
+      'The metadata update fails, so the next one waits ',
+      linkedNumber(metadataBackoffText(trace, row), row),
+      '.',
+    ],
+    details: [code('retry.backoff.ms'), ' sets this wait.'],
   }
 }
 
-function describeBackoff(trace: Trace, row: number): RichTextParts {
-  const until = fieldOf(trace, row, 2)
-  if (!isDisconnected(wordAt(trace, row, 1))) return [`${peerOf(trace, row)} became ${wordAt(trace, row, 1)}.`]
-  return [`${peerOf(trace, row)} was in its reconnect backoff until `, linkedNumber(formatMillis(until), row), '.']
+/** Explains that an update was due because the metadata had reached its maximum age. */
+export function describeExpiredMetadata(trace: Trace, row: number): CauseText {
+  const age = formatSecondsOrMillis(fieldOf(trace, row, 1) - timeOfRow(trace, row))
+  return explained(
+    `The client receives metadata that expires after ${age}.`,
+    code('metadata.max.age.ms'),
+    ' sets this age.',
+  )
+}
+
+/** What a poll waits for, by rule. The name of the setting follows in parentheses. */
+const pollWaitTexts: readonly (readonly [rule: number, text: string])[] = [
+  [rule.WAIT_SETUP, 'The caller needs a connecting node, so the poll waits for the whole setup timeout'],
+  [rule.WAIT_RETRY, 'The poll waits until the next metadata update is allowed'],
+  [rule.WAIT_RECONNECT, 'The poll waits until a reconnect backoff ends'],
+  [rule.WAIT_DEADLINE, 'The poll waits until the first in-flight request would time out'],
+]
+
+/** Explains why the poll loop did not wake up sooner. */
+export function describePollDelay(trace: Trace, poll: number): CauseText {
+  const { setting } = ruleOf(trace, poll)
+  if (setting === undefined) return explained('The client starts a poll.', ruleSentence(trace, poll))
+  const length = linkedNumber(formatSecondsOrMillis(fieldOf(trace, poll, 1)), poll)
+  if (hasRule(trace, poll, rule.WAIT_BACKOFF) || hasRule(trace, poll, rule.WAIT_NO_NODE)) {
+    // A select can return later than its timeout.
+    const late = formatSecondsOrMillis(fieldOf(trace, poll, 2) - timeOfRow(trace, poll))
+    return {
+      says: ['The client polls every ', length, '.'],
+      details: [code(setting), ` sets this interval. The client detects a timeout up to ${late} late.`],
+    }
+  }
+  const why =
+    textByRule(pollWaitTexts, trace, poll) ??
+    'Connection and request deadlines do not shorten a poll. It uses the shortest of its other timeouts'
+  return {
+    says: ['The client starts a poll that waits up to ', length, '.'],
+    details: [`${why} (`, code(setting), ').'],
+  }
+}
+
+/** Describes what a timer was waiting for, given the row that started it. */
+export function describeArmedTimer(trace: Trace, row: number): CauseText {
+  switch (kindOf(trace, row)) {
+    case kind.CONNECT:
+      return describeConnect(trace, row)
+    case kind.SEND: {
+      const timeout = fieldOf(trace, row, 3) - timeOfRow(trace, row)
+      if (!Number.isFinite(timeout)) return describeEvent(trace, row, 'The request has no timeout.')
+      return describeEvent(
+        trace,
+        row,
+        'The request timeout is ',
+        linkedNumber(formatSecondsOrMillis(timeout), row),
+        '.',
+      )
+    }
+    case kind.METADATA:
+      return describeMetadataEvent(trace, row)
+    case kind.SYN:
+      return {
+        says: [
+          `SYN ${fieldOf(trace, row, 0) + 1} gets no response by `,
+          linkedNumber(formatMillis(fieldOf(trace, row, 2)), row),
+          '.',
+        ],
+        details: ['The kernel then retransmits it.'],
+      }
+    case kind.STATE:
+      return describeBackoff(trace, row)
+    default:
+      return describeEvent(trace, row)
+  }
+}
+
+function describeBackoff(trace: Trace, row: number): CauseText {
+  const peer = peerOf(trace, row)
+  const state = wordAt(trace, row, 1)
+  if (!isDisconnected(state)) return explained(`The connection to ${peer} becomes ${state}.`)
+  return {
+    says: [
+      `The reconnect backoff for ${peer} lasts until `,
+      linkedNumber(formatMillis(fieldOf(trace, row, 2)), row),
+      '.',
+    ],
+  }
 }
 
 const isDisconnected = (state: Word): boolean => state === 'DISCONNECTED' || state === 'AUTHENTICATION_FAILED'
 
-function describeConnect(trace: Trace, row: number): RichTextParts {
-  const peer = peerOf(trace, row)
+function describeConnect(trace: Trace, row: number): CauseText {
   const cause = causeOf(trace, row)
   const byCaller = cause >= 0 && hasRule(trace, cause, rule.CONNECT_CALLER)
-  const byWhom = isProducerTrace(trace) ? 'for a batch that waits for it' : 'because the caller asked for it'
-  const wanted = byCaller ? byWhom : 'for metadata'
-  return [`The client opened the socket to ${peer}, ${wanted}.`]
+  const need = isProducerTrace(trace) ? 'A batch is waiting for this broker.' : 'The caller needs this broker.'
+  return explained(`The client opens a connection to ${peerOf(trace, row)}.`, byCaller ? need : 'It needs metadata.')
 }

@@ -2,10 +2,9 @@
 // run, newest first. It includes the poll that detected a timeout and the event that armed the timer. Events that only
 // pass a cause on are skipped.
 
-import type { RichTextParts } from '../../../core/text/richText.ts'
 import { type Rule, rules } from '../../../core/trace/rules.ts'
 import { armedByOf, causeOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { sentenceOf, wordAt } from '../../../results/names.ts'
+import { wordAt } from '../../../results/names.ts'
 import type { CauseLink } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
@@ -13,8 +12,10 @@ import * as producerRule from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
 import { clientRuleText } from '../trace/ruleTexts.ts'
 import {
+  type CauseText,
   describeArmedTimer,
   describeCause,
+  describeEvent,
   describeExpiredMetadata,
   describePollDelay,
   hasRule,
@@ -121,13 +122,13 @@ function isPassThrough(trace: Trace, row: number): boolean {
 /** The chain entries for an event: the event, the poll that detected it, and the event that armed its timer. */
 function linksOf(trace: Trace, row: number, top: number): CauseLink[] {
   const isTop = row === top
-  const says =
+  const text =
     isTop && kindOf(trace, row) === kind.SYN
-      ? [sentenceOf(trace, row)]
+      ? describeEvent(trace, row)
       : isOutOfDate(trace, row, top)
         ? describeExpiredMetadata(trace, row)
         : describeCause(trace, row)
-  const links = [reason(trace, row, 'happened', says, citedRule(trace, row))]
+  const links = [reason(trace, row, 'happened', text, citedRule(trace, row))]
   const poll = isDetectedByPoll(trace, row) ? previousPoll(trace, row) : -1
   if (poll >= 0) links.push(reason(trace, poll, 'looked', describePollDelay(trace, poll), ruleOf(trace, poll)))
   const armedBy = armingRowOf(trace, row, isTop)
@@ -155,10 +156,10 @@ function attemptOf(trace: Trace, syn: number): number {
   return row
 }
 
-const reason = (trace: Trace, row: number, link: CauseLink['link'], says: RichTextParts, why: Rule): CauseLink => ({
+const reason = (trace: Trace, row: number, link: CauseLink['link'], text: CauseText, why: Rule): CauseLink => ({
   row,
   at: timeOfRow(trace, row),
-  says,
+  ...text,
   source: clientRuleText(why).source || 'the scenario',
   owner: why.owner,
   link,

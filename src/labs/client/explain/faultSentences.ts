@@ -1,39 +1,44 @@
 // The sentences for the start and the end of a fault.
 
-import { formatMillis } from '../../../core/text/duration.ts'
-import { formatList } from '../../../core/text/grammar.ts'
+import { formatSecondsOrMillis } from '../../../core/text/duration.ts'
+import { capitalize, formatList } from '../../../core/text/grammar.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import { peerOf } from './peers.ts'
 
-const faultStartTexts: { readonly [what in Word]?: string } = {
-  'black hole': 'becomes a black hole: every packet to it and from it is lost',
-  refuse: 'closes its port: it answers every SYN with RST',
-  stop: 'stops: its open connections are reset, and it answers every SYN with RST',
-  pause: 'pauses: its kernel still accepts connections, and nothing is answered',
-  mute: 'falls mute: it accepts connections and requests, and answers nothing',
-  stall: 'stalls: TCP comes up, and TLS or SASL never ends',
-  'cut link': 'loses its link: packets on it are lost',
-  unreachable: 'becomes unreachable: an attempt fails by an ICMP error, or for want of an answer to ARP',
-  'backlog full': 'has a full backlog: its kernel ignores every SYN',
-  'slow link': 'gets a slow link: packets on it take longer',
-  'lose message': 'is about to lose one message on its link',
-  'forget connections': 'has its open connections forgotten: what is sent on them is reset, or lost',
-  'take over': 'takes over as the leader',
-  'no leader': 'gives its partitions up: they have no leader',
-  'answer error': 'answers every PRODUCE with an error',
+type FaultText = readonly [what: string, ...effect: string[]]
+
+const faultStartTexts: { readonly [what in Word]?: FaultText } = {
+  'black hole': ['drops all packets'],
+  refuse: ['refuses connections', 'It responds to every SYN with RST.'],
+  stop: ['stops', 'Its host resets open connections and refuses new ones.'],
+  pause: ['pauses', 'Its kernel accepts connections, but requests get no response.'],
+  mute: ['stops responding', 'It still accepts connections and requests.'],
+  stall: ['stalls the handshake', 'TCP connects, but TLS or SASL never completes.'],
+  'cut link': ['has a cut link', 'Packets on the link are lost.'],
+  unreachable: ['is unreachable', 'Connection attempts fail with an ICMP error or an ARP timeout.'],
+  'backlog full': ['has a full listen backlog', 'Its kernel ignores every SYN.'],
+  'slow link': ['has a slow link', 'Packets on the link take longer.'],
+  'lose message': ['is set to lose 1 message'],
+  'forget connections': ['loses its connections', 'Data sent on them is lost or causes a reset.'],
+  'take over': ['becomes the leader'],
+  'no leader': ['stops leading its partitions', 'They have no leader.'],
+  'answer error': ['responds to every PRODUCE request with an error'],
 }
 
-export function describeFaultStart(trace: Trace, row: number): string {
+/** A sentence that starts with the broker's name as it is written, and what the fault means for the client. */
+export function faultText(trace: Trace, row: number): FaultText {
   const what = wordAt(trace, row, 1)
   const until = fieldOf(trace, row, 2)
-  const does =
-    what === 'mute' ? `${faultStartTexts.mute}${responsiveApisText(trace, row)}` : (faultStartTexts[what] ?? what)
-  const ends = Number.isFinite(until) && until > timeOfRow(trace, row) ? `, until ${formatMillis(until)}` : ''
-  return `${peerOf(trace, row)} ${does}${ends}.`
+  const [does, ...effect] = faultStartTexts[what] ?? [what]
+  const ends = Number.isFinite(until) && until > timeOfRow(trace, row) ? ` until ${formatSecondsOrMillis(until)}` : ''
+  const except = what === 'mute' ? responsiveApisText(trace, row) : ''
+  return [`${peerOf(trace, row)} ${does}${ends}${except}.`, ...effect]
 }
+
+export const describeFaultStart = (trace: Trace, row: number): string => capitalize(faultText(trace, row).join(' '))
 
 /**
  * Lists the APIs that an unresponsive broker still responded to during the fault. It may be stuck on some APIs only.
@@ -46,26 +51,27 @@ function responsiveApisText(trace: Trace, fault: number): string {
     if (kindOf(trace, row) !== kind.REACHED || subjectAt(trace, row).host !== host) continue
     if (wordAt(trace, row, 2) === 'answers') answered.add(wordAt(trace, row, 0))
   }
-  return answered.size > 0 ? ` but ${formatList([...answered])}` : ''
+  return answered.size > 0 ? `, except to ${formatList([...answered])}` : ''
 }
 
 const faultEndTexts: { readonly [what in Word]?: string } = {
-  'black hole': 'packets get through',
-  refuse: 'its port is open',
-  stop: 'it runs',
-  pause: 'it goes on',
-  mute: 'it answers',
-  stall: 'it ends its handshakes',
-  'cut link': 'its link is back',
-  unreachable: 'it can be reached',
-  'backlog full': 'there is room in its backlog',
-  'slow link': 'its link is as fast as before',
-  'lose message': 'messages get through',
-  'no leader': 'its partitions have a leader again',
-  'answer error': 'it answers PRODUCE without an error',
+  'black hole': 'no longer drops packets',
+  refuse: 'accepts connections again',
+  stop: 'starts again',
+  pause: 'resumes',
+  mute: 'responds again',
+  stall: 'completes handshakes again',
+  'cut link': 'has a working link again',
+  unreachable: 'is reachable again',
+  'backlog full': 'has room in its backlog again',
+  'slow link': 'has its normal latency again',
+  'lose message': 'no longer loses messages',
+  'take over': 'returns the leadership that it took over',
+  'no leader': 'leads its partitions again',
+  'answer error': 'accepts PRODUCE requests again',
 }
 
 export function describeFaultEnd(trace: Trace, row: number): string {
   const what = wordAt(trace, row, 1)
-  return `${peerOf(trace, row)} is well again: ${faultEndTexts[what] ?? `${what} ends`}.`
+  return `${capitalize(peerOf(trace, row))} ${faultEndTexts[what] ?? 'recovers'}.`
 }

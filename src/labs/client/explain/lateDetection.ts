@@ -30,10 +30,10 @@ export function describeLateDetection(
   if (setting === undefined) return undefined
   const value = settingInForce(scenario, variant, setting)?.value
   return [
-    `It was over at ${formatMillis(deadline)}, and seen ${formatSecondsOrMillis(late)} later: `,
-    code(value === undefined ? setting : `${setting} = ${value}`),
-    ' decided when, for which the loop had gone to sleep at ',
+    `The timeout expires at ${formatMillis(deadline)} and is detected ${formatSecondsOrMillis(late)} late. The poll that starts at `,
     linkedNumber(formatMillis(timeOfRow(trace, poll)), poll),
+    ' waits for ',
+    code(value === undefined ? setting : `${setting}=${value}`),
     '.',
   ]
 }

@@ -9,19 +9,19 @@ import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../tra
 
 /** The singular and plural labels shown next to the event count, in display order. */
 export const notable = [
-  ['fault begins', 'faults begin'],
+  ['fault started', 'faults started'],
   ['record failed', 'records failed'],
-  ['batch written again', 'batches written again'],
-  ['batch known again', 'batches known again'],
+  ['duplicate batch written', 'duplicate batches written'],
+  ['duplicate batch detected', 'duplicate batches detected'],
   ['attempt failed', 'attempts failed'],
   ['SYN lost', 'SYNs lost'],
   ['setup timeout', 'setup timeouts'],
-  ['time the kernel gave up', 'times the kernel gave up'],
-  ['refused', 'refused'],
-  ['unreachable', 'unreachable'],
+  ['kernel timeout', 'kernel timeouts'],
+  ['connection refused', 'connections refused'],
+  ['unreachable error', 'unreachable errors'],
   ['request timeout', 'request timeouts'],
   ['TimeoutException', 'TimeoutExceptions'],
-  ['record done', 'records done'],
+  ['record succeeded', 'records succeeded'],
   ['connection ready', 'connections ready'],
 ] as const
 type Notable = (typeof notable)[number][0]
@@ -30,15 +30,15 @@ type Notable = (typeof notable)[number][0]
 export function notableOf(trace: Trace, row: number): Notable | undefined {
   switch (kindOf(trace, row)) {
     case kind.FAULT:
-      return 'fault begins'
+      return 'fault started'
     case kind.SYN:
       return wordAt(trace, row, 1) === 'lost' ? 'SYN lost' : undefined
     case kind.KERNEL_TIMEOUT:
-      return 'time the kernel gave up'
+      return 'kernel timeout'
     case kind.REFUSED:
-      return 'refused'
+      return 'connection refused'
     case kind.UNREACHABLE:
-      return 'unreachable'
+      return 'unreachable error'
     case kind.CLOSE:
       return timeoutOf(trace, row)
     case kind.EXPIRED:
@@ -46,15 +46,15 @@ export function notableOf(trace: Trace, row: number): Notable | undefined {
     case kind.UNBLOCKED:
       return wordAt(trace, row, 1) === 'TimeoutException' ? 'TimeoutException' : undefined
     case producerKind.CALLBACK:
-      return wordAt(trace, row, 1) === 'ok' ? 'record done' : 'record failed'
+      return wordAt(trace, row, 1) === 'ok' ? 'record succeeded' : 'record failed'
     case producerKind.THREW:
       return 'record failed'
     case producerKind.BATCH:
       return wordAt(trace, row, 2) === 'RETRYING' ? 'attempt failed' : undefined
     case producerKind.APPENDED:
-      return fieldOf(trace, row, 3) > 1 ? 'batch written again' : undefined
+      return fieldOf(trace, row, 3) > 1 ? 'duplicate batch written' : undefined
     case producerKind.KNOWN_AGAIN:
-      return 'batch known again'
+      return 'duplicate batch detected'
     case kind.STATE:
       return wordAt(trace, row, 1) === 'READY' ? 'connection ready' : undefined
     default:

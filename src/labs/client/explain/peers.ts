@@ -5,8 +5,8 @@ import { subjectAt } from '../../../results/names.ts'
 import { CONNECT } from '../trace/events.ts'
 
 /**
- * The name of the broker that a row is about. A bootstrap server gets a second id once metadata lists it: `broker 1 as
- * node 1`.
+ * The name of the broker that a row is about. A bootstrap server gets a second id once metadata lists it:
+ * `broker 1 (node 1)`.
  */
 export function peerOf(trace: Trace, row: number): string {
   const subject = subjectAt(trace, row)
@@ -21,7 +21,7 @@ export function nodeName(trace: Trace, node: number): string {
 
 function peerName(trace: Trace, { name, node, host }: Subject): string {
   if (node === undefined || node < 0) return name
-  return hostsUsedTwice(trace).has(host) ? `${name} as node ${node}` : name
+  return hostsUsedTwice(trace).has(host) ? `${name} (node ${node})` : name
 }
 
 const usedTwice = new WeakMap<Trace, ReadonlySet<number | undefined>>()

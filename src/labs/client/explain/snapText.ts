@@ -15,7 +15,7 @@ const withPeerName =
 const texts = new Map<number, RowLabeler>([
   [kind.STATE, withPeerName((trace, row) => wordAt(trace, row, 1))],
   [kind.SYN, withPeerName((trace, row) => `SYN ${fieldOf(trace, row, 0) + 1}`)],
-  [kind.CONNECTED, withPeerName('TCP is up')],
+  [kind.CONNECTED, withPeerName('TCP established')],
   [kind.KERNEL_TIMEOUT, withPeerName('ETIMEDOUT')],
   [kind.REFUSED, withPeerName('RST')],
   [
@@ -25,7 +25,7 @@ const texts = new Map<number, RowLabeler>([
   [kind.UNREACHABLE, withPeerName((trace, row) => wordAt(trace, row, 0))],
   [kind.CLOSE, withPeerName('close')],
   [kind.SEND, withPeerName((trace, row) => `${wordAt(trace, row, 0)} request`)],
-  [kind.RECEIVE, withPeerName((trace, row) => `${wordAt(trace, row, 0)} answer`)],
+  [kind.RECEIVE, withPeerName((trace, row) => `${wordAt(trace, row, 0)} response`)],
   [kind.RETRANSMIT, withPeerName('retransmission')],
   [kind.CHOSEN, (trace, row) => `${nodeName(trace, fieldOf(trace, row, 0))}: chosen`],
   [kind.UNBLOCKED, (trace, row) => wordAt(trace, row, 1)],

@@ -1,6 +1,5 @@
 // Looks up the sysctl values and the connection setup timeout rule of a variant.
 
-import { formatNumber } from '../../../core/text/number.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import { keepaliveTimeout } from '../../../kafka/kernel/keepalive.ts'
 import { defaultKernelOf, type LinuxKernel } from '../../../kafka/kernel/releases.ts'
@@ -37,8 +36,8 @@ export function sysctlInForce(scenario: Scenario, variant: number, key: string):
   const decides = isOverriddenByUserTimeout(kernel, name) ? 'userTimeout' : name
   const value = sysctlsOf(kernel)[decides]
   const usual = sysctlsOf(defaultKernelOf(kernel.release))[decides]
-  const origin = value === usual ? "the kernel's default" : `changed from ${formatNumber(usual)}`
-  return { key: sysctlNames[decides], value: formatNumber(value), origin }
+  const origin = value === usual ? 'the default of Linux' : `changed from ${usual}`
+  return { key: sysctlNames[decides], value: String(value), origin }
 }
 
 /**

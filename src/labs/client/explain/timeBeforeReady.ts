@@ -1,7 +1,7 @@
 // Explains the time spent before the first metadata arrived or a leader became ready. The response itself is attributed
 // to the network, and the waits before it to a setting or the kernel.
 
-import { formatDuration, formatSecondsOrMillis } from '../../../core/text/duration.ts'
+import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { code, type RichTextPart, type RichTextParts } from '../../../core/text/richText.ts'
 import { type Rule, rules } from '../../../core/trace/rules.ts'
@@ -40,9 +40,8 @@ export function explainTimeBeforeReady(
   return {
     rule,
     says: [
-      `Of the ${formatDuration(timeOfRow(trace, row))} up to here: `,
-      ...parts.flatMap((part, i) => (i > 0 ? ['; ', ...part] : part)),
-      '.',
+      `It takes ${formatDuration(timeOfRow(trace, row))} to get here.`,
+      ...parts.flatMap((part) => [' ', ...part]),
     ],
   }
 }
@@ -57,15 +56,15 @@ function isArrival(trace: Trace, row: number): boolean {
 /** Whether a setting or the kernel decides the length of the wait. */
 const isConfiguredWait = ({ owner }: WaitTotals): boolean => owner === 'kernel' || owner === 'setting'
 
-/** `131 s for the kernel (tcp_syn_retries = 6)`. */
+/** `The kernel (tcp_syn_retries=6) accounts for 131 s.` */
 function describeWaitTotals(
   { owner, setting, total, times }: WaitTotals,
   scenario: Scenario,
   variant: number,
 ): RichTextPart[] {
-  const value = setting === undefined ? undefined : settingInForce(scenario, variant, setting)?.value
-  const name = value === undefined ? (setting ?? '') : `${setting} = ${value}`
-  const whom = owner === 'kernel' ? ' for the kernel' : ' for a setting'
+  const found = setting === undefined ? undefined : settingInForce(scenario, variant, setting)
+  const name = code(found ? `${found.key}=${found.value}` : (setting ?? ''))
+  const subject = owner === 'kernel' ? ['The kernel', ...(setting ? [' (', name, ')'] : [])] : [name]
   const often = times > 1 ? ` in ${formatCount(times, 'wait')}` : ''
-  return [formatSecondsOrMillis(total), often, whom, ...(name === '' ? [] : [' (', code(name), ')'])]
+  return [...subject, ` accounts for ${formatDuration(total)}${often}.`]
 }

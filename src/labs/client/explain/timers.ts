@@ -53,7 +53,7 @@ function pollAt(trace: Trace, at: number): ArmedTimer | undefined {
     const deadline = fieldOf(trace, row, 2)
     if (!Number.isFinite(deadline) || ruleOf(trace, row) === rules[WAIT_RESPONSE]) return undefined
     return {
-      name: setting ? `poll's wait, ${setting}` : "poll's wait",
+      name: setting ? `poll timeout, ${setting}` : 'poll timeout',
       row,
       armedAt: timeOfRow(trace, row),
       deadline,
@@ -116,10 +116,10 @@ class TimerCollector {
           `setup ${subject}`,
           `setup timeout, ${peerOf(trace, row)}`,
           row,
-          timeOfRow(trace, row) + fieldOf(trace, row, 1),
+          timeOfRow(trace, row) + Math.max(fieldOf(trace, row, 1), 0),
           'setting',
         )
-        this.arm(`kernel ${subject}`, `kernel gives up, ${peerOf(trace, row)}`, row, fieldOf(trace, row, 2), 'kernel')
+        this.arm(`kernel ${subject}`, `kernel timeout, ${peerOf(trace, row)}`, row, fieldOf(trace, row, 2), 'kernel')
         break
       case kind.SYN:
         this.end(`syn ${subject}`, row)

@@ -1,7 +1,7 @@
 // Prints a client's run line by line. Repeated polls are collapsed and random draws are omitted.
 
-import { formatMillis } from '../../../core/text/duration.ts'
-import { formatNumber } from '../../../core/text/number.ts'
+import { formatSecondsOrMillis } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { sentenceOf, subjectAt } from '../../../results/names.ts'
@@ -13,20 +13,20 @@ import { WAIT_NOTHING } from '../trace/rules.ts'
 type LineWriter = (at: number, who: string, says: string) => void
 
 export function transcript(trace: Trace, line: LineWriter): void {
-  const looks = new PollSeries((at, says) => line(at, 'client', says))
+  const polls = new PollSeries((at, says) => line(at, 'client', says))
   for (let row = 0; row < trace.rows; row++) {
     const what = kindOf(trace, row)
     if (what === kind.DRAW || isImmediatePoll(trace, row)) continue
-    if (what === kind.POLL) looks.add(trace, row)
-    else if (looks.continuesPast(what)) {
+    if (what === kind.POLL) polls.add(trace, row)
+    else if (polls.continuesPast(what)) {
       // External events that happen while the loop sleeps do not end a series of polls.
       line(timeOfRow(trace, row), subjectAt(trace, row).name, sentenceOf(trace, row))
     } else {
-      looks.end(timeOfRow(trace, row))
+      polls.end(timeOfRow(trace, row))
       line(timeOfRow(trace, row), subjectAt(trace, row).name, sentenceOf(trace, row))
     }
   }
-  looks.end(trace.until)
+  polls.end(trace.until)
 }
 
 const isImmediatePoll = (trace: Trace, row: number): boolean =>
@@ -68,16 +68,11 @@ class PollSeries {
 
   /** Ends the series, and prints its count if it had more than one poll. */
   end(at: number): void {
-    const waited =
-      this.length > 0
-        ? `waited ${formatTimes(this.times)}, ${formatMillis(this.length)} each at most`
-        : `spun ${formatTimes(this.times)}`
-    if (this.times > 1) this.line(at, `The poll loop ${waited}.`)
+    const each = this.length > 0 ? `for up to ${formatSecondsOrMillis(this.length)} each` : 'without waiting'
+    if (this.times > 1) this.line(at, `The client polled ${formatCount(this.times, 'time')} ${each}.`)
     this.times = 0
   }
 }
-
-const formatTimes = (n: number): string => (n === 1 ? 'once' : n === 2 ? 'twice' : `${formatNumber(n)} times`)
 
 const externalKinds = new Set([
   kind.SYN,

@@ -6,7 +6,7 @@ import { NO_RULE, type Rule, rules } from '../../../core/trace/rules.ts'
 import { fieldOf, kindOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { type ConnectionAttempt, connectionAttemptsIn } from '../results/connectionAttempts.ts'
+import { type ConnectionAttempt, connectionAttemptsIn, setupDeadlineOf } from '../results/connectionAttempts.ts'
 import { expectedEndRule } from '../results/waits.ts'
 import { CONNECT, SEND, STATE } from '../trace/events.ts'
 import { KERNEL_GAVE_UP, UNBOUNDED_WAIT } from '../trace/rules.ts'
@@ -29,13 +29,13 @@ export function explainUnfinishedAttempt(
   const ender = expectedEndRule(attempt, setupTimeoutRule(scenario, variant))
   if (ender === NO_RULE) {
     const rule = rules[UNBOUNDED_WAIT] as Rule
-    return { rule, says: ['It goes on at the end of the run. ', clientRuleText(rule).says] }
+    return { rule, says: ['The wait continues at the end of the run. ', clientRuleText(rule).says] }
   }
   const at = formatMillis(deadlineOf(trace, attempt, ender))
-  const seen = ender === KERNEL_GAVE_UP ? '' : ', which the first look after that would see'
+  const detection = ender === KERNEL_GAVE_UP ? '' : ' The next poll after that would detect it.'
   return {
     rule: rules[ender] as Rule,
-    says: [`It goes on at the end of the run: its time would be over at ${at}${seen}.`],
+    says: [`The wait continues at the end of the run. Its timeout expires at ${at}.${detection}`],
   }
 }
 
@@ -56,6 +56,6 @@ function lastRow(trace: Trace, subject: number, what: number): number {
 
 function deadlineOf(trace: Trace, attempt: ConnectionAttempt, ender: number): number {
   if (ender === KERNEL_GAVE_UP) return attempt.at + attempt.kernelGivesUpAfter
-  if (ender !== attempt.expiryRule) return attempt.at + attempt.setupTimeout
+  if (ender !== attempt.expiryRule) return setupDeadlineOf(attempt)
   return fieldOf(trace, lastRow(trace, subjectOf(trace, attempt.row), SEND), 3)
 }

@@ -198,3 +198,6 @@ export const wasRefusedOrUnreachable = ({ end }: ConnectionAttempt): boolean =>
 /** Whether the setup timeout is shorter than the kernel's timeout, as known at the start of the attempt. */
 export const isSetupTimeoutFirst = (attempt: ConnectionAttempt): boolean =>
   attempt.setupTimeout < attempt.kernelGivesUpAfter
+
+/** When the setup timeout of an attempt expires. A negative timeout expires immediately. */
+export const setupDeadlineOf = ({ at, setupTimeout }: ConnectionAttempt): number => at + Math.max(setupTimeout, 0)

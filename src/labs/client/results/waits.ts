@@ -6,7 +6,12 @@ import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../..
 import { previousPoll } from '../explain/previousPoll.ts'
 import { POLL } from '../trace/events.ts'
 import { KERNEL_GAVE_UP, WAIT_RECONNECT } from '../trace/rules.ts'
-import { type ConnectionAttempt, connectionAttemptsIn, isSetupTimeoutFirst } from './connectionAttempts.ts'
+import {
+  type ConnectionAttempt,
+  connectionAttemptsIn,
+  isSetupTimeoutFirst,
+  setupDeadlineOf,
+} from './connectionAttempts.ts'
 
 /**
  * The waits decided by one setting or other source: their total, count and maximum. `late` is the time between a
@@ -29,14 +34,14 @@ export type WaitTotals = {
  * checked
  */
 export function waitsWithin(trace: Trace, rows: number, setupRule: number | undefined): WaitTotals[] {
-  const book = new WaitAccumulator()
+  const totals = new WaitAccumulator()
   const end = rows < trace.rows ? timeOfRow(trace, rows - 1) : trace.until
   const attempts = connectionAttemptsIn(trace, rows).filter(
     (attempt) => rows === trace.rows || !isStillConnecting(attempt),
   )
-  for (const attempt of attempts) addAttempt(book, trace, attempt, { rows, end, setupRule })
-  addPolls(book, trace, rows, end, setupRangesOf(attempts, end))
-  return book.entries()
+  for (const attempt of attempts) addAttempt(totals, trace, attempt, { rows, end, setupRule })
+  addPolls(totals, trace, rows, end, setupRangesOf(attempts, end))
+  return totals.entries()
 }
 
 /**
@@ -49,17 +54,17 @@ export function waitsSinceLost(
   setupRule: number | undefined,
   lost: ConnectionAttempt,
 ): WaitTotals[] {
-  const book = new WaitAccumulator()
+  const totals = new WaitAccumulator()
   const end = rows < trace.rows ? timeOfRow(trace, rows - 1) : trace.until
   const later = connectionAttemptsIn(trace, rows).filter(({ name, at }) => name === lost.name && at >= lost.endAt)
   let idleFrom = lost.endAt
   for (const attempt of later) {
-    book.add(ruleByNumber(WAIT_RECONNECT), attempt.at - idleFrom)
-    addAttempt(book, trace, attempt, { rows, end, setupRule })
+    totals.add(ruleByNumber(WAIT_RECONNECT), attempt.at - idleFrom)
+    addAttempt(totals, trace, attempt, { rows, end, setupRule })
     idleFrom = attempt.endAt
   }
-  if (later.at(-1)?.end !== 'open') book.addUnfinished(ruleByNumber(WAIT_RECONNECT), end - idleFrom)
-  return book.entries()
+  if (later.at(-1)?.end !== 'open') totals.addUnfinished(ruleByNumber(WAIT_RECONNECT), end - idleFrom)
+  return totals.entries()
 }
 
 /**
@@ -124,28 +129,28 @@ const ruleByNumber = (number: number): Rule => rules[number] as Rule
  */
 type Extent = { readonly rows: number; readonly end: number; readonly setupRule: number | undefined }
 
-function addAttempt(book: WaitAccumulator, trace: Trace, attempt: ConnectionAttempt, extent: Extent): void {
+function addAttempt(totals: WaitAccumulator, trace: Trace, attempt: ConnectionAttempt, extent: Extent): void {
   const { at } = attempt
   if (attempt.readyAt !== undefined) {
     // The time until the successful SYN is attributed to the kernel's retransmission schedule.
-    book.add(ruleOf(trace, attempt.synRow), attempt.synAt - at)
-    book.add(ruleByNumber(LATENCY), attempt.readyAt - attempt.synAt)
+    totals.add(ruleOf(trace, attempt.synRow), attempt.synAt - at)
+    totals.add(ruleByNumber(LATENCY), attempt.readyAt - attempt.synAt)
     return
   }
   const { end: how, endRow } = attempt
   const closed = how === 'setup timeout' || how === 'request timeout'
   if (how === 'kernel' || how === 'rebootstrap' || how === 'unreachable')
-    book.addEnded(ruleOf(trace, endRow), attempt.endAt - at)
+    totals.addEnded(ruleOf(trace, endRow), attempt.endAt - at)
   else if (closed)
     addTimeout(
-      book,
+      totals,
       ruleOf(trace, endRow),
       deadlineOf(trace, attempt),
       attempt,
       ruleOf(trace, previousPoll(trace, endRow)),
     )
-  else if (how !== 'open') book.add(ruleByNumber(LATENCY), attempt.endAt - at)
-  else addUnfinishedAttempt(book, trace, attempt, extent)
+  else if (how !== 'open') totals.add(ruleByNumber(LATENCY), attempt.endAt - at)
+  else addUnfinishedAttempt(totals, trace, attempt, extent)
 }
 
 /**
@@ -153,21 +158,21 @@ function addAttempt(book: WaitAccumulator, trace: Trace, attempt: ConnectionAtte
  * flight, or if the kernel never times out.
  */
 function addUnfinishedAttempt(
-  book: WaitAccumulator,
+  totals: WaitAccumulator,
   trace: Trace,
   attempt: ConnectionAttempt,
   { rows, end, setupRule }: Extent,
 ): void {
-  const { at, setupTimeout } = attempt
+  const { at } = attempt
   const ender = expectedEndRule(attempt, setupRule)
   if (ender !== setupRule) {
-    book.addUnfinished(ruleByNumber(ender), end - at)
+    totals.addUnfinished(ruleByNumber(ender), end - at)
     return
   }
-  const deadline = at + setupTimeout
-  book.addUnfinished(ruleByNumber(ender), Math.min(deadline, end) - at)
-  const looks = ruleOf(trace, previousPoll(trace, rows))
-  book.addUndetected(looks, end - deadline)
+  const deadline = setupDeadlineOf(attempt)
+  totals.addUnfinished(ruleByNumber(ender), Math.min(deadline, end) - at)
+  const pollRule = ruleOf(trace, previousPoll(trace, rows))
+  totals.addUndetected(pollRule, end - deadline)
 }
 
 /** The rule that would end an unfinished attempt, or NO_RULE. */
@@ -180,20 +185,20 @@ export function expectedEndRule(attempt: ConnectionAttempt, setupRule: number | 
 
 /** The deadline of the setup timeout or request timeout that ended an attempt. */
 function deadlineOf(trace: Trace, attempt: ConnectionAttempt): number {
-  if (attempt.end === 'setup timeout') return attempt.at + attempt.setupTimeout
+  if (attempt.end === 'setup timeout') return setupDeadlineOf(attempt)
   return fieldOf(trace, armedByOf(trace, attempt.endRow), 3)
 }
 
 /** The time up to the deadline is attributed to the timeout. The detection delay is attributed to the poll's rule. */
 function addTimeout(
-  book: WaitAccumulator,
+  totals: WaitAccumulator,
   timeout: Rule,
   deadline: number,
   { at, endAt }: { at: number; endAt: number },
-  looks: Rule,
+  pollRule: Rule,
 ): void {
-  book.addEnded(timeout, Math.min(deadline, endAt) - at)
-  book.addLate(looks, endAt - deadline)
+  totals.addEnded(timeout, Math.min(deadline, endAt) - at)
+  totals.addLate(pollRule, endAt - deadline)
 }
 
 type SetupRange = readonly [from: number, to: number]
@@ -211,7 +216,7 @@ function setupRangesOf(attempts: readonly ConnectionAttempt[], end: number): Set
 }
 
 /** Adds the poll waits outside of connection setup. A wait that ended early is attributed to the network. */
-function addPolls(book: WaitAccumulator, trace: Trace, rows: number, end: number, busy: readonly SetupRange[]): void {
+function addPolls(totals: WaitAccumulator, trace: Trace, rows: number, end: number, busy: readonly SetupRange[]): void {
   let poll = -1
   let next = 0
   const freeUntil = (at: number): number => {
@@ -221,7 +226,7 @@ function addPolls(book: WaitAccumulator, trace: Trace, rows: number, end: number
     return at - from - Math.max(Math.min(at, busyTo) - Math.max(from, busyFrom), 0)
   }
   const close = (at: number) => {
-    if (poll >= 0) book.add(at < fieldOf(trace, poll, 2) ? ruleByNumber(LATENCY) : ruleOf(trace, poll), freeUntil(at))
+    if (poll >= 0) totals.add(at < fieldOf(trace, poll, 2) ? ruleByNumber(LATENCY) : ruleOf(trace, poll), freeUntil(at))
   }
   for (let r = 0; r < rows; r++) {
     if (kindOf(trace, r) !== POLL) continue
@@ -229,6 +234,6 @@ function addPolls(book: WaitAccumulator, trace: Trace, rows: number, end: number
     poll = r
   }
   // At the end of the run, the last wait is unfinished.
-  if (poll >= 0 && rows === trace.rows) book.addUnfinished(ruleOf(trace, poll), freeUntil(end))
+  if (poll >= 0 && rows === trace.rows) totals.addUnfinished(ruleOf(trace, poll), freeUntil(end))
   else close(end)
 }
