@@ -33,9 +33,9 @@ export const defaultCard: ResultCard = {
   paragraphs: ({ sentence, caller, tone }) => [{ text: sentence }, { text: caller, tone }],
   outcome: ({ caller, tone }) => ({ text: firstClause(caller), tone }),
   seeds({ least, most, never, seeds, until }, { of }) {
-    if (least === most && never === 0) return `the same for all ${seeds} seeds`
-    const longest = of === undefined ? `over ${formatDuration(until)}` : 'never'
-    return `${seeds} seeds: ${formatDuration(least)} to ${never > 0 ? longest : formatDuration(most)}`
+    if (least === most && never === 0) return `No variation over ${seeds} random seeds`
+    const longest = of === undefined ? `more than ${formatDuration(until)}` : 'never'
+    return `${seeds} random seeds: ${formatDuration(least)} to ${never > 0 ? longest : formatDuration(most)}`
   },
 }
 

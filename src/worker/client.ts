@@ -27,27 +27,27 @@ export function createWorkerClient(
   fresh: () => WorkerPort = createWorker,
 ): WorkerClient {
   let asked = 0
-  let deaths = 0
+  let failures = 0
   let watch: ReturnType<typeof setTimeout> | undefined
   let port = connected()
 
   function connected(): WorkerPort {
     const made = fresh()
     made.onmessage = (event: MessageEvent<WorkerResponse>) => {
-      deaths = 0
+      failures = 0
       if (event.data.id === asked) clearTimeout(watch)
       onReply(event.data)
     }
-    made.onerror = (event) => died(event.message)
-    made.onmessageerror = () => died('A message between page and worker could not be read.')
+    made.onerror = (event) => fail(event.message)
+    made.onmessageerror = () => fail('A message between page and worker could not be read.')
     return made
   }
 
   // Handles failures that the worker cannot catch, such as running out of memory or a script that fails to load.
-  function died(message: string): void {
+  function fail(message: string): void {
     clearTimeout(watch)
     port.terminate()
-    if (++deaths < MAX_FAILURES) port = connected()
+    if (++failures < MAX_FAILURES) port = connected()
     onReply({ kind: 'crashed', id: asked, message: message || 'The worker stopped.', at: 0 })
   }
 
@@ -55,8 +55,8 @@ export function createWorkerClient(
     ask(question) {
       asked = question.id
       clearTimeout(watch)
-      if (deaths >= MAX_FAILURES) port = connected()
-      watch = setTimeout(() => died('The worker does not answer.'), RESPONSE_TIMEOUT_MS)
+      if (failures >= MAX_FAILURES) port = connected()
+      watch = setTimeout(() => fail('The worker does not respond.'), RESPONSE_TIMEOUT_MS)
       port.postMessage(question)
     },
     close() {

@@ -1,6 +1,7 @@
 // Runs the app without a browser: the real store and panels, with a synchronous fake worker.
 
-import { act, fireEvent } from '@testing-library/react'
+import { act } from '@testing-library/react'
+import { usePanels } from '../../src/app/state/panels.ts'
 import { requestFirstRun, startWorker } from '../../src/app/state/run.ts'
 import { appState, initialAppState, type Run, setAppState } from '../../src/app/state/state.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
@@ -39,6 +40,7 @@ export function openLab(scenario: Scenario = defaultPreset.scenario): Bench {
   const bench: Bench = { asked: [], crashes: undefined }
   document.documentElement.removeAttribute('data-asked')
   setAppState({ ...initialAppState, draft: { scenario, invalidInputs: {} } }, true)
+  usePanels.setState(usePanels.getInitialState(), true)
   startWorker((onReply) => ({
     ask(question) {
       bench.asked.push(question)
@@ -59,9 +61,4 @@ export function shown(): Run {
   const { run } = appState()
   if (run === undefined) throw new Error('nothing has run')
   return run
-}
-
-/** Opens the menu of presets. jsdom has no popovers, so this sends the event that a browser would. */
-export function openPresetMenu(): void {
-  fireEvent(document.querySelector('.presets')!, Object.assign(new Event('toggle'), { newState: 'open' }))
 }

@@ -27,7 +27,7 @@ const withUnit = (part: RichTextPart): RichTextPart =>
 
 /** Renders a dotted name, such as a setting key or method, allowing a line break after each dot. */
 export function DottedName({ text }: { readonly text: string }) {
-  return text.split(/(?<=\.)(?=\S)/).map((part, index) => (
+  return text.split(/(?<=\.)(?=[a-z])/i).map((part, index) => (
     <Fragment key={index}>
       {part}
       <wbr />
@@ -47,8 +47,7 @@ function PartView({ part, onRow }: { readonly part: RichTextPart; readonly onRow
     )
   }
   if (part.as === 'strong') return <strong>{text}</strong>
-  if (part.as === 'words') return withNonBreakingSpaces(text)
-  return <span className="mono">{withNonBreakingSpaces(text)}</span>
+  return withNonBreakingSpaces(text)
 }
 
 /** An inline link to an event. A button element would wrap as a box, so a following comma could start the next line. */

@@ -1,14 +1,14 @@
+import './events.css'
 import { type KeyboardEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react'
 import type { Range } from '../../core/range.ts'
 import { formatNumber } from '../../core/text/number.ts'
 import { labOf } from '../../labs/lab.ts'
 import { Badge } from '../controls/Badge.tsx'
-import { CollapseButton } from '../controls/CollapseButton.tsx'
 import { differingRows, useComparisons } from '../results/differences.ts'
 import { DifferencesBanner } from '../results/FirstDifference.tsx'
 import { type EventRef, type Run, setAppState, useAppState } from '../state/state.ts'
 import { selectEvent, selectedEvent } from '../state/view/view.ts'
-import { formatExactInstant, isStepBased } from '../timeline/cursor/instantText.ts'
+import { formatExactInstant } from '../timeline/cursor/instantText.ts'
 import {
   type EventFilter,
   type EventList,
@@ -26,11 +26,7 @@ import { Search } from './Search.tsx'
 export function Events() {
   // Deferred so that the timeline renders first.
   const run = useDeferredValue(useAppState((state) => state.run))
-  return (
-    <section className="transcript" aria-labelledby="list">
-      {run && <EventsOfRun run={run} />}
-    </section>
-  )
+  return <div className="events">{run && <EventsOfRun run={run} />}</div>
 }
 
 function EventsOfRun({ run }: { readonly run: Run }) {
@@ -57,7 +53,6 @@ function EventsOfRun({ run }: { readonly run: Run }) {
   )
   const found = events === passing ? marks : [...marks.keys()]
   const hidden = useMemo(() => hiddenMatchCount(run, found, wanted), [run, found, wanted])
-  const [open, setOpen] = useState(true)
   const place = useDeferredValue(useAppState((state) => selectedEvent(state)))
   const here = place ? lineAt(run, events, place.variant, place.row) : -1
   const cycle = (direction: 1 | -1) => {
@@ -73,44 +68,30 @@ function EventsOfRun({ run }: { readonly run: Run }) {
   }
   return (
     <>
-      <header className="column-head">
-        <h2 id="list">
-          <CollapseButton open={open} onTurn={setOpen}>
-            The run as a list
-          </CollapseButton>
-        </h2>
-        <Search text={text} found={found} here={here} onText={setText} onCycle={cycle} onFocus={() => setOpen(true)} />
-      </header>
-      <p className="unseen" id="transcript">
-        The same run as a list of {formatNumber(events.length)} events, in words.
-      </p>
-      {open && (
-        <>
-          <Filters run={run} filter={held} onFilter={setFilter} onMarked={setMarked} />
-          {isSearch && (
-            <label className="filters">
-              <input type="checkbox" checked={alone} onChange={(event) => setAlone(event.target.checked)} />
-              only what was found
-            </label>
-          )}
-          <DifferencesBanner run={run} />
-          {hidden > 0 && (
-            <HiddenMatches
-              count={hidden}
-              onShow={() => {
-                setFilter(everything)
-                setMarked(false)
-                setAppState({ only: undefined })
-              }}
-            />
-          )}
-          <Lines run={run} events={events} differing={differing} here={here} place={place} wanted={wanted} />
-          {events.more > 0 && (
-            <p className="quiet more-lines">
-              {formatNumber(events.more)} later events are left out: filter to see them.
-            </p>
-          )}
-        </>
+      <Search text={text} found={found} here={here} onText={setText} onCycle={cycle} />
+      <Filters run={run} filter={held} onFilter={setFilter} onMarked={setMarked} />
+      {isSearch && (
+        <label className="filters">
+          <input type="checkbox" checked={alone} onChange={(event) => setAlone(event.target.checked)} />
+          Show only matches
+        </label>
+      )}
+      <DifferencesBanner run={run} />
+      {hidden > 0 && (
+        <HiddenMatches
+          count={hidden}
+          onShow={() => {
+            setFilter(everything)
+            setMarked(false)
+            setAppState({ only: undefined })
+          }}
+        />
+      )}
+      <Lines run={run} events={events} differing={differing} here={here} place={place} wanted={wanted} />
+      {events.more > 0 && (
+        <p className="quiet more-lines">
+          {formatNumber(events.more)} later events are not listed. Use a filter to see them.
+        </p>
       )}
     </>
   )
@@ -167,7 +148,7 @@ function selectLine(run: Run, events: EventList, line: number): void {
 const fontScale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 || 1
 
 /** In pixels. A fixed height lets the list compute the position of any line. */
-const LINE_HEIGHT = Math.round(36 * fontScale)
+const LINE_HEIGHT = Math.round(80 * fontScale)
 /** Extra lines rendered above and below the viewport. */
 const OVERSCAN_LINES = 6
 
@@ -189,10 +170,10 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
   useEffect(() => {
     const element = box.current
     if (element === null) return undefined
-    const look = () => setHeight(element.clientHeight || 400)
-    look()
+    const measure = () => setHeight(element.clientHeight || 400)
+    measure()
     if (typeof ResizeObserver === 'undefined') return undefined
-    const resized = new ResizeObserver(look)
+    const resized = new ResizeObserver(measure)
     resized.observe(element)
     return () => resized.disconnect()
   }, [])
@@ -233,7 +214,7 @@ function Lines({ run, events, differing, here, place, wanted }: LinesProps) {
             wanted={wanted}
           />
         ))}
-        {events.length === 0 && <p className="quiet nothing">Nothing passes the filter.</p>}
+        {events.length === 0 && <p className="quiet nothing">No events match the filter.</p>}
       </div>
     </div>
   )
@@ -292,14 +273,12 @@ function Line({ run, events, line, differs, chosen, exact, wanted }: LineProps) 
       style={{ top: line * LINE_HEIGHT }}
       onClick={() => selectEvent(variant, row)}
     >
-      <span className="at mono">
-        {isStepBased(run.scenario) ? formatExactInstant(run.scenario, at) : formatNumber(at)}
-      </span>{' '}
+      <span className="at">{formatExactInstant(run.scenario, at)}</span>{' '}
       {spec && run.answers.length > 1 && <Badge index={variant} />}
       <span className="unseen">{run.answers.length > 1 && `${spec?.name}${differs ? ', differs' : ''}:`} </span>
       {run.answers.length > 1 && (
         <span className="differs" aria-hidden="true">
-          {differs && '≠'}
+          {differs && 'differs'}
         </span>
       )}
       <span className="says">

@@ -20,35 +20,37 @@ export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
   const active = filter.topic !== 'events' || filter.subject !== undefined || filter.variant !== undefined || limited
   return (
     <fieldset className={active ? 'filters active' : 'filters'}>
-      <legend className="unseen">Filter the list</legend>
+      <legend className="unseen">Filter events</legend>
       <select
-        aria-label="What it is about"
+        aria-label="Kind of event"
         value={filter.topic}
         onChange={(event) => onFilter({ ...filter, topic: event.target.value })}
       >
         {labOf(run.scenario).events.topics.map((topic) => (
-          <option key={topic}>{topic}</option>
+          <option key={topic} value={topic}>
+            {topic === noFilter.topic ? 'Main events' : topic[0].toUpperCase() + topic.slice(1)}
+          </option>
         ))}
       </select>
       <select
-        aria-label="Who it is about"
+        aria-label="Component"
         value={filter.subject ?? ''}
         onChange={(event) => onFilter({ ...filter, subject: event.target.value || undefined })}
       >
-        <option value="">everyone</option>
+        <option value="">All components</option>
         {names.map((name) => (
           <option key={name}>{name}</option>
         ))}
       </select>
       {run.answers.length > 1 && (
         <select
-          aria-label="Which variant"
+          aria-label="Variant"
           value={filter.variant ?? ''}
           onChange={(event) =>
             onFilter({ ...filter, variant: event.target.value === '' ? undefined : Number(event.target.value) })
           }
         >
-          <option value="">all variants</option>
+          <option value="">All variants</option>
           {run.scenario.variants.map((variant, index) => (
             <option key={index} value={index}>
               {variant.name}
@@ -60,7 +62,7 @@ export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
       {marked && (
         <label className="only-marked">
           <input type="checkbox" checked={limited} onChange={(event) => onMarked(event.target.checked)} />
-          only in the marked stretch
+          Only in the marked range
         </label>
       )}
       {active && (
@@ -72,7 +74,7 @@ export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
             onMarked(false)
           }}
         >
-          clear
+          Clear filters
         </button>
       )}
     </fieldset>

@@ -8,16 +8,15 @@ type SearchProps = {
   readonly here: number
   readonly onText: (text: string) => void
   readonly onCycle: (direction: 1 | -1) => void
-  readonly onFocus: () => void
 }
 
 /** The search field of the event list. It shows the number of matches and which one is selected. */
-export function Search({ text, found, here, onText, onCycle, onFocus }: SearchProps) {
+export function Search({ text, found, here, onText, onCycle }: SearchProps) {
   const from = useRef<Element>(null)
   const nth = found.indexOf(here) + 1
   const count =
     found.length === 0
-      ? 'none'
+      ? 'no matches'
       : nth > 0
         ? `${formatNumber(nth)} of ${formatNumber(found.length)}`
         : formatNumber(found.length)
@@ -34,13 +33,12 @@ export function Search({ text, found, here, onText, onCycle, onFocus }: SearchPr
         type="search"
         id="search"
         ref={onSearchMounted}
-        aria-label="Search the list; Enter goes to the next find"
-        placeholder="Search"
+        aria-label="Search events"
+        placeholder="Search events"
         value={text}
         onChange={(event) => onText(event.target.value)}
         onFocus={(event) => {
           from.current = event.relatedTarget
-          onFocus()
         }}
         onKeyDown={keyed}
       />

@@ -1,14 +1,15 @@
 // Focuses the search field, which may be in an inactive tab and not mounted yet.
 
+import { usePanels } from '../state/panels.ts'
+
 let isFocusPending = false
 
 /** Focuses the search field, opening the Events tab first if needed. */
 export function focusSearch(): void {
-  const field = document.getElementById('search')
-  isFocusPending = field === null
-  if (field === null) return document.getElementById('tab-list')?.click()
-  field.scrollIntoView?.({ block: 'nearest' })
-  field.focus()
+  const isShown = usePanels.getState().tab === 'events'
+  isFocusPending = true
+  usePanels.setState({ tab: 'events' })
+  if (isShown) onSearchMounted(document.getElementById('search'))
 }
 
 /** Ref callback of the search field. Focuses the field if that was requested before it mounted. */

@@ -20,7 +20,7 @@ export function Computing() {
   }, [waits])
   return (
     <p className="computing" role="status">
-      {long && <span className="computing-words">computing … the picture shows the run before</span>}
+      {long && <span className="computing-words">Computing… The previous run is shown.</span>}
     </p>
   )
 }

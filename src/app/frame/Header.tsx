@@ -1,50 +1,52 @@
-import { limits } from '../../scenario/scenario.ts'
-import { Icon } from '../controls/Icon.tsx'
-import { addNextVariant } from '../scenario/Variants.tsx'
+import { Menu } from '../controls/Menu.tsx'
+import { destinationsOf } from '../sections/list.ts'
+import { openDialog } from '../state/panels.ts'
 import { useAppState } from '../state/state.ts'
 import { toggleTheme } from '../state/theme.ts'
 import { LabTabs } from './LabTabs.tsx'
-import { PresetPicker } from './PresetPicker.tsx'
 import Share from './Share.tsx'
-import { useScreenSize } from './screenSize.ts'
 import { UndoButtons } from './UndoButtons.tsx'
 
-/** The page header: title, lab tabs, preset picker and actions. */
-export function Header({ onHelp }: { readonly onHelp: () => void }) {
-  const full = useAppState((state) => state.draft.scenario.variants.length >= limits.variants)
-  const theme = useAppState((state) => state.theme)
-  const narrow = useScreenSize() === 'narrow'
-  const other = theme === 'dark' ? 'light' : 'dark'
+/** The page header: name, labs and actions. Undo and redo appear with the first edit. */
+export function Header() {
+  const hasHistory = useAppState(({ past, future }) => past.length + future.length > 0)
   return (
     <header className="header">
-      <h1>
-        Timeout Lab <span className="for">for Apache Kafka</span>
-      </h1>
+      <p className="product">Timeout Lab</p>
       <LabTabs />
-      <PresetPicker />
-      {narrow && <UndoButtons />}
       <div className="actions">
-        {!narrow && <UndoButtons />}
-        <button type="button" className="add" aria-label="Add a variant" disabled={full} onClick={addNextVariant}>
-          <Icon name="add" />
-          <span>
-            <span className="verb">Add </span>variant
-          </span>
-        </button>
+        {hasHistory && <UndoButtons />}
         <Share />
-        <button
-          type="button"
-          className="icon"
-          aria-label={`Switch to the ${other} theme`}
-          title={`Switch to the ${other} theme`}
-          onClick={toggleTheme}
-        >
-          <Icon name="theme" />
-        </button>
-        <button type="button" className="icon" aria-label="Help and keys" title="Help and keys ( ? )" onClick={onHelp}>
-          <Icon name="help" />
-        </button>
+        <Menu label="Menu" button="⋯">
+          {(close) => <MainMenu close={close} />}
+        </Menu>
       </div>
     </header>
+  )
+}
+
+function MainMenu({ close }: { readonly close: () => void }) {
+  const lab = useAppState((state) => state.draft.scenario.lab)
+  const theme = useAppState((state) => state.theme)
+  const item = (title: string, open: () => void) => (
+    <button
+      key={title}
+      type="button"
+      onClick={() => {
+        close()
+        open()
+      }}
+    >
+      {title}
+    </button>
+  )
+  return (
+    <>
+      {item('Search scenarios and sections', () => openDialog('presets'))}
+      <hr />
+      {destinationsOf(lab).map(({ title, open }) => item(title, open))}
+      <hr />
+      {item(theme === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme)}
+    </>
   )
 }

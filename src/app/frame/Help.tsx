@@ -9,80 +9,79 @@ import { setLetterShortcuts } from '../state/theme.ts'
 const timelineKeys: readonly KeyGroup[] = [
   [
     'View',
-    [['+', 'W', '↑'], 'zoom in at the cursor'],
-    [['-', 'S', '↓'], 'zoom out'],
-    [['A', '←'], 'earlier'],
-    [['D', '→'], 'later'],
-    [['0', 'Home'], 'the whole run'],
-    [['F'], 'the selection in the middle; again: the whole run'],
-    [['L'], 'elastic or true linear axis'],
-    [['ctrl', 'wheel'], 'zoom at the pointer; shift and wheel: pan'],
+    [['+', 'W', '↑'], 'Zoom in at the cursor'],
+    [['-', 'S', '↓'], 'Zoom out'],
+    [['A', '←'], 'Pan left'],
+    [['D', '→'], 'Pan right'],
+    [['0', 'Home'], 'Show the whole run'],
+    [['F'], 'Center the selection. Press again for the whole run.'],
+    [['L'], 'Switch the linear axis on or off'],
+    [['Ctrl', 'wheel'], 'Zoom at the pointer'],
+    [['Shift', 'wheel'], 'Pan'],
   ],
   [
-    'A marked stretch',
-    [['shift', 'drag'], 'marks a stretch, on the picture or the minimap'],
-    [['[', ']'], 'it begins or ends at the playhead'],
-    [['Enter'], 'look into it; the way out stands over the picture'],
-    [['Esc'], 'takes the mark away'],
+    'Marked range',
+    [['Shift', 'drag'], 'Mark a range on the timeline or the minimap'],
+    [['[', ']'], 'Start or end the range at the cursor'],
+    [['Enter'], 'Zoom to the range'],
+    [['Esc'], 'Clear the range'],
   ],
   [
     'Time',
-    [['space'], 'play and pause; within a marked stretch, round and round'],
-    [['.', ','], 'next and previous event, of all variants in order of time'],
-    [['shift', '. ,'], 'along the same lane'],
-    [['Enter'], 'next event; with shift the previous one'],
-    [['X'], 'where neighbouring variants part first; again: the next pair'],
+    [['Space'], 'Play or pause. A marked range repeats.'],
+    [['.', ','], 'Next or previous event of any variant'],
+    [['Shift', '. ,'], 'Next or previous event in the same lane'],
+    [['Enter'], 'Next event, or previous with Shift'],
+    [['X'], 'First difference between the compared variants'],
   ],
 ]
 
 const faultKeys: KeyGroup = [
-  'Faults on the picture',
-  [['drag'], 'an end stretches it, its middle moves it; with alt a copy; ctrl: without snapping'],
-  [
-    ['N'],
-    'a new one at the playhead, on the broker or node of the selected event, else on one that nothing happens to',
-  ],
-  [['double click'], 'on an empty lane: a new one; on a fault: its parts'],
-  [['Tab'], 'to a fault; ↑ ↓ to another, Esc away'],
-  [['←', '→'], 'moves it; with shift its end, with alt its start'],
-  [['space'], 'switches it off and on'],
-  [['ctrl', 'D'], 'copies it; Delete removes it, Enter shows its parts'],
+  'Faults on the timeline',
+  [['drag'], 'Move a fault or one of its ends. Alt copies it. Ctrl turns off snapping.'],
+  [['N'], 'Add a fault at the cursor, on the node of the selected event or on a healthy node'],
+  [['double click'], 'Add a fault on an empty lane, or edit a fault'],
+  [['Tab'], 'Focus a fault. ↑ and ↓ go to another. Esc leaves.'],
+  [['←', '→'], 'Move the fault. Shift moves its end, Alt its start.'],
+  [['Space'], 'Turn it off or on'],
+  [['Ctrl', 'D'], 'Duplicate it'],
+  [['Delete'], 'Remove it'],
+  [['Enter'], 'Edit it'],
 ]
 
 const panelKeys: readonly KeyGroup[] = [
   [
-    'The list',
-    [['/'], 'search'],
-    [['Enter'], 'in the search: next find; with shift the previous one'],
-    [['↑', '↓'], 'in the list: event by event'],
+    'Events',
+    [['/'], 'Search events'],
+    [['Enter'], 'Next match, or previous with Shift'],
+    [['↑', '↓'], 'Previous or next event in the list'],
   ],
   [
-    'The question',
-    [['ctrl', 'Z'], 'undo'],
-    [['ctrl', 'shift', 'Z'], 'redo'],
-    [['↑', '↓'], 'in a number field: more and less'],
-    [['Esc'], 'in a field: back to the last good value'],
-    [['?'], 'this help'],
+    'Scenario',
+    [['Ctrl', 'Z'], 'Undo'],
+    [['Ctrl', 'Shift', 'Z'], 'Redo'],
+    [['↑', '↓'], 'Increase or decrease a number'],
+    [['←', '↑', '↓', '→'], 'Move within the settings table'],
+    [['Esc'], 'Restore the last valid value of a field'],
+    [['?'], 'Open this help'],
   ],
 ]
 
 /** Touch gestures. On a phone they are listed before the keyboard shortcuts. */
 const touchGestures: readonly (readonly [gesture: string, does: string, needsFaults?: true])[] = [
-  ['tap a mark', 'what happened there; “why?” leads to its reasons'],
-  ['tap beside', 'the playhead comes'],
-  ['drag sideways', 'earlier and later, where the picture is zoomed in; up and down scrolls the page'],
-  ['pinch', 'zoom in and out'],
-  ['rest on a lane', 'a new fault, where nothing else is; a chosen one is dragged by its handles', true],
-  ['drag the badge', 'moves the playhead, as the slider at the bottom does'],
-  ['drag on the strip', 'shows that part of the run; its box and edges can be dragged too'],
-  ['tap [-]', 'marks a stretch; drag its ends'],
-  ['swipe the cards', 'the difference first, then each variant’s answer'],
+  ['Tap a mark', 'Select its event'],
+  ['Tap empty space', 'Move the cursor'],
+  ['Drag sideways', 'Pan while zoomed in'],
+  ['Pinch', 'Zoom in or out'],
+  ['Hold on a lane', 'Add a fault. Drag its handles to change it.', true],
+  ['Drag the cursor', 'Move through the run'],
+  ['Drag on the minimap', 'Show that part of the run'],
 ]
 
 function TouchGestures({ hasFaults }: { readonly hasFaults: boolean }) {
   return (
     <section className="touches">
-      <h3>By touch</h3>
+      <h3>Touch</h3>
       <dl>
         {touchGestures
           .filter(([, , needsFaults]) => hasFaults || !needsFaults)
@@ -109,8 +108,8 @@ export default function Help({ onClose }: { readonly onClose: () => void }) {
       {(close) => (
         <>
           <p>
-            {help?.subject}, in one run for each variant. Change anything on the left: the runs, the picture and the
-            verdicts follow. Click anything in the picture to see why it happened. Nothing leaves your browser.{' '}
+            {help?.subject}. Each variant is one run. Change a value under Scenario to run it again. Select anything in
+            the timeline to see why it happened. Nothing leaves your browser.{' '}
             <button
               type="button"
               className="link"
@@ -119,10 +118,10 @@ export default function Help({ onClose }: { readonly onClose: () => void }) {
                 openModeledDialog()
               }}
             >
-              What is modelled, and what is not
+              What is modeled
             </button>
           </p>
-          <ul className="legend">
+          <ul className="colors">
             {help?.colors.map(([tint, what]) => (
               <li key={what}>
                 <span className="dot" style={{ background: `var(--${tint})` }} aria-hidden="true" /> {what}
@@ -151,7 +150,7 @@ export default function Help({ onClose }: { readonly onClose: () => void }) {
           </div>
           <label className="letters">
             <input type="checkbox" checked={letters} onChange={(event) => setLetterShortcuts(event.target.checked)} />{' '}
-            Single letters are keys
+            Use single-letter shortcuts
           </label>
         </>
       )}

@@ -31,7 +31,7 @@ function ErrorNotice({ notice }: { readonly notice: AppError }) {
       {notice.kind === 'crash' && <Crash notice={notice} />}
       {notice.kind === 'refused' && (
         <p>
-          <strong>The last good run is still shown.</strong>{' '}
+          <strong>The last valid run is still shown.</strong>{' '}
           {notice.problems.map(({ path, what, hint }) => (
             <span key={path}>
               {what} {hint}{' '}
@@ -52,12 +52,12 @@ function Crash({ notice }: { readonly notice: Extract<AppError, { kind: 'crash' 
   return (
     <p>
       <strong>
-        The lab itself failed{at > 0 && ` at ${formatNumber(at)} ms of the run`}; that is our slip, not yours.
+        The simulation failed{at > 0 && ` at ${formatNumber(at)} ms of the run`}. This is a bug in Timeout Lab.
       </strong>{' '}
-      It said: “{message}”. Your question is kept and the last good run is still shown.{' '}
+      The error is “{message}”. Your scenario is kept and the last valid run is still shown.{' '}
       {link !== '' && (
         <>
-          <a href={`#${link}`}>This link replays it</a>; please send it along if you report the failure.{' '}
+          <a href={`#${link}`}>This link reproduces it</a>. Please include it in a bug report.{' '}
         </>
       )}
       <button type="button" className="link" onClick={retryRun}>
@@ -73,13 +73,13 @@ function earlyEndMessages({ answers, scenario }: Run): string[] {
     const name = nameOf(scenario.variants[index])
     const at = `${formatNumber(trace.until)} ms`
     if (trace.ended === 'rows')
-      return [`${name}: the run was stopped at ${at}, at its limit of ${formatNumber(limits.rows)} rows.`]
+      return [`${name}: the run was stopped at ${at}, at its limit of ${formatNumber(limits.rows)} events.`]
     if (trace.ended === 'events an instant')
       return [
-        `${name}: the run was stopped at ${at}: more than ${formatNumber(limits.eventsAnInstant)} events at one instant.`,
+        `${name}: the run was stopped at ${at} after more than ${formatNumber(limits.eventsAnInstant)} events in one millisecond.`,
       ]
     if (trace.ended === 'thrown')
-      return [`${name}: Kafka’s own client threw an exception at ${at}, as it really did; the run ends there.`]
+      return [`${name}: the client threw an exception at ${at}, as this Kafka release does. The run ends there.`]
     return []
   })
 }

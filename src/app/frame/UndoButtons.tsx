@@ -7,14 +7,14 @@ export function UndoButtons() {
   const canRedo = useAppState((state) => state.future.length > 0)
   return (
     <span className="history">
-      <button type="button" className="icon" aria-label="Undo" title="Undo (ctrl Z)" disabled={!canUndo} onClick={undo}>
+      <button type="button" className="icon" aria-label="Undo" title="Undo (Ctrl+Z)" disabled={!canUndo} onClick={undo}>
         <Icon name="undo" />
       </button>
       <button
         type="button"
         className="icon"
         aria-label="Redo"
-        title="Redo (ctrl shift Z)"
+        title="Redo (Ctrl+Shift+Z)"
         disabled={!canRedo}
         onClick={redo}
       >

@@ -4,17 +4,17 @@ import type { Scenario, Variant } from '../../scenario/scenario.ts'
 import { accessibleFaultLabel } from '../scenario/faultTexts.ts'
 
 /**
- * Describes what changed between two scenarios: `black hole on broker 3, from 0 removed`, `Kafka 2.7, KIP-601:
+ * Describes what changed between two scenarios: `Kafka 3.9 removed`, `Kafka 2.7:
  * linger.ms`, `latency`.
  */
 export function describeEdit(before: Scenario, after: Scenario): string {
-  if (before.title !== after.title) return `the question is ${after.title}`
+  if (before.title !== after.title) return `the title is ${after.title}`
   const texts = [
     ...describeFaultChanges(before, after),
     ...describeVariantChanges(before, after),
     ...describeOtherChanges(before, after),
   ]
-  return texts.length > 0 ? texts.join('; ') : 'what was typed'
+  return texts.length > 0 ? texts.join('; ') : 'typed text'
 }
 
 function describeFaultChanges(before: Scenario, after: Scenario): string[] {

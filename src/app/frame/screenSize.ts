@@ -1,4 +1,5 @@
-import { useSyncExternalStore } from 'react'
+import { useEffect, useState, useSyncExternalStore } from 'react'
+import { flushSync } from 'react-dom'
 
 export type ScreenSize = 'wide' | 'middle' | 'narrow'
 
@@ -8,7 +9,7 @@ export type ScreenSize = 'wide' | 'middle' | 'narrow'
  */
 const WIDE = '(min-width: 75em)'
 const MIDDLE = '(min-width: 51.25em)'
-/** At this height the header and cards leave no room for lanes, so everything stacks and scrolls at any width. */
+/** At this height the header and headline leave no room for lanes, so everything stacks and scrolls at any width. */
 const LOW = '(max-height: 35em)'
 const PRINT = 'print'
 
@@ -37,3 +38,15 @@ function subscribe(changed: () => void): () => void {
 
 /** The size class of the window, updated on resize. */
 export const useScreenSize = (): ScreenSize => useSyncExternalStore(subscribe, size)
+
+/** Whether the page is being printed. The component renders again before the browser lays out the pages. */
+export function usePrinting(): boolean {
+  const [printing, setPrinting] = useState(false)
+  useEffect(() => {
+    const listeners = new AbortController()
+    for (const type of ['beforeprint', 'afterprint'])
+      addEventListener(type, () => flushSync(() => setPrinting(type === 'beforeprint')), { signal: listeners.signal })
+    return () => listeners.abort()
+  }, [])
+  return printing
+}

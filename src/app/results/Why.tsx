@@ -1,221 +1,126 @@
+import { formatCount } from '../../core/text/grammar.ts'
+import './why.css'
 import { useDeferredValue, useState } from 'react'
-import { formatNumber } from '../../core/text/number.ts'
-import type { RichTextParts } from '../../core/text/richText.ts'
-import type { DecidedBy } from '../../core/trace/rules.ts'
-import { type Trace, timeOfRow } from '../../core/trace/trace.ts'
+import { timeOfRow } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
-import { panelsOf } from '../../labs/loadPage.ts'
-import type { ArmedTimer, CauseLink, DecidingFactor } from '../../results/result.ts'
+import type { CauseLink, DecidingFactor } from '../../results/result.ts'
 import { Badge } from '../controls/Badge.tsx'
 import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { type EventRef, type Run, useAppState } from '../state/state.ts'
+import { useAppState } from '../state/state.ts'
 import { selectEvent, selectedEvent } from '../state/view/view.ts'
-import { formatClockInstant, formatExactInstant, isStepBased } from '../timeline/cursor/instantText.ts'
-import { useCursor } from '../timeline/cursor/useCursor.ts'
+import { formatExactInstant } from '../timeline/cursor/instantText.ts'
 import { FirstDifferenceNote } from './FirstDifference.tsx'
 
-/** The Why panel: the causes of the selected event, and the timers that are armed at the cursor. */
+/** Without details, a longer chain shows its first causes and its origin. */
+const MAX_CAUSES = 4
+
+/** The Why panel: the selected event, the setting that decided, and the chain of causes. */
 export function Why() {
   // Deferred so that the timeline renders first.
   const run = useDeferredValue(useAppState((state) => state.run))
   const place = useDeferredValue(useAppState((state) => selectedEvent(state)))
-  const trace = place && run?.answers[place.variant]?.trace
-  const known = run && place && trace && place.row < trace.rows
-  const AtCursor = run && panelsOf(run.scenario)?.AtCursor
-  return (
-    <section className="reasons" aria-labelledby="reasons">
-      <header className="column-head">
-        <h2 id="reasons">The reasons</h2>
-        {known && <span className="quiet">at {formatClockInstant(run?.scenario, timeOfRow(trace, place.row))}</span>}
-      </header>
-      <div className="column-body">
-        {known && <FirstDifferenceNote run={run} place={place} />}
-        {known && <EventCauses run={run} place={place} trace={trace} />}
-        {run && !isStepBased(run.scenario) && <ArmedTimers run={run} />}
-        {run && AtCursor && <AtCursor run={run} />}
-      </div>
-    </section>
-  )
-}
-
-type EventCausesProps = { readonly run: Run; readonly place: EventRef; readonly trace: Trace }
-
-function EventCauses({ run, place, trace }: EventCausesProps) {
-  const { variant, row } = place
-  const spec = run.scenario.variants[variant]
   const playing = useAppState((state) => state.playing)
-  const { events } = labOf(run.scenario)
-  const found = events.decided(trace, row, run.scenario, variant)
+  const isChosen = useAppState((state) => state.selected !== undefined)
+  const [detailed, setDetailed] = useState(false)
+  const trace = place && run?.answers[place.variant]?.trace
+  if (!run || !place || !trace || place.row >= trace.rows)
+    return <p className="why">Select an event in the timeline.</p>
+  const { scenario } = run
+  const { variant, row } = place
+  const { events } = labOf(scenario)
+  const factor = events.decided(trace, row, scenario, variant)
   const rule = events.ruleText(trace, row)
-  const reasons = events.causes(trace, row, run.scenario, variant).filter((reason) => reason.row !== row)
-  // If the chain of causes includes the poll that detected the event late, do not explain it twice.
-  const seen = reasons.some(({ link }) => link === 'looked')
+  const causes = events.causes(trace, row, scenario, variant).filter((cause) => cause.row !== row)
+  const shown = causes.filter((_, index) => detailed || index < MAX_CAUSES - 1 || index === causes.length - 1)
+  const hidden = causes.length - shown.length
+  const onRow = (target: number): void => selectEvent(variant, target)
+  // If the chain includes the poll that detected the event late, do not explain that twice.
+  const note = detailed && !causes.some(({ link }) => link === 'looked') && factor.says
   return (
-    <div className="part why" aria-live={playing ? 'off' : 'polite'}>
-      <h3>
-        {spec && <Badge index={variant} />} <span className="unseen">{spec?.name}: </span>
-        {withNonBreakingSpaces(events.sentence(trace, row))}
-      </h3>
-      <DecidingFactorNote
-        found={found}
-        says={seen ? undefined : found.says}
-        variant={variant}
-        words={events.deciders}
-      />
-      <ol className="chain" aria-label="Because">
-        {reasons.map((reason) => (
-          <CauseItem key={reason.row} reason={reason} variant={variant} />
-        ))}
-      </ol>
-      {rule.says !== '' && (
-        <p className="rule">
-          {withNonBreakingSpaces(rule.says)}{' '}
-          <span className="source">
-            <DottedName text={rule.source} />
-          </span>
+    <div className="why" aria-live={playing ? 'off' : 'polite'}>
+      <p className="why-when">
+        <Badge index={variant} /> <span className="unseen">{scenario.variants[variant].name}</span> at{' '}
+        {formatExactInstant(scenario, timeOfRow(trace, row))}
+      </p>
+      <h2>{withNonBreakingSpaces(events.sentence(trace, row))}</h2>
+      <DecidingSetting factor={factor} label={events.deciders[factor.owner]} />
+      {note && (
+        <p>
+          <RichTextView richText={note} onRow={onRow} />
         </p>
       )}
+      <ol className={hidden > 0 ? 'chain shortened' : 'chain'} aria-label="Causes">
+        {shown.map((cause, index) => (
+          <Cause key={index} {...{ cause, detailed, onRow }} time={formatExactInstant(scenario, cause.at)} />
+        ))}
+      </ol>
+      {detailed && rule.says !== '' && (
+        <p className="rule">
+          {withNonBreakingSpaces(rule.says)} <Source text={rule.source} />
+        </p>
+      )}
+      <button type="button" className="link" aria-expanded={detailed} onClick={() => setDetailed(!detailed)}>
+        {detailed ? 'Hide details' : `${hidden > 0 ? formatCount(hidden, 'more cause') : 'Details'} and source`}
+      </button>
+      {isChosen && <FirstDifferenceNote run={run} place={place} />}
     </div>
   )
 }
 
-type DecidingFactorNoteProps = {
-  readonly found: DecidingFactor
-  readonly says: RichTextParts | undefined
-  readonly variant: number
-  readonly words: { readonly [owner in DecidedBy]: string }
-}
-
-/** Shows what decided the wait that ended at this event, and where the setting's value comes from. */
-function DecidingFactorNote({ found, says, variant, words }: DecidingFactorNoteProps) {
-  const { owner, setting, rule, lead } = found
+/** What decided the wait that ended with the event, and where the setting's value comes from. */
+function DecidingSetting({ factor, label }: { readonly factor: DecidingFactor; readonly label: string }) {
+  const { owner, setting, rule, lead } = factor
+  const text = setting ? `${setting.key}=${setting.value}` : owner !== 'client' && rule.setting
   return (
-    <p className={`owned by-${owner}`}>
-      {lead ?? words[owner]}
-      {setting ? (
-        <>
-          :{' '}
-          <code>
-            <DottedName text={setting.key} />
-          </code>{' '}
-          =&nbsp;<strong className="mono">{setting.value}</strong> <span className="quiet">({setting.origin})</span>
-        </>
-      ) : (
-        owner !== 'client' &&
-        rule.setting !== undefined && (
-          <>
-            : <code>{rule.setting}</code>
-          </>
-        )
-      )}
-      {says && (
-        <span className="more-said">
-          <RichTextView richText={says} onRow={(to) => selectEvent(variant, to)} />
-        </span>
-      )}
+    <p className={`deciding by-${owner}`}>
+      {lead ?? (owner === 'setting' && setting ? '' : label)}{' '}
+      {text && (
+        <code>
+          <DottedName text={text} />
+        </code>
+      )}{' '}
+      {setting?.origin}
     </p>
   )
 }
 
-const causeLabels: { readonly [link in CauseLink['link']]: string } = {
+const relations: { readonly [link in CauseLink['link']]: string } = {
   happened: '',
-  looked: 'looked',
-  armed: 'armed',
+  looked: 'previous poll',
+  armed: 'timer started',
 }
 
-type CauseItemProps = { readonly reason: CauseLink; readonly variant: number }
+type CauseProps = {
+  readonly cause: CauseLink
+  readonly time: string
+  readonly detailed: boolean
+  readonly onRow: (row: number) => void
+}
 
-function CauseItem({ reason, variant }: CauseItemProps) {
-  const { says, at, source, owner, link, row } = reason
-  const scenario = useAppState((state) => state.run?.scenario)
+function Cause({ cause: { says, details, source, owner, link, row }, time, detailed, onRow }: CauseProps) {
   return (
     <li className={`by-${owner}`}>
-      <RichTextView richText={says} onRow={(to) => selectEvent(variant, to)} />
-      <span className="from">
-        <button
-          type="button"
-          className="link mono"
-          aria-label={`Go to ${formatExactInstant(scenario, at)}`}
-          onClick={() => selectEvent(variant, row)}
-        >
-          {formatExactInstant(scenario, at)}
-        </button>
-        {causeLabels[link] && <> · {causeLabels[link]}</>}
-        {source && (
-          <>
-            {' '}
-            · <DottedName text={source} />
-          </>
-        )}
-      </span>
-    </li>
-  )
-}
-
-type VariantTimer = { readonly timer: ArmedTimer; readonly variant: number }
-
-/** The number of timers shown until the user expands the list. */
-const MAX_TIMERS_SHOWN = 5
-
-/** The timers of all variants that are armed at the cursor, ordered by deadline. The first is highlighted. */
-function ArmedTimers({ run }: { readonly run: Run }) {
-  const at = useCursor()
-  const [all, showAll] = useState(false)
-  const fuses = run.answers
-    .flatMap(({ trace }, variant) =>
-      labOf(run.scenario)
-        .events.timers(trace, at, run.scenario, variant)
-        .map((timer): VariantTimer => ({ timer, variant })),
-    )
-    .sort((a, b) => a.timer.deadline - b.timer.deadline)
-  return (
-    <div className="part armed">
-      <h3>
-        Armed timers <span className="aside mono">at {formatClockInstant(run.scenario, at)}</span>
-      </h3>
-      {fuses.length === 0 && <p className="quiet">No timer is armed at this moment.</p>}
-      <ol>
-        {fuses.slice(0, all ? fuses.length : MAX_TIMERS_SHOWN).map((fuse, index) => (
-          <TimerLine
-            key={`${fuse.variant} ${fuse.timer.row} ${fuse.timer.name}`}
-            fuse={fuse}
-            at={at}
-            run={run}
-            first={index === 0}
-          />
-        ))}
-      </ol>
-      {fuses.length > MAX_TIMERS_SHOWN && (
-        <button type="button" className="link" aria-expanded={all} onClick={() => showAll(!all)}>
-          {all ? 'only the first ones' : `and ${fuses.length - MAX_TIMERS_SHOWN} that fire later`}
-        </button>
+      <p>
+        <RichTextView richText={says} onRow={onRow} />
+      </p>
+      {detailed && details && (
+        <p className="quiet">
+          <RichTextView richText={details} onRow={onRow} />
+        </p>
       )}
-    </div>
-  )
-}
-
-type TimerLineProps = { readonly fuse: VariantTimer; readonly at: number; readonly run: Run; readonly first: boolean }
-
-function TimerLine({ fuse, at, run, first }: TimerLineProps) {
-  const { timer, variant } = fuse
-  const spec = run.scenario.variants[variant]
-  const left = timer.deadline - at
-  const share = left <= 0 ? 0 : left / Math.max(timer.deadline - timer.armedAt, 1)
-  return (
-    <li className={`fuse by-${timer.owner}${first ? ' first' : ''}`}>
-      <button
-        type="button"
-        className="fuse-name"
-        title="Show what armed it"
-        onClick={() => selectEvent(variant, timer.row)}
-      >
-        {spec && <Badge index={variant} />}
-        <span>{timer.name}</span>{' '}
-        <span className="left mono">{left < 0 ? `${formatNumber(-left)} ms over` : `${formatNumber(left)} ms`}</span>
-        <span className="bar" aria-hidden="true">
-          <span style={{ width: `${Math.max(share * 100, 1)}%` }} />
-        </span>
-      </button>
+      <small>
+        <button type="button" className="link" aria-label={`Go to ${time}`} onClick={() => onRow(row)}>
+          {time}
+        </button>{' '}
+        {detailed && relations[link]}
+      </small>
+      {detailed && <Source text={source} />}
     </li>
   )
 }
+
+const Source = ({ text }: { readonly text: string }) => (
+  <span className="source">
+    <DottedName text={text} />
+  </span>
+)

@@ -1,18 +1,13 @@
 // Describes the effect of an edit: the previous results, whether anything changed, and which faults had no effect.
 
-import { formatDuration } from '../../core/text/duration.ts'
 import { sameEvents, wasFaultEncountered } from '../../results/faultEffect.ts'
-import { formatEqual, formatQuantity, formatWordHeadline } from '../../results/headlineFormat.ts'
-import type { ResultDifference } from '../../results/result.ts'
 import { accessibleFaultLabel } from '../scenario/faultTexts.ts'
-import { resultDifferencesOf, variantResultsOf } from '../state/results.ts'
+import { shortResultsOf } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 
 export type Changes = {
-  /** Per variant: `before: 110.81 s`, `before: the same` or `no change`. Undefined for a new variant. */
-  readonly verdicts: readonly (string | undefined)[]
-  /** The same for each pair of adjacent variants. */
-  readonly gaps: readonly (string | undefined)[]
+  /** Per variant: `was 110 s`, `same result` or `no change`. Undefined for a new variant. */
+  readonly results: readonly (string | undefined)[]
   /** The indexes of added or changed faults that had no effect. */
   readonly ineffective: readonly number[]
   /** A summary for screen readers. */
@@ -35,25 +30,18 @@ export function changesOf(before: Run, run: Run): Changes {
 function computeChanges(before: Run, run: Run): Changes {
   const were = run.scenario.variants.map((_, variant) => previousIndex(before, run, variant))
   const same = were.map((was, variant) => was !== undefined && isSame(before, was, run, variant))
-  const verdicts = were.map((was, variant) =>
-    was === undefined ? undefined : same[variant] ? NO_CHANGE : describePreviousHeadline(before, was, run, variant),
+  const results = were.map((was, variant) =>
+    was === undefined ? undefined : same[variant] ? NO_CHANGE : describePreviousResult(before, was, run, variant),
   )
-  const gaps = were.slice(1).map((second, i) => {
-    const first = were[i]
-    if (first === undefined || second !== first + 1) return undefined
-    return same[i] && same[i + 1]
-      ? NO_CHANGE
-      : describePreviousDifference(resultDifferencesOf(before)[first], resultDifferencesOf(run)[i])
-  })
   const ineffective = faultsWithoutEffect(before, run, same.every(Boolean))
-  return { verdicts, gaps, ineffective, spoken: announcementOf(run, verdicts, ineffective) }
+  return { results, ineffective, spoken: announcementOf(run, results, ineffective) }
 }
 
 /**
  * A variant's index in the previous run, or undefined if it is new. Matches by identity if variants were added or
  * removed.
  */
-function previousIndex(before: Run, run: Run, variant: number): number | undefined {
+export function previousIndex(before: Run, run: Run, variant: number): number | undefined {
   const [old, now] = [before.scenario.variants, run.scenario.variants]
   if (old.length === now.length) return variant
   const index = old.indexOf(now[variant] as (typeof now)[number])
@@ -65,39 +53,10 @@ function isSame(before: Run, was: number, run: Run, variant: number): boolean {
   return a !== undefined && b !== undefined && sameEvents(a, b)
 }
 
-function formatHeadline(run: Run, variant: number): string {
-  const { headline, unit, word } = variantResultsOf(run)[variant] ?? { headline: undefined }
-  if (word !== undefined) return word
-  return headline === undefined ? `not within ${formatDuration(run.scenario.until)}` : formatQuantity(headline, unit)
-}
-
-/**
- * Describes the previous headline. If it measured something else, its label comes first, since the numbers are not
- * comparable.
- */
-function describePreviousHeadline(before: Run, was: number, run: Run, variant: number): string {
-  const words = formatHeadline(before, was)
-  const [old, now] = [variantResultsOf(before)[was], variantResultsOf(run)[variant]]
-  if (old?.of === now?.of) return words === formatHeadline(run, variant) ? 'before: the same' : `before: ${words}`
-  if (old?.of === undefined) return `before: ${words}`
-  return `before: ${old.unit !== undefined && old.word !== undefined ? formatWordHeadline(old) : `${old.of}, ${words}`}`
-}
-
-/** Describes the previous difference. Undefined if it measured something else. */
-function describePreviousDifference(
-  old: ResultDifference | undefined,
-  now: ResultDifference | undefined,
-): string | undefined {
-  if (old?.words?.[0] !== now?.words?.[0] && old?.words !== undefined && now?.words !== undefined) return undefined
-  return formatDifference(old) === formatDifference(now) ? 'before: the same' : `before: ${formatDifference(old)}`
-}
-
-function formatDifference(gap: ResultDifference | undefined): string {
-  if (gap?.word !== undefined) return gap.word
-  if (gap === undefined || gap.none) return 'none to tell'
-  if (gap.ms === 0) return formatEqual(gap.equal)
-  if (gap.words) return `${formatQuantity(Math.abs(gap.ms), gap.unit)} ${gap.words[gap.ms > 0 ? 0 : 1]}`
-  return `${gap.atLeast ? 'at least ' : ''}${formatQuantity(Math.abs(gap.ms))} ${gap.ms < 0 ? 'later' : 'sooner'}`
+function describePreviousResult(before: Run, was: number, run: Run, variant: number): string {
+  const [old, now] = [shortResultsOf(before)[was], shortResultsOf(run)[variant]]
+  if (old.figure !== now.figure) return `was ${old.figure}`
+  return old.outcome === now.outcome ? 'same result' : 'different outcome'
 }
 
 /** `allSame` means that no variant's events changed, so a newly added fault had no effect. */
@@ -112,17 +71,17 @@ function faultsWithoutEffect(before: Run, run: Run, allSame: boolean): number[] 
   })
 }
 
-function announcementOf(run: Run, verdicts: Changes['verdicts'], ineffective: Changes['ineffective']): string {
+function announcementOf(run: Run, results: Changes['results'], ineffective: Changes['ineffective']): string {
   const { scenario } = run
   const { nodes, faults } = scenario.world
-  const texts = verdicts.flatMap((text, variant) => {
+  const texts = results.flatMap((text, variant) => {
     if (text === undefined) return []
-    const own = text === NO_CHANGE ? text : `${formatHeadline(run, variant)}, ${text.replace(':', '')}`
+    const own = text === NO_CHANGE ? text : `${shortResultsOf(run)[variant].figure}, ${text}`
     return [`${scenario.variants[variant]?.name}: ${own}.`]
   })
   const nothing = ineffective.flatMap((index) => {
     const fault = faults[index]
-    return fault ? [`Nothing met it: ${accessibleFaultLabel(fault, nodes, scenario.lab)}.`] : []
+    return fault ? [`This fault had no effect: ${accessibleFaultLabel(fault, nodes, scenario.lab)}.`] : []
   })
-  return [...(verdicts.every((text) => text === NO_CHANGE) ? ['No change.'] : texts), ...nothing].join(' ')
+  return [...(results.every((text) => text === NO_CHANGE) ? ['No change.'] : texts), ...nothing].join(' ')
 }

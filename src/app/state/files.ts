@@ -1,5 +1,7 @@
 // Scenario files, for scenarios that are too long for a link.
 
+import { formatCount } from '../../core/text/grammar.ts'
+import { formatNumber } from '../../core/text/number.ts'
 import { loadAllLabPages } from '../../labs/loadPage.ts'
 import { fromFile, toFile } from '../../scenario/file.ts'
 import { limits } from '../../scenario/scenario.ts'
@@ -11,7 +13,9 @@ const reportFileError = (what: string): void => setAppState({ notice: { kind: 'l
 /** Opens a scenario file, or reports why it is invalid. */
 export async function openFile(file: File): Promise<void> {
   if (file.size > limits.fileBytes) {
-    return reportFileError(`This file holds ${file.size} bytes; ${limits.fileBytes} are possible. Nothing was opened.`)
+    return reportFileError(
+      `This file has ${formatNumber(file.size)} bytes. The limit is ${formatNumber(limits.fileBytes)} bytes. It was not opened.`,
+    )
   }
   // The file's lab is not known until it is parsed.
   try {
@@ -22,9 +26,9 @@ export async function openFile(file: File): Promise<void> {
   const read = fromFile(await file.text())
   if ('scenario' in read) return navigateToScenario(read.scenario)
   const [first, ...more] = read.problems
-  const where = first?.path ? `At ${first.path}: ` : ''
-  const rest = more.length > 0 ? ` There are ${more.length} more problems.` : ''
-  reportFileError(`${where}${first?.what ?? ''} ${first?.hint ?? ''}${rest} Nothing of this file was opened.`)
+  const where = first?.path ? `${first.path}: ` : ''
+  const rest = more.length > 0 ? ` The file has ${formatCount(more.length, 'more problem')}.` : ''
+  reportFileError(`${where}${first?.what ?? ''} ${first?.hint ?? ''}${rest} The file was not opened.`)
 }
 
 /** The current scenario and view, serialized for a file. */

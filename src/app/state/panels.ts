@@ -5,7 +5,8 @@ import { create } from 'zustand'
 export type SideTab = 'scenario' | 'why' | 'events'
 
 type OpenPanels = {
-  readonly tab: SideTab
+  /** Undefined means the first tab. */
+  readonly tab: SideTab | undefined
   /** The ids of the open sections below the timeline. */
   readonly sections: readonly string[]
   readonly dialog: 'help' | 'presets' | 'scenario' | undefined
@@ -14,8 +15,40 @@ type OpenPanels = {
 }
 
 export const usePanels = create<OpenPanels>()(() => ({
-  tab: 'why',
+  tab: undefined,
   sections: [],
   dialog: undefined,
   allSettings: false,
 }))
+
+export const openDialog = (dialog: OpenPanels['dialog']): void => usePanels.setState({ dialog })
+
+/** A dialog reports late that it has closed. Another one may be open by then. */
+export function closeDialog(dialog: OpenPanels['dialog']): void {
+  if (usePanels.getState().dialog === dialog) openDialog(undefined)
+}
+
+export const setSectionOpen = (id: string, open: boolean): void =>
+  usePanels.setState(({ sections }) => ({
+    sections: [...sections.filter((other) => other !== id), ...(open ? [id] : [])],
+  }))
+
+/** Scrolls to an element and focuses it, after the page has rendered pending changes. */
+export function goToElement(id: string, block: ScrollLogicalPosition = 'start'): void {
+  requestAnimationFrame(() => {
+    const element = document.getElementById(id)
+    if (element && element.tabIndex < 0) element.tabIndex = -1
+    element?.scrollIntoView?.({ block })
+    element?.focus({ preventScroll: true })
+  })
+}
+
+export function showSection(id: string): void {
+  setSectionOpen(id, true)
+  goToElement(id)
+}
+
+export function showTab(tab: SideTab): void {
+  usePanels.setState({ tab })
+  goToElement('side-panel', 'nearest')
+}

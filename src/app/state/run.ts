@@ -10,15 +10,12 @@ import { appState, type Run, setAppState } from './state.ts'
 import { selectionInNewRun } from './view/keepSelection.ts'
 import { initialRange } from './view/view.ts'
 
-/** The number of random seeds for the range shown next to a headline. */
+/** The number of random seeds that a scenario is repeated with. */
 const SEEDS = 50
 /** A run with this many rows or more is not repeated with other seeds. */
 const SEED_RUN_ROW_LIMIT = 30_000
-/** How long the scenario must stay unchanged before the other seeds are run. */
-const IDLE_MS = 350
 
 let workerClient: ReturnType<typeof createWorkerClient> | undefined
-let idleTimer: ReturnType<typeof setTimeout> | undefined
 let lastId = 0
 /** The in-flight run request. */
 let pending: { readonly id: number; readonly scenario: Scenario; readonly edits: number } | undefined
@@ -63,7 +60,6 @@ export const requestFirstRun = (): void => send(appState().draft.scenario, 0)
 export const retryRun = (): void => send(appState().draft.scenario, appState().asked)
 
 function send(scenario: Scenario, edits: number): void {
-  clearTimeout(idleTimer)
   const id = ++lastId
   pending = { id, scenario, edits }
   workerClient?.ask({ kind: 'run', id, lab: scenario.lab, orders: runInputsOf(scenario) })
@@ -85,8 +81,6 @@ function receive(reply: WorkerResponse): void {
   const range = opens === 'to come' && appState().range === undefined ? initialRange(run) : undefined
   const opening = opens === 'to come' && { opens: range, ...(range && { range }) }
   setAppState({ run, before, selected: here, ...opening, ...(notice?.kind === 'crash' && { notice: undefined }) })
-  const rows = answers.reduce((sum, { trace }) => sum + trace.rows, 0)
-  if (rows < SEED_RUN_ROW_LIMIT) idleTimer = setTimeout(requestSeeds, IDLE_MS)
 }
 
 /**
@@ -106,9 +100,14 @@ function reportCrash(message: string, at: number, scenario: Scenario): void {
 
 let pendingSeeds: { readonly id: number; readonly scenario: Scenario } | undefined
 
-function requestSeeds(): void {
+export const isTooLongForSeeds = ({ answers }: Run): boolean =>
+  answers.reduce((sum, { trace }) => sum + trace.rows, 0) >= SEED_RUN_ROW_LIMIT
+
+/** Repeats the current run with other seeds. Does nothing while a newer run is pending, which this would cancel. */
+export function requestSeeds(): void {
   const { run, spread } = appState()
-  if (run === undefined || spread?.scenario === run.scenario) return
+  if (run === undefined || spread?.scenario === run.scenario || isTooLongForSeeds(run)) return
+  if (pending?.edits !== run.edits || pendingSeeds?.id === lastId) return
   pendingSeeds = { id: ++lastId, scenario: run.scenario }
   const { lab: of } = run.scenario
   workerClient?.ask({ kind: 'seeds', id: lastId, lab: of, orders: runInputsOf(run.scenario), seeds: SEEDS })

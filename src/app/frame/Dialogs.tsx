@@ -1,0 +1,64 @@
+import { lazy } from 'react'
+import { loadAllLabPages } from '../../labs/loadPage.ts'
+import { Dialog } from '../controls/Dialog.tsx'
+import { Lazy } from '../controls/Lazy.tsx'
+import { AllSettingsHost } from '../scenario/AllSettingsHost.tsx'
+import ScenarioPanel from '../scenario/ScenarioPanel.tsx'
+import { useModeledDialog } from '../state/modeledDialog.ts'
+import { closeDialog, usePanels } from '../state/panels.ts'
+import { useScreenSize } from './screenSize.ts'
+import { UndoButtons } from './UndoButtons.tsx'
+
+const Help = lazy(() => import('./Help.tsx'))
+// These two cover all labs, so the labs are loaded first.
+const PresetMenu = lazy(() => loadAllLabPages().then(() => import('../presets/PresetMenu.tsx')))
+const ModeledDialog = lazy(() => loadAllLabPages().then(() => import('../modeled/ModeledDialog.tsx')))
+
+/** Renders the dialogs that are open. */
+export function Dialogs() {
+  const dialog = usePanels((state) => state.dialog)
+  const modeledAt = useModeledDialog((state) => state.modeled)
+  const narrow = useScreenSize() === 'narrow'
+  return (
+    <>
+      {dialog === 'scenario' && narrow && <ScenarioSheet />}
+      {dialog === 'help' && (
+        <Lazy>
+          <Help onClose={() => closeDialog('help')} />
+        </Lazy>
+      )}
+      {dialog === 'presets' && (
+        <Dialog title="Scenarios" kind="presets" onClose={() => closeDialog('presets')}>
+          {(close) => (
+            <Lazy fallback={<p className="quiet">Loading…</p>}>
+              <PresetMenu onDone={close} />
+            </Lazy>
+          )}
+        </Dialog>
+      )}
+      <AllSettingsHost />
+      {modeledAt !== undefined && (
+        <Lazy>
+          <ModeledDialog at={modeledAt} />
+        </Lazy>
+      )}
+    </>
+  )
+}
+
+/** The scenario panel on a phone. The headline stays visible above it and shows the effect of an edit. */
+function ScenarioSheet() {
+  const head = (close: () => void) => (
+    <>
+      <UndoButtons />
+      <button type="button" className="primary" onClick={close}>
+        Done
+      </button>
+    </>
+  )
+  return (
+    <Dialog label="Scenario" kind="scenario-sheet" head={head} onClose={() => closeDialog('scenario')}>
+      <ScenarioPanel />
+    </Dialog>
+  )
+}

@@ -1,0 +1,66 @@
+import { Activity, type KeyboardEvent, lazy, useEffect, useState } from 'react'
+import { Lazy } from '../controls/Lazy.tsx'
+import { Why } from '../results/Why.tsx'
+import ScenarioPanel from '../scenario/ScenarioPanel.tsx'
+import type { SideTab } from '../state/panels.ts'
+import { usePanels } from '../state/panels.ts'
+import { useAppState } from '../state/state.ts'
+
+const Events = lazy(() => import('../events/Events.tsx').then((module) => ({ default: module.Events })))
+
+const titles: { readonly [tab in SideTab]: string } = { scenario: 'Scenario', why: 'Why', events: 'Events' }
+
+/** Switches from the scenario to Why when the user selects an event. A new run also moves the selection, but does not count. */
+const followSelection = (): (() => void) =>
+  useAppState.subscribe(({ selected, run, gesture }, before) => {
+    const isChosen = selected && selected !== before.selected && run === before.run && gesture === undefined
+    if (isChosen && usePanels.getState().tab !== 'events') usePanels.setState({ tab: 'why' })
+  })
+
+/** The panel with tabs beside the timeline. */
+export function SidePanel({ tabs }: { readonly tabs: readonly SideTab[] }) {
+  const current = usePanels(({ tab }) => (tab && tabs.includes(tab) ? tab : tabs[0]))
+  // Once opened, the event list keeps its search and filters while another tab is shown.
+  const [hasEvents, setHasEvents] = useState(false)
+  if (current === 'events' && !hasEvents) setHasEvents(true)
+  useEffect(followSelection, [])
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0
+    if (step === 0) return
+    event.preventDefault()
+    const tab = tabs.at((tabs.indexOf(current) + step) % tabs.length)
+    usePanels.setState({ tab })
+    document.getElementById(`tab-${tab}`)?.focus()
+  }
+  return (
+    <div className="card side-card">
+      <div className="tabs" role="tablist" aria-label="Side panel" onKeyDown={onKeyDown}>
+        {tabs.map((tab) => (
+          <button
+            key={tab}
+            type="button"
+            role="tab"
+            id={`tab-${tab}`}
+            aria-selected={tab === current}
+            aria-controls="side-panel"
+            tabIndex={tab === current ? 0 : -1}
+            onClick={() => usePanels.setState({ tab })}
+          >
+            {titles[tab]}
+          </button>
+        ))}
+      </div>
+      <div role="tabpanel" id="side-panel" aria-labelledby={`tab-${current}`} className="side-panel">
+        {current === 'scenario' && <ScenarioPanel />}
+        {current === 'why' && <Why />}
+        {hasEvents && (
+          <Activity mode={current === 'events' ? 'visible' : 'hidden'}>
+            <Lazy>
+              <Events />
+            </Lazy>
+          </Activity>
+        )}
+      </div>
+    </div>
+  )
+}

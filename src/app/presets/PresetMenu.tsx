@@ -1,0 +1,102 @@
+import { searchGroups } from './search.ts'
+import './presetMenu.css'
+import { type KeyboardEvent, useState } from 'react'
+import { openFile } from '../state/files.ts'
+import { useAppState } from '../state/state.ts'
+
+type Props = { readonly onDone: () => void }
+
+/** The presets of all labs by problem, the current lab first. The search also finds sections and dialogs. */
+export default function PresetMenu({ onDone }: Props) {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const [query, setQuery] = useState('')
+  const groups = searchGroups(query, scenario.lab)
+  return (
+    <>
+      <input
+        type="search"
+        name="query"
+        ref={focusUnlessTouch}
+        aria-label="Search scenarios and sections"
+        placeholder="Search by problem, error message or setting"
+        autoComplete="off"
+        value={query}
+        onChange={(event) => setQuery(event.target.value)}
+        onKeyDown={handleKey}
+      />
+      <div className="preset-groups" key={query}>
+        {groups.map(({ heading, lab, entries }) => (
+          <div key={`${lab} ${heading}`}>
+            <h3>
+              {heading} <span className="aside">{lab}</span>
+            </h3>
+            <ul onKeyDown={handleKey}>
+              {entries.map(({ title, description, open }) => (
+                <li key={title}>
+                  <button
+                    type="button"
+                    aria-current={title === scenario.title || undefined}
+                    onClick={() => {
+                      onDone()
+                      open()
+                    }}
+                  >
+                    <strong>{title}</strong> <span>{description}</span>
+                  </button>
+                </li>
+              ))}
+            </ul>
+          </div>
+        ))}
+        {groups.length === 0 && (
+          <p className="quiet" role="status">
+            Nothing matches. Try fewer words, the name of an exception, or a setting.
+          </p>
+        )}
+      </div>
+      <OpenFile onDone={onDone} />
+    </>
+  )
+}
+
+/** Up and Down move through the search field and the matches. Enter in the field opens the first match. */
+function handleKey(event: KeyboardEvent<HTMLElement>): void {
+  const { key, target, currentTarget } = event
+  const stops = [
+    ...(currentTarget.closest('dialog')?.querySelectorAll<HTMLElement>('[type=search], li > button') ?? []),
+  ]
+  const index = stops.indexOf(target as HTMLElement)
+  if (key === 'Enter' && target instanceof HTMLInputElement && target.value.trim() !== '') stops[1]?.click()
+  else if (key === 'ArrowDown') stops[index + 1]?.focus()
+  else if (key === 'ArrowUp') stops[index - 1]?.focus()
+  else return
+  event.preventDefault()
+}
+
+/** On a touch device, the keyboard would cover the list. Waits for the dialog, which moves the focus when it opens. */
+function focusUnlessTouch(field: HTMLElement | null): void {
+  if (!window.matchMedia?.('(pointer: coarse)').matches) requestAnimationFrame(() => field?.focus())
+}
+
+/** Opens a scenario that was saved as a file because it was too long for a link. */
+function OpenFile({ onDone }: Props) {
+  const [key, setKey] = useState(0)
+  const read = async (file: File | undefined) => {
+    if (file) await openFile(file)
+    // Remount the input so that the same file can be chosen again.
+    setKey(key + 1)
+    onDone()
+  }
+  return (
+    <label className="button open-file">
+      Open a scenario file…
+      <input
+        key={key}
+        type="file"
+        className="unseen"
+        accept=".json,application/json"
+        onChange={(event) => void read(event.target.files?.[0])}
+      />
+    </label>
+  )
+}

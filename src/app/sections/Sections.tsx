@@ -1,0 +1,46 @@
+import { Icon } from '../controls/Icon.tsx'
+import { Lazy } from '../controls/Lazy.tsx'
+import { openModeledDialog } from '../state/modeledDialog.ts'
+import { setSectionOpen, usePanels } from '../state/panels.ts'
+import { useAppState } from '../state/state.ts'
+import { sectionsOf } from './list.ts'
+import './sections.css'
+
+/** The sections below the timeline. The contents of each are loaded when it is opened. */
+export function Sections() {
+  const lab = useAppState((state) => state.draft.scenario.lab)
+  const hasRun = useAppState((state) => state.run?.scenario.lab === lab)
+  const opened = usePanels((state) => state.sections)
+  return (
+    <div className="card sections">
+      {sectionsOf(lab).map(({ id, title, Contents }) => {
+        const open = opened.includes(id)
+        return (
+          <section key={id} id={id} aria-label={title}>
+            <h2>
+              <button type="button" aria-expanded={open} onClick={() => setSectionOpen(id, !open)}>
+                <Icon name="down" />
+                {title}
+              </button>
+            </h2>
+            {open && (
+              <div className="section-body">
+                <Lazy fallback={<Loading />}>{hasRun ? <Contents /> : <Loading />}</Lazy>
+              </div>
+            )}
+          </section>
+        )
+      })}
+      <section>
+        <h2>
+          <button type="button" aria-haspopup="dialog" onClick={() => openModeledDialog()}>
+            <Icon name="down" />
+            What is modeled
+          </button>
+        </h2>
+      </section>
+    </div>
+  )
+}
+
+const Loading = () => <p className="quiet section-loading">Loading…</p>

@@ -1,0 +1,63 @@
+// The sections below the timeline, and the entries for them in the menu and the search.
+
+import { lazy } from 'react'
+import { labOf } from '../../labs/lab.ts'
+import { panelsOf } from '../../labs/loadPage.ts'
+import type { Section } from '../../labs/panels.ts'
+import { openModeledDialog } from '../state/modeledDialog.ts'
+import { openDialog, showSection, usePanels } from '../state/panels.ts'
+
+const general: readonly Section[] = [
+  {
+    id: 'explanation',
+    title: 'Explanation and things to try',
+    keywords: 'lesson summary',
+    Contents: lazy(() => import('./Explanation.tsx')),
+  },
+  {
+    id: 'results',
+    title: 'Results in detail',
+    keywords: 'difference variant details',
+    Contents: lazy(() => import('./Results.tsx')),
+  },
+]
+
+/** A lab that counts steps has no timers and no random numbers. */
+const timed: readonly Section[] = [
+  {
+    id: 'timers',
+    title: 'Timers at the cursor',
+    keywords: 'running armed deadline node states',
+    Contents: lazy(() => import('./Timers.tsx')),
+  },
+  {
+    id: 'seeds',
+    title: 'Random seeds',
+    keywords: 'spread variation range',
+    Contents: lazy(() => import('./Seeds.tsx')),
+  },
+]
+
+export const sectionsOf = (lab: string): readonly Section[] => [
+  ...general,
+  ...(panelsOf({ lab })?.sections ?? []),
+  ...(labOf({ lab }).events.steps ? [] : timed),
+]
+
+type Destination = Pick<Section, 'title' | 'keywords'> & { readonly open: () => void }
+
+/** Everything in a lab that is closed at first. */
+export const destinationsOf = (lab: string): readonly Destination[] => [
+  ...sectionsOf(lab).map(({ id, title, keywords }) => ({ title, keywords, open: () => showSection(id) })),
+  {
+    title: 'What is modeled',
+    keywords: 'modelled simplified left out recordings sources',
+    open: () => openModeledDialog(),
+  },
+  {
+    title: 'All settings',
+    keywords: 'configuration behavior switches cluster network advice',
+    open: () => usePanels.setState({ allSettings: true }),
+  },
+  { title: 'Help and keys', keywords: 'keyboard shortcuts touch colors legend', open: () => openDialog('help') },
+]
