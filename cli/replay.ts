@@ -9,20 +9,21 @@ const EXIT_UNREADABLE = 2
 
 const help = `npm run --silent replay -- FILE...
 
-Replays recorded cases and compares event for event. A file holds a case a line, plain or gzipped, or one document of verdicts
-(replication.verdicts.json). Layers: ${layerNames.join(', ')}.
+Replays recorded cases and compares every event. A file has 1 case per line and can be gzipped. It can also be a
+document of search results (replication.verdicts.json).
+Layers: ${layerNames.join(', ')}.
 
-Prints a line for each case that is not met, then the counts. A case about what is not built, or whose recording is doubted, is named and
-in neither count; so is one that cannot be read.
+Prints a line for each case that does not pass, then the counts. A case counts as neither passed nor failed if it needs
+something that is not simulated ("not built"), if its recording is unreliable ("doubted"), or if it is unreadable.
 
-Exit 0: every case is met. 1: some are not. 2: a file or a case cannot be read.
+Exit status: 0 if all cases pass, 1 if a case fails, 2 if a file or case cannot be read.
 `
 
 function main(files: readonly string[]): number {
   if (files.some((file) => file === '--help' || file === '-h')) return printHelp()
   const option = files.find((file) => file.startsWith('-'))
   if (option !== undefined) return printError(`There is no option '${option}'. See --help.`)
-  if (files.length === 0) return printError('Name at least one file of recorded cases: replay FILE...')
+  if (files.length === 0) return printError('Specify at least 1 file of recorded cases: replay FILE...')
   let passed = 0
   let failed = 0
   const aside = { doubted: 0, 'not built': 0, unreadable: 0 }
@@ -40,7 +41,7 @@ function main(files: readonly string[]): number {
       }
     }
   }
-  if (passed + failed + sumOf(Object.values(aside)) === 0) return printError('These files hold no recorded case.')
+  if (passed + failed + sumOf(Object.values(aside)) === 0) return printError('These files contain no recorded cases.')
   for (const [why, count] of Object.entries(aside)) if (count > 0) print(`${count} ${why}, in neither count`)
   print(`${passed} passed, ${failed} failed`)
   if (aside.unreadable > 0) return EXIT_UNREADABLE

@@ -10,19 +10,20 @@ import { runScenario } from '../src/runs/runScenario.ts'
 import { fromFile } from '../src/scenario/file.ts'
 import { allPresets, presetOf } from '../src/scenario/findPreset.ts'
 import { decode } from '../src/scenario/link/link.ts'
+import { describeProblem } from '../src/scenario/parse/reader.ts'
 import { limits, type Scenario } from '../src/scenario/scenario.ts'
 
 const EXIT_UNREADABLE = 2
 
 /** The scenario that an argument refers to, or an error message. */
-type ScenarioLookup = { readonly scenario: Scenario } | { readonly complaint: string }
+type ScenarioLookup = { readonly scenario: Scenario } | { readonly error: string }
 
 async function main(args: readonly string[]): Promise<number> {
   await loadAllLabs()
   const [asked, ...more] = args
-  if (asked === undefined || more.length > 0) return printError(`Name one preset, link or file.\n${presetList()}`)
+  if (asked === undefined || more.length > 0) return printError(`Specify 1 preset, link or file.\n${presetList()}`)
   const found = findScenario(asked)
-  if ('complaint' in found) return printError(found.complaint)
+  if ('error' in found) return printError(found.error)
   const engine = await loadEngine(found.scenario.lab)
   process.stdout.write(transcript(found.scenario, runScenario(found.scenario, engine, limits.rowsHeadless)))
   return 0
@@ -33,19 +34,19 @@ function findScenario(asked: string): ScenarioLookup {
   if (preset) return { scenario: preset.scenario }
   if (/#|^c\d+\./.test(asked)) return fromLink(asked)
   if (asked.endsWith('.json')) return fromDisk(asked)
-  return { complaint: `There is no preset '${asked}'.\n${presetList()}` }
+  return { error: `There is no preset '${asked}'.\n${presetList()}` }
 }
 
 function fromLink(link: string): ScenarioLookup {
   const decoded = decode(link)
-  return 'scenario' in decoded ? decoded : { complaint: decoded.problem }
+  return 'scenario' in decoded ? decoded : { error: decoded.problem }
 }
 
 function fromDisk(file: string): ScenarioLookup {
   const text = textOf(file)
-  if (text === undefined) return { complaint: `The file '${file}' cannot be read.` }
+  if (text === undefined) return { error: `The file '${file}' cannot be read.` }
   const read = fromFile(text)
-  return 'scenario' in read ? read : { complaint: summarizeProblems(file, read.problems) }
+  return 'scenario' in read ? read : { error: listProblems(file, read.problems) }
 }
 
 /** The contents of a file, or undefined if it cannot be read. */
@@ -58,13 +59,8 @@ function textOf(file: string): string | undefined {
   }
 }
 
-/** Reports a file's first problem and the number of other problems. */
-function summarizeProblems(file: string, problems: readonly Problem[]): string {
-  const [first] = problems
-  const where = first?.path ? ` at ${first.path}` : ''
-  const more = problems.length > 1 ? ` (and ${problems.length - 1} more)` : ''
-  return `${file}${where}: ${first?.what ?? 'it is no scenario.'}${more}`
-}
+const listProblems = (file: string, problems: readonly Problem[]): string =>
+  [`The file '${file}' is not a valid scenario.`, ...problems.map(describeProblem)].join('\n  ')
 
 const presetList = (): string =>
   `Presets:\n${allPresets()

@@ -232,8 +232,7 @@ export function describeFirstDifference(
   firstDifference: FirstDifference | undefined,
 ): RichTextParts {
   const nameOf = (variant: number) => strong(variantName(scenario, variant))
-  if (!firstDifference)
-    return [nameOf(first), ' and ', nameOf(second), ' do not differ: in both the same happens at the same instants.']
+  if (!firstDifference) return [nameOf(first), ' and ', nameOf(second), ' have the same events at the same times.']
   const { at, rows } = firstDifference
   const does = (variant: number, row: number | undefined): RichTextPart[] => [
     ' ',
@@ -244,7 +243,7 @@ export function describeFirstDifference(
   // The variant that has an event comes first. If both have one, the second variant comes first.
   const both = rows[1] === undefined ? [...ofFirst, ...ofSecond] : [...ofSecond, ...ofFirst]
   return [
-    'They part at ',
+    'The first difference is at ',
     linkedNumber(formatTraceInstant(traces[first] as Trace, at), -1),
     '.',
     ...both,
@@ -254,8 +253,8 @@ export function describeFirstDifference(
 
 const inputDifferenceTexts = {
   faults: 'faults differ',
-  starts: 'beginnings differ',
-  both: 'faults and beginnings differ',
+  starts: 'initial states differ',
+  both: 'faults and initial states differ',
 }
 
 /** Notes that the inputs differ earlier, or that only they differ. A fault can start long before it has an effect. */
@@ -269,16 +268,15 @@ function describeInputDifference(
     a !== undefined && first && inputKindAt(first, a),
     b !== undefined && second && inputKindAt(second, b),
   ].some(Boolean)
-  return [isAlone ? ' They differ in nothing else.' : ` Before that only their ${inputDifferenceTexts[what]}.`]
+  return [isAlone ? ' There is no other difference.' : ` Before that, only their ${inputDifferenceTexts[what]}.`]
 }
 
 function describeActivity(trace: Trace, row: number | undefined, at: number): string {
   if (row !== undefined) return `: ${labOf(trace).events.sentence(trace, row)}`
   const events = notableRows(trace)
   const next = events[countBefore(trace, events, at + 1)]
-  if (next !== undefined)
-    return ` goes on waiting; its next event comes at ${formatTraceInstant(trace, timeOfRow(trace, next))}.`
+  if (next !== undefined) return ` waits until its next event at ${formatTraceInstant(trace, timeOfRow(trace, next))}.`
   return trace.until < at
-    ? `: its run stopped at ${formatTraceInstant(trace, trace.until)}.`
-    : ' goes on waiting to the end of the run.'
+    ? ` has no more events, because its run stopped at ${formatTraceInstant(trace, trace.until)}.`
+    : ' waits until the end of the run.'
 }

@@ -21,7 +21,7 @@ export const subjectAt = (trace: Trace, row: number): Subject => trace.subjects[
 /** Decodes field `n` of a row as a word. */
 export const wordAt = (trace: Trace, row: number, n: number): Word => words[fieldOf(trace, row, n)] as Word
 
-/** Formats an instant: `10 047 ms`, or `step 4` in the replication lab. */
+/** Formats an instant: `10,047 ms`, or `step 4` in the replication lab. */
 export const formatTraceInstant = (trace: Trace, at: number): string =>
   labOf(trace).events.steps?.nameOf(at) ?? formatMillis(at)
 

@@ -1,7 +1,7 @@
 // Summarizes a time range of a run, such as `5 events · 2 SYNs lost`.
 
 import type { Range } from '../core/range.ts'
-import { formatNumber } from '../core/text/number.ts'
+import { formatCount } from '../core/text/grammar.ts'
 import type { Trace } from '../core/trace/trace.ts'
 import { labOf } from '../labs/lab.ts'
 import { countBefore, notableRows } from './notableEvents.ts'
@@ -23,10 +23,7 @@ export function summarizeRange(trace: Trace, { from, to }: Range): string {
   }
   const parts = notable.flatMap(([one, many]) => {
     const count = counts.get(one)
-    return count === undefined ? [] : [countWithNoun(count, one, many)]
+    return count === undefined ? [] : [formatCount(count, one, many)]
   })
-  return [countWithNoun(end - first, 'event', 'events'), ...parts.slice(0, MAX_KINDS)].join(' · ')
+  return [formatCount(end - first, 'event', 'events'), ...parts.slice(0, MAX_KINDS)].join(' · ')
 }
-
-const countWithNoun = (count: number, one: string, many: string): string =>
-  `${formatNumber(count)} ${count === 1 ? one : many}`

@@ -1,5 +1,5 @@
-// Formats a run as plain text: a line per event, then the results. Repeated polls are collapsed and random draws are
-// omitted.
+// Formats a run as plain text: the headline, a line per event, then the results. Repeated polls are collapsed and
+// random draws are omitted.
 
 import { formatMillis } from '../core/text/duration.ts'
 import { formatNumber } from '../core/text/number.ts'
@@ -9,8 +9,10 @@ import { describeKernel } from '../kafka/kernel/text.ts'
 import { releaseName } from '../kafka/releases.ts'
 import type { Value } from '../kafka/settings/types.ts'
 import { labOf } from '../labs/lab.ts'
+import { faultLabel } from '../scenario/faults.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
+import { chooseCompared, headlineOf, headlineText } from './answer.ts'
 import { formatEqual, formatWordHeadline } from './headlineFormat.ts'
 import { formatTraceInstant, subjectAt, variantName } from './names.ts'
 import { notableRows } from './notableEvents.ts'
@@ -29,9 +31,20 @@ const needsQuotes = (part: RichTextPart): boolean =>
 /** The transcript of all variants, ending with a newline. */
 export function transcript(scenario: Scenario, traces: readonly Trace[]): string {
   const variants = traces.flatMap((trace, i) => ['', ...variantLines(scenario, i, trace)])
-  return normalizeSpaces(
-    `${[scenario.title, ...labOf(scenario).results.describe(scenario), ...variants, '', ...resultLines(scenario, traces)].join('\n')}\n`,
-  )
+  const headline = headlineOf(scenario, traces, chooseCompared(scenario, traces))
+  const lines = [
+    scenario.title,
+    '',
+    headlineText(headline),
+    toPlainText(headline.reason),
+    '',
+    '== Scenario',
+    ...labOf(scenario).results.describe(scenario),
+    ...variants,
+    '',
+    ...resultLines(scenario, traces),
+  ]
+  return normalizeSpaces(`${lines.join('\n')}\n`)
 }
 
 function variantLines(scenario: Scenario, index: number, trace: Trace): string[] {
@@ -42,18 +55,19 @@ function variantLines(scenario: Scenario, index: number, trace: Trace): string[]
     .map(([key, value]) => `${key}=${value}`)
   const world = worldOf(scenario, index)
   const own = variant?.world?.seed === undefined ? [] : [`seed ${variant.world.seed}`]
-  if (world.latency !== scenario.world.latency) own.push(`${formatMillis(world.latency)} away`)
+  if (world.latency !== scenario.world.latency) own.push(`latency ${formatMillis(world.latency)}`)
   if (world.kernel !== scenario.world.kernel) own.push(describeKernel(world.kernel))
-  for (const [fault, on] of variant?.world?.faults ?? []) own.push(`${faultName(scenario, fault)} ${on ? 'on' : 'off'}`)
+  for (const [fault, on] of variant?.world?.faults ?? [])
+    own.push(`${on ? 'with' : 'without'} fault ${fault + 1} (${faultName(scenario, fault)})`)
   const differs = [...settings, ...own].join(', ')
   const name = variant?.name ?? ''
   return [`== ${name}${name === release ? '' : ` (${release})`}${differs ? `: ${differs}` : ''}`, ...rowLines(trace)]
 }
 
-/** For example, `black hole of broker 1`. */
+/** For example, `broker 1 drops all packets`. */
 function faultName({ world }: Scenario, index: number): string {
   const fault = world.faults[index]
-  return fault ? `${fault.kind} of ${world.nodes[fault.node]?.name ?? `broker ${fault.node + 1}`}` : ''
+  return fault ? `${world.nodes[fault.node]?.name ?? `broker ${fault.node + 1}`} ${faultLabel(fault.kind)}` : ''
 }
 
 function rowLines(trace: Trace): string[] {
@@ -71,7 +85,7 @@ function rowLines(trace: Trace): string[] {
 }
 
 function resultLines(scenario: Scenario, traces: readonly Trace[]): string[] {
-  const verdicts = traces.map((trace, i) => {
+  const results = traces.map((trace, i) => {
     const result = labOf(scenario).results.resultOf(trace, scenario, i)
     const { headline, unit, of, word, sentence: says, caller } = result
     const seen = caller.length > 0 ? `; ${toPlainText(caller)}` : ''
@@ -85,7 +99,7 @@ function resultLines(scenario: Scenario, traces: readonly Trace[]): string[] {
     const [from, to] = [variantName(scenario, i), variantName(scenario, i + 1)]
     return [`${from}  →  ${to}${formatDifference(gap)}`, `  ${withQuotedNames(gap.sentence)}`]
   })
-  return ['== Verdicts', ...verdicts, ...(gaps.length > 0 ? ['', '== Differences', ...gaps] : [])]
+  return ['== Results', ...results, ...(gaps.length > 0 ? ['', '== Differences', ...gaps] : [])]
 }
 
 function formatDifference({ ms, unit, atLeast, word, equal, words = ['sooner', 'later'] }: ResultDifference): string {

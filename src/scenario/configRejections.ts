@@ -20,8 +20,8 @@ export function configRejectionsOf({ variants, world }: Scenario): Problem[] {
       .fields.filter(({ verdict }) => verdict === 'rejected')
       .map(({ key, says }) => ({
         path: settingPath(variant, key, component),
-        what: `${name}: ${key}: ${says}`,
-        hint: 'Change it, or pick another release.',
+        what: `${key} in ${name}: ${says}`,
+        hint: 'Change the value, or choose another release.',
         kafka: 'refuses' as const,
       }))
   })

@@ -13,8 +13,8 @@ export type FaultRemark = {
 /** The remark for a fault that starts at or after the end of the run. Otherwise undefined. */
 export function lateFaultRemark(at: number, until: number): string | undefined {
   if (at > until)
-    return `It never happens: it would begin at ${formatPreciseDuration(at)}, and the run ends at ${formatPreciseDuration(until)}.`
+    return `This fault has no effect. It starts at ${formatPreciseDuration(at)}, but the run ends at ${formatPreciseDuration(until)}.`
   return at === until
-    ? `It begins at ${formatPreciseDuration(at)}, in the very millisecond in which the run ends.`
+    ? `This fault starts at ${formatPreciseDuration(at)}, in the last millisecond of the run.`
     : undefined
 }

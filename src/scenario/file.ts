@@ -10,14 +10,18 @@ export const toFile = (scenario: Scenario): string => `${JSON.stringify(scenario
 /** Parses the text of a file. Returns the scenario or all of its problems. */
 export function fromFile(text: string): { readonly scenario: Scenario } | { readonly problems: readonly Problem[] } {
   if (text.length > limits.fileBytes) {
-    const what = `This file has ${text.length} characters; ${limits.fileBytes} are possible.`
-    return { problems: [{ path: '', what, hint: 'No scenario is as long: is it the right file?' }] }
+    const what = `This file has ${text.length} characters. The limit is ${limits.fileBytes}.`
+    return { problems: [{ path: '', what, hint: 'Check that it is a scenario file.' }] }
   }
   try {
     // Some editors start a file with a byte order mark.
     return parse(JSON.parse(text.replace(/^\ufeff/, '')))
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error
-    return { problems: [{ path: '', what: 'This file is not JSON.', hint: 'Open a file that this lab saved.' }] }
+    return {
+      problems: [
+        { path: '', what: 'This file is not valid JSON.', hint: 'Open a scenario file that Timeout Lab saved.' },
+      ],
+    }
   }
 }

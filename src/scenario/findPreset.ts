@@ -58,6 +58,6 @@ export function describePresetChanges(preset: Scenario, scenario: Scenario): str
   const unnamed = ({ variants }: Scenario) => JSON.stringify(variants.map(({ name: _, ...variant }) => variant))
   const releases = releasesOf(preset) !== releasesOf(scenario)
   const variants = unnamed(preset) === unnamed(scenario) ? [] : [releases ? 'its variants' : 'its settings']
-  const changed = [...(sameWorld(preset, scenario) ? [] : ['its world']), ...variants]
-  return changed.length > 0 ? changed.join(' and ') : undefined
+  const changed = [...(sameWorld(preset, scenario) ? [] : ['its cluster, faults or workload']), ...variants]
+  return changed.length > 0 ? changed.toReversed().join(' and ') : undefined
 }

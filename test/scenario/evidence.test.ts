@@ -145,7 +145,7 @@ ${bySetting().join('\n')}
 export const severalAddresses = ${several}
 
 /** For each setting: the recorded validations by Kafka's configuration classes. */
-export const verdictCases: { readonly [key: string]: number } = {
+export const validationCases: { readonly [key: string]: number } = {
 ${byVerdict().join('\n')}
 }
 
@@ -161,7 +161,7 @@ export const producerRuns = ${replayed.length}
 export const producerReleases: readonly string[] = [${clients.map((client) => `'${client}'`).join(', ')}]
 
 /** Recorded intervals that the recording itself contradicts; the test that leaves them out says why. */
-export const doubtedStretches = ${Object.keys(doubted).length}
+export const excludedIntervals = ${Object.keys(doubted).length}
 `
 
 test('what the page says of the recordings is what they are', async () =>

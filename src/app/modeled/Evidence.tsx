@@ -5,7 +5,7 @@ import {
   brokerCases,
   callerCases,
   countedSearches,
-  doubtedStretches,
+  excludedIntervals,
   measuredAttempts,
   measuredKernels,
   playedSchedules,
@@ -39,42 +39,44 @@ export function Evidence() {
   return (
     <ul>
       <li>
-        <strong>{formatNumber(cases)} recorded cases</strong> of Kafka’s own NetworkClient on a scripted selector and
-        clock, from {Object.keys(recordedCases).length} releases: event for event, draw for draw, and the state at the
-        end. <ByRelease cases={recordedCases} />
+        <strong>{formatNumber(cases)} recorded cases</strong> of Kafka’s NetworkClient from{' '}
+        {Object.keys(recordedCases).length} releases, with a scripted selector and clock. Tests compare every event,
+        every random number and the final state. <ByRelease cases={recordedCases} />
       </li>
       <li>
-        <strong>{formatNumber(senders)} recorded producers</strong>: Kafka’s own Sender with its accumulator, and{' '}
-        {callerCases} callers of KafkaProducer. <ByRelease cases={senderCases} />
+        <strong>{formatNumber(senders)} recorded producer runs</strong> of Kafka’s Sender and accumulator, and{' '}
+        {callerCases} recordings of calls to KafkaProducer. <ByRelease cases={senderCases} />
       </li>
       <li>
-        <strong>{formatNumber(quorums)} recorded quorums</strong> of Kafka’s own KafkaRaftClient, one thread a node on
-        one virtual clock: event for event, draw for draw, and the state at the end. <ByRelease cases={quorumCases} />
+        <strong>{formatNumber(quorums)} recorded quorum runs</strong> of KafkaRaftClient, with 1 thread per node and a
+        shared virtual clock. Tests compare every event, every random number and the final state.{' '}
+        <ByRelease cases={quorumCases} />
       </li>
       <li>
-        <strong>{playedSchedules} schedules of a partition</strong>, each state of each step, as two other models have
-        them; <strong>{countedSearches} searches</strong> through all histories, state by state;{' '}
-        <strong>{brokers} schedules</strong> that real brokers were led through, of which it is told where they part.{' '}
+        <strong>{playedSchedules} replication schedules</strong> and{' '}
+        <strong>{countedSearches} exhaustive searches</strong>, compared state by state with 2 independent models.
+      </li>
+      <li>
+        <strong>{brokers} schedules run on real brokers</strong>. Their differences from the simulation are documented.{' '}
         <ByRelease cases={brokerCases} />
       </li>
       <li>
-        <strong>{formatNumber(measuredAttempts)} measured attempts</strong> of a Linux 6.18 kernel under{' '}
-        {measuredKernels} settings of its sysctls: their nominal times exactly, and with its timer wheel each sample
-        within 15 ms.
+        <strong>{formatNumber(measuredAttempts)} measured connection attempts</strong> on Linux 6.18, with{' '}
+        {measuredKernels} combinations of sysctls. The nominal times match exactly. With the timer wheel, each sample
+        matches within 15 ms.
       </li>
       <li>
-        <strong>{producerRuns} runs of real producers</strong> ({producerReleases.join(', ')}) in front of black holes
-        and a real kernel: how long each of their attempts lasted, and each pause before the next.{' '}
-        {doubtedStretches > 0 &&
-          `In ${formatCount(doubtedStretches, 'place')} the recording contradicts itself; they are left out, with the reason.`}
+        <strong>{producerRuns} runs of real producers</strong> ({producerReleases.join(', ')}) on a real kernel, against
+        brokers that drop all packets. Tests compare the duration of each attempt and each backoff.{' '}
+        {excludedIntervals > 0 &&
+          `They exclude ${formatCount(excludedIntervals, 'interval')} in which the recording contradicts itself, and document why.`}
       </li>
       <li>
-        <strong>Defaults and ranges of {settingsReleases} releases</strong>, read out of their own configuration
-        classes.
+        <strong>Defaults and ranges of {settingsReleases} releases</strong>, read from Kafka’s configuration classes.
       </li>
       <li>
-        Tables and stories for the rest: each fault against a SYN, a connection, a request and an answer; laws that hold
-        for any question and seed.
+        Table tests and transcripts cover the rest, including the effect of each fault on a SYN, a connection, a request
+        and a response. Property tests check what must be true for any scenario and random seed.
       </li>
     </ul>
   )
@@ -83,11 +85,12 @@ export function Evidence() {
 /** Describes one kind of evidence, with its number of cases. */
 export function describeEvidence(held: EvidenceKind): string {
   if (held === 'recordings of NetworkClient') return `${formatNumber(cases)} recorded cases`
-  if (held === 'recordings of the Sender') return `${formatNumber(senders)} recorded producers`
-  if (held === 'recordings of KafkaRaftClient') return `${formatNumber(quorums)} recorded quorums`
-  if (held === 'schedules of two models') return `${playedSchedules} schedules, each played by two other models`
-  if (held === 'schedules of real brokers') return `${brokers} schedules of real brokers`
-  if (held === 'searches of two models') return `${countedSearches} searches whose states two other models had counted`
-  if (held === 'measured attempts') return `${formatNumber(measuredAttempts)} measured attempts`
-  return 'tables of tests, after the sources and after measurements'
+  if (held === 'recordings of the Sender') return `${formatNumber(senders)} recorded producer runs`
+  if (held === 'recordings of KafkaRaftClient') return `${formatNumber(quorums)} recorded quorum runs`
+  if (held === 'schedules of two models') return `${playedSchedules} schedules, each run by 2 independent models`
+  if (held === 'schedules of real brokers') return `${brokers} schedules run on real brokers`
+  if (held === 'searches of two models')
+    return `${countedSearches} searches with state counts from 2 independent models`
+  if (held === 'measured attempts') return `${formatNumber(measuredAttempts)} measured connection attempts`
+  return 'table tests based on source code and measurements'
 }

@@ -3,7 +3,7 @@ import { DottedName } from '../controls/RichTextView.tsx'
 import { describeEvidence } from './Evidence.tsx'
 
 /** The element id of an entry in the "What is modeled" dialog. */
-export const anchorId = (what: string): string => `modelled-${what.replaceAll(' ', '-')}`
+export const anchorId = (what: string): string => `modeled-${what.replaceAll(' ', '-')}`
 
 /** Lists what each part of the simulation models, what it leaves out, and how it is verified. */
 export function Facts({ facts }: { readonly facts: readonly ModeledFact[] }) {
@@ -41,12 +41,12 @@ export function Fact({ what, code = false, models, leavesOut, held, source }: Fa
         {models}
         {leavesOut && (
           <span className="aside">
-            <b>Left out:</b> {leavesOut}
+            <b>Not modeled:</b> {leavesOut}
           </span>
         )}
         {held && (
           <span className="aside">
-            <b>Held by:</b> {held}.
+            <b>Verified by:</b> {held}.
           </span>
         )}
         {source && <span className="aside source">{source}</span>}

@@ -10,7 +10,8 @@ import { Dialog } from '../controls/Dialog.tsx'
 import { closeModeledDialog } from '../state/modeledDialog.ts'
 import { Evidence } from './Evidence.tsx'
 import { anchorId, Fact } from './Facts.tsx'
-import { settingCases, severalAddresses, verdictCases } from './recordingCounts.ts'
+import { settingCases, severalAddresses, validationCases } from './recordingCounts.ts'
+import './modeled.css'
 
 function scrollToEntry(what: string): void {
   const place = document.getElementById(anchorId(what))
@@ -28,7 +29,7 @@ export default function Modeled({ at }: { readonly at: string }) {
   }, [at])
   const chapters = allChapters()
   return (
-    <Dialog title="What is modelled, and what is not" kind="modelled" onClose={closeModeledDialog}>
+    <Dialog title="What is modeled" kind="modeled" onClose={closeModeledDialog}>
       <nav aria-label="On this page">
         {chapters.map(({ title }) => (
           <button key={title} type="button" className="link" onClick={() => scrollToEntry(title)}>
@@ -53,26 +54,26 @@ type Chapter = { readonly title: string; readonly Contents: () => ReactNode }
 /** The shared chapters and those of every loaded lab. */
 function allChapters(): readonly Chapter[] {
   return [
-    { title: 'What holds it', Contents: Evidence },
+    { title: 'Verification', Contents: Evidence },
     ...modeledByLabs.flatMap(({ chapters }) => chapters),
     { title: 'Settings', Contents: SettingFacts },
-    { title: 'Rules one by one', Contents: SwitchFacts },
-    { title: 'Known gaps', Contents: KnownGaps },
+    { title: 'Behavior switches', Contents: SwitchFacts },
+    { title: 'Known limitations', Contents: KnownLimitations },
   ]
 }
 
 /** Describes the evidence for a setting: recorded cases and recorded config validations, or else table tests. */
 function describeSettingEvidence(key: string): string {
-  const { cases: stood = 0, values = 0 } = settingCases[key] ?? {}
-  const verdicts = verdictCases[key] ?? 0
+  const { cases = 0, values = 0 } = settingCases[key] ?? {}
+  const validations = validationCases[key] ?? 0
   return [
-    stood > 0 && `${formatNumber(stood)} recorded cases with ${values} values of it`,
+    cases > 0 && `${formatNumber(cases)} recorded cases with ${values} different values`,
     key === 'client.dns.lookup' && `${formatNumber(severalAddresses)} recorded cases with several addresses`,
-    verdicts > 0 && `${formatCount(verdicts, 'verdict')} of Kafka’s own configuration classes`,
-    stood === 0 && verdicts === 0 && 'tables of tests',
+    validations > 0 && `${formatCount(validations, 'recorded validation')} by Kafka’s configuration classes`,
+    cases === 0 && validations === 0 && 'table tests',
   ]
     .filter(Boolean)
-    .join('; ')
+    .join(', ')
 }
 
 function SettingFacts() {
@@ -103,8 +104,8 @@ function SwitchFacts() {
   return (
     <>
       <p>
-        A release is a row of these rules and a column of defaults. The recordings hold each row as a whole; a rule that
-        is set by itself is a what-if that no release ever was.
+        Each release is a combination of these switches and its default settings. The recordings verify those
+        combinations. Changing a single switch shows a hypothetical behavior that may not exist in any release.
       </p>
       <dl>
         {switches.map(([name, { label }]) => (
@@ -115,7 +116,7 @@ function SwitchFacts() {
   )
 }
 
-function KnownGaps() {
+function KnownLimitations() {
   const gaps = modeledByLabs.flatMap((lab) => lab.gaps)
   return (
     <ul>

@@ -78,7 +78,7 @@ export const settingCases: { readonly [key: string]: { readonly cases: number; r
 export const severalAddresses = 643
 
 /** For each setting: the recorded validations by Kafka's configuration classes. */
-export const verdictCases: { readonly [key: string]: number } = {
+export const validationCases: { readonly [key: string]: number } = {
   'socket.connection.setup.timeout.ms': 17,
   'socket.connection.setup.timeout.max.ms': 12,
   'reconnect.backoff.ms': 17,
@@ -121,4 +121,4 @@ export const producerRuns = 24
 export const producerReleases: readonly string[] = ['2.6.3', '2.7.2']
 
 /** Recorded intervals that the recording itself contradicts; the test that leaves them out says why. */
-export const doubtedStretches = 2
+export const excludedIntervals = 2

@@ -51,10 +51,10 @@ export type RuleText = {
 
 const sharedRuleTexts = {
   none: { source: '', says: '' },
-  fault: { source: 'the scenario', says: 'You asked for this fault.' },
-  latency: { source: 'the scenario', says: 'A packet needs the latency of its link.' },
-  service: { source: 'the scenario', says: 'The broker answers after its service time.' },
-  limit: { source: 'the lab', says: 'The run reached its limit and ends here.' },
+  fault: { source: 'the scenario', says: 'The scenario injects this fault.' },
+  latency: { source: 'the scenario', says: 'A packet arrives after the latency of its link.' },
+  service: { source: 'the scenario', says: 'The broker responds after its service time.' },
+  limit: { source: 'the simulator', says: 'A run stops when it reaches its event limit.' },
 } as const satisfies { readonly [id: string]: RuleText }
 
 /** One text for each of a lab's rules, except the rules that all labs share. */

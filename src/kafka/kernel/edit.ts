@@ -36,11 +36,11 @@ export function toFixedTimeoutKernel(kernel: Kernel): Kernel {
   return { giveUpAfter: Number.isFinite(givesUpAfter) ? givesUpAfter : 127_000 }
 }
 
-/** The non-default values of `before` that `after` does not support, such as `tcp_rto_max_ms 4000`. */
+/** The non-default values of `before` that `after` does not support, such as `tcp_rto_max_ms=4000`. */
 export function lostSysctls(before: Kernel, after: Kernel): string[] {
   if (!('release' in before)) return []
   const numbers = sysctlsOf(before)
   const lost = changedSysctls(before).filter((sysctl) => !('release' in after) || !hasSysctl(after.release, sysctl))
-  const texts = lost.map((sysctl) => `${sysctlNames[sysctl]} ${numbers[sysctl]}`)
-  return before.wheel && !('release' in after) ? [...texts, `HZ ${before.wheel.hz}`] : texts
+  const texts = lost.map((sysctl) => `${sysctlNames[sysctl]}=${numbers[sysctl]}`)
+  return before.wheel && !('release' in after) ? [...texts, `HZ=${before.wheel.hz}`] : texts
 }

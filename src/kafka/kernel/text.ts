@@ -4,29 +4,30 @@ import { formatSecondsOrMillis } from '../../core/text/duration.ts'
 import type { LinuxKernel } from './releases.ts'
 import type { Kernel } from './types.ts'
 
-/** `tcp_syn_retries 6, tcp_syn_linear_timeouts 4`, or `a kernel that gives up after 20 s`. */
+/** `tcp_syn_retries=6, tcp_syn_linear_timeouts=4`, or `a kernel that times out after 20 s`. */
 export function describeKernel(kernel: Kernel): string {
   if (!('giveUpAfter' in kernel)) return describeLinuxKernel(kernel)
   return kernel.giveUpAfter === null
-    ? 'a kernel that never gives up'
-    : `a kernel that gives up after ${formatSecondsOrMillis(kernel.giveUpAfter)}`
+    ? 'a kernel that never times out'
+    : `a kernel that times out after ${formatSecondsOrMillis(kernel.giveUpAfter)}`
 }
 
-/** `tcp_syn_retries 6, tcp_syn_linear_timeouts 4`, followed by any other values that are set. */
+/** `tcp_syn_retries=6, tcp_syn_linear_timeouts=4`, followed by any other values that are set. */
 function describeLinuxKernel(kernel: LinuxKernel): string {
   const { rtoMax, dataRetries, userTimeout, keepalive, wheel } = kernel
-  const set: readonly (readonly [name: string, value: string | number | undefined])[] = [
-    ['tcp_syn_retries', kernel.synRetries],
-    ['tcp_syn_linear_timeouts', kernel.linearTimeouts],
-    ['tcp_rto_max_ms', rtoMax],
-    ['tcp_retries2', dataRetries],
-    ['TCP_USER_TIMEOUT', userTimeout],
-    [
-      'keepalive',
-      keepalive &&
-        `${formatSecondsOrMillis(keepalive.idle)} + ${keepalive.probes} × ${formatSecondsOrMillis(keepalive.interval)}`,
-    ],
-    ['late timers at', wheel && `${wheel.hz} HZ from jiffy ${wheel.phase}`],
+  const values = {
+    tcp_syn_retries: kernel.synRetries,
+    tcp_syn_linear_timeouts: kernel.linearTimeouts,
+    tcp_rto_max_ms: rtoMax,
+    tcp_retries2: dataRetries,
+    TCP_USER_TIMEOUT: userTimeout,
+  }
+  return [
+    ...Object.entries(values).map(([name, value]) => value !== undefined && `${name}=${value}`),
+    keepalive &&
+      `keepalive ${formatSecondsOrMillis(keepalive.idle)} + ${keepalive.probes} × ${formatSecondsOrMillis(keepalive.interval)}`,
+    wheel && `timer wheel with HZ=${wheel.hz} from jiffy ${wheel.phase}`,
   ]
-  return set.flatMap(([name, value]) => (value === undefined ? [] : [`${name} ${value}`])).join(', ')
+    .filter(Boolean)
+    .join(', ')
 }

@@ -46,41 +46,41 @@ export type ValidationContext = {
   readonly warns: Warning[]
 }
 
-const isSet = (bench: ValidationContext, key: string): boolean => Object.hasOwn(bench.given, key)
-const releaseHasSetting = (bench: ValidationContext, key: string): boolean =>
-  settingOf(bench.kafka, key, bench.component) !== undefined
-const isReleaseAtLeast = (bench: ValidationContext, first: string): boolean => {
-  const release = releaseById(bench.kafka)
+const isSet = (context: ValidationContext, key: string): boolean => Object.hasOwn(context.given, key)
+const releaseHasSetting = (context: ValidationContext, key: string): boolean =>
+  settingOf(context.kafka, key, context.component) !== undefined
+const isReleaseAtLeast = (context: ValidationContext, first: string): boolean => {
+  const release = releaseById(context.kafka)
   return release !== undefined && isAtLeastVersion(release, first)
 }
 
 /** The effective value so far: adjusted, configured or default. */
-function effectiveNumber(bench: ValidationContext, key: string): number {
-  if (Object.hasOwn(bench.effective, key)) return Number(bench.effective[key])
-  return Number(isSet(bench, key) ? bench.given[key] : settingOf(bench.kafka, key, bench.component)?.default)
+function effectiveNumber(context: ValidationContext, key: string): number {
+  if (Object.hasOwn(context.effective, key)) return Number(context.effective[key])
+  return Number(isSet(context, key) ? context.given[key] : settingOf(context.kafka, key, context.component)?.default)
 }
 
 /** X1: if only reconnect.backoff.ms is set, reconnect.backoff.max.ms gets the same value. */
-function adjustReconnectBackoffMax(bench: ValidationContext): void {
-  if (!isSet(bench, RECONNECT) || isSet(bench, RECONNECT_MAX) || !releaseHasSetting(bench, RECONNECT_MAX)) return
-  const value = effectiveNumber(bench, RECONNECT)
-  if (value !== effectiveNumber(bench, RECONNECT_MAX)) bench.effective[RECONNECT_MAX] = value
-  if (isReleaseAtLeast(bench, '3.7.0')) bench.warns.push('X1')
+function adjustReconnectBackoffMax(context: ValidationContext): void {
+  if (!isSet(context, RECONNECT) || isSet(context, RECONNECT_MAX) || !releaseHasSetting(context, RECONNECT_MAX)) return
+  const value = effectiveNumber(context, RECONNECT)
+  if (value !== effectiveNumber(context, RECONNECT_MAX)) context.effective[RECONNECT_MAX] = value
+  if (isReleaseAtLeast(context, '3.7.0')) context.warns.push('X1')
   const note: Note = ['maximum follows', RECONNECT, value]
-  bench.fields.push({ key: RECONNECT_MAX, verdict: 'adjusted', value, note, rule: 'X1' })
+  context.fields.push({ key: RECONNECT_MAX, verdict: 'adjusted', value, note, rule: 'X1' })
 }
 
 /** KIP-19: in 0.9, deprecated settings that are set override their successors. */
-function applyDeprecatedSettings(bench: ValidationContext): void {
+function applyDeprecatedSettings(context: ValidationContext): void {
   const set = Object.keys(successorKeys).filter(
-    (key) => isSet(bench, key) && settingOf(bench.kafka, key, bench.component)?.deprecated,
+    (key) => isSet(context, key) && settingOf(context.kafka, key, context.component)?.deprecated,
   )
   for (const key of set) {
-    if (!overridesSuccessor(bench, key)) continue
+    if (!overridesSuccessor(context, key)) continue
     const successor = successorKeys[key] ?? key
-    const value = key === BLOCK ? String(LONG_MAX) : effectiveNumber(bench, key)
-    bench.effective[successor] = value
-    bench.fields.push({
+    const value = key === BLOCK ? String(LONG_MAX) : effectiveNumber(context, key)
+    context.effective[successor] = value
+    context.fields.push({
       key: successor,
       verdict: 'adjusted',
       value,
@@ -88,15 +88,15 @@ function applyDeprecatedSettings(bench: ValidationContext): void {
       rule: 'KIP-19',
     })
   }
-  if (set.length > 0) bench.warns.push('deprecated')
+  if (set.length > 0) context.warns.push('deprecated')
 }
 
 /**
  * block.on.buffer.full=true takes precedence over metadata.fetch.timeout.ms. False has no effect (KafkaProducer's
  * constructor).
  */
-function overridesSuccessor(bench: ValidationContext, key: string): boolean {
-  const blocks = isSet(bench, BLOCK) && normalizedValue(bench, BLOCK) === 'true'
+function overridesSuccessor(context: ValidationContext, key: string): boolean {
+  const blocks = isSet(context, BLOCK) && normalizedValue(context, BLOCK) === 'true'
   return key === BLOCK ? blocks : key !== FETCH || !blocks
 }
 
@@ -104,85 +104,86 @@ function overridesSuccessor(bench: ValidationContext, key: string): boolean {
  * X2: a delivery.timeout.ms below linger.ms + request.timeout.ms is rejected if set explicitly, and otherwise raised to
  * the sum.
  */
-function checkDeliveryTimeout(bench: ValidationContext): void {
-  if (!releaseHasSetting(bench, DELIVERY)) return
-  capLinger(bench)
-  const sum = minDeliveryTimeout(bench)
-  if (effectiveNumber(bench, DELIVERY) >= sum) return
-  if (isSet(bench, DELIVERY)) {
-    bench.fields.push({ ...rejectedField(DELIVERY, 'X2', 'delivery too short', sum), rule: 'X2' })
+function checkDeliveryTimeout(context: ValidationContext): void {
+  if (!releaseHasSetting(context, DELIVERY)) return
+  capLinger(context)
+  const sum = minDeliveryTimeout(context)
+  if (effectiveNumber(context, DELIVERY) >= sum) return
+  if (isSet(context, DELIVERY)) {
+    context.fields.push({ ...rejectedField(DELIVERY, 'X2', 'delivery too short', sum), rule: 'X2' })
     return
   }
-  bench.effective[DELIVERY] = sum
-  bench.warns.push('X2-raised')
-  bench.fields.push({ key: DELIVERY, verdict: 'adjusted', value: sum, note: ['delivery raised', sum], rule: 'X2' })
+  context.effective[DELIVERY] = sum
+  context.warns.push('X2-raised')
+  context.fields.push({ key: DELIVERY, verdict: 'adjusted', value: sum, note: ['delivery raised', sum], rule: 'X2' })
   for (const key of [REQUEST, LINGER])
-    if (isSet(bench, key)) bench.fields.push({ key, verdict: 'accepted', note: ['raises delivery', sum], rule: 'X2' })
+    if (isSet(context, key))
+      context.fields.push({ key, verdict: 'accepted', note: ['raises delivery', sum], rule: 'X2' })
 }
 
 /** Caps linger.ms at the largest int (KafkaProducer.lingerMs). */
-function capLinger(bench: ValidationContext): void {
-  if (effectiveNumber(bench, LINGER) <= INT_MAX) return
-  bench.effective[LINGER] = INT_MAX
+function capLinger(context: ValidationContext): void {
+  if (effectiveNumber(context, LINGER) <= INT_MAX) return
+  context.effective[LINGER] = INT_MAX
   const note: Note = ['linger capped', INT_MAX]
-  bench.fields.push({ key: LINGER, verdict: 'adjusted', value: INT_MAX, note, rule: 'X2' })
+  context.fields.push({ key: LINGER, verdict: 'adjusted', value: INT_MAX, note, rule: 'X2' })
 }
 
 /** linger.ms + request.timeout.ms. Up to 2.2.0, Kafka adds them as ints, which can overflow. */
-function minDeliveryTimeout(bench: ValidationContext): number {
-  const sum = effectiveNumber(bench, LINGER) + effectiveNumber(bench, REQUEST)
+function minDeliveryTimeout(context: ValidationContext): number {
+  const sum = effectiveNumber(context, LINGER) + effectiveNumber(context, REQUEST)
   if (sum <= INT_MAX) return sum
-  return isReleaseAtLeast(bench, '2.2.1') ? INT_MAX : sum - 2 * (INT_MAX + 1)
+  return isReleaseAtLeast(context, '2.2.1') ? INT_MAX : sum - 2 * (INT_MAX + 1)
 }
 
 /** The configured or default value as trimmed, lowercase text. */
-const normalizedValue = (bench: ValidationContext, key: string): string =>
-  String(bench.given[key] ?? settingOf(bench.kafka, key, bench.component)?.default)
+const normalizedValue = (context: ValidationContext, key: string): string =>
+  String(context.given[key] ?? settingOf(context.kafka, key, context.component)?.default)
     .trim()
     .toLowerCase()
 
 /** Whether enable.idempotence is true, explicitly or by default. */
-const isIdempotent = (bench: ValidationContext): boolean => normalizedValue(bench, IDEMPOTENCE) === 'true'
+const isIdempotent = (context: ValidationContext): boolean => normalizedValue(context, IDEMPOTENCE) === 'true'
 
-const isAcksAllOrUnset = (bench: ValidationContext): boolean =>
-  ['all', '-1'].includes(String(bench.given[ACKS] ?? 'all').trim())
+const isAcksAllOrUnset = (context: ValidationContext): boolean =>
+  ['all', '-1'].includes(String(context.given[ACKS] ?? 'all').trim())
 
 /**
  * X6: idempotence requires retries, acks=all and at most 5 in-flight requests. A conflict is rejected if idempotence is
  * set explicitly, and otherwise disables it.
  */
-function checkIdempotence(bench: ValidationContext): void {
-  if (!releaseHasSetting(bench, IDEMPOTENCE) || !isIdempotent(bench)) return
-  const broken = idempotenceConflicts(bench)
-  if (isSet(bench, IDEMPOTENCE)) checkExplicitIdempotence(bench, broken[0])
-  else checkDefaultIdempotence(bench, broken)
+function checkIdempotence(context: ValidationContext): void {
+  if (!releaseHasSetting(context, IDEMPOTENCE) || !isIdempotent(context)) return
+  const broken = idempotenceConflicts(context)
+  if (isSet(context, IDEMPOTENCE)) checkExplicitIdempotence(context, broken[0])
+  else checkDefaultIdempotence(context, broken)
 }
 
 /** The settings that conflict with idempotence, in the order in which the release checks them. */
-function idempotenceConflicts(bench: ValidationContext): readonly string[] {
+function idempotenceConflicts(context: ValidationContext): readonly string[] {
   const broken: { readonly [key: string]: boolean } = {
-    [RETRIES]: isSet(bench, RETRIES) && effectiveNumber(bench, RETRIES) === 0,
-    [ACKS]: !isAcksAllOrUnset(bench),
-    [IN_FLIGHT]: effectiveNumber(bench, IN_FLIGHT) > 5,
+    [RETRIES]: isSet(context, RETRIES) && effectiveNumber(context, RETRIES) === 0,
+    [ACKS]: !isAcksAllOrUnset(context),
+    [IN_FLIGHT]: effectiveNumber(context, IN_FLIGHT) > 5,
   }
-  const order = isReleaseAtLeast(bench, '2.5.0')
+  const order = isReleaseAtLeast(context, '2.5.0')
     ? [RETRIES, ACKS, IN_FLIGHT]
-    : isReleaseAtLeast(bench, '2.1.0')
+    : isReleaseAtLeast(context, '2.1.0')
       ? [IN_FLIGHT, RETRIES, ACKS]
       : [RETRIES, IN_FLIGHT, ACKS]
   return order.filter((key) => broken[key])
 }
 
 /** With explicit idempotence, Kafka rejects a conflicting setting and adjusts those that are not set. */
-function checkExplicitIdempotence(bench: ValidationContext, broken: string | undefined): void {
+function checkExplicitIdempotence(context: ValidationContext, broken: string | undefined): void {
   if (broken !== undefined) {
-    bench.fields.push({ ...rejectedField(broken, 'X6', 'idempotence needs', broken), rule: 'X6' })
+    context.fields.push({ ...rejectedField(broken, 'X6', 'idempotence needs', broken), rule: 'X6' })
     return
   }
   const follows = (key: string, value: Value) => {
-    if (isSet(bench, key) || settingOf(bench.kafka, key, bench.component)?.default === value) return
-    bench.effective[key] = value
-    bench.fields.push({ key, verdict: 'adjusted', value, note: ['follows idempotence', value], rule: 'X6' })
+    if (isSet(context, key) || settingOf(context.kafka, key, context.component)?.default === value) return
+    context.effective[key] = value
+    context.fields.push({ key, verdict: 'adjusted', value, note: ['follows idempotence', value], rule: 'X6' })
   }
   follows(ACKS, 'all')
   follows(RETRIES, INT_MAX)
@@ -192,18 +193,18 @@ function checkExplicitIdempotence(bench: ValidationContext, broken: string | und
  * A conflict disables idempotence that is on by default. Since 4.0, more than 5 in-flight requests are rejected
  * instead.
  */
-function checkDefaultIdempotence(bench: ValidationContext, broken: readonly string[]): void {
+function checkDefaultIdempotence(context: ValidationContext, broken: readonly string[]): void {
   if (broken.length === 0) return
   const tooMany = broken.includes(IN_FLIGHT)
-  if (tooMany && isReleaseAtLeast(bench, '4.0.0')) {
-    bench.fields.push({ ...rejectedField(IN_FLIGHT, 'X6', 'idempotence is on'), rule: 'X6' })
+  if (tooMany && isReleaseAtLeast(context, '4.0.0')) {
+    context.fields.push({ ...rejectedField(IN_FLIGHT, 'X6', 'idempotence is on'), rule: 'X6' })
     return
   }
-  bench.effective[IDEMPOTENCE] = 'false'
-  if (tooMany) bench.warns.push('X6-off')
+  context.effective[IDEMPOTENCE] = 'false'
+  if (tooMany) context.warns.push('X6-off')
   const note: Note = ['switched off', broken.join(' and '), tooMany]
-  bench.fields.push({ key: IDEMPOTENCE, verdict: 'adjusted', value: 'false', note, rule: 'X6' })
-  for (const key of broken) bench.fields.push({ key, verdict: 'accepted', note: ['switches off', key], rule: 'X6' })
+  context.fields.push({ key: IDEMPOTENCE, verdict: 'adjusted', value: 'false', note, rule: 'X6' })
+  for (const key of broken) context.fields.push({ key, verdict: 'accepted', note: ['switches off', key], rule: 'X6' })
 }
 
 type Wait = 'reconnect' | 'setup' | 'retry'
@@ -211,20 +212,20 @@ type Wait = 'reconnect' | 'setup' | 'retry'
 /**
  * X7: if the maximum is <= the base, the wait is constant. It equals the base or, since 3.7, the smaller of the two.
  */
-function checkConstantWait(bench: ValidationContext, wait: Wait, key: string, maxKey: string): void {
-  const base = effectiveNumber(bench, key)
-  const max = effectiveNumber(bench, maxKey)
+function checkConstantWait(context: ValidationContext, wait: Wait, key: string, maxKey: string): void {
+  const base = effectiveNumber(context, key)
+  const max = effectiveNumber(context, maxKey)
   if (max > base) return
-  const capped = isReleaseAtLeast(bench, '3.7.0')
+  const capped = isReleaseAtLeast(context, '3.7.0')
   const value = capped ? max : base
-  bench.constant[wait] = value
+  context.constant[wait] = value
   if (max === base) return
-  if (capped && wait !== 'reconnect') bench.warns.push('X7')
+  if (capped && wait !== 'reconnect') context.warns.push('X7')
   const [winner, loser] = capped ? [maxKey, key] : [key, maxKey]
   // The metadata loop still polls every reconnect.backoff.ms, even if the backoff itself is capped.
   const ticks = capped && wait === 'reconnect'
   const note: Note = ['constant wait', maxKey, key, value, winner, ...(ticks ? [base] : [])]
-  bench.fields.push({
+  context.fields.push({
     key: loser,
     verdict: ticks ? 'accepted' : 'adjusted',
     ...(!ticks && { value }),
@@ -234,91 +235,92 @@ function checkConstantWait(bench: ValidationContext, wait: Wait, key: string, ma
 }
 
 /** X8: Kafka does not validate the setup timeout. */
-function noteNonPositiveSetupTimeout(bench: ValidationContext, key: string): void {
-  if (!isSet(bench, key) || effectiveNumber(bench, key) > 0) return
-  bench.fields.push({ key, verdict: 'accepted', note: ['setup unchecked'], rule: 'X8' })
+function noteNonPositiveSetupTimeout(context: ValidationContext, key: string): void {
+  if (!isSet(context, key) || effectiveNumber(context, key) > 0) return
+  context.fields.push({ key, verdict: 'accepted', note: ['setup unchecked'], rule: 'X8' })
 }
 
 /** X3: up to 1.1, a consumer's request.timeout.ms must be greater than session.timeout.ms and fetch.max.wait.ms. */
-function checkConsumerRequestTimeout(bench: ValidationContext): void {
-  if (bench.component !== 'consumer' || isReleaseAtLeast(bench, '2.0.0')) return
-  const longest = Math.max(effectiveNumber(bench, SESSION), effectiveNumber(bench, FETCH_WAIT))
-  if (effectiveNumber(bench, REQUEST) > longest) return
-  bench.fields.push({ ...rejectedField(REQUEST, 'X3', 'request too short', longest), rule: 'X3' })
+function checkConsumerRequestTimeout(context: ValidationContext): void {
+  if (context.component !== 'consumer' || isReleaseAtLeast(context, '2.0.0')) return
+  const longest = Math.max(effectiveNumber(context, SESSION), effectiveNumber(context, FETCH_WAIT))
+  if (effectiveNumber(context, REQUEST) > longest) return
+  context.fields.push({ ...rejectedField(REQUEST, 'X3', 'request too short', longest), rule: 'X3' })
 }
 
 /** X4: a consumer's heartbeat.interval.ms must be less than session.timeout.ms. */
-function checkHeartbeatInterval(bench: ValidationContext): void {
-  if (bench.component !== 'consumer' || effectiveNumber(bench, HEARTBEAT) < effectiveNumber(bench, SESSION)) return
-  const key = isSet(bench, HEARTBEAT) ? HEARTBEAT : SESSION
-  bench.fields.push({ ...rejectedField(key, 'X4', 'heartbeat too long', HEARTBEAT, SESSION), rule: 'X4' })
+function checkHeartbeatInterval(context: ValidationContext): void {
+  if (context.component !== 'consumer' || effectiveNumber(context, HEARTBEAT) < effectiveNumber(context, SESSION))
+    return
+  const key = isSet(context, HEARTBEAT) ? HEARTBEAT : SESSION
+  context.fields.push({ ...rejectedField(key, 'X4', 'heartbeat too long', HEARTBEAT, SESSION), rule: 'X4' })
 }
 
 /**
  * X5: an admin client's default.api.timeout.ms below request.timeout.ms is rejected if set explicitly, and otherwise
  * raised.
  */
-function checkAdminApiTimeout(bench: ValidationContext): void {
-  if (bench.component !== 'admin' || !releaseHasSetting(bench, API)) return
-  const request = effectiveNumber(bench, REQUEST)
-  if (effectiveNumber(bench, API) >= request) return
-  if (isSet(bench, API)) {
-    bench.fields.push({ ...rejectedField(API, 'X5', 'call too short', request), rule: 'X5' })
+function checkAdminApiTimeout(context: ValidationContext): void {
+  if (context.component !== 'admin' || !releaseHasSetting(context, API)) return
+  const request = effectiveNumber(context, REQUEST)
+  if (effectiveNumber(context, API) >= request) return
+  if (isSet(context, API)) {
+    context.fields.push({ ...rejectedField(API, 'X5', 'call too short', request), rule: 'X5' })
     return
   }
-  bench.effective[API] = request
-  bench.warns.push('X5-raised')
-  bench.fields.push({ key: API, verdict: 'adjusted', value: request, note: ['call raised', request], rule: 'X5' })
-  bench.fields.push({ key: REQUEST, verdict: 'accepted', note: ['raises call', request], rule: 'X5' })
+  context.effective[API] = request
+  context.warns.push('X5-raised')
+  context.fields.push({ key: API, verdict: 'adjusted', value: request, note: ['call raised', request], rule: 'X5' })
+  context.fields.push({ key: REQUEST, verdict: 'accepted', note: ['raises call', request], rule: 'X5' })
 }
 
 /**
  * A broker does not start if replica.lag.time.max.ms is less than replica.fetch.wait.max.ms
  * (KafkaConfig.validateValues).
  */
-function checkReplicaLagTime(bench: ValidationContext): void {
-  if (!isSet(bench, LAG_TIME) || effectiveNumber(bench, LAG_TIME) >= FETCH_WAIT_MAX) return
-  bench.fields.push(rejectedField(LAG_TIME, 'ordering', 'lag below wait', FETCH_WAIT_MAX))
+function checkReplicaLagTime(context: ValidationContext): void {
+  if (!isSet(context, LAG_TIME) || effectiveNumber(context, LAG_TIME) >= FETCH_WAIT_MAX) return
+  context.fields.push(rejectedField(LAG_TIME, 'ordering', 'lag below wait', FETCH_WAIT_MAX))
 }
 
 const REPLICAS = 3
 
 /** Adds notes for values that Kafka accepts but that may not have the expected effect. */
-function noteReplicationPitfalls(bench: ValidationContext): void {
+function noteReplicationPitfalls(context: ValidationContext): void {
   const note = (key: string, id: NoteId, ...of: readonly Value[]) =>
-    bench.fields.push({ key, verdict: 'accepted', note: [id, ...of] })
-  if (isSet(bench, MIN_ISR) && effectiveNumber(bench, MIN_ISR) > REPLICAS)
-    note(MIN_ISR, isReleaseAtLeast(bench, '3.7.0') ? 'counts as replicas' : 'more than replicas', REPLICAS)
-  if (isSet(bench, MIN_ISR) && effectiveNumber(bench, MIN_ISR) > 1 && !['all', '-1'].includes(acksIn(bench)))
-    note(MIN_ISR, 'only with all', acksIn(bench))
-  const isUnclean = isSet(bench, UNCLEAN) && normalizedValue(bench, UNCLEAN) === 'true'
-  if (isUnclean && isReleaseAtLeast(bench, '3.0.0') && !isReleaseAtLeast(bench, '3.9.0'))
+    context.fields.push({ key, verdict: 'accepted', note: [id, ...of] })
+  if (isSet(context, MIN_ISR) && effectiveNumber(context, MIN_ISR) > REPLICAS)
+    note(MIN_ISR, isReleaseAtLeast(context, '3.7.0') ? 'counts as replicas' : 'more than replicas', REPLICAS)
+  if (isSet(context, MIN_ISR) && effectiveNumber(context, MIN_ISR) > 1 && !['all', '-1'].includes(acksIn(context)))
+    note(MIN_ISR, 'only with all', acksIn(context))
+  const isUnclean = isSet(context, UNCLEAN) && normalizedValue(context, UNCLEAN) === 'true'
+  if (isUnclean && isReleaseAtLeast(context, '3.0.0') && !isReleaseAtLeast(context, '3.9.0'))
     note(UNCLEAN, 'not with KRaft')
 }
 
 /** The effective acks. */
-const acksIn = (bench: ValidationContext): string => normalizedValue(bench, ACKS)
+const acksIn = (context: ValidationContext): string => normalizedValue(context, ACKS)
 
-export function applyRules(bench: ValidationContext): void {
-  if (bench.component === 'topic') {
-    checkReplicaLagTime(bench)
-    noteReplicationPitfalls(bench)
+export function applyRules(context: ValidationContext): void {
+  if (context.component === 'topic') {
+    checkReplicaLagTime(context)
+    noteReplicationPitfalls(context)
     return
   }
-  applyDeprecatedSettings(bench)
-  adjustReconnectBackoffMax(bench)
-  if (releaseHasSetting(bench, RECONNECT_MAX)) checkConstantWait(bench, 'reconnect', RECONNECT, RECONNECT_MAX)
-  if (releaseHasSetting(bench, SETUP)) checkConstantWait(bench, 'setup', SETUP, SETUP_MAX)
-  if (releaseHasSetting(bench, RETRY_MAX)) checkConstantWait(bench, 'retry', RETRY, RETRY_MAX)
-  checkDeliveryTimeout(bench)
-  checkIdempotence(bench)
-  checkAdminApiTimeout(bench)
-  checkConsumerRequestTimeout(bench)
-  checkHeartbeatInterval(bench)
-  if (releaseHasSetting(bench, SETUP)) noteNonPositiveSetupTimeout(bench, SETUP)
-  if (releaseHasSetting(bench, DRAFT_SETUP)) noteNonPositiveSetupTimeout(bench, DRAFT_SETUP)
-  if (isSet(bench, DNS) && bench.given[DNS] === 'default' && isReleaseAtLeast(bench, '2.6.0'))
-    bench.warns.push('deprecated')
+  applyDeprecatedSettings(context)
+  adjustReconnectBackoffMax(context)
+  if (releaseHasSetting(context, RECONNECT_MAX)) checkConstantWait(context, 'reconnect', RECONNECT, RECONNECT_MAX)
+  if (releaseHasSetting(context, SETUP)) checkConstantWait(context, 'setup', SETUP, SETUP_MAX)
+  if (releaseHasSetting(context, RETRY_MAX)) checkConstantWait(context, 'retry', RETRY, RETRY_MAX)
+  checkDeliveryTimeout(context)
+  checkIdempotence(context)
+  checkAdminApiTimeout(context)
+  checkConsumerRequestTimeout(context)
+  checkHeartbeatInterval(context)
+  if (releaseHasSetting(context, SETUP)) noteNonPositiveSetupTimeout(context, SETUP)
+  if (releaseHasSetting(context, DRAFT_SETUP)) noteNonPositiveSetupTimeout(context, DRAFT_SETUP)
+  if (isSet(context, DNS) && context.given[DNS] === 'default' && isReleaseAtLeast(context, '2.6.0'))
+    context.warns.push('deprecated')
 }
 
 /** The setting that overrides `key` under a rule. */
@@ -326,7 +328,7 @@ export function overridingSetting(key: string, rule: Exclude<FieldValidation['ru
   if (rule === 'X1') return RECONNECT
   if (rule === 'X5') return REQUEST
   if (rule === 'X2') return key === LINGER ? 'the largest int' : `${LINGER} + ${REQUEST}`
-  if (rule === 'X6') return key === IDEMPOTENCE ? [RETRIES, ACKS, IN_FLIGHT].join(', ') : IDEMPOTENCE
+  if (rule === 'X6') return key === IDEMPOTENCE ? `${RETRIES}, ${ACKS} or ${IN_FLIGHT}` : IDEMPOTENCE
   const pairs = [
     [RECONNECT, RECONNECT_MAX],
     [SETUP, SETUP_MAX],

@@ -161,7 +161,7 @@ const forms: { readonly [key: string]: SettingForm } = table
 /** How the form shows a setting. The key must be supported. */
 export function settingFormOf(key: string): SettingForm {
   const form = forms[key]
-  assert(form !== undefined, `${key} is a setting that the lab does not offer`)
+  assert(form !== undefined, `${key} is not a supported setting`)
   return form
 }
 
@@ -204,5 +204,5 @@ export function describeAvailability(key: string, component: Component = 'produc
   const last = settingInAnyRelease(key, component)?.until
   if (last !== undefined) return `only up to Kafka ${last.split('.').slice(0, 3).join('.')}`
   const first = releasesWith(component).find((release) => !release.draft && settingOf(release.id, key, component))
-  return first ? `came with ${first.name}` : ''
+  return first ? `added in ${first.name}` : ''
 }

@@ -16,64 +16,65 @@ export type ExplainedField = FieldValidation & {
 export type ExplainedValidation = Omit<ConfigValidation, 'fields'> & { readonly fields: readonly ExplainedField[] }
 
 const idempotenceRejectedMessages: { readonly [key: string]: string } = {
-  retries: 'Kafka refuses 0 with enable.idempotence=true: idempotence needs retries.',
-  acks: 'Kafka refuses all but acks=all with enable.idempotence=true.',
-  'max.in.flight.requests.per.connection': 'Kafka refuses more than 5 with enable.idempotence=true.',
+  retries: 'Kafka rejects 0, because enable.idempotence=true requires retries.',
+  acks: 'Kafka rejects this value, because enable.idempotence=true requires acks=all.',
+  'max.in.flight.requests.per.connection': 'Kafka rejects values above 5 with enable.idempotence=true.',
 }
 
 const idempotenceDisabledMessages: { readonly [key: string]: string } = {
-  retries: 'With 0, Kafka switches idempotence off without a word.',
-  acks: 'With less than all, Kafka switches idempotence off without a word.',
-  'max.in.flight.requests.per.connection': 'With more than 5, Kafka switches idempotence off and logs a warning.',
+  retries: 'With 0, Kafka disables idempotence without a warning.',
+  acks: 'Without acks=all, Kafka disables idempotence without a warning.',
+  'max.in.flight.requests.per.connection': 'With more than 5, Kafka disables idempotence and logs a warning.',
 }
 
 const attempt = 'linger.ms + request.timeout.ms'
 
 /** The type ensures that every note has a message. */
 const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly Value[]) => string } = {
-  'not in list': (words) => `Kafka takes only ${words} here.`,
-  'not a number': () => 'To Kafka this is not a number.',
-  'too large': (type, end) => `To Kafka this is not a number of type ${type}: it ends at ${end}.`,
-  'below minimum': (min) => `Kafka refuses less than ${min}.`,
+  'not in list': (words) => `Kafka accepts only these values: ${words}.`,
+  'not a number': () => 'Kafka cannot parse this value as a number.',
+  'too large': (type, end) => `This value is out of range for Kafka’s type ${type}. The maximum is ${end}.`,
+  'below minimum': (min) => `Kafka rejects values below ${min}.`,
   'maximum follows': (base, value) =>
-    `Follows ${base}, which is set: ${value}, so the backoff neither grows nor varies.`,
-  replaced: (key, value) => `Replaced by ${key}, which is set: ${value}. Kafka logs that it is deprecated.`,
-  'delivery too short': (sum) => `Kafka refuses less than ${attempt}, which is ${sum}: one attempt must fit in.`,
-  'delivery raised': (sum) => `Raised to ${attempt}, ${sum}, and Kafka logs a warning.`,
-  'raises delivery': (sum) => `Kafka raises delivery.timeout.ms to ${sum} with it, so that one attempt fits in.`,
-  'linger capped': (max) => `Kafka works with ${max}, the largest int.`,
+    `Only ${base} is set, so the maximum is also ${value}. The backoff does not grow and has no jitter.`,
+  replaced: (key, value) => `${key} overrides this setting with ${value}. Kafka logs a deprecation warning.`,
+  'delivery too short': (sum) => `Kafka rejects values below ${attempt} (${sum}), the time for 1 attempt.`,
+  'delivery raised': (sum) => `Kafka raises this setting to ${attempt} (${sum}) and logs a warning.`,
+  'raises delivery': (sum) => `Kafka raises delivery.timeout.ms to ${sum} to allow time for 1 attempt.`,
+  'linger capped': (max) => `Kafka uses ${max}, the largest int.`,
   'idempotence needs': (key) => idempotenceRejectedMessages[String(key)] ?? '',
-  'idempotence is on': () => 'Kafka refuses more than 5: idempotence, which is on by default, needs no more.',
-  'follows idempotence': (value) => `Follows enable.idempotence, which is set: ${value}.`,
-  'switched off': (by, warned) => `Switched off by ${by}${warned ? ', and Kafka logs a warning' : ', without a word'}.`,
+  'idempotence is on': () => 'Kafka rejects values above 5, because idempotence is enabled by default.',
+  'follows idempotence': (value) => `Kafka uses ${value}, because enable.idempotence is set.`,
+  'switched off': (by, warned) =>
+    `Kafka disables idempotence because of ${by}. It logs ${warned ? 'a' : 'no'} warning.`,
   'switches off': (key) => idempotenceDisabledMessages[String(key)] ?? '',
   // The metadata loop still polls every reconnect.backoff.ms, even if the backoff itself is capped.
   'constant wait': (max, base, value, winner, tick) =>
-    `Kafka takes ${max} below ${base}: the wait is always ${value} ms, as ${winner} says, without jitter.${tick === undefined ? '' : ` The metadata loop still looks every ${tick} ms.`}`,
+    `Kafka accepts ${max} below ${base}. The wait is always ${value} ms (${winner}), without jitter.${tick === undefined ? '' : ` The metadata loop still polls every ${tick} ms.`}`,
   'setup unchecked': () =>
-    'Kafka takes it as it is: each attempt is closed at the first look that finds it older than that, before an answer may come.',
+    'Kafka does not validate this value. The first poll after the timeout closes each attempt, possibly before a response can arrive.',
   'request too short': (longest) =>
-    `A consumer to 1.1 refuses ${longest} and less: it must be longer than session.timeout.ms and fetch.max.wait.ms.`,
-  'heartbeat too long': (heartbeat, session) => `Kafka refuses it: ${heartbeat} must be lower than ${session}.`,
-  'call too short': (request) =>
-    `Kafka refuses less than request.timeout.ms, which is ${request}: one attempt must fit in.`,
-  'call raised': (request) => `Raised to request.timeout.ms, ${request}, and Kafka logs a warning.`,
-  'lag below wait': (wait) => `A broker does not start with less than replica.fetch.wait.max.ms, which is ${wait}.`,
+    `Up to 1.1, a consumer rejects ${longest} or less. The value must exceed session.timeout.ms and fetch.max.wait.ms.`,
+  'heartbeat too long': (heartbeat, session) =>
+    `Kafka rejects this value, because ${heartbeat} must be less than ${session}.`,
+  'call too short': (request) => `Kafka rejects values below request.timeout.ms (${request}), the time for 1 attempt.`,
+  'call raised': (request) => `Kafka raises this setting to request.timeout.ms (${request}) and logs a warning.`,
+  'lag below wait': (wait) => `A broker does not start with a value below replica.fetch.wait.max.ms (${wait}).`,
   'more than replicas': (replicas) =>
-    `Kafka takes it, and checks it against no replication factor: with ${replicas} replicas every write with acks=all is refused, NOT_ENOUGH_REPLICAS.`,
+    `Kafka does not validate this value against the replication factor. With ${replicas} replicas, every write with acks=all fails with NOT_ENOUGH_REPLICAS.`,
   'counts as replicas': (replicas) =>
-    `Kafka takes it, and works with ${replicas}, as many as there are replicas (KAFKA-15583).`,
-  'only with all': (acks) => `It counts only with acks=all: with acks=${acks} nothing is refused for it.`,
+    `Kafka accepts this value but uses ${replicas}, the number of replicas (KAFKA-15583).`,
+  'only with all': (acks) => `This setting rejects writes only with acks=all, not with acks=${acks}.`,
   'not with KRaft': () =>
-    'With ZooKeeper it counts; a KRaft controller before 3.9 takes it and never elects uncleanly.',
-  'raises call': (request) => `Kafka raises default.api.timeout.ms to ${request} with it, so that one attempt fits in.`,
+    'This setting applies with ZooKeeper. A KRaft controller before 3.9 accepts it but never holds an unclean election.',
+  'raises call': (request) => `Kafka raises default.api.timeout.ms to ${request} to allow time for 1 attempt.`,
 }
 
 function unknownSettingMessage(kafka: string, key: string, component: Component): string {
   const found = settingInAnyRelease(key, component)
     ? describeAvailability(key, component)
-    : 'this lab knows no release that has it'
-  return `${releaseName(kafka)} does not know this setting (${found}): it logs a warning and goes on without it.`
+    : 'not in any supported release'
+  return `${releaseName(kafka)} does not have this setting (${found}). It logs a warning and ignores the setting.`
 }
 
 /** The message for a field. Empty if it has no note. */

@@ -4,75 +4,76 @@ import type { SettingKey } from './form.ts'
 
 export const modeledSettings: { readonly [key in SettingKey]: string } = {
   'socket.connection.setup.timeout.ms':
-    'Each poll closes every connection in setup that is older than its timeout, strictly. The timeout doubles with each attempt of a node in a row that failed, ±20 % where jitter is on. To 2.8 it covers TCP only, from 3.1 TLS and SASL too.',
+    'Each poll closes every connection attempt that is strictly older than its timeout. The timeout doubles with each consecutive failure for a node, ±20% with jitter. Up to 2.8, it covers only TCP. Since 3.1, it also covers TLS and SASL.',
   'socket.connection.setup.timeout.max.ms':
-    'Where the doubling ends. To 3.6 the jitter comes after the cap and may pass it by 20 %; from 3.7 nothing does.',
+    'The limit of the doubling. Up to 3.6, jitter is applied after the limit and can exceed it by 20%. Since 3.7, the limit is never exceeded.',
   'connections.setup.timeout.ms':
-    'The same fixed length for each attempt. Only leastLoadedNode looks at it, so nobody does while no metadata is wanted.',
+    'Every attempt has the same timeout. Only leastLoadedNode checks it, so it has no effect while the client needs no metadata.',
   'reconnect.backoff.ms':
-    'A node that was lost may be connected again only after this, doubled with each failure in a row, ±20 % where jitter is on; constant in 0.8.2 and 0.9. As it stands, without growth, it is also the longest wait of a poll that wants metadata and finds no node for it.',
+    'The client waits this long before it reconnects to a node. The wait doubles with each consecutive failure, ±20% with jitter. It is constant in 0.8.2 and 0.9. The configured value also limits a poll when no node is available for a metadata request.',
   'reconnect.backoff.max.ms':
-    'Where the doubling ends. If only reconnect.backoff.ms is set, this follows it, as Kafka has it.',
+    'The limit of the doubling. If only reconnect.backoff.ms is set, both get that value, as in Kafka.',
   'request.timeout.ms':
-    'Each poll closes the connections of all requests in flight that are older than this, strictly: a request of the metadata, of the API versions, of records or of the caller. No select lasts longer. To 2.0 batches that wait longer expire, too.',
+    'Each poll closes every connection with an in-flight request that is strictly older than this. That applies to metadata, API versions, produce and application requests. It also limits each select. Up to 2.0, batches that wait longer than this expire.',
   'max.in.flight.requests.per.connection':
-    'A node with so many unanswered requests takes no further one, be it for metadata.',
+    'The client sends nothing to a node with this many in-flight requests, not even a metadata request.',
   'max.block.ms':
-    'send() and partitionsFor() wait so long for metadata, then get a TimeoutException; what metadata leaves of it bounds the wait for memory. The client goes on.',
-  'metadata.fetch.timeout.ms': 'What bounds send() of 0.8.2, and that of 0.9 where it is set.',
-  'timeout.ms': 'In 0.9, where it is set, it stands for request.timeout.ms.',
+    'send() and partitionsFor() wait this long for metadata, then fail with a TimeoutException. The remaining time limits the wait for memory. The client keeps running.',
+  'metadata.fetch.timeout.ms': 'It limits how long send() blocks in 0.8.2. In 0.9, it does so only if it is set.',
+  'timeout.ms': 'In 0.9, it overrides request.timeout.ms if it is set.',
   'retry.backoff.ms':
-    'After a metadata update that failed or arrived, the next one waits for this, and so does a batch after a failed attempt. From 3.7 it doubles with each failure, and with each answer that brought nothing new, ±20 % where jitter is on.',
-  'retry.backoff.max.ms': 'Where that doubling ends; from 3.7, no wait passes it.',
-  'metadata.max.age.ms': 'So long after the last success an update is due by itself.',
+    'The client waits this long after any metadata update, and before it retries a batch. Since 3.7, the wait doubles with each failure and with each response that has no new metadata, ±20% with jitter.',
+  'retry.backoff.max.ms': 'The limit of the doubling, since 3.7. No retry backoff exceeds it.',
+  'metadata.max.age.ms': 'A metadata update is due this long after the last successful one.',
   'metadata.recovery.strategy':
-    'rebootstrap: where leastLoadedNode finds no node at all, the client forgets its brokers and begins with its bootstrap servers.',
+    'With rebootstrap, the client discards its known brokers when leastLoadedNode finds no node. It then starts again from the bootstrap servers.',
   'metadata.recovery.rebootstrap.trigger.ms':
-    'The same after so long without an update that was due, whatever the nodes are; the connections to the brokers that it knew are closed then.',
+    'The client rebootstraps when a metadata update is overdue by this long, regardless of the state of the nodes. It closes the connections to its known brokers.',
   'client.dns.lookup':
-    'default: only the first address of a name is tried. Else one address after the other, attempt by attempt, and the name is resolved again after the last.',
+    'With default, the client tries only the first address. Otherwise, each attempt uses the next address. After the last address, the name is resolved again.',
   'delivery.timeout.ms':
-    'Each turn of the Sender fails the batches that were created so long ago or longer, those in accumulation first, then those in flight; its poll waits no longer than for the next of them. A failed attempt of such a batch is not retried.',
+    'Each Sender iteration fails the batches that are at least this old: first those in the accumulator, then those in flight. The poll ends no later than the next deadline. An expired batch is not retried.',
   retries:
-    'A batch whose attempt failed with an error that may be retried goes back to the front of its partition, so many times at most.',
+    'A batch that fails with a retriable error returns to the front of its partition’s queue, at most this many times.',
   'linger.ms':
-    'A batch leaves when it has waited so long, is full, or has another behind it; at once when flush() or close() was called. To 2.0 its waiting time is added to what lets it expire.',
-  acks: '0: a request is done when it is written. Else when its answer comes.',
+    'A batch is sent when it has waited this long, is full, or has another batch behind it. After flush() or close(), it is sent immediately. Up to 2.0, this time is added to the batch’s expiry time.',
+  acks: 'With acks=0, a request completes when it is written. Otherwise, it completes when the response arrives.',
   'controller.quorum.fetch.timeout.ms':
-    'The fetch timer of each follower: reset by each good answer to a Fetch, and by nothing else. It is looked at when the raft thread comes round: at its end or after a message. 1.5 F, cut to whole milliseconds, is check-quorum; F/2, cut too, the period of BeginQuorumEpoch from 3.9 on.',
+    'Each follower has a fetch timer of this length (F). Only a successful Fetch response resets it. The raft thread checks it when it expires and after each message. The check-quorum timeout is 1.5 × F. Since 3.9, the BeginQuorumEpoch interval is F/2. Both are rounded down to whole milliseconds.',
   'controller.quorum.election.timeout.ms':
-    'E + a roll of 0 to E - 1, each time a voter enters a state without a leader; what is left of it is inherited as Kafka does. 0 rolls nothing.',
+    'A voter that enters a state without a leader waits this long (E), plus a random 0 to E − 1 ms. The remaining time carries over between states as in Kafka. With 0, nothing is added.',
   'controller.quorum.election.backoff.max.ms':
-    'To 4.0 the bound of a candidate’s backoff, whose steps and rolls are those of the release; in every release of the wait that EndQuorumEpoch brings to the successors behind the first.',
+    'Up to 4.0, it limits a candidate’s backoff, which grows and varies as in that release. In every release, it limits the wait after EndQuorumEpoch for all successors except the first.',
   'controller.quorum.request.timeout.ms':
-    'One request in flight to each node; its slot is free again at sent + Q. In 3.7 nothing wakes the thread for that.',
+    'A node has at most 1 in-flight request to each other node. Without a response, it can send the next one after this timeout. In 3.7, the timeout does not wake the raft thread.',
   'controller.quorum.retry.backoff.ms':
-    'A slot whose request failed is free again after this; it neither grows nor varies.',
-  'controller.quorum.append.linger.ms': 'From the first append after a drain to the drain into the log.',
+    'After a failed request, the next request to the same node waits this long. The wait does not grow and has no jitter.',
+  'controller.quorum.append.linger.ms':
+    'The leader writes its accumulated records to the log this long after the first of them was appended.',
   'request.required.acks':
-    '0: sent is done. 1: appended is done. n: done when n replicas in the ISR hold the record. Below 0: done when the high watermark has passed it.',
+    'With 0, a write completes when it is sent. With 1, it completes when the leader appends it. With n, it completes when n replicas in the ISR have it. With a negative value, it completes when the high watermark passes it.',
   'min.insync.replicas':
-    'With acks=all an append is refused while the ISR has fewer (NOT_ENOUGH_REPLICAS), and a record that the high watermark passes then is not acknowledged. From 3.7 the high watermark does not move then.',
+    'While the ISR is smaller than this, the leader rejects writes with acks=all (NOT_ENOUGH_REPLICAS). A record that the high watermark passes during that time is not acknowledged. Since 3.7, the high watermark does not advance during that time.',
   'unclean.leader.election.enable':
-    'Where no in-sync replica is live: true, the first live one in assignment order leads; false, nobody does.',
+    'It applies when no in-sync replica is available. With true, the first available replica in assignment order becomes the leader. With false, the partition has no leader.',
   'eligible.leader.replicas.version':
-    '1: whoever leaves an ISR below min.insync.replicas may lead when the ISR is empty.',
+    'With 1, a replica that leaves an ISR below min.insync.replicas stays eligible. It can become the leader when the ISR is empty.',
   'replica.lag.max.messages':
-    'Step m drops a follower that is more messages behind than this, as far as the leader knows.',
+    'The message lag check (m in a schedule) removes a follower from the ISR if the leader sees it lag by more than this.',
   'replica.lag.time.max.ms':
-    'There is no clock here: step s is the look at which a follower has been behind for longer than this.',
+    'The Replication lab has no clock. The lag time check (s in a schedule) assumes that the follower has lagged for longer than this.',
   'default.api.timeout.ms':
-    'A call of a consumer or an admin client that brings no timeout of its own gives up after so long, whatever its attempts do. Before a client has it (2.0, 2.5), request.timeout.ms stands in its place.',
-  'session.timeout.ms': 'What Kafka refuses together with request.timeout.ms (to 1.1) and heartbeat.interval.ms.',
+    'A consumer or admin client call without its own timeout fails after this time, regardless of its attempts. Consumers before 2.0 and admin clients before 2.5 use request.timeout.ms instead.',
+  'session.timeout.ms': 'It is validated against heartbeat.interval.ms and, up to 1.1, against request.timeout.ms.',
   'heartbeat.interval.ms':
-    'What Kafka refuses together with session.timeout.ms. From 2.0 no poll of a consumer is longer, nor longer than 5 s.',
-  'fetch.max.wait.ms': 'What Kafka refuses together with request.timeout.ms, to 1.1.',
+    'It is validated against session.timeout.ms. Since 2.0, a consumer’s network poll lasts at most this long, and at most 5 s.',
+  'fetch.max.wait.ms': 'Up to 1.1, it is validated against request.timeout.ms.',
   'buffer.memory':
-    'Where records have a size: what the batches that are not done take together ends here. A send() that needs a new batch and finds too little waits in line until others are done; while one waits, nothing lingers.',
+    'If records have a size, it limits the total size of incomplete batches. A send() that lacks space for a new batch queues until other batches complete. Batches do not linger while a send() waits.',
   'batch.size':
-    'Where records have a size: what a new batch takes from buffer.memory, or the one record that is larger; and what its records must fit in.',
+    'If records have a size, each new batch takes this much of buffer.memory, and its records must fit into it. A larger record takes its own size.',
   'block.on.buffer.full':
-    'Of 0.8.2: whether send() waits for memory for ever, or throws a BufferExhaustedException at once. In 0.9, where it is set to true, no wait of send() has an end.',
+    'In 0.8.2, send() either waits forever for memory or throws a BufferExhaustedException immediately. In 0.9, true removes the time limit from every wait in send().',
   'enable.idempotence':
-    'What Kafka makes of it together with retries, acks and max.in.flight.requests.per.connection: what it refuses, what follows it, when it gives way. Where it is on, a broker knows a batch again that it has written, and batches that come back keep their order.',
+    'It is validated together with retries, acks and max.in.flight.requests.per.connection. Kafka rejects a conflict, adjusts those settings, or disables idempotence. With idempotence, a broker detects duplicate batches, and retried batches keep their order.',
 }

@@ -91,8 +91,11 @@ export function missingClientProblem(kafka: string, component: Component): Pick<
   const release = releaseById(kafka)
   if (!release || hasClient(release, component)) return undefined
   const first = clientReleases.find((each) => !each.draft && hasClient(each, component))
-  const client = component === 'admin' ? 'admin client' : 'Java consumer of this kind'
-  return { what: `${release.name} has no ${client}.`, hint: `Pick ${first?.name ?? 'a later release'} or a later one.` }
+  const client = component === 'admin' ? 'admin client' : 'working KafkaConsumer'
+  return {
+    what: `${release.name} has no ${client}.`,
+    hint: `Use ${first ? `${first.name} or later` : 'a later release'}.`,
+  }
 }
 
 const coversRelease = (range: Pick<Range, 'from' | 'to'>, release: Release): boolean =>

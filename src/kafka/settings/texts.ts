@@ -12,79 +12,79 @@ type SettingText = {
 /** The type ensures that every setting has a text. */
 const texts: { readonly [key in SettingKey]: SettingText } = {
   'socket.connection.setup.timeout.ms': {
-    help: 'How long one attempt to open a connection may take before the client gives it up and tries another broker.',
+    help: 'How long the client waits for a connection attempt before it closes the socket and tries another broker.',
     source: 'CommonClientConfigs; KIP-601',
   },
   'socket.connection.setup.timeout.max.ms': {
-    help: 'The setup timeout doubles with each attempt in a row that failed, and stops growing here.',
+    help: 'The maximum setup timeout. The timeout doubles after each consecutive failure, up to this value.',
     source: 'CommonClientConfigs; KIP-601',
   },
   'connections.setup.timeout.ms': {
-    help: 'The draft of KIP-601: a fixed time for an attempt, looked at only when the client chooses a node for metadata.',
-    source: 'KIP-601, first draft; never shipped',
+    help: 'The fixed timeout of a connection attempt in the KIP-601 draft. It is checked only when the client chooses a node for a metadata request.',
+    source: 'KIP-601, first draft (never released)',
   },
   'reconnect.backoff.ms': {
-    help: 'The first wait before a lost broker is tried again; also how often the client looks while it wants metadata and has no connection.',
+    help: 'The initial wait before the client reconnects to a broker. It is also the poll interval while the client needs metadata and has no connection.',
     source: 'CommonClientConfigs; KIP-144',
   },
   'reconnect.backoff.max.ms': {
-    help: 'The wait doubles with each failure in a row, and stops growing here. Left alone, it follows a reconnect.backoff.ms that is set.',
+    help: 'The maximum reconnect backoff. The backoff doubles after each consecutive failure, up to this value. If only reconnect.backoff.ms is set, both get that value.',
     source: 'CommonClientConfigs; KIP-144',
   },
   'request.timeout.ms': {
-    help: 'How long a request may be in flight before its connection is closed; no select lasts longer either.',
+    help: 'How long the client waits for a response before it closes the connection. It also limits the duration of each select.',
     source: 'CommonClientConfigs; KIP-19',
   },
   'max.in.flight.requests.per.connection': {
-    help: 'How many requests may be unanswered on one connection.',
+    help: 'The maximum number of requests on one connection that can wait for a response.',
     source: 'ProducerConfig',
-    leavesOut: 'Idempotence, which more than 5 switch off, plays no part.',
+    leavesOut: 'Its effect on idempotence, which a value above 5 disables.',
   },
   'max.block.ms': {
-    help: 'How long send() may block: for metadata, and in what is left of it for a part of buffer.memory.',
+    help: 'How long send() can block in total, first for metadata and then for space in buffer.memory.',
     source: 'ProducerConfig; KIP-19',
   },
   'metadata.fetch.timeout.ms': {
-    help: 'How long send() of 0.8.2 waits for metadata before it gives its caller a TimeoutException. Deprecated in 0.9, where it still replaces max.block.ms if it is set.',
+    help: 'How long send() waits for metadata in 0.8.2 before it fails with a TimeoutException. In 0.9 it is deprecated, but overrides max.block.ms if set.',
     source: 'ProducerConfig; KIP-19',
-    leavesOut: 'In 0.8.2, 0 waits for ever and less throws at once (KAFKA-1836): neither can be set here.',
+    leavesOut: 'Values below 1. In 0.8.2, 0 waits forever and a negative value throws immediately (KAFKA-1836).',
   },
   'timeout.ms': {
-    help: 'How long brokers wait for their replicas. Deprecated in 0.9, where it still replaces request.timeout.ms if it is set.',
+    help: 'How long a broker waits for its replicas. In 0.9 it is deprecated, but overrides request.timeout.ms if set.',
     source: 'ProducerConfig; KIP-19',
-    leavesOut: 'What brokers do with it plays no part.',
+    leavesOut: 'Its effect on the broker.',
   },
   'retry.backoff.ms': {
-    help: 'The wait after a failed metadata update, or a failed attempt of a batch, before the next one.',
+    help: 'How long the client waits before it retries a failed metadata update or a failed batch.',
     source: 'CommonClientConfigs',
   },
   'retry.backoff.max.ms': {
-    help: 'The wait doubles with each failure in a row, and stops growing here.',
+    help: 'The maximum retry backoff. The backoff doubles after each consecutive failure, up to this value.',
     source: 'CommonClientConfigs; KIP-580',
   },
   'metadata.max.age.ms': {
-    help: 'Metadata older than this is fetched anew, asked for or not.',
+    help: 'The age at which the client refreshes its metadata, even if no update was requested.',
     source: 'CommonClientConfigs',
   },
   'metadata.recovery.strategy': {
-    help: 'What to do when no known broker is left: none, or back to the bootstrap servers.',
+    help: 'What the client does when no known broker is available. With rebootstrap, it returns to the bootstrap servers. With none, it does not.',
     source: 'CommonClientConfigs; KIP-899, KIP-1102',
   },
   'metadata.recovery.rebootstrap.trigger.ms': {
-    help: 'After this long without the metadata it wants, the client goes back to its bootstrap servers.',
+    help: 'How long the client tries to get metadata before it returns to the bootstrap servers.',
     source: 'CommonClientConfigs; KIP-1102',
   },
   'client.dns.lookup': {
-    help: 'Which addresses of a name are tried: only the first, or one after the other.',
+    help: 'Whether the client tries only the first address of a host name, or each address in turn.',
     source: 'CommonClientConfigs; KIP-302, KIP-602',
-    leavesOut: 'Canonical names: resolve_canonical_bootstrap_servers_only behaves as use_all_dns_ips.',
+    leavesOut: 'Canonical names. resolve_canonical_bootstrap_servers_only behaves like use_all_dns_ips.',
   },
   'delivery.timeout.ms': {
-    help: 'How long a record may take from its append until it is acknowledged or fails, over all attempts: linger, waiting, flights and backoffs.',
+    help: 'The total time that a record can take from its append until it is acknowledged or fails. It includes lingering, queuing, all attempts and backoffs.',
     source: 'ProducerConfig; KIP-91',
   },
   retries: {
-    help: 'How often a batch is tried again after an attempt that failed. Since 2.1 any number, and delivery.timeout.ms is the bound.',
+    help: 'How many times a failed batch is retried. Since 2.1, the default is practically unlimited, so delivery.timeout.ms ends the retries.',
     source: 'ProducerConfig; KIP-91',
   },
   'linger.ms': {
@@ -92,105 +92,106 @@ const texts: { readonly [key in SettingKey]: SettingText } = {
     source: 'ProducerConfig',
   },
   acks: {
-    help: 'Who must have a batch before it is answered: nobody (0), the leader (1), or all in-sync replicas (all, -1).',
+    help: 'Which replicas must have a batch before it is acknowledged: none (0), the leader (1), or all in-sync replicas (all or -1).',
     source: 'ProducerConfig; KIP-679',
-    leavesOut: 'In the requests lab, replication: 1 and all are answered alike, after the broker’s service time.',
+    leavesOut:
+      'Replication, in the Requests lab. With both acks=1 and acks=all, the broker responds after its service time.',
   },
   'enable.idempotence': {
-    help: 'The broker recognises a batch that comes again by its sequence number. Needs retries, acks=all and at most 5 requests in flight.',
+    help: 'Whether the broker detects duplicate batches by their sequence numbers. It requires retries, acks=all and at most 5 in-flight requests.',
     source: 'ProducerConfig; KIP-98, KIP-679',
-    leavesOut: 'The request for a producer id, and that brokers refuse a sequence number that is out of order.',
+    leavesOut: 'The request for a producer ID, and the rejection of out-of-order sequence numbers.',
   },
   'buffer.memory': {
-    help: 'Bytes that all batches that are not done may take together. When a new one finds too little left, send() waits for it.',
+    help: 'The total bytes available for incomplete batches. send() blocks if there is not enough space for a new batch.',
     source: 'ProducerConfig; BufferPool',
-    leavesOut: 'It counts only where records have a size; a batch that is compressed or split is not shown.',
+    leavesOut: 'Compressed and split batches. The setting applies only if records have a size.',
   },
   'batch.size': {
-    help: 'Bytes that a batch takes from buffer.memory, however full it is, and how many records it holds at most; a record that is larger gets a batch of its own.',
+    help: 'The capacity of a batch in bytes. Each batch takes this much of buffer.memory, even if it is not full. A larger record gets its own batch.',
     source: 'ProducerConfig; RecordAccumulator.append',
-    leavesOut: 'It counts only where records have a size.',
+    leavesOut: 'The setting applies only if records have a size.',
   },
   'block.on.buffer.full': {
-    help: 'Whether send() of 0.8.2 waits for memory for ever, or throws at once. In 0.9 true takes the bound from max.block.ms.',
+    help: 'Whether send() in 0.8.2 waits forever for memory or throws immediately. In 0.9, true removes the limit of max.block.ms.',
     source: 'ProducerConfig; KIP-19',
   },
   'controller.quorum.fetch.timeout.ms': {
-    help: 'F. How long a follower goes without a good answer to its Fetch before it calls an election; a leader resigns after 1.5 F without a majority that fetches, and sends BeginQuorumEpoch every F/2.',
+    help: 'How long a follower waits for a successful Fetch response before it starts an election (F in formulas). A leader resigns if no majority fetches within 1.5 × F. It sends BeginQuorumEpoch every F/2.',
     source: 'QuorumConfig; KIP-595, KIP-1236',
   },
   'controller.quorum.election.timeout.ms': {
-    help: 'E. How long a voter without a leader waits before it calls an election: E and a part of E that each rolls anew.',
+    help: 'How long a voter without a leader waits before it starts an election (E in formulas). Each wait adds a random time of less than E.',
     source: 'QuorumConfig; KIP-595',
   },
   'controller.quorum.election.backoff.max.ms': {
-    help: 'X. The longest wait of a candidate that lost (to 4.0), and of who is told that its leader resigns.',
+    help: 'The maximum wait of a voter whose leader has resigned (X in formulas). Up to 4.0, it also limits the wait after a lost election.',
     source: 'QuorumConfig; KIP-595',
   },
   'controller.quorum.request.timeout.ms': {
-    help: 'Q. How long a request to another node may go unanswered before another one may be sent to it. Above F it comes too late for a Fetch that was lost.',
+    help: 'How long a node waits for a response before it can send another request to the same node (Q in formulas). If it exceeds the fetch timeout, a lost Fetch is retried too late.',
     source: 'QuorumConfig; RequestManager',
   },
   'controller.quorum.retry.backoff.ms': {
-    help: 'B. The wait after a request that failed, such as on a connection that was reset, before the next one to that node.',
+    help: 'How long a node waits after a failed request, such as on a reset connection, before it sends another to the same node (B in formulas).',
     source: 'QuorumConfig; RequestManager',
   },
   'controller.quorum.append.linger.ms': {
-    help: 'How long records wait at the leader for more of them before they are written to its log.',
+    help: 'How long the leader waits for more records before it writes them to its log.',
     source: 'QuorumConfig; BatchAccumulator',
   },
   'request.required.acks': {
-    help: 'How many in-sync replicas must hold a record before its producer of 0.8 is answered: 0, 1, any number, or -1 for all of them.',
+    help: 'How many in-sync replicas must have a record before it is acknowledged to a 0.8 producer. Use 0, 1, a higher number, or -1 for all.',
     source: 'SyncProducerConfig; KafkaApis.handleProduceRequest',
   },
   'min.insync.replicas': {
-    help: 'How many replicas must be in sync for a write with acks=all: with fewer it is refused instead of lost.',
+    help: 'How many replicas must be in sync for a write with acks=all. With fewer, the leader rejects the write rather than risk losing it.',
     source: 'LogConfig; KAFKA-1555',
-    leavesOut: 'Always three replicas. Kafka checks it against no replication factor.',
+    leavesOut: 'Replication factors other than 3. Kafka does not validate the setting against the replication factor.',
   },
   'unclean.leader.election.enable': {
-    help: 'Whether a replica that was not in sync may lead when no other is live: writes go on, and records are lost.',
+    help: 'Whether an out-of-sync replica can become the leader when no in-sync replica is available. Writes can then continue, but records can be lost.',
     source: 'LogConfig; KAFKA-1028, KIP-106',
-    leavesOut: 'With KRaft it was ignored to 3.8. Here it always counts.',
+    leavesOut: 'KRaft controllers ignored this setting up to 3.8. The simulator always applies it.',
   },
   'eligible.leader.replicas.version': {
-    help: 'A feature of the cluster: 1 keeps a list of replicas that are out of the ISR and still hold all that is committed.',
+    help: 'A cluster feature. With 1, the controller tracks replicas that have left the ISR but still have all committed records.',
     source: 'KIP-966, KIP-1022',
   },
   'replica.lag.max.messages': {
-    help: 'How many messages a follower may be behind before the leader drops it from the ISR. Gone with 0.9.',
+    help: 'How many messages a follower can lag before the leader removes it from the ISR. Kafka 0.9 removed this setting.',
     source: 'Partition.getOutOfSyncReplicas; KAFKA-1546',
   },
   'replica.lag.time.max.ms': {
-    help: 'How long a follower may be behind, or silent, before the leader drops it from the ISR.',
+    help: 'How long a follower can lag or stop fetching before the leader removes it from the ISR.',
     source: 'Partition.maybeShrinkIsr; KIP-537',
-    leavesOut: 'Time: step s is that look.',
+    leavesOut: 'Elapsed time. A step of the schedule (s) represents this check.',
   },
   'default.api.timeout.ms': {
-    help: 'How long a call of a consumer or an admin client may take in all, over every attempt, where it brings no timeout of its own.',
+    help: 'The total time that a consumer or admin client call can take, including retries. It applies to calls without their own timeout.',
     source: 'ConsumerConfig, KIP-266; AdminClientConfig, KIP-533',
   },
   'session.timeout.ms': {
-    help: 'How long the coordinator waits for a heartbeat. Up to 1.1 request.timeout.ms must be longer.',
+    help: 'How long the coordinator waits for a heartbeat. Up to 1.1, request.timeout.ms must be greater.',
     source: 'ConsumerConfig',
-    leavesOut: 'The group: there is no coordinator here, and no heartbeat.',
+    leavesOut: 'Consumer groups, the coordinator and heartbeats.',
   },
   'heartbeat.interval.ms': {
-    help: 'How often a member of a group is heard of. Must be shorter than session.timeout.ms; no poll of a consumer waits longer.',
+    help: 'How often a group member sends a heartbeat. It must be less than session.timeout.ms. It also limits each network poll of a consumer.',
     source: 'ConsumerConfig; ConsumerNetworkClient',
-    leavesOut: 'The group: there is no coordinator here, and no heartbeat.',
+    leavesOut: 'Consumer groups, the coordinator and heartbeats.',
   },
   'fetch.max.wait.ms': {
-    help: 'How long a broker waits for enough data before it answers a fetch. Up to 1.1 request.timeout.ms must be longer.',
+    help: 'How long a broker waits for enough data before it responds to a fetch. Up to 1.1, request.timeout.ms must be greater.',
     source: 'ConsumerConfig',
-    leavesOut: 'Fetches.',
+    leavesOut: 'Fetch requests.',
   },
 }
 
 /** Texts for producer settings in the replication lab. */
 const topicTexts: { readonly [key: string]: SettingText } = {
   acks: {
-    help: 'Who must have a record before it is acknowledged: nobody (0), the leader (1), or all in-sync replicas (all, -1). In 0.8.2, as in 0.8.1, also a number of replicas, of which only those in sync count.',
+    help: 'Which replicas must have a record before it is acknowledged: none (0), the leader (1), or all in-sync replicas (all or -1). 0.8.1 and 0.8.2 also accept a number of in-sync replicas.',
     source: 'ProducerConfig; Partition.checkEnoughReplicasReachOffset',
   },
 }

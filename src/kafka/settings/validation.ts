@@ -35,7 +35,7 @@ export function validateProperties(
     const row = settingOf(kafka, key, component)
     return row ? validateValue(row, value) : { key, verdict: 'unknown' as const, note: ['unknown'] as const }
   })
-  const bench: ValidationContext = {
+  const context: ValidationContext = {
     kafka,
     component,
     given: properties,
@@ -44,8 +44,8 @@ export function validateProperties(
     constant: {},
     warns: [],
   }
-  if (!fields.some(({ verdict }) => verdict === 'rejected')) applyRules(bench)
-  const { effective, constant, warns } = bench
+  if (!fields.some(({ verdict }) => verdict === 'rejected')) applyRules(context)
+  const { effective, constant, warns } = context
   const adjusted = Object.keys(effective).length > 0
   const rejected = fields.some(({ verdict }) => verdict === 'rejected')
   return {

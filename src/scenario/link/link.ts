@@ -14,6 +14,7 @@ import { labOfPreset, labs } from '../../labs/index.ts'
 import { presetOfLink, relatedPresets } from '../findPreset.ts'
 import { stringFieldIn } from '../parse/optional.ts'
 import { parse, salvage } from '../parse/parse.ts'
+import { describeProblem } from '../parse/reader.ts'
 import type { Preset } from '../preset.ts'
 import type { Scenario } from '../scenario.ts'
 import { fromBase64url, toBase64url } from './base64url.ts'
@@ -113,12 +114,12 @@ function labNamesIn(text: string): readonly (string | undefined)[] {
 export function decode(fragment: string): Decoded {
   if (fragment.length > MAX_DECODE_LENGTH) return decodeFailure(tooLong(fragment.length))
   const text = fragment.slice(fragment.lastIndexOf('#') + 1).trim()
-  if (linkCount(fragment) > 1) return decodeFailure('There are two links here, one behind the other.', OPEN_ONE_LINK)
+  if (linkCount(fragment) > 1) return decodeFailure('This address contains more than 1 link.', OPEN_ONE_LINK)
   const [, version] = /^c(\d{1,6})\./.exec(text) ?? []
-  if (version === undefined) return decodeFailure('This is not a link of this lab, or only a part of one.', COPY_AGAIN)
+  if (version === undefined) return decodeFailure('This is not a complete Timeout Lab link.', COPY_AGAIN)
   if (version !== '1') {
     const which = Number(version) > 1 ? 'A newer' : 'Another'
-    return decodeFailure(`${which} version of the lab made this link (codec c${version}).`, RELOAD)
+    return decodeFailure(`${which} version of Timeout Lab created this link (codec c${version}).`, RELOAD)
   }
   const [, form, rest = ''] = /^c1\.(?:([ez])\.)?(.*)$/s.exec(text) ?? []
   if (form === 'z') return decodeCompressed(text, rest)
@@ -128,18 +129,20 @@ export function decode(fragment: string): Decoded {
 /** The number of #-separated parts that start like a link. */
 const linkCount = (text: string): number => text.split('#').filter((part) => /^\s*c\d{1,6}\./.test(part)).length
 
-const OPEN_ONE_LINK = 'Open one of them alone.'
-const COPY_AGAIN = 'Copy the whole link again, or ask its sender for the scenario as a file.'
+const OPEN_ONE_LINK = 'Open each link separately.'
+const COPY_AGAIN = 'Copy the whole link again, or ask the sender for the scenario as a file.'
 const RELOAD = 'Reload the page to get the newest version, then open the link again.'
-const CHECK_SCENARIO = 'Look at the question on the left before you trust the answer.'
-const tooLong = (length: number): string => `This link has ${length} characters; ${MAX_DECODE_LENGTH} are possible.`
+const CHECK_SCENARIO = 'Check the scenario before you rely on the result.'
+const tooLong = (length: number): string => `This link has ${length} characters. The limit is ${MAX_DECODE_LENGTH}.`
 
-const decodeFailure = (what: string, next = 'Ask its sender for the scenario as a file.'): Decoded => ({
-  problem: `${what} Nothing of it was kept. ${next}`,
+const decodeFailure = (what: string, next = 'Ask the sender for the scenario as a file.'): Decoded => ({
+  problem: `${what} Nothing was loaded from it. ${next}`,
 })
 
 const partialRecovery = (what: string, scenario: Scenario | undefined, of: string): Decoded =>
-  scenario ? { problem: `${what} ${of} was kept. ${CHECK_SCENARIO}`, kept: scenario } : decodeFailure(what, COPY_AGAIN)
+  scenario
+    ? { problem: `${what} ${of} was loaded. ${CHECK_SCENARIO}`, kept: scenario }
+    : decodeFailure(what, COPY_AGAIN)
 
 /** Finds a preset by a name such as `two-dead.1`. */
 function namedPreset(name: string): Preset | undefined {
@@ -155,7 +158,7 @@ function decodePreset(name: string): Decoded {
 /** A name without a revision means that the link was truncated. */
 const unknownPresetFailure = (name: string): Decoded =>
   /\.\d/.test(name)
-    ? decodeFailure('This link names a question that this version of the lab does not know.', RELOAD)
+    ? decodeFailure('This link refers to a preset that this version of Timeout Lab does not have.', RELOAD)
     : decodeFailure(TRUNCATED_LINK, COPY_AGAIN)
 
 const TRUNCATED_LINK = 'The end of this link is missing.'
@@ -165,7 +168,7 @@ const TRUNCATED_LINK = 'The end of this link is missing.'
  * the link was truncated.
  */
 const missingChecksumMessage = (text: string): string =>
-  /\.[0-9a-f]{8}[^.]{1,40}$/.test(text) ? 'Something was added to the end of this link.' : TRUNCATED_LINK
+  /\.[0-9a-f]{8}[^.]{1,40}$/.test(text) ? 'This link has extra text at the end.' : TRUNCATED_LINK
 
 /** The text before the checksum, and whether the checksum matches. Undefined if there is no checksum. */
 function splitChecksum(text: string): { readonly body: string; readonly sound: boolean } | undefined {
@@ -184,19 +187,19 @@ function decodeEdits(text: string): Decoded {
   const change = new Map((seal ? edits : edits.slice(0, -1)).map(parseParam))
   const { input, strange } = inputFromParams(mergeParams(linkParamsOf(preset.scenario), change))
   const parsed = parse(input)
-  if (!seal) return partialRecovery(missingChecksumMessage(text), salvage(input), 'What stands before the cut')
+  if (!seal) return partialRecovery(missingChecksumMessage(text), salvage(input), 'The readable part')
   if (!seal.sound)
     return partialRecovery(
-      'This link was changed on its way: its checksum is wrong.',
+      'This link was changed, so its checksum does not match.',
       salvage(input),
-      'What could be read',
+      'The readable part',
     )
   if ('scenario' in parsed && strange.length === 0) return parsed
   const what =
     'problems' in parsed
       ? summarizeProblems(parsed.problems)
-      : `This link holds something unknown: ${strange[0]?.slice(0, 40)}.`
-  return partialRecovery(what, salvage(input), 'What is sound')
+      : `This link has an unknown parameter: ${strange[0]?.slice(0, 40)}.`
+  return partialRecovery(what, salvage(input), 'The valid part')
 }
 
 /** Parses `key=value`, with + as a space. A malformed value is left as is and rejected later. */
@@ -210,23 +213,23 @@ function parseParam(piece: string): readonly [string, string] {
 function summarizeProblems(problems: readonly Problem[]): string {
   const [first] = problems
   const others = problems.length - 1
-  const more = others === 0 ? '' : others === 1 ? ' There is one more problem.' : ` There are ${others} more problems.`
-  return first ? `This link asks for what cannot be, at ${first.path || 'its start'}: ${first.what}${more}` : ''
+  const more = others === 0 ? '' : others === 1 ? ' There is 1 more problem.' : ` There are ${others} more problems.`
+  return first ? `This link is not valid. ${describeProblem(first)}${more}` : ''
 }
 
 function decodeCompressed(text: string, rest: string): Decoded {
   const seal = splitChecksum(text)
   if (!seal) return decodeFailure(missingChecksumMessage(text), COPY_AGAIN)
-  if (!seal.sound) return decodeFailure('This link was damaged on its way: its checksum is wrong.', COPY_AGAIN)
+  if (!seal.sound) return decodeFailure('This link is damaged, so its checksum does not match.', COPY_AGAIN)
   const bytes = fromBase64url(rest.slice(0, rest.lastIndexOf('.')))
   const json = bytes && inflated(bytes)
   if (json === undefined)
-    return decodeFailure('This link cannot be unpacked: it is damaged, or holds too much.', COPY_AGAIN)
+    return decodeFailure('This link cannot be decompressed. It is damaged or too large.', COPY_AGAIN)
   const input = tryParseJson(json)
   const parsed = parse(input)
   return 'scenario' in parsed
     ? parsed
-    : partialRecovery(summarizeProblems(parsed.problems), salvage(input), 'What is sound')
+    : partialRecovery(summarizeProblems(parsed.problems), salvage(input), 'The valid part')
 }
 
 /** Decompresses bytes to text. Undefined if they are corrupt or expand beyond MAX_JSON_BYTES. */

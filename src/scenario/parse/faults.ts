@@ -22,7 +22,7 @@ import {
 import { limits } from '../scenario.ts'
 import { fieldBounds } from './fields.ts'
 import { enumReader, integerReader, optionalField, readIfValid } from './optional.ts'
-import { childPath, type Fields, type Reader } from './reader.ts'
+import { childPath, type Fields, formatChoices, type Reader } from './reader.ts'
 
 type Lab = string
 
@@ -85,8 +85,8 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
 function readUntil(input: unknown, path: string, at: number, reader: Reader): number {
   const until = reader.integer(input, path, fieldBounds.faultUntil, at + 1)
   if (until <= at) {
-    const hint = `Any later instant than ${at} ms, or none for a fault that stays.`
-    reader.add(path, 'The fault ends before it begins.', hint)
+    const hint = `Use a time after ${at} ms, or omit the end for a permanent fault.`
+    reader.add(path, 'The fault must end after it starts.', hint)
   }
   return until
 }
@@ -95,28 +95,34 @@ function readUntil(input: unknown, path: string, at: number, reader: Reader): nu
 function readPeer(input: unknown, path: string, node: number, reader: Reader): number {
   const peer = reader.integer(input, path, fieldBounds.peer, node)
   if (peer === node && input === node)
-    reader.add(path, 'A node has no link to itself that could fail.', 'Another node, or none for all others.')
+    reader.add(path, 'A node has no link to itself.', 'Use another node, or omit this field for all other nodes.')
   return peer
 }
 
 /** Only the sender of a request can be notified of a loss. */
 function readToldAfter(input: unknown, path: string, message: unknown, reader: Reader): number {
   if (typeof message === 'string' && message.endsWith(' answer'))
-    reader.add(path, 'Nobody is told that an answer is lost.', 'Take it out, or lose the request.')
+    reader.add(
+      path,
+      'Only the loss of a request can be reported to its sender.',
+      'Remove this field, or choose a request.',
+    )
   return reader.integer(input, path, fieldBounds.toldAfter, 0)
 }
 
 /** Reports the fields that the fault's kind does not have. */
 function reportInapplicableFields(fields: Fields, path: string, kind: FaultKind, lab: Lab, reader: Reader): void {
   if (!faultHasDuration({ lab }, kind) && fields.has('until'))
-    reader.add(childPath(path, 'until'), `This takes no time: ${kind} has no end.`, 'Take it out.')
+    reader.add(childPath(path, 'until'), `A fault of kind "${kind}" has no duration.`, 'Remove this field.')
   if (labOf({ lab }).faults.host === 'node' && fields.has('address'))
-    reader.add(childPath(path, 'address'), 'A node has one address.', 'Take it out.')
+    reader.add(childPath(path, 'address'), 'A node has only 1 address.', 'Remove this field.')
   for (const field of faultFields.filter((each) => fields.has(each) && !hasField({ lab }, kind, each))) {
     const kinds = faultKindsWith({ lab }, field)
     const what =
-      kinds.length > 0 ? `Only ${kinds.join(' and ')} can have this.` : `No fault of this lab has a ${field}.`
-    reader.add(childPath(path, field), what, 'Take it out.')
+      kinds.length > 0
+        ? `This field applies only to faults of kind ${formatChoices(kinds)}.`
+        : `Faults in this lab have no field "${field}".`
+    reader.add(childPath(path, field), what, 'Remove this field.')
   }
 }
 
@@ -132,7 +138,7 @@ export function readFaultOverrides(
     const where = childPath(path, i)
     const pair = readIfValid(reader, () => readFaultOverride(each, where, places.length, reader))
     if (!pair) return []
-    if (seen.has(pair[0])) reader.add(where, `Fault ${pair[0] + 1} is switched twice.`, 'Name each fault once.')
+    if (seen.has(pair[0])) reader.add(where, `Fault ${pair[0] + 1} is listed twice.`, 'List each fault once.')
     const place = seen.has(pair[0]) ? undefined : places[pair[0]]
     seen.add(pair[0])
     return place === undefined ? [] : [[place, pair[1]] as const]
@@ -144,8 +150,8 @@ function readFaultOverride(input: unknown, path: string, faults: number, reader:
   const pair = reader.list(input, path, 2, 2, 'parts')
   const fault = reader.integer(pair[0], childPath(path, 0), fieldBounds.fault, 0)
   if (fault >= faults) {
-    const there = faults === 0 ? 'There are no faults.' : `Faults are counted from 0; the last is ${faults - 1}.`
-    reader.add(childPath(path, 0), `There is no fault ${fault + 1}.`, there)
+    const there = faults === 0 ? 'Add a fault, or remove this entry.' : `Use an index from 0 to ${faults - 1}.`
+    reader.add(childPath(path, 0), `There is no fault with index ${fault}.`, there)
   }
   return [fault, reader.flag(pair[1], childPath(path, 1), true)]
 }

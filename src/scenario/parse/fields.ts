@@ -1,6 +1,7 @@
 // Parses and validates the text of a single form field. Defines the bounds of every number in a scenario.
 
 import type { Problem } from '../../core/problem.ts'
+import { formatList } from '../../core/text/grammar.ts'
 import { releaseName } from '../../kafka/releases.ts'
 import { describeAvailability, settingInAnyRelease } from '../../kafka/settings/form.ts'
 import { type ExplainedField, validateValueWithMessage, validateWithMessages } from '../../kafka/settings/messages.ts'
@@ -22,7 +23,7 @@ const count = (name: string, min: number, max: number): Bounds => ({ name, min, 
 
 /** The bounds of the numeric fields that are not Kafka settings. */
 export const fieldBounds = {
-  seed: count('The seed', 0, limits.seed),
+  seed: count('The random seed', 0, limits.seed),
   until: length('The end of the run', 1, limits.untilMs),
   nodes: count('The number of brokers', 1, limits.nodes),
   voters: count('The number of voters', 1, limits.voters),
@@ -39,15 +40,15 @@ export const fieldBounds = {
   keepaliveInterval: length('tcp_keepalive_intvl', 1000, limits.kernelMs),
   keepaliveProbes: count('tcp_keepalive_probes', 1, limits.syns),
   wheelPhase: count('The phase of the timer wheel', 0, 4095),
-  giveUpAfter: length('The length of an attempt', 1, limits.untilMs),
+  giveUpAfter: length('The connect timeout', 1, limits.untilMs),
   faultAt: length('The start of a fault', 0, limits.untilMs),
   faultUntil: length('The end of a fault', 1, limits.untilMs),
   faultNode: count('The node of a fault', 0, limits.nodes - 1),
   faultAddress: count('The address', 1, limits.addresses),
   slower: length('The extra latency', 1, limits.slowerMs),
-  nth: count('The number of the message', 1, limits.nth),
+  nth: count('The message number', 1, limits.nth),
   peer: count('The other node of a fault', 0, limits.nodes - 1),
-  toldAfter: length('The time until the sender is told', 0, limits.untilMs),
+  toldAfter: length('The time until the sender detects the loss', 0, limits.untilMs),
   linkNode: count('The node of a link', 0, limits.nodes - 1),
   fault: count('The fault', 0, limits.faults - 1),
   faultPartition: count('The partition of a fault', 0, limits.partitions - 1),
@@ -55,10 +56,10 @@ export const fieldBounds = {
   recordsPerBatch: count('The number of records in a batch', 1, limits.recordsPerBatch),
   recordSize: { name: 'The size of a record', min: 1, max: limits.recordSize, unit: 'bytes' },
   metadataLag: length('The age of metadata', 0, limits.untilMs),
-  callAt: length('The instant of a call', 0, limits.untilMs),
+  callAt: length('The time of a call', 0, limits.untilMs),
   callPartition: count('The partition of a record', 0, limits.partitions - 1),
   callCount: count('The number of records', 1, limits.records),
-  callEvery: length('The time between two records', 0, limits.untilMs),
+  callEvery: length('The time between records', 0, limits.untilMs),
   closeTimeout: length('The timeout of close()', 0, limits.untilMs),
 } as const satisfies { readonly [field: string]: Bounds }
 
@@ -75,19 +76,19 @@ const formatWithUnit = (bounds: Bounds, n: number): string => (bounds.unit === '
 /** `from 0 to 60000 ms`. */
 const rangeOf = (bounds: Bounds): string => `from ${bounds.min} to ${formatWithUnit(bounds, bounds.max)}`
 
-/** `Any whole number from 0 to 60000 ms.` */
-export const boundsHint = (field: FieldName): string => `Any whole number ${rangeOf(fieldBounds[field])}.`
+/** `Use a whole number from 0 to 60000 ms.` */
+export const boundsHint = (field: FieldName): string => `Use a whole number ${rangeOf(fieldBounds[field])}.`
 
 /** The problem with a number in a field, or undefined if it is valid. */
 export function outOfBounds(bounds: Bounds, n: number, path: string): Problem | undefined {
-  const hint = `Any whole number ${rangeOf(bounds)}.`
+  const hint = `Use a whole number ${rangeOf(bounds)}.`
   const { name, min, max } = bounds
   if (!Number.isFinite(n)) return { path, what: `${name} must be a number.`, hint }
   if (!Number.isInteger(n))
-    return { path, what: `${name} is counted in whole ${bounds.unit === 'ms' ? 'milliseconds' : 'numbers'}.`, hint }
+    return { path, what: `${name} must be a whole number${bounds.unit === 'ms' ? ' of milliseconds' : ''}.`, hint }
   if (n < 0 && min >= 0) return { path, what: `${name} cannot be negative.`, hint }
   if (n < min) return { path, what: `${name} must be at least ${formatWithUnit(bounds, min)}.`, hint }
-  if (n > max) return { path, what: `${name} can be at most ${formatWithUnit(bounds, max)}.`, hint }
+  if (n > max) return { path, what: `${name} must be at most ${formatWithUnit(bounds, max)}.`, hint }
   return undefined
 }
 
@@ -103,15 +104,15 @@ function guessNumber(text: string): string | undefined {
 
 /** Parses an integer, or returns the problem with the text. */
 function numberIn(text: string, path: string, name: string): number | Problem {
-  const hint = 'Write a whole number, digits only.'
-  if (text.length > MAX_TEXT_LENGTH) return { path, what: `${name}: this text is too long for a number.`, hint }
+  const hint = 'Use a whole number, with digits only.'
+  if (text.length > MAX_TEXT_LENGTH) return { path, what: `${name} has too many characters.`, hint }
   const trimmed = text.trim()
   if (trimmed === '') return { path, what: `${name} is empty.`, hint }
   if (/^[+-]?\d+$/.test(trimmed)) return Number(trimmed)
   const guess = guessNumber(trimmed)
-  const better = guess === undefined ? hint : `Write ${guess}, if that is what you mean.`
-  if (/^[+-]?\d*\.\d+$/.test(trimmed)) return { path, what: `${name} must be whole, without a fraction.`, hint: better }
-  return { path, what: `${name}: this is not a number.`, hint: better }
+  const better = guess === undefined ? hint : `Did you mean ${guess}?`
+  if (/^[+-]?\d*\.\d+$/.test(trimmed)) return { path, what: `${name} must be a whole number.`, hint: better }
+  return { path, what: `${name} must be a number.`, hint: better }
 }
 
 /** Parses the text of a numeric field that is not a Kafka setting. */
@@ -123,12 +124,12 @@ export function parseField(field: FieldName, text: string, path: string = field)
   return problem ? { problem } : { value: n }
 }
 
-/** `Any whole number from 0 on.` */
+/** `Use a whole number of at least 0.` */
 export function rangeHint(row: SettingRow): string {
   if (row.words)
-    return `One of ${row.words.join(', ')}${row.orInteger && row.component === 'topic' ? ', or a number of replicas' : ''}.`
-  if (row.max !== undefined) return `Any whole number from ${row.min ?? -row.max - 1} to ${row.max}.`
-  return row.min === undefined ? 'Any whole number.' : `Any whole number from ${row.min} on.`
+    return `Use ${formatList(row.orInteger && row.component === 'topic' ? [...row.words, 'a number of replicas'] : row.words, 'or')}.`
+  if (row.max !== undefined) return `Use a whole number from ${row.min ?? -row.max - 1} to ${row.max}.`
+  return row.min === undefined ? 'Use a whole number.' : `Use a whole number of at least ${row.min}.`
 }
 
 /** The problem with a setting's value, or undefined if both Kafka and the lab accept it. */
@@ -137,14 +138,14 @@ export function settingProblem(row: SettingRow, value: Value, path: string): Pro
   if (verdict === 'rejected') return { path, what: says, hint: rangeHint(row), kafka: 'refuses' }
   // Only the replication lab models replica counts. In the requests lab, all numbers would behave the same.
   if (row.orInteger && row.component !== 'topic' && !row.words?.includes(String(value).trim())) {
-    const what = 'Kafka itself would take this number, and wait for so many replicas.'
-    return { path, what, hint: `The lab shows ${rangeHint(row).replace(/^O/, 'o')}`, kafka: 'accepts' }
+    const what = 'Kafka accepts a number of replicas here, but only the Replication lab simulates it.'
+    return { path, what, hint: rangeHint(row), kafka: 'accepts' }
   }
-  if (typeof value === 'number' && !Number.isSafeInteger(value)) return tooLargeForTheLab(path)
+  if (typeof value === 'number' && !Number.isSafeInteger(value)) return unsafeIntegerProblem(path)
   const least = labMinimumOf(row)
   if (least === undefined || Number(value) >= least.value) return undefined
-  const what = `Kafka itself would take this number; ${least.because}.`
-  return { path, what, hint: `The lab shows any from ${least.value} on.`, kafka: 'accepts' }
+  const what = `Kafka accepts this value, but the simulator does not. ${least.because}.`
+  return { path, what, hint: `Use a whole number of at least ${least.value}.`, kafka: 'accepts' }
 }
 
 type LabMinimum = { readonly value: number; readonly because: string }
@@ -152,25 +153,28 @@ type LabMinimum = { readonly value: number; readonly because: string }
 /** The lab's own minimums for client settings that have none in Kafka. */
 const clientMinimums: { readonly [key: string]: LabMinimum } = {
   // A request expires when now >= its deadline. With 0, it expires in the poll that sends it.
-  'request.timeout.ms': { value: 1, because: 'with 0 each request would time out in the poll that sends it' },
+  'request.timeout.ms': { value: 1, because: 'With 0, each request would time out in the poll that sends it' },
   // Object.wait waits forever with 0, and throws for a negative value (fixed by KAFKA-1836).
   'metadata.fetch.timeout.ms': {
     value: 1,
-    because: 'with 0 send() would wait for ever, and below 0 it throws at once (KAFKA-1836)',
+    because: 'With 0, send() would wait forever. With a negative value, it would throw immediately (KAFKA-1836)',
   },
 }
 
 /** Up to 4.0, the quorum timeouts have no validator (KAFKA-18837). */
 const quorumMinimum: LabMinimum = {
   value: 0,
-  because: 'below 0 it starts no timer: whoever builds one throws an IllegalArgumentException, and its thread ends',
+  because: 'A negative timeout throws an IllegalArgumentException when its timer is created, which ends the thread',
 }
 
 /** The lab's own minimums for replication settings that have none in Kafka. */
 const partitionMinimums: { readonly [key: string]: LabMinimum } = {
   // KafkaApis.handleProduceRequest of 0.8.
-  'request.required.acks': { value: -1, because: 'every number below 0 means the same as -1' },
-  'replica.lag.max.messages': { value: 0, because: 'below 0 a follower that lacks nothing is dropped at every look' },
+  'request.required.acks': { value: -1, because: 'Every negative value means the same as -1' },
+  'replica.lag.max.messages': {
+    value: 0,
+    because: 'With a negative value, every check would remove even a caught-up follower from the ISR',
+  },
 }
 
 function labMinimumOf({ key, component, min }: SettingRow): LabMinimum | undefined {
@@ -179,18 +183,25 @@ function labMinimumOf({ key, component, min }: SettingRow): LabMinimum | undefin
   return component === 'controller' ? quorumMinimum : clientMinimums[key]
 }
 
-function tooLargeForTheLab(path: string): Problem {
-  const what = 'Kafka itself would take this number; the lab counts milliseconds exactly only up to 9007199254740991.'
-  return { path, what, hint: 'Any smaller number beyond a day is as good as endless here.', kafka: 'accepts' }
+function unsafeIntegerProblem(path: string): Problem {
+  const what = 'Kafka accepts this value, but the simulator supports numbers only up to 9007199254740991.'
+  return {
+    path,
+    what,
+    hint: 'Use a smaller number. A timeout of more than 1 day never expires in a run.',
+    kafka: 'accepts',
+  }
 }
 
 /** The problem of a setting that a release does not have. */
 export function notInRelease(kafka: string, key: string, path: string, component?: Component): Problem {
   const row = settingInAnyRelease(key, component)
   const what = row
-    ? `${key} is not in ${releaseName(kafka)}: ${describeAvailability(key, component)}.`
-    : `This lab has no setting of that name.`
-  const hint = row ? 'Take it out, or pick a release that has it.' : 'Settings are named as in Kafka, letter by letter.'
+    ? `${key} is not in ${releaseName(kafka)} (${describeAvailability(key, component)}).`
+    : 'This setting is not supported in this lab.'
+  const hint = row
+    ? 'Remove it, or choose a release that has it.'
+    : 'Check that its name is spelled exactly as in Kafka.'
   return { path, what, hint }
 }
 
@@ -219,13 +230,13 @@ export function parseSetting(
 
 /** How to fix a value that Kafka rejects because of other settings. */
 export function rejectionHint({ refusal, key }: Pick<ExplainedField, 'refusal' | 'key'>): string {
-  if (refusal === 'ordering') return `Any whole number from ${FETCH_WAIT_MAX} on.`
+  if (refusal === 'ordering') return `Use a whole number of at least ${FETCH_WAIT_MAX}.`
   if (refusal === 'X3') return 'Choose a larger value, or lower session.timeout.ms or fetch.max.wait.ms.'
-  if (refusal === 'X4') return 'Let heartbeat.interval.ms be lower than session.timeout.ms.'
+  if (refusal === 'X4') return 'Set heartbeat.interval.ms lower than session.timeout.ms.'
   if (refusal === 'X5') return 'Choose a larger value, or lower request.timeout.ms.'
   if (refusal === 'X2') return 'Choose a larger value, or lower linger.ms or request.timeout.ms.'
   if (refusal === 'X6' && key !== 'max.in.flight.requests.per.connection')
-    return 'Choose another value, or set enable.idempotence to false.'
+    return 'Choose another value, or set enable.idempotence=false.'
   return 'Choose a smaller value.'
 }
 
@@ -240,7 +251,7 @@ const exact = (row: SettingRow, text: string, value: Value): Value =>
   !row.words && typeof value === 'number' && !Number.isSafeInteger(value) ? text.trim() : value
 
 function withNote(key: string, value: Value, fields: readonly ExplainedField[], path: string): Parsed<Value> {
-  if (typeof value === 'number' && !Number.isSafeInteger(value)) return { problem: tooLargeForTheLab(path) }
+  if (typeof value === 'number' && !Number.isSafeInteger(value)) return { problem: unsafeIntegerProblem(path) }
   const own = fields.filter((field) => field.key === key && field.says !== '')
   const rejected = own.find((field) => field.verdict === 'rejected')
   if (rejected) return { problem: { path, what: rejected.says, hint: rejectionHint(rejected), kafka: 'refuses' } }

@@ -41,9 +41,13 @@ function readLinux(fields: Fields, path: string, reader: Reader): Kernel {
   const linearTimeouts = reader.integer(get('linearTimeouts'), at('linearTimeouts'), fieldBounds.linearTimeouts, 0)
   const { hasLinear, hasRtoMax } = kernelDefaults(release)
   if (!hasLinear && linearTimeouts > 0)
-    reader.add(at('linearTimeouts'), 'tcp_syn_linear_timeouts came with Linux 6.5.', 'Write 0, or pick 6.5.')
+    reader.add(
+      at('linearTimeouts'),
+      'tcp_syn_linear_timeouts was added in Linux 6.5.',
+      'Use 0, or choose release 6.5 or later.',
+    )
   if (!hasRtoMax && fields.has('rtoMax'))
-    reader.add(at('rtoMax'), 'tcp_rto_max_ms came with Linux 6.15.', 'Take it out, or pick 6.15.')
+    reader.add(at('rtoMax'), 'tcp_rto_max_ms was added in Linux 6.15.', 'Remove this field, or choose release 6.15.')
   const number = (key: 'rtoMax' | 'dataRetries' | 'userTimeout') =>
     optionalField(fields, path, key, integerReader(reader, fieldBounds[key]))
   return {

@@ -31,16 +31,16 @@ function readNode(input: unknown, index: number, path: string, reader: Reader): 
 function checkedNodes(nodes: readonly Node[], path: string, reader: Reader): readonly Node[] {
   const unknown = nodes.length > 0 && !nodes.some(({ bootstrap }) => bootstrap)
   if (unknown) {
-    const hint = 'Let at least one broker be a bootstrap server.'
-    reader.add(path, 'No broker is in bootstrap.servers: the client would know nobody.', hint)
+    const hint = 'Make at least 1 broker a bootstrap server.'
+    reader.add(path, 'No broker is in bootstrap.servers, so the client cannot connect.', hint)
   }
   return nodes.map((node, i) => {
     const again = nodes.findIndex(({ name }) => name === node.name) < i
     if (again)
       reader.add(
         childPath(childPath(path, i), 'name'),
-        `Another broker is called ${node.name}.`,
-        'Give each broker a name of its own.',
+        `Another broker is already named "${node.name}".`,
+        'Give each broker a unique name.',
       )
     return { ...node, ...(again && { name: defaultBrokerNode(i + 1).name }), ...(unknown && { bootstrap: true }) }
   })

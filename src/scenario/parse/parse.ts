@@ -12,7 +12,7 @@ import { switchNamed } from '../switches.ts'
 import type { FaultIndexMap } from './faults.ts'
 import { fieldBounds, notInRelease, rejectionHint, settingProblem } from './fields.ts'
 import { workloadKindIn } from './optional.ts'
-import { childPath, Reader } from './reader.ts'
+import { childPath, formatChoices, Reader } from './reader.ts'
 import { readView } from './view.ts'
 import { readVariantWorld, readWorld } from './world.ts'
 
@@ -60,15 +60,18 @@ function checkLab(input: unknown, lab: string, kind: string | undefined, reader:
   const named = reader.oneOf(input, 'lab', names)
   if (named === undefined || named === lab) return
   const { workloads } = labOf({ lab: named }).form
-  const hint = workloads.length > 1 ? `One of ${workloads.join(', ')}.` : `Write ${workloads[0]}.`
-  reader.add('world.workload.kind', `The lab ${named} has no application of the kind ${kind}.`, hint)
+  reader.add(
+    'world.workload.kind',
+    `The "${named}" lab has no workload of kind "${kind}".`,
+    `Use ${formatChoices(workloads)}.`,
+  )
 }
 
 function readVersion(v: unknown, reader: Reader): void {
   if (v === 1) return
   const newer = typeof v === 'number' && v > 1
-  const what = newer ? 'A newer version of the lab wrote this.' : 'The version of the format must be 1.'
-  reader.add('v', what, newer ? 'Reload the page to get the newest lab.' : 'Write v: 1.')
+  const what = newer ? 'A newer version of Timeout Lab saved this scenario.' : 'The format version must be 1.'
+  reader.add('v', what, newer ? 'Reload the page to get the newest version.' : 'Use "v": 1.')
 }
 
 function readVariant(
@@ -108,7 +111,7 @@ function readKafka(input: unknown, path: string, lab: string, reader: Reader): s
     if (ids.includes(input)) return input
     const named = notOffered.find(({ label }) => label === input)
     if (named) {
-      reader.add(path, `Kafka ${input} is not offered. ${named.reason}`, `One of ${ids.join(', ')}.`)
+      reader.add(path, `Kafka ${input} is not supported. ${named.reason}`, `Use ${formatChoices(ids)}.`)
       return undefined
     }
   }
@@ -152,7 +155,7 @@ function readSettings(input: unknown, path: string, component: Component, reader
   return reader.pairs(fields.get(component), client, settingKeys.length).flatMap(([key, value]) => {
     const at = childPath(client, key.slice(0, 80))
     if (typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean') return [[key, value, at]]
-    reader.add(at, 'A setting must be a number or a word.', 'Leave it out for the default.')
+    reader.add(at, 'A setting must be a number, a string or a boolean.', 'Remove it to use the default.')
     return []
   })
 }
@@ -210,10 +213,10 @@ function readParked(input: unknown, path: string, of: Client, reader: Reader): C
   const { kafka, component } = of
   const pairs = readSettings(input, path, component, reader).flatMap(([key, value, at]): [string, Value][] => {
     if (!settingKeys.includes(key)) reader.problems.push(notInRelease(kafka, key, at, component))
-    else if (settingOf(kafka, key, component)) reader.add(at, 'This release has the setting.', 'Move it to config.')
-    else if (String(value).length > limits.nameLength * 2) reader.add(at, 'This value is too long.', 'Take it out.')
+    else if (settingOf(kafka, key, component)) reader.add(at, 'This release has the setting.', 'Move it to "config".')
+    else if (String(value).length > limits.nameLength * 2) reader.add(at, 'This value is too long.', 'Remove it.')
     else if (typeof value === 'number' && !Number.isSafeInteger(value))
-      reader.add(at, 'This must be a whole number.', 'Take it out.')
+      reader.add(at, 'The value must be a whole number.', 'Remove it.')
     else if (typeof value === 'string' && reader.text(value, at, limits.nameLength * 2, '') !== value) return []
     else return [[key, typeof value === 'number' ? value + 0 : value]]
     return []

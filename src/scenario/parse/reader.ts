@@ -3,6 +3,7 @@
 // recovered.
 
 import type { Problem } from '../../core/problem.ts'
+import { formatCount, formatList } from '../../core/text/grammar.ts'
 import { type Bounds, outOfBounds } from './fields.ts'
 
 /** The own fields of an object. */
@@ -19,11 +20,22 @@ export const sanitizeText = (text: string): string => text.replace(new RegExp(FO
 const kindOf = (value: unknown): string => {
   if (value === undefined) return 'nothing'
   if (value === null) return 'null'
-  return Array.isArray(value) ? 'a list' : `a ${typeof value}`
+  if (typeof value !== 'object') return `a ${typeof value}`
+  return Array.isArray(value) ? 'a list' : 'an object'
 }
 
 /** Truncates untrusted text for use in a message. */
 const excerpt = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text)
+
+/** A value as it is written in a file. */
+const literal = (value: string | number | boolean): string => (typeof value === 'string' ? `"${value}"` : String(value))
+
+/** Lists values as they are written in a file: `"stop", "pause" or "stall"`. */
+export const formatChoices = (values: readonly (string | number | boolean)[]): string =>
+  formatList(values.map(literal), 'or')
+
+/** Says where a problem is, what is wrong, and what is allowed. */
+export const describeProblem = ({ path, what, hint }: Problem): string => `${path && `${path}: `}${what} ${hint}`
 
 export const childPath = (path: string, key: string | number): string => (path === '' ? String(key) : `${path}.${key}`)
 
@@ -47,10 +59,18 @@ export class Reader {
     if (!plain) return undefined
     const others = Object.keys(plain).filter((key) => !keys.includes(key))
     for (const key of others.slice(0, MAX_REPORTED_FIELDS)) {
-      this.add(childPath(path, excerpt(key)), 'There is no such field.', `Known here: ${keys.join(', ')}.`)
+      this.add(
+        childPath(path, excerpt(key)),
+        'This field is not known.',
+        keys.length > 0 ? `Use ${formatChoices(keys)}.` : 'Remove it.',
+      )
     }
     if (others.length > MAX_REPORTED_FIELDS)
-      this.add(path, `There are ${others.length - MAX_REPORTED_FIELDS} more unknown fields.`, 'Take them out.')
+      this.add(
+        path,
+        `This object has ${formatCount(others.length - MAX_REPORTED_FIELDS, 'more unknown field')}.`,
+        'Remove all unknown fields.',
+      )
     const has = (key: string) => Object.hasOwn(plain, key)
     return { has, get: (key) => (has(key) ? plain[key] : undefined) }
   }
@@ -60,8 +80,7 @@ export class Reader {
     const plain = this.object(input, path)
     if (!plain) return []
     const keys = Object.keys(plain)
-    if (keys.length > limit)
-      this.add(path, `There are ${keys.length} entries; ${limit} are possible.`, 'Take some out.')
+    if (keys.length > limit) this.add(path, `This object has ${keys.length} entries.`, `Use at most ${limit}.`)
     return keys.slice(0, limit).map((key) => [key, plain[key]])
   }
 
@@ -69,8 +88,8 @@ export class Reader {
     if (isObject(input)) return input
     this.add(
       path,
-      input === undefined ? 'This is missing.' : `This must be an object, not ${kindOf(input)}.`,
-      'See the file format.',
+      input === undefined ? 'This field is missing.' : `The value must be an object, not ${kindOf(input)}.`,
+      'Save a scenario as a file to see the format.',
     )
     return undefined
   }
@@ -80,14 +99,15 @@ export class Reader {
     if (!Array.isArray(input)) {
       this.add(
         path,
-        input === undefined ? 'This is missing.' : `This must be a list, not ${kindOf(input)}.`,
-        `A list of ${of}.`,
+        input === undefined ? 'This field is missing.' : `The value must be a list, not ${kindOf(input)}.`,
+        `Use a list of ${of}.`,
       )
       return []
     }
-    const hint = `From ${least} to ${most} ${of}.`
-    if (input.length < least) this.add(path, `Here are ${input.length} ${of}; at least ${least} is needed.`, hint)
-    if (input.length > most) this.add(path, `Here are ${input.length} ${of}; at most ${most} are possible.`, hint)
+    if (input.length < least || input.length > most) {
+      const what = `This list has too ${input.length < least ? 'few' : 'many'} ${of} (${input.length}).`
+      this.add(path, what, least === most ? `Use exactly ${most}.` : `Use ${least} to ${most}.`)
+    }
     return Array.from({ length: Math.min(input.length, most) }, (_, i): unknown => input[i])
   }
 
@@ -96,7 +116,7 @@ export class Reader {
     if (typeof input !== 'number') {
       const what =
         input === undefined ? `${bounds.name} is missing.` : `${bounds.name} must be a number, not ${kindOf(input)}.`
-      this.add(path, what, `Any whole number from ${bounds.min} to ${bounds.max}.`)
+      this.add(path, what, `Use a whole number from ${bounds.min} to ${bounds.max}.`)
       return fallback
     }
     const problem = outOfBounds(bounds, input, path)
@@ -108,7 +128,7 @@ export class Reader {
   /** Reads a number within bounds. Fractions are allowed. */
   number(input: unknown, path: string, min: number, max: number): number | undefined {
     if (typeof input === 'number' && input >= min && input <= max) return input + 0
-    this.add(path, `This must be a number from ${min} to ${max}.`, 'Leave it out where it does not matter.')
+    this.add(path, `The value must be a number from ${min} to ${max}.`, 'Correct it or remove it.')
     return undefined
   }
 
@@ -116,8 +136,8 @@ export class Reader {
     if (typeof input === 'boolean') return input
     this.add(
       path,
-      input === undefined ? 'This is missing.' : `This must be true or false, not ${kindOf(input)}.`,
-      'true or false.',
+      input === undefined ? 'This field is missing.' : `The value must be true or false, not ${kindOf(input)}.`,
+      'Use true or false.',
     )
     return fallback
   }
@@ -126,12 +146,11 @@ export class Reader {
   oneOf<T extends string | number | boolean>(input: unknown, path: string, values: readonly T[]): T | undefined {
     const found = values.find((value) => value === input)
     if (found !== undefined) return found
-    const shown = typeof input === 'string' ? `“${excerpt(input)}”` : kindOf(input)
-    this.add(
-      path,
-      input === undefined ? 'This is missing.' : `${shown} is not possible here.`,
-      `One of ${values.join(', ')}.`,
-    )
+    const shown =
+      typeof input === 'string' ? literal(excerpt(input)) : typeof input === 'number' ? input : kindOf(input)
+    const what = typeof input === 'string' ? `${shown} is not known.` : `The value cannot be ${shown}.`
+    const hint = values.length > 0 ? `Use ${formatChoices(values)}.` : 'Remove this entry.'
+    this.add(path, input === undefined ? 'This field is missing.' : what, hint)
     return undefined
   }
 
@@ -141,16 +160,16 @@ export class Reader {
    */
   text(input: unknown, path: string, longest: number, fallback: string): string {
     if (input === undefined) return fallback
-    const hint = `At most ${longest} characters.`
+    const hint = `Use at most ${longest} characters.`
     if (typeof input !== 'string') {
-      this.add(path, `This must be a text, not ${kindOf(input)}.`, hint)
+      this.add(path, `The value must be a string, not ${kindOf(input)}.`, hint)
       return fallback
     }
     // Check the length first, to avoid processing a huge text.
     const text = input.length > 2 * longest ? input : input.trim()
-    if (text.length > longest) this.add(path, `This text has ${text.length} characters; ${longest} are possible.`, hint)
+    if (text.length > longest) this.add(path, `This text is too long (${text.length} characters).`, hint)
     else if (FORBIDDEN_CHARACTERS.test(text))
-      this.add(path, 'This text has characters that cannot be shown.', 'Letters, digits, signs and spaces.')
+      this.add(path, 'This text has characters that cannot be shown.', 'Use letters, digits, punctuation and spaces.')
     else return text === '' ? fallback : text
     return fallback
   }
