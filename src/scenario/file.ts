@@ -1,11 +1,12 @@
 // Scenarios as JSON files: for editors, version control, and scenarios that are too long for a link.
 
 import type { Problem } from '../core/problem.ts'
+import { fromStored, toStored } from './currentWording.ts'
 import { parse } from './parse/parse.ts'
 import { limits, type Scenario } from './scenario.ts'
 
 /** Serializes a scenario as JSON. */
-export const toFile = (scenario: Scenario): string => `${JSON.stringify(scenario, null, 2)}\n`
+export const toFile = (scenario: Scenario): string => `${JSON.stringify(toStored(scenario), null, 2)}\n`
 
 /** Parses the text of a file. Returns the scenario or all of its problems. */
 export function fromFile(text: string): { readonly scenario: Scenario } | { readonly problems: readonly Problem[] } {
@@ -15,7 +16,9 @@ export function fromFile(text: string): { readonly scenario: Scenario } | { read
   }
   try {
     // Some editors start a file with a byte order mark.
-    return parse(JSON.parse(text.replace(/^\ufeff/, '')))
+    const { input, reword } = fromStored(JSON.parse(text.replace(/^\ufeff/, '')))
+    const parsed = parse(input)
+    return 'scenario' in parsed ? { scenario: reword(parsed.scenario) } : parsed
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error
     return {

@@ -11,7 +11,9 @@ import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
 import { FNV_START, fnvText, hex32 } from '../../core/fnv.ts'
 import type { Problem } from '../../core/problem.ts'
 import { labOfPreset, labs } from '../../labs/index.ts'
+import { fromStored, KEEP_WORDING, toStored, withCurrentWording } from '../currentWording.ts'
 import { presetOfLink, relatedPresets } from '../findPreset.ts'
+import { presetFormerlyTitled } from '../formerWording.ts'
 import { stringFieldIn } from '../parse/optional.ts'
 import { parse, salvage } from '../parse/parse.ts'
 import { describeProblem } from '../parse/reader.ts'
@@ -19,7 +21,7 @@ import type { Preset } from '../preset.ts'
 import type { Scenario } from '../scenario.ts'
 import { fromBase64url, toBase64url } from './base64url.ts'
 import { dictionaryText } from './dictionary.ts'
-import { DEFAULT_LAB, diffParams, inputFromParams, linkParamsOf, mergeParams } from './params.ts'
+import { DEFAULT_LAB, diffParams, inputFromParams, type LinkParams, linkParamsOf, mergeParams } from './params.ts'
 
 /**
  * The decoded scenario, or a message that says what failed, what was recovered and what to do next. `kept` is the
@@ -46,27 +48,41 @@ export function encode(scenario: Scenario): string {
   const parsed = parse(scenario)
   // An invalid scenario can be shared too. Its problems are reported when the link is opened.
   if ('problems' in parsed) return encodeCompressed(scenario)
-  const readable = shortest(relatedPresets(scenario).map((preset) => encodeEdits(preset, parsed.scenario)))
-  return readable.length <= MAX_READABLE_LENGTH ? readable : shortest([readable, encodeCompressed(parsed.scenario)])
+  const readable = encodeReadable(parsed.scenario)
+  if (readable.length <= MAX_READABLE_LENGTH) return readable
+  const compressed = encodeCompressed(toStored(parsed.scenario))
+  return compressed.length < readable.length ? compressed : readable
 }
 
-const shortest = (links: readonly string[]): string => links.reduce((a, b) => (b.length < a.length ? b : a))
+/** Writes the differences from the preset that gives the shortest link. */
+function encodeReadable(scenario: Scenario): string {
+  const params = linkParamsOf(scenario)
+  const { preset, change, link } = relatedPresets(scenario)
+    .map((preset) => {
+      const change = diffParams(params, linkParamsOf(preset.scenario))
+      return { preset, change, link: encodeEdits(preset, [...change]) }
+    })
+    .reduce((a, b) => (b.link.length < a.link.length ? b : a))
+  return rewordEdits(scenario, preset, change) === scenario ? link : encodeEdits(preset, [...change, KEEP_WORDING])
+}
+
+const rewordEdits = (scenario: Scenario, preset: Preset, change: LinkParams): Scenario =>
+  withCurrentWording(scenario, { preset, inherits: (variant) => !change.has(`v${variant + 1}.name`) })
 
 const checksum = (text: string): string => hex32(fnvText(FNV_START, text))
 const withChecksum = (text: string): string => `${text}.${checksum(text)}`
 
-function encodeEdits(preset: Preset, scenario: Scenario): string {
+function encodeEdits(preset: Preset, pieces: readonly (readonly [key: string, value: string])[]): string {
   const name = `${preset.link}.${preset.revision}`
-  const pieces = [...diffParams(linkParamsOf(scenario), linkParamsOf(preset.scenario))]
   if (pieces.length === 0) return CODEC + name
   // The checksum covers the percent-decoded text, so it still matches if a comma is rewritten as %2C.
   const link = [`${CODEC}e.${name}`, ...pieces.map(([key, value]) => `${key}=${escapeValue(value)}`)].join('&')
   return `${link}.${checksum(percentDecode(link) ?? link)}`
 }
 
-function encodeCompressed(scenario: Scenario): string {
+function encodeCompressed(stored: object): string {
   return withChecksum(
-    `${CODEC}z.${toBase64url(deflateSync(strToU8(JSON.stringify(scenario)), { level: 9, dictionary }))}`,
+    `${CODEC}z.${toBase64url(deflateSync(strToU8(JSON.stringify(stored)), { level: 9, dictionary }))}`,
   )
 }
 
@@ -103,7 +119,10 @@ function labNamesIn(text: string): readonly (string | undefined)[] {
   const [, packed] = /^c1\.z\.([^.]*)\./.exec(text) ?? []
   if (packed !== undefined) {
     const bytes = fromBase64url(packed)
-    return [stringFieldIn(tryParseJson((bytes && inflated(bytes)) ?? ''), 'lab')]
+    const stored = tryParseJson((bytes && inflated(bytes)) ?? '')
+    // A scenario that was converted from another lab has the title of a preset there.
+    const former = presetFormerlyTitled(stringFieldIn(stored, 'title') ?? '')
+    return [stringFieldIn(stored, 'lab'), former && labOfPreset(former)]
   }
   const [, preset = ''] = /^c1\.(?:e\.)?([a-z0-9-]{1,32})\./.exec(text) ?? []
   const [, lab] = /&lab=([a-z]*)/.exec(text) ?? []
@@ -185,7 +204,20 @@ function decodeEdits(text: string): Decoded {
   if (!preset) return unknownPresetFailure(head.slice('c1.e.'.length))
   // The last parameter of a truncated link may be incomplete.
   const change = new Map((seal ? edits : edits.slice(0, -1)).map(parseParam))
-  const { input, strange } = inputFromParams(mergeParams(linkParamsOf(preset.scenario), change))
+  const [key, value] = KEEP_WORDING
+  const keepsWording = change.get(key) === value
+  if (keepsWording) change.delete(key)
+  const decoded = parseParams(mergeParams(linkParamsOf(preset.scenario), change), text, seal)
+  return keepsWording ? decoded : mapScenario(decoded, (scenario) => rewordEdits(scenario, preset, change))
+}
+
+function mapScenario(decoded: Decoded, map: (scenario: Scenario) => Scenario): Decoded {
+  if ('scenario' in decoded) return { scenario: map(decoded.scenario) }
+  return decoded.kept ? { ...decoded, kept: map(decoded.kept) } : decoded
+}
+
+function parseParams(params: LinkParams, text: string, seal: ReturnType<typeof splitChecksum>): Decoded {
+  const { input, strange } = inputFromParams(params)
   const parsed = parse(input)
   if (!seal) return partialRecovery(missingChecksumMessage(text), salvage(input), 'The readable part')
   if (!seal.sound)
@@ -225,11 +257,10 @@ function decodeCompressed(text: string, rest: string): Decoded {
   const json = bytes && inflated(bytes)
   if (json === undefined)
     return decodeFailure('This link cannot be decompressed. It is damaged or too large.', COPY_AGAIN)
-  const input = tryParseJson(json)
+  const { input, reword } = fromStored(tryParseJson(json))
   const parsed = parse(input)
-  return 'scenario' in parsed
-    ? parsed
-    : partialRecovery(summarizeProblems(parsed.problems), salvage(input), 'The valid part')
+  if ('scenario' in parsed) return { scenario: reword(parsed.scenario) }
+  return mapScenario(partialRecovery(summarizeProblems(parsed.problems), salvage(input), 'The valid part'), reword)
 }
 
 /** Decompresses bytes to text. Undefined if they are corrupt or expand beyond MAX_JSON_BYTES. */
