@@ -91,7 +91,7 @@ const runAndBuildLanes = (scenario: Scenario): number =>
   }, 0)
 
 function benchRuns(): void {
-  print('\na question answered (compile, run, record, lanes)   rows     ms     rows/ms')
+  print('\na complete scenario (compile, run, record, lanes)   rows     ms     rows/ms')
   // Warm up first. The page reuses its worker, so it is also warm after the first few scenarios.
   for (const { scenario } of presets) for (let i = 0; i < 3; i++) runAndBuildLanes(scenario)
   // The default scenario, shortened to about 2,000 events.
@@ -113,7 +113,7 @@ function benchReplays(): void {
   if (typeof recordings === 'string') return print(`\n${recordings}`)
   const ms = median(() => recordings.forEach(replayRecording), 3)
   print(
-    `\nreplay of ${recordings.length} recordings of 3.9: ${fixed(ms, 0)} ms, ${fixed(recordings.length / ms, 1)} a ms`,
+    `\nreplay of ${recordings.length} recordings of 3.9: ${fixed(ms, 0)} ms, ${fixed(recordings.length / ms, 1)} per ms`,
   )
 }
 

@@ -9,6 +9,6 @@ if (commands.has(name)) {
   if (process.env.npm_lifecycle_event === name && process.env.INIT_CWD) process.chdir(process.env.INIT_CWD)
   await run(commands.get(name), '.cli', args)
 } else {
-  console.error(`There is no command '${name}'. There are: ${[...commands.keys()].sort().join(', ')}.`)
+  console.error(`There is no command '${name}'. Use one of these: ${[...commands.keys()].sort().join(', ')}.`)
   process.exitCode = 2
 }

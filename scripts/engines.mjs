@@ -68,7 +68,7 @@ const browsers = [
       '/usr/bin/chromium-headless-shell',
       chromium.executablePath(),
     ),
-    get: 'npm test brings one; or name one in CHROMIUM_PATH',
+    get: 'run npm test to install it, or set CHROMIUM_PATH',
     args: (home, url) => [
       '--headless',
       '--no-sandbox',
@@ -85,7 +85,7 @@ const browsers = [
   {
     name: 'Firefox',
     binary: firstThere(process.env.FIREFOX_PATH, '/usr/bin/firefox-esr', '/usr/bin/firefox'),
-    get: 'on Debian: apt-get install firefox-esr; or name one in FIREFOX_PATH',
+    get: 'on Debian: apt-get install firefox-esr, or set FIREFOX_PATH',
     args: (home, url) => {
       writeFileSync(join(home, 'user.js'), QUIET_FIREFOX)
       return ['--headless', '--no-remote', '--profile', home, url]
@@ -94,7 +94,7 @@ const browsers = [
   {
     name: 'WebKitGTK',
     binary: firstThere('/usr/bin/xvfb-run') && firstThere(process.env.WEBKIT_PATH, miniBrowser()),
-    get: 'on Debian: apt-get install webkit2gtk-driver xvfb xauth; or name a MiniBrowser in WEBKIT_PATH',
+    get: 'on Debian: apt-get install webkit2gtk-driver xvfb xauth, or set WEBKIT_PATH to a MiniBrowser',
     // It has no headless mode, so it runs on a virtual display.
     screen: ['xvfb-run', '-a'],
     args: (_home, url) => [url],
@@ -187,8 +187,10 @@ async function inBrowser(browser, server, waiting) {
     const outcome = await Promise.race([
       new Promise((resolve) => waiting.set(name, resolve)),
       new Promise((resolve) => child.once('error', ({ message }) => resolve({ problem: message }))),
-      new Promise((resolve) => child.once('exit', (code) => resolve({ problem: `it ended by itself, exit ${code}` }))),
-      sleep(PATIENCE_MS).then(() => ({ problem: `it told nothing within ${PATIENCE_MS / 1000} s` })),
+      new Promise((resolve) =>
+        child.once('exit', (code) => resolve({ problem: `the browser exited with status ${code}` })),
+      ),
+      sleep(PATIENCE_MS).then(() => ({ problem: `the browser sent no result within ${PATIENCE_MS / 1000} s` })),
     ])
     return { ...outcome, name: `${name} ${versionOf(browser)}` }
   } finally {
@@ -240,9 +242,11 @@ server.close()
 const ran = outcomes.filter(({ digests }) => digests !== undefined)
 const failed = outcomes.filter(({ digests }) => digests === undefined)
 const same = ran[0] === outcomes[0] && print(ran)
-console.log(same ? `The same digest for every preset in ${ran.map(({ name }) => name).join(', ')}.` : 'Not the same.')
+console.log(
+  same ? `Every preset has the same digest in ${ran.map(({ name }) => name).join(', ')}.` : 'The digests do not match.',
+)
 for (const { name, problem } of failed) console.log(`${name} failed: ${problem}`)
-for (const { name, get } of missing) console.log(`${name} is not here (${get}).`)
+for (const { name, get } of missing) console.log(`${name} is not installed (${get}).`)
 // The last line must not suggest success if an engine is missing.
-if (missing.length > 0) console.log('Not all engines were here.')
+if (missing.length > 0) console.log('Some engines were not tested.')
 process.exitCode = !same || failed.length > 0 ? 1 : missing.length > 0 ? 2 : 0

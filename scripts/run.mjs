@@ -19,7 +19,7 @@ function quietly(script, ...args) {
 export async function run(entry, folder, args) {
   // npm writes this file last. If it is missing, nothing is installed or another command is still installing.
   if (!existsSync(join(root, 'node_modules', '.package-lock.json'))) {
-    process.stderr.write('Installing the packages of the lock file ...\n')
+    process.stderr.write('Installing dependencies ...\n')
     quietly('setup.mjs')
   }
   const bundle = join(folder, `${entry.slice(entry.lastIndexOf('/') + 1, -'.ts'.length)}.js`)

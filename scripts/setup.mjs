@@ -10,7 +10,7 @@ import { root } from './sources.mjs'
 
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
 if (major < 20 || (major === 20 && minor < 19)) {
-  console.error(`Node.js 20.19 or newer is needed; this is ${process.version}.`)
+  console.error(`Node.js 20.19 or newer is required. This is ${process.version}.`)
   process.exit(1)
 }
 
@@ -68,7 +68,7 @@ async function alone(work) {
 
 function install() {
   if (installed()) return undefined
-  console.log('Installing the packages of the lock file (npm ci) ...')
+  console.log('Installing dependencies (npm ci) ...')
   const args = ['ci', '--include=dev', '--no-audit', '--no-fund']
   // Prefer the npm that started this script. The one on the PATH may be older.
   const npm = process.env.npm_execpath
@@ -111,5 +111,6 @@ if (
 ) {
   const missing = await alone(bringBrowser)
   // Not fatal: the other tests can still run, and the browser tests report their own failure.
-  if (missing !== undefined) console.error(`${missing}\nThe browser tests need Chromium: name one in CHROMIUM_PATH.`)
+  if (missing !== undefined)
+    console.error(`${missing}\nThe browser tests need Chromium. Set CHROMIUM_PATH to its executable.`)
 }

@@ -24,7 +24,7 @@ if (builtAt('dist/index.html') <= lastChange('src', 'public', 'index.html', 'vit
 // The server runs in this process, so both stop together. If the port is in use, it tries the next one.
 const server = await preview({ root, logLevel: 'warn', preview: { port: 4173, strictPort: false } })
 const [address] = server.resolvedUrls.local
-console.log(`Timeout Lab is open at ${address} (Ctrl+C ends it)`)
+console.log(`Timeout Lab is running at ${address} (press Ctrl+C to stop)`)
 open(address)
 
 // npm forwards signals to a shell, but not every shell forwards them to this process. So exit when npm is gone.

@@ -98,7 +98,7 @@ if (check('build', `${scripts.build} --logLevel warn`)) {
   })
 } else {
   // An older build may still exist, but testing it would prove nothing.
-  for (const name of ['budgets', 'browser']) note(`${name}: not run, there is no build`, false, undefined, '')
+  for (const name of ['budgets', 'browser']) note(`${name}: skipped because the build failed`, false, undefined, '')
 }
 
 console.log(`\n${summary.join('\n')}`)

@@ -15,7 +15,7 @@ async function digestOf(scenario: Scenario, id: number): Promise<number> {
     workerClient.ask({ kind: 'run', id, lab: scenario.lab, orders: runInputsOf(scenario) })
   })
   if (reply.kind !== 'ran')
-    throw new Error(reply.kind === 'crashed' ? reply.message : 'The worker answered something else.')
+    throw new Error(reply.kind === 'crashed' ? reply.message : 'The worker sent an unexpected response.')
   return reply.digest
 }
 

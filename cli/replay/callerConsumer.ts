@@ -25,10 +25,10 @@ export const isConsumerOrAdminCase = (what: string): boolean => /Consumer|Admin/
 export const replayCallerConsumer: Replay = (recording) => {
   const { what, config } = recording.input as Input
   const component = Object.entries(constructors).find(([name]) => what.startsWith(name))?.[1]
-  if (!component) return notBuilt(`what ${what} returns was recorded of no release that is offered.`)
+  if (!component) return notBuilt(`${what} was not recorded for any supported release.`)
   const version = recording.id.split('/')[1] ?? ''
   const release = clientReleases.find(({ id, draft }) => !draft && `${version}.`.startsWith(`${id}.`))
-  if (!release || !hasClient(release, component)) return notBuilt('this release is not offered.')
+  if (!release || !hasClient(release, component)) return notBuilt('this release is not supported.')
   const returned = replayConstructor(recording, release.id, component, config)
   return 'what' in returned ? returned : firstDifference('events', recording.events, [returned])
 }

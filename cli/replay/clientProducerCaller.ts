@@ -46,7 +46,7 @@ export const replayClientProducerCaller: Replay = (recording) => {
   const input = recording.input as Input
   if (isConsumerOrAdminCase(input.what)) return replayCallerConsumer(recording)
   const replay = replays[Object.keys(replays).find((what) => input.what.startsWith(what)) ?? '']
-  if (!replay) return { what: 'not built', reason: `${input.what} is not built.` }
+  if (!replay) return { what: 'not built', reason: `${input.what} is not simulated.` }
   const returned = replay(recording, input)
   return 'what' in returned ? returned : firstDifference('events', recording.events, [returned])
 }
@@ -159,7 +159,7 @@ const isThrown = (trace: Trace, row: number): boolean => kindOf(trace, row) === 
 function replayConstructor({ variant, events }: Recording, { config }: Input): Event | NotBuilt {
   const release = recordedReleases[variant] as string
   const odd = Object.keys(config).find((key) => !settingOf(release, key))
-  if (odd) return { what: 'not built', reason: `${odd} is not a setting of the lab.` }
+  if (odd) return { what: 'not built', reason: `${odd} is not a supported setting.` }
   const { verdict, effective, fields } = validateWithMessages(release, config)
   if (verdict === 'rejected') return [0, 'RETURN', 'rejected', ...exceptionChain(release, fields)]
   const asked = (events[0] ?? []).slice(3).filter((_, i) => i % 2 === 0)

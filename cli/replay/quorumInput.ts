@@ -73,7 +73,7 @@ function inputProblem(input: unknown): string | undefined {
   const nodes = object({ voters: listOf(number), observers: optional(listOf(number)) })(input, 'input')
   if (nodes !== undefined) return nodes
   const { voters, observers } = input as { readonly voters: readonly number[]; readonly observers?: readonly number[] }
-  if (voters.length === 0) return 'input.voters: expected a voter at least, got an empty list.'
+  if (voters.length === 0) return 'input.voters: expected at least 1 voter, got an empty list.'
   const ids = [...voters, ...(observers ?? [])]
   const node = oneOf(ids)
   return object({

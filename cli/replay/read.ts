@@ -42,7 +42,7 @@ function parseCase(line: string, nth: number): unknown {
     return JSON.parse(line)
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error)
-    throw new Error(`line ${nth} is no case (${why}). A file holds a case a line, or one document of verdicts.`)
+    throw new Error(`line ${nth} is not a valid case (${why}). Use 1 case per line, or a document of search results.`)
   }
 }
 

@@ -34,7 +34,7 @@ export const value = satisfying(
 export const flag = satisfying((value) => typeof value === 'boolean', 'true or false')
 
 export const integerAtLeast = (least: number): Shape =>
-  satisfying((value) => Number.isInteger(value) && Number(value) >= least, `a whole number from ${least} on`)
+  satisfying((value) => Number.isInteger(value) && Number(value) >= least, `a whole number of at least ${least}`)
 
 /** A finite number. */
 export const number = satisfying((value) => typeof value === 'number' && Number.isFinite(value), 'a number')

@@ -27,7 +27,7 @@ export const formatTraceInstant = (trace: Trace, at: number): string =>
 
 /** Describes the event that ends a run at one of its limits. */
 export const describeLimitReached = (trace: Trace, row: number): string =>
-  `The run ends here: it reached its limit of ${formatNumber(fieldOf(trace, row, 1))} ${wordAt(trace, row, 0)}.`
+  `The run stops at its limit of ${formatNumber(fieldOf(trace, row, 1))} events${wordAt(trace, row, 0) === 'rows' ? '' : ' in 1 ms'}.`
 
 /** What happened at an event, in the words of the trace's lab. */
 export const sentenceOf = (trace: Trace, row: number): string => labOf(trace).events.sentence(trace, row)
