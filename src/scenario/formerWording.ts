@@ -2,7 +2,7 @@
 
 import { FNV_START, fnvText } from '../core/fnv.ts'
 
-const hashOf = (text: string): string => (fnvText(FNV_START, text) >>> 0).toString(36).slice(-4)
+const hashOf = (text: string): string => fnvText(FNV_START, text).toString(36).slice(-4)
 
 /**
  * Each row has a preset's link name, the hash of its title, and the hashes of its variant names in order. `-` skips a
