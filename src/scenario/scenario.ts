@@ -133,9 +133,15 @@ export type View = {
   readonly axis?: 'elastic' | 'linear'
   /** The range marked on the axis, for measuring or zooming. */
   readonly brush?: readonly [from: number, to: number]
+  /** The two variants that the headline is about. An overlay takes priority. */
+  readonly compared?: readonly [first: number, second: number]
+  /** The timeline also draws the detail lanes. */
+  readonly allLanes?: boolean
+  /** The timeline also draws the messages outside the selected chain of causes. */
+  readonly allMessages?: boolean
   /** Two variants drawn in one group of lanes. */
   readonly overlay?: readonly [first: number, second: number]
-  /** The event list shows only the differences between adjacent variants. */
+  /** The event list shows only the differences between the compared variants. */
   readonly only?: 'differences'
   /** The expanded lane: its id and the index (0-based) of the first inner lane shown. */
   readonly opened?: readonly [lane: string, first: number]

@@ -4,7 +4,7 @@ import type { Range } from '../../core/range.ts'
 import { formatNumber } from '../../core/text/number.ts'
 import { labOf } from '../../labs/lab.ts'
 import { Badge } from '../controls/Badge.tsx'
-import { differingRows, useComparisons } from '../results/differences.ts'
+import { useDifferingRows } from '../results/differences.ts'
 import { DifferencesBanner } from '../results/FirstDifference.tsx'
 import { type EventRef, type Run, setAppState, useAppState } from '../state/state.ts'
 import { selectEvent, selectedEvent } from '../state/view/view.ts'
@@ -111,12 +111,10 @@ function useRangeFilter(): [marked: Range | undefined, limit: (on: boolean) => v
 }
 
 /**
- * The rows in which adjacent variants differ, once known. `only` has the same rows while the differences filter is on.
+ * The rows in which the compared variants differ, once known. `only` has the same rows while that filter is on.
  */
 function useDiffering(run: Run) {
-  const comparisons = useComparisons(run)
-  const done = comparisons.every(({ isDone }) => isDone)
-  const differing = useMemo(() => (done ? differingRows(comparisons) : undefined), [comparisons, done])
+  const differing = useDifferingRows(run)
   const only = useAppState((state) => state.only)
   return { differing, only: only && differing }
 }
@@ -155,7 +153,7 @@ const OVERSCAN_LINES = 6
 type LinesProps = {
   readonly run: Run
   readonly events: EventList
-  /** Per variant, the rows that have no match in an adjacent variant. */
+  /** Per variant, the rows that have no match in the other compared variant. */
   readonly differing: readonly Uint8Array[] | undefined
   readonly here: number
   readonly place: EventRef | undefined

@@ -1,20 +1,18 @@
 // Global keyboard shortcuts. Fields, buttons and lists keep their own keys. Letter shortcuts can be turned off.
 
 import { focusSearch } from '../events/focusSearch.ts'
+import { goToFirstDifference } from '../results/differences.ts'
 import { appState } from '../state/state.ts'
 import { redo, undo } from '../state/undo.ts'
 import { playOrPause } from '../state/view/playback.ts'
-import { toggleAxis } from '../state/view/view.ts'
+import { addFaultAtCursor, toggleAxis } from '../state/view/view.ts'
 import { stepBy } from '../timeline/cursor/stepping.ts'
-import { centerSelection, fitAll, panBy, zoomBy } from '../timeline/zoom.ts'
+import { centerSelection, fitAll, panBy, zoomIn, zoomOut } from '../timeline/zoom.ts'
 
-const ZOOM = 1.5
 const PAN = 0.15
 
 type KeyAction = (event: KeyboardEvent) => void
 
-const zoomIn: KeyAction = () => zoomBy(1 / ZOOM)
-const zoomOut: KeyAction = () => zoomBy(ZOOM)
 const panEarlier: KeyAction = () => panBy(-PAN)
 const panLater: KeyAction = () => panBy(PAN)
 
@@ -47,9 +45,8 @@ const letterShortcuts: { readonly [key: string]: KeyAction } = {
   d: panLater,
   l: toggleAxis,
   f: centerSelection,
-  // These tools keep their own state, so the shortcuts click their buttons.
-  x: () => document.getElementById('first-difference')?.click(),
-  n: () => document.getElementById('add-fault')?.click(),
+  x: goToFirstDifference,
+  n: addFaultAtCursor,
 }
 
 /** Shortcuts that a component registers. Each overrides the default for its key while `when` returns true. */

@@ -1,15 +1,15 @@
 import { letterOf } from '../../core/text/letter.ts'
 import { toPlainText } from '../../core/text/richText.ts'
-import type { Comparison } from '../../results/firstDifference.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { type EventRef, type Run, setAppState, useAppState } from '../state/state.ts'
 import { formatExactInstant } from '../timeline/cursor/instantText.ts'
-import { firstDifferenceText, goToFirstDifference, isFirstDifference, useComparisons } from './differences.ts'
+import { firstDifferenceText, goToFirstDifference, isFirstDifference, useComparison } from './differences.ts'
+import './firstDifference.css'
 
 const setOnlyDifferences = (on: boolean): void => setAppState({ only: on ? 'differences' : undefined })
 
-/** Toggles the filter that lists only events in which adjacent variants differ. */
+/** Toggles the filter that lists only events in which the compared variants differ. */
 export function DifferencesToggle() {
   const on = useAppState((state) => state.only === 'differences')
   return (
@@ -18,7 +18,7 @@ export function DifferencesToggle() {
       className="bare"
       aria-label="Only differences"
       aria-pressed={on}
-      title="Only where neighbouring variants differ"
+      title="Show only the events that differ between the compared variants"
       onClick={() => setOnlyDifferences(!on)}
     >
       ≠
@@ -26,28 +26,34 @@ export function DifferencesToggle() {
   )
 }
 
-/** Shown while the differences filter is on. It links to each pair's first difference and can turn the filter off. */
+/** Shown while the differences filter is on. It links to the first difference and can turn the filter off. */
 export function DifferencesBanner({ run }: { readonly run: Run }) {
   const on = useAppState((state) => state.only === 'differences')
-  const comparisons = useComparisons(run)
-  if (!on || comparisons.length === 0) return null
+  const comparison = useComparison(run, on)
+  if (!comparison) return null
+  const { pair, isDone, firstDifference } = comparison
   return (
-    <section className="only" aria-label="Only differences">
+    <section className="difference-note" aria-label="Only differences">
       <p>
-        Only differences
-        {comparisons.some(({ isDone }) => !isDone) && <span role="status">, still being looked for</span>}. The first:{' '}
-        {comparisons.map((comparison, pair) => (
-          <span key={pair}>
-            {pair > 0 && ' · '}
-            <FirstDifferenceLink run={run} comparison={comparison} pair={pair} among={comparisons.length} />
-          </span>
-        ))}
+        Only differences between {pair.map(letterOf).join(' and ')}.{' '}
+        {!isDone && <span role="status">Still comparing. </span>}
+        {isDone && !firstDifference && 'There are none.'}
+        {firstDifference && (
+          <button
+            type="button"
+            className="link"
+            title={toPlainText(firstDifferenceText(comparison))}
+            onClick={goToFirstDifference}
+          >
+            First difference at {formatExactInstant(run.scenario, firstDifference.at)}
+          </button>
+        )}
       </p>
       <button
         type="button"
         className="icon bare"
-        aria-label="Show more than differences"
-        title="Show all"
+        aria-label="Remove this filter"
+        title="Remove this filter"
         onClick={() => setOnlyDifferences(false)}
       >
         <Icon name="remove" />
@@ -56,42 +62,17 @@ export function DifferencesBanner({ run }: { readonly run: Run }) {
   )
 }
 
-type FirstDifferenceLinkProps = {
-  readonly run: Run
-  readonly comparison: Comparison
-  readonly pair: number
-  /** The number of pairs. */
-  readonly among: number
-}
-
-/** A link to the first difference of a pair of variants. */
-function FirstDifferenceLink({ run, comparison: { firstDifference, isDone }, pair, among }: FirstDifferenceLinkProps) {
-  const between = among > 1 ? `${letterOf(pair)} → ${letterOf(pair + 1)} ` : ''
-  if (!firstDifference) return `${between}${isDone ? 'none' : '…'}`
-  return (
-    <button
-      type="button"
-      className="link"
-      title={toPlainText(firstDifferenceText(run, pair))}
-      onClick={() => goToFirstDifference(run, pair)}
-    >
-      {between}at {formatExactInstant(run.scenario, firstDifference.at)}
-    </button>
-  )
-}
-
-/** Describes the first difference of two adjacent variants if it is the selected event. */
+/** Describes the first difference of the compared variants if the user has selected it. */
 export function FirstDifferenceNote({ run, place }: { readonly run: Run; readonly place: EventRef }) {
-  const comparisons = useComparisons(run)
-  return comparisons.map(
-    (comparison, pair) =>
-      isFirstDifference(comparison, pair, place) && (
-        <p key={pair} className="parting">
-          <span>
-            First difference of {letterOf(pair)} and {letterOf(pair + 1)}.{' '}
-            <RichTextView richText={firstDifferenceText(run, pair)} />
-          </span>
-        </p>
-      ),
+  const hasSelected = useAppState((state) => state.selected !== undefined)
+  const comparison = useComparison(run, hasSelected)
+  if (!comparison || !isFirstDifference(comparison, place)) return null
+  return (
+    <p className="difference-note">
+      <span>
+        <b>{comparison.pair.map(letterOf).join(' and ')}:</b>{' '}
+        <RichTextView richText={firstDifferenceText(comparison)} />
+      </span>
+    </p>
   )
 }

@@ -1,92 +1,67 @@
-// Differences between adjacent variants, for the timeline's flags, the event list and navigation.
+// Differences between the events of the compared variants, for the event list and for navigation.
 
-import { useEffect, useRef, useState } from 'react'
-import type { RichTextParts } from '../../core/text/richText.ts'
-import { type Comparison, describeFirstDifference } from '../../results/firstDifference.ts'
-import { comparisonsOf } from '../state/comparisons.ts'
-import { appState, type EventRef, type Run } from '../state/state.ts'
-import { selectEvent, selectedEvent } from '../state/view/view.ts'
+import { useEffect, useMemo, useState } from 'react'
+import { type RichTextParts, toPlainText } from '../../core/text/richText.ts'
+import { describeFirstDifference } from '../../results/firstDifference.ts'
+import { comparisonOf, EVENTS_PER_SLICE, type PairComparison, useFoundDifference } from '../state/comparisons.ts'
+import { comparedIn, tracesOf } from '../state/results.ts'
+import { appState, type EventRef, type Run, useAppState } from '../state/state.ts'
+import { selectEvent } from '../state/view/view.ts'
 import { centerCursor } from '../timeline/zoom.ts'
 
-/** The number of events compared before yielding to the browser. */
-const EVENTS_PER_SLICE = 20_000
-
-/** Compares each variant with the next in the background, and renders again as results arrive. */
-export function useComparisons(run: Run): readonly Comparison[] {
-  const comparisons = comparisonsOf(run)
-  const [, drawAgain] = useState(0)
-  const drawn = progressOf(comparisons)
-  const latest = useRef(drawn)
-  latest.current = drawn
+/** Compares the compared variants in the background, if `needed`, and renders again as results arrive. */
+export function useComparison(run: Run, needed = true): PairComparison | undefined {
+  const compared = useAppState((state) => comparedIn(run, state.compared))
+  const comparison = needed ? comparisonOf(run, compared) : undefined
+  const [, renderAgain] = useState(0)
+  const isDone = comparison?.isDone
+  const found = comparison?.firstDifference
   useEffect(() => {
-    let later: ReturnType<typeof setTimeout>
-    // Several panels may share these comparisons, so each one checks for progress itself.
-    const goOn = () => {
-      const open = comparisons.find(({ isDone }) => !isDone)
-      open?.advance(EVENTS_PER_SLICE)
-      if (progressOf(comparisons) > latest.current) drawAgain((times) => times + 1)
-      if (open) later = setTimeout(goOn)
-    }
-    later = setTimeout(goOn)
-    return () => clearTimeout(later)
-  }, [comparisons])
-  return comparisons
+    if (!comparison || isDone) return undefined
+    // Several panels may share a comparison, so each one checks for progress itself.
+    const timer = setInterval(() => {
+      if (comparison.advance(EVENTS_PER_SLICE) || comparison.firstDifference !== found) renderAgain((n) => n + 1)
+    })
+    return () => clearInterval(timer)
+  }, [comparison, isDone, found])
+  return comparison
 }
-
-/** A counter that increases when a comparison finishes or finds its first difference. */
-const progressOf = (comparisons: readonly Comparison[]): number =>
-  comparisons.filter(({ isDone }) => isDone).length +
-  comparisons.filter(({ firstDifference }) => firstDifference).length
 
 /**
- * A mask per variant, with 1 for each row that has no match in an adjacent variant. Undefined until all comparisons are
- * done.
+ * A mask per variant, with 1 for each row that has no match in the other compared variant. Undefined until the
+ * comparison is done.
  */
-export function differingRows(comparisons: readonly Comparison[]): readonly Uint8Array[] | undefined {
-  if (comparisons.length === 0 || comparisons.some(({ isDone }) => !isDone)) return undefined
-  return Array.from({ length: comparisons.length + 1 }, (_, variant) => {
-    const before = comparisons[variant - 1]?.differs[1]
-    const after = comparisons[variant]?.differs[0]
-    return before && after ? before.map((one, row) => one | (after[row] ?? 0)) : (before ?? after ?? new Uint8Array(0))
-  })
+export function useDifferingRows(run: Run): readonly Uint8Array[] | undefined {
+  const comparison = useComparison(run)
+  const done = comparison?.isDone ? comparison : undefined
+  return useMemo(() => done && masksOf(done), [done])
 }
 
-/** The event at a pair's first difference: the second variant's if it has one, else the first variant's. */
-function firstDifferenceEvent(comparison: Comparison | undefined, pair: number): EventRef | undefined {
-  const [first, second] = comparison?.firstDifference?.rows ?? []
-  if (second !== undefined) return { variant: pair + 1, row: second }
-  return first === undefined ? undefined : { variant: pair, row: first }
-}
+const masksOf = ({ run, pair, differs }: PairComparison): readonly Uint8Array[] =>
+  run.answers.map(({ trace }, variant) => differs[pair.indexOf(variant)] ?? new Uint8Array(trace.rows))
 
-/** Whether an event is one of the two at a pair's first difference. */
-export const isFirstDifference = ({ firstDifference }: Comparison, pair: number, { variant, row }: EventRef): boolean =>
-  firstDifference !== undefined && firstDifference.rows[variant - pair] === row
+/** Whether an event is one of the two at the first difference. */
+export const isFirstDifference = ({ firstDifference, pair }: PairComparison, { variant, row }: EventRef): boolean =>
+  firstDifference?.rows[pair.indexOf(variant)] === row
 
-/** Selects a pair's first difference and centers it in the timeline. */
-export function goToFirstDifference(run: Run, pair: number): void {
-  const place = firstDifferenceEvent(comparisonsOf(run)[pair], pair)
-  if (place === undefined) return
-  selectEvent(place.variant, place.row)
+export const firstDifferenceText = ({ run, pair, firstDifference }: PairComparison): RichTextParts =>
+  describeFirstDifference(run.scenario, tracesOf(run), pair, firstDifference)
+
+/** Selects the first difference of the compared variants and centers it in the timeline. */
+export function goToFirstDifference(): void {
+  const { run, compared } = appState()
+  const comparison = run && comparisonOf(run, comparedIn(run, compared))
+  if (!comparison) return
+  const { firstDifference, isDone, pair } = comparison
+  if (!firstDifference && !isDone) {
+    comparison.advance(EVENTS_PER_SLICE)
+    setTimeout(() => appState().run === run && goToFirstDifference())
+    return
+  }
+  useFoundDifference.setState(toPlainText(firstDifferenceText(comparison)))
+  const side = firstDifference?.rows[1] === undefined ? 0 : 1
+  const row = firstDifference?.rows[side]
+  if (row === undefined) return
+  selectEvent(pair[side], row)
   centerCursor()
 }
-
-/**
- * The next pair that has a difference, cycling from the selected one or starting at the first. Undefined if no pair
- * differs.
- */
-export function nextDifferingPair(run: Run): number | undefined {
-  const places = comparisonsOf(run).map(firstDifferenceEvent)
-  const now = selectedEvent(appState())
-  const here = places.findIndex((place) => place && place.variant === now?.variant && place.row === now.row)
-  const order = [...places.keys()].map((i) => (here + 1 + i) % places.length)
-  return order.find((pair) => places[pair] !== undefined)
-}
-
-/** Describes the first difference of a pair of adjacent variants. */
-export const firstDifferenceText = (run: Run, pair: number): RichTextParts =>
-  describeFirstDifference(
-    run.scenario,
-    run.answers.map(({ trace }) => trace),
-    [pair, pair + 1],
-    comparisonsOf(run)[pair]?.firstDifference,
-  )

@@ -33,22 +33,14 @@ function rangeForLink(range: AppState['range'], opens: AppState['opens'], until:
 }
 
 /** The view to store in a link. It has only what the user chose and what is valid for the scenario. */
-function viewOf({
-  range,
-  opens,
-  brush,
-  playhead,
-  selected,
-  axis,
-  overlay,
-  only,
-  opened,
-  draft,
-}: AppState): View | undefined {
+function viewOf(state: AppState): View | undefined {
+  const { range, opens, brush, playhead, selected, axis, overlay, only, opened, allLanes, allMessages, draft } = state
+  const [first = 0, second] = state.compared ?? []
   const { until, variants } = draft.scenario
   const marked = brush && roundedRange(brush, until)
-  const view: View = {
-    ...rangeForLink(range, opens, until),
+  // An overlay already names the compared variants.
+  const hasPair = !overlay && second !== undefined && second < variants.length && variants.length > 2
+  const chosen: View = {
     ...(marked && { brush: [marked.from, marked.to] as const }),
     ...(playhead !== undefined && { playhead: Math.min(Math.max(playhead, 0), until) }),
     ...(selected && selected.variant < variants.length && { selected: [selected.variant, selected.row] as const }),
@@ -56,7 +48,13 @@ function viewOf({
     ...(overlay?.every((variant) => variant < variants.length) && { overlay }),
     ...(only && { only }),
     ...(opened && { opened: [opened.lane, opened.first] as const }),
+    ...(hasPair && { compared: [first, second] as const }),
+    ...(allLanes && { allLanes }),
+    ...(allMessages && { allMessages }),
   }
+  // Only a link without a view gets the automatic range, so any other link must store it.
+  const automatic = range && Object.keys(chosen).length > 0 ? undefined : opens
+  const view = { ...rangeForLink(range, automatic, until), ...chosen }
   return Object.keys(view).length > 0 ? view : undefined
 }
 
@@ -79,6 +77,7 @@ function applyView(scenario: Scenario): Scenario {
   const asked = view?.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
   const range = asked && asked.from <= 0 && asked.to >= scenario.until ? undefined : asked
   const brush = view?.brush && { from: view.brush[0], to: view.brush[1] }
+  const pair = view?.overlay ?? view?.compared
   setAppState({
     range,
     // Without a stored view, the run determines the initial range.
@@ -89,6 +88,12 @@ function applyView(scenario: Scenario): Scenario {
     playhead: view?.playhead,
     selected: view?.selected && { variant: view.selected[0], row: view.selected[1] },
     axis: view?.axis ?? 'elastic',
+    compared: pair && [Math.min(...pair), Math.max(...pair)],
+    allLanes: view?.allLanes ?? false,
+    allMessages: view?.allMessages ?? false,
+    revealed: [],
+    minimap: undefined,
+    newFault: undefined,
     overlay: view?.overlay,
     only: view?.only,
     opened: view?.opened && { lane: view.opened[0], first: view.opened[1] },
@@ -196,6 +201,9 @@ const sameView = (a: AppState, b: AppState): boolean =>
   a.selected === b.selected &&
   a.axis === b.axis &&
   a.overlay === b.overlay &&
+  a.compared === b.compared &&
+  a.allLanes === b.allLanes &&
+  a.allMessages === b.allMessages &&
   a.only === b.only &&
   a.opened === b.opened &&
   a.playing === b.playing

@@ -1,21 +1,36 @@
-// Compares adjacent variants on demand. Typical runs are compared at once. Long runs continue in slices, so that the
-// page stays responsive.
+// Compares the events of two variants on demand. Typical runs are compared at once. Long runs continue in slices, so
+// that the page stays responsive.
 
+import { create } from 'zustand'
 import { Comparison } from '../../results/firstDifference.ts'
+import type { Compared } from '../../results/result.ts'
+import { memoizePerRun } from './perRun.ts'
 import type { Run } from './state.ts'
 
-/** The number of events compared synchronously. This takes a few milliseconds. */
-const MAX_SYNC_EVENTS = 20_000
+/** The number of events compared before yielding to the browser. This takes a few milliseconds. */
+export const EVENTS_PER_SLICE = 20_000
 
-const cache = new WeakMap<Run, readonly Comparison[]>()
+/** A comparison that knows its run and its variants. */
+export class PairComparison extends Comparison {
+  constructor(
+    readonly run: Run,
+    readonly pair: readonly [first: number, second: number],
+  ) {
+    super(run.answers[pair[0]].trace, run.answers[pair[1]].trace)
+    this.advance(EVENTS_PER_SLICE)
+  }
+}
 
-/** The comparison of each variant with the next. For a long run, they may not be done yet. */
-export function comparisonsOf(run: Run): readonly Comparison[] {
-  const found = cache.get(run)
-  if (found) return found
-  const traces = run.answers.map(({ trace }) => trace)
-  const comparisons = traces.slice(1).map((trace, i) => new Comparison(traces[i] as typeof trace, trace))
-  for (const comparison of comparisons) comparison.advance(MAX_SYNC_EVENTS)
-  cache.set(run, comparisons)
-  return comparisons
+/** Describes the first difference that the user went to, for screen readers. */
+export const useFoundDifference = create<string>()(() => '')
+
+const cacheOf = memoizePerRun(() => new Map<string, PairComparison>())
+
+/** The comparison of two variants, which may not be done yet. Undefined if there is only one variant. */
+export function comparisonOf(run: Run, [first, second]: Compared): PairComparison | undefined {
+  if (second === undefined) return undefined
+  const key = `${first},${second}`
+  const comparison = cacheOf(run).get(key) ?? new PairComparison(run, [first, second])
+  cacheOf(run).set(key, comparison)
+  return comparison
 }

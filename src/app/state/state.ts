@@ -44,6 +44,9 @@ export type Overlay = readonly [first: number, second: number]
 /** The id of the expanded lane and the index of the first inner lane shown. */
 export type ExpandedLane = { readonly lane: string; readonly first: number }
 
+/** A variant that was opened to show a selected event, and the ids of the detail lanes that this needed. */
+export type Revealed = { readonly variant: number; readonly lanes: readonly string[] }
+
 export type { Range }
 
 export type AppState = {
@@ -70,7 +73,7 @@ export type AppState = {
   readonly trail: readonly Range[]
   /** The range marked on the time axis, if any. */
   readonly brush: Range | undefined
-  /** The cursor shared by the timeline, event list and playback bar. Undefined means the time of the selected event. */
+  /** The cursor shared by the timeline and the event list. Undefined means the time of the selected event. */
   readonly playhead: number | undefined
   /** The event that the Why panel explains. Undefined means the run's default selection. */
   readonly selected: EventRef | undefined
@@ -80,11 +83,17 @@ export type AppState = {
   /** Whether the timeline draws the detail lanes, and the messages outside the selected chain of causes. */
   readonly allLanes: boolean
   readonly allMessages: boolean
-  /** Two variants drawn in one lane group. */
+  /** What earlier selections opened. It stays open, so that the lanes do not move at each step. */
+  readonly revealed: readonly Revealed[]
+  /** Whether the minimap is shown. Undefined means that it is shown while the user has zoomed in. */
+  readonly minimap: boolean | undefined
+  /** `drag`: the next drag on a lane draws a fault. `cursor`: a fault is about to be added at the cursor. */
+  readonly newFault: 'drag' | 'cursor' | undefined
+  /** The compared variants, if they are drawn in one lane group. */
   readonly overlay: Overlay | undefined
   /** The expanded lane. It applies to every variant that has it. */
   readonly opened: ExpandedLane | undefined
-  /** Limits the event list to differences between adjacent variants. */
+  /** Limits the event list to differences between the compared variants. */
   readonly only: 'differences' | undefined
   readonly playing: boolean
   /** Real milliseconds per simulated second. */
@@ -134,6 +143,9 @@ export const initialAppState: AppState = {
   compared: undefined,
   allLanes: false,
   allMessages: false,
+  revealed: [],
+  minimap: undefined,
+  newFault: undefined,
   overlay: undefined,
   opened: undefined,
   only: undefined,

@@ -1,38 +1,44 @@
-import { formatPreciseDuration } from '../../core/text/duration.ts'
-import type { TimelineHandle } from '../../timeline/Timeline.tsx'
-import { useAppState } from '../state/state.ts'
+import { sameRange } from '../../core/range.ts'
+import { formatDuration } from '../../core/text/duration.ts'
+import { type Run, useAppState } from '../state/state.ts'
 import { zoomOutTo } from '../state/view/markedRange.ts'
+import { showsMinimap, visibleRange } from '../state/view/view.ts'
+import { formatRange, isStepBased } from './cursor/instantText.ts'
 
-/** The zoom history: the whole run, then each nested range that was zoomed into. */
-export function Breadcrumbs({ picture }: { readonly picture: TimelineHandle }) {
-  const zoomed = useAppState((state) => state.range !== undefined)
+type Props = {
+  readonly run: Run
+  /** Moves the focus after a click, because the click removes its button. */
+  readonly onLeave: () => void
+}
+
+/** The zoom history: the whole run, each marked range that was zoomed into, and the visible range. */
+export function Breadcrumbs({ run, onLeave }: Props) {
+  const { scenario } = run
+  const { until } = scenario
+  const zoomed = useAppState((state) => !sameRange(visibleRange(state), { from: 0, to: until }))
+  // The row stays with the minimap, which would otherwise move during a drag.
+  const minimap = useAppState(showsMinimap)
   const trail = useAppState((state) => state.trail)
-  const here = useAppState((state) => (state.range === state.trail.at(-1) ? state.trail.length : -1))
-  if (!zoomed) return undefined
-  const goTo = (nth: number) => {
+  const visible = useAppState((state) => formatRange(scenario, visibleRange(state)))
+  if (!zoomed && !minimap) return undefined
+  const whole = isStepBased(scenario) ? 'All steps' : `Whole run (${formatDuration(until)})`
+  const outer = zoomed ? [whole, ...trail.map((range) => formatRange(scenario, range))] : []
+  if (outer.at(-1) === visible) outer.pop()
+  const goTo = (nth: number): void => {
     zoomOutTo(nth)
-    // The button may have been removed, so move the focus to the timeline.
-    picture.focus()
+    onLeave()
   }
-  const steps = [
-    'whole run',
-    ...trail.map(({ from, to }) => `${formatPreciseDuration(from)} to ${formatPreciseDuration(to)}`),
-  ]
   return (
-    <nav className="crumbs" aria-label="The way out of the zoom">
+    <nav className="crumbs" aria-label="Zoom history">
       <ol>
-        {steps.map((text, nth) => (
+        {outer.map((text, nth) => (
           <li key={nth}>
-            <button
-              type="button"
-              className="link"
-              aria-current={nth === here ? 'location' : undefined}
-              onClick={() => goTo(nth)}
-            >
+            <button type="button" className="link" onClick={() => goTo(nth)}>
               {text}
             </button>
           </li>
         ))}
+        <li aria-current="location">{zoomed ? visible : whole}</li>
       </ol>
     </nav>
   )

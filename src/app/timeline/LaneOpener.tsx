@@ -2,6 +2,7 @@ import { innerPageStart, MAX_INNER_LANES } from '../../core/lanes/innerLanes.ts'
 import type { Lane } from '../../core/lanes/lane.ts'
 import { useAppState } from '../state/state.ts'
 import { pageInnerLanes, toggleLane } from '../state/view/openLane.ts'
+import './laneOpener.css'
 
 /** Keeps pointer presses from reaching the timeline, which uses native listeners rather than React's. */
 const stopPointerPropagation = (element: HTMLElement | null): void =>
@@ -15,27 +16,25 @@ export default function LaneOpener({ lane }: { readonly lane: Lane }) {
       <button
         type="button"
         aria-expanded={first !== undefined}
-        aria-label={`The batches of ${lane.name}, one by one`}
+        aria-label={`Batches of ${lane.name}`}
         onClick={() => toggleLane(lane)}
       >
-        {first === undefined ? '▸ one by one' : '▾'}
+        {first === undefined ? '▸ Batches' : '▾'}
       </button>
       {first !== undefined && <Pager lane={lane} first={first} />}
     </div>
   )
 }
 
-/** From this number on, only the start of the page's range fits in the label. */
-const SHORT_LABEL_FROM = 1000
-
 function Pager({ lane, first }: { readonly lane: Lane; readonly first: number }) {
   const count = lane.inside?.names.length ?? 0
   const last = Math.min(first + MAX_INNER_LANES, count)
+  const page = `${first + 1} to ${last} of ${count}`
   const turn = (label: string, text: string, direction: 1 | -1, disabled: boolean) => (
     <button
       type="button"
       aria-label={label}
-      title={label}
+      title={`${label} (showing ${page})`}
       disabled={disabled}
       onClick={() => pageInnerLanes(lane, direction)}
     >
@@ -45,8 +44,8 @@ function Pager({ lane, first }: { readonly lane: Lane; readonly first: number })
   return (
     <>
       {turn('Earlier batches', '‹', -1, first === 0)}
-      <span title={`${first + 1} to ${last} of ${count}`}>
-        {last < SHORT_LABEL_FROM ? `${first + 1}–${last}` : `${first + 1}…`}
+      <span className="unseen" role="status">
+        {page}
       </span>
       {turn('Later batches', '›', 1, last === count)}
     </>

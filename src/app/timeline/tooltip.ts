@@ -19,14 +19,14 @@ export function tooltipOf(run: Run, variant: number, row: number): TooltipConten
   if (isStepBased(run.scenario))
     return { title: labOf(trace).events.sentence(trace, row), lines: [formatExactInstant(run.scenario, at)] }
   const lines = [
-    `at ${formatNumber(at)} ms`,
-    ...(before === undefined ? [] : [`${formatNumber(at - timeOfRow(trace, before))} ms after the event before`]),
+    `At ${formatNumber(at)} ms`,
+    ...(before === undefined ? [] : [`${formatNumber(at - timeOfRow(trace, before))} ms after the previous event`]),
     ...(fault === undefined || fault === row
       ? []
       : [`${formatNumber(at - timeOfRow(trace, fault))} ms after the fault`]),
     ...(marked === undefined
       ? []
-      : [`${formatNumber(Math.abs(at - marked))} ms ${at < marked ? 'before' : 'after'} the mark`]),
+      : [`${formatNumber(Math.abs(at - marked))} ms ${at < marked ? 'before' : 'after'} the marked range starts`]),
   ]
   return { title: labOf(trace).events.sentence(trace, row), lines }
 }

@@ -3,7 +3,7 @@
 import { pan, panToCenter, zoomAt } from '../../timeline/axis/view.ts'
 import type { TimelineHandle } from '../../timeline/Timeline.tsx'
 import { appState } from '../state/state.ts'
-import { cursorTime, selectedEvent, setVisibleRange } from '../state/view/view.ts'
+import { cursorTime, setVisibleRange } from '../state/view/view.ts'
 
 let activeTimeline: TimelineHandle | undefined
 
@@ -15,22 +15,21 @@ export function registerTimeline(handle: TimelineHandle | undefined): () => void
   }
 }
 
-/** Scrolls to the selected event. With `jumps`, scrolls before the next paint, as when a scenario opens. */
-export function scrollToSelection(shown: TimelineHandle, jumps = false): void {
-  const place = selectedEvent(appState())
-  if (place) shown.reveal({ group: place.variant, row: place.row }, jumps)
-}
-
 /**
  * Zooms in for a factor below 1 and out for one above 1. The anchor is the cursor if it is visible, else the center.
  */
-export function zoomBy(factor: number): void {
+function zoomBy(factor: number): void {
   const axis = activeTimeline?.axis()
   if (axis === undefined) return
   const cursor = cursorTime(appState())
   const seen = cursor >= axis.view.from && cursor <= axis.view.to
   setVisibleRange(zoomAt(axis, factor, seen ? cursor : axis.at(axis.width / 2)))
 }
+
+const ZOOM_STEP = 1.5
+
+export const zoomIn = (): void => zoomBy(1 / ZOOM_STEP)
+export const zoomOut = (): void => zoomBy(ZOOM_STEP)
 
 /** Pans by a fraction of the width. A positive value moves forward in time. */
 export function panBy(share: number): void {

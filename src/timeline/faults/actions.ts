@@ -7,6 +7,7 @@ import type { FaultInterval } from './interval.ts'
  */
 export type FaultActions = {
   readonly kinds: () => readonly string[]
+  readonly labelOf: (kind: string) => string
   /** The id prefix of the lanes that can have faults, such as `broker` for `broker 1`. */
   readonly host: () => string
   readonly shape: (fault: number, shape: FaultInterval, gesture: string) => void
@@ -27,5 +28,5 @@ export type FaultActions = {
   /** The snap targets for the edges of a fault in the current run. */
   readonly snaps: (fault: number | undefined) => FindSnapTargets
   /** Called when the mode for drawing a new fault is turned on or off. */
-  readonly onArmed: (armed: boolean) => void
+  readonly onDrawing: (drawing: boolean) => void
 }

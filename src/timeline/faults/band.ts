@@ -15,7 +15,7 @@ export type TimelineFault = FaultInterval & {
   readonly lasts: boolean
   /** Whether the fault is enabled, per group. */
   readonly on: readonly boolean[]
-  /** A description, such as `black hole on broker 1, 3 s to 9 s`. */
+  /** A description, such as `Broker 1 drops all packets from 3 s to 9 s`. */
   readonly words: string
 }
 
@@ -51,7 +51,7 @@ export class FaultBand {
 
   show(of: TimelineFault): void {
     this.of = of
-    this.focusTarget.setAttribute('aria-label', `${of.words}${this.on ? '' : ', off'}`)
+    this.focusTarget.setAttribute('aria-label', `${of.words}${this.on ? '' : ', disabled'}`)
     this.element.classList.toggle('off', !this.on)
   }
 

@@ -7,8 +7,9 @@ import type { FaultBand } from './band.ts'
 import { type BandPart, edgeOf, moveBandPart } from './interval.ts'
 
 export const KEY_HINT =
-  'Left and right arrow move it, with shift its end, with alt its start. Up and down go to another fault. ' +
-  'Space switches it, Delete removes it, control D copies it, Enter shows its parts.'
+  'The Left and Right keys move the fault. Hold Shift to move its end, or Alt to move its start. ' +
+  'Up and Down go to another fault. Space enables or disables the fault. Delete removes it. Ctrl+D copies it. ' +
+  'Enter opens its form.'
 
 /** What the commands need from the fault layer. */
 type CommandLayer = {
@@ -21,13 +22,13 @@ type CommandLayer = {
 export class FaultCommands {
   constructor(
     private readonly under: LayerHost,
-    private readonly doing: FaultActions,
+    private readonly actions: FaultActions,
     private readonly layer: CommandLayer,
   ) {}
 
   actOf(event: KeyboardEvent, band: FaultBand, bands: readonly FaultBand[]): (() => void) | undefined {
     const { key } = event
-    const { doing } = this
+    const { actions } = this
     if (event.ctrlKey || event.metaKey) return key.toLowerCase() === 'd' ? () => this.copy(band) : undefined
     const direction = key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : undefined
     if (direction) return () => this.nudge(band, event.shiftKey ? 'end' : event.altKey ? 'start' : 'whole', direction)
@@ -41,7 +42,7 @@ export class FaultCommands {
       End: goTo(bands.length - 1),
       Delete: () => this.remove(band),
       Backspace: () => this.remove(band),
-      Enter: () => doing.open(band.of.fault),
+      Enter: () => actions.open(band.of.fault),
       ' ': () => this.turn(band),
       Escape: () => this.under.toPlayhead(),
     }
@@ -57,28 +58,28 @@ export class FaultCommands {
     const step = roundingStepAt(axis, edge)
     // Move to the next multiple of the step in that direction.
     const to = direction > 0 ? (Math.floor(edge / step) + 1) * step : (Math.ceil(edge / step) - 1) * step
-    this.doing.shape(of.fault, moveBandPart(of, part, to, end), `fault ${of.fault} ${part}`)
-    if (!band.extent(axis)) this.doing.bring(to)
+    this.actions.shape(of.fault, moveBandPart(of, part, to, end), `fault ${of.fault} ${part}`)
+    if (!band.extent(axis)) this.actions.bring(to)
     this.layer.say(this.layer.wordsOf(of.fault))
   }
 
   copy({ of, group }: FaultBand): void {
-    const fault = this.doing.copy(of.fault, undefined, this.layer.nextGesture())
-    this.doing.settle()
-    if (fault === undefined) return this.layer.say('there is no room for another fault')
+    const fault = this.actions.copy(of.fault, undefined, this.layer.nextGesture())
+    this.actions.settle()
+    if (fault === undefined) return this.layer.say('The scenario already has the maximum number of faults.')
     this.layer.choose(fault, group)
-    this.layer.say(`copied: ${this.layer.wordsOf(fault)}`)
+    this.layer.say(`Fault copied: ${this.layer.wordsOf(fault)}`)
   }
 
   remove({ of }: FaultBand): void {
     const { words } = of
-    this.doing.remove(of.fault)
-    this.layer.say(`removed: ${words}`)
+    this.actions.remove(of.fault)
+    this.layer.say(`Fault removed: ${words}`)
   }
 
   turn({ of }: FaultBand): void {
     const on = of.on.some(Boolean)
-    this.doing.turn(of.fault, !on)
-    this.layer.say(`${on ? 'switched off' : 'switched on'}: ${of.words}`)
+    this.actions.turn(of.fault, !on)
+    this.layer.say(`Fault ${on ? 'disabled' : 'enabled'}: ${of.words}`)
   }
 }

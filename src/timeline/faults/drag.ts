@@ -1,7 +1,7 @@
 // Moves, resizes, copies or draws a fault by dragging. Edges snap to nearby events, and a thin line shows the snap
 // target.
 
-import { formatDuration } from '../../core/text/duration.ts'
+import { formatPreciseDuration } from '../../core/text/duration.ts'
 import { type FindSnapTargets, nearestSnapTarget, roundInstant, type SnapTarget } from '../axis/snap.ts'
 import type { DragHandler, Point } from '../gestures.ts'
 import type { LayerHost } from '../overlay/layer.ts'
@@ -18,7 +18,7 @@ type DragCallbacks = {
   /** Called when a drag ends without being canceled. */
   readonly ended: (fault: number, group: number, lane?: number) => void
   /** Turns drawing mode off. */
-  readonly unarm: () => void
+  readonly stopDrawing: () => void
   /** Focuses the toolbar of the selected fault. */
   readonly toTools: () => void
 }
@@ -101,7 +101,7 @@ export class FaultDrag {
         this.showSnap(snap)
       },
       end: () => {
-        callbacks.unarm()
+        callbacks.stopDrawing()
         this.stop()
         if (fault === undefined) return
         callbacks.ended(fault, place.group)
@@ -110,7 +110,7 @@ export class FaultDrag {
       cancel: () => {
         if (fault !== undefined) {
           actions.takeBack(gesture)
-          callbacks.unarm()
+          callbacks.stopDrawing()
         }
         this.stop()
       },
@@ -159,6 +159,6 @@ export class FaultDrag {
     snapLine.style.transform = `translate(${Math.round(timeline.layout().left + x)}px, 0)`
     snapLine.classList.toggle('late', x > timeline.axis().width / 2)
     const word = snapLine.firstElementChild
-    if (word) word.textContent = snap.at > 0 ? `${snap.text} at ${formatDuration(snap.at)}` : snap.text
+    if (word) word.textContent = snap.at > 0 ? `${snap.text} at ${formatPreciseDuration(snap.at)}` : snap.text
   }
 }

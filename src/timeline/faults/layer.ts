@@ -47,36 +47,36 @@ export class FaultLayer implements Layer {
     | { readonly timer: ReturnType<typeof setTimeout>; readonly x: number; readonly y: number }
     | undefined
 
-  constructor(under: LayerHost, doing: FaultActions) {
+  constructor(under: LayerHost, actions: FaultActions) {
     this.timeline = under
-    this.actions = doing
-    this.commands = new FaultCommands(under, doing, {
+    this.actions = actions
+    this.commands = new FaultCommands(under, actions, {
       nextGesture: () => this.nextGesture(),
       choose: (fault, group) => this.focusFault(fault, group),
       say: (words) => this.announce(words),
       wordsOf: (fault) => this.descriptionOf(fault),
     })
-    this.toolbar = new FaultToolbar(doing.kinds, {
-      become: (kind) => this.withSelected(({ of }) => doing.become(of.fault, kind)),
+    this.toolbar = new FaultToolbar(actions.kinds, actions.labelOf, {
+      become: (kind) => this.withSelected(({ of }) => actions.become(of.fault, kind)),
       turn: () => this.withSelected((band) => this.commands.turn(band)),
       copy: () => this.withSelected((band) => this.commands.copy(band)),
-      open: () => this.withSelected(({ of }) => doing.open(of.fault)),
+      open: () => this.withSelected(({ of }) => actions.open(of.fault)),
       remove: () => this.withSelected((band) => this.commands.remove(band)),
       leave: () => this.withSelected(({ focusTarget }) => focusTarget.focus()),
     })
     this.status.setAttribute('role', 'status')
     this.hint.id = KEY_HINT_ID
     this.hint.textContent = KEY_HINT
-    this.hitTester = new FaultHitTester(under, doing.host, () => ({ bands: this.bands, chosen: this.selected }))
-    this.drag = new FaultDrag(under, doing, {
+    this.hitTester = new FaultHitTester(under, actions.host, () => ({ bands: this.bands, chosen: this.selected }))
+    this.drag = new FaultDrag(under, actions, {
       nextGesture: () => this.nextGesture(),
       choose: (fault, group, lane) => this.focusFault(fault, group, lane),
       ended: (fault, group, lane) => {
-        doing.settle()
+        actions.settle()
         this.focusFault(fault, group, lane)
         this.announce(this.descriptionOf(fault))
       },
-      unarm: () => this.setDrawingMode(false),
+      stopDrawing: () => this.setDrawingMode(false),
       toTools: () => this.toolbar.focus(),
     })
     under.body.append(this.hint, this.status)
@@ -91,15 +91,13 @@ export class FaultLayer implements Layer {
   }
 
   /** Turns drawing mode on or off. In drawing mode, the next drag on a lane that can have faults draws a new one. */
-  setDrawingMode(armed: boolean): void {
-    if (this.drawingMode === armed) return
-    this.drawingMode = armed
-    this.timeline.root.classList.toggle('drawing', armed)
-    this.actions.onArmed(armed)
-    if (armed)
-      this.announce(
-        `Press on a ${this.actions.host()}’s lane and drag from the start of the fault to its end. Escape ends it.`,
-      )
+  setDrawingMode(drawing: boolean): void {
+    if (this.drawingMode === drawing) return
+    this.drawingMode = drawing
+    this.timeline.root.classList.toggle('drawing', drawing)
+    this.actions.onDrawing(drawing)
+    if (drawing)
+      this.announce(`Drag along the lane of a ${this.actions.host()} to draw a fault. Press Escape to cancel.`)
     this.timeline.redraw()
   }
 
@@ -119,7 +117,7 @@ export class FaultLayer implements Layer {
     this.actions.settle()
     if (fault === undefined) return
     this.focusFault(fault, this.addedInLane?.group ?? 0)
-    this.announce(`added: ${this.descriptionOf(fault)}`)
+    this.announce(`Fault added: ${this.descriptionOf(fault)}`)
   }
 
   leave(): void {

@@ -18,17 +18,18 @@ export class FaultToolbar {
   /** @param kinds returns the available fault kinds, as the same array while they are unchanged */
   constructor(
     private readonly kinds: () => readonly string[],
+    private readonly labelOf: (kind: string) => string,
     acts: ToolbarActions,
   ) {
-    this.kind.setAttribute('aria-label', 'What happens')
-    this.switch = button('', 'Switches it off or on in every variant (space)', acts.turn)
+    this.kind.setAttribute('aria-label', 'Fault type')
+    this.switch = button('', 'Enable or disable the fault in all variants (Space)', acts.turn)
     this.bar.setAttribute('role', 'toolbar')
     this.bar.append(
       this.kind,
       this.switch,
-      button('copy', 'Copies it (ctrl D)', acts.copy),
-      button('more', 'Shows all its parts (Enter)', acts.open),
-      button('×', 'Removes it (Delete)', acts.remove, 'Remove'),
+      button('Copy', 'Copy the fault (Ctrl+D)', acts.copy),
+      button('Edit', 'Edit the fault (Enter)', acts.open),
+      button('×', 'Remove the fault (Delete)', acts.remove, 'Remove'),
     )
     this.kind.addEventListener('change', () => acts.become(this.kind.value))
     this.bar.addEventListener('keydown', (event) => {
@@ -50,7 +51,7 @@ export class FaultToolbar {
     this.bar.setAttribute('aria-label', of.words)
     this.updateKindOptions()
     if (this.kind.value !== of.kind) this.kind.value = of.kind
-    this.switch.textContent = of.on.some(Boolean) ? 'off' : 'on'
+    this.switch.textContent = of.on.some(Boolean) ? 'Disable' : 'Enable'
     if (this.bar.parentElement !== element) {
       element.append(this.bar)
       this.width = this.bar.offsetWidth
@@ -61,7 +62,7 @@ export class FaultToolbar {
     const kinds = this.kinds()
     if (kinds === this.offered) return
     this.offered = kinds
-    this.kind.replaceChildren(...kinds.map((kind) => new Option(kind)))
+    this.kind.replaceChildren(...kinds.map((kind) => new Option(this.labelOf(kind), kind)))
   }
 
   /**

@@ -17,10 +17,26 @@ export function selectionInNewRun(
 ): EventRef | undefined {
   if (selected === undefined) return undefined
   const old = before?.answers[selected.variant]?.trace
-  const trace = run.answers[selected.variant]?.trace
+  const variant = before ? newVariantIndexes(before, run)[selected.variant] : selected.variant
+  if (variant === undefined) return undefined
+  const trace = run.answers[variant]?.trace
   if (trace === undefined) return undefined
   const row = old === undefined ? selected.row : correspondingRow(old, selected.row, trace)
-  return row === undefined || row >= trace.rows ? undefined : { variant: selected.variant, row }
+  return row === undefined || row >= trace.rows ? undefined : { variant, row }
+}
+
+/** For each variant of the earlier run, its index in the new run. Undefined if it was removed. */
+export function newVariantIndexes(before: Run, run: Run): readonly (number | undefined)[] {
+  const [old, now] = [before.scenario.variants, run.scenario.variants]
+  if (old.length === now.length) return [...old.keys()]
+  // A copy is the same object as its original, so each search starts after the previous match.
+  let next = 0
+  return old.map((variant) => {
+    const index = now.indexOf(variant, next)
+    if (index < 0) return undefined
+    next = index + 1
+    return index
+  })
 }
 
 function correspondingRow(old: Trace, row: number, trace: Trace): number | undefined {

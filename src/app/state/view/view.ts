@@ -4,28 +4,34 @@ import { clipRange } from '../../../core/range.ts'
 import { type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { type InitialView, labOf } from '../../../labs/lab.ts'
 import { countBefore, notableRows } from '../../../results/notableEvents.ts'
-import { comparedIn } from '../results.ts'
+import type { Compared } from '../../../results/result.ts'
+import { memoizePerRun } from '../perRun.ts'
+import { comparedIn, tracesOf } from '../results.ts'
 import { type AppState, appState, type EventRef, type Overlay, type Range, type Run, setAppState } from '../state.ts'
+import { withRevealed } from './visibleLanes.ts'
 
-const defaultSelections = new WeakMap<Run, EventRef>()
+const defaultSelectionsOf = memoizePerRun(() => new WeakMap<Compared, EventRef>())
 
-/** The event that the user should see first, from any variant. */
-function defaultSelection(run: Run): EventRef {
-  const known = defaultSelections.get(run)
+/** The event that the user should see first. It belongs to one of the compared variants. */
+function defaultSelection(run: Run, compared: Compared): EventRef {
+  const known = defaultSelectionsOf(run).get(compared)
   if (known !== undefined) return known
-  const [telling] = topRankedVariants(run)
-  const traces = run.answers.map(({ trace }) => trace)
-  const first = labOf(run.scenario).results.firstEvent(run.scenario, traces, comparedIn(run))
-  const place = telling ? { variant: telling.variant, row: telling.opens.row } : (first ?? { variant: 0, row: 0 })
-  defaultSelections.set(run, place)
-  return place
+  const [top] = topRankedVariants(run, compared)
+  const event = top
+    ? { variant: top.variant, row: top.opens.row }
+    : (labOf(run.scenario).results.firstEvent(run.scenario, tracesOf(run), compared) ?? {
+        variant: compared[0],
+        row: 0,
+      })
+  defaultSelectionsOf(run).set(compared, event)
+  return event
 }
 
 type RankedVariant = { readonly variant: number; readonly opens: InitialView }
 
-/** The variants whose suggested initial view has the highest rank, earliest first. Empty if the lab suggests none. */
-function topRankedVariants({ answers }: Run): RankedVariant[] {
-  const all = answers.flatMap(({ opens }, variant) => (opens ? [{ variant, opens }] : []))
+/** The compared variants whose suggested view has the highest rank, earliest first. Empty if the lab suggests none. */
+function topRankedVariants({ answers }: Run, compared: Compared): RankedVariant[] {
+  const all = answers.flatMap(({ opens }, variant) => (opens && compared.includes(variant) ? [{ variant, opens }] : []))
   const rank = Math.max(...all.map(({ opens }) => opens.rank))
   return all.filter(({ opens }) => opens.rank === rank).sort((a, b) => a.opens.at - b.opens.at)
 }
@@ -34,9 +40,9 @@ function topRankedVariants({ answers }: Run): RankedVariant[] {
  * The initial visible range. It covers the suggested views of all top-ranked variants if they fit, else the first one.
  * Undefined means the whole run.
  */
-export function initialRange(run: Run): Range | undefined {
+export function initialRange(run: Run, compared: Compared = comparedIn(run)): Range | undefined {
   const { until } = run.scenario
-  const [first, ...others] = topRankedVariants(run).map(({ opens }) => opens)
+  const [first, ...others] = topRankedVariants(run, compared).map(({ opens }) => opens)
   if (first === undefined) return undefined
   const all = [first, ...others]
   const from = Math.min(...all.map((opens) => opens.from))
@@ -48,12 +54,14 @@ export function initialRange(run: Run): Range | undefined {
 /** An initial range must be shorter than this fraction of the run. */
 const MAX_INITIAL_FRACTION = 0.6
 
+type SelectionState = Pick<AppState, 'run' | 'selected'> & Partial<Pick<AppState, 'compared'>>
+
 /** The event that the user selected, or else the run's default selection. */
-export const selectedEvent = ({ run, selected }: Pick<AppState, 'run' | 'selected'>): EventRef | undefined =>
-  selected ?? (run && defaultSelection(run))
+export const selectedEvent = ({ run, selected, compared }: SelectionState): EventRef | undefined =>
+  selected ?? (run && defaultSelection(run, comparedIn(run, compared)))
 
 /** The time of the playhead, or else of the selected event. */
-export function cursorTime(state: Pick<AppState, 'run' | 'selected' | 'playhead'>): number {
+export function cursorTime(state: SelectionState & Pick<AppState, 'playhead'>): number {
   const { run, playhead } = state
   if (run === undefined) return 0
   if (playhead !== undefined) return Math.min(playhead, run.scenario.until)
@@ -76,9 +84,11 @@ export const markedRange = ({ run, brush }: Pick<AppState, 'run' | 'brush'>): Ra
 export const activeOverlay = ({ run, overlay }: Pick<AppState, 'run' | 'overlay'>): Overlay | undefined =>
   overlay && run && overlay[0] !== overlay[1] && Math.max(...overlay) < run.answers.length ? overlay : undefined
 
-/** Selects an event, moves the cursor to it and pauses playback. */
-export const selectEvent = (variant: number, row: number): void =>
-  setAppState({ selected: { variant, row }, playhead: undefined, playing: false })
+/** Selects an event, shows its lane, moves the cursor to it and pauses playback. */
+export function selectEvent(variant: number, row: number): void {
+  const selected = { variant, row }
+  setAppState({ selected, revealed: withRevealed(appState(), selected), playhead: undefined, playing: false })
+}
 
 /**
  * Moves the cursor and selects the current variant's last event at or before it. In the replication lab, selects the
@@ -89,8 +99,7 @@ export function seek(at: number): void {
   if (run === undefined) return
   const playhead = Math.min(Math.max(Math.round(at), 0), run.scenario.until)
   const variant = selectedEvent(appState())?.variant ?? 0
-  const traces = run.answers.map(({ trace }) => trace)
-  const ofStep = labOf(run.scenario).events.steps?.eventAt(traces, playhead, variant)
+  const ofStep = labOf(run.scenario).events.steps?.eventAt(tracesOf(run), playhead, variant)
   const place = ofStep ?? lastEventRef(run, playhead, variant)
   setAppState({ playhead, ...(place && { selected: stableEventRef(place.variant, place.row) }) })
 }
@@ -122,5 +131,12 @@ export function setVisibleRange(range: Range | undefined): void {
   const isWhole = range === undefined || (range.from <= 0 && range.to >= until)
   setAppState(isWhole ? { range: undefined, trail: [] } : { range })
 }
+
+/** Whether the minimap is shown. The automatic initial range does not count as a zoom. */
+export const showsMinimap = ({ minimap, range, opens }: AppState): boolean =>
+  minimap ?? (range !== undefined && range !== opens)
+
+/** Adds a fault at the cursor, as soon as the timeline's tools are loaded. */
+export const addFaultAtCursor = (): void => setAppState({ newFault: 'cursor' })
 
 export const toggleAxis = (): void => setAppState({ axis: appState().axis === 'elastic' ? 'linear' : 'elastic' })

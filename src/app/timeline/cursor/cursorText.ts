@@ -7,7 +7,7 @@ import { appState } from '../../state/state.ts'
 import { lastEvent, selectedEvent } from '../../state/view/view.ts'
 import { formatShortInstant, isStepBased } from './instantText.ts'
 
-/** The time and the selected variant's last event at or before it, such as `10.05 s, Kafka 2.7: broker 1 …`. */
+/** The time and the selected variant's last event at or before it, such as `10 s. Kafka 2.7: The client …`. */
 export function describeCursor(at: number): string {
   const { run } = appState()
   const variant = selectedEvent(appState())?.variant ?? 0
@@ -17,7 +17,9 @@ export function describeCursor(at: number): string {
   if (run === undefined || trace === undefined || row === undefined || !says)
     return formatShortInstant(run?.scenario, at)
   const ago = at - timeOfRow(trace, row)
-  const name = run.scenario.variants.length > 1 ? `${run.scenario.variants[variant]?.name}: ` : ''
-  const after = ago > 0 && !isStepBased(run.scenario) ? `${formatDuration(ago)} after: ` : ''
-  return `${formatShortInstant(run.scenario, at)}, ${after}${name}${says}`
+  const context = [
+    ...(run.scenario.variants.length > 1 ? [run.scenario.variants[variant]?.name] : []),
+    ...(ago > 0 && !isStepBased(run.scenario) ? [`${formatDuration(ago)} earlier`] : []),
+  ].join(', ')
+  return `${formatShortInstant(run.scenario, at)}. ${context && `${context}: `}${says}`
 }

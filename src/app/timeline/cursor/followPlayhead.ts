@@ -4,9 +4,8 @@
 import type { Axis } from '../../../timeline/axis/axis.ts'
 import { panToInstant } from '../../../timeline/axis/view.ts'
 import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
-import { useAppState } from '../../state/state.ts'
+import { type AppState, useAppState } from '../../state/state.ts'
 import { cursorTime, setVisibleRange } from '../../state/view/view.ts'
-import { scrollToSelection } from '../zoom.ts'
 
 /** The fraction of the width at which the playhead stops and the view starts to pan. */
 const FOLLOW_FRACTION = 0.75
@@ -14,10 +13,11 @@ const FOLLOW_FRACTION = 0.75
 const START_FRACTION = 0.1
 
 /** Starts following. Returns a function that stops it. */
-export function followPlayhead(picture: TimelineHandle): () => void {
+export function followPlayhead(timeline: TimelineHandle): () => void {
   const ending = new AbortController()
   // Do not scroll to the selection during a drag.
   let held = false
+  let scrollTimer: ReturnType<typeof setTimeout> | undefined
   const holds = (now: boolean) => () => {
     held = now
   }
@@ -32,27 +32,37 @@ export function followPlayhead(picture: TimelineHandle): () => void {
     if (now.run !== before.run) return
     const chosen = !held && !now.playing && now.selected !== before.selected
     // Do not scroll if the selection changed only because the playhead moved.
-    if (chosen && now.playhead === undefined) scrollToSelection(picture)
+    if (chosen && now.selected && now.playhead === undefined && mayScroll(now)) {
+      const event = { group: now.selected.variant, row: now.selected.row }
+      clearTimeout(scrollTimer)
+      // A lane that the selection opens must be rendered first.
+      scrollTimer = setTimeout(() => timeline.reveal(event))
+    }
     if (now.range === undefined || now.range !== before.range) return
     const at = cursorTime(now)
-    if (now.playing) panWithPlayhead(picture, at, before.playing ? cursorTime(before) : undefined)
-    else if (chosen && !before.playing) showInstant(picture, at)
+    if (now.playing) panWithPlayhead(timeline, at, before.playing ? cursorTime(before) : undefined)
+    else if (chosen && !before.playing) showInstant(timeline, at)
   })
   return () => {
     stop()
+    clearTimeout(scrollTimer)
     ending.abort()
   }
 }
 
+/** The page must not scroll while a link opens, or away from a field or slider that is being edited. */
+const mayScroll = ({ run, draft, gesture, notice }: AppState): boolean =>
+  gesture === undefined && (run?.scenario === draft.scenario || notice !== undefined)
+
 /** Centers a time if it is out of view, for example after a step, a search or a click on an event link. */
-function showInstant(picture: TimelineHandle, at: number): void {
-  const axis = picture.axis()
+function showInstant(timeline: TimelineHandle, at: number): void {
+  const axis = timeline.axis()
   if (at < axis.view.from || at > axis.view.to) setVisibleRange(panToInstant(axis, at, 0.5))
 }
 
-function panWithPlayhead(picture: TimelineHandle, at: number, was: number | undefined): void {
+function panWithPlayhead(timeline: TimelineHandle, at: number, was: number | undefined): void {
   if (at === was) return
-  const axis = picture.axis()
+  const axis = timeline.axis()
   const share = playheadFraction(axis, at, was)
   if (share !== undefined) setVisibleRange(panToInstant(axis, at, share))
 }

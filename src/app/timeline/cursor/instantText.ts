@@ -1,5 +1,6 @@
 // Formats instants as times, or as steps in the replication lab, where steps take no time.
 
+import type { Range } from '../../../core/range.ts'
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { labOf } from '../../../labs/lab.ts'
@@ -8,28 +9,36 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 type ScenarioTiming = Pick<Scenario, 'lab' | 'until'> | undefined
 
 /** Whether the lab measures a run in steps rather than time. */
-export const isStepBased = <T extends Pick<Scenario, 'lab'>>(asked: T | undefined): asked is T =>
-  asked !== undefined && labOf(asked).events.steps !== undefined
+export const isStepBased = <T extends Pick<Scenario, 'lab'>>(scenario: T | undefined): scenario is T =>
+  scenario !== undefined && labOf(scenario).events.steps !== undefined
 
 /**
  * The last step at or before an instant: `step 4`, `the start`. The padding at the end of a run belongs to the last
  * step.
  */
-const stepNameAt = (asked: Pick<Scenario, 'lab' | 'until'>, at: number): string =>
-  labOf(asked).events.steps?.nameOf(Math.min(at, asked.until - 1)) ?? ''
+const stepNameAt = (scenario: Pick<Scenario, 'lab' | 'until'>, at: number): string =>
+  labOf(scenario).events.steps?.nameOf(Math.min(at, scenario.until - 1)) ?? ''
 
 /** The length of a run, such as `150 s`, or the name of its last step. */
-export const formatRunLength = (asked: ScenarioTiming, until: number): string =>
-  isStepBased(asked) ? stepNameAt(asked, until) : formatDuration(until)
+export const formatRunLength = (scenario: ScenarioTiming, until: number): string =>
+  isStepBased(scenario) ? stepNameAt(scenario, until) : formatDuration(until)
 
-/** For example, `10 047 ms` or `step 4`. */
-export const formatExactInstant = (asked: ScenarioTiming, at: number): string =>
-  isStepBased(asked) ? stepNameAt(asked, at) : `${formatNumber(at)} ms`
+/** For example, `10,047 ms` or `step 4`. */
+export const formatExactInstant = (scenario: ScenarioTiming, at: number): string =>
+  isStepBased(scenario) ? stepNameAt(scenario, at) : `${formatNumber(at)} ms`
 
-/** For example, `10.05 s` or `step 4`. */
-export const formatShortInstant = (asked: ScenarioTiming, at: number): string =>
-  isStepBased(asked) ? stepNameAt(asked, at) : formatDuration(at)
+/** For example, `20.3 s` or `step 4`. */
+export const formatShortInstant = (scenario: ScenarioTiming, at: number): string =>
+  isStepBased(scenario) ? stepNameAt(scenario, at) : formatDuration(at)
+
+/** For example, `0.5 s to 2 s` or `step 2 to step 4`. A shorter range gets more decimals. */
+export function formatRange(scenario: ScenarioTiming, { from, to }: Range): string {
+  const precision = to - from < 1000 ? 1 : 100
+  const format = (at: number): string =>
+    isStepBased(scenario) ? stepNameAt(scenario, at) : `${(Math.round(at / precision) * precision) / 1000} s`
+  return `${format(from)} to ${format(to)}`
+}
 
 /** For example, `10.047 s` or `step 4`. Fixed decimals keep the digits aligned during playback. */
-export const formatClockInstant = (asked: ScenarioTiming, at: number): string =>
-  isStepBased(asked) ? stepNameAt(asked, at) : `${formatNumber(at / 1000, 3)} s`
+export const formatClockInstant = (scenario: ScenarioTiming, at: number): string =>
+  isStepBased(scenario) ? stepNameAt(scenario, at) : `${formatNumber(at / 1000, 3)} s`

@@ -1,15 +1,15 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
-import { assert } from '../../core/assert.ts'
-import type { View } from '../../timeline/axis/axis.ts'
-import { wholeRunView } from '../../timeline/axis/view.ts'
-import { type MinimapContent, type MinimapElements, MinimapRenderer } from '../../timeline/minimap/minimap.ts'
-import { shiftView, zoomView } from '../../timeline/minimap/viewBox.ts'
-import type { ViewStateSource } from '../../timeline/renderer.ts'
-import { headlineTimes } from '../state/results.ts'
-import type { Run } from '../state/state.ts'
-import { setMarkedRange } from '../state/view/markedRange.ts'
-import { seek, setVisibleRange } from '../state/view/view.ts'
-import { formatRunLength, formatShortInstant } from './cursor/instantText.ts'
+import { assert } from '../../../core/assert.ts'
+import type { View } from '../../../timeline/axis/axis.ts'
+import { wholeRunView } from '../../../timeline/axis/view.ts'
+import { type MinimapContent, type MinimapElements, MinimapRenderer } from '../../../timeline/minimap/minimap.ts'
+import { shiftView, zoomView } from '../../../timeline/minimap/viewBox.ts'
+import type { ViewStateSource } from '../../../timeline/renderer.ts'
+import { headlineTimes } from '../../state/results.ts'
+import { type Run, setAppState } from '../../state/state.ts'
+import { setMarkedRange } from '../../state/view/markedRange.ts'
+import { seek, setVisibleRange } from '../../state/view/view.ts'
+import { formatRange, formatRunLength } from '../cursor/instantText.ts'
 
 const parts = ['strip', 'canvas', 'before', 'after', 'box', 'marked', 'cursor'] as const
 
@@ -40,19 +40,18 @@ export function Minimap({ run, live }: { readonly run: Run; readonly live: ViewS
     <div
       className="minimap"
       role="scrollbar"
-      aria-label="Minimap: the part of the run in view"
+      aria-label="Minimap"
       aria-controls="picture"
       aria-orientation="horizontal"
       aria-valuemin={0}
       aria-valuenow={0}
       tabIndex={0}
-      title="Drag the box or its edges; drag beside it for another view; shift and drag marks a stretch"
+      title="Drag the box to pan, or its edges to zoom. Drag outside it to show another range. Shift+drag marks a range."
       ref={root}
+      onFocus={keepOpen}
+      onPointerDownCapture={keepOpen}
       onKeyDown={(event) => handleKey(event, overview.current, content.until)}
     >
-      <span className="minimap-name" aria-hidden="true">
-        whole run
-      </span>
       <div className="minimap-strip">
         <canvas className="minimap-canvas" aria-hidden="true" />
         <div className="minimap-before" />
@@ -65,17 +64,19 @@ export function Minimap({ run, live }: { readonly run: Run; readonly live: ViewS
   )
 }
 
+/** A minimap that is in use must not disappear when it reaches the whole run. */
+const keepOpen = (): void => setAppState({ minimap: true })
+
 function contentOf(run: Run): MinimapContent {
   const { until } = run.scenario
-  const words = (at: number): string => formatShortInstant(run.scenario, Math.round(at))
   return {
     groups: run.answers.map(({ group }) => group),
     headlines: headlineTimes(run),
     until,
     spoken: ({ from, to }) =>
       to - from >= wholeRunView(until).to
-        ? `the whole run, ${formatRunLength(run.scenario, until)}`
-        : `${words(from)} to ${words(to)} of ${formatRunLength(run.scenario, until)}`,
+        ? `Whole run, ${formatRunLength(run.scenario, until)}`
+        : `${formatRange(run.scenario, { from, to })} of ${formatRunLength(run.scenario, until)}`,
     onView: setVisibleRange,
     onMark: setMarkedRange,
     onCursor: seek,

@@ -1,42 +1,42 @@
 import { type KeyboardEvent, useDeferredValue, useEffect, useMemo, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { clipRange, type Range, rangeBetween, sameRange } from '../../core/range.ts'
-import { formatPreciseDuration } from '../../core/text/duration.ts'
-import { summarizeRange } from '../../results/rangeSummary.ts'
-import { instantAfterKey } from '../../timeline/axis/sliderKeys.ts'
-import { brushLayer } from '../../timeline/overlay/brush.ts'
-import type { ViewStateSource } from '../../timeline/renderer.ts'
-import type { TimelineHandle } from '../../timeline/Timeline.tsx'
-import { Badge } from '../controls/Badge.tsx'
-import { Icon } from '../controls/Icon.tsx'
-import { appState, type Run, useAppState } from '../state/state.ts'
-import { setMarkedRange, zoomIntoMarked } from '../state/view/markedRange.ts'
-import { markedRange, visibleRange } from '../state/view/view.ts'
+import { clipRange, type Range, rangeBetween, sameRange } from '../../../core/range.ts'
+import { formatPreciseDuration } from '../../../core/text/duration.ts'
+import { summarizeRange } from '../../../results/rangeSummary.ts'
+import { instantAfterKey } from '../../../timeline/axis/sliderKeys.ts'
+import { brushLayer } from '../../../timeline/overlay/brush.ts'
+import type { ViewStateSource } from '../../../timeline/renderer.ts'
+import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
+import { Badge } from '../../controls/Badge.tsx'
+import { Icon } from '../../controls/Icon.tsx'
+import { appState, type Run, useAppState } from '../../state/state.ts'
+import { setMarkedRange, zoomIntoMarked } from '../../state/view/markedRange.ts'
+import { markedRange, visibleRange } from '../../state/view/view.ts'
 
-type Props = { readonly run: Run; readonly live: ViewStateSource; readonly picture: TimelineHandle }
+type Props = { readonly run: Run; readonly live: ViewStateSource; readonly timeline: TimelineHandle }
 
 const until = (): number => appState().run?.scenario.until ?? 0
 
-/** The marked range: its handles on the timeline, and its duration and summary above it. */
-export function MarkedRange({ run, live, picture }: Props) {
+/** The marked range: its handles on the timeline, and its duration and summary below it. */
+export function MarkedRange({ run, live, timeline }: Props) {
   const [host] = useState(() => {
     const element = document.createElement('div')
     element.className = 'marked'
     return element
   })
   useEffect(
-    () => picture.join(brushLayer({ host, live, until, spoken: formatPreciseDuration, onMark: setMarkedRange })),
-    [picture, host, live],
+    () => timeline.join(brushLayer({ host, live, until, spoken: formatPreciseDuration, onMark: setMarkedRange })),
+    [timeline, host, live],
   )
   return (
     <>
-      <RangeCard run={run} picture={picture} />
+      <RangeCard run={run} timeline={timeline} />
       {createPortal(
         <>
           <div className="marked-before" hidden />
           <div className="marked-after" hidden />
-          <Edge side="start" picture={picture} />
-          <Edge side="end" picture={picture} />
+          <Edge side="start" timeline={timeline} />
+          <Edge side="end" timeline={timeline} />
         </>,
         host,
       )}
@@ -44,14 +44,14 @@ export function MarkedRange({ run, live, picture }: Props) {
   )
 }
 
-type EdgeProps = { readonly side: 'start' | 'end'; readonly picture: TimelineHandle }
+type EdgeProps = { readonly side: 'start' | 'end'; readonly timeline: TimelineHandle }
 
-function Edge({ side, picture }: EdgeProps) {
+function Edge({ side, timeline }: EdgeProps) {
   const keyed = (event: KeyboardEvent) => {
     const marked = markedRange(appState())
     if (marked === undefined || event.altKey || event.ctrlKey || event.metaKey) return
     const [moves, stays] = side === 'start' ? [marked.from, marked.to] : [marked.to, marked.from]
-    const next = instantAfterKey(picture.axis(), moves, event.key, until())
+    const next = instantAfterKey(timeline.axis(), moves, event.key, until())
     if (next === undefined) return
     event.preventDefault()
     const passes = side === 'start' ? next >= stays : next <= stays
@@ -62,7 +62,7 @@ function Edge({ side, picture }: EdgeProps) {
       className={`marked-${side}`}
       role="slider"
       tabIndex={0}
-      aria-label={side === 'start' ? 'Start of the marked stretch' : 'End of the marked stretch'}
+      aria-label={side === 'start' ? 'Start of the marked range' : 'End of the marked range'}
       aria-valuemin={0}
       aria-valuenow={0}
       hidden
@@ -72,38 +72,38 @@ function Edge({ side, picture }: EdgeProps) {
 }
 
 /** The duration and a summary per variant, such as `3.2 s · 5 events · 2 SYNs lost`. */
-function RangeCard({ run, picture }: Omit<Props, 'live'>) {
+function RangeCard({ run, timeline }: Omit<Props, 'live'>) {
   const brush = useAppState((state) => state.brush)
   const range = useAppState((state) => state.range)
   const marked = brush && clipRange(brush, run.scenario.until)
   // Deferred so that the handles keep up with the pointer.
-  const told = useDeferredValue(marked)
+  const summarized = useDeferredValue(marked)
   if (marked === undefined) return undefined
   // The action may remove the button, so move the focus to the timeline.
   const then = (act: () => void) => () => {
     act()
-    picture.focus()
+    timeline.focus()
   }
   return (
     <div className="marked-card">
       <span className="marked-words" role="status">
         <strong>{formatPreciseDuration(marked.to - marked.from)}</strong>
-        {told && <RangeSummary run={run} range={told} />}
+        {summarized && <RangeSummary run={run} range={summarized} />}
       </span>
       <button
         type="button"
         className="link"
-        title="Show the marked stretch alone (Enter)"
+        title="Zoom to the marked range (Enter)"
         disabled={sameRange(marked, visibleRange({ run, range }))}
         onClick={then(zoomIntoMarked)}
       >
-        zoom in
+        Zoom to range
       </button>
       <button
         type="button"
         className="icon bare"
-        aria-label="Take the mark away"
-        title="Take the mark away (Esc)"
+        aria-label="Clear the marked range"
+        title="Clear the marked range (Esc)"
         onClick={then(() => setMarkedRange(undefined))}
       >
         <Icon name="remove" />

@@ -1,22 +1,22 @@
 // Connects the timeline's fault layer to the scenario. Faults are drawn as bands, and gestures on them become edits.
 
-import { subjectOf } from '../../core/trace/trace.ts'
-import { labOf } from '../../labs/lab.ts'
-import { addFault, copyFault, removeFault, setVariantFault, updateFault } from '../../scenario/edit/edit.ts'
-import { faultHasDuration, faultKindsIn } from '../../scenario/faultFields.ts'
-import type { Fault, FaultKind } from '../../scenario/faults.ts'
-import { limits, type Scenario } from '../../scenario/scenario.ts'
-import { panToCenter } from '../../timeline/axis/view.ts'
-import type { FaultActions } from '../../timeline/faults/actions.ts'
-import type { TimelineFault } from '../../timeline/faults/band.ts'
-import type { FaultInterval } from '../../timeline/faults/interval.ts'
-import { FaultLayer } from '../../timeline/faults/layer.ts'
-import type { TimelineHandle } from '../../timeline/Timeline.tsx'
-import { accessibleFaultLabel, firstHealthyNode, isFaultEnabledIn, placementOfCopy } from '../scenario/faultTexts.ts'
-import { openFault } from '../scenario/showFault.ts'
-import { type Change, cancelGesture, edit, endGesture } from '../state/edits.ts'
-import { appState, useAppState } from '../state/state.ts'
-import { cursorTime, setVisibleRange } from '../state/view/view.ts'
+import { subjectOf } from '../../../core/trace/trace.ts'
+import { labOf } from '../../../labs/lab.ts'
+import { addFault, copyFault, removeFault, setVariantFault, updateFault } from '../../../scenario/edit/edit.ts'
+import { faultHasDuration, faultKindsIn } from '../../../scenario/faultFields.ts'
+import { type Fault, type FaultKind, faultLabel } from '../../../scenario/faults.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { panToCenter } from '../../../timeline/axis/view.ts'
+import type { FaultActions } from '../../../timeline/faults/actions.ts'
+import type { TimelineFault } from '../../../timeline/faults/band.ts'
+import type { FaultInterval } from '../../../timeline/faults/interval.ts'
+import { FaultLayer } from '../../../timeline/faults/layer.ts'
+import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
+import { accessibleFaultLabel, firstHealthyNode, isFaultEnabledIn, placementOfCopy } from '../../scenario/faultTexts.ts'
+import { openFault } from '../../scenario/showFault.ts'
+import { type Change, cancelGesture, edit, endGesture } from '../../state/edits.ts'
+import { appState, useAppState } from '../../state/state.ts'
+import { cursorTime, setVisibleRange } from '../../state/view/view.ts'
 import { snapTargetsOf } from './faultSnaps.ts'
 
 /** The lane id of a broker or quorum node. Lanes are numbered from 1. */
@@ -73,8 +73,9 @@ const withFaultEnabled = (scenario: Scenario, fault: number, on: boolean): Scena
 const kinds = () => faultKindsIn(appState().draft.scenario)
 const isKind = (kind: string): kind is FaultKind => kinds().some((each) => each === kind)
 
-const faultActionsFor = (picture: TimelineHandle, onArmed: (armed: boolean) => void): FaultActions => ({
+const faultActionsFor = (timeline: TimelineHandle, onDrawing: (drawing: boolean) => void): FaultActions => ({
   kinds,
+  labelOf: (kind) => (isKind(kind) ? faultLabel(kind) : kind),
   host: () => labOf(appState().draft.scenario).faults.host,
   shape: (fault, { at, until }, gesture) => edit((scenario) => updateFault(scenario, fault, { at, until }), gesture),
   settle: endGesture,
@@ -86,12 +87,12 @@ const faultActionsFor = (picture: TimelineHandle, onArmed: (armed: boolean) => v
   turn: (fault, on) => edit((scenario) => withFaultEnabled(scenario, fault, on)),
   become: (fault, kind) => isKind(kind) && edit((scenario) => updateFault(scenario, fault, { kind })),
   open: openFault,
-  bring: (at) => setVisibleRange(panToCenter(picture.axis(), at)),
+  bring: (at) => setVisibleRange(panToCenter(timeline.axis(), at)),
   snaps: (fault) => {
     const { run, draft } = appState()
     return run ? snapTargetsOf(run, draft.scenario, fault) : () => []
   },
-  onArmed,
+  onDrawing,
 })
 
 const newFault = (scenario: Scenario, node: number, at: number, until: number | undefined): Fault => ({
@@ -104,17 +105,17 @@ const newFault = (scenario: Scenario, node: number, at: number, until: number | 
 
 export type FaultLayerHandle = {
   /** Sets whether the next drag on a broker or node lane draws a fault. */
-  readonly arm: (armed: boolean) => void
+  readonly setDrawing: (drawing: boolean) => void
   /** Adds a fault at the cursor, on the selected event's broker or node, or else on the first one without a fault. */
-  readonly putDown: () => void
+  readonly addAtCursor: () => void
   readonly leave: () => void
 }
 
-/** Adds the fault layer to a timeline. `onArmed` is called when drawing mode starts or ends. */
-export function attachFaultLayer(picture: TimelineHandle, onArmed: (armed: boolean) => void): FaultLayerHandle {
+/** Adds the fault layer to a timeline. `onDrawing` is called when drawing mode starts or ends. */
+export function attachFaultLayer(timeline: TimelineHandle, onDrawing: (drawing: boolean) => void): FaultLayerHandle {
   let layer: FaultLayer | undefined
-  const leave = picture.join((under) => {
-    layer = new FaultLayer(under, faultActionsFor(picture, onArmed))
+  const leave = timeline.join((under) => {
+    layer = new FaultLayer(under, faultActionsFor(timeline, onDrawing))
     return layer
   })
   let shown: Scenario | undefined
@@ -127,8 +128,8 @@ export function attachFaultLayer(picture: TimelineHandle, onArmed: (armed: boole
   follow()
   const unfollow = useAppState.subscribe(follow)
   return {
-    arm: (armed) => layer?.setDrawingMode(armed),
-    putDown: () => {
+    setDrawing: (drawing) => layer?.setDrawingMode(drawing),
+    addAtCursor: () => {
       const { scenario } = appState().draft
       layer?.addFaultAt(laneOf(scenario, selectedHost() ?? firstHealthyNode(scenario)), cursorTime(appState()))
     },
@@ -138,6 +139,3 @@ export function attachFaultLayer(picture: TimelineHandle, onArmed: (armed: boole
     },
   }
 }
-
-/** Whether the scenario is below the fault limit. */
-export const canAddFault = (scenario: Scenario): boolean => faultsOf(scenario).length < limits.faults

@@ -1,10 +1,10 @@
 // Snap targets for a dragged fault edge: events, the edges of other faults, and the start and end of the run.
 
-import { firstRowFrom, type Trace, timeOfRow } from '../../core/trace/trace.ts'
-import { labOf } from '../../labs/lab.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
-import type { FindSnapTargets, SnapTarget } from '../../timeline/axis/snap.ts'
-import type { Run } from '../state/state.ts'
+import { firstRowFrom, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { labOf } from '../../../labs/lab.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import type { FindSnapTargets, SnapTarget } from '../../../timeline/axis/snap.ts'
+import type { Run } from '../../state/state.ts'
 
 /** The maximum number of rows scanned per variant in one lookup. */
 const MAX_SCANNED_ROWS = 2000
@@ -23,11 +23,11 @@ function rowsNear(trace: Trace, from: number, to: number): SnapTarget[] {
 function endsOf({ world, until }: Scenario, besides: number | undefined): SnapTarget[] {
   const ends = world.faults.flatMap((fault, index) => {
     if (index === besides) return []
-    const text = (what: string) => `${world.nodes[fault.node]?.name ?? 'a broker'}: ${fault.kind} ${what}`
-    const start = { at: fault.at, text: text('begins') }
+    const text = (what: string) => `Fault on ${world.nodes[fault.node]?.name ?? 'a removed node'} ${what}`
+    const start = { at: fault.at, text: text('starts') }
     return fault.until === undefined ? [start] : [start, { at: fault.until, text: text('ends') }]
   })
-  return [{ at: 0, text: 'the start of the run' }, { at: until, text: 'the end of the run' }, ...ends]
+  return [{ at: 0, text: 'Start of the run' }, { at: until, text: 'End of the run' }, ...ends]
 }
 
 /**

@@ -1,0 +1,39 @@
+import { lazy, type RefObject, startTransition, useEffect, useState } from 'react'
+import type { TimelineHandle } from '../../timeline/Timeline.tsx'
+import { Lazy } from '../controls/Lazy.tsx'
+import { type Run, useAppState } from '../state/state.ts'
+import { markedRange, showsMinimap } from '../state/view/view.ts'
+import { Breadcrumbs } from './Breadcrumbs.tsx'
+
+const TimelineTools = lazy(() => import('./tools/TimelineTools.tsx'))
+
+type Props = { readonly run: Run; readonly timeline: RefObject<TimelineHandle | null> }
+
+/**
+ * The zoom history, the minimap and the marked range. They are below the lanes, so that no lane moves when they
+ * appear. The tools are loaded at the user's first input, or at once if a link needs them.
+ */
+export function Footer({ run, timeline }: Props) {
+  const minimap = useAppState(showsMinimap)
+  const marked = useAppState((state) => markedRange(state) !== undefined)
+  const [toolsFor, setToolsFor] = useState<TimelineHandle | null>(null)
+  useEffect(() => {
+    const listeners = new AbortController()
+    const load = (): void => {
+      listeners.abort()
+      startTransition(() => setToolsFor(timeline.current))
+    }
+    for (const type of ['pointermove', 'pointerdown', 'keydown', 'focusin', 'click'])
+      addEventListener(type, load, { capture: true, signal: listeners.signal })
+    if (minimap || marked) load()
+    return () => listeners.abort()
+  }, [timeline, minimap, marked])
+  return (
+    <div className="timelines-footer">
+      <div className="timelines-tools" data-minimap={minimap} data-marked={marked}>
+        <Lazy>{toolsFor && <TimelineTools run={run} timeline={toolsFor} />}</Lazy>
+      </div>
+      <Breadcrumbs run={run} onLeave={() => timeline.current?.focus()} />
+    </div>
+  )
+}

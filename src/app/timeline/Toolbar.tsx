@@ -1,0 +1,88 @@
+import { type Tone, tones } from '../../core/lanes/lane.ts'
+import { panelsOf } from '../../labs/loadPage.ts'
+import { Icon, type IconName } from '../controls/Icon.tsx'
+import { Menu } from '../controls/Menu.tsx'
+import { useFoundDifference } from '../state/comparisons.ts'
+import { type Run, useAppState } from '../state/state.ts'
+import { playOrPause } from '../state/view/playback.ts'
+import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
+import { formatClockInstant } from './cursor/instantText.ts'
+import { useCursor } from './cursor/useCursor.ts'
+import { ViewOptions } from './ViewOptions.tsx'
+import { zoomIn, zoomOut } from './zoom.ts'
+
+/** The row above the axis: playback, the legend, zoom and the View menu. */
+export function Toolbar({ run }: { readonly run: Run }) {
+  const playing = useAppState((state) => state.playing)
+  const play = useAppState((state) => (state.brush ? 'Play the marked range in a loop' : 'Play'))
+  const foundDifference = useFoundDifference()
+  return (
+    <div className="timelines-toolbar">
+      <IconButton
+        icon={playing ? 'pause' : 'play'}
+        label={playing ? 'Pause' : play}
+        shortcut="Space"
+        onClick={playOrPause}
+      />
+      <Clock run={run} />
+      <Legend run={run} />
+      <span className="timelines-zoom">
+        <IconButton icon="zoomOut" label="Zoom out" shortcut="-" onClick={zoomOut} />
+        <IconButton icon="zoomIn" label="Zoom in" shortcut="+" onClick={zoomIn} />
+      </span>
+      <Menu
+        label="View"
+        className="bare"
+        button={
+          <>
+            View
+            <Icon name="down" />
+          </>
+        }
+      >
+        {(close) => <ViewOptions run={run} close={close} />}
+      </Menu>
+      <output className="unseen">{foundDifference}</output>
+    </div>
+  )
+}
+
+/** The lab's colors that occur in the visible lanes. */
+function Legend({ run }: { readonly run: Run }) {
+  const tracks = useAppState(visibleLaneGroups).flatMap(({ lanes }) => lanes.flatMap((lane) => lane.tracks))
+  const isUsed = (tone: Tone): boolean => tracks.some((track) => track.tone.includes(tones.indexOf(tone)))
+  const entries = panelsOf(run.scenario)?.legend.filter(([tone]) => isUsed(tone))
+  return (
+    <ul className="timelines-legend" aria-label="Legend">
+      {entries?.map(([tone, meaning]) => (
+        <li key={meaning}>
+          <i data-tone={tone} />
+          {meaning}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+function Clock({ run }: { readonly run: Run }) {
+  return (
+    <span className="clock" title="Time at the cursor">
+      {formatClockInstant(run.scenario, useCursor())}
+    </span>
+  )
+}
+
+type IconButtonProps = {
+  readonly icon: IconName
+  readonly label: string
+  readonly shortcut: string
+  readonly onClick: () => void
+}
+
+function IconButton({ icon, label, shortcut, onClick }: IconButtonProps) {
+  return (
+    <button type="button" className="icon bare" aria-label={label} title={`${label} (${shortcut})`} onClick={onClick}>
+      <Icon name={icon} />
+    </button>
+  )
+}

@@ -1,0 +1,54 @@
+import type { MouseEvent } from 'react'
+import { flushSync } from 'react-dom'
+import { letterOf } from '../../core/text/letter.ts'
+import { labOf } from '../../labs/lab.ts'
+import { Icon } from '../controls/Icon.tsx'
+import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { useChanges } from '../results/useChanges.ts'
+import { comparedIn, shortResultsOf, tracesOf, variantResultsOf } from '../state/results.ts'
+import { type Run, useAppState } from '../state/state.ts'
+import { includeInCompared } from '../state/view/compared.ts'
+import { selectEvent } from '../state/view/view.ts'
+import './variantBand.css'
+
+/** With more characters than this, a narrow band uses a smaller font. */
+const LONG_TEXT = 34
+
+/** The band above a variant's lanes: its name and its result. */
+export function VariantBand({ run, variant }: { readonly run: Run; readonly variant: number }) {
+  const compared = useAppState((state) => comparedIn(run, state.compared).includes(variant))
+  const { name } = run.scenario.variants[variant]
+  const { outcome, figure, tone } = shortResultsOf(run)[variant]
+  const previous = useChanges()?.results[variant]
+  const isLong = name.length + Math.max(figure.length, previous?.length ?? 0) > LONG_TEXT
+  const onClick = ({ currentTarget }: MouseEvent): void => {
+    if (compared) return selectResult(run, variant)
+    flushSync(() => includeInCompared(variant))
+    // The band moves when another variant closes.
+    currentTarget.scrollIntoView?.({ block: 'nearest' })
+  }
+  return (
+    <h3 className={`band tone-${tone}${isLong ? ' band-long' : ''}`}>
+      <button
+        type="button"
+        title={compared ? 'Show the event behind this result' : 'Open and compare this variant'}
+        onClick={onClick}
+      >
+        <span>{letterOf(variant)}</span> <span className="band-name">{withNonBreakingSpaces(name)}</span>{' '}
+        {!compared && <Icon name="down" />}
+        <span className="band-outcome">{withNonBreakingSpaces(outcome)}</span>{' '}
+        <span className="band-result">
+          <strong>{withNonBreakingSpaces(figure)}</strong> {previous && <small>{previous}</small>}
+        </span>
+      </button>
+    </h3>
+  )
+}
+
+/** Selects the event of a variant's result. If that event never occurred, selects the one that explains why. */
+function selectResult(run: Run, variant: number): void {
+  const { row } = variantResultsOf(run)[variant]
+  if (row >= 0) return selectEvent(variant, row)
+  const event = labOf(run.scenario).results.firstEvent(run.scenario, tracesOf(run), [variant])
+  selectEvent(variant, event?.variant === variant ? event.row : tracesOf(run)[variant].rows - 1)
+}

@@ -1,0 +1,41 @@
+// The state that the timeline reads in each frame, without a React render.
+
+import { labOf } from '../../labs/lab.ts'
+import type { TimelineViewState, ViewStateSource } from '../../timeline/renderer.ts'
+import { memoizePerRun } from '../state/perRun.ts'
+import { appState, type EventRef, type Run, useAppState } from '../state/state.ts'
+import { cursorTime, markedRange, selectedEvent, visibleRange } from '../state/view/view.ts'
+
+type Chain = TimelineViewState['chain']
+
+const chainsOf = memoizePerRun(() => new WeakMap<EventRef, Chain>())
+
+/** The rows of an event and its causes. */
+function chainOf(run: Run, event: EventRef): Chain {
+  const { variant, row } = event
+  const trace = run.answers[variant]?.trace
+  if (!trace || row < 0 || row >= trace.rows) return undefined
+  const chains = chainsOf(run)
+  if (!chains.has(event)) {
+    const causes = labOf(trace).events.causes(trace, row, run.scenario, variant)
+    chains.set(event, { group: variant, rows: new Set([row, ...causes.map((cause) => cause.row)]) })
+  }
+  return chains.get(event)
+}
+
+export const liveView: ViewStateSource = {
+  get: () => {
+    const state = appState()
+    const event = selectedEvent(state)
+    return {
+      view: visibleRange(state),
+      axis: state.axis,
+      cursor: cursorTime(state),
+      selected: event && { group: event.variant, row: event.row },
+      marked: markedRange(state),
+      chain: state.run && event && chainOf(state.run, event),
+      allMessages: state.allMessages,
+    }
+  },
+  subscribe: (changed) => useAppState.subscribe(changed),
+}
