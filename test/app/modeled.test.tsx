@@ -4,7 +4,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vi
 import Help from '../../src/app/frame/Help.tsx'
 import Modeled from '../../src/app/modeled/ModeledDialog.tsx'
 import { quorumCases, recordedCases } from '../../src/app/modeled/recordingCounts.ts'
-import { Settings } from '../../src/app/scenario/Settings.tsx'
+import { Settings } from '../../src/app/scenario/form/Settings.tsx'
 import { closeModeledDialog, useModeledDialog } from '../../src/app/state/modeledDialog.ts'
 import { sysctlNames, sysctls } from '../../src/kafka/kernel/sysctls.ts'
 import { type SettingKey, settingKeys } from '../../src/kafka/settings/form.ts'

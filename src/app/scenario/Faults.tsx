@@ -11,8 +11,8 @@ import { useChanges } from '../results/useChanges.ts'
 import { edit } from '../state/edits.ts'
 import { appState, useAppState } from '../state/state.ts'
 import { cursorTime, visibleRange } from '../state/view/view.ts'
-import { FaultFields } from './FaultFields.tsx'
 import { faultLabel, firstHealthyNode, isFaultEnabledIn, placementOfCopy } from './faultTexts.ts'
+import { FaultFields } from './form/FaultFields.tsx'
 import { registerFaultList } from './showFault.ts'
 
 /** The number of faults shown until the user expands the list. */

@@ -16,7 +16,7 @@ import { useAppState } from '../state/state.ts'
 import { convertToSibling } from '../state/switchLab.ts'
 import { followEdits } from '../state/view/followEdits.ts'
 import { Faults } from './Faults.tsx'
-import { Settings } from './Settings.tsx'
+import { Settings } from './form/Settings.tsx'
 import { Variants } from './Variants.tsx'
 
 /** The panel that edits the scenario. */

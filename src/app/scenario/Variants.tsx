@@ -13,10 +13,10 @@ import { Icon } from '../controls/Icon.tsx'
 import { edit, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { undo } from '../state/undo.ts'
-import { overrideChipsOf, suggestedName } from './overrideChips.ts'
-import { VariantWorld } from './VariantWorld.tsx'
+import { overrideChipsOf, suggestedName } from './form/overrideChips.ts'
+import { VariantWorld } from './form/VariantWorld.tsx'
 
-const LazyBehavior = lazy(() => import('./Behavior.tsx'))
+const LazyBehavior = lazy(() => import('./form/Behavior.tsx'))
 
 /** The list of variants, with their names, releases and overrides. */
 export function Variants() {

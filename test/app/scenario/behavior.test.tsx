@@ -1,7 +1,7 @@
 import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import Behavior from '../../../src/app/scenario/Behavior.tsx'
+import Behavior from '../../../src/app/scenario/form/Behavior.tsx'
 import { edit } from '../../../src/app/state/edits.ts'
 import { variantResultsOf } from '../../../src/app/state/results.ts'
 import { undo } from '../../../src/app/state/undo.ts'

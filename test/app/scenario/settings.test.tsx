@@ -8,7 +8,7 @@ import {
   valueAfterKey,
   valueAtPosition,
 } from '../../../src/app/controls/values.ts'
-import { Settings } from '../../../src/app/scenario/Settings.tsx'
+import { Settings } from '../../../src/app/scenario/form/Settings.tsx'
 import { Variants } from '../../../src/app/scenario/Variants.tsx'
 import { appState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'

@@ -1,7 +1,7 @@
 import { Choice } from '../../../app/controls/Choice.tsx'
 import { OptionalField } from '../../../app/controls/OptionalField.tsx'
 import { Row } from '../../../app/controls/Row.tsx'
-import { faultFieldBinding, type OptionalFaultField } from '../../../app/scenario/faultPath.ts'
+import { faultFieldBinding, type OptionalFaultField } from '../../../app/scenario/form/faultPath.ts'
 import { hasField } from '../../../scenario/faultFields.ts'
 import {
   DEFAULT_EXTRA_LATENCY,

@@ -6,8 +6,8 @@ import {
   KernelForm,
   kernelResetValues,
   kernelSummary,
-} from '../../../app/scenario/Kernel.tsx'
-import { OrphanedFaultsNotice, RunLengthControl, SeedControl } from '../../../app/scenario/WorldFields.tsx'
+} from '../../../app/scenario/form/Kernel.tsx'
+import { OrphanedFaultsNotice, RunLengthControl, SeedControl } from '../../../app/scenario/form/WorldFields.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
 import { formatDuration } from '../../../core/text/duration.ts'

@@ -1,7 +1,7 @@
 import { Choice } from '../../../app/controls/Choice.tsx'
 import { OptionalField } from '../../../app/controls/OptionalField.tsx'
 import { Row } from '../../../app/controls/Row.tsx'
-import { faultFieldBinding } from '../../../app/scenario/faultPath.ts'
+import { faultFieldBinding } from '../../../app/scenario/form/faultPath.ts'
 import { hasField, losableMessagesIn } from '../../../scenario/faultFields.ts'
 import type { FaultKind } from '../../../scenario/faults.ts'
 import { DEFAULT_EXTRA_LATENCY } from '../../../scenario/faults.ts'

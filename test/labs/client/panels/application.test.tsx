@@ -3,7 +3,7 @@
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
-import { Settings } from '../../../../src/app/scenario/Settings.tsx'
+import { Settings } from '../../../../src/app/scenario/form/Settings.tsx'
 import { undo } from '../../../../src/app/state/undo.ts'
 import { World } from '../../../../src/labs/client/panels/World.tsx'
 import Application from '../../../../src/labs/client/requests/panels/Application.tsx'

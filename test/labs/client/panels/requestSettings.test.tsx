@@ -1,7 +1,7 @@
 import { fireEvent, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import { Settings } from '../../../../src/app/scenario/Settings.tsx'
+import { Settings } from '../../../../src/app/scenario/form/Settings.tsx'
 import { appState } from '../../../../src/app/state/state.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
 import { producerScenario, send } from '../../../support/client/producer.ts'

@@ -1,14 +1,14 @@
 // The parts of the "World" form that several labs use.
 
-import { labOf } from '../../labs/lab.ts'
-import { setUntil } from '../../scenario/edit/edit.ts'
-import { limits, type World as WorldData } from '../../scenario/scenario.ts'
-import { focusField } from '../controls/focus.ts'
-import { Icon } from '../controls/Icon.tsx'
-import { NumberControl } from '../controls/NumberControl.tsx'
-import { type Change, edit } from '../state/edits.ts'
-import { useAppState } from '../state/state.ts'
-import { undo } from '../state/undo.ts'
+import { labOf } from '../../../labs/lab.ts'
+import { setUntil } from '../../../scenario/edit/edit.ts'
+import { limits, type World as WorldData } from '../../../scenario/scenario.ts'
+import { focusField } from '../../controls/focus.ts'
+import { Icon } from '../../controls/Icon.tsx'
+import { NumberControl } from '../../controls/NumberControl.tsx'
+import { type Change, edit } from '../../state/edits.ts'
+import { useAppState } from '../../state/state.ts'
+import { undo } from '../../state/undo.ts'
 
 /** A notice about faults on nodes that do not exist. Such faults are kept but have no effect. */
 export function OrphanedFaultsNotice() {

@@ -1,16 +1,16 @@
 // Describes a variant's world and behavior overrides, for chips and suggested names.
 
-import { changedSysctls } from '../../kafka/kernel/edit.ts'
-import { sysctlNames, sysctlsOf } from '../../kafka/kernel/sysctls.ts'
-import type { Kernel } from '../../kafka/kernel/types.ts'
-import { releaseById, releaseName } from '../../kafka/releases.ts'
-import { setVariantFault } from '../../scenario/edit/edit.ts'
-import { setWorldOverrides } from '../../scenario/edit/variantOverrides.ts'
-import type { SwitchName } from '../../scenario/scenario.ts'
-import { limits, type Scenario, type Variant } from '../../scenario/scenario.ts'
-import { changedSwitches, releaseSwitchValue, setSwitch, switchNamed, switchValue } from '../../scenario/switches.ts'
-import type { Change } from '../state/edits.ts'
-import { faultLabel } from './faultTexts.ts'
+import { changedSysctls } from '../../../kafka/kernel/edit.ts'
+import { sysctlNames, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
+import type { Kernel } from '../../../kafka/kernel/types.ts'
+import { releaseById, releaseName } from '../../../kafka/releases.ts'
+import { setVariantFault } from '../../../scenario/edit/edit.ts'
+import { setWorldOverrides } from '../../../scenario/edit/variantOverrides.ts'
+import type { SwitchName } from '../../../scenario/scenario.ts'
+import { limits, type Scenario, type Variant } from '../../../scenario/scenario.ts'
+import { changedSwitches, releaseSwitchValue, setSwitch, switchNamed, switchValue } from '../../../scenario/switches.ts'
+import type { Change } from '../../state/edits.ts'
+import { faultLabel } from '../faultTexts.ts'
 import { kernelSummary } from './Kernel.tsx'
 
 type OverrideChip = {

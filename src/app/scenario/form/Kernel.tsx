@@ -1,6 +1,6 @@
-import { formatDuration } from '../../core/text/duration.ts'
-import { formatNumber } from '../../core/text/number.ts'
-import { dataSchedule, retransmissionTimeout } from '../../kafka/kernel/dataSchedule.ts'
+import { formatDuration } from '../../../core/text/duration.ts'
+import { formatNumber } from '../../../core/text/number.ts'
+import { dataSchedule, retransmissionTimeout } from '../../../kafka/kernel/dataSchedule.ts'
 import {
   changedSysctls,
   hasSysctl,
@@ -8,20 +8,20 @@ import {
   setWheel,
   toFixedTimeoutKernel,
   withKernelRelease,
-} from '../../kafka/kernel/edit.ts'
-import { keepaliveTimeout } from '../../kafka/kernel/keepalive.ts'
-import { defaultKernelOf, kernelDefaults, kernels, type LinuxKernel } from '../../kafka/kernel/releases.ts'
-import { type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../kafka/kernel/sysctls.ts'
-import { compileKernel, synScheduleOf } from '../../kafka/kernel/timers.ts'
-import { timersOf } from '../../kafka/kernel/timerWheel.ts'
-import { type Kernel, wheelHz } from '../../kafka/kernel/types.ts'
-import type { FieldName } from '../../scenario/parse/fields.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
-import { NumberControl } from '../controls/NumberControl.tsx'
-import { Row } from '../controls/Row.tsx'
-import { type Change, edit } from '../state/edits.ts'
-import { useAppState } from '../state/state.ts'
-import { undo } from '../state/undo.ts'
+} from '../../../kafka/kernel/edit.ts'
+import { keepaliveTimeout } from '../../../kafka/kernel/keepalive.ts'
+import { defaultKernelOf, kernelDefaults, kernels, type LinuxKernel } from '../../../kafka/kernel/releases.ts'
+import { type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
+import { compileKernel, synScheduleOf } from '../../../kafka/kernel/timers.ts'
+import { timersOf } from '../../../kafka/kernel/timerWheel.ts'
+import { type Kernel, wheelHz } from '../../../kafka/kernel/types.ts'
+import type { FieldName } from '../../../scenario/parse/fields.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { NumberControl } from '../../controls/NumberControl.tsx'
+import { Row } from '../../controls/Row.tsx'
+import { type Change, edit } from '../../state/edits.ts'
+import { useAppState } from '../../state/state.ts'
+import { undo } from '../../state/undo.ts'
 
 /** Binds the form to a kernel in the scenario: its path, its defaults, and how to edit it. */
 export type KernelBinding = {

@@ -1,9 +1,9 @@
 import { useRef, useState } from 'react'
-import { letterOf } from '../../core/text/letter.ts'
-import { releaseById, releaseName } from '../../kafka/releases.ts'
-import { labOf } from '../../labs/lab.ts'
-import { allSwitchTexts } from '../../labs/modeled.ts'
-import type { Scenario, SwitchName, Variant } from '../../scenario/scenario.ts'
+import { letterOf } from '../../../core/text/letter.ts'
+import { releaseById, releaseName } from '../../../kafka/releases.ts'
+import { labOf } from '../../../labs/lab.ts'
+import { allSwitchTexts } from '../../../labs/modeled.ts'
+import type { Scenario, SwitchName, Variant } from '../../../scenario/scenario.ts'
 import {
   changedSwitches,
   releaseSwitchValue,
@@ -11,14 +11,14 @@ import {
   setSwitch,
   switchNamed,
   switchValue,
-} from '../../scenario/switches.ts'
-import { Badge } from '../controls/Badge.tsx'
-import { Dialog } from '../controls/Dialog.tsx'
-import { DottedName } from '../controls/RichTextView.tsx'
-import { useScreenSize } from '../frame/screenSize.ts'
-import { UndoButtons } from '../frame/UndoButtons.tsx'
-import { edit } from '../state/edits.ts'
-import { useAppState } from '../state/state.ts'
+} from '../../../scenario/switches.ts'
+import { Badge } from '../../controls/Badge.tsx'
+import { Dialog } from '../../controls/Dialog.tsx'
+import { DottedName } from '../../controls/RichTextView.tsx'
+import { useScreenSize } from '../../frame/screenSize.ts'
+import { UndoButtons } from '../../frame/UndoButtons.tsx'
+import { edit } from '../../state/edits.ts'
+import { useAppState } from '../../state/state.ts'
 import { formatSwitchValue } from './overrideChips.ts'
 
 type Props = {

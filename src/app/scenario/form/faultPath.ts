@@ -1,7 +1,7 @@
 // Binds a fault's optional numbers to form fields.
 
-import { updateFault } from '../../scenario/edit/edit.ts'
-import type { Scenario } from '../../scenario/scenario.ts'
+import { updateFault } from '../../../scenario/edit/edit.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
 
 export type OptionalFaultField = 'slower' | 'nth' | 'address' | 'partition' | 'toldAfter'
 
