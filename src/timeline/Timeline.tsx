@@ -8,7 +8,6 @@ import {
   type ReactNode,
   type Ref,
   type RefObject,
-  useEffect,
   useImperativeHandle,
   useLayoutEffect,
   useMemo,
@@ -19,13 +18,12 @@ import { assert } from '../core/assert.ts'
 import type { Lane, LaneGroup } from '../core/lanes/lane.ts'
 import type { Axis, View } from './axis/axis.ts'
 import { instantAfterKey } from './axis/sliderKeys.ts'
-import { type GroupBox, HEADER_HEIGHT, layoutOf, NARROW_BREAKPOINT } from './layout.ts'
+import { type GroupBox, type LaneBox, layoutOf } from './layout.ts'
 import type { SelectedRow } from './overlay/highlight.ts'
 import type { LayerFactory } from './overlay/layer.ts'
 import type { TooltipContent } from './overlay/overlay.ts'
 import { scrollOffsetFor } from './overlay/scrollTo.ts'
 import { type TimelineContent, TimelineRenderer, type ViewStateSource } from './renderer.ts'
-import type { Ribbon } from './scene.ts'
 
 export type TimelineGroup = {
   readonly name: string
@@ -40,11 +38,8 @@ export type TimelineGroup = {
 export type TimelineHandle = {
   /** The axis of the current view, as needed by `zoomAt`, `pan` and `panToCenter`. */
   readonly axis: () => Axis
-  /**
-   * Scrolls to the mark of an event unless it is already visible. With `jumps`, it scrolls immediately, before the
-   * frame is drawn.
-   */
-  readonly reveal: (chosen: SelectedRow, jumps?: boolean) => void
+  /** Scrolls the page to the mark of an event unless it is already visible. */
+  readonly reveal: (chosen: SelectedRow) => void
   readonly focus: () => void
   /** Adds an interactive layer over the timeline. Returns a function that removes it. */
   readonly join: (make: LayerFactory) => () => void
@@ -52,8 +47,6 @@ export type TimelineHandle = {
 
 export type TimelineProps = {
   readonly groups: readonly TimelineGroup[]
-  /** The ribbon between each group and the next. */
-  readonly ribbons?: readonly (Ribbon | undefined)[]
   /** The indexes of the groups from top to bottom. */
   readonly order?: readonly number[] | undefined
   /** What happens in each step, from step 1 on, for an axis that counts steps. */
@@ -80,17 +73,21 @@ export type TimelineProps = {
   readonly describedBy?: string
 }
 
-/** The height of the playback controls, which cover the bottom of the window when the whole page scrolls. */
-const PLAYBACK_BAR_HEIGHT = 64
+/** The height of the bars that can cover the bottom of the window. */
+const BOTTOM_BAR_HEIGHT = 112
 
 export function Timeline(props: TimelineProps) {
   const { groups, live, overlay, order } = props
   const root = useRef<HTMLElement>(null)
   const stage = useRef<TimelineRenderer>(undefined)
-  const narrow = useNarrow(root)
+  const axis = useRef<HTMLDivElement>(null)
+  const { narrow, scale } = useTimelineSize(axis)
   const laneGroups = useMemo(() => groups.map(({ group }) => group), [groups])
-  const layout = useMemo(() => layoutOf(laneGroups, [], narrow, overlay, order), [laneGroups, narrow, overlay, order])
-  const content: TimelineContent = { ribbons: [], ...props, groups: laneGroups, layout }
+  const layout = useMemo(
+    () => layoutOf(laneGroups, { narrow, scale, overlay, order }),
+    [laneGroups, narrow, scale, overlay, order],
+  )
+  const content: TimelineContent = { ...props, groups: laneGroups, layout }
 
   const latest = useRef(content)
   latest.current = content
@@ -100,28 +97,32 @@ export function Timeline(props: TimelineProps) {
     stage.current = made
     return () => made.destroy()
   }, [live])
-  useEffect(() => stage.current?.update(content))
+  useLayoutEffect(() => stage.current?.update(content))
   useImperativeHandle(props.ref, () => createHandle(root, stage, latest), [])
 
   return (
     <section
       className={narrow ? 'timeline narrow' : 'timeline'}
-      aria-label="Timelines"
+      aria-label="Lanes"
       aria-describedby={props.describedBy}
       ref={root}
     >
-      <div className="timeline-axis" aria-hidden="true">
+      <div className="timeline-axis" aria-hidden="true" ref={axis}>
         <div className="timeline-strip" style={{ left: layout.left }} />
       </div>
-      <div className="timeline-body" style={{ minHeight: layout.height }}>
-        <canvas className="timeline-marks" role="img" aria-label="The lanes; the list of events tells the same run" />
+      <div className="timeline-body" style={{ height: layout.height }}>
+        <canvas
+          className="timeline-marks"
+          role="img"
+          aria-label="Chart of the run. The Events tab lists the same events as text."
+        />
         {(order ?? [...groups.keys()]).map((i) => (
           <LaneNames
             key={i}
             group={groups[i] as TimelineGroup}
-            box={layout.groups[i]}
-            over={overlay?.[1] === i ? groups[overlay[0]] : undefined}
-            under={overlay?.[0] === i ? groups[overlay[1]] : undefined}
+            box={layout.groups[i] as GroupBox}
+            left={layout.left}
+            half={overlay?.[0] === i ? 'upper' : overlay?.[1] === i ? 'lower' : undefined}
             tool={props.tool}
           />
         ))}
@@ -138,7 +139,7 @@ export function Timeline(props: TimelineProps) {
           aria-valuenow={0}
           onKeyDown={(event) => moveCursor(event, stage.current, latest.current, live)}
         >
-          <span className="timeline-badge" />
+          <span className="timeline-handle" />
         </div>
       </div>
       <div className="timeline-tip" role="tooltip" hidden />
@@ -148,38 +149,30 @@ export function Timeline(props: TimelineProps) {
 
 type LaneNamesProps = {
   readonly group: TimelineGroup
-  readonly box: GroupBox | undefined
-  /** In an overlay, the other group, which is drawn above (`over`) or below (`under`) this one. */
-  readonly over: TimelineGroup | undefined
-  readonly under: TimelineGroup | undefined
+  readonly box: GroupBox
+  /** The left edge of the plot. */
+  readonly left: number
+  /** The position of the group in an overlay. */
+  readonly half: 'upper' | 'lower' | undefined
 } & Pick<TimelineProps, 'tool'>
 
-/**
- * The header of a group and the names of its lanes, next to or above the lanes. A lane that two overlaid groups share
- * is named once.
- */
-const LaneNames = memo(function Names({ group, box, over, under, tool }: LaneNamesProps) {
-  const top = box?.top ?? 0
-  const other = over ?? under
+/** The header of a group and the names of its lanes, next to or above the lanes. */
+const LaneNames = memo(function Names({ group, box, left, half, tool }: LaneNamesProps) {
   return (
-    <div className={`timeline-group${over ? ' under' : under ? ' over' : ''}`} style={{ top, height: box?.height }}>
+    <div className={half ? `timeline-group ${half}` : 'timeline-group'} style={{ top: box.top, height: box.height }}>
       <div className="timeline-header">{group.header ?? <h3>{`${group.letter} ${group.name}`}</h3>}</div>
       <ul>
         {group.group.lanes.map((lane, i) => {
-          const shared = other?.group.lanes.find(({ id }) => id === lane.id)
-          const named = over && shared
-          const alike = shared?.about === lane.about
+          const { top, states, isNameAbove } = box.lanes[i] as LaneBox
+          const style = isNameAbove ? { top: top - box.top } : { top: states.top - box.top, width: left }
           return (
-            <li key={lane.id} className="timeline-name" style={{ top: (box?.lanes[i]?.top ?? top) - top }}>
-              {other && <b className="timeline-letter">{group.letter}</b>}
-              <span className={named && 'unseen'}>{lane.name}</span>
-              {!(named && alike) && <small>{lane.about}</small>}
-              {!named && tool?.(lane)}
-              {under && shared && !alike && (
-                <small className="timeline-also">
-                  {under.letter}: {shared.about}
-                </small>
-              )}
+            <li key={lane.id} className={isNameAbove ? 'timeline-name above' : 'timeline-name'} style={style}>
+              <span>
+                {half && <b className="timeline-letter">{group.letter}</b>}
+                {lane.name}
+              </span>
+              {lane.about && <small>{lane.about}</small>}
+              {tool?.(lane)}
             </li>
           )
         })}
@@ -188,19 +181,38 @@ const LaneNames = memo(function Names({ group, box, over, under, tool }: LaneNam
   )
 })
 
-/** Whether the timeline is so narrow that names must go above their lanes. */
-function useNarrow(root: RefObject<HTMLElement | null>): boolean {
-  const [narrow, setNarrow] = useState(false)
+/** Below this width in rem, names go above their lanes. */
+const NARROW_BELOW = 32
+const DEFAULT_FONT_SIZE = 16
+
+const rootFontSize = (): number => {
+  const { fontSize } = getComputedStyle(document.documentElement)
+  return fontSize.endsWith('px') ? Number.parseFloat(fontSize) : DEFAULT_FONT_SIZE
+}
+
+/**
+ * Tracks the browser's font size and whether the timeline is narrow.
+ * `ruler` must be as wide as the timeline and have a height in rem, so that it is resized when either value changes.
+ * The first render goes by the width of the window, which needs no layout.
+ */
+function useTimelineSize(ruler: RefObject<HTMLElement | null>): {
+  readonly narrow: boolean
+  readonly scale: number
+} {
+  const [narrow, setNarrow] = useState(() => matchMedia(`(width < ${NARROW_BELOW}rem)`).matches)
+  const [fontSize, setFontSize] = useState(rootFontSize)
   useLayoutEffect(() => {
-    const element = root.current
+    const element = ruler.current
     if (!element) return undefined
-    const look = () => setNarrow(element.clientWidth > 0 && element.clientWidth < NARROW_BREAKPOINT)
-    look()
-    const resized = new ResizeObserver(look)
+    const resized = new ResizeObserver(() => {
+      const size = rootFontSize()
+      setFontSize(size)
+      if (element.clientWidth > 0) setNarrow(element.clientWidth < NARROW_BELOW * size)
+    })
     resized.observe(element)
     return () => resized.disconnect()
-  }, [root])
-  return narrow
+  }, [ruler])
+  return { narrow, scale: fontSize / DEFAULT_FONT_SIZE }
 }
 
 function createHandle(
@@ -211,30 +223,26 @@ function createHandle(
   return {
     axis: () => mountedRenderer(stage).axis(),
     join: (make) => mountedRenderer(stage).addLayer(make),
-    reveal: (chosen, jumps = false) => root.current && reveal(root.current, latest.current, chosen, jumps),
+    reveal: (chosen) => root.current && reveal(root.current, latest.current, chosen),
     focus: () => root.current?.querySelector<HTMLElement>('.timeline-slider')?.focus({ preventScroll: true }),
   }
 }
 
-/**
- * Scrolls the selected mark into view. If the timeline has its own scroll container, that container scrolls. Otherwise
- * the page scrolls, but only if part of the timeline is visible and `jumps` is false.
- */
-function reveal(root: HTMLElement, { groups, layout }: TimelineContent, chosen: SelectedRow, jumps: boolean): void {
-  const { parentElement: window, firstElementChild: axis } = root
+/** Scrolls the page to the selected mark, but only if part of the timeline is visible. */
+function reveal(root: HTMLElement, { groups, layout }: TimelineContent, chosen: SelectedRow): void {
+  const axis = root.firstElementChild
   const body = root.querySelector('.timeline-body')?.getBoundingClientRect()
-  if (!window || !axis || !body) return
-  const own = window.scrollHeight > window.clientHeight && getComputedStyle(window).overflowY === 'auto'
-  const [scroller, frame] = own
-    ? [window, window.getBoundingClientRect()]
-    : [document.documentElement, { top: 0, bottom: innerHeight - PLAYBACK_BAR_HEIGHT }]
-  const head = Number.parseFloat(getComputedStyle(axis).top) + axis.clientHeight + HEADER_HEIGHT
-  const seen = { from: frame.top + head - body.top, to: frame.bottom - body.top }
-  if (!own && (jumps || seen.to < 0 || seen.from > body.height)) return
-  const to = scrollOffsetFor(groups, layout, chosen, seen, jumps)
+  if (!axis || !body) return
+  const head = Number.parseFloat(getComputedStyle(axis).top) + axis.clientHeight
+  const seen = {
+    from: head - body.top,
+    to: innerHeight - BOTTOM_BAR_HEIGHT * layout.scale - body.top,
+  }
+  if (seen.to < 0 || seen.from > body.height) return
+  const to = scrollOffsetFor(groups, layout, chosen, seen)
   if (to === undefined) return
-  const behavior = jumps || matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth'
-  scroller.scrollBy({ top: to - seen.from, behavior })
+  const behavior = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth'
+  document.documentElement.scrollBy({ top: to - seen.from, behavior })
 }
 
 function mountedRenderer(stage: RefObject<TimelineRenderer | undefined>): TimelineRenderer {

@@ -6,6 +6,7 @@ import { type Theme, themeOf } from './theme.ts'
 
 /** Browsers fail to render larger canvases. */
 const MAX_PIXELS = 16_000_000
+const PRINT_DENSITY = 2
 /** The cache of text widths is cleared when it reaches this size. */
 const MAX_CACHED_WIDTHS = 5000
 /** The assumed width of a character when there is no canvas to measure it. */
@@ -15,6 +16,8 @@ export class CanvasSurface {
   width = 0
   height = 0
   private density = 1
+  private scale = 1
+  private isPrinting = false
   private readonly canvas: HTMLCanvasElement
   private readonly context: CanvasRenderingContext2D | undefined
   private readonly piles = new PixelColumns()
@@ -31,19 +34,27 @@ export class CanvasSurface {
     return this.context !== undefined
   }
 
-  /** Sets the size in CSS pixels. */
-  resize(width: number, height: number): void {
+  /** Sets the size in CSS pixels, and the font size relative to the default. */
+  resize(width: number, height: number, scale = 1): void {
     const most = Math.sqrt(MAX_PIXELS / Math.max(width * height, 1))
-    const density = Math.min(window.devicePixelRatio || 1, most)
-    if (this.width === width && this.height === height && this.density === density) return
-    if (this.density !== density) this.invalidateTheme()
+    const density = Math.min(this.isPrinting ? PRINT_DENSITY : window.devicePixelRatio || 1, most)
+    if (this.density !== density || this.scale !== scale) this.invalidateTheme()
+    else if (this.width === width && this.height === height) return
+    this.scale = scale
     this.width = width
     this.height = height
     this.density = density
+    // Styles are read before the canvas changes, while they are still up to date.
+    this.cachedTheme = this.theme
     this.canvas.width = Math.round(width * density)
     this.canvas.height = Math.round(height * density)
     this.canvas.style.width = `${width}px`
     this.canvas.style.height = `${height}px`
+  }
+
+  setPrinting(isPrinting: boolean): void {
+    this.isPrinting = isPrinting
+    this.invalidateTheme()
   }
 
   /** Call this when colors or fonts have changed. */
@@ -53,7 +64,8 @@ export class CanvasSurface {
   }
 
   get theme(): Theme | undefined {
-    if (this.context) this.cachedTheme ??= themeOf(this.canvas, this.context, this.density)
+    const { context, density, scale, isPrinting } = this
+    if (context) this.cachedTheme ??= themeOf(this.canvas, context, { density, scale, isPrinting })
     return this.cachedTheme
   }
 

@@ -118,7 +118,7 @@ function createPointerHandlers(element: HTMLElement, ground: GestureTarget) {
   }
 
   const down = (event: PointerEvent) => {
-    if (event.button !== 0) return
+    if (event.button !== 0 || (event.target as Element).closest('.timeline-header')) return
     const point = ground.point(event)
     if (held.size === 0) {
       moved = false

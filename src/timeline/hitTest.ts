@@ -1,6 +1,6 @@
 // Finds the mark at a point, by binary search in the track columns, and the mark of a trace row.
 
-import type { LaneGroup, Mark, Track } from '../core/lanes/lane.ts'
+import type { Lane, LaneGroup, Mark, Track } from '../core/lanes/lane.ts'
 import type { Axis } from './axis/axis.ts'
 import type { Box, Layout } from './layout.ts'
 import { HIT_TOLERANCE, type MarkRef, marksNear } from './marks/nearMarks.ts'
@@ -40,7 +40,7 @@ export function hitTest(
     if (lane < 0) continue
     const lanes = groups[group]?.lanes ?? []
     const boxes = groupBox.lanes[lane]?.tracks ?? []
-    const found = nearestMark(lanes[lane]?.tracks ?? [], boxes, axis, x, y, { group, lane })
+    const found = nearestMark(lanes[lane] as Lane, boxes, axis, x, y, { group, lane })
     if (found && lanes[lane]?.tracks[found.track]?.mark === 'dot') return found
     const arrow = pickArrow(lanes, groupBox, axis, x, y)
     return arrow ? { group, ...arrow } : found
@@ -51,7 +51,7 @@ export function hitTest(
 const within = (box: Box, y: number, slack: number): boolean => y >= box.top - slack && y < box.top + box.height + slack
 
 function nearestMark(
-  tracks: readonly Track[],
+  { tracks, labels }: Lane,
   boxes: readonly Box[],
   axis: Axis,
   x: number,
@@ -65,8 +65,12 @@ function nearestMark(
     if (!within(boxes[track] as Box, y, SOLID.has(columns.mark) ? 0 : 3)) continue
     const stacked = columns.mark === 'density' ? stackedMarkAt(columns, boxes[track] as Box, axis.at(x), y) : undefined
     for (const index of stacked === undefined ? marksNear(columns, axis, x) : [stacked]) {
+      if (columns.idle && labels[columns.label[index] as number] === columns.idle) continue
       const away = distance(columns, index, axis, x)
-      const score = away * 8 + DISTANCE_PENALTY[columns.mark]
+      // A dot can lie on a span, which is at distance 0 all around it.
+      const score =
+        (columns.mark === 'dot' ? away / HIT_TOLERANCE : away * 8) +
+        DISTANCE_PENALTY[columns.chip ? 'dot' : columns.mark]
       if (away > HIT_TOLERANCE || score >= least) continue
       least = score
       best = { ...place, track, index, row: columns.row[index] as number }
@@ -78,7 +82,7 @@ function nearestMark(
 /** The horizontal distance from a mark to the pointer in pixels, or 0 inside the mark. */
 function distance(track: Track, i: number, axis: Axis, x: number): number {
   const left = axis.x(track.from[i] as number)
-  const right = axis.x(track.to[i] as number)
+  const right = track.lost[i] ? left : axis.x(track.to[i] as number)
   return Math.max(left - x, x - right, 0)
 }
 

@@ -1,12 +1,12 @@
 // Label placement. Each request lists its slots in order of preference and its texts from longest to shortest. Labels
 // are never clipped and never overlap. A label that fits nowhere is dropped, since the tooltip has the same
-// information.
+// information. Outside of spans, a lane shows each text once.
 
 /**
- * Label priorities, highest first: inside a span, for an instantaneous event, next to a mark, for a background
+ * Label priorities, highest first: a chip, inside a span, for an instantaneous event, next to a mark, for a background
  * condition.
  */
-export const LABEL_RANK = { inside: 0, moment: 1, beside: 2, standing: 3 } as const
+export const LABEL_RANK = { chip: 0, inside: 1, moment: 2, beside: 3, standing: 4 } as const
 export type LabelRank = (typeof LABEL_RANK)[keyof typeof LABEL_RANK]
 
 /** A candidate position for a label: a horizontal range at one y position, with an alignment. */
@@ -19,10 +19,14 @@ export type LabelSlot = {
   readonly onGround?: boolean
   /** The label may overlap a line that crosses the lane. It is then drawn with a halo. */
   readonly over?: boolean
+  /** The label may move along its range to avoid an obstacle. */
+  readonly slides?: boolean
   /** Slots with a lower rank are assigned first, across the whole lane. */
   readonly rank: LabelRank
   readonly ink: string
   readonly texts: readonly string[]
+  /** Replaces the font of the request. */
+  readonly font?: string
 }
 
 export type LabelRequest = { readonly font: string; readonly slots: readonly LabelSlot[] }
@@ -38,12 +42,17 @@ export type PlacedLabel = {
   readonly ink: string
   /** Whether the label overlaps a line. */
   readonly isOver: boolean
+  readonly isChip: boolean
 }
 
 export type WidthOf = (text: string, font: string) => number
 
 /** The minimum gap between two labels. */
 const GAP = 6
+/** The height of a label at the default font size. */
+export const LINE_HEIGHT = 13
+/** A label does not look for a gap between more obstacles than this. */
+const MAX_SLIDES = 24
 /** A lane with more labels than this is too crowded to read. */
 const MAX_REQUESTS = 80
 
@@ -53,6 +62,9 @@ export class LabelPlacer {
   private readonly taken: Obstacle[] = []
   private readonly spans: Obstacle[] = []
   private readonly lines: Obstacle[] = []
+
+  /** @param lineHeight labels that are closer than this vertically are in each other's way */
+  constructor(private readonly lineHeight = LINE_HEIGHT) {}
 
   request(font: string, slots: readonly LabelSlot[]): void {
     if (this.requests.length < MAX_REQUESTS) this.requests.push({ font, slots })
@@ -73,15 +85,23 @@ export class LabelPlacer {
     addObstacle(this.spans, y, from, to)
   }
 
-  /** Places the labels by rank, and in request order within a rank. Returns those that fit. */
-  placeAll(widthOf: WidthOf): PlacedLabel[] {
+  /**
+   * Places the labels by rank, and in request order within a rank. Returns those that fit. `conditions` holds the
+   * background conditions that are already named, and is shared by the same lane of all variants.
+   */
+  placeAll(widthOf: WidthOf, conditions = new Set<string>()): PlacedLabel[] {
     const found: PlacedLabel[] = []
+    const texts = new Set<string>()
     let waiting: readonly LabelRequest[] = this.requests
     for (const rank of Object.values(LABEL_RANK)) {
-      waiting = waiting.filter((wish) => {
-        const place = this.placeOf(wish, rank, widthOf)
+      const shown = rank === LABEL_RANK.standing ? conditions : texts
+      waiting = waiting.filter((request) => {
+        const shortest = request.slots[0]?.texts.at(-1) ?? ''
+        if (!shortest || (rank > LABEL_RANK.inside && shown.has(shortest))) return false
+        const place = this.placeOf(request, rank, widthOf)
         if (!place) return true
         found.push(place)
+        shown.add(shortest)
         this.taken.push({ y: place.y, from: place.x, to: place.x + widthOf(place.text, place.font) })
         return false
       })
@@ -89,41 +109,41 @@ export class LabelPlacer {
     return found
   }
 
-  private placeOf({ font, slots }: LabelRequest, rank: LabelRank, widthOf: WidthOf): PlacedLabel | undefined {
-    for (const slot of slots) {
+  private placeOf(request: LabelRequest, rank: LabelRank, widthOf: WidthOf): PlacedLabel | undefined {
+    for (const slot of request.slots) {
       if (slot.rank !== rank) continue
+      const { y, ink, font = request.font } = slot
+      const isChip = rank === LABEL_RANK.chip
       for (const text of slot.texts) {
         const width = widthOf(text, font)
-        const x = startOf(slot, width)
-        if (x < slot.from || x + width > slot.to || !this.isFree(slot, x, x + width)) continue
-        return {
-          text,
-          x,
-          y: slot.y,
-          font,
-          ink: slot.ink,
-          isOver: slot.over === true && !this.isClear(slot, x, x + width),
-        }
+        const x = this.freeStartIn(slot, width)
+        if (x === undefined) continue
+        return { text, x, y, font, ink, isChip, isOver: this.obstacleIn(this.lines, y, x, width) !== undefined }
       }
     }
     return undefined
   }
 
-  private isFree(slot: LabelSlot, from: number, to: number): boolean {
-    const isApart = apartFrom(slot.y, from, to)
-    if (!this.taken.every(isApart) || (slot.onGround && !this.spans.every(isApart))) return false
-    return slot.over === true || this.isClear(slot, from, to)
+  private freeStartIn(slot: LabelSlot, width: number): number | undefined {
+    let x = startOf(slot, width)
+    for (let slides = 0; slides <= (slot.slides ? MAX_SLIDES : 0); slides++) {
+      if (x < slot.from || x > slot.to - width) break
+      const obstacle =
+        this.obstacleIn(this.taken, slot.y, x, width) ||
+        (slot.onGround && this.obstacleIn(this.spans, slot.y, x, width)) ||
+        (!slot.over && this.obstacleIn(this.lines, slot.y, x, width))
+      if (!obstacle) return x
+      x = slot.align === 'end' ? Math.floor(obstacle.from - GAP - width) : Math.ceil(obstacle.to + GAP)
+    }
+    return undefined
   }
 
-  private isClear({ y }: LabelSlot, from: number, to: number): boolean {
-    return this.lines.every(apartFrom(y, from, to))
+  private obstacleIn(list: readonly Obstacle[], y: number, x: number, width: number): Obstacle | undefined {
+    return list.find(
+      (other) => Math.abs(other.y - y) < this.lineHeight && x + width + GAP > other.from && other.to + GAP > x,
+    )
   }
 }
-
-const apartFrom =
-  (y: number, from: number, to: number) =>
-  (other: Obstacle): boolean =>
-    other.y !== y || to + GAP <= other.from || other.to + GAP <= from
 
 function startOf({ from, to, align }: LabelSlot, width: number): number {
   if (align === 'start') return from
@@ -133,28 +153,22 @@ function startOf({ from, to, align }: LabelSlot, width: number): number {
 /** Adds an obstacle, merging it with the previous one if they are adjacent. */
 function addObstacle(list: Obstacle[], y: number, from: number, to: number): void {
   const last = list.at(-1)
-  if (last && last.y === y && from <= last.to + GAP) {
+  if (last && last.y === y && from <= last.to + GAP && to >= last.from - GAP) {
     list[list.length - 1] = { y, from: Math.min(from, last.from), to: Math.max(to, last.to) }
   } else list.push({ y, from, to })
 }
 
 const formsCache = new Map<string, readonly string[]>()
-/** A truncated label must keep at least this fraction of its characters. */
-const MIN_KEPT_FRACTION = 0.6
 
-/**
- * The forms of a label from longest to shortest: the full text, the prefix before each ` · `, then truncations that
- * keep most of the words.
- */
+/** The forms of a label from longest to shortest: the full text, then the text before each ` · `. */
 export function labelFormsOf(text: string): readonly string[] {
   const found = formsCache.get(text)
   if (found) return found
   const parts = text.split(' · ')
-  const heads = parts.map((_, i) => parts.slice(0, parts.length - i).join(' · '))
-  const words = (parts[0] ?? '').split(' ')
-  const cut = words.slice(1).map((_, i) => `${words.slice(0, words.length - 1 - i).join(' ')} …`)
-  const long = parts[0]?.length ?? 0
-  const all = [...heads, ...cut.filter((form) => form.length >= MIN_KEPT_FRACTION * long && form.length < long - 2)]
-  formsCache.set(text, all)
-  return all
+  const forms = parts.map((_, i) => parts.slice(0, parts.length - i).join(', '))
+  // A role can do without its object, as in `follower of n1`, and so can a wait.
+  const head = /^(follower|waits) (?:of|for) /.exec(text)?.[1]
+  if (head) forms.push(head)
+  formsCache.set(text, forms)
+  return forms
 }

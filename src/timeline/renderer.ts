@@ -2,9 +2,10 @@
 // frame, when the view, the run, the theme or the size has changed.
 
 import { assert } from '../core/assert.ts'
+import type { LaneGroup } from '../core/lanes/lane.ts'
 import { type Axis, type AxisLayout, axisLayoutOf, axisOf, type View } from './axis/axis.ts'
 import { foldsOf } from './axis/folds.ts'
-import { type AxisLabels, axisLabelsOf } from './axis/ticks.ts'
+import { axisLabelsOf } from './axis/ticks.ts'
 import { AxisTransition } from './axis/transition.ts'
 import { clampView } from './axis/view.ts'
 import { CanvasSurface } from './canvas.ts'
@@ -13,11 +14,12 @@ import { RIGHT_MARGIN } from './layout.ts'
 import { MarkHighlighter, type SelectableContent, type SelectedRow } from './overlay/highlight.ts'
 import type { Layer, LayerFactory, LayerHost } from './overlay/layer.ts'
 import { renderAxis } from './overlay/overlay.ts'
-import { Playhead } from './overlay/playhead.ts'
-import { drawScene, type Ribbon } from './scene.ts'
+import { placePlayhead } from './overlay/playhead.ts'
+import { drawScene } from './scene.ts'
+import { type MessageChoice, withShownMessages } from './shownMessages.ts'
 
 /** The state that changes without a React render. It is read in each frame. */
-export type TimelineViewState = {
+export type TimelineViewState = MessageChoice & {
   readonly view: View
   readonly axis: 'elastic' | 'linear'
   /** The instant of the playhead. */
@@ -25,9 +27,6 @@ export type TimelineViewState = {
   readonly selected: SelectedRow | undefined
   /** The range that the user has marked, to measure it or zoom into it. */
   readonly marked?: View | undefined
-  /** The selected event and its causes. Their messages are always drawn. */
-  readonly chain?: { readonly group: number; readonly rows: ReadonlySet<number> } | undefined
-  readonly allMessages?: boolean | undefined
 }
 
 /** A subscribable source of the view state, such as a store. */
@@ -38,7 +37,7 @@ export type ViewStateSource = {
 
 /** The data and callbacks that change with the run. */
 export type TimelineContent = SelectableContent & {
-  readonly ribbons: readonly (Ribbon | undefined)[]
+  readonly stepLabels?: readonly string[] | undefined
   readonly until: number
   /** Describes the playhead position for screen readers, such as `12.4 s, broker 2 stopped`. */
   readonly spoken: (at: number) => string
@@ -57,13 +56,15 @@ const PART_NAMES = [
   'cursor',
   'grip',
   'slider',
-  'badge',
+  'handle',
   'selected',
   'hovered',
   'tip',
 ] as const
 
 type Parts = Readonly<Record<(typeof PART_NAMES)[number] | 'root', HTMLElement>>
+
+type VerticalRange = { readonly top: number; readonly bottom: number }
 
 function partsOf(root: HTMLElement): Parts {
   const entries = PART_NAMES.map((name) => {
@@ -76,8 +77,13 @@ function partsOf(root: HTMLElement): Parts {
 
 /** Lanes up to this many pixels outside the window are drawn too, so that they are ready when the user scrolls. */
 const OVERSCAN = 400
-/** Used until the theme is available. */
-const FALLBACK_FONT = '10.5px monospace'
+/** A timeline up to this height is always drawn completely, so scrolling does not redraw it. */
+const MAX_HEIGHT_DRAWN_WHOLE = 1800
+/** Fits the printable width of A4 and Letter in portrait orientation, in pixels. */
+const PRINT_WIDTH = 680
+
+const areSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
+  a.length === b.length && a.every((each, i) => each === b[i])
 
 const foldedLayoutOf = ({ groups, until }: TimelineContent): AxisLayout => axisLayoutOf(foldsOf(groups, until), until)
 
@@ -95,7 +101,6 @@ export class TimelineRenderer {
   private readonly live: ViewStateSource
   private readonly surface: CanvasSurface
   private readonly highlighter: MarkHighlighter
-  private readonly playhead: Playhead
   private readonly transition = new AxisTransition()
   private readonly abortController = new AbortController()
   private readonly layers = new Set<Layer>()
@@ -103,6 +108,12 @@ export class TimelineRenderer {
   private foldedLayout: AxisLayout
   private linearLayout: AxisLayout
   private frame = 0
+  /** Measured in the first frame and after a resize, so that other frames force no layout. */
+  private width: number | undefined
+  private isPrinting = false
+  private shownGroups: readonly LaneGroup[] = []
+  /** The inputs of the last paint. Hovering and playing do not change them. */
+  private painted: readonly unknown[] = []
   private hasNewRun = true
   /** True during a drag. The folds of the axis must not change until it ends. */
   private isDragging = false
@@ -113,7 +124,6 @@ export class TimelineRenderer {
     this.content = content
     this.surface = new CanvasSurface(this.parts.marks as HTMLCanvasElement)
     this.highlighter = new MarkHighlighter(this.parts)
-    this.playhead = new Playhead(this.parts)
     this.foldedLayout = foldedLayoutOf(content)
     this.linearLayout = axisLayoutOf([], content.until)
     this.draw = this.draw.bind(this)
@@ -143,8 +153,11 @@ export class TimelineRenderer {
     }
   }
 
-  private selectableContent(): SelectableContent {
-    return this.content
+  /** The content with only the messages that are drawn. */
+  private selectableContent(axis: Axis): SelectableContent {
+    const groups = withShownMessages(this.content.groups, axis, this.live.get())
+    if (!areSame(groups, this.shownGroups)) this.shownGroups = groups
+    return { ...this.content, groups: this.shownGroups }
   }
 
   destroy(): void {
@@ -179,22 +192,31 @@ export class TimelineRenderer {
   private listen(): void {
     const { root, body, slider, tip } = this.parts
     const { signal } = this.abortController
-    const rethemed = new MutationObserver(() => {
+    const retheme = () => {
       this.surface.invalidateTheme()
       this.schedule()
-    })
+    }
+    const forcedColors = matchMedia('(forced-colors: active)')
+    forcedColors.onchange = retheme
+    const rethemed = new MutationObserver(retheme)
     rethemed.observe(document.documentElement, { attributeFilter: ['data-theme', 'class', 'style'] })
-    const resized = new ResizeObserver(this.schedule)
+    const resized = new ResizeObserver(() => {
+      if (this.width === body.clientWidth) return
+      this.width = body.clientWidth
+      this.schedule()
+    })
     resized.observe(body)
     const ends = [this.live.subscribe(this.schedule), attachGestures(root, this.gestureTarget())]
     signal.addEventListener('abort', () => {
       for (const end of ends) end()
+      forcedColors.onchange = null
       rethemed.disconnect()
       resized.disconnect()
     })
+    this.parts.marks.addEventListener('contextrestored', retheme, { signal })
     window.addEventListener('resize', this.schedule, { signal })
-    window.addEventListener('beforeprint', () => this.print(), { signal })
-    window.addEventListener('afterprint', this.schedule, { signal })
+    window.addEventListener('beforeprint', () => this.setPrinting(true), { signal })
+    window.addEventListener('afterprint', () => this.setPrinting(false), { signal })
     document.addEventListener('scroll', this.schedule, { signal, capture: true, passive: true })
     slider.addEventListener('focus', this.schedule, { signal })
     slider.addEventListener('blur', this.schedule, { signal })
@@ -224,7 +246,7 @@ export class TimelineRenderer {
       body,
       axis: () => this.axis(),
       layout: () => this.content.layout,
-      groups: () => this.content.groups,
+      groups: () => this.selectableContent(this.axis()).groups,
       point: (event) => this.pointOf(event),
       toPlayhead: () => this.highlighter.focusPlayhead(),
       redraw: this.schedule,
@@ -238,8 +260,8 @@ export class TimelineRenderer {
 
   /** The drag handler for a press. Undefined means that dragging pans the view. */
   private startDrag(point: Point, event: PointerEvent): DragHandler | undefined {
-    const onBadge = this.parts.badge.contains(event.target as Node)
-    const over = onBadge ? undefined : firstDragHandler(this.layers, point, event)
+    const onHandle = this.parts.handle.contains(event.target as Node)
+    const over = onHandle ? undefined : firstDragHandler(this.layers, point, event)
     // The playhead line crosses all lanes, so a draggable object in a lane takes priority over it.
     const grip = over ?? (this.isOnPlayhead(event) ? this.playheadDragHandler() : undefined)
     if (!grip) return undefined
@@ -279,7 +301,7 @@ export class TimelineRenderer {
   private onClick(point: Point, event: PointerEvent): void {
     if ((event.target as Element).closest('[role=slider]')) return
     const axis = this.axis()
-    const spot = this.highlighter.click(this.selectableContent(), axis, point)
+    const spot = this.highlighter.click(this.selectableContent(axis), axis, point)
     this.schedule()
     if (spot) this.content.onSelect(spot.group, spot.row)
     else if (point.x >= 0 && point.x <= axis.width) this.content.onCursor(this.wholeInstant(axis.at(point.x)))
@@ -294,56 +316,56 @@ export class TimelineRenderer {
 
   private draw(now: number): void {
     this.frame = 0
-    const { body, strip } = this.parts
     const { layout, until, spoken } = this.content
-    this.surface.resize(body.clientWidth, Math.max(body.clientHeight, layout.height))
+    const { cursor, selected } = this.live.get()
+    this.width ??= this.parts.body.clientWidth
+    const range = this.rangeToDraw()
+    this.surface.resize(this.width, layout.height, layout.scale)
     if (this.transition.step(this.targetLinearity(), now)) this.schedule()
     const axis = this.axis()
-    const font = this.surface.theme?.axisFont ?? FALLBACK_FONT
-    const badge = this.playhead.show(this.live.get().cursor, axis, {
-      until,
-      spoken,
-      left: layout.left,
-      byStep: this.isByStep,
-    })
-    const covered = [badge, ...[...this.layers].flatMap((layer) => layer.covers?.(axis, layout) ?? [])]
-    const marking = axisLabelsOf(axis, (text) => this.surface.widthOf(text, font), covered, this.isByStep)
-    this.paint(axis, marking)
-    renderAxis(strip, marking)
-    this.highlighter.show(this.selectableContent(), axis, this.live.get().selected)
+    const shown = this.selectableContent(axis)
+    this.paint(axis, shown, range)
+    placePlayhead(this.parts, cursor, axis, { until, spoken, left: layout.left })
+    this.highlighter.show(shown, axis, selected)
     for (const layer of this.layers) layer.place(axis, layout)
     if (!this.hasNewRun || !this.surface.isAvailable) return
     this.hasNewRun = false
     this.content.onDrawn()
   }
 
-  /** Whether the axis counts steps instead of time. */
-  private get isByStep(): boolean {
-    return this.content.groups.some(({ step }) => step !== undefined)
+  /** Redraws for the paper or the screen immediately, because no animation frame runs before printing. */
+  private setPrinting(isPrinting: boolean): void {
+    this.isPrinting = isPrinting
+    this.parts.root.style.width = isPrinting ? `${Math.min(this.surface.width, PRINT_WIDTH)}px` : ''
+    this.width = undefined
+    this.surface.setPrinting(isPrinting)
+    cancelAnimationFrame(this.frame)
+    this.draw(performance.now())
   }
 
-  /** Draws the whole timeline in the print colors immediately, because no animation frame runs before printing. */
-  private print(): void {
-    const axis = this.axis()
-    this.surface.invalidateTheme()
-    const widthOf = (text: string) => this.surface.widthOf(text, this.surface.theme?.axisFont ?? FALLBACK_FONT)
-    const marking = axisLabelsOf(axis, widthOf, [], this.isByStep)
-    this.paint(axis, marking, { top: 0, bottom: this.surface.height })
+  /** The whole height, or for a very tall timeline the part in the window plus OVERSCAN on each side. */
+  private rangeToDraw(): VerticalRange {
+    const { height } = this.content.layout
+    if (this.isPrinting || height <= MAX_HEIGHT_DRAWN_WHOLE) return { top: 0, bottom: height }
+    const { top } = this.parts.body.getBoundingClientRect()
+    return { top: Math.max(-top - OVERSCAN, 0), bottom: Math.min(window.innerHeight - top + OVERSCAN, height) }
   }
 
-  /** The vertical range of the timeline that is in the window, plus OVERSCAN on each side. */
-  private rangeToDraw(): { top: number; bottom: number } {
-    const { top: windowTop } = this.parts.body.getBoundingClientRect()
-    const bottom = Math.min(window.innerHeight - windowTop + OVERSCAN, this.surface.height)
-    return { top: Math.max(-windowTop - OVERSCAN, 0), bottom }
-  }
-
-  private paint(axis: Axis, marking: AxisLabels, { top, bottom } = this.rangeToDraw()): void {
-    const { groups, ribbons, layout } = this.content
-    const { height } = this.surface
-    const scene = { groups, ribbons, layout, marking, top, bottom, height }
-    this.surface.draw({ top, bottom, left: layout.left, clip: layout.left - RIGHT_MARGIN / 2 }, (paint) =>
-      drawScene({ ...paint, axis }, scene, (text, font) => this.surface.widthOf(text, font)),
+  /** Draws the canvas and the axis, unless they would look the same as before. */
+  private paint(axis: Axis, { groups, layout }: SelectableContent, { top, bottom }: VerticalRange): void {
+    const { surface } = this
+    const { stepLabels } = this.content
+    const covered = [...this.layers].flatMap((layer) => layer.covers?.(axis, layout) ?? [])
+    const geometry = JSON.stringify([axis.pieces, covered, stepLabels, top, bottom])
+    const inputs = [groups, layout, surface.theme, geometry]
+    if (areSame(inputs, this.painted)) return
+    this.painted = inputs
+    const widthOf = (text: string, font = surface.theme?.quietFont ?? '') => surface.widthOf(text, font)
+    const steps = groups.some(({ step }) => step !== undefined) ? (stepLabels ?? []) : undefined
+    const marking = axisLabelsOf(axis, widthOf, covered, steps)
+    surface.draw({ top, bottom, left: layout.left, clip: layout.left - RIGHT_MARGIN / 2 }, (paint) =>
+      drawScene({ ...paint, axis }, { groups, layout, marking, top, bottom }, widthOf),
     )
+    renderAxis(this.parts.strip, marking)
   }
 }

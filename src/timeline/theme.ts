@@ -1,13 +1,13 @@
 // Converts the page's CSS color tokens for the canvas, once per theme change. Patterns show what decides a wait without
-// relying on color: dots for the kernel, hatching for backoff and faults, and cross-hatching for side effects of
-// another timeout.
+// relying on color: hatching for backoff, and cross-hatching for side effects of another timeout. In print and in forced
+// colors, the kernel's waits also have dots and every bar has a border.
 
 import { type Tone, tones } from '../core/lanes/lane.ts'
 
 export type FillStyle = string | CanvasPattern
 
 /**
- * The style of a tone: its fill, its text color (`ink`), a border for light fills (`edge`) and a strong color for thin
+ * The style of a tone: its fill, its text color (`ink`), an optional border (`edge`) and a strong color for thin
  * strokes.
  */
 export type ToneStyle = {
@@ -15,8 +15,6 @@ export type ToneStyle = {
   readonly ink: string
   readonly edge: string | undefined
   readonly strong: string
-  /** A dotted line pattern in the strong color. */
-  readonly dotted: FillStyle
   /** The color of a pixel column that contains several marks. */
   readonly pile: string
 }
@@ -24,7 +22,6 @@ export type ToneStyle = {
 export type Theme = {
   /** Indexed like `tones`. */
   readonly looks: readonly ToneStyle[]
-  readonly fault: FillStyle
   readonly paper: string
   readonly card: string
   readonly ink: string
@@ -41,44 +38,58 @@ export type Theme = {
   readonly leads: string
   readonly strongFont: string
   readonly quietFont: string
-  readonly axisFont: string
+  /** For the smaller rows of spans. */
+  readonly smallFont: string
 }
 
 /** The period of each pattern in pixels, and their common period. */
 const DOTS = 7
 const HATCH = 8
-const DASH = 4
 export const PATTERN_PERIOD = DOTS * HATCH
 
-/**
- * Reads the CSS tokens that apply to an element. `density` is device pixels per CSS pixel and keeps the patterns sharp.
- */
-export function themeOf(element: Element, canvas: CanvasRenderingContext2D, density: number): Theme {
+export type ThemeOptions = {
+  /** Device pixels per CSS pixel. It keeps the patterns sharp. */
+  readonly density: number
+  /** The browser's font size relative to the default. */
+  readonly scale: number
+  readonly isPrinting: boolean
+}
+
+/** Reads the CSS tokens that apply to an element. */
+export function themeOf(element: Element, canvas: Context2D, { density, scale, isPrinting }: ThemeOptions): Theme {
   const style = getComputedStyle(element)
   const token = (name: string, otherwise = '#888') => style.getPropertyValue(`--${name}`).trim() || otherwise
+  // The browser does not force colors on a canvas, so whatever is drawn on the background uses the forced ones here.
+  const isForced = token('forced-colors') === 'active'
+  const ink: Token = (name) => (isForced ? style.color : token(name))
+  const faint: Token = (name) => (isForced ? '#8884' : token(name))
   const tile = tileMaker(canvas, density)
   const sans = token('sans', 'sans-serif')
-  const fail = token('fail')
+  const lookOf = (tone: Tone): ToneStyle => {
+    const look = toneStyleOf(tone, token, tile)
+    if (!isForced && !isPrinting) return look
+    const fill = tone === 'kernel' ? tile(DOTS, (pen) => dots(pen, token('kernel'), token('kernel-ink'))) : look.fill
+    return { ...look, fill, edge: ink('ink') }
+  }
   return {
-    looks: tones.map((tone) => toneStyleOf(tone, token, tile)),
-    fault: tile(HATCH, (pen) => hatch(pen, fail, 1.25)),
-    paper: token('paper'),
-    card: token('card'),
-    ink: token('ink'),
-    ink2: token('ink2'),
-    ink3: token('ink3'),
-    line: token('line'),
-    line2: token('line2'),
-    act: token('act'),
-    actSoft: token('act-soft'),
-    fail,
-    failSoft: token('fail-soft'),
-    good: token('good'),
-    warn: token('warn'),
-    leads: token('leads-line'),
-    strongFont: `600 11px ${sans}`,
-    quietFont: `11px ${sans}`,
-    axisFont: `10.5px ${token('mono', 'monospace')}`,
+    looks: tones.map(lookOf),
+    paper: faint('paper'),
+    card: isForced ? style.backgroundColor : token('card'),
+    ink: ink('ink'),
+    ink2: ink('ink2'),
+    ink3: ink('ink3'),
+    line: faint('line'),
+    line2: faint('line2'),
+    act: ink('act'),
+    actSoft: faint('act-soft'),
+    fail: ink('fail'),
+    failSoft: faint('fail-soft'),
+    good: ink('good'),
+    warn: ink('warn'),
+    leads: ink('leads-line'),
+    strongFont: `600 ${13 * scale}px ${sans}`,
+    smallFont: `600 ${12 * scale}px ${sans}`,
+    quietFont: `${12 * scale}px ${sans}`,
   }
 }
 
@@ -87,17 +98,16 @@ type Context2D = CanvasRenderingContext2D
 type Tile = (size: number, draw: (pen: Context2D) => void) => FillStyle
 
 function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
-  const plain = (fill: string, ink: string, strong = fill, pile = strong): ToneStyle => {
-    const dotted = tile(DASH, (pen) => dash(pen, token(strong)))
-    return { fill: token(fill), ink: token(ink), edge: undefined, strong: token(strong), dotted, pile: token(pile) }
-  }
+  const plain = (fill: string, ink: string, strong = fill, pile = strong): ToneStyle => ({
+    fill: token(fill),
+    ink: token(ink),
+    edge: undefined,
+    strong: token(strong),
+    pile: token(pile),
+  })
   switch (tone) {
     case 'plain':
-      return { ...plain('line2', 'ink2', 'ink3', 'line'), edge: token('edge') }
-    case 'kernel': {
-      const fill = tile(DOTS, (pen) => dots(pen, token('kernel'), token('kernel-ink')))
-      return { ...plain('kernel', 'kernel-ink'), fill }
-    }
+      return plain('line2', 'ink2', 'ink3', 'line')
     case 'setting':
       return plain('config', 'config-ink')
     case 'backoff': {
@@ -106,12 +116,13 @@ function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
         pen.fillRect(0, 0, HATCH, HATCH)
         hatch(pen, token('backoff'), 2.6)
       })
-      return { ...plain('backoff', 'ink'), fill, edge: token('edge') }
+      return { ...plain('backoff', 'ink'), fill }
     }
     case 'healthy':
       return plain('ready', 'ready-ink')
     case 'leads':
       return plain('leads', 'leads-ink')
+    case 'kernel':
     case 'seeks':
       return plain('kernel', 'kernel-ink')
     case 'collateral': {
@@ -120,7 +131,7 @@ function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
     }
     case 'failed':
     case 'fault':
-      return { ...plain('fail-soft', 'fail', 'fail'), edge: token('fail') }
+      return plain('fail-soft', 'fail', 'fail')
   }
 }
 
@@ -149,16 +160,11 @@ function dots(pen: Context2D, surface: string, ink: string): void {
   pen.fill()
 }
 
-function dash(pen: Context2D, ink: string): void {
-  pen.fillStyle = ink
-  pen.fillRect(0, 0, DASH / 2, DASH)
-}
-
 /** Draws two crossing sets of thin lines, the pattern of the `collateral` tone. */
 function crossHatch(pen: Context2D, surface: string, ink: string): void {
   pen.fillStyle = surface
   pen.fillRect(0, 0, HATCH, HATCH)
-  pen.globalAlpha = 0.45
+  pen.globalAlpha = 0.25
   hatch(pen, ink, 0.8)
   pen.scale(-1, 1)
   pen.translate(-HATCH, 0)

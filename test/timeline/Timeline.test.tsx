@@ -10,7 +10,7 @@ import { laneGroupOf } from '../support/lanes.ts'
 
 const RUN = 1000
 /** Makes 1 pixel of the plot equal 1 ms. */
-const WIDTH = layoutOf([], [], false).left + RUN + 14
+const WIDTH = layoutOf([]).left + RUN + 14
 
 const caller = laneGroupOf(['caller', 'waits', ['span', [0, 400, 'failed', 'blocked', 7]]])
 const groups = [
@@ -122,11 +122,7 @@ async function mount(props: Partial<TimelineProps> = {}) {
 
 /** The screen position of an instant, vertically centered in a lane. */
 function pointAt(at: number, group = 0): { clientX: number; clientY: number } {
-  const layout = layoutOf(
-    groups.map((each) => each.group),
-    [false],
-    false,
-  )
+  const layout = layoutOf(groups.map((each) => each.group))
   const box = layout.groups[group]?.lanes[0]?.tracks[0]
   return { clientX: layout.left + at, clientY: (box?.top ?? 0) + 10 }
 }
@@ -365,7 +361,7 @@ test('of several marks that lead to one row, the one that was pressed is outline
     ['broker 1', '', ['span', [0, 400, 'setting', 'READY', 7]]],
   )
   const { root, live } = await mount({ groups: [{ name: 'Kafka 3.9', letter: 'A', group }], ribbons: [] })
-  const layout = layoutOf([group], [], false)
+  const layout = layoutOf([group])
   const box = layout.groups[0]?.lanes[1]?.tracks[0]
   press(root, { clientX: layout.left + 100, clientY: (box?.top ?? 0) + 10 })
   live.set({ selected: { group: 0, row: 7 } })

@@ -42,7 +42,7 @@ const three: LaneGroup = {
     node('n3', [[1, [400, 500, 'setting', '', 30]]]),
   ],
 }
-const layout = layoutOf([three], [], false)
+const layout = layoutOf([three])
 const box = layout.groups[0] as GroupBox
 const statesOf = (lane: number) => box.lanes[lane]?.states ?? { top: 0, height: 0 }
 
@@ -78,7 +78,7 @@ describe('a lane of a node', () => {
     const fuse: Track = { ...(saw as Track), mark: 'fuse' }
     const tracks = [...lane.tracks, fuse, parked, { ...parked }, { ...(saw as Track), mark: 'saw' as const }]
     for (const narrow of [false, true]) {
-      const [first] = layoutOf([{ lanes: [{ ...lane, tracks }, node('n2', [])] }], [], narrow).groups[0]?.lanes ?? []
+      const [first] = layoutOf([{ lanes: [{ ...lane, tracks }, node('n2', [])] }], { narrow }).groups[0]?.lanes ?? []
       const [states, , burning, one, two, left] = first?.tracks ?? []
       const bottomOf = (each = { top: 0, height: 0 }) => each.top + each.height
       expect(burning?.top).toBeGreaterThanOrEqual(bottomOf(states))
@@ -152,11 +152,7 @@ describe('of many arrows', () => {
   const every = (ms: number) => Array.from({ length: Math.floor(RUN / ms) }, (_, i): MarkSpec => [i * ms, i * ms + 5])
   const busy = [strip, node('n1', [[2, ...every(2)]]), node('n2', [[1, ...every(200)]])]
   const drawn = (view: Axis) => {
-    const { apart, dense } = arrowTracksOf(
-      { axis: view },
-      busy,
-      layoutOf([{ lanes: busy }], [], false).groups[0] as GroupBox,
-    )
+    const { apart, dense } = arrowTracksOf({ axis: view }, busy, layoutOf([{ lanes: busy }]).groups[0] as GroupBox)
     return [apart, dense].map((flights) => flights.map(({ count }) => count))
   }
 

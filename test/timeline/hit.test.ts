@@ -21,7 +21,7 @@ const group = laneGroupOf(
 )
 const other = laneGroupOf(['caller', '', ['span', [0, 200, 'setting', 'blocked', 1]]])
 const groups = [group, other]
-const layout = layoutOf(groups, [false], false)
+const layout = layoutOf(groups)
 const axis = axisOf(axisLayoutOf([], RUN), { from: 0, to: RUN }, RUN)
 
 /** The event of the mark at an instant (1 pixel is 1 ms), in the middle of a lane's track. */
@@ -51,7 +51,7 @@ describe('a point', () => {
   test('finds its mark among very many', () => {
     const busy = [busyLaneGroup(1, 100_000, 20)]
     const wide = axisOf(axisLayoutOf([], 2_000_000), { from: 1_000_000, to: 1_001_000 }, 1000)
-    const found = hitTest(busy, layoutOf(busy, [], false), wide, 505, 40)
+    const found = hitTest(busy, layoutOf(busy), wide, 505, 40)
     expect(found?.index).toBe(50_025)
   })
 })
@@ -62,7 +62,7 @@ describe('a point in a stack', () => {
     '',
     ['density', [0, 600, 'plain', 'waits', 1], [100, 300, 'healthy', 'in flight', 2], [100, 900, 'plain', 'waits', 3]],
   ])
-  const place = layoutOf([stacked], [], false)
+  const place = layoutOf([stacked])
   const box = place.groups[0]?.lanes[0]?.tracks[0] ?? { top: 0, height: 0 }
   const rowUnder = (at: number, share: number) =>
     hitTest([stacked], place, axis, at, box.top + box.height * (1 - share))?.row
@@ -94,7 +94,7 @@ test('a row is found where it is drawn, and before the fault behind it', () => {
 })
 
 test('in an overlay, each half of a lane leads to the marks of its own group', () => {
-  const over = layoutOf(groups, [false], false, [0, 1])
+  const over = layoutOf(groups, { overlay: [0, 1] })
   const spotAt = (of: number) => {
     const box = over.groups[of]?.lanes[0]?.tracks[0]
     return box && hitTest(groups, over, axis, 100, box.top + box.height / 2)

@@ -17,7 +17,7 @@ describe.each([false, true])('a layout (narrow: %s)', (narrow) => {
     laneGroupOf(lane('caller', 'span'), broker),
     laneGroupOf(broker, lane('idle'), lane('two', 'span', 'span')),
   ]
-  const layout = layoutOf(groups, [true], narrow)
+  const layout = layoutOf(groups, { narrow })
 
   test('stacks groups, lanes and ribbons without a gap or an overlap', () => {
     let bottom = 0
@@ -59,7 +59,7 @@ describe.each([false, true])('a lane of a batch (narrow: %s)', (narrow) => {
   const tracks = (batch?.tracks ?? []).map((track, i) =>
     i === 2 || i === 4 ? { ...track, apart: true as const } : track,
   )
-  const boxes = layoutOf([{ lanes: [{ ...(batch as Lane), tracks }] }], [], narrow).groups[0]?.lanes[0]
+  const boxes = layoutOf([{ lanes: [{ ...(batch as Lane), tracks }] }], { narrow }).groups[0]?.lanes[0]
   const [span, fuse, over, dot, end] = boxes?.tracks ?? []
 
   test('has a row of its own for the fuse that runs over all attempts, and its dot there', () => {
@@ -73,7 +73,7 @@ describe.each([false, true])('a lane of a batch (narrow: %s)', (narrow) => {
 
 describe.each([false, true])('a lane of a stack (narrow: %s)', (narrow) => {
   const groups = [laneGroupOf(lane('partition 0', 'density', 'dot'), lane('caller', 'density', 'span', 'dot'))]
-  const [partition, caller] = layoutOf(groups, [], narrow).groups[0]?.lanes ?? []
+  const [partition, caller] = layoutOf(groups, { narrow }).groups[0]?.lanes ?? []
 
   test('is higher than a span, with moments under it', () => {
     const [stack, dots] = partition?.tracks ?? []
@@ -89,12 +89,12 @@ describe.each([false, true])('a lane of a stack (narrow: %s)', (narrow) => {
 })
 
 test('names stand beside the lanes where there is room', () => {
-  expect(layoutOf([], [], false).left).toBeGreaterThan(layoutOf([], [], true).left)
+  expect(layoutOf([]).left).toBeGreaterThan(layoutOf([], { narrow: true }).left)
 })
 
 test('without a ribbon, neighbouring groups are closer', () => {
   const groups = [laneGroupOf(broker), laneGroupOf(broker)]
-  expect(layoutOf(groups, [false], false).height).toBeLessThan(layoutOf(groups, [true], false).height)
+  expect(layoutOf(groups).height).toBeLessThan(layoutOf(groups).height)
 })
 
 describe.each([false, true])('two groups in one place (narrow: %s)', (narrow) => {
@@ -148,7 +148,7 @@ test.each<readonly [name: string, overlay: readonly [number, number], order: num
 ])(
   'an overlay of %s takes the place of its first; each ribbon follows the upper of its two',
   (_, overlay, order, below) => {
-    const { groups, ribbons } = layoutOf(Array(4).fill(laneGroupOf(broker)), [true, true, true], false, overlay)
+    const { groups, ribbons } = layoutOf(Array(4).fill(laneGroupOf(broker)), { overlay })
     const tops = [...new Set(groups.map(({ top }) => top))].sort((a, b) => a - b)
     expect(groups.map(({ top }) => tops.indexOf(top))).toEqual(order)
     const places = ribbons.map((box) => tops.findLastIndex((top) => top < (box?.top ?? 0)))

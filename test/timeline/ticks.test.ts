@@ -163,7 +163,7 @@ test('no label lies over another, over an edge or under what covers it, in one u
 
 test('of steps, which take no time, each label is the number of one, and none stands between two', () => {
   const stepped = (until: number, view: View = { from: 0, to: until }): string[] =>
-    labels(axisLabelsOf(axisOf(axisLayoutOf([], until), view, 900), widthOf, [], true))
+    labels(axisLabelsOf(axisOf(axisLayoutOf([], until), view, 900), widthOf, { narrow: true }))
   // A run of 4 steps ends at the end of the fourth step's interval.
   expect(stepped(5000)).toEqual(['start', 'step 1', 'step 2', 'step 3', 'step 4'])
   expect(stepped(100_000).slice(0, 3)).toEqual(['start', 'step 10', 'step 20'])

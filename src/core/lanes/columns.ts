@@ -86,15 +86,27 @@ export class TrackColumns {
   private lost = new Uint8Array(INITIAL_CAPACITY)
   /** Used only for arrows. */
   private arrival = new Int32Array(0)
+  /** Used only for timers. It keeps the end that an entry was added with. */
+  private deadline = new Float64Array(0)
   private sorted = true
+  private isDetail = false
 
   constructor(
     readonly mark: Mark,
     readonly labels: Labels,
     readonly way?: 'out' | 'back',
-    readonly traits: Pick<Track, 'apart' | 'refers' | 'says' | 'within' | 'other' | 'full' | 'detail'> = {},
+    readonly traits: Pick<
+      Track,
+      'apart' | 'refers' | 'says' | 'within' | 'other' | 'full' | 'detail' | 'chip' | 'idle'
+    > = {},
   ) {
     if (mark === 'arrow') this.arrival = new Int32Array(INITIAL_CAPACITY)
+    if (mark === 'fuse') this.deadline = new Float64Array(INITIAL_CAPACITY)
+  }
+
+  /** Makes this a detail track, once the run has shown that it does not matter. */
+  markAsDetail(): void {
+    this.isDetail = true
   }
 
   /**
@@ -112,6 +124,7 @@ export class TrackColumns {
     this.row[i] = row
     this.lost[i] = 0
     if (this.mark === 'arrow') this.arrival[i] = -1
+    else if (this.mark === 'fuse') this.deadline[i] = to
     return this.length++
   }
 
@@ -195,6 +208,8 @@ export class TrackColumns {
       mark: this.mark,
       ...(this.way && { way: this.way }),
       ...this.traits,
+      ...(this.isDetail && { detail: true }),
+      ...(this.mark === 'fuse' && { deadline: this.deadline.slice(0, n) }),
       from: this.from.slice(0, n),
       to,
       tone: this.tone.slice(0, n),
@@ -217,6 +232,7 @@ export class TrackColumns {
     }
     for (const column of [this.to, this.tone, this.label, this.row, this.lost]) arranged(column)
     if (this.mark === 'arrow') arranged(this.arrival)
+    if (this.mark === 'fuse') arranged(this.deadline)
     arranged(this.from)
     this.sorted = true
   }
@@ -230,6 +246,7 @@ export class TrackColumns {
     this.row = copyInto(new Int32Array(n), this.row)
     this.lost = copyInto(new Uint8Array(n), this.lost)
     if (this.mark === 'arrow') this.arrival = copyInto(new Int32Array(n), this.arrival)
+    if (this.mark === 'fuse') this.deadline = copyInto(new Float64Array(n), this.deadline)
   }
 }
 

@@ -1,5 +1,6 @@
 // Builds the inner lanes of an expandable lane from its columns, one page at a time.
 
+import { capitalize } from '../text/grammar.ts'
 import type { InnerLaneColumns, Lane, Track } from './lane.ts'
 
 type InnerTrack = InnerLaneColumns['tracks'][number]
@@ -25,7 +26,7 @@ export function innerLanesOf(lane: Lane, asked: number, count = MAX_INNER_LANES)
     const at = first + i
     return {
       id: names[at] as string,
-      name: names[at] as string,
+      name: capitalize(names[at] as string),
       about: abouts[at] as string,
       labels,
       tracks: tracks.flatMap((parts) => parts[i] ?? []),
@@ -53,7 +54,7 @@ function splitByLane(track: InnerTrack, first: number, end: number): (Track | un
   track.owner.forEach((owner, i) => {
     if (owner >= first && owner < end) indices[owner - first]?.push(i)
   })
-  const { mark, apart, refers } = track
+  const { mark, apart, refers, detail, deadline } = track
   return indices.map((own) =>
     own.length === 0
       ? undefined
@@ -61,6 +62,8 @@ function splitByLane(track: InnerTrack, first: number, end: number): (Track | un
           mark,
           ...(apart && { apart }),
           ...(refers && { refers }),
+          ...(detail && { detail }),
+          ...(deadline && { deadline: Float64Array.from(own, (i) => deadline[i] as number) }),
           from: Float64Array.from(own, (i) => track.from[i] as number),
           to: Float64Array.from(own, (i) => track.to[i] as number),
           tone: Uint8Array.from(own, (i) => track.tone[i] as number),

@@ -5,15 +5,15 @@
 export type Mark =
   /** A filled bar with a label, for a state or a wait. */
   | 'span'
-  /** A timer line: a thin line under a span. `to` is the deadline, or earlier if the timer ended before it. */
+  /** A timer: a thin wedge under a span. `to` is the deadline, or earlier if the timer ended before it. */
   | 'fuse'
-  /** A slanted arrow from the send time to the arrival time. A lost message ends halfway with a cross. */
+  /** A slanted arrow from the send time to the arrival time. A lost message is a cross. */
   | 'message'
   /** A message between lanes, from this lane to the track's `other` lane. */
   | 'arrow'
   /** A sawtooth area that shows the time left until a deadline. It rises again each time the timer is reset. */
   | 'saw'
-  /** A background band, for a fault. */
+  /** A fault: a thin line above the spans. */
   | 'band'
   /** A single instant, such as a timer firing. `from` equals `to`. */
   | 'dot'
@@ -44,12 +44,16 @@ export type Track = {
   /** message: the direction, from the client or back to it. */
   readonly way?: 'out' | 'back'
   /**
-   * Timer lines and their dots get a separate row below the others, for a timer that covers several spans. The dots of
+   * Timer wedges and their dots get a separate row below the others, for a timer that covers several spans. The dots of
    * a sawtooth are drawn on its baseline.
    */
   readonly apart?: true
   /** span: a wait within a state, drawn in a separate row below the state. */
   readonly within?: true
+  /** span: only the label is drawn, in a small box on the lane's first row of spans. */
+  readonly chip?: true
+  /** span: the label of a state in which nothing happens. Its spans are left blank. */
+  readonly idle?: string
   /** arrow: the index of the destination lane in the group. */
   readonly other?: number
   /** saw: the time left, in ms, that corresponds to the full height. */
@@ -70,7 +74,7 @@ export type Track = {
   readonly row: Int32Array
   /** message, arrow: 1 if lost in transit. arrow: 2 if lost at the destination. Empty for other marks. */
   readonly lost: Uint8Array
-  /** saw: the deadline of each tooth. */
+  /** fuse, saw: the deadline of each timer. */
   readonly deadline?: Float64Array
   /** arrow: the trace row of the arrival, which a click on the arrowhead selects. -1 if there is none. */
   readonly arrival?: Int32Array
@@ -80,13 +84,16 @@ export type Lane = {
   /** Stable across edits: `caller`, `poll loop`, `broker 1`, `node 1`. */
   readonly id: string
   readonly name: string
-  /** A subtitle: `black hole`, `healthy`, `waits for metadata`. */
+  /** A short subtitle, such as `observer`. Usually empty. */
   readonly about: string
+  /** Explains why the lane has no spans, such as `not tried`. */
+  readonly placeholder?: string
   /**
    * When the lane is drawn. A `summary` lane is always drawn, also in a closed variant, and each group has one. A
    * `detail` lane is drawn on demand. Other lanes are drawn in open variants.
    */
   readonly role?: 'summary' | 'detail'
+  /** A label can be shortened at each ` · `, which is drawn as a comma. */
   readonly labels: readonly string[]
   readonly tracks: readonly Track[]
   /** The lanes that this lane summarizes and can be expanded into. See innerLanes.ts. */

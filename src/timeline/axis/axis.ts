@@ -54,8 +54,8 @@ export type Axis = {
   readonly columns: Float64Array
 }
 
-/** The width of a fold in pixels, enough for `… 126.9 s …`. */
-export const FOLD_WIDTH = 64
+/** The width of a fold in pixels, enough for `skips 127 s`. */
+export const FOLD_WIDTH = 76
 /** The visible folds together take at most this fraction of the width. */
 const MAX_FOLDS_FRACTION = 0.5
 /** A busy segment gets at least this fraction of the average weight, however short it is. */

@@ -1,4 +1,4 @@
-// The gridlines and labels of the axis, including the duration of each fold. All labels use one unit, chosen by the
+// The gridlines and labels of the axis, including the duration of each fold. All ticks use one unit, chosen by the
 // length of the view.
 
 import { tickStep, ticks } from 'd3'
@@ -14,17 +14,23 @@ export type CoveredRange = { readonly from: number; readonly to: number }
 /** A gridline and its label, which starts at `textX`. */
 export type Tick = { readonly at: number; readonly x: number; readonly text: string; readonly textX: number }
 
-/** A visible fold and the longest form of its label that fits. */
-export type FoldLabel = { readonly left: number; readonly right: number; readonly text: string; readonly textX: number }
+/** A visible fold. `text` is empty if there is no room for the `title`. */
+export type FoldLabel = {
+  readonly left: number
+  readonly right: number
+  readonly title: string
+  readonly text: string
+  readonly textX: number
+}
 
 export type AxisLabels = { readonly unit: Unit; readonly ticks: readonly Tick[]; readonly cuts: readonly FoldLabel[] }
 
 const UNIT_LENGTH: Record<Unit, number> = { ms: 1, s: 1000, min: 60_000, step: 1000 }
 /** The distance from a gridline to its label, and the minimum gap between two labels. */
 const INSET = 4
-const GAP = 10
-/** In pixels. */
-const MIN_LABEL_WIDTH = 30
+const GAP = 8
+/** The minimum distance between two gridlines of a segment, in pixels. */
+const MIN_TICK_DISTANCE = 72
 
 /** Milliseconds below 2 s, minutes from 1 hour, and seconds in between, as is usual for Kafka. */
 export function unitOf(span: number): Unit {
@@ -35,49 +41,56 @@ export function unitOf(span: number): Unit {
 /** The number of decimals needed for multiples of `step`. */
 const decimalsOf = (step: number): number => Math.max(0, Math.ceil(-Math.log10(step) - 1e-9))
 
-const formatStep = (step: number): string => (step === 0 ? 'start' : `step\u00a0${step}`)
-
 /** Formats a duration in a unit, such as `126.9 s`. */
 const formatInUnit = (length: number, unit: Unit, decimals: number): string =>
-  unit === 'step'
-    ? formatStep(Math.floor(length / UNIT_LENGTH.step + 1e-6))
-    : `${formatNumber(length / UNIT_LENGTH[unit], decimals)}\u00a0${unit}`
-
-/** The unit for the current view of an axis, or `step` if the axis counts steps. */
-export const axisUnitOf = ({ view: { from, to } }: Axis, byStep: boolean): Unit => (byStep ? 'step' : unitOf(to - from))
+  `${formatNumber(length / UNIT_LENGTH[unit], decimals)}\u00a0${unit}`
 
 /**
- * Formats an instant to the millisecond, such as `10.047 s` or `847 ms`. For steps it gives the latest step, such as
- * `step 4`.
- */
-export const formatTimestamp = (at: number, unit: Unit): string =>
-  unit === 'ms' ? formatInUnit(Math.round(at), 'ms', 0) : formatInUnit(at, unit === 'step' ? unit : 's', 3)
-
-/**
- * The gridlines and labels of an axis. Fold labels have their own row below the tick labels. `widthOf` measures a label
- * in pixels. `covered` lists the ranges that other elements occupy in both rows. `byStep` is true if the axis counts
- * steps.
+ * The gridlines and labels of an axis, in one row. `widthOf` measures a label in pixels. `covered` lists the ranges that
+ * other elements occupy. If `steps` is given, the axis counts steps, and `steps` says what happens from step 1 on.
  */
 export function axisLabelsOf(
   axis: Axis,
   widthOf: WidthOf,
   covered: readonly CoveredRange[] = [],
-  byStep = false,
+  steps?: readonly string[],
 ): AxisLabels {
-  const unit = axisUnitOf(axis, byStep)
+  const unit = steps ? 'step' : unitOf(axis.view.to - axis.view.from)
+  const cuts = axis.pieces.flatMap((piece) => (piece.cut ? [foldLabelOf(piece, piece.cut, widthOf, covered)] : []))
+  const taken = [...covered]
+  const take = (x: number, text: string) => taken.push({ from: x - GAP, to: x + widthOf(text) + GAP })
+  for (const { text, textX } of cuts) if (text) take(textX, text)
   const kept: Tick[] = []
-  let taken = Number.NEGATIVE_INFINITY
-  for (const { at, text } of axis.pieces.flatMap((piece) => labelsOf(piece, unit, widthOf))) {
+  const labels = steps
+    ? stepLabelsOf(axis, steps, widthOf)
+    : axis.pieces.flatMap((piece) => labelsOf(piece, unit, widthOf))
+  for (const { at, text } of labels) {
     const x = axis.x(at)
     const width = widthOf(text)
     const fits = (left: number) =>
-      left >= Math.max(taken, -INSET) && left + width <= axis.width + INSET && isClear(covered, left, left + width)
-    const textX = [x + INSET, x - INSET - width].find(fits)
+      left >= (kept.at(-1)?.textX ?? -INSET) && left + width <= axis.width + INSET && isClear(taken, left, left + width)
+    // To the left of its gridline, the label of a step would name the wrong step.
+    const textX = (steps ? [x + INSET] : [x + INSET, x - width / 2, x - INSET - width]).find(fits)
     if (textX === undefined) continue
-    taken = textX + width + GAP
+    take(textX, text)
     kept.push({ at, x, text, textX })
   }
-  return { unit, ticks: kept, cuts: foldLabelsOf(axis, unit, widthOf, covered) }
+  return { unit, ticks: kept, cuts }
+}
+
+/** Each step has its number, and also what happens in it if that fits. If the numbers do not fit, only round ones. */
+function stepLabelsOf({ view, width, x }: Axis, steps: readonly string[], widthOf: WidthOf): Label[] {
+  const [from, to] = [view.from / UNIT_LENGTH.step, view.to / UNIT_LENGTH.step]
+  const each = width / (to - from)
+  const numberWidth = widthOf(String(Math.ceil(to))) + GAP + INSET
+  const stride = each >= numberWidth ? 1 : Math.max(tickStep(from, to, width / MIN_TICK_DISTANCE), 2)
+  const labels: Label[] = []
+  for (let step = Math.ceil(from / stride) * stride; step < to; step += stride) {
+    const at = step * UNIT_LENGTH.step
+    const full = step === 0 ? 'start' : `${step} ${steps[step - 1] ?? ''}`.trim()
+    labels.push({ at, text: widthOf(full) + GAP < Math.min(each, width - x(at)) ? full : String(step) })
+  }
+  return labels
 }
 
 const isClear = (covered: readonly CoveredRange[], from: number, to: number): boolean =>
@@ -93,12 +106,14 @@ const WIDE_FOLD = 2 * FOLD_WIDTH
 function labelsOf(piece: AxisSegment, unit: Unit, widthOf: WidthOf): Label[] {
   const room = piece.right - piece.left
   if (piece.cut && room < WIDE_FOLD) return []
-  for (let count = Math.max(1, Math.floor(room / MIN_LABEL_WIDTH)); count > 1; count--) {
+  for (let count = Math.max(1, Math.ceil(room / MIN_TICK_DISTANCE)); count > 1; count--) {
     const { step, labels } = roundValues(piece, unit, count)
     const widest = Math.max(0, ...labels.map(({ text }) => widthOf(text)))
-    if ((step / (piece.to - piece.from)) * room >= widest + GAP + INSET) return labels
+    if ((step / (piece.to - piece.from)) * room >= Math.max(2 * widest, MIN_TICK_DISTANCE) && labels.length > 0)
+      return labels
   }
-  return roundValues(piece, unit, 1).labels
+  const { labels } = roundValues(piece, unit, 1)
+  return labels.length > 0 ? labels : roundValues(piece, unit, 3).labels.slice(0, 1)
 }
 
 /** When the unit is minutes, a segment shorter than this is labeled as minutes:seconds. */
@@ -112,15 +127,13 @@ function roundValues(piece: AxisSegment, unit: Unit, count: number): { step: num
   const byClock = unit === 'min' && piece.to - piece.from < CLOCK_BELOW
   const length = UNIT_LENGTH[byClock ? 's' : unit]
   const bounds = [piece.from / length, piece.to / length, count] as const
-  // There are no fractional steps or milliseconds.
-  const values = ticks(...bounds).filter((value) => isWhole(unit === 'step' ? value : value * length))
-  // No new step begins at the end of the last one.
-  if (unit === 'step' && values.length > 1 && values.at(-1) === bounds[1]) values.pop()
+  // There are no fractional milliseconds.
+  const values = ticks(...bounds).filter((value) => isWhole(value * length))
   const decimals = values.length > 1 ? decimalsOf(tickStep(...bounds)) : digitsOf(values[0] ?? 0)
   const textOf = (at: number) => (byClock ? formatClock(at, decimals) : formatInUnit(at, unit, decimals))
   const labels = values.map((value) => ({
     at: Math.round(value * length),
-    text: value === 0 && unit !== 'step' ? '0' : textOf(value * length),
+    text: value === 0 ? '0' : textOf(value * length),
   }))
   return { step: tickStep(...bounds) * length, labels }
 }
@@ -137,28 +150,17 @@ function formatClock(at: number, decimals: number): string {
   return `${Math.floor(at / UNIT_LENGTH.min)}:${seconds < 10 ? '0' : ''}${seconds.toFixed(decimals)}\u00a0min`
 }
 
-/**
- * The label of each visible fold, in the longest form that fits. A label may extend halfway to the neighboring folds.
- */
-function foldLabelsOf(axis: Axis, unit: Unit, widthOf: WidthOf, covered: readonly CoveredRange[]): FoldLabel[] {
-  const cut = axis.pieces.filter((piece) => piece.cut)
-  return cut.map((piece, i) => {
-    const from = ((cut[i - 1]?.right ?? -piece.left) + piece.left) / 2
-    const to = ((cut[i + 1]?.left ?? 2 * axis.width - piece.right) + piece.right) / 2
-    for (const text of foldLabelForms(piece.cut ?? piece, unit)) {
-      const width = widthOf(text)
-      if (width > to - from - GAP / 2) continue
-      const inside = (x: number) => Math.min(Math.max(x, from), to - width)
-      const beside = covered.flatMap((other) => [other.from - width, other.to])
-      const places = [(piece.left + piece.right - width) / 2, ...beside].map(inside)
-      const textX = places.find((x) => isClear(covered, x, x + width))
-      if (textX !== undefined) return { left: piece.left, right: piece.right, text, textX }
-    }
-    return { left: piece.left, right: piece.right, text: '', textX: piece.left }
-  })
-}
-
-function foldLabelForms({ from, to }: Fold, unit: Unit): string[] {
-  const exact = formatInUnit(to - from, unit, unit === 'ms' ? 0 : 1)
-  return [`… ${exact} …`, `…${exact}…`, exact, formatInUnit(to - from, unit, 0), '…']
+/** Says how much time a fold skips, if that fits within the fold. */
+function foldLabelOf(
+  { left, right }: AxisSegment,
+  { from, to }: Fold,
+  widthOf: WidthOf,
+  covered: readonly CoveredRange[],
+): FoldLabel {
+  const unit = to - from < 1000 ? 'ms' : to - from < 1_000_000 ? 's' : 'min'
+  const title = `skips ${formatInUnit(to - from, unit, unit === 's' && to - from < 9950 ? 1 : 0)}`
+  const width = widthOf(title)
+  const textX = (left + right - width) / 2
+  const fits = textX >= left && isClear(covered, textX, textX + width)
+  return { left, right, title, text: fits ? title : '', textX }
 }

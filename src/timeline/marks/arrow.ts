@@ -1,16 +1,17 @@
 // Draws messages between lanes as arrows, from the sender's state row at the send time to the receiver's at the arrival
-// time. A message lost in transit ends halfway with a cross. A message lost at the receiver has its cross there.
+// time. A message lost in transit ends early with a cross. A message lost at the receiver has its cross there.
 //
 // Thousands of arrows would be unreadable, so the tracks with the fewest are drawn first. Tracks over the limit are
 // drawn as a thin line along the sender's edge, in the pixel columns where a message is sent.
 
 import { lowerBound, upperBound } from '../../core/binarySearch.ts'
-import { type Lane, type Track, tones } from '../../core/lanes/lane.ts'
+import { type Lane, tones } from '../../core/lanes/lane.ts'
 import { LABEL_RANK, type LabelRank, type LabelSlot, labelFormsOf } from '../labels.ts'
 import type { Box, GroupBox } from '../layout.ts'
+import type { ShownTrack } from '../shownMessages.ts'
 import type { Theme } from '../theme.ts'
-import { type ArrowPath, arrowPathOf, pathFractionAt } from './arrowPath.ts'
-import { type DrawContext, type LaneLabels, labelOf } from './mark.ts'
+import { type ArrowPath, arrowPathOf, lostFractionOf, pathFractionAt } from './arrowPath.ts'
+import { addCross, CROSS, type DrawContext, type LaneLabels, labelOf } from './mark.ts'
 import { anyLost, forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
 
 /**
@@ -35,19 +36,15 @@ const MIN_TRACK_SPACING = 12
  * Distances to the previous arrow of the track. Below the first, only the line is drawn. Below the second, nothing is
  * drawn.
  */
-const CROWDED_DISTANCE = 6
+const CROWDED_DISTANCE = 8
 const MIN_DISTANCE = 2
-const HALF_WAY = 0.5
-const CROSS = 3
-/** The minimum distance from a cross to a state row. */
-const CROSS_CLEARANCE = 7
 const HEAD = 6
 const EDGE = 3
 /** The height of the arrow for a message that a node sends to itself. */
 const SELF_ARROW_HEIGHT = 9
 /** Half the height of a label, and the distance from an arrow to its label. */
 const HALF_LABEL_HEIGHT = 6
-const INSET = 5
+const INSET = 8
 
 const SETTING = tones.indexOf('setting')
 const HEALTHY = tones.indexOf('healthy')
@@ -72,7 +69,7 @@ const colorOf = (theme: Theme, tone: number): string =>
 /** An arrow track with its path and the number of its arrows in view. */
 type ArrowTrack = {
   readonly lane: Lane
-  readonly track: Track
+  readonly track: ShownTrack
   readonly course: ArrowPath
   readonly count: number
   /** Whether the arrows start and end in the same lane. */
@@ -168,7 +165,7 @@ function drawArrowTrack(
   strokes: ArrowBatch,
   wishes: (() => void)[],
 ): void {
-  const halfWay = halfWayOf(course, crossing.box)
+  const lostAt = lostFractionOf(crossing.box, course)
   let lastWhole = Number.NEGATIVE_INFINITY
   let lastLine = Number.NEGATIVE_INFINITY
   /** Each label is shown once. For routine messages, only the first of each tone is labeled. */
@@ -180,11 +177,14 @@ function drawArrowTrack(
     lastLine = startX
     const crowded = startX - lastWhole < CROWDED_DISTANCE
     if (!crowded) lastWhole = startX
-    const ends = { startX, endX: axis.x(track.to[i] as number), course, part: lost === 1 ? halfWay : 1 }
+    const ends = { startX, endX: axis.x(track.to[i] as number), course, part: lost === 1 ? lostAt : 1 }
     const tone = track.tone[i] as number
-    strokes.add(colorOf(theme, tone), ends, { lost: lost > 0, crowded, hops, quiet: isDashed(tone) })
+    if (lost > 0) drawCross(crossing, strokes, ends)
+    if (!track.crossOnly?.[i]) {
+      strokes.add(colorOf(theme, tone), ends, { lost: lost > 0, crowded, hops, quiet: isDashed(tone) })
+      if (!hops) addLabelObstacles(crossing, ends)
+    } else if (lost !== 1) return
     if (hops) return
-    addLabelObstacles(crossing, ends)
     const label = track.label[i] as number
     if (crowded || said.has(label) || (lost === 0 && ROUTINE.has(tone) && named.has(tone))) return
     if (startX >= 0) {
@@ -208,19 +208,19 @@ function drawArrowTrack(
   })
 }
 
-/**
- * The fraction of the path at which a lost message ends: half, or less if the state row of a lane in between would hide
- * the cross.
- */
-function halfWayOf(course: ArrowPath, { lanes }: GroupBox): number {
+function drawCross(
+  { sayings }: GroupDrawing,
+  strokes: ArrowBatch,
+  { startX, endX, course, part }: ArrowGeometry,
+): void {
   const { startY, endY } = course
-  const y = startY + (endY - startY) * HALF_WAY
-  const behind = lanes.find(
-    ({ states }) => y > states.top - CROSS_CLEARANCE && y < states.top + states.height + CROSS_CLEARANCE,
-  )
-  if (!behind) return HALF_WAY
-  const { top, height } = behind.states
-  return pathFractionAt(course, endY > startY ? top - CROSS_CLEARANCE : top + height + CROSS_CLEARANCE)
+  const x = startX + (endX - startX) * part
+  // At the receiver, the cross stays clear of the state row.
+  const y = part === 1 ? endY - Math.sign(endY - startY) * (CROSS + 1) : startY + (endY - startY) * part
+  addCross(strokes.crosses, x, y)
+  for (const labels of sayings)
+    if (labels?.rows.words && Math.abs(labels.rows.words - y) < HALF_LABEL_HEIGHT + CROSS)
+      labels.words.keepClear(labels.rows.words, x - CROSS, x + CROSS)
 }
 
 const ROUTINE = new Set([SETTING, HEALTHY, tones.indexOf('plain')])
@@ -235,16 +235,13 @@ const rankOf = (tone: number, lost: number): LabelRank =>
 /** Records the arrow as an obstacle for labels in the lanes that it crosses. */
 function addLabelObstacles({ box, sayings }: GroupDrawing, ends: ArrowGeometry): void {
   const { startY, endY } = ends.course
-  const [top, bottom] = startY < endY ? [startY, endY] : [endY, startY]
   const slope = Math.abs((ends.endX - ends.startX) / (endY - startY))
-  for (const [i, { heights, top: laneTop, height }] of box.lanes.entries()) {
-    if (laneTop > bottom || laneTop + height < top) continue
-    for (const y of heights) {
-      const share = pathFractionAt(ends.course, y)
-      if (share < 0 || share > ends.part) continue
-      const x = ends.startX + (ends.endX - ends.startX) * share
-      sayings[i]?.words.addLine(y, x - slope * HALF_LABEL_HEIGHT - 1, x + slope * HALF_LABEL_HEIGHT + 1)
-    }
+  for (const [i, { rows }] of box.lanes.entries()) {
+    if (rows.words === undefined) continue
+    const share = pathFractionAt(ends.course, rows.words)
+    if (share < 0 || share >= ends.part) continue
+    const x = ends.startX + (ends.endX - ends.startX) * share
+    sayings[i]?.words.addLine(rows.words, x - slope * HALF_LABEL_HEIGHT - 1, x + slope * HALF_LABEL_HEIGHT + 1)
   }
 }
 
@@ -258,31 +255,29 @@ type LabelOptions = {
 
 /** Requests a label on either side of the arrow, in the first gap between lanes that it crosses. */
 function requestLabel(
-  { box, sayings }: GroupDrawing,
+  { sayings }: GroupDrawing,
   ends: ArrowGeometry,
   text: string,
   { rank, tone, lost, theme, width }: LabelOptions,
 ): void {
-  const { words } = sayings[ends.course.air] ?? {}
-  if (!words) return
+  const { words, rows } = sayings[ends.course.air] ?? {}
+  const y = rows?.words
+  if (!words || y === undefined) return
   const slope = Math.abs((ends.endX - ends.startX) / (ends.course.endY - ends.course.startY))
-  const aside = slope * HALF_LABEL_HEIGHT + INSET + 2
-  // The label of a lost message is never shortened, because it must say what was lost. The label of a rejection can be
-  // shortened to its error.
-  const texts = lost ? [text] : tone === FAILED ? [text, text.split(' · ')[1] ?? text] : labelFormsOf(text)
-  const common = { rank, ink: colorOf(theme, tone), texts }
-  const slots = (box.lanes[ends.course.air]?.air ?? []).flatMap((y): LabelSlot[] => {
-    const share = pathFractionAt(ends.course, y)
-    if (share < 0 || share > 1) return []
-    const x = ends.startX + (ends.endX - ends.startX) * Math.min(share, ends.part)
-    return [
-      { ...common, y, from: x + aside, to: width, align: 'start' },
-      { ...common, y, from: 0, to: x - aside, align: 'end' },
-    ]
-  })
+  const aside = ends.part < 1 ? CROSS + INSET : slope * HALF_LABEL_HEIGHT + INSET
+  // The label of a rejection can be shortened to its error.
+  const forms = labelFormsOf(text)
+  const texts = tone === FAILED ? [...forms.slice(0, 1), ...text.split(' · ').slice(1)] : forms
+  const common = { y, rank, ink: lost ? theme.fail : colorOf(theme, tone), texts }
+  const x = ends.startX + (ends.endX - ends.startX) * pathFractionAt(ends.course, y)
+  if (x < 0 || x > width) return
+  const slots: LabelSlot[] = [
+    { ...common, from: x + aside, to: width, align: 'start' },
+    { ...common, from: 0, to: x - aside, align: 'end' },
+  ]
   // An election with many candidates has many vote labels, so these must not overlap lines.
   const over = tone === SEEKS && !lost ? [] : slots.map((slot) => ({ ...slot, over: true }))
-  words.request(ROUTINE.has(tone) && !lost ? theme.quietFont : theme.strongFont, [...slots, ...over])
+  words.request(theme.quietFont, [...slots, ...over])
 }
 
 type ArrowStyle = { readonly lost: boolean; readonly crowded: boolean; readonly hops: boolean; readonly quiet: boolean }
@@ -291,7 +286,7 @@ type ColorPaths = { readonly lines: Path2D; readonly crowd: Path2D; readonly hea
 /** Batches the arrows into 3 paths per color, and all crosses into 1 path. A canvas call costs more than a line. */
 class ArrowBatch {
   private readonly pathsByColor = new Map<string, ColorPaths>()
-  private readonly crosses = new Path2D()
+  readonly crosses = new Path2D()
 
   constructor(private readonly box: Box) {}
 
@@ -304,9 +299,8 @@ class ArrowBatch {
     line.moveTo(startX, startY)
     if (hops) line.lineTo((startX + endX) / 2, startY + SELF_ARROW_HEIGHT)
     line.lineTo(x, y)
-    if (crowded && !lost) return
-    if (lost) addCross(this.crosses, x, part === 1 ? y - Math.sign(endY - startY) * CROSS : y)
-    else if (hops) addHead(pens.heads, (startX + endX) / 2, startY + SELF_ARROW_HEIGHT, x, y)
+    if (crowded || lost) return
+    if (hops) addHead(pens.heads, (startX + endX) / 2, startY + SELF_ARROW_HEIGHT, x, y)
     else addHead(pens.heads, startX, startY, x, y)
   }
 
@@ -329,7 +323,7 @@ class ArrowBatch {
       canvas.fill(heads)
     }
     canvas.strokeStyle = theme.fail
-    canvas.lineWidth = 1.8
+    canvas.lineWidth = 1.6
     canvas.stroke(this.crosses)
     canvas.restore()
   }
@@ -339,13 +333,6 @@ class ArrowBatch {
     this.pathsByColor.set(ink, pens)
     return pens
   }
-}
-
-function addCross(path: Path2D, x: number, y: number): void {
-  path.moveTo(x - CROSS, y - CROSS)
-  path.lineTo(x + CROSS, y + CROSS)
-  path.moveTo(x + CROSS, y - CROSS)
-  path.lineTo(x - CROSS, y + CROSS)
 }
 
 function addHead(path: Path2D, startX: number, startY: number, x: number, y: number): void {

@@ -33,5 +33,11 @@ function laneAbove(lanes: readonly LaneBox[], lane: number): number {
   return best
 }
 
+/** The fraction of the path at which a message lost in transit ends: in the first label row that it crosses. */
+export function lostFractionOf({ lanes }: GroupBox, path: ArrowPath): number {
+  const lane = lanes[path.air]
+  return lane && path.startY !== path.endY ? pathFractionAt(path, lane.rows.words ?? bottom(lane)) : 1
+}
+
 /** The fraction of the path at `y`: 0 at the start and 1 at the end. */
 export const pathFractionAt = ({ startY, endY }: ArrowPath, y: number): number => (y - startY) / (endY - startY)

@@ -1,42 +1,37 @@
-// Draws a fault as a labeled, light red hatched band behind the other marks of its lane.
+// Draws a fault as a thin red line above the spans of its lane, with a tick where it begins and ends.
 
-import { LABEL_RANK } from '../labels.ts'
-import { type DrawMark, edgesOf, fillAnchoredAt, labelOf, snapToPixel } from './mark.ts'
+import { LABEL_RANK, type LabelSlot, labelFormsOf } from '../labels.ts'
+import { type DrawMark, edgesOf, labelOf, snapToPixel } from './mark.ts'
 import { forEachVisibleMark } from './visibleMarks.ts'
 
-const MIN_WIDTH = 2
-const INSET = 6
+/** The distance from the line to the spans. */
+const OFFSET = 4
+const TICK_WIDTH = 2
+const TICK_HEIGHT = 5
 
-export const drawBands: DrawMark = (paint, lane, track, box, { words, rows }) => {
+export const drawBands: DrawMark = (paint, lane, track, _box, { words, rows, states }) => {
   const { canvas, axis, theme } = paint
-  const fill = (at: number, left: number, right: number) => {
-    canvas.globalAlpha = 0.4
-    canvas.fillStyle = theme.failSoft
-    canvas.fillRect(left, box.top, right - left, box.height)
-    canvas.globalAlpha = 0.12
-    canvas.fillStyle = theme.fault
-    fillAnchoredAt(paint, at, (shift) => canvas.fillRect(left - shift, box.top, right - left, box.height))
-    canvas.globalAlpha = 1
-  }
+  const y = states.top - OFFSET
+  const drawTick = (x: number) => canvas.fillRect(x, y - (TICK_HEIGHT - 1) / 2, TICK_WIDTH, TICK_HEIGHT)
+  canvas.fillStyle = theme.fail
   forEachVisibleMark(track, axis, {
     one: (i) => {
       const [start, stop] = edgesOf(paint, track, i)
       const left = snapToPixel(paint, start)
-      const right = Math.max(snapToPixel(paint, stop), left + MIN_WIDTH)
-      fill(track.from[i] as number, left, right)
-      const slot = {
-        rank: LABEL_RANK.standing,
-        ink: theme.fail,
-        texts: [labelOf(lane, track, i)],
-        onGround: true,
-      } as const
-      const end = { ...slot, from: Math.max(left, 0) + INSET, to: right - INSET, align: 'end' } as const
-      const heights = rows.words === undefined ? [rows.span] : [rows.words, rows.span]
-      words.request(
-        theme.quietFont,
-        heights.map((y) => ({ ...end, y })),
-      )
+      const right = Math.max(snapToPixel(paint, stop), left + TICK_WIDTH)
+      canvas.globalAlpha = 0.4
+      canvas.fillRect(left, y, right - left, 1)
+      canvas.globalAlpha = 1
+      if ((track.from[i] as number) >= axis.view.from) drawTick(left)
+      if ((track.to[i] as number) < axis.view.to) drawTick(right - TICK_WIDTH)
+      // A fault between two nodes is named in the lane of the first.
+      if (track.refers) return
+      const texts = labelFormsOf(labelOf(lane, track, i))
+      const style = { rank: LABEL_RANK.standing, ink: theme.fail, texts, onGround: true }
+      const within: LabelSlot = { ...style, y: rows.span, from: left, to: right, align: 'end', slides: true }
+      const below = { ...within, y: rows.words ?? rows.span }
+      words.request(theme.quietFont, [within, below, { ...below, to: axis.width, align: 'start', slides: false }])
     },
-    pile: (first, _end, x) => fill(track.from[first] as number, x, x + 1),
+    pile: (_first, _end, x) => drawTick(x),
   })
 }

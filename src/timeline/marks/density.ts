@@ -2,7 +2,7 @@
 // large enough.
 
 import { type Tone, tones } from '../../core/lanes/lane.ts'
-import { LABEL_RANK } from '../labels.ts'
+import { LABEL_RANK, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import type { ToneStyle } from '../theme.ts'
 import { type DrawContext, type DrawMark, fillAnchoredAt, type LaneLabels } from './mark.ts'
@@ -10,7 +10,7 @@ import { heightPerMark, meanCountsOf, stackOf } from './stacks.ts'
 
 /** Keeps any count above 0 visible. */
 const MIN_HEIGHT = 1
-const HALF_LABEL_HEIGHT = 5
+const HALF_LABEL_HEIGHT = 7
 const INSET = 4
 
 export const drawDensity: DrawMark = (paint, _lane, track, box, saying) => {
@@ -128,7 +128,7 @@ function requestLabel(
     rank: LABEL_RANK.inside,
     ink: look.ink,
   } as const
-  words.request(paint.theme.strongFont, [{ ...slot, texts: [text, text.split(' · ')[0] as string] }])
+  words.request(paint.theme.smallFont, [{ ...slot, texts: labelFormsOf(text) }])
 }
 
 function mean(columns: Float64Array, from: number, to: number): number {

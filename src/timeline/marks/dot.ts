@@ -13,7 +13,7 @@ const RING = 1.25
 /** A dot closer than this to the previous dot of the same tone is skipped. */
 const MIN_DISTANCE = 3
 /** The distance from the center of a dot to its label. */
-const INSET = RADIUS + 6
+const INSET = RADIUS + 7
 /** The radius for routine events. */
 const SMALL_RADIUS = 3
 const HEALTHY = tones.indexOf('healthy')
@@ -34,12 +34,14 @@ function drawDense({ canvas, axis, theme, piles }: DrawContext, track: Track, bo
     one: (i) => add(Math.floor(axis.x(track.from[i] as number)), track.tone[i] as number),
     pile: (first, end, x) => add(x, topPriorityTone(track, first, end)),
   })
-  piles.draw(canvas, { top: centerY(box) - RADIUS, height: 2 * RADIUS })
+  piles.draw(canvas, { top: box.top + box.height - RADIUS, height: RADIUS })
 }
 
 const drawIndividually: DrawMark = (paint, lane, track, box, { words, rows }) => {
   const y = centerY(box)
   const dots = new Map<number, number[]>()
+  // The dots of the summary lane are results, so their labels stand out.
+  const font = lane.role === 'summary' ? paint.theme.strongFont : paint.theme.quietFont
   let said = -1
   const add = (x: number, tone: number) => {
     const like = dots.get(tone) ?? []
@@ -57,7 +59,7 @@ const drawIndividually: DrawMark = (paint, lane, track, box, { words, rows }) =>
       const again = tone === PLAIN && track.label[i] === said
       if (tone === PLAIN) said = track.label[i] as number
       if (again) return
-      words.request(paint.theme.strongFont, slotsOf(paint, rows, x, tone, labelOf(lane, track, i)))
+      words.request(paint.theme.quietFont, slotsOf(paint, rows, x, tone, labelOf(lane, track, i), font))
     },
     pile: (first, end, x) => add(x + 0.5, topPriorityTone(track, first, end)),
   })
@@ -104,11 +106,18 @@ function colorOf({ good, act, ink2, fail }: Theme, tone: number): string {
 }
 
 /** The label positions of a dot: next to it if the state row is empty there, or in the label row on either side. */
-function slotsOf({ axis, theme }: DrawContext, rows: LabelRows, x: number, tone: number, text: string): LabelSlot[] {
+function slotsOf(
+  { axis, theme }: DrawContext,
+  rows: LabelRows,
+  x: number,
+  tone: number,
+  text: string,
+  font: string,
+): LabelSlot[] {
   const common = { rank: LABEL_RANK.moment, ink: colorOf(theme, tone), texts: labelFormsOf(text), over: true }
   const right = { ...common, from: x + INSET, to: axis.width, align: 'start' } as const
   const left = { ...common, from: 0, to: x - INSET, align: 'end' } as const
   const { span, words } = rows
   const below = words === undefined ? [] : [right, left].map((side) => ({ ...side, y: words }))
-  return [{ ...right, y: span, onGround: true }, ...below, { ...left, y: span, onGround: true }]
+  return [{ ...right, font, y: span, onGround: true }, ...below, { ...left, y: span, onGround: true }]
 }

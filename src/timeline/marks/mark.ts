@@ -21,7 +21,7 @@ export type DrawContext = {
 export type LabelRows = { readonly span: number; readonly words: number | undefined }
 
 /** The labels of a lane. They are placed after all its marks are drawn. */
-export type LaneLabels = { readonly words: LabelPlacer; readonly rows: LabelRows }
+export type LaneLabels = { readonly words: LabelPlacer; readonly rows: LabelRows; readonly states: Box }
 
 export type DrawMark = (paint: DrawContext, lane: Lane, track: Track, box: Box, saying: LaneLabels) => void
 
@@ -40,6 +40,16 @@ export function fillAnchoredAt({ canvas, axis }: DrawContext, at: number, path: 
   canvas.translate(shift, 0)
   path(shift)
   canvas.translate(-shift, 0)
+}
+
+/** Half the size of the cross that marks a lost message. */
+export const CROSS = 3
+
+export function addCross(path: Path2D, x: number, y: number): void {
+  path.moveTo(x - CROSS, y - CROSS)
+  path.lineTo(x + CROSS, y + CROSS)
+  path.moveTo(x + CROSS, y - CROSS)
+  path.lineTo(x - CROSS, y + CROSS)
 }
 
 export const labelOf = (lane: Lane, track: Track, i: number): string => lane.labels[track.label[i] as number] ?? ''

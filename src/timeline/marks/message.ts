@@ -1,22 +1,18 @@
 // Draws a message as a slanted arrow, from its send time at one edge of the row to its arrival time at the other. A
-// lost message ends halfway with a cross.
+// lost message is a small cross at its send time.
 
 import type { Track } from '../../core/lanes/lane.ts'
-import { LABEL_RANK, type LabelPlacer } from '../labels.ts'
+import { LABEL_RANK, type LabelPlacer, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
-import { centerY, type DrawContext, type DrawMark, edgesOf, type LaneLabels, labelOf } from './mark.ts'
+import { addCross, CROSS, centerY, type DrawContext, type DrawMark, edgesOf, type LaneLabels, labelOf } from './mark.ts'
 import { anyLost, forEachVisibleMark, isDense } from './visibleMarks.ts'
 
 /** The minimum horizontal extent in pixels, so that a message that takes 1 ms is still slanted. */
 const MIN_SLANT = 6
-/**
- * The fraction of the path at which a lost message ends. It is slightly over half to keep the cross clear of the start.
- */
-const HALF_WAY = 0.6
-const CROSS = 2.5
 const HEAD = 4
+const LABEL_INSET = 10
 /** If the previous message is closer than this, only the line is drawn. */
-const CROWDED_DISTANCE = 7
+const CROWDED_DISTANCE = 8
 /** If the previous message is closer than this, nothing is drawn. */
 const MIN_DISTANCE = 2
 
@@ -61,21 +57,32 @@ const drawArrows: DrawMark = (paint, lane, track, box, { words, rows }) => {
   const y = rows.words ?? centerY(box)
   let lastWhole = Number.NEGATIVE_INFINITY
   let lastLine = Number.NEGATIVE_INFINITY
+  let lastCross = Number.NEGATIVE_INFINITY
+  const drawLost = (i: number) => {
+    const x = paint.axis.x(track.from[i] as number) + CROSS
+    if (x < 0 || x - lastCross < CROWDED_DISTANCE) return
+    lastCross = x
+    addCross(strokes.crosses, x, y)
+    words.keepClear(y, x - CROSS, x + CROSS)
+    requestLabel(paint, words, { x, y }, [`${labelFormsOf(labelOf(lane, track, i)).at(-1)} lost`])
+  }
   const draw = (i: number, lost: boolean) => {
+    if (lost) return drawLost(i)
     const [left, right] = edgesOf(paint, track, i)
     if (left - lastLine < MIN_DISTANCE) return
     lastLine = left
-    const ends = endsOf(track, box, lost, left, right)
+    const ends = endsOf(track, box, left, right)
     const crowded = left - lastWhole < CROWDED_DISTANCE
     if (!crowded) lastWhole = left
-    strokes.add(ends, { lost, crowded })
+    strokes.add(ends, crowded)
     words.keepClear(y, ends.startX, ends.x + CROSS)
-    if (!crowded) requestLabel(paint, words, y, labelOf(lane, track, i), ends.x)
+    if (!crowded) requestLabel(paint, words, { x: ends.x, y }, labelFormsOf(labelOf(lane, track, i)))
   }
   forEachVisibleMark(track, paint.axis, {
     one: (i) => draw(i, track.lost[i] === 1),
     // One arrow represents all messages sent in the same pixel column.
-    pile: (first, end) => draw(first, anyLost(track, first, end)),
+    pile: (first, end) =>
+      anyLost(track, first, end) ? drawLost(first + track.lost.subarray(first, end).indexOf(1)) : draw(first, false),
   })
   strokes.draw(paint)
 }
@@ -85,15 +92,13 @@ class MessageBatch {
   private readonly lines = new Path2D()
   private readonly crowd = new Path2D()
   private readonly heads = new Path2D()
-  private readonly crosses = new Path2D()
+  readonly crosses = new Path2D()
 
-  add(ends: Ends, { lost, crowded }: { lost: boolean; crowded: boolean }): void {
+  add(ends: Ends, crowded: boolean): void {
     const line = crowded ? this.crowd : this.lines
     line.moveTo(ends.startX, ends.startY)
     line.lineTo(ends.x, ends.y)
-    if (crowded) return
-    if (lost) addCross(this.crosses, ends)
-    else addHead(this.heads, ends)
+    if (!crowded) addHead(this.heads, ends)
   }
 
   draw({ canvas, theme }: DrawContext): void {
@@ -111,13 +116,6 @@ function stroke(canvas: CanvasRenderingContext2D, path: Path2D, ink: string, thi
   canvas.stroke(path)
 }
 
-function addCross(path: Path2D, { x, y }: Ends): void {
-  path.moveTo(x - CROSS, y - CROSS)
-  path.lineTo(x + CROSS, y + CROSS)
-  path.moveTo(x + CROSS, y - CROSS)
-  path.lineTo(x - CROSS, y + CROSS)
-}
-
 function addHead(path: Path2D, { startX, startY, x, y }: Ends): void {
   const angle = Math.atan2(y - startY, x - startX)
   path.moveTo(x, y)
@@ -128,29 +126,23 @@ function addHead(path: Path2D, { startX, startY, x, y }: Ends): void {
 type Ends = { readonly startX: number; readonly startY: number; readonly x: number; readonly y: number }
 
 /**
- * The end points of a message. It points down from the client and up toward it, and ends halfway if it is lost. A steep
+ * The end points of a message. It points down from the client and up toward it. A steep
  * response starts where the steep request before it ends, so that the two do not cross.
  */
-function endsOf(track: Track, { top, height }: Box, lost: boolean, left: number, right: number): Ends {
+function endsOf(track: Track, { top, height }: Box, left: number, right: number): Ends {
   const back = track.way === 'back'
   const missing = Math.max(MIN_SLANT - (right - left), 0)
   const startX = back ? left + missing : left
   const startY = back ? top + height : top
-  const part = lost ? HALF_WAY : 1
-  const across = (right - left + missing) * part
-  return { startX, startY, x: startX + across, y: startY + (back ? -height : height) * part }
+  return { startX, startY, x: startX + right - left + missing, y: back ? top : top + height }
 }
 
-function requestLabel({ axis, theme }: DrawContext, words: LabelPlacer, y: number, text: string, x: number): void {
-  if (!text) return
-  const slot = {
-    y,
-    from: x + 8,
-    to: axis.width,
-    align: 'start',
-    rank: LABEL_RANK.beside,
-    ink: theme.ink3,
-    texts: [text],
-  } as const
-  words.request(theme.quietFont, [slot])
+function requestLabel(
+  { axis, theme }: DrawContext,
+  words: LabelPlacer,
+  { x, y }: Pick<Ends, 'x' | 'y'>,
+  texts: readonly string[],
+): void {
+  const range = { y, from: x + LABEL_INSET, to: axis.width, align: 'start' } as const
+  words.request(theme.quietFont, [{ ...range, rank: LABEL_RANK.beside, ink: theme.ink3, texts }])
 }

@@ -4,11 +4,11 @@ import type { Lane } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { GroupBox } from '../layout.ts'
 import { arrowTracksOf } from './arrow.ts'
-import { pathFractionAt } from './arrowPath.ts'
+import { lostFractionOf, pathFractionAt } from './arrowPath.ts'
 import { type MarkRef, marksNear } from './nearMarks.ts'
 
 /** The maximum distance from the pointer to an arrow, in pixels. */
-const HIT_TOLERANCE = 4
+const HIT_TOLERANCE = 6
 
 /** The arrowhead starts at this fraction of the path. Pointing at it selects the arrival event. */
 const HEAD_FRACTION = 2 / 3
@@ -30,8 +30,10 @@ export function pickArrow(
     for (const index of marksNear(track, axis, x)) {
       const start = axis.x(track.from[index] as number)
       const end = axis.x(track.to[index] as number)
-      const away = Math.abs(start + (end - start) * share - x)
-      if (away > least || (track.lost[index] === 1 && share > 0.55)) continue
+      const drawn = track.lost[index] === 1 ? lostFractionOf(box, course) : 1
+      const nearest = track.crossOnly?.[index] ? drawn : Math.min(share, drawn)
+      const away = Math.hypot(start + (end - start) * nearest - x, (nearest - share) * (course.endY - course.startY))
+      if (away > least) continue
       least = away
       const place = { lane: lanes.indexOf(lane), track: lane.tracks.indexOf(track), index }
       const arrival = share >= HEAD_FRACTION ? (track.arrival?.[index] ?? -1) : -1

@@ -40,7 +40,7 @@ export class PixelColumns {
 
   /** Converts a CSS color to an ImageData pixel value and caches it. */
   private parseColor(color: string): number {
-    const pot = new OffscreenCanvas(1, 1).getContext('2d')
+    const pot = new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true })
     if (!pot) return 0
     pot.fillStyle = color
     pot.fillRect(0, 0, 1, 1)

@@ -8,7 +8,7 @@
 import type { Track } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import { LABEL_RANK } from '../labels.ts'
-import { type Box, SAWTOOTH_LABEL_INSET } from '../layout.ts'
+import type { Box } from '../layout.ts'
 import { type DrawContext, type DrawMark, edgesOf, type LaneLabels, labelOf, snapToPixel } from './mark.ts'
 import { minTimeLeft } from './minTimeLeft.ts'
 import { forEachVisibleMark, isDense } from './visibleMarks.ts'
@@ -16,8 +16,8 @@ import { forEachVisibleMark, isDense } from './visibleMarks.ts'
 const INSET = 4
 /** A narrower tooth is drawn without its vertical edge. */
 const MIN_WIDTH_FOR_EDGE = 10
-/** The width reserved for a label, in pixels. */
-const LABEL_WIDTH = 84
+/** A narrower tooth has no label. */
+const MIN_WIDTH_FOR_LABEL = 240
 
 export const drawSawtooth: DrawMark = (paint, lane, track, box, saying) => {
   if (isDense(track, paint.axis)) drawDense(paint, track, box)
@@ -34,7 +34,8 @@ const drawTeeth: DrawMark = (paint, lane, track, box, saying) => {
   forEachVisibleMark(track, axis, {
     one: (i) => {
       add(i)
-      requestLabel(paint, track, i, box, y, labelOf(lane, track, i), saying)
+      const text = labelOf(lane, track, i)
+      if (text !== lane.about) requestLabel(paint, track, i, text, saying)
     },
     // The first tooth represents all teeth in the same pixel column.
     pile: (first) => add(first),
@@ -42,7 +43,7 @@ const drawTeeth: DrawMark = (paint, lane, track, box, saying) => {
   canvas.fillStyle = theme.actSoft
   canvas.fill(area)
   canvas.strokeStyle = theme.act
-  canvas.lineWidth = 1.25
+  canvas.lineWidth = 1
   canvas.stroke(edge)
 }
 
@@ -139,27 +140,11 @@ function addTooth(
   area.lineTo(right, ground)
 }
 
-/** Requests a label for the time left at the end of a tooth, above or below the line. */
-function requestLabel(
-  paint: DrawContext,
-  track: Track,
-  i: number,
-  { top, height }: Box,
-  y: (left: number) => number,
-  text: string,
-  { words }: LaneLabels,
-): void {
-  const { axis, theme } = paint
+/** Requests a label for the time left, below the end of a tooth. */
+function requestLabel(paint: DrawContext, track: Track, i: number, text: string, { words, rows }: LaneLabels): void {
+  const { theme } = paint
   const [left, right] = edgesOf(paint, track, i)
-  const lineAt = (x: number) => y((track.deadline?.[i] ?? 0) - axis.at(x))
-  const over = lineAt(Math.max(right - LABEL_WIDTH, left)) > top + 2 * SAWTOOTH_LABEL_INSET
-  const under = lineAt(right) < top + height - 2 * SAWTOOTH_LABEL_INSET
-  if (!over && !under) return
-  const slot = {
-    y: over ? top + SAWTOOTH_LABEL_INSET : top + height - SAWTOOTH_LABEL_INSET,
-    from: left + INSET,
-    to: right - INSET,
-    align: 'end',
-  } as const
-  words.request(theme.quietFont, [{ ...slot, rank: LABEL_RANK.standing, ink: theme.ink2, texts: [text] }])
+  if (rows.words === undefined || right - left < MIN_WIDTH_FOR_LABEL) return
+  const slot = { y: rows.words, from: left + INSET, to: right - INSET, align: 'end' } as const
+  words.request(theme.quietFont, [{ ...slot, rank: LABEL_RANK.beside, ink: theme.ink3, texts: [text] }])
 }

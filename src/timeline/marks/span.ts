@@ -12,22 +12,38 @@ import { forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
 const MIN_WIDTH = 2
 /** A span up to this width is drawn as plain pixel columns. */
 const TINY_WIDTH = 6
-const RADIUS = 4
-const INSET = 6
-/** A wait within a state is drawn lighter than a state. */
-const INNER_WAIT_OPACITY = 0.45
+const RADIUS = 5
+const INSET = 8
+/** The minimum space after a label. */
+const END_INSET = 4
 /** A span gets no label if it has less space than this, both inside and after it. */
 const MIN_LABEL_WIDTH = 24
 
-export const drawSpans: DrawMark = (paint, lane, track, box, { words }) => {
-  const { axis, theme, piles } = paint
-  // The space next to a wait within a state may be taken by a sawtooth.
-  const hasRoom = !track.within || lane.tracks.every(({ mark }) => mark !== 'saw')
+export const drawSpans: DrawMark = (paint, lane, track, box, labels) =>
+  (track.chip ? requestChips : drawBars)(paint, lane, track, box, labels)
+
+const requestChips: DrawMark = (paint, lane, track, box, { words }) => {
+  const { axis, theme } = paint
+  const style = { y: centerY(box), align: 'end', rank: LABEL_RANK.chip, ink: theme.ink } as const
+  forEachVisibleMark(track, axis, {
+    one: (i) => {
+      const [left, right] = edgesOf(paint, track, i)
+      const texts = labelFormsOf(labelOf(lane, track, i))
+      words.request(theme.quietFont, [{ ...style, from: left + END_INSET, to: right - INSET, texts, slides: true }])
+    },
+  })
+}
+
+const drawBars: DrawMark = (paint, lane, track, box, { words, states }) => {
+  const { canvas, axis, theme, piles } = paint
+  const font = box === states ? theme.strongFont : theme.smallFont
   let drawnTo = Number.NEGATIVE_INFINITY
   piles.begin(axis.columns.length - 1)
   forEachVisibleMark(track, axis, {
     one: (i) => {
       const [start, stop] = edgesOf(paint, track, i)
+      const text = labelOf(lane, track, i)
+      if (text === track.idle) return
       // If the previous span was widened to stay visible, start after it.
       const left = snapToPixel(
         paint,
@@ -39,22 +55,14 @@ export const drawSpans: DrawMark = (paint, lane, track, box, { words }) => {
       if (right - left <= TINY_WIDTH) fillColumns(piles, left, right, look.pile)
       else fillSpan(paint, track, i, look, { left, right, ...box })
       words.addSpan(centerY(box), left, right)
-      requestLabel(paint, words, box, {
-        left,
-        right,
-        text: labelOf(lane, track, i),
-        room: hasRoom ? nextSpanX(paint, track, i) : right,
-        inks: track.within ? [theme.ink, look.ink] : [look.ink, theme.ink2],
-      })
+      requestLabel(paint, words, box, { left, right, text, font, room: nextSpanX(paint, track, i), ink: look.ink })
     },
     pile: (first, end, x) => {
       piles.add(x, (theme.looks[topPriorityTone(track, first, end)] as ToneStyle).pile)
       words.addSpan(centerY(box), x, x + 1)
     },
   })
-  if (track.within) paint.canvas.globalAlpha = INNER_WAIT_OPACITY
-  piles.draw(paint.canvas, box)
-  paint.canvas.globalAlpha = 1
+  piles.draw(canvas, box)
 }
 
 function fillColumns(piles: PixelColumns, left: number, right: number, color: string): void {
@@ -71,13 +79,11 @@ function fillSpan(paint: DrawContext, track: Track, i: number, look: ToneStyle, 
   const stop = (track.to[i] as number) > paint.axis.view.to ? 0 : RADIUS
   const width = right - left - (stop ? 1 : 0)
   canvas.fillStyle = look.fill
-  if (track.within) canvas.globalAlpha = INNER_WAIT_OPACITY
   fillAnchoredAt(paint, track.from[i] as number, (shift) => {
     canvas.beginPath()
     canvas.roundRect(left - shift, top, width, height, [start, stop, stop, start])
     canvas.fill()
   })
-  canvas.globalAlpha = 1
   if (look.edge && width > 2 * RADIUS)
     outline(canvas, look.edge, { left, right: left + width, top, height }, [start, stop])
 }
@@ -99,24 +105,25 @@ function nextSpanX({ axis }: DrawContext, track: Track, i: number): number {
   return next === undefined ? axis.width : Math.min(axis.x(next), axis.width)
 }
 
-type SpanLabel = { left: number; right: number; text: string; room: number; inks: [inside: string, beside: string] }
+type SpanLabel = { left: number; right: number; text: string; room: number; font: string; ink: string }
 
 /** Requests a label inside the span, shortened if necessary, or else next to it if that space is free. */
 function requestLabel(
   { axis, theme }: DrawContext,
   words: LabelPlacer,
   box: Box,
-  { left, right, text, room, inks }: SpanLabel,
+  { left, right, text, room, font, ink }: SpanLabel,
 ): void {
   if (!text || Math.max(room - right, right - left) < MIN_LABEL_WIDTH) return
   const common = { y: centerY(box), align: 'start', texts: labelFormsOf(text) } as const
   const inside = {
     ...common,
     from: Math.max(left, 0) + INSET,
-    to: Math.min(right, axis.width) - INSET,
-    ink: inks[0],
+    to: Math.min(right, axis.width) - END_INSET,
+    ink,
+    slides: true,
     rank: LABEL_RANK.inside,
   }
-  const beside = { ...common, from: right + INSET, to: room - INSET, ink: inks[1], rank: LABEL_RANK.beside }
-  words.request(theme.strongFont, [inside, beside])
+  const beside = { ...common, from: right + INSET, to: room - INSET, ink: theme.ink2, rank: LABEL_RANK.beside }
+  words.request(font, [inside, beside])
 }

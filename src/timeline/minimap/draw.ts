@@ -51,7 +51,8 @@ export function drawMinimap(paint: Omit<DrawContext, 'axis'>, small: MinimapScen
 const hasSpans = ({ tracks }: Lane): boolean => tracks.some((track) => isShownInMinimap(track) && track.from.length > 0)
 
 /** Waits within a state are left out because they would hide the state. */
-const isShownInMinimap = ({ mark, within }: Track): boolean => (mark === 'span' && !within) || mark === 'density'
+const isShownInMinimap = ({ mark, within, chip }: Track): boolean =>
+  (mark === 'span' && !within && !chip) || mark === 'density'
 
 type MinimapDrawContext = Omit<DrawContext, 'axis'>
 

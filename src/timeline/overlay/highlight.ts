@@ -6,7 +6,8 @@ import type { Axis } from '../axis/axis.ts'
 import type { Point } from '../gestures.ts'
 import { hitTest, markOfRow } from '../hitTest.ts'
 import { type GroupBox, type Layout, RIGHT_MARGIN } from '../layout.ts'
-import { arrowPathOf } from '../marks/arrowPath.ts'
+import { arrowPathOf, lostFractionOf } from '../marks/arrowPath.ts'
+import { CROSS, centerY } from '../marks/mark.ts'
 import type { MarkRef } from '../marks/nearMarks.ts'
 import { type Placement, placeElement, placeTooltip, renderTooltip, type TooltipContent } from './overlay.ts'
 
@@ -109,7 +110,9 @@ export class MarkHighlighter {
     const { found } = this
     const isSame = found?.selected.group === selected.group && found.selected.row === selected.row
     if (!found || !isSame || found.groups !== groups) {
-      this.found = { selected, groups, spot: markOfRow(groups, selected.group, selected.row) }
+      // Selecting a mark changes which messages are shown. The clicked mark stays selected if it is still there.
+      const clicked = isSame && found?.spot && isStillAt(groups, found.spot) ? found.spot : undefined
+      this.found = { selected, groups, spot: clicked ?? markOfRow(groups, selected.group, selected.row) }
       if (found && !isSame) this.dismissed = false
     }
     return this.found?.spot
@@ -129,14 +132,17 @@ export class MarkHighlighter {
   }
 }
 
+const isStillAt = (groups: readonly LaneGroup[], { group, lane, track, index, row }: MarkRef): boolean =>
+  groups[group]?.lanes[lane]?.tracks[track]?.row[index] === row
+
 function markAt({ groups, layout }: SelectableContent, axis: Axis, { x, y }: Point): MarkRef | undefined {
   return x < -RIGHT_MARGIN || x > axis.width + RIGHT_MARGIN ? undefined : hitTest(groups, layout, axis, x, y)
 }
 
 type Box = Required<Placement>
 
-/** The outline around an arrowhead. */
-const headBox = (x: number, y: number): Box => ({
+/** The outline around a dot, a cross or an arrowhead. */
+const pointBox = (x: number, y: number): Box => ({
   x: x - DOT_OUTLINE_RADIUS,
   y: y - DOT_OUTLINE_RADIUS,
   width: 2 * DOT_OUTLINE_RADIUS,
@@ -156,16 +162,16 @@ function outlineOf(
   const right = Math.min(axis.x(columns.to[index] as number), axis.width + 2)
   if (left > axis.width + 2 || right < -2) return undefined
   const x = Math.round(layout.left + left)
-  if (columns.mark === 'dot')
-    return {
-      x: x - DOT_OUTLINE_RADIUS,
-      y: box.top + box.height / 2 - DOT_OUTLINE_RADIUS,
-      width: 2 * DOT_OUTLINE_RADIUS,
-      height: 2 * DOT_OUTLINE_RADIUS,
-    }
+  if (columns.mark === 'dot') return pointBox(x, centerY(box))
   const width = Math.round(Math.max(right - left, columns.mark === 'message' ? MIN_MESSAGE_WIDTH : 2))
   const course = columns.mark === 'arrow' && arrowPathOf(layout.groups[group] as GroupBox, lane, columns.other ?? lane)
-  if (course && head) return headBox(layout.left + axis.x(columns.to[index] as number), course.endY)
+  if (columns.mark === 'message' && columns.lost[index]) return pointBox(x + CROSS, centerY(box))
+  if (course && columns.lost[index] === 1) {
+    const part = lostFractionOf(layout.groups[group] as GroupBox, course)
+    const [start, end] = [axis.x(columns.from[index] as number), axis.x(columns.to[index] as number)]
+    return pointBox(layout.left + start + (end - start) * part, course.startY + (course.endY - course.startY) * part)
+  }
+  if (course && head) return pointBox(layout.left + axis.x(columns.to[index] as number), course.endY)
   if (course) {
     const top = Math.min(course.startY, course.endY)
     return {

@@ -19,13 +19,15 @@ export function placeElement(element: HTMLElement, box: Placement | undefined): 
 /** Renders the axis: a strip for each fold, then the fold and tick labels. Existing elements are reused. */
 export function renderAxis(strip: HTMLElement, { ticks, cuts }: AxisLabels): void {
   let used = 0
-  const next = (kind: string, text: string): HTMLElement => {
+  const next = (kind: string, text: string, title = ''): HTMLElement => {
     const element = (strip.children[used++] ?? strip.appendChild(document.createElement('span'))) as HTMLElement
     if (element.className !== kind) element.className = kind
     if (element.textContent !== text) element.textContent = text
+    if (element.title !== title) element.title = title
     return element
   }
-  for (const { left, right } of cuts) placeElement(next('timeline-cut', ''), { x: left, width: right - left })
+  for (const { left, right, title } of cuts)
+    placeElement(next('timeline-cut', '', title), { x: left, width: right - left })
   for (const { text, textX } of cuts) placeText(next('timeline-cut-text', text), textX)
   for (const { text, textX } of ticks) placeText(next('timeline-tick', text), textX)
   for (; used < strip.children.length; used++) placeElement(strip.children[used] as HTMLElement, undefined)
@@ -52,7 +54,7 @@ export function renderTooltip(element: HTMLElement, { title, lines }: TooltipCon
   element.replaceChildren(...parts, ...(onWhy ? [whyButton(onWhy)] : []))
 }
 
-const WHY = 'why?'
+const WHY = 'Why?'
 
 function whyButton(onWhy: () => void): HTMLElement {
   const button = document.createElement('button')

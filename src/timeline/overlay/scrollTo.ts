@@ -3,7 +3,7 @@
 
 import type { LaneGroup } from '../../core/lanes/lane.ts'
 import { markOfRow } from '../hitTest.ts'
-import { type Box, HEADER_HEIGHT, type Layout } from '../layout.ts'
+import type { Box, Layout } from '../layout.ts'
 import { arrowPathOf } from '../marks/arrowPath.ts'
 import type { SelectedRow } from './highlight.ts'
 
@@ -12,33 +12,30 @@ const SCROLL_MARGIN = 10
 
 /**
  * The scroll offset that brings the mark of an event into view, or undefined if it is already within `seen`. For an
- * event without a mark, it scrolls to the group's header. With `opens`, as much of the group as fits must be visible,
- * not only the mark.
+ * event without a mark, it scrolls to the group's header.
  */
 export function scrollOffsetFor(
   groups: readonly LaneGroup[],
   layout: Layout,
   chosen: SelectedRow,
   seen: { readonly from: number; readonly to: number },
-  opens = false,
 ): number | undefined {
   const [mark, ...around] = boxesOf(groups, layout, chosen)
   if (!mark) return undefined
   const room = seen.to - seen.from
   const bottom = mark.top + mark.height
-  const sought = (opens && around.at(-1)) || mark
-  if (sought.top >= seen.from && sought.top + sought.height <= seen.to) return undefined
+  if (mark.top >= seen.from && bottom <= seen.to) return undefined
   // A mark that is taller than the visible area counts as visible if any part of it is.
-  if (!opens && mark.height > room && mark.top < seen.to && bottom > seen.from) return undefined
+  if (mark.height > room && mark.top < seen.to && bottom > seen.from) return undefined
   const fits = [...around].reverse().find(({ top }) => bottom + SCROLL_MARGIN - top <= room)
   return fits ? fits.top : mark.top - SCROLL_MARGIN
 }
 
-/** The boxes of an event's mark, lane and group. The group's box excludes the sticky header. */
+/** The boxes of an event's mark, lane and group. The group's box excludes its header. */
 function boxesOf(groups: readonly LaneGroup[], layout: Layout, { group, row }: SelectedRow): Box[] {
   const box = layout.groups[group]
   if (!box) return []
-  const lanes = { top: box.top + HEADER_HEIGHT, height: box.height - HEADER_HEIGHT }
+  const lanes = { top: box.top + layout.header, height: box.height - layout.header }
   const spot = markOfRow(groups, group, row)
   const lane = spot && box.lanes[spot.lane]
   const columns = spot && groups[group]?.lanes[spot.lane]?.tracks[spot.track]

@@ -1,7 +1,7 @@
 // The caller's lane: how long its call blocks and how it ends, its calls to the client, and their outcomes.
 
 import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Lane } from '../../../core/lanes/lane.ts'
+import { type Lane, tones } from '../../../core/lanes/lane.ts'
 import { formatDuration } from '../../../core/text/duration.ts'
 import type { Word } from '../../../core/trace/words.ts'
 
@@ -12,31 +12,47 @@ import type { Word } from '../../../core/trace/words.ts'
 type AttemptTrack = { readonly spans: TrackColumns; open: number; text: string }
 
 const outcomeLabels: { readonly [outcome in Word]?: string } = {
-  response: 'answered',
+  response: 'succeeded',
   disconnected: 'connection lost',
   timedOut: 'request timeout',
-  unsent: 'never sent',
-  metadata: 'assigned anew',
+  unsent: 'not sent',
+  metadata: 'reassigned',
+}
+
+const KERNEL = tones.indexOf('kernel')
+
+const waitLabelOf = (call: Word): string => (call === 'send()' ? 'waits for metadata' : 'waits for the result')
+
+/** The time between `start` and `end` that was spent in connection attempts whose length the kernel decided. */
+function kernelTimeIn(brokers: readonly Lane[], start: number, end: number): number {
+  let total = 0
+  for (const { mark, from, to, tone } of brokers.flatMap(({ tracks }) => tracks))
+    for (let i = 0; mark === 'span' && (from[i] ?? end) < end; i++)
+      if (tone[i] === KERNEL) total += Math.max(Math.min(to[i] as number, end) - Math.max(from[i] as number, start), 0)
+  return total
 }
 
 export class CallerLane {
   private readonly labels = new Labels()
   private readonly spans = new TrackColumns('span', this.labels)
-  private readonly timerWedges = new TrackColumns('fuse', this.labels)
+  private readonly timerWedges = new TrackColumns('fuse', this.labels, undefined, { detail: true })
   private readonly dots = new TrackColumns('dot', this.labels)
   private readonly callAttempts = this.attemptsTrack()
   private readonly metadataAttempts = this.attemptsTrack()
-  private readonly backoffs = new TrackColumns('fuse', this.labels)
+  private readonly backoffs = new TrackColumns('fuse', this.labels, undefined, { detail: true })
   private blockedSpan = -1
   private blockedWedge = -1
-  private about = 'asks for nothing'
+  /** The call that blocks the caller, and the span in which send() waits. */
+  private call: Word | undefined
+  private metadataSpan = -1
   /** The node that the caller is waiting for, and the span of that wait. */
   private wanted = -1
   private wantedSpan = -1
 
   onBlocked(at: number, row: number, what: Word, deadline: number, setting: string): void {
-    this.about = what === 'send()' ? 'waits for metadata' : `calls ${what}`
-    this.blockedSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'setting', `${what} blocked`, row)
+    this.call = what
+    this.blockedSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'setting', waitLabelOf(what), row)
+    if (what === 'send()') this.metadataSpan = this.blockedSpan
     this.blockedWedge = this.timerWedges.push(
       at,
       deadline,
@@ -51,9 +67,10 @@ export class CallerLane {
     if (this.blockedSpan >= 0) {
       this.spans.setEnd(this.blockedSpan, at)
       this.timerWedges.shortenTo(this.blockedWedge, at)
-      if (failed) this.spans.setToneAndLabel(this.blockedSpan, 'failed', `${what} blocked`)
+      if (failed) this.spans.setToneAndLabel(this.blockedSpan, 'failed', waitLabelOf(what))
     }
-    this.dots.push(at, at, failed ? 'failed' : 'healthy', `${outcome} at ${formatDuration(at)}`, row)
+    const success = what === 'send()' ? 'metadata received' : 'succeeded'
+    this.dots.push(at, at, failed ? 'failed' : 'healthy', failed ? outcome : success, row)
     this.blockedSpan = -1
     // The caller no longer waits for attempts in progress.
     for (const { spans, open } of [this.callAttempts, this.metadataAttempts]) if (open >= 0) spans.shortenTo(open, at)
@@ -62,20 +79,20 @@ export class CallerLane {
   /** Handles an ATTEMPT row. `nth` is the attempt number and `name` is the target node. */
   onAttemptStart(at: number, row: number, what: Word, nth: number, name: string): void {
     const attempts = what === 'metadata' ? this.metadataAttempts : this.callAttempts
-    attempts.text = `${what === 'metadata' ? 'metadata attempt' : 'attempt'} ${nth}, ${name}`
+    attempts.text = `${what === 'metadata' ? 'metadata attempt' : 'attempt'} ${nth} · ${name}`
     attempts.open = attempts.spans.push(at, Number.POSITIVE_INFINITY, 'plain', attempts.text, row)
   }
 
   /** Handles an ATTEMPTED row. */
   onAttemptEnd(at: number, row: number, what: Word, outcome: Word, retryAt: number): void {
     const attempts = what === 'metadata' ? this.metadataAttempts : this.callAttempts
-    const isAnswered = outcome === 'response'
+    const succeeded = outcome === 'response'
     if (attempts.open >= 0) {
       attempts.spans.setEnd(attempts.open, at)
       attempts.spans.setToneAndLabel(
         attempts.open,
-        isAnswered ? 'healthy' : 'failed',
-        `${attempts.text}: ${outcomeLabels[outcome] ?? outcome}`,
+        succeeded ? 'healthy' : 'failed',
+        `${attempts.text} · ${outcomeLabels[outcome] ?? outcome}`,
       )
       attempts.spans.setRow(attempts.open, row)
     }
@@ -91,8 +108,7 @@ export class CallerLane {
   /** The client connects to a node because the caller asked for it. `node` is a subject index. */
   onNodeRequested(at: number, row: number, node: number, name: string): void {
     // For an API call, the attempt spans already show this wait.
-    if (this.wanted >= 0 || this.about.startsWith('calls ')) return
-    if (this.about === 'asks for nothing') this.about = `asks for ${name}`
+    if (this.wanted >= 0 || (this.call && this.call !== 'send()')) return
     this.wanted = node
     this.wantedSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'plain', `waits for ${name}`, row)
   }
@@ -100,22 +116,43 @@ export class CallerLane {
   onNodeReady(at: number, row: number, node: number, name: string): void {
     if (node !== this.wanted) return
     this.spans.setEnd(this.wantedSpan, at)
-    this.dots.push(at, at, 'healthy', `${name} ready at ${formatDuration(at)}`, row)
+    this.dots.push(at, at, 'healthy', `${name} connected`, row)
     this.wanted = -1
   }
 
   onCall(at: number, row: number, what: Word, node: string): void {
-    if (this.about === 'asks for nothing' && node) this.about = `asks for ${node}`
     this.dots.push(at, at, 'plain', node ? `${what} ${node}` : what, row)
   }
 
   onCompleted(at: number, row: number, request: number, outcome: Word): void {
-    this.dots.push(at, at, outcome === 'response' ? 'healthy' : 'failed', `request ${request}: ${outcome}`, row)
+    this.dots.push(
+      at,
+      at,
+      outcome === 'response' ? 'healthy' : 'failed',
+      `request ${request} · ${outcomeLabels[outcome] ?? outcome}`,
+      row,
+    )
   }
 
-  finish(until: number): Lane {
-    const { labels, about, spans, timerWedges, dots, callAttempts, metadataAttempts, backoffs } = this
+  /** A wait that is mostly spent in attempts that the kernel decides gets the kernel's color. */
+  private colorByKernel(span: number, until: number, brokers: readonly Lane[]): void {
+    const { spans } = this
+    const [start, end] = [spans.startOf(span), Math.min(spans.endOf(span), until)]
+    if (2 * kernelTimeIn(brokers, start, end) > end - start) spans.setToneAndLabel(span, 'kernel', spans.textOf(span))
+  }
+
+  finish(until: number, brokers: readonly Lane[]): Lane {
+    for (const span of [this.metadataSpan, this.wantedSpan]) if (span >= 0) this.colorByKernel(span, until, brokers)
+    const { labels, call, spans, timerWedges, dots, callAttempts, metadataAttempts, backoffs } = this
     const tracks = finishTracks([spans, timerWedges, callAttempts.spans, metadataAttempts.spans, backoffs, dots], until)
-    return { id: 'caller', name: 'caller', about, labels: labels.texts, tracks }
+    return {
+      id: 'caller',
+      name: call ?? 'Application',
+      about: '',
+      role: 'summary',
+      ...(tracks.length === 0 && { placeholder: 'no calls' }),
+      labels: labels.texts,
+      tracks,
+    }
   }
 }

@@ -44,6 +44,9 @@ export const clientLanes = (trace: Trace, latency = 1, producer?: ProducerLanes)
 /** Builds all lanes in one step. */
 export const lanesOf = (...run: Parameters<typeof clientLanes>): LaneGroup => buildLanes(clientLanes(...run))
 
+/** For a producer, a broker without faults and connections is a detail. */
+const hideIfUnused = (lane: Lane): Lane => (lane.tracks.length === 0 ? { ...lane, role: 'detail' } : lane)
+
 class ClientLanePass implements RowPass {
   private readonly caller = new CallerLane()
   private readonly loop = new PollLoopLane()
@@ -159,7 +162,7 @@ class ClientLanePass implements RowPass {
           this.loop.onTimeoutDetected(
             at,
             row,
-            `${detectedTimeoutLabels.get(why)} of ${this.trace.subjects[subject]?.name} seen`,
+            `${detectedTimeoutLabels.get(why)} detected · ${this.trace.subjects[subject]?.name}`,
           )
         break
       default:
@@ -214,8 +217,8 @@ class ClientLanePass implements RowPass {
   finish(): LaneGroup {
     const { until } = this.trace
     const brokers = this.brokers.map((lane) => lane.finish(until))
-    const above = this.producer?.finish(until) ?? [this.caller.finish(until)]
-    return { lanes: [...above, this.loop.finish(until), ...brokers] }
+    const above = this.producer?.finish(until) ?? [this.caller.finish(until, brokers)]
+    return { lanes: [...above, this.loop.finish(until), ...(this.producer ? brokers.map(hideIfUnused) : brokers)] }
   }
 
   private requestName(row: number): string {

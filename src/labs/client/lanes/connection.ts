@@ -4,7 +4,6 @@
 import { type Labels, MemoizedLabel, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Tone } from '../../../core/lanes/lane.ts'
 import { formatDuration } from '../../../core/text/duration.ts'
-import { formatNumber } from '../../../core/text/number.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { isReadyState, type Word } from '../../../core/trace/words.ts'
 import { CLOSE, DROPPED, KERNEL_TIMEOUT, REFUSED, UNREACHABLE } from '../trace/events.ts'
@@ -27,12 +26,30 @@ type SpanStyle = readonly [tone: Tone, label: string]
 
 const FOREVER = Number.POSITIVE_INFINITY
 
-const responseLabels: { readonly [api in Word]?: string } = {
-  METADATA: 'METADATA answer',
-  API_VERSIONS: 'API_VERSIONS answer',
-  USER: 'USER answer',
-  PRODUCE: 'PRODUCE answer',
+const apiLabels: { readonly [api: string]: string } = {
+  METADATA: 'Metadata',
+  API_VERSIONS: 'ApiVersions',
+  USER: 'request',
+  PRODUCE: 'Produce',
 }
+
+const responseLabels: { readonly [api in Word]?: string } = {
+  METADATA: 'Metadata response',
+  API_VERSIONS: 'ApiVersions response',
+  USER: 'response',
+  PRODUCE: 'Produce response',
+}
+
+const stateLabels: { readonly [state in Word]?: string } = {
+  CONNECTING: 'connecting',
+  CHECKING_API_VERSIONS: 'checks API versions',
+  DISCONNECTED: 'disconnected',
+  AUTHENTICATION_FAILED: 'authentication failed',
+}
+
+const stateLabel = (state: Word): string => (isReadyState(state) ? 'connected' : (stateLabels[state] ?? state))
+
+const NO_TIMEOUT_IN_KAFKA = 'connecting · no timeout in Kafka'
 
 export class ConnectionTrack {
   readonly spans: TrackColumns
@@ -48,6 +65,9 @@ export class ConnectionTrack {
   private synRow = -1
   /** TCP is connected, but the TLS or SASL handshake never completes. */
   isStalled = false
+  /** Whether a SYN was ever lost, a handshake stalled or the connection ended. */
+  hasFailed = false
+  hasRequestTimedOut = false
   /** The kind, rule and row of the event that last ended the connection, or -1. */
   private lostKind = -1
   private lostRule = -1
@@ -59,18 +79,18 @@ export class ConnectionTrack {
   private readonly requestArrows = new Map<number, number>()
   private readonly responseArrows = new Map<number, number>()
 
-  private readonly setupPhrase = new MemoizedLabel((n) => `setup timeout ${formatNumber(n)} ms`)
-  private readonly kernelPhrase = new MemoizedLabel((n) => `the kernel gives up after ${formatDuration(n)}`)
-  private readonly synPhrase = new MemoizedLabel((n) => (n === 0 ? 'SYN' : `SYN ${n + 1}`))
-  private readonly requestPhrase = new MemoizedLabel((n) => `request timeout ${formatNumber(n)} ms`)
-  private readonly backoffPhrase = new MemoizedLabel((n) => `backoff ${formatNumber(n)}`)
-  private readonly connectingPhrase = new MemoizedLabel((n) => `CONNECTING · setup timeout ${formatNumber(n)}`)
+  private readonly setupPhrase = new MemoizedLabel((n) => `setup timeout ${formatDuration(n)}`)
+  private readonly kernelPhrase = new MemoizedLabel((n) => `kernel timeout ${formatDuration(n)}`)
+  private readonly synPhrase = new MemoizedLabel((n) => (n === 0 ? 'SYN' : `SYN · retry ${n}`))
+  private readonly requestPhrase = new MemoizedLabel((n) => `request timeout ${formatDuration(n)}`)
+  private readonly backoffPhrase = new MemoizedLabel((n) => `backoff · ${formatDuration(n)}`)
+  private readonly connectingPhrase = new MemoizedLabel((n) => `connecting · ${formatDuration(n)} timeout`)
 
   constructor(
     private readonly lane: ParentLane,
     readonly node: number,
   ) {
-    this.spans = new TrackColumns('span', lane.labels)
+    this.spans = new TrackColumns('span', lane.labels, undefined, { idle: stateLabel('DISCONNECTED') })
   }
 
   onStateChange(at: number, row: number, state: Word, until: number): void {
@@ -80,7 +100,7 @@ export class ConnectionTrack {
     this.lostRule = -1
     this.lostRow = -1
     this.backoffUntil = state === 'DISCONNECTED' || state === 'AUTHENTICATION_FAILED' ? until : FOREVER
-    this.span = state === 'ABSENT' ? -1 : this.spans.push(at, FOREVER, 'plain', state, row)
+    this.span = state === 'ABSENT' ? -1 : this.spans.push(at, FOREVER, 'plain', stateLabel(state), row)
     if (state !== 'CONNECTING') return
     this.setupTimeout = FOREVER
     this.kernelGivesUpAfter = FOREVER
@@ -101,6 +121,7 @@ export class ConnectionTrack {
   onSyn(at: number, row: number, nth: number, fate: Word): void {
     this.syns = nth + 1
     this.synRow = row
+    if (nth > 0) this.hasFailed = true
     const { out, latency } = this.lane
     this.syn = out.push(at, at + latency, 'plain', this.synPhrase.of(nth), row)
     if (fate === 'lost' || fate === 'ignored') out.markLost(this.syn)
@@ -108,6 +129,7 @@ export class ConnectionTrack {
 
   onStalled(): void {
     this.isStalled = true
+    this.hasFailed = true
   }
 
   /** A router responded to the last SYN with an ICMP error. */
@@ -133,20 +155,21 @@ export class ConnectionTrack {
     this.lostRule = why
     this.lostRow = row
     this.error = error
+    this.hasFailed = true
+    if (why === REQUEST_TIMED_OUT) this.hasRequestTimedOut = true
     this.lane.dots.push(at, at, kind === CLOSE && !isTimeoutRule(why) ? 'plain' : 'failed', this.lossLabel(), row)
   }
 
   /** The label for the dot of the last connection loss. */
   lossLabel(): string {
-    if (this.lostKind === KERNEL_TIMEOUT) return 'the kernel gives up: ETIMEDOUT'
-    if (this.lostKind === REFUSED) return 'refused: RST'
-    if (this.lostKind === UNREACHABLE) return `unreachable: ${this.error}`
-    if (this.lostRule === DATA_GAVE_UP || this.lostRule === KEEPALIVE_GAVE_UP)
-      return `the kernel gives up: ${this.error}`
-    if (this.lostKind === DROPPED) return 'reset by the host'
+    if (this.lostKind === KERNEL_TIMEOUT) return 'kernel timeout'
+    if (this.lostKind === REFUSED) return 'refused'
+    if (this.lostKind === UNREACHABLE) return `unreachable · ${this.error}`
+    if (this.lostRule === DATA_GAVE_UP || this.lostRule === KEEPALIVE_GAVE_UP) return `kernel timeout · ${this.error}`
+    if (this.lostKind === DROPPED) return 'connection reset'
     if (this.lostKind !== CLOSE) return 'authentication failed'
-    if (this.lostRule === REQUEST_TIMED_OUT) return 'request timeout seen'
-    return isTimeoutRule(this.lostRule) ? 'setup timeout seen' : 'closed'
+    if (this.lostRule === REQUEST_TIMED_OUT) return 'request timeout'
+    return isTimeoutRule(this.lostRule) ? 'setup timeout' : 'closed'
   }
 
   onSend(at: number, row: number, name: string, correlation: number, expiresAt: number, arrivesAt: number): void {
@@ -156,7 +179,10 @@ export class ConnectionTrack {
         correlation,
         requests.push(at, expiresAt, 'setting', this.requestPhrase.of(expiresAt - at), row),
       )
-    this.requestArrows.set(correlation, out.push(at, arrivesAt === NONE ? at : arrivesAt, 'plain', name, row))
+    this.requestArrows.set(
+      correlation,
+      out.push(at, arrivesAt === NONE ? at : arrivesAt, 'plain', apiLabels[name] ?? name, row),
+    )
   }
 
   /** Handles a REACHED row. The response arrives at `backAt`. */
@@ -186,8 +212,8 @@ export class ConnectionTrack {
   onRetransmit(at: number, row: number, api: Word, correlation: number, isRequest: boolean, isLost: boolean): void {
     const { out, back } = this.lane
     const track = isRequest ? out : back
-    const what = isRequest ? api : (responseLabels[api] ?? api)
-    const arrow = track.push(at, at + this.latencyOf(correlation), 'plain', `${what} again`, row)
+    const what = (isRequest ? apiLabels : responseLabels)[api] ?? api
+    const arrow = track.push(at, at + this.latencyOf(correlation), 'plain', `${what} · retransmitted`, row)
     if (isLost) track.markLost(arrow)
   }
 
@@ -196,7 +222,8 @@ export class ConnectionTrack {
     const fuse = this.requestWedges.get(correlation)
     if (fuse !== undefined) this.lane.requests.shortenTo(fuse, at)
     this.requestWedges.delete(correlation)
-    this.lane.dots.push(at, at, 'failed', 'request timeout, the connection stays open', row)
+    this.lane.dots.push(at, at, 'failed', 'request timeout · connection stays open', row)
+    this.hasRequestTimedOut = true
   }
 
   onReceive(at: number, correlation: number): void {
@@ -273,45 +300,45 @@ export class ConnectionTrack {
     const { spans, backoffUntil, state } = this
     const ender = row < 0 ? spans.rowOf(span) : row
     if (backoffUntil <= start) {
-      spans.setToneAndLabel(span, 'plain', state)
+      spans.setToneAndLabel(span, 'plain', stateLabel(state))
       spans.setRow(span, ender)
       return
     }
     const rejected = state === 'AUTHENTICATION_FAILED'
     const length = this.backoffPhrase.of(backoffUntil - start)
-    spans.setToneAndLabel(span, rejected ? 'failed' : 'backoff', rejected ? `${state} · ${length}` : length)
+    spans.setToneAndLabel(span, rejected ? 'failed' : 'backoff', rejected ? `${stateLabel(state)} · ${length}` : length)
     if (backoffUntil >= at) return
     spans.setEnd(span, backoffUntil)
-    spans.push(backoffUntil, at, 'plain', state, ender)
+    spans.push(backoffUntil, at, 'plain', stateLabel(state), ender)
   }
 
   private styleOf(state: Word, next: Word | undefined): SpanStyle {
     if (state === 'CONNECTING') return this.connectingStyle(next)
-    if (isReadyState(state)) return this.isStalled ? ['plain', `${state} · handshake stalls`] : ['healthy', state]
-    if (this.lostRule === REQUEST_TIMED_OUT) return ['setting', `${state} · request timeout`]
-    if (next === 'DISCONNECTED') return ['failed', state]
-    return ['plain', state]
+    if (isReadyState(state))
+      return this.isStalled ? ['plain', `${stateLabel(state)} · handshake stalls`] : ['healthy', stateLabel(state)]
+    if (this.lostRule === REQUEST_TIMED_OUT) return ['setting', `${stateLabel(state)} · request timeout`]
+    if (next === 'DISCONNECTED') return ['failed', stateLabel(state)]
+    return ['plain', stateLabel(state)]
   }
 
   private connectingStyle(next: Word | undefined): SpanStyle {
-    if (this.lostKind === REFUSED) return ['failed', 'CONNECTING · refused']
+    if (this.lostKind === REFUSED) return ['failed', 'connecting · refused']
     if (this.lostKind === UNREACHABLE) {
       // The kernel's neighbor table decides how long ARP takes to fail. An ICMP error arrives after one round trip.
-      return [this.lostRule === ARP_FAILED ? 'kernel' : 'failed', `CONNECTING · ${this.error}`]
+      return [this.lostRule === ARP_FAILED ? 'kernel' : 'failed', `connecting · ${this.error}`]
     }
     const bySetting = this.connectingPhrase.of(this.setupTimeout)
     if (this.lostKind === KERNEL_TIMEOUT) {
-      return [
-        'kernel',
-        this.setupTimeout === FOREVER ? 'CONNECTING · the kernel decides' : `${bySetting}, nobody looks`,
-      ]
+      return ['kernel', this.setupTimeout === FOREVER ? NO_TIMEOUT_IN_KAFKA : `${bySetting} is not checked`]
     }
     if (isTimeoutRule(this.lostRule)) return ['setting', bySetting]
-    if (next === undefined && this.isEndless()) return ['plain', 'CONNECTING · nothing ends it']
+    if (next === undefined && this.isEndless()) return ['plain', 'connecting · no timeout']
     if (next === undefined)
-      return this.settingDecides() ? ['setting', bySetting] : ['kernel', 'CONNECTING · the kernel decides']
-    if (this.waitedForSyn(next)) return ['kernel', `CONNECTING · until SYN ${this.syns}`]
-    return ['plain', 'CONNECTING']
+      return this.settingDecides()
+        ? ['setting', bySetting]
+        : ['kernel', this.setupTimeout === FOREVER ? NO_TIMEOUT_IN_KAFKA : 'connecting · kernel decides']
+    if (this.waitedForSyn(next)) return ['kernel', `connecting · ${this.syns} SYNs`]
+    return ['plain', 'connecting']
   }
 
   private cancelRequests(at: number): void {

@@ -3,6 +3,7 @@
 
 import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane, Tone } from '../../../core/lanes/lane.ts'
+import { formatDuration } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import * as producerRule from '../trace/producerRules.ts'
@@ -10,12 +11,12 @@ import * as rule from '../trace/rules.ts'
 
 /** Labels for the waits that no setting decides. */
 const waitLabels = new Map<number, string>([
-  [rule.WAIT_CALLER, 'as its caller asked'],
-  [rule.WAIT_RESPONSE, 'for its metadata answer'],
+  [rule.WAIT_CALLER, 'timeout set by the caller'],
+  [rule.WAIT_RESPONSE, 'until the Metadata response'],
   [rule.WAIT_THROTTLE, 'throttled by the broker'],
-  [rule.WAIT_CALL, "until the caller's next call"],
-  [rule.WAIT_NOTHING, 'for nothing'],
-  [rule.WAIT_SPIN, 'spins, a wait of 0'],
+  [rule.WAIT_CALL, 'until the next call'],
+  [rule.WAIT_NOTHING, 'idle'],
+  [rule.WAIT_SPIN, 'busy loop'],
 ])
 
 /** The waits that are a backoff rather than a polling interval or a limit. */
@@ -26,16 +27,11 @@ const toneOf = (why: number): Tone => {
   return rules[why]?.owner === 'setting' ? 'setting' : 'plain'
 }
 
-const waitReasonText = (why: number): string => {
-  const setting = rules[why]?.setting
-  return setting ? `· ${setting}` : (waitLabels.get(why) ?? '')
-}
-
 function labelOf(why: number, timeout: number, times: number): string {
   const isBounded = Number.isFinite(timeout) && why !== rule.WAIT_RESPONSE
-  const length = isBounded ? `${formatNumber(timeout)} ms` : 'for as long as it takes'
-  if (times === 1) return `waits ${length} ${waitReasonText(why)}`
-  return `looks every ${length} ${waitReasonText(why)} ×${formatNumber(times)}`
+  const wait = isBounded ? `${times === 1 ? 'waits up to' : 'polls every'} ${formatDuration(timeout)}` : 'waits'
+  const reason = rules[why]?.setting ?? waitLabels.get(why)
+  return `${wait}${reason ? ` · ${reason}` : ''}${times > 1 ? ` · ${formatNumber(times)} times` : ''}`
 }
 
 export class PollLoopLane {
@@ -74,8 +70,9 @@ export class PollLoopLane {
     const { labels, spans, dots } = this
     return {
       id: 'poll loop',
-      name: 'poll loop',
-      about: 'NetworkClient.poll',
+      name: 'Poll loop',
+      about: '',
+      role: 'detail',
       labels: labels.texts,
       tracks: finishTracks([spans, dots], until),
     }

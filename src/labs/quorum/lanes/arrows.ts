@@ -6,6 +6,8 @@ import type { Tone } from '../../../core/lanes/lane.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 
+import { messageLabel } from '../../../scenario/faults.ts'
+
 /** The fields of a SENT row. */
 export type SentMessage = {
   readonly message: string
@@ -48,11 +50,11 @@ export const isBeginQuorumEpoch = (message: string): boolean => message === 'Beg
 
 const joinedLabels = new Map<string, Map<string, string>>()
 
-/** Joins two labels and caches the result: `Vote answer · granted`. */
-function joinLabels(first: string, second: string): string {
+/** The name of a message followed by a suffix, cached: `Vote response · granted`. */
+function joinLabels(first: string, second: string, separator = ' · '): string {
   const known = joinedLabels.get(first) ?? new Map<string, string>()
   joinedLabels.set(first, known)
-  const text = known.get(second) ?? `${first} · ${second}`
+  const text = known.get(second) ?? `${messageLabel(first)}${second && separator}${second}`
   known.set(second, text)
   return text
 }
@@ -71,15 +73,15 @@ class ArrowLabels {
     )
     this.records = new NumberedLabel(
       labels,
-      (records) => `Fetch answer · ${formatNumber(records)} record${records === 1 ? '' : 's'}`,
+      (records) => `Fetch response · ${formatNumber(records)} record${records === 1 ? '' : 's'}`,
     )
   }
 
   of({ message, epoch, error, says }: SentMessage): string | number {
     if (error !== 'NONE') return joinLabels(message, error)
-    if (message === 'Fetch answer') return says > 0 ? this.records.of(says) : message
+    if (message === 'Fetch answer') return says > 0 ? this.records.of(says) : joinLabels(message, '')
     if (isVoteResponse(message)) return joinLabels(message, says === 1 ? 'granted' : 'rejected')
-    return epoch === NONE ? message : (this.epochs.get(message)?.of(epoch) ?? message)
+    return (epoch === NONE ? undefined : this.epochs.get(message)?.of(epoch)) ?? joinLabels(message, '')
   }
 
   /** The label of a BeginQuorumEpoch that changes its receiver's state. */
@@ -111,7 +113,13 @@ export class ArrowColumns {
     const track = this.track(other, sort)
     const refused = sent.error !== 'NONE'
     const tone = refused ? 'failed' : (tones.get(sent.message) ?? 'plain')
-    const mark = track.push(at, to, tone, isLost ? joinLabels('lost', sent.message) : this.arrowLabels.of(sent), row)
+    const mark = track.push(
+      at,
+      to,
+      tone,
+      isLost ? joinLabels(sent.message, 'lost', ' ') : this.arrowLabels.of(sent),
+      row,
+    )
     if (isLost) track.markLost(mark)
     return mark * CATEGORY_COUNT + sort
   }
@@ -139,7 +147,7 @@ export class ArrowColumns {
 /** The receiver was not running, or has restarted since it sent the request. */
 export function markUndelivered({ track, mark }: Arrow, message: string): void {
   track.markLost(mark, 'there')
-  track.setToneAndLabel(mark, 'plain', joinLabels(message, 'missed'))
+  track.setToneAndLabel(mark, 'plain', joinLabels(message, 'not delivered', ' '))
 }
 
 /** The receiver no longer expected this response. */
@@ -149,5 +157,5 @@ export function markIgnored({ track, mark }: Arrow, message: string): void {
 
 /** BeginQuorumEpoch has no effect on a node that already follows the leader. */
 export function markNoEffect({ track, mark }: Arrow): void {
-  track.setToneAndLabel(mark, 'plain', 'BeginQuorumEpoch · resets nothing')
+  track.setToneAndLabel(mark, 'plain', 'BeginQuorumEpoch · no effect')
 }

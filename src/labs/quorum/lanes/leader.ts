@@ -51,14 +51,11 @@ export class LeaderLane {
   private readonly ranks: { readonly track: TrackColumns; now: OpenSpan | undefined }[] = []
   private readonly leading = new Map<number, Leadership>()
   private readonly leaderships: LeadershipInterval[] = []
-  private readonly terms = new Set<string>()
-  private without = 0
   /** Whether the current interval without a working leader has had an unavailable leader. */
   private hadUnavailableLeader = false
 
   startLeadership(at: number, row: number, node: number, name: string, epoch: number): void {
     this.endLeadership(at, row, node)
-    this.terms.add(`${name} ${epoch}`)
     this.leading.set(node, { node, name, epoch, row, from: at })
   }
 
@@ -73,14 +70,16 @@ export class LeaderLane {
     for (const node of [...this.leading.keys()]) this.endLeadership(until, -1, node)
     this.showAll(splitLeaderships(this.leaderships, inNameOnly))
     for (const { track, now } of this.ranks) if (now) this.close(track, now, until)
-    const wrong = new TrackColumns('span', this.labels, undefined, { within: true })
-    for (const { from, to, row } of unnecessary) wrong.push(from, to, 'failed', 'needless election', row)
+    const wrong = new TrackColumns('span', this.labels, undefined, { within: true, detail: true })
+    for (const { from, to, row } of unnecessary) wrong.push(from, to, 'failed', 'unnecessary election', row)
     const tracks = [...this.ranks.map(({ track }) => track), wrong]
-    if (stop) this.ranks[0]?.track.push(until, stop.to, 'plain', `stopped at its limit of ${stop.limit}`, stop.row)
+    if (stop)
+      this.ranks[0]?.track.push(until, stop.to, 'plain', `simulation stopped · limit of ${stop.limit}`, stop.row)
     return {
       id: 'leader',
-      name: 'who leads',
-      about: this.about(),
+      name: 'Leader',
+      about: '',
+      role: 'summary',
       labels: this.labels.texts,
       tracks: finishTracks(tracks, stop?.to ?? until),
     }
@@ -135,19 +134,11 @@ export class LeaderLane {
     if (from === at) return track.dropLast()
     track.setEnd(mark, at)
     if (node !== NO_NODE) return
-    this.without += at - from
     track.setToneAndLabel(
       mark,
       'failed',
       `no ${this.hadUnavailableLeader ? 'working leader' : 'leader'} · ${formatDuration(at - from)}`,
     )
-  }
-
-  private about(): string {
-    const { terms, without } = this
-    const leaders = terms.size === 1 ? `${[...terms][0]?.split(' ')[0]} alone` : `${terms.size} leaders`
-    if (terms.size === 0) return 'nobody'
-    return without > 0 ? `${leaders}, gap ${formatDuration(without)}` : leaders
   }
 }
 
@@ -195,6 +186,6 @@ function splitLeadership(
 
 function spanStyleOf({ node, name, epoch, row, why }: Leadership, rank: number): [Tone, string, number] {
   if (node === NO_NODE) return ['failed', 'no leader', row]
-  if (why !== undefined) return ['backoff', `${name} leads epoch ${epoch} in name only · ${why}`, row]
-  return ['leads', rank === 0 ? `${name} · epoch ${epoch}` : `${name} still leads epoch ${epoch}`, row]
+  if (why !== undefined) return ['backoff', `${name} unavailable · ${why} · epoch ${epoch}`, row]
+  return ['leads', rank === 0 ? `${name} · epoch ${epoch}` : `${name} is still leader · epoch ${epoch}`, row]
 }

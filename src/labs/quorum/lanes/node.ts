@@ -1,11 +1,11 @@
 // The lane of one node: its roles, its timers, the Fetches waiting at it, and the messages it sends.
 
 import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../core/lanes/columns.ts'
-import type { Lane, Tone } from '../../../core/lanes/lane.ts'
+import type { Lane, Tone, Track } from '../../../core/lanes/lane.ts'
 import { TimeLeftColumns } from '../../../core/lanes/timeLeft.ts'
-import { formatDuration } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
+import { faultLabel } from '../../../scenario/faults.ts'
 import { type Arrow, ArrowColumns } from './arrows.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
@@ -31,18 +31,23 @@ const timers: { readonly [timer in Timer]: TimerStyle } = {
 }
 
 const expiryLabels: { readonly [timer in ExpiredTimer]: string } = {
-  fetch: 'fetch timer fires',
-  election: 'election timer fires',
-  backoff: 'backoff over',
-  'check-quorum': 'check-quorum fires · no majority has fetched',
+  fetch: 'fetch timeout',
+  election: 'election timeout',
+  backoff: 'backoff ends',
+  'check-quorum': 'check-quorum timeout · no majority has fetched',
 }
+
+const linkFaultLabels = new Map([
+  ['cut link', 'link is cut'],
+  ['slow link', 'slow link'],
+])
 
 /** Why a waiting Fetch completed. */
 export type FetchCompletion = 'time' | 'append' | 'mark' | 'failed'
 
 const earlyCompletionLabels: { readonly [why in Exclude<FetchCompletion, 'time'>]: string } = {
-  append: 'answered early: the log grew',
-  mark: 'answered early: the high watermark moved',
+  append: 'ended by new records',
+  mark: 'ended by a new high watermark',
   failed: 'failed',
 }
 
@@ -68,6 +73,8 @@ export class NodeLane {
   readonly labels = new Labels()
   readonly arrows = new ArrowColumns(this.labels)
   readonly dots = new TrackColumns('dot', this.labels)
+  /** The instants at which the leader's BeginQuorumEpoch timer expired. */
+  readonly ticks = new TrackColumns('dot', this.labels, undefined, { detail: true })
   /** The last BeginQuorumEpoch that this node received. */
   begun: ReceivedBeginEpoch | undefined
   private readonly spans = new TrackColumns('span', this.labels)
@@ -76,7 +83,6 @@ export class NodeLane {
   private readonly sawDots = new TrackColumns('dot', this.labels, undefined, { apart: true })
   private readonly bands = new TrackColumns('band', this.labels)
   private readonly peerBands = new TrackColumns('band', this.labels, undefined, { refers: true })
-  private readonly faults: string[] = []
   /** The bands of `lose message` faults that have not dropped their message yet, by FAULT row. */
   private readonly pendingLosses = new Map<number, { readonly bands: TrackColumns; readonly mark: number }>()
   /** The open role span, or -1. */
@@ -99,7 +105,9 @@ export class NodeLane {
   private readonly waitingFetches = new Map<number, WaitingFetch>()
   /** The successful fetch that came closest to the deadline. */
   private tightest: { readonly at: number; readonly row: number; readonly left: number } | undefined
-  private hasFired = false
+  hasFetchTimerExpired = false
+  /** Whether another timer expired or the node was in a busy loop. */
+  private showsWedges = false
 
   /**
    * @param index the index of the lane in its group
@@ -130,7 +138,7 @@ export class NodeLane {
       at,
       row,
       tones.get(role) ?? 'plain',
-      role === 'Follower' && leader ? `${role} of ${leader}` : role,
+      role === 'Follower' && leader ? `follower of ${leader}` : role.toLowerCase(),
       epoch,
     )
   }
@@ -157,7 +165,8 @@ export class NodeLane {
   /** Handles a SPIN row. Incoming messages do not end the loop. The next wait does. */
   startBusyLoop(at: number, row: number): void {
     this.spinRow = row
-    this.spin = this.wedges.push(at, FOREVER, 'failed', 'spins · asks for a wait of 0 again and again', row)
+    this.showsWedges = true
+    this.spin = this.wedges.push(at, FOREVER, 'failed', 'busy loop · polls with a timeout of 0', row)
   }
 
   endBusyLoop(at: number): void {
@@ -173,8 +182,8 @@ export class NodeLane {
   /** Handles a PARKED row. */
   startFetchWait(at: number, row: number, from: number, name: string, nth: number, until: number): void {
     const parkRow = this.fetchTracks.get(from) ?? {
-      track: new TrackColumns('span', this.labels, undefined, { within: true }),
-      label: new NumberedLabel(this.labels, (ms) => `${name}’s Fetch parked · W = ${formatNumber(ms)}`),
+      track: new TrackColumns('span', this.labels, undefined, { within: true, detail: true }),
+      label: new NumberedLabel(this.labels, (ms) => `Fetch from ${name} · waits up to ${formatNumber(ms)} ms`),
     }
     this.fetchTracks.set(from, parkRow)
     const { track, label } = parkRow
@@ -194,7 +203,7 @@ export class NodeLane {
     track.setToneAndLabel(
       mark,
       why === 'failed' ? 'failed' : 'setting',
-      `${name}’s Fetch parked · ${earlyCompletionLabels[why]}`,
+      `Fetch from ${name} · ${earlyCompletionLabels[why]}`,
     )
     track.setRow(mark, row)
   }
@@ -219,7 +228,7 @@ export class NodeLane {
       case 'start':
         break
       default:
-        this.dots.push(at, at, 'plain', what === 'resign' ? 'asked to resign' : what, row)
+        this.dots.push(at, at, 'plain', what === 'resign' ? 'asked to resign' : faultLabel(what), row)
     }
   }
 
@@ -228,14 +237,12 @@ export class NodeLane {
    * affects the node itself.
    */
   fault(at: number, row: number, what: string, hits: string, until: number, isPeers = false): void {
+    const label = linkFaultLabels.get(what) ?? faultLabel(what)
     const bands = isPeers ? this.peerBands : this.bands
-    const mark = bands.push(at, until, 'fault', hits === '' ? what : `${what} · ${hits}`, row)
+    const mark = bands.push(at, until, 'fault', hits === '' ? label : `${label} · ${hits}`, row)
     if (what === 'lose message') this.pendingLosses.set(row, { bands, mark })
     if (isPeers) return
-    if (until === at) this.dots.push(at, at, 'failed', what, row)
-    const from = at > 0 ? ` from ${formatDuration(at)}` : ''
-    const to = Number.isFinite(until) ? ` until ${formatDuration(until)}` : ''
-    this.faults.push(until > at ? `${what}${from}${to}` : `${what} at ${formatDuration(at)}`)
+    if (until === at) this.dots.push(at, at, 'failed', label, row)
   }
 
   /** Ends the band of a `lose message` fault once it has dropped its message. `fault` is its FAULT row. */
@@ -245,45 +252,41 @@ export class NodeLane {
     this.pendingLosses.delete(fault)
   }
 
-  finish(until: number): Lane {
+  /** The least time that was left on the fetch timer when it was reset, in ms. */
+  get smallestMargin(): number {
+    return this.tightest?.left ?? Number.MAX_VALUE
+  }
+
+  finish(until: number, showsFetchTimer: boolean): Lane {
     this.leave(until)
     this.saw.end(until, this.roleRow, 'fetch timer')
     this.endBusyLoop(until)
     const { tightest, labels, spans, wedges, saw, dots, sawDots, bands, peerBands, arrows } = this
-    if (tightest && !this.hasFired)
-      sawDots.push(
-        tightest.at,
-        tightest.at,
-        'setting',
-        `margin ${formatNumber(tightest.left)} ms · the tightest`,
-        tightest.row,
-      )
+    if (tightest && !this.hasFetchTimerExpired)
+      sawDots.push(tightest.at, tightest.at, 'setting', `margin ${formatNumber(tightest.left)} ms`, tightest.row)
     const parks = [...this.fetchTracks].sort(([a], [b]) => a - b).map(([, { track }]) => track)
-    const saws = saw.length > 0 ? [saw.finish(until)] : []
+    const saws: Track[] = saw.length > 0 ? [{ ...saw.finish(until), ...(!showsFetchTimer && { detail: true }) }] : []
+    if (!showsFetchTimer) sawDots.markAsDetail()
+    if (!this.showsWedges) wedges.markAsDetail()
     return {
       id: `node ${this.host + 1}`,
       name: this.name,
-      about: this.about(),
+      about: this.isObserver ? 'observer' : showsFetchTimer && saws.length > 0 ? 'fetch timer' : '',
       labels: labels.texts,
       tracks: [
         ...finishTracks([bands, peerBands], until),
         ...saws,
         ...finishTracks(arrows.all, until),
-        ...finishTracks([spans, ...parks, wedges, sawDots, dots], until),
+        ...finishTracks([spans, ...parks, wedges, sawDots, dots, this.ticks], until),
       ],
     }
-  }
-
-  private about(): string {
-    const { faults } = this
-    if (faults.length > 2) return `${formatNumber(faults.length)} faults`
-    return faults.length > 0 ? faults.join(', ') : this.isObserver ? 'observer' : 'voter'
   }
 
   private markExpiry(at: number, row: number, timer: ExpiredTimer): void {
     const dots = timer === 'fetch' ? this.sawDots : this.dots
     dots.push(at, at, timer === 'backoff' ? 'plain' : 'failed', expiryLabels[timer], row)
-    if (timer === 'fetch') this.hasFired = true
+    if (timer === 'fetch') this.hasFetchTimerExpired = true
+    else this.showsWedges = true
   }
 
   /** The span continues if the role and epoch are unchanged. */

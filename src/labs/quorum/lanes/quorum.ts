@@ -7,6 +7,7 @@ import * as kind from '../../../core/trace/eventKinds.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { armedByOf, causeOf, fieldOf, kindOf, restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
 import { words } from '../../../core/trace/words.ts'
+import { messageLabel } from '../../../scenario/faults.ts'
 import type { Latency, QuorumWorld } from '../scenario/world.ts'
 import * as quorumKind from '../trace/events.ts'
 import { faultTargetOf } from '../trace/faultTarget.ts'
@@ -130,8 +131,15 @@ class QuorumLanePass implements RowPass {
 
   finish(): LaneGroup {
     const { until } = this.trace
+    // The fetch timers that matter are those that expired, or else the one that came closest to it.
+    const expired = this.nodes.filter((lane) => lane.hasFetchTimerExpired)
+    const timed =
+      expired.length > 0 ? expired : [...this.nodes].sort((a, b) => a.smallestMargin - b.smallestMargin).slice(0, 1)
     return {
-      lanes: [this.leader.finish(until, this.judged, this.stop()), ...this.nodes.map((lane) => lane.finish(until))],
+      lanes: [
+        this.leader.finish(until, this.judged, this.stop()),
+        ...this.nodes.map((lane) => lane.finish(until, timed.includes(lane))),
+      ],
     }
   }
 
@@ -150,7 +158,7 @@ class QuorumLanePass implements RowPass {
     }
     switch (what) {
       case quorumKind.TICK:
-        lane.dots.push(at, at, 'plain', this.tickLabel(row), row)
+        lane.ticks.push(at, at, 'plain', this.tickLabel(row), row)
         break
       case quorumKind.REQUEST_TIMEOUT:
         lane.dots.push(
@@ -274,19 +282,19 @@ class QuorumLanePass implements RowPass {
     this.peers.get(index)?.fault(at, row, what, hits, until, true)
   }
 
-  /** Examples: `n1 → n2`, `n1 ⇄ all`, `Fetch answer 2, n1 → n3`. Empty if the fault affects only the node. */
+  /** Examples: `n1 → n2`, `n1 ⇄ all`, `Fetch response 2, n1 → n3`. Empty if the fault affects only the node. */
   private describeFaultTarget({ name }: NodeLane, row: number): string {
     const hit = faultTargetOf(this.trace, row)
     if (!hit) return ''
     const other = hit.peer === NONE ? 'all' : this.nameOf(hit.peer)
     const link = hit.way === 'in' ? `${other} → ${name}` : `${name} ${hit.way === 'out' ? '→' : '⇄'} ${other}`
-    return hit.message ? `${hit.message}${hit.nth > 1 ? ` ${hit.nth}` : ''}, ${link}` : link
+    return hit.message ? `${messageLabel(hit.message)}${hit.nth > 1 ? ` ${hit.nth}` : ''}, ${link}` : link
   }
 
   private tickLabel(row: number): string {
     const targets = restFieldsOf(this.trace, row)
-    if (targets.length === 0) return 'tick · for nobody, as all have fetched lately'
-    return `tick · for ${targets.map((node) => this.nameOf(node)).join(', ')}`
+    if (targets.length === 0) return 'no BeginQuorumEpoch due · all voters fetched recently'
+    return `BeginQuorumEpoch due · to ${targets.map((node) => this.nameOf(node)).join(', ')}`
   }
 
   /** The arrow of an event's message. */

@@ -3,7 +3,6 @@
 
 import { finishTracks, Labels, TrackColumns } from '../../../../core/lanes/columns.ts'
 import type { Lane, Tone, Track } from '../../../../core/lanes/lane.ts'
-import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import type { Word } from '../../../../core/trace/words.ts'
 
@@ -11,10 +10,10 @@ import type { Word } from '../../../../core/trace/words.ts'
 const MAX_CALL_TRACKS = 4
 
 const toneLabels = {
-  healthy: 'unanswered · ok later',
+  healthy: 'pending · succeeds later',
   setting: 'send() blocked',
-  failed: 'unanswered · failed later',
-  plain: 'unanswered to the end',
+  failed: 'pending · fails later',
+  plain: 'pending',
 } as const
 
 /**
@@ -40,7 +39,7 @@ export class ApplicationLane {
   private readonly dots = new TrackColumns('dot', this.labels)
   private records = 0
   private failed = 0
-  private unanswered = 0
+  private pending = 0
 
   /**
    * Adds a record and its outcome. Records with the same `shared` key are drawn as one mark. `to` is Infinity if there
@@ -56,7 +55,7 @@ export class ApplicationLane {
     endRow: number,
   ): void {
     this.records++
-    if (outcome === undefined) this.unanswered++
+    if (outcome === undefined) this.pending++
     else if (outcome !== 'ok') this.failed++
     const known = this.sends.get(shared)
     if (known) {
@@ -82,20 +81,21 @@ export class ApplicationLane {
 
   /** Marks the instant at which the timeout of close() expires. */
   addForcedClose(at: number, row: number): void {
-    this.dots.push(at, at, 'failed', `timeout of close() over at ${formatDuration(at)}`, row)
+    this.dots.push(at, at, 'failed', 'close() timed out', row)
   }
 
   finish(until: number): Lane {
     for (const { to, outcome, endRow } of this.calls) {
-      if (outcome !== undefined && outcome !== 'ok')
-        this.dots.push(to, to, 'failed', `${outcome} at ${formatDuration(to)}`, endRow)
+      if (outcome !== undefined && outcome !== 'ok') this.dots.push(to, to, 'failed', outcome, endRow)
     }
     const rows = assignToTracks(this.calls.sort((a, b) => a.from - b.from || a.row - b.row))
     const tracks = rows.length > MAX_CALL_TRACKS ? this.stackedTracks() : rows.map((row) => this.track('span', row))
     const { labels, dots } = this
     return {
       id: 'caller',
-      name: 'caller',
+      name: this.calls.every(({ what }) => what === 'send') ? 'send()' : 'Application',
+      role: 'summary',
+      ...(this.calls.length === 0 && { placeholder: 'no calls' }),
       about: this.about(),
       labels: labels.texts,
       tracks: finishTracks([...tracks, dots], until),
@@ -118,11 +118,10 @@ export class ApplicationLane {
   }
 
   private about(): string {
-    const { records, failed, unanswered } = this
-    if (records === 0) return 'sends nothing'
-    const of = ` of ${formatNumber(records)}`
-    if (failed > 0) return `${formatNumber(failed)}${of} failed`
-    return unanswered > 0 ? `${formatNumber(unanswered)}${of} open` : `${formatNumber(records)} sent, all ok`
+    const { records, failed, pending } = this
+    if (records <= 1) return ''
+    if (failed > 0) return `${formatNumber(failed)} of ${formatNumber(records)} failed`
+    return pending > 0 ? `${formatNumber(pending)} pending` : `${formatNumber(records)} records`
   }
 }
 
@@ -136,13 +135,20 @@ function pushCalls(track: TrackColumns, calls: CallGroup): void {
   const begun = what === 'send' ? Math.min(appendedAt, to) : from
   const failed = outcome !== undefined && outcome !== 'ok'
   if (begun > from) {
-    const inVain = appendedAt > to
-    track.push(from, begun, inVain && failed ? 'failed' : 'setting', `${name} blocked`, inVain ? endRow : row)
-    if (inVain) return
+    const neverAppended = appendedAt > to
+    track.push(
+      from,
+      begun,
+      neverAppended && failed ? 'failed' : 'setting',
+      `${name} blocked`,
+      neverAppended ? endRow : row,
+    )
+    if (neverAppended) return
   }
   const tone: Tone = outcome === undefined ? 'plain' : failed ? 'failed' : 'healthy'
-  const got = what === 'send' || failed ? (outcome ?? 'no answer') : outcome ? 'returned' : 'blocked'
-  track.push(begun, to, tone, `${name} · ${got}`, outcome === undefined ? row : endRow)
+  const [waiting, done] = what === 'send' ? ['pending', 'succeeds'] : ['blocked', 'returns']
+  const got = outcome === undefined ? waiting : failed ? 'fails' : done
+  track.push(begun, to, tone, `${name} ${got}`, outcome === undefined ? row : endRow)
 }
 
 /** Assigns each call to the first free track. Calls that do not fit share one extra track at the end. */

@@ -3,15 +3,15 @@
 
 import { MemoizedLabel } from '../../../../core/lanes/columns.ts'
 import type { Tone } from '../../../../core/lanes/lane.ts'
-import { formatNumber } from '../../../../core/text/number.ts'
+import { formatDuration } from '../../../../core/text/duration.ts'
 import type { Word } from '../../../../core/trace/words.ts'
 import * as producerRule from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
 
-/** A mark on the timeline. It is a point if `to` equals `from`. */
-export type TimelineEntry = { from: number; to: number; tone: Tone; label: string; row: number }
+/** A mark on the timeline. It is a point if `to` equals `from`. Only timers have a `deadline`. */
+export type TimelineEntry = { from: number; to: number; tone: Tone; label: string; row: number; deadline?: number }
 
 /** `stacked` is the phase's tone when many batches are stacked: waiting, backing off, or in flight (by outcome). */
 export type Phase = TimelineEntry & { stacked: Tone }
@@ -21,22 +21,22 @@ export type AttemptEndStyle = readonly [tone: Tone, suffix: string]
 
 /** Why a batch waits in the accumulator, by the rule of its HELD row. */
 const holdStyles = new Map<number, readonly [tone: Tone, label: string]>([
-  [producerRule.HELD_BY_LINGER, ['setting', 'lingers · linger.ms']],
-  [producerRule.HELD_BY_BACKOFF, ['backoff', 'backing off · retry.backoff.ms']],
+  [producerRule.HELD_BY_LINGER, ['setting', 'waits · linger.ms']],
+  [producerRule.HELD_BY_BACKOFF, ['backoff', 'backoff · retry.backoff.ms']],
   [producerRule.HELD_BY_ORDER, ['setting', 'waits for the batch in flight · max.in.flight.requests.per.connection']],
-  [producerRule.HELD_WITHOUT_LEADER, ['plain', 'no leader known']],
+  [producerRule.HELD_WITHOUT_LEADER, ['plain', 'leader unknown']],
   [producerRule.HELD_BY_CONNECTION, ['plain', 'waits for the connection']],
-  [producerRule.HELD_BY_REQUESTS, ['setting', 'connection full · max.in.flight.requests.per.connection']],
-  [producerRule.HELD_BY_UPDATE, ['plain', 'waits for a metadata update']],
+  [producerRule.HELD_BY_REQUESTS, ['setting', 'too many requests in flight · max.in.flight.requests.per.connection']],
+  [producerRule.HELD_BY_UPDATE, ['plain', 'waits for metadata']],
 ])
 
 /** What ended a batch or record, by rule. Shown next to its exception. */
 const failureReasons = new Map<number, string>([
   [producerRule.BATCH_EXPIRED, 'delivery.timeout.ms'],
-  [producerRule.BATCH_EXPIRED_UNSENT, 'too old unsent'],
-  [producerRule.RETRIES_EXHAUSTED, 'no retry left'],
+  [producerRule.BATCH_EXPIRED_UNSENT, 'expired before it was sent'],
+  [producerRule.RETRIES_EXHAUSTED, 'no retries left'],
   [producerRule.NOT_RETRIABLE, 'not retriable'],
-  [producerRule.CLOSE_FORCED, 'close() by force'],
+  [producerRule.CLOSE_FORCED, 'close() timed out'],
   [rule.SEND_TIMED_OUT, 'max.block.ms'],
   [producerRule.MEMORY_TIMED_OUT, 'max.block.ms'],
   [producerRule.MEMORY_CLOSED, 'closed'],
@@ -97,7 +97,10 @@ export class BatchTimeline {
     const label = what === 'metadata' ? 'waits for metadata · max.block.ms' : 'waits for memory · buffer.memory'
     this.phases.unshift({ from, to, tone: 'setting', stacked: 'plain', label, row })
     if (Number.isFinite(deadline))
-      this.timerWedges.unshift(timerWedge(from, Math.min(deadline, to), blockPhrase.of(deadline - from), began))
+      this.timerWedges.unshift({
+        ...timerWedge(from, deadline, blockPhrase.of(deadline - from), began),
+        to: Math.min(deadline, to),
+      })
   }
 
   /** The batch enters the accumulator. */
@@ -148,7 +151,7 @@ export class BatchTimeline {
     if (whose === undefined)
       this.timeouts = [...this.timeouts, { from: at, to: at, tone: 'failed', label: 'request timeout', row }]
     else {
-      const label = `collateral · ${whose}`
+      const label = `disconnected · ${whose}`
       this.collaterals = [...this.collaterals, { from: at, to: at, tone: 'collateral', label, row }]
     }
   }
@@ -179,7 +182,7 @@ export class BatchTimeline {
       from: at,
       to: at,
       tone: ok ? 'healthy' : 'failed',
-      label: ok ? 'done' : failureLabel(outcome, why),
+      label: ok ? 'succeeded' : failureLabel(outcome, why),
       row,
     })
   }
@@ -198,18 +201,19 @@ export class BatchTimeline {
   }
 }
 
-const formatTimeout = (ms: number): string => (Number.isFinite(ms) ? `${formatNumber(ms)} ms` : 'without end')
+const formatTimeout = (ms: number): string => (Number.isFinite(ms) ? formatDuration(ms) : 'unlimited')
 
-const attemptPhrase = new MemoizedLabel((nth) => `in flight, attempt ${nth}`)
+const attemptPhrase = new MemoizedLabel((nth) => `attempt ${nth}`)
 const requestPhrase = new MemoizedLabel((ms) => `request timeout ${formatTimeout(ms)}`)
 const blockPhrase = new MemoizedLabel((ms) => `max.block.ms ${formatTimeout(ms)}`)
 /** Labels for the limit on a batch's total time (since 2.1) and on its time unsent (before 2.1). */
 export const deliveryPhrase = new MemoizedLabel((ms) => `delivery.timeout.ms ${formatTimeout(ms)}`)
-export const unsentPhrase = new MemoizedLabel((ms) => `unsent at most ${formatTimeout(ms)} · request.timeout.ms`)
+export const unsentPhrase = new MemoizedLabel((ms) => `must be sent within ${formatTimeout(ms)} · request.timeout.ms`)
 
 const timerWedge = (from: number, to: number, label: string, row: number): TimelineEntry => ({
   from,
   to,
+  deadline: to,
   tone: 'setting',
   label,
   row,

@@ -1,43 +1,49 @@
 // Stacks the batches of a partition in one lane, which can be expanded into one lane per batch.
 
-import { Labels, MemoizedLabel, TrackColumns } from '../../../../core/lanes/columns.ts'
+import { Labels, TrackColumns } from '../../../../core/lanes/columns.ts'
 import type { InnerLaneColumns, Lane, Mark, Tone, Track } from '../../../../core/lanes/lane.ts'
 import { tones } from '../../../../core/lanes/lane.ts'
+import { formatCount } from '../../../../core/text/grammar.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import type { BatchTimeline, TimelineEntry } from './batch.ts'
 
 type InnerTrack = InnerLaneColumns['tracks'][number]
 
-const recordsPhrase = new MemoizedLabel((n) => `${formatNumber(n)} record${n === 1 ? '' : 's'}`)
-
 /** The lane id of a batch, also used as its name. It is stable across edits. */
 export const batchLaneId = ({ isBatch, number }: BatchTimeline): string => `${isBatch ? 'batch' : 'record'} ${number}`
 
-/** A single record without a batch needs no count, since the lane name identifies it. */
-const subtitleOf = ({ isBatch, partition, records }: BatchTimeline): string =>
-  `partition ${partition} · ${isBatch || records > 1 ? recordsPhrase.of(records) : 'no batch'}`
+/** Names the partition only if there are several, and counts the records only if there are several. */
+function subtitleOf({ partition, records }: BatchTimeline, namesPartition: boolean): string {
+  const count = records > 1 ? `${formatNumber(records)} records` : ''
+  return namesPartition ? `partition ${partition}${count && `, ${count}`}` : count
+}
 
 const toneLabels = {
   healthy: 'in flight',
-  setting: 'in flight · until a timeout',
-  collateral: 'in flight · collateral',
-  failed: 'in flight · in vain',
-  backoff: 'backing off',
+  setting: 'in flight · times out',
+  collateral: 'in flight · disconnected',
+  failed: 'in flight · fails',
+  backoff: 'backoff',
   plain: 'waiting',
 } as const
 
 /** The lane of a partition. It has an inner lane for each batch, ordered by start time. */
-export function partitionLane(partition: number, lives: readonly BatchTimeline[], until: number): Lane {
+export function partitionLane(
+  partition: number,
+  lives: readonly BatchTimeline[],
+  until: number,
+  hasSiblings: boolean,
+): Lane {
   const labels = new Labels()
   const track = (
     mark: Mark,
     of: (life: BatchTimeline) => readonly TimelineEntry[],
-    traits: Pick<Track, 'apart' | 'refers'> = {},
+    traits: Pick<Track, 'apart' | 'refers' | 'detail'> = {},
   ) => innerTrack(lives, of, new TrackColumns(mark, labels, undefined, traits), until)
   const spans = track('span', ({ phases }) => phases)
   const inside = [
     spans,
-    track('fuse', ({ timerWedges }) => timerWedges),
+    track('fuse', ({ timerWedges }) => timerWedges, { detail: true }),
     track('fuse', ({ expiryWedges }) => expiryWedges, { apart: true }),
     track('dot', ({ timeouts }) => timeouts, { refers: true }),
     track('dot', ({ ends }) => ends, { apart: true }),
@@ -48,13 +54,13 @@ export function partitionLane(partition: number, lives: readonly BatchTimeline[]
   const dots = [inside[4], inside[5]].flatMap((owned) => (owned ? [withoutOwner(owned)] : []))
   return {
     id: `partition ${partition}`,
-    name: `partition ${partition}`,
-    about: `${formatNumber(lives.length)} batches, peak ${formatNumber(peakOverlap(spans))}`,
+    name: `Partition ${partition}`,
+    about: `${formatCount(lives.length, 'batch', 'batches')}, up to ${formatNumber(peakOverlap(spans))} at once`,
     labels: labels.texts,
     tracks: [density, ...dots].filter(({ from }) => from.length > 0),
     inside: {
       names: lives.map(batchLaneId),
-      abouts: lives.map(subtitleOf),
+      abouts: lives.map((life) => subtitleOf(life, hasSiblings)),
       tracks: inside,
     },
   }
@@ -89,8 +95,8 @@ function innerTrack(
   return { ...columns.finish(until), owner: Int32Array.from(order, (i) => owners[i] as number) }
 }
 
-const pushEntry = (columns: TrackColumns, { from, to, tone, label, row }: TimelineEntry): number =>
-  columns.push(from, to, tone, label, row)
+const pushEntry = (columns: TrackColumns, { from, to, tone, label, row, deadline = to }: TimelineEntry): void =>
+  columns.setEnd(columns.push(from, deadline, tone, label, row), to)
 
 /** The tone of each phase in the stacked view. */
 function stackedTones(lives: readonly BatchTimeline[], { owner }: InnerTrack): Uint8Array {

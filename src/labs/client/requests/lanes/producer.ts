@@ -30,6 +30,9 @@ const MAX_CAUSE_STEPS = 6
 /** The maximum number of batches listed in the label of a request's arrow. */
 const MAX_NAMED_BATCHES = 3
 
+/** The lanes of further batches are details. */
+const MAX_MAIN_BATCHES = 4
+
 type SentRecord = {
   readonly at: number
   readonly row: number
@@ -111,10 +114,10 @@ class ProducerLanePass implements ProducerLanes {
   request(row: number): string | undefined {
     const batches = restFieldsOf(this.trace, row)
     if (batches.length === 0) return undefined
-    if (batches.length === 1) return `PRODUCE · batch ${batches[0]}`
+    if (batches.length === 1) return `Produce · batch ${batches[0]}`
     const named = batches.slice(0, MAX_NAMED_BATCHES).join(', ')
     const more = batches.length - MAX_NAMED_BATCHES
-    return `PRODUCE · batches ${named}${more > 0 ? ` and ${more} more` : ''}`
+    return `Produce · batches ${named}${more > 0 ? ` and ${more} more` : ''}`
   }
 
   finish(until: number): Lane[] {
@@ -130,7 +133,7 @@ class ProducerLanePass implements ProducerLanes {
     }
     const lanes = [...partitions]
       .sort(([a], [b]) => a - b)
-      .map(([partition, own]) => partitionLane(partition, own, until))
+      .map(([partition, own]) => partitionLane(partition, own, until, partitions.size > 1))
     const all = order.length > MAX_INNER_LANES ? lanes : lanesPerBatch(lanes, order)
     return [this.application.finish(until), ...all]
   }
@@ -224,7 +227,7 @@ class ProducerLanePass implements ProducerLanes {
 
   private attemptEnd(life: BatchTimeline, at: number, row: number, to: Word): AttemptEndStyle {
     if (to === 'SUCCEEDED') return ['healthy', '']
-    if (to === 'ABORTED') return ['failed', 'close() by force']
+    if (to === 'ABORTED') return ['failed', 'close() timed out']
     if (armedByOf(this.trace, row) >= 0) return ['setting', 'delivery.timeout.ms']
     const completed = causeOf(this.trace, row)
     if (completed < 0 || kindOf(this.trace, completed) !== kind.COMPLETED) return ['failed', '']
@@ -240,16 +243,16 @@ class ProducerLanePass implements ProducerLanes {
       life.addRequestTimeout(at, close)
       return ['setting', 'request.timeout.ms']
     }
-    const whose = `${this.requestOf(armedByOf(this.trace, close))}’s timeout`
+    const whose = `${this.requestOf(armedByOf(this.trace, close))} timed out`
     life.addRequestTimeout(at, close, whose)
-    return ['collateral', `collateral of ${whose}`]
+    return ['collateral', `disconnected · ${whose}`]
   }
 
   /** The error that the broker returned for a batch's attempt. */
   private errorOf(life: BatchTimeline, completed: number): string {
     const batches = life.sentRow < 0 ? [] : restFieldsOf(this.trace, life.sentRow)
     const error = restFieldsOf(this.trace, completed)[batches.indexOf(life.number)]
-    return words[error ?? -1] ?? 'error answered'
+    return words[error ?? -1] ?? 'error response'
   }
 
   /** The row in which a request timeout closed the connection, if that is what ended a request. */
@@ -265,7 +268,7 @@ class ProducerLanePass implements ProducerLanes {
   private requestOf(send: number): string {
     if (send < 0 || kindOf(this.trace, send) !== kind.SEND) return 'another request'
     const [batch] = restFieldsOf(this.trace, send)
-    return batch === undefined ? this.word(send, 0) : `batch ${batch}`
+    return batch === undefined ? `the ${this.word(send, 0)} request` : `batch ${batch}`
   }
 
   private onCallReturned(at: number, row: number, outcome: Word): void {
@@ -341,5 +344,19 @@ class ProducerLanePass implements ProducerLanes {
 /** Expands the partition lanes into one lane per batch, ordered by start time. */
 function lanesPerBatch(lanes: readonly Lane[], order: readonly BatchTimeline[]): Lane[] {
   const byId = new Map(lanes.flatMap((lane) => innerLanesOf(lane, 0)).map((lane) => [lane.id, lane]))
-  return order.flatMap((life) => byId.get(batchLaneId(life)) ?? [])
+  const main = mainBatchesOf(order)
+  return order.flatMap((life): Lane[] => {
+    const lane = byId.get(batchLaneId(life))
+    if (!lane) return []
+    return [main.includes(life) ? lane : { ...lane, role: 'detail' }]
+  })
+}
+
+/** The batches that are shown at first. The first batch with each outcome takes priority. */
+function mainBatchesOf(order: readonly BatchTimeline[]): BatchTimeline[] {
+  const outcomes = order.map(({ ends, attempts, collaterals }) =>
+    [ends[0]?.label, attempts > 1, collaterals.length > 0].join(),
+  )
+  const firsts = order.filter((_, i) => outcomes.indexOf(outcomes[i] as string) === i)
+  return [...new Set([...firsts, ...order])].slice(0, MAX_MAIN_BATCHES)
 }
