@@ -1,6 +1,6 @@
 // The lab `requests`: the client lab with a producer's records, or with one call of a consumer or an admin client.
 
-import { firstClause, recordParagraphs } from '../../../results/card.ts'
+import { recordParagraphs } from '../../../results/card.ts'
 import type { Workload } from '../../../scenario/scenario.ts'
 import type { Lab } from '../../lab.ts'
 import { behavior } from '../behavior/switches.ts'
@@ -17,6 +17,9 @@ import { decidedForRecords } from './explain/decidingSetting.ts'
 import { recordCause } from './explain/recordCause.ts'
 import { requestRuleTexts } from './explain/ruleTexts.ts'
 import { requestSentence } from './explain/sentences.ts'
+import { firstEvent } from './headline/firstEvent.ts'
+import { headline } from './headline/headline.ts'
+import { shortResults } from './headline/shortResults.ts'
 import { callPresets } from './presets/calls.ts'
 import { requestPresets } from './presets/records.ts'
 import { requestAnswer } from './results/presetSummaries.ts'
@@ -53,7 +56,10 @@ export const lab: Lab = {
   presets: [...requestPresets, ...callPresets],
   results: {
     ...client.results,
-    card: { paragraphs: recordParagraphs, outcome: ({ sentence, tone }) => ({ text: firstClause(sentence), tone }) },
+    card: { paragraphs: recordParagraphs },
+    shortResults,
+    headline,
+    firstEvent,
     resultOf,
     difference,
     answer: requestAnswer,

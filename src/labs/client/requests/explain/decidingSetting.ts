@@ -6,7 +6,7 @@ import { wordAt } from '../../../../results/names.ts'
 import type { LabEvents } from '../../../lab.ts'
 import { decidingSettingOf } from '../../explain/decidingSetting.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
-import { describeRecordLifetime } from '../results/recordEnds.ts'
+import { describeRecordLifetime } from '../results/recordTime.ts'
 import { batchIntervalsOf } from '../timeSpent/record.ts'
 
 export const decidedForRecords: LabEvents['decided'] = (trace, row, scenario, variant) =>

@@ -1,7 +1,7 @@
 // Describes producer events: application calls, batches, and log appends on the brokers.
 
-import { formatMillis, formatSecondsOrMillis } from '../../../../core/text/duration.ts'
-import { formatCount, formatList, withArticle } from '../../../../core/text/grammar.ts'
+import { formatDuration, formatMillis } from '../../../../core/text/duration.ts'
+import { capitalize, formatCount, formatList, formatOrdinal, withArticle } from '../../../../core/text/grammar.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import { rules } from '../../../../core/trace/rules.ts'
 import {
@@ -20,7 +20,6 @@ import { isProducerTrace, peerOf } from '../../explain/peers.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
-import { clientRuleText } from '../../trace/ruleTexts.ts'
 import { closingRowOf, recordIndexOf } from '../results/recordIndex.ts'
 
 type RowDescriber = (trace: Trace, row: number) => string
@@ -30,24 +29,22 @@ const hasRule = (trace: Trace, row: number, why: number): boolean => ruleOf(trac
 function describeCall(trace: Trace, row: number): string {
   const what = wordAt(trace, row, 0)
   if (what === 'send')
-    return `The application calls send(): record ${fieldOf(trace, row, 1)}, ${partitionText(trace, row)}.`
+    return `The application calls send() with record ${fieldOf(trace, row, 1)} for partition ${fieldOf(trace, row, 2)}.`
   if (what === 'partitionsFor') return 'The application calls partitionsFor().'
-  if (what === 'flush') return 'The application calls flush(): no batch lingers, until all that there are now are done.'
+  if (what === 'flush') return 'The application calls flush(). No batch lingers until all current batches are complete.'
   const timeout = fieldOf(trace, row, 3) - timeOfRow(trace, row)
   if (!Number.isFinite(timeout))
-    return 'The application calls close(), which takes no more records and has no time limit.'
+    return 'The application calls close() without a timeout. The producer accepts no more records.'
   return timeout > 0
-    ? `The application calls close(), which takes no more records and is given ${formatSecondsOrMillis(timeout)}.`
-    : 'The application calls close() with a time of 0: it forces the end at once.'
+    ? `The application calls close() with a timeout of ${formatDuration(timeout)}. The producer accepts no more records.`
+    : 'The application calls close() with a timeout of 0 ms. The producer closes immediately.'
 }
-
-const partitionText = (trace: Trace, row: number): string => `for partition ${fieldOf(trace, row, 2)}`
 
 function describeMetadataWait(trace: Trace, row: number): string {
   const record = fieldOf(trace, row, 0)
   const most = fieldOf(trace, row, 1) - timeOfRow(trace, row)
-  const bound = Number.isFinite(most) ? `for ${ruleOf(trace, row).setting} = ${formatMillis(most)} at most` : 'for ever'
-  return `send() of record ${record} blocks until the metadata of its topic is there, ${bound}.`
+  const bound = Number.isFinite(most) ? `The limit is ${ruleOf(trace, row).setting}=${most}` : 'It has no timeout'
+  return `send() of record ${record} waits for topic metadata. ${bound}.`
 }
 
 function describeMemoryWait(trace: Trace, row: number): string {
@@ -58,19 +55,19 @@ function describeMemoryWait(trace: Trace, row: number): string {
     number,
   ]
   const most = fieldOf(trace, row, 1) - timeOfRow(trace, row)
-  const bound = Number.isFinite(most) ? `for ${formatMillis(most)} at most, as max.block.ms has it` : 'for ever'
-  const line = ahead > 0 ? `, behind ${formatCount(ahead, 'other')}` : ''
-  const holder = batch >= 0 ? `; the oldest batch that holds some is ${batch}` : ''
-  return `send() of record ${fieldOf(trace, row, 0)} blocks ${bound}${line}: a new batch takes ${formatNumber(needs)} bytes of buffer.memory, and ${formatNumber(left)} are left${holder}.`
+  const bound = Number.isFinite(most) ? `for up to ${formatDuration(most)} (max.block.ms)` : 'without a timeout'
+  const line = ahead > 0 ? ` ${formatCount(ahead, 'earlier call is', 'earlier calls are')} waiting.` : ''
+  const holder = batch >= 0 ? ` Batch ${batch} is the oldest that holds memory.` : ''
+  return `send() of record ${fieldOf(trace, row, 0)} blocks ${bound}. It needs ${formatCount(needs, 'byte')} of buffer.memory, with ${formatNumber(left)} free.${line}${holder}`
 }
 
 const describeMemoryFreed: RowDescriber = (trace, row) =>
-  `Batch ${fieldOf(trace, row, 0)} gives its ${formatNumber(fieldOf(trace, row, 1))} bytes of buffer.memory back.`
+  `Batch ${fieldOf(trace, row, 0)} frees ${formatCount(fieldOf(trace, row, 1), 'byte')} of buffer.memory.`
 
 function describePartitionsFor(trace: Trace, row: number): string {
   const outcome = wordAt(trace, row, 0)
   const waited = timeOfRow(trace, row) - timeOfRow(trace, causeOf(trace, row))
-  const after = waited > 0 ? `after ${formatSecondsOrMillis(waited)}` : 'at once'
+  const after = waited > 0 ? `after ${formatDuration(waited)}` : 'immediately'
   return outcome === 'ok'
     ? `partitionsFor() returns ${after}.`
     : `partitionsFor() throws ${withArticle(outcome)} ${after}.`
@@ -80,112 +77,102 @@ function describeCallback(trace: Trace, row: number): string {
   const record = fieldOf(trace, row, 0)
   const outcome = wordAt(trace, row, 1)
   const after = timeSinceSendText(trace, row, record)
-  if (outcome === 'ok') return `Record ${record} is done${after}: its future completes and its callback is called.`
-  return `Record ${record} fails${after}: its future and its callback get ${withArticle(outcome)}.`
+  if (outcome === 'ok') return `Record ${record} succeeds${after}.`
+  return `Record ${record} fails with ${withArticle(outcome)}${after}.`
 }
 
 function describeThrow(trace: Trace, row: number): string {
   const record = fieldOf(trace, row, 0)
   const what = `send() of record ${record} throws ${withArticle(wordAt(trace, row, 1))}`
-  return `${what}${timeSinceSendText(trace, row, record)}. ${clientRuleText(ruleOf(trace, row)).says}`
+  return `${what}${timeSinceSendText(trace, row, record)}.`
 }
 
-/** The time since send() was called: ` after 14 ms` or ` at once`. */
+/** The time since send() was called: ` after 14 ms` or ` immediately`. */
 function timeSinceSendText(trace: Trace, row: number, record: number): string {
   const begun = recordIndexOf(trace).asked[record] ?? row
   const age = timeOfRow(trace, row) - timeOfRow(trace, begun)
-  return age > 0 ? ` after ${formatSecondsOrMillis(age)}` : ' at once'
+  return age > 0 ? ` after ${formatDuration(age)}` : ' immediately'
 }
 
 function describeFlushEnd(trace: Trace, row: number): string {
   const waited = timeOfRow(trace, row) - timeOfRow(trace, causeOf(trace, row))
-  if (waited === 0) return 'flush() returns at once.'
-  return `flush() returns after ${formatSecondsOrMillis(waited)}: all batches that it waited for are done, whether they succeeded or failed.`
+  if (waited === 0) return 'flush() returns immediately.'
+  return `flush() returns after ${formatDuration(waited)}. All its batches have succeeded or failed.`
 }
 
-const describeForcedClose: RowDescriber = () => 'The time that close() was given is over: what is not done will fail.'
+const describeForcedClose: RowDescriber = () => 'The timeout of close() expires. All pending records will fail.'
 
 function describeCloseEnd(trace: Trace, row: number): string {
   let call = row
   while (call >= 0 && kindOf(trace, call) !== producerKind.ASKED) call = causeOf(trace, call)
   const waited = call < 0 ? 0 : timeOfRow(trace, row) - timeOfRow(trace, call)
-  return `close() returns ${waited > 0 ? `after ${formatSecondsOrMillis(waited)}` : 'at once'}: the Sender has ended.`
+  return `close() returns ${waited > 0 ? `after ${formatDuration(waited)}` : 'immediately'}. The Sender has stopped.`
 }
 
 const describeBatchAppend: RowDescriber = (trace, row) =>
-  `Record ${fieldOf(trace, row, 0)} is in batch ${fieldOf(trace, row, 1)} of ${subjectAt(trace, row).name}.`
-
-const ordinals = ['first', 'second', 'third', 'fourth', 'fifth']
-
-/** `its third attempt`, `attempt 12`. */
-const attemptText = (retries: number): string => {
-  const nth = ordinals[retries]
-  return nth === undefined ? `attempt ${retries + 1}` : `its ${nth} attempt`
-}
+  `Record ${fieldOf(trace, row, 0)} is added to batch ${fieldOf(trace, row, 1)} of ${subjectAt(trace, row).name}.`
 
 function describeBatchChange(trace: Trace, row: number): string {
   const what = `Batch ${fieldOf(trace, row, 0)}`
   const retries = fieldOf(trace, row, 4)
   switch (wordAt(trace, row, 2)) {
     case 'OPEN':
-      return `${what} of ${subjectAt(trace, row).name} is opened${lingerText(trace, row)}; ${expiryText(trace, row)}.`
+      return `${what} of ${subjectAt(trace, row).name} is created.${lingerText(trace, row)} ${expiryText(trace, row)}.`
     case 'IN_FLIGHT':
-      return `${what} leaves the accumulator, for ${attemptText(retries)}.`
+      return `${what} leaves the accumulator for its ${formatOrdinal(retries + 1)} attempt.`
     case 'RETRYING':
-      return `${what} goes back to ${queuePositionText(trace, row)} ${subjectAt(trace, row).name} after ${errorOf(trace, row) ?? 'a failed attempt'}, for its ${ordinal(retries)} retry.`
+      return `${what} is queued for its ${formatOrdinal(retries)} retry after ${errorOf(trace, row) ?? 'a failed attempt'}. It returns to ${queuePositionText(trace, row)} ${subjectAt(trace, row).name}.`
     case 'SUCCEEDED':
-      return `${what} is done: ${successText(trace, row)}.`
+      return `${what} ${successText(trace, row)}.`
     case 'ABORTED':
-      return `${what} is aborted, for close() was forced: ${batchRecordsText(trace, row, 'fails', 'fail')}.`
+      return `${what} is aborted by a forced close(). ${batchRecordsText(trace, row, 'fails', 'fail')}.`
     default:
-      return `${what} fails: ${failureText(trace, row)}; ${batchRecordsText(trace, row, 'fails', 'fail')}.`
+      return `${what} ${failureText(trace, row)}. ${batchRecordsText(trace, row, 'fails', 'fail')}.`
   }
 }
 
 const queuePositionText = (trace: Trace, row: number): string =>
   hasRule(trace, row, producerRule.BATCH_RETRIED_IN_ORDER) ? 'its place in' : 'the front of'
 
-const ordinal = (n: number): string => ordinals[n - 1] ?? `${n}th`
-
 function lingerText(trace: Trace, row: number): string {
   const until = fieldOf(trace, row, 3)
-  return until > timeOfRow(trace, row) ? ` and lingers until ${formatMillis(until)}, unless it is full before` : ''
+  return until > timeOfRow(trace, row) ? ` It lingers until ${formatMillis(until)} or until it is full.` : ''
 }
 
 function expiryText(trace: Trace, row: number): string {
   const at = fieldOf(trace, row, 5)
-  return Number.isFinite(at) ? `still unsent at ${formatMillis(at)}, it would be too old` : 'it does not expire'
+  return Number.isFinite(at) ? `Its deadline is ${formatMillis(at)}` : 'It does not expire'
 }
 
-/** `its record fails`, `its two records fail`. */
+/** `Its record fails`, `Its 2 records fail`. */
 function batchRecordsText(trace: Trace, row: number, one: string, many: string): string {
   const size = recordIndexOf(trace).size[fieldOf(trace, row, 0)] ?? 0
-  return size === 1 ? `its record ${one}` : `its ${formatCount(size, 'record')} ${many}`
+  return size === 1 ? `Its record ${one}` : `Its ${formatCount(size, 'record')} ${many}`
 }
 
 /** With acks=0 there is no response. A batch succeeds once it is written to the socket. */
 function successText(trace: Trace, row: number): string {
   const told = causeOf(trace, causeOf(trace, row))
-  const isAnswered = told >= 0 && kindOf(trace, told) === kind.RECEIVE
-  return isAnswered ? 'the leader has it' : 'it is written to the socket, and acks = 0 asks for no more'
+  const hasResponse = told >= 0 && kindOf(trace, told) === kind.RECEIVE
+  return hasResponse ? 'is acknowledged by the leader' : 'is written to the socket, which completes it with acks=0'
 }
 
 function failureText(trace: Trace, row: number): string {
   const { setting } = ruleOf(trace, row)
   const retries = fieldOf(trace, row, 4)
   const tries = formatCount(retries + 1, 'attempt')
-  if (hasRule(trace, row, producerRule.RETRIES_EXHAUSTED)) return `${tries} failed, and no retry is left`
+  if (hasRule(trace, row, producerRule.RETRIES_EXHAUSTED)) return `fails after ${tries}, with no retry left`
   if (hasRule(trace, row, producerRule.NOT_RETRIABLE))
-    return `no retry can mend ${errorOf(trace, row) ?? 'the error'}, which the broker answered`
+    return `fails with ${errorOf(trace, row) ?? 'an error'}, which is not retriable`
   const armedBy = armedByOf(trace, row)
-  if (armedBy < 0) return `its attempt failed when ${setting} was over, so there is no retry`
-  return `it is ${formatMillis(timeOfRow(trace, row) - timeOfRow(trace, armedBy))} old, past ${setting}, and ${expiredStateText(trace, row)}`
+  if (armedBy < 0) return `is not retried, because ${setting} has expired`
+  return `expires after ${formatDuration(timeOfRow(trace, row) - timeOfRow(trace, armedBy))} (${setting}). ${expiredStateText(trace, row)}`
 }
 
 function expiredStateText(trace: Trace, row: number): string {
   const from = wordAt(trace, row, 1)
-  if (from === 'IN_FLIGHT') return 'in flight: its request stays there, and the answer will change nothing'
-  return from === 'RETRYING' ? 'still waits to be sent again' : 'was never sent'
+  if (from === 'IN_FLIGHT') return 'Its request stays in flight, and any response is ignored'
+  return from === 'RETRYING' ? 'It was waiting for a retry' : 'It was never sent'
 }
 
 /** Describes what a batch is waiting for, given its HELD row. */
@@ -193,31 +180,32 @@ function describeBatchWait(trace: Trace, row: number): string {
   const what = `Batch ${fieldOf(trace, row, 0)} waits`
   const cause = causeOf(trace, row)
   if (hasRule(trace, row, producerRule.HELD_BY_LINGER))
-    return `${what} for more records until ${formatMillis(fieldOf(trace, armedByOf(trace, row), 3))}: linger.ms.`
-  if (hasRule(trace, row, producerRule.HELD_BY_BACKOFF)) return `${what} for its retry backoff: retry.backoff.ms.`
+    return `${what} for more records until ${formatMillis(fieldOf(trace, armedByOf(trace, row), 3))} (linger.ms).`
+  if (hasRule(trace, row, producerRule.HELD_BY_BACKOFF)) return `${what} for its retry backoff (retry.backoff.ms).`
   if (hasRule(trace, row, producerRule.HELD_BY_ORDER))
-    return `${what} until the batch of its partition that is in flight is answered: max.in.flight.requests.per.connection is 1.`
+    return `${what} for the previous batch of its partition (max.in.flight.requests.per.connection=1).`
   if (hasRule(trace, row, producerRule.HELD_WITHOUT_LEADER))
-    return `${what}: the client knows of no leader for ${subjectAt(trace, row).name}.`
-  if (hasRule(trace, row, producerRule.HELD_BY_UPDATE)) return `${what}: a metadata update is due, and goes first.`
+    return `${what} because ${subjectAt(trace, row).name} has no known leader.`
+  if (hasRule(trace, row, producerRule.HELD_BY_UPDATE)) return `${what} because a metadata update has priority.`
   const peer = cause < 0 ? 'its leader' : peerOf(trace, cause)
   if (hasRule(trace, row, producerRule.HELD_BY_REQUESTS))
-    return `${what}: ${peer} has as many requests in flight as max.in.flight.requests.per.connection allows.`
-  const state = cause >= 0 && kindOf(trace, cause) === kind.STATE ? `, which is ${wordAt(trace, cause, 1)}` : ''
+    return `${what} for earlier requests to ${peer} (max.in.flight.requests.per.connection).`
+  const state =
+    cause >= 0 && kindOf(trace, cause) === kind.STATE ? `. The connection is ${wordAt(trace, cause, 1)}` : ''
   return `${what} for the connection to ${peer}${state}.`
 }
 
 function describeLogAppend(trace: Trace, row: number): string {
   const number = fieldOf(trace, row, 0)
-  const what = `${peerOf(trace, row)} writes batch ${number} into its log`
+  const what = `${capitalize(peerOf(trace, row))} writes batch ${number}`
   const where = `partition ${fieldOf(trace, row, 1)}, offset ${fieldOf(trace, row, 2)}`
   const times = fieldOf(trace, row, 3)
-  const again = times > 1 ? ` again, for the ${ordinal(times)} time (${where}): a duplicate` : ` (${where})`
-  return `${what}${again}${hasFailed(trace, number, row) ? '; the producer has given it up already' : ''}.`
+  const again = times > 1 ? ` for the ${formatOrdinal(times)} time. The duplicate is in ${where}` : ` to ${where}`
+  return `${what}${again}${hasFailed(trace, number, row) ? '. The batch has already failed in the producer' : ''}.`
 }
 
 const describeDeduplication: RowDescriber = (trace, row) =>
-  `${peerOf(trace, row)} knows batch ${fieldOf(trace, row, 0)} again by its sequence number (partition ${fieldOf(trace, row, 1)}, offset ${fieldOf(trace, row, 2)}): it answers that all is well, and writes nothing.`
+  `${capitalize(peerOf(trace, row))} acknowledges batch ${fieldOf(trace, row, 0)} without writing it again. Its sequence number matches partition ${fieldOf(trace, row, 1)}, offset ${fieldOf(trace, row, 2)}.`
 
 /** Whether a batch had failed before `row`. */
 function hasFailed(trace: Trace, number: number, row: number): boolean {
@@ -231,16 +219,16 @@ const isFailure = (state: Word): boolean => state === 'FAILED' || state === 'ABO
 
 function describeProduceOutcome(trace: Trace, row: number): string {
   const what = `PRODUCE request ${fieldOf(trace, row, 0)} to ${peerOf(trace, row)}`
-  if (wordAt(trace, row, 1) === 'response') return `${what} is answered${errorsText(trace, row)}.`
+  if (wordAt(trace, row, 1) === 'response') return `${what} gets a response${errorsText(trace, row)}.`
   const closing = closingRowOf(trace, row)
-  if (kindOf(trace, closing) === kind.EXPIRED) return `${what} has timed out; its connection stays open.`
+  if (kindOf(trace, closing) === kind.EXPIRED) return `${what} times out. Its connection stays open.`
   const expired = kindOf(trace, closing) === kind.CLOSE ? armedByOf(trace, closing) : -1
   const sent = sendRowOf(trace, row)
-  if (expired < 0 || kindOf(trace, expired) !== kind.SEND) return `${what} is cancelled: its connection is gone.`
-  if (expired === sent) return `${what} has timed out and is cancelled.`
-  if (sent < 0 || timeOfRow(trace, row) > fieldOf(trace, sent, 3)) return `${what} has timed out too and is cancelled.`
+  if (expired < 0 || kindOf(trace, expired) !== kind.SEND) return `${what} is canceled by a disconnect.`
+  if (expired === sent) return `${what} times out and is canceled.`
+  if (sent < 0 || timeOfRow(trace, row) > fieldOf(trace, sent, 3)) return `${what} also times out and is canceled.`
   const other = `${wordAt(trace, expired, 0)} request ${fieldOf(trace, expired, 1)}`
-  return `${what}, ${formatMillis(timeOfRow(trace, row) - timeOfRow(trace, sent))} old, goes down with its connection: ${other} on it has timed out.`
+  return `${what} is canceled after ${formatDuration(timeOfRow(trace, row) - timeOfRow(trace, sent))}. ${other} timed out on the same connection.`
 }
 
 /** Whether a response has an error for at least one batch. */
@@ -282,7 +270,7 @@ export const describeProducerCompletion = (trace: Trace, row: number): string | 
   isProducerTrace(trace) ? describeProduceOutcome(trace, row) : undefined
 
 /** Keyed by row kind. */
-export const recordDescribers: readonly (readonly [kind: number, teller: RowDescriber])[] = [
+export const recordDescribers: readonly (readonly [kind: number, describe: RowDescriber])[] = [
   [producerKind.ASKED, describeCall],
   [producerKind.AWAITS, describeMetadataWait],
   [producerKind.AWAITS_MEMORY, describeMemoryWait],
@@ -302,20 +290,17 @@ export const recordDescribers: readonly (readonly [kind: number, teller: RowDesc
 
 /** The reason for the Sender's poll timeout, by rule. The text follows `at most ... ms`. */
 export const senderWaitTexts: readonly (readonly [rule: number, says: string])[] = [
-  [producerRule.WAIT_LINGER, 'a batch lingers for linger.ms'],
-  [producerRule.WAIT_BATCH_BACKOFF, 'a batch waits for its retry backoff, retry.backoff.ms'],
-  [producerRule.WAIT_DELIVERY, 'the oldest batch has so much left of delivery.timeout.ms'],
+  [producerRule.WAIT_LINGER, 'a batch waits for more records (linger.ms)'],
+  [producerRule.WAIT_BATCH_BACKOFF, 'a batch waits for its retry backoff (retry.backoff.ms)'],
+  [producerRule.WAIT_DELIVERY, 'the oldest batch expires then (delivery.timeout.ms)'],
 ]
 
 /** The reasons why a producer requests a metadata update, by rule. */
 export const producerUpdateTexts: readonly (readonly [rule: number, says: string])[] = [
-  [producerRule.LEADER_UNKNOWN, 'A batch has no known leader: new metadata is wanted.'],
-  [
-    producerRule.ERROR_ASKS_FOR_UPDATE,
-    'An attempt failed in a way that may come of old metadata: new metadata is wanted.',
-  ],
+  [producerRule.LEADER_UNKNOWN, 'A batch has no known leader, so the producer requests metadata.'],
+  [producerRule.ERROR_ASKS_FOR_UPDATE, 'The error may mean stale metadata, so the producer requests an update.'],
   [
     producerRule.UPDATE_INCOMPLETE,
-    'The answer left something open, a partition without a leader or a topic asked for since: another update is wanted.',
+    'The producer requests metadata again. The response lacks a leader or a newly requested topic.',
   ],
 ]

@@ -8,203 +8,206 @@ export const requestRuleTexts: RuleTexts<Ids> = {
   // The producer.
   'wait-linger': {
     source: 'RecordAccumulator.ready',
-    says: 'A batch may still take records: it lingers, and the Sender looks again when its time is over.',
+    says: 'A batch is waiting for more records. The Sender polls again when linger.ms expires.',
   },
   'wait-batch-backoff': {
     source: 'RecordAccumulator.ready',
-    says: 'A batch that is to be sent again waits for its retry backoff.',
+    says: 'A batch waits for its retry backoff before it is sent again.',
   },
   'wait-delivery-timeout': {
     source: 'Sender.sendProducerData; KIP-91',
-    says: 'The Sender sleeps no longer than to the delivery timeout of its oldest batch.',
+    says: 'The Sender polls again no later than the delivery timeout of its oldest batch.',
   },
   'held-by-linger': {
     source: 'RecordAccumulator.ready',
-    says: 'The batch is not full: it waits up to linger.ms for more records.',
+    says: 'A batch that is not full waits up to linger.ms for more records.',
   },
   'held-by-backoff': {
     source: 'RecordAccumulator.ready',
-    says: 'The batch came back from a failed attempt: it waits for its retry backoff.',
+    says: 'After a failed attempt, a batch waits for its retry backoff.',
   },
   'held-by-order': {
     source: 'RecordAccumulator.isMuted',
-    says: 'With one request in flight a connection, a partition waits until its batch in flight is answered.',
+    says: 'With max.in.flight.requests.per.connection=1, a partition sends its next batch only after the previous one completes.',
   },
   'held-without-leader': {
     source: 'RecordAccumulator.ready',
-    says: 'The client knows of no leader for the partition: it asks for metadata.',
+    says: 'The partition has no known leader, so the client requests metadata.',
   },
   'held-by-connection': {
     source: 'NetworkClient.ready',
-    says: 'The connection to the leader is not ready: the batch waits for it.',
+    says: 'A batch waits until the connection to its leader is ready.',
   },
   'held-by-requests': {
     source: 'InFlightRequests.canSendMore',
-    says: 'The connection to the leader carries as many requests as it may.',
+    says: 'The connection to the leader has the maximum number of requests in flight.',
   },
   'held-by-update': {
     source: 'NetworkClient.isReady',
-    says: 'A metadata update is due: it goes first, and every other request waits for it.',
+    says: 'A metadata update that is due has priority over all other requests.',
   },
-  'batch-opened': { source: 'RecordAccumulator.append', says: 'A record opens a new batch: it lingers from now on.' },
+  'batch-opened': {
+    source: 'RecordAccumulator.append',
+    says: 'The producer creates a new batch for the record. linger.ms counts from this moment.',
+  },
   'batch-drained': {
     source: 'RecordAccumulator.drain',
-    says: 'The leader is ready: the batch leaves the accumulator.',
+    says: 'A batch leaves the accumulator when its leader is ready.',
   },
   'produce-sent': {
     source: 'Sender.sendProduceRequest',
-    says: 'One PRODUCE a node and iteration, with a batch of each partition it leads. It may stay unanswered for request.timeout.ms.',
+    says: 'Each iteration sends at most 1 PRODUCE request per broker, with 1 batch per partition. The client waits up to request.timeout.ms for the response.',
   },
   'batch-retried': {
     source: 'Sender.reenqueueBatch',
-    says: 'The attempt failed and may be repeated: the batch goes back to the front of its partition.',
+    says: 'After a retriable failure, the batch returns to the front of the queue of its partition.',
   },
   'batch-retried-in-order': {
     source: 'RecordAccumulator.insertInSequenceOrder; KIP-98',
-    says: 'The attempt failed and may be repeated: the batch goes back before all with a later sequence number.',
+    says: 'After a retriable failure, the batch returns to its queue in sequence number order.',
   },
   'batch-known-again': {
     source: 'ProducerStateManager; UnifiedLog.analyzeAndValidateProducerState; KIP-98',
-    says: 'The producer is idempotent: the broker knows the sequence number, answers that all is well, and writes nothing.',
+    says: 'The broker recognizes a retry of an idempotent producer by its sequence number. It reports success and writes nothing.',
   },
   'batch-expired': {
     source: 'ProducerBatch.hasReachedDeliveryTimeout; KIP-91',
-    says: 'delivery.timeout.ms since its creation are over, wherever the batch is: its records fail.',
+    says: 'A batch expires delivery.timeout.ms after its creation, whether it is queued or in flight. The future and the callback of each record get the exception.',
   },
   'batch-expired-unsent': {
     source: 'ProducerBatch.maybeExpire',
-    says: 'The batch has waited in the accumulator for longer than request.timeout.ms: its records fail.',
+    says: 'A batch expires when it has waited in the accumulator for longer than request.timeout.ms. The future and the callback of each record get the exception.',
   },
   'retries-exhausted': {
     source: 'Sender.canRetry',
-    says: 'The attempt failed and no retry is left: the records fail.',
+    says: 'The attempt failed, and no retry is left. The future and the callback of each record get the exception.',
   },
   'not-retriable': {
     source: 'Sender.canRetry',
-    says: 'The broker answered an error that no retry can mend: the records fail.',
+    says: 'The broker returned an error that is not retriable. The future and the callback of each record get the exception.',
   },
   'close-forced': {
     source: 'KafkaProducer.close',
-    says: 'The time that close() was given is over: it forces the end.',
+    says: 'When the timeout of close() expires, the producer is closed forcefully.',
   },
   'close-done': {
     source: 'Sender.run',
-    says: 'Nothing is queued or in flight any more, or the end was forced: close() returns.',
+    says: 'close() returns when nothing is queued or in flight, or after a forced close.',
   },
-  'send-after-close': { source: 'KafkaProducer.send', says: 'The producer is closed: it takes no more records.' },
+  'send-after-close': { source: 'KafkaProducer.send', says: 'A closed producer accepts no more records.' },
   'partitions-after-close': {
     source: 'Metadata.awaitUpdate; KIP-276',
-    says: 'The producer is closed: no metadata will come, and partitionsFor() throws.',
+    says: 'A closed producer fetches no metadata, so partitionsFor() throws.',
   },
   'append-to-retried-bug': {
     source: 'KAFKA-3594',
-    says: 'The newest batch of the partition came back for a retry and is closed for appends: send() throws.',
+    says: 'The newest batch of the partition is queued for a retry and is closed for appends, so send() throws.',
   },
   'leader-unknown': {
     source: 'Sender.sendProducerData',
-    says: 'A batch has no known leader: the Sender asks for metadata in each iteration.',
+    says: 'The Sender requests metadata in each iteration while a batch has no known leader.',
   },
   'error-asks-for-update': {
     source: 'Sender.completeBatch',
-    says: 'The error says that the metadata may be out of date: the Sender asks for an update.',
+    says: 'The error indicates that the metadata may be stale, so the Sender requests an update.',
   },
   'update-not-enough': {
     source: 'Metadata.update',
-    says: 'The answer left something open, a partition without a leader or a topic asked for since: another update is due.',
+    says: 'Another update is due if the response lacks a leader or a newly requested topic.',
   },
   'memory-blocks': {
     source: 'BufferPool.allocate; KIP-19',
-    says: 'Batches that are not done hold buffer.memory: send() waits for one of them to be done, for what is left of max.block.ms.',
+    says: 'Incomplete batches hold buffer.memory. send() waits for free memory for the rest of max.block.ms.',
   },
   'memory-blocks-for-ever': {
     source: 'BufferPool.allocate, 0.8.2',
-    says: 'Batches that are not done hold buffer.memory, and block.on.buffer.full is true: send() waits for ever for one of them to be done.',
+    says: 'Incomplete batches hold buffer.memory. With block.on.buffer.full=true, send() waits for free memory without a timeout.',
   },
   'memory-timed-out': {
     source: 'BufferPool.allocate; KAFKA-3720',
-    says: 'Too little of buffer.memory came back within max.block.ms: the future and the callback get the exception.',
+    says: 'Not enough of buffer.memory became free within max.block.ms. The future and the callback get the exception.',
   },
   'memory-exhausted': {
     source: 'BufferPool.allocate, 0.8.2',
-    says: 'Too little of buffer.memory is left, and block.on.buffer.full is false: send() throws at once.',
+    says: 'Not enough of buffer.memory is free. With block.on.buffer.full=false, send() throws immediately.',
   },
   'memory-closed': {
     source: 'BufferPool.close; KAFKA-9449',
-    says: 'The producer is closed: nobody gets memory any more.',
+    says: 'A closed producer allocates no more memory.',
   },
   'memory-freed': {
     source: 'RecordAccumulator.deallocate; BufferPool.deallocate',
-    says: 'A batch that is done gives its part of buffer.memory back, to who has waited longest.',
+    says: 'A completed batch frees its memory. The send() that has waited longest gets it first.',
   },
   'batch-too-large': {
     source: 'BufferPool.allocate',
-    says: 'A new batch takes batch.size, and that is more than all of buffer.memory: send() throws.',
+    says: 'A new batch needs batch.size bytes. That is more than buffer.memory, so send() throws.',
   },
   'record-too-large': {
     source: 'KafkaProducer.ensureValidRecordSize',
-    says: 'The record is larger than all of buffer.memory: the future and the callback get a RecordTooLargeException.',
+    says: 'The record is larger than buffer.memory. The future and the callback get a RecordTooLargeException.',
   },
   // Calls of consumers and admin clients.
   'api-blocks': {
     source: 'KafkaConsumer, KIP-266; KafkaAdminClient, KIP-533',
-    says: 'The call may take default.api.timeout.ms in all, over every attempt.',
+    says: 'default.api.timeout.ms limits the whole call, including all attempts.',
   },
   'api-blocks-request': {
     source: 'Fetcher.getTopicMetadata; KafkaAdminClient, before default.api.timeout.ms',
-    says: 'This release has no default.api.timeout.ms: request.timeout.ms bounds the whole call, not one attempt.',
+    says: 'This release has no default.api.timeout.ms, so request.timeout.ms limits the whole call.',
   },
   'api-blocks-given': {
     source: 'KafkaConsumer, KIP-266; AbstractOptions.timeoutMs',
-    says: 'The call brought its own timeout, which stands in place of the setting.',
+    says: 'The timeout argument of the call overrides the setting.',
   },
   'api-timed-out': {
     source: 'KafkaConsumer, KIP-266; KafkaAdminClient, KIP-533',
-    says: 'default.api.timeout.ms is over, whatever the attempt under way may still bring.',
+    says: 'The call fails when default.api.timeout.ms expires, even if an attempt is in flight.',
   },
   'api-timed-out-request': {
     source: 'Fetcher.getTopicMetadata; KafkaAdminClient, before default.api.timeout.ms',
-    says: 'request.timeout.ms, which bounds the whole call in this release, is over.',
+    says: 'In this release, the whole call fails when request.timeout.ms expires.',
   },
   'api-timed-out-given': {
     source: 'KafkaConsumer, KIP-266; AbstractOptions.timeoutMs',
-    says: 'The timeout that the call brought is over.',
+    says: 'The call fails when its timeout argument expires.',
   },
   'api-retries-exhausted': {
     source: 'KafkaAdminClient.Call.fail',
-    says: 'The last attempt that retries allows has failed.',
+    says: 'The attempt failed, and no retry is left.',
   },
-  'api-returns': { source: 'KafkaConsumer; KafkaAdminClient', says: 'The answer is there: the call returns.' },
+  'api-returns': { source: 'KafkaConsumer; KafkaAdminClient', says: 'The call returns when the response arrives.' },
   'attempt-begins': {
     source: 'NetworkClient.leastLoadedNode',
-    says: 'Any node will do, so leastLoadedNode chooses: an idle ready one, else one that is being connected, else one to connect to.',
+    says: 'Any node can handle the call. leastLoadedNode prefers an idle ready node, then a connecting node, then a disconnected node.',
   },
-  'attempt-answered': { source: 'KafkaAdminClient.handleResponses; RequestFuture', says: 'A broker answered.' },
+  'attempt-answered': { source: 'KafkaAdminClient.handleResponses; RequestFuture', says: 'A broker responded.' },
   'attempt-failed': {
     source: 'TopicMetadataFetcher.getTopicMetadata; KafkaAdminClient.Call.fail',
-    says: 'Its request or its connection was lost, which may be retried: after retry.backoff.ms.',
+    says: 'The request or its connection failed. The client can retry after retry.backoff.ms.',
   },
   'attempt-unsent': {
     source: 'ConsumerNetworkClient.failExpiredRequests; 0.9: failUnsentRequests',
-    says: 'It was never sent: its node did not become ready in time.',
+    says: 'The request was never sent, because its node was not ready in time.',
   },
   'attempt-overtaken': {
     source: 'KafkaAdminClient.unassignUnsentCalls',
-    says: 'It had not been sent, and its node was lost or new metadata came: it is given to a node anew, which is no retry.',
+    says: 'An unsent call is reassigned when its node disconnects or new metadata arrives. This does not count as a retry.',
   },
   'node-never-ready': {
     source: 'KafkaAdminClient.sendEligibleCalls (KAFKA-12432)',
-    says: 'The node did not become ready within request.timeout.ms: the admin client closes it and takes its calls away.',
+    says: 'The node was not ready within request.timeout.ms. The admin client disconnects it and reassigns its calls.',
   },
   'wait-api': {
     source: 'ConsumerNetworkClient.poll; KafkaAdminClient',
-    says: 'The next of its calls would time out then.',
+    says: 'The client polls again when its next call times out.',
   },
   'wait-heartbeat': {
     source: 'ConsumerNetworkClient.poll',
-    says: 'No poll of a consumer is longer than heartbeat.interval.ms, nor than 5 s.',
+    says: 'A poll of a consumer lasts at most heartbeat.interval.ms, and never more than 5 s.',
   },
   'wait-attempt': {
     source: 'ConsumerNetworkClient.poll; KafkaAdminClient.processRequests',
-    says: 'A call is not sent yet: its client looks again after retry.backoff.ms.',
+    says: 'While a call is unsent, the client polls every retry.backoff.ms.',
   },
 }

@@ -2,10 +2,8 @@ import { componentOf } from '../../../lab.ts'
 import './timeSpent.css'
 import { useDeferredValue, useEffect, useState } from 'react'
 import { Badge } from '../../../../app/controls/Badge.tsx'
-import { CollapseButton } from '../../../../app/controls/CollapseButton.tsx'
 import { focusField } from '../../../../app/controls/focus.ts'
 import { DottedName } from '../../../../app/controls/RichTextView.tsx'
-import { useScreenSize } from '../../../../app/frame/screenSize.ts'
 import { type Run, useAppState } from '../../../../app/state/state.ts'
 import { selectEvent } from '../../../../app/state/view/view.ts'
 import { formatDuration, formatMillis } from '../../../../core/text/duration.ts'
@@ -29,8 +27,6 @@ export default function TimeSpent() {
 
 function RunTimeSpent({ run }: { readonly run: Run }) {
   const all = useLifetimes(run)
-  // Starts collapsed on medium screens, where it would take space from the timeline.
-  const [open, setOpen] = useState(useScreenSize() !== 'middle')
   const [table, setTable] = useState(false)
   const [pointed, point] = useState<HoveredSegment>()
   const longest = all.flatMap(({ groups }) => groups).reduce((most, { total }) => Math.max(most, total), 1)
@@ -38,44 +34,32 @@ function RunTimeSpent({ run }: { readonly run: Run }) {
     if (run) point(undefined)
   }, [run])
   return (
-    <section className="column lab-section" aria-labelledby="lives">
-      <header className="column-head">
-        <h2 id="lives">
-          <CollapseButton open={open} onTurn={setOpen}>
-            Where the time went
-          </CollapseButton>
-        </h2>
-        {open && (
-          <button type="button" className="bare" aria-pressed={table} onClick={() => setTable(!table)}>
-            as a table
-          </button>
-        )}
-      </header>
-      {open && (
-        <div className="column-body">
-          {run.scenario.variants.map(({ name }, variant) => {
-            const lives = all[variant]
-            return (
-              lives && (
-                <section key={variant} className="lives-of" aria-label={`Where the time went, ${name}`}>
-                  <h3>
-                    <Badge index={variant} /> <span>{name}</span>
-                  </h3>
-                  <WorstCaseLine run={run} variant={variant} lives={lives} />
-                  {table ? (
-                    <TimeSpentTable run={run} variant={variant} lives={lives} />
-                  ) : (
-                    <Bars {...{ variant, lives, longest }} onPoint={point} />
-                  )}
-                  {!lives.isDone && <p role="status">Still adding up …</p>}
-                </section>
-              )
-            )
-          })}
-        </div>
-      )}
-      {open && !table && <SegmentDetails run={run} pointed={pointed} />}
-    </section>
+    <div className="time-spent">
+      <button type="button" aria-pressed={table} onClick={() => setTable(!table)}>
+        Show as a table
+      </button>
+      {run.scenario.variants.map(({ name }, variant) => {
+        const lives = all[variant]
+        return (
+          lives && (
+            <section key={variant} className="lives-of" aria-label={`Where the time went, ${name}`}>
+              <h3>
+                <Badge index={variant} /> <span>{name}</span>
+              </h3>
+              <WorstCaseLine run={run} variant={variant} lives={lives} />
+              {table ? (
+                <TimeSpentTable run={run} variant={variant} lives={lives} />
+              ) : (
+                <Bars {...{ variant, lives, longest }} onPoint={point} />
+              )}
+              {!lives.isDone && <p role="status">Calculating…</p>}
+            </section>
+          )
+        )
+      })}
+      <p className="worst">A timeout that is detected late adds its delay to the worst case.</p>
+      {!table && <SegmentDetails run={run} pointed={pointed} />}
+    </div>
   )
 }
 
@@ -85,25 +69,25 @@ function useLifetimes(run: Run): readonly RunLifetimes[] {
   const [, drawAgain] = useState(0)
   useEffect(() => {
     let later: ReturnType<typeof setTimeout>
-    const goOn = () => {
+    const advance = () => {
       if (all.every(({ isDone }) => isDone)) return
       advanceLifetimes(all)
       drawAgain((times) => times + 1)
-      later = setTimeout(goOn)
+      later = setTimeout(advance)
     }
-    later = setTimeout(goOn)
+    later = setTimeout(advance)
     return () => clearTimeout(later)
   }, [all])
   return all
 }
 
-/** `At most 60 000 max.block.ms + 120 000 delivery.timeout.ms = 180 s by its settings`. */
+/** `Worst case: max.block.ms=60000 + delivery.timeout.ms=120000, in total 180 s.`. */
 function WorstCaseLine({ run, variant, lives }: VariantProps) {
   const { terms, total, ends, alone, each } = worstCaseOf(run.scenario, variant)
-  if (terms.length === 0) return <p className="worst">No setting bounds how long a record may take.</p>
+  if (terms.length === 0) return <p className="worst">No setting limits how long a record can take.</p>
   return (
     <p className="worst">
-      {ends ? 'By its settings at most ' : 'By its settings '}
+      {ends ? 'Worst case: ' : 'The limit for send() is '}
       {terms.map((term, index) => (
         <span key={term.key}>
           {index > 0 && ' + '}
@@ -112,18 +96,18 @@ function WorstCaseLine({ run, variant, lives }: VariantProps) {
       ))}
       {ends && terms.length > 1 && (
         <>
-          {' '}
-          = <strong className="mono">{formatDuration(total)}</strong>
+          , in total <strong className="mono">{formatDuration(total)}</strong>
         </>
       )}
+      .
       {each && (
         <>
-          , each attempt <TermLink {...{ run, variant, lives, term: each }} />
+          {' '}
+          The limit for each attempt is <TermLink {...{ run, variant, lives, term: each }} />.
         </>
       )}
-      {!ends && ', and nothing bounds what comes after it'}
-      {alone && ', for a record that waits behind no other'}
-      {ends && '; a timeout that is seen late takes so much longer'}.
+      {!ends && ' No setting limits the time after that.'}
+      {alone && ' A record that is queued behind others can take longer.'}
     </p>
   )
 }
@@ -139,22 +123,14 @@ function TermLink({ run, variant, lives, term: { key, value, times } }: TermProp
   const { workload } = run.scenario.world
   const path = key === OWN_TIMEOUT ? 'world.workload.timeout' : settingPath(variant, key, componentOf(workload))
   const go = () => (row === undefined ? focusField(path) : selectEvent(variant, row))
-  const where = row === undefined ? 'It decided nothing in this run: go to its field' : 'Show where it decided'
+  const text = key === OWN_TIMEOUT ? `${key} of ${formatDuration(value)}` : `${key}=${value}`
+  const where = row === undefined ? 'Edit this value, which ends no wait in this run' : 'Show the wait that it ends'
   return (
     <>
       {times > 1 && `${formatNumber(times)} × `}
-      <button
-        type="button"
-        className="link mono"
-        title={where}
-        aria-label={`${formatNumber(value)} ms, ${key}. ${where}`}
-        onClick={go}
-      >
-        {formatNumber(value)}
-      </button>{' '}
-      <code>
-        <DottedName text={key} />
-      </code>
+      <button type="button" className="link mono" title={where} aria-label={`${text}. ${where}`} onClick={go}>
+        <DottedName text={text} />
+      </button>
     </>
   )
 }
@@ -177,7 +153,7 @@ function SegmentDetails({ run, pointed }: { readonly run: Run; readonly pointed:
   if (pointed === undefined)
     return (
       <p className="life-told quiet" aria-hidden="true">
-        Point at a stretch to see what it was spent on; a click leads to its moment.
+        Point at an interval to see its details. Click it to select its event.
       </p>
     )
   const { variant, lives, piece } = pointed
@@ -186,17 +162,12 @@ function SegmentDetails({ run, pointed }: { readonly run: Run; readonly pointed:
   const setting = rule.setting === undefined ? undefined : settingInForce(run.scenario, variant, rule.setting)
   return (
     <p className="life-told" aria-hidden="true">
-      <Badge index={variant} /> {lifetimeGroupName(lives)}: {parts > 1 && `${parts} short stretches, the longest `}
+      <Badge index={variant} /> {lifetimeGroupName(lives)}: {parts > 1 && `${parts} short intervals, the longest is `}
       <strong>{describeInterval(stretch)}</strong>, <span className="mono">{formatMillis(to - from)}</span> from{' '}
       <span className="mono">{formatNumber(from)}</span> to <span className="mono">{formatMillis(to)}</span> ·{' '}
-      <code>{decidedByLabel(rule)}</code>
-      {setting && (
-        <>
-          {' '}
-          = <span className="mono">{setting.value}</span> <span className="quiet">({setting.origin})</span>
-        </>
-      )}
-      {collateralOf !== undefined && ' · another request had timed out, and the connection took this one with it'}
+      <code>{setting ? `${setting.key}=${setting.value}` : decidedByLabel(rule)}</code>
+      {setting && <span className="quiet"> ({setting.origin})</span>}
+      {collateralOf !== undefined && ' · canceled because another request on the connection timed out'}
       {behind !== undefined && ` · behind batch ${behind}`}
     </p>
   )

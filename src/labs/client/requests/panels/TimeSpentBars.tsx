@@ -40,7 +40,7 @@ export function Bars({ variant, lives, longest, onPoint }: BarsProps) {
   const [chosen, choose] = useState<number>()
   const { groups, count } = lives
   const opened = chosen ?? longestGroupIndex(groups)
-  if (groups.length === 0 && count === 0) return <p className="quiet">It sends no record.</p>
+  if (groups.length === 0 && count === 0) return <p className="quiet">No record is sent.</p>
   return (
     <ol className="bars">
       {groups.map((each, index) => (
@@ -95,7 +95,7 @@ function LifetimeOutcome({ variant, lives }: Pick<LineProps, 'variant' | 'lives'
         {row < 0 ? (
           <span className="mono">{formatLifetime(lives)}</span>
         ) : (
-          <button type="button" className="link mono" title="Show the moment" onClick={() => selectEvent(variant, row)}>
+          <button type="button" className="link mono" title="Show the event" onClick={() => selectEvent(variant, row)}>
             {formatLifetime(lives)}
           </button>
         )}
@@ -131,7 +131,7 @@ function Bar({ variant, lives, name, share, onPoint }: BarProps) {
     // biome-ignore lint/a11y/useSemanticElements: a fieldset has a legend and no arrow keys.
     <div
       role="group"
-      aria-label={`What the time of ${name} was spent on`}
+      aria-label={`${name}: time spent`}
       className="bar-of-life"
       style={{ width: `${share * 100}%` }}
       onKeyDown={keyed}
@@ -196,19 +196,19 @@ function SegmentButton({ variant, piece, tabIndex, onPoint, onFocus }: SegmentPr
 function Breakdown({ variant, lives }: Pick<LineProps, 'variant' | 'lives'>) {
   const several = lives.records.length > 1
   return (
-    <ol className="sum" aria-label={several ? `The longest of them, record ${lives.record}` : 'It adds up'}>
-      {several && <li className="quiet">record {formatNumber(lives.record)}, the longest:</li>}
+    <ol className="sum" aria-label={several ? `Breakdown of record ${lives.record}, the slowest` : 'Breakdown'}>
+      {several && <li className="quiet">Record {formatNumber(lives.record)} is the slowest:</li>}
       {groupTimeShares(lives).map((share, index) => (
         <li key={index}>
           {index > 0 && <span>+</span>}
           <button
             type="button"
             className={`share-of ${colorClassOf(share.rule)}`}
-            title="Show the longest of them"
+            title="Show the longest interval"
             onClick={() => selectEvent(variant, share.row)}
           >
             <span className="dot" aria-hidden="true" />
-            <span className="mono">{formatNumber(share.total)}</span>{' '}
+            <span className="mono">{formatMillis(share.total)}</span>{' '}
             <code>
               <DottedName text={decidedByLabel(share.rule)} />
             </code>{' '}

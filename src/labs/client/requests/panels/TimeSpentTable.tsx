@@ -23,9 +23,9 @@ export function TimeSpentTable({ run, variant, lives }: Props) {
       <thead>
         <tr>
           <th scope="col">{isCall ? 'Call' : 'Record'}</th>
-          <th scope="col">Spent on</th>
-          <th scope="col">Owned by</th>
-          <th scope="col">Times</th>
+          <th scope="col">State</th>
+          <th scope="col">Decided by</th>
+          <th scope="col">Count</th>
           <th scope="col">ms</th>
         </tr>
       </thead>
@@ -45,7 +45,7 @@ export function TimeSpentTable({ run, variant, lives }: Props) {
                 <button
                   type="button"
                   className="link"
-                  title="Show the longest of them"
+                  title="Show the longest interval"
                   onClick={() => selectEvent(variant, share.row)}
                 >
                   {formatNumber(share.total)}

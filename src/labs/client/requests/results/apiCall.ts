@@ -1,38 +1,36 @@
 // The result of a consumer or admin client call: when it returned or threw, what ended it, and how many attempts it
 // made.
 
-import { formatDuration, formatSecondsOrMillis } from '../../../../core/text/duration.ts'
+import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
-import { code, linkedNumber, type RichTextPart, strong } from '../../../../core/text/richText.ts'
+import { code, linkedNumber, type RichTextPart } from '../../../../core/text/richText.ts'
 import { rules } from '../../../../core/trace/rules.ts'
 import { fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
-import { variantName, wordAt } from '../../../../results/names.ts'
+import { wordAt } from '../../../../results/names.ts'
 import type { ResultDifference, VariantResult } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { settingInForce } from '../../explain/settingValue.ts'
 import { headlineDifference } from '../../results/compareConnections.ts'
-import { callEndRow } from '../../results/headlineEvent.ts'
+import { callEndRow, callStartRow } from '../../results/headlineEvent.ts'
 import * as callKind from '../../trace/callEvents.ts'
-import { API_RETRIES_EXHAUSTED, API_TIMED_OUT_GIVEN } from '../../trace/callRules.ts'
+import { API_RETRIES_EXHAUSTED } from '../../trace/callRules.ts'
 import * as kind from '../../trace/events.ts'
 import { attemptsBefore } from '../explain/callSentences.ts'
+import { aboutPair, joinSentences, settingCode } from './phrases.ts'
 
 export function apiCallResult(trace: Trace): VariantResult {
   const row = callEndRow(trace)
   const what = code(callNameOf(trace))
   if (row < 0) {
-    const sentence = [
-      what,
-      ` still blocks after ${formatDuration(trace.until)}; `,
-      ...describeAttempts(trace, trace.rows),
-    ]
+    const sentence = joinSentences([
+      [what, ` still blocks after ${formatDuration(trace.until)}`],
+      describeAttempts(trace, trace.rows),
+    ])
     return { headline: undefined, row, sentence, caller: [], tone: 'bad' }
   }
-  const waited = linkedNumber(formatSecondsOrMillis(fieldOf(trace, row, 2)), row)
+  const waited = linkedNumber(formatDuration(fieldOf(trace, row, 2)), row)
   const returned = wordAt(trace, row, 1) === 'response'
-  const sentence = returned
-    ? describeAttempts(trace, row)
-    : [...describeAttempts(trace, row), '; ', ...describeEndReason(trace, row)]
+  const sentence = joinSentences([describeAttempts(trace, row), returned ? [] : describeEndReason(trace, row)])
   const caller = returned ? [what, ' returns after ', waited] : [what, ' throws a TimeoutException after ', waited]
   return { headline: timeOfRow(trace, row), row, sentence, caller, tone: returned ? 'good' : 'bad' }
 }
@@ -42,7 +40,7 @@ const callNameOf = (trace: Trace): string => {
   return 'the call'
 }
 
-/** `one attempt, lost with its connection`; `three attempts, two of them lost with their connections, one never sent`. */
+/** `The client makes 3 attempts. 2 attempts end with a disconnect. 1 attempt is never sent`. */
 function describeAttempts(trace: Trace, end: number): RichTextPart[] {
   const attempts = attemptsBefore(trace, end)
   let unsent = 0
@@ -55,28 +53,18 @@ function describeAttempts(trace: Trace, end: number): RichTextPart[] {
     if (outcome === 'unsent') unsent++
     else if (outcome !== 'response' && outcome !== 'metadata') lost++
   }
-  const parts = [
-    attempts === 0 ? 'no attempt' : formatCount(attempts, 'attempt'),
-    describeSubset(lost, attempts, lost > 1 ? 'lost with their connections' : 'lost with its connection'),
-    describeSubset(unsent, attempts, 'never sent'),
-    internal > 0 ? `beside ${formatCount(internal, 'attempt')} at its metadata` : '',
-  ]
-  return [parts.filter((part) => part !== '').join(', ')]
+  return joinSentences([
+    [`the client makes ${formatCount(attempts, 'attempt')}`],
+    lost > 0 ? [`${formatCount(lost, 'attempt ends', 'attempts end')} with a disconnect`] : [],
+    unsent > 0 ? [`${formatCount(unsent, 'attempt is', 'attempts are')} never sent`] : [],
+    internal > 0 ? [`the client also makes ${formatCount(internal, 'attempt')} to fetch metadata`] : [],
+  ])
 }
 
-/** `one of them never sent`. If it applies to all attempts: `never sent`, `both never sent`. */
-function describeSubset(n: number, all: number, what: string): string {
-  if (n === 0) return ''
-  if (n < all) return `${formatCount(n, 'of them', 'of them')} ${what}`
-  return all === 1 ? what : `${all === 2 ? 'both' : 'all'} ${what}`
-}
-
-/** `ended by default.api.timeout.ms`. */
 function describeEndReason(trace: Trace, row: number): RichTextPart[] {
   const { setting } = ruleOf(trace, row)
-  if (ruleOf(trace, row) === rules[API_TIMED_OUT_GIVEN] || setting === undefined) return ['ended by its own timeout']
-  if (ruleOf(trace, row) === rules[API_RETRIES_EXHAUSTED]) return ['ended by ', code(setting), ', which allows no more']
-  return ['ended by ', code(setting)]
+  const isExhausted = ruleOf(trace, row) === rules[API_RETRIES_EXHAUSTED]
+  return [setting ? code(setting) : 'the timeout argument', isExhausted ? ' allows no further retry' : ' ends the call']
 }
 
 /** The difference between the calls of two variants, and which setting ended each. */
@@ -87,30 +75,30 @@ export function apiCallDifference(
   second: number,
 ): ResultDifference {
   const [from, to] = [first, second].map((variant) => apiCallResult(traces[variant] as Trace).headline)
-  return headlineDifference(scenario, traces, [first, second], [from, to], () => [
-    ...describeVariantCall(scenario, traces, first),
-    ' ',
-    ...describeVariantCall(scenario, traces, second),
-  ])
+  const pair = [first, second] as const
+  return headlineDifference(scenario, traces, pair, [from, to], () =>
+    aboutPair(scenario, pair, (variant) => describeVariantCall(scenario, traces[variant], variant)),
+  )
 }
 
-function describeVariantCall(scenario: Scenario, traces: readonly Trace[], variant: number): RichTextPart[] {
-  const trace = traces[variant] as Trace
+function describeVariantCall(scenario: Scenario, trace: Trace, variant: number): RichTextPart[] {
   const row = callEndRow(trace)
-  const name = strong(variantName(scenario, variant))
-  if (row < 0) return [name, `: not ended within ${formatDuration(scenario.until)}.`]
-  if (wordAt(trace, row, 1) === 'response')
-    return [name, ': answered after ', linkedNumber(formatSecondsOrMillis(fieldOf(trace, row, 2)), row), '.']
-  const { setting } = ruleOf(trace, row)
-  const force = setting === undefined ? undefined : settingInForce(scenario, variant, setting)
-  const origin = force === undefined ? [] : [` = ${force.value} (${force.origin})`]
-  return [
-    name,
-    ': ended by ',
-    setting === undefined ? 'its own timeout' : code(setting),
-    ...origin,
-    ', ',
-    linkedNumber(formatSecondsOrMillis(fieldOf(trace, row, 2)), row),
-    ' after the call.',
-  ]
+  if (row < 0) return [`the call does not return within ${formatDuration(scenario.until)}`]
+  const waited = linkedNumber(formatDuration(fieldOf(trace, row, 2)), row)
+  if (wordAt(trace, row, 1) === 'response') return ['the call returns after ', waited]
+  const origin = settingInForce(scenario, variant, ruleOf(trace, row).setting ?? '')?.origin
+  const [limit, verb] = describeCallLimit(scenario, trace, variant)
+  return [limit, ...(origin ? [` (${origin})`] : []), verb, ' after ', waited]
+}
+
+/** What ends a call that gets no response, or would end it in a longer run. */
+export function describeCallLimit(
+  scenario: Scenario,
+  trace: Trace,
+  variant: number,
+): [limit: RichTextPart, verb: string] {
+  const end = callEndRow(trace)
+  const { setting } = ruleOf(trace, end < 0 ? callStartRow(trace) : end)
+  const limit = setting === undefined ? 'the timeout argument' : settingCode(scenario, variant, setting)
+  return [limit, end < 0 ? ' would end the call' : ' ends the call']
 }

@@ -1,62 +1,69 @@
 // The outcomes of producer calls other than send(): partitionsFor(), flush() and close().
 
-import { formatSecondsOrMillis } from '../../../../core/text/duration.ts'
+import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
-import {
-  code,
-  joinRichText,
-  linkedNumber,
-  type RichTextPart,
-  type RichTextParts,
-} from '../../../../core/text/richText.ts'
+import { code, linkedNumber, type RichTextParts } from '../../../../core/text/richText.ts'
 import { causeOf, kindOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
 import { wordAt } from '../../../../results/names.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
+import { joinSentences } from './phrases.ts'
 
-/** Describes the outcome of each call. Empty if there are no such calls. */
-export function describeOtherCalls(trace: Trace): RichTextParts {
-  const says: RichTextPart[][] = []
-  const returned = new Map<number, number>()
-  let forced = -1
+export type BlockingCall = {
+  /** For example, `flush()`. */
+  readonly name: string
+  readonly row: number
+  readonly at: number
+  /** The row at which it returned or threw, or -1. */
+  readonly end: number
+  readonly ms: number
+  readonly outcome: 'returns' | 'throws' | 'blocks'
+  /** Whether it is a close() whose timeout expired. */
+  readonly isForced: boolean
+}
+
+export function blockingCallsOf(trace: Trace): BlockingCall[] {
+  const ends = new Map<number, number>()
   const calls: number[] = []
+  let isForced = false
   for (let row = 0; row < trace.rows; row++) {
     const what = kindOf(trace, row)
     if (what === producerKind.ASKED && wordAt(trace, row, 0) !== 'send') calls.push(row)
-    if (what === producerKind.FLUSHED || what === producerKind.PARTITIONS) returned.set(causeOf(trace, row), row)
-    if (what === producerKind.FORCE) forced = row
+    if (what === producerKind.FLUSHED || what === producerKind.PARTITIONS) ends.set(causeOf(trace, row), row)
+    if (what === producerKind.FORCE) isForced = true
     if (what === producerKind.CLOSED)
-      for (const call of calls) if (wordAt(trace, call, 0) === 'close') returned.set(call, row)
+      for (const call of calls) if (wordAt(trace, call, 0) === 'close') ends.set(call, row)
   }
-  for (const call of calls) {
-    const what = wordAt(trace, call, 0)
-    const end = returned.get(call)
-    const how = what === 'close' && forced >= 0 ? ', by force' : ''
-    if (end === undefined) says.push([code(`${what}()`), ' has not returned by the end of the run'])
-    else if (what === 'partitionsFor') says.push(describePartitionsFor(trace, call, end))
-    else
-      says.push([
-        code(`${what}()`),
-        ' returns after ',
-        linkedNumber(formatSecondsOrMillis(timeOfRow(trace, end) - timeOfRow(trace, call)), end),
-        how,
-      ])
-  }
-  const more = says.length - MAX_DESCRIBED_CALLS
-  return joinRichText(
-    more > 0 ? [...says.slice(0, MAX_DESCRIBED_CALLS), [`and ${formatCount(more, 'more call', 'more calls')}`]] : says,
-    '; ',
-  )
-}
-
-function describePartitionsFor(trace: Trace, call: number, end: number): RichTextPart[] {
-  const outcome = wordAt(trace, end, 0)
-  const how = outcome === 'ok' ? ' returns after ' : ` throws ${withArticle(outcome)} after `
-  return [
-    code('partitionsFor()'),
-    how,
-    linkedNumber(formatSecondsOrMillis(timeOfRow(trace, end) - timeOfRow(trace, call)), end),
-  ]
+  return calls.map((row) => {
+    const what = wordAt(trace, row, 0)
+    const at = timeOfRow(trace, row)
+    const end = ends.get(row) ?? -1
+    const call = { name: `${what}()`, row, at, end }
+    if (end < 0) return { ...call, ms: trace.until - at, outcome: 'blocks', isForced: false }
+    const outcome = what === 'partitionsFor' && wordAt(trace, end, 0) !== 'ok' ? 'throws' : 'returns'
+    return { ...call, ms: timeOfRow(trace, end) - at, outcome, isForced: isForced && what === 'close' }
+  })
 }
 
 /** Further calls are only counted. */
 const MAX_DESCRIBED_CALLS = 2
+
+/** Describes the outcome of each call. Empty if there are no such calls. */
+export function describeOtherCalls(trace: Trace): RichTextParts {
+  const calls = blockingCallsOf(trace)
+  const more = calls.length - MAX_DESCRIBED_CALLS
+  return joinSentences([
+    ...calls.slice(0, MAX_DESCRIBED_CALLS).map((call) => describeCall(trace, call)),
+    more > 0 ? [formatCount(more, 'more call follows', 'more calls follow')] : [],
+  ])
+}
+
+function describeCall(trace: Trace, { name, outcome, end, ms, isForced }: BlockingCall): RichTextParts {
+  if (outcome === 'blocks') return [code(name), ' has not returned by the end of the run']
+  const verb = outcome === 'throws' ? `throws ${withArticle(wordAt(trace, end, 0))}` : 'returns'
+  return [
+    code(name),
+    ` ${verb} after `,
+    linkedNumber(formatDuration(ms), end),
+    ...(isForced ? [', when its timeout expires'] : []),
+  ]
+}

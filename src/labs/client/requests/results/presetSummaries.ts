@@ -7,10 +7,10 @@ import type { Headlines, LabResults } from '../../../lab.ts'
 import {
   describeHeadlines,
   describeSeedRanges,
-  nameOf,
   type Summarizer,
   summarizeClientPreset,
 } from '../../results/presetSummaries.ts'
+import { aboutVariant } from './phrases.ts'
 import {
   summarizeCollateralFailures,
   summarizeRecordAttempts,
@@ -54,9 +54,7 @@ function recordSummarizer(also?: (scenario: Scenario, traces: readonly Trace[]) 
 
 /** Summarizes how each variant's API call or send() calls ended, and which setting decided. */
 function summarizeCalls(scenario: Scenario, traces: readonly Trace[], over: Headlines | undefined): RichTextParts[] {
-  const ends = traces.map(
-    (trace, i): RichTextParts => [nameOf(scenario, i), ': ', ...resultOf(trace, scenario).sentence, '.'],
-  )
+  const ends = traces.map((trace, i) => aboutVariant(scenario, i, resultOf(trace, scenario).sentence))
   const owners = traces.slice(1).map((_, i) => difference(scenario, traces, i, i + 1).sentence)
   return [
     describeHeadlines(scenario, traces),

@@ -3,7 +3,7 @@
 
 import { formatSecondsOrMillis } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
-import { code, linkedNumber, type RichTextPart, type RichTextParts, strong } from '../../../../core/text/richText.ts'
+import { code, linkedNumber, type RichTextPart, type RichTextParts } from '../../../../core/text/richText.ts'
 import { rules } from '../../../../core/trace/rules.ts'
 import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
@@ -12,11 +12,11 @@ import { CLOSE, EXPIRED, SEND } from '../../trace/events.ts'
 import { REQUEST_TIMED_OUT } from '../../trace/rules.ts'
 import type { WaitInterval } from '../timeSpent/intervals.ts'
 import { recordIntervalsOf } from '../timeSpent/record.ts'
-import { describeDecisiveRecord } from './recordEnds.ts'
-import { recordIndexOf } from './recordIndex.ts'
+import { aboutVariant, joinSentences, joinWithAnd } from './phrases.ts'
+import { decisiveRecord, describeRecordEnd } from './recordEnds.ts'
+import { recordIndexOf, recordOutcomeOf } from './recordIndex.ts'
 import { producerResult } from './records.ts'
-
-const nameOf = (scenario: Scenario, variant: number): RichTextPart => strong(scenario.variants[variant]?.name ?? '')
+import { describeLongestWaits } from './recordTime.ts'
 
 /**
  * Describes, for each variant, the outcome of its records, what the application saw, and what ended the last record.
@@ -24,41 +24,29 @@ const nameOf = (scenario: Scenario, variant: number): RichTextPart => strong(sce
 export const summarizeRecords = (scenario: Scenario, traces: readonly Trace[]): RichTextParts[] =>
   traces.map((trace, variant) => {
     const { sentence, caller } = producerResult(trace)
-    const seen = caller.length > 0 ? ['; ', ...caller] : []
-    return [
-      nameOf(scenario, variant),
-      ': ',
-      ...sentence,
-      ...seen,
-      '. ',
-      ...capitalize(describeDecisiveRecord(scenario, trace, variant)),
-      '.',
-    ]
+    const record = decisiveRecord(trace)
+    const isExplained = record < 0 || recordOutcomeOf(trace, record) === 'ok'
+    const end = isExplained ? [] : describeRecordEnd(scenario, trace, variant, record)
+    const waits = record < 0 ? [] : describeLongestWaits(scenario, trace, variant, record)
+    return aboutVariant(scenario, variant, joinSentences([sentence, caller, waits, end]))
   })
-
-/** Capitalizes the first part, unless it is formatted text such as a setting's name. */
-function capitalize([first, ...rest]: readonly RichTextPart[]): RichTextPart[] {
-  if (first === undefined) return []
-  return [typeof first === 'string' ? first.charAt(0).toUpperCase() + first.slice(1) : first, ...rest]
-}
 
 /** Describes the age of the first request that timed out, and how late the timeout was detected. */
 export const summarizeRequestTimeouts = (scenario: Scenario, traces: readonly Trace[]): RichTextParts[] =>
-  traces.map((trace, variant) => [nameOf(scenario, variant), ': ', ...describeFirstTimeout(trace)])
+  traces.map((trace, variant) => aboutVariant(scenario, variant, describeFirstTimeout(trace)))
 
 function describeFirstTimeout(trace: Trace): RichTextPart[] {
   const row = requestTimeoutRows(trace)[0]
-  if (row === undefined) return ['no request timed out.']
+  if (row === undefined) return ['no request times out']
   const sent = armedByOf(trace, row)
   const late = timeOfRow(trace, row) - fieldOf(trace, sent, 3)
   const { setting } = ruleOf(trace, previousPoll(trace, row))
-  const after: RichTextPart[] = setting === undefined ? [] : [', when a wait for ', code(setting), ' was over']
+  const after: RichTextPart[] = setting === undefined ? [] : ['. The time of that poll depends on ', code(setting)]
   return [
-    'seen after ',
+    'a poll detects the timeout after ',
     linkedNumber(formatSecondsOrMillis(timeOfRow(trace, row) - timeOfRow(trace, sent)), row),
     `, ${formatSecondsOrMillis(late)} late`,
     ...after,
-    '.',
   ]
 }
 
@@ -76,32 +64,29 @@ function requestTimeoutRows(trace: Trace): number[] {
 
 /** Describes attempts that failed because another request's timeout closed their connection, in callback order. */
 export const summarizeCollateralFailures = (scenario: Scenario, traces: readonly Trace[]): RichTextParts[] =>
-  traces.map((trace, variant) => [nameOf(scenario, variant), ': ', ...describeCollateralFailures(trace)])
+  traces.map((trace, variant) => aboutVariant(scenario, variant, describeCollateralFailures(trace)))
 
 function describeCollateralFailures(trace: Trace): RichTextPart[] {
   const { count, ended } = recordIndexOf(trace)
-  const killed: { stretch: WaitInterval; record: number }[] = []
+  const canceled: { interval: WaitInterval; record: number }[] = []
   for (let record = 0; record < count; record++) {
-    const stretch = recordIntervalsOf(trace, record).find(({ collateralOf }) => collateralOf !== undefined)
-    if (stretch) killed.push({ stretch, record })
+    const interval = recordIntervalsOf(trace, record).find(({ collateralOf }) => collateralOf !== undefined)
+    if (interval) canceled.push({ interval, record })
   }
-  const [first] = killed
-  if (first?.stretch.collateralOf === undefined) return ['no attempt goes down with another.']
+  const [first] = canceled
+  if (first?.interval.collateralOf === undefined) return ['no request is canceled by the timeout of another']
   const end = ({ record }: { record: number }): number => ended[record] ?? -1
-  const old = killed
+  const old = canceled
     .toSorted((a, b) => end(a) - end(b))
     .slice(0, 4)
-    .map(({ stretch: { from, to, row } }): RichTextPart[] => [linkedNumber(formatSecondsOrMillis(to - from), row)])
-  const one = killed.length === 1
+    .map(({ interval: { from, to, row } }): RichTextPart[] => [linkedNumber(formatSecondsOrMillis(to - from), row)])
+  const { to, collateralOf } = first.interval
   return [
-    `${formatCount(killed.length, 'record')} ${one ? 'goes' : 'go'} down with the connection, after `,
+    'a request times out after ',
+    linkedNumber(formatSecondsOrMillis(to - timeOfRow(trace, collateralOf)), collateralOf),
+    `, and the client closes the connection. This cancels ${formatCount(canceled.length, 'other record')} after `,
     ...joinWithAnd(old),
-    ' in flight, since one request on it had been in flight for ',
-    linkedNumber(
-      formatSecondsOrMillis(first.stretch.to - timeOfRow(trace, first.stretch.collateralOf)),
-      first.stretch.collateralOf,
-    ),
-    '.',
+    ' in flight',
   ]
 }
 
@@ -109,37 +94,26 @@ function describeCollateralFailures(trace: Trace): RichTextPart[] {
 export const summarizeRecordAttempts = (scenario: Scenario, traces: readonly Trace[]): RichTextParts[] =>
   traces.map((trace, variant) => {
     const tries = inFlightIntervals(trace)
-    if (tries.length === 0) return [nameOf(scenario, variant), ': no attempt.']
+    if (tries.length === 0) return aboutVariant(scenario, variant, ['the record is never sent'])
     const parts = tries
       .slice(0, MAX_SHOWN_ATTEMPTS)
       .map(({ from, to, row }): RichTextPart[] => [linkedNumber(formatSecondsOrMillis(to - from), row)])
-    const more = tries.length - MAX_SHOWN_ATTEMPTS
-    return [
-      nameOf(scenario, variant),
-      `: ${formatCount(tries.length, 'attempt')} in flight, for `,
-      ...(more > 0 ? [...joinWithCommas(parts), ' and so on.'] : [...joinWithAnd(parts), '.']),
-    ]
+    const shown = tries.length > parts.length ? `the first ${parts.length} of ` : ''
+    const subject = `${shown}${formatCount(tries.length, 'attempt is', 'attempts are')}`
+    return aboutVariant(scenario, variant, [`${subject} in flight for `, ...joinWithAnd(parts)])
   })
 
 const MAX_SHOWN_ATTEMPTS = 6
-
-/** `a`, `a and b`, `a, b and c`. */
-function joinWithAnd(parts: readonly RichTextPart[][]): RichTextPart[] {
-  const last = parts.at(-1) ?? []
-  return parts.length < 2 ? last : [...joinWithCommas(parts.slice(0, -1)), ' and ', ...last]
-}
-
-const joinWithCommas = (parts: readonly RichTextPart[][]): RichTextPart[] =>
-  parts.flatMap((part, i) => (i === 0 ? part : [', ', ...part]))
 
 /** The in-flight intervals of the first record. Each includes the time until its timeout was detected. */
 function inFlightIntervals(trace: Trace): WaitInterval[] {
   if (recordIndexOf(trace).count === 0) return []
   const tries: WaitInterval[] = []
-  for (const stretch of recordIntervalsOf(trace, 0)) {
+  for (const interval of recordIntervalsOf(trace, 0)) {
     const last = tries.at(-1)
-    if (stretch.what === 'in flight') tries.push(stretch)
-    else if (stretch.what === 'late' && last?.to === stretch.from) tries[tries.length - 1] = { ...last, to: stretch.to }
+    if (interval.what === 'in flight') tries.push(interval)
+    else if (interval.what === 'late' && last?.to === interval.from)
+      tries[tries.length - 1] = { ...last, to: interval.to }
   }
   return tries
 }

@@ -1,13 +1,13 @@
 // The result of a producer's run: the outcomes of its records, flush() and close(), and what ended the last record.
 
-import { formatDuration, formatSecondsOrMillis } from '../../../../core/text/duration.ts'
-import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
+import { formatDuration } from '../../../../core/text/duration.ts'
+import { formatCount, formatOrdinal, withArticle } from '../../../../core/text/grammar.ts'
 import {
   joinRichText,
   linkedNumber,
+  linkedText,
   type RichTextPart,
   type RichTextParts,
-  strong,
 } from '../../../../core/text/richText.ts'
 import { kindOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
 import type { Word } from '../../../../core/trace/words.ts'
@@ -17,27 +17,21 @@ import type { Scenario } from '../../../../scenario/scenario.ts'
 import { headlineDifference } from '../../results/compareConnections.ts'
 import { lastRecordEndRow } from '../../results/headlineEvent.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
-import type { IntervalKind } from '../timeSpent/intervals.ts'
 import { recordIntervalsOf } from '../timeSpent/record.ts'
 import { describeOtherCalls } from './flushAndClose.ts'
-import {
-  attemptCountOf,
-  decisiveRecord,
-  describeDecisiveRecord,
-  describeRecordEnd,
-  recordsByOutcome,
-  textOfPart,
-} from './recordEnds.ts'
+import { aboutPair, formatRecords, joinSentences, joinWithAnd } from './phrases.ts'
+import { attemptCountOf, decisiveRecord, describeRecord, describeRecordEnd, recordsByOutcome } from './recordEnds.ts'
 import { recordIndexOf, recordOutcomeOf } from './recordIndex.ts'
+import { waitTexts } from './recordTime.ts'
 
 /** The result of a producer's run. The headline is the time at which its last record succeeded or failed. */
 export function producerResult(trace: Trace): VariantResult {
   const row = lastRecordEndRow(trace)
   const { open, failed, count } = recordsByOutcome(trace)
-  const sentence = [
-    ...(count === 1 ? describeSingleRecord(trace) : describeManyRecords(trace)),
+  const sentence = joinSentences([
+    ...(count === 1 ? [describeSingleRecord(trace)] : describeManyRecords(trace)),
     ...describeLogCopies(trace),
-  ]
+  ])
   return {
     headline: row < 0 ? undefined : timeOfRow(trace, row),
     row,
@@ -50,11 +44,9 @@ export function producerResult(trace: Trace): VariantResult {
 function describeSingleRecord(trace: Trace): RichTextPart[] {
   const outcome = recordOutcomeOf(trace, 0)
   const tries = attemptCountOf(trace, 0)
-  if (outcome === undefined)
-    return [`not done within ${formatDuration(trace.until)}; `, ...describeFinalState(trace, 0)]
+  if (outcome === undefined) return describePendingRecord(trace)
   const row = recordIndexOf(trace).ended[0] ?? -1
-  if (outcome === 'ok')
-    return ['the record is done', tries > 1 ? `, by its ${ordinal(tries)} attempt` : ', at the first attempt']
+  if (outcome === 'ok') return [`the record succeeds on the ${formatOrdinal(Math.max(tries, 1))} attempt`]
   const sent = tries === 0 ? describeUnsent(trace, 0) : ` after ${formatCount(tries, 'attempt')}`
   return ['the record fails with ', linkedNumber(withArticle(outcome), row), sent]
 }
@@ -62,36 +54,23 @@ function describeSingleRecord(trace: Trace): RichTextPart[] {
 /** Describes how far a record got that was never sent. */
 function describeUnsent(trace: Trace, record: number): string {
   const { appended, memory, awaits } = recordIndexOf(trace)
-  if ((appended[record] ?? -1) >= 0) return ', never sent'
-  if ((memory[record] ?? -1) >= 0) return ', without memory'
-  return (awaits[record] ?? -1) < 0 ? ' at once' : ', without metadata'
+  if ((appended[record] ?? -1) >= 0) return ' before it is sent'
+  if ((memory[record] ?? -1) >= 0) return ' while it waits for memory'
+  return (awaits[record] ?? -1) < 0 ? ' immediately' : ' while it waits for metadata'
 }
 
-/** `all five records are done`; `three of five records fail, with two TimeoutExceptions and one NetworkException`. */
-function describeManyRecords(trace: Trace): RichTextPart[] {
+/** One clause per outcome: `2 of 5 records succeed`, `3 of 5 records fail (TimeoutException)`. */
+function describeManyRecords(trace: Trace): RichTextPart[][] {
   const { count, ok, failed, open } = recordsByOutcome(trace)
-  if (count === 0) return ['no record was sent']
-  const all = formatCount(count, 'record')
-  const every = count === 2 ? 'both records' : `all ${all}`
-  const says: RichTextPart[][] = []
-  if (ok.length > 0) says.push([ok.length === count ? `${every} are done` : `${numberOf(ok.length)} of ${all} done`])
-  if (failed.length > 0) {
-    const which =
-      failed.length === count ? `${every} fail` : `${numberOf(failed.length)} fail${failed.length === 1 ? 's' : ''}`
-    says.push([which, ' (', ...joinRichText(describeExceptionCounts(trace, failed), ', '), ')'])
-  }
-  if (open.length > 0) {
-    const which = open.length === count ? `none of ${all}` : numberOf(open.length)
-    says.push([
-      open.length === count
-        ? `${which} is done within ${formatDuration(trace.until)}`
-        : `${which} still open after ${formatDuration(trace.until)}`,
-    ])
-  }
-  return joinRichText(says, ', ')
+  if (count === 0) return [['no record is sent']]
+  const clause = ({ length }: readonly number[], one: string, many: string, ...rest: RichTextPart[]): RichTextPart[] =>
+    length === 0 ? [] : [`${formatRecords(length, count)} ${length === 1 ? one : many}`, ...rest]
+  return [
+    clause(ok, 'succeeds', 'succeed'),
+    clause(failed, 'fails', 'fail', ' (', ...joinWithAnd(describeExceptionCounts(trace, failed)), ')'),
+    clause(open, 'is', 'are', ` still pending at ${formatDuration(trace.until)}`),
+  ]
 }
-
-const numberOf = (n: number): string => formatCount(n, '', '').trim()
 
 /** How many records got each exception, the most frequent first. */
 function describeExceptionCounts(trace: Trace, failed: readonly number[]): RichTextPart[][] {
@@ -107,69 +86,33 @@ function describeExceptionCounts(trace: Trace, failed: readonly number[]): RichT
     .map(([name, { count, row }]) => [linkedNumber(counts.size === 1 ? name : formatCount(count, name), row)])
 }
 
-const ordinals = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
-const ordinal = (n: number): string => ordinals[n - 1] ?? `${n}th`
-
-/** Where a record is at the end of the run. */
-function describeFinalState(trace: Trace, record: number): RichTextPart[] {
-  const last = recordIntervalsOf(trace, record).at(-1)
-  if (!last) return ['just sent']
-  const where: { readonly [what in IntervalKind]?: string } = {
-    metadata: 'send() still waits for metadata',
-    memory: 'send() still waits for memory',
-    queued: 'still in the accumulator',
-    connection: 'still waits for a connection',
-    'in flight': 'still in flight',
-    late: 'still waits, as nobody has looked',
-  }
-  const tries = last.what === 'in flight' && last.attempt > 1 ? `, ${ordinal(last.attempt)} attempt` : ''
-  return [linkedNumber(where[last.what] ?? 'still open', last.row), tries]
+/** Where the only record is at the end of the run. */
+function describePendingRecord(trace: Trace): RichTextPart[] {
+  const last = recordIntervalsOf(trace, 0).at(-1)
+  if (!last) return ['the run ends just after send()']
+  const attempt = last.what === 'in flight' && last.attempt > 1 ? ` to its ${formatOrdinal(last.attempt)} attempt` : ''
+  return [
+    'the record still waits ',
+    linkedText(waitTexts[last.what], last.row),
+    `${attempt} at ${formatDuration(trace.until)}`,
+  ]
 }
 
 /**
  * Describes batches that are in the log more than once, were deduplicated by idempotence, or are in the log although
  * they failed in the producer.
  */
-function describeLogCopies(trace: Trace): RichTextPart[] {
-  const { batches, copies: times, written, knownAgain } = recordIndexOf(trace)
-  const known = [...knownAgain].filter((row) => row >= 0)
-  let twice = 0
-  let twiceRow = -1
-  let unwanted = 0
-  let unwantedRow = -1
-  for (let batch = 0; batch < batches; batch++) {
-    const row = written[batch] ?? -1
-    if ((times[batch] ?? 0) > 1) {
-      twice++
-      twiceRow = row
-    }
-    if (row >= 0 && hasFailed(trace, batch)) {
-      unwanted++
-      unwantedRow = row
-    }
-  }
+function describeLogCopies(trace: Trace): RichTextPart[][] {
+  const { copies, written, knownAgain } = recordIndexOf(trace)
+  const clause = (rows: Int32Array, one: string, many: string, rest: string): RichTextPart[] =>
+    rows.length === 0 ? [] : [linkedText(`${formatCount(rows.length, one, many)} ${rest}`, rows.at(-1) ?? -1)]
+  const duplicated = written.filter((_, batch) => copies[batch] > 1)
+  const deduplicated = knownAgain.filter((row) => row >= 0)
+  const failed = written.filter((row, batch) => row >= 0 && hasFailed(trace, batch))
   return [
-    ...(twice > 0
-      ? ['; ', linkedNumber(`${formatCount(twice, 'batch', 'batches')} in the log more than once`, twiceRow)]
-      : []),
-    ...(known.length > 0
-      ? [
-          '; ',
-          linkedNumber(
-            `${formatCount(known.length, 'retried batch', 'retried batches')} known again`,
-            known.at(-1) ?? -1,
-          ),
-        ]
-      : []),
-    ...(unwanted > 0
-      ? [
-          '; ',
-          linkedNumber(
-            `${formatCount(unwanted, 'failed batch', 'failed batches')} in the log all the same`,
-            unwantedRow,
-          ),
-        ]
-      : []),
+    clause(duplicated, 'batch is', 'batches are', 'in the log more than once'),
+    clause(deduplicated, 'retried batch is', 'retried batches are', 'deduplicated by the broker'),
+    clause(failed, 'batch that failed in the producer is', 'batches that failed in the producer are', 'in the log'),
   ]
 }
 
@@ -208,20 +151,13 @@ function explainRecordDifference(
   second: number,
 ): RichTextParts {
   const runs = [first, second].map((variant) => traces[variant] as Trace)
-  const tell =
-    runs.every(headlineHidesFailure) && endAtSameInstant(runs) ? describeFailedRecords : describeDecisiveRecord
-  const [a, b] = [first, second].map((variant) => tell(scenario, traces[variant] as Trace, variant, true)) as [
-    RichTextPart[],
-    RichTextPart[],
-  ]
-  const name = (variant: number): RichTextPart => strong(scenario.variants[variant]?.name ?? '')
-  if (hasSameText(a, b)) return ['In both ', ...a, '.']
-  return [name(first), ': ', ...a, '. ', name(second), ': ', ...b, '.']
+  const isAboutFailures = runs.every(headlineHidesFailure) && endAtSameInstant(runs)
+  return aboutPair(scenario, [first, second], (variant) =>
+    isAboutFailures
+      ? describeFailedRecords(scenario, traces[variant], variant)
+      : describeRecord(scenario, traces[variant], variant, decisiveRecord(traces[variant])),
+  )
 }
-
-/** Whether two rich texts read the same, even if they link to different rows. */
-export const hasSameText = (a: readonly RichTextPart[], b: readonly RichTextPart[]): boolean =>
-  JSON.stringify(a.map(textOfPart)) === JSON.stringify(b.map(textOfPart))
 
 /** Whether a record failed but another one finished last, so that the headline is not about the failure. */
 function headlineHidesFailure(trace: Trace): boolean {
@@ -234,7 +170,7 @@ function headlineHidesFailure(trace: Trace): boolean {
 const endAtSameInstant = (traces: readonly Trace[]): boolean =>
   new Set(traces.map((trace) => timeOfRow(trace, lastRecordEndRow(trace)))).size === 1
 
-/** `three fail (TimeoutException), the last of them at 2003 ms: retries = 0 leaves no second attempt`. */
+/** `3 records fail (TimeoutException), the last at 2003 ms, because retries=0 allows no retry`. */
 function describeFailedRecords(scenario: Scenario, trace: Trace, variant: number): RichTextPart[] {
   const { failed } = recordsByOutcome(trace)
   const record = decisiveRecord(trace)
@@ -243,9 +179,9 @@ function describeFailedRecords(scenario: Scenario, trace: Trace, variant: number
   return [
     `${formatCount(failed.length, 'record')} ${many ? 'fail' : 'fails'} (`,
     ...joinRichText(describeExceptionCounts(trace, failed), ', '),
-    many ? '), the last of them at ' : '), at ',
-    linkedNumber(formatSecondsOrMillis(timeOfRow(trace, row)), row),
-    ': ',
+    many ? '), the last at ' : ') at ',
+    linkedNumber(formatDuration(timeOfRow(trace, row)), row),
+    ', because ',
     ...describeRecordEnd(scenario, trace, variant, record),
   ]
 }

@@ -5,6 +5,7 @@ import type { ResultDifference, VariantResult } from '../../../../results/result
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { mayExhaustBufferMemory } from '../../scenario/bufferMemory.ts'
 import { apiCallDifference, apiCallResult } from './apiCall.ts'
+import { outcomeDifference } from './outcomeDifference.ts'
 import { producerDifference, producerResult } from './records.ts'
 import { sendDifference, sendResult } from './sendCalls.ts'
 
@@ -15,16 +16,14 @@ export function resultOf(trace: Trace, scenario: Scenario): VariantResult {
   return mayExhaustBufferMemory(scenario) ? sendResult(trace) : producerResult(trace)
 }
 
-/** The difference between two variants' runs. */
+/** The difference between two variants' runs. A different outcome comes before a different time. */
 export function difference(
   scenario: Scenario,
   traces: readonly Trace[],
   first: number,
   second: number,
 ): ResultDifference {
-  const { workload } = scenario.world
-  if ('known' in workload) return apiCallDifference(scenario, traces, first, second)
-  return mayExhaustBufferMemory(scenario)
-    ? sendDifference(scenario, traces, first, second)
-    : producerDifference(scenario, traces, first, second)
+  const ofProducer = mayExhaustBufferMemory(scenario) ? sendDifference : producerDifference
+  const inTime = ('known' in scenario.world.workload ? apiCallDifference : ofProducer)(scenario, traces, first, second)
+  return outcomeDifference(scenario, traces, [first, second], inTime) ?? inTime
 }

@@ -1,18 +1,19 @@
 // The result of send() itself in scenarios where records can fill buffer.memory: when it first fails, which setting
 // decides that, and which calls wait.
 
-import { formatSecondsOrMillis } from '../../../../core/text/duration.ts'
+import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../../../core/text/grammar.ts'
-import { code, joinRichText, linkedNumber, type RichTextPart, strong } from '../../../../core/text/richText.ts'
+import { code, linkedNumber, type RichTextPart } from '../../../../core/text/richText.ts'
 import { type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
-import { variantName, wordAt } from '../../../../results/names.ts'
+import { wordAt } from '../../../../results/names.ts'
 import type { ResultDifference, VariantResult } from '../../../../results/result.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { headlineDifference } from '../../results/compareConnections.ts'
 import { type FailedSend, failedSends, sendHeadline } from '../../results/headlineEvent.ts'
-import { describeRecordEnd } from './recordEnds.ts'
+import { aboutPair, joinSentences } from './phrases.ts'
+import { describeException, describeRecordEnd } from './recordEnds.ts'
 import { recordIndexOf, recordLifetimeOf } from './recordIndex.ts'
-import { hasSameText, producerResult } from './records.ts'
+import { producerResult } from './records.ts'
 
 /** The headline is how long after its call the first send() failed. The outcomes of the records follow. */
 export function sendResult(trace: Trace): VariantResult {
@@ -21,10 +22,7 @@ export function sendResult(trace: Trace): VariantResult {
   return {
     ...sendHeadline(trace),
     sentence: describeSends(trace),
-    caller: joinRichText(
-      [sentence, ...(caller.length > 0 ? [caller] : [])].map((part) => [...part]),
-      '; ',
-    ),
+    caller: joinSentences([sentence, caller]),
     tone: failedSends(trace).length + waiting.length > 0 ? 'bad' : 'good',
   }
 }
@@ -38,7 +36,7 @@ const isStillBlocked = (trace: Trace, record: number): boolean => {
   return (ended[record] ?? -1) < 0 && (appended[record] ?? -1) < 0
 }
 
-/** `send() throws a BufferExhaustedException at once, eight times`; `eight calls of send() still wait for memory`. */
+/** Describes the send() calls that fail, still wait for memory, or get it after a wait. */
 function describeSends(trace: Trace): RichTextPart[] {
   const blocked = blockedSends(trace)
   const open = blocked.filter((record) => isStillBlocked(trace, record))
@@ -46,10 +44,10 @@ function describeSends(trace: Trace): RichTextPart[] {
   const served = blocked.filter((record) => (appended[record] ?? -1) >= 0)
   const says = [
     ...describeFailures(trace),
-    ...describeMemoryWaits(trace, open, ' at the end of the run', 'still waits'),
+    ...describeMemoryWaits(trace, open, 'until the end of the run'),
+    ...describeMemoryWaits(trace, served, 'until it is free'),
   ]
-  says.push(...describeMemoryWaits(trace, served, '', 'waits'))
-  return says.length === 0 ? ['no ', code('send()'), ' has to wait for memory'] : joinRichText(says, '; ')
+  return says.length === 0 ? ['No ', code('send()'), ' waits for memory'] : joinSentences(says)
 }
 
 /** Describes the failures, grouped by exception and by whether the call waited first. */
@@ -63,13 +61,13 @@ function describeFailures(trace: Trace): RichTextPart[][] {
     const [{ row, waited }] = all as [FailedSend]
     const exception = withArticle(wordAt(trace, row, 1))
     const same = all.every((each) => each.waited === waited)
-    const after = waited === 0 ? ' at once' : ` after ${same ? '' : 'first '}${formatSecondsOrMillis(waited)}`
-    return [code('send()'), ' fails with ', linkedNumber(exception, row), after, formatTimes(all.length)]
+    const after = waited === 0 ? ' immediately' : `${same ? '' : ', the first'} after ${formatDuration(waited)}`
+    return [...sendCalls(all.length, 'fail'), ' with ', linkedNumber(exception, row), after]
   })
 }
 
 /** Describes how many send() calls waited for memory, and the longest wait. */
-function describeMemoryWaits(trace: Trace, records: readonly number[], until: string, verb: string): RichTextPart[][] {
+function describeMemoryWaits(trace: Trace, records: readonly number[], until: string): RichTextPart[][] {
   const { memory, appended } = recordIndexOf(trace)
   const waits = records.map((record) => {
     const row = memory[record] ?? -1
@@ -81,21 +79,15 @@ function describeMemoryWaits(trace: Trace, records: readonly number[], until: st
     undefined,
   )
   if (!longest) return []
-  const often = waits.length > 1 ? `${formatCount(waits.length, 'call')} of ` : ''
-  const most = waits.length > 1 ? ', the longest for ' : ', for '
+  const length = linkedNumber(formatDuration(longest.waited), longest.row)
   return [
-    [
-      `${often}`,
-      code('send()'),
-      ` ${waits.length > 1 ? verb.replace('waits', 'wait') : verb} for memory`,
-      until,
-      most,
-      linkedNumber(formatSecondsOrMillis(longest.waited), longest.row),
-    ],
+    [...sendCalls(waits.length, 'wait'), ` for memory ${until} (${waits.length > 1 ? 'up to ' : ''}`, length, ')'],
   ]
 }
 
-const formatTimes = (n: number): string => (n === 1 ? '' : n === 2 ? ', twice' : `, ${formatCount(n, 'time')}`)
+/** `send() waits`, `8 calls of send() wait`. */
+const sendCalls = (count: number, verb: string): RichTextPart[] =>
+  count === 1 ? [code('send()'), ` ${verb}s`] : [`${formatCount(count, 'call')} of `, code('send()'), ` ${verb}`]
 
 /**
  * The difference between two variants: how much sooner after its call send() fails in the second, and which setting
@@ -110,15 +102,9 @@ export function sendDifference(
   const pair = [first, second] as const
   const [a, b] = pair.map((variant) => traces[variant] as Trace) as [Trace, Trace]
   const [failsA, failsB] = [sendHeadline(a).headline, sendHeadline(b).headline]
-  const gap = headlineDifference(scenario, traces, pair, [failsA, failsB], () => {
-    const [partsA, partsB] = pair.map((variant) => describeSendEnd(scenario, traces[variant] as Trace, variant)) as [
-      RichTextPart[],
-      RichTextPart[],
-    ]
-    if (hasSameText(partsA, partsB)) return ['In both ', ...partsA, '.']
-    const name = (variant: number): RichTextPart => strong(variantName(scenario, variant))
-    return [name(first), ': ', ...partsA, '. ', name(second), ': ', ...partsB, '.']
-  })
+  const gap = headlineDifference(scenario, traces, pair, [failsA, failsB], () =>
+    aboutPair(scenario, pair, (variant) => describeSendEnd(scenario, traces[variant], variant)),
+  )
   if (gap.none || !gap.atLeast) return gap
   // A send() that is still blocked gives a lower bound. If a variant has no failed or blocked send(), there is nothing
   // to compare.
@@ -135,11 +121,9 @@ function longestUnfinishedWait(trace: Trace): number | undefined {
 /** Which setting ends the first send() that fails, or would end the first that waits. */
 function describeSendEnd(scenario: Scenario, trace: Trace, variant: number): RichTextPart[] {
   const [failed] = failedSends(trace)
-  if (failed) {
-    const exception = linkedNumber(withArticle(wordAt(trace, failed.row, 1)), failed.row)
-    return [...describeRecordEnd(scenario, trace, variant, failed.record), ': ', exception]
-  }
+  if (failed)
+    return [...describeRecordEnd(scenario, trace, variant, failed.record), ...describeException(trace, failed.record)]
   const open = blockedSends(trace).find((record) => isStillBlocked(trace, record))
   if (open !== undefined) return describeRecordEnd(scenario, trace, variant, open)
-  return blockedSends(trace).length > 0 ? ['each ', code('send()'), ' gets its memory'] : ['memory is never full']
+  return blockedSends(trace).length > 0 ? ['each ', code('send()'), ' gets its memory'] : ['the buffer is never full']
 }

@@ -1,6 +1,7 @@
 // Remarks on calls that have no effect or only a partial effect. They are not errors: the calls are kept and run.
 
 import { formatPreciseDuration } from '../../../../core/text/duration.ts'
+import { formatCount, formatList } from '../../../../core/text/grammar.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import { releaseName } from '../../../../kafka/releases.ts'
 import { limits, type Scenario } from '../../../../scenario/scenario.ts'
@@ -13,7 +14,7 @@ export type CallRemark = {
   readonly path: string
   /** Index in the calls of the workload. */
   readonly call: number
-  /** One sentence. */
+
   readonly says: string
 }
 
@@ -30,8 +31,7 @@ export function callRemarksOn(scenario: Scenario): readonly CallRemark[] {
       never === undefined
         ? [...afterCloseRemarks(index, close, produce, scenario), ...unsupportedCallRemarks(call, scenario)]
         : [never]
-    if (index === full)
-      says.push(`The first ${formatNumber(limits.records)} records of all calls are sent, and no more.`)
+    if (index === full) says.push(`Only the first ${formatNumber(limits.records)} records of the scenario are sent.`)
     return says.map((each) => ({ path: `world.workload.calls.${index}`, call: index, says: each }))
   })
 }
@@ -55,16 +55,16 @@ function skippedCallRemark(
   { until }: Scenario,
 ): string | undefined {
   if (call.at > until)
-    return `It never happens: it would be at ${formatPreciseDuration(call.at)}, and the run ends at ${formatPreciseDuration(until)}.`
+    return `This call at ${formatPreciseDuration(call.at)} is never made. The run ends at ${formatPreciseDuration(until)}.`
   if (call.what !== 'send') return undefined
   if (call.partition !== undefined && call.partition >= partitions) {
     const there = partitions === 1 ? 'only partition 0' : `partitions 0 to ${partitions - 1}`
-    return `There is no partition ${call.partition}: the topic has ${there}. Nothing is sent.`
+    return `Nothing is sent, because partition ${call.partition} does not exist. The topic has ${there}.`
   }
   const { count = 1 } = call
   const within = recordsWithin(call, partitions, until)
   if (within === count) return undefined
-  return `Only ${formatNumber(within)} of its ${formatNumber(count)} records come before the run ends at ${formatPreciseDuration(until)}.`
+  return `Only ${formatNumber(within)} of ${formatNumber(count)} records ${within === 1 ? 'is' : 'are'} sent before the run ends at ${formatPreciseDuration(until)}.`
 }
 
 /** Describes how the first close() affects a call. */
@@ -86,14 +86,12 @@ function afterCloseRemarks(
   )
     return []
   const after = call.at > closing.at || (call.at === closing.at && index > (close ?? 0))
-  if (call.what === 'close') return after ? [`close() was called before, at ${formatPreciseDuration(closing.at)}.`] : []
-  if (after) return [`It comes after close() at ${formatPreciseDuration(closing.at)}: send() throws.`]
+  if (call.what === 'close') return after ? [`close() was already called at ${formatPreciseDuration(closing.at)}.`] : []
+  if (after) return [`send() throws, because close() was called at ${formatPreciseDuration(closing.at)}.`]
   const before = recordsWithin(call, partitions, closing.at)
   const late = recordsWithin(call, partitions, until) - before
   return late > 0
-    ? [
-        `The last ${formatNumber(late)} of its records come after close() at ${formatPreciseDuration(closing.at)}: send() throws.`,
-      ]
+    ? [`send() throws for ${formatCount(late, 'record')} after close() at ${formatPreciseDuration(closing.at)}.`]
     : []
 }
 
@@ -104,13 +102,13 @@ function unsupportedCallRemarks(call: ProduceCall, { variants }: Scenario): stri
   const old = variants.filter((variant) => !producerBehaviorOf(variant).boundedClose)
   if (old.length === 0) return []
   // Name the variant instead of the release if the variant turned the switch off.
-  const names = [
+  const names = formatList([
     ...new Set(
       old.map(({ name, kafka, knobs }) => (knobs?.[BOUNDED_CLOSE_SWITCH] === false ? name : releaseName(kafka))),
     ),
-  ].join(' and ')
-  if (call.what === 'flush') return [`${names} has no flush(): nothing is called there.`]
+  ])
+  if (call.what === 'flush') return [`flush() does not exist in ${names}, so the call is skipped there.`]
   if (call.what === 'close' && call.timeout !== undefined)
-    return [`In ${names} close() takes no time: it waits as long as it takes.`]
+    return [`close() has no timeout in ${names}. It waits until all requests complete.`]
   return []
 }

@@ -77,7 +77,7 @@ function readCall(input: unknown, path: string, reader: Reader): ProduceCall | u
   if (what === undefined) return undefined
   const own: { readonly [field: string]: FieldName } = callFields[what]
   const strange = everyCallField.slice(2).filter((field) => fields.has(field) && own[field] === undefined)
-  for (const field of strange) reader.add(childPath(path, field), `${what}() has nothing of that name.`, 'Take it out.')
+  for (const field of strange) reader.add(childPath(path, field), `${what}() does not have this field.`, 'Remove it.')
   const number = optionalNumberReader(fields, path, reader)
   const parts = Object.entries(own).map(([field, bounds]) => number(field, fieldBounds[bounds]))
   return normalizeCall({ at, what, ...Object.assign({}, ...parts) })

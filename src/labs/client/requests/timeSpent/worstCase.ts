@@ -24,7 +24,7 @@ export type WorstCase = {
 }
 
 /** Shown instead of a setting's key if the call has its own timeout argument. */
-export const OWN_TIMEOUT = 'the call’s own timeout'
+export const OWN_TIMEOUT = 'the timeout argument'
 
 /** The longest lifetime that a variant's settings allow for the scenario's records or call. */
 export function worstCaseOf(scenario: Scenario, variant: number): WorstCase {

@@ -1,0 +1,126 @@
+// Names what decides the result of one variant, as a clause without a period.
+
+import { code, type RichTextPart } from '../../../../core/text/richText.ts'
+import { rules } from '../../../../core/trace/rules.ts'
+import { ruleOf } from '../../../../core/trace/trace.ts'
+import type { Scenario } from '../../../../scenario/scenario.ts'
+import { settingInForce } from '../../explain/settingValue.ts'
+import { batchExpirySetting } from '../../results/batchExpiry.ts'
+import { RETRIES_EXHAUSTED } from '../../trace/producerRules.ts'
+import { describeCallLimit } from '../results/apiCall.ts'
+import type { BlockingCall } from '../results/flushAndClose.ts'
+import { settingCode } from '../results/phrases.ts'
+import { attemptCountOf, describeRecordEnd, endRule } from '../results/recordEnds.ts'
+import { recordIndexOf } from '../results/recordIndex.ts'
+import { describeWait } from '../results/recordTime.ts'
+import { callIntervalsOf } from '../timeSpent/apiCall.ts'
+import type { WaitInterval } from '../timeSpent/intervals.ts'
+import { recordIntervalsOf, timeSharesOf } from '../timeSpent/record.ts'
+import type { Side } from './comparison.ts'
+import { durationOf, isFailure } from './outcome.ts'
+
+const REQUEST_TIMEOUT = 'request.timeout.ms'
+
+export function deciderOf(scenario: Scenario, side: Side, other: Side): RichTextPart[] {
+  const { trace, index, status, apiCall, call, explained } = side
+  if (status === 'stopped')
+    return [trace.ended === 'thrown' ? 'the poll loop throws an exception' : 'the simulation reaches its event limit']
+  if (call) return describeBlockingCall(scenario, side, call)
+  if (apiCall) return status === 'ok' ? describeLongestWait(scenario, side) : describeCallLimit(scenario, trace, index)
+  switch (side.records[explained]) {
+    case undefined:
+      return ['the application sends no record during the run']
+    case 'ok':
+      return describeAvoidedProblem(scenario, side, other) ?? describeLongestWait(scenario, side)
+    case 'duplicated':
+      return settingInForce(scenario, index, 'enable.idempotence')
+        ? ['a retry writes the record again (', settingCode(scenario, index, 'enable.idempotence'), ')']
+        : [settingCode(scenario, index, 'retries'), ' writes the record again']
+    case 'unwritten':
+      return [settingCode(scenario, index, 'acks'), ' does not wait for the broker']
+    default:
+      return [...describeLastAttempt(scenario, side), ...describeRecordEnd(scenario, trace, index, explained)]
+  }
+}
+
+/** The intervals of the explained record, or of the call. */
+export function intervalsOf({ trace, apiCall, explained, records }: Side): WaitInterval[] {
+  if (apiCall) return callIntervalsOf(trace, apiCall)
+  return records[explained] ? recordIntervalsOf(trace, explained) : []
+}
+
+function hasNoRetryLeft({ trace, explained }: Side): boolean {
+  const row = recordIndexOf(trace).ended[explained] ?? -1
+  return row >= 0 && endRule(trace, row) === rules[RETRIES_EXHAUSTED]
+}
+
+const lastAttemptTimedOut = (side: Side): boolean =>
+  hasNoRetryLeft(side) && intervalsOf(side).findLast(({ what }) => what !== 'late')?.rule.setting === REQUEST_TIMEOUT
+
+/** `retries` alone does not explain when a record fails. */
+const describeLastAttempt = (scenario: Scenario, side: Side): RichTextPart[] =>
+  lastAttemptTimedOut(side) ? [settingCode(scenario, side.index, REQUEST_TIMEOUT), ' expires and '] : []
+
+/** Why a record is delivered once here, although the other variant fails or duplicates it. */
+function describeAvoidedProblem(scenario: Scenario, side: Side, other: Side): RichTextPart[] | undefined {
+  const { trace, index, explained } = side
+  const status = other.records[explained]
+  if (other.status === 'stopped' || (status !== 'duplicated' && !isFailure(status))) return undefined
+  const setting = (key: string): RichTextPart => settingCode(scenario, index, key)
+  const { knownAgain, batch, memory } = recordIndexOf(trace)
+  const attempts = attemptCountOf(trace, explained)
+  if (status === 'duplicated' && knownAgain[batch[explained]] >= 0)
+    return [setting('enable.idempotence'), ' prevents that']
+  if (status === 'rejected' && memory[explained] < 0) return [setting('buffer.memory'), ' has room for the record']
+  if (hasNoRetryLeft(other) && attempts > attemptCountOf(other.trace, explained))
+    return [setting('retries'), ' allows another attempt']
+  if (status === 'duplicated' || hasNoRetryLeft(other)) {
+    const [own, others] = [side, other].map((each) => settingInForce(scenario, each.index, REQUEST_TIMEOUT)?.value)
+    return Number(own) > Number(others) ? ['the response arrives within ', setting(REQUEST_TIMEOUT)] : undefined
+  }
+  const limit = limitOfSameWait(scenario, side, other)
+  const waitsLonger = durationOf(trace, explained) > durationOf(other.trace, explained)
+  return limit && waitsLonger ? [setting(limit), ' allows a longer wait'] : undefined
+}
+
+/** The setting that limits, in this variant, the wait that a setting ends in the other. */
+function limitOfSameWait(scenario: Scenario, { trace, index, explained }: Side, other: Side): string | undefined {
+  const { appended, ended } = recordIndexOf(other.trace)
+  const expired = endRule(other.trace, ended[explained]).setting
+  const { memory, awaits } = recordIndexOf(trace)
+  const blocked = Math.max(memory[explained], awaits[explained])
+  const ofSend = blocked < 0 ? undefined : ruleOf(trace, blocked).setting
+  const key = appended[explained] >= 0 ? batchExpirySetting(scenario, index) : ofSend
+  if (!key || !expired) return undefined
+  const isEqual = settingInForce(scenario, index, key)?.value === settingInForce(scenario, other.index, expired)?.value
+  return isEqual ? undefined : key
+}
+
+function describeLongestWait(scenario: Scenario, side: Side): RichTextPart[] {
+  const [longest] = timeSharesOf(intervalsOf(side)).sort((a, b) => b.total - a.total)
+  if (!longest) return ['there is no wait']
+  // The timeout of a send() that returned has not decided anything.
+  const isTimeout = longest.what === 'metadata' || longest.what === 'memory'
+  return ['the longest wait is ', ...describeWait(scenario, side.index, longest, { withSetting: !isTimeout })]
+}
+
+function describeBlockingCall(scenario: Scenario, side: Side, call: BlockingCall): RichTextPart[] {
+  const { trace, index, explained, records } = side
+  const name = code(call.name)
+  if (call.isForced) return ['the timeout of ', name, ' ends the wait']
+  if (call.name === 'partitionsFor()') {
+    if (call.outcome !== 'throws') return [name, ' returns when it has metadata']
+    const { setting } = ruleOf(trace, call.end)
+    return [setting ? settingCode(scenario, index, setting) : code('close()'), ' ends the wait']
+  }
+  if (call.outcome !== 'blocks' && call.ms === 0) return [name, ' has nothing to wait for']
+  const isBehindRecord = records[explained] === (call.outcome === 'blocks' ? 'pending' : 'failed')
+  if (isBehindRecord && wasPendingAt(side, call.row))
+    return [name, ' waits for a record, and ', ...describeRecordEnd(scenario, trace, index, explained)]
+  return [name, ` waits for all pending ${call.name === 'flush()' ? 'records' : 'requests'}`]
+}
+
+function wasPendingAt({ trace, explained }: Side, row: number): boolean {
+  const { asked, ended } = recordIndexOf(trace)
+  return asked[explained] < row && (ended[explained] < 0 || ended[explained] > row)
+}

@@ -1,0 +1,137 @@
+// Reduces a run to the facts that its band and the headline are about.
+
+import { rules } from '../../../../core/trace/rules.ts'
+import { ruleOf, type Trace } from '../../../../core/trace/trace.ts'
+import { wordAt } from '../../../../results/names.ts'
+import { limits, type Scenario } from '../../../../scenario/scenario.ts'
+import { recordsWithin } from '../../scenario/bufferMemory.ts'
+import { MEMORY_EXHAUSTED } from '../../trace/producerRules.ts'
+import { attemptsBefore } from '../explain/callSentences.ts'
+import { type BlockingCall, blockingCallsOf } from '../results/flushAndClose.ts'
+import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../results/recordIndex.ts'
+import { apiCallIn, type CallRows } from '../timeSpent/apiCall.ts'
+
+/**
+ * What became of a record, the most important first.
+ * rejected, blocked: its send() failed, or still blocks, because buffer.memory is full.
+ * unwritten: it succeeded with acks=0, but is not in the log.
+ */
+export const statuses = ['rejected', 'failed', 'blocked', 'duplicated', 'pending', 'unwritten', 'ok'] as const
+
+export type Status = (typeof statuses)[number]
+
+export type Outcome = {
+  /** The most important status of any record, or that of the call. `stopped`: the run ended too early to tell. */
+  readonly status: Status | 'stopped' | 'empty'
+  /** By record. */
+  readonly records: readonly Status[]
+  readonly counts: { readonly [status in Status]: number }
+  /** The slowest record that has `status`, or -1. */
+  readonly record: number
+  /** How long that record or the call took, or has taken by the end of the run. */
+  readonly ms: number
+  readonly exception: string | undefined
+  /** Whether no failed record is in the log. */
+  readonly isLost: boolean
+  /** Set for a consumer or an admin client. */
+  readonly apiCall?: CallRows & { readonly attempts: number }
+  /** The producer's calls other than send(). */
+  readonly calls: readonly BlockingCall[]
+}
+
+const cache = new WeakMap<Trace, Outcome>()
+
+export function outcomeOf(scenario: Scenario, trace: Trace): Outcome {
+  const known = cache.get(trace)
+  if (known) return known
+  const call = scenario.world.workload.kind === 'produce' ? undefined : apiCallIn(trace)
+  const found = call ? callOutcome(trace, call) : producerOutcome(trace)
+  const outcome: Outcome =
+    trace.ended !== 'until' && !isComplete(scenario, found)
+      ? { ...found, status: 'stopped', ms: trace.until, exception: undefined }
+      : found
+  cache.set(trace, outcome)
+  return outcome
+}
+
+/** Whether the application has made all its calls, and all have ended. */
+function isComplete({ world: { workload }, until }: Scenario, { status, counts, records, calls }: Outcome): boolean {
+  if (status === 'empty' || status === 'pending') return false
+  if (workload.kind !== 'produce') return true
+  const planned = workload.calls.reduce((sum, call) => sum + recordsWithin(call, workload.partitions, until), 0)
+  const isWaiting = counts.pending + counts.blocked + counts.unwritten > 0 || calls.some(({ end }) => end < 0)
+  return !isWaiting && records.length >= Math.min(planned, limits.records)
+}
+
+function countsOf(records: readonly Status[]): Outcome['counts'] {
+  const counts = { rejected: 0, failed: 0, blocked: 0, duplicated: 0, pending: 0, unwritten: 0, ok: 0 }
+  for (const status of records) counts[status]++
+  return counts
+}
+
+function callOutcome(trace: Trace, call: CallRows): Outcome {
+  const status = call.end < 0 ? 'pending' : wordAt(trace, call.end, 1) === 'response' ? 'ok' : 'failed'
+  return {
+    status,
+    records: [],
+    counts: countsOf([]),
+    record: -1,
+    ms: call.to - call.from,
+    exception: undefined,
+    isLost: false,
+    apiCall: { ...call, attempts: attemptsBefore(trace, call.end < 0 ? trace.rows : call.end) },
+    calls: [],
+  }
+}
+
+function producerOutcome(trace: Trace): Outcome {
+  const records = Array.from({ length: recordIndexOf(trace).count }, (_, record) => statusOf(trace, record))
+  const counts = countsOf(records)
+  const status = statuses.find((each) => counts[each] > 0) ?? 'empty'
+  const record = records.reduce(
+    (slowest, each, i) =>
+      each === status && (slowest < 0 || durationOf(trace, i) > durationOf(trace, slowest)) ? i : slowest,
+    -1,
+  )
+  const exceptions = new Set(records.flatMap((each, i) => (isFailure(each) ? [recordOutcomeOf(trace, i)] : [])))
+  return {
+    status,
+    records,
+    counts,
+    record,
+    ms: record < 0 ? 0 : durationOf(trace, record),
+    exception: exceptions.size > 1 ? 'several exceptions' : [...exceptions][0],
+    isLost: records.every((each, i) => each !== 'failed' || copiesOf(trace, i) === 0),
+    calls: blockingCallsOf(trace),
+  }
+}
+
+function statusOf(trace: Trace, record: number): Status {
+  const { memory, appended, ended } = recordIndexOf(trace)
+  const outcome = recordOutcomeOf(trace, record)
+  const lacksMemory = memory[record] >= 0 && appended[record] < 0
+  if (outcome === undefined) return lacksMemory ? 'blocked' : 'pending'
+  if (outcome !== 'ok')
+    return lacksMemory || ruleOf(trace, ended[record]) === rules[MEMORY_EXHAUSTED] ? 'rejected' : 'failed'
+  const copies = copiesOf(trace, record)
+  return copies === 1 ? 'ok' : copies === 0 ? 'unwritten' : 'duplicated'
+}
+
+function copiesOf(trace: Trace, record: number): number {
+  const { batch, copies } = recordIndexOf(trace)
+  return copies[batch[record]] ?? 0
+}
+
+export function durationOf(trace: Trace, record: number): number {
+  const { from, to } = recordLifetimeOf(trace, record)
+  return to - from
+}
+
+export const isFailure = (status: Status): boolean => status === 'failed' || status === 'rejected'
+
+/** The number of records that succeeded and are in the log. */
+export const deliveredCount = ({ counts }: Outcome): number => counts.ok + counts.duplicated
+
+/** Equal for two runs whose records, or whose calls, have the same outcomes, regardless of times. */
+export const kindOfOutcome = ({ status, counts }: Outcome): string =>
+  status === 'stopped' ? status : [status, ...Object.values(counts)].join()
