@@ -59,11 +59,11 @@ export const callDescribers: readonly (readonly [kind: number, describe: RowDesc
   [callKind.ATTEMPTED, describeAttemptEnd],
 ]
 
-/** The reason for a select's timeout, by rule. The text follows `at most ... ms`. */
+/** The reason for a select's timeout, by rule. Each is a sentence without its period. */
 export const callWaitTexts: readonly (readonly [rule: number, says: string])[] = [
-  [callRule.WAIT_API, 'a call times out then'],
+  [callRule.WAIT_API, 'A call times out then'],
   [callRule.WAIT_HEARTBEAT, 'heartbeat.interval.ms limits each poll of a consumer'],
-  [callRule.WAIT_ATTEMPT, 'a call is waiting to be sent (retry.backoff.ms)'],
+  [callRule.WAIT_ATTEMPT, 'A call is waiting to be sent (retry.backoff.ms)'],
 ]
 
 /** The number of attempts of the call before row `end`. Metadata attempts do not count. */

@@ -8,10 +8,11 @@ import { decidingSettingOf } from '../../explain/decidingSetting.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import { describeRecordLifetime } from '../results/recordTime.ts'
 import { batchIntervalsOf } from '../timeSpent/record.ts'
+import { retryBehindDuplicate } from './recordCause.ts'
 
 export const decidedForRecords: LabEvents['decided'] = (trace, row, scenario, variant) =>
   decidingSettingOf(trace, row, scenario, variant, {
-    ruleAt: (at) => batchWaitRule(trace, at),
+    ruleAt: (at) => batchWaitRule(trace, retryBehindDuplicate(trace, at) ?? at),
     says: describeRecordLifetime(trace, row, scenario, variant),
   })
 

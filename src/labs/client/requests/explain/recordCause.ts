@@ -27,12 +27,22 @@ export function recordCause(trace: Trace, row: number, top: number): number | un
     case producerKind.CALLBACK:
     case producerKind.THREW:
       return lackedMemory(trace, row) ? memoryShortageCause(trace, row) : undefined
+    case producerKind.APPENDED:
+      return retryBehindDuplicate(trace, row)
     case producerKind.FLUSHED:
     case producerKind.CLOSED:
       return lastCompletionBefore(trace, row)
     default:
       return undefined
   }
+}
+
+/** If `row` writes a duplicate to the log, the row at which its batch was first queued for a retry. */
+export function retryBehindDuplicate(trace: Trace, row: number): number | undefined {
+  if (kindOf(trace, row) !== producerKind.APPENDED || fieldOf(trace, row, 3) < 2) return undefined
+  return recordIndexOf(trace)
+    .rowsOf(fieldOf(trace, row, 0))
+    .find((each) => kindOf(trace, each) === producerKind.BATCH && wordAt(trace, each, 2) === 'RETRYING')
 }
 
 /** Whether a poll found that the batch had expired. */

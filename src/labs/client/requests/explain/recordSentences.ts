@@ -288,11 +288,11 @@ export const recordDescribers: readonly (readonly [kind: number, describe: RowDe
   [producerKind.KNOWN_AGAIN, describeDeduplication],
 ]
 
-/** The reason for the Sender's poll timeout, by rule. The text follows `at most ... ms`. */
+/** The reason for the Sender's poll timeout, by rule. Each is a sentence without its period. */
 export const senderWaitTexts: readonly (readonly [rule: number, says: string])[] = [
-  [producerRule.WAIT_LINGER, 'a batch waits for more records (linger.ms)'],
-  [producerRule.WAIT_BATCH_BACKOFF, 'a batch waits for its retry backoff (retry.backoff.ms)'],
-  [producerRule.WAIT_DELIVERY, 'the oldest batch expires then (delivery.timeout.ms)'],
+  [producerRule.WAIT_LINGER, 'A batch waits for more records (linger.ms)'],
+  [producerRule.WAIT_BATCH_BACKOFF, 'A batch waits for its retry backoff (retry.backoff.ms)'],
+  [producerRule.WAIT_DELIVERY, 'The oldest batch expires then (delivery.timeout.ms)'],
 ]
 
 /** The reasons why a producer requests a metadata update, by rule. */

@@ -2,11 +2,12 @@
 
 import { code, type RichTextPart } from '../../../../core/text/richText.ts'
 import { rules } from '../../../../core/trace/rules.ts'
-import { ruleOf } from '../../../../core/trace/trace.ts'
+import { causeOf, ruleOf } from '../../../../core/trace/trace.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { settingInForce } from '../../explain/settingValue.ts'
 import { batchExpirySetting } from '../../results/batchExpiry.ts'
 import { RETRIES_EXHAUSTED } from '../../trace/producerRules.ts'
+import { isErrorResponse } from '../explain/recordSentences.ts'
 import { describeCallLimit } from '../results/apiCall.ts'
 import type { BlockingCall } from '../results/flushAndClose.ts'
 import { settingCode } from '../results/phrases.ts'
@@ -54,12 +55,19 @@ function hasNoRetryLeft({ trace, explained }: Side): boolean {
   return row >= 0 && endRule(trace, row) === rules[RETRIES_EXHAUSTED]
 }
 
-const lastAttemptTimedOut = (side: Side): boolean =>
-  hasNoRetryLeft(side) && intervalsOf(side).findLast(({ what }) => what !== 'late')?.rule.setting === REQUEST_TIMEOUT
-
-/** `retries` alone does not explain when a record fails. */
-const describeLastAttempt = (scenario: Scenario, side: Side): RichTextPart[] =>
-  lastAttemptTimedOut(side) ? [settingCode(scenario, side.index, REQUEST_TIMEOUT), ' expires and '] : []
+/** `retries` alone does not explain why or when a record fails. */
+function describeLastAttempt(scenario: Scenario, side: Side): RichTextPart[] {
+  if (!hasNoRetryLeft(side)) return []
+  const { trace, index, explained } = side
+  const batchEnd = causeOf(trace, recordIndexOf(trace).ended[explained])
+  if (isErrorResponse(trace, causeOf(trace, batchEnd))) return ['the broker returns an error and ']
+  const setting = intervalsOf(side).findLast(({ what }) => what === 'in flight')?.rule.setting
+  if (setting === undefined) return ['the connection fails and ']
+  return [
+    settingCode(scenario, index, setting),
+    setting.endsWith('.ms') ? ' expires and ' : ' ends the connection and ',
+  ]
+}
 
 /** Why a record is delivered once here, although the other variant fails or duplicates it. */
 function describeAvoidedProblem(scenario: Scenario, side: Side, other: Side): RichTextPart[] | undefined {
@@ -70,7 +78,7 @@ function describeAvoidedProblem(scenario: Scenario, side: Side, other: Side): Ri
   const { knownAgain, batch, memory } = recordIndexOf(trace)
   const attempts = attemptCountOf(trace, explained)
   if (status === 'duplicated' && knownAgain[batch[explained]] >= 0)
-    return [setting('enable.idempotence'), ' prevents that']
+    return [setting('enable.idempotence'), ' prevents a duplicate']
   if (status === 'rejected' && memory[explained] < 0) return [setting('buffer.memory'), ' has room for the record']
   if (hasNoRetryLeft(other) && attempts > attemptCountOf(other.trace, explained))
     return [setting('retries'), ' allows another attempt']
@@ -116,7 +124,7 @@ function describeBlockingCall(scenario: Scenario, side: Side, call: BlockingCall
   if (call.outcome !== 'blocks' && call.ms === 0) return [name, ' has nothing to wait for']
   const isBehindRecord = records[explained] === (call.outcome === 'blocks' ? 'pending' : 'failed')
   if (isBehindRecord && wasPendingAt(side, call.row))
-    return [name, ' waits for a record, and ', ...describeRecordEnd(scenario, trace, index, explained)]
+    return [name, ' waits for a record and ', ...describeRecordEnd(scenario, trace, index, explained)]
   return [name, ` waits for all pending ${call.name === 'flush()' ? 'records' : 'requests'}`]
 }
 

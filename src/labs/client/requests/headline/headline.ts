@@ -9,7 +9,7 @@ import { formatRecords } from '../results/phrases.ts'
 import { type Aspect, type Comparison, compare, type Side } from './comparison.ts'
 import { deliveredCount, type Status } from './outcome.ts'
 import { reasonOf } from './reason.ts'
-import { toneOf } from './shortResults.ts'
+import { formatLowerBound, toneOf } from './shortResults.ts'
 
 /**
  * `fail the record` `after` `60 s`. The action starts with a regular verb in its plural form. The second variant does
@@ -29,7 +29,8 @@ export function sentenceOf({ aspect, sides: [a, b] }: Comparison): Headline['sen
   const second = clauseOf(aspect, b, a)
   if (first.join() === second.join()) return withResult(`${a.name} and ${b.name} ${first[0]}`, first)
   const isRepeated = first[0] === second[0] && second[1] !== ''
-  return [...opening, ...withResult(`, ${b.name}${isRepeated ? '' : ` ${singular(second[0])}`}`, second)]
+  const action = first[0].endsWith('the record') ? second[0].replace('the record', 'it') : second[0]
+  return [...opening, ...withResult(isRepeated ? `, ${b.name}` : `, ${b.name} ${singular(action)}`, second)]
 }
 
 const singular = (action: string): string => action.replace(/^\w+/, '$&s')
@@ -97,23 +98,23 @@ function timedClause(side: Side, other: Side): Clause {
   const tone = toneOf(side)
   if (status === 'stopped') return ['stop early', 'at', time, tone]
   if (status === 'empty') return ['send', '', 'no records', tone]
-  if (apiCall && status === 'pending') return [`block in ${apiCall.name}`, 'for', `more than ${time}`, tone]
+  if (apiCall && status === 'pending') return [`block in ${apiCall.name}`, 'for', formatLowerBound(ms), tone]
   if (apiCall) return [`${status === 'ok' ? 'return from' : 'time out in'} ${apiCall.name}`, 'after', time, tone]
   const records = formatRecords(counts[status], side.records.length)
   // The time is that of the slowest record.
   const ended = (action: string): Clause =>
-    ms === 0 ? [action, '', 'immediately', tone] : [action, counts[status] > 1 ? 'after up to' : 'after', time, tone]
+    ms === 0 ? [action, '', 'immediately', tone] : [action, counts[status] > 1 ? 'within' : 'after', time, tone]
   switch (status) {
     case 'rejected':
       return ms === 0 ? ended('fail send()') : ['fail send()', 'after', time, tone]
     case 'blocked':
-      return ['block send()', 'for', `more than ${time}`, tone]
+      return ['block send()', 'for', formatLowerBound(ms), tone]
     case 'failed':
       return ended(`${failureVerb(side, other)} ${records}`)
     case 'duplicated':
       return ended(`duplicate ${records}`)
     case 'pending':
-      return [side.records.length > 1 ? `leave ${records} pending` : 'wait', 'for', `more than ${time}`, tone]
+      return [side.records.length > 1 ? `leave ${records} pending` : 'wait', 'for', formatLowerBound(ms), tone]
     case 'unwritten':
       return countClause(status, side, other)
     case 'ok':
@@ -125,6 +126,6 @@ function blockingCallClause({ name, outcome, ms }: BlockingCall, other: Blocking
   const time = formatResultDuration(ms, [other?.ms])
   if (outcome === 'throws') return [`fail ${name}`, 'after', time, 'bad']
   return outcome === 'blocks'
-    ? [`block in ${name}`, 'for', `more than ${time}`, 'bad']
+    ? [`block in ${name}`, 'for', formatLowerBound(ms), 'bad']
     : [`block in ${name}`, 'for', time, 'plain']
 }

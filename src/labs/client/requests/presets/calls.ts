@@ -57,8 +57,8 @@ export const callPresets: readonly Preset[] = [
     variants: [
       variantWithConfig('Kafka 2.4', '2.4.0'),
       variantWithConfig('Kafka 2.7', '2.7'),
-      variantWithConfig('Kafka 2.7, 10 s metadata age', '2.7', { admin: { 'metadata.max.age.ms': 10_000 } }),
-      variantWithConfig('Kafka 2.7, 3 attempts of 5 s', '2.7', {
+      variantWithConfig('Kafka 2.7 with extra polls', '2.7', { admin: { 'metadata.max.age.ms': 10_000 } }),
+      variantWithConfig('Kafka 2.7 with short attempts', '2.7', {
         admin: { 'request.timeout.ms': 5_000, 'metadata.max.age.ms': 1_000, retries: 2 },
       }),
     ],

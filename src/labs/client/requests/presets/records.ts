@@ -125,7 +125,7 @@ export const requestPresets: readonly Preset[] = [
     next: 'Set delivery.timeout.ms=3000 in all variants. Variants C and D then fail at the same time.',
     problem: RECORDS_TIME_OUT,
     keywords: [EXPIRING, RETRYING, 'NETWORK_EXCEPTION', 'KIP-91'],
-    inputs: ['retries', REQUEST, DELIVERY, 'retry.backoff.ms'],
+    inputs: [REQUEST, DELIVERY, 'retry.backoff.ms'],
     compare: [0, 3],
     until: 12_000,
     world: produceWorld(1, produceWorkload([sendAt()]), [unresponsiveBroker]),
@@ -133,7 +133,7 @@ export const requestPresets: readonly Preset[] = [
       variant('Kafka 2.7, retries=0', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000, retries: 0 }),
       variant('Kafka 2.7, retries=1', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000, retries: 1 }),
       variant('Kafka 2.7, retries=3', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000, retries: 3 }),
-      variant('Kafka 2.7, retries=2147483647', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000 }),
+      variant('Kafka 2.7 with unlimited retries', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000 }),
     ],
   }),
   requestPreset({
@@ -170,10 +170,10 @@ export const requestPresets: readonly Preset[] = [
     until: 6000,
     world: produceWorld(1, produceWorkload([sendAt()]), [{ at: 0, kind: 'no leader', node: 0, on: true }]),
     variants: [
-      variant('Kafka 0.9, linger.ms=0', '0.9', { [REQUEST]: 2000 }),
-      variant('Kafka 0.9, linger.ms=1000', '0.9', { [REQUEST]: 2000, [LINGER]: 1000 }),
-      variant('Kafka 2.0, linger.ms=1000', '2.0', { [REQUEST]: 2000, [LINGER]: 1000 }),
-      variant('Kafka 2.1, linger.ms=1000', '2.1', { [REQUEST]: 2000, [DELIVERY]: 5000, [LINGER]: 1000 }),
+      variant('Kafka 0.9 without linger', '0.9', { [REQUEST]: 2000 }),
+      variant('Kafka 0.9', '0.9', { [REQUEST]: 2000, [LINGER]: 1000 }),
+      variant('Kafka 2.0', '2.0', { [REQUEST]: 2000, [LINGER]: 1000 }),
+      variant('Kafka 2.1', '2.1', { [REQUEST]: 2000, [DELIVERY]: 5000, [LINGER]: 1000 }),
     ],
   }),
   requestPreset({
@@ -214,8 +214,12 @@ export const requestPresets: readonly Preset[] = [
     world: produceWorld(1, produceWorkload([sendAt()]), [{ at: 0, kind: 'refuse', node: 0, on: true }]),
     variants: [
       variant('Kafka 0.9', '0.9', { [REQUEST]: 5000 }),
-      variant('Kafka 3.9, constant backoff', '3.9', { 'reconnect.backoff.ms': 50, [REQUEST]: 5000, [DELIVERY]: 5000 }),
-      variant('Kafka 3.9, growing backoff', '3.9', { [REQUEST]: 5000, [DELIVERY]: 5000 }),
+      variant('Kafka 3.9 with constant backoff', '3.9', {
+        'reconnect.backoff.ms': 50,
+        [REQUEST]: 5000,
+        [DELIVERY]: 5000,
+      }),
+      variant('Kafka 3.9', '3.9', { [REQUEST]: 5000, [DELIVERY]: 5000 }),
     ],
   }),
   requestPreset({
@@ -224,7 +228,7 @@ export const requestPresets: readonly Preset[] = [
     title: 'The leader changes while a record is in flight',
     question:
       'Another broker becomes the leader before a record arrives. Does the record reach the new leader, and when?',
-    next: 'Compare variants B and C: Kafka 3.9 skips the backoff for a new leader. Then set retry.backoff.ms=100, the default, in both.',
+    next: 'Compare variants B and C: Kafka 3.9 skips the backoff of 2 s for a new leader. Then set retry.backoff.ms=100, the default, in both.',
     problem: RECORDS_FAIL,
     keywords: [
       'NotLeaderOrFollowerException',
@@ -243,9 +247,9 @@ export const requestPresets: readonly Preset[] = [
       { latency: 50 },
     ),
     variants: [
-      variant('Kafka 2.0, no retries', '2.0'),
-      variant('Kafka 2.7, 2 s backoff', '2.7', { 'retry.backoff.ms': 2000 }),
-      variant('Kafka 3.9, 2 s backoff', '3.9', { 'retry.backoff.ms': 2000, 'retry.backoff.max.ms': 2000 }),
+      variant('Kafka 2.0', '2.0'),
+      variant('Kafka 2.7', '2.7', { 'retry.backoff.ms': 2000 }),
+      variant('Kafka 3.9', '3.9', { 'retry.backoff.ms': 2000, 'retry.backoff.max.ms': 2000 }),
     ],
   }),
   requestPreset({
@@ -272,7 +276,7 @@ export const requestPresets: readonly Preset[] = [
       variant('Kafka 0.8.2', '0.8.2'),
       variant('Kafka 1.1', '1.1'),
       variant('Kafka 3.9', '3.9'),
-      variant('Kafka 3.9, 4 s delivery timeout', '3.9', { [REQUEST]: 1500, [DELIVERY]: 4000 }),
+      variant('Kafka 3.9, short timeouts', '3.9', { [REQUEST]: 1500, [DELIVERY]: 4000 }),
     ],
   }),
   requestPreset({
@@ -297,8 +301,8 @@ export const requestPresets: readonly Preset[] = [
       [0, 1, 2].map((node) => ({ at: 0, until: 40_000, kind: 'black hole', node, on: true })),
     ),
     variants: [
-      variant('Kafka 0.8.2, 10 s timeout', '0.8.2', { 'metadata.fetch.timeout.ms': 10_000 }),
-      variant('Kafka 3.9, 10 s timeout', '3.9', { [MAX_BLOCK]: 10_000 }),
+      variant('Kafka 0.8.2, short timeout', '0.8.2', { 'metadata.fetch.timeout.ms': 10_000 }),
+      variant('Kafka 3.9, short timeout', '3.9', { [MAX_BLOCK]: 10_000 }),
       variant('Kafka 3.9', '3.9'),
     ],
   }),
@@ -346,8 +350,12 @@ export const requestPresets: readonly Preset[] = [
     variants: [
       variant('Kafka 2.7, retries=0', '2.7', { [REQUEST]: 1500, retries: 0 }),
       variant('Kafka 2.7', '2.7', { [REQUEST]: 1500, [DELIVERY]: 60_000 }),
-      variant('Kafka 2.7, idempotent', '2.7', { [REQUEST]: 1500, [DELIVERY]: 60_000, 'enable.idempotence': 'true' }),
-      variant('Kafka 2.7, 5 s request timeout', '2.7', { [REQUEST]: 5000, [DELIVERY]: 60_000 }),
+      variant('Kafka 2.7 with idempotence', '2.7', {
+        [REQUEST]: 1500,
+        [DELIVERY]: 60_000,
+        'enable.idempotence': 'true',
+      }),
+      variant('Kafka 2.7 with a long timeout', '2.7', { [REQUEST]: 5000, [DELIVERY]: 60_000 }),
     ],
   }),
   requestPreset({
@@ -374,8 +382,8 @@ export const requestPresets: readonly Preset[] = [
     variants: [
       variant('Kafka 0.8.2', '0.8.2', MEMORY),
       variant('Kafka 0.8.2, non-blocking', '0.8.2', { ...MEMORY, 'block.on.buffer.full': 'false' }),
-      variant('Kafka 2.5, 2 s timeout', '2.5', { [MAX_BLOCK]: 2000, ...MEMORY }),
-      variant('Kafka 3.9, 2 s timeout', '3.9', { [MAX_BLOCK]: 2000, ...MEMORY }),
+      variant('Kafka 2.5', '2.5', { [MAX_BLOCK]: 2000, ...MEMORY }),
+      variant('Kafka 3.9', '3.9', { [MAX_BLOCK]: 2000, ...MEMORY }),
     ],
   }),
 ]

@@ -56,9 +56,9 @@ export const aboutVariant = (scenario: Scenario, variant: number, text: RichText
 export function aboutPair(
   scenario: Scenario,
   [first, second]: readonly [number, number],
-  describe: (variant: number) => RichTextParts,
+  textOf: (variant: number) => RichTextParts,
 ): RichTextPart[] {
-  const [a, b] = [describe(first), describe(second)]
+  const [a, b] = [textOf(first), textOf(second)]
   if (hasSameText(a, b)) return ['Both variants: ', ...asSentence(a)]
   return [...aboutVariant(scenario, first, a), ' ', ...aboutVariant(scenario, second, b)]
 }
