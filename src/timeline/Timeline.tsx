@@ -199,7 +199,7 @@ function useTimelineSize(ruler: RefObject<HTMLElement | null>): {
   readonly narrow: boolean
   readonly scale: number
 } {
-  const [narrow, setNarrow] = useState(() => matchMedia(`(width < ${NARROW_BELOW}rem)`).matches)
+  const [narrow, setNarrow] = useState(() => window.matchMedia?.(`(width < ${NARROW_BELOW}rem)`).matches ?? false)
   const [fontSize, setFontSize] = useState(rootFontSize)
   useLayoutEffect(() => {
     const element = ruler.current

@@ -86,14 +86,16 @@ function distance(track: Track, i: number, axis: Axis, x: number): number {
   return Math.max(left - x, x - right, 0)
 }
 
+const isDot = ({ mark }: Track): number => Number(mark === 'dot')
+
 /**
  * The first mark that links to a trace row, or undefined if there is none. Fault bands and tracks with `refers` are
- * used only if no other mark matches.
+ * used only if no other mark matches. Within a lane, a dot comes before the span or timer that it ends.
  */
 export function markOfRow(groups: readonly LaneGroup[], group: number, row: number): MarkRef | undefined {
   let behind: MarkRef | undefined
   for (const [lane, { tracks }] of (groups[group]?.lanes ?? []).entries()) {
-    for (const [track, columns] of tracks.entries()) {
+    for (const [track, columns] of [...tracks.entries()].sort(([, a], [, b]) => isDot(b) - isDot(a))) {
       const own = columns.row.indexOf(row)
       const index = own < 0 ? (columns.arrival?.indexOf(row) ?? -1) : own
       if (index < 0) continue

@@ -23,7 +23,7 @@ const HEIGHT = { span: 24, smallSpan: 18, density: 40, wedge: 6, sawtooth: 12, w
 const ROW_GAP = 2
 
 /** Stacks the rows of a lane from `top` down. `scale` is the browser's font size relative to the default. */
-export function laneRowsOf({ tracks }: Lane, top: number, scale: number): LaneRows {
+export function laneRowsOf({ tracks }: Lane, top: number, scale: number, isLast: boolean): LaneRows {
   let bottom = top - ROW_GAP
   const addRow = (height: number): Box => {
     const box = { top: bottom + ROW_GAP, height: Math.round(height * scale) }
@@ -39,7 +39,11 @@ export function laneRowsOf({ tracks }: Lane, top: number, scale: number): LaneRo
   const spans = new Map(further.map((track) => [track, addRow(HEIGHT.smallSpan)]))
   const timers = has('saw') ? addRow(HEIGHT.sawtooth) : addWedgeRow()
   const longTimers = addWedgeRow(true)
-  const words = has('message', 'arrow', 'saw', 'dot') || (has('band') && has('span')) ? addRow(HEIGHT.words) : undefined
+  // Arrows are labeled between lanes, so they need no row below the last.
+  const words =
+    has('message', 'saw', 'dot') || (has('arrow') && !isLast) || (has('band') && has('span'))
+      ? addRow(HEIGHT.words)
+      : undefined
   // With several rows of spans, a dot on the first would seem to belong to that row.
   const dots = further.length > 0 || has('density') ? words : states
 

@@ -52,7 +52,7 @@ const LETTER_WIDTH = 16
 /** The space above and below the rows of a lane. The line of a fault is drawn in the space above. */
 const LANE_PADDING = 6
 /** The space above the first lane of a group and below the last, if it has several. */
-const GROUP_PADDING = 4
+const GROUP_PADDING = 2
 /** A name and a subtitle need 2 lines. */
 const MIN_HEIGHT_WITH_SUBTITLE = 42
 
@@ -70,7 +70,7 @@ export function layoutOf(groups: readonly LaneGroup[], options: LayoutOptions = 
     const top = bottom
     bottom += Math.ceil(members.length * header) + padding
     for (const { member, index, lane } of entries) {
-      const box = laneBox(lane, bottom, narrow, scale)
+      const box = laneBox(lane, bottom, { narrow, scale, isLast: lane === entries.at(-1)?.lane })
       const own = lanes[member] as LaneBox[]
       own[index] = box
       bottom += box.height
@@ -91,11 +91,18 @@ function interleave(members: readonly (readonly Lane[])[]): LaneEntry[] {
   return entries.sort((a, b) => ids.indexOf(a.lane.id) - ids.indexOf(b.lane.id))
 }
 
-function laneBox(lane: Lane, top: number, narrow: boolean, scale: number): LaneBox {
+type LaneOptions = { readonly narrow: boolean; readonly scale: number; readonly isLast: boolean }
+
+function laneBox(lane: Lane, top: number, { narrow, scale, isLast }: LaneOptions): LaneBox {
   const above = nameHeightAbove(lane, narrow)
-  const { states, words, tracks, bottom } = laneRowsOf(lane, top + Math.round((above + LANE_PADDING) * scale), scale)
-  // The label row is mostly empty, so it also serves as padding.
-  const padding = words ? 0 : LANE_PADDING * scale
+  const { states, words, tracks, bottom } = laneRowsOf(
+    lane,
+    top + Math.round((above + LANE_PADDING) * scale),
+    scale,
+    isLast,
+  )
+  // The label row is mostly empty, so it also serves as padding unless it holds messages.
+  const padding = words && lane.tracks.every(({ mark }) => mark !== 'message') ? 0 : LANE_PADDING * scale
   const height = Math.ceil(Math.max(bottom + padding - top, lane.about ? MIN_HEIGHT_WITH_SUBTITLE * scale : 0))
   return {
     top,

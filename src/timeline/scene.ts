@@ -1,4 +1,4 @@
-// Draws everything on the timeline canvas: folds, gridlines, and lanes with their marks and labels.
+// Draws everything on the timeline canvas: gridlines, and lanes with their marks and labels.
 
 import type { Lane, LaneGroup, Mark } from '../core/lanes/lane.ts'
 import type { AxisLabels } from './axis/ticks.ts'
@@ -45,7 +45,7 @@ const OVER_ARROWS = ['density', 'span', 'fuse', 'message', 'dot'] as const
 
 /** Draws the scene on a cleared canvas whose origin is at the left edge of the plot. */
 export function drawScene(paint: DrawContext, scene: Scene, widthOf: WidthOf): void {
-  drawBackground(paint, scene)
+  drawGridlines(paint, scene)
   const shows = (box: Box) => box.top < scene.bottom && box.top + box.height > scene.top
   const drawings = scene.layout.groups.flatMap((box, g) =>
     shows(box) ? [drawingOf(scene.groups[g]?.lanes ?? [], box, scene.layout.scale, shows)] : [],
@@ -63,12 +63,8 @@ export function drawScene(paint: DrawContext, scene: Scene, widthOf: WidthOf): v
     }
 }
 
-function drawBackground(paint: DrawContext, { marking, top, bottom }: Scene): void {
+function drawGridlines(paint: DrawContext, { marking, top, bottom }: Scene): void {
   const { canvas, theme } = paint
-  canvas.fillStyle = theme.paper
-  canvas.globalAlpha = 0.6
-  for (const { left, right } of marking.cuts) canvas.fillRect(left, top, right - left, bottom - top)
-  canvas.globalAlpha = 1
   canvas.fillStyle = theme.line2
   for (const { x } of marking.ticks)
     canvas.fillRect(snapToPixel(paint, x), top, 1 / Math.min(paint.density, 1), bottom - top)

@@ -22,7 +22,6 @@ export type ToneStyle = {
 export type Theme = {
   /** Indexed like `tones`. */
   readonly looks: readonly ToneStyle[]
-  readonly paper: string
   readonly card: string
   readonly ink: string
   readonly ink2: string
@@ -73,7 +72,6 @@ export function themeOf(element: Element, canvas: Context2D, { density, scale, i
   }
   return {
     looks: tones.map(lookOf),
-    paper: faint('paper'),
     card: isForced ? style.backgroundColor : token('card'),
     ink: ink('ink'),
     ink2: ink('ink2'),

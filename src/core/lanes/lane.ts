@@ -76,7 +76,7 @@ export type Track = {
   readonly lost: Uint8Array
   /** fuse, saw: the deadline of each timer. */
   readonly deadline?: Float64Array
-  /** arrow: the trace row of the arrival, which a click on the arrowhead selects. -1 if there is none. */
+  /** arrow: the trace row of the arrival or the loss, which a click on the arrowhead selects, or -1. */
   readonly arrival?: Int32Array
 }
 

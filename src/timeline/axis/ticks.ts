@@ -18,6 +18,8 @@ export type Tick = { readonly at: number; readonly x: number; readonly text: str
 export type FoldLabel = {
   readonly left: number
   readonly right: number
+  /** The skipped time in ms. */
+  readonly length: number
   readonly title: string
   readonly text: string
   readonly textX: number
@@ -29,6 +31,7 @@ const UNIT_LENGTH: Record<Unit, number> = { ms: 1, s: 1000, min: 60_000, step: 1
 /** The distance from a gridline to its label, and the minimum gap between two labels. */
 const INSET = 4
 const GAP = 8
+const FOLD_LABEL_MARGIN = 20
 /** The minimum distance between two gridlines of a segment, in pixels. */
 const MIN_TICK_DISTANCE = 72
 
@@ -56,10 +59,12 @@ export function axisLabelsOf(
   steps?: readonly string[],
 ): AxisLabels {
   const unit = steps ? 'step' : unitOf(axis.view.to - axis.view.from)
-  const cuts = axis.pieces.flatMap((piece) => (piece.cut ? [foldLabelOf(piece, piece.cut, widthOf, covered)] : []))
+  const folds = axis.pieces.flatMap((piece) => (piece.cut ? [foldLabelOf(piece, piece.cut, widthOf, covered)] : []))
+  // The longest fold is labeled before the ticks, and the others only where the ticks leave plenty of room.
+  const [longest] = folds.filter(({ text }) => text).sort((a, b) => b.length - a.length)
   const taken = [...covered]
   const take = (x: number, text: string) => taken.push({ from: x - GAP, to: x + widthOf(text) + GAP })
-  for (const { text, textX } of cuts) if (text) take(textX, text)
+  if (longest) take(longest.textX, longest.text)
   const kept: Tick[] = []
   const labels = steps
     ? stepLabelsOf(axis, steps, widthOf)
@@ -75,6 +80,9 @@ export function axisLabelsOf(
     take(textX, text)
     kept.push({ at, x, text, textX })
   }
+  const hasRoom = ({ text, textX }: FoldLabel) =>
+    isClear(taken, textX - FOLD_LABEL_MARGIN, textX + widthOf(text) + FOLD_LABEL_MARGIN)
+  const cuts = folds.map((fold) => (fold === longest || hasRoom(fold) ? fold : { ...fold, text: '' }))
   return { unit, ticks: kept, cuts }
 }
 
@@ -113,7 +121,9 @@ function labelsOf(piece: AxisSegment, unit: Unit, widthOf: WidthOf): Label[] {
       return labels
   }
   const { labels } = roundValues(piece, unit, 1)
-  return labels.length > 0 ? labels : roundValues(piece, unit, 3).labels.slice(0, 1)
+  if (labels.length > 0 && room >= 2 * MIN_TICK_DISTANCE) return labels
+  // A short segment gets only its roundest value.
+  return [0.2, 0.5, 1, 3].flatMap((count) => roundValues(piece, unit, count).labels).slice(0, 1)
 }
 
 /** When the unit is minutes, a segment shorter than this is labeled as minutes:seconds. */
@@ -162,5 +172,5 @@ function foldLabelOf(
   const width = widthOf(title)
   const textX = (left + right - width) / 2
   const fits = textX >= left && isClear(covered, textX, textX + width)
-  return { left, right, title, text: fits ? title : '', textX }
+  return { left, right, length: to - from, title, text: fits ? title : '', textX }
 }

@@ -41,7 +41,7 @@ const MIN_DISTANCE = 2
 const HEAD = 6
 const EDGE = 3
 /** The height of the arrow for a message that a node sends to itself. */
-const SELF_ARROW_HEIGHT = 9
+const SELF_ARROW_HEIGHT = 7
 /** Half the height of a label, and the distance from an arrow to its label. */
 const HALF_LABEL_HEIGHT = 6
 const INSET = 8

@@ -5,7 +5,7 @@ import { type DrawMark, edgesOf, labelOf, snapToPixel } from './mark.ts'
 import { forEachVisibleMark } from './visibleMarks.ts'
 
 /** The distance from the line to the spans. */
-const OFFSET = 4
+const OFFSET = 3
 const TICK_WIDTH = 2
 const TICK_HEIGHT = 5
 
@@ -19,7 +19,7 @@ export const drawBands: DrawMark = (paint, lane, track, _box, { words, rows, sta
       const [start, stop] = edgesOf(paint, track, i)
       const left = snapToPixel(paint, start)
       const right = Math.max(snapToPixel(paint, stop), left + TICK_WIDTH)
-      canvas.globalAlpha = 0.4
+      canvas.globalAlpha = 0.35
       canvas.fillRect(left, y, right - left, 1)
       canvas.globalAlpha = 1
       if ((track.from[i] as number) >= axis.view.from) drawTick(left)

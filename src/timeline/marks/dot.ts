@@ -119,5 +119,6 @@ function slotsOf(
   const left = { ...common, from: 0, to: x - INSET, align: 'end' } as const
   const { span, words } = rows
   const below = words === undefined ? [] : [right, left].map((side) => ({ ...side, y: words }))
-  return [{ ...right, font, y: span, onGround: true }, ...below, { ...left, y: span, onGround: true }]
+  const beside = { ...right, y: span, onGround: true }
+  return [{ ...beside, font }, beside, ...below, { ...left, y: span, onGround: true }]
 }

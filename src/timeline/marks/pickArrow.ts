@@ -36,7 +36,7 @@ export function pickArrow(
       if (away > least) continue
       least = away
       const place = { lane: lanes.indexOf(lane), track: lane.tracks.indexOf(track), index }
-      const arrival = share >= HEAD_FRACTION ? (track.arrival?.[index] ?? -1) : -1
+      const arrival = nearest >= HEAD_FRACTION * drawn ? (track.arrival?.[index] ?? -1) : -1
       best = arrival < 0 ? { ...place, row: track.row[index] as number } : { ...place, row: arrival, head: true }
     }
   }

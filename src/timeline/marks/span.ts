@@ -125,5 +125,6 @@ function requestLabel(
     rank: LABEL_RANK.inside,
   }
   const beside = { ...common, from: right + INSET, to: room - INSET, ink: theme.ink2, rank: LABEL_RANK.beside }
-  words.request(font, [inside, beside])
+  const tight = { ...inside, from: Math.max(left, 0) + END_INSET, font: theme.quietFont }
+  words.request(font, [inside, tight, { ...beside, font: theme.quietFont }])
 }

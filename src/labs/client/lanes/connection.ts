@@ -33,6 +33,9 @@ const apiLabels: { readonly [api: string]: string } = {
   PRODUCE: 'Produce',
 }
 
+/** The name of an API as Kafka's protocol guide writes it. */
+export const apiLabel = (api: string): string => apiLabels[api] ?? api
+
 const responseLabels: { readonly [api in Word]?: string } = {
   METADATA: 'Metadata response',
   API_VERSIONS: 'ApiVersions response',
@@ -179,10 +182,7 @@ export class ConnectionTrack {
         correlation,
         requests.push(at, expiresAt, 'setting', this.requestPhrase.of(expiresAt - at), row),
       )
-    this.requestArrows.set(
-      correlation,
-      out.push(at, arrivesAt === NONE ? at : arrivesAt, 'plain', apiLabels[name] ?? name, row),
-    )
+    this.requestArrows.set(correlation, out.push(at, arrivesAt === NONE ? at : arrivesAt, 'plain', apiLabel(name), row))
   }
 
   /** Handles a REACHED row. The response arrives at `backAt`. */

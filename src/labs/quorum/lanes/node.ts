@@ -108,6 +108,8 @@ export class NodeLane {
   hasFetchTimerExpired = false
   /** Whether another timer expired or the node was in a busy loop. */
   private showsWedges = false
+  /** A lost message already has its cross, so only faults of the link are drawn at both ends. */
+  private showsPeerBands = false
 
   /**
    * @param index the index of the lane in its group
@@ -241,6 +243,7 @@ export class NodeLane {
     const bands = isPeers ? this.peerBands : this.bands
     const mark = bands.push(at, until, 'fault', hits === '' ? label : `${label} · ${hits}`, row)
     if (what === 'lose message') this.pendingLosses.set(row, { bands, mark })
+    else if (isPeers) this.showsPeerBands = true
     if (isPeers) return
     if (until === at) this.dots.push(at, at, 'failed', label, row)
   }
@@ -267,6 +270,7 @@ export class NodeLane {
     const parks = [...this.fetchTracks].sort(([a], [b]) => a - b).map(([, { track }]) => track)
     const saws: Track[] = saw.length > 0 ? [{ ...saw.finish(until), ...(!showsFetchTimer && { detail: true }) }] : []
     if (!showsFetchTimer) sawDots.markAsDetail()
+    if (!this.showsPeerBands) peerBands.markAsDetail()
     if (!this.showsWedges) wedges.markAsDetail()
     return {
       id: `node ${this.host + 1}`,

@@ -241,8 +241,8 @@ class QuorumLanePass implements RowPass {
     if (fault >= 0) for (const lane of this.nodes) lane.endLossFault(fault, at)
     const message = this.word(row, 0)
     const arrow = this.arrowOf(from, this.field(row, 1), row)
-    if (!arrow || arrow.track.isLost(arrow.mark)) return
-    markUndelivered(arrow, message)
+    if (!arrow) return
+    if (!arrow.track.isLost(arrow.mark)) markUndelivered(arrow, message)
     arrow.track.setArrivalRow(arrow.mark, row)
   }
 

@@ -171,6 +171,12 @@ export class BatchTimeline {
 
   /** Ends the current phase and the expiry wedge, and marks the batch as finished. */
   finish(at: number): void {
+    const last = this.phases.at(-1)
+    // An attempt that is still in flight at the end of the run has not succeeded.
+    if (last?.to === FOREVER && last.tone === 'healthy') {
+      last.tone = 'plain'
+      last.label += ' · in flight'
+    }
     this.endPhase(at)
     this.endExpiryWedge(at)
     this.isOver = true

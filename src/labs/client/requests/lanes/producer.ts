@@ -17,6 +17,7 @@ import {
 import { type Word, words } from '../../../../core/trace/words.ts'
 import type { ProducerWorld } from '../../compile/world.ts'
 import type { ProducerLanes } from '../../lanes/client.ts'
+import { apiLabel } from '../../lanes/connection.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as rule from '../../trace/rules.ts'
@@ -268,7 +269,7 @@ class ProducerLanePass implements ProducerLanes {
   private requestOf(send: number): string {
     if (send < 0 || kindOf(this.trace, send) !== kind.SEND) return 'another request'
     const [batch] = restFieldsOf(this.trace, send)
-    return batch === undefined ? `the ${this.word(send, 0)} request` : `batch ${batch}`
+    return batch === undefined ? apiLabel(this.word(send, 0)) : `batch ${batch}`
   }
 
   private onCallReturned(at: number, row: number, outcome: Word): void {
