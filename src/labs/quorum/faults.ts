@@ -1,22 +1,23 @@
 // The fault kinds of the quorum lab and their labels.
 
 import { formatDuration } from '../../core/text/duration.ts'
-import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../scenario/faults.ts'
+import { formatOrdinal } from '../../core/text/grammar.ts'
+import { DEFAULT_EXTRA_LATENCY, type Fault, messageLabel } from '../../scenario/faults.ts'
 import type { LabFaults } from '../lab.ts'
 import { quorumFaultRemarks } from './scenario/advice.ts'
 import { type MessageKind, messageKinds } from './scenario/world.ts'
 
-/** The part of a fault's label after its kind: `Fetch answer 2 to n2`, `from n1`, `+100 ms with n3`. */
+/** The part of a fault's label after its kind: `(2nd Fetch response to n2)`, `from n1`, `to n3 (+100 ms)`. */
 function details({ kind, way, slower, message, nth, peer, toldAfter, resumes }: Fault): string {
   const other = peer === undefined ? '' : `n${peer + 1}`
-  const ways = { 'to broker': `from ${other || 'all'}`, 'from broker': `to ${other || 'all'}` }
-  const link = way ? ways[way] : other && `with ${other}`
-  const text = toldAfter === undefined ? '' : `, told after ${formatDuration(toldAfter)}`
+  const ways = { 'to broker': `from ${other || 'all nodes'}`, 'from broker': `to ${other || 'all nodes'}` }
+  const link = way ? ways[way] : other && `to and from ${other}`
+  const reset = toldAfter === undefined ? '' : `, connection reset after ${formatDuration(toldAfter)}`
   const said: { readonly [kind in Fault['kind']]?: string } = {
     'cut link': link,
-    'slow link': `+${formatDuration(slower ?? DEFAULT_EXTRA_LATENCY)} ${link}`,
-    'lose message': `${message ?? 'Fetch'}${(nth ?? 1) > 1 ? ` ${nth}` : ''}${other && ` to ${other}`}${text}`,
-    pause: resumes === 'inbox' ? 'then its inbox first' : '',
+    'slow link': `${link} (+${formatDuration(slower ?? DEFAULT_EXTRA_LATENCY)})`,
+    'lose message': `(${nth && nth > 1 ? `${formatOrdinal(nth)} ` : ''}${messageLabel(message ?? 'Fetch')}${other && ` to ${other}`}${reset})`,
+    pause: resumes === 'inbox' ? '(resumes with queued messages)' : '',
   }
   const own = said[kind]?.trim()
   return own ? ` ${own}` : ''

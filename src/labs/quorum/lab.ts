@@ -2,11 +2,12 @@
 
 import { FAULT } from '../../core/trace/eventKinds.ts'
 import { rules } from '../../core/trace/rules.ts'
-import { kindOf, restFieldsOf, ruleOf, type Trace } from '../../core/trace/trace.ts'
+import { kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
 import { controllerReleases, type Release } from '../../kafka/releases.ts'
 import { defaultCard } from '../../results/card.ts'
 import { formatDurationRange } from '../../results/headlineFormat.ts'
-import { wordAt } from '../../results/names.ts'
+import { subjectAt, wordAt } from '../../results/names.ts'
+import { notableRows } from '../../results/notableEvents.ts'
 import { type ResultDifference, type VariantResult, withSetting } from '../../results/result.ts'
 import { settingValue } from '../../results/settingValue.ts'
 import type { Scenario, Workload } from '../../scenario/scenario.ts'
@@ -15,7 +16,7 @@ import { behavior } from './behavior/switches.ts'
 import { quorumCauses } from './explain/causes.ts'
 import { decidedBy, displayedRule } from './explain/decidingTimer.ts'
 import { faultHadEffect } from './explain/faultEffect.ts'
-import { sentence } from './explain/sentences.ts'
+import { fullText, sentence } from './explain/sentences.ts'
 import { snapText } from './explain/snapText.ts'
 import { quorumTimersAt } from './explain/timers.ts'
 import { topicOf, topics } from './explain/topics.ts'
@@ -23,6 +24,8 @@ import { faults } from './faults.ts'
 import { quorumPresets } from './presets.ts'
 import { notOffered, releaseNotes } from './releaseNotes.ts'
 import { describe } from './results/describe.ts'
+import { firstEvent, headline } from './results/headline.ts'
+import { shortResult } from './results/outcome.ts'
 import { summarizeQuorumPreset } from './results/presetSummaries.ts'
 import { quorumResult } from './results/result.ts'
 import { quorumVariantDifference, quorumVariantRuns, quorumWorldOf } from './results/variantRuns.ts'
@@ -31,6 +34,7 @@ import { quorumInputOf } from './scenario/compile.ts'
 import { decodeQuorum, encodeQuorum } from './scenario/link.ts'
 import { worldWithQuorum } from './scenario/presetParts.ts'
 import { readQuorum, readQuorumNodes } from './scenario/read.ts'
+import { settingKeys } from './scenario/settingKeys.ts'
 import { defaultQuorumNode, type Quorum } from './scenario/types.ts'
 import type { QuorumWorld } from './scenario/world.ts'
 import { HAPPENED, SENT, SPIN } from './trace/events.ts'
@@ -60,14 +64,7 @@ const form: LabForm = {
   releases: controllerReleases,
   releaseNotes,
   notOffered,
-  settings: [
-    'controller.quorum.fetch.timeout.ms',
-    'controller.quorum.election.timeout.ms',
-    'controller.quorum.election.backoff.max.ms',
-    'controller.quorum.request.timeout.ms',
-    'controller.quorum.retry.backoff.ms',
-    'controller.quorum.append.linger.ms',
-  ],
+  settings: Object.values(settingKeys),
   settingMarks: proposedBoundMarks,
   freshNode: defaultQuorumNode,
   readNodes: readQuorumNodes,
@@ -78,26 +75,22 @@ const form: LabForm = {
   compile: quorumInputOf,
 }
 
-const LEADERLESS = 'without a working leader'
-
 const results: LabResults = {
-  shortResults: (_, traces) => traces.map(() => ({ kind: '', outcome: '', figure: '', tone: 'plain' })),
-  headline: ({ title }) => ({ sentence: [title], reason: [] }),
+  shortResults: (scenario, traces) => quorumVariantRuns(scenario, traces).map((run, _, all) => shortResult(run, all)),
+  headline,
   card: {
-    longFigure: true,
     paragraphs: (result) => defaultCard.paragraphs(result).toReversed(),
-    seeds: ({ least, most, seeds }, { of }) =>
+    seeds: ({ least, most, seeds }) =>
       least === most
         ? undefined
-        : `${seeds} seeds: ${formatDurationRange(least, most)}${of === LEADERLESS ? '' : ` ${LEADERLESS}`}`,
+        : `${seeds} random seeds: ${formatDurationRange(least, most)} without a working leader`,
   },
   resultOf: (trace, scenario, variant): VariantResult =>
     quorumResult(trace, quorumWorldOf(scenario, variant) as QuorumWorld),
   difference: (...of): ResultDifference => quorumVariantDifference(...of) as ResultDifference,
   answer: (preset, scenario, traces) => summarizeQuorumPreset(preset, quorumVariantRuns(scenario, traces)),
   describe,
-  // Each run supplies its own initial view (engine.ts).
-  firstEvent: () => undefined,
+  firstEvent,
 }
 
 const events: LabEvents = {
@@ -109,8 +102,8 @@ const events: LabEvents = {
   deciders: {
     kernel: 'The kernel decides',
     setting: 'A setting decides',
-    world: 'The world decides: no timeout ran out for this',
-    client: 'The node decides: no timeout ran out for this',
+    world: 'The scenario decides, not a timeout',
+    client: 'The node decides, not a timeout',
   },
   timers(trace, at, scenario, variant) {
     const world = quorumWorldOf(scenario, variant)
@@ -118,8 +111,8 @@ const events: LabEvents = {
   },
   topics,
   topicOf,
-  notable: [['fault begins', 'faults begin']],
-  notableOf: (trace, row) => (kindOf(trace, row) === FAULT ? 'fault begins' : undefined),
+  notable: [['fault starts', 'faults start']],
+  notableOf: (trace, row) => (kindOf(trace, row) === FAULT ? 'fault starts' : undefined),
   snapText,
   comparison: {
     // A busy loop does not affect other nodes, so it is not a difference.
@@ -131,6 +124,9 @@ const events: LabEvents = {
     },
   },
   isMet: faultHadEffect,
+  transcript(trace, line) {
+    for (const row of notableRows(trace)) line(timeOfRow(trace, row), subjectAt(trace, row).name, fullText(trace, row))
+  },
 }
 
 /**

@@ -7,38 +7,37 @@ export const modeledQuorum: readonly ModeledFact[] = [
   {
     title: 'Roles and epochs',
     models:
-      'Every state of QuorumState in each era, what leads from one to the other, and what of it survives a restart: log and vote. A vote is granted to a log that is up to date, compared by last epoch and end offset.',
+      'All states and transitions of QuorumState in each release. The log and the vote survive a restart. A voter grants its vote only if the candidate’s log is up to date, by last epoch and end offset.',
     leavesOut:
-      'Voters that are added and removed while it runs (kraft.version 1), directory ids, a bootstrap list apart from the voters.',
+      'Adding and removing voters at runtime (kraft.version=1), directory IDs, and bootstrap servers that are not voters.',
     held: 'recordings of KafkaRaftClient',
   },
   {
-    title: 'The raft thread',
+    title: 'Raft thread',
     models:
-      'One thread a node, in Kafka’s own order: it takes one message, handles it, looks at its timers, sends what is due, and waits for as long as it has worked out. A message that comes while it waits is handled before any timer is looked at; a timer that ends in the same millisecond goes first.',
-    leavesOut: 'Processor time, the disk and its fsync: all else happens at once.',
+      'Each node has 1 thread that works in Kafka’s order. It handles 1 message, checks its timers, sends the requests that are due, and waits. A message that arrives during the wait is handled before the timers are checked. A timer that expires in the same millisecond comes first.',
+    leavesOut: 'CPU time, disk writes and fsync. Processing takes no time.',
     held: 'recordings of KafkaRaftClient',
   },
   {
-    title: 'Fetch, and what the leader parks',
+    title: 'Fetch and long polling',
     models:
-      'A Fetch that finds nothing new is parked for 500 ms (MAX_FETCH_WAIT_MS, no setting) and answered early by records, from 4.1 also by a high watermark that moved; what fails it fails at a change of state. Only what validates counts for check-quorum.',
+      'A Fetch without new data waits at the leader for 500 ms (MAX_FETCH_WAIT_MS, not configurable). New records complete it early. Since Kafka 4.1, a new high watermark does too. A state transition of the leader can fail it. Only a valid Fetch counts for check-quorum.',
     leavesOut:
-      'FetchSnapshot. The record that a real controller writes every 500 ms while it is idle (metadata.max.idle.interval.ms), which shortens most parks.',
+      'FetchSnapshot, and the record that an idle controller writes every 500 ms (metadata.max.idle.interval.ms). That record shortens most waits in a real cluster.',
     held: 'recordings of KafkaRaftClient',
   },
   {
     title: 'Requests between nodes',
     models:
-      'One request in flight to each node, its timeout and backoff, the draw among bootstrap nodes, and who asks them in which release. A message takes its latency, is lost, or fails as with a connection that resets.',
-    leavesOut:
-      'TCP under it: KafkaNetworkChannel with its connections, their setup and their backoff. What is sent is either there after the latency, or lost.',
+      'At most 1 request to each node is in flight, with a timeout and a backoff. Bootstrap nodes are chosen at random, as in each release. A message arrives after the latency, is lost, or fails with a connection reset.',
+    leavesOut: 'TCP and the connections of KafkaNetworkChannel, including their setup and backoff.',
     held: 'recordings of KafkaRaftClient',
   },
   {
-    title: 'Dice',
+    title: 'Random numbers',
     models:
-      'One series for each node and kind of draw: the part of an election timeout, the backoff of a candidate, the first bootstrap node.',
+      'Each node has separate random sequences for the election timeout, the election backoff and the first bootstrap node.',
     leavesOut: '',
     held: 'recordings of KafkaRaftClient',
   },
@@ -50,50 +49,53 @@ export const modeledQuorumFaults: {
   'lose message': {
     title: 'A message is lost',
     models:
-      'The nth of its kind from one node to another since the fault began, those that are lost for other reasons counted too. Its slot waits for the request timeout; where the sender is told, the slot backs off.',
+      'The fault drops the nth message of a type on a link, counted from its start. Messages that are lost for other reasons count too. The next request waits for the request timeout, or for the retry backoff after a connection reset.',
     leavesOut: '',
   },
   'cut link': {
     title: 'A link between nodes is cut',
-    models: 'What is sent while it lasts is lost, by the ways that are cut. What is under way arrives.',
+    models: 'Messages sent in a cut direction during the fault are lost. Messages that are already in transit arrive.',
     leavesOut: '',
   },
   'slow link': {
     title: 'A link between nodes is slow',
-    models: 'What is sent while it lasts takes so much longer; several add up. A message may overtake a slower one.',
+    models:
+      'Messages sent during the fault have extra latency. Overlapping faults add up. A message can overtake a slower one.',
     leavesOut: '',
   },
   pause: {
     title: 'A node pauses',
     models:
-      'The whole process stands still: nothing is handled, nothing that is parked is answered. When it goes on, what is parked too long is answered first, then its timers come, or its inbox.',
+      'The whole process is suspended. It handles no messages and completes no waiting Fetch. When it resumes, it first completes the overdue Fetch requests. Then it handles its timers or its queued messages.',
     leavesOut: '',
   },
   stop: {
     title: 'A node stops',
     models:
-      'What it had parked, its timers, its slots and its high watermark are gone; its log and its vote stay. With those it starts again when the fault ends. Requests of before are answered to nobody.',
-    leavesOut: 'What is not yet on its disk: everything that is in the log is.',
+      'The node loses its waiting Fetch requests, timers, in-flight requests and high watermark. It restarts with its log and its vote when the fault ends. Responses to its earlier requests are lost.',
+    leavesOut: 'The loss of unflushed data. The whole log is on disk.',
   },
   'shut down': {
     title: 'A node shuts down',
-    models: 'A leader resigns first; who has told the others, or heard of the next leader, leaves, within 5 s.',
+    models:
+      'A leader resigns first. The node exits when it has notified the other voters or knows the next leader, after 5 s at most.',
     leavesOut: '',
   },
   resign: {
     title: 'A leader resigns',
-    models: 'It fails what is parked, and tells the others in which order they may succeed it.',
+    models: 'The leader fails all waiting Fetch requests and sends its preferred successors to the other voters.',
     leavesOut: '',
   },
   append: {
     title: 'A record is appended',
-    models: 'By the leader, after controller.quorum.append.linger.ms; it answers every Fetch that is parked.',
+    models:
+      'The leader appends the record after controller.quorum.append.linger.ms. That completes every waiting Fetch.',
     leavesOut: 'Transactions, and batches larger than one record.',
   },
 }
 
 export const quorumLimitations: readonly string[] = [
-  'A fetch timeout of 0, and lengths beyond a day, are run by the rules of the sources; no recording holds them.',
-  'A quorum has no brokers and no clients: what a missing leader means to them is left out.',
-  'A quorum that an observer of 3.7 polls while its fetch timer has ended rolls dice at every turn of its loop, as often as the machine can; here once a millisecond.',
+  'A fetch timeout of 0 and durations of more than 1 day follow Kafka’s source code. No recording covers them.',
+  'The quorum has no brokers or clients. The effect of a missing leader on them is not modeled.',
+  'In Kafka 3.7, an observer with an expired fetch timer picks a random node in every iteration of a busy loop. The simulator does this once per millisecond.',
 ]

@@ -2,6 +2,7 @@
 // produce the intended outcome. G01, G02, ... are case numbers, as in test/labs/quorum/stories.test.ts.
 
 import type { Preset } from '../../scenario/preset.ts'
+import { followerPresets } from './scenario/followerPresets.ts'
 import {
   CANDIDATE_LOG,
   CHECK_QUORUM_LOG,
@@ -372,53 +373,5 @@ export const quorumPresets: readonly Preset[] = [
     }),
     variants: [release('3.9.1', { [FETCH]: 700 }), release('4.0', { [FETCH]: 700 }), release('4.4', { [FETCH]: 700 })],
   }),
-  // G29.
-  quorumPreset({
-    id: 'observer',
-    link: 'observer',
-    title: 'An observer searches for the new leader',
-    question: 'The leader is cut off, and the new leader does not notify observers. How does an observer find it?',
-    next: 'Try other random seeds. The observer picks bootstrap nodes at random. Each Fetch to the unreachable node costs a request timeout.',
-    problem: FOLLOWER_PROBLEM,
-    keywords: ['NOT_LEADER_OR_FOLLOWER', 'FENCED_LEADER_EPOCH', 'KAFKA-19354'],
-    inputs: [FETCH, REQUEST, 'seed'],
-    compare: [1, 2],
-    seed: 1,
-    until: 10_000,
-    world: worldWithQuorum(3, 10, { observers: 1, faults: [cutLinks(0, 600)] }),
-    variants: [release('3.8'), release('3.9.1'), release('4.4')],
-  }),
-  // G02, as recorded.
-  quorumPreset({
-    id: 'update-raft-voter',
-    link: 'update',
-    title: 'UpdateRaftVoter delays one Fetch',
-    question:
-      'Since Kafka 4.1, a follower sends UpdateRaftVoter once to each leader. How does that affect its next Fetch?',
-    next: 'Open Behavior for Kafka 4.2 and set UpdateRaftVoter to “timer only”. The leader no longer sends an unnecessary BeginQuorumEpoch.',
-    problem: FOLLOWER_PROBLEM,
-    keywords: ['KIP-853', 'KAFKA-16926'],
-    inputs: ['latency', FETCH],
-    compare: [0, 2],
-    seed: 1,
-    until: 4000,
-    world: worldWithQuorum(2, 100),
-    variants: [release('4.0', { [FETCH]: 1000 }), release('4.1', { [FETCH]: 1000 }), release('4.2', { [FETCH]: 1000 })],
-  }),
-  quorumPreset({
-    id: 'spinning-follower',
-    link: 'spin',
-    title: 'A Kafka 4.1 follower runs a busy loop',
-    question:
-      'UpdateRaftVoter is due while a Fetch is still in flight. What does the follower’s Raft thread do until the response arrives?',
-    next: 'Set controller.quorum.fetch.timeout.ms=1000. The busy loop starts later, and still ends when the Fetch response arrives.',
-    problem: FOLLOWER_PROBLEM,
-    keywords: ['high CPU usage', 'spin', 'KIP-853'],
-    inputs: ['latency', FETCH],
-    compare: [1, 2],
-    seed: 1,
-    until: 3000,
-    world: worldWithQuorum(2, 10),
-    variants: [release('4.0', { [FETCH]: 600 }), release('4.1', { [FETCH]: 600 }), release('4.2', { [FETCH]: 600 })],
-  }),
+  ...followerPresets,
 ]

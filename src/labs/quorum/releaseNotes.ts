@@ -6,27 +6,28 @@ import type { LabForm } from '../lab.ts'
 /** The changes since the previous release in the list. */
 export const releaseNotes: { readonly [id in ControllerReleaseId]: string } = {
   '3.7':
-    'A leader that no majority fetches from resigns after 1.5 fetch timeouts (KAFKA-15489). BeginQuorumEpoch goes to a voter until it has answered one or fetched. A follower whose Fetch is lost without a word sends none before its fetch timer ends.',
-  '3.8': 'A follower wakes when its request times out, and sends its Fetch again.',
+    'A leader resigns if no majority fetches within 1.5 fetch timeouts (KAFKA-15489). It sends BeginQuorumEpoch to a voter until that voter responds or fetches. A follower does not retry a lost Fetch before its fetch timer expires.',
+  '3.8': 'A follower wakes up when its request times out, and retries the Fetch.',
   '3.9.0':
-    'BeginQuorumEpoch goes to every voter each half fetch timeout (KAFKA-16536): a heartbeat that keeps nobody alive.',
+    'The leader sends BeginQuorumEpoch to every voter twice per fetch timeout (KAFKA-16536). This does not reset their fetch timers.',
   '3.9.1':
-    'A voter without a leader, or whose Fetch timed out, asks a bootstrap node (KAFKA-17030). Also 3.9.2, but for the steps of a candidate’s backoff.',
+    'A voter fetches from a bootstrap node if it has no leader or its Fetch timed out (KAFKA-17030). Kafka 3.9.2 differs only in the steps of the election backoff.',
   '4.0':
-    'Pre-vote (KIP-996): a follower whose fetch timer ends becomes Prospective first, and the epoch stays while the others still hear from the leader. Recorded from 4.0.1.',
+    'A follower whose fetch timer expires first becomes Prospective and asks for pre-votes (KIP-996). The epoch does not change while the other voters can fetch from the leader. The recordings are from Kafka 4.0.1.',
   '4.1':
-    'A candidate that lost waits for its election timer, without a backoff (KAFKA-18345). A Fetch is answered at once where the high watermark has moved (KIP-1166). UpdateRaftVoter takes the place of one Fetch; until then the follower’s thread spins.',
-  '4.2': 'BeginQuorumEpoch goes only to voters that have not fetched for half a fetch timeout (KAFKA-16926).',
-  '4.3': 'Its quorum behaves as in 4.2; so say the same questions asked of both.',
-  '4.4': 'Its quorum behaves as in 4.2; recorded by itself.',
+    'A candidate that loses waits for its election timer, without a backoff (KAFKA-18345). A Fetch completes immediately if the high watermark has advanced (KIP-1166). UpdateRaftVoter replaces one Fetch. The follower runs a busy loop until it can send that request.',
+  '4.2':
+    'The leader sends BeginQuorumEpoch only to voters that have not fetched for half the fetch timeout (KAFKA-16926).',
+  '4.3': 'The quorum behaves as in Kafka 4.2. The same scenarios give the same results in both.',
+  '4.4': 'The quorum behaves as in Kafka 4.2. This release has its own recordings.',
 }
 
 /** Releases that are listed but cannot be selected, oldest first. */
 export const notOffered: LabForm['notOffered'] = [
-  { label: '2.8 to 3.2', reason: 'Not recorded: KRaft is early access there, not for production.' },
+  { label: '2.8 to 3.2', reason: 'There are no recordings. KRaft is not ready for production in these releases.' },
   {
     label: '3.3 to 3.6',
-    reason: 'Not recorded: a leader cut off never resigns by itself, there is no check-quorum yet.',
+    reason: 'There are no recordings. These releases have no check-quorum, so an isolated leader never resigns.',
   },
-  { label: '3.9', reason: 'It is two here: 3.9.0, and 3.9.1, whose voters without a leader fetch.' },
+  { label: '3.9', reason: 'Choose 3.9.0 or 3.9.1. In 3.9.1, a voter without a leader fetches from bootstrap nodes.' },
 ]

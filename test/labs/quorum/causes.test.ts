@@ -2,9 +2,9 @@
 
 import { expect, it } from 'vitest'
 import { kindOf, timeOfRow } from '../../../src/core/trace/trace.ts'
-import { electionNecessityReason } from '../../../src/labs/quorum/explain/circumstances.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { ROLE, SENT, SPIN } from '../../../src/labs/quorum/trace/events.ts'
+import { wasFaultEncountered } from '../../../src/results/faultEffect.ts'
 import { causeTexts, roleChangeRow, runPreset, type VariantRun, variantRun } from '../../support/quorum/run.ts'
 import { sentence } from '../../support/results.ts'
 
@@ -90,10 +90,23 @@ it('says what a thread spins for, and until when, whatever comes in between', ()
   ])
 })
 
-it('judges by the run, and not by the scenario, that an election was needless or repairs one', () => {
-  const { trace, world } = variantRun(runPreset('edge'), 'B')
-  const reasons = electionsOf(trace, world).flatMap(({ row }) => electionNecessityReason(trace, row, world))
-  expect(new Set(reasons.map(({ source }) => source))).toEqual(
-    new Set(['judged from the run: who led, ran and could be reached']),
+it('says in the details whether an election was necessary', () => {
+  const edge = variantRun(runPreset('edge'), 'B')
+  for (const { row } of electionsOf(edge.trace, edge.world))
+    expect(causeTexts(edge, row)[0]).toContain('The election is unnecessary.')
+})
+
+it('blames the cut that is still active when cuts overlap', () => {
+  const faults = [
+    { at: 100, kind: 'cut link', node: 0, on: true },
+    { at: 200, until: 300, kind: 'cut link', node: 0, on: true },
+  ] as const
+  const cut = variantRun(
+    runPreset('cutoff', (scenario) => ({ ...scenario, world: { ...scenario.world, faults } })),
+    'A',
   )
+  expect(causeTexts(cut, roleChangeRow(cut, 'n2', 2000)).at(-1)).toMatch(
+    /^100 Fault: all links to and from n1 are cut\./,
+  )
+  expect([0, 1].map((fault) => wasFaultEncountered(cut.trace, fault))).toEqual([true, false])
 })

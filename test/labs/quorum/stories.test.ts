@@ -10,8 +10,8 @@ import { words } from '../../../src/core/trace/words.ts'
 import { type QuorumBehaviorId, quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
 import { quorumCauses } from '../../../src/labs/quorum/explain/causes.ts'
 import { electionsOf, failedPreVotes, fetchTimeouts } from '../../../src/labs/quorum/results/elections.ts'
-import { quorumHeadline } from '../../../src/labs/quorum/results/headline.ts'
 import { marginsOf, quorumHistory, tightestReset, totalDuration } from '../../../src/labs/quorum/results/history.ts'
+import { quorumMetric } from '../../../src/labs/quorum/results/metric.ts'
 import { quorumResult } from '../../../src/labs/quorum/results/result.ts'
 import type { Latency, MessageLoss, QuorumConfig, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import { FETCH_TIMER } from '../../../src/labs/quorum/trace/events.ts'
@@ -51,7 +51,7 @@ function play(era: QuorumBehaviorId, voters: number, { F = 2000, Q = 2000, rolls
   return { trace: runQuorum(world, scripted(rolls)).trace, world }
 }
 
-const headline = ({ trace, world }: Story) => quorumHeadline(trace, world)
+const headline = ({ trace, world }: Story) => quorumMetric(trace, world)
 const elections = ({ trace, world }: Story) => electionsOf(trace, world)
 
 /** The first Fetch response to n2, sent at 510 ms, is lost. */
@@ -91,7 +91,7 @@ describe('G10: F = 1000 and a slow network', () => {
   it('moves the leader at 250 ms, needlessly', () => {
     const story = play('kraft-3.9', 2, { F: 1000, latency: ms(250), until: instant(1600) })
     expect(elections(story)).toMatchObject([
-      { epoch: 2, need: 'needless', trigger: { by: 'fetch timer', node: 2, at: 1000 }, won: { node: 2, at: 1500 } },
+      { epoch: 2, need: 'unnecessary', trigger: { by: 'fetch timer', node: 2, at: 1000 }, won: { node: 2, at: 1500 } },
     ])
     expect(headline(story)).toEqual({ of: 'without a working leader', ms: 250 })
   })
@@ -107,7 +107,7 @@ describe('G15: one lost answer where Q = F = 2000', () => {
   it.each(['kraft-3.7', 'kraft-3.9.0'] as const)('costs a needless election in %s', (era) => {
     const story = play(era, 3, { losses: [lostAnswer], until: instant(2500) })
     expect(elections(story)).toMatchObject([
-      { need: 'needless', trigger: { by: 'fetch timer', node: 2, at: 2000 }, won: { node: 2, at: 2020 } },
+      { need: 'unnecessary', trigger: { by: 'fetch timer', node: 2, at: 2000 }, won: { node: 2, at: 2020 } },
     ])
   })
 
@@ -201,7 +201,7 @@ describe('G22: the leader pauses', () => {
   it('takes two leaders after 1490 ms in 3.9, which goes on before the timers fire', () => {
     const story = play('kraft-3.9.0', 3, { events: pause(500, 1490), rolls, until: instant(2500) })
     expect(elections(story)).toMatchObject([
-      { epoch: 2, need: 'needless', trigger: { node: 2, at: 2000 }, won: { node: 2, at: 2020 } },
+      { epoch: 2, need: 'unnecessary', trigger: { node: 2, at: 2000 }, won: { node: 2, at: 2020 } },
       { epoch: 3, node: 3, trigger: { by: 'backoff', node: 3 }, won: { node: 3, at: 2040 } },
     ])
   })
@@ -209,7 +209,7 @@ describe('G22: the leader pauses', () => {
   it('takes one in 4.2: pre-vote does not help where all starve', () => {
     const story = play('kraft-4.2', 3, { events: pause(500, 1490), rolls, until: instant(2500) })
     expect(elections(story)).toMatchObject([
-      { epoch: 2, need: 'needless', trigger: { by: 'fetch timer', at: 2000 }, won: { node: 2, at: 2040 } },
+      { epoch: 2, need: 'unnecessary', trigger: { by: 'fetch timer', at: 2000 }, won: { node: 2, at: 2040 } },
     ])
   })
 
@@ -227,7 +227,7 @@ describe('G24: the way from the leader to n2 is cut', () => {
       until: instant(4000),
     })
     expect(elections(story)).toMatchObject([
-      { need: 'needless', trigger: { by: 'fetch timer', node: 2, at: 2000 }, won: { node: 2, at: 2020 } },
+      { need: 'unnecessary', trigger: { by: 'fetch timer', node: 2, at: 2000 }, won: { node: 2, at: 2020 } },
     ])
   })
 
@@ -252,7 +252,7 @@ describe('G26: five voters', () => {
   it('keep it where two are', () => {
     const story = play('kraft-3.9.0', 5, { F: 1000, cuts: cutOff(4, 5), until: instant(2500) })
     expect(totalDuration(leadershipOf(story.trace).none)).toBe(0)
-    expect(elections(story).every(({ need, won }) => need === 'needless' && won === undefined)).toBe(true)
+    expect(elections(story).every(({ need, won }) => need === 'unnecessary' && won === undefined)).toBe(true)
   })
 })
 

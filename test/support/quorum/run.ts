@@ -11,7 +11,7 @@ import { ROLE } from '../../../src/labs/quorum/trace/events.ts'
 import { runInputsOf } from '../../../src/scenario/compile.ts'
 import { presetOfLink } from '../../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { answerOf, sentence } from '../results.ts'
+import { answerOf } from '../results.ts'
 import { run } from '../run.ts'
 
 /** A scenario and the traces of its variants. */
@@ -53,13 +53,11 @@ export function roleChangeRow({ trace }: VariantRun, name: string, at: number): 
   return found
 }
 
-/** An event and its causes, as text. */
-export const causeTexts = ({ trace, world }: VariantRun, row: number): string[] => [
-  sentence(trace, row),
-  ...quorumCauses(trace, row, world)
-    .slice(1)
-    .map(({ at, says }) => `${at} ${toPlainText(says)}`),
-]
+/** An event and its causes, as text with details. */
+export const causeTexts = ({ trace, world }: VariantRun, row: number): string[] =>
+  quorumCauses(trace, row, world).map(({ at, says, details = [] }, i) =>
+    `${i > 0 ? at : ''} ${toPlainText(says)} ${toPlainText(details)}`.trim(),
+  )
 
 /** Runs a quorum to the end with the given random source. */
 export const runQuorum = (...of: Parameters<typeof simulateQuorum>) => runToEnd(simulateQuorum(...of))

@@ -5,47 +5,47 @@ import type { QuorumBehavior } from './behavior.ts'
 
 export const switchTexts: { readonly [name in keyof QuorumBehavior]: SwitchTexts } = {
   beginQuorumEpoch: {
-    help: 'At every poll, to a voter that has neither answered one nor fetched; each half fetch timeout, to every voter; or each half fetch timeout, only to voters that have not fetched for as long.',
+    help: 'The leader sends it at every poll until a voter responds or fetches. Newer releases send it twice per fetch timeout, to every voter or only to voters that have not fetched in that interval.',
     source: 'KafkaRaftClient.maybeSendBeginQuorumEpochRequests; KAFKA-16536, KAFKA-16926',
   },
   preVote: {
-    help: 'A voter whose timer ends burns a new epoch at once, or first asks the others whether they would vote for it; who still hears from the leader says no, and the epoch stays.',
+    help: 'Without pre-vote, a voter whose timer expires starts a new epoch immediately. With pre-vote, it first asks the other voters. Those that still fetch from the leader reject it, and the epoch does not change.',
     source: 'ProspectiveState; KIP-996, KAFKA-17642',
   },
   voterFetches: {
-    help: 'Its leader alone; or a bootstrap node, too, where it knows no leader, or where its leader has not answered for the request timeout or backs off.',
+    help: 'A voter fetches only from its leader, or from the best node. That is a bootstrap node if the leader is unknown, or if requests to it time out or back off.',
     source: 'KafkaRaftClient.maybeSendFetchToBestNode; KAFKA-17030',
   },
   observerFetches: {
-    help: 'Bootstrap nodes until one of them is the leader; or its leader again, and a bootstrap node only where that fails.',
+    help: 'An observer tries bootstrap nodes until it reaches the leader. With the best node, it tries its leader again and uses a bootstrap node only if that fails.',
     source: 'KafkaRaftClient.pollFollowerAsObserver; KAFKA-19354',
   },
   requestSlots: {
-    help: 'By id: nothing wakes the thread for its timeout, and a late answer is still taken. By node: the thread wakes at the request timeout, sends another one and ignores the late answer.',
+    help: 'By ID, a request timeout does not wake the thread, and a late response is accepted. By node, the thread wakes up, retries and ignores the late response.',
     source: 'RequestManager',
   },
   earlyAnswer: {
-    help: 'New records only, or also where the high watermark of its asker is behind the leader’s.',
+    help: 'New records always complete a waiting Fetch. In newer releases, it also completes if the follower’s high watermark is behind the leader’s.',
     source: 'KafkaRaftClient.tryCompleteFetchRequest; KIP-1166',
   },
   updateVoter: {
-    help: 'A follower has no timer for it; a timer of three fetch timeouts, which sends nothing to a quorum of static voters; or sends it once to each leader, after one fetch timeout, in place of a Fetch. Where it bounds the wait, the thread spins until then.',
+    help: 'With a timer only, the timer lasts 3 fetch timeouts and sends nothing in a static quorum. Newer releases send the request once per leader, after 1 fetch timeout, instead of a Fetch. If the timer limits the poll timeout, the thread runs a busy loop until the request is sent.',
     source: 'KafkaRaftClient.pollFollowerAsVoter; FollowerState.hasUpdateVoterPeriodExpired',
   },
   candidateBackoff: {
-    help: 'Steps of 100 ms, of 50 ms, of 50 ms with one step less, each up to controller.quorum.election.backoff.max.ms; or none: it waits for its election timer.',
+    help: 'The backoff uses steps of 100 ms, steps of 50 ms, or 1 step fewer of 50 ms. Its limit is controller.quorum.election.backoff.max.ms. Without a backoff, the candidate waits for its election timer.',
     source: 'KafkaRaftClient.binaryExponentialElectionBackoffMs; KAFKA-18345',
   },
   afterResigned: {
-    help: 'When its election timer ends it stands for election in the next epoch, or becomes Unattached in it.',
+    help: 'When its election timer expires, a resigned leader becomes Candidate or Unattached in the next epoch.',
     source: 'KafkaRaftClient.pollResigned',
   },
   noSuccessor: {
-    help: 'Its fetch timer ends at once, or after controller.quorum.election.backoff.max.ms.',
+    help: 'If EndQuorumEpoch does not list a voter, its fetch timer expires immediately or after controller.quorum.election.backoff.max.ms.',
     source: 'KafkaRaftClient.endEpochElectionBackoff',
   },
   votedState: {
-    help: 'In a state of its own, Voted, or Unattached with a vote.',
+    help: 'A voter that has granted its vote is in the separate Voted state, or in Unattached with a stored vote.',
     source: 'QuorumState.transitionToUnattachedVotedState; KAFKA-17067',
   },
 }

@@ -7,7 +7,7 @@ import { behaviorOf } from './releases.ts'
 /** In the order in which the form shows them. */
 const values: { readonly [name in keyof QuorumBehavior]: BehaviorSwitch<QuorumBehavior[name]> } = {
   beginQuorumEpoch: {
-    label: 'BeginQuorumEpoch goes to',
+    label: 'BeginQuorumEpoch recipients',
     values: ['until acknowledged', 'every voter', 'stale voters'],
   },
   preVote: { label: 'Pre-vote', values: ['none', 'asked'] },
@@ -16,23 +16,23 @@ const values: { readonly [name in keyof QuorumBehavior]: BehaviorSwitch<QuorumBe
     label: 'An observer that timed out fetches from',
     values: ['bootstrap once timed out', 'best node'],
   },
-  requestSlots: { label: 'A request that goes unanswered', values: ['by id', 'by node'] },
-  earlyAnswer: { label: 'A Fetch is answered early for', values: ['records', 'records or mark'] },
+  requestSlots: { label: 'Tracking of in-flight requests', values: ['by id', 'by node'] },
+  earlyAnswer: { label: 'A Fetch completes early for', values: ['records', 'records or mark'] },
   updateVoter: { label: 'UpdateRaftVoter', values: ['none', 'timer only', 'sent, bounds the wait', 'sent'] },
   candidateBackoff: {
-    label: 'Backoff of a candidate that lost',
+    label: 'Backoff after a lost election',
     values: ['hundreds', 'fifties', 'fifties less one', 'none'],
   },
-  afterResigned: { label: 'Who resigned and hears of no leader', values: ['Candidate', 'Unattached'] },
-  noSuccessor: { label: 'EndQuorumEpoch to one who is no successor', values: ['at once', 'longest backoff'] },
-  votedState: { label: 'A voter that has granted its vote is', values: ['its own', 'Unattached'] },
+  afterResigned: { label: 'State after Resigned without a new leader', values: ['Candidate', 'Unattached'] },
+  noSuccessor: { label: 'Election by a voter that is not a successor', values: ['at once', 'longest backoff'] },
+  votedState: { label: 'State after granting a vote', values: ['its own', 'Unattached'] },
 }
 
 export const switchNames = Object.keys(values) as readonly (keyof QuorumBehavior)[]
 
 export const behavior: LabBehavior = {
   switches: values,
-  example: '4.2’s BeginQuorumEpoch without its pre-vote',
+  example: 'the BeginQuorumEpoch of Kafka 4.2 without pre-vote',
   switchesOf: () => switchNames,
   valueIn: (kafka, name) => behaviorOf(kafka)[name as keyof QuorumBehavior],
 }

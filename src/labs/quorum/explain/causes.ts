@@ -1,30 +1,20 @@
 // Builds the chain of causes of an event. It follows messages and timers back to an injected fault or the start of the
 // run. The cause of an expired timer is whatever prevented its reset.
 
-import type { RichTextParts } from '../../../core/text/richText.ts'
-import { FAULT, LIMIT, NONE, RUN } from '../../../core/trace/eventKinds.ts'
-import {
-  armedByOf,
-  causeOf,
-  fieldOf,
-  firstRowFrom,
-  kindOf,
-  ruleOf,
-  type Trace,
-  timeOfRow,
-} from '../../../core/trace/trace.ts'
+import { FAULT, LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
+import { armedByOf, causeOf, fieldOf, firstRowFrom, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import type { CauseLink } from '../../../results/result.ts'
 import { quorumHistory, stateBefore } from '../results/history.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { textOf } from '../trace/ruleTexts.ts'
 import { checkQuorumFailureOf } from './checkQuorum.ts'
-import { contributingReasons, electionNecessityReason } from './circumstances.ts'
+import { contributingReasons, describeNecessity } from './circumstances.ts'
+import { eventLink, joinSentences } from './eventLink.ts'
 import { expiredTimerOf, isReceivedMessage, nodeOf, shortenedBy } from './events.ts'
+import { faultOfLoss } from './faultEffect.ts'
 import { errorOf, sentRowOf } from './messageSentences.ts'
 import { lastLoss, resetBlockerOf, stateEndedBy } from './missingReset.ts'
-import { sentence } from './sentences.ts'
 
 /** A longer chain is cut here and ends with its root cause. */
 const MAX_CHAIN_LENGTH = 40
@@ -35,61 +25,23 @@ const MAX_CHAIN_LENGTH = 40
  */
 export function quorumCauses(trace: Trace, row: number, world?: QuorumWorld): CauseLink[] {
   // Only the first reason for each row is kept, so the detailed reasons go before the generic ones.
-  const [own, ...armed] = reasonsFor(trace, row)
-  const chain = [...(own ? [own] : []), ...(world ? contributingReasons(trace, row, world) : []), ...armed]
+  const chain = [eventLink(trace, row), ...(world ? contributingReasons(trace, row, world) : [])]
   let bottom = row
   for (let at = nextCause(trace, row, world); at >= 0; at = nextCause(trace, at, world)) {
     if (isIntermediate(trace, at)) continue
     bottom = at
-    if (chain.length < MAX_CHAIN_LENGTH) chain.push(...reasonsFor(trace, at))
+    if (chain.length < MAX_CHAIN_LENGTH) chain.push(eventLink(trace, at))
   }
-  if (chain.length >= MAX_CHAIN_LENGTH) chain.push(...reasonsFor(trace, bottom))
+  if (chain.length >= MAX_CHAIN_LENGTH) chain.push(eventLink(trace, bottom))
   const once = chain.filter((reason, i) => chain.findIndex((other) => other.row === reason.row) === i)
   // Sort by descending row, since a cause precedes its effect. Faults and the root cause go last, even if a fault began
   // after the timer was set.
   const place = ({ row: at }: CauseLink): number => (at === bottom ? -2 : kindOf(trace, at) === FAULT ? -1 : at)
   const [first, ...rest] = once
   const inOrder = rest.sort((a, b) => place(b) - place(a))
-  const need = world ? electionNecessityReason(trace, row, world) : []
-  return first ? [first, ...need, ...inOrder.filter((reason) => reason.row !== need[0]?.row)] : []
+  const necessity = world ? describeNecessity(trace, row, world) : []
+  return [{ ...first, details: joinSentences([first.details ?? [], necessity]) }, ...inOrder]
 }
-
-/** The reasons for an event and for the event that set its timer. */
-function reasonsFor(trace: Trace, row: number): CauseLink[] {
-  const links = [reason(trace, row, 'happened', whatHappened(trace, row))]
-  const armedBy = armedByOf(trace, row)
-  if (armedBy >= 0 && isTimer(trace, armedBy)) links.push(reason(trace, armedBy, 'armed', [sentence(trace, armedBy)]))
-  return links
-}
-
-function reason(trace: Trace, row: number, link: CauseLink['link'], says: RichTextParts): CauseLink {
-  const rule = ruleOf(trace, row)
-  return {
-    row,
-    at: timeOfRow(trace, row),
-    says,
-    source: textOf(rule).source || 'the scenario',
-    owner: rule.owner,
-    link,
-  }
-}
-
-function whatHappened(trace: Trace, row: number): RichTextParts {
-  switch (kindOf(trace, row)) {
-    case FAULT:
-      return [`Your fault: ${sentence(trace, row)}`]
-    case kind.HAPPENED:
-      return [`${fieldOf(trace, row, 1) === NONE ? '' : 'Your doing: '}${sentence(trace, row)}`]
-    case RUN:
-      return ['The run begins.']
-    default:
-      return [sentence(trace, row)]
-  }
-}
-
-const timers = new Set([kind.FETCH_TIMER, kind.ELECTION_TIMER, kind.BACKOFF, kind.QUORUM_TIMER, kind.PARKED])
-
-const isTimer = (trace: Trace, row: number): boolean => timers.has(kindOf(trace, row))
 
 /** Whether an event only connects a cause to its effect and adds no explanation. */
 function isIntermediate(trace: Trace, row: number): boolean {
@@ -169,9 +121,8 @@ const orStart = (trace: Trace, row: number): number => (row >= 0 ? row : startOf
 
 /** Attributes a lost message to its fault, if there is one. */
 function causeOfLoss(trace: Trace, row: number): number {
-  const armedBy = armedByOf(trace, row)
-  if (armedBy >= 0 && kindOf(trace, armedBy) === FAULT) return armedBy
-  return causeOf(trace, row)
+  const fault = faultOfLoss(trace, row)
+  return fault >= 0 ? fault : causeOf(trace, row)
 }
 
 /**

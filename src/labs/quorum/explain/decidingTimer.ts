@@ -1,7 +1,7 @@
 // Finds the timer that decided when an event happened: the last one that expired in its chain of causes.
 
 import { formatMillis } from '../../../core/text/duration.ts'
-import { formatNumber } from '../../../core/text/number.ts'
+import { formatList } from '../../../core/text/grammar.ts'
 import { linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
 import { type DecidedBy, type Rule, rules } from '../../../core/trace/rules.ts'
@@ -15,14 +15,15 @@ import {
   type Trace,
   timeOfRow,
 } from '../../../core/trace/trace.ts'
-import { subjectAt, wordAt } from '../../../results/names.ts'
+import { subjectAt } from '../../../results/names.ts'
+import { settingCode } from '../scenario/settingKeys.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { type BusyLoop, busyLoopOf } from './busyLoop.ts'
 import { nextCause } from './causes.ts'
 import { epochOriginOf } from './epochOrigin.ts'
-import { expiredTimerOf, nodeOf, raftNodeName, type StateTimer, shortenedBy } from './events.ts'
+import { expiredTimerOf, messageName, nodeOf, raftNodeName, type StateTimer, shortenedBy } from './events.ts'
 import { sentRowOf } from './messageSentences.ts'
 
 /** What decided an event, and by which rule. `lead` overrides the default text for `owner`. */
@@ -70,7 +71,7 @@ export const displayedRule = (trace: Trace, row: number): Rule =>
 const faultDecision = (trace: Trace, row: number): TimerDecision => ({
   owner: 'world',
   rule: ruleOf(trace, row),
-  lead: 'What you did decides: no timeout ran out for this',
+  lead: 'The scenario decides, not a timeout',
 })
 
 /** For an event that needs no search of its causes: a lost message, or a rule that names a setting. */
@@ -123,7 +124,7 @@ const expiryRules: { readonly [timer in StateTimer]: Rule } = {
 function lossDecision(trace: Trace, row: number): TimerDecision {
   const fault = kindOf(trace, row) === kind.MISSED ? armedByOf(trace, row) : -1
   const isFaults = kindOf(trace, row) === kind.SENT || (fault >= 0 && kindOf(trace, fault) === FAULT)
-  const lead = isFaults ? 'Your fault decides: it is lost on its way' : 'The world decides: nobody is there to take it'
+  const lead = isFaults ? 'A fault drops the message' : 'The receiving process is not running'
   return { owner: 'world', rule: ruleOf(trace, row), lead }
 }
 
@@ -133,7 +134,7 @@ function maximumWait(trace: Trace, row: number): TimerDecision {
   return {
     owner: 'client',
     rule: ruleOf(trace, row),
-    lead: `The Fetch’s own maximum wait${wait} decides, which is no setting`,
+    lead: `The fixed maximum Fetch wait${wait} decides`,
   }
 }
 
@@ -154,22 +155,22 @@ function endQuorumEpochDecision(trace: Trace, node: number, end: number, world: 
   const successors = sent < 0 ? [] : restFieldsOf(trace, sent)
   const waits = successors.map(
     (successor, place) =>
-      `${raftNodeName(trace, successor)} ${formatMillis(successorBackoff(place, successors.length, world))}`,
+      `${formatMillis(successorBackoff(place, successors.length, world))} for ${raftNodeName(trace, successor)}`,
   )
   const place = successors.indexOf(node)
   const name = raftNodeName(trace, node)
   const first =
     place === 0
-      ? `${name} is the first successor and waits no longer`
+      ? `names ${name} as the first successor, which does not wait`
       : place < 0
-        ? `${name} is no successor`
-        : `${name} is successor ${place + 1} of ${successors.length}`
-  const max = `controller.quorum.election.backoff.max.ms = ${formatNumber(world.config.electionBackoffMax)}`
+        ? `does not name ${name} as a successor`
+        : `names ${name} as successor ${place + 1} of ${successors.length}`
+  const max = settingCode(world.config, 'electionBackoffMax')
   return {
     owner: place === 0 ? 'client' : 'setting',
     rule: ruleByNumber(rule.FETCH_TIMER_SHORTENED),
-    lead: `EndQuorumEpoch decides: ${first}`,
-    says: waits.length > 0 ? [`It sets the fetch timers: ${waits.join(', ')} (by ${max}).`] : [],
+    lead: `EndQuorumEpoch ${first}`,
+    says: waits.length > 0 ? [`It sets the fetch timer to ${formatList(waits)}, based on `, max, '.'] : [],
   }
 }
 
@@ -201,7 +202,14 @@ function describeExpiry(trace: Trace, row: number): RichTextParts {
 
 function expiryText(trace: Trace, row: number): string {
   const timer = kindOf(trace, row) === kind.ROLE ? expiredTimerOf(trace, row) : undefined
-  if (timer) return `${timer} ran out`
-  if (kindOf(trace, row) === kind.SENT) return `${wordAt(trace, row, 0)} was due`
-  return kindOf(trace, row) === kind.TICK ? 'tick was due' : 'request timeout was over'
+  if (timer) return `${timer === 'check-quorum' ? 'check-quorum timer' : timer} expired`
+  if (kindOf(trace, row) === kind.SENT) return `${messageName(trace, row)} was due`
+  return otherExpiries.get(kindOf(trace, row)) ?? 'request timed out'
 }
+
+const otherExpiries = new Map<number, string>([
+  [kind.TICK, 'BeginQuorumEpoch timer expired'],
+  [kind.UNPARKED, 'long poll ended'],
+  [kind.FETCH_TIMER, 'fetch timer started'],
+  [kind.SPIN, 'busy loop started'],
+])

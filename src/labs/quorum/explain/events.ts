@@ -1,5 +1,6 @@
 // Basic queries about the events of a quorum run.
 
+import { formatList } from '../../../core/text/grammar.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
@@ -12,6 +13,7 @@ import {
   timeOfRow,
 } from '../../../core/trace/trace.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'
+import { messageLabel } from '../../../scenario/faults.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 
@@ -76,3 +78,16 @@ export const isLostOnCutLink = (trace: Trace, missed: number): boolean =>
 /** The name of a node by its id. It never changes, so no events need to be read. */
 export const raftNodeName = ({ subjects }: Trace, node: number): string =>
   subjects.find((subject) => subject.node === node)?.name ?? `node ${node}`
+
+export const nodeNames = (trace: Trace, nodes: readonly number[]): string =>
+  formatList(nodes.map((node) => raftNodeName(trace, node)))
+
+/** The type of an event's message: `Fetch`, `Vote response`. */
+export const messageName = (trace: Trace, row: number): string => messageLabel(wordAt(trace, row, 0))
+
+/** The type and the sequence number on its link: `Fetch response 3`. */
+export const numberedMessage = (trace: Trace, row: number): string =>
+  `${messageName(trace, row)} ${fieldOf(trace, row, 2)}`
+
+/** The text of an event. A chain of causes shows `brief`. The event list adds `more`. `details` is shown on demand. */
+export type EventText = readonly [brief: string, more?: string, details?: string]

@@ -1,8 +1,43 @@
-// Whether a fault changed anything in a quorum.
+// Which fault dropped a message, and whether a fault changed anything in a quorum.
 
-import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
-import { armedByOf, causeOf, fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
+import { FAULT, HEALED, NONE } from '../../../core/trace/eventKinds.ts'
+import { armedByOf, causeOf, fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { words } from '../../../core/trace/words.ts'
+import { MISSED } from '../trace/events.ts'
+import { faultTargetOf } from '../trace/faultTarget.ts'
+import { isLostOnCutLink, nodeOf } from './events.ts'
+
+/**
+ * The FAULT row that caused a lost message, or -1. The trace names the cut that began last on the link. If that cut has
+ * ended, an earlier one is still active.
+ */
+export function faultOfLoss(trace: Trace, row: number): number {
+  const named = kindOf(trace, row) === MISSED ? armedByOf(trace, row) : -1
+  if (named < 0 || kindOf(trace, named) !== FAULT) return -1
+  if (!isLostOnCutLink(trace, row) || timeOfRow(trace, row) < fieldOf(trace, named, 2)) return named
+  return cutRows(trace).findLast((cut) => cut < row && dropsMessage(trace, cut, row)) ?? named
+}
+
+const cutRowCache = new WeakMap<Trace, readonly number[]>()
+
+function cutRows(trace: Trace): readonly number[] {
+  const known = cutRowCache.get(trace)
+  if (known) return known
+  const rows: number[] = []
+  for (let row = 0; row < trace.rows; row++)
+    if (kindOf(trace, row) === FAULT && words[fieldOf(trace, row, 1)] === 'cut link') rows.push(row)
+  cutRowCache.set(trace, rows)
+  return rows
+}
+
+function dropsMessage(trace: Trace, cut: number, lost: number): boolean {
+  if (fieldOf(trace, cut, 2) <= timeOfRow(trace, lost)) return false
+  const { peer, way } = faultTargetOf(trace, cut) ?? {}
+  const [from, to] = [nodeOf(trace, lost), fieldOf(trace, lost, 1)]
+  const connects = (own: number, other: number): boolean =>
+    own === nodeOf(trace, cut) && (peer === NONE || peer === other)
+  return (way !== 'in' && connects(from, to)) || (way !== 'out' && connects(to, from))
+}
 
 /**
  * Only events that the fault caused count, since nodes are always active. A slow link writes no events, so it is
@@ -12,7 +47,8 @@ export function faultHadEffect(trace: Trace, began: number): boolean {
   if (words[fieldOf(trace, began, 1)] === 'slow link') return true
   for (let row = began + 1; row < trace.rows; row++)
     if (
-      (causeOf(trace, row) === began || armedByOf(trace, row) === began) &&
+      (causeOf(trace, row) === began ||
+        (kindOf(trace, row) === MISSED ? faultOfLoss(trace, row) : armedByOf(trace, row)) === began) &&
       kindOf(trace, row) !== FAULT &&
       kindOf(trace, row) !== HEALED
     )

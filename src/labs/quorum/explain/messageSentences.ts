@@ -1,8 +1,9 @@
-// One sentence for each message event. The effects of a message are separate events.
+// The text of each message event. The effects of a message are separate events.
 
 import { formatMillis } from '../../../core/text/duration.ts'
-import { formatCount, formatList } from '../../../core/text/grammar.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
+import { rules } from '../../../core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -16,9 +17,11 @@ import {
 } from '../../../core/trace/trace.ts'
 import { type Word, words } from '../../../core/trace/words.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'
+import { REQUEST } from '../scenario/settingKeys.ts'
 import * as kind from '../trace/events.ts'
+import { LOST_BY_RESET, LOST_NOT_RUNNING, LOST_REQUESTER_RESTARTED } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
-import { raftNodeName } from './events.ts'
+import { type EventText, nodeNames, numberedMessage, raftNodeName } from './events.ts'
 import { rejectionReason } from './votes.ts'
 
 const isResponse = (message: Word): boolean => message.endsWith(' answer')
@@ -39,92 +42,86 @@ export function errorOf(trace: Trace, sent: number): Word | undefined {
   return word === 'NONE' ? undefined : word
 }
 
-/** Examples: `n1's Fetch answer 3`, `n2's Fetch 4`. */
-const formatMessage = (sender: string, message: Word, nth: number): string => `${sender}'s ${message} ${nth}`
+/** The node at the other end of an event's message. */
+const peerName = (trace: Trace, row: number): string => raftNodeName(trace, fieldOf(trace, row, 1))
 
-export function describeSent(trace: Trace, row: number): string {
+export function describeSent(trace: Trace, row: number): EventText {
   const message = wordAt(trace, row, 0)
-  const from = subjectAt(trace, row).name
-  const to = raftNodeName(trace, fieldOf(trace, row, 1))
+  const [from, to] = [subjectAt(trace, row).name, peerName(trace, row)]
   const arrives = fieldOf(trace, row, 5)
-  const when =
-    Number.isFinite(arrives) && arrives > timeOfRow(trace, row) ? `; it arrives at ${formatMillis(arrives)}` : ''
-  if (isResponse(message))
-    return `${from} answers ${to}'s ${requestOf(message)}${responseDetails(trace, row, message)}${when}.`
-  return `${from} sends ${to} ${message} ${fieldOf(trace, row, 2)}${requestDetails(trace, row, message)}${when}.`
+  const arrival =
+    Number.isFinite(arrives) && arrives > timeOfRow(trace, row) ? ` (arrives at ${formatMillis(arrives)})` : ''
+  if (!isResponse(message))
+    return [`${from} sends ${numberedMessage(trace, row)} to ${to}${arrival}.`, requestDetails(trace, row, message)]
+  const request = `${to}'s ${requestOf(message)}`
+  const error = errorOf(trace, row)
+  if (error !== undefined) return [`${from} rejects ${request} with ${error}${arrival}.`, leaderDetails(trace, row)]
+  if (!isVoteResponse(message))
+    return [`${from} responds to ${request}${arrival}.`, message === 'Fetch answer' ? fetchDetails(trace, row) : '']
+  return isGranted(trace, row)
+    ? [`${from} grants ${request}${arrival}.`]
+    : [`${from} rejects ${request}${arrival}.`, `${from} ${rejectionReason(trace, row)}.`]
 }
+
+const isVoteResponse = (message: Word): boolean => message === 'Vote answer' || message === 'PreVote answer'
+const isGranted = (trace: Trace, sent: number): boolean => restFieldsOf(trace, sent)[1] === 1
 
 function requestDetails(trace: Trace, row: number, message: Word): string {
-  const epoch = `epoch ${fieldOf(trace, row, 3)}`
-  const [first, second] = restFieldsOf(trace, row)
+  const epoch = fieldOf(trace, row, 3)
+  const fields = restFieldsOf(trace, row)
   switch (message) {
     case 'Fetch':
-      return `, ${epoch}, from offset ${first}`
+      return `It fetches from offset ${fields[0]} in epoch ${epoch}.`
     case 'Vote':
     case 'PreVote':
-      return ` for ${epoch}; its log ends at offset ${first}, epoch ${second}`
-    case 'EndQuorumEpoch': {
-      const successors = restFieldsOf(trace, row).map((node) => raftNodeName(trace, node))
-      return `, ${epoch}${successors.length > 0 ? `; ${formatList(successors)} should follow, in this order` : ''}`
-    }
+      return `The epoch is ${epoch}. Its log ends at offset ${fields[0]} in epoch ${fields[1]}.`
+    case 'EndQuorumEpoch':
+      return `Epoch ${epoch} ends.${fields.length > 0 ? ` The preferred successor is ${fields.map((node) => raftNodeName(trace, node)).join(', then ')}.` : ''}`
     case 'UpdateRaftVoter':
-      return ' in place of a Fetch'
+      return 'It replaces a Fetch.'
     default:
-      return `, ${epoch}`
+      return `The epoch is ${epoch}.`
   }
 }
 
-function responseDetails(trace: Trace, row: number, message: Word): string {
-  const error = errorOf(trace, row)
-  const [first = NONE, second = NONE] = restFieldsOf(trace, row)
+function leaderDetails(trace: Trace, row: number): string {
+  const [leader = NONE] = restFieldsOf(trace, row)
   const epoch = fieldOf(trace, row, 3)
-  if (error !== undefined) return ` with ${error}${leaderDetails(trace, first, epoch)}`
-  switch (message) {
-    case 'Fetch answer':
-      return second > 0 ? ` with ${formatCount(second, 'record')}` : emptyFetchDetails(trace, row)
-    case 'Vote answer':
-    case 'PreVote answer':
-      return second === 1 ? ': granted' : `: rejected, as ${rejectionReason(trace, row)}`
-    default:
-      return ''
-  }
+  return epoch === NONE
+    ? ''
+    : `The leader of epoch ${epoch} is ${leader === NONE ? 'unknown' : raftNodeName(trace, leader)}.`
 }
-
-const leaderDetails = (trace: Trace, leader: number, epoch: number): string =>
-  leader === NONE
-    ? epoch === NONE
-      ? ''
-      : `; epoch ${epoch}, leader unknown`
-    : `; ${raftNodeName(trace, leader)} leads epoch ${epoch}`
 
 /** A Fetch response has no records if the log is idle or the logs diverge. */
-function emptyFetchDetails(trace: Trace, row: number): string {
-  const [, , , epoch, end] = restFieldsOf(trace, row)
-  return epoch === undefined || epoch === NONE
-    ? ' without a record'
-    : `: its log parts from here on, epoch ${epoch} ends at offset ${end}`
+function fetchDetails(trace: Trace, row: number): string {
+  const [, records = 0, , epoch = NONE, end] = restFieldsOf(trace, row)
+  return records > 0 || epoch === NONE
+    ? `The response has ${formatCount(Math.max(records, 0), 'record')}.`
+    : `The logs diverge. Epoch ${epoch} ends at offset ${end}.`
 }
 
 /** Describes an ARRIVED or HANDLED event. */
-export function describeArrived(trace: Trace, row: number): string {
-  const to = subjectAt(trace, row).name
-  const what = formatMessage(raftNodeName(trace, fieldOf(trace, row, 1)), wordAt(trace, row, 0), fieldOf(trace, row, 2))
-  const gets = kindOf(trace, row) === kind.HANDLED ? `${to} takes ${what} out of its inbox` : `${to} gets ${what}`
-  return `${gets}${effectNote(trace, row)}.`
+export function describeArrived(trace: Trace, row: number): EventText {
+  const verb = kindOf(trace, row) === kind.HANDLED ? 'handles the queued' : 'receives'
+  return [
+    `${subjectAt(trace, row).name} ${verb} ${numberedMessage(trace, row)} from ${peerName(trace, row)}.`,
+    effectNote(trace, row),
+  ]
 }
 
 /** A note on the effect of a message, if it is not obvious. */
 function effectNote(trace: Trace, row: number): string {
   const message = wordAt(trace, row, 0)
-  const sentRow = sentRowOf(trace, row)
-  const error = errorOf(trace, sentRow)
-  if (error !== undefined) return `: ${error}`
+  const sent = sentRowOf(trace, row)
+  const error = errorOf(trace, sent)
+  if (error !== undefined) return `The error is ${error}.`
   if (message === 'BeginQuorumEpoch' && !changesRole(trace, row))
-    return ': it changes nothing here, and resets no fetch timer'
-  if (message === 'BeginQuorumEpoch answer') return ': an acknowledgement, which does not count for check-quorum'
-  if ((message === 'Vote answer' || message === 'PreVote answer') && sentRow >= 0)
-    return restFieldsOf(trace, sentRow)[1] === 1 ? ': granted' : `: rejected, as ${rejectionReason(trace, sentRow)}`
-  return ''
+    return 'It changes no state and does not reset the fetch timer.'
+  if (message === 'BeginQuorumEpoch answer') return 'It does not count for check-quorum.'
+  if (!isVoteResponse(message) || sent < 0) return ''
+  return isGranted(trace, sent)
+    ? 'The vote is granted.'
+    : `The vote is rejected because ${peerName(trace, row)} ${rejectionReason(trace, sent)}.`
 }
 
 /** Whether a message caused a state transition in its receiver. */
@@ -136,64 +133,81 @@ function changesRole(trace: Trace, row: number): boolean {
 }
 
 /** Describes a message that was lost in transit or at its destination. */
-export function describeLost(trace: Trace, row: number): string {
-  const what = formatMessage(subjectAt(trace, row).name, wordAt(trace, row, 0), fieldOf(trace, row, 2))
-  const to = raftNodeName(trace, fieldOf(trace, row, 1))
-  const sentRow = sentRowOf(trace, row)
-  if (sentRow >= 0 && timeOfRow(trace, row) > timeOfRow(trace, sentRow))
-    return `${what} reaches ${to} in vain: no process runs there, or its asker has begun anew.`
-  return `${what} to ${to} is lost on its way: nobody is told.`
-}
-
-export const describeIgnored = (trace: Trace, row: number): string => {
-  const what = formatMessage(raftNodeName(trace, fieldOf(trace, row, 1)), wordAt(trace, row, 0), fieldOf(trace, row, 2))
-  return `${subjectAt(trace, row).name} drops ${what}: nothing waits for it any more.`
-}
-
-export const describeDisconnected = (trace: Trace, row: number): string =>
-  `${subjectAt(trace, row).name} is told BROKER_NOT_AVAILABLE for its ${wordAt(trace, row, 0)} ${fieldOf(trace, row, 2)} to ${raftNodeName(trace, fieldOf(trace, row, 1))}: its slot backs off for controller.quorum.retry.backoff.ms.`
-
-export function describeRequestTimeout(trace: Trace, row: number): string {
-  const armedBy = armedByOf(trace, row)
-  const waited = armedBy < 0 ? '' : ` for ${formatMillis(timeOfRow(trace, row) - timeOfRow(trace, armedBy))}`
-  const what = `${wordAt(trace, row, 0)} ${fieldOf(trace, row, 2)} to ${raftNodeName(trace, fieldOf(trace, row, 1))}`
-  return `${subjectAt(trace, row).name}'s ${what} has gone unanswered${waited} (controller.quorum.request.timeout.ms): the slot is free for another request.`
-}
-
-export function describeWaitingFetch(trace: Trace, row: number): string {
-  const until = fieldOf(trace, row, 2)
-  const whose = `${raftNodeName(trace, fieldOf(trace, row, 0))}'s Fetch ${fieldOf(trace, row, 1)}`
-  return `${subjectAt(trace, row).name} has nothing new for ${whose} and parks it, until ${formatMillis(until)} at the latest (the Fetch's own maximum wait of ${formatMillis(until - timeOfRow(trace, row))}).`
-}
-
-export function describeCompletedFetch(trace: Trace, row: number): string {
-  const whose = `${raftNodeName(trace, fieldOf(trace, row, 0))}'s parked Fetch ${fieldOf(trace, row, 1)}`
-  return `${subjectAt(trace, row).name} answers ${whose}${completionReason(trace, row)}.`
-}
-
-function completionReason(trace: Trace, row: number): string {
-  const armedBy = armedByOf(trace, row)
-  if (armedBy >= 0 && kindOf(trace, armedBy) === kind.PARKED && fieldOf(trace, armedBy, 2) <= timeOfRow(trace, row)) {
-    return `: its wait of ${formatMillis(fieldOf(trace, armedBy, 2) - timeOfRow(trace, armedBy))} is over`
+export function describeLost(trace: Trace, row: number): EventText {
+  const to = peerName(trace, row)
+  const lost = `${subjectAt(trace, row).name}'s ${numberedMessage(trace, row)} to ${to} is lost.`
+  switch (ruleOf(trace, row)) {
+    case rules[LOST_NOT_RUNNING]:
+      return [lost, `${to} is not running.`]
+    case rules[LOST_REQUESTER_RESTARTED]:
+      return [lost, `${to} has restarted since it sent the request.`]
+    case rules[LOST_BY_RESET]:
+      return [lost, 'The connection is reset.']
+    default:
+      return [lost, 'Neither node gets an error.']
   }
-  const says = textOf(ruleOf(trace, row)).says.replace(/\.$/, '')
-  return says === '' ? '' : `: ${says.charAt(0).toLowerCase()}${says.slice(1)}`
+}
+
+export const describeIgnored = (trace: Trace, row: number): EventText => [
+  `${subjectAt(trace, row).name} ignores ${numberedMessage(trace, row)} from ${peerName(trace, row)}.`,
+  'It no longer expects this response.',
+]
+
+export const describeDisconnected = (trace: Trace, row: number): EventText => [
+  `${subjectAt(trace, row).name}'s ${numberedMessage(trace, row)} to ${peerName(trace, row)} fails with BROKER_NOT_AVAILABLE.`,
+  'The next request to that node waits for controller.quorum.retry.backoff.ms.',
+]
+
+export function describeRequestTimeout(trace: Trace, row: number): EventText {
+  const armedBy = armedByOf(trace, row)
+  const waited = armedBy < 0 ? '' : ` after ${formatMillis(timeOfRow(trace, row) - timeOfRow(trace, armedBy))}`
+  return [
+    `${subjectAt(trace, row).name}'s ${numberedMessage(trace, row)} to ${peerName(trace, row)} times out${waited}.`,
+    'The next request can be sent.',
+    `The limit is ${REQUEST}.`,
+  ]
+}
+
+const waitingFetch = (trace: Trace, row: number): string =>
+  `${raftNodeName(trace, fieldOf(trace, row, 0))}'s Fetch ${fieldOf(trace, row, 1)}`
+
+export function describeWaitingFetch(trace: Trace, row: number): EventText {
+  const until = fieldOf(trace, row, 2)
+  return [
+    `${waitingFetch(trace, row)} waits at ${subjectAt(trace, row).name} for new records (long poll).`,
+    `The wait ends by ${formatMillis(until)}.`,
+    `The maximum wait is ${formatMillis(until - timeOfRow(trace, row))}.`,
+  ]
+}
+
+export function describeCompletedFetch(trace: Trace, row: number): EventText {
+  const completes = `${subjectAt(trace, row).name} completes ${waitingFetch(trace, row)}`
+  const began = armedByOf(trace, row)
+  if (began >= 0 && kindOf(trace, began) === kind.PARKED && fieldOf(trace, began, 2) <= timeOfRow(trace, row))
+    return [
+      `${completes} after the maximum wait of ${formatMillis(fieldOf(trace, began, 2) - timeOfRow(trace, began))}.`,
+    ]
+  return [`${completes}.`, textOf(ruleOf(trace, row)).says]
 }
 
 /** Describes a BeginQuorumEpoch tick, including the voters skipped because their slots were busy. */
-export function describeTick(trace: Trace, row: number): string {
+export function describeTick(trace: Trace, row: number): EventText {
   const leader = subjectAt(trace, row).name
-  const next = `the next one is due at ${formatMillis(fieldOf(trace, row, 0))}`
+  const next = `The timer expires again at ${formatMillis(fieldOf(trace, row, 0))}.`
   const targets = restFieldsOf(trace, row)
   if (targets.length === 0)
-    return `${leader}'s BeginQuorumEpoch tick is for nobody: every voter has fetched within half of controller.quorum.fetch.timeout.ms; ${next}.`
-  const told = new Set(tickRecipients(trace, row))
-  const busy = targets.filter((node) => !told.has(node)).map((node) => raftNodeName(trace, node))
-  const skipped =
-    busy.length > 0
-      ? `; ${formatList(busy)} ${busy.length > 1 ? 'are' : 'is'} skipped, for a request there is still unanswered`
-      : ''
-  return `${leader}'s BeginQuorumEpoch tick, for ${formatList(targets.map((node) => raftNodeName(trace, node)))}${skipped}; ${next}.`
+    return [
+      `${leader} does not need to send BeginQuorumEpoch.`,
+      'Every voter has fetched within half the fetch timeout.',
+      next,
+    ]
+  const recipients = new Set(tickRecipients(trace, row))
+  const busy = targets.filter((node) => !recipients.has(node))
+  return [
+    `${leader}'s BeginQuorumEpoch is due for ${nodeNames(trace, targets)}.`,
+    busy.length > 0 ? `It skips ${nodeNames(trace, busy)} because an earlier request is in flight.` : '',
+    next,
+  ]
 }
 
 /** The voters that were sent BeginQuorumEpoch in a tick. The SENT rows precede the TICK row. */

@@ -6,7 +6,7 @@ import { armedByOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '..
 import { subjectAt, wordAt } from '../../../results/names.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import * as kind from '../trace/events.ts'
-import { isLostOnCutLink, nodeOf, raftNodeName } from './events.ts'
+import { isLostOnCutLink, messageName, nodeOf, raftNodeName } from './events.ts'
 import { errorOf, sentRowOf } from './messageSentences.ts'
 
 export function stateEndedBy(trace: Trace, row: number): StateInterval | undefined {
@@ -101,23 +101,23 @@ export function lastLoss(trace: Trace, fired: number, armedBy: number): number {
   return -1
 }
 
-/** A clause that explains why a fetch timer expired. Empty if `row` is -1. */
+/** Explains why a fetch timer expired, in a sentence without its period. Empty if `row` is -1. */
 export function describeResetBlocker(trace: Trace, row: number): string {
   if (row < 0) return ''
   const what = kindOf(trace, row)
   const { name } = subjectAt(trace, row)
   switch (what) {
     case kind.MISSED:
-      return `${wordAt(trace, row, 0) === 'Fetch' ? 'its Fetch' : `${name}'s answer to its Fetch`} was lost${isLostOnCutLink(trace, row) ? ', as the link was cut' : ''}`
+      return `The ${messageName(trace, row)} was lost${isLostOnCutLink(trace, row) ? ' on a cut link' : ''}`
     case kind.DISCONNECTED:
-      return 'its Fetch failed with BROKER_NOT_AVAILABLE'
+      return 'The Fetch failed with BROKER_NOT_AVAILABLE'
     case kind.SENT:
-      return `${wordAt(trace, row, 0) === 'Fetch' ? 'its Fetch' : `${name}'s answer`} was under way until ${formatMillis(fieldOf(trace, row, 5))}`
+      return `The ${messageName(trace, row)} was in transit until ${formatMillis(fieldOf(trace, row, 5))}`
     case kind.PARKED:
-      return `${name} had its Fetch parked until ${formatMillis(fieldOf(trace, row, 2))}`
+      return `The Fetch was waiting at ${name} until ${formatMillis(fieldOf(trace, row, 2))}`
     case kind.HAPPENED:
-      return `${name} ${wordAt(trace, row, 0) === 'pause' ? 'was paused' : 'did not run'}`
+      return `${name} ${wordAt(trace, row, 0) === 'pause' ? 'was paused' : 'was not running'}`
     default:
-      return `${raftNodeName(trace, fieldOf(trace, row, 1))} answered with ${errorOf(trace, sentRowOf(trace, row))}`
+      return `${raftNodeName(trace, fieldOf(trace, row, 1))} responded with ${errorOf(trace, sentRowOf(trace, row))}`
   }
 }

@@ -1,6 +1,7 @@
-// One sentence for each kind of quorum event, in KRaft terms.
+// The text of each kind of quorum event, in KRaft terms.
 
 import { formatMillis } from '../../../core/text/duration.ts'
+import { formatCount, formatOrdinal } from '../../../core/text/grammar.ts'
 import { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../core/trace/eventKinds.ts'
 import { rules } from '../../../core/trace/rules.ts'
 import {
@@ -15,91 +16,116 @@ import {
 } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { describeLimitReached, subjectAt, wordAt } from '../../../results/names.ts'
+import { messageLabel } from '../../../scenario/faults.ts'
+import { ELECTION, FETCH } from '../scenario/settingKeys.ts'
 import * as kind from '../trace/events.ts'
 import { type FaultTarget, faultTargetOf, type LinkDirection } from '../trace/faultTarget.ts'
 import { VOTE_STORED } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { type BusyLoop, busyLoopOf } from './busyLoop.ts'
-import { expiredTimerOf, isReceivedMessage, isShortened, raftNodeName, shortenedBy } from './events.ts'
+import {
+  type EventText,
+  expiredTimerOf,
+  isReceivedMessage,
+  isShortened,
+  messageName,
+  numberedMessage,
+  raftNodeName,
+  shortenedBy,
+} from './events.ts'
 import * as message from './messageSentences.ts'
 import { preVoteRejections } from './votes.ts'
 
-type EventDescriber = (trace: Trace, row: number) => string
+type EventDescriber = (trace: Trace, row: number) => EventText
 
 const subjectName = (trace: Trace, row: number): string => subjectAt(trace, row).name
 
 const isKind = (trace: Trace, row: number, what: number): boolean => row >= 0 && kindOf(trace, row) === what
 
-function wait(trace: Trace, row: number): string {
+function wait(trace: Trace, row: number): EventText {
   const until = fieldOf(trace, row, 0)
-  const { says } = textOf(ruleOf(trace, row))
-  if (!Number.isFinite(until)) return `${subjectName(trace, row)}'s raft thread waits for a message, and for no timer.`
-  return `${subjectName(trace, row)}'s raft thread waits until ${formatMillis(until)} at most${says === '' ? '.' : `. ${says}`}`
+  const waits = `${subjectName(trace, row)}'s Raft thread waits for a message`
+  if (!Number.isFinite(until)) return [`${waits} without a timeout.`]
+  return [`${waits} until ${formatMillis(until)}.`, textOf(ruleOf(trace, row)).says]
 }
 
-/** `Leader of epoch 2`, `Follower of n1 in epoch 1`, `Unattached in epoch 2`. */
-function formatState(trace: Trace, role: Word, epoch: number, leader: number): string {
-  if (role === 'Leader' || role === 'Candidate') return `${role} of epoch ${epoch}`
-  if (role === 'Follower' && leader !== NONE) return `Follower of ${raftNodeName(trace, leader)} in epoch ${epoch}`
-  return `${role} in epoch ${epoch}`
+/** `the leader in epoch 2`, `a follower of n1 in epoch 1`, `Unattached in epoch 2`. */
+function newStateText(trace: Trace, row: number): string {
+  const [role, leader] = [wordAt(trace, row, 1), fieldOf(trace, row, 3)]
+  const names: { readonly [role in Word]?: string } = {
+    Leader: 'the leader',
+    Candidate: 'a candidate',
+    Follower: leader === NONE ? 'a follower' : `a follower of ${raftNodeName(trace, leader)}`,
+  }
+  return `${names[role] ?? role} in epoch ${fieldOf(trace, row, 2)}`
 }
-
-const newStateText = (trace: Trace, row: number): string =>
-  formatState(trace, wordAt(trace, row, 1), fieldOf(trace, row, 2), fieldOf(trace, row, 3))
 
 /** Describes a state transition caused by a timer, a message or an injected action. */
-function describeTransition(trace: Trace, row: number): string {
+function describeTransition(trace: Trace, row: number): EventText {
   const from = wordAt(trace, row, 0)
-  if (from === 'ABSENT')
-    return `${subjectName(trace, row)} ${timeOfRow(trace, row) === 0 ? 'is' : 'starts as'} ${newStateText(trace, row)}.`
-  const fired = describeExpiredTimer(trace, row)
-  if (fired !== undefined) return `${fired} It becomes ${newStateText(trace, row)}.`
-  return describeMessageTransition(trace, row, from)
+  if (from === 'ABSENT') return [`${subjectName(trace, row)} starts as ${newStateText(trace, row)}.`]
+  return describeExpiredTimer(trace, row) ?? describeMessageTransition(trace, row, from)
 }
 
 /** Returns undefined if no timer caused the transition. */
-function describeExpiredTimer(trace: Trace, row: number): string | undefined {
+function describeExpiredTimer(trace: Trace, row: number): EventText | undefined {
   const armedBy = armedByOf(trace, row)
   const name = subjectName(trace, row)
   const length = formatMillis(armedBy < 0 ? 0 : timeOfRow(trace, row) - timeOfRow(trace, armedBy))
+  const becomes = `becomes ${newStateText(trace, row)}`
   switch (expiredTimerOf(trace, row)) {
     case 'fetch timer':
       return shortenedBy(trace, row) >= 0
-        ? `${name}'s fetch timer runs out, which EndQuorumEpoch had shortened.`
-        : `${name}'s fetch timer runs out: no good answer to its Fetch for ${length} (controller.quorum.fetch.timeout.ms).`
+        ? [`${name} ${becomes} because EndQuorumEpoch shortened its fetch timer.`]
+        : [`${name} has no successful Fetch for ${length} and ${becomes}.`, '', `The limit is ${FETCH}.`]
     case 'election timer':
-      return `${name}'s election timer runs out after ${length} (drawn from controller.quorum.election.timeout.ms to twice that).`
+      return [
+        `${name} ${becomes} after an election timeout of ${length}.`,
+        '',
+        `The timeout is random, between 1 and 2 times ${ELECTION}.`,
+      ]
     case 'backoff':
-      return `${name}'s backoff of ${length} after a lost election is over (controller.quorum.election.backoff.max.ms at most).`
+      return [
+        `${name} ${becomes} after a backoff of ${length}.`,
+        '',
+        'The backoff follows a failed election. Its limit is controller.quorum.election.backoff.max.ms.',
+      ]
     case 'check-quorum':
-      return `No majority has fetched from ${name} for ${length} (check-quorum: 1.5 × controller.quorum.fetch.timeout.ms): it resigns.`
+      return [
+        `${name} resigns because no majority has fetched for ${length} (check-quorum).`,
+        '',
+        `It ${becomes}. The limit is 1.5 × ${FETCH}.`,
+      ]
     default:
       return undefined
   }
 }
 
-function describeMessageTransition(trace: Trace, row: number, from: Word): string {
+function describeMessageTransition(trace: Trace, row: number, from: Word): EventText {
   const name = subjectName(trace, row)
   const cause = transitionCause(trace, row)
   const to = wordAt(trace, row, 1)
   const epoch = fieldOf(trace, row, 2)
-  const came = isReceivedMessage(trace, cause) ? wordAt(trace, cause, 0) : undefined
-  const sender = isReceivedMessage(trace, cause) ? raftNodeName(trace, fieldOf(trace, cause, 1)) : ''
-  if (isKind(trace, cause, kind.HAPPENED))
-    return `${name} gives up its leadership, as asked: ${newStateText(trace, row)}.`
-  if (to === 'Leader') return `A majority of the voters has voted for ${name}: it is ${newStateText(trace, row)}.`
-  if (from === 'Prospective' && to === 'Candidate')
-    return `A majority of the voters would vote for ${name}: it becomes ${newStateText(trace, row)}.`
-  if (from === 'Prospective' && came === 'PreVote answer')
-    return `No majority would vote for ${name}${formatRejections(trace, row)}: it is ${newStateText(trace, row)} again, and no epoch is burnt.`
-  if (to === 'Follower')
-    return `${name} learns from ${came === undefined ? 'a message' : `${sender}'s ${came}`} who leads: it is ${newStateText(trace, row)}.`
-  if (came === 'Vote' && storesVote(trace, row, from))
-    return `${name} gives ${sender} its vote in epoch ${epoch}: ${newStateText(trace, row)}.`
+  const becomes = `becomes ${newStateText(trace, row)}`
+  if (to === 'Resigned' && isKind(trace, cause, kind.HAPPENED)) return [`${name} resigns on request.`, `It ${becomes}.`]
+  if (to === 'Leader') return [`${name} wins a majority of votes and ${becomes}.`]
+  if (from === 'Prospective' && to === 'Candidate') return [`${name} wins the pre-vote and ${becomes}.`]
+  if (!isReceivedMessage(trace, cause)) return [`${name} leaves the ${from} state and ${becomes}.`]
+  const received = wordAt(trace, cause, 0)
+  const sender = raftNodeName(trace, fieldOf(trace, cause, 1))
+  const source = `${sender}'s ${messageName(trace, cause)}`
+  if (from === 'Prospective' && received === 'PreVote answer')
+    return [
+      `${name} loses the pre-vote and ${becomes}.`,
+      '',
+      ['A failed pre-vote starts no new epoch.', ...preVoteRejections(trace, row)].join(' '),
+    ]
+  if (to === 'Follower') return [`${name} ${becomes}.`, `${source} names the leader.`]
+  if (received === 'Vote' && storesVote(trace, row, from))
+    return [`${name} votes for ${sender} in epoch ${epoch}.`, `Its state is ${to}.`]
   if (from === 'Leader')
-    return `${name} steps down, as ${sender}'s ${came} is of epoch ${epoch}: ${newStateText(trace, row)}.`
-  if (came !== undefined) return `${name} sees epoch ${epoch} in ${sender}'s ${came}: ${newStateText(trace, row)}.`
-  return `${name}: ${from} → ${newStateText(trace, row)}.`
+    return [`${name} steps down because ${source} has the higher epoch ${epoch}.`, `It becomes ${to}.`]
+  return [`${name} learns of epoch ${epoch} from ${source} and becomes ${to}.`]
 }
 
 /**
@@ -110,12 +136,6 @@ function transitionCause(trace: Trace, row: number): number {
   const cause = causeOf(trace, row)
   const isSecond = ruleOf(trace, row) === rules[VOTE_STORED] && isKind(trace, cause, kind.ROLE)
   return isSecond && timeOfRow(trace, cause) === timeOfRow(trace, row) ? causeOf(trace, cause) : cause
-}
-
-/** ` (n1: it leads epoch 1; n2: it hears n1, which last answered at 520 ms)`. */
-function formatRejections(trace: Trace, row: number): string {
-  const refusals = preVoteRejections(trace, row)
-  return refusals.length > 0 ? ` (${refusals.join('; ')})` : ''
 }
 
 /** Storing a vote re-enters the same state in the same epoch. Up to 3.8, it enters Voted. */
@@ -131,102 +151,115 @@ function epochBefore(trace: Trace, row: number): number | undefined {
   return undefined
 }
 
-const log: EventDescriber = (trace, row) =>
-  `${subjectName(trace, row)}'s log ends at offset ${fieldOf(trace, row, 0)}, its last record of epoch ${fieldOf(trace, row, 1)}.`
+const log: EventDescriber = (trace, row) => [
+  `${subjectName(trace, row)}'s log end offset is ${fieldOf(trace, row, 0)}.`,
+  `The last record has epoch ${fieldOf(trace, row, 1)}.`,
+]
 
-function highWatermark(trace: Trace, row: number): string {
+function highWatermark(trace: Trace, row: number): EventText {
   const mark = fieldOf(trace, row, 0)
-  if (mark === NONE) return `${subjectName(trace, row)} knows no high watermark in this state.`
-  return `${subjectName(trace, row)}'s high watermark is ${mark}.`
+  return [`${subjectName(trace, row)}'s high watermark is ${mark === NONE ? 'unknown in this state' : mark}.`]
 }
 
-const votes: EventDescriber = (trace, row) =>
-  `${subjectName(trace, row)}'s tally: ${fieldOf(trace, row, 0)} granted, ${fieldOf(trace, row, 1)} rejected.`
+const votes: EventDescriber = (trace, row) => [
+  `${subjectName(trace, row)} has ${formatCount(fieldOf(trace, row, 0), 'vote')} and ${formatCount(fieldOf(trace, row, 1), 'rejection')}.`,
+]
 
-function fetchTimer(trace: Trace, row: number): string {
-  const name = subjectName(trace, row)
+function fetchTimer(trace: Trace, row: number): EventText {
+  const timer = `${subjectName(trace, row)}'s fetch timer`
   const [deadline, left] = [fieldOf(trace, row, 0), fieldOf(trace, row, 1)]
-  if (!Number.isFinite(deadline)) return `${name}'s fetch timer stops.`
-  const until = `until ${formatMillis(deadline)}`
-  if (isShortened(trace, row)) return `EndQuorumEpoch sets ${name}'s fetch timer: it runs ${until}.`
-  if (left === NONE) return `${name}'s fetch timer starts: it runs ${until} (controller.quorum.fetch.timeout.ms).`
-  return `${name}'s fetch timer is reset with ${formatMillis(left)} left: it runs ${until}.`
+  if (!Number.isFinite(deadline)) return [`${timer} stops.`]
+  const until = `It runs until ${formatMillis(deadline)}.`
+  if (isShortened(trace, row)) return [`EndQuorumEpoch sets ${timer}.`, until]
+  if (left === NONE) return [`${timer} starts.`, until, `Its length is ${FETCH}.`]
+  return [`${timer} is reset with ${formatMillis(left)} left.`, until]
 }
 
-function electionTimer(trace: Trace, row: number): string {
+function electionTimer(trace: Trace, row: number): EventText {
   const deadline = fieldOf(trace, row, 0)
-  if (!Number.isFinite(deadline)) return `${subjectName(trace, row)} has no election timer.`
-  return `${subjectName(trace, row)}'s election timer runs until ${formatMillis(deadline)}.`
+  if (!Number.isFinite(deadline)) return [`${subjectName(trace, row)} has no election timer.`]
+  return [`${subjectName(trace, row)}'s election timer runs until ${formatMillis(deadline)}.`]
 }
 
-const backoff: EventDescriber = (trace, row) =>
-  `${subjectName(trace, row)} has lost the election of its epoch and backs off until ${formatMillis(fieldOf(trace, row, 0))}.`
+const backoff: EventDescriber = (trace, row) => [
+  `${subjectName(trace, row)} loses the election and backs off until ${formatMillis(fieldOf(trace, row, 0))}.`,
+]
 
-function quorumTimer(trace: Trace, row: number): string {
+function quorumTimer(trace: Trace, row: number): EventText {
+  const timer = `${subjectName(trace, row)}'s check-quorum timer`
   const deadline = fieldOf(trace, row, 0)
-  if (!Number.isFinite(deadline)) return `${subjectName(trace, row)}'s check-quorum timer stops.`
+  if (!Number.isFinite(deadline)) return [`${timer} stops.`]
   const cause = causeOf(trace, row)
-  const starts = isReceivedMessage(trace, cause) && wordAt(trace, cause, 0) !== 'Vote answer'
-  const why = starts ? 'A majority has fetched from it: ' : ''
-  return `${why}${subjectName(trace, row)}'s check-quorum timer ${starts ? 'starts anew' : 'starts'}, until ${formatMillis(deadline)}.`
+  const isReset = isReceivedMessage(trace, cause) && wordAt(trace, cause, 0) !== 'Vote answer'
+  return [
+    `${timer} ${isReset ? 'is reset because a majority has fetched' : 'starts'}.`,
+    `It runs until ${formatMillis(deadline)}.`,
+  ]
 }
 
-function describeBusyLoop(trace: Trace, row: number): string {
+function describeBusyLoop(trace: Trace, row: number): EventText {
   const found = busyLoopOf(trace, row)
-  const name = subjectName(trace, row)
-  if (!found) return `${name}'s raft thread spins: it asks for a wait of 0 again and again.`
+  const loops = `${subjectName(trace, row)}'s Raft thread runs a busy loop`
+  const polls = 'The thread polls repeatedly with a timeout of 0 ms.'
+  if (!found) return [`${loops}.`, polls]
   const { why, inFlight, until } = found
   const request =
     inFlight < 0
-      ? 'what it has in flight'
-      : `its ${wordAt(trace, inFlight, 0)} ${fieldOf(trace, inFlight, 2)} to ${raftNodeName(trace, fieldOf(trace, inFlight, 1))}`
-  const how = until === undefined ? 'to the end of the run' : `until ${formatMillis(until)}`
-  return `${name}'s raft thread spins ${how}: ${busyLoopTexts[why]}, while ${request} is not answered. It asks for a wait of 0 again and again.`
+      ? 'A request'
+      : `${numberedMessage(trace, inFlight)} to ${raftNodeName(trace, fieldOf(trace, inFlight, 1))}`
+  return [
+    `${loops} until ${until === undefined ? 'the run ends' : formatMillis(until)}.`,
+    busyLoopTexts[why],
+    `${request} is in flight. ${polls}`,
+  ]
 }
 
 const busyLoopTexts: { readonly [why in BusyLoop['why']]: string } = {
-  'update voter': 'UpdateRaftVoter is due and cannot go out',
-  'fetch timer': 'its fetch timer has ended and it cannot fetch elsewhere',
-  'election timer': 'its election timer has ended, for which an observer has no use',
+  'update voter': 'UpdateRaftVoter is due but cannot be sent.',
+  'fetch timer': 'Its fetch timer has expired, but it cannot fetch from another node.',
+  'election timer': 'Its election timer has expired, but an observer cannot start an election.',
 }
 
-const nodeEventTexts: { readonly [what in Word]?: string } = {
-  pause: 'stands still: what comes waits in its inbox',
-  resume: 'goes on',
-  resign: 'takes the call of resign()',
-  append: 'is handed one record to append',
-  shutdown: 'begins to shut down',
-  left: 'has shut down and is gone',
-  stop: 'has died; its log and its vote file stay',
-  start: 'starts again, from its log and its vote file',
+const nodeEventTexts: { readonly [what in Word]?: EventText } = {
+  pause: ['is paused', 'Incoming messages wait in its queue.'],
+  resume: ['resumes'],
+  resign: ['handles the resign() call'],
+  append: ['receives 1 record to append'],
+  shutdown: ['starts to shut down'],
+  left: ['has shut down'],
+  stop: ['has stopped', 'Its log and its vote remain on disk.'],
+  start: ['restarts with its stored log and vote'],
 }
 
-const describeNodeEvent: EventDescriber = (trace, row) =>
-  `${subjectName(trace, row)} ${nodeEventTexts[wordAt(trace, row, 0)] ?? wordAt(trace, row, 0)}.`
+function describeNodeEvent(trace: Trace, row: number): EventText {
+  const [action, more = ''] = nodeEventTexts[wordAt(trace, row, 0)] ?? [wordAt(trace, row, 0)]
+  return [`${subjectName(trace, row)} ${action}.`, more]
+}
 
-const faultTexts: { readonly [what in Word]?: readonly [begins: string, ends: string] } = {
-  pause: ['pauses: the whole process stands still', 'the pause is over'],
-  stop: ['stops: its process dies, its log and its vote file stay', 'its process may start'],
-  resign: ['is asked to resign', ''],
-  append: ['is to append one record', ''],
-  'shut down': ['is asked to shut down', ''],
+const faultTexts: { readonly [what in Word]?: EventText } = {
+  pause: ['pauses', 'The whole process is suspended.'],
+  stop: ['stops', 'Its log and its vote remain on disk.'],
+  resign: ['is asked to resign'],
+  append: ['is asked to append 1 record'],
+  'shut down': ['is asked to shut down'],
 }
 
 /** Describes the start or end of a fault. */
-function describeNodeFault(trace: Trace, row: number): string {
+function describeNodeFault(trace: Trace, row: number): EventText {
   const what = wordAt(trace, row, 1)
   const ends = formatFaultEnd(trace, row)
   const hit = faultTargetOf(trace, kindOf(trace, row) === HEALED ? causeOf(trace, row) : row)
   if (hit) return describeLinkFault(trace, row, hit, ends)
-  const [begins, over] = faultTexts[what] ?? [`meets ${what}`, `${what} ends`]
-  if (kindOf(trace, row) === HEALED) return `${subjectName(trace, row)} is well again: ${over}.`
-  return `${subjectName(trace, row)} ${begins}${ends}.`
+  if (kindOf(trace, row) === HEALED)
+    return [`${subjectName(trace, row)}'s ${what === 'pause' ? 'pause' : 'downtime'} ends.`]
+  const [action, more = ''] = faultTexts[what] ?? ['has a fault']
+  return [`${subjectName(trace, row)} ${action}${ends}.`, more]
 }
 
-/** `, until 5000 ms`. */
+/** ` until 5000 ms`. */
 function formatFaultEnd(trace: Trace, row: number): string {
   const until = kindOf(trace, row) === HEALED ? NONE : fieldOf(trace, row, 2)
-  return Number.isFinite(until) && until > timeOfRow(trace, row) ? `, until ${formatMillis(until)}` : ''
+  return Number.isFinite(until) && until > timeOfRow(trace, row) ? ` until ${formatMillis(until)}` : ''
 }
 
 /** The text for the affected links, and whether it is plural: `The link from n1 to n2`, `All links to n1`. */
@@ -235,8 +268,7 @@ function describeLinks(
   peer: string | undefined,
   way: LinkDirection,
 ): readonly [links: string, several: boolean] {
-  if (way === 'both')
-    return [peer ? `Both links between ${name} and ${peer}` : `All links of ${name}, both ways,`, true]
+  if (way === 'both') return [peer ? `Both links between ${name} and ${peer}` : `All links to and from ${name}`, true]
   const [from, to] = way === 'out' ? [name, peer] : [peer, name]
   if (from && to) return [`The link from ${from} to ${to}`, false]
   return [way === 'out' ? `All links from ${name}` : `All links to ${name}`, true]
@@ -248,29 +280,31 @@ function describeLinkFault(
   row: number,
   { peer, way: which, message, nth }: FaultTarget,
   ends: string,
-): string {
+): EventText {
   const name = subjectName(trace, row)
   const other = peer === NONE ? undefined : raftNodeName(trace, peer)
   const isOver = kindOf(trace, row) === HEALED
   if (message !== undefined) {
-    const way = `${message} from ${name} to ${other ?? 'each other node'}`
-    if (isOver) return `Every ${way} gets through.`
-    const nthOne = `${message} number ${nth} from ${name} to ${other ?? 'each other node'}, counted from now,`
-    return `${nth > 1 ? nthOne : `The next ${way}`} will be lost${ends}.`
+    const route = `from ${name} to ${other ?? 'each other node'}`
+    if (isOver) return [`The fault no longer drops any ${messageLabel(message)} ${route}.`]
+    return [
+      `The ${nth > 1 ? formatOrdinal(nth) : 'next'} ${messageLabel(message)} ${route} is lost.`,
+      ends && `The fault lasts${ends}.`,
+      nth > 1 ? 'The count begins when the fault starts.' : '',
+    ]
   }
   const [links, several] = describeLinks(name, other, which)
   const are = several ? 'are' : 'is'
   const isCut = wordAt(trace, row, 1) === 'cut link'
-  if (isOver) return isCut ? `${links} ${are} back.` : `${links} ${are} as fast as before.`
-  const on = several ? 'them' : 'it'
+  if (isOver) return [`The ${isCut ? 'cut' : 'slowdown'} of ${links.charAt(0).toLowerCase()}${links.slice(1)} ends.`]
   return isCut
-    ? `${links} ${are} cut${ends}: what is sent on ${on} is lost, and nobody is told.`
-    : `${links} ${several ? 'get' : 'gets'} slow${ends}: messages on ${on} take longer.`
+    ? [`${links} ${are} cut${ends}.`, 'Messages are lost without an error.']
+    : [`${links} ${are} slow${ends}.`]
 }
 
 const describers = new Map<number, EventDescriber>([
-  [RUN, () => 'The run begins.'],
-  [LIMIT, describeLimitReached],
+  [RUN, () => ['The run starts.']],
+  [LIMIT, (trace, row) => [describeLimitReached(trace, row)]],
   [FAULT, describeNodeFault],
   [HEALED, describeNodeFault],
   [kind.WAIT, wait],
@@ -296,5 +330,12 @@ const describers = new Map<number, EventDescriber>([
   [kind.HAPPENED, describeNodeEvent],
 ])
 
-/** Describes an event in one sentence, without its time. */
-export const sentence = (trace: Trace, row: number): string => describers.get(kindOf(trace, row))?.(trace, row) ?? ''
+export const eventText = (trace: Trace, row: number): EventText =>
+  describers.get(kindOf(trace, row))?.(trace, row) ?? ['']
+
+/** Describes an event without its time and its details. */
+export const sentence = (trace: Trace, row: number): string =>
+  eventText(trace, row).slice(0, 2).filter(Boolean).join(' ')
+
+/** Describes an event with its details, for a transcript. */
+export const fullText = (trace: Trace, row: number): string => eventText(trace, row).filter(Boolean).join(' ')

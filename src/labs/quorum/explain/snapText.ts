@@ -3,6 +3,7 @@
 import { kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { subjectAt, wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
+import { messageName } from './events.ts'
 
 type EventLabeler = (trace: Trace, row: number) => string
 
@@ -13,9 +14,9 @@ const withNodeName =
 
 const texts = new Map<number, EventLabeler>([
   [kind.ROLE, withNodeName((trace, row) => wordAt(trace, row, 1))],
-  [kind.SENT, withNodeName((trace, row) => wordAt(trace, row, 0))],
-  [kind.ARRIVED, withNodeName((trace, row) => `${wordAt(trace, row, 0)} arrives`)],
-  [kind.TICK, withNodeName('BeginQuorumEpoch tick')],
+  [kind.SENT, withNodeName(messageName)],
+  [kind.ARRIVED, withNodeName((trace, row) => `${messageName(trace, row)} arrives`)],
+  [kind.TICK, withNodeName('BeginQuorumEpoch timer')],
   [kind.REQUEST_TIMEOUT, withNodeName('request timeout')],
 ])
 

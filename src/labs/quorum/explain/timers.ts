@@ -181,13 +181,13 @@ function nameOf(trace: Trace, row: number): string {
     case kind.BACKOFF:
       return `${name}'s election backoff`
     case kind.QUORUM_TIMER:
-      return `${name}'s check-quorum`
+      return `${name}'s check-quorum timer`
     case kind.TICK:
-      return `${name}'s BeginQuorumEpoch tick`
+      return `${name}'s BeginQuorumEpoch timer`
     case kind.PARKED:
-      return `${raftNodeName(trace, fieldOf(trace, row, 0))}'s Fetch, parked at ${name}`
+      return `${raftNodeName(trace, fieldOf(trace, row, 0))}'s Fetch waiting at ${name}`
     default:
-      return `request timeout, ${name}'s ${wordAt(trace, row, 0)} to ${raftNodeName(trace, fieldOf(trace, row, 1))}`
+      return `Request timeout of ${name}'s ${wordAt(trace, row, 0)} to ${raftNodeName(trace, fieldOf(trace, row, 1))}`
   }
 }
 

@@ -15,38 +15,38 @@ const isRejection = (trace: Trace, sent: number): boolean =>
   (wordAt(trace, sent, 0) === 'Vote answer' || wordAt(trace, sent, 0) === 'PreVote answer') &&
   restFieldsOf(trace, sent)[1] !== 1
 
-/** The reason as a clause, derived from the voter's state when it responded. */
+/** The reason, to follow the voter's name. It is derived from the voter's state when it responded. */
 export function rejectionReason(trace: Trace, sent: number): string {
   const run = quorumHistory(trace)
   const node = nodeOf(trace, sent)
   const stay = stateBefore(run, node, sent)
-  if (!stay) return 'it is in no state to vote'
+  if (!stay) return 'cannot vote in its state'
   const isPre = wordAt(trace, sent, 0) === 'PreVote answer'
   const asker = fieldOf(trace, sent, 1)
   const leader = stay.leader === NONE ? '' : raftNodeName(trace, stay.leader)
   switch (stay.role) {
     case 'Leader':
-      return `it leads epoch ${stay.epoch}`
+      return `is the leader in epoch ${stay.epoch}`
     case 'Follower': {
       const heard = run.resets.findLast((reset) => reset.node === node && reset.row < sent && reset.row > stay.row)
-      if (!isPre) return `it follows ${leader}`
-      if (heard) return `it hears ${leader}, which last answered at ${formatMillis(heard.at)}`
-      return hasFetched(trace, sent, stay.row) ? `it hears ${leader}` : longerLog
+      if (!isPre) return `follows ${leader}`
+      if (heard) return `fetched from ${leader} at ${formatMillis(heard.at)}`
+      return hasFetched(trace, sent, stay.row) ? `has fetched from ${leader}` : longerLog
     }
     case 'Candidate':
-      return isPre ? longerLog : 'it stands itself'
+      return isPre ? longerLog : 'is a candidate itself'
     case 'Resigned':
-      return isPre ? longerLog : 'it has resigned'
+      return isPre ? longerLog : 'has resigned'
     default: {
       if (isPre) return longerLog
-      if (leader !== '') return `it knows ${leader} as leader`
+      if (leader !== '') return `knows that ${leader} is the leader`
       const other = votedFor(trace, sent)
-      return other !== undefined && other !== asker ? `it has voted for ${raftNodeName(trace, other)}` : longerLog
+      return other !== undefined && other !== asker ? `has voted for ${raftNodeName(trace, other)}` : longerLog
     }
   }
 }
 
-const longerLog = 'its own log reaches further'
+const longerLog = 'has a more recent log'
 
 /** A node that starts the run as a follower counts as having fetched. */
 const hasFetched = (trace: Trace, sent: number, began: number): boolean =>
@@ -62,10 +62,7 @@ function votedFor(trace: Trace, sent: number): number | undefined {
   return undefined
 }
 
-/**
- * The rejections of a node's pre-vote, such as `n1: it leads epoch 1`. `left` is the row at which the node left
- * Prospective.
- */
+/** A sentence for each rejection of a node's pre-vote. `left` is the row at which the node left Prospective. */
 export function preVoteRejections(trace: Trace, left: number): string[] {
   const stay = stateBefore(quorumHistory(trace), nodeOf(trace, left), left)
   const texts: string[] = []
@@ -73,7 +70,8 @@ export function preVoteRejections(trace: Trace, left: number): string[] {
     const what = kindOf(trace, row)
     if (what !== kind.ARRIVED || subjectOf(trace, row) !== subjectOf(trace, left)) continue
     const sent = causeOf(trace, row)
-    if (isRejection(trace, sent)) texts.unshift(`${subjectAt(trace, sent).name}: ${rejectionReason(trace, sent)}`)
+    if (isRejection(trace, sent))
+      texts.unshift(`${subjectAt(trace, sent).name} rejected the request because it ${rejectionReason(trace, sent)}.`)
   }
   return texts
 }

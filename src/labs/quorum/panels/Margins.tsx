@@ -1,9 +1,8 @@
+import { formatCount } from '../../../core/text/grammar.ts'
 import { raftNodeName } from '../explain/events.ts'
 import './margins.css'
 import { useDeferredValue, useState } from 'react'
 import { Badge } from '../../../app/controls/Badge.tsx'
-import { CollapseButton } from '../../../app/controls/CollapseButton.tsx'
-import { useScreenSize } from '../../../app/frame/screenSize.ts'
 import { type Run, useAppState } from '../../../app/state/state.ts'
 import { selectEvent } from '../../../app/state/view/view.ts'
 import { formatMillis } from '../../../core/text/duration.ts'
@@ -24,44 +23,31 @@ export default function MarginsPanel() {
 }
 
 function RunMargins({ run }: { readonly run: Run }) {
-  // Start collapsed if the timeline needs the space: in a medium window, or in a wide one with 3 or more variants.
-  const size = useScreenSize()
-  const [open, setOpen] = useState(size === 'narrow' || (size === 'wide' && run.answers.length < 3))
   const [table, setTable] = useState(false)
   const worlds = worldsOf(run)
   return (
-    <section className="column lab-section margins" aria-labelledby="margins">
-      <header className="column-head">
-        <h2 id="margins">
-          <CollapseButton open={open} onTurn={setOpen}>
-            Margins and elections
-          </CollapseButton>
-        </h2>
-        {open && (
-          <button type="button" className="bare" aria-pressed={table} onClick={() => setTable(!table)}>
-            as a table
-          </button>
-        )}
-      </header>
-      {open && (
-        <div className="column-body">
-          {run.scenario.variants.map(({ name }, variant) => {
-            const trace = run.answers[variant]?.trace
-            const world = worlds[variant]
-            if (!trace || !world) return null
-            return (
-              <section key={variant} className="margins-of" aria-label={`Margins and elections, ${name}`}>
-                <h3>
-                  <Badge index={variant} /> <span>{name}</span>
-                </h3>
-                <VariantMargins variant={variant} trace={trace} world={world} table={table} />
-              </section>
-            )
-          })}
-          <ElectionTerms />
-        </div>
-      )}
-    </section>
+    <div className="margins">
+      <div className="margins-intro">
+        <p>The margin is the time left on a follower’s fetch timer when a Fetch succeeds.</p>
+        <button type="button" aria-pressed={table} onClick={() => setTable(!table)}>
+          Show as a table
+        </button>
+      </div>
+      {run.scenario.variants.map(({ name }, variant) => {
+        const trace = run.answers[variant]?.trace
+        const world = worlds[variant]
+        if (!trace || !world) return null
+        return (
+          <section key={variant} className="margins-of" aria-label={`Margins and elections, ${name}`}>
+            <h3>
+              <Badge index={variant} /> <span>{name}</span>
+            </h3>
+            <VariantMargins variant={variant} trace={trace} world={world} table={table} />
+          </section>
+        )
+      })}
+      <ElectionTerms />
+    </div>
   )
 }
 
@@ -119,14 +105,14 @@ function Chart({ margins, variant, trace, world }: ChartProps) {
         >
           <path d={pathOf(resets, until, whole)} />
         </svg>
-        <span className="whole mono" aria-hidden="true">
-          F = {formatNumber(world.config.fetchTimeout)}
+        <span className="whole" aria-hidden="true">
+          Fetch timeout {formatMillis(world.config.fetchTimeout)}
         </span>
         {least && (
           <button
             type="button"
             style={place(least.at, least.left)}
-            aria-label={`The tightest moment of ${name}, ${formatMillis(least.left)} left`}
+            aria-label={`Smallest margin of ${name}: ${formatMillis(least.left)}`}
             title={`${formatMillis(least.left)} left at ${formatMillis(least.at)}`}
             onClick={() => selectEvent(variant, least.row)}
           >
@@ -139,8 +125,8 @@ function Chart({ margins, variant, trace, world }: ChartProps) {
             type="button"
             className="ran-out"
             style={place(at, 0)}
-            aria-label={`The fetch timer of ${name} runs out at ${formatMillis(at)}`}
-            title={`It runs out at ${formatMillis(at)}`}
+            aria-label={`The fetch timer of ${name} expires at ${formatMillis(at)}`}
+            title={`The fetch timer expires at ${formatMillis(at)}`}
             onClick={() => selectEvent(variant, row)}
           >
             ✕
@@ -161,23 +147,22 @@ type SmallestMarginProps = {
 }
 
 function SmallestMargin({ least, variant, name }: SmallestMarginProps) {
-  if (!least) return <span className="quiet">no good fetch</span>
+  if (!least) return <span className="quiet">No successful Fetch</span>
   return (
     <button
       type="button"
-      className="link mono"
-      aria-label={`${formatMillis(least.left)} left on the fetch timer of ${name} at ${formatMillis(least.at)}`}
+      className="link"
+      aria-label={`${formatMillis(least.left)} margin at ${formatMillis(least.at)}, ${name}`}
       onClick={() => selectEvent(variant, least.row)}
     >
-      {formatMillis(least.left)} at {formatMillis(least.at)}
+      {formatMillis(least.left)} margin at {formatMillis(least.at)}
     </button>
   )
 }
 
 const chartAriaLabel = ({ resets, least }: NodeMargins, name: string, ranOut: number): string => {
-  const out = ranOut > 0 ? `; it ran out ${ranOut === 1 ? 'once' : `${ranOut} times`}` : ''
-  if (!least) return `${name} had no good fetch${out}`
-  return `${name} had ${resets.length} good fetches, with ${formatMillis(least.left)} left at the tightest${out}`
+  const smallest = least ? ` The smallest margin is ${formatMillis(least.left)}.` : ''
+  return `${name} has ${formatCount(resets.length, 'successful Fetch request')} and ${formatCount(ranOut, 'fetch timeout')}.${smallest}`
 }
 
 /** Each column of a chart shows only its smallest margin. */
@@ -202,12 +187,12 @@ const MAX_ROWS = 200
 function MarginTable({ variant, trace, all }: TableProps) {
   return (
     <table className="lab-table">
-      <caption className="unseen">What was left on each fetch timer at each good fetch, in ms</caption>
+      <caption className="unseen">The margin at each successful Fetch</caption>
       <thead>
         <tr>
           <th scope="col">Node</th>
-          <th scope="col">Good fetch at</th>
-          <th scope="col">ms left</th>
+          <th scope="col">Time (ms)</th>
+          <th scope="col">Margin (ms)</th>
         </tr>
       </thead>
       {all.map(({ node, resets, least }) => (
@@ -215,7 +200,7 @@ function MarginTable({ variant, trace, all }: TableProps) {
           {resets.length === 0 && (
             <tr>
               <th scope="row">{raftNodeName(trace, node)}</th>
-              <td colSpan={2}>no good fetch</td>
+              <td colSpan={2}>No successful Fetch</td>
             </tr>
           )}
           {resets.slice(0, MAX_ROWS).map(({ row, at, left }) => (
@@ -223,9 +208,14 @@ function MarginTable({ variant, trace, all }: TableProps) {
               <th scope="row">{raftNodeName(trace, node)}</th>
               <td className="mono">{formatNumber(at)}</td>
               <td className="mono">
-                <button type="button" className="link" title="Show the fetch" onClick={() => selectEvent(variant, row)}>
+                <button
+                  type="button"
+                  className="link"
+                  title="Show this event"
+                  onClick={() => selectEvent(variant, row)}
+                >
                   {formatNumber(left)}
-                  {row === least?.row && ' least'}
+                  {row === least?.row && ' (smallest)'}
                 </button>
               </td>
             </tr>

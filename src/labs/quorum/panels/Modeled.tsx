@@ -6,8 +6,8 @@ import { modeledQuorum, modeledQuorumFaults, quorumLimitations } from '../modele
 /** What the quorum model covers and what it leaves out. */
 export const modeled: Modeled = {
   chapters: [
-    { title: 'The quorum', Contents: () => <Facts facts={modeledQuorum} /> },
-    { title: 'Faults of a quorum', Contents: QuorumFaultFacts },
+    { title: 'Quorum', Contents: () => <Facts facts={modeledQuorum} /> },
+    { title: 'Quorum faults', Contents: QuorumFaultFacts },
   ],
   switches: switchTexts,
   gaps: quorumLimitations,

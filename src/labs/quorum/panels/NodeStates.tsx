@@ -3,6 +3,7 @@ import { Badge } from '../../../app/controls/Badge.tsx'
 import type { Run } from '../../../app/state/state.ts'
 import { selectEvent } from '../../../app/state/view/view.ts'
 import { useCursor } from '../../../app/timeline/cursor/useCursor.ts'
+import { formatMillis } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { raftNodeName } from '../explain/events.ts'
@@ -14,7 +15,7 @@ export default function NodeStates({ run }: { readonly run: Run }) {
   return (
     <div className="part">
       <h3>
-        The nodes <span className="aside mono">at {formatNumber(at / 1000, 3)} s</span>
+        Nodes <span className="aside mono">at {formatMillis(at)}</span>
       </h3>
       <table className="lab-table">
         <caption className="unseen">The state of each node at the cursor</caption>
@@ -23,7 +24,7 @@ export default function NodeStates({ run }: { readonly run: Run }) {
             <th scope="col">Node</th>
             <th scope="col">State</th>
             <th scope="col">Epoch</th>
-            <th scope="col">Log end</th>
+            <th scope="col">Log end offset</th>
             <th scope="col">Fetch timer</th>
           </tr>
         </thead>
@@ -53,7 +54,7 @@ function Line({ state, variant, trace, among }: LineProps) {
   const { name, role, epoch, leader, logEnd, left, paused, row } = state
   const says =
     role === 'ABSENT'
-      ? 'does not run'
+      ? 'Not running'
       : role === 'Follower' && leader !== undefined
         ? `${role} of ${raftNodeName(trace, leader)}`
         : role
@@ -66,7 +67,12 @@ function Line({ state, variant, trace, among }: LineProps) {
         {row < 0 ? (
           says
         ) : (
-          <button type="button" className="link" title="Show what began it" onClick={() => selectEvent(variant, row)}>
+          <button
+            type="button"
+            className="link"
+            title="Show the transition to this state"
+            onClick={() => selectEvent(variant, row)}
+          >
             {says}
           </button>
         )}

@@ -19,7 +19,7 @@ export function analyzeRun(
   readonly opens: QuorumOpeningView
 } {
   const unnecessary = electionsOf(trace, world)
-    .filter(({ need }) => need === 'needless')
+    .filter(({ need }) => need === 'unnecessary')
     .map(({ trigger, at, won, row }) => ({ from: trigger.at, to: won?.at ?? at, row }))
   return { unnecessary, inNameOnly: unavailableLeaders(trace, world), opens: openingViewOf(trace, world) }
 }

@@ -1,28 +1,20 @@
-// Clauses that summarize the result of one variant. They are derived from the run, so they stay correct when the
-// scenario is edited.
+// Sentences, without the last period, that summarize the result of one variant. They are derived from the run, so they
+// stay correct when the scenario is edited.
 
 import { formatMillis } from '../../../core/text/duration.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
-import {
-  code,
-  joinRichText,
-  linkedNumber,
-  linkedText,
-  type RichTextPart,
-  type RichTextParts,
-} from '../../../core/text/richText.ts'
+import { code, joinRichText, linkedNumber, type RichTextPart, type RichTextParts } from '../../../core/text/richText.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { armedByOf, causeOf, fieldOf, kindOf, restFieldsOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { wordAt } from '../../../results/names.ts'
 import { busyLoopOf } from '../explain/busyLoop.ts'
-import { isReceivedMessage, nodeOf, raftNodeName } from '../explain/events.ts'
+import { isReceivedMessage, messageName, nodeOf, raftNodeName } from '../explain/events.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { electionsOf, failedPreVotes, fetchTimeouts } from './elections.ts'
-import { quorumHeadline } from './headline.ts'
 import { leadershipsOf, quorumHistory, type StateInterval, stateBefore } from './history.ts'
-import { describeElectionCount, type QuorumVariantRun } from './result.ts'
+import { quorumMetric } from './metric.ts'
+import { describeElectionCount, describePreVoteCount, type QuorumVariantRun } from './result.ts'
 
 export const timeFigure = (trace: Trace, row: number): RichTextPart =>
   linkedNumber(formatMillis(timeOfRow(trace, row)), row)
@@ -37,59 +29,58 @@ const isSent = (trace: Trace, row: number, message: Word): boolean =>
 
 /** The smallest fetch timer margin, or else the first fetch timeout and the number of elections. */
 export function describeOutcome({ trace, world }: QuorumVariantRun): RichTextParts {
-  const headline = quorumHeadline(trace, world)
+  const headline = quorumMetric(trace, world)
   if (headline.of === 'margin') {
     const { ms, reset } = headline
     return [
+      `${raftNodeName(trace, reset.node)}'s fetch timer has the smallest margin, `,
       linkedNumber(formatMillis(ms), reset.row),
-      ` ${ms === 1 ? 'is' : 'are'} left on ${raftNodeName(trace, reset.node)}'s fetch timer at the tightest moment`,
     ]
   }
   const [timeout] = fetchTimeouts(trace)
   const elections = describeElectionCount(electionsOf(trace, world))
   if (!timeout) return elections
   return [
-    `${raftNodeName(trace, timeout.node)}'s fetch timer runs out at `,
+    `${raftNodeName(trace, timeout.node)}'s fetch timer expires at `,
     timeFigure(trace, timeout.row),
-    ', ',
+    '. ',
     ...elections,
   ]
 }
 
 /** Counts the failed pre-vote rounds. Falls back to `describeOutcome` if none failed or there was an election. */
-export function describeFailedPreVotes(answer: QuorumVariantRun): RichTextParts {
-  const { trace, world } = answer
-  const vain = failedPreVotes(trace)
+export function describeFailedPreVotes(variant: QuorumVariantRun): RichTextParts {
+  const { trace, world } = variant
+  const failed = failedPreVotes(trace)
   const [timeout] = fetchTimeouts(trace)
-  if (!vain[0] || !timeout || electionsOf(trace, world).length > 0) return describeOutcome(answer)
+  if (!failed[0] || !timeout || electionsOf(trace, world).length > 0) return describeOutcome(variant)
   return [
-    `${raftNodeName(trace, timeout.node)}'s fetch timer runs out at `,
+    `${raftNodeName(trace, timeout.node)}'s fetch timer expires at `,
     timeFigure(trace, timeout.row),
-    ', and ',
-    linkedText(`${formatCount(vain.length, 'round')} of pre-votes`, vain[0].row),
-    ` ${vain.length === 1 ? 'comes' : 'come'} to nothing`,
+    '. ',
+    ...describePreVoteCount(trace),
   ]
 }
 
 /** Describes what prevented an election. Falls back to `describeOutcome`. */
-export function describePreventedElection(answer: QuorumVariantRun): RichTextParts {
-  const { trace, world } = answer
+export function describePreventedElection(variant: QuorumVariantRun): RichTextParts {
+  const { trace, world } = variant
   const elections = electionsOf(trace, world)
-  if (elections.length > 0) return describeOutcome(answer)
-  const [vain] = failedPreVotes(trace)
-  if (vain)
+  if (elections.length > 0) return describeOutcome(variant)
+  const [failed] = failedPreVotes(trace)
+  if (failed)
     return [
-      `${raftNodeName(trace, vain.node)} asks for pre-votes first, and gets no majority at `,
-      timeFigure(trace, vain.row),
+      `${raftNodeName(trace, failed.node)} asks for pre-votes first and gets no majority at `,
+      timeFigure(trace, failed.row),
     ]
   const again = firstRow(
     trace,
     (row) => kindOf(trace, row) === kind.REQUEST_TIMEOUT && wordAt(trace, row, 0) === 'Fetch',
   )
-  if (again < 0) return describeOutcome(answer)
+  if (again < 0) return describeOutcome(variant)
   return [
     code('controller.quorum.request.timeout.ms'),
-    ` lets ${raftNodeName(trace, nodeOf(trace, again))} ask again at `,
+    ` lets ${raftNodeName(trace, nodeOf(trace, again))} retry at `,
     timeFigure(trace, again),
   ]
 }
@@ -100,7 +91,7 @@ export function describePreventedElection(answer: QuorumVariantRun): RichTextPar
  */
 export function ineffectiveBeginEpoch(
   trace: Trace,
-): { readonly beacon: number; readonly timeout: StateInterval } | undefined {
+): { readonly received: number; readonly timeout: StateInterval } | undefined {
   for (const timeout of fetchTimeouts(trace))
     for (let row = timeout.row - 1; row > armedByOf(trace, timeout.row); row--)
       if (
@@ -108,7 +99,7 @@ export function ineffectiveBeginEpoch(
         nodeOf(trace, row) === timeout.node &&
         wordAt(trace, row, 0) === 'BeginQuorumEpoch'
       )
-        return { beacon: row, timeout }
+        return { received: row, timeout }
   return undefined
 }
 
@@ -117,23 +108,22 @@ export const firstLostBeginEpoch = (trace: Trace): number =>
   firstRow(trace, (row) => kindOf(trace, row) === kind.MISSED && wordAt(trace, row, 0) === 'BeginQuorumEpoch')
 
 /** Describes the effect of a received or lost BeginQuorumEpoch. */
-export function describeBeginEpoch(answer: QuorumVariantRun): RichTextParts {
-  const { trace } = answer
+export function describeBeginEpoch(variant: QuorumVariantRun): RichTextParts {
+  const { trace } = variant
   const useless = ineffectiveBeginEpoch(trace)
   if (useless) {
     const { node, row } = useless.timeout
     return [
-      `BeginQuorumEpoch comes to ${raftNodeName(trace, node)} at `,
-      timeFigure(trace, useless.beacon),
-      ', and its fetch timer runs out at ',
+      `${raftNodeName(trace, node)} receives BeginQuorumEpoch at `,
+      timeFigure(trace, useless.received),
+      '. Its fetch timer still expires at ',
       timeFigure(trace, row),
-      ' all the same',
     ]
   }
   const lost = firstLostBeginEpoch(trace)
   return lost < 0
-    ? describeOutcome(answer)
-    : ['one is lost at ', timeFigure(trace, lost), ', and ', ...describeOutcome(answer)]
+    ? describeOutcome(variant)
+    : ['A BeginQuorumEpoch request is lost at ', timeFigure(trace, lost), '. ', ...describeOutcome(variant)]
 }
 
 /** Describes how each voter that started without a leader discovered one. */
@@ -144,25 +134,21 @@ export function describeLeaderDiscovery({ trace, world }: QuorumVariantRun): Ric
     if (stays[0] === undefined || stays[0].leader !== NONE) return []
     const follows = stays.find(({ role }) => role === 'Follower')
     const name = raftNodeName(trace, voter)
-    if (!follows) return [[`${name} follows nobody`]]
+    if (!follows) return [[`${name} finds no leader`]]
     return [
       [
-        `${name} by ${describeCauseMessage(trace, follows)} at `,
+        `${name} finds the leader${follows.epoch > stays[0].epoch ? ` of epoch ${follows.epoch}` : ''}${describeCauseMessage(trace, follows)} at `,
         timeFigure(trace, follows.row),
-        `${follows.epoch > stays[0].epoch ? `, of epoch ${follows.epoch}` : ''}`,
       ],
     ]
   })
-  return texts.length > 0 ? joinRichText(texts, ', ') : ['every voter knows who leads from the start']
+  return texts.length > 0 ? joinRichText(texts, '. ') : ['Every voter knows the leader from the start']
 }
 
 function describeCauseMessage(trace: Trace, { row }: StateInterval): string {
   const cause = causeOf(trace, row)
-  if (!isReceivedMessage(trace, cause)) return 'itself'
-  const [message, from] = [wordAt(trace, cause, 0), raftNodeName(trace, fieldOf(trace, cause, 1))]
-  return message.endsWith(' answer')
-    ? `${from}'s answer to its own ${message.replace(/ answer$/, '')}`
-    : `${from}'s ${message}`
+  if (!isReceivedMessage(trace, cause)) return ''
+  return ` through ${raftNodeName(trace, fieldOf(trace, cause, 1))}'s ${messageName(trace, cause)}`
 }
 
 /**
@@ -179,20 +165,20 @@ function farthestLatencies({ trace, world }: QuorumVariantRun): readonly [up: nu
 }
 
 /** The fetch timer margin of the farthest follower on an idle log, or undefined if there is no follower. */
-export function idleFetchMargin(answer: QuorumVariantRun): number | undefined {
-  const ways = farthestLatencies(answer)
-  const { fetchTimeout, maxFetchWait } = answer.world.config
+export function idleFetchMargin(variant: QuorumVariantRun): number | undefined {
+  const ways = farthestLatencies(variant)
+  const { fetchTimeout, maxFetchWait } = variant.world.config
   return ways && fetchTimeout - maxFetchWait - ways[0] - ways[1]
 }
 
 /** Describes how long an idle Fetch takes and the margin that remains. */
-export function describeRoundTrip(answer: QuorumVariantRun): RichTextParts {
-  const [ways, left] = [farthestLatencies(answer), idleFetchMargin(answer)]
-  if (!ways || left === undefined) return describeOutcome(answer)
-  const { fetchTimeout, maxFetchWait } = answer.world.config
-  const sum = `${formatMillis(ways[0])} there, ${formatMillis(maxFetchWait)} parked and ${formatMillis(ways[1])} back leave ${formatMillis(left)} of ${formatMillis(fetchTimeout)}`
-  const isQuiet = quorumHeadline(answer.trace, answer.world).of === 'margin'
-  return isQuiet ? [sum, ', and no timer runs out'] : [sum, ', and ', ...describeOutcome(answer)]
+export function describeRoundTrip(variant: QuorumVariantRun): RichTextParts {
+  const [ways, left] = [farthestLatencies(variant), idleFetchMargin(variant)]
+  if (!ways || left === undefined) return describeOutcome(variant)
+  const { fetchTimeout, maxFetchWait } = variant.world.config
+  const sum = `A Fetch takes ${formatMillis(ways[0])} to the leader, waits ${formatMillis(maxFetchWait)} and takes ${formatMillis(ways[1])} back. That ${left < 0 ? `is ${formatMillis(-left)} more than` : `leaves ${formatMillis(left)} of`} the ${formatMillis(fetchTimeout)} timeout. `
+  const isQuiet = quorumMetric(variant.trace, variant.world).of === 'margin'
+  return isQuiet ? [sum, 'No fetch timer expires'] : [sum, ...describeOutcome(variant)]
 }
 
 function oneWay({ latency, latencies }: QuorumWorld, from: number, to: number): number {
@@ -205,11 +191,11 @@ const PROPOSED_BOUND = 1000
 export const isBelowProposedBound = ({ world }: QuorumVariantRun): boolean => world.config.fetchTimeout < PROPOSED_BOUND
 
 /** Describes whether the proposed lower bound accepts the fetch timeout, and the outcome of the run. */
-export function describeProposedBound(answer: QuorumVariantRun): RichTextParts {
-  const { fetchTimeout } = answer.world.config
+export function describeProposedBound(variant: QuorumVariantRun): RichTextParts {
+  const { fetchTimeout } = variant.world.config
   return [
-    `a bound of ${formatMillis(PROPOSED_BOUND)} ${isBelowProposedBound(answer) ? 'refuses' : 'takes'} ${formatMillis(fetchTimeout)}, and `,
-    ...describeOutcome(answer),
+    `A minimum of ${formatMillis(PROPOSED_BOUND)} ${isBelowProposedBound(variant) ? 'rejects' : 'accepts'} a timeout of ${formatMillis(fetchTimeout)}. `,
+    ...describeOutcome(variant),
   ]
 }
 
@@ -222,14 +208,14 @@ export function describeObservers({ trace, world }: QuorumVariantRun): RichTextP
     const found = stays.find((stay) => stay.role === 'Follower' && old !== undefined && stay.epoch > old.epoch)
     const asks = discoveryFetches(trace, observer, old, found)
     const name = raftNodeName(trace, observer)
-    if (!asks[0]) return [[`${name} asks nobody else`]]
+    if (!asks[0]) return [[`${name} fetches only from its leader`]]
     const whom = asks.map(({ to, row }): RichTextPart[] => [`${raftNodeName(trace, to)} at `, timeFigure(trace, row)])
     const end: RichTextParts = found
-      ? [`, and follows ${raftNodeName(trace, found.leader)} from `, timeFigure(trace, found.row)]
-      : [', and finds none']
-    return [[`${name} draws whom it asks: `, ...joinRichText(whom, ', '), ...end]]
+      ? [`. It follows ${raftNodeName(trace, found.leader)} from `, timeFigure(trace, found.row)]
+      : ['. It finds no new leader']
+    return [[`${name} tries random nodes: `, ...joinRichText(whom, ', '), ...end]]
   })
-  return texts.length > 0 ? joinRichText(texts, '; ') : ['there is no observer']
+  return texts.length > 0 ? joinRichText(texts, '. ') : ['There is no observer']
 }
 
 /**
@@ -258,13 +244,13 @@ function discoveryFetches(
  */
 export function describeUpdateVoter({ trace, world }: QuorumVariantRun): RichTextParts {
   const update = firstRow(trace, (row) => isSent(trace, row, 'UpdateRaftVoter'))
-  if (update < 0) return ['none is sent, and each Fetch leaves with the answer to the one before']
+  if (update < 0) return ['No UpdateRaftVoter is sent. Each Fetch follows the previous response immediately']
   const node = nodeOf(trace, update)
   const next = firstRow(trace, (row) => isSent(trace, row, 'Fetch') && nodeOf(trace, row) === node, update)
-  const says: RichTextPart[] = ['UpdateRaftVoter of ', timeFigure(trace, update), ' takes its place']
-  if (next < 0) return [...says, ', and none follows']
+  const says: RichTextPart[] = ['UpdateRaftVoter replaces a Fetch at ', timeFigure(trace, update)]
+  if (next < 0) return [...says, '. No Fetch follows']
   says.push(
-    ', and it leaves ',
+    '. The Fetch is sent ',
     linkedNumber(formatMillis(timeOfRow(trace, next) - timeOfRow(trace, update)), next),
     ' later',
   )
@@ -278,7 +264,7 @@ export function describeUpdateVoter({ trace, world }: QuorumVariantRun): RichTex
   return isTold
     ? [
         ...says,
-        `, so that ${raftNodeName(trace, node)} is sent a needless BeginQuorumEpoch at `,
+        `. As a result, the leader sends ${raftNodeName(trace, node)} an unnecessary BeginQuorumEpoch at `,
         timeFigure(trace, tick),
       ]
     : says
@@ -290,13 +276,13 @@ const arrivalOf = (trace: Trace, sent: number): number => fieldOf(trace, sent, 5
 export function describeBusyLoop({ trace }: QuorumVariantRun): RichTextParts {
   const spin = firstRow(trace, (row) => kindOf(trace, row) === kind.SPIN)
   const found = spin < 0 ? undefined : busyLoopOf(trace, spin)
-  if (!found) return ['no thread spins']
+  if (!found) return ['There is no busy loop']
   const until = found.until ?? trace.until
   const name = raftNodeName(trace, nodeOf(trace, spin))
   const long: RichTextParts = [
-    `${name}'s thread spins for `,
+    `${name}'s Raft thread runs a busy loop for `,
     linkedNumber(formatMillis(until - timeOfRow(trace, spin)), spin),
-    `, from ${formatMillis(timeOfRow(trace, spin))} on`,
+    `, starting at ${formatMillis(timeOfRow(trace, spin))}`,
   ]
-  return found.inFlight < 0 ? long : [...long, `, till its ${wordAt(trace, found.inFlight, 0)} is answered`]
+  return found.inFlight < 0 ? long : [...long, `. It is waiting for the ${wordAt(trace, found.inFlight, 0)} response`]
 }

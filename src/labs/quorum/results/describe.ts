@@ -5,18 +5,14 @@ import { formatCount } from '../../../core/text/grammar.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { quorumOf } from '../scenario/edit.ts'
 
-/** `Three voters and one observer, 10 ms from each other.` */
 export function describe(scenario: Scenario): readonly string[] {
   const { seed, until, world } = scenario
   const observers = world.nodes.filter(({ observer }) => observer).length
   const others = observers > 0 ? ` and ${formatCount(observers, 'observer')}` : ''
-  const voters = capital(formatCount(world.nodes.length - observers, 'voter'))
-  const begins =
-    quorumOf(scenario)?.start === 'elected' ? 'A leader has just been elected' : 'A quorum is led and quiet'
+  const voters = formatCount(world.nodes.length - observers, 'voter')
+  const leader = quorumOf(scenario)?.start === 'elected' ? 'newly elected' : 'stable'
   return [
-    `${voters}${others}, ${formatMillis(world.latency)} from each other.`,
-    `${begins}; seed ${seed}, until ${formatDuration(until)}.`,
+    `The quorum has ${voters}${others}. The one-way latency is ${formatMillis(world.latency)}.`,
+    `The run starts with a ${leader} leader and lasts ${formatDuration(until)}. The random seed is ${seed}.`,
   ]
 }
-
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

@@ -27,14 +27,14 @@ export type Trigger = {
 }
 
 /**
- * Why an election was necessary, or `needless` if it was not. 3 values mean that the leadership had already ended when
- * the timer expired: `resigned` (on request), `gave up` (check-quorum) and `deposed` (a higher epoch).
+ * Why an election was necessary, or `unnecessary`. 3 values mean that the leadership had already ended when the timer
+ * expired: `resigned` (on request), `check-quorum` and `stepped down` (a higher epoch).
  */
 export type ElectionReason =
-  | 'needless'
+  | 'unnecessary'
   | 'resigned'
-  | 'gave up'
-  | 'deposed'
+  | 'check-quorum'
+  | 'stepped down'
   | 'paused'
   | 'stopped'
   | 'cut off'
@@ -146,13 +146,13 @@ function electionReasonOf(
   const out = outageAt(run, old.node, at)
   if (out) return out
   if (old.endRow >= 0 && old.endRow <= row) return stepDownReason(trace, old.endRow)
-  return isConnectedToMajority(run, world, old.node, at) ? 'needless' : 'cut off'
+  return isConnectedToMajority(run, world, old.node, at) ? 'unnecessary' : 'cut off'
 }
 
 /** Why a node that is still running stopped being leader. */
 function stepDownReason(trace: Trace, row: number): ElectionReason {
-  if (!isResignation(trace, row)) return 'deposed'
-  return expiredTimerOf(trace, row) === 'check-quorum' ? 'gave up' : 'resigned'
+  if (!isResignation(trace, row)) return 'stepped down'
+  return expiredTimerOf(trace, row) === 'check-quorum' ? 'check-quorum' : 'resigned'
 }
 
 /** The number of epochs after the first that had no leader. */
@@ -161,9 +161,9 @@ export function skippedEpochCount(trace: Trace): number {
   const first = run.stays[0]?.epoch ?? 0
   const last = run.stays.reduce((most, { epoch }) => Math.max(most, epoch), first)
   const led = new Set(leadershipsOf(run).map(({ epoch }) => epoch))
-  let burnt = 0
-  for (let epoch = first + 1; epoch <= last; epoch++) if (!led.has(epoch)) burnt++
-  return burnt
+  let skipped = 0
+  for (let epoch = first + 1; epoch <= last; epoch++) if (!led.has(epoch)) skipped++
+  return skipped
 }
 
 /** The states that nodes returned to after a failed pre-vote round. The epoch and leader are unchanged. */
@@ -184,27 +184,30 @@ export function fetchTimeouts(trace: Trace): readonly StateInterval[] {
   return found
 }
 
-export function describeElectionReason(trace: Trace, election: Election): string {
-  const { need, old, isHeard, node } = election
-  const leader = old ? raftNodeName(trace, old.node) : ''
-  const fired = `when the timer fired, at ${formatMillis(election.trigger.at)}`
-  const left = old ? ` at ${formatMillis(old.to)}` : ''
-  switch (need) {
-    case 'needless':
-      return `needless: ${leader} led, was running and reachable ${fired}${isHeard ? '' : `; nobody heard of it but ${raftNodeName(trace, node)}`}`
-    case 'resigned':
-      return `${leader} had resigned${left}, as asked`
-    case 'gave up':
-      return `to replace ${leader}, which its check-quorum had made resign${left}`
-    case 'deposed':
-      return `to repair: ${leader} had stepped down${left}, and nobody led`
-    case 'paused':
-      return `${leader} was paused ${fired}`
-    case 'stopped':
-      return `${leader} did not run ${fired}`
-    case 'cut off':
-      return `${leader} was cut off from a majority ${fired}`
-    case 'no leader':
-      return 'there had been no leader'
+/** The first resignation by check-quorum, if no node won an election in the whole run. */
+export const unreplacedResignation = (trace: Trace, world: QuorumWorld): StateInterval | undefined =>
+  electionsOf(trace, world).some(({ won }) => won)
+    ? undefined
+    : quorumHistory(trace).stays.find(({ row }) => expiredTimerOf(trace, row) === 'check-quorum')
+
+/** Says whether an election was necessary, and why. */
+export function describeElectionReason(trace: Trace, { need, old, isHeard, trigger }: Election): string {
+  if (!old || need === 'no leader') return 'The election is necessary because there was no leader.'
+  const leader = raftNodeName(trace, old.node)
+  const [expired, ended] = [formatMillis(trigger.at), formatMillis(old.to)]
+  if (need === 'unnecessary') {
+    const isBack = quorumHistory(trace)
+      .of(old.node)
+      .outs.some(({ to }) => to <= trigger.at)
+    return `The election is unnecessary. At ${expired}, the leader ${leader} was running${isBack ? ' again' : ''} and connected to a majority.${isHeard ? '' : ' No other node learns of the election.'}`
   }
+  const reasons = {
+    resigned: `resigned on request at ${ended}`,
+    'check-quorum': `resigned at ${ended} (check-quorum)`,
+    'stepped down': `stepped down at ${ended}`,
+    paused: 'was paused when the timer expired',
+    stopped: 'was not running when the timer expired',
+    'cut off': 'was cut off from the majority when the timer expired',
+  }
+  return `The election is necessary because ${leader} ${reasons[need]}.`
 }

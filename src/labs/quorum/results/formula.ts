@@ -1,11 +1,12 @@
 // The conditions under which a follower's fetch timer never expires, with the values of a run. They assume an idle log,
 // where each Fetch waits for the maximum time. New records shorten that wait.
 
+import { FETCH, REQUEST, settingKeys } from '../scenario/settingKeys.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 
 /** One term of a sum: `times` * `value`, in ms. `key` is its setting, if any. */
 export type Term = {
-  readonly symbol: string
+  readonly label: string
   readonly times: number
   readonly value: number
   /**
@@ -33,10 +34,6 @@ export type Condition = {
   readonly note?: string
 }
 
-const F = 'controller.quorum.fetch.timeout.ms'
-const Q = 'controller.quorum.request.timeout.ms'
-const B = 'controller.quorum.retry.backoff.ms'
-
 /** The highest one-way latency of a link during the run, in ms. */
 function maxLatency({ latency, latencies }: QuorumWorld, from: number, to: number): number {
   const own = latencies.filter((entry) => entry.from === from && entry.to === to)
@@ -44,35 +41,31 @@ function maxLatency({ latency, latencies }: QuorumWorld, from: number, to: numbe
   return Math.max(...atFirst, ...own.map((entry) => entry.latency))
 }
 
-const setting = (symbol: string, key: string, value: number, times = 1): Term => ({
-  symbol,
+const setting = (label: string, key: string, value: number, times = 1): Term => ({
+  label,
   key,
   value,
   times,
   from: 'setting',
 })
-const link = (symbol: string, value: number, times = 1): Term => ({ symbol, value, times, from: 'link' })
+const link = (label: string, value: number, times = 1): Term => ({ label, value, times, from: 'link' })
 
 /** The conditions for one follower of a leader. */
 export function conditionsOf(world: QuorumWorld, leader: number, follower: number): Condition[] {
   const { config, behavior } = world
   const [up, down] = [maxLatency(world, follower, leader), maxLatency(world, leader, follower)]
-  const f = setting('F', F, config.fetchTimeout)
-  const q = setting('Q', Q, config.requestTimeout)
-  const b = setting('B', B, config.retryBackoff)
-  const w = (times = 1): Term => ({ symbol: 'W', value: config.maxFetchWait, times, from: 'constant' })
-  const ways = (times = 1): Term[] => [link('L↑', up, times), link('L↓', down, times)]
-  const half = setting('F/2', F, Math.floor(config.fetchTimeout / 2))
+  const f = setting('fetch timeout', FETCH, config.fetchTimeout)
+  const q = setting('request timeout', REQUEST, config.requestTimeout)
+  const b = setting('retry backoff', settingKeys.retryBackoff, config.retryBackoff)
+  const w = (times = 1): Term => ({ label: 'long poll', value: config.maxFetchWait, times, from: 'constant' })
+  const ways = (times = 1): Term[] => [link('request latency', up, times), link('response latency', down, times)]
+  const half = setting('half the fetch timeout', FETCH, Math.floor(config.fetchTimeout / 2))
   return [
-    condition('I1', 'a healthy follower never times out', [f], '>', [w(), ...ways()]),
+    condition('I1', 'A healthy follower never times out', [f], '>', [w(), ...ways()]),
     ...(behavior.beginQuorumEpoch === 'stale voters'
-      ? [condition('I2', 'no BeginQuorumEpoch goes to a healthy voter', [w(), ...ways()], '<', [half])]
+      ? [condition('I2', 'A healthy voter receives no BeginQuorumEpoch', [w(), ...ways()], '<', [half])]
       : []),
-    condition('I4', 'it survives one lost answer if its connection breaks when that was due', [f], '>', [
-      w(2),
-      ...ways(2),
-      b,
-    ]),
+    condition('I4', 'A follower tolerates 1 connection reset when a response is due', [f], '>', [w(2), ...ways(2), b]),
     silentLoss(world, leader, follower, [q], [f, w(-1), ...ways(-1)]),
   ]
 }
@@ -82,10 +75,10 @@ export function conditionsOf(world: QuorumWorld, leader: number, follower: numbe
  * the retry may first go to a node that is not the leader.
  */
 function silentLoss(world: QuorumWorld, leader: number, follower: number, left: Term[], right: Term[]): Condition {
-  const property = 'it survives one silent loss'
+  const property = 'A follower tolerates 1 message that is lost without an error'
   const { requestSlots, voterFetches } = world.behavior
   if (requestSlots === 'by id') {
-    const note = 'nothing wakes the follower at Q: it sends no other Fetch before its timer runs out'
+    const note = 'The request timeout does not wake the follower, so it does not retry before its fetch timer expires.'
     return { ...condition('I5', property, left, '<', right), holds: false, note }
   }
   if (voterFetches === 'leader') return condition('I5', property, left, '<', right)
@@ -94,7 +87,7 @@ function silentLoss(world: QuorumWorld, leader: number, follower: number, left: 
     0,
     ...others.map((other) => maxLatency(world, follower, other) + maxLatency(world, other, follower)),
   )
-  const note = 'the next Fetch goes to a node drawn from the voters: at worst to one that does not lead, and back'
+  const note = 'The retry goes to a random voter. If that voter is not the leader, the detour costs a round trip.'
   return { ...condition('I5', property, left, '<', [...right, link('detour', detour, -1)]), note }
 }
 

@@ -198,6 +198,15 @@ export function stateBefore(run: QuorumHistory, node: number, row: number): Stat
 export const leadershipsOf = ({ stays }: QuorumHistory): StateInterval[] =>
   stays.filter(({ role }) => role === 'Leader')
 
+/** The state in which an observer first follows a leader other than its initial one. */
+export function observerRecovery(trace: Trace, observers: readonly number[]): StateInterval | undefined {
+  const run = quorumHistory(trace)
+  const initial = leadershipsOf(run)[0]?.node
+  return run.stays.find(
+    ({ node, role, leader }) => role === 'Follower' && leader !== initial && observers.includes(node),
+  )
+}
+
 /** `row` is the event that began the interval, or -1 for the start of the run. */
 export type RunInterval = { readonly from: number; readonly to: number; readonly row: number }
 

@@ -1,65 +1,59 @@
-// Clauses that summarize the leadership in one variant's run.
+// Sentences, without the last period, that summarize the leadership in one variant's run.
 
 import { formatDuration, formatMillis } from '../../../core/text/duration.ts'
-import { formatCount, formatList } from '../../../core/text/grammar.ts'
-import { linkedNumber, linkedText, type RichTextPart, type RichTextParts } from '../../../core/text/richText.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import { joinRichText, linkedNumber, type RichTextPart, type RichTextParts } from '../../../core/text/richText.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { causeOf, fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import { checkQuorumFailureOf } from '../explain/checkQuorum.ts'
-import { expiredTimerOf, isReceivedMessage, nodeOf, raftNodeName } from '../explain/events.ts'
+import { expiredTimerOf, isReceivedMessage, nodeNames, nodeOf, raftNodeName } from '../explain/events.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { describeOutcome, firstRow, timeFigure } from './clauses.ts'
 import { electionsOf, failedPreVotes } from './elections.ts'
 import { leadershipsOf, quorumHistory, totalDuration } from './history.ts'
-import { describeElectionCount, type QuorumVariantRun } from './result.ts'
-import { concurrentLeaders, leaderlessTime, unavailableLeaders, withoutWorkingLeader } from './workingLeader.ts'
+import {
+  describeElectionCount,
+  describeLeaderlessTime,
+  describePreVoteCount,
+  describeStepDown,
+  type QuorumVariantRun,
+} from './result.ts'
+import { concurrentLeaders, unavailableLeaders } from './workingLeader.ts'
 
 /** Describes why the first leader stepped down, or that it remained leader. */
-export function describeFirstLeader(answer: QuorumVariantRun): RichTextParts {
-  const { trace } = answer
+export function describeFirstLeader(variant: QuorumVariantRun): RichTextParts {
+  const { trace } = variant
   const [first] = leadershipsOf(quorumHistory(trace))
-  if (!first) return describeOutcome(answer)
+  if (!first) return describeOutcome(variant)
   const name = raftNodeName(trace, first.node)
   if (first.endRow >= 0) {
     const epoch = kindOf(trace, first.endRow) === kind.ROLE ? fieldOf(trace, first.endRow, 2) : NONE
     const cause = causeOf(trace, first.endRow)
     if (epoch <= first.epoch || !isReceivedMessage(trace, cause))
-      return [`${name} leads until `, timeFigure(trace, first.endRow)]
-    return [
-      `${name} steps down at `,
-      timeFigure(trace, first.endRow),
-      `, as ${raftNodeName(trace, fieldOf(trace, cause, 1))}'s ${wordAt(trace, cause, 0)} is of epoch ${epoch}`,
-    ]
+      return [`${name} is the leader until `, timeFigure(trace, first.endRow)]
+    return describeStepDown(trace, first.endRow, cause)
   }
-  const vain = failedPreVotes(trace)
-  if (!vain[0]) return [`${name} leads to the end`]
-  const who = [...new Set(vain.map(({ node }) => raftNodeName(trace, node)))]
+  const nodes = [...new Set(failedPreVotes(trace).map(({ node }) => node))]
+  if (nodes.length === 0) return [`${name} remains the leader`]
   return [
-    `${formatList(who)} asks for pre-votes, in vain `,
-    linkedText(formatTimes(vain.length), vain[0].row),
-    `, raises no epoch, and ${name} leads to the end`,
+    ...describePreVoteCount(trace),
+    ` for ${nodeNames(trace, nodes)} without raising the epoch. ${name} remains the leader`,
   ]
 }
 
-const formatTimes = (times: number): string =>
-  times === 1 ? 'once' : times === 2 ? 'twice' : formatCount(times, 'time')
-
 /** Describes the time without a working leader, and how long an unavailable leader stayed in the Leader state. */
-export function describeLeaderOutage(answer: QuorumVariantRun): RichTextParts {
-  const { trace, world } = answer
-  const [gap] = withoutWorkingLeader(trace, world)
-  const long: RichTextParts = gap
-    ? ['no leader works for ', linkedNumber(formatMillis(leaderlessTime(trace, world)), gap.row)]
-    : ['a leader works all the time']
+export function describeLeaderOutage(variant: QuorumVariantRun): RichTextParts {
+  const { trace, world } = variant
+  const long = describeLeaderlessTime(trace, world)
   const [name] = unavailableLeaders(trace, world)
   if (!name) return long
   const until: RichTextPart =
     name.to < trace.until
       ? linkedNumber(formatMillis(name.to), leadershipEndRow(trace, name.node, name.to))
       : 'the end of the run'
-  return [...long, `, and ${raftNodeName(trace, name.node)} takes itself for the leader until `, until]
+  return [...long, `. ${raftNodeName(trace, name.node)} is unavailable but stays in the Leader state until `, until]
 }
 
 const leadershipEndRow = (trace: Trace, node: number, at: number): number =>
@@ -73,34 +67,29 @@ export function firstPauseDuration({ trace }: QuorumVariantRun): number | undefi
 }
 
 /** Describes the length and outcome of the first pause. */
-export function describePause(answer: QuorumVariantRun): RichTextParts {
-  const { trace, world } = answer
+export function describePause(variant: QuorumVariantRun): RichTextParts {
+  const { trace, world } = variant
   const [out] = quorumHistory(trace).outs.filter(({ what }) => what === 'paused')
-  if (!out) return describeOutcome(answer)
+  if (!out) return describeOutcome(variant)
   const elections = electionsOf(trace, world)
   const long: RichTextParts = [
-    `${raftNodeName(trace, out.node)} pauses for ${Number.isFinite(out.to) ? formatMillis(out.to - out.at) : 'ever'}`,
+    `${raftNodeName(trace, out.node)} pauses ${Number.isFinite(out.to) ? `for ${formatMillis(out.to - out.at)}` : 'until the run ends'}. `,
   ]
-  if (elections[0]) return [...long, ', and ', ...describeElectionCount(elections), ...describeFirstWinner(answer)]
-  return [...long, ', and ', ...describeOutcome(answer)]
+  if (elections[0]) return [...long, ...describeElectionCount(elections), ...describeFirstWinner(variant)]
+  return [...long, ...describeOutcome(variant)]
 }
 
 function describeFirstWinner({ trace, world }: QuorumVariantRun): RichTextPart[] {
   const won = electionsOf(trace, world).find((election) => election.won)?.won
-  return won ? [`: ${raftNodeName(trace, won.node)} leads from `, timeFigure(trace, won.row)] : []
+  return won ? [`. ${raftNodeName(trace, won.node)} becomes the leader at `, timeFigure(trace, won.row)] : []
 }
 
 /** Names the successor of a resigned leader and the time without a working leader. */
-export function describeSuccessor(answer: QuorumVariantRun): RichTextParts {
-  const { trace, world } = answer
+export function describeSuccessor(variant: QuorumVariantRun): RichTextParts {
+  const { trace, world } = variant
   const won = electionsOf(trace, world).find((election) => election.won)?.won
-  const gone = withoutWorkingLeader(trace, world)
-  if (!won) return describeOutcome(answer)
-  return [
-    `${raftNodeName(trace, won.node)} comes after `,
-    gone[0] ? linkedNumber(formatMillis(totalDuration(gone)), gone[0].row) : '0 ms',
-    ' without a leader',
-  ]
+  if (!won) return describeOutcome(variant)
+  return [`${raftNodeName(trace, won.node)} becomes the leader. `, ...describeLeaderlessTime(trace, world)]
 }
 
 /** Names the final leader and says whether two leaders ever worked at the same time. */
@@ -110,14 +99,13 @@ export function describeFinalLeader({ trace, world }: QuorumVariantRun): RichTex
   const both = concurrentLeaders(trace, world)
   const who: RichTextParts = last
     ? [
-        `${raftNodeName(trace, last.node)} leads in the end${leaderships.length > 1 ? ', from ' : ', as from the start'}`,
+        `${raftNodeName(trace, last.node)} ${leaderships.length > 1 ? 'is the last leader, elected at ' : 'remains the leader'}`,
         ...(leaderships.length > 1 ? [timeFigure(trace, last.row)] : []),
       ]
-    : ['nobody leads in the end']
+    : ['The run ends without a leader']
   return [
     ...who,
-    ', and ',
-    both[0] ? 'two lead at once for ' : 'never two at once',
+    both[0] ? '. There are 2 working leaders for ' : '. There are never 2 working leaders',
     ...(both[0] ? [linkedNumber(formatMillis(totalDuration(both)), both[0].row)] : []),
   ]
 }
@@ -127,18 +115,18 @@ export function describeCheckQuorum({ trace, world }: QuorumVariantRun): RichTex
   const resigned = quorumHistory(trace).stays.find(({ row }) => expiredTimerOf(trace, row) === 'check-quorum')
   const [leader] = leadershipsOf(quorumHistory(trace))
   if (!resigned || !leader) {
-    if (!leader) return ['nobody leads']
+    if (!leader) return ['There is no leader']
     const open = world.voters.filter((voter) => voter !== leader.node && hasReceivedFetch(trace, leader.node, voter))
     return [
-      `${raftNodeName(trace, leader.node)} never resigns, as ${formatList(open.map((node) => raftNodeName(trace, node)))} fetch${open.length === 1 ? 'es' : ''}, and it needs ${formatCount(requiredFollowerCount(world, leader.node), 'other')}`,
+      `${raftNodeName(trace, leader.node)} never fails check-quorum. It needs ${formatCount(requiredFollowerCount(world, leader.node), 'follower')} and receives Fetch requests from ${nodeNames(trace, open) || 'none'}`,
     ]
   }
   const { needed, came } = checkQuorumFailureOf(trace, resigned.row, world)
-  const who = came.length > 0 ? `only ${formatList(came.map((node) => raftNodeName(trace, node)))}` : 'nobody'
+  const who = came.length > 0 ? `only from ${nodeNames(trace, came)}` : 'from none'
   return [
     `${raftNodeName(trace, resigned.node)} resigns at `,
     timeFigure(trace, resigned.row),
-    `, for ${who} fetches, and it needs ${formatCount(needed, 'other')}`,
+    `. It needs ${formatCount(needed, 'follower')} but receives Fetch requests ${who}`,
   ]
 }
 
@@ -155,16 +143,16 @@ const hasReceivedFetch = (trace: Trace, leader: number, voter: number): boolean 
       wordAt(trace, row, 0) === 'Fetch',
   ) >= 0
 
-export function describeLeaderChanges(answer: QuorumVariantRun): RichTextParts {
-  const { trace, world } = answer
+export function describeLeaderChanges(variant: QuorumVariantRun): RichTextParts {
+  const { trace, world } = variant
   const elections = electionsOf(trace, world)
-  if (elections.length === 0) return describeOutcome(answer)
+  if (elections.length === 0) return describeOutcome(variant)
   const [, first, ...others] = leadershipsOf(quorumHistory(trace))
   const last = others.at(-1)
   const each =
     first && last
       ? [
-          ', a new leader every ',
+          '. On average, a leader is elected every ',
           linkedNumber(formatDuration(Math.round((last.at - first.at) / others.length)), first.row),
         ]
       : []
@@ -178,20 +166,14 @@ export function describeSlowFollower({ trace, world }: QuorumVariantRun): RichTe
     const { stays } = run.of(voter)
     return stays.every(({ role }) => role !== 'Leader') && run.resets.every(({ node }) => node !== voter)
   })
-  const gone = withoutWorkingLeader(trace, world)
-  const idle: RichTextParts = gone[0]
-    ? [', ', linkedNumber(formatMillis(totalDuration(gone)), gone[0].row), ' without a leader']
-    : [', a leader all the time']
-  const vain = failedPreVotes(trace)
-  const rounds: RichTextParts = vain[0]
-    ? [', ', linkedText(formatCount(vain.length, 'pre-vote'), vain[0].row), ' in vain']
-    : []
-  return [
-    ...describeElectionCount(electionsOf(trace, world)),
-    ...idle,
-    ...rounds,
-    ...(starved.length > 0
-      ? [`, and ${formatList(starved.map((node) => raftNodeName(trace, node)))} never has a good answer`]
-      : []),
+  const sentences = [
+    describeElectionCount(electionsOf(trace, world)),
+    describeLeaderlessTime(trace, world),
+    describePreVoteCount(trace),
+    starved.length > 0 ? [`No Fetch from ${nodeNames(trace, starved)} succeeds`] : [],
   ]
+  return joinRichText(
+    sentences.filter((parts) => parts.length > 0),
+    '. ',
+  )
 }

@@ -4,9 +4,9 @@ import { armedByOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../co
 import { busyLoopOf } from '../explain/busyLoop.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { electionsOf, fetchTimeouts } from './elections.ts'
-import { quorumHeadline } from './headline.ts'
-import { quorumHistory } from './history.ts'
+import { electionsOf, fetchTimeouts, unreplacedResignation } from './elections.ts'
+import { observerRecovery, quorumHistory } from './history.ts'
+import { quorumMetric } from './metric.ts'
 import { withoutWorkingLeader } from './workingLeader.ts'
 
 /**
@@ -34,12 +34,13 @@ type Highlight = readonly [rank: number, row: number, from: number, to: number]
 
 /**
  * Prefers the first unnecessary election whose Vote reached another node. Its range runs from the triggering timer to
- * the new leader, or covers the time without a leader if no node won. The fallbacks, in order: the first interval
- * without a leader, the first fetch timeout, a busy loop, the smallest margin.
+ * the new leader, or covers the time without a leader if no node won. The fallbacks, in order: an observer that finds a
+ * new leader, a leader that is never replaced, the first interval without a leader, the first fetch timeout, a busy
+ * loop, the smallest margin.
  */
 function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
   const { voted } = quorumHistory(trace)
-  const unnecessary = electionsOf(trace, world).find(({ need, epoch }) => need === 'needless' && voted.has(epoch))
+  const unnecessary = electionsOf(trace, world).find(({ need, epoch }) => need === 'unnecessary' && voted.has(epoch))
   if (unnecessary) {
     const { trigger, won, at, old } = unnecessary
     if (won) return [RANK_LEADER_LOST, trigger.row, armedAt(trace, trigger.row), won.at]
@@ -49,10 +50,16 @@ function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
     if (missed) return [RANK_LEADER_LOST, trigger.row, trigger.at, missed.to]
     return [RANK_LEADER_LOST, trigger.row, armedAt(trace, trigger.row), nextWorkingLeaderAt(trace, world, at)]
   }
-  const headline = quorumHeadline(trace, world)
+  const headline = quorumMetric(trace, world)
   if (headline.of === 'margin') return busyLoopHighlight(trace) ?? marginHighlight(trace, headline.reset.row)
   const [gap] = withoutWorkingLeader(trace, world).filter(({ row }) => row >= 0 && timeOfRow(trace, row) > 0)
-  if (gap) return [RANK_LEADER_LOST, gap.row, gap.from, gap.to]
+  const observer = observerRecovery(trace, world.observers)
+  if (gap && observer && gap.from <= observer.at) return [RANK_LEADER_LOST, observer.row, gap.from, observer.at]
+  const resigned = unreplacedResignation(trace, world)
+  if (resigned) return [RANK_LEADER_LOST, resigned.row, armedAt(trace, resigned.row), trace.until]
+  // After a resignation on request, the successor's chain of causes holds the messages of the handover.
+  const handover = electionsOf(trace, world).find(({ need, won }) => need === 'resigned' && won?.at === gap?.to)
+  if (gap) return [RANK_LEADER_LOST, handover?.won?.row ?? gap.row, gap.from, gap.to]
   const [timeout] = fetchTimeouts(trace)
   if (!timeout) return [RANK_LEADER_LOST, 0, 0, trace.until]
   const isWithout = withoutWorkingLeader(trace, world).length > 0

@@ -4,7 +4,6 @@ import { formatDuration, formatMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import {
-  code,
   joinRichText,
   linkedNumber,
   linkedText,
@@ -18,9 +17,10 @@ import type { Word } from '../../../core/trace/words.ts'
 import { wordAt } from '../../../results/names.ts'
 import type { ResultDifference, VariantResult } from '../../../results/result.ts'
 import { epochRaisedBy } from '../explain/epochOrigin.ts'
-import { nodeOf, raftNodeName } from '../explain/events.ts'
+import { messageName, nodeOf, raftNodeName } from '../explain/events.ts'
 import { heldSlot } from '../explain/heldRequestSlot.ts'
 import { describeResetBlocker, lostEarlier, resetBlockerOf } from '../explain/missingReset.ts'
+import { settingCode } from '../scenario/settingKeys.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { HAPPENED } from '../trace/events.ts'
 import {
@@ -31,14 +31,14 @@ import {
   skippedEpochCount,
   type Trigger,
 } from './elections.ts'
-import { quorumHeadline } from './headline.ts'
 import { leadershipsOf, quorumHistory, totalDuration } from './history.ts'
+import { quorumMetric } from './metric.ts'
 import { concurrentLeaders, leaderlessTime, unavailableLeaders, withoutWorkingLeader } from './workingLeader.ts'
 
 export type QuorumVariantRun = { readonly name: string; readonly trace: Trace; readonly world: QuorumWorld }
 
 export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
-  const headline = quorumHeadline(trace, world)
+  const headline = quorumMetric(trace, world)
   const row =
     headline.of === 'margin'
       ? headline.reset.row
@@ -46,7 +46,7 @@ export function quorumResult(trace: Trace, world: QuorumWorld): VariantResult {
   return {
     // A run that was stopped before anything happened has no value. 0 ms would be misleading.
     headline: row < 0 && stopRow(trace) >= 0 ? undefined : headline.ms,
-    of: headline.of === 'margin' ? 'tightest margin' : headline.of,
+    of: headline.of,
     row,
     sentence: sentenceOf(trace, world),
     caller: [...describeLimitStop(trace), ...describeElections(trace, world)],
@@ -64,12 +64,10 @@ export function stopRow(trace: Trace): number {
 function describeLimitStop(trace: Trace): RichTextParts {
   const row = stopRow(trace)
   if (row < 0) return []
-  const limit = `${formatNumber(fieldOf(trace, row, 1))} ${wordAt(trace, row, 0)}`
   return [
-    linkedText('stopped', row),
-    ' at ',
+    'The run stops at its event limit at ',
     linkedNumber(formatMillis(trace.until), row),
-    `, at its limit of ${limit}; until then: `,
+    ` (${formatNumber(fieldOf(trace, row, 1))} events). The result covers only the time until then. `,
   ]
 }
 
@@ -77,7 +75,7 @@ function describeLimitStop(trace: Trace): RichTextParts {
  * A run is good if it had no election and never lost its working leader, or if each election followed a requested
  * resignation and had a winner.
  */
-function isGood(trace: Trace, world: QuorumWorld): boolean {
+export function isGood(trace: Trace, world: QuorumWorld): boolean {
   if (stopRow(trace) >= 0) return false
   const elections = electionsOf(trace, world)
   if (elections.length > 0) return elections.every(({ need, won }) => need === 'resigned' && won)
@@ -94,7 +92,7 @@ function leaderlessRow(trace: Trace, world: QuorumWorld): number | undefined {
 }
 
 /** The first fetch timeout or election trigger, whichever is earlier. */
-function firstTrigger(trace: Trace, world: QuorumWorld): Trigger | undefined {
+export function firstTrigger(trace: Trace, world: QuorumWorld): Trigger | undefined {
   const [timeout] = fetchTimeouts(trace)
   const [election] = electionsOf(trace, world)
   const fired: Trigger | undefined = timeout && {
@@ -108,20 +106,16 @@ function firstTrigger(trace: Trace, world: QuorumWorld): Trigger | undefined {
   return trigger.row < fired.row ? trigger : fired
 }
 
-const FETCH = 'controller.quorum.fetch.timeout.ms'
-
-const setting = (key: string, value: number): RichTextPart => code(`${key} = ${formatNumber(value)}`)
-
 /** Describes the cause of the main metric. */
 function sentenceOf(trace: Trace, world: QuorumWorld): RichTextParts {
-  const headline = quorumHeadline(trace, world)
+  const headline = quorumMetric(trace, world)
   if (headline.of === 'margin') {
     const { node, at, row } = headline.reset
     return [
-      `${raftNodeName(trace, node)} at `,
+      `${raftNodeName(trace, node)} comes closest to `,
+      settingCode(world.config, 'fetchTimeout'),
+      ' at ',
       linkedNumber(formatMillis(at), row),
-      ', of ',
-      setting(FETCH, world.config.fetchTimeout),
     ]
   }
   const gone = leaderlessRow(trace, world)
@@ -133,25 +127,25 @@ function sentenceOf(trace: Trace, world: QuorumWorld): RichTextParts {
   const notice = firstTrigger(trace, world)
   if (notice) return describeTrigger(trace, world, notice)
   if (gone !== undefined && kindOf(trace, gone) === HAPPENED) {
-    const how = outageVerbs[wordAt(trace, gone, 0)] ?? 'dies'
+    const how = outageVerbs[wordAt(trace, gone, 0)] ?? 'stops'
     return [
       `${raftNodeName(trace, nodeOf(trace, gone))} ${how} at `,
       linkedNumber(formatMillis(timeOfRow(trace, gone)), gone),
-      ', and nobody stands for election',
+      '. No voter becomes a candidate',
     ]
   }
   return [
     world.voters.length === 1
-      ? 'a lone voter: no other one has to fetch from it'
-      : 'no voter has fetched, and nobody stood for election',
+      ? 'The only voter needs no followers'
+      : 'No voter completes a Fetch or becomes a candidate',
   ]
 }
 
-/** `n1 steps down at 9020 ms, as n3's BeginQuorumEpoch answer is of epoch 5`. */
-const describeStepDown = (trace: Trace, row: number, by: number): RichTextParts => [
+/** `by` is the row of the message with the higher epoch. */
+export const describeStepDown = (trace: Trace, row: number, by: number): RichTextParts => [
   `${raftNodeName(trace, nodeOf(trace, row))} steps down at `,
   linkedNumber(formatMillis(timeOfRow(trace, row)), row),
-  `, as ${raftNodeName(trace, fieldOf(trace, by, 1))}'s ${wordAt(trace, by, 0)} is of epoch ${fieldOf(trace, row, 2)}`,
+  ` because ${raftNodeName(trace, fieldOf(trace, by, 1))}'s ${messageName(trace, by)} has the higher epoch ${fieldOf(trace, row, 2)}`,
 ]
 
 const outageVerbs: { readonly [what in Word]?: string } = { left: 'shuts down', pause: 'pauses' }
@@ -162,51 +156,52 @@ function describeTrigger(trace: Trace, { config }: QuorumWorld, { by, node, row,
   switch (by) {
     case 'fetch timer': {
       const obstacle = resetBlockerOf(trace, row)
-      const why = [...describeLateRetry(trace, config, row, obstacle), describeResetBlocker(trace, obstacle)]
-        .filter(Boolean)
-        .join(', and ')
-      const runsOut = [`${name}'s fetch timer runs out at `, when]
-      const owner = [' (', setting(FETCH, config.fetchTimeout), ')']
-      if (why === '') return [...runsOut, ...owner]
-      // If the request timeout blocked the retry, name that setting instead of the fetch timeout.
-      const held = describeBlockedRetry(trace, config, row, obstacle)
-      return [...runsOut, ...(held.length > 0 ? [] : owner), ': ', linkedText(why, obstacle), ...held]
+      const expires = [`${name}'s fetch timer expires at `, when, ' (', settingCode(config, 'fetchTimeout'), ')']
+      if (obstacle < 0) return expires
+      return [
+        ...expires,
+        ...describeLateRetry(trace, config, row, obstacle),
+        '. ',
+        linkedText(describeResetBlocker(trace, obstacle), obstacle),
+        ...describeBlockedRetry(trace, config, row, obstacle),
+      ]
     }
     case 'election timer':
       return [
-        `${name}'s election timer runs out at `,
+        `${name} knows no leader when its election timer expires at `,
         when,
         ' (',
-        setting('controller.quorum.election.timeout.ms', config.electionTimeout),
-        '): it knew no leader',
+        settingCode(config, 'electionTimeout'),
+        ')',
       ]
     case 'backoff':
-      return [`${name} stands again at `, when, ', after its backoff']
+      return [`${name} starts another election at `, when, ', after its backoff']
     case 'check-quorum':
       return [
-        `no majority fetches from ${name} for 1.5 × `,
-        setting(FETCH, config.fetchTimeout),
-        ': it resigns at ',
+        `${name} resigns at `,
         when,
+        ' because no majority has fetched for 1.5 × ',
+        settingCode(config, 'fetchTimeout'),
       ]
     case 'resignation':
-      return [`${name} resigns at `, when, ', as asked']
+      return [`${name} resigns on request at `, when]
     case 'start':
-      return [`${name} stands for election as it starts, at `, when]
+      return [`${name} becomes a candidate when it starts at `, when]
   }
 }
 
 /** Describes an earlier loss that delayed the late Fetch by a request timeout. Empty if there was none. */
 function describeLateRetry(
   trace: Trace,
-  { requestTimeout }: QuorumWorld['config'],
+  config: QuorumWorld['config'],
   fired: number,
   obstacle: number,
-): string[] {
+): RichTextParts {
   const lost = lostEarlier(trace, fired, obstacle)
   if (lost < 0) return []
   return [
-    `${describeResetBlocker(trace, lost)}, it asked again only after controller.quorum.request.timeout.ms = ${formatNumber(requestTimeout)}`,
+    `. ${describeResetBlocker(trace, lost)}. The follower retried only after `,
+    settingCode(config, 'requestTimeout'),
   ]
 }
 
@@ -222,33 +217,44 @@ function describeBlockedRetry(
 ): RichTextPart[] {
   const held = heldSlot(trace, config, fired, lost)
   if (!held) return []
-  const q = setting('controller.quorum.request.timeout.ms', config.requestTimeout)
+  const timeout = settingCode(config, 'requestTimeout')
   return held.until < timeOfRow(trace, fired)
-    ? [', and nothing woke it at ', q]
-    : [', and ', q, ' let no other out in time']
+    ? ['. The follower did not wake up to retry after ', timeout]
+    : ['. ', timeout, ' kept the next Fetch from being sent in time']
 }
 
 /** Summarizes the elections, failed pre-votes, skipped epochs and concurrent leaders. */
 function describeElections(trace: Trace, world: QuorumWorld): RichTextParts {
   const elections = electionsOf(trace, world)
   const several = concurrentLeaders(trace, world)
-  const both = several[0]
-  const says: RichTextPart[][] = [[...describeElectionCount(elections), ...describeLastWinner(trace, elections)]]
-  const vain = failedPreVotes(trace)
-  const idle = quorumHeadline(trace, world).of === 'margin' ? withoutWorkingLeader(trace, world) : []
-  const burnt = skippedEpochCount(trace)
-  if (vain[0])
-    says.push([
-      linkedText(formatCount(vain.length, 'round of pre-votes', 'rounds of pre-votes'), vain[0].row),
-      ' came to nothing',
-    ])
-  const isOver = withoutWorkingLeader(trace, world).at(-1)?.to === trace.until
-  if (isOver && elections.length === 0) says.push(['nobody can lead in the end'])
-  if (burnt > 0) says.push([`${formatCount(burnt, 'epoch')} burnt`])
-  if (idle[0]) says.push(['no working leader for ', linkedNumber(formatMillis(totalDuration(idle)), idle[0].row)])
-  if (both) says.push(['two leaders at once for ', linkedNumber(formatMillis(totalDuration(several)), both.row)])
+  const gaps = withoutWorkingLeader(trace, world)
+  const skipped = skippedEpochCount(trace)
+  const says = [describeElectionCount(elections), describeLastWinner(trace, elections), describePreVoteCount(trace)]
+  if (gaps.at(-1)?.to === trace.until && elections.length === 0) says.push(['The run ends without a working leader'])
+  if (skipped > 0) says.push([`${formatCount(skipped, 'epoch is', 'epochs are')} skipped`])
+  if (gaps[0] && quorumMetric(trace, world).of === 'margin') says.push(describeLeaderlessTime(trace, world))
+  if (several[0])
+    says.push(['There are 2 working leaders for ', linkedNumber(formatMillis(totalDuration(several)), several[0].row)])
   says.push(...describeStaleLeaders(trace, world))
-  return joinRichText(says, '; ')
+  return joinRichText(
+    says.filter((parts) => parts.length > 0),
+    '. ',
+  )
+}
+
+/** Empty if no pre-vote round failed. */
+export function describePreVoteCount(trace: Trace): RichTextPart[] {
+  const failed = failedPreVotes(trace)
+  return failed[0]
+    ? [linkedText(formatCount(failed.length, 'pre-vote round fails', 'pre-vote rounds fail'), failed[0].row)]
+    : []
+}
+
+export function describeLeaderlessTime(trace: Trace, world: QuorumWorld): RichTextPart[] {
+  const [gap] = withoutWorkingLeader(trace, world)
+  return gap
+    ? ['The quorum has no working leader for ', linkedNumber(formatMillis(leaderlessTime(trace, world)), gap.row)]
+    : ['The quorum always has a working leader']
 }
 
 /** Describes how long each unavailable leader stayed in the Leader state while another node was leader. */
@@ -266,58 +272,53 @@ function describeStaleLeaders(trace: Trace, world: QuorumWorld): RichTextPart[][
     else byNode.set(node, { why, length, row: other.at > from ? other.row : row })
   }
   return [...byNode].map(([node, { why, length, row }]) => [
-    `${raftNodeName(trace, node)}, ${why}, still believed for `,
+    `${raftNodeName(trace, node)} is ${why} and stays in the Leader state for `,
     linkedNumber(formatMillis(length), row),
-    ' that it led',
+    ' after it is replaced',
   ])
 }
 
 /** Counts all elections, the unnecessary ones, and those needed to recover from them. */
 export function describeElectionCount(elections: readonly Election[]): RichTextPart[] {
-  const unnecessary = elections.filter(({ need }) => need === 'needless')
+  if (!elections[0]) return ['There is no election']
+  const unnecessary = elections.filter(({ need }) => need === 'unnecessary')
   const [first] = unnecessary
-  const [any] = elections
-  if (!any) return ['no election']
-  const count = linkedText(formatCount(elections.length, 'election'), any.row)
-  if (!first)
-    return [count, `, ${elections.length > 1 ? 'none' : 'not'} needless`, ...describeCheckQuorumElections(elections)]
-  const heard = unnecessary.some(({ isHeard }) => isHeard) ? '' : ', which nobody heard of'
-  if (unnecessary.length === elections.length)
-    return [count, ', ', linkedText(elections.length > 1 ? 'all needless' : 'needless', first.row), heard]
-  const repairs = elections.filter(({ need, row }) => (need === 'deposed' || need === 'gave up') && row > first.row)
-  const repaired: RichTextPart[] = repairs[0]
-    ? [', ', linkedText(`${numeral(repairs.length)} to repair it`, repairs[0].row)]
-    : []
-  return [count, ', ', linkedText(`${numeral(unnecessary.length)} needless`, first.row), heard, ...repaired]
+  const isMixed = first !== undefined && unnecessary.length < elections.length
+  const noun = isMixed ? 'election' : `${first ? 'unnecessary' : 'necessary'} election`
+  const says = [
+    `There ${elections.length > 1 ? 'are' : 'is'} `,
+    linkedText(formatCount(elections.length, noun), elections[0].row),
+  ]
+  const count = (some: readonly Election[], one: string, many: string): RichTextPart[] =>
+    some[0] ? ['. ', linkedText(formatCount(some.length, `election ${one}`, `elections ${many}`), some[0].row)] : []
+  // These are necessary even if the leader was healthy.
+  const afterCheck = elections.filter(({ need }) => need === 'check-quorum')
+  if (afterCheck.length === elections.length) return [...says, ' after check-quorum fails']
+  if (!first) return [...says, ...count(afterCheck, 'follows a check-quorum failure', 'follow a check-quorum failure')]
+  if (isMixed) says.push(', including ', linkedText(formatCount(unnecessary.length, 'unnecessary one'), first.row))
+  if (!unnecessary.some(({ isHeard }) => isHeard)) says.push(' that no other node learns of')
+  const repairs = elections.filter(
+    ({ need, row }) => (need === 'stepped down' || need === 'check-quorum') && row > first.row,
+  )
+  return [...says, ...count(repairs, 'is needed to recover', 'are needed to recover')]
 }
-
-/** Counts the elections after a check-quorum resignation. They are necessary even if the leader was healthy. */
-function describeCheckQuorumElections(elections: readonly Election[]): RichTextPart[] {
-  const after = elections.filter(({ need }) => need === 'gave up')
-  if (!after[0]) return []
-  const all = after.length === elections.length
-  const how = all ? (after.length > 1 ? 'all' : 'but') : numeral(after.length)
-  return [', ', linkedText(`${how} after a check-quorum`, after[0].row)]
-}
-
-const numeral = (count: number): string => formatCount(count, '', '').trim()
 
 /** Names the last election winner. Empty if there was no election. */
 function describeLastWinner(trace: Trace, elections: readonly Election[]): RichTextPart[] {
   const won = elections.findLast((election) => election.won)?.won
   if (elections.length === 0) return []
-  if (!won) return [', won by nobody']
+  if (!won) return ['No candidate wins']
   const [name, at] = [raftNodeName(trace, won.node), linkedNumber(formatMillis(won.at), won.row)]
-  if (won.endRow < 0) return [`: ${name} leads epoch ${won.epoch} from `, at]
+  if (won.endRow < 0) return [`${name} becomes the leader in epoch ${won.epoch} at `, at]
   const led = linkedNumber(formatMillis(won.to - won.at), won.endRow)
-  return [`: ${name} wins epoch ${won.epoch}, the last that is won, at `, at, ' and leads for ', led]
+  return [`The last leader is ${name} in epoch ${won.epoch}. It is elected at `, at, ' and leads for ', led]
 }
 
 /** Compares the margins if both runs have one. Otherwise, compares the time without a working leader. */
 export function quorumDifference(a: QuorumVariantRun, b: QuorumVariantRun): ResultDifference {
   const cut = [a, b].find(({ trace }) => trace.ended !== 'until')
   if (cut) return { ms: 0, atLeast: true, none: true, sentence: describeIncompleteRun(cut) }
-  const [from, to] = [a, b].map(({ trace, world }) => quorumHeadline(trace, world)) as [Headline, Headline]
+  const [from, to] = [a, b].map(({ trace, world }) => quorumMetric(trace, world)) as [Metric, Metric]
   const sentence = describeDifference(a, b)
   if (from.of === 'margin' && to.of === 'margin')
     return {
@@ -335,42 +336,42 @@ export function quorumDifference(a: QuorumVariantRun, b: QuorumVariantRun): Resu
     const words = ['more margin', 'less margin'] as const
     return { ms: from === margin ? -margin.ms : margin.ms, atLeast: true, none: false, sentence, words }
   }
-  const words = ['longer without a working leader', 'shorter without a working leader'] as const
+  const words = ['more time without a leader', 'less time without a leader'] as const
   return { ms, atLeast: false, none: false, sentence, words }
 }
 
-type Headline = ReturnType<typeof quorumHeadline>
+type Metric = ReturnType<typeof quorumMetric>
 
 /** A run that stopped early cannot be compared. */
 const describeIncompleteRun = ({ name, trace }: QuorumVariantRun): RichTextParts => [
   strong(name),
-  `: its run stopped at ${formatDuration(trace.until)}, before its end. How far apart the two are cannot be told.`,
+  `: The run stopped early, at ${formatDuration(trace.until)}. The variants cannot be compared.`,
 ]
 
 function describeDifference(a: QuorumVariantRun, b: QuorumVariantRun): RichTextParts {
   const [inA, inB] = [a, b].map(describeCause) as [RichTextParts, RichTextParts]
   const isSame = JSON.stringify(inA.map(textOf)) === JSON.stringify(inB.map(textOf))
-  if (isSame) return ['In both ', ...inA, ...describePreVoteDifference(a, b), '.']
+  if (isSame) return ['Both variants: ', ...inA, ...describePreVoteDifference(a, b), '.']
   return [strong(a.name), ': ', ...inA, '. ', strong(b.name), ': ', ...inB, '.']
 }
 
 /** Names the variant that uses pre-vote, if only one does. */
 function describePreVoteDifference(...both: readonly [QuorumVariantRun, QuorumVariantRun]): RichTextPart[] {
   const [asks, ...others] = both.filter(({ world }) => world.behavior.preVote === 'asked')
-  return asks && others.length === 0 ? ['; ', strong(asks.name), ' asks for pre-votes first (KIP-996)'] : []
+  return asks && others.length === 0 ? ['. Only ', strong(asks.name), ' uses pre-vote (KIP-996)'] : []
 }
 
 const textOf = (part: RichTextPart): string => (typeof part === 'string' ? part : part.text)
 
 /** Describes the cause of a run's main metric and its consequences. */
 function describeCause({ trace, world }: QuorumVariantRun): RichTextParts {
-  const headline = quorumHeadline(trace, world)
+  const headline = quorumMetric(trace, world)
   if (headline.of === 'margin')
     return [
-      setting(FETCH, world.config.fetchTimeout),
-      ' leaves ',
+      settingCode(world.config, 'fetchTimeout'),
+      ' leaves a margin of ',
       linkedNumber(formatMillis(headline.ms), -1),
-      ' at the tightest moment, and no timer runs out',
+      '. No fetch timer expires',
     ]
-  return [...sentenceOf(trace, world), '; ', ...describeElectionCount(electionsOf(trace, world))]
+  return [...sentenceOf(trace, world), '. ', ...describeElectionCount(electionsOf(trace, world))]
 }

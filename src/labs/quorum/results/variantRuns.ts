@@ -34,7 +34,7 @@ export function quorumVariantDifference(
   first: number,
   second: number,
 ): ResultDifference | undefined {
-  const answers = quorumVariantRuns(scenario, traces)
-  const [a, b] = [answers[first], answers[second]]
+  const runs = quorumVariantRuns(scenario, traces)
+  const [a, b] = [runs[first], runs[second]]
   return a && b && quorumDifference(a, b)
 }

@@ -2,6 +2,7 @@
 // bound of KIP-1236 would reject and accept. A failed check does not prevent the run. See `QuorumConfig` for the
 // letters F, E, Q and W.
 
+import { formatList } from '../../../core/text/grammar.ts'
 import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
@@ -10,12 +11,9 @@ import type { SettingMark } from '../../lab.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 import { MAX_FETCH_WAIT, quorumBehaviorOf, quorumConfigOf } from './compile.ts'
 import { linkLatencyOf } from './edit.ts'
+import { ELECTION, FETCH, REQUEST } from './settingKeys.ts'
 import type { Quorum } from './types.ts'
 import type { QuorumConfig } from './world.ts'
-
-const FETCH = 'controller.quorum.fetch.timeout.ms'
-const REQUEST = 'controller.quorum.request.timeout.ms'
-const ELECTION = 'controller.quorum.election.timeout.ms'
 
 /** The minimum fetch timeout that KIP-1236 proposes, in ms. No release up to 4.4 enforces it. */
 const PROPOSED_BOUND = 1000
@@ -69,7 +67,10 @@ const roundTrip = (sums: AdviceInput, a: number, b: number): number => oneWay(su
 
 const nameOf = ({ world }: AdviceInput, node: number): string => world.nodes[node]?.name ?? ''
 const namesOf = (sums: AdviceInput, nodes: readonly number[]): string =>
-  nodes.map((node) => nameOf(sums, node)).join(', ')
+  formatList(nodes.map((node) => nameOf(sums, node)))
+
+const describeIdleFetch = (trip: number): string =>
+  `An idle Fetch takes ${MAX_FETCH_WAIT + trip} ms: ${MAX_FETCH_WAIT} ms long poll and ${trip} ms round trip.`
 
 /** The fetch timer margin on an idle log: F - W - round trip. */
 const idleMargin = (sums: AdviceInput, node: number): number =>
@@ -111,15 +112,15 @@ function checkIdleFetch(sums: AdviceInput, nodes: readonly number[]): TimeoutAdv
   const sum = MAX_FETCH_WAIT + up + down
   const spare = config.fetchTimeout - sum
   const holds = spare > 0
-  const parts = `W ${MAX_FETCH_WAIT} + ${up} there + ${down} back = ${sum} ms`
+  const parts = `An idle Fetch takes ${sum} ms: ${up} ms to the leader, ${MAX_FETCH_WAIT} ms long poll and ${down} ms back.`
   return {
     key: FETCH,
     rule: 'I1',
     holds,
-    about: `${namesOf(sums, nodes)}: an idle Fetch is answered in time`,
+    about: `An idle Fetch from ${namesOf(sums, nodes)} completes in time`,
     says: holds
-      ? `F ${config.fetchTimeout} is more than ${parts}: ${spare} ms to spare, and so long may the leader pause.`
-      : `F ${config.fetchTimeout} is not more than ${parts}: every idle Fetch is answered too late, though nothing fails.`,
+      ? `${parts} The fetch timeout of ${config.fetchTimeout} ms leaves a margin of ${spare} ms for a leader pause.`
+      : `${parts} The fetch timeout of ${config.fetchTimeout} ms expires first, even without a fault.`,
   }
 }
 
@@ -134,16 +135,16 @@ function checkRequestTimeout(sums: AdviceInput): TimeoutAdvice[] {
   const sum = MAX_FETCH_WAIT + trip
   const { requestTimeout } = sums.config
   const holds = requestTimeout > sum
-  const parts = `W ${MAX_FETCH_WAIT} + round trip ${trip} = ${sum} ms`
+  const parts = `${describeIdleFetch(trip)} The request timeout of ${requestTimeout} ms`
   return [
     {
       key: REQUEST,
       rule: 'request',
       holds,
-      about: 'A Fetch is answered before its request times out',
+      about: 'A Fetch completes before the request times out',
       says: holds
-        ? `Q ${requestTimeout} is more than ${parts}.`
-        : `Q ${requestTimeout} is not more than ${parts}: every idle Fetch is sent again, and the answer to the first is ignored.`,
+        ? `${parts} is longer.`
+        : `${parts} expires first. The follower retries every idle Fetch and ignores the late response.`,
     },
   ]
 }
@@ -152,27 +153,27 @@ function checkRequestTimeout(sums: AdviceInput): TimeoutAdvice[] {
 function checkSingleLoss(sums: AdviceInput): TimeoutAdvice {
   const { config, behavior } = sums
   const node = farthestFollower(sums)
-  const common = { key: REQUEST, rule: 'I5', about: 'One Fetch, or one answer, lost for good' } as const
+  const common = { key: REQUEST, rule: 'I5', about: 'A follower tolerates 1 lost Fetch or response' } as const
   if (behavior.requestSlots === 'by id') {
-    const says = 'Nothing wakes a follower for a request timeout: it sends no other Fetch before its fetch timer ends.'
+    const says = 'The request timeout does not wake the follower, so it does not retry before its fetch timer expires.'
     return { ...common, holds: false, says }
   }
   const idle = MAX_FETCH_WAIT + roundTrip(sums, node, sums.leader)
-  const q = `Q ${config.requestTimeout}`
+  const timeout = `The request timeout of ${config.requestTimeout} ms`
   if (config.requestTimeout <= idle) {
-    const says = `${q} is not more than W + round trip = ${idle} ms, so that each Fetch is sent again before its answer can have come, lost or not. ${describeSuggestion(sums)}`
+    const says = `${timeout} is too short for an idle Fetch of ${idle} ms. Every Fetch is retried, lost or not. ${describeSuggestion(sums)}`
     return { ...common, holds: false, moot: true, says }
   }
   const detour = retryDetour(sums, node)
   const room = config.fetchTimeout - idle - detour
   const holds = config.requestTimeout < room
-  const by = `F − W − round trip${detour > 0 ? ` − ${detour} for a detour over another node` : ''} = ${room}`
+  const parts = `A retry takes ${idle + detour} ms${detour > 0 ? `, including a ${detour} ms detour to another voter` : ''}. That leaves ${Math.max(room, 0)} ms of the fetch timeout. ${timeout}`
   return {
     ...common,
     holds,
     says: holds
-      ? `${q} is less than ${by} ms: ${nameOf(sums, node)} asks again in time.`
-      : `${q} is not less than ${by} ms: ${nameOf(sums, node)} asks again too late, and its fetch timer ends. ${describeSuggestion(sums)}`,
+      ? `${parts} is shorter, so ${nameOf(sums, node)} retries in time.`
+      : `${parts} is not shorter, so ${nameOf(sums, node)} retries too late. ${describeSuggestion(sums)}`,
   }
 }
 
@@ -191,7 +192,7 @@ const nextHundred = (length: number): number => (Math.floor(length / 100) + 1) *
 
 function describeSuggestion(sums: AdviceInput): string {
   const { fetchTimeout, requestTimeout } = suggestTimeouts(sums)
-  return `F ${fetchTimeout} with Q ${requestTimeout} would do.`
+  return `Use ${FETCH}=${fetchTimeout} with ${REQUEST}=${requestTimeout}.`
 }
 
 /** Undefined if no request timeout would help or there are no followers. */
@@ -216,16 +217,16 @@ function checkBeginEpochTicks(sums: AdviceInput): TimeoutAdvice[] {
   const sum = MAX_FETCH_WAIT + trip
   const half = Math.floor(sums.config.fetchTimeout / 2)
   const holds = sum < half
-  const than = `W ${MAX_FETCH_WAIT} + round trip ${trip} = ${sum} ms`
+  const parts = `${describeIdleFetch(trip)} Half the fetch timeout is ${half} ms.`
   return [
     {
       key: FETCH,
       rule: 'I2',
       holds,
-      about: 'BeginQuorumEpoch only to who is silent',
+      about: 'A healthy voter receives no BeginQuorumEpoch',
       says: holds
-        ? `${than} is less than F/2 ${half}: a voter that fetches is never told again who leads.`
-        : `${than} is not less than F/2 ${half}: a voter that fetches may be told again who leads, which costs a message and nothing else.`,
+        ? `${parts} The next Fetch arrives before BeginQuorumEpoch is due.`
+        : `${parts} A healthy voter may receive BeginQuorumEpoch, which only costs a message.`,
     },
   ]
 }
@@ -240,15 +241,13 @@ function checkElectionTimeout(sums: AdviceInput): TimeoutAdvice {
   const rounds = behavior.preVote === 'asked' ? 2 : 1
   const sum = rounds * trip + way
   const holds = config.electionTimeout > sum
-  const parts = `${rounds === 2 ? `pre-vote and vote, ${trip} each` : `one round of votes, ${trip}`}, and ${way} until the others hear of it: ${sum} ms`
+  const parts = `An election takes ${sum} ms: ${trip} ms ${rounds === 2 ? 'each for the pre-vote and' : 'for'} the vote, and ${way} ms to announce the leader. The election timeout of ${config.electionTimeout} ms`
   return {
     key: ELECTION,
     rule: 'election',
     holds,
-    about: 'One election at a time',
-    says: holds
-      ? `E ${config.electionTimeout} is more than ${parts}.`
-      : `E ${config.electionTimeout} is not more than ${parts}: the next voter stands for election before the first one can have won.`,
+    about: 'An election completes before the next one starts',
+    says: holds ? `${parts} is longer.` : `${parts} can expire first, so another voter may start an election.`,
   }
 }
 
@@ -260,22 +259,20 @@ function checkLeaderSurvivesPreVote(sums: AdviceInput): TimeoutAdvice[] {
   const gap = config.fetchTimeout + trip
   const check = Math.trunc(1.5 * config.fetchTimeout)
   const holds = gap < check
-  const parts = `F ${config.fetchTimeout} + round trip ${trip} = ${gap} ms`
+  const parts = `After a failed pre-vote, Fetch requests are ${gap} ms apart: ${config.fetchTimeout} ms fetch timeout and ${trip} ms round trip. The check-quorum timeout of ${check} ms`
   return [
     {
       key: FETCH,
       rule: 'I9',
       holds,
-      about: 'A leader outlasts one pre-vote',
-      says: holds
-        ? `${parts} is less than 1.5 F ${check}: a follower that asks for votes in vain fetches again before the leader resigns.`
-        : `${parts} is not less than 1.5 F ${check}: while its followers ask for votes in vain, the leader resigns.`,
+      about: 'The leader tolerates 1 failed pre-vote',
+      says: holds ? `${parts} is longer.` : `${parts} expires first, so the leader resigns.`,
     },
   ]
 }
 
-const REFUSES = 'KIP-1236 refuses'
-const LETS_THROUGH = 'KIP-1236 lets through'
+const REJECTS = 'KIP-1236 rejects'
+const ACCEPTS = 'KIP-1236 accepts'
 
 /** Marks the settings that the KIP-1236 bound would reject, and the harmful ones that it would accept. */
 export function proposedBoundMarks(scenario: Scenario, variant: number): readonly SettingMark[] {
@@ -285,11 +282,11 @@ export function proposedBoundMarks(scenario: Scenario, variant: number): readonl
   const broken = timeoutAdviceFor(scenario, variant).filter(({ holds, moot, rule }) => !holds && !moot && rule !== 'I2')
   const rest = broken
     .filter(({ key, rule }) => key !== FETCH || rule === 'I1')
-    .map(({ key, says }): SettingMark => ({ key, text: LETS_THROUGH, says: `KIP-1236 would let it through: ${says}` }))
+    .map(({ key, says }): SettingMark => ({ key, text: ACCEPTS, says: `KIP-1236 would accept this value. ${says}` }))
   if (fetchTimeout >= PROPOSED_BOUND) return rest
   const fits = !broken.some(({ rule }) => rule === 'I1')
-  const says = `KIP-1236 would refuse it: less than ${PROPOSED_BOUND}.${fits ? ' Here it leaves room for every idle Fetch all the same.' : ''}`
-  return [{ key: FETCH, text: REFUSES, says }, ...rest.filter(({ key }) => key !== FETCH)]
+  const says = `KIP-1236 would reject this value because it is less than ${PROPOSED_BOUND}.${fits ? ' In this scenario, it is long enough for every idle Fetch.' : ''}`
+  return [{ key: FETCH, text: REJECTS, says }, ...rest.filter(({ key }) => key !== FETCH)]
 }
 
 /** Warnings about faults that cannot have an effect. */
@@ -306,9 +303,10 @@ const leaderOnlyFaults: readonly Fault['kind'][] = ['resign', 'append']
 function noEffectReason({ at, node, peer, kind, message }: Fault, scenario: Scenario): string | undefined {
   const { nodes } = scenario.world
   const gone = [node, peer].find((each) => each !== undefined && !nodes[each])
-  if (gone !== undefined) return `There is no node n${gone + 1} now: the fault is kept for when there is one.`
-  if (leaderOnlyFaults.includes(kind) && nodes[node]?.observer) return 'An observer never leads: nothing happens.'
-  if (kind === 'lose message' && nodes.length === 1) return 'There is nobody else to send it to.'
+  if (gone !== undefined) return `There is no node n${gone + 1}. The fault applies when you add that node.`
+  if (leaderOnlyFaults.includes(kind) && nodes[node]?.observer)
+    return 'The fault has no effect, because an observer is never the leader.'
+  if (kind === 'lose message' && nodes.length === 1) return 'The fault has no effect, because there is no other node.'
   return lateFaultRemark(at, scenario.until) ?? (message && neverSentReason(message, scenario))
 }
 
@@ -316,8 +314,8 @@ function noEffectReason({ at, node, peer, kind, message }: Fault, scenario: Scen
 function neverSentReason(message: NonNullable<Fault['message']>, { variants }: Scenario): string | undefined {
   const behaviors = variants.map(quorumBehaviorOf)
   if (message.startsWith('PreVote') && behaviors.every(({ preVote }) => preVote === 'none'))
-    return 'Nobody sends it: pre-vote came with Kafka 4.0.'
+    return 'No variant sends this message. Pre-vote was added in Kafka 4.0.'
   if (message.startsWith('UpdateRaftVoter') && behaviors.every(({ updateVoter }) => !updateVoter.startsWith('sent')))
-    return 'Nobody sends it: followers tell the leader of their voter entry from Kafka 4.1 on.'
+    return 'No variant sends this message. Followers send UpdateRaftVoter since Kafka 4.1.'
   return undefined
 }

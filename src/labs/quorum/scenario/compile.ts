@@ -44,7 +44,7 @@ type ActiveFault = Fault & { readonly kind: QuorumFaultKind; readonly index: num
 /** The scenario must have passed `parse`. */
 export function quorumInputOf(scenario: Scenario, variant: number, rowLimit?: number): QuorumInput {
   const quorum = quorumOf(scenario)
-  assert(quorum !== undefined, 'the scenario is about no quorum')
+  assert(quorum !== undefined, 'the scenario has no quorum')
   return { quorum: compileQuorum(scenario, variant, quorum, rowLimit), seed: seedOf(scenario, variant) }
 }
 

@@ -13,12 +13,12 @@ export function readQuorumNodes(input: unknown, path: string, reader: Reader): r
     .map((node, i) => readNode(node, i + 1, childPath(path, i), reader))
   const voters = nodes.filter(({ observer }) => !observer).length
   if (nodes.length > 0 && voters === 0)
-    reader.add(path, 'No node has a vote: nobody could ever lead.', 'Let at least one node be a voter.')
+    reader.add(path, 'The quorum has no voters, so it cannot elect a leader.', 'Make at least 1 node a voter.')
   if (voters > limits.voters)
     reader.add(
       path,
-      `Here are ${voters} voters; at most ${limits.voters} are possible.`,
-      'Let the others be observers.',
+      `The quorum has ${voters} voters. The maximum is ${limits.voters}.`,
+      'Make the other nodes observers.',
     )
   return voters === 0 || voters > limits.voters ? nodes.map((_, i) => fallbackNode(i, nodes)) : nodes
 }
@@ -66,7 +66,11 @@ function readLinks(input: unknown, path: string, nodes: number, reader: Reader):
     if (!link) return []
     const way = `${link.from}-${link.to}`
     if (seen.has(way)) {
-      reader.add(where, `The way from n${link.from + 1} to n${link.to + 1} is named twice.`, 'Name each way once.')
+      reader.add(
+        where,
+        `The link from n${link.from + 1} to n${link.to + 1} is listed twice.`,
+        'List each direction once.',
+      )
       return []
     }
     seen.add(way)
@@ -81,16 +85,12 @@ function readLink(input: unknown, path: string, nodes: number, reader: Reader): 
   const node = (key: 'from' | 'to'): number => {
     const index = reader.integer(fields.get(key), childPath(path, key), fieldBounds.linkNode, 0)
     if (index >= nodes && nodes > 0)
-      reader.add(
-        childPath(path, key),
-        `There is no node n${index + 1}.`,
-        `Nodes are counted from 0; the last is ${nodes - 1}.`,
-      )
+      reader.add(childPath(path, key), `There is no node n${index + 1}.`, `Use a node index from 0 to ${nodes - 1}.`)
     return index
   }
   const from = node('from')
   const to = node('to')
-  if (from === to) reader.add(path, 'A link leads from one node to another.', 'Name two different nodes.')
+  if (from === to) reader.add(path, 'The link connects a node to itself.', 'Use 2 different nodes.')
   return {
     from,
     to,

@@ -6,153 +6,156 @@ import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../cor
 const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
   'wait-fetch-timer': {
     source: 'KafkaRaftClient.pollFollowerAsVoter; FollowerState.remainingFetchTimeMs',
-    says: 'A follower looks again when its fetch timer ends.',
+    says: 'A follower polls again when its fetch timer expires.',
   },
   'wait-update-voter': {
     source: 'KafkaRaftClient.pollFollowerAsVoter; FollowerState.remainingUpdateVoterPeriodMs',
-    says: 'A follower looks again when it may have to tell the leader of its voter entry.',
+    says: 'A follower polls again when UpdateRaftVoter may be due.',
   },
   'wait-election-timer': {
     source: 'KafkaRaftClient.pollCandidate, pollUnattachedAsVoter, pollResigned',
-    says: 'Without a leader a voter looks again when its election timer ends.',
+    says: 'A voter without a leader polls again when its election timer expires.',
   },
   'wait-candidate-backoff': {
     source: 'KafkaRaftClient.pollCandidate; CandidateState.remainingBackoffMs',
-    says: 'A candidate that lost waits for its backoff.',
+    says: 'A candidate that lost the election waits until its backoff ends.',
   },
   'wait-quorum-request': {
     source: 'RequestManager.remainingRequestTimeMs',
-    says: 'A request is in flight: its slot frees itself after the request timeout.',
+    says: 'An in-flight request blocks the next one until the request timeout.',
   },
   'wait-quorum-retry': {
     source: 'RequestManager.remainingBackoffMs',
-    says: 'A request failed: its slot backs off before the next one.',
+    says: 'After a failed request, the next one waits for the retry backoff.',
   },
   'wait-tick': {
     source: 'KafkaRaftClient.maybeSendBeginQuorumEpochRequests',
-    says: 'A leader looks again at its next BeginQuorumEpoch tick.',
+    says: 'A leader polls again when the next BeginQuorumEpoch is due.',
   },
   'wait-check-quorum': {
     source: 'LeaderState.timeUntilCheckQuorumExpires',
-    says: 'A leader looks again when a majority should have fetched.',
+    says: 'A leader polls again when its check-quorum timer expires.',
   },
   'wait-append-linger': {
     source: 'BatchAccumulator.timeUntilDrain',
-    says: 'Records wait to be drained into the log.',
+    says: 'Records wait for the linger time before they are written to the log.',
   },
   'wait-shutdown': {
     source: 'KafkaRaftClient.GracefulShutdown',
-    says: 'It is shutting down: after 5000 ms it leaves in any case.',
+    says: 'A graceful shutdown takes at most 5000 ms.',
   },
-  'wait-message': { source: 'KafkaRaftClient.poll', says: 'It waits for a message.' },
+  'wait-message': { source: 'KafkaRaftClient.poll', says: 'The Raft thread waits for a message.' },
   'wait-quorum-spin': {
     source: 'KafkaRaftClient.poll',
-    says: 'What it waits for has passed and it cannot act on it: the loop asks for a wait of 0 again and again.',
+    says: 'A timer has expired, but the thread cannot act on it yet. It polls repeatedly with a timeout of 0 ms.',
   },
   // Why a message was sent.
   'fetch-sent': {
     source: 'KafkaRaftClient.maybeSendFetchOrFetchSnapshot',
-    says: 'A follower always has one Fetch with its leader.',
+    says: 'A follower always keeps 1 Fetch to its leader in flight.',
   },
   'fetch-bootstrap': {
     source: 'KafkaRaftClient.maybeSendFetchToAnyBootstrap; RequestManager.findReadyBootstrapServer',
-    says: 'Nothing is in flight and its leader is unknown or does not answer: it asks a bootstrap node, drawn at random.',
+    says: 'If the leader is unknown or does not respond, a node with no request in flight fetches from a random bootstrap node.',
   },
   'vote-sent': {
     source: 'KafkaRaftClient.maybeSendVoteRequests',
-    says: 'It asks every voter that has not answered yet for its vote.',
+    says: 'The node requests a vote from every voter that has not responded yet.',
   },
   'begin-unacknowledged': {
     source: 'KafkaRaftClient.pollLeader; LeaderState.nonAcknowledgingVoters',
-    says: 'The new leader tells every voter that has neither acknowledged it nor fetched.',
+    says: 'A new leader sends BeginQuorumEpoch to every voter that has neither acknowledged it nor fetched.',
   },
   'begin-tick': {
     source: 'KafkaRaftClient.maybeSendBeginQuorumEpochRequests; KAFKA-16536',
-    says: 'Half a fetch timeout has passed: the leader tells the voters of this tick that it leads.',
+    says: 'The leader sends BeginQuorumEpoch twice per fetch timeout.',
   },
   'end-sent': {
     source: 'KafkaRaftClient.pollResigned',
-    says: 'It has resigned: it tells the voters who should succeed it.',
+    says: 'A leader that resigns sends its preferred successors to the voters.',
   },
   'update-voter-sent': {
     source: 'KafkaRaftClient.pollFollowerAsVoter, shouldSendUpdateVoteRequest',
-    says: 'Once a leader, a fetch timeout after it began to follow, it sends its voter entry in place of a Fetch.',
+    says: 'A follower sends UpdateRaftVoter once per leader, instead of a Fetch. It is due after 1 fetch timeout.',
   },
-  'quorum-answered': { source: 'KafkaRaftClient.handleRequest', says: 'It answers a request at once.' },
+  'quorum-answered': { source: 'KafkaRaftClient.handleRequest', says: 'The node responds immediately.' },
   'fetch-answered-at-once': {
     source: 'KafkaRaftClient.handleFetchRequest',
-    says: 'There are records, a newer high watermark, a divergence or an error to tell: the Fetch is not parked.',
+    says: 'A Fetch completes immediately if there are records, a newer high watermark, diverging logs or an error.',
   },
   // What happened to a message.
-  'lost-by-cut': { source: 'the scenario', says: 'The way to the other node is cut: it is lost, and nobody is told.' },
-  'lost-alone': { source: 'the scenario', says: 'You asked for this message to be lost; nobody is told.' },
+  'lost-by-cut': { source: 'the scenario', says: 'A cut link drops the message without an error.' },
+  'lost-alone': { source: 'the scenario', says: 'A fault drops this message without an error.' },
   'lost-by-reset': {
     source: 'the scenario; KafkaNetworkChannel',
-    says: 'It is lost with its connection, and its sender will be told BROKER_NOT_AVAILABLE.',
+    says: 'The message is lost in a connection reset. The sender gets BROKER_NOT_AVAILABLE.',
   },
-  'lost-not-running': { source: 'the scenario', says: 'It arrived where no process runs.' },
-  'lost-asker-gone': { source: 'the scenario', says: 'The process that asked has begun anew since.' },
+  'lost-not-running': { source: 'the scenario', says: 'The receiving node is not running.' },
+  'lost-asker-gone': { source: 'the scenario', says: 'The node has restarted since it sent the request.' },
   'taken-after-pause': {
     source: 'BlockingMessageQueue.poll',
-    says: 'It came during the pause and is taken out of the inbox now.',
+    says: 'A message that arrives during a pause is handled when the node resumes.',
   },
   'answer-not-awaited': {
     source: 'RequestManager.isResponseExpected',
-    says: 'The slot does not wait for this answer any more: it is dropped.',
+    says: 'A node ignores a response that it no longer expects.',
   },
   'told-not-available': {
     source: 'KafkaNetworkChannel.sendOnComplete',
-    says: 'The connection broke: the channel answers BROKER_NOT_AVAILABLE in place of the node.',
+    says: 'When a connection fails, the network channel completes the request with BROKER_NOT_AVAILABLE.',
   },
   'quorum-request-timed-out': {
     source: 'RequestManager.hasRequestTimedOut',
-    says: 'No answer within the request timeout: the slot is free again.',
+    says: 'If no response arrives within the request timeout, the node can send the next request.',
   },
   // State transitions.
-  'role-at-start': { source: 'QuorumState.initialize', says: 'The role that a node begins with, by its vote file.' },
+  'role-at-start': {
+    source: 'QuorumState.initialize',
+    says: 'A node reads its initial state from its quorum-state file.',
+  },
   'lone-voter': {
     source: 'KafkaRaftClient.initialize',
-    says: "It is the only voter: it needs nobody's vote and waits for nothing.",
+    says: 'The only voter of a quorum elects itself immediately.',
   },
   'fetch-timed-out': {
     source: 'KafkaRaftClient.pollFollowerAsVoter',
-    says: 'No good answer to a Fetch within the fetch timeout: the voter runs for an election.',
+    says: 'A voter tries to become the leader if no Fetch succeeds within the fetch timeout.',
   },
   'election-timed-out': {
     source: 'KafkaRaftClient.pollUnattachedAsVoter, pollProspective, pollCandidate',
-    says: 'The election timer ended without a leader.',
+    says: 'The election timer expires before a leader is known.',
   },
   'candidate-backed-off': {
     source: 'KafkaRaftClient.pollCandidate',
-    says: 'The backoff after a lost election is over: it tries again.',
+    says: 'A candidate that lost tries again after its backoff.',
   },
   'majority-granted': {
     source: 'KafkaRaftClient.maybeTransitionToLeader',
-    says: 'A majority of the voters granted their vote.',
+    says: 'A candidate becomes the leader when a majority votes for it.',
   },
   'pre-votes-granted': {
     source: 'KafkaRaftClient.maybeTransitionForward; KIP-996',
-    says: 'A majority would vote for it: now it runs in a new epoch.',
+    says: 'A voter that wins the pre-vote becomes a candidate in a new epoch.',
   },
   'pre-votes-rejected': {
     source: 'KafkaRaftClient.maybeHandleElectionLoss; KIP-996',
-    says: 'A majority would not vote for it: it goes back, and its epoch stays.',
+    says: 'A voter that loses the pre-vote returns to its previous state. The epoch does not change.',
   },
   'higher-epoch': {
     source: 'KafkaRaftClient.maybeTransition, handleVoteRequest',
-    says: 'A message carried a higher epoch: whatever it was, it is that no longer.',
+    says: 'A node leaves its current state when it receives a higher epoch.',
   },
   'leader-told': {
     source: 'KafkaRaftClient.maybeTransition, maybeHandleCommonResponse',
-    says: 'A message named the leader: it follows.',
+    says: 'A node becomes a follower when a message names the leader.',
   },
   'vote-stored': {
     source: 'QuorumState.unattachedAddVotedState, transitionToVoted, prospectiveAddVotedState',
-    says: 'It granted its vote and stored it before it answered.',
+    says: 'A voter stores its vote before it responds.',
   },
   'check-quorum-expired': {
     source: 'KafkaRaftClient.pollLeader; LeaderState.timeUntilCheckQuorumExpires',
-    says: 'No majority fetched within one and a half fetch timeouts: the leader resigns.',
+    says: 'A leader resigns if no majority fetches within 1.5 fetch timeouts.',
   },
   'resign-asked': {
     source: 'KafkaRaftClient.resign, pollLeader',
@@ -160,98 +163,107 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
   },
   'resigned-long-enough': {
     source: 'KafkaRaftClient.pollResigned',
-    says: 'The election timer of the resigned leader ended.',
+    says: 'A resigned leader moves to the next epoch when its election timer expires.',
   },
   // Logs, high watermarks and votes.
-  'quorum-at-start': { source: 'the scenario', says: 'As it stood when the run, or the process, began.' },
+  'quorum-at-start': { source: 'the scenario', says: 'This is the state at the start of the run or the process.' },
   'leader-change-appended': {
     source: 'LeaderState.appendStartOfEpochControlRecords',
-    says: 'A new leader writes a record of its epoch first: only with it can the high watermark move.',
+    says: 'A new leader first appends a record in its own epoch. The high watermark cannot advance without it.',
   },
   'records-appended': {
     source: 'BatchAccumulator.timeUntilDrain; KafkaRaftClient.maybeAppendBatches',
-    says: 'The linger is over: what was handed to the leader goes into its log.',
+    says: 'The leader writes the accumulated records to its log after the linger time.',
   },
-  'records-fetched': { source: 'KafkaRaftClient.appendAsFollower', says: 'The answer brought records.' },
+  'records-fetched': {
+    source: 'KafkaRaftClient.appendAsFollower',
+    says: 'A follower appends the records of a Fetch response.',
+  },
   'log-truncated': {
     source: 'KafkaRaftClient.handleFetchResponse; ReplicatedLog.truncateToEndOffset',
-    says: 'The logs diverge: it cuts its own back to where they agree.',
+    says: 'A follower truncates its log to the offset where it diverges from the leader’s log.',
   },
   'mark-of-majority': {
     source: 'LeaderState.maybeUpdateHighWatermark',
-    says: 'A majority has fetched up to here, past a record of this epoch.',
+    says: 'The high watermark advances to the offset that a majority has fetched. That must include a record of the current epoch.',
   },
   'mark-fetched': {
     source: 'KafkaRaftClient.updateFollowerHighWatermark',
-    says: 'The answer told the high watermark.',
+    says: 'A follower takes the high watermark from the Fetch response.',
   },
-  'mark-unknown': { source: 'QuorumState', says: 'This state knows no high watermark.' },
-  'votes-begun': { source: 'CandidateState; ProspectiveState', says: 'A tally begins with its own vote.' },
-  'vote-counted': { source: 'KafkaRaftClient.handleVoteResponse', says: 'An answer was counted.' },
+  'mark-unknown': { source: 'QuorumState', says: 'This state has no high watermark.' },
+  'votes-begun': { source: 'CandidateState; ProspectiveState', says: 'A node first counts its own vote.' },
+  'vote-counted': {
+    source: 'KafkaRaftClient.handleVoteResponse',
+    says: 'Each response counts as a vote or a rejection.',
+  },
   // Leader state.
   'fetch-parked': {
     source: 'KafkaRaftClient.handleFetchRequest; MAX_FETCH_WAIT_MS',
-    says: 'Nothing new to tell: the Fetch is parked for its maximum wait of 500 ms.',
+    says: 'If there is no new data, a Fetch waits at the leader for up to 500 ms (long poll).',
   },
   'park-ended': {
     source: 'ThresholdPurgatory; TimingWheelExpirationService',
-    says: 'The maximum wait is over: it is answered with the reply made when it arrived.',
+    says: 'After the maximum wait, the leader sends the response that it built when the Fetch arrived.',
   },
   'park-log-grew': {
     source: 'KafkaRaftClient.flushLeaderLog; ThresholdPurgatory.maybeComplete',
-    says: "The leader's log grew: the parked Fetch is answered, and counts as a new one.",
+    says: 'New records end the wait. The Fetch counts as a new one.',
   },
   'park-mark-moved': {
     source: 'KafkaRaftClient.onUpdateLeaderHighWatermark; KIP-1166',
-    says: 'The high watermark moved: the parked Fetch is answered, and counts as a new one.',
+    says: 'A new high watermark ends the wait. The Fetch counts as a new one.',
   },
   'park-failed': {
     source: 'KafkaRaftClient.onBecomeFollower, transitionToResigned',
-    says: 'It leads no longer: the parked Fetch fails with NOT_LEADER_OR_FOLLOWER.',
+    says: 'A waiting Fetch fails with NOT_LEADER_OR_FOLLOWER when the leader steps down.',
   },
   'begin-quorum-tick': {
     source: 'LeaderState.timeUntilBeginQuorumEpochTimerExpires; KAFKA-16536, KAFKA-16926',
-    says: 'Half a fetch timeout since the last tick: the leader looks whom to tell that it leads.',
+    says: 'Twice per fetch timeout, the leader checks which voters need BeginQuorumEpoch.',
   },
   // Timers.
-  'fetch-timer-begun': { source: 'FollowerState', says: 'It begins to follow with a full fetch timeout.' },
+  'fetch-timer-begun': { source: 'FollowerState', says: 'A new follower starts with a full fetch timeout.' },
   'fetch-timer-reset': {
     source: 'FollowerState.resetFetchTimeoutForSuccessfulFetch',
-    says: 'A good answer to a Fetch, and nothing else, sets the fetch timer anew.',
+    says: 'Only a successful Fetch response resets the fetch timer.',
   },
   'fetch-timer-voter-updated': {
     source: 'KafkaRaftClient.handleUpdateVoterResponse',
-    says: 'The good answer to UpdateRaftVoter sets the fetch timer anew too.',
+    says: 'A successful UpdateRaftVoter response also resets the fetch timer.',
   },
   'fetch-timer-shortened': {
     source: 'KafkaRaftClient.endEpochElectionBackoff; FollowerState.overrideFetchTimeout',
-    says: 'The leader resigned: the first successor runs at once, the others later and later.',
+    says: 'When the leader resigns, the first successor starts an election immediately. Each further successor waits longer.',
   },
   'election-drawn': {
     source: 'QuorumState.randomElectionTimeoutMs',
-    says: 'The election timeout, and up to as much again by chance.',
+    says: 'The election timer gets a random length between 1 and 2 election timeouts.',
   },
   'election-inherited': {
     source: 'QuorumState.transitionToUnattached',
-    says: 'What was left of the election timer before goes on.',
+    says: 'The new state keeps the remaining time of the previous election timer.',
   },
-  'election-never': { source: 'QuorumState.transitionToUnattached', says: 'An observer never runs for an election.' },
+  'election-never': { source: 'QuorumState.transitionToUnattached', says: 'An observer never starts an election.' },
   'candidate-lost': {
     source: 'KafkaRaftClient.binaryExponentialElectionBackoffMs',
-    says: 'A majority rejected it: it backs off by chance before it tries again.',
+    says: 'A candidate that a majority rejects backs off for a random time.',
   },
   'candidate-timed-out': {
     source: 'KafkaRaftClient.pollCandidate',
-    says: 'No majority before the election timer ended: it backs off by chance before it tries again.',
+    says: 'A candidate backs off for a random time if its election timer expires without a majority.',
   },
-  'check-quorum-begun': { source: 'LeaderState', says: 'A new leader has one and a half fetch timeouts.' },
+  'check-quorum-begun': {
+    source: 'LeaderState',
+    says: 'A new leader starts its check-quorum timer with 1.5 fetch timeouts.',
+  },
   'check-quorum-restarted': {
     source: 'LeaderState.updateCheckQuorumForFollowingVoter',
-    says: 'With the leader a majority of the voters has fetched: the timer starts again.',
+    says: 'The check-quorum timer is reset when a majority has fetched. The leader counts toward the majority.',
   },
   'shutdown-over': {
     source: 'KafkaRaftClient.maybeCompleteShutdown',
-    says: 'Another leads, or 5000 ms are over: the shutdown is complete.',
+    says: 'The shutdown completes when another node is the leader, or after 5000 ms.',
   },
 }
 

@@ -32,21 +32,21 @@ const needs = (trace: ReturnType<typeof deposed>, world: QuorumWorld) =>
 
 describe('an election is needless when a leader was in office, running, not paused, and open to a majority both ways', () => {
   it('is so where nothing was wrong with the leader but a lost message', () => {
-    expect(needs(deposed(3), worldWithVoters(3))).toEqual(['needless'])
+    expect(needs(deposed(3), worldWithVoters(3))).toEqual(['unnecessary'])
   })
 
   it.each<[string, Word, Word | undefined, string]>([
     ['is not while the leader is paused', 'pause', undefined, 'paused'],
     ['is not while the leader is stopped', 'stop', undefined, 'stopped'],
     ['is not once the leader has shut down', 'left', undefined, 'stopped'],
-    ['is so where the leader went on just before', 'pause', 'resume', 'needless'],
+    ['is so where the leader went on just before', 'pause', 'resume', 'unnecessary'],
   ])('%s', (_, done, back, need) => {
     const trace = deposed(3, done, back && { at: 1990, what: back })
     expect(needs(trace, worldWithVoters(3))).toEqual([need])
   })
 
   it.each<[string, QuorumWorld['cuts'], string]>([
-    ['one follower cut off leaves a majority', [cut(1, 2), cut(2, 1)], 'needless'],
+    ['one follower cut off leaves a majority', [cut(1, 2), cut(2, 1)], 'unnecessary'],
     ['both followers cut off leave none', [cut(1, 2), cut(2, 1), cut(1, 3), cut(3, 1)], 'cut off'],
     ['one direction to each is enough: the leader cannot be heard', [cut(1, 2), cut(1, 3)], 'cut off'],
     ['or it cannot hear', [cut(2, 1), cut(3, 1)], 'cut off'],
@@ -54,17 +54,17 @@ describe('an election is needless when a leader was in office, running, not paus
     [
       'a cut that is over when the timer fires is none',
       [cut(1, 2, 0, instant(2000)), cut(1, 3, 0, instant(2000))],
-      'needless',
+      'unnecessary',
     ],
     ['one that begins then is one', [cut(1, 2, 2000), cut(1, 3, 2000)], 'cut off'],
-    ['links between followers do not matter', [cut(2, 3), cut(3, 2)], 'needless'],
+    ['links between followers do not matter', [cut(2, 3), cut(3, 2)], 'unnecessary'],
   ])('with links cut: %s', (_, cuts, need) => {
     expect(needs(deposed(3), worldWithVoters(3, { cuts }))).toEqual([need])
   })
 
   it('takes three of five for a majority', () => {
     const two = [cut(1, 4), cut(1, 5)]
-    expect(needs(deposed(5), worldWithVoters(5, { cuts: two }))).toEqual(['needless'])
+    expect(needs(deposed(5), worldWithVoters(5, { cuts: two }))).toEqual(['unnecessary'])
     expect(needs(deposed(5), worldWithVoters(5, { cuts: [...two, cut(3, 1)] }))).toEqual(['cut off'])
   })
 
@@ -94,7 +94,7 @@ describe('an election is needless when a leader was in office, running, not paus
       { need: 'resigned', trigger: { by: 'resignation', node: 1, at: 1000 }, won: { node: 2, at: 1030 } },
     ])
     expect(electionsOf(resigns(false), worldWithVoters(3))).toMatchObject([
-      { need: 'gave up', trigger: { by: 'check-quorum', node: 1, at: 1000 } },
+      { need: 'check-quorum', trigger: { by: 'check-quorum', node: 1, at: 1000 } },
     ])
   })
 })

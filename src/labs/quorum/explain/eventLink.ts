@@ -1,0 +1,41 @@
+// Describes one event as a link in a chain of causes.
+
+import { formatMillis } from '../../../core/text/duration.ts'
+import { joinRichText, linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
+import { FAULT, NONE } from '../../../core/trace/eventKinds.ts'
+import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import type { CauseLink } from '../../../results/result.ts'
+import * as kind from '../trace/events.ts'
+import { textOf } from '../trace/ruleTexts.ts'
+import { eventText } from './sentences.ts'
+
+const timers = new Set([kind.FETCH_TIMER, kind.ELECTION_TIMER, kind.BACKOFF, kind.QUORUM_TIMER])
+
+/** The details link to the event that started the timer, if a timer expired. */
+export function eventLink(trace: Trace, row: number): CauseLink {
+  const rule = ruleOf(trace, row)
+  const [brief, ...rest] = eventText(trace, row)
+  const timer = armedByOf(trace, row)
+  const started =
+    timer >= 0 && timers.has(kindOf(trace, timer))
+      ? ['The timer started at ', linkedNumber(formatMillis(timeOfRow(trace, timer)), timer), '.']
+      : []
+  return {
+    row,
+    at: timeOfRow(trace, row),
+    says: [isInjected(trace, row) ? `Fault: ${brief.charAt(0).toLowerCase()}${brief.slice(1)}` : brief],
+    details: joinSentences([...rest.map((text) => (text ? [text] : [])), started]),
+    source: textOf(rule).source || 'the scenario',
+    owner: rule.owner,
+    link: 'happened',
+  }
+}
+
+const isInjected = (trace: Trace, row: number): boolean =>
+  kindOf(trace, row) === FAULT || (kindOf(trace, row) === kind.HAPPENED && fieldOf(trace, row, 1) !== NONE)
+
+export const joinSentences = (sentences: readonly RichTextParts[]): RichTextParts =>
+  joinRichText(
+    sentences.filter((parts) => parts.length > 0).map((parts) => [...parts]),
+    ' ',
+  )
