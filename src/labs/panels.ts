@@ -9,7 +9,7 @@ import type { Node } from '../scenario/scenario.ts'
 import type { SwitchTexts } from './lab.ts'
 
 export type LabPanels = {
-  /** The lab-specific part of the scenario form. */
+  /** The lab-specific part of "All settings". Like `FaultFields` and `Advice`, it is lazy. */
   readonly World: ComponentType
   /** The fault fields other than node, kind and time. */
   readonly FaultFields?: ComponentType<FaultFieldsProps>

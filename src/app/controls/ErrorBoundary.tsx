@@ -22,7 +22,7 @@ export function LoadError({ reason }: { readonly reason: string }) {
   return (
     <div className="notice fail" role="alert">
       <p>
-        A part of the lab could not be loaded: {reason}; reload the page. The question stands in the address.{' '}
+        Part of the page could not be loaded: {reason}. Your scenario is saved in the URL.{' '}
         <button type="button" className="link" onClick={() => location.reload()}>
           Reload
         </button>

@@ -1,6 +1,7 @@
 import { type KeyboardEvent, useEffect, useId, useState } from 'react'
 import { discardInvalidInput, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
+import { typedNumber } from '../state/typedNumber.ts'
 import { focusField } from './focus.ts'
 import { steppedValue } from './values.ts'
 
@@ -19,13 +20,12 @@ type Props = {
   readonly onFocus?: () => void
   /** Set to false if the caller displays the error elsewhere. */
   readonly tellsProblem?: boolean
+  /** The id of the element that shows the error in that case. */
+  readonly errorId?: string
 }
 
-/** Removes spaces used as thousands separators. */
-const digitsOf = (text: string): string => text.replace(/(?<=\d)[ \u00a0\u202f]+(?=\d)/g, '')
-
-/** Values with more characters than this use a smaller font, so that they fit. */
-const LONG_VALUE_LENGTH = 8
+/** Values with more characters than this get a wider field. */
+const LONG_VALUE_LENGTH = 10
 
 /** The validation problem at a path, or undefined if there is none. */
 function useProblem(path: string) {
@@ -46,18 +46,20 @@ export function Field(props: Props) {
   // If the value changes elsewhere during typing, for example by undo, show the new value.
   useEffect(() => {
     setTyping((text) =>
-      text === undefined || error !== undefined || Number(digitsOf(text)) === Number(plain) ? text : undefined,
+      text === undefined || error !== undefined || typedNumber(text) === Number(plain) ? text : undefined,
     )
   }, [plain, error])
 
   const type = (text: string) => {
     setTyping(text)
-    onText(digitsOf(text))
+    onText(text)
   }
   const keyed = (event: KeyboardEvent<HTMLInputElement>) => {
     const direction = event.key === 'ArrowUp' ? 1 : event.key === 'ArrowDown' ? -1 : undefined
-    const value = Number(digitsOf(typing ?? plain))
+    const value = typedNumber(typing ?? plain)
     if (event.key === 'Escape' && error !== undefined) {
+      // The dialog around the field stays open.
+      event.preventDefault()
       discardInvalidInput(path)
       setTyping(undefined)
     } else if (direction !== undefined && Number.isFinite(value) && plain !== '') {
@@ -66,30 +68,32 @@ export function Field(props: Props) {
     }
   }
   return (
-    <span className="field">
-      <input
-        className={`number${changed ? ' changed' : ''}${shown.length > LONG_VALUE_LENGTH ? ' long' : ''}`}
-        type="text"
-        name={path}
-        inputMode="numeric"
-        autoComplete="off"
-        spellCheck={false}
-        aria-label={label}
-        aria-invalid={problem !== undefined}
-        aria-describedby={problem && tellsProblem ? id : undefined}
-        placeholder={placeholder}
-        value={error ?? typing ?? shown}
-        onFocus={onFocus}
-        onBlur={() => {
-          setTyping(undefined)
-          endGesture()
-        }}
-        onChange={(event) => type(event.target.value)}
-        onKeyDown={keyed}
-      />
-      {unit && <span className="unit">{unit}</span>}
+    <>
+      <span className="field">
+        <input
+          className={`number${changed ? ' changed' : ''}${shown.length + (unit ? 3 : 0) > LONG_VALUE_LENGTH ? ' long' : ''}`}
+          type="text"
+          name={path}
+          inputMode={shown.endsWith('s') ? 'text' : 'numeric'}
+          autoComplete="off"
+          spellCheck={false}
+          aria-label={label}
+          aria-invalid={problem !== undefined}
+          aria-describedby={problem && (tellsProblem ? id : props.errorId)}
+          placeholder={placeholder}
+          value={error ?? typing ?? shown}
+          onFocus={onFocus}
+          onBlur={() => {
+            setTyping(undefined)
+            endGesture()
+          }}
+          onChange={(event) => type(event.target.value)}
+          onKeyDown={keyed}
+        />
+        {unit && !/[a-z]/i.test(error ?? typing ?? '') && <span className={`unit ${unit}`}>{unit}</span>}
+      </span>
       {problem && tellsProblem && <FieldError id={id} path={path} />}
-    </span>
+    </>
   )
 }
 
@@ -100,7 +104,7 @@ export function FieldError({ id, path }: { readonly id?: string; readonly path: 
   if (problem === undefined) return null
   return (
     <span className="complaint" id={id} role="alert">
-      {problem.kafka === 'refuses' && <strong>Kafka refuses this. </strong>}
+      {problem.kafka === 'refuses' && <strong>Kafka rejects this value. </strong>}
       {problem.what} {problem.hint}{' '}
       {isInvalid && (
         <button
@@ -111,7 +115,7 @@ export function FieldError({ id, path }: { readonly id?: string; readonly path: 
             discardInvalidInput(path)
           }}
         >
-          Back to the last good value
+          Restore the last valid value
         </button>
       )}
     </span>

@@ -31,7 +31,7 @@ type Props = {
   readonly help: string
   /** The slider's range of typical values. The field accepts any value within its own bounds. */
   readonly range?: readonly [from: number, to: number]
-  /** The default value and its origin, such as `in the common world`. Absent if there is no default. */
+  /** The default value and its origin, such as `Shared value`. Absent if there is no default. */
   readonly usual?: { readonly value: number; readonly whose: string }
   readonly changed?: boolean
   readonly change: (value: number) => Change
@@ -86,7 +86,7 @@ export function NumberControl({
           )}
           <p>{help}</p>
           <p className="quiet">
-            {usual && `${formatFieldValue(usual.value)}${unit && ` ${unit}`} ${usual.whose}. `}
+            {usual && `${usual.whose}: ${formatFieldValue(usual.value)}${unit && ` ${unit}`}. `}
             {boundsHint(field)}
           </p>
           <Reset path={path} usual={usual} changed={changed} reset={reset} unit={unit} label={label} />

@@ -1,6 +1,7 @@
 // Focus management. When the focused element is removed, the focus moves to a neighbor.
 
 import { type RefObject, useEffect, useRef } from 'react'
+import { usePanels } from '../state/panels.ts'
 
 /**
  * Restores the focus after an item is removed from a list. The focus goes to the item now at that index, else to the
@@ -39,10 +40,26 @@ export function useFocusAfterRemoval(
   }
 }
 
-/** Focuses the field for a scenario path and expands the sections that contain it. */
+let requestedPath: string | undefined
+
+/** Focuses the field for a scenario path. Opens "All settings" if the field is not on screen. */
 export function focusField(path: string): void {
-  const [field] = document.getElementsByName(path)
+  // Everything behind the last modal dialog is inert.
+  const scope = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document
+  const field = [...document.getElementsByName(path)].findLast(
+    (each) => scope.contains(each) && !each.closest('[hidden]'),
+  )
+  if (field === undefined && !usePanels.getState().allSettings) {
+    requestedPath = path
+    usePanels.setState({ allSettings: true })
+  }
   for (let fold = field?.closest('details') ?? null; fold; fold = fold.parentElement?.closest('details') ?? null)
     fold.open = true
   field?.focus()
+}
+
+/** Focuses the field that "All settings" was opened for, if any. */
+export function focusRequestedField(): void {
+  if (requestedPath !== undefined) focusField(requestedPath)
+  requestedPath = undefined
 }

@@ -84,3 +84,7 @@ export function steppedValue(value: number, direction: 1 | -1): number {
   const step = direction < 0 && value === size * 10 ? Math.max(1, size / 10) : size
   return value + direction * step
 }
+
+/** Formats a duration in ms with its unit. It never rounds, because the text must parse to the same value. */
+export const formatFieldDuration = (ms: number): string =>
+  ms >= 5000 && ms % 1000 === 0 ? `${formatNumber(ms / 1000)} s` : `${formatNumber(ms)} ms`

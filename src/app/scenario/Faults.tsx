@@ -1,4 +1,5 @@
-import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import { lazy, memo, useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import { capitalize } from '../../core/text/grammar.ts'
 import { letterOf } from '../../core/text/letter.ts'
 import type { LabFaults } from '../../labs/lab.ts'
 import { labOf } from '../../labs/lab.ts'
@@ -7,28 +8,32 @@ import type { Fault } from '../../scenario/faults.ts'
 import { limits, type Node, type Scenario, type Variant } from '../../scenario/scenario.ts'
 import { useFocusAfterRemoval } from '../controls/focus.ts'
 import { Icon } from '../controls/Icon.tsx'
+import { Lazy } from '../controls/Lazy.tsx'
 import { useChanges } from '../results/useChanges.ts'
 import { edit } from '../state/edits.ts'
 import { appState, useAppState } from '../state/state.ts'
+import { invalidIndexUnder } from '../state/typing.ts'
 import { cursorTime, visibleRange } from '../state/view/view.ts'
-import { faultLabel, firstHealthyNode, isFaultEnabledIn, placementOfCopy } from './faultTexts.ts'
-import { FaultFields } from './form/FaultFields.tsx'
+import { describeFault, firstHealthyNode, isFaultEnabledIn, placementOfCopy } from './faultTexts.ts'
+
 import { registerFaultList } from './showFault.ts'
+
+const FaultFields = lazy(() => import('./form/FaultFields.tsx'))
 
 /** The number of faults shown until the user expands the list. */
 const MAX_FAULTS_SHOWN = 24
 
-const NO_EFFECT_TEXT = 'Nothing met it: no packet and no process, in any variant.'
+const NO_EFFECT_TEXT = 'This fault affects no packet or process in any variant.'
 
-/** The fault list. Each line expands to show the fault's fields. */
-export function Faults() {
+/** The faults as chips that expand to show their fields. In the complete form, a closed chip also has a checkbox. */
+export function Faults({ isComplete = false }: { readonly isComplete?: boolean }) {
   const scenario = useAppState((state) => state.draft.scenario)
   const { faults, nodes } = scenario.world
-  const [opened, setOpened] = useState<number>()
+  const [opened, setOpened] = useState(() => invalidIndexUnder(/^world\.faults\.(\d+)/))
   const [all, setAll] = useState(false)
   const [sought, setSought] = useState<number>()
   const section = useRef<HTMLElement>(null)
-  const goToNext = useFocusAfterRemoval(section, '.fault-name')
+  const goToNext = useFocusAfterRemoval(section, '.fault-name', '.add-fault')
   const remarks = useMemo(() => remarksByFault(labOf(scenario).faults.remarks(scenario)), [scenario])
   const show = useCallback((index: number) => {
     if (index >= MAX_FAULTS_SHOWN) setAll(true)
@@ -44,7 +49,7 @@ export function Faults() {
     },
     added: () => show(appState().draft.scenario.world.faults.length - 1),
   }
-  useEffect(() => registerFaultList(show), [show])
+  useEffect(() => (isComplete ? undefined : registerFaultList(show)), [show, isComplete])
   useEffect(() => {
     if (sought === undefined) return
     const name = section.current?.querySelectorAll<HTMLElement>('.fault-name')[sought]
@@ -68,15 +73,14 @@ export function Faults() {
   const isShown = useAppState(({ run }) => run?.scenario === scenario)
   const listed = all ? faults : faults.slice(0, MAX_FAULTS_SHOWN)
   return (
-    <section className="part" aria-labelledby="faults" ref={section}>
-      <h3 id="faults">
+    <section className="part" aria-label="Faults" ref={section}>
+      <h3>
         Faults
-        <span className="aside">
-          {faults.length > MAX_FAULTS_SHOWN && `${faults.length} of at most ${limits.faults} · `}
-          <button type="button" className="link" onClick={add} disabled={faults.length >= limits.faults}>
-            + add a fault
-          </button>
-        </span>
+        {faults.length > MAX_FAULTS_SHOWN && (
+          <span className="aside">
+            {faults.length} of at most {limits.faults}
+          </span>
+        )}
       </h3>
       <ul className="faults">
         {listed.map((fault, index) => (
@@ -89,6 +93,7 @@ export function Faults() {
               lab={scenario.lab}
               remarks={remarks.get(index) ?? (isShown && changes?.ineffective.includes(index) ? NO_EFFECT_TEXT : '')}
               open={opened === index}
+              isComplete={isComplete}
               acts={acts.current as LineCallbacks}
             />
           </li>
@@ -99,6 +104,11 @@ export function Faults() {
           {all ? `Show the first ${MAX_FAULTS_SHOWN} only` : `Show all ${faults.length} faults`}
         </button>
       )}
+      <p>
+        <button type="button" className="link add-fault" onClick={add} disabled={faults.length >= limits.faults}>
+          Add a fault
+        </button>
+      </p>
     </section>
   )
 }
@@ -139,12 +149,23 @@ type LineProps = {
   readonly lab: Scenario['lab']
   readonly remarks: string
   readonly open: boolean
+  readonly isComplete: boolean
   readonly acts: LineCallbacks
 }
 
 /** Memoized so that editing one fault renders only its line. */
-const FaultLine = memo(function FaultLine({ fault, index, nodes, variants, lab: of, remarks, open, acts }: LineProps) {
-  const text = faultLabel(fault, nodes, of)
+const FaultLine = memo(function FaultLine({
+  fault,
+  index,
+  nodes,
+  variants,
+  lab: of,
+  remarks,
+  open,
+  isComplete,
+  acts,
+}: LineProps) {
+  const text = capitalize(describeFault(fault, nodes, of))
   const remove = () => {
     acts.removed(index)
     edit((scenario) => removeFault(scenario, index))
@@ -154,22 +175,27 @@ const FaultLine = memo(function FaultLine({ fault, index, nodes, variants, lab: 
     edit((scenario) => copyFault(scenario, index, placementOfCopy(fault, scenario)))
     if (appState().draft.scenario.world.faults.length > before) acts.added()
   }
+  const enabledIn = variants.flatMap((variant, i) => (isFaultEnabledIn(variant, index, fault) ? [letterOf(i)] : []))
   const turn = (on: boolean) => edit((scenario) => updateFault(scenario, index, { on }))
   return (
     <div className={open ? 'fault open' : 'fault'}>
       <div className="fault-line">
-        <input
-          type="checkbox"
-          aria-label={`${text}: on`}
-          checked={fault.on}
-          onChange={(event) => turn(event.target.checked)}
-        />
+        {isComplete && (
+          <input
+            type="checkbox"
+            aria-label={`Enabled: ${text}`}
+            checked={fault.on}
+            onChange={(event) => turn(event.target.checked)}
+          />
+        )}
         <button type="button" className="fault-name" aria-expanded={open} onClick={() => acts.open(index)}>
-          <span className={fault.on ? '' : 'off'}>{text}</span>
-          <Icon name="down" />
-        </button>
-        <button type="button" className="icon bare" aria-label={`Copy: ${text}`} title="Copy this fault" onClick={copy}>
-          <Icon name="copy" />
+          {!isComplete && <span className={enabledIn.length > 0 ? 'fault-dot' : 'fault-dot off'} />}
+          <span>
+            {text}{' '}
+            {enabledIn.length < variants.length && (
+              <small>{enabledIn.length > 0 ? `only in ${enabledIn.join(', ')}` : 'off'}</small>
+            )}
+          </span>
         </button>
         <button
           type="button"
@@ -181,22 +207,13 @@ const FaultLine = memo(function FaultLine({ fault, index, nodes, variants, lab: 
           <Icon name="remove" />
         </button>
       </div>
-      <OverrideNote fault={fault} index={index} variants={variants} />
+
       {remarks !== '' && <p className="fault-remark">{remarks}</p>}
-      {open && <FaultFields fault={fault} index={index} nodes={nodes} variants={variants} />}
+      {open && (
+        <Lazy>
+          <FaultFields fault={fault} index={index} nodes={nodes} variants={variants} onCopy={copy} />
+        </Lazy>
+      )}
     </div>
   )
 })
-
-/** Names the variants that override whether the fault is enabled, such as `off in B`. */
-function OverrideNote({ fault, index, variants }: Pick<LineProps, 'fault' | 'index' | 'variants'>) {
-  const unlike = variants.flatMap((variant, i) =>
-    isFaultEnabledIn(variant, index, fault) === fault.on ? [] : [letterOf(i)],
-  )
-  if (unlike.length === 0) return null
-  return (
-    <p className="fault-unlike">
-      {fault.on ? 'off' : 'on'} in {unlike.join(' and ')}
-    </p>
-  )
-}

@@ -1,32 +1,59 @@
 // Fault descriptions and helpers shared by the fault list and the timeline.
 
 import { formatPreciseDuration } from '../../core/text/duration.ts'
+import { formatOrdinal, withArticle } from '../../core/text/grammar.ts'
 import { labOf } from '../../labs/lab.ts'
 import { faultHasDuration } from '../../scenario/faultFields.ts'
 import type { Fault } from '../../scenario/faults.ts'
+import { faultLabel, messageLabel } from '../../scenario/faults.ts'
 import type { Node, Scenario, Variant } from '../../scenario/scenario.ts'
 
-const formatFaultTime = (at: number): string => (at === 0 ? '0' : formatPreciseDuration(at))
+const formatFaultTime = (at: number): string => (at === 0 ? '0 s' : formatPreciseDuration(at))
 
-/** For example, `from 0`, `3 s to 9 s` or `at 3 s`. */
+/** For example, ` from 3 s to 9 s` or ` at 3 s`. Empty for a fault that lasts the whole run. */
 function formatFaultInterval({ at, until, kind }: Fault, lab: string): string {
-  if (!faultHasDuration({ lab }, kind)) return `at ${formatFaultTime(at)}`
-  return until === undefined ? `from ${formatFaultTime(at)}` : `${formatFaultTime(at)} to ${formatFaultTime(until)}`
+  if (!faultHasDuration({ lab }, kind)) return ` at ${formatFaultTime(at)}`
+  if (until !== undefined) return ` from ${formatFaultTime(at)} to ${formatFaultTime(until)}`
+  return at === 0 ? '' : ` ${kind === 'lose message' ? 'after' : 'from'} ${formatFaultTime(at)}`
 }
 
-/** The name of a fault's broker. A missing broker is identified by its number. */
-export const faultBrokerName = ({ node }: Fault, nodes: readonly Node[]): string =>
-  nodes[node]?.name ?? `no such broker (${node + 1})`
+/** The name of a broker or node. One that was removed is identified by its number. */
+export const hostName = (node: number, nodes: readonly Node[], lab: string): string =>
+  nodes[node]?.name ?? `missing ${labOf({ lab }).faults.host} ${node + 1}`
 
-const detailsOf = (fault: Fault, lab: string): string => labOf({ lab }).faults.details(fault)
+/** For example, `the 2nd Fetch response from n1 to n2 is lost`. */
+function describeLoss(
+  { node, peer, message, nth = 1, address, toldAfter }: Fault,
+  nodes: readonly Node[],
+  lab: string,
+): string {
+  const isBroker = labOf({ lab }).faults.host === 'broker'
+  const what = messageLabel(message ?? (isBroker ? 'request' : 'Fetch'))
+  const direction = what === 'SYN' || what === 'request' ? 'to' : 'from'
+  return [
+    nth === 1 ? withArticle(what) : `the ${formatOrdinal(nth)} ${what}`,
+    `${direction} ${hostName(node, nodes, lab)}`,
+    !isBroker && `to ${peer === undefined ? 'each node' : hostName(peer, nodes, lab)}`,
+    address !== undefined && `(address ${address})`,
+    'is lost',
+    toldAfter !== undefined && `(reported ${formatPreciseDuration(toldAfter)} later)`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
 
-/** For example, `broker 1 black hole, from 0` or `broker 2 cut link to broker, 3 s to 9 s`. */
-export const faultLabel = (fault: Fault, nodes: readonly Node[], lab: string): string =>
-  `${faultBrokerName(fault, nodes)} ${fault.kind}${detailsOf(fault, lab)}, ${formatFaultInterval(fault, lab)}`
+/** For example, `broker 1 drops all packets` or `broker 2 pauses from 3 s to 9 s`. */
+export function describeFault(fault: Fault, nodes: readonly Node[], lab: string): string {
+  const what =
+    fault.kind === 'lose message'
+      ? describeLoss(fault, nodes, lab)
+      : `${hostName(fault.node, nodes, lab)} ${faultLabel(fault.kind)}${labOf({ lab }).faults.details(fault)}`
+  return what + formatFaultInterval(fault, lab)
+}
 
-/** A label for screen readers, such as `black hole on broker 1, 3 s to 9 s`. */
+/** A label for screen readers. It always says when the fault starts, because the arrow keys change that. */
 export const accessibleFaultLabel = (fault: Fault, nodes: readonly Node[], lab: string): string =>
-  `${fault.kind}${detailsOf(fault, lab)} on ${faultBrokerName(fault, nodes)}, ${formatFaultInterval(fault, lab)}`
+  describeFault(fault, nodes, lab) + (formatFaultInterval(fault, lab) === '' ? ' from 0 s' : '')
 
 /** Whether a fault is enabled in a variant. */
 export const isFaultEnabledIn = ({ world }: Variant, index: number, { on }: Fault): boolean =>

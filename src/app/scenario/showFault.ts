@@ -1,5 +1,7 @@
 // Opens a fault's form from the timeline. The fault list may be in an inactive tab or a closed dialog.
 
+import { usePanels } from '../state/panels.ts'
+
 let pendingFault: number | undefined
 let showInList: ((fault: number) => void) | undefined
 
@@ -7,8 +9,7 @@ let showInList: ((fault: number) => void) | undefined
 export function openFault(fault: number): void {
   if (showInList) return showInList(fault)
   pendingFault = fault
-  const way = document.getElementById('tab-question') ?? document.getElementById('to-question')
-  way?.click()
+  usePanels.setState(document.querySelector('.narrow') ? { dialog: 'scenario' } : { tab: 'scenario' })
 }
 
 /** Called when the fault list mounts. Shows the pending fault, if any. Returns a function to call on unmount. */

@@ -10,10 +10,15 @@ import { commitDraft } from './undo.ts'
 
 export type Change = (scenario: Scenario) => Scenario
 
-/** Applies a change. Returns the same object if nothing changed, so that no undo step is added. */
+/**
+ * Applies a change and updates the variant names that it makes wrong. Returns the same object if nothing changed, so
+ * that no undo step is added.
+ */
 export function applyChange(scenario: Scenario, change: Change): Scenario {
   const after = change(scenario)
-  return after === scenario || JSON.stringify(after) === JSON.stringify(scenario) ? scenario : after
+  return after === scenario || JSON.stringify(after) === JSON.stringify(scenario)
+    ? scenario
+    : renameOutdatedVariants(scenario, after)
 }
 
 /**
@@ -22,7 +27,7 @@ export function applyChange(scenario: Scenario, change: Change): Scenario {
  */
 export function edit(change: Change, gesture?: string): void {
   const { draft } = appState()
-  const scenario = renameOutdatedVariants(draft.scenario, applyChange(draft.scenario, change))
+  const scenario = applyChange(draft.scenario, change)
   const invalidInputs = gesture === undefined ? draft.invalidInputs : withoutInvalidInput(draft.invalidInputs, gesture)
   if (scenario === draft.scenario && invalidInputs === draft.invalidInputs) return
   commitDraft({ scenario, invalidInputs: remainingInvalidInputs({ ...draft, invalidInputs }, scenario) }, gesture)

@@ -75,14 +75,19 @@ function fitView(scenario: Scenario): Scenario {
 
 /**
  * Updates the view after variants moved. `moved` returns a variant's new index, or undefined if it was removed. Clears
- * the selection, which could now refer to another event. Clears the overlay if either of its variants was removed.
+ * the selection, which could now refer to another event. Clears a pair if either of its variants was removed.
  */
 function withVariantsMoved(scenario: Scenario, moved: (variant: number) => number | undefined): Scenario {
   const { view } = scenario
   if (!view) return scenario
-  const [first, second] = (view.overlay ?? []).map(moved)
-  const overlay = first === undefined || second === undefined ? undefined : ([first, second] as const)
-  return setView(scenario, withChange(view, { selected: undefined, overlay }))
+  const movedPair = (pair: View['overlay']): View['overlay'] => {
+    const [first, second] = (pair ?? []).map(moved)
+    return first === undefined || second === undefined ? undefined : [first, second]
+  }
+  return setView(
+    scenario,
+    withChange(view, { selected: undefined, overlay: movedPair(view.overlay), compared: movedPair(view.compared) }),
+  )
 }
 
 // Variants.
@@ -144,8 +149,8 @@ function withSettingValues(
 export function setKafkaRelease(scenario: Scenario, variant: number, kafka: string): Scenario {
   return editVariant(scenario, variant, (whole) => {
     const old = withSwitchesOf(whole, kafka, scenario)
-    const named = isNamedAfter(old.name, releaseName(old.kafka))
-    const name = named ? releaseName(kafka) : old.name
+    // `renameOutdatedVariants` updates longer names.
+    const name = old.name === releaseName(old.kafka) ? releaseName(kafka) : old.name
     const component = componentIn(scenario)
     return withSettingValues({ ...old, kafka, name }, component, withParked(old, component))
   })
@@ -158,14 +163,6 @@ function withSwitchesOf(variant: Variant, kafka: string, scenario: Scenario): Va
   return withChange(variant, {
     knobs: kept.length > 0 ? (Object.fromEntries(kept) as NonNullable<Variant['knobs']>) : undefined,
   })
-}
-
-/**
- * Whether a name starts with the release name, as in `Kafka 2.6, kernel-bound`. The rest of such a name may be wrong
- * for another release.
- */
-function isNamedAfter(name: string, release: string): boolean {
-  return name.startsWith(release) && !/^[.\d]/.test(name.slice(release.length))
 }
 
 export const setVariantName = (scenario: Scenario, variant: number, name: string): Scenario =>

@@ -1,73 +1,74 @@
-// Renames a variant when an edit makes the name from its preset wrong.
+// Keeps variant names true after an edit, because the headline uses them.
 
-import { releaseById, releaseName } from '../../kafka/releases.ts'
-import { settingOf } from '../../kafka/settings/settings.ts'
-import type { Component } from '../../kafka/settings/types.ts'
-import { componentOf } from '../../labs/lab.ts'
+import { releaseName } from '../../kafka/releases.ts'
 import { relatedPresets } from '../findPreset.ts'
-import type { Preset } from '../preset.ts'
-import type { Scenario, Variant } from '../scenario.ts'
+import { limits, type Scenario } from '../scenario.ts'
+import { worldOf } from '../variantWorld.ts'
+import { namePartsOf } from './nameParts.ts'
 
-const namesIn = (some: readonly Preset[]): ReadonlySet<string> =>
-  new Set(some.flatMap(({ scenario }) => scenario.variants.map(({ name }) => name)))
+const SEPARATOR = /(, | with | and )/
 
-/** The variant names of presets whose variants differ in their faults. */
-const faultVariantNames = (presets: readonly Preset[]): ReadonlySet<string> =>
-  namesIn(presets.filter(({ scenario }) => scenario.variants.some(({ world }) => world?.faults)))
-
-/** The edited scenario. Each variant whose preset name no longer fits is renamed after its release. */
+/** The edited scenario. Each part of a name that the edit made wrong is updated, or else dropped. */
 export function renameOutdatedVariants(before: Scenario, after: Scenario): Scenario {
-  if (before.lab !== after.lab || before.variants.length !== after.variants.length) return after
-  const given = namesIn(relatedPresets(after))
+  if (before.variants.length !== after.variants.length) return after
   const variants = after.variants.map((variant, index) => {
-    const was = before.variants[index]
-    if (was?.name !== variant.name || !given.has(variant.name) || !isOutdated(before, was, after, variant))
-      return variant
-    return { ...variant, name: releaseName(variant.kafka) }
+    if (before.variants[index].name !== variant.name || variant.name === releaseName(variant.kafka)) return variant
+    const name = updatedName(before, after, index)
+    return name === variant.name ? variant : { ...variant, name }
   })
   return variants.every((variant, index) => variant === after.variants[index]) ? after : { ...after, variants }
 }
 
-/** Whether the edit changed something that the name refers to: the release, the latency, the faults or a setting. */
-function isOutdated(before: Scenario, was: Variant, after: Scenario, is: Variant): boolean {
-  if (was.kafka !== is.kafka) return is.name.startsWith(releaseById(was.kafka)?.label ?? was.kafka)
-  if (latencyOf(before, was) !== latencyOf(after, is) && / ms\b/.test(is.name)) return true
-  if (faultVariantNames(relatedPresets(after)).has(is.name) && faultsOf(before, was) !== faultsOf(after, is))
-    return true
-  return changedValues(componentOf(after.world.workload), was, is).some(([key, value]) =>
-    mentionsSetting(is.name, key, value),
-  )
+function updatedName(before: Scenario, after: Scenario, index: number): string {
+  const { name, kafka } = after.variants[index]
+  const [was, is] = [namePartsOf(before, index), namePartsOf(after, index)]
+  const update = (part: string): string => {
+    const id = Object.keys(was).find((each) => was[each] === part)
+    if (id !== undefined) return is[id] || ''
+    return (
+      withRelease(part, before.variants[index].kafka, kafka) ?? (isOutdated(part, before, after, index) ? '' : part)
+    )
+  }
+  // Parts and separators alternate.
+  const pieces = name.split(SEPARATOR).map((piece, at) => (at % 2 === 0 ? update(piece) : piece))
+  if (pieces.join('') === name) return name
+  const joined = pieces.reduce((text, piece, at) => {
+    const longer = text === '' ? piece : text + pieces[at - 1] + piece
+    return at % 2 === 0 && piece !== '' && longer.length <= limits.nameLength ? longer : text
+  }, '')
+  return joined || releaseName(kafka)
 }
 
-/** The settings that changed, with their previous values. */
-function changedValues(component: Component, was: Variant, is: Variant): [key: string, value: string][] {
-  const [old, now] = [was.config[component] ?? {}, is.config[component] ?? {}]
-  const inForce = (config: typeof old, key: string) => config[key] ?? settingOf(was.kafka, key, component)?.default
-  return Object.keys({ ...old, ...now }).flatMap((key): [string, string][] => {
-    const value = inForce(old, key)
-    return value === inForce(now, key) ? [] : [[key, String(value)]]
-  })
+/** Replaces the release that a part starts with. Undefined if it starts with none. */
+function withRelease(part: string, before: string, after: string): string | undefined {
+  const name = releaseName(before)
+  const spelling = [name, name.replace(/(\.\d+)\.0$/, '$1')].find((each) => `${part} `.startsWith(`${each} `))
+  return spelling && (before === after ? part : part.replace(spelling, releaseName(after)))
 }
 
-/** Words that variant names use for a setting instead of its literal value. */
-const settingAliases: { readonly [key: string]: RegExp } = {
-  'eligible.leader.replicas.version': /ELR/,
-  'unclean.leader.election.enable': /unclean|recipe/,
-  'min.insync.replicas': /min ISR|recipe/,
-  acks: /acks|recipe/,
-  'request.required.acks': /acks|recipe/,
+/**
+ * A preset's free text, such as `1 response lost`, describes what sets its variant apart: the faults, the behavior, or
+ * else the settings. It is outdated when that changes. Text that the user wrote is never outdated.
+ */
+function isOutdated(part: string, before: Scenario, after: Scenario, index: number): boolean {
+  const variants = relatedPresets(after)
+    .map(({ scenario }) => scenario.variants)
+    .find((all) => all.some(({ name }) => name.split(SEPARATOR).includes(part)))
+  if (variants === undefined) return false
+  const subjectIn = (scenario: Scenario): unknown => {
+    const { kafka, knobs, config } = scenario.variants[index]
+    if (variants.some(({ world }) => world?.faults)) return enabledFaults(scenario, index)
+    return variants.some((each) => each.knobs)
+      ? [kafka, knobs]
+      : Object.values(config).map((values) => Object.entries(values).sort())
+  }
+  return JSON.stringify(subjectIn(before)) !== JSON.stringify(subjectIn(after))
 }
 
-/** Whether a name mentions a setting, by an alias or by its value, as in `F = 600`. */
-const mentionsSetting = (name: string, key: string, value: string): boolean =>
-  settingAliases[key]?.test(name) || name.split(/[\s,=]+/).includes(value)
-
-const latencyOf = ({ world }: Scenario, variant: Variant): number => variant.world?.latency ?? world.latency
-
-/** A comparison key for the faults that are enabled in a variant. It ignores their timing. */
-const faultsOf = ({ world }: Scenario, variant: Variant): string =>
-  JSON.stringify(
-    world.faults
-      .filter(({ on }, index) => variant.world?.faults?.find(([fault]) => fault === index)?.[1] ?? on)
-      .map(({ at: _, until: __, on: ___, ...what }) => what),
-  )
+/** The faults that apply in a variant, without their times. */
+function enabledFaults(scenario: Scenario, index: number): unknown[] {
+  const { faults, nodes } = worldOf(scenario, index)
+  return faults
+    .filter(({ on, node, peer = 0 }) => on && Math.max(node, peer) < nodes.length)
+    .map(({ at: _, until: __, ...what }) => Object.entries(what).sort())
+}

@@ -1,3 +1,4 @@
+import './behavior.css'
 import { useRef, useState } from 'react'
 import { letterOf } from '../../../core/text/letter.ts'
 import { releaseById, releaseName } from '../../../kafka/releases.ts'
@@ -13,12 +14,11 @@ import {
   switchValue,
 } from '../../../scenario/switches.ts'
 import { Badge } from '../../controls/Badge.tsx'
-import { Dialog } from '../../controls/Dialog.tsx'
 import { DottedName } from '../../controls/RichTextView.tsx'
 import { useScreenSize } from '../../frame/screenSize.ts'
-import { UndoButtons } from '../../frame/UndoButtons.tsx'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
+import { FormDialog } from './FormDialog.tsx'
 import { formatSwitchValue } from './overrideChips.ts'
 
 type Props = {
@@ -46,36 +46,25 @@ export default function Behavior({ first, onClose }: Props) {
   const groups = groupsOf(lab, rows)
   const example = useAppState(({ draft }) => labOf(draft.scenario).behavior.example)
   return (
-    <Dialog
-      title="Rules of each release"
-      kind="rules"
-      head={(close) => (
-        <>
-          <UndoButtons />
-          <button type="button" onClick={close}>
-            Close
-          </button>
-        </>
-      )}
-      onClose={onClose}
-    >
+    <FormDialog title="Behavior" kind="rules" onClose={onClose}>
       <p>
-        A release is a row of rules and a column of defaults. Change one rule and keep the others
-        {example && `: ${example}, or the other way round`}. A release in brackets marks its own rule.
+        Each release is modeled as a set of behavior switches and default settings. You can change one switch and keep
+        the others. {example && `For example, try ${example}. `}The option with a release in parentheses is what that
+        release does.
       </p>
       <div className="rules-tools">
         {narrow && variants.length > 1 && <VariantPicker variants={variants} shown={there} onShow={setShown} />}
         <label>
-          <input type="checkbox" checked={only} onChange={(event) => setOnly(event.target.checked)} /> Only rules in
-          which variants differ, or that are changed
+          <input type="checkbox" checked={only} onChange={(event) => setOnly(event.target.checked)} /> Show only
+          switches that differ or were changed
         </label>
       </div>
       <table>
-        <caption className="unseen">Rules of each variant</caption>
+        <caption className="unseen">Behavior of each variant</caption>
         <thead>
           <tr>
             <th scope="col">
-              <span className="unseen">Rule</span>
+              <span className="unseen">Switch</span>
             </th>
             {columns.map(({ variant, index }) => (
               <th key={index} scope="col">
@@ -99,8 +88,8 @@ export default function Behavior({ first, onClose }: Props) {
           </tbody>
         ))}
       </table>
-      {rows.length === 0 && <p className="quiet">No rule differs.</p>}
-    </Dialog>
+      {rows.length === 0 && <p className="quiet">All variants have the same behavior.</p>}
+    </FormDialog>
   )
 }
 
@@ -183,13 +172,13 @@ function ResetAll({ variant, index }: VariantProps) {
       <button
         type="button"
         className="link"
-        aria-label={`Reset all rules of variant ${letterOf(index)}`}
+        aria-label={`Reset all switches of variant ${letterOf(index)}`}
         onClick={(event) => {
           event.currentTarget.closest('table')?.querySelector('select')?.focus()
           edit((scenario) => resetSwitches(scenario, index))
         }}
       >
-        reset all
+        Reset all
       </button>
     </span>
   )
@@ -202,7 +191,7 @@ function Cell({ name, variant, index }: CellProps) {
   const release = releaseName(variant.kafka)
   const select = useRef<HTMLSelectElement>(null)
   if (!labOf({ lab }).behavior.switchesOf(variant.kafka).includes(name))
-    return <span className="not-there">no rule of {release}</span>
+    return <span className="not-there">not in {release}</span>
   const [value, own] = [switchValue(variant, name), releaseSwitchValue(variant.kafka, name)]
   const choose = (chosen: string) => {
     const next = switchNamed(name).values.find((each) => String(each) === chosen)
@@ -236,7 +225,7 @@ function Cell({ name, variant, index }: CellProps) {
               edit((scenario) => setSwitch(scenario, index, name, undefined))
             }}
           >
-            reset
+            Reset
           </button>
         </p>
       )}

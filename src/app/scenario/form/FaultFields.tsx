@@ -1,10 +1,12 @@
 import { letterOf } from '../../../core/text/letter.ts'
 import { labOf } from '../../../labs/lab.ts'
 import { panelsOf } from '../../../labs/loadPage.ts'
-import { setVariantFault, updateFault } from '../../../scenario/edit/edit.ts'
+import { updateFault } from '../../../scenario/edit/edit.ts'
+import { setFaultOverride } from '../../../scenario/edit/variantOverrides.ts'
 import { faultHasDuration, faultKindsIn } from '../../../scenario/faultFields.ts'
 import type { Fault } from '../../../scenario/faults.ts'
-import { type Parsed, parseField } from '../../../scenario/parse/fields.ts'
+import { faultLabel } from '../../../scenario/faults.ts'
+import type { Parsed } from '../../../scenario/parse/fields.ts'
 import type { Node, Variant } from '../../../scenario/scenario.ts'
 import { Choice } from '../../controls/Choice.tsx'
 import { Field } from '../../controls/Field.tsx'
@@ -12,8 +14,9 @@ import { Row } from '../../controls/Row.tsx'
 import { formatFieldValue } from '../../controls/values.ts'
 import { edit } from '../../state/edits.ts'
 import { appState, useAppState } from '../../state/state.ts'
+import { parseTypedField } from '../../state/typedNumber.ts'
 import { applyInput } from '../../state/typing.ts'
-import { faultBrokerName, isFaultEnabledIn } from '../faultTexts.ts'
+import { hostName, isFaultEnabledIn } from '../faultTexts.ts'
 
 type Props = {
   readonly fault: Fault
@@ -24,7 +27,13 @@ type Props = {
 type FaultUpdate = Parameters<typeof updateFault>[2]
 
 /** The form for one fault: its node, kind, time, and the variants in which it is enabled. */
-export function FaultFields({ fault, index, nodes, variants }: Props) {
+export default function FaultFields({
+  fault,
+  index,
+  nodes,
+  variants,
+  onCopy,
+}: Props & { readonly onCopy: () => void }) {
   const { kind } = fault
   const lab = useAppState((state) => state.draft.scenario.lab)
   const { offered } = labOf({ lab }).faults
@@ -40,9 +49,9 @@ export function FaultFields({ fault, index, nodes, variants }: Props) {
         onChoose={(node) => change({ node })}
       />
       <Choice
-        name="What happens"
+        name="Fault"
         value={kind}
-        choices={kinds.map((each) => [each, each])}
+        choices={kinds.map((each) => [each, faultLabel(each)])}
         onChoose={(next) => change({ kind: next })}
       />
       {Own && <Own fault={fault} index={index} nodes={nodes} onChange={change} />}
@@ -54,7 +63,10 @@ export function FaultFields({ fault, index, nodes, variants }: Props) {
           <UntilField fault={fault} index={index} />
         </Row>
       )}
-      {variants.length > 1 && <VariantsRow fault={fault} index={index} variants={variants} />}
+      <VariantsRow fault={fault} index={index} variants={variants} />
+      <button type="button" className="link" onClick={onCopy}>
+        Duplicate this fault
+      </button>
     </div>
   )
 }
@@ -67,7 +79,9 @@ type BrokerProps = Pick<Props, 'fault' | 'nodes'> & {
 /** Selects the fault's broker. A broker that does not exist is listed as missing while the fault refers to it. */
 function BrokerRow({ name: called, fault, nodes, onChoose }: BrokerProps) {
   const all = nodes.map(({ name }, node): [string, string] => [String(node), name])
-  const gone: [string, string][] = nodes[fault.node] ? [] : [[String(fault.node), faultBrokerName(fault, nodes)]]
+  const gone: [string, string][] = nodes[fault.node]
+    ? []
+    : [[String(fault.node), hostName(fault.node, nodes, appState().draft.scenario.lab)]]
   return (
     <Choice
       name={called}
@@ -80,15 +94,14 @@ function BrokerRow({ name: called, fault, nodes, onChoose }: BrokerProps) {
 
 /** Enables or disables the fault per variant, so that runs with and without it can be compared. */
 function VariantsRow({ fault, index, variants }: Omit<Props, 'nodes'>) {
-  const turn = (variant: number, on: boolean) =>
-    edit((scenario) => setVariantFault(scenario, variant, index, on === fault.on ? undefined : on))
+  const turn = (variant: number, on: boolean) => edit((scenario) => setFaultOverride(scenario, variant, index, on))
   return (
-    <Row name="On in">
+    <Row name="Enabled in">
       {variants.map((variant, i) => (
         <label key={i} className="on-in">
           <input
             type="checkbox"
-            aria-label={`On in variant ${letterOf(i)}`}
+            aria-label={`Enabled in variant ${letterOf(i)}`}
             checked={isFaultEnabledIn(variant, index, fault)}
             onChange={(event) => turn(i, event.target.checked)}
           />
@@ -121,10 +134,10 @@ function FromField({ fault, index }: Pick<Props, 'fault' | 'index'>) {
 }
 
 function parseStart(text: string, path: string, until: number | undefined): Parsed<number> {
-  const parsed = parseField('faultAt', text, path)
+  const parsed = parseTypedField('faultAt', text, path)
   if ('problem' in parsed || until === undefined || parsed.value < until) return parsed
-  const what = 'A fault must begin before it ends.'
-  return { problem: { path, what, hint: `Any earlier instant than ${until} ms; or change its end first.` } }
+  const what = 'A fault must start before it ends.'
+  return { problem: { path, what, hint: `Use a time before ${until} ms, or change the end first.` } }
 }
 
 /** An empty field means that the fault never ends. */
@@ -136,7 +149,7 @@ function UntilField({ fault, index }: Pick<Props, 'fault' | 'index'>) {
       label="Until"
       path={path}
       unit="ms"
-      placeholder="for ever"
+      placeholder="no end"
       shown={until === undefined ? '' : formatFieldValue(until)}
       plain={until === undefined ? '' : String(until)}
       onText={(text) =>
@@ -153,8 +166,8 @@ function UntilField({ fault, index }: Pick<Props, 'fault' | 'index'>) {
 
 function parseEnd(text: string, path: string, at: number): Parsed<number | undefined> {
   if (text.trim() === '') return { value: undefined }
-  const parsed = parseField('faultUntil', text, path)
+  const parsed = parseTypedField('faultUntil', text, path)
   if ('problem' in parsed || parsed.value > at) return parsed
-  const what = 'A fault must end after it begins.'
-  return { problem: { path, what, hint: `Any later instant than ${at} ms, or nothing at all.` } }
+  const what = 'A fault must end after it starts.'
+  return { problem: { path, what, hint: `Use a time after ${at} ms, or leave the field empty.` } }
 }

@@ -1,16 +1,9 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { dataSchedule, retransmissionTimeout } from '../../../kafka/kernel/dataSchedule.ts'
-import {
-  changedSysctls,
-  hasSysctl,
-  lostSysctls,
-  setWheel,
-  toFixedTimeoutKernel,
-  withKernelRelease,
-} from '../../../kafka/kernel/edit.ts'
+import { changedSysctls, hasSysctl, lostSysctls, setWheel } from '../../../kafka/kernel/edit.ts'
 import { keepaliveTimeout } from '../../../kafka/kernel/keepalive.ts'
-import { defaultKernelOf, kernelDefaults, kernels, type LinuxKernel } from '../../../kafka/kernel/releases.ts'
+import { defaultKernelOf, kernelDefaults, type LinuxKernel } from '../../../kafka/kernel/releases.ts'
 import { type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
 import { compileKernel, synScheduleOf } from '../../../kafka/kernel/timers.ts'
 import { timersOf } from '../../../kafka/kernel/timerWheel.ts'
@@ -22,6 +15,7 @@ import { Row } from '../../controls/Row.tsx'
 import { type Change, edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 import { undo } from '../../state/undo.ts'
+import { kernelOf, kernelOptions, optionOf, sysctlPaths } from '../kernelOptions.ts'
 
 /** Binds the form to a kernel in the scenario: its path, its defaults, and how to edit it. */
 export type KernelBinding = {
@@ -42,13 +36,13 @@ export type KernelBinding = {
 /** The reset values for the shared world's kernel: the defaults of its release. */
 export const kernelResetValues = (kernel: Kernel): Pick<KernelBinding, 'usual' | 'whose'> => ({
   usual: 'release' in kernel ? defaultKernelOf(kernel.release) : kernel,
-  whose: 'release' in kernel ? `is how ${kernelDefaults(kernel.release).label} comes` : '',
+  whose: 'release' in kernel ? `Default of ${kernelDefaults(kernel.release).label}` : '',
 })
 
-/** For example, `Linux 6.5 to 6.14, 2 changed` or `gives up after 127 s`. */
+/** For example, `Linux 6.5 to 6.14, 2 changed` or `times out after 127 s`. */
 export function kernelSummary(kernel: Kernel): string {
   if (!('release' in kernel))
-    return kernel.giveUpAfter === null ? 'never gives up' : `gives up after ${formatDuration(kernel.giveUpAfter)}`
+    return kernel.giveUpAfter === null ? 'never times out' : `times out after ${formatDuration(kernel.giveUpAfter)}`
   const changed = changedSysctls(kernel).length + (kernel.wheel ? 1 : 0)
   const { label } = kernelDefaults(kernel.release)
   return changed > 0 ? `${label}, ${changed} changed` : label
@@ -58,16 +52,16 @@ export function kernelSummary(kernel: Kernel): string {
 export function ConnectTimeoutControl({ place }: { readonly place: KernelBinding }) {
   const { kernel, path, change } = place
   if ('release' in kernel) return <SysctlControl sysctl="synRetries" place={place} kernel={kernel} prefix="Kernel" />
-  if (kernel.giveUpAfter === null) return <Row name="The kernel">never gives up</Row>
+  if (kernel.giveUpAfter === null) return <Row name="Kernel connect timeout">none</Row>
   return (
     <NumberControl
-      name="The kernel gives up after"
-      label={`The kernel gives up after${place.of}`}
+      name="Kernel connect timeout"
+      label={`Kernel connect timeout${place.of}`}
       field="giveUpAfter"
       path={`${path}.giveUpAfter`}
       value={kernel.giveUpAfter}
       range={[1000, 200_000]}
-      help="How long the kernel lets a connection attempt last that nobody answers, for who knows only that."
+      help="How long the kernel waits for a response to a connection attempt. Use this if you do not know the sysctls."
       change={(value) => change(() => ({ giveUpAfter: value }))}
     />
   )
@@ -89,13 +83,11 @@ export function KernelForm({ place }: { readonly place: KernelBinding }) {
             edit(change((before) => kernelOf(chosen, before)))
           }}
         >
-          {[...kernels].reverse().map(({ id, label }) => (
+          {kernelOptions.map(([id, label]) => (
             <option key={id} value={id}>
               {label}
             </option>
           ))}
-          <option value="after">gives up after …</option>
-          <option value="never">never gives up</option>
         </select>
       </Row>
       <DroppedSysctls place={place} />
@@ -103,16 +95,6 @@ export function KernelForm({ place }: { readonly place: KernelBinding }) {
       <Schedule kernel={kernel} latency={place.latency} />
     </>
   )
-}
-
-const optionOf = (kernel: Kernel): string =>
-  'release' in kernel ? kernel.release : kernel.giveUpAfter === null ? 'never' : 'after'
-
-function kernelOf(shape: string, before: Kernel): Kernel {
-  if (shape === optionOf(before)) return before
-  if (shape === 'never') return { giveUpAfter: null }
-  const release = kernels.find(({ id }) => id === shape)?.id
-  return release === undefined ? toFixedTimeoutKernel(before) : withKernelRelease(before, release)
 }
 
 const kernelBefore = (scenario: Scenario | undefined, { kernelIn }: KernelBinding): Kernel | undefined =>
@@ -125,11 +107,10 @@ function DroppedSysctls({ place }: { readonly place: KernelBinding }) {
   if (lost.length === 0) return null
   return (
     <p className="gone" role="status">
-      Not in this kernel: {lost.join(', ')};{' '}
+      Removed because this kernel does not support {lost.length === 1 ? 'it' : 'them'}: {lost.join(', ')}.{' '}
       <button type="button" className="link" onClick={undo}>
-        undo
-      </button>{' '}
-      brings {lost.length === 1 ? 'it' : 'them'} back.
+        Undo
+      </button>
     </p>
   )
 }
@@ -182,46 +163,39 @@ function SysctlControl({ sysctl, place, kernel, prefix }: SysctlProps) {
   )
 }
 
-/** The scenario paths that differ from the sysctl's name. */
-const sysctlPaths: { readonly [sysctl in Sysctl]?: string } = {
-  keepaliveIdle: 'keepalive.idle',
-  keepaliveInterval: 'keepalive.interval',
-  keepaliveProbes: 'keepalive.probes',
-}
-
 type SysctlHelp = { readonly help: string; readonly range: readonly [from: number, to: number] }
 
 const sysctlHelp: { readonly [sysctl in Sysctl & FieldName]: SysctlHelp } = {
   synRetries: {
-    help: 'How often a SYN that nobody answers is sent again before the kernel gives the attempt up. The kernel refuses 0. It is set per network namespace: tuning the host does not reach a container.',
+    help: 'How many times the kernel retransmits a SYN before the attempt times out. The kernel rejects 0. The value is per network namespace, so a change on the host does not affect a container.',
     range: [1, 10],
   },
   linearTimeouts: {
-    help: 'So many of the first retransmissions leave the timeout at 1 s before it begins to double. More SYNs, and an attempt lasts little longer.',
+    help: 'How many retransmissions keep the timeout at 1 s before it starts to double. A higher value sends more SYNs, but makes an attempt only slightly longer.',
     range: [0, 10],
   },
   rtoMax: {
-    help: 'No retransmission timeout grows beyond this, neither of a SYN nor of data. Before Linux 6.15 it is 120 s and cannot be set.',
+    help: 'The maximum retransmission timeout for SYNs and data. Before Linux 6.15, it is fixed at 120 s.',
     range: [1000, 120_000],
   },
   dataRetries: {
-    help: 'How long data on an open connection may stay unacknowledged: as long as so many timeouts that double from 200 ms. Kafka’s request.timeout.ms is nearly always sooner.',
+    help: 'Limits how long data can stay unacknowledged. The limit is the sum of this many timeouts, which double from 200 ms. request.timeout.ms almost always expires first.',
     range: [1, 15],
   },
   userTimeout: {
-    help: 'A socket’s own limit, 0: none. For an attempt it takes the place of the limit in time, not of the number of SYNs, and never acts before the first retransmission. Kafka’s client does not set it: a what-if.',
+    help: 'A time limit for one socket, or 0 for none. It replaces the time limit of a connection attempt, but not the limit on SYNs. It never applies before the first retransmission. The Kafka client does not set it.',
     range: [0, 120_000],
   },
   keepaliveIdle: {
-    help: 'An open connection on which nothing came for so long is probed. Kafka’s client switches keepalive on and leaves the lengths to the kernel, which counts this one in seconds.',
+    help: 'How long a connection is idle before the kernel probes it. The Kafka client enables keepalive and uses the kernel’s intervals. The sysctl itself is in seconds.',
     range: [1000, 7_200_000],
   },
   keepaliveInterval: {
-    help: 'From a probe that nobody answers to the next. The kernel counts it in seconds.',
+    help: 'The time between probes that get no response. The sysctl itself is in seconds.',
     range: [1000, 120_000],
   },
   keepaliveProbes: {
-    help: 'So many probes without an answer end the connection.',
+    help: 'The kernel closes the connection after this many probes without a response.',
     range: [1, 20],
   },
 }
@@ -236,9 +210,9 @@ function TimerWheelFields({ place, kernel }: LinuxKernelProps) {
   }
   return (
     <>
-      <Row name="Its timers fire">
+      <Row name="Kernel timers expire">
         <select
-          aria-label={`Its timers fire${place.of}`}
+          aria-label={`Kernel timers expire${place.of}`}
           className={wheel?.hz === usual?.hz ? undefined : 'changed'}
           value={wheel?.hz ?? 'nominal'}
           onChange={(event) => choose(event.target.value)}
@@ -246,21 +220,21 @@ function TimerWheelFields({ place, kernel }: LinuxKernelProps) {
           <option value="nominal">on time</option>
           {wheelHz.map((hz) => (
             <option key={hz} value={hz}>
-              late, HZ {hz}
+              late, HZ={hz}
             </option>
           ))}
         </select>
       </Row>
       {wheel && (
         <NumberControl
-          name="Jiffies at 0"
-          label={`Jiffies at 0${place.of}`}
+          name="Jiffies at the start"
+          label={`Jiffies at the start${place.of}`}
           field="wheelPhase"
           path={`${place.path}.wheel.phase`}
           value={wheel.phase}
           range={[0, 4095]}
-          help="A real timer sits in a wheel whose buckets get coarser with distance, so it fires late, never early. Where the wheel stands at 0 moves that within one bucket."
-          usual={{ value: usual?.phase ?? 0, whose: 'unless it is set' }}
+          help="The kernel rounds a timer up to a bucket of its timer wheel. Longer timers have coarser buckets. The initial position of the wheel shifts the delay within one bucket."
+          usual={{ value: usual?.phase ?? 0, whose: 'Default' }}
           changed={wheel.phase !== (usual?.phase ?? 0)}
           change={(phase) => place.change((of) => setWheel(of, { hz: wheel.hz, phase }))}
           reset={place.change((of) => setWheel(of, { hz: wheel.hz, phase: usual?.phase ?? 0 }))}
@@ -287,7 +261,7 @@ function ResetKernel({ place, kernel }: LinuxKernelProps) {
           edit(place.change(() => usual))
         }}
       >
-        reset all of this kernel
+        Reset the kernel settings
       </button>
     </p>
   )
@@ -303,12 +277,12 @@ function Schedule({ kernel, latency }: Pick<KernelBinding, 'kernel' | 'latency'>
     <div className="schedule" role="note">
       {'release' in kernel && (
         <p>
-          SYNs at {formatSynTimes(syns)} s;{' '}
-          {Number.isFinite(givesUpAfter) ? `gives up after ${formatAsSeconds(givesUpAfter)} s.` : ''}
+          SYNs are sent at {formatSynTimes(syns)} s.{' '}
+          {Number.isFinite(givesUpAfter) ? `The attempt times out after ${formatAsSeconds(givesUpAfter)} s.` : ''}
         </p>
       )}
-      <p>Data that nobody acknowledges: given up after about {formatRounded(unacknowledged)}.</p>
-      <p>An idle connection whose probes nobody answers: given up after about {formatRounded(idle)}.</p>
+      <p>Unacknowledged data times out after about {formatRounded(unacknowledged)}.</p>
+      <p>An idle connection with no response to keepalive probes is closed after about {formatRounded(idle)}.</p>
     </div>
   )
 }
@@ -321,7 +295,7 @@ const MAX_SYNS_SHOWN = 14
 
 function formatSynTimes(syns: readonly number[]): string {
   const text = syns.slice(0, MAX_SYNS_SHOWN).map(formatAsSeconds).join(', ')
-  return syns.length > MAX_SYNS_SHOWN ? `${text}, … (${syns.length} in all)` : text
+  return syns.length > MAX_SYNS_SHOWN ? `${text}, … (${syns.length} in total)` : text
 }
 
 /** Formats ms as seconds, with 2 decimals unless the value is whole: `131`, `133.82`. */

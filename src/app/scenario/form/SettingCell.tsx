@@ -12,6 +12,7 @@ import { formatFieldValue } from '../../controls/values.ts'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 import { applySettingInput } from '../../state/typing.ts'
+import { optionsFor, unlessDefault } from '../settingValues.ts'
 
 /** The Kafka component whose settings the scenario uses. */
 export const useComponent = (): Component => useAppState(({ draft }) => componentOf(draft.scenario.world.workload))
@@ -48,6 +49,7 @@ export function SettingCell({ name, variant, index, onFocus }: CellProps) {
         plain={String(value)}
         changed={given !== undefined}
         tellsProblem={false}
+        errorId={`problem-${settingPath(index, name, component)}`}
         onFocus={onFocus}
         onText={(text) =>
           applySettingInput(
@@ -92,20 +94,16 @@ function EffectiveValueNote({ force, value }: { readonly force: EffectiveValue |
   if (!force?.rule || force.value === value) return null
   return (
     <span className="in-force" title={force.origin}>
-      acts as {formatFieldValue(force.value)}
+      effective: {formatFieldValue(force.value)}
     </span>
   )
 }
 
-/** Returns undefined for Kafka's default value, unless setting it explicitly has an effect. */
-export const unlessDefault = (row: SettingRow, value: Value): Value | undefined =>
-  value === row.default && !hasEffectWhenSet(row) ? undefined : value
-
 function NotInRelease({ name, variant }: Pick<CellProps, 'name' | 'variant'>) {
   const component = useComponent()
   const parked = variant.parked?.[component]?.[name]
-  const why = `${releaseName(variant.kafka)} does not have it: ${describeAvailability(name, component)}.`
-  const kept = parked === undefined ? '' : ` ${formatFieldValue(parked)} is kept for a release that has it.`
+  const why = `${releaseName(variant.kafka)} does not have this setting (${describeAvailability(name, component)}).`
+  const kept = parked === undefined ? '' : ` The value ${parked} is kept for a release that has it.`
   return (
     <span className="not-there" title={why + kept}>
       not in {shortReleaseLabel(variant)}
@@ -144,17 +142,6 @@ function EnumCell({ row, label, value, index, changed, onFocus }: EnumCellProps)
       ))}
     </select>
   )
-}
-
-/** Replica counts, for releases that accept integers as well as the named values. */
-const REPLICA_COUNTS = ['2', '3']
-
-/** The named values, replica counts if a topic setting accepts them, and the current value even if Kafka rejects it. */
-function optionsFor({ words = [], orInteger, component }: SettingRow, value: Value): readonly string[] {
-  const offered = orInteger && component === 'topic' ? [...words, ...REPLICA_COUNTS] : words
-  const set = String(value).trim()
-  const isOffered = offered.some((word) => word.toLowerCase() === set.toLowerCase())
-  return isOffered ? offered : [...offered, set]
 }
 
 /** For example, `2.7` or `draft`. */

@@ -14,7 +14,8 @@ import { formatFieldValue } from '../../controls/values.ts'
 import { edit } from '../../state/edits.ts'
 import { openModeledDialog } from '../../state/modeledDialog.ts'
 import { useAppState } from '../../state/state.ts'
-import { unlessDefault, useComponent, useSettingNote } from './SettingCell.tsx'
+import { mentionsSetting, unlessDefault } from '../settingValues.ts'
+import { useComponent, useSettingNote } from './SettingCell.tsx'
 
 type SettingDetailsProps = {
   readonly name: string
@@ -35,27 +36,30 @@ export function SettingDetails({ name, variant, index, several }: SettingDetails
   const unit = counted === 'ms' || counted === 'bytes' ? ` ${counted}` : ''
   return (
     <div className="setting-about">
+      <h4>
+        <code>{name}</code>
+        {several && ` in variant ${letterOf(index)}`}
+      </h4>
       {slider[1] > slider[0] && (
         <SettingSlider row={row} variant={variant} index={index} value={Number(given ?? row.default)} />
       )}
       <p>{text?.help}</p>
       <p className="quiet">
-        {several && `${letterOf(index)}: `}
-        default {formatFieldValue(row.default)}
-        {unit} of {releaseName(variant.kafka)}. {rangeHint(row)} <span className="source">{text?.source}</span>
-        {text?.leavesOut && <span className="leaves-out"> Left out: {text.leavesOut}</span>}{' '}
+        Default of {releaseName(variant.kafka)}: {formatFieldValue(row.default)}
+        {unit}. {rangeHint(row)} {text && <span>Source: {text.source}.</span>}
+        {text?.leavesOut && <span className="leaves-out"> Not modeled: {text.leavesOut}</span>}{' '}
         <button
           type="button"
           className="link"
-          aria-label={`What is modelled: ${name}`}
+          aria-label={`What is modeled: ${name}`}
           onClick={() => openModeledDialog(name)}
         >
-          What is modelled
+          What is modeled
         </button>
       </p>
       <ValidationMessages variant={variant} name={name} />
       {bound && <p className={'ruling'}>{bound.says}</p>}
-      <p>
+      <p className="setting-actions">
         {given !== undefined && (
           <button
             type="button"
@@ -78,7 +82,7 @@ export function SettingDetails({ name, variant, index, several }: SettingDetails
               edit((scenario) => resetSetting(scenario, name))
             }}
           >
-            Reset in all
+            Reset in all variants
           </button>
         )}
         {several && <SetInAll row={row} value={given ?? row.default} unit={unit} index={index} />}
@@ -118,7 +122,7 @@ function SetInAll({ row: { key, component }, value, unit, index }: InAllProps) {
       }}
     >
       Set {formatFieldValue(value)}
-      {unit} in all
+      {unit} in all variants
     </button>
   )
 }
@@ -165,10 +169,4 @@ function SettingSlider({ row, variant, index, value }: SliderProps) {
       onValue={set}
     />
   )
-}
-
-/** Whether a sentence contains a setting's key as a whole word, not as part of a longer key. */
-export function mentionsSetting(sentence: string, key: string): boolean {
-  const words = sentence.split(/[^\w.]+/).map((word) => word.replace(/\.$/, ''))
-  return words.includes(key)
 }

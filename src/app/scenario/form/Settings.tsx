@@ -1,6 +1,7 @@
+import { useEffect } from 'react'
+import './settings.css'
 import { type MouseEvent, useState } from 'react'
 import type { Problem } from '../../../core/problem.ts'
-import { formatCount } from '../../../core/text/grammar.ts'
 import { settingFormOf } from '../../../kafka/settings/form.ts'
 import { settingOf, settingPath } from '../../../kafka/settings/settings.ts'
 import type { Component } from '../../../kafka/settings/types.ts'
@@ -14,8 +15,10 @@ import { focusField } from '../../controls/focus.ts'
 import { DottedName } from '../../controls/RichTextView.tsx'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
+import { mentionsSetting } from '../settingValues.ts'
 import { SettingCell, shortReleaseLabel, useComponent } from './SettingCell.tsx'
-import { mentionsSetting, SettingDetails } from './SettingDetails.tsx'
+import { SettingDetails } from './SettingDetails.tsx'
+import { useGridKeys } from './useGridKeys.ts'
 
 /** One cell of the table. */
 type Cell = { readonly key: string; readonly variant: number }
@@ -28,11 +31,18 @@ export function Settings() {
   const component = componentOf(scenario.world.workload)
   const has = (key: string) => variants.some(({ kafka }) => settingOf(kafka, key, component))
   const keys = labOf(scenario).form.settings.filter(has)
-  const [common, rare] = splitAdvanced(keys, scenario)
+  // A row must not move to the other group while it is edited.
+  const [opened] = useState(scenario)
+  const [common, rare] = splitAdvanced(keys, opened)
   const inHand =
-    chosen && keys.includes(chosen.key) && chosen.variant < variants.length
+    chosen && settingOf(variants[chosen.variant]?.kafka ?? '', chosen.key, component)
       ? chosen
       : firstCell(common, variants, component)
+  const grid = useGridKeys(inHand && settingPath(inHand.variant, inHand.key, component))
+  // The pinned details may appear on top of a field that was just clicked.
+  useEffect(() => {
+    if (chosen) document.activeElement?.closest('input')?.scrollIntoView?.({ block: 'nearest' })
+  }, [chosen])
   const rows = (some: readonly string[]) =>
     some.map((key) => <Rows key={key} name={key} variants={variants} inHand={inHand} onChoose={choose} />)
   return (
@@ -40,24 +50,32 @@ export function Settings() {
       <h3 id="settings">
         Settings <ResetAll scenario={scenario} />
       </h3>
-      <table className={variants.length > 2 ? 'settings many' : 'settings'}>
-        <caption className="unseen">Settings of each variant</caption>
+      {/* biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: the role tells screen readers that arrow keys move between the fields. */}
+      <table className="settings" role="grid" aria-label="Settings of each variant" {...grid}>
         <Head variants={variants} />
         <tbody>{rows(common)}</tbody>
+        {rare.length > 0 && (
+          <tbody>
+            <tr className="settings-group">
+              <th scope="rowgroup" colSpan={variants.length + 1}>
+                Advanced
+              </th>
+            </tr>
+            {rows(rare)}
+          </tbody>
+        )}
       </table>
-      {rare.length > 0 && (
-        <details className="more">
-          <summary>
-            {labOf(scenario).form.mainSettings ? 'Of connections and metadata' : 'Rarely turned'}{' '}
-            <span className="quiet">{formatCount(rare.length, 'setting')}</span>
-          </summary>
-          <table className={variants.length > 2 ? 'settings many' : 'settings'}>
-            <caption className="unseen">Rarely turned settings of each variant</caption>
-            <Head variants={variants} />
-            <tbody>{rows(rare)}</tbody>
-          </table>
-        </details>
+      {inHand && (
+        <div className={chosen ? 'setting-details pinned' : 'setting-details'}>
+          <SettingDetails
+            name={inHand.key}
+            variant={variants[inHand.variant]}
+            index={inHand.variant}
+            several={variants.length > 1}
+          />
+        </div>
       )}
+      <p className="quiet kind-help">Arrow keys move between fields. Shift with ↑ or ↓ changes a number.</p>
     </section>
   )
 }
@@ -101,16 +119,16 @@ function Head({ variants }: { readonly variants: readonly Variant[] }) {
 function ResetAll({ scenario }: { readonly scenario: Scenario }) {
   const component = componentOf(scenario.world.workload)
   const set = scenario.variants.reduce((sum, { config }) => sum + Object.keys(config[component] ?? {}).length, 0)
-  if (set === 0) return <span className="aside">all at their defaults</span>
+  if (set === 0) return <span className="aside">All defaults</span>
   const resetAll = (event: MouseEvent) => {
-    event.currentTarget.closest('section')?.querySelector('input')?.focus()
+    event.currentTarget.closest('section')?.querySelector<HTMLElement>('input, select')?.focus()
     edit((before) => before.variants.reduce((after, _, index) => resetSettings(after, index), before))
   }
   return (
     <span className="aside">
       {set} changed ·{' '}
       <button type="button" className="link" onClick={resetAll}>
-        reset all
+        Reset all
       </button>
     </span>
   )
@@ -126,7 +144,7 @@ type RowsProps = {
 function Rows({ name, variants, inHand, onChoose }: RowsProps) {
   const Note = useAppState(({ draft }) => panelsOf(draft.scenario)?.SettingNote)
   const here = inHand?.key === name ? inHand : undefined
-  const variant = here && variants[here.variant]
+
   return (
     <>
       <tr className={here ? 'in-hand' : undefined}>
@@ -150,13 +168,6 @@ function Rows({ name, variants, inHand, onChoose }: RowsProps) {
       {variants.map((_, index) => (
         <SettingErrors key={index} name={name} variant={index} columns={variants.length + 1} />
       ))}
-      {here && variant && (
-        <tr className="about">
-          <td colSpan={variants.length + 1}>
-            <SettingDetails name={name} variant={variant} index={here.variant} several={variants.length > 1} />
-          </td>
-        </tr>
-      )}
     </>
   )
 }
@@ -179,12 +190,12 @@ function SettingErrors({ name, variant, columns }: SettingErrorsProps) {
   return (
     <tr>
       <td colSpan={columns}>
-        <FieldError path={path} id={`problem ${path}`} />
+        <FieldError path={path} id={`problem-${path}`} />
         {others.map(({ path: other, what }) => (
           <span key={other} className="complaint" role="note">
             {what}{' '}
             <button type="button" className="link" onClick={() => focusField(other)}>
-              Go to its field
+              Go to the setting
             </button>
           </span>
         ))}

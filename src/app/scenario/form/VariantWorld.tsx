@@ -1,3 +1,4 @@
+import { capitalize } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { labOf } from '../../../labs/lab.ts'
 import { resetWorldOverrides, setFaultOverride, setWorldOverrides } from '../../../scenario/edit/variantOverrides.ts'
@@ -6,11 +7,20 @@ import { NumberControl, NumberControlGroup } from '../../controls/NumberControl.
 import { Row } from '../../controls/Row.tsx'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
-import { faultLabel } from '../faultTexts.ts'
+import { describeFault } from '../faultTexts.ts'
+import { FormDialog } from './FormDialog.tsx'
 import { ConnectTimeoutControl, type KernelBinding, KernelForm, kernelResetValues, kernelSummary } from './Kernel.tsx'
 import { SeedControl } from './WorldFields.tsx'
 
 type Props = { readonly variant: Variant; readonly index: number }
+
+export default function VariantWorldDialog({ variant, index, onClose }: Props & { readonly onClose: () => void }) {
+  return (
+    <FormDialog title={`Cluster and network of variant ${letterOf(index)}`} kind="variant-world" onClose={onClose}>
+      <VariantWorld variant={variant} index={index} />
+    </FormDialog>
+  )
+}
 
 /** The form for one variant's overrides of the shared world. */
 export function VariantWorld({ variant, index }: Props) {
@@ -22,10 +32,10 @@ export function VariantWorld({ variant, index }: Props) {
   const letter = letterOf(index)
   const place = variantKernelBinding(scenario, variant, index)
   return (
-    <fieldset className="boxed" aria-label={`World of variant ${letter}`}>
+    <fieldset className="boxed" aria-label={`Cluster and network of variant ${letter}`}>
       <div className="boxed-parts">
         <p className="quiet kind-help">
-          What you change here holds for {letter} only; all else follows the world above.
+          These changes apply only to variant {letter}. All other values are shared between the variants.
         </p>
         <NumberControlGroup>
           <NumberControl
@@ -37,19 +47,19 @@ export function VariantWorld({ variant, index }: Props) {
             range={[0, 1000]}
             help={
               ofClient
-                ? `From the client of ${letter} to each broker and back again, for every packet.`
-                : `From each node of ${letter} to each other, where no direction says anything else.`
+                ? `The time that a packet takes between the client and a broker in variant ${letter}.`
+                : `The time that a message takes between two nodes in variant ${letter}, unless that direction has its own latency.`
             }
-            usual={{ value: common.latency, whose: 'in the common world' }}
+            usual={{ value: common.latency, whose: 'Shared value' }}
             changed={own.latency !== undefined}
             change={(latency) => (before) => setWorldOverrides(before, index, { latency })}
             reset={(before) => setWorldOverrides(before, index, { latency: undefined })}
           />
           <SeedControl
-            label={`Seed, variant ${letter}`}
+            label={`Random seed, variant ${letter}`}
             path={`${path}.seed`}
             seed={own.seed ?? seed}
-            usual={{ value: seed, whose: 'in the common world' }}
+            usual={{ value: seed, whose: 'Shared value' }}
             changed={own.seed !== undefined}
             change={(next) => (before) => setWorldOverrides(before, index, { seed: next })}
             reset={(before) => setWorldOverrides(before, index, { seed: undefined })}
@@ -60,8 +70,7 @@ export function VariantWorld({ variant, index }: Props) {
               <ConnectTimeoutControl place={place} />
               <details className="more kernel">
                 <summary>
-                  Kernel{' '}
-                  <span className="quiet">{own.kernel ? kernelSummary(own.kernel) : 'as in the common world'}</span>
+                  Kernel <span className="quiet">{own.kernel ? kernelSummary(own.kernel) : 'shared'}</span>
                 </summary>
                 <KernelForm place={place} />
                 {own.kernel && (
@@ -73,7 +82,7 @@ export function VariantWorld({ variant, index }: Props) {
                       edit((before) => setWorldOverrides(before, index, { kernel: undefined }))
                     }}
                   >
-                    The kernel of the common world again
+                    Use the shared kernel
                   </button>
                 )}
               </details>
@@ -90,7 +99,7 @@ export function VariantWorld({ variant, index }: Props) {
               edit((before) => resetWorldOverrides(before, index))
             }}
           >
-            Reset all: {letter} sees the common world
+            Reset all to the shared values
           </button>
         )}
       </div>
@@ -109,7 +118,7 @@ function variantKernelBinding(scenario: Scenario, variant: Variant, index: numbe
     kernel,
     latency: variant.world?.latency ?? latency,
     ...('release' in common
-      ? { usual: common, whose: 'in the common world' }
+      ? { usual: common, whose: 'Shared value' }
       : { ...kernelResetValues(kernel), usual: common }),
     kernelIn,
     change: (of) => (before) => setWorldOverrides(before, index, { kernel: of(kernelIn(before)) }),
@@ -122,7 +131,7 @@ function JitterOverride({ on, changed, index }: JitterProps) {
   return (
     <label className="row">
       <span className="row-name">
-        Jitter of ±20 %{changed && <span className="own-mark">only in {letterOf(index)}</span>}
+        Jitter of ±20%{changed && <span className="own-mark">changed for {letterOf(index)}</span>}
       </span>
       <input
         type="checkbox"
@@ -145,7 +154,7 @@ function FaultOverrides({ scenario, variant, index }: FaultsProps) {
   if (faults.length === 0) return null
   return (
     <>
-      <Row name="Faults in it">{switched.length > 0 && <span className="quiet">{switched.length} switched</span>}</Row>
+      <Row name="Faults">{switched.length > 0 && <span className="quiet">{switched.length} changed</span>}</Row>
       <ul>
         {faults.map((fault, number) => {
           const own = switched.find(([each]) => each === number)
@@ -161,8 +170,8 @@ function FaultOverrides({ scenario, variant, index }: FaultsProps) {
                   }}
                 />
                 <span>
-                  {faultLabel(fault, nodes, scenario.lab)}
-                  {own && <span className="own-mark">only in {letterOf(index)}</span>}
+                  {capitalize(describeFault(fault, nodes, scenario.lab))}
+                  {own && <span className="own-mark">changed for {letterOf(index)}</span>}
                 </span>
               </label>
             </li>

@@ -1,4 +1,4 @@
-// The parts of the "World" form that several labs use.
+// The parts of the "Cluster and network" form that several labs use.
 
 import { labOf } from '../../../labs/lab.ts'
 import { setUntil } from '../../../scenario/edit/edit.ts'
@@ -19,8 +19,9 @@ export function OrphanedFaultsNotice() {
   const justNow = before !== undefined && orphanedFaultCount(before) < waiting
   return (
     <p className="gone" role="status">
-      {waiting === 1 ? `1 fault waits for its ${node}` : `${waiting} faults wait for their ${node}s`}, which{' '}
-      {waiting === 1 ? 'is' : 'are'} not there.{' '}
+      {waiting === 1
+        ? `1 fault has no effect because its ${node} is missing.`
+        : `${waiting} faults have no effect because their ${node}s are missing.`}{' '}
       {justNow && (
         <button
           type="button"
@@ -30,7 +31,7 @@ export function OrphanedFaultsNotice() {
             undo()
           }}
         >
-          undo
+          Undo
         </button>
       )}
     </p>
@@ -40,8 +41,7 @@ export function OrphanedFaultsNotice() {
 const orphanedFaultCount = ({ faults, nodes }: WorldData): number =>
   faults.filter(({ node, peer = 0 }) => Math.max(node, peer) >= nodes.length).length
 
-const SEED_HELP =
-  'Where the dice begin: which node is drawn first, and how jitter falls. The same seed gives the same run.'
+const SEED_HELP = 'Decides the random choices, such as the first node and the jitter. The same seed gives the same run.'
 
 /** Added to a seed to get the next one, so that the sequence looks random. */
 const SEED_STRIDE = 2_654_435_761
@@ -54,16 +54,17 @@ type SeedProps = Pick<Parameters<typeof NumberControl>[0], 'path' | 'usual' | 'c
 }
 
 /** The random seed, with a button that picks another one. */
-export function SeedControl({ seed, label = 'Seed', help = SEED_HELP, ...rest }: SeedProps) {
+export function SeedControl({ seed, label = 'Random seed', help = SEED_HELP, ...rest }: SeedProps) {
   return (
-    <NumberControl {...rest} name="Seed" label={label} field="seed" value={seed} help={help}>
+    <NumberControl {...rest} name="Random seed" label={label} field="seed" value={seed} help={help}>
       <button
         type="button"
-        title="Draw another seed"
+        className="icon bare"
+        aria-label="Try another seed"
+        title="Try another seed"
         onClick={() => edit(rest.change((seed + SEED_STRIDE) % (limits.seed + 1)))}
       >
         <Icon name="reset" />
-        Re-roll
       </button>
     </NumberControl>
   )
@@ -73,12 +74,12 @@ export function SeedControl({ seed, label = 'Seed', help = SEED_HELP, ...rest }:
 export function RunLengthControl({ until, most }: { readonly until: number; readonly most: number }) {
   return (
     <NumberControl
-      label="Length of the run"
+      label="Run length"
       field="until"
       path="until"
       value={until}
       range={[1000, most]}
-      help="Where the simulation ends. What has not happened by then is said to be over it."
+      help="The simulation stops at this time. Later events are not part of the result."
       change={(next) => (before) => setUntil(before, next)}
     />
   )

@@ -10,7 +10,7 @@ import type { SwitchName } from '../../../scenario/scenario.ts'
 import { limits, type Scenario, type Variant } from '../../../scenario/scenario.ts'
 import { changedSwitches, releaseSwitchValue, setSwitch, switchNamed, switchValue } from '../../../scenario/switches.ts'
 import type { Change } from '../../state/edits.ts'
-import { faultLabel } from '../faultTexts.ts'
+import { describeFault } from '../faultTexts.ts'
 import { kernelSummary } from './Kernel.tsx'
 
 type OverrideChip = {
@@ -45,15 +45,15 @@ function worldChips({ world: common }: Scenario, { world = {} }: Variant, index:
 }
 
 /**
- * Describes how a kernel differs from the shared one: `tcp_syn_retries 2`, or `Linux 3.7 to 6.4` for another release.
+ * Describes how a kernel differs from the shared one: `tcp_syn_retries=2`, or `Linux 3.7 to 6.4` for another release.
  */
 function describeKernelOverride(kernel: Kernel, common: Kernel): string {
   if (!('release' in kernel)) return `kernel ${kernelSummary(kernel)}`
   if (!('release' in common) || common.release !== kernel.release) return kernelSummary(kernel)
   const numbers = sysctlsOf(kernel)
-  const texts = changedSysctls(kernel, common).map((sysctl) => `${sysctlNames[sysctl]} ${numbers[sysctl]}`)
+  const texts = changedSysctls(kernel, common).map((sysctl) => `${sysctlNames[sysctl]}=${numbers[sysctl]}`)
   const late = kernel.wheel?.hz !== common.wheel?.hz || kernel.wheel?.phase !== common.wheel?.phase
-  return [...texts, ...(late ? [kernel.wheel ? `timers late, HZ ${kernel.wheel.hz}` : 'timers on time'] : [])].join(
+  return [...texts, ...(late ? [kernel.wheel ? `timers late, HZ=${kernel.wheel.hz}` : 'timers on time'] : [])].join(
     ', ',
   )
 }
@@ -62,8 +62,8 @@ function faultChips({ world, lab }: Scenario, variant: Variant, index: number): 
   return (variant.world?.faults ?? []).flatMap(([number, on]) => {
     const fault = world.faults[number]
     if (fault === undefined) return []
-    const text = `${on ? 'with' : 'without'} ${faultLabel(fault, world.nodes, lab)}`
-    const short = `${on ? 'with' : 'without'} ${fault.kind}`
+    const text = `Fault ${on ? 'on' : 'off'}: ${describeFault(fault, world.nodes, lab)}`
+    const short = `${on ? 'with' : 'without'} fault ${number + 1}`
     const drop: Change = (scenario) => setVariantFault(scenario, index, number, undefined)
     return [{ key: `fault ${number}`, text, short, drop }]
   })
@@ -101,6 +101,6 @@ export function suggestedName(scenario: Scenario, variant: Variant, index: numbe
   const shared = scenario.variants.some((other, i) => i !== index && other.name === variant.name)
   if (first === undefined || !(shared || variant.name.startsWith(release)) || variant.name.includes(first.short))
     return undefined
-  const name = `${release}, ${first.short}${more.length > 0 ? ' …' : ''}`
+  const name = `${release}, ${first.short}${more.length > 0 ? ' and more' : ''}`
   return name.length <= limits.nameLength ? name : undefined
 }

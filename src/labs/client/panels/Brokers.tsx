@@ -6,7 +6,7 @@ import { NumberControl, NumberControlGroup } from '../../../app/controls/NumberC
 import { Row } from '../../../app/controls/Row.tsx'
 import { edit, endGesture } from '../../../app/state/edits.ts'
 import { appState, useAppState } from '../../../app/state/state.ts'
-import { applyInput } from '../../../app/state/typing.ts'
+import { applyInput, invalidIndexUnder } from '../../../app/state/typing.ts'
 import { removeNode, setNode, setNodeCount, setWorld } from '../../../scenario/edit/edit.ts'
 import type { Parsed } from '../../../scenario/parse/fields.ts'
 import { sanitizeText } from '../../../scenario/parse/reader.ts'
@@ -15,7 +15,7 @@ import { limits, memberships, type Node, type Scenario } from '../../../scenario
 /** The collapsible list of brokers. Each entry shows the name, and expands to show how the client knows the broker. */
 export function Brokers() {
   const nodes = useAppState((state) => state.draft.scenario.world.nodes)
-  const [opened, setOpened] = useState<number>()
+  const [opened, setOpened] = useState(() => invalidIndexUnder(/^world\.nodes\.(\d+)/))
   const list = useRef<HTMLElement>(null)
   const goToNext = useFocusAfterRemoval(list, '.broker .name')
   const add = () => {
@@ -25,9 +25,9 @@ export function Brokers() {
   return (
     <details className="more">
       <summary>
-        Each broker <span className="quiet">{describeBrokers(nodes)}</span>
+        Per broker <span className="quiet">{describeBrokers(nodes)}</span>
       </summary>
-      <section aria-label="Each broker" ref={list}>
+      <section aria-label="Per broker" ref={list}>
         <ul>
           {nodes.map((node, index) => (
             <li key={index} className="boxed">
@@ -46,7 +46,7 @@ export function Brokers() {
           ))}
         </ul>
         <button type="button" className="link" onClick={add} disabled={nodes.length >= limits.nodes}>
-          + add a broker
+          Add a broker
         </button>
       </section>
     </details>
@@ -82,12 +82,12 @@ function Broker({ node, index, nodes, open, onOpen, onRemove }: BrokerProps) {
     <>
       <div className="broker">
         <BrokerNameField node={node} index={index} />
-        {!node.bootstrap && <span className="mark">no bootstrap</span>}
+        {!node.bootstrap && <span className="mark">not a bootstrap server</span>}
         {node.membership && <span className="mark">{node.membership}</span>}
         <button
           type="button"
           className="icon bare"
-          aria-label={`How the client knows ${node.name}`}
+          aria-label={`Details of ${node.name}`}
           aria-expanded={open}
           aria-controls={parts}
           onClick={onOpen}
@@ -98,7 +98,7 @@ function Broker({ node, index, nodes, open, onOpen, onRemove }: BrokerProps) {
           type="button"
           className="icon bare"
           aria-label={`Remove ${node.name}`}
-          title="Remove this broker; its faults stay, for a broker to come"
+          title="Remove this broker. Its faults apply to the next broker that you add."
           disabled={nodes.length === 1}
           onClick={() => {
             onRemove()
@@ -148,16 +148,16 @@ function rename(index: number, path: string, typed: string): void {
 }
 
 function parsedName(text: string, path: string, index: number, nodes: readonly Node[]): Parsed<string> {
-  const hint = 'Give each broker a name of its own.'
+  const hint = 'Give each broker a unique name.'
   if (text.trim() === '') return { problem: { path, what: 'A broker needs a name.', hint } }
   const taken = nodes.some(({ name }, other) => other !== index && name === text)
-  return taken ? { problem: { path, what: `Another broker is called ${text}.`, hint } } : { value: text }
+  return taken ? { problem: { path, what: `Another broker is named ${text}.`, hint } } : { value: text }
 }
 
 const membershipTexts: { readonly [key: string]: readonly [choice: string, help: string] } = {
-  '': ['is in the cluster', 'The client knows it, and each answer lists it.'],
-  left: ['has left it', 'The client knows it from earlier metadata; no answer lists it any more.'],
-  joined: ['has joined since', 'Answers list it; the client has yet to learn of it.'],
+  '': ['in the cluster', 'The client knows this broker, and metadata responses list it.'],
+  left: ['left the cluster', 'The client knows this broker from earlier metadata. Responses no longer list it.'],
+  joined: ['newly joined', 'Metadata responses list this broker, but the client does not know it yet.'],
 }
 
 function BrokerFields({ node, index, nodes }: Pick<BrokerProps, 'node' | 'index' | 'nodes'>) {
@@ -172,7 +172,7 @@ function BrokerFields({ node, index, nodes }: Pick<BrokerProps, 'node' | 'index'
       <label className="row">
         <span className="row-name">
           In <code>bootstrap.servers</code>
-          {last && <span className="quiet"> · the only one, so it stays</span>}
+          {last && <span className="quiet"> (at least 1 is required)</span>}
         </span>
         <input
           type="checkbox"
@@ -190,13 +190,13 @@ function BrokerFields({ node, index, nodes }: Pick<BrokerProps, 'node' | 'index'
         path={`world.nodes.${index}.addresses`}
         value={node.addresses}
         range={[1, limits.addresses]}
-        help="How many addresses its name resolves to. The client tries them one after the other, in the order of the answer."
-        usual={{ value: 1, whose: 'unless it is set' }}
+        help="The number of addresses that the host name resolves to. The client tries them in the order of the DNS response."
+        usual={{ value: 1, whose: 'Default' }}
         changed={node.addresses !== 1}
         change={(addresses) => (scenario) => setNode(scenario, index, { addresses })}
         reset={(scenario) => setNode(scenario, index, { addresses: 1 })}
       />
-      <Row name="It">
+      <Row name="Membership">
         <select
           aria-label={`Membership of ${node.name}`}
           className={chosen === '' ? undefined : 'changed'}

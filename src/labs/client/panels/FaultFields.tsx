@@ -6,6 +6,7 @@ import { hasField } from '../../../scenario/faultFields.ts'
 import {
   DEFAULT_EXTRA_LATENCY,
   linkDirections,
+  messageLabel,
   produceErrors,
   stillServedRequests,
   unreachableBy,
@@ -16,7 +17,7 @@ import { type ClientFaultKind, losableMessages } from '../scenario/types.ts'
 const CLIENT = { lab: 'client' }
 
 /** The fields of a broker fault other than its broker, kind and time. */
-export function FaultFields({ fault, index, nodes, onChange }: FaultFieldsProps) {
+export default function FaultFields({ fault, index, nodes, onChange }: FaultFieldsProps) {
   return (
     <>
       <p className="quiet kind-help">{kindHelp[fault.kind as ClientFaultKind]}</p>
@@ -33,18 +34,18 @@ function KindSpecificRows({ fault, index, onChange }: Omit<FaultFieldsProps, 'no
     <>
       {hasField(CLIENT, kind, 'way') && (
         <Choice
-          name="Which way"
+          name="Direction"
           value={way ?? ''}
-          choices={[['', 'both ways'], ...linkDirections.map((each) => [each, each] as const)]}
+          choices={[['', 'both'], ...linkDirections.map((each) => [each, each] as const)]}
           onChoose={(next) => onChange({ way: next === '' ? undefined : next })}
         />
       )}
       {hasField(CLIENT, kind, 'slower') && (
-        <Row name="Slower, one way">
+        <Row name="Extra latency, one way">
           <OptionalField
             {...place('slower')}
             field="slower"
-            label="Slower, one way"
+            label="Extra latency, one way"
             placeholder={String(DEFAULT_EXTRA_LATENCY)}
             value={slower}
           />
@@ -52,7 +53,7 @@ function KindSpecificRows({ fault, index, onChange }: Omit<FaultFieldsProps, 'no
       )}
       {hasField(CLIENT, kind, 'by') && (
         <Choice
-          name="Said by"
+          name="Reported by"
           value={by ?? 'ICMP host'}
           choices={unreachableBy.map((each) => [each, unreachableLabels[each]])}
           onChoose={(next) => onChange({ by: next })}
@@ -60,31 +61,31 @@ function KindSpecificRows({ fault, index, onChange }: Omit<FaultFieldsProps, 'no
       )}
       {hasField(CLIENT, kind, 'message') && (
         <Choice
-          name="Which message"
+          name="Message"
           value={message ?? 'request'}
-          choices={losableMessages.map((each) => [each, each])}
+          choices={losableMessages.map((each) => [each, messageLabel(each)])}
           onChoose={(next) => onChange({ message: next })}
         />
       )}
       {hasField(CLIENT, kind, 'nth') && (
-        <Row name="The nth since then">
-          <OptionalField {...place('nth')} field="nth" label="The nth since then" placeholder="1" value={nth} />
+        <Row name="Message number">
+          <OptionalField {...place('nth')} field="nth" label="Message number" placeholder="1" value={nth} />
         </Row>
       )}
       {hasField(CLIENT, kind, 'resets') && (
         <Choice
-          name="The next segment meets"
+          name="Next segment"
           value={resets ? 'RST' : 'silence'}
           choices={[
-            ['silence', 'silence: a firewall forgot'],
-            ['RST', 'RST: the host crashed'],
+            ['silence', 'dropped (firewall)'],
+            ['RST', 'gets RST (crash)'],
           ]}
           onChoose={(next) => onChange({ resets: next === 'RST' || undefined })}
         />
       )}
       {hasField(CLIENT, kind, 'answers') && (
         <Choice
-          name="Still answered"
+          name="Still responds to"
           value={answers ?? ''}
           choices={[['', 'nothing'], ...stillServedRequests.map((each) => [each, each] as const)]}
           onChoose={(next) => onChange({ answers: next === '' ? undefined : next })}
@@ -96,14 +97,14 @@ function KindSpecificRows({ fault, index, onChange }: Omit<FaultFieldsProps, 'no
             {...place('partition')}
             field="faultPartition"
             label="Leads partition"
-            placeholder="every one"
+            placeholder="all"
             value={partition}
           />
         </Row>
       )}
       {hasField(CLIENT, kind, 'error') && (
         <Choice
-          name="It answers"
+          name="Error"
           value={error ?? 'NOT_ENOUGH_REPLICAS'}
           choices={produceErrors.map((each) => [each, errorLabels[each]])}
           onChoose={(next) => onChange({ error: next })}
@@ -114,14 +115,14 @@ function KindSpecificRows({ fault, index, onChange }: Omit<FaultFieldsProps, 'no
 }
 
 const errorLabels: { readonly [error in (typeof produceErrors)[number]]: string } = {
-  NOT_LEADER_OR_FOLLOWER: 'NOT_LEADER_OR_FOLLOWER, retried',
-  REQUEST_TIMED_OUT: 'REQUEST_TIMED_OUT, retried',
-  NOT_ENOUGH_REPLICAS: 'NOT_ENOUGH_REPLICAS, retried',
-  INVALID_TOPIC_EXCEPTION: 'INVALID_TOPIC_EXCEPTION, final',
+  NOT_LEADER_OR_FOLLOWER: 'NOT_LEADER_OR_FOLLOWER (retriable)',
+  REQUEST_TIMED_OUT: 'REQUEST_TIMED_OUT (retriable)',
+  NOT_ENOUGH_REPLICAS: 'NOT_ENOUGH_REPLICAS (retriable)',
+  INVALID_TOPIC_EXCEPTION: 'INVALID_TOPIC_EXCEPTION (not retriable)',
 }
 
 const unreachableLabels: { readonly [by in (typeof unreachableBy)[number]]: string } = {
-  ARP: 'nobody answers ARP',
+  ARP: 'ARP timeout',
   'ICMP net': 'ICMP: network unreachable',
   'ICMP host': 'ICMP: host unreachable',
   'ICMP port': 'ICMP: port unreachable',
@@ -132,11 +133,11 @@ function AddressRow({ fault, index, nodes }: Omit<FaultFieldsProps, 'onChange'>)
   const addresses = nodes[fault.node]?.addresses ?? 1
   if (addresses === 1 && fault.address === undefined) return null
   return (
-    <Row name={`Only its address (1 to ${addresses})`}>
+    <Row name={`Address (1 to ${addresses})`}>
       <OptionalField
         {...faultFieldBinding(index, 'address')}
         field="faultAddress"
-        label="Only its address"
+        label="Address"
         placeholder="all"
         value={fault.address}
       />
@@ -147,24 +148,25 @@ function AddressRow({ fault, index, nodes }: Omit<FaultFieldsProps, 'onChange'>)
 /** What each kind does to an attempt, to an open connection, and to a request. */
 const kindHelp: { readonly [kind in ClientFaultKind]: string } = {
   'black hole':
-    'Every packet is lost, with no word: a SYN is sent again until a timeout, an open connection falls silent, requests vanish.',
+    'All packets are lost without an error. SYNs are retransmitted until a timeout. Requests on open connections get no response.',
   unreachable:
-    'Nobody answers ARP, or a router sends an ICMP error: an attempt ends at once or after 3 s, an open connection falls silent.',
-  'backlog full':
-    'The accept queue of the listener is full: its kernel ignores each SYN, as if it were lost. Open connections go on.',
+    'ARP gets no reply, or a router sends an ICMP error. A connection attempt fails immediately or after 3 s. Open connections get no response.',
+  'backlog full': 'The listener’s accept queue is full, so the kernel ignores each SYN. Open connections still work.',
   refuse:
-    'The port is closed: a SYN is refused at once, and so is what an open connection sends; its requests are lost with it.',
-  stop: 'The process ends: open connections are reset, requests are lost, and each SYN is refused until it starts again.',
+    'The port is closed, so a SYN is refused immediately. An open connection is reset when it sends data, and its requests are lost.',
+  stop: 'The process exits. Open connections are reset and their requests are lost. New connections are refused until it restarts.',
   pause:
-    'As in a long garbage collection: the kernel still accepts SYNs and connections stay open, but requests wait until it ends.',
-  mute: 'It accepts connections and swallows every request: nothing is ever answered, but for what it still answers.',
-  stall: 'TCP comes up, but TLS or SASL never ends: a new connection never gets ready. Open ones go on.',
-  'cut link': 'Packets are lost on the way, both ways or one; a connection is not closed, it falls silent.',
-  'slow link': 'Packets need longer, both ways or one.',
-  'lose message': 'One message is lost on the way: TCP sends it again, a SYN after 1 s, data after about 200 ms.',
-  'take over': 'The broker leads a partition from then on, until the fault ends: who led before answers NOT_LEADER.',
-  'no leader': 'The partitions that this broker leads have no leader: records for them wait.',
-  'answer error': 'The broker answers PRODUCE with an error, and appends nothing.',
+    'The process pauses, as in a long garbage collection. The kernel still accepts connections and keeps them open. Requests wait until the pause ends.',
+  mute: 'The broker accepts connections and reads requests. It responds only to the requests selected below.',
+  stall: 'TCP connects, but the TLS or SASL handshake never completes. Open connections still work.',
+  'cut link': 'Packets are lost in one or both directions. Connections are not closed.',
+  'slow link': 'Packets take longer in one or both directions.',
+  'lose message':
+    'One message is lost, counted from the start of the fault. TCP retransmits a SYN after 1 s and data after about 200 ms.',
+  'take over':
+    'The broker leads the partition until the fault ends. The previous leader responds with NOT_LEADER_OR_FOLLOWER.',
+  'no leader': 'The partitions of this broker have no leader. Their records wait in the producer.',
+  'answer error': 'The broker responds to Produce requests with an error and appends nothing.',
   'forget connections':
-    'Connections that are open are forgotten, by a firewall or by a host that crashed: new ones work, old ones are silent or reset.',
+    'A firewall or a crashed host loses the state of open connections. They get no response or are reset. New connections work.',
 }

@@ -10,24 +10,22 @@ import {
 import { OrphanedFaultsNotice, RunLengthControl, SeedControl } from '../../../app/scenario/form/WorldFields.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
-import { formatDuration } from '../../../core/text/duration.ts'
 import { setNodeCount, setSeed, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Workload, type World as WorldData } from '../../../scenario/scenario.ts'
 import { workloadTexts } from '../scenario/applicationTexts.ts'
 import { isClientWorkload, isRequestWorkload } from '../scenario/types.ts'
 import { Brokers } from './Brokers.tsx'
 
-/** Edits the world that all variants share: brokers, latency and kernel. Advanced options are collapsed. */
-export function World() {
+/** Edits the world that all variants share: brokers, latency and kernel. */
+export default function World() {
   const scenario = useAppState((state) => state.draft.scenario)
   const { world, seed, until } = scenario
   const { jitter, latency, kernel } = world
-  const caller = !isRequestWorkload(world.workload) ? [describeWorkload(world)] : []
-  const rest = [jitter ? 'jitter ±20 %' : 'no jitter', `seed ${seed}`, formatDuration(until), ...caller]
+
   const place = commonKernel(world)
   return (
     <section className="part" aria-labelledby="world">
-      <h3 id="world">World</h3>
+      <h3 id="world">Cluster and network</h3>
       <NumberControlGroup>
         <NumberControl
           label="Brokers"
@@ -35,7 +33,7 @@ export function World() {
           path="world.nodes"
           value={world.nodes.length}
           range={[1, limits.nodes]}
-          help="New ones are healthy bootstrap servers. Of fewer, the last ones go; their faults wait for them."
+          help="New brokers are healthy bootstrap servers. A lower number removes the last brokers, but keeps their faults."
           change={(count) => (before) => setNodeCount(before, count)}
         />
         <OrphanedFaultsNotice />
@@ -45,35 +43,31 @@ export function World() {
           path="world.latency"
           value={latency}
           range={[0, 1000]}
-          help="From the client to each broker and back again, for every packet. A fault can make one link slower."
+          help="The time that a packet takes between the client and a broker. A fault can make one link slower."
           change={(value) => (before) => setWorld(before, { latency: value })}
         />
         <ConnectTimeoutControl place={place} />
+
+        <NumberControl
+          label="Response time"
+          field="service"
+          path="world.service"
+          value={world.service}
+          range={[0, 60_000]}
+          help="The time that a broker takes to process a request."
+          change={(service) => (before) => setWorld(before, { service })}
+        />
+        <Jitter jitter={jitter} />
+        <SeedControl path="seed" seed={seed} change={(next) => (before) => setSeed(before, next)} />
+        <RunLengthControl until={until} most={1_800_000} />
+        {!isRequestWorkload(world.workload) && <WorkloadRow world={world} />}
+        <SelectOvershootCheckbox overshoot={world.selectOvershootMs} />
         <Brokers />
         <details className="more kernel">
           <summary>
             Kernel <span className="quiet">{kernelSummary(kernel)}</span>
           </summary>
           <KernelForm place={place} />
-        </details>
-        <details className="more">
-          <summary>
-            More <span className="quiet">{rest.join(' · ')}</span>
-          </summary>
-          <NumberControl
-            label="A broker answers after"
-            field="service"
-            path="world.service"
-            value={world.service}
-            range={[0, 60_000]}
-            help="How long each broker takes over each request before it answers."
-            change={(service) => (before) => setWorld(before, { service })}
-          />
-          <Jitter jitter={jitter} />
-          <SeedControl path="seed" seed={seed} change={(next) => (before) => setSeed(before, next)} />
-          <RunLengthControl until={until} most={1_800_000} />
-          {!isRequestWorkload(world.workload) && <WorkloadRow world={world} />}
-          <SelectOvershootCheckbox overshoot={world.selectOvershootMs} />
         </details>
       </NumberControlGroup>
     </section>
@@ -94,7 +88,9 @@ const commonKernel = ({ kernel, latency }: WorldData): KernelBinding => ({
 function Jitter({ jitter }: { readonly jitter: boolean }) {
   return (
     <label className="row">
-      <span className="row-name">Jitter: backoffs and setup timeouts vary by ±20 %</span>
+      <span className="row-name">
+        Jitter of ±20% <small>on backoffs and setup timeouts</small>
+      </span>
       <input
         type="checkbox"
         checked={jitter}
@@ -107,13 +103,6 @@ function Jitter({ jitter }: { readonly jitter: boolean }) {
   )
 }
 
-/** `send()`, `leader broker 1`. */
-function describeWorkload({ workload, nodes }: WorldData): string {
-  if (!('node' in workload)) return workload.kind === 'send' ? 'send()' : 'send(), not new'
-  const name = nodes[workload.node]?.name ?? ''
-  return workload.kind === 'leader' ? `leader ${name}` : `busy with ${name}`
-}
-
 function WorkloadRow({ world }: { readonly world: WorldData }) {
   const { workload, nodes } = world
   const choose = (chosen: string) => {
@@ -122,9 +111,9 @@ function WorkloadRow({ world }: { readonly world: WorldData }) {
   }
   return (
     <>
-      <Row name="Caller">
+      <Row name="Application">
         <select
-          aria-label="Caller"
+          aria-label="Application"
           value={'node' in workload ? `${workload.kind} ${workload.node}` : workload.kind}
           onChange={(event) => choose(event.target.value)}
         >
@@ -161,7 +150,9 @@ function SelectOvershootCheckbox({ overshoot }: { readonly overshoot: 0 | 1 }) {
   const choose = (late: boolean) => edit((scenario) => setWorld(scenario, { selectOvershootMs: late ? 1 : 0 }))
   return (
     <label className="row">
-      <span className="row-name">A select returns 1 ms late, as real ones do</span>
+      <span className="row-name">
+        select() returns 1 ms late <small>as on a real system</small>
+      </span>
       <input type="checkbox" checked={overshoot === 1} onChange={(event) => choose(event.target.checked)} />
     </label>
   )

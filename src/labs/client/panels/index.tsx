@@ -1,14 +1,13 @@
 // The panels of the lab `client`.
 
+import { lazy } from 'react'
 import type { LabPanels } from '../../panels.ts'
-import { FaultFields } from './FaultFields.tsx'
-import { World } from './World.tsx'
 
 export { lab } from '../lab.ts'
 
 export const panels: LabPanels = {
-  World,
-  FaultFields,
+  World: lazy(() => import('./World.tsx')),
+  FaultFields: lazy(() => import('./FaultFields.tsx')),
   sections: [],
   legend: [
     ['kernel', 'kernel decides'],
@@ -18,14 +17,14 @@ export const panels: LabPanels = {
     ['failed', 'failed'],
   ],
   help: {
-    subject: 'The page runs a Kafka client against brokers that misbehave as you ask, millisecond by millisecond',
+    subject: 'This lab simulates how a Kafka client connects to brokers that have faults, millisecond by millisecond',
     colors: [
-      ['kernel', 'dotted amber: the kernel decides how long this lasts'],
-      ['config', 'blue: a setting of Kafka decides'],
-      ['backoff', 'grey, hatched: the client waits before it tries again'],
-      ['ready', 'green: the connection carries requests'],
-      ['fail', 'red: a fault that you asked for, or what failed'],
-      ['fail', 'red, cross-hatched, and a diamond at its end: what the timeout of another request took along'],
+      ['kernel', 'Amber: the kernel decides how long the wait is'],
+      ['config', 'Blue: a Kafka setting decides how long the wait is'],
+      ['backoff', 'Hatched gray: backoff before the next attempt'],
+      ['ready', 'Green: the connection is ready for requests'],
+      ['fail', 'Red: a fault or a failure'],
+      ['fail', 'Cross-hatched red with a diamond: a request that failed because another request timed out'],
     ],
   },
 }

@@ -15,7 +15,7 @@ export default function AdvicePanel() {
   return (
     <section className="part" aria-labelledby="advice">
       <h3 id="advice">
-        Room in the timeouts <span className="aside">{tight === 0 ? 'all fit' : `${tight} do not fit`}</span>
+        Timeout checks <span className="aside">{tight === 0 ? 'All passed' : `${tight} failed`}</span>
       </h3>
       {groups.map(({ variants, advice }) => (
         <details key={variants.join()} className="more" open={groups.length < 3}>
@@ -23,7 +23,7 @@ export default function AdvicePanel() {
             {variants.map((index) => (
               <Badge key={index} index={index} />
             ))}{' '}
-            {variants.map((index) => scenario.variants[index]?.name).join(', ')}
+            {variants.map((index) => scenario.variants[index]?.name).join(' · ')}
           </summary>
           <Checks advice={advice.filter(isAlwaysShown)} variant={variants[0] ?? 0} />
           <PassedChecks advice={advice.filter((each) => !isAlwaysShown(each))} variant={variants[0] ?? 0} />
@@ -40,16 +40,16 @@ type ChecksProps = { readonly advice: readonly TimeoutAdvice[]; readonly variant
 
 function Checks({ advice, variant }: ChecksProps) {
   return (
-    <ul>
+    <ul className="checks">
       {advice.map(({ about, holds, moot, key, says }) => (
         <li key={about} className={holds ? 'quiet' : 'ruling bad'}>
           <strong>
-            {about}: {holds ? 'fits' : moot ? 'does not apply' : 'does not fit'}.
+            {about}: {holds ? 'passed' : moot ? 'does not apply' : 'failed'}.
           </strong>{' '}
           {says}{' '}
           {!holds && (
             <button type="button" className="link" onClick={() => focusField(settingPath(variant, key, 'controller'))}>
-              To its field
+              Go to the setting
             </button>
           )}
         </li>
@@ -63,7 +63,7 @@ function PassedChecks({ advice, variant }: ChecksProps) {
   if (advice.length === 0) return null
   return (
     <details className="more">
-      <summary className="quiet">{advice.length === 1 ? '1 more fits' : `${advice.length} more fit`}</summary>
+      <summary className="quiet">{advice.length} more passed</summary>
       <Checks advice={advice} variant={variant} />
     </details>
   )

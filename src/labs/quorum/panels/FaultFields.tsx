@@ -4,7 +4,7 @@ import { Row } from '../../../app/controls/Row.tsx'
 import { faultFieldBinding } from '../../../app/scenario/form/faultPath.ts'
 import { hasField, losableMessagesIn } from '../../../scenario/faultFields.ts'
 import type { FaultKind } from '../../../scenario/faults.ts'
-import { DEFAULT_EXTRA_LATENCY } from '../../../scenario/faults.ts'
+import { DEFAULT_EXTRA_LATENCY, messageLabel } from '../../../scenario/faults.ts'
 import type { FaultFieldsProps } from '../../panels.ts'
 import type { QuorumFaultKind } from '../scenario/world.ts'
 
@@ -19,19 +19,19 @@ export default function FaultFields({ fault, index, nodes, onChange }: FaultFiel
       <p className="quiet kind-help">{isQuorumFault(kind) && kindHelp[kind]}</p>
       {hasField(QUORUM, kind, 'message') && (
         <Choice
-          name="Which message"
+          name="Message"
           value={message ?? 'Fetch'}
-          choices={losableMessagesIn(QUORUM).map((each) => [each, each] as const)}
+          choices={losableMessagesIn(QUORUM).map((each) => [each, messageLabel(each)] as const)}
           onChoose={(next) => onChange({ message: next })}
         />
       )}
       {hasField(QUORUM, kind, 'peer') && <PeerRow fault={fault} nodes={nodes} onChange={onChange} />}
       {hasField(QUORUM, kind, 'way') && (
         <Choice
-          name="Which way"
+          name="Direction"
           value={way ?? ''}
           choices={[
-            ['', 'both ways'],
+            ['', 'both'],
             ['to broker', `to ${node}`],
             ['from broker', `from ${node}`],
           ]}
@@ -39,33 +39,33 @@ export default function FaultFields({ fault, index, nodes, onChange }: FaultFiel
         />
       )}
       {hasField(QUORUM, kind, 'slower') && (
-        <Row name="Slower, one way">
+        <Row name="Extra latency, one way">
           <OptionalField
             {...faultFieldBinding(index, 'slower')}
             field="slower"
-            label="Slower, one way"
+            label="Extra latency, one way"
             placeholder={String(DEFAULT_EXTRA_LATENCY)}
             value={slower}
           />
         </Row>
       )}
       {hasField(QUORUM, kind, 'nth') && (
-        <Row name="The nth since then">
+        <Row name="Message number">
           <OptionalField
             {...faultFieldBinding(index, 'nth')}
             field="nth"
-            label="The nth since then"
+            label="Message number"
             placeholder="1"
             value={nth}
           />
         </Row>
       )}
       {hasField(QUORUM, kind, 'toldAfter') && !message?.endsWith(' answer') && (
-        <Row name={`${node} learns of it after`}>
+        <Row name={`${node} gets an error after`}>
           <OptionalField
             {...faultFieldBinding(index, 'toldAfter')}
             field="toldAfter"
-            label={`${node} learns of it after`}
+            label={`${node} gets an error after`}
             placeholder="never"
             value={fault.toldAfter}
           />
@@ -73,11 +73,11 @@ export default function FaultFields({ fault, index, nodes, onChange }: FaultFiel
       )}
       {hasField(QUORUM, kind, 'resumes') && (
         <Choice
-          name="It then takes first"
+          name="Handles first"
           value={resumes ?? 'timers'}
           choices={[
-            ['timers', 'its timers'],
-            ['inbox', 'its inbox'],
+            ['timers', 'timers'],
+            ['inbox', 'messages'],
           ]}
           onChoose={(next) => onChange({ resumes: next === 'timers' ? undefined : next })}
         />
@@ -89,13 +89,12 @@ export default function FaultFields({ fault, index, nodes, onChange }: FaultFiel
 function PeerRow({ fault, nodes, onChange }: Omit<FaultFieldsProps, 'index'>) {
   const { kind, node, peer } = fault
   const others = nodes.map(({ name }, index): [string, string] => [String(index), name]).filter((_, i) => i !== node)
-  const gone: [string, string][] =
-    peer === undefined || nodes[peer] ? [] : [[String(peer), `no such node (n${peer + 1})`]]
+  const gone: [string, string][] = peer === undefined || nodes[peer] ? [] : [[String(peer), `missing node ${peer + 1}`]]
   return (
     <Choice
-      name={kind === 'lose message' ? 'To' : 'Its link with'}
+      name={kind === 'lose message' ? 'To' : 'Link to'}
       value={peer === undefined ? '' : String(peer)}
-      choices={[['', kind === 'lose message' ? 'each other node' : 'all others'], ...others, ...gone]}
+      choices={[['', kind === 'lose message' ? 'each node' : 'all others'], ...others, ...gone]}
       onChoose={(next) => onChange({ peer: next === '' ? undefined : Number(next) })}
     />
   )
@@ -105,13 +104,14 @@ const isQuorumFault = (kind: FaultKind): kind is QuorumFaultKind => Object.hasOw
 
 const kindHelp: { readonly [kind in QuorumFaultKind]: string } = {
   'lose message':
-    'The nth message of a kind that this node sends, counted from then on, is lost for good and without a word, as with a connection that dies silently; or its sender is told BROKER_NOT_AVAILABLE, as by a connection that resets. A lost TCP packet is no such thing: it is sent again, and the message is late. That is a slow link.',
-  'cut link': 'What is sent on these links is lost, both ways or one. Nobody is told.',
-  'slow link': 'Messages need longer on these links, both ways or one.',
+    'One message from this node is lost, counted from the start of the fault. The sender gets no error, or BROKER_NOT_AVAILABLE as after a connection reset. For a lost TCP packet, use a slow link, because TCP retransmits it.',
+  'cut link': 'Messages on these links are lost in one or both directions. The sender gets no error.',
+  'slow link': 'Messages on these links take longer in one or both directions.',
   pause:
-    'As in a long garbage collection: the whole process stands still, messages wait in its inbox, and what is parked at it waits too.',
-  stop: 'The process ends: what it had parked, its timers and its slots are gone. When it starts again it has its log and its vote.',
-  'shut down': 'It leaves in good order: a leader resigns first, and nobody comes back.',
-  resign: 'A leader resigns and sends EndQuorumEpoch; nothing happens to one who does not lead.',
-  append: 'A record is handed to the leader, which answers the Fetches that are parked; nothing happens elsewhere.',
+    'The process pauses, as in a long garbage collection. Incoming messages and waiting Fetch requests are handled after the pause.',
+  stop: 'The process exits and loses its timers and its waiting and in-flight requests. After a restart, it still has its log and its vote.',
+  'shut down': 'The node shuts down gracefully and does not restart. A leader resigns first.',
+  resign: 'The leader resigns and sends EndQuorumEpoch. This has no effect if the node is not the leader.',
+  append:
+    'The leader appends a record and responds to the waiting Fetch requests. This has no effect if the node is not the leader.',
 }

@@ -7,7 +7,6 @@ import { OptionalField } from '../../../app/controls/OptionalField.tsx'
 import { OrphanedFaultsNotice, RunLengthControl, SeedControl } from '../../../app/scenario/form/WorldFields.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
-import { formatDuration } from '../../../core/text/duration.ts'
 import { setSeed, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Node, type World } from '../../../scenario/scenario.ts'
 import {
@@ -32,7 +31,7 @@ export default function WorldPanel() {
   if (quorum === undefined) return null
   return (
     <section className="part" aria-labelledby="world">
-      <h3 id="world">World</h3>
+      <h3 id="world">Cluster and network</h3>
       <NumberControlGroup>
         <NumberControl
           label="Voters"
@@ -40,7 +39,7 @@ export default function WorldPanel() {
           path="world.nodes"
           value={voterCount(world.nodes)}
           range={[1, limits.voters]}
-          help="The nodes of controller.quorum.voters, all healthy. Of fewer, the last ones go; their faults wait for them."
+          help="The number of nodes in controller.quorum.voters. A lower number removes the last voters, but keeps their faults."
           change={(count) => (before) => setVoters(before, count)}
         />
         <OrphanedFaultsNotice />
@@ -50,28 +49,21 @@ export default function WorldPanel() {
           path="world.latency"
           value={world.latency}
           range={[0, 1000]}
-          help="From each node to each other, for every message, where no direction below says anything else."
+          help="The time that a message takes between two nodes, unless that direction has its own latency."
           change={(latency) => (before) => setWorld(before, { latency })}
         />
-        <Nodes nodes={world.nodes} />
-        <LatencyMatrix world={world} quorum={quorum} />
         <InitialState quorum={quorum} nodes={world.nodes} />
         <ProposedBound on={quorum.proposedBound ?? false} />
-        <details className="more">
-          <summary>
-            More{' '}
-            <span className="quiet">
-              seed {seed} · {formatDuration(until)}
-            </span>
-          </summary>
-          <SeedControl
-            path="seed"
-            seed={seed}
-            help="Where the dice begin: how long each node waits for an election, whom it asks. The same seed gives the same run."
-            change={(next) => (before) => setSeed(before, next)}
-          />
-          <RunLengthControl until={until} most={60_000} />
-        </details>
+
+        <SeedControl
+          path="seed"
+          seed={seed}
+          help="Decides the random choices, such as election timeouts and which node is asked. The same seed gives the same run."
+          change={(next) => (before) => setSeed(before, next)}
+        />
+        <RunLengthControl until={until} most={60_000} />
+        <Nodes nodes={world.nodes} />
+        <LatencyMatrix world={world} quorum={quorum} />
       </NumberControlGroup>
     </section>
   )
@@ -93,9 +85,9 @@ function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
   return (
     <details className="more">
       <summary>
-        Each node <span className="quiet">{formatNodeCounts(nodes)}</span>
+        Per node <span className="quiet">{formatNodeCounts(nodes)}</span>
       </summary>
-      <section aria-label="Each node" ref={list}>
+      <section aria-label="Per node" ref={list}>
         {nodes.map((node, index) => (
           <NodeRow key={index} node={node} index={index} nodes={nodes} onRemove={() => goToNext(index)} />
         ))}
@@ -106,7 +98,7 @@ function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
             disabled={voters >= limits.voters || nodes.length >= limits.nodes}
             onClick={() => edit((scenario) => addNode(scenario, false))}
           >
-            + add a voter
+            Add a voter
           </button>{' '}
           ·{' '}
           <button
@@ -115,7 +107,7 @@ function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
             disabled={nodes.length >= limits.nodes}
             onClick={() => edit((scenario) => addNode(scenario, true))}
           >
-            + add an observer
+            Add an observer
           </button>
         </p>
       </section>
@@ -137,11 +129,11 @@ function NodeRow({ node, index, nodes, onRemove }: NodeProps) {
     <div className="row">
       <span className="row-name">
         {node.name}
-        {index === nodes.findIndex(({ observer }) => !observer) && <span className="quiet"> leads at first</span>}
+        {index === nodes.findIndex(({ observer }) => !observer) && <span className="quiet"> (initial leader)</span>}
       </span>
       <span className="row-value">
         <select
-          aria-label={`${node.name} is`}
+          aria-label={`Role of ${node.name}`}
           value={node.observer ? 'observer' : 'voter'}
           disabled={stuck}
           onChange={(event) => {
@@ -156,7 +148,7 @@ function NodeRow({ node, index, nodes, onRemove }: NodeProps) {
           type="button"
           className="icon bare"
           aria-label={`Remove ${node.name}`}
-          title="Remove this node; those behind it take the numbers before theirs, its faults wait for a node to come"
+          title="Remove this node. Later nodes are renumbered. Its faults apply to the next node that you add."
           disabled={!canRemoveNode({ nodes }, index)}
           onClick={() => {
             onRemove()
@@ -178,11 +170,11 @@ function LatencyMatrix({ world, quorum }: { readonly world: World; readonly quor
   return (
     <details className="more">
       <summary>
-        Latency by direction <span className="quiet">{own === 0 ? 'all alike' : `${own} of their own`}</span>
+        Latency by direction <span className="quiet">{own === 0 ? 'all equal' : `${own} changed`}</span>
       </summary>
       <div className="ways">
         <table>
-          <caption className="unseen">Latency from each node to each other, in ms</caption>
+          <caption className="unseen">Latency between each pair of nodes, in ms</caption>
           <thead>
             <tr>
               <th scope="col">from \ to</th>
@@ -225,7 +217,7 @@ function LatencyMatrix({ world, quorum }: { readonly world: World; readonly quor
             edit((scenario) => setQuorum(scenario, { links: undefined }))
           }}
         >
-          All alike again
+          Reset all directions
         </button>
       )}
     </details>
@@ -237,18 +229,18 @@ function InitialState({ quorum: { start }, nodes }: { readonly quorum: Quorum; r
   return (
     <>
       <Choice
-        name="It begins"
+        name="Initial state"
         value={start}
         choices={[
-          ['steady', 'led and quiet'],
-          ['elected', 'just elected'],
+          ['steady', 'stable leader'],
+          ['elected', 'newly elected leader'],
         ]}
         onChoose={(next) => edit((scenario) => setQuorum(scenario, { start: next }))}
       />
       <p className="quiet kind-help">
         {start === 'steady'
-          ? `${leader} leads epoch 1, all logs are equal, and everybody has just been answered and fetches again.`
-          : `${leader} has just won epoch 1: the others have voted for it, and nobody has told them yet.`}
+          ? `${leader} is the leader in epoch 1, and all logs are equal. Each follower has just received a response and sends its next Fetch.`
+          : `${leader} has just won the election for epoch 1. The other voters voted for it, but do not know the result yet.`}
       </p>
     </>
   )
@@ -258,7 +250,7 @@ function ProposedBound({ on }: { readonly on: boolean }) {
   return (
     <>
       <label className="row">
-        <span className="row-name">Mark the proposed bound of 1000 ms</span>
+        <span className="row-name">Check the proposed minimum of 1000 ms</span>
         <input
           type="checkbox"
           checked={on}
@@ -269,8 +261,8 @@ function ProposedBound({ on }: { readonly on: boolean }) {
         />
       </label>
       <p className="quiet kind-help">
-        KIP-1236, a draft that no release has: beside each setting stands what it would refuse, and what it would let
-        through though it does not fit. It changes no run.
+        KIP-1236 is a draft that is in no release. The settings table marks the values that it would reject, and those
+        that it would accept although they are too short. The run does not change.
       </p>
     </>
   )

@@ -2,17 +2,16 @@
 
 import { lazy } from 'react'
 import type { LabPanels } from '../../panels.ts'
-import AdvicePanel from './Advice.tsx'
-import FaultFields from './FaultFields.tsx'
 import NodeStates from './NodeStates.tsx'
-import WorldPanel from './World.tsx'
+import { VotersInput } from './VotersInput.tsx'
 
 export { lab } from '../lab.ts'
 
 export const panels: LabPanels = {
-  World: WorldPanel,
-  FaultFields,
-  Advice: AdvicePanel,
+  World: lazy(() => import('./World.tsx')),
+  FaultFields: lazy(() => import('./FaultFields.tsx')),
+  Advice: lazy(() => import('./Advice.tsx')),
+  inputs: { nodes: VotersInput },
   AtCursor: NodeStates,
   sections: [
     {
@@ -30,18 +29,14 @@ export const panels: LabPanels = {
     ['failed', 'failed'],
   ],
   help: {
-    subject:
-      'The page runs the nodes of a KRaft quorum, which fail and lose messages as you ask, millisecond by millisecond',
+    subject: 'This lab simulates a KRaft quorum whose nodes fail or lose messages, millisecond by millisecond',
     colors: [
-      ['leads', 'violet: leads an epoch; an arrow: EndQuorumEpoch'],
-      ['ready', 'green: follows; an arrow: an answer to a Fetch'],
-      ['kernel', 'amber: stands for election; an arrow: Vote or PreVote, and its answer'],
-      [
-        'config',
-        'blue: a setting of Kafka decides, and the time left on a fetch timer; an arrow: Fetch or UpdateRaftVoter',
-      ],
-      ['edge', 'grey, dashed: BeginQuorumEpoch and its answer, which reset no timer'],
-      ['fail', 'red: a fault that you asked for, no leader, or what failed; a cross: a message that was lost'],
+      ['leads', 'Violet: the leader, or an EndQuorumEpoch request'],
+      ['ready', 'Green: a follower, or a Fetch response'],
+      ['kernel', 'Amber: a candidate, or a Vote or PreVote request and its response'],
+      ['config', 'Blue: a timer that a Kafka setting decides, or a Fetch or UpdateRaftVoter request'],
+      ['edge', 'Dashed gray: BeginQuorumEpoch and its response, which reset no timer'],
+      ['fail', 'Red: a fault, a failure or no leader. A cross marks a lost message'],
     ],
   },
 }

@@ -26,7 +26,7 @@ export default function Application() {
   if (!('known' in workload)) return null
   return (
     <section className="part" aria-labelledby="calls">
-      <h3 id="calls">The application</h3>
+      <h3 id="calls">Application</h3>
       <ClientRow workload={workload} />
       <CallRows workload={workload} />
     </section>
@@ -41,10 +41,10 @@ type RequestsWorkload = ProduceWorkload | ApiWorkload
 function ClientRow({ workload }: { readonly workload: RequestsWorkload }) {
   return (
     <>
-      <Row name="Application">
+      <Row name="Client">
         <select
           name={CLIENT}
-          aria-label="Application"
+          aria-label="Client"
           value={workload.kind}
           onChange={(event) => {
             const kind = event.target.value
@@ -73,19 +73,19 @@ function CallRows({ workload }: { readonly workload: ApiWorkload }) {
   return (
     <>
       <label className="row">
-        <span className="row-name">The client has long known its brokers</span>
+        <span className="row-name">The client already knows the brokers</span>
         <input
           type="checkbox"
           checked={workload.known}
           onChange={(event) => edit(set({ known: event.target.checked }))}
         />
       </label>
-      <Row name="Timeout of the call itself">
+      <Row name="Timeout argument of the call">
         <OptionalField
           field="closeTimeout"
           path="world.workload.timeout"
-          label="Timeout of the call itself"
-          placeholder="as settings say"
+          label="Timeout argument of the call"
+          placeholder="not set"
           value={workload.timeout}
           change={(timeout) => (scenario) =>
             setWorld(scenario, {
@@ -115,24 +115,24 @@ function Topic({ produce }: { readonly produce: ProduceWorkload }) {
           path={`${PATH}.partitions`}
           value={partitions}
           range={[1, limits.partitions]}
-          help="Brokers lead them in turn: the first broker partition 0, the second partition 1, until a fault moves one."
+          help="Leaders are assigned round-robin. The first broker leads partition 0, the second partition 1, and so on. A fault can move a partition."
           change={(count) => (scenario) => setProduce(scenario, { partitions: count })}
         />
-        <Row name="Records that fill a batch">
+        <Row name="Max records per batch">
           <OptionalField
             field="recordsPerBatch"
             path={`${PATH}.recordsPerBatch`}
-            label="Records that fill a batch"
-            placeholder="no end"
+            label="Max records per batch"
+            placeholder="no limit"
             value={recordsPerBatch}
             change={(count) => (scenario) => setProduce(scenario, { recordsPerBatch: count })}
           />
         </Row>
-        <Row name="Size of a record">
+        <Row name="Record size">
           <OptionalField
             field="recordSize"
             path={`${PATH}.recordSize`}
-            label="Size of a record"
+            label="Record size"
             placeholder="none"
             value={recordSize}
             change={(bytes) => (scenario) => setProduce(scenario, { recordSize: bytes })}
@@ -140,8 +140,8 @@ function Topic({ produce }: { readonly produce: ProduceWorkload }) {
         </Row>
         <p className="quiet kind-help">
           {recordSize === undefined
-            ? 'Without a size, records take no room: batch.size and buffer.memory bound nothing.'
-            : 'A batch takes batch.size of buffer.memory, and is full when no further record fits in.'}
+            ? 'Without a record size, batch.size and buffer.memory have no effect.'
+            : 'Each batch uses batch.size bytes of buffer.memory. It is full when the next record does not fit.'}
         </p>
         <label className="row">
           <span className="row-name">The client knows the topic</span>
@@ -156,17 +156,17 @@ function Topic({ produce }: { readonly produce: ProduceWorkload }) {
         </label>
         <p className="quiet kind-help">
           {topicKnown
-            ? 'From an earlier answer: send() puts its record into a batch at once.'
-            : 'The first send() waits for metadata before its record gets into any batch.'}
+            ? 'The metadata is cached, so send() adds its record to a batch immediately.'
+            : 'The first send() waits for metadata before it adds its record to a batch.'}
         </p>
         <NumberControl
-          label="Brokers learn of a new leader after"
+          label="Metadata delay"
           field="metadataLag"
           path={`${PATH}.metadataLag`}
           value={metadataLag}
           range={[0, 60_000]}
-          help="Metadata answers tell who led so long ago; the broker that has lost a partition turns PRODUCE away at once."
-          usual={{ value: 0, whose: 'unless it is set' }}
+          help="Metadata responses name the old leader for this long after a change. The old leader rejects Produce requests immediately."
+          usual={{ value: 0, whose: 'Default' }}
           changed={metadataLag !== 0}
           change={(lag) => (scenario) => setProduce(scenario, { metadataLag: lag })}
           reset={(scenario) => setProduce(scenario, { metadataLag: undefined })}

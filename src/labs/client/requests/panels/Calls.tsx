@@ -8,7 +8,7 @@ import { Row } from '../../../../app/controls/Row.tsx'
 import { formatFieldValue } from '../../../../app/controls/values.ts'
 import { type Change, edit } from '../../../../app/state/edits.ts'
 import { appState, useAppState } from '../../../../app/state/state.ts'
-import { applyFieldInput } from '../../../../app/state/typing.ts'
+import { applyFieldInput, invalidIndexUnder } from '../../../../app/state/typing.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import { limits } from '../../../../scenario/scenario.ts'
 import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
@@ -44,7 +44,7 @@ type CallsProps = { readonly produce: ProduceWorkload; readonly client: ReactNod
  */
 export function Calls({ produce, client, children }: CallsProps) {
   const { calls, partitions } = produce
-  const [opened, setOpened] = useState<number>()
+  const [opened, setOpened] = useState(() => invalidIndexUnder(/^world\.workload\.calls\.(\d+)/))
   const [all, setAll] = useState(false)
   const [sought, setSought] = useState<number>()
   const section = useRef<HTMLElement>(null)
@@ -87,16 +87,16 @@ export function Calls({ produce, client, children }: CallsProps) {
   return (
     <section className="part" aria-labelledby="calls" ref={section}>
       <h3 id="calls">
-        The application
+        Application
         <span className="aside">
           {formatRecordCount(totalRecordCount(produce))} ·{' '}
           <button type="button" className="link" onClick={add} disabled={full}>
-            + add a call
+            Add a call
           </button>
         </span>
       </h3>
       {client}
-      {calls.length === 0 && <p className="quiet">It calls nothing: no record is sent.</p>}
+      {calls.length === 0 && <p className="quiet">The application makes no calls, so it sends no records.</p>}
       <ol className="faults calls">
         {listed.map((index, place) => {
           const call = calls[index]
@@ -248,7 +248,13 @@ function CopyCallButton({ index, spoken, acts }: { readonly spoken: string } & P
     if (currentCalls().length > before) acts.added()
   }
   return (
-    <button type="button" className="icon bare" aria-label={`Copy: ${spoken}`} title="Copy this call" onClick={copy}>
+    <button
+      type="button"
+      className="icon bare"
+      aria-label={`Duplicate: ${spoken}`}
+      title="Duplicate this call"
+      onClick={copy}
+    >
       <Icon name="copy" />
     </button>
   )
@@ -267,10 +273,10 @@ const kinds: readonly (readonly [ProduceCall['what'], string])[] = [
 ]
 
 const kindHelp: { readonly [what in ProduceCall['what']]: string } = {
-  send: 'It hands records to the producer, each of which has a future and a callback.',
-  flush: 'It waits until every record that was sent so far is done or has failed. Nothing lingers any more.',
-  partitionsFor: 'It asks for the partitions of the topic: at once where they are known, else when metadata comes.',
-  close: 'It sends no more; what is not done when its timeout is over is aborted. With 0 that is at once.',
+  send: 'Passes records to the producer. Each record has a future and a callback.',
+  flush: 'Blocks until all earlier records have succeeded or failed. Batches do not wait for linger.ms.',
+  partitionsFor: 'Returns the partitions of the topic. Blocks until metadata arrives if they are not known.',
+  close: 'Rejects new records. Unfinished records are aborted when the timeout expires, or immediately if it is 0.',
 }
 
 function CallForm({ call, index, partitions, room, first, last, onMove }: CallFormProps) {
@@ -282,7 +288,7 @@ function CallForm({ call, index, partitions, room, first, last, onMove }: CallFo
       updateCall(scenario, index, part)
   return (
     <div className="fault-parts">
-      <Choice name="It calls" value={what} choices={kinds} onChoose={(next) => edit(change({ what: next }))} />
+      <Choice name="Method" value={what} choices={kinds} onChoose={(next) => edit(change({ what: next }))} />
       <p className="quiet kind-help">{kindHelp[what]}</p>
       <Row name="At">
         <Field
@@ -309,10 +315,10 @@ function CallForm({ call, index, partitions, room, first, last, onMove }: CallFo
       )}
       <p className="variant-tools">
         <button type="button" className="link" disabled={first} onClick={() => onMove(-1)}>
-          Before the one above
+          Move up
         </button>
         <button type="button" className="link" disabled={last} onClick={() => onMove(1)}>
-          After the one below
+          Move down
         </button>
       </p>
     </div>
@@ -342,23 +348,23 @@ function SendRows({ call, path, partitions, room, change }: SendProps) {
           wrong={(next) => (next > room ? tooManyRecords(room) : undefined)}
         />
       </Row>
-      <Row name="One each">
+      <Row name="Interval">
         <OptionalField
           field="callEvery"
           path={`${path}.every`}
-          label="One each"
-          placeholder="at once"
+          label="Interval"
+          placeholder="0"
           value={every}
           change={(next) => change({ every: next })}
         />
       </Row>
       {(partitions > 1 || partition !== undefined) && (
-        <Row name={`To partition (0 to ${partitions - 1})`}>
+        <Row name={`Partition (0 to ${partitions - 1})`}>
           <OptionalField
             field="callPartition"
             path={`${path}.partition`}
-            label="To partition"
-            placeholder="in turn"
+            label="Partition"
+            placeholder="all"
             value={partition}
             change={(next) => change({ partition: next })}
           />
@@ -369,6 +375,6 @@ function SendRows({ call, path, partitions, room, change }: SendProps) {
 }
 
 const tooManyRecords = (room: number) => ({
-  what: `A question sends at most ${formatNumber(limits.records)} records.`,
-  hint: `At most ${formatNumber(room)} here, as the other calls are.`,
+  what: `A scenario can send at most ${formatNumber(limits.records)} records.`,
+  hint: `Use at most ${formatNumber(room)} in this call.`,
 })

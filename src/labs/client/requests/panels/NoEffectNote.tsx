@@ -8,15 +8,15 @@ export function NoEffectNote({ name }: { readonly name: string }) {
     return null
   return (
     <span className="in-force">
-      no effect:{' '}
+      No effect without a{' '}
       <button
         type="button"
         className="link"
-        aria-label={`${name} has no effect: records have no size. Go to that field`}
-        title="Go to the size of a record"
+        aria-label={`${name} has no effect without a record size. Go to that field`}
+        title="Go to the record size"
         onClick={() => focusField('world.workload.recordSize')}
       >
-        records have no size
+        record size
       </button>
     </span>
   )

@@ -5,28 +5,28 @@ import { formatNumber } from '../../../../core/text/number.ts'
 import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 import { callRecordCount } from '../scenario/editCalls.ts'
 
-/** The time of a call: `at 0`, `at 3.2 s`. */
-export const formatCallTime = ({ at }: ProduceCall): string => `at ${at === 0 ? '0' : formatPreciseDuration(at)}`
+/** The time of a call: `at 0 s`, `at 3.2 s`. */
+export const formatCallTime = ({ at }: ProduceCall): string => `at ${at === 0 ? '0 s' : formatPreciseDuration(at)}`
 
-/** `send() 10 records to partition 2, one each 100 ms`, `flush()`, `close(), 5 s at most`. */
+/** `send() 10 records to partition 2, one every 100 ms`, `flush()`, `close() with a timeout of 5 s`. */
 export function describeProducerCall(call: ProduceCall, partitions: number): string {
   if (call.what === 'flush' || call.what === 'partitionsFor') return `${call.what}()`
   if (call.what === 'close')
-    return call.timeout === undefined ? 'close()' : `close(), ${formatDuration(call.timeout)} at most`
+    return call.timeout === undefined ? 'close()' : `close() with a timeout of ${formatDuration(call.timeout)}`
   const count = callRecordCount(call)
-  const what = count === 1 ? 'send() a record' : `send() ${formatNumber(count)} records`
+  const what = count === 1 ? 'send() 1 record' : `send() ${formatNumber(count)} records`
   return `${what}${partitionText(call.partition, count, partitions)}${sendRateText(call.every, count)}`
 }
 
 /** Empty if the call names no partition and there is only one record or one partition. */
 function partitionText(partition: number | undefined, count: number, partitions: number): string {
   if (partition !== undefined) return ` to partition ${partition}`
-  return count > 1 && partitions > 1 ? ', to each partition in turn' : ''
+  return count > 1 && partitions > 1 ? ' round-robin' : ''
 }
 
 function sendRateText(every: number | undefined, count: number): string {
   if (count === 1) return ''
-  return every === undefined || every === 0 ? ', all at once' : `, one each ${formatDuration(every)}`
+  return every === undefined || every === 0 ? ', all at once' : `, one every ${formatDuration(every)}`
 }
 
 /** The summary of the topic: `3 partitions · topic not known yet · records of 100 bytes`. */

@@ -3,21 +3,13 @@
 import { lazy } from 'react'
 import type { LabPanels } from '../../../panels.ts'
 import { panels as client } from '../../panels/index.tsx'
-import Application from './Application.tsx'
 import { NoEffectNote } from './NoEffectNote.tsx'
 
 export { lab } from '../lab.ts'
 
-const World = () => (
-  <>
-    <Application />
-    <client.World />
-  </>
-)
-
 export const panels: LabPanels = {
   ...client,
-  World,
+  World: lazy(() => import('./World.tsx')),
   SettingNote: NoEffectNote,
   sections: [
     {
@@ -30,11 +22,10 @@ export const panels: LabPanels = {
 
   help: {
     ...client.help,
-    subject:
-      'The page runs a producer and its records, or one call of a consumer or an admin client, against brokers that misbehave as you ask, millisecond by millisecond',
+    subject: 'This lab simulates a producer’s records, or one consumer or admin call, against brokers that have faults',
     keys: [
-      ['Where the time went', [['←', '→'], 'on a bar: stretch by stretch; Enter leads to its moment']],
-      ['The application', [['alt', '↑ ↓'], 'on a call of the application: it passes its neighbour']],
+      ['Where the time went', [['←', '→'], 'Move between the intervals of a bar. Enter goes to the event']],
+      ['Application', [['alt', '↑ ↓'], 'Move the focused call up or down']],
     ],
   },
 }

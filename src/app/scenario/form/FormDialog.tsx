@@ -1,0 +1,61 @@
+import { type ReactNode, useMemo } from 'react'
+import { headlineOf } from '../../../results/answer.ts'
+import { Dialog } from '../../controls/Dialog.tsx'
+import { UndoButtons } from '../../frame/UndoButtons.tsx'
+import { comparedIn, tracesOf } from '../../state/results.ts'
+import { useAppState } from '../../state/state.ts'
+import '../../styles/forms.css'
+
+type Props = {
+  readonly title: string
+  readonly kind: string
+  readonly onClose: () => void
+  readonly children: ReactNode
+}
+
+/** A dialog that edits the scenario. It covers the page, so it repeats the headline and the undo buttons. */
+export function FormDialog({ title, kind, onClose, children }: Props) {
+  const head = (close: () => void): ReactNode => (
+    <>
+      <UndoButtons />
+      <button type="button" className="primary" onClick={close}>
+        Done
+      </button>
+      <CurrentResult />
+    </>
+  )
+  return (
+    <Dialog title={title} kind={`form-dialog ${kind}`} head={head} onClose={onClose}>
+      <div className="form-body">{children}</div>
+    </Dialog>
+  )
+}
+
+function CurrentResult() {
+  const run = useAppState((state) => state.run)
+  const compared = useAppState((state) => state.compared)
+  const error = useAppState(({ notice }) =>
+    notice?.kind === 'refused' ? notice.problems[0]?.what : notice?.kind === 'crash' ? notice.message : undefined,
+  )
+  const headline = useMemo(
+    () => run && headlineOf(run.scenario, tracesOf(run), comparedIn(run, compared)),
+    [run, compared],
+  )
+  return (
+    <p className="form-result" aria-live="polite" aria-atomic="true">
+      {error ? (
+        <span className="bad">The scenario cannot run. {error}</span>
+      ) : (
+        headline?.sentence.map((part, index) =>
+          typeof part === 'string' ? (
+            part
+          ) : (
+            <mark key={index} className={`tone-${part.tone}`}>
+              {part.text}
+            </mark>
+          ),
+        )
+      )}
+    </p>
+  )
+}

@@ -1,0 +1,180 @@
+import { lazy, type RefObject, useRef, useState } from 'react'
+import { letterOf } from '../../../core/text/letter.ts'
+import { labOf } from '../../../labs/lab.ts'
+import { addVariant, copyVariant, removeVariant, setVariantName } from '../../../scenario/edit/edit.ts'
+import { limits } from '../../../scenario/scenario.ts'
+import { Badge } from '../../controls/Badge.tsx'
+import { FieldError } from '../../controls/Field.tsx'
+import { focusField, useFocusAfterRemoval } from '../../controls/focus.ts'
+import { Icon } from '../../controls/Icon.tsx'
+import { Lazy } from '../../controls/Lazy.tsx'
+import { edit } from '../../state/edits.ts'
+import { useAppState } from '../../state/state.ts'
+import { invalidIndexUnder } from '../../state/typing.ts'
+import { DroppedSwitches, NameField, ReleasePicker, type VariantProps } from '../VariantFields.tsx'
+
+import { overrideChipsOf, suggestedName } from './overrideChips.ts'
+import { VariantWorld } from './VariantWorld.tsx'
+
+const Behavior = lazy(() => import('./Behavior.tsx'))
+
+/** The variants in the complete form, with their names, releases and overrides. */
+export function VariantForms() {
+  const variants = useAppState((state) => state.draft.scenario.variants)
+  const section = useRef<HTMLElement>(null)
+  const goToNext = useFocusAfterRemoval(section, '.variant > .name')
+  const isFull = variants.length >= limits.variants
+  return (
+    <section className="part" aria-label="Variants" ref={section}>
+      <h3>
+        Variants
+        {!isFull && (
+          <span className="aside">
+            <button type="button" className="link" onClick={addNextVariant}>
+              Add a variant
+            </button>
+          </span>
+        )}
+      </h3>
+      <ul>
+        {variants.map((variant, index) => (
+          <li key={index} className="variant-form">
+            <div className="variant">
+              <Badge index={index} />
+              <NameField variant={variant} index={index} />
+              <ReleasePicker variant={variant} index={index} />
+              <button
+                type="button"
+                className="icon bare"
+                aria-label={`Duplicate variant ${letterOf(index)}`}
+                title="Duplicate this variant"
+                disabled={isFull}
+                onClick={() => edit((scenario) => copyVariant(scenario, index))}
+              >
+                <Icon name="copy" />
+              </button>
+              <button
+                type="button"
+                className="icon bare"
+                aria-label={`Remove variant ${letterOf(index)}`}
+                title="Remove this variant"
+                disabled={variants.length === 1}
+                onClick={() => {
+                  goToNext(index)
+                  edit((scenario) => removeVariant(scenario, index))
+                }}
+              >
+                <Icon name="remove" />
+              </button>
+            </div>
+            <FieldError path={`variants.${index}.kafka`} />
+            <Tools variant={variant} index={index} />
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+/** Buttons that open a variant's behavior and network forms, and chips for its overrides. */
+function Tools({ variant, index }: VariantProps) {
+  const letter = letterOf(index)
+  const { variantWorld } = useAppState(({ draft }) => labOf(draft.scenario).form)
+  const [showsBehavior, showBehavior] = useState(false)
+  const [showsWorld, showWorld] = useState(() => invalidIndexUnder(/^variants\.(\d+)\.world/) === index)
+  const part = useRef<HTMLDivElement>(null)
+  return (
+    <div ref={part}>
+      <div className="variant-tools">
+        <button
+          type="button"
+          className="link"
+          aria-label={`Behavior of variant ${letter}`}
+          aria-haspopup="dialog"
+          onClick={() => showBehavior(true)}
+        >
+          Behavior
+        </button>
+        {variantWorld.length > 0 && (
+          <button
+            type="button"
+            className="link"
+            aria-label={`Different cluster or network for variant ${letter}`}
+            aria-expanded={showsWorld}
+            onClick={() => showWorld(!showsWorld)}
+          >
+            Different cluster or network
+          </button>
+        )}
+        <NameSuggestion variant={variant} index={index} />
+      </div>
+      <DroppedSwitches variant={variant} index={index} />
+      <OverrideChips variant={variant} index={index} part={part} />
+      {showsWorld && <VariantWorld variant={variant} index={index} />}
+      {showsBehavior && (
+        <Lazy>
+          <Behavior first={index} onClose={() => showBehavior(false)} />
+        </Lazy>
+      )}
+    </div>
+  )
+}
+
+/** Suggests a name that describes the variant's overrides, if its current name does not. */
+function NameSuggestion({ variant, index }: VariantProps) {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const name = suggestedName(scenario, variant, index)
+  if (name === undefined) return null
+  return (
+    <button
+      type="button"
+      className="link"
+      onClick={() => {
+        focusField(`variants.${index}.name`)
+        edit((before) => setVariantName(before, index, name))
+      }}
+    >
+      Rename to “{name}”
+    </button>
+  )
+}
+
+type OverrideChipsProps = VariantProps & { readonly part: RefObject<HTMLElement | null> }
+
+/** A removable chip for each world or behavior override of a variant. */
+function OverrideChips({ variant, index, part }: OverrideChipsProps) {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const goToNext = useFocusAfterRemoval(part, '.differences button', '.variant-tools button')
+  const all = overrideChipsOf(scenario, variant, index)
+  if (all.length === 0) return null
+  return (
+    <ul className="differences" aria-label={`Overrides of variant ${letterOf(index)}`}>
+      {all.map(({ key, text, drop }, at) => (
+        <li key={key} className="chip changed">
+          {text}
+          <button
+            type="button"
+            className="icon bare"
+            aria-label={`Reset: ${text}`}
+            title="Remove this override"
+            onClick={() => {
+              goToNext(at)
+              edit(drop)
+            }}
+          >
+            <Icon name="remove" />
+          </button>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** Adds a variant with the newest non-draft release that is not in use yet. */
+function addNextVariant(): void {
+  edit((scenario) => {
+    const taken = scenario.variants.map((variant) => variant.kafka)
+    const next = labOf(scenario).form.releases.findLast((release) => !release.draft && !taken.includes(release.id))
+    return addVariant(scenario, next?.id ?? scenario.variants[0]?.kafka ?? '')
+  })
+}

@@ -1,0 +1,112 @@
+// The phrases that variant names consist of, such as `acks=1` and `250 ms latency`, computed from a variant.
+
+import { formatMillis, formatSecondsOrMillis } from '../../core/text/duration.ts'
+import { formatCount } from '../../core/text/grammar.ts'
+import { hasSysctl } from '../../kafka/kernel/edit.ts'
+import { kernelDefaults, type LinuxKernel } from '../../kafka/kernel/releases.ts'
+import { sysctlNames, sysctls, sysctlsOf } from '../../kafka/kernel/sysctls.ts'
+import { settingKeys } from '../../kafka/settings/form.ts'
+import { formerNames, settingOf } from '../../kafka/settings/settings.ts'
+import type { Value } from '../../kafka/settings/types.ts'
+import { propertiesOf, validateProperties } from '../../kafka/settings/validation.ts'
+import { componentOf } from '../../labs/lab.ts'
+import type { Scenario } from '../scenario.ts'
+import { seedOf, worldOf } from '../variantWorld.ts'
+
+/** Phrases by the fact and form that they state. False or undefined if the variant gives no reason to say it. */
+export type NameParts = { readonly [id: string]: string | false | undefined }
+
+/** Everything that a name could truthfully say about a variant. Of equal phrases, the first is the likeliest meaning. */
+export const namePartsOf = (scenario: Scenario, index: number): NameParts => ({
+  ...settingParts(scenario, index),
+  ...worldParts(scenario, index),
+})
+
+/** The phrases for durations. `#` is the value. */
+const durationPhrases: readonly (readonly [key: string, phrase: string])[] = [
+  ['controller.quorum.fetch.timeout.ms', '# fetch timeout'],
+  ['controller.quorum.fetch.timeout.ms', '# timeout'],
+  ['controller.quorum.request.timeout.ms', '# request timeout'],
+  ['socket.connection.setup.timeout.ms', '# timeout'],
+  ['max.block.ms', '# timeout'],
+  ['metadata.fetch.timeout.ms', '# timeout'],
+  ['request.timeout.ms', '# request timeout'],
+  ['delivery.timeout.ms', '# delivery timeout'],
+  ['reconnect.backoff.ms', '# backoff'],
+  ['retry.backoff.ms', '# backoff'],
+  ['reconnect.backoff.max.ms', 'max #'],
+  ['metadata.max.age.ms', '# metadata age'],
+]
+
+/** A duration in both of its spellings: `1 s` and `1000 ms`. */
+const durationParts = (id: string, phrase: string, ms: Value | undefined): NameParts =>
+  ms === undefined
+    ? {}
+    : {
+        [`${id} ${phrase} s`]: phrase.replace('#', formatSecondsOrMillis(Number(ms))),
+        [`${id} ${phrase} ms`]: phrase.replace('#', formatMillis(Number(ms))),
+      }
+
+function settingParts(scenario: Scenario, index: number): NameParts {
+  const { kafka, config } = scenario.variants[index]
+  const component = componentOf(scenario.world.workload)
+  const given = propertiesOf(config, component)
+  const { effective, constant } = validateProperties(kafka, given, component)
+  const value = (key: string): string | undefined =>
+    (effective[key] ?? given[key] ?? settingOf(kafka, key, component)?.default)?.toString()
+  const say = (key: string, prefix: string): string | undefined => value(key) && prefix + value(key)
+  const [acks, retries] = [value('acks') ?? value(formerNames.acks), value('retries')]
+  const durations = durationPhrases
+    .toSorted(([a], [b]) => Number(b in given) - Number(a in given))
+    .flatMap(([key, phrase]) => Object.entries(durationParts(key, phrase, value(key))))
+  const setupTimeouts = ['ms', 'max.ms'].map((end) => Number(value(`socket.connection.setup.timeout.${end}`)))
+  return {
+    ...Object.fromEntries(durations),
+    anyAcks: acks && `acks=${acks === '-1' ? 'all' : acks}`,
+    ...Object.fromEntries(settingKeys.map((key) => [key, say(key, `${key}=`)])),
+    noRetries: retries === '0' ? 'no retries' : say('retries', 'retries='),
+    attempts:
+      retries &&
+      `${formatCount(Number(retries) + 1, 'attempt')} of ${formatSecondsOrMillis(Number(value('request.timeout.ms')))}`,
+    minIsr: say('min.insync.replicas', 'min ISR '),
+    maxLag: say('replica.lag.max.messages', 'max lag ') ?? 'no max lag',
+    election: value('unclean.leader.election.enable') === 'false' ? 'clean election' : 'unclean election',
+    elr: value('eligible.leader.replicas.version') === '1' ? 'ELR' : 'no ELR',
+    idempotence: value('enable.idempotence') === 'true' ? 'idempotent' : 'not idempotent',
+    recovery: value('metadata.recovery.strategy') === 'rebootstrap' ? 'rebootstrap' : 'no rebootstrap',
+    growth:
+      constant.reconnect === undefined && value('reconnect.backoff.max.ms') ? 'growing backoff' : 'constant backoff',
+    blocking: String(given['block.on.buffer.full']) === 'false' && 'non-blocking',
+    setup: Math.min(...setupTimeouts) > scenario.until && 'no setup timeout',
+  }
+}
+
+function worldParts(scenario: Scenario, index: number): NameParts {
+  const { latency, jitter, kernel, faults } = worldOf(scenario, index)
+  const pause = faults.find(({ on, kind }) => on && kind === 'pause')
+  const seed = seedOf(scenario, index)
+  return {
+    ...durationParts('latency', '# latency', latency),
+    ...durationParts('latency', '# return path', latency),
+    ...durationParts('latency', 'latency #', latency),
+    ...durationParts('pause', '# pause', pause?.until && pause.until - pause.at),
+    jitter: jitter ? 'jitter' : 'no jitter',
+    seed: `seed ${seed}`,
+    otherSeed: seed !== scenario.seed && 'another seed',
+    ...('release' in kernel && kernelParts(kernel)),
+  }
+}
+
+function kernelParts(kernel: LinuxKernel): NameParts {
+  const values = sysctlsOf(kernel)
+  return {
+    ...Object.fromEntries(
+      sysctls.map((name) => [name, hasSysctl(kernel.release, name) && `${sysctlNames[name]}=${values[name]}`]),
+    ),
+    linuxRange: kernelDefaults(kernel.release).label,
+    linux: `Linux ${kernel.release}`,
+    linuxSince: kernel.release === '6.5' ? 'Linux 6.5+' : `Linux ${kernel.release}`,
+    syns: formatCount(kernel.synRetries, 'SYN retry', 'SYN retries'),
+    keepalive: kernel.keepalive && 'keepalive',
+  }
+}
