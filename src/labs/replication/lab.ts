@@ -1,29 +1,34 @@
 // The `replication` lab shows step by step what an acknowledgment guarantees.
 
-import type { Rule } from '../../core/trace/rules.ts'
-import { causeOf, kindOf, ruleOf, type Trace } from '../../core/trace/trace.ts'
+import { RUN } from '../../core/trace/eventKinds.ts'
+import { kindOf, timeOfRow } from '../../core/trace/trace.ts'
 import { partitionReleases, type Release } from '../../kafka/releases.ts'
-import { firstClause, recordParagraphs } from '../../results/card.ts'
+import { recordParagraphs } from '../../results/card.ts'
+import { subjectAt } from '../../results/names.ts'
 import { withSetting } from '../../results/result.ts'
 import { settingValue } from '../../results/settingValue.ts'
 import { noClientDefaults, type Scenario, type Workload } from '../../scenario/scenario.ts'
 import type { Lab, LabEvents, LabFaults, LabForm, LabResults } from '../lab.ts'
 import { behavior } from './behavior/switches.ts'
+import { headlineEvent, partitionHeadline } from './headline/headline.ts'
+import { shortResultOf } from './headline/measures.ts'
 import { formerPartitionPresets, partitionPresets } from './presets.ts'
 import { notOffered, releaseNotes } from './releaseNotes.ts'
-import { partitionCauses } from './results/causes.ts'
-import { mainEventOfStep, openingEvent } from './results/openingEvent.ts'
+import { decidingRule, partitionCauses } from './results/causes.ts'
+import { effectiveRule } from './results/history.ts'
+import { mainEventOfStep } from './results/mainEvent.ts'
 import { describePartitionPreset } from './results/presetSummaries.ts'
 import { stepName, stepOfInstant } from './results/recordOutcomes.ts'
 import { partitionDifference, partitionResult } from './results/result.ts'
-import { sentence } from './results/sentences.ts'
+import { fullText, INITIAL_STATE_TEXT, sentence } from './results/sentences.ts'
 import { topicOf, topics } from './results/topics.ts'
 import { partitionInputOf } from './scenario/compile.ts'
 import { replicationOf } from './scenario/edit.ts'
 import { decodeReplication, encodeReplication } from './scenario/link.ts'
 import { endOfSchedule, readReplicas, readReplication, replicas } from './scenario/read.ts'
+import { scheduleInWords, stepsOf } from './scenario/scheduleText.ts'
+import { stepLabel } from './scenario/stepWords.ts'
 import { newReplica, type Replication } from './scenario/types.ts'
-import { ACKED_LOST } from './trace/events.ts'
 import { partitionRuleText } from './trace/rules.ts'
 
 /** Both followers fetch one record, then fetch again so that it is committed. */
@@ -84,28 +89,20 @@ const faults: LabFaults = {
 }
 
 const results: LabResults = {
-  shortResults: (_, traces) => traces.map(() => ({ kind: '', outcome: '', figure: '', tone: 'plain' })),
-  headline: ({ title }) => ({ sentence: [title], reason: [] }),
-  card: {
-    longFigure: true,
-    paragraphs: recordParagraphs,
-    // A lost record comes first, then any other failure, then success.
-    outcome: ({ came, caller, tone, callerTone }) =>
-      came !== undefined && (tone === 'bad' || callerTone === undefined)
-        ? { text: came, tone }
-        : { text: firstClause(caller), tone: callerTone },
-  },
+  shortResults: (_, traces) => traces.map(shortResultOf),
+  headline: partitionHeadline,
+  card: { paragraphs: recordParagraphs },
   resultOf: (trace, scenario, variant) => partitionResult(scenario, variant, trace),
   difference: partitionDifference,
   answer: describePartitionPreset,
   describe(scenario) {
     const { order = 'ABC', schedule = '' } = replicationOf(scenario) ?? {}
     return [
-      `One partition on three replicas, assigned ${order.split('').join(', ')}; A leads and all are in sync.`,
-      `The schedule: ${schedule || 'no step'}.`,
+      `One partition has the replicas ${order.split('').join(', ')}. ${INITIAL_STATE_TEXT}`,
+      `Schedule: ${scheduleInWords(schedule) || 'no steps'}.`,
     ]
   },
-  firstEvent: (_, traces) => openingEvent(traces),
+  firstEvent: (_, traces, compared) => headlineEvent(traces, compared),
 }
 
 const events: LabEvents = {
@@ -115,12 +112,12 @@ const events: LabEvents = {
     const rule = decidingRule(trace, row)
     return withSetting({ owner: rule.owner, rule }, (key) => settingValue(scenario, variant, key))
   },
-  ruleText: (trace, row) => partitionRuleText(ruleOf(trace, row)),
+  ruleText: (trace, row) => partitionRuleText(effectiveRule(trace, row)),
   deciders: {
     kernel: 'The kernel decides',
     setting: 'A setting decides',
     world: 'The schedule decides',
-    client: 'Kafka decides, and no setting',
+    client: 'Kafka’s built-in behavior decides',
   },
   // The model has no clock, so it has no timers.
   timers: () => [],
@@ -129,16 +126,15 @@ const events: LabEvents = {
   notable: [],
   notableOf: () => undefined,
   snapText: () => undefined,
+  transcript(trace, line) {
+    for (let row = 0; row < trace.rows; row++)
+      if (kindOf(trace, row) !== RUN) line(timeOfRow(trace, row), subjectAt(trace, row).name, fullText(trace, row))
+  },
   steps: {
+    labels: (scenario) => stepsOf(replicationOf(scenario)?.schedule ?? '').map(stepLabel),
     nameOf: (at) => stepName(stepOfInstant(at)),
     eventAt: (traces, at, variant) => mainEventOfStep(traces, stepOfInstant(at), variant),
   },
-}
-
-/** With acks=all, a loss is attributed to the rule of the election that caused it. */
-function decidingRule(trace: Trace, row: number): Rule {
-  const [own, cause] = [ruleOf(trace, row), causeOf(trace, row)]
-  return kindOf(trace, row) === ACKED_LOST && own.setting === undefined && cause >= 0 ? ruleOf(trace, cause) : own
 }
 
 export const lab: Lab = {

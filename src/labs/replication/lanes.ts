@@ -8,12 +8,14 @@ import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../core/la
 import { letterOf } from '../../core/text/letter.ts'
 import { NONE } from '../../core/trace/eventKinds.ts'
 import { fieldOf, restFieldsOf, ruleOf, subjectOf, type Trace } from '../../core/trace/trace.ts'
+import { isUncleanElection } from './results/history.ts'
 import { STEP_MS } from './scenario/world.ts'
 import * as kind from './trace/events.ts'
-import { brokerLetters } from './trace/sentences.ts'
+import { formatBrokers } from './trace/names.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
 const REPLICAS = [0, 1, 2]
+const DETAIL_ROW = { within: true, detail: true } as const
 
 /** The lanes of one run, top to bottom. */
 export const partitionLanes = (trace: Trace): LaneBuilder => createLaneBuilder(new PartitionLanePass(trace), trace)
@@ -23,12 +25,15 @@ class SpanTrack {
   readonly track: TrackColumns
   private currentLabel = ''
 
-  constructor(labels: Labels, within = false) {
-    this.track = new TrackColumns('span', labels, undefined, within ? { within: true } : {})
+  constructor(labels: Labels, traits: TrackColumns['traits'] = {}) {
+    this.track = new TrackColumns('span', labels, undefined, traits)
   }
 
   update(at: number, tone: Tone, label: string, row: number): void {
-    if (label === this.currentLabel) return
+    if (label !== this.currentLabel) this.begin(at, tone, label, row)
+  }
+
+  begin(at: number, tone: Tone, label: string, row: number): void {
     this.end(at)
     this.currentLabel = label
     this.track.push(at, FOREVER, tone, label, row)
@@ -44,8 +49,9 @@ class SpanTrack {
 class Replica {
   readonly labels = new Labels()
   readonly role = new SpanTrack(this.labels)
-  readonly log = new SpanTrack(this.labels, true)
-  readonly dots = new TrackColumns('dot', this.labels)
+  readonly log = new SpanTrack(this.labels, DETAIL_ROW)
+  readonly dots = new TrackColumns('dot', this.labels, undefined, { detail: true })
+  readonly removals = new TrackColumns('dot', this.labels)
   isUp = true
   highWatermark = 0
   records: number[] = []
@@ -56,26 +62,28 @@ class Replica {
   constructor(readonly broker: number) {}
 }
 
-type RecordStatus = 'sent' | 'acknowledged' | 'failed' | 'unknown'
+type RecordStatus = 'waiting' | 'sent' | 'acknowledged' | 'failed' | 'unknown'
 
 /**
  * The producer's view of a record. `taken` means that the producer considers it written. With acks=0 that needs no
  * response.
  */
-type ProducerRecord = { readonly strip: SpanTrack; answer: RecordStatus; taken: boolean; lost: boolean; row: number }
+type ProducerRecord = { readonly strip: SpanTrack; status: RecordStatus; taken: boolean; lost: boolean; row: number }
 
-const tones: { readonly [answer in RecordStatus]: Tone } = {
+const tones: { readonly [status in RecordStatus]: Tone } = {
   sent: 'setting',
   acknowledged: 'healthy',
   failed: 'failed',
-  unknown: 'backoff',
+  unknown: 'setting',
+  waiting: 'setting',
 }
 
 class PartitionLanePass implements RowPass {
   private readonly replicas = REPLICAS.map((broker) => new Replica(broker))
   private readonly records: ProducerRecord[] = []
   private readonly producer = new Labels()
-  private readonly refusals = new TrackColumns('dot', this.producer)
+  /** The latest change to any record or write. */
+  private readonly summary = new SpanTrack(this.producer)
   private readonly blockages = new TrackColumns('band', this.producer)
   private readonly controller = new Labels()
   private readonly decided = new SpanTrack(this.controller)
@@ -85,12 +93,17 @@ class PartitionLanePass implements RowPass {
   private isr: readonly number[] = REPLICAS
   private elr: readonly number[] = []
   private decisionRow = 0
+  /** The first row of the current step. */
+  private stepRow = 0
   private now = 0
 
   constructor(private readonly trace: Trace) {}
 
   row(row: number, at: number, _subject: number, what: number): void {
-    if (at > this.now) this.show(this.now)
+    if (at > this.now) {
+      this.show(this.now)
+      this.stepRow = row
+    }
     this.now = at
     this.updateProducer(row, at, what)
     this.updateController(row, at, what)
@@ -101,39 +114,44 @@ class PartitionLanePass implements RowPass {
   /** Adds the state at the end of a step to the tracks. */
   private show(at: number): void {
     const { leader, epoch, isr, elr } = this
-    const eligible = elr.length > 0 ? ` · ELR ${brokerLetters(elr)}` : ''
-    const inSync = `ISR ${isr.length > 0 ? brokerLetters(isr) : 'empty'}${eligible}`
+    const eligible = elr.length > 0 ? ` · ELR ${formatBrokers(elr)}` : ''
+    const inSync = `ISR ${formatBrokers(isr)}${eligible}`
     if (leader === NONE) this.decided.update(at, 'failed', `no leader · ${inSync}`, this.decisionRow)
-    else this.decided.update(at, 'plain', `${letterOf(leader)} leads epoch ${epoch} · ${inSync}`, this.decisionRow)
+    else this.decided.update(at, 'leads', `leader ${letterOf(leader)} · epoch ${epoch} · ${inSync}`, this.decisionRow)
     for (const replica of this.replicas) this.showReplica(replica, at)
-    this.records.forEach(({ strip, answer, taken, lost, row }, id) => {
-      if (lost && taken) strip.update(at, 'failed', `m${id} lost`, row)
-      else strip.update(at, tones[answer], `m${id} ${answer}${lost ? ' · lost' : ''}`, row)
-    })
+    for (const [id, record] of this.records.entries()) showRecords(record.strip, at, record, [id])
+    const changed = this.records.filter(({ row }) => row >= this.stepRow)
+    const main = changed.find(({ lost, taken }) => lost && taken) ?? changed.find(({ lost }) => lost) ?? changed.at(-1)
+    if (main)
+      showRecords(
+        this.summary,
+        at,
+        main,
+        this.records.flatMap(({ row }, id) => (row === main.row ? [id] : [])),
+      )
   }
 
   finish(): LaneGroup {
     this.show(this.now)
     const { until } = this.trace
-    const { producer, controller, records, refusals, blockages, decided, detections } = this
-    const taken = records.filter((record) => record.taken)
-    const lost = taken.filter((record) => record.lost)
-    const told = taken.some(({ answer }) => answer === 'sent') ? 'sent' : 'acknowledged'
+    const { producer, controller, records, summary, blockages, decided, detections } = this
     const strips = records.map(({ strip }) => strip.track)
     return {
       step: STEP_MS,
       lanes: [
         {
           id: 'producer',
-          name: 'producer',
-          about: lost.length > 0 ? `${lost.length} of ${taken.length} lost` : `${taken.length} ${told}`,
+          name: 'Producer',
+          role: 'summary',
+          about: '',
           labels: producer.texts,
-          tracks: finishTracks([blockages, ...strips, refusals], until),
+          tracks: finishTracks([blockages, summary.track, ...strips], until),
         },
         {
           id: 'controller',
-          name: 'controller',
-          about: 'leader, epoch, ISR',
+          name: 'Controller',
+          role: 'detail',
+          about: '',
           labels: controller.texts,
           tracks: finishTracks([decided.track, detections], until),
         },
@@ -143,13 +161,13 @@ class PartitionLanePass implements RowPass {
   }
 
   private updateProducer(row: number, at: number, what: number): void {
-    const { trace, refusals } = this
+    const { trace, summary } = this
     switch (what) {
       case kind.SENT_TO_NOBODY:
       case kind.RECORD_APPENDED:
         this.records[fieldOf(trace, row, 0)] = {
-          strip: new SpanTrack(this.producer, fieldOf(trace, row, 0) > 0),
-          answer: 'sent',
+          strip: new SpanTrack(this.producer, DETAIL_ROW),
+          status: 'waiting',
           taken: false,
           lost: false,
           row,
@@ -172,13 +190,13 @@ class PartitionLanePass implements RowPass {
         for (const id of restFieldsOf(trace, row)) this.change(id, { lost: false, row })
         break
       case kind.SKIPPED:
-        if (ruleOf(trace, row).id === 'no-leader-found') refusals.push(at, at, 'backoff', 'no leader', row)
+        if (ruleOf(trace, row).id === 'no-leader-found') summary.begin(at, 'setting', 'no leader', row)
         break
       case kind.WRITE_REFUSED:
-        refusals.push(at, at, 'failed', 'refused', row)
+        summary.begin(at, 'failed', 'rejected', row)
         break
       case kind.WRITES_BLOCKED:
-        this.blockages.push(at, FOREVER, 'fault', 'writes are blocked', row)
+        this.blockages.push(at, FOREVER, 'fault', 'writes blocked', row)
         break
       case kind.WRITES_GO_ON:
         this.blockages.setEnd(this.blockages.length - 1, at)
@@ -186,8 +204,8 @@ class PartitionLanePass implements RowPass {
     }
   }
 
-  private setStatus(row: number, answer: RecordStatus, taken = false): void {
-    for (const id of restFieldsOf(this.trace, row)) this.change(id, { answer, taken, row })
+  private setStatus(row: number, status: RecordStatus, taken = false): void {
+    for (const id of restFieldsOf(this.trace, row)) this.change(id, { status, taken, row })
   }
 
   private change(id: number, change: Partial<Omit<ProducerRecord, 'strip'>>): void {
@@ -207,13 +225,14 @@ class PartitionLanePass implements RowPass {
         break
       case kind.IN_SYNC:
         this.isr = restFieldsOf(trace, row)
-        for (const { broker } of this.replicas) this.touch(broker, row)
+        // The span of a new leader links to its election.
+        for (const replica of this.replicas) if (replica.broker !== this.leader) replica.row = row
         break
       case kind.ELIGIBLE:
         this.elr = restFieldsOf(trace, row)
         break
       case kind.DETECTED:
-        this.detections.push(at, at, 'failed', `${letterOf(fieldOf(trace, row, 0))} is gone`, row)
+        this.detections.push(at, at, 'failed', `${letterOf(fieldOf(trace, row, 0))} failed`, row)
         return
       default:
         return
@@ -234,20 +253,14 @@ class PartitionLanePass implements RowPass {
         this.addDot(replica, row, at, 'plain', 'restart')
         break
       case kind.ELECTED:
-        this.addDot(
-          replica,
-          row,
-          at,
-          'plain',
-          ruleOf(trace, row).id === 'elected-uncleanly' ? 'unclean election' : 'elected',
-        )
+        this.addDot(replica, row, at, 'plain', isUncleanElection(trace, row) ? 'unclean election' : 'elected')
         break
       case kind.RECORD_APPENDED:
         this.setLog(replica, row, [...replica.records, fieldOf(trace, row, 0)])
         break
       case kind.REPLICA_FETCH:
         this.setLog(replica, row, [...replica.records, ...restFieldsOf(trace, row)])
-        this.addDot(replica, row, at, 'plain', fieldOf(trace, row, 1) === 1 ? 'fetch, answer lost' : 'fetch')
+        this.addDot(replica, row, at, 'plain', fieldOf(trace, row, 1) === 1 ? 'fetch · response lost' : 'fetch')
         break
       case kind.LOG_CUT:
       case kind.LOG_LOST: {
@@ -258,7 +271,13 @@ class PartitionLanePass implements RowPass {
           replica.records.filter((id) => !gone.includes(id)),
         )
         replica.highWatermark = Math.min(replica.highWatermark, replica.records.length)
-        this.addDot(replica, row, at, 'failed', what === kind.LOG_CUT ? 'cuts its log' : 'loses the end of its log')
+        replica.removals.push(
+          at,
+          at,
+          'failed',
+          `${what === kind.LOG_CUT ? 'truncates' : 'loses'} ${recordLabel(gone)}`,
+          row,
+        )
         break
       }
       case kind.FOLLOWER_MARK:
@@ -267,7 +286,7 @@ class PartitionLanePass implements RowPass {
         replica.logRow = row
         break
       case kind.SKIPPED:
-        replica.dots.push(at, at, 'plain', 'impossible here', row)
+        replica.dots.push(at, at, 'plain', 'skipped', row)
         break
       case kind.TOO_SLOW:
       case kind.TOO_FAR_BEHIND:
@@ -284,12 +303,8 @@ class PartitionLanePass implements RowPass {
   private setLog(replica: Replica, row: number, records: number[]): void {
     if (records.length === replica.records.length) return
     replica.records = records
+    replica.row = row
     replica.logRow = row
-  }
-
-  private touch(broker: number, row: number): void {
-    const replica = this.replicas[broker]
-    if (replica) replica.row = row
   }
 
   private replicaOf(row: number): Replica | undefined {
@@ -299,26 +314,44 @@ class PartitionLanePass implements RowPass {
 
   private showReplica(replica: Replica, at: number): void {
     const { broker, isUp, records, highWatermark, row, logRow, role, log } = replica
-    const isMember = this.isr.includes(broker)
-    const [tone, place]: readonly [Tone, string] =
-      this.leader === broker
-        ? ['leads', `leader of epoch ${this.epoch}`]
-        : isMember
-          ? ['healthy', 'in the ISR']
-          : this.elr.includes(broker)
-            ? ['seeks', 'out of the ISR, eligible leader']
-            : ['backoff', 'out of the ISR']
-    if (isUp) role.update(at, tone, place, row)
-    else role.update(at, 'failed', `down${this.leader === broker || isMember ? ` · ${place}` : ''}`, row)
-    const held = records.length === 0 ? 'empty' : records.map((id) => `m${id}`).join(' ')
-    log.update(at, 'plain', `log ${held} · LEO ${records.length} · HW ${highWatermark}`, logRow)
+    const [tone, state] = this.roleOf(broker)
+    if (isUp) role.update(at, tone, records.length === 0 ? state : `${state} · ${recordLabel(records)}`, row)
+    else role.update(at, 'plain', 'down', row)
+    log.update(at, 'plain', `${recordLabel(records) || 'empty'} · LEO ${records.length} · HW ${highWatermark}`, logRow)
+  }
+
+  private roleOf(broker: number): readonly [Tone, string] {
+    if (this.leader === broker) return ['leads', 'leader']
+    if (this.isr.includes(broker)) return ['healthy', 'in sync']
+    return this.elr.includes(broker) ? ['seeks', 'eligible'] : ['backoff', 'out of sync']
   }
 }
 
-const laneOf = ({ broker, labels, role, log, dots, records, highWatermark }: Replica, until: number): Lane => ({
+const recordLabel = (ids: readonly number[]): string => ids.map((id) => `m${id}`).join(' ')
+
+/** Shows records that have the same status. */
+function showRecords(
+  track: SpanTrack,
+  at: number,
+  { status, taken, lost, row }: ProducerRecord,
+  ids: readonly number[],
+): void {
+  const names = recordLabel(ids)
+  const text = status === 'unknown' ? 'outcome unknown' : status
+  if (!lost) track.update(at, tones[status], `${names} · ${text}`, row)
+  else
+    track.update(
+      at,
+      'failed',
+      `${ids.length === 1 ? `${names} lost` : `${ids.length} lost · ${names}`}${taken ? '' : ' · not acknowledged'}`,
+      row,
+    )
+}
+
+const laneOf = ({ broker, labels, role, log, dots, removals }: Replica, until: number): Lane => ({
   id: `broker ${letterOf(broker)}`,
   name: letterOf(broker),
-  about: `LEO ${records.length}, HW ${highWatermark}`,
+  about: '',
   labels: labels.texts,
-  tracks: finishTracks([role.track, log.track, dots], until),
+  tracks: finishTracks([role.track, log.track, dots, removals], until),
 })

@@ -6,47 +6,54 @@ import type { LabForm } from '../lab.ts'
 /** How each release differs from the previous one in the list. The type requires an entry for every release. */
 export const releaseNotes: { readonly [id in PartitionReleaseId]: string } = {
   '0.8.1':
-    'As KAFKA-1555 found it: no min.insync.replicas, every election may be unclean, acks may be any number, and replica.lag.max.messages drops whoever is too far behind. The eldest live member of the ISR leads.',
+    'KAFKA-1555 was reported for this release. It has no min.insync.replicas and always allows unclean election. acks can be any number. Followers that exceed replica.lag.max.messages leave the ISR. The oldest live ISR member is elected.',
   '0.8.2':
-    'KAFKA-1555: min.insync.replicas, and unclean.leader.election.enable (KAFKA-1028), on by default. The first live member of the ISR in assignment order leads. A fetch is answered before it counts, so a follower hears of the high watermark one fetch later.',
+    'Adds min.insync.replicas (KAFKA-1555) and unclean.leader.election.enable, which is true by default (KAFKA-1028). The first live ISR member in assignment order is elected. Followers get the high watermark 1 fetch later.',
   '0.9':
-    'No follower is dropped for its lag in messages any more (KAFKA-1546), acks is -1, 0 or 1 (KAFKA-1697), and a leader that is told of a smaller ISR no longer forgets what its followers hold.',
+    'Removes replica.lag.max.messages (KAFKA-1546). acks must be -1, 0 or 1 (KAFKA-1697). The leader keeps its followers’ offsets when the controller shrinks the ISR.',
   '0.10': 'Replication behaves as in 0.9.',
   '0.11':
-    'KIP-101: a follower asks its leader where its last epoch ends and cuts there, instead of to its own high watermark. Unclean election is off by default (KIP-106).',
+    'A follower truncates to where its last epoch ends on the leader, instead of to its own high watermark (KIP-101). Unclean election is disabled by default (KIP-106).',
   '1.0': 'Replication behaves as in 0.11.',
-  '1.1': 'With unclean election, too, the last member of the ISR stays in it when it dies. Recorded without.',
+  '1.1':
+    'The last ISR member stays in the ISR when it fails, even with unclean election enabled. The recordings have it disabled.',
   '2.1':
-    'KIP-279: logs are compared back to what they have in common. Who joins the ISR must hold all from the start of the leader epoch (KAFKA-7128), and who holds all of the log is never too slow.',
+    'A follower truncates to where the logs diverge (KIP-279). It must reach the start of the leader epoch to join the ISR (KAFKA-7128). A follower with the entire log is never too slow.',
   '2.2': 'Replication behaves as in 2.1.',
   '2.3': 'Replication behaves as in 2.1.',
   '2.4': 'Replication behaves as in 2.1.',
-  '2.5': 'Replication behaves as in 2.1; replica.lag.time.max.ms is 30 s by default (KIP-537).',
+  '2.5': 'Replication behaves as in 2.1. The default of replica.lag.time.max.ms is 30 s (KIP-537).',
   '2.6': 'Replication behaves as in 2.1.',
-  '2.7': 'Replication behaves as in 2.1; what diverges is told with each Fetch.',
+  '2.7': 'Replication behaves as in 2.1. Fetch responses report where the logs diverge.',
   '2.8': 'Replication behaves as in 2.1.',
   '3.0':
-    'Replication behaves as in 2.1; acks is all by default (KIP-679). With KRaft, unclean election is never done before 3.9.',
+    'Replication behaves as in 2.1. The default is acks=all (KIP-679). KRaft performs no unclean election before 3.9.',
   '3.1': 'Replication behaves as in 3.0.',
   '3.2': 'Replication behaves as in 3.0.',
   '3.3':
     'Replication behaves as in 3.0. With KRaft, a broker that is fenced or shuts down does not join the ISR (KIP-841).',
   '3.4': 'Replication behaves as in 3.0.',
-  '3.5': 'Replication behaves as in 3.0. With KRaft, a broker joins the ISR only as it was started last (KIP-903).',
+  '3.5':
+    'Replication behaves as in 3.0. With KRaft, a broker joins the ISR only with its current broker epoch (KIP-903).',
   '3.6': 'Replication behaves as in 3.0.',
-  '3.7': 'The high watermark stands still while the ISR has fewer than min.insync.replicas (KAFKA-15583).',
+  '3.7': 'The high watermark does not advance while the ISR is smaller than min.insync.replicas (KAFKA-15583).',
   '3.8': 'Replication behaves as in 3.7.',
-  '3.9': 'Replication behaves as in 3.7; KRaft honours unclean.leader.election.enable.',
-  '4.0':
-    'KIP-966: eligible leader replicas, where the feature eligible.leader.replicas.version is 1. It is 0 by default here.',
+  '3.9': 'Replication behaves as in 3.7. KRaft honors unclean.leader.election.enable.',
+  '4.0': 'Adds eligible leader replicas (KIP-966). They need eligible.leader.replicas.version=1, and the default is 0.',
   '4.1': 'Eligible leader replicas are on by default in a new cluster.',
   '4.2': 'Replication behaves as in 4.1.',
-  '4.3': 'Replication behaves as in 4.1; recorded from a real cluster.',
+  '4.3': 'Replication behaves as in 4.1. This release was recorded on a real cluster.',
   '4.4': 'Replication behaves as in 4.1.',
 }
 
 /** Releases that are listed but cannot be selected, oldest first. */
 export const notOffered: LabForm['notOffered'] = [
-  { label: '0.8.0', reason: 'Not recorded: it flushes every 3 s, and its settings are not known here.' },
-  { label: '2.0', reason: 'Not recorded: 2.0.0 compares logs as 2.1 does, and lets followers join as 0.11 does.' },
+  {
+    label: '0.8.0',
+    reason: 'This release was not recorded. It flushes every 3 s, and the simulator does not know its settings.',
+  },
+  {
+    label: '2.0',
+    reason: 'This release was not recorded. Kafka 2.0.0 truncates logs like 2.1 and expands the ISR like 0.11.',
+  },
 ]

@@ -3,15 +3,11 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import {
-  differenceNote,
-  realStepCount,
-  runsOfSchedule,
-  violatingRuns,
-} from '../../../src/labs/replication/realBrokers/realBrokers.ts'
+import { differenceNote } from '../../../src/labs/replication/realBrokers/notes.ts'
+import { realStepCount, runsOfSchedule, violatingRuns } from '../../../src/labs/replication/realBrokers/realBrokers.ts'
 import type { RealRun } from '../../../src/labs/replication/realBrokers/realRun.ts'
 import { realRuns } from '../../../src/labs/replication/realBrokers/recorded.ts'
-import { readSchedule } from '../../../src/labs/replication/scenario/schedule.ts'
+import { readSchedule } from '../../../src/labs/replication/scenario/scheduleText.ts'
 import { historyClasses, unbounded } from '../../../src/labs/replication/scenario/world.ts'
 import { snapshotsOf } from '../../../src/labs/replication/simulation/snapshots.ts'
 

@@ -6,59 +6,59 @@ import type { ReplicationBehavior } from './behavior.ts'
 /** The type requires an entry for every switch. */
 export const switchTexts: { readonly [name in keyof ReplicationBehavior]: SwitchTexts } = {
   truncation: {
-    help: 'To its own high watermark, at once and without a question; to where the leader says that its last epoch ends; or to the longest part that both logs have in common.',
+    help: 'A follower truncates to its own high watermark, to the end of its last epoch on the leader, or to where the two logs diverge.',
     source: 'ReplicaManager.makeFollowers; KIP-101, KIP-279',
   },
   join: {
-    help: 'When it fetches at the leader’s high watermark or above; or only at the start of the leader epoch or above, too.',
+    help: 'A follower must reach the leader’s high watermark, or also the start of the leader epoch.',
     source: 'Partition.maybeExpandIsr; KAFKA-7128',
   },
   fetch: {
-    help: 'Before the leader reads its answer, so that the follower hears of it at once; or after, so that it hears of it one fetch later.',
+    help: 'The leader updates the follower’s position before or after it reads the response data. If it reads first, the follower gets the new high watermark 1 fetch later.',
     source: 'KafkaApis.handleFetchRequest; ReplicaManager.fetchMessages',
   },
   electionOrder: {
-    help: 'Of the ISR as it is stored, where whoever joined last stands last; or of the assignment.',
+    help: 'The controller elects the first live in-sync replica, either in the order of joining the ISR or in assignment order.',
     source: 'PartitionLeaderSelector; Election',
   },
   lastInSync: {
-    help: 'It leaves, and the ISR is empty; it stays unless unclean election is on; or it always stays.',
+    help: 'The last member leaves the ISR, stays unless unclean election is enabled, or always stays.',
     source: 'KafkaController.removeReplicaFromIsr; PartitionChangeBuilder',
   },
   eligibleLeaders: {
-    help: 'Who leaves an ISR below min.insync.replicas may lead all the same when the ISR is empty. Where the release has eligible.leader.replicas.version, that decides, too.',
+    help: 'A replica that leaves the ISR below min.insync.replicas can be elected when the ISR is empty. Since Kafka 4.0, this also needs eligible.leader.replicas.version=1.',
     source: 'PartitionChangeBuilder.maybeUpdateElr; KIP-966',
   },
   watermarkNeedsMinIsr: {
-    help: 'It stands still while the ISR has fewer members; and more than there are replicas count as all of them.',
+    help: 'The high watermark does not advance while the ISR is smaller than min.insync.replicas. That setting is capped at the number of replicas.',
     source: 'Partition.maybeIncrementLeaderHW, effectiveMinIsr; KAFKA-15583',
   },
   slowDropNeedsLag: {
-    help: 'A follower that holds all of the leader’s log stays in the ISR however long it is silent.',
+    help: 'A follower that has the leader’s entire log stays in the ISR even if it stops fetching.',
     source: 'Replica.isCaughtUp',
   },
   minInsyncReplicas: {
-    help: 'Without it a record is acknowledged by whoever is in the ISR, be it the leader alone.',
+    help: 'Without this setting, acks=all succeeds even if the leader is the only in-sync replica.',
     source: 'Partition.appendMessagesToLeader; KAFKA-1555',
   },
   uncleanSetting: {
-    help: 'Without it any live replica leads where no in-sync replica is live.',
+    help: 'Without this setting, any live replica can be elected when no in-sync replica is live.',
     source: 'PartitionLeaderSelector; KAFKA-1028',
   },
   anyAcks: {
-    help: 'Else a broker refuses all but -1, 0 and 1: INVALID_REQUIRED_ACKS (21).',
+    help: 'If this is off, a broker rejects values other than -1, 0 and 1 with INVALID_REQUIRED_ACKS (21).',
     source: 'ReplicaManager.isValidRequiredAcks; KAFKA-1697',
   },
   lagMaxMessages: {
-    help: 'The leader drops a follower that is more messages behind than that (step m).',
+    help: 'The leader removes a follower from the ISR if it lags by more records than this setting allows.',
     source: 'Partition.getOutOfSyncReplicas; KAFKA-1546',
   },
   shrinkForgetsPositions: {
-    help: 'A leader that the controller tells of a smaller ISR forgets what its followers hold, until each fetches again.',
+    help: 'When the controller shrinks the ISR, the leader discards its followers’ offsets until they fetch again.',
     source: 'Partition.makeLeader',
   },
   cutsWithoutLeader: {
-    help: 'A broker that comes back cuts its log to its high watermark although the partition has no leader.',
+    help: 'A restarted broker truncates its log to its high watermark even if the partition has no leader.',
     source: 'ReplicaManager.makeFollowers',
   },
 }

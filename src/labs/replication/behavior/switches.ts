@@ -8,20 +8,20 @@ const booleans = [false, true] as const
 
 /** In the order of the form. The type requires an entry for every switch. */
 const values: { readonly [name in keyof ReplicationBehavior]: BehaviorSwitch<ReplicationBehavior[name]> } = {
-  truncation: { label: 'A new follower cuts its log', values: ['high watermark', 'one epoch round', 'common prefix'] },
-  join: { label: 'A follower joins the ISR', values: ['high watermark', 'high watermark and epoch start'] },
-  fetch: { label: 'A fetch moves the high watermark', values: ['position first', 'read first'] },
-  electionOrder: { label: 'A clean election takes the first', values: ['ISR', 'assignment'] },
-  lastInSync: { label: 'The last member of the ISR dies', values: ['leaves', 'stays unless unclean', 'stays'] },
+  truncation: { label: 'Log truncation', values: ['high watermark', 'one epoch round', 'common prefix'] },
+  join: { label: 'Offset needed to join the ISR', values: ['high watermark', 'high watermark and epoch start'] },
+  fetch: { label: 'Order of fetch handling', values: ['position first', 'read first'] },
+  electionOrder: { label: 'Candidate order in a clean election', values: ['ISR', 'assignment'] },
+  lastInSync: { label: 'Last ISR member after it fails', values: ['leaves', 'stays unless unclean', 'stays'] },
   eligibleLeaders: { label: 'Eligible leader replicas', values: booleans },
   watermarkNeedsMinIsr: { label: 'The high watermark needs min.insync.replicas', values: booleans },
-  slowDropNeedsLag: { label: 'Only who lacks something is too slow', values: booleans },
-  minInsyncReplicas: { label: 'min.insync.replicas is there', values: booleans },
-  uncleanSetting: { label: 'unclean.leader.election.enable is there', values: booleans },
-  anyAcks: { label: 'acks may be any number', values: booleans },
-  lagMaxMessages: { label: 'replica.lag.max.messages is there', values: booleans },
-  shrinkForgetsPositions: { label: 'A dead follower makes the leader forget', values: booleans },
-  cutsWithoutLeader: { label: 'A restart cuts without a leader', values: booleans },
+  slowDropNeedsLag: { label: 'Caught-up followers stay in the ISR', values: booleans },
+  minInsyncReplicas: { label: 'Supports min.insync.replicas', values: booleans },
+  uncleanSetting: { label: 'Supports unclean.leader.election.enable', values: booleans },
+  anyAcks: { label: 'Supports acks greater than 1', values: booleans },
+  lagMaxMessages: { label: 'Supports replica.lag.max.messages', values: booleans },
+  shrinkForgetsPositions: { label: 'A follower failure resets follower offsets', values: booleans },
+  cutsWithoutLeader: { label: 'Truncation on restart without a leader', values: booleans },
 }
 
 export const switchNames = Object.keys(values) as readonly (keyof ReplicationBehavior)[]

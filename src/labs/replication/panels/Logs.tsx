@@ -35,14 +35,16 @@ export function Logs({ name, moments, acks, lost, step, slots }: Props) {
               <span key={offset}>{offset}</span>
             ))}
           </span>
-          <b className="watermark">HW</b>
-          <b>LEO</b>
+          <b className="watermark" title="High watermark">
+            HW
+          </b>
+          <b title="Log end offset">LEO</b>
         </div>
         {BROKERS.map((broker, index) => (
           <Log
             key={broker}
             {...{ state, broker, index, acked, lost }}
-            ghosts={removedRecordsAt(moments, step, index)}
+            removed={removedRecordsAt(moments, step, index)}
             isFirst={members[0] === broker}
             isLast={members.at(-1) === broker}
             isBeside={members.length > 1 && broker > (members[0] ?? '') && broker < (members.at(-1) ?? '')}
@@ -65,7 +67,7 @@ type LogProps = {
   readonly acked: ReadonlySet<number>
   readonly lost: ReadonlySet<number>
   /** The records that this replica no longer has, by offset. */
-  readonly ghosts: ReturnType<typeof removedRecordsAt>
+  readonly removed: ReturnType<typeof removedRecordsAt>
   /**
    * The position in the frame around the ISR: first member, last member, or between them (`isBeside`, also for a
    * non-member).
@@ -75,7 +77,7 @@ type LogProps = {
   readonly isBeside: boolean
 }
 
-function Log({ state, broker, index, acked, lost, ghosts, isFirst, isLast, isBeside }: LogProps) {
+function Log({ state, broker, index, acked, lost, removed, isFirst, isLast, isBeside }: LogProps) {
   const log = state.logs[index] ?? []
   const watermark = state.highWatermarks[index] ?? 0
   const kept = [
@@ -96,7 +98,7 @@ function Log({ state, broker, index, acked, lost, ghosts, isFirst, isLast, isBes
           {state.leader === broker && <Crown />}
         </b>
         <small>
-          <span>{roleOf(state, broker)} ·</span> <span>{membershipOf(state, broker)}</span>
+          <span>{roleOf(state, broker)}</span> <span>{membershipOf(state, broker)}</span>
         </small>
       </span>
       <span className="track">
@@ -110,7 +112,7 @@ function Log({ state, broker, index, acked, lost, ghosts, isFirst, isLast, isBes
             <small>e{epoch}</small>
           </span>
         ))}
-        {ghosts.map(
+        {removed.map(
           (id, offset) =>
             id !== undefined && (
               <span key={`gone ${offset}`} className="block is-gone">
@@ -137,9 +139,9 @@ function Crown() {
 
 function roleOf({ leader, up, live, epoch }: State, broker: string): string {
   const isUp = up.includes(broker)
-  if (!isUp) return live.includes(broker) ? 'down, unnoticed' : 'down'
+  if (!isUp) return live.includes(broker) ? 'down, undetected' : 'down'
   if (leader === undefined) return 'up, no leader'
-  return leader === broker ? `leads in e${epoch}` : 'follows'
+  return leader === broker ? `leader, epoch ${epoch}` : 'follower'
 }
 
 function membershipOf({ isr, elr, lastKnown }: State, broker: string): string {
@@ -148,10 +150,10 @@ function membershipOf({ isr, elr, lastKnown }: State, broker: string): string {
   return lastKnown === broker ? 'last known leader' : 'not in ISR'
 }
 
-/** For example, `; gone: m0`. */
-function describeRemovedRecords(ghosts: ReturnType<typeof removedRecordsAt>): string {
-  const gone = ghosts.flatMap((id) => (id === undefined ? [] : [`m${id}`]))
-  return gone.length === 0 ? '' : `; gone: ${gone.join(', ')}`
+/** For example, ` (removed: m0)`. */
+function describeRemovedRecords(removed: ReturnType<typeof removedRecordsAt>): string {
+  const gone = removed.flatMap((id) => (id === undefined ? [] : [`m${id}`]))
+  return gone.length === 0 ? '' : ` (removed: ${gone.join(', ')})`
 }
 
 function LogsTable({
@@ -164,8 +166,8 @@ function LogsTable({
   return (
     <table>
       <caption>
-        {name}: the partition after {stepName(step)}; ISR {state.isr || 'empty'}
-        {state.elr && `, ELR ${state.elr}`}
+        {name}: the partition at {stepName(step)}. ISR: {[...state.isr].join(', ') || 'empty'}.
+        {state.elr && ` ELR: ${[...state.elr].join(', ')}.`}
       </caption>
       <thead>
         <tr>
@@ -185,7 +187,7 @@ function LogsTable({
           return (
             <tr key={broker}>
               <th scope="row">{broker}</th>
-              <td>{roleOf(state, broker).replace(/ e(\d+)$/, ' epoch $1')}</td>
+              <td>{roleOf(state, broker)}</td>
               <td>{membershipOf(state, broker)}</td>
               <td>
                 {log.map(({ id, epoch }) => `m${id} of epoch ${epoch}`).join(', ') || 'empty'}
@@ -193,7 +195,7 @@ function LogsTable({
               </td>
               <td>{log.length}</td>
               <td>{state.highWatermarks[index]}</td>
-              <td>{state.leader === broker ? 'it leads' : known < 0 ? 'nothing' : `up to offset ${known}`}</td>
+              <td>{state.leader === broker ? 'is the leader' : known < 0 ? 'unknown' : `up to offset ${known}`}</td>
             </tr>
           )
         })}

@@ -1,11 +1,11 @@
 import { Fragment } from 'react'
 import { RichTextView } from '../../../app/controls/RichTextView.tsx'
 import type { Trace } from '../../../core/trace/trace.ts'
-import { isFireAndForget, outcomesAt, type RecordOutcome, stepAt } from '../results/recordOutcomes.ts'
-import { describeLossCause } from '../results/result.ts'
-import { sentence } from '../results/sentences.ts'
+import { describeLossCause, paragraphOf } from '../results/outcomeSentences.ts'
+import { idsOf, isFireAndForget, outcomesAt, type RecordOutcome, stepAt } from '../results/recordOutcomes.ts'
+import { fullText } from '../results/sentences.ts'
 import type { Snapshot } from '../simulation/snapshots.ts'
-import { goToStep } from './schedule.ts'
+import { goToStep } from './cursor.ts'
 
 type Props = {
   readonly name: string
@@ -17,9 +17,9 @@ type Props = {
 
 type RecordStatus = 'sent' | 'acknowledged' | 'failed' | 'unknown'
 
-const signs: { readonly [told in RecordStatus]: string } = { sent: '…', acknowledged: '✓', failed: '✕', unknown: '?' }
+const signs: { readonly [status in RecordStatus]: string } = { sent: '…', acknowledged: '✓', failed: '✕', unknown: '?' }
 
-const tones: { readonly [told in RecordStatus]: string } = {
+const tones: { readonly [status in RecordStatus]: string } = {
   sent: '',
   acknowledged: 'good',
   failed: 'bad',
@@ -52,15 +52,15 @@ export function Producers({ trace, step, acks, blocked, onRow }: ProducerProps) 
       <b>Producer</b>
       <ul className="knows" aria-label="What the producer knows">
         {records.map((record) => {
-          const told = recordStatus(record, acks)
+          const status = recordStatus(record, acks)
           const why = record.failed ?? record.unknown
           return (
             <li
               key={record.id}
-              className={record.lost === undefined ? tones[told] : 'bad'}
-              title={why === undefined ? undefined : sentence(trace, why)}
+              className={record.lost === undefined ? tones[status] : 'bad'}
+              title={why === undefined ? undefined : fullText(trace, why)}
             >
-              <span className="mono">m{record.id}</span> <span aria-hidden="true">{signs[told]}</span> {told}
+              <span className="mono">m{record.id}</span> <span aria-hidden="true">{signs[status]}</span> {status}
               {record.lost !== undefined && (
                 <>
                   , <span aria-hidden="true">✕</span> lost
@@ -70,18 +70,18 @@ export function Producers({ trace, step, acks, blocked, onRow }: ProducerProps) 
           )
         })}
         {refused.map((row) => (
-          <li key={row} className="bad" title={sentence(trace, row)}>
-            <span aria-hidden="true">✕</span> refused at step {stepAt(trace, row)}
+          <li key={row} className="bad" title={fullText(trace, row)}>
+            <span aria-hidden="true">✕</span> rejected at step {stepAt(trace, row)}
           </li>
         ))}
         {leaderless.map((row) => (
-          <li key={row} className="unsure" title={sentence(trace, row)}>
+          <li key={row} className="unsure" title={fullText(trace, row)}>
             <span aria-hidden="true">…</span> no leader at step {stepAt(trace, row)}
           </li>
         ))}
         {blocked !== undefined && (
-          <li className="bad" title={sentence(trace, blocked)}>
-            <span aria-hidden="true">✕</span> blocked from{' '}
+          <li className="bad" title={fullText(trace, blocked)}>
+            <span aria-hidden="true">✕</span> writes blocked from{' '}
             <StepLink step={stepAt(trace, blocked)} onClick={() => onRow(blocked)} />
           </li>
         )}
@@ -102,8 +102,8 @@ export function RecordList({ name, trace, moments, step, onRow }: Props) {
   const isLostWith = (other: number | undefined, lost: number): boolean =>
     other !== undefined && stepAt(trace, other) === stepAt(trace, lost)
   return (
-    <table className="lab-table ledger">
-      <caption className="unseen">{name}: the ledger</caption>
+    <table className="lab-table record-list">
+      <caption className="unseen">{name}: records</caption>
       <thead>
         <tr>
           <th scope="col">Record</th>
@@ -116,7 +116,7 @@ export function RecordList({ name, trace, moments, step, onRow }: Props) {
         {records.length === 0 && (
           <tr>
             <td colSpan={4} className="quiet">
-              Nothing was sent yet.
+              No record has been sent yet.
             </td>
           </tr>
         )}
@@ -148,7 +148,16 @@ export function RecordList({ name, trace, moments, step, onRow }: Props) {
                 <tr className="is-lost">
                   <td colSpan={4}>
                     <span aria-hidden="true">✕ </span>
-                    <RichTextView richText={['lost', ...describeLossCause(trace, lost)]} onRow={onRow} />
+                    <RichTextView
+                      richText={paragraphOf(
+                        describeLossCause(
+                          trace,
+                          lost,
+                          idsOf(records.filter((other) => isLostWith(lossOf(other), lost))),
+                        ),
+                      )}
+                      onRow={onRow}
+                    />
                   </td>
                 </tr>
               )}
@@ -162,7 +171,7 @@ export function RecordList({ name, trace, moments, step, onRow }: Props) {
 
 function AckedCell({ record, trace, onRow }: Pick<Props, 'trace' | 'onRow'> & { readonly record: RecordOutcome }) {
   const { acked } = record
-  if (isFireAndForget(trace, record)) return <span className="quiet">not asked for</span>
+  if (isFireAndForget(trace, record)) return <span className="quiet">not requested</span>
   return acked === undefined ? <EmptyCell /> : <StepLink step={stepAt(trace, acked)} onClick={() => onRow(acked)} />
 }
 

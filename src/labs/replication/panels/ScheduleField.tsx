@@ -1,3 +1,6 @@
+import { formatCount } from '../../../core/text/grammar.ts'
+import { scheduleInWords } from '../scenario/scheduleText.ts'
+import './schedule.css'
 import { useId, useState } from 'react'
 import { Badge } from '../../../app/controls/Badge.tsx'
 import { FieldError } from '../../../app/controls/Field.tsx'
@@ -17,10 +20,10 @@ import { formatSchedule } from '../scenario/schedule.ts'
  * valid schedule remains in effect.
  */
 export function ScheduleField() {
-  const shown = useAppState(({ draft }) => replicationOf(draft.scenario)?.schedule ?? '')
+  const stored = useAppState(({ draft }) => replicationOf(draft.scenario)?.schedule ?? '')
   const invalid = useAppState((state) => state.draft.invalidInputs[PATH])
   const [typing, setTyping] = useState<string>()
-  const id = useId()
+  const value = invalid?.text ?? typing ?? scheduleInWords(stored)
   const complaint = useId()
   const type = (text: string) => {
     setTyping(text)
@@ -32,26 +35,26 @@ export function ScheduleField() {
     applyInput(PATH, text, parsed, (schedule) => (scenario) => setReplication(scenario, { schedule }))
   }
   return (
-    <div className="schedule-text">
-      <label htmlFor={id}>
-        <b>The schedule</b>
-      </label>
-      <textarea
-        id={id}
-        name={PATH}
-        rows={2}
-        spellCheck={false}
-        autoComplete="off"
-        placeholder="p; f B; c A; d A"
-        aria-invalid={invalid !== undefined}
-        aria-describedby={invalid && complaint}
-        value={invalid?.text ?? typing ?? shown}
-        onChange={(event) => type(event.target.value)}
-        onBlur={() => {
-          setTyping(undefined)
-          endGesture()
-        }}
-      />
+    <div>
+      <div className="schedule-text" data-text={value}>
+        <textarea
+          aria-label="Schedule"
+          name={PATH}
+          rows={2}
+          spellCheck={false}
+          autoComplete="off"
+          autoCapitalize="off"
+          placeholder="produce a record; crash A"
+          aria-invalid={invalid !== undefined}
+          aria-describedby={invalid && complaint}
+          value={value}
+          onChange={(event) => type(event.target.value)}
+          onBlur={() => {
+            setTyping(undefined)
+            endGesture()
+          }}
+        />
+      </div>
       {invalid && <FieldError id={complaint} path={PATH} />}
       <SkippedSteps />
     </div>
@@ -75,7 +78,7 @@ function SkippedSteps() {
           <RichTextView richText={[linkedText(says, row)]} onRow={() => selectEvent(variants[0] ?? 0, row)} />
         </p>
       ))}
-      {more > 0 && <p className="quiet kind-help">So it is with {more === 1 ? 'one more' : `${more} more`}.</p>}
+      {more > 0 && <p className="quiet kind-help">The Events tab lists {formatCount(more, 'more skipped step')}.</p>}
     </div>
   )
 }

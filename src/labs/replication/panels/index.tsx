@@ -2,42 +2,66 @@
 
 import { lazy } from 'react'
 import type { LabPanels } from '../../panels.ts'
-import World from './World.tsx'
+import { followRuns } from './cursor.ts'
+import { Replicas } from './Replicas.tsx'
+import { Schedule } from './Schedule.tsx'
 
 export { lab } from '../lab.ts'
 
+followRuns()
+
 export const panels: LabPanels = {
-  World,
+  World: lazy(() => import('./World.tsx')),
+  Schedule,
+  inputs: { nodes: Replicas },
   sections: [
     {
       id: 'partition',
       title: 'Partition',
-      keywords: 'logs ISR high watermark next step',
+      keywords: 'logs ISR high watermark next steps add a step schedule real brokers',
       Contents: lazy(() => import('./Partition.tsx')),
+    },
+    {
+      id: 'promises',
+      title: 'What each release promises',
+      keywords: 'counterexample search model checker durability guarantees KAFKA-1555',
+      Contents: lazy(() => import('./promises/Promises.tsx')),
     },
   ],
   legend: [
     ['leads', 'leader'],
     ['healthy', 'in sync'],
+    ['seeks', 'eligible'],
+    ['backoff', 'out of sync'],
     ['plain', 'down'],
-    ['failed', 'lost'],
+    ['setting', 'unacknowledged'],
+    ['failed', 'lost, failed'],
   ],
   help: {
-    subject: 'The page takes one replicated partition through a schedule, step by step, as each release would',
+    subject: 'This lab runs one replicated partition through a schedule of steps, with the behavior of each release',
     colors: [
-      ['leads', 'violet, with a crown: leads; to be seen on real brokers is violet, too'],
-      ['ready', 'green: in the ISR, which a frame holds together; of a record: acknowledged, ✓'],
-      ['kernel', 'amber: out of the ISR, and an eligible leader replica (ELR)'],
-      ['backoff', 'grey, hatched: out of the ISR; of a record: its producer cannot know'],
-      ['config', 'blue: a record below the high watermark; in a dashed frame it is above, and no consumer reads it'],
-      ['fail', 'red: down, refused, blocked or lost; struck out: what a log held there once'],
+      [
+        'leads',
+        'Violet: the leader, which has a crown in the Partition section. A violet dot marks a result seen on real brokers.',
+      ],
+      ['ready', 'Green: an in-sync replica or an acknowledged record. A green frame surrounds the ISR.'],
+      ['kernel', 'Amber: an eligible leader replica (ELR), which is not in the ISR.'],
+      ['backoff', 'Hatched gray: a replica that is out of sync. Plain gray: a broker that is down.'],
+      [
+        'config',
+        'Blue: an unacknowledged record. In the Partition section, blue records are below the high watermark. Consumers cannot read dashed ones yet.',
+      ],
+      [
+        'fail',
+        'Red: a lost record, or a write that is rejected or blocked. A record that is struck out was removed from the log.',
+      ],
     ],
     keys: [
       [
-        'What happens next',
-        [['←', '→'], 'on a step: to the next one of that broker'],
-        [['↑', '↓'], 'on a step: to the same place of another broker'],
-        [['Enter'], 'takes it; what came after the cursor gives way to it'],
+        'Next step',
+        [['←', '→'], 'Go to the previous or next button of a broker'],
+        [['↑', '↓'], 'Go to the same button of another broker'],
+        [['Enter'], 'Add the step in place of all steps after the cursor'],
       ],
     ],
   },

@@ -1,6 +1,7 @@
 // Defines the promise table: configurations by releases, checked in each history class. It contains only inputs. All
 // results are computed.
 
+import { formatCount } from '../../../core/text/grammar.ts'
 import type { PartitionReleaseId } from '../../../kafka/releases.ts'
 import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
 import {
@@ -22,12 +23,12 @@ export type PromiseColumn = {
 
 /** One column per era, with the change that it introduced. */
 export const promiseColumns: readonly PromiseColumn[] = [
-  { variant: 'kafka-0.8.1', release: '0.8.1', name: '0.8.1', about: 'as KAFKA-1555 found it' },
+  { variant: 'kafka-0.8.1', release: '0.8.1', name: '0.8.1', about: 'before the fix of KAFKA-1555' },
   { variant: 'kafka-0.8.2', release: '0.8.2', name: '0.8.2', about: 'min.insync.replicas' },
-  { variant: 'kafka-0.9', release: '0.9', name: '0.9 – 0.10', about: 'no lag in messages' },
+  { variant: 'kafka-0.9', release: '0.9', name: '0.9 – 0.10', about: 'no replica.lag.max.messages' },
   { variant: 'kafka-kip101', release: '0.11', name: '0.11 – 1.1', about: 'KIP-101 epochs' },
   { variant: 'kafka-2.1', release: '2.1', name: '2.1 – 3.6', about: 'KIP-279, KAFKA-7128' },
-  { variant: 'kafka-3.7', release: '3.9', name: '3.7 on', about: 'and 4.x without ELR' },
+  { variant: 'kafka-3.7', release: '3.9', name: '3.7 and later', about: 'includes 4.x without ELR' },
   { variant: 'kafka-4.0-elr', release: '4.1', name: '4.0 with ELR', about: 'KIP-966' },
 ]
 
@@ -52,10 +53,10 @@ const row = (
   name,
   says: [
     `acks=${acks === -1 ? 'all' : acks}`,
-    ...(acks === -1 ? [`min ISR ${minIsr}`] : []),
-    `unclean ${unclean ? 'on' : 'off'}`,
-    ...(lagMax === undefined ? [] : [`lag.max.messages=${lagMax}`]),
-  ].join(' · '),
+    ...(acks === -1 ? [`min.insync.replicas=${minIsr}`] : []),
+    `unclean election ${unclean ? 'on' : 'off'}`,
+    ...(lagMax === undefined ? [] : [`replica.lag.max.messages=${lagMax}`]),
+  ].join(', '),
   config: {
     acks,
     'min.insync.replicas': minIsr,
@@ -66,14 +67,14 @@ const row = (
 })
 
 const notes = {
-  one: 'Case 1 is right, but merges two failures: acks=0 and acks=1 lose, acks=3 blocks as soon as the ISR has two members.',
-  two: 'Case 2 is right, with a condition: the follower that has not acknowledged must stand before the other in the ISR, for 0.8.1 picks the senior live member.',
+  one: 'Case 1 of KAFKA-1555 is correct, but it combines 2 failures. acks=0 and acks=1 lose records. acks=3 blocks writes as soon as the ISR has only 2 members.',
+  two: 'Case 2 of KAFKA-1555 is correct if the follower without the record comes first in the ISR. Kafka 0.8.1 elects the oldest live member.',
   lagging:
-    'Here the code disagrees with the argument. To join the ISR a follower must have reached the leader’s high watermark, and what is acknowledged lies below it; the lag in messages is never asked. So the loss of case 3.1 does not happen, and a single crash with followers that never lag loses nothing. Losses come by other ways: double faults, slow followers, moves.',
+    'The loss in case 3.1 of KAFKA-1555 does not happen. A follower must reach the high watermark to join the ISR, and all acknowledged records are below it. The lag limit is not checked. A single crash loses nothing unless followers lag. Losses need double failures, slow followers or leadership moves.',
   equal:
-    'Case 3.2 is right. A limit of 0 does not keep followers equal: it is looked at from time to time, and drops whoever is behind just then. Before 0.8.2 nobody could turn unclean election off, so it always ends in loss.',
+    'Case 3.2 of KAFKA-1555 is correct. A limit of 0 does not keep the logs equal. The leader checks periodically and removes every follower that lags at that moment. Before Kafka 0.8.2, unclean election cannot be disabled, so records are always lost.',
   ignored:
-    'With KRaft, 3.0 to 3.8 take unclean.leader.election.enable=true for false; ZooKeeper mode and 3.9 on honour it. These cells honour it.',
+    'KRaft in Kafka 3.0 to 3.8 ignores unclean.leader.election.enable=true. ZooKeeper mode, Kafka 3.9 and later, and these results honor it.',
 } as const
 
 /** The cases of KAFKA-1555, followed by the fixes. */
@@ -82,15 +83,15 @@ export const promiseRows: readonly PromiseRow[] = [
   row('Case 1, acks=1', 1, 1, true, undefined, notes.one),
   row('Case 1, acks=3', 3, 1, true, undefined, notes.one),
   row('Case 2, acks=2', 2, 1, true, undefined, notes.two),
-  row('Case 3.1, followers may lag', -1, 1, true, undefined, notes.lagging),
-  row('Case 3.2, none may lag', -1, 1, true, 0, notes.equal),
-  row('One message behind', -1, 1, true, 1),
+  row('Case 3.1, lag allowed', -1, 1, true, undefined, notes.lagging),
+  row('Case 3.2, max lag 0', -1, 1, true, 0, notes.equal),
+  row('Max lag 1', -1, 1, true, 1),
   row('Unclean election off', -1, 1, false),
-  row('Minimum ISR 2 alone', -1, 2, true, undefined, notes.ignored),
-  row('The fix: both', -1, 2, false),
-  row('The fix, none may lag', -1, 2, false, 0),
-  row('Minimum ISR 3', -1, 3, false),
-  row('acks=1 without unclean', 1, 1, false),
+  row('Min ISR 2, unclean election', -1, 2, true, undefined, notes.ignored),
+  row('Min ISR 2, clean election', -1, 2, false),
+  row('Min ISR 2, max lag 0', -1, 2, false, 0),
+  row('Min ISR 3', -1, 3, false),
+  row('acks=1, clean election', 1, 1, false),
 ]
 
 /** The bounds that the user can override in every history class. */
@@ -124,19 +125,18 @@ export const cellSpec = (
 const defaultHistoryClass = historyClasses[0] as HistoryClass
 
 /**
- * Describes the bounds, such as `1 crash, one down at once, no restart, 2 records`. Every result is shown with its
+ * Describes the bounds, such as `1 crash, 1 broker down at a time, no restarts, 2 records`. Every result is shown with its
  * bounds.
  */
 export function describeBounds(bounds: PartitionBounds): string {
-  const many = (count: number, one: string, more = `${one}s`): string => `${count} ${count === 1 ? one : more}`
   return [
-    `${bounds.crashes === 1 ? '' : 'up to '}${many(bounds.crashes, 'crash', 'crashes')}`,
-    `${bounds.downAtOnce === 1 ? 'one' : bounds.downAtOnce} down at once`,
-    bounds.restarts ? 'restarts' : 'no restart',
-    ...(bounds.repairBeforeNextCrash ? ['the next crash only after full repair'] : []),
-    ...(bounds.slowDrops > 0 ? [`up to ${many(bounds.slowDrops, 'slow follower')} dropped`] : []),
-    ...(bounds.preferredMoves > 0 ? [`up to ${many(bounds.preferredMoves, 'move')} to the preferred leader`] : []),
-    ...(bounds.crashMayLoseLog ? ['a crash may lose any end of the log'] : []),
-    many(bounds.records, 'record'),
+    `${bounds.crashes <= 1 ? '' : 'up to '}${formatCount(bounds.crashes, 'crash', 'crashes')}`,
+    `${formatCount(bounds.downAtOnce, 'broker')} down at a time`,
+    bounds.restarts ? 'restarts' : 'no restarts',
+    ...(bounds.repairBeforeNextCrash ? ['full recovery between crashes'] : []),
+    ...(bounds.slowDrops > 0 ? [`up to ${formatCount(bounds.slowDrops, 'slow follower')}`] : []),
+    ...(bounds.preferredMoves > 0 ? [`up to ${formatCount(bounds.preferredMoves, 'preferred leader election')}`] : []),
+    ...(bounds.crashMayLoseLog ? ['a crash can lose the end of the log'] : []),
+    formatCount(bounds.records, 'record'),
   ].join(', ')
 }

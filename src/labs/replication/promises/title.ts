@@ -1,6 +1,7 @@
 // Formats and parses the title of a counterexample. The title encodes the whole query, because a link stores nothing
 // else about it.
 
+import { formatCount } from '../../../core/text/grammar.ts'
 import { type HistoryClass, historyClasses, type Requirement } from '../scenario/world.ts'
 import { type BoundOverrides, defaultOverrides, describeBounds, type PromiseRow, promiseRows } from './table.ts'
 
@@ -11,31 +12,42 @@ type TitleFields = {
   readonly extras: BoundOverrides
 }
 
-/** `Unclean election off, 2.1: R1 in H1a with 2 slow blocks in 7`. */
+/** `Unclean election off: Kafka 2.1 blocks writes in 7 steps (H1a, 2 slow followers)`. */
 export function counterexampleTitle(
   { row, release, history, extras }: TitleFields,
   breaks: 'ackedLoss' | 'blocked',
   steps: number,
 ): string {
-  const { requirement, name } = history
-  return `${row.name}, ${release}: ${requirement} in ${name}${formatOverrides(extras)} ${breaks === 'blocked' ? 'blocks' : 'loses'} in ${steps}`
+  const result = `${breaks === 'blocked' ? 'blocks writes' : 'loses data'} in ${formatCount(steps, 'step')}`
+  return `${row.name}: Kafka ${release} ${result} (${[history.name, ...describeOverrides(extras)].join(', ')})`
 }
 
-function formatOverrides({ records, slowDrops, preferredMoves, crashMayLoseLog }: BoundOverrides): string {
-  const texts = [
-    ...(records === defaultOverrides.records ? [] : [`${records} sent`]),
-    ...(slowDrops === 0 ? [] : [`${slowDrops} slow`]),
-    ...(preferredMoves === 0 ? [] : [`${preferredMoves} moved`]),
-    ...(crashMayLoseLog ? ['logs lost'] : []),
-  ]
-  return texts.length === 0 ? '' : ` with ${texts.join(', ')}`
-}
+const describeOverrides = ({ records, slowDrops, preferredMoves, crashMayLoseLog }: BoundOverrides): string[] => [
+  ...(records === defaultOverrides.records ? [] : [formatCount(records, 'record')]),
+  ...(slowDrops === 0 ? [] : [formatCount(slowDrops, 'slow follower')]),
+  ...(preferredMoves === 0 ? [] : [formatCount(preferredMoves, 'move')]),
+  ...(crashMayLoseLog ? ['logs lost'] : []),
+]
+
+const TITLE = /^(.+): Kafka (\d[\d.]*) (?:blocks writes|loses data) in \w+ steps? \((H\w+)(?:, (.+))?\)$/
+
+/** Old links have this form of title, and these row names. */
+const FORMER_TITLE = /^(.+), (\d[\d.]*): R[12] in (H\w+)(?: with (.+))? (?:blocks|loses) in \d+$/
+const renamedRows = new Map([
+  ['Case 3.1, followers may lag', 'Case 3.1, lag allowed'],
+  ['Case 3.2, none may lag', 'Case 3.2, max lag 0'],
+  ['One message behind', 'Max lag 1'],
+  ['Minimum ISR 2 alone', 'Min ISR 2, unclean election'],
+  ['The fix: both', 'Min ISR 2, clean election'],
+  ['The fix, none may lag', 'Min ISR 2, max lag 0'],
+  ['Minimum ISR 3', 'Min ISR 3'],
+  ['acks=1 without unclean', 'acks=1, clean election'],
+])
 
 /** Returns undefined if the title is not that of a counterexample. */
 function readTitle(title: string): TitleFields | undefined {
-  const read = /^(.+), (\d[\d.]*): R[12] in (H\w+)(?: with (.+))? (?:blocks|loses) in \d+$/.exec(title)
-  const [, name, release = '', className, added = ''] = read ?? []
-  const row = promiseRows.find((each) => each.name === name)
+  const [, name = '', release = '', className, added = ''] = TITLE.exec(title) ?? FORMER_TITLE.exec(title) ?? []
+  const row = promiseRows.find((each) => each.name === (renamedRows.get(name) ?? name))
   const history = historyClasses.find((each) => each.name === className)
   if (!row || !history) return undefined
   const count = (word: string): number | undefined => {
@@ -43,17 +55,17 @@ function readTitle(title: string): TitleFields | undefined {
     return digits === undefined ? undefined : Number(digits)
   }
   const extras: BoundOverrides = {
-    records: count('sent') ?? defaultOverrides.records,
+    records: count('record') ?? count('sent') ?? defaultOverrides.records,
     slowDrops: count('slow') ?? 0,
-    preferredMoves: count('moved') ?? 0,
+    preferredMoves: count('move') ?? 0,
     crashMayLoseLog: added.includes('logs lost'),
   }
   return { row, release, history, extras }
 }
 
 const requirementTexts: { readonly [requirement in Requirement]: string } = {
-  R1: 'with one broker down at a time, is nothing acknowledged lost, and do writes go on?',
-  R2: 'with two brokers down at once, is nothing acknowledged lost?',
+  R1: 'keep acknowledged records and accept writes with 1 broker down',
+  R2: 'keep acknowledged records with 2 brokers down',
 }
 
 /**
@@ -63,12 +75,12 @@ const requirementTexts: { readonly [requirement in Requirement]: string } = {
 export function explainCounterexampleTitle(
   title: string,
 ): { readonly question: string; readonly bounds: string } | undefined {
-  const told = readTitle(title)
-  if (!told) return undefined
-  const { row, release, history, extras } = told
+  const fields = readTitle(title)
+  if (!fields) return undefined
+  const { row, release, history, extras } = fields
   const { requirement, name } = history
   return {
-    question: `${requirement} of Kafka ${release}, ${row.says}: ${requirementTexts[requirement]}`,
-    bounds: `No. This is a shortest story among all of ${name}: ${describeBounds({ ...history.bounds, ...extras })}.`,
+    question: `Does Kafka ${release} (${row.says}) ${requirementTexts[requirement]} (${requirement})?`,
+    bounds: `No. The search found a shortest counterexample within the bounds ${name}: ${describeBounds({ ...history.bounds, ...extras })}.`,
   }
 }

@@ -14,23 +14,24 @@ export function describeRealDifferences(scenario: Scenario, variant: number): Ri
   if (workload.kind !== 'replication') return []
   return realRunsOfVariant(scenario, variant).flatMap((run) => {
     const ends = coversSchedule(run, workload.schedule) ? differingOutcomes(run) : []
-    if (ends.length > 0) return [[`real Kafka ${run.release} ${ends.join(' and ')} here`]]
-    return run.leads === undefined
-      ? []
-      : [[`real Kafka ${run.release}${realDifferenceSuffix(run)}, at step ${realStepCount(run)}`]]
+    if (ends.length > 0) return [[`Real Kafka ${run.release} ${ends.join(' and ')} with this schedule.`]]
+    return run.leads === undefined ? [] : [[`${describeRealDifference(run)} at step ${realStepCount(run)}.`]]
   })
 }
 
-/** How a real run differed from the model, as text that follows its release number: `: ELR = BC, B leads`. */
-export function realDifferenceSuffix({ differs = [], eligible, leads }: RealRun): string {
-  if (differs.some((what) => what !== 'steps')) return ' differs'
-  const others = [...(eligible ? [`ELR = ${eligible}`] : []), ...(leads ? [`${leads} leads`] : [])]
-  return others.length > 0 ? `: ${others.join(', ')}` : ' ends the same, by other steps'
+/** How a real run differed from the simulation, as a sentence without its period. */
+export function describeRealDifference({ release, differs = [], eligible, leads }: RealRun): string {
+  if (differs.some((what) => what !== 'steps')) return `Real Kafka ${release} has a different result`
+  const facts = [
+    ...(eligible ? [`has the ELR [${[...eligible].join(', ')}]`] : []),
+    ...(leads ? [`elects ${leads}`] : []),
+  ]
+  return `Real Kafka ${release} ${facts.join(' and ') || 'reaches the same result through different states'}`
 }
 
 function differingOutcomes({ differs = [], loss, blocked }: RealRun): string[] {
   return [
     ...(differs.includes('loss') ? [loss ? 'loses a record' : 'loses nothing'] : []),
-    ...(differs.includes('blocked') ? [blocked ? 'stays blocked' : 'goes on'] : []),
+    ...(differs.includes('blocked') ? [blocked ? 'stays blocked' : 'accepts writes'] : []),
   ]
 }

@@ -13,7 +13,7 @@ import {
   type PartitionSpec,
 } from '../scenario/world.ts'
 import type { RealRun } from './realRun.ts'
-import { realNotes, realRuns } from './recorded.ts'
+import { realRuns } from './recorded.ts'
 
 /** An era and its settings, used to match table cells with real runs. */
 export type EraConfig = { readonly variant: ReplicationBehaviorId; readonly config: PartitionConfig }
@@ -84,10 +84,6 @@ export function violatingRuns(asked: EraConfig, bounds: PartitionBounds, breaks:
       isWithinBounds(run.schedule, bounds),
   )
 }
-
-/** Explains why the real run differs from the model. Undefined if they agree. */
-export const differenceNote = ({ note }: RealRun): string | undefined =>
-  note === undefined ? undefined : realNotes[note]
 
 function isWithinBounds(schedule: string, bounds: PartitionBounds): boolean {
   const steps = schedule.split('; ')

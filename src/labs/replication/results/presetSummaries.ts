@@ -1,138 +1,111 @@
-// Summarizes the result of each replication preset in one sentence. The text is computed from the runs, so it follows
-// changes to the settings.
+// Summarizes the result of each replication preset. The text is computed from the runs, so it follows changes to the
+// settings.
 
+import { capitalize } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
-import { joinRichText, type RichTextPart, type RichTextParts, strong } from '../../../core/text/richText.ts'
+import { linkedText, type RichTextParts, strong, toPlainText } from '../../../core/text/richText.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
-import { formatVariantLetters, groupVariantsByText } from '../../../results/groupVariants.ts'
+import { fieldOf, kindOf, restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
+import { formatVariantLetters } from '../../../results/groupVariants.ts'
 import { subjectAt } from '../../../results/names.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { describeRealDifferences } from '../realBrokers/differences.ts'
 import * as kind from '../trace/events.ts'
-import { formatRecordIds as named } from '../trace/sentences.ts'
-import { partitionOutcomes } from './recordOutcomes.ts'
-import * as verdict from './result.ts'
+import { formatRecordIds, recordsAre } from '../trace/names.ts'
+import { lastRow, lastRowOfKind } from './history.ts'
+import {
+  atStep,
+  describeAckedRecords,
+  describeBlockedIntervals,
+  describeRejectedWrites,
+  describeUnacked,
+  paragraphOf,
+  type Sentence,
+  stepLink,
+} from './outcomeSentences.ts'
+import { ackedRecords, idsOf, lostRecords, partitionOutcomes, successWord } from './recordOutcomes.ts'
+import { describeVariantResult } from './result.ts'
+import { sentence } from './sentences.ts'
 
-/** The preset's one-sentence summary, followed by the result of each variant. */
+/** The preset's summary, followed by the result of each variant and the reason for its first skipped step. */
 export const describePartitionPreset = (
   preset: string,
   scenario: Scenario,
   traces: readonly Trace[],
-): RichTextParts[] => [summarySentence(preset, scenario, traces), ...verdict.describeVariantResults(scenario, traces)]
+): RichTextParts[] => [
+  summaryOf(preset, scenario, traces),
+  ...traces.map((trace, variant) => [
+    ...describeVariantResult(scenario, variant, trace),
+    ...partitionOutcomes(trace)
+      .skipped.slice(0, 1)
+      .flatMap((row) => [' ', linkedText(sentence(trace, row), row)]),
+  ]),
+]
 
-/** Produces one variant's part of the summary. */
-type VariantDescriber = (trace: Trace, scenario: Scenario, variant: number) => RichTextPart[]
+type Summarizer = {
+  /** The condition that a yes-or-no question asks about. */
+  readonly isYes?: (trace: Trace) => boolean
+  readonly summarize: (trace: Trace, scenario: Scenario, variant: number) => Sentence[]
+}
 
-/** `lead` produces a short opening such as `Yes.` from all variants together. */
-type Summarizer = { readonly lead?: (traces: readonly Trace[]) => string; readonly tells: VariantDescriber }
+const hasLoss = (trace: Trace): boolean => lostRecords(trace).length > 0
+const toleratesCrash = (trace: Trace): boolean => !hasLoss(trace) && partitionOutcomes(trace).blocked === undefined
+const hasJoined = (trace: Trace): boolean => lastJoin(trace) >= 0 && kindOf(trace, lastJoin(trace)) === kind.IN_SYNC
 
+/** Other presets use describeOutcome. */
 const summarizers: { readonly [preset: string]: Summarizer } = {
-  'kafka-1555-case-1': { tells: describeOutcomeWithUnacked },
-  'kafka-1555-case-2': { tells: describeLeader },
-  'kafka-1555-case-3-1': { lead: whetherJoined, tells: describeIsrJoin },
-  'kafka-1555-case-3-2': { tells: describeOutcome },
-  'one-message-behind': { lead: whetherSurvived, tells: describeOutcome },
-  'kafka-1555-two-failures': { tells: describeOutcome },
-  'acks-three-two-crashes': { lead: whetherLost, tells: describeOutcomeWithCause },
-  'min-isr-rejects': { tells: describeOutcome },
-  'min-isr-is-not-enough': { lead: whetherLost, tells: describeOutcomeWithCause },
-  'not-enough-after-append': { tells: describeResponses },
-  'unclean-election': { tells: describeOutcome },
-  'kip-101-two-crashes': { tells: describeOutcomeWithCause },
-  'preferred-leader-move': { tells: describeOutcomeWithCause },
-  'rejoins-below-commit': { tells: describeOutcomeWithCause },
-  'kip-279-fast-failover': { tells: describeOutcomeWithCause },
-  'stale-watermark-join': { tells: describeIsrJoin },
-  'last-replica-standing': { tells: describeLeader },
-  'eligible-leader-replicas': { tells: describeLeaderAndWrites },
-  'rolling-crashes': { tells: describeOfflineCause },
-  'elr-tolerance': { tells: describeLeader },
-  'unclean-two-failures': { tells: describeOutcome },
-  'zombie-leader': { tells: describeOutcomeWithUnacked },
+  'kafka-1555-case-1': { summarize: describeOutcomeWithUnacked },
+  'kafka-1555-case-2': { summarize: describeLeader },
+  'kafka-1555-case-3-1': { isYes: hasJoined, summarize: describeIsrJoin },
+  'one-message-behind': { isYes: toleratesCrash, summarize: describeOutcome },
+  'acks-three-two-crashes': { isYes: hasLoss, summarize: describeOutcome },
+  'min-isr-is-not-enough': { isYes: hasLoss, summarize: describeOutcome },
+  'not-enough-after-append': { summarize: describeResponses },
+  'stale-watermark-join': { summarize: describeIsrJoin },
+  'last-replica-standing': { summarize: describeLeader },
+  'eligible-leader-replicas': { summarize: describeLeaderAndWrites },
+  'rolling-crashes': { summarize: describeOfflineCause },
+  'elr-tolerance': { summarize: describeLeader },
+  'zombie-leader': { summarize: describeOutcomeWithUnacked },
 }
 
-/** For example, `No. A and C: …; B: ….` */
-function summarySentence(preset: string, scenario: Scenario, traces: readonly Trace[]): RichTextParts {
-  const answerer = summarizers[preset]
-  if (!answerer) return verdict.describeHeadlines(scenario, traces)
-  const lead = answerer.lead?.(traces) ?? ''
-  const texts = groupVariantsByText(traces.map((trace, variant) => answerer.tells(trace, scenario, variant)))
-  return [...(lead === '' ? [] : [strong(lead), ' ']), ...joinRichText(texts, '; '), '.']
-}
-
-/**
- * `Yes.` if the condition holds in all variants and `No.` if in none. Otherwise lists the variants in which it holds.
- */
-function whether(traces: readonly Trace[], isSo: (trace: Trace) => boolean): string {
-  const so = traces.flatMap((trace, variant) => (isSo(trace) ? [variant] : []))
-  if (so.length === 0) return 'No.'
-  return so.length === traces.length ? 'Yes.' : `In ${formatVariantLetters(so)}.`
-}
-
-const hasLost = (trace: Trace): boolean => verdict.lostRecords(trace).length > 0
-
-function whetherLost(traces: readonly Trace[]): string {
-  return whether(traces, hasLost)
-}
-
-function whetherSurvived(traces: readonly Trace[]): string {
-  return whether(traces, (trace) => !hasLost(trace) && partitionOutcomes(trace).blocked === undefined)
-}
-
-function whetherJoined(traces: readonly Trace[]): string {
-  return whether(traces, (trace) => kindOf(trace, lastJoin(trace)) === kind.IN_SYNC)
-}
-
-/** The last matching row before `until`, or -1. */
-function lastRow(trace: Trace, is: (row: number) => boolean, until = trace.rows): number {
-  for (let row = until - 1; row >= 0; row--) if (is(row)) return row
-  return -1
-}
-
-const lastOf = (trace: Trace, what: number, until?: number): number =>
-  lastRow(trace, (row) => kindOf(trace, row) === what, until)
-
-/** Describes what happened to acknowledged records, and whether writes were blocked. */
-function describeOutcome(trace: Trace): RichTextPart[] {
-  return [...describeRecords(trace, () => []), ...blockedWritesSuffix(trace)]
-}
-
-/** Like describeOutcome, with the cause of each loss. */
-function describeOutcomeWithCause(trace: Trace): RichTextPart[] {
-  return [
-    ...describeRecords(trace, (row, of) => verdict.describeLossCause(trace, row, of)),
-    ...blockedWritesSuffix(trace),
-  ]
-}
-
-/** Like describeOutcomeWithCause, and also lists the records that were never acknowledged. */
-function describeOutcomeWithUnacked(trace: Trace): RichTextPart[] {
-  const never = partitionOutcomes(trace).records.filter(({ acked }) => acked === undefined)
-  if (never.length === 0 || verdict.ackedRecords(trace).length === 0) return describeOutcomeWithCause(trace)
-  return [
-    ...describeOutcomeWithCause(trace),
-    `, and ${verdict.recordNames(never)} ${never.length === 1 ? 'was' : 'were'} never acknowledged`,
-  ]
-}
-
-function describeRecords(trace: Trace, by: (row: number, records: number) => RichTextPart[]): RichTextPart[] {
-  const lost = verdict.lostRecords(trace)
-  const steps = [...new Set(lost.map((record) => record.lost))].map((row) => {
-    const of = lost.filter((record) => record.lost === row)
-    const are = of.length === 1 ? 'is' : 'are'
-    return [`${verdict.recordNames(of)} ${are} lost at `, verdict.stepLink(trace, row), ...by(row, of.length)]
+/** For example, `No. Variants A and C: … Variant B: …` */
+function summaryOf(preset: string, scenario: Scenario, traces: readonly Trace[]): RichTextParts {
+  const { isYes, summarize }: Summarizer = summarizers[preset] ?? { summarize: describeOutcome }
+  const texts = traces.map((trace, variant) => paragraphOf(summarize(trace, scenario, variant)))
+  const plain = texts.map(toPlainText)
+  const groups = [...new Set(plain)].map((text) => {
+    const variants = plain.flatMap((other, variant) => (other === text ? [variant] : []))
+    return [...(traces.length > 1 ? [strong(capitalize(nameVariants(variants))), ': '] : []), ...texts[variants[0]]]
   })
-  if (lost.length > 0) return joinRichText(steps, ', ')
-  const refused = verdict.describeFailedWrites(trace, partitionOutcomes(trace).refused, 'is refused', 'are refused')
-  if (refused.length > 0) return refused.flatMap(({ says }) => [...says])
-  const acked = verdict.ackedRecords(trace)
-  if (acked.length === 0) return ['nothing is acknowledged']
-  return [`${verdict.recordNames(acked)} ${acked.length === 1 ? 'is' : 'are'} kept`]
+  return paragraphOf([...(isYes ? [[strong(yesOrNo(traces, isYes))]] : []), ...groups])
 }
 
-const blockedWritesSuffix = (trace: Trace): RichTextPart[] =>
-  verdict.describeBlockedWrites(trace).flatMap(({ says }) => [', and ', ...says])
+/** Brokers have letters too, so a letter alone would be ambiguous. */
+const nameVariants = (variants: readonly number[]): string =>
+  `${variants.length === 1 ? 'variant' : 'variants'} ${formatVariantLetters(variants)}`
+
+function yesOrNo(traces: readonly Trace[], isYes: (trace: Trace) => boolean): string {
+  const variants = traces.flatMap((trace, variant) => (isYes(trace) ? [variant] : []))
+  if (variants.length === 0) return 'No.'
+  return variants.length === traces.length ? 'Yes.' : `Yes, in ${nameVariants(variants)}.`
+}
+
+function describeOutcome(trace: Trace): Sentence[] {
+  return [...describeAckedRecords(trace), ...describeRejectedWrites(trace), ...describeBlockedIntervals(trace)]
+}
+
+function describeOutcomeWithUnacked(trace: Trace): Sentence[] {
+  const hasAcks = ackedRecords(trace).length > 0
+  return [
+    ...describeOutcome(trace),
+    ...describeUnacked(
+      trace,
+      () => hasAcks,
+      (ids) => `${recordsAre(ids)} never acknowledged.`,
+    ),
+  ]
+}
 
 /** The last event in which a follower joined the ISR or failed to join it, or -1. */
 const lastJoin = (trace: Trace): number =>
@@ -142,80 +115,79 @@ const lastJoin = (trace: Trace): number =>
   })
 
 /** Describes whether a follower joined the ISR, and any loss that followed. */
-function describeIsrJoin(trace: Trace): RichTextPart[] {
+function describeIsrJoin(trace: Trace): Sentence[] {
   const row = lastJoin(trace)
-  if (row < 0) return ['nobody asks to join the ISR']
-  if (kindOf(trace, row) === kind.IN_SYNC) {
-    const lost = hasLost(trace)
-      ? [', and ', ...describeRecords(trace, (row, of) => verdict.describeLossCause(trace, row, of))]
-      : []
-    return [`${letterOf(fieldOf(trace, row, 0))} joins the ISR at `, verdict.stepLink(trace, row), ...lost]
-  }
-  const least = fieldOf(trace, row, 1)
-  const below = ruleOf(trace, row).id === 'stays-out' ? `the high watermark ${least}` : `the epoch’s start at ${least}`
-  return [`${subjectAt(trace, row).name} fetches below ${below} at `, verdict.stepLink(trace, row), ' and stays out']
+  if (row < 0) return [['No follower tries to join the ISR.']]
+  return [
+    ['At ', stepLink(trace, row), `, ${sentence(trace, row)}`],
+    ...(hasLoss(trace) ? describeAckedRecords(trace) : []),
+  ]
 }
 
 /** Describes the final leader and the records that it lacks. */
-function describeLeader(trace: Trace): RichTextPart[] {
-  const elected = lastOf(trace, kind.ELECTED)
-  const offline = lastOf(trace, kind.OFFLINE)
-  if (offline > elected) return ['nobody leads from ', verdict.stepLink(trace, offline), ' on']
+function describeLeader(trace: Trace): Sentence[] {
+  const elected = lastRowOfKind(trace, kind.ELECTED)
+  const offline = lastRowOfKind(trace, kind.OFFLINE)
+  if (offline > elected) return [atStep('The partition goes offline', trace, offline)]
   const leader = elected < 0 ? letterOf(0) : subjectAt(trace, elected).name
   const crash = lastRow(trace, (row) => kindOf(trace, row) === kind.CRASHED && subjectAt(trace, row).name === leader)
   if (crash > elected || (elected >= 0 && fieldOf(trace, elected, 1) === 0))
-    return [`${leader} is down, and nobody leads after it`]
-  if (elected < 0) return [`${leader} leads throughout`]
-  return [`${leader} leads from `, verdict.stepLink(trace, elected), ' on', ...describeMissingRecords(trace, elected)]
+    return [[`The leader ${leader} is down and is not replaced.`]]
+  if (elected < 0) return [[`${leader} remains the leader.`]]
+  return [atStep(`${leader} becomes the leader`, trace, elected), ...describeMissingRecords(trace, elected)]
 }
 
 /** Describes which records sent before an election are missing from the new leader's log. */
-function describeMissingRecords(trace: Trace, elected: number): RichTextPart[] {
+function describeMissingRecords(trace: Trace, elected: number): Sentence[] {
   const log = restFieldsOf(trace, elected)
   const before = partitionOutcomes(trace).records.filter(({ sent }) => sent < elected)
   const lacks = before.filter(({ id }) => !log.includes(id))
   if (before.length === 0) return []
-  if (lacks.length === 0) return [`, with ${verdict.recordNames(before)}`]
+  if (lacks.length === 0) return [[`It has ${formatRecordIds(idsOf(before))}.`]]
   const promised = lacks.filter(({ acked }) => acked !== undefined && acked < elected)
-  const of = promised.length > 0 ? promised : lacks
-  const was = of.length === 1 ? 'was' : 'were'
-  return [` without ${verdict.recordNames(of)}, which ${was} ${promised.length > 0 ? '' : 'never '}acknowledged`]
+  const ids = idsOf(promised.length > 0 ? promised : lacks)
+  return [
+    [
+      `It lacks ${formatRecordIds(ids)}, which ${ids.length === 1 ? 'was' : 'were'} ${promised.length > 0 ? successWord(trace) : 'never acknowledged'}.`,
+    ],
+  ]
 }
 
 /** Describes the final leader, whether writes are accepted, and whether real brokers elected a different leader. */
-function describeLeaderAndWrites(trace: Trace, scenario: Scenario, variant: number): RichTextPart[] {
-  const still = blockedWritesSuffix(trace)
-  const others = describeRealDifferences(scenario, variant).flatMap((says) => [' (', ...says, ')'])
-  return [...describeLeader(trace), ...others, ...(still.length > 0 ? still : [', and writes are taken'])]
+function describeLeaderAndWrites(trace: Trace, scenario: Scenario, variant: number): Sentence[] {
+  const blocked = describeBlockedIntervals(trace)
+  return [
+    ...describeLeader(trace),
+    ...(blocked.length > 0 ? blocked : [['Writes continue.']]),
+    ...describeRealDifferences(scenario, variant),
+  ]
 }
 
 /** Explains an offline partition by the crash of its only in-sync replica. */
-function describeOfflineCause(trace: Trace): RichTextPart[] {
-  const offline = lastOf(trace, kind.OFFLINE)
-  if (offline < lastOf(trace, kind.ELECTED) || offline < 0) return describeLeader(trace)
-  const [shrunk, crash] = [lastOf(trace, kind.IN_SYNC, offline), lastOf(trace, kind.CRASHED, offline)]
+function describeOfflineCause(trace: Trace): Sentence[] {
+  const offline = lastRowOfKind(trace, kind.OFFLINE)
+  if (offline < lastRowOfKind(trace, kind.ELECTED) || offline < 0) return describeLeader(trace)
+  const [shrunk, crash] = [lastRowOfKind(trace, kind.IN_SYNC, offline), lastRowOfKind(trace, kind.CRASHED, offline)]
   const isr = shrunk < 0 ? [] : restFieldsOf(trace, shrunk)
   if (isr.length !== 1 || crash < shrunk || subjectAt(trace, crash).name !== letterOf(isr[0] as number))
     return describeLeader(trace)
   return [
-    `${letterOf(isr[0] as number)} alone is in sync from `,
-    verdict.stepLink(trace, shrunk),
-    ' on, and crashes at ',
-    verdict.stepLink(trace, crash),
+    atStep(`${letterOf(isr[0])} becomes the only in-sync replica`, trace, shrunk),
+    atStep('It crashes', trace, crash),
   ]
 }
 
 /** Describes the producer's response for each record, and the leader's final log. */
-function describeResponses(trace: Trace): RichTextPart[] {
-  const says = partitionOutcomes(trace).records.map(({ id, acked, failed }): RichTextPart[] => {
-    if (acked !== undefined) return [`m${id} is acknowledged at `, verdict.stepLink(trace, acked)]
-    if (failed !== undefined) return [`m${id} fails after the append at `, verdict.stepLink(trace, failed)]
-    return [`nothing is told of m${id}`]
+function describeResponses(trace: Trace): Sentence[] {
+  const responses = partitionOutcomes(trace).records.map(({ id, acked, failed }): Sentence => {
+    if (acked !== undefined) return atStep(`m${id} is ${successWord(trace)}`, trace, acked)
+    if (failed !== undefined) return atStep(`m${id} fails after the append`, trace, failed)
+    return [`m${id} is not acknowledged.`]
   })
   const log: number[] = []
   for (let row = 0; row < trace.rows; row++) {
     if (kindOf(trace, row) === kind.ELECTED) log.splice(0, log.length, ...restFieldsOf(trace, row))
     if (kindOf(trace, row) === kind.RECORD_APPENDED) log.push(fieldOf(trace, row, 0))
   }
-  return [...joinRichText(says, ', '), `, and the log has ${log.length === 0 ? 'nothing' : named(log)}`]
+  return [...responses, [log.length === 0 ? 'The log is empty.' : `The log contains ${formatRecordIds(log)}.`]]
 }

@@ -25,7 +25,7 @@ export type PartitionOutcomes = {
   readonly records: readonly RecordOutcome[]
   /** The row from which writes stay blocked to the end, or undefined if they do not. */
   readonly blocked: number | undefined
-  readonly standstills: readonly BlockedInterval[]
+  readonly blockedIntervals: readonly BlockedInterval[]
   /** The rows of impossible steps. */
   readonly skipped: readonly number[]
   /**
@@ -41,9 +41,9 @@ const outcomeCache = new WeakMap<Trace, PartitionOutcomes>()
 export function partitionOutcomes(trace: Trace): PartitionOutcomes {
   const found = outcomeCache.get(trace)
   if (found) return found
-  const fates = readOutcomes(trace)
-  outcomeCache.set(trace, fates)
-  return fates
+  const outcomes = readOutcomes(trace)
+  outcomeCache.set(trace, outcomes)
+  return outcomes
 }
 
 const fieldByKind = new Map<number, Exclude<keyof RecordOutcome, 'id' | 'sent'>>([
@@ -62,7 +62,7 @@ function readOutcomes(trace: Trace, until = Number.POSITIVE_INFINITY): Partition
   const skipped: number[] = []
   const refused: number[] = []
   const leaderless: number[] = []
-  const standstills: { from: number; to?: number }[] = []
+  const blockedIntervals: { from: number; to?: number }[] = []
   for (let row = 0; row < trace.rows && timeOfRow(trace, row) <= until; row++) {
     const what = kindOf(trace, row)
     const mark = fieldByKind.get(what)
@@ -73,13 +73,13 @@ function readOutcomes(trace: Trace, until = Number.POSITIVE_INFINITY): Partition
     }
     if (what === kind.SKIPPED) (ruleOf(trace, row).id === 'no-leader-found' ? leaderless : skipped).push(row)
     if (what === kind.WRITE_REFUSED) refused.push(row)
-    if (what === kind.WRITES_BLOCKED) standstills.push({ from: row })
-    if (what === kind.WRITES_GO_ON) Object.assign(standstills.at(-1) ?? {}, { to: row })
+    if (what === kind.WRITES_BLOCKED) blockedIntervals.push({ from: row })
+    if (what === kind.WRITES_GO_ON) Object.assign(blockedIntervals.at(-1) ?? {}, { to: row })
     if (what === kind.LOST_NO_MORE) for (const id of restFieldsOf(trace, row)) clearLoss(records[id])
   }
-  const last = standstills.at(-1)
+  const last = blockedIntervals.at(-1)
   const blocked = last?.to === undefined ? last?.from : undefined
-  return { records, blocked, standstills, skipped, refused, leaderless }
+  return { records, blocked, blockedIntervals, skipped, refused, leaderless }
 }
 
 /** Whether a record was sent with acks=0. It then has an `acked` row, although no broker acknowledged it. */
@@ -100,3 +100,18 @@ export const stepOfInstant = (at: number): number => Math.floor(at / STEP_MS)
 
 /** `step 4`, or `the start`. */
 export const stepName = (step: number): string => (step === 0 ? 'the start' : `step ${step}`)
+
+/** A record that was acknowledged and is lost. */
+type LostRecord = RecordOutcome & { readonly acked: number; readonly lost: number }
+
+export const ackedRecords = (trace: Trace): RecordOutcome[] =>
+  partitionOutcomes(trace).records.filter(({ acked }) => acked !== undefined)
+
+export const lostRecords = (trace: Trace): LostRecord[] =>
+  ackedRecords(trace).filter((record): record is LostRecord => record.lost !== undefined)
+
+export const idsOf = (records: readonly RecordOutcome[]): number[] => records.map(({ id }) => id)
+
+/** The word for records that the producer considers written: `sent` with acks=0, otherwise `acknowledged`. */
+export const successWord = (trace: Trace): 'sent' | 'acknowledged' =>
+  ackedRecords(trace).some((record) => isFireAndForget(trace, record)) ? 'sent' : 'acknowledged'

@@ -4,16 +4,19 @@ import { letterOf } from '../../../core/text/letter.ts'
 import { kinds, LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
 import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import { describeLimitReached, subjectAt } from '../../../results/names.ts'
+import { SKIPPED } from '../trace/events.ts'
 import type { PartitionRuleId } from '../trace/rules.ts'
-import { describePartitionEvent } from '../trace/sentences.ts'
+import { type EventText, eventText } from '../trace/sentences.ts'
 
-const INITIAL_STATE_TEXT = 'A leads, all are in sync, and their logs are empty.'
+export const INITIAL_STATE_TEXT = 'A is the leader, and all replicas are in sync with empty logs.'
 
-function describeRow(trace: Trace, row: number): string {
+export function describeRow(trace: Trace, row: number): EventText {
   const what = kindOf(trace, row)
+  if (what === RUN) return [INITIAL_STATE_TEXT]
+  if (what === LIMIT) return [describeLimitReached(trace, row)]
   const declared = kinds[what]?.fields ?? []
   const { host } = subjectAt(trace, row)
-  return describePartitionEvent({
+  return eventText({
     kind: what,
     rule: ruleOf(trace, row).id as PartitionRuleId,
     broker: host === undefined ? undefined : letterOf(host),
@@ -22,8 +25,9 @@ function describeRow(trace: Trace, row: number): string {
 }
 
 /** Describes an event in one sentence. */
-export function sentence(trace: Trace, row: number): string {
-  const what = kindOf(trace, row)
-  if (what === RUN) return INITIAL_STATE_TEXT
-  return what === LIMIT ? describeLimitReached(trace, row) : describeRow(trace, row)
-}
+export const sentence = (trace: Trace, row: number): string =>
+  // A skipped step has no causes that could give the reason.
+  kindOf(trace, row) === SKIPPED ? fullText(trace, row) : describeRow(trace, row)[0]
+
+/** The sentence of an event, followed by its details. */
+export const fullText = (trace: Trace, row: number): string => describeRow(trace, row).join(' ')

@@ -4,11 +4,15 @@
 import { enumReader, optionalField, readIfValid } from '../../../scenario/parse/optional.ts'
 import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
 import { limits, type Node } from '../../../scenario/scenario.ts'
-import { formatSchedule, readSchedule, type Schedule } from './schedule.ts'
+import { exampleSteps, formatSchedule } from './schedule.ts'
+import { readSchedule, type Schedule, scheduleInWords } from './scheduleText.ts'
 import { newReplica, type Replication } from './types.ts'
 import { assignments, STEP_MS } from './world.ts'
 
 const REPLICAS = 3
+
+/** Enough for the longest step in words at every position. */
+const MAX_SCHEDULE_LENGTH = 60 * limits.steps
 
 /** The replicas are always A, B and C. */
 export const replicas: readonly Node[] = Array.from({ length: REPLICAS }, (_, i) => newReplica(i + 1))
@@ -45,20 +49,20 @@ export function readReplication(input: unknown, path: string, reader: Reader): R
 
 /** Returns the schedule in canonical form. An error gives the step and the column. */
 function readSteps(input: unknown, path: string, reader: Reader): string {
-  const text = typeof input === 'string' ? input : reader.text(input, path, limits.scheduleLength, '')
+  const text = typeof input === 'string' ? input : reader.text(input, path, MAX_SCHEDULE_LENGTH, '')
   const read = validateSchedule(text)
   if ('problem' in read) reader.add(path, read.problem, read.hint)
   return 'steps' in read ? formatSchedule(read.steps) : ''
 }
 
-const SCHEDULE_HINT = 'Steps are p, f B, fl B, m B, s B, c A, c A[h=0,k=1], d A, r A and pl A, with ; between them.'
+const SCHEDULE_HINT = `Use steps such as: ${scheduleInWords(exampleSteps.join(';'))}.`
 
 /** Parses a schedule and checks its length. A syntax error gives the step and the column, both counted from 1. */
 export function validateSchedule(text: string): Schedule | { readonly problem: string; readonly hint: string } {
-  if (text.length > limits.scheduleLength)
+  if (text.length > MAX_SCHEDULE_LENGTH)
     return {
-      problem: `This schedule has ${text.length} characters; ${limits.scheduleLength} are possible.`,
-      hint: `At most ${limits.steps} steps.`,
+      problem: `The schedule has ${text.length} characters, but the limit is ${MAX_SCHEDULE_LENGTH}.`,
+      hint: `Use at most ${limits.steps} steps.`,
     }
   const read = readSchedule(text)
   if ('what' in read) {
@@ -70,8 +74,8 @@ export function validateSchedule(text: string): Schedule | { readonly problem: s
   }
   if (read.steps.length <= limits.steps) return read
   return {
-    problem: `Here are ${read.steps.length} steps; at most ${limits.steps} are possible.`,
-    hint: 'Take some out.',
+    problem: `The schedule has ${read.steps.length} steps, but the limit is ${limits.steps}.`,
+    hint: 'Remove some steps.',
   }
 }
 

@@ -1,4 +1,4 @@
-// The steps of a schedule, encoded as small integers, and their text notation:
+// The steps of a schedule, encoded as small integers, and the short form in which scenarios store them:
 //
 //   p   f B   fl C   m B   s C   c A   c A[h=0,k=1]   d A   r A   pl B
 
@@ -66,60 +66,53 @@ export const formatSchedule = (steps: readonly Step[]): string => steps.map(form
 /** A syntax error. `at` is the position in the text, counted from 0. */
 export type ScheduleError = { readonly at: number; readonly what: string }
 
-/** Reads one step: `p`, `f B`, `c A[h=0,k=1]`. */
+/** Reads one step in the short form: `p`, `f B`, `c A[h=0,k=1]`. */
 export function readStep(text: string): Step | ScheduleError {
   const word = /^[a-z]*/.exec(text)?.[0] ?? ''
   const kind = stepKeywords.indexOf(word)
-  if (kind < 0) return { at: 0, what: `A step begins with one of ${stepKeywords.join(', ')}.` }
-  if (kind === PRODUCE) return text === word ? stepOf(PRODUCE) : { at: 1, what: 'Nothing follows p.' }
-  if (text[word.length] !== ' ') return { at: word.length, what: `A space and a broker follow ${word}.` }
+  if (kind < 0) return { at: 0, what: `A step in the short form must begin with one of ${stepKeywords.join(', ')}.` }
+  if (kind === PRODUCE) return text === word ? stepOf(PRODUCE) : { at: 1, what: 'Expected ";" after "p".' }
+  if (text[word.length] !== ' ') return { at: word.length, what: `Expected a space and a broker after "${word}".` }
   const at = word.length + 1
   const broker = brokerNamed(text.charAt(at))
-  if (broker < 0) return { at, what: 'A broker is A, B or C.' }
+  if (broker < 0) return { at, what: 'The broker must be A, B or C.' }
   if (text.length === at + 1) return stepOf(kind, broker)
-  if (kind !== CRASH) return { at: at + 1, what: `Nothing follows the broker of ${word}.` }
+  if (kind !== CRASH) return { at: at + 1, what: 'Expected ";" after the broker.' }
   return readCrashOptions(text, at + 1, broker)
 }
 
 /** Parses what a crash keeps: `[h=0]`, `[k=1]` or `[h=0,k=1]`. */
 function readCrashOptions(text: string, from: number, broker: number): Step | ScheduleError {
-  if (text[from] !== '[') return { at: from, what: 'What a crash keeps stands in brackets, such as [h=0,k=1].' }
+  if (text[from] !== '[') return { at: from, what: 'Expected ";" or offsets in brackets, such as [h=0,k=1].' }
   const kept = { h: KEEP_ALL, k: KEEP_ALL }
   let at = from + 1
   for (const key of ['h', 'k'] as const) {
     if (text[at] !== key) continue
-    if (text[at + 1] !== '=') return { at: at + 1, what: `An equals sign follows ${key}.` }
+    if (text[at + 1] !== '=') return { at: at + 1, what: `Expected "=" after "${key}".` }
     const digits = /^\d+/.exec(text.slice(at + 2))?.[0]
-    if (digits === undefined) return { at: at + 2, what: `${key}= is followed by an offset.` }
-    if (Number(digits) >= KEEP_ALL) return { at: at + 2, what: `No log here is longer than ${KEEP_ALL - 1} records.` }
+    if (digits === undefined) return { at: at + 2, what: `Expected an offset after "${key}=".` }
+    if (Number(digits) >= KEEP_ALL) return { at: at + 2, what: `The offset must be between 0 and ${KEEP_ALL - 1}.` }
     kept[key] = Number(digits)
     at += 2 + digits.length
     if (text[at] === ',' && key === 'h' && text[at + 1] === 'k') at++
     else break
   }
-  if (at === from + 1) return { at, what: 'A crash keeps h= (high watermark), then k= (log end offset).' }
-  if (text[at] !== ']') return { at, what: 'A bracket ] ends what a crash keeps; h= comes before k=.' }
-  if (text.length > at + 1) return { at: at + 1, what: 'Nothing follows the bracket.' }
+  if (at === from + 1) return { at, what: 'Expected "h=" (high watermark) or "k=" (log end offset).' }
+  if (text[at] !== ']') return { at, what: 'Expected "]". Write "h=" before "k=".' }
+  if (text.length > at + 1) return { at: at + 1, what: 'Expected ";" after "]".' }
   return crashOf(broker, kept.h, kept.k)
 }
 
-/** A parsed schedule: its steps and their positions in the text. */
-export type Schedule = { readonly steps: readonly Step[]; readonly places: readonly number[] }
-
-/** Parses steps separated by `;` or newlines. Stops at the first error. */
-export function readSchedule(text: string): Schedule | ScheduleError {
-  const steps: Step[] = []
-  const places: number[] = []
-  let at = 0
-  for (const part of text.split(/[;\n]/)) {
-    const words = part.trim()
-    const place = at + part.indexOf(words)
-    at += part.length + 1
-    if (words === '') continue
-    const step = readStep(words)
-    if (typeof step === 'object') return { at: place + step.at, what: step.what }
-    steps.push(step)
-    places.push(place)
-  }
-  return { steps, places }
-}
+/** Each form of step, for help texts. */
+export const exampleSteps: readonly string[] = [
+  'p',
+  'f B',
+  'fl B',
+  'm B',
+  's B',
+  'c A',
+  'c A[h=0,k=1]',
+  'd A',
+  'r A',
+  'pl A',
+]

@@ -169,33 +169,29 @@ function configProblems(spec: PartitionSpec): Problem[] {
   const problem = (key: keyof PartitionConfig, what: string, hint: string, kafka?: 'accepts' | 'refuses') =>
     problems.push({ path: `config.${key}`, what, hint, ...(kafka && { kafka }) })
   if (!isIntegerBetween(acks, -1, partitionLimits.acks))
-    problem('acks', 'acks is -1 (all), 0, 1 or a number of replicas.', 'Use -1, 0 or 1.')
+    problem('acks', 'acks must be -1 (all), 0, 1 or a number of replicas.', 'Use -1, 0 or 1.')
   else if (acks > 1 && !knobs.anyAcks) {
     problem(
       'acks',
-      `Since 0.9 a broker answers acks=${acks} with INVALID_REQUIRED_ACKS (21).`,
+      `Since Kafka 0.9, a broker rejects acks=${acks} with INVALID_REQUIRED_ACKS (21).`,
       'Use -1, 0 or 1.',
       'refuses',
     )
   }
   if (!isIntegerBetween(minIsr, 1, INT_MAX))
-    problem('min.insync.replicas', 'min.insync.replicas is a whole number from 1 on.', 'Use 1, 2 or 3.')
+    problem('min.insync.replicas', 'min.insync.replicas must be an integer of at least 1.', 'Use 1, 2 or 3.')
   else if (minIsr > 1 && !knobs.minInsyncReplicas) {
-    problem('min.insync.replicas', 'There is no min.insync.replicas here: it came with 0.8.2.', 'Use 1.')
+    problem('min.insync.replicas', 'min.insync.replicas was added in Kafka 0.8.2.', 'Use 1.')
   }
   if (!config['unclean.leader.election.enable'] && !knobs.uncleanSetting) {
-    problem(
-      'unclean.leader.election.enable',
-      'Unclean election cannot be turned off here: the setting came with 0.8.2.',
-      'Use true.',
-    )
+    problem('unclean.leader.election.enable', 'Unclean election cannot be disabled before Kafka 0.8.2.', 'Use true.')
   }
   if (lagMax !== undefined && !knobs.lagMaxMessages) {
-    problem('replica.lag.max.messages', 'There is no replica.lag.max.messages here: it went with 0.9.', 'Leave it out.')
+    problem('replica.lag.max.messages', 'replica.lag.max.messages was removed in Kafka 0.9.', 'Leave it out.')
   } else if (lagMax !== undefined && !isIntegerBetween(lagMax, 0, Number.MAX_SAFE_INTEGER)) {
     problem(
       'replica.lag.max.messages',
-      'replica.lag.max.messages is a whole number from 0 on.',
+      'replica.lag.max.messages must be an integer of at least 0.',
       'Use 0, 1 or leave it out.',
     )
   }
@@ -208,7 +204,7 @@ function boundsProblems(bounds: PartitionBounds): Problem[] {
   const within = (key: keyof PartitionBounds, least: number, most: number) => {
     const value = Number(bounds[key])
     if (!isIntegerBetween(value, least, most)) {
-      problems.push({ path: `bounds.${key}`, what: `${key} lies between ${least} and ${most}.`, hint: `Not ${value}.` })
+      problems.push({ path: `bounds.${key}`, what: `${value} is out of range.`, hint: `Use ${least} to ${most}.` })
     }
   }
   within('records', 1, records)
@@ -219,8 +215,8 @@ function boundsProblems(bounds: PartitionBounds): Problem[] {
   if (problems.length === 0 && bounds.crashes + bounds.preferredMoves > epochs) {
     problems.push({
       path: 'bounds.crashes',
-      what: `Each crash and each preferred move may begin an epoch, and at most ${epochs} fit.`,
-      hint: 'Allow fewer crashes or moves.',
+      what: `Each crash and each preferred leader election can start an epoch. The limit is ${epochs} epochs.`,
+      hint: 'Allow fewer crashes or elections.',
     })
   }
   return problems

@@ -181,7 +181,7 @@ export function notEnabledReason(p: Partition, s: State, taken: Step): string | 
   if (isRejectedWrite(checkStep(p, s, taken))) return undefined
   const refusal = impossibleReason(p, s, taken)
   if (refusal !== undefined || changesState(p, s, taken)) return refusal
-  return `A fetch of ${letterOf(step.brokerOf(taken))} would change nothing.`
+  return `A fetch by ${letterOf(step.brokerOf(taken))} would change nothing.`
 }
 
 /**

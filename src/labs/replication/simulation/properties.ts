@@ -1,7 +1,8 @@
 // The violations to check for: loss of acknowledged records, loss of visible records, and blocked writes. KAFKA-1555 is
 // about the first and the last.
 
-import { brokersIn, has, lettersOf, sizeOf } from './brokerSet.ts'
+import { describeBlockedWrites } from '../trace/sentences.ts'
+import { brokersIn, has, sizeOf } from './brokerSet.ts'
 import { recordIdSet } from './log.ts'
 import type { Partition } from './partition.ts'
 import { isLeaderUp, STATE_WORDS, State } from './state.ts'
@@ -47,12 +48,8 @@ export class BlockedWritesCheck {
 
   /** Explains why writes are blocked. Returns undefined if they are not. */
   explain(state: State): string | undefined {
-    if (!this.isBlocked(state)) return undefined
-    const { s, partition } = this
-    if (!isLeaderUp(s)) return 'when every crash is detected, no replica that may lead is up.'
-    const needed =
-      partition.acks === -1 ? `min.insync.replicas=${partition.minIsr}` : `${partition.acks} acknowledgements`
-    return `when every crash is detected and every live follower has fetched, the ISR is ${lettersOf(s.isr)}, too few for ${needed}.`
+    const fields = this.eventFields(state)
+    return fields && describeBlockedWrites(fields).join(' ')
   }
 
   private stabilize(state: State): void {

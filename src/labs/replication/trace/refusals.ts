@@ -1,7 +1,9 @@
 // The reasons why a step can be impossible, with their codes and messages.
 
+import { formatCount } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
+import { formatBrokers } from './names.ts'
 
 /** The index is the refusal code. 0 means that the step is possible. */
 export const refusals = [
@@ -44,45 +46,41 @@ export const refusalCodes = Object.fromEntries(refusals.map((word, i) => [word, 
 export const describeRefusal = (why: number, broker: string, facts: readonly number[]): string =>
   sentences[refusals[why] ?? 'possible'](broker, facts)
 
-const letters = (brokers: readonly number[]): string => brokers.map(letterOf).join('')
-
 const sentences: { readonly [refusal in Refusal]: (broker: string, facts: readonly number[]) => string } = {
   possible: () => '',
-  'no records left': (_, [records]) => `All ${records} records of this question are sent.`,
+  'no records left': (_, [records]) => `The limit of ${formatCount(records, 'record')} is reached.`,
   'no leader': (_, [isKnown]) =>
-    `No leader is up: ${isKnown === 1 ? 'nobody is elected' : 'the crash is not detected yet'}.`,
+    `The ${isKnown === 1 ? 'partition has no leader' : 'leader is down, and a crash is not detected yet'}.`,
   'not enough replicas': (_, [minIsr, ...isr]) =>
-    `NOT_ENOUGH_REPLICAS (19): the ISR is ${letters(isr)}, and acks=all needs min.insync.replicas=${minIsr}.`,
+    `The ISR is ${formatBrokers(isr)}, but min.insync.replicas=${minIsr}.`,
   'is the leader': (broker) => `${broker} is the leader.`,
   'not up': (broker) => `${broker} is down.`,
-  'would cut': (broker) =>
-    `${broker} has to cut its log first, and that needs the answer: only f ${broker} is possible.`,
-  'not in sync': (broker, isr) => `${broker} is not in the ISR, which is ${letters(isr)}.`,
+  'would cut': (broker) => `${broker} must truncate its log first, which needs the response.`,
+  'not in sync': (broker, isr) => `${broker} is not in the ISR ${formatBrokers(isr)}.`,
   'not behind': (broker, [limit = NONE, most = 0]) => {
-    if (limit === NONE) return 'There is no replica.lag.max.messages here: nobody is dropped for a lag in messages.'
-    const never = limit > most ? `, and no log here has more than ${most} records` : ''
-    return `${broker} is not more than replica.lag.max.messages=${limit} behind${never}.`
+    if (limit === NONE) return 'This variant has no replica.lag.max.messages.'
+    const never = limit > most ? ` A simulated log has at most ${most} records.` : ''
+    return `The lag of ${broker} does not exceed replica.lag.max.messages=${limit}.${never}`
   },
-  'position unknown': (broker) => `The leader does not know the position of ${broker} yet: it has not fetched.`,
-  'no drops left': (_, [drops]) => `This question allows ${drops} slow followers to be dropped.`,
+  'position unknown': (broker) => `${broker} has not fetched yet, so the leader does not know its offset.`,
+  'no drops left': (_, [drops]) => `The bounds allow ${formatCount(drops, 'slow follower')}.`,
   'falls under M': (broker, [limit]) =>
-    `${broker} is more than replica.lag.max.messages=${limit} behind: m ${broker} drops it.`,
-  'caught up': (broker) => `${broker} holds all of the leader's log: it is not dropped, however long it was silent.`,
-  'no moves left': (_, [moves]) => `This question allows ${moves} moves to the preferred leader.`,
+    `${broker} exceeds replica.lag.max.messages=${limit}, so it is removed as too far behind instead.`,
+  'caught up': (broker) => `${broker} has the leader’s entire log, so it stays in the ISR.`,
+  'no moves left': (_, [moves]) => `The bounds allow ${formatCount(moves, 'preferred leader election')}.`,
   'not preferred': (_, [preferred = 0]) =>
-    `The preferred leader is ${letterOf(preferred)}, the first of the assignment.`,
+    `The preferred leader is ${letterOf(preferred)}, the first replica of the assignment.`,
   'cannot lead': (broker, [isInSync]) =>
-    `${broker} is not ${isInSync === 1 ? 'live' : 'in the ISR'}: only a live in-sync replica is preferred.`,
-  'no crashes left': (_, [crashes]) => `This question allows ${crashes} crashes.`,
-  'too many down': (_, [down]) => `This question allows ${down} down at once.`,
-  repairing: () => 'The next crash waits for full repair: all up, in sync, with equal logs.',
-  'log is kept': () => 'A crash keeps the whole log here: losing an end of it is not allowed.',
+    `${broker} is not ${isInSync === 1 ? 'live' : 'in the ISR'}, so it cannot become the leader.`,
+  'no crashes left': (_, [crashes]) => `The bounds allow ${formatCount(crashes, 'crash', 'crashes')}.`,
+  'too many down': (_, [down]) => `At most ${formatCount(down, 'broker')} can be down at a time.`,
+  repairing: () => 'All replicas must be up and fully caught up before the next crash.',
+  'log is kept': () => 'The bounds do not allow a crash to lose records.',
   'keeps too much': (broker, [end, mark]) =>
-    `${broker} cannot keep more than it has: log end offset ${end}, high watermark ${mark}, and no watermark above the log's end.`,
+    `${broker} can keep at most log end offset ${end} and high watermark ${mark}. The high watermark cannot exceed the log end offset.`,
   'still up': (broker) => `${broker} is up.`,
-  'detected already': (broker) => `The controller knows already that ${broker} is down.`,
-  'not detected yet': (broker) =>
-    `${broker} cannot register again before the controller has noticed that it was gone: d ${broker} comes first.`,
-  'no restarts': () => 'No broker is restarted in this question.',
-  'no epochs left': (_, [epochs]) => `The step machine counts leader epochs up to ${epochs}.`,
+  'detected already': (broker) => `The controller has already marked ${broker} as failed.`,
+  'not detected yet': (broker) => `The controller must mark ${broker} as failed before it can register again.`,
+  'no restarts': () => 'The bounds allow no restarts.',
+  'no epochs left': (_, [epochs]) => `The simulator supports leader epochs up to ${epochs}.`,
 }

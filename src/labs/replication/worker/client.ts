@@ -20,8 +20,8 @@ export function startPartitionWorker(onReply: (reply: PartitionResponse) => void
   }
   worker.onerror = (event) => {
     const why = isThere
-      ? 'The worker stopped, perhaps for want of memory.'
-      : 'The worker did not start: its script could not be fetched, perhaps because the network is gone.'
+      ? 'The worker stopped. It may have run out of memory.'
+      : 'The worker’s script could not be loaded. Check your network connection.'
     onReply({ kind: 'failed', id: asked, message: event.message || why })
   }
   return {

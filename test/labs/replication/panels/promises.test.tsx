@@ -41,7 +41,7 @@ async function open() {
 
 /** jsdom cannot open dialogs. */
 function show() {
-  render(<Promises onClose={() => undefined} />)
+  render(<Promises />)
   document.querySelector('dialog')?.setAttribute('open', '')
 }
 

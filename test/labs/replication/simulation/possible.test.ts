@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readSchedule } from '../../../../src/labs/replication/scenario/schedule.ts'
+import { readSchedule } from '../../../../src/labs/replication/scenario/scheduleText.ts'
 import type { PartitionSpec } from '../../../../src/labs/replication/scenario/world.ts'
 import { Partition } from '../../../../src/labs/replication/simulation/partition.ts'
 import { choicesAfter } from '../../../../src/labs/replication/simulation/play.ts'

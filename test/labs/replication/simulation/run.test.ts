@@ -16,7 +16,7 @@ import {
 } from '../../../../src/core/trace/trace.ts'
 import { type ReplicationBehaviorId, replicationBehaviors } from '../../../../src/labs/replication/behavior/behavior.ts'
 import { partitionOutcomes } from '../../../../src/labs/replication/results/recordOutcomes.ts'
-import { readSchedule } from '../../../../src/labs/replication/scenario/schedule.ts'
+import { readSchedule } from '../../../../src/labs/replication/scenario/scheduleText.ts'
 import { assignments, type PartitionSpec, STEP_MS, unbounded } from '../../../../src/labs/replication/scenario/world.ts'
 import { recordIdSet } from '../../../../src/labs/replication/simulation/log.ts'
 import { Partition } from '../../../../src/labs/replication/simulation/partition.ts'

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { ReplicationBehaviorId } from '../../../../src/labs/replication/behavior/behavior.ts'
-import { readSchedule } from '../../../../src/labs/replication/scenario/schedule.ts'
+import { readSchedule } from '../../../../src/labs/replication/scenario/scheduleText.ts'
 import type { PartitionConfig } from '../../../../src/labs/replication/scenario/world.ts'
 import { snapshotsOf } from '../../../../src/labs/replication/simulation/snapshots.ts'
 import { partitionInput } from '../../../support/replication/partition.ts'

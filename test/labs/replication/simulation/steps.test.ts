@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { readSchedule, readStep } from '../../../../src/labs/replication/scenario/schedule.ts'
+import { readStep } from '../../../../src/labs/replication/scenario/schedule.ts'
+import { readSchedule } from '../../../../src/labs/replication/scenario/scheduleText.ts'
 import { Partition } from '../../../../src/labs/replication/simulation/partition.ts'
 import { play } from '../../../../src/labs/replication/simulation/play.ts'
 import { partitionInput, playSchedule } from '../../../support/replication/partition.ts'

@@ -52,7 +52,7 @@ class Options {
     for (const [option, value] of pairsIn(args)) {
       const name = option.slice(2)
       if (!option.startsWith('--') || !optionNames.includes(name)) this.errors.push(`There is no option '${option}'.`)
-      else if (value === undefined) this.errors.push(`${option} is followed by a value.`)
+      else if (value === undefined) this.errors.push(`${option} needs a value.`)
       else if (this.given.has(name)) this.errors.push(`${option} is given twice.`)
       else this.given.set(name, value)
     }
@@ -70,7 +70,7 @@ class Options {
     const value = this.given.get(option)
     const found = words.find((word) => word === value)
     if (value !== undefined && found === undefined) {
-      this.errors.push(`--${option} is one of ${words.join(', ')}, not '${value}'.`)
+      this.errors.push(`--${option} must be one of ${words.join(', ')}, not '${value}'.`)
     }
     return found
   }
@@ -79,7 +79,7 @@ class Options {
     const value = this.given.get(option)
     if (value === undefined) return undefined
     if (/^-?\d{1,9}$/.test(value)) return Number(value)
-    this.errors.push(`--${option} is a whole number, not '${value}'.`)
+    this.errors.push(`--${option} must be an integer, not '${value}'.`)
     return undefined
   }
 
@@ -122,8 +122,8 @@ function checkInputOf(options: Options): CheckInput | undefined {
   const requirement = options.oneOf('require', Object.keys(requirements) as (keyof typeof requirements)[])
   const order = options.oneOf('order', [...assignments, 'any' as const]) ?? 'ABC'
   const statesMax = options.integer('states') ?? DEFAULT_MAX_STATES
-  if (statesMax < 1 || statesMax > STATES_LIMIT) options.errors.push(`--states lies between 1 and ${STATES_LIMIT}.`)
-  if (options.text('variant') === undefined) options.errors.push('Name an era or a release with --variant.')
+  if (statesMax < 1 || statesMax > STATES_LIMIT) options.errors.push(`--states must be between 1 and ${STATES_LIMIT}.`)
+  if (options.text('variant') === undefined) options.errors.push('--variant is required. Use a release such as 3.9.')
   // Parse these even without a variant, so that all errors are reported at once.
   const config = configOf(options, release?.config ?? partitionDefaults['kafka-4.0-elr'])
   const bounds = boundsOf(options, history?.bounds ?? unbounded)

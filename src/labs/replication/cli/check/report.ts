@@ -1,10 +1,13 @@
 // Formats the output of a check: the settings, the result, and the shortest counterexample with one line per step.
 
+import { formatCount } from '../../../../core/text/grammar.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
 import { replicationBehaviors } from '../../behavior/behavior.ts'
 import type { CheckInput, CheckResult, Violation } from '../../promises/search.ts'
+import { describeBounds } from '../../promises/table.ts'
+import { scheduleInWords } from '../../scenario/scheduleText.ts'
 import { formatSettings } from '../../scenario/settingNames.ts'
-import { effectiveBehavior, type PartitionBounds, type PartitionSpec } from '../../scenario/world.ts'
+import { effectiveBehavior, type PartitionSpec } from '../../scenario/world.ts'
 import type { Partition } from '../../simulation/partition.ts'
 import { type PlayedStep, play } from '../../simulation/play.ts'
 import type { Property } from '../../simulation/properties.ts'
@@ -15,14 +18,14 @@ type PropertyTexts = { readonly [property in Property]: string }
 /** With acks=0 nothing is acknowledged. */
 const holdsTexts = ({ config: { acks } }: PartitionSpec): PropertyTexts => ({
   ackedLoss: acks === 0 ? 'no record that was sent is lost' : 'no acknowledged record is lost',
-  visibleLoss: 'no record is lost that a consumer could have read',
-  blocked: 'writes never stay blocked, with no broker coming back',
+  visibleLoss: 'no record that a consumer could have read is lost',
+  blocked: 'writes are never blocked',
 })
 
 const brokenTexts = ({ config: { acks } }: PartitionSpec): PropertyTexts => ({
   ackedLoss: acks === 0 ? 'a record that was sent is lost' : 'an acknowledged record is lost',
-  visibleLoss: 'a record is lost that a consumer could have read',
-  blocked: 'writes stay blocked, with no broker coming back',
+  visibleLoss: 'a record that a consumer could have read is lost',
+  blocked: 'writes are blocked',
 })
 
 /** The human-readable report. The last line has the counts. */
@@ -30,7 +33,7 @@ export function formatReport(input: CheckInput, partition: Partition, result: Ch
   const { question, properties } = input
   const lines = [
     describeSpec(question),
-    `Bounds: ${formatBounds(question.bounds)}`,
+    `Bounds: ${describeBounds(question.bounds)}`,
     ...resultLines(question, properties, partition, result),
     `${formatNumber(result.states)} states, ${formatNumber(result.transitions)} transitions, depth ${result.depth}`,
   ]
@@ -46,7 +49,9 @@ function resultLines(
   const claim = describeProperties(spec, properties)
   if (result.verdict === 'holds') return [`Holds within these bounds: ${claim}.`]
   if (result.verdict === 'undecided') {
-    return [`Undecided: no break ${describeSearchDepth(result.depth - 1)}, and more states than may be kept.`]
+    return [
+      `Undecided: the search reached its state limit. There is no violation ${describeSearchDepth(result.depth - 1)}.`,
+    ]
   }
   return result.breaks.flatMap((found) => violationLines(spec, partition, found))
 }
@@ -59,24 +64,26 @@ export function describeScheduleResult(spec: PartitionSpec, properties: readonly
   const broke = properties.filter((property) => last.verdict[property])
   if (broke.length === 0) return `Holds to the end of this schedule: ${describeProperties(spec, properties)}.`
   const text = broke.map((property) => brokenTexts(spec)[property]).join(', and ')
-  return `Broken at the end of this schedule: ${text}.`
+  return `Violated at the end of this schedule: ${text}.`
 }
 
 function violationLines(spec: PartitionSpec, partition: Partition, { property, steps }: Violation): string[] {
   const { played } = play(partition, steps)
   const blocked = property === 'blocked' ? played.at(-1)?.blockedBy : undefined
-  const number = steps.length === 1 ? 'this one step' : `these ${steps.length} steps`
-  const how = steps.length === 0 ? 'It takes no step: so it begins.' : `No shorter history does it than ${number}:`
+  const how =
+    steps.length === 0
+      ? 'This is the initial state.'
+      : `The shortest counterexample has ${formatCount(steps.length, 'step')}:`
   return [
-    `Broken: ${brokenTexts(spec)[property]}. ${how}`,
+    `Violated: ${brokenTexts(spec)[property]}. ${how}`,
     ...stepLines(played),
-    ...(blocked === undefined ? [] : [`  So it stays: ${blocked}`]),
+    ...(blocked === undefined ? [] : [`  ${blocked}`]),
   ]
 }
 
 /** Describes which histories were searched completely. */
 const describeSearchDepth = (steps: number): string =>
-  steps < 1 ? 'at the start' : `among the histories of up to ${count(steps, 'step')}`
+  steps < 1 ? 'at the start' : `in schedules of up to ${formatCount(steps, 'step')}`
 
 /** Formats an error message, followed by the offending line and a caret under the position. */
 export function formatErrorAt(text: string, place: number, what: string): string {
@@ -86,12 +93,12 @@ export function formatErrorAt(text: string, place: number, what: string): string
   return `${what}\n  ${line}\n  ${' '.repeat(place - from)}^`
 }
 
-/** One line per step, with its number, its notation and its effects. */
+/** One line per step, with its number, its words and its effects. */
 export function stepLines(played: readonly PlayedStep[]): string[] {
-  const width = Math.max(...played.map(({ words }) => words.length))
+  const width = Math.max(...played.map(({ words }) => scheduleInWords(words).length))
   const digits = String(played.length - 1).length
   return played.slice(1).map(({ words, reasons }, i) => {
-    return `  ${String(i + 1).padStart(digits)}  ${words.padEnd(width)}  ${joinDescriptions(reasons)}`
+    return `  ${String(i + 1).padStart(digits)}  ${scheduleInWords(words).padEnd(width)}  ${joinDescriptions(reasons)}`
   })
 }
 
@@ -103,17 +110,3 @@ export function describeSpec(spec: PartitionSpec): string {
   const rules = own.map(([knob, value]) => `${knob}: ${value}`)
   return [variant, ...rules, formatSettings(variant, config), `assignment order ${order}`].join(', ')
 }
-
-/** For example, `2 records, 1 crash, 1 down at once, no restarts`. */
-export function formatBounds(bounds: PartitionBounds): string {
-  const { records, crashes, downAtOnce, slowDrops, preferredMoves } = bounds
-  const texts = [count(records, 'record'), count(crashes, 'crash', 'es'), `${downAtOnce} down at once`]
-  texts.push(bounds.restarts ? 'restarts' : 'no restarts')
-  if (slowDrops > 0) texts.push(count(slowDrops, 'slow drop'))
-  if (preferredMoves > 0) texts.push(count(preferredMoves, 'preferred move'))
-  if (bounds.crashMayLoseLog) texts.push('a crash may take any end of the log')
-  if (bounds.repairBeforeNextCrash) texts.push('each crash after full repair')
-  return texts.join(', ')
-}
-
-const count = (number: number, word: string, plural = 's'): string => `${number} ${word}${number === 1 ? '' : plural}`

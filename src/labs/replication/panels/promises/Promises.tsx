@@ -1,7 +1,7 @@
+import '../sections.css'
 import './promises.css'
-import { Dialog } from '../../../../app/controls/Dialog.tsx'
 import { formatNumber } from '../../../../core/text/number.ts'
-import { type BoundOverrides, describeBounds } from '../../promises/table.ts'
+import { type BoundOverrides, describeBounds, promiseColumns } from '../../promises/table.ts'
 import { historyClasses } from '../../scenario/world.ts'
 import {
   type CheckProgress,
@@ -14,35 +14,54 @@ import {
   stateLimits,
   usePromises,
 } from './searchQueue.ts'
-import { PromiseTable } from './Table.tsx'
+import { PromiseTables } from './Table.tsx'
 
 /** The promise table shows which releases meet the requirements R1 and R2. The search runs in the browser. */
-export default function Promises({ onClose }: { readonly onClose: () => void }) {
+export default function Promises() {
   return (
-    <Dialog title="What each release promises" kind="promises" onClose={onClose}>
-      {(close) => (
-        <>
-          <Legend />
-          <Histories />
-          <Progress />
-          <PromiseTable onStory={close} />
-        </>
-      )}
-    </Dialog>
+    <div className="promises">
+      <Legend />
+      <Histories />
+      <Progress />
+      <PromiseTables />
+    </div>
   )
 }
 
 function Legend() {
   return (
-    <p className="meaning">
-      <b>R1</b>: with at most one broker down at a time, nothing acknowledged is lost and writes go on. <b>R2</b>: with
-      at most two down, nothing acknowledged is lost. Three replicas, every order of their assignment. Each cell is a
-      search through <em>all</em> histories within its bounds: <span className="good">✓ holds</span> there and not
-      beyond; broken by a story of 5 steps that opens with a click, it <span className="bad">✕ 5</span> loses or{' '}
-      <span className="bad">‖ 5</span> stands still. <span className="dot seen" aria-hidden="true" /> This story was
-      seen on real brokers, too; <span className="dot seen by-another" aria-hidden="true" /> another one was, that
-      breaks the same.
-    </p>
+    <>
+      <p>
+        The counterexample search checks every schedule within the bounds, for 3 replicas in every assignment order. It
+        tests 2 requirements.
+      </p>
+      <ul>
+        <li>
+          <b>R1</b>: With at most 1 broker down at a time, no acknowledged record is lost and writes continue.
+        </li>
+        <li>
+          <b>R2</b>: With at most 2 brokers down, no acknowledged record is lost.
+        </li>
+      </ul>
+      <ul>
+        <li>
+          <span className="good">✓</span> The requirement holds within the bounds. It may not hold beyond them.
+        </li>
+        <li>
+          <span className="bad">✕5</span> A record is lost in 5 steps. Select the result to open the counterexample.
+        </li>
+        <li>
+          <span className="bad">‖5</span> Writes are blocked in 5 steps.
+        </li>
+        <li>
+          <span className="dot seen" aria-hidden="true" /> The counterexample was reproduced on real brokers.
+        </li>
+        <li>
+          <span className="dot seen by-another" aria-hidden="true" /> A different schedule caused the same failure on
+          real brokers.
+        </li>
+      </ul>
+    </>
   )
 }
 
@@ -51,9 +70,9 @@ function Histories() {
   const extras = usePromises((state) => state.extras)
   const set = (to: Partial<BoundOverrides>) => setSearchOptions({ extras: { ...extras, ...to } })
   return (
-    <div className="row-of histories">
+    <div className="histories">
       <details>
-        <summary>Which histories H1 to H2a are</summary>
+        <summary>Bounds H1 to H2a and releases</summary>
         <dl>
           {historyClasses.map(({ name, requirement, bounds }) => (
             <div key={name}>
@@ -63,11 +82,17 @@ function Histories() {
               <dd>{describeBounds({ ...bounds, ...extras })}</dd>
             </div>
           ))}
+          {promiseColumns.map(({ name, about }) => (
+            <div key={name}>
+              <dt>Kafka {name}</dt>
+              <dd>{about}</dd>
+            </div>
+          ))}
         </dl>
       </details>
-      {/* biome-ignore lint/a11y/useSemanticElements: the name of a fieldset stands in no line with its fields. */}
-      <div role="group" aria-label="In all of them" className="row-of">
-        <b aria-hidden="true">In all of them</b>
+      {/* biome-ignore lint/a11y/useSemanticElements: a legend cannot share a line with the fields. */}
+      <div role="group" aria-label="All searches" className="row-of">
+        <b aria-hidden="true">All searches</b>
         <NumberSelect label="records" value={extras.records} from={1} to={3} onPick={(records) => set({ records })} />
         <NumberSelect
           label="slow followers"
@@ -77,7 +102,7 @@ function Histories() {
           onPick={(slowDrops) => set({ slowDrops })}
         />
         <NumberSelect
-          label="preferred moves"
+          label="preferred leader elections"
           value={extras.preferredMoves}
           from={0}
           to={1}
@@ -89,7 +114,7 @@ function Histories() {
             checked={extras.crashMayLoseLog}
             onChange={(event) => set({ crashMayLoseLog: event.target.checked })}
           />
-          a crash may lose any end of the log
+          a crash can lose the end of the log
         </label>
       </div>
     </div>
@@ -137,9 +162,9 @@ function Progress() {
           disabled={isDone}
           onClick={() => (isRunning ? pauseSearches() : startSearches())}
         >
-          {isRunning ? 'Stop' : phase === 'halted' ? 'Go on' : isDone ? 'All searched' : 'Search all'}
+          {isRunning ? 'Pause' : phase === 'halted' ? 'Resume' : isDone ? 'Search complete' : 'Search all'}
         </button>
-        <progress max={promiseQueries.length} value={done} aria-label="Cells that are decided" />
+        <progress max={promiseQueries.length} value={done} aria-label="Completed searches" />
         <span className="mono">
           {done} of {promiseQueries.length}
         </span>
@@ -152,18 +177,17 @@ function Progress() {
               </option>
             ))}
           </select>
-          states a search
+          states per search
         </label>
       </div>
       <p className={bytes > MEMORY_WARNING_BYTES ? 'unsure' : undefined}>
-        {searches === 1 ? 'One search at a time takes' : `${searches} searches at once take`} up to {megabytes(bytes)}{' '}
-        of memory; one that meets more states stays undecided. What is found is kept in this browser.
-        {bytes > MEMORY_WARNING_BYTES &&
-          ' That is more than many devices give a page: the tab may end, and what is on it would be lost.'}
+        {searches === 1 ? 'The search uses' : `${searches} parallel searches use`} up to {megabytes(bytes)} of memory. A
+        search that exceeds the state limit is undecided. Results are saved in this browser.
+        {bytes > MEMORY_WARNING_BYTES && ' Many devices allow less. The tab may crash and lose its contents.'}
       </p>
       {notice && (
         <p className="bad" role="alert">
-          The search stopped: {notice} What was found stays; search again, with fewer states if memory was short.
+          The search stopped. {notice} Earlier results are kept. Try again, with a lower state limit if memory ran out.
         </p>
       )}
       <Searches searching={searching} rate={rate} phase={phase} />
@@ -175,7 +199,7 @@ type SearchesProps = Pick<ReturnType<typeof usePromises.getState>, 'searching' |
 
 /** A search has no progress to report until its first slice is done. */
 const formatProgress = ({ states, depth, frontier }: CheckProgress): string =>
-  states === 0 ? 'begins' : `${formatNumber(states)} states, depth ${depth}, ${formatNumber(frontier)} to expand`
+  states === 0 ? 'starting' : `${formatNumber(states)} states, depth ${depth}, ${formatNumber(frontier)} to expand`
 
 /** Lists the searches in progress. */
 function Searches({ searching, rate, phase }: SearchesProps) {
@@ -188,7 +212,7 @@ function Searches({ searching, rate, phase }: SearchesProps) {
         </li>
       ))}
       <li className="mono quiet">
-        {phase === 'halted' ? 'stopped where they stand' : `${formatNumber(Math.round(rate))} states a second`}
+        {phase === 'halted' ? 'Paused' : `${formatNumber(Math.round(rate))} states per second`}
       </li>
     </ul>
   )

@@ -1,0 +1,35 @@
+// The schedule in the scenario panel.
+
+import { closeDialog, showSection } from '../../../app/state/panels.ts'
+import { appState, useAppState } from '../../../app/state/state.ts'
+import { explainCounterexampleTitle } from '../promises/title.ts'
+import { replicationOf } from '../scenario/edit.ts'
+import { stepsOf } from '../scenario/scheduleText.ts'
+import { goToStep } from './cursor.ts'
+import { ScheduleField } from './ScheduleField.tsx'
+
+export function Schedule() {
+  const title = useAppState((state) => state.draft.scenario.title)
+  const counterexample = explainCounterexampleTitle(title)
+  return (
+    <section className="schedule">
+      <h3>Schedule</h3>
+      {counterexample && (
+        <p>
+          {counterexample.question} <span className="quiet">{counterexample.bounds}</span>
+        </p>
+      )}
+      <ScheduleField />
+      <button type="button" className="link" onClick={showNextSteps}>
+        Add a step
+      </button>
+    </section>
+  )
+}
+
+/** A new step replaces all steps after the cursor, so the cursor moves to the end first. */
+function showNextSteps(): void {
+  goToStep(stepsOf(replicationOf(appState().draft.scenario)?.schedule ?? '').length)
+  closeDialog('scenario')
+  showSection('partition')
+}

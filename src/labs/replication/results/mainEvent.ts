@@ -1,0 +1,58 @@
+// Chooses the most informative event to select when the user moves to a step.
+
+import { firstRowFrom, kindOf, type Trace } from '../../../core/trace/trace.ts'
+import { STEP_MS } from '../scenario/world.ts'
+import * as kind from '../trace/events.ts'
+import { stepAt } from './recordOutcomes.ts'
+
+/** The importance of each event kind within a step. Other kinds have weight 1. */
+const weights = new Map<number, number>([
+  [kind.ACKED_LOST, 9],
+  [kind.VISIBLE_LOST, 8],
+  [kind.WRITE_REFUSED, 7],
+  [kind.WRITES_BLOCKED, 7],
+  [kind.FAILED_AFTER_APPEND, 6],
+  [kind.LOG_CUT, 6],
+  [kind.LOG_LOST, 6],
+  [kind.LOST_NO_MORE, 6],
+  [kind.STAYS_OUT, 5],
+  [kind.ELECTED, 5],
+  [kind.OFFLINE, 5],
+  [kind.ACKNOWLEDGED, 4],
+  [kind.UNANSWERED, 4],
+  [kind.WRITES_GO_ON, 4],
+  [kind.IN_SYNC, 3],
+  [kind.ELIGIBLE, 3],
+  [kind.STEP, 0],
+  [kind.SKIPPED, 0],
+])
+
+const weightOf = (trace: Trace, row: number): number => weights.get(kindOf(trace, row)) ?? 1
+
+/** The row with the highest weight in a step, the first one on a tie. Undefined if the run has no such step. */
+function mainRowAt(trace: Trace, step: number): number | undefined {
+  let best: number | undefined
+  for (let row = firstRowFrom(trace, step * STEP_MS); row < trace.rows && stepAt(trace, row) === step; row++)
+    if (best === undefined || weightOf(trace, row) > weightOf(trace, best)) best = row
+  return best
+}
+
+/**
+ * The event to select for a step. Prefers the given variant if the step has any effect there, otherwise the variant
+ * with the most important event.
+ */
+export function mainEventOfStep(
+  traces: readonly Trace[],
+  step: number,
+  variant: number,
+): { readonly variant: number; readonly row: number } | undefined {
+  const found = traces.map((trace) => mainRowAt(trace, step))
+  const weigh = (which: number): number => {
+    const [trace, row] = [traces[which], found[which]]
+    return trace === undefined || row === undefined ? -1 : weightOf(trace, row)
+  }
+  const most = traces.reduce((best, _, which) => (weigh(which) > weigh(best) ? which : best), variant)
+  const chosen = weigh(variant) > 0 ? variant : most
+  const row = found[chosen]
+  return row === undefined ? undefined : { variant: chosen, row }
+}

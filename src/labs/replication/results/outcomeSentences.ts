@@ -1,0 +1,140 @@
+// Sentences about what happened to the records and writes of a run. Steps link to their events.
+
+import { letterOf } from '../../../core/text/letter.ts'
+import { joinRichText, linkedNumber, type RichTextPart } from '../../../core/text/richText.ts'
+import { causeOf, fieldOf, kindOf, restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
+import * as kind from '../trace/events.ts'
+import { formatRecordIds, itOrThem, recordsAre } from '../trace/names.ts'
+import { effectiveRule, removalOf } from './history.ts'
+import {
+  ackedRecords,
+  idsOf,
+  lostRecords,
+  partitionOutcomes,
+  type RecordOutcome,
+  stepAt,
+  stepName,
+  successWord,
+} from './recordOutcomes.ts'
+
+/** A whole sentence with its period. */
+export type Sentence = RichTextPart[]
+
+export const paragraphOf = (sentences: readonly Sentence[]): RichTextPart[] => joinRichText(sentences, ' ')
+
+export const stepLink = (trace: Trace, row: number): RichTextPart => linkedNumber(stepName(stepAt(trace, row)), row)
+
+/** A sentence that ends with the step of an event. */
+export const atStep = (text: string, trace: Trace, row: number): Sentence => [`${text} at `, stepLink(trace, row), '.']
+
+/** Groups record ids by the row of one of their events. */
+function groupByRow(records: readonly RecordOutcome[], event: 'acked' | 'lost'): [row: number, ids: number[]][] {
+  const rows = new Set(records.flatMap((record) => record[event] ?? []))
+  return [...rows].map((row) => [row, idsOf(records.filter((record) => record[event] === row))])
+}
+
+export const describeAcknowledgments = (trace: Trace): Sentence[] =>
+  groupByRow(ackedRecords(trace), 'acked').map(([row, ids]) =>
+    atStep(`${recordsAre(ids)} ${successWord(trace)}`, trace, row),
+  )
+
+/** Which acknowledged records are lost and why, or else which are kept. */
+export function describeAckedRecords(trace: Trace): Sentence[] {
+  const [acked, lost] = [ackedRecords(trace), lostRecords(trace)]
+  if (acked.length === 0) return [['No record is acknowledged.']]
+  if (lost.length === 0) return [[`${recordsAre(idsOf(acked))} not lost.`]]
+  return groupByRow(lost, 'lost').flatMap(([row, ids]) => [
+    atStep(`${recordsAre(ids)} lost`, trace, row),
+    ...describeLossCause(trace, row, ids),
+  ])
+}
+
+const elections: { readonly [rule: string]: string } = {
+  'elected-uncleanly': 'in an unclean election',
+  'elected-whoever-lives': 'in an unclean election',
+  'elected-last-known': 'as the last known leader',
+  preferred: 'as the preferred leader',
+}
+
+/** The election that caused a loss, and the earlier removal of the records from the new leader's log, if any. */
+export function describeLossCause(trace: Trace, loss: number, ids: readonly number[]): Sentence[] {
+  const leader = letterOf(fieldOf(trace, loss, 0))
+  const how = elections[effectiveRule(trace, causeOf(trace, loss)).id] ?? 'in a clean election'
+  const election = [`${leader} is elected without ${itOrThem(ids)} ${how}.`]
+  const removal = removalOf(trace, loss, ids)
+  if (removal < 0) return [election]
+  const removed = formatRecordIds(restFieldsOf(trace, removal).filter((id) => ids.includes(id)))
+  const what = kindOf(trace, removal) === kind.LOG_CUT ? `truncated ${removed}` : `lost ${removed} in a crash`
+  return [election, atStep(`${leader} ${what}`, trace, removal)]
+}
+
+/** `A write is rejected at step 5.`, `2 writes are rejected, the first at step 6.` */
+function describeWrites(trace: Trace, rows: readonly number[], one: string, many: string): Sentence[] {
+  if (rows.length === 0) return []
+  return [atStep(rows.length === 1 ? `A write ${one}` : `${rows.length} writes ${many}, the first`, trace, rows[0])]
+}
+
+export const describeRejectedWrites = (trace: Trace): Sentence[] =>
+  describeWrites(trace, partitionOutcomes(trace).refused, 'is rejected', 'are rejected')
+
+export function describeBlockedIntervals(trace: Trace): Sentence[] {
+  const intervals = partitionOutcomes(trace).blockedIntervals.map(({ from, to }) => [
+    'from ',
+    stepLink(trace, from),
+    ' to ',
+    to === undefined ? 'the end' : stepLink(trace, to),
+  ])
+  return intervals.length === 0 ? [] : [['Writes are blocked ', ...joinRichText(intervals, ' and '), '.']]
+}
+
+/** A sentence about the matching records that were not acknowledged, if there are any. */
+export function describeUnacked(
+  trace: Trace,
+  matches: (record: RecordOutcome) => boolean,
+  write: (ids: number[]) => string,
+): Sentence[] {
+  const records = partitionOutcomes(trace).records.filter((record) => record.acked === undefined && matches(record))
+  return records.length === 0 ? [] : [[write(idsOf(records))]]
+}
+
+/** All failures other than the loss of an acknowledged record. */
+export const describeFailures = (trace: Trace): Sentence[] => [
+  ...describeRejectedWrites(trace),
+  ...describeWrites(trace, partitionOutcomes(trace).leaderless, 'finds no leader', 'find no leader'),
+  ...describeUnacked(
+    trace,
+    ({ failed }) => failed !== undefined,
+    (ids) => `${recordsAre(ids)} appended, but the producer gets an error.`,
+  ),
+  ...describeUnacked(
+    trace,
+    ({ unseen }) => unseen !== undefined,
+    (ids) => `${recordsAre(ids)} lost after consumers could read ${itOrThem(ids)}.`,
+  ),
+  ...describeBlockedIntervals(trace),
+]
+
+export const describePendingRecords = (trace: Trace): Sentence[] => [
+  ...describeUnacked(
+    trace,
+    ({ unknown, failed }) => unknown !== undefined && failed === undefined,
+    (ids) => `The producer does not know the outcome of ${formatRecordIds(ids)}.`,
+  ),
+  ...describeUnacked(
+    trace,
+    ({ unknown, failed }) => unknown === undefined && failed === undefined,
+    (ids) => `${recordsAre(ids)} still in flight.`,
+  ),
+]
+
+export function describeSkippedSteps(trace: Trace): Sentence[] {
+  const { skipped } = partitionOutcomes(trace)
+  if (skipped.length === 0) return []
+  return [
+    [
+      `This variant skips ${skipped.length === 1 ? '' : `${skipped.length} steps, starting with `}`,
+      stepLink(trace, skipped[0]),
+      '.',
+    ],
+  ]
+}

@@ -1,0 +1,47 @@
+// The steps of a schedule in words. Scenarios store the short form (schedule.ts).
+
+import { letterOf } from '../../../core/text/letter.ts'
+import { brokerOf, KEEP_ALL, kindOf, type Step, specifiedLogEnd, specifiedWatermark } from './schedule.ts'
+
+/** Indexed by step kind. `@` is the broker. */
+export const stepTexts: readonly (readonly [command: string, label: string, sentence: string])[] = [
+  ['produce a record', 'produce', 'The producer sends a record'],
+  ['let @ fetch', '@ fetches', '@ fetches'],
+  ['let @ fetch without a response', '@ misses response', '@ fetches, but the response is lost'],
+  [
+    'remove lagging follower @',
+    '@ lags',
+    'The leader removes @ from the ISR because it exceeds replica.lag.max.messages',
+  ],
+  [
+    'remove slow follower @',
+    '@ is slow',
+    'The leader removes @ from the ISR because it exceeds replica.lag.time.max.ms',
+  ],
+  ['crash @', '@ crashes', '@ crashes'],
+  ['mark @ as failed', '@ marked failed', 'The controller detects that @ is down'],
+  ['restart @', '@ restarts', '@ restarts'],
+  ['move leadership to @', '@ elected', 'Leadership moves to the preferred leader @'],
+]
+
+const textsOf = (step: Step): string[] =>
+  stepTexts[kindOf(step)].map((text) => text.replace('@', letterOf(brokerOf(step))))
+
+/** What a crash leaves on disk: ` with high watermark 0`. Empty if it keeps everything. */
+function crashSuffix(step: Step): string {
+  const [watermark, end] = [specifiedWatermark(step), specifiedLogEnd(step)]
+  const kept = [
+    ...(watermark === KEEP_ALL ? [] : [`high watermark ${watermark}`]),
+    ...(end === KEEP_ALL ? [] : [`log end offset ${end}`]),
+  ]
+  return kept.length === 0 ? '' : ` with ${kept.join(' and ')}`
+}
+
+/** A step as it is typed: `crash A with log end offset 0`. */
+export const stepInWords = (step: Step): string => textsOf(step)[0] + crashSuffix(step)
+
+/** A step on the axis: `A crashes`. */
+export const stepLabel = (step: Step): string => textsOf(step)[1]
+
+/** A step as a sentence without its period. */
+export const describeStep = (step: Step): string => textsOf(step)[2] + crashSuffix(step)

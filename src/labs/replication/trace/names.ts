@@ -1,0 +1,17 @@
+// Names of records and brokers for use in sentences.
+
+import { formatList } from '../../../core/text/grammar.ts'
+import { letterOf } from '../../../core/text/letter.ts'
+
+/** `[A, C]`, or `empty`. */
+export const formatBrokers = (brokers: readonly number[]): string =>
+  brokers.length === 0 ? 'empty' : `[${brokers.map(letterOf).join(', ')}]`
+
+/** `m0`, `m0 and m1` or `m0, m1 and m2`. */
+export const formatRecordIds = (ids: readonly number[]): string => formatList(ids.map((id) => `m${id}`))
+
+/** `m0 is`, `m0 and m1 are`. */
+export const recordsAre = (ids: readonly number[]): string =>
+  `${formatRecordIds(ids)} ${ids.length === 1 ? 'is' : 'are'}`
+
+export const itOrThem = (items: readonly unknown[]): string => (items.length === 1 ? 'it' : 'them')
