@@ -33,7 +33,7 @@ afterEach(() => closeModeledDialog())
 
 const pageAt = (at = '') => {
   render(<Modeled at={at} />)
-  return screen.getByRole('dialog', { name: 'What is modelled, and what is not' })
+  return screen.getByRole('dialog', { name: 'What is modeled' })
 }
 
 /** The facts on the page, by term. */
@@ -42,44 +42,44 @@ function facts(): ReadonlyMap<string, string> {
   return new Map(terms.map((term) => [term.textContent ?? '', term.nextElementSibling?.textContent ?? '']))
 }
 
-describe('the page has a word on', () => {
-  test('every setting, and on what holds it', () => {
+describe('the dialog describes', () => {
+  test('every setting and how it is verified', () => {
     const said = facts()
     for (const key of settingKeys) {
       expect(said.get(key)).toContain(modeledSettings[key as SettingKey])
-      expect(said.get(key)).toMatch(/Held by: .*(recorded cases|verdicts?|tables)/)
+      expect(said.get(key)).toMatch(/Verified by: .*(recorded cases|recorded validations?|table tests)/)
     }
   })
 
-  test('every fault: SYN, open connection, request and answer', () => {
+  test('every fault: SYN, open connection, request and response', () => {
     const rows = [...pageAt().querySelectorAll('tbody tr')]
     const texts = rows.map((row) => [...row.children].map(({ textContent }) => textContent ?? ''))
     expect(texts.map(([kind]) => kind)).toEqual(clientFaultKinds)
     for (const [, ...effects] of texts) expect(effects.map((effect) => effect.length > 3)).toEqual(Array(4).fill(true))
   })
 
-  test('every fault of a quorum, and what a quorum is not', () => {
+  test('every quorum fault and limitation', () => {
     const said = facts()
     for (const { title, models } of Object.values(modeledQuorumFaults)) expect(said.get(title)).toContain(models)
     for (const gap of quorumLimitations) expect(screen.getByText(gap)).toBeVisible()
     const cases = Object.values(quorumCases).reduce((sum, count) => sum + count, 0)
-    expect(said.get('Roles and epochs')?.replace(/\s/g, ' ')).toContain(`Held by: ${cases} recorded quorums`)
+    expect(said.get('Roles and epochs')?.replace(/\s/g, ' ')).toContain(`Verified by: ${cases} recorded quorum runs`)
   })
 
-  test('calls and partitions, with what holds them', () => {
+  test('calls and partitions, and how they are verified', () => {
     const said = facts()
     for (const { title, models } of [...modeledCalls, ...modeledPartition]) expect(said.get(title)).toContain(models)
     for (const gap of partitionLimitations) expect(screen.getByText(gap)).toBeVisible()
-    expect(said.get('Replicas and the high watermark')).toMatch(/Held by: \d+ schedules/)
+    expect(said.get('Replicas and the high watermark')).toMatch(/Verified by: \d+ schedules/)
   })
 
-  test('every caller, in the words of the menu', () => {
+  test('every workload, with its label from the form', () => {
     const said = facts()
     expect(said.get('asks for a broker, its leader')).toMatch(/the leader of its partition/)
     for (const { choice, help } of Object.values(workloadTexts)) expect(said.get(choice('a broker'))).toBe(help)
   })
 
-  test('every rule that can be set by itself', () => {
+  test('every behavior switch', () => {
     const said = facts()
     for (const [name, { label }] of loadedLabs().flatMap(({ behavior }) => Object.entries(behavior.switches))) {
       expect(said.get(label)).toContain(allSwitchTexts[name].help)
@@ -92,39 +92,39 @@ describe('the page has a word on', () => {
   })
 })
 
-test('it says how many recorded cases there are, and from which releases', () => {
+test('the dialog lists the recorded cases by release', () => {
   const all = Object.values(recordedCases).reduce((sum, count) => sum + count, 0)
-  const said = pageAt().textContent?.match(/(\d+)\D?(\d{3}) recorded cases of Kafka’s own/)
+  const said = pageAt().textContent?.match(/(\d+)\D?(\d{3}) recorded cases of Kafka’s/)
   expect(Number(`${said?.[1]}${said?.[2]}`)).toBe(all)
   for (const release of Object.keys(recordedCases))
     expect(screen.getAllByText(new RegExp(`${release}: `))[0]).toBeVisible()
 })
 
-test('what it is opened at has the focus', () => {
+test('the requested entry gets the focus', () => {
   pageAt('request.timeout.ms')
   expect(document.activeElement).toHaveTextContent(/^request\.timeout\.ms$/)
 })
 
-test('a chapter is reached from the list on top', async () => {
+test('the navigation links move the focus to their chapter', async () => {
   pageAt()
-  await userEvent.click(screen.getByRole('button', { name: 'Known gaps' }))
-  expect(document.activeElement).toBe(screen.getByRole('heading', { name: 'Known gaps' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Known limitations' }))
+  expect(document.activeElement).toBe(screen.getByRole('heading', { name: 'Known limitations' }))
 })
 
-test('the help leads to it', async () => {
+test('the help opens the dialog', async () => {
   const closed = vi.fn()
   render(<Help onClose={closed} />)
-  await userEvent.click(screen.getByRole('button', { name: 'What is modelled, and what is not' }))
+  await userEvent.click(screen.getByRole('button', { name: 'What is modeled' }))
   expect(useModeledDialog.getState().modeled).toBe('')
 })
 
-test('a setting in hand leads to what is modelled of it', async () => {
+test('a setting’s details open its entry', async () => {
   render(<Settings />)
-  await userEvent.click(screen.getByRole('button', { name: /^What is modelled: / }))
+  await userEvent.click(screen.getByRole('button', { name: /^What is modeled: / }))
   expect(settingKeys).toContain(useModeledDialog.getState().modeled)
 })
 
-test('an address that opened it does so no more once it is closed', () => {
+test('closing the dialog removes its parameter from the address', () => {
   history.replaceState(null, '', '/?modelled=tcp&x=1#c1.leader.1')
   closeModeledDialog()
   expect(location.search + location.hash).toBe('?x=1#c1.leader.1')

@@ -24,7 +24,7 @@ function replayed(...cases: readonly object[]) {
   return { status, stdout: stdout.trim().split('\n').at(-1), stderr }
 }
 
-test('a case that says what is not known is a sentence, and 2, though all others are met', () => {
+test('a case with an unknown value prints a message and exits with 2, even if all others pass', () => {
   const odd = { ...first, id: 'odd', input: { ...(first.input as object), faults: [[10, 'freeze', 1]] } }
   const { status, stdout, stderr } = replayed(first, odd)
   expect(status).toBe(2)
@@ -38,7 +38,7 @@ const read = (text: string) => {
   return readRecordings(file)
 }
 
-test('a byte order mark and empty lines are no part of a case', () => {
+test('ignores a byte order mark and empty lines', () => {
   const line = JSON.stringify(first)
   expect(read(`\uFEFF${line}\r\n\r\n${line}\n`)).toHaveLength(2)
   expect(read(`\uFEFF${JSON.stringify({ rows: [], counts: [{}], cells: [] }, null, 2)}`)).toHaveLength(1)
@@ -47,12 +47,12 @@ test('a byte order mark and empty lines are no part of a case', () => {
 test.each([
   ['a case over several lines', JSON.stringify(first, null, 2), 'line 1 is no case'],
   ['a line that breaks off', `${JSON.stringify(first)}\n{"id": `, 'line 2 is no case'],
-])('%s is told with what a file holds', (_, text, says) => {
+])('%s is reported with the expected file format', (_, text, says) => {
   expect(read(text)).toContain(says)
   expect(read(text)).toContain('A file holds a case a line, or one document of verdicts.')
 })
 
-test('--help tells the layers and the exit codes', () => {
+test('--help lists the layers and the exit codes', () => {
   const { status, stdout } = spawnSync(process.execPath, [join(root, 'scripts/cli.mjs'), 'replay', '--help'], {
     encoding: 'utf8',
   })

@@ -66,7 +66,7 @@ const lineOf = (recording: Recording): string => {
 }
 
 test.each(cases)(
-  'a %s that is broken anywhere in what it says is never a crash',
+  'a %s with any invalid input field does not crash',
   (_, recording) => {
     expect(lineOf(recording)).toBe('passed')
     const {
@@ -106,7 +106,7 @@ test.each<[what: string, recording: Recording, says: string]>([
   ['no input', changed(model, ['input'], null), 'input: expected an object, got null.'],
   ['no knobs', withInput(model, { knobs: undefined }), 'input.knobs: expected an object, got nothing.'],
   ['no bounds', withInput(model, { bounds: undefined }), 'input.bounds: expected an object, got nothing.'],
-  ['empty bounds', withInput(model, { bounds: {} }), 'input.bounds.records: expected a whole number from 0 on'],
+  ['empty bounds', withInput(model, { bounds: {} }), 'input.bounds.records: expected a whole number of at least 0'],
   ['no steps', withInput(model, { steps: undefined }), 'input.steps: expected a list, got nothing.'],
   [
     'an unknown step',
@@ -124,7 +124,7 @@ test.each<[what: string, recording: Recording, says: string]>([
   [
     'a count with empty bounds',
     withInput(count, { bounds: {} }),
-    'input.bounds.records: expected a whole number from 0 on',
+    'input.bounds.records: expected a whole number of at least 0',
   ],
   [
     'a count of an unknown property',
@@ -157,13 +157,13 @@ test.each<[what: string, recording: Recording, says: string]>([
     withInput(producer, { brokers: undefined }),
     'input.brokers: expected a list, got nothing.',
   ],
-])('%s is told by its place, and what is known there', (_, recording, says) => {
+])('%s is reported with its path and the allowed values', (_, recording, says) => {
   const verdict = replayRecording(recording)
   expect(verdict).toMatchObject({ passed: false, aside: 'unreadable' })
   expect('line' in verdict && verdict.line).toContain(`${recording.id}: unreadable: ${says}`)
 })
 
-test('a count or cell of a document that is nothing is no less a case', () => {
+test('an empty count or cell in a document still counts as a case', () => {
   const cases = casesOf({ rows: [{ row: 1 }], counts: [null], cells: [7, { row: 1, column: 'H1' }] })
   const lines = (cases as unknown as Recording[]).map(lineOf)
   expect(lines[0]).toContain('counts[0]: unreadable: variant: expected one of kafka-0.8.1')
@@ -177,7 +177,7 @@ function recorded(steps: readonly string[], bounds: object, events: readonly unk
   return { ...model, input, events: events as Recording['events'], end: undefined }
 }
 
-test('a schedule beyond what fits a state is not built, and says from where on', () => {
+test('a schedule that exceeds the state limits is reported with the first such event', () => {
   const bounds = { ...(model.input as { readonly bounds: object }).bounds, records: 8 }
   const steps = ['p', 'p', 'p', 'p', 'p', 'p', 'p']
   const knobs = { acks: 1, minIsr: 1, unclean: false, lagMaxMessages: null }

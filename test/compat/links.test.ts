@@ -1,8 +1,6 @@
 // 552 links of codec c1, each with its version 1 scenario and the digests of its runs. They must open in every release.
 // A digest changes only with a corrected simulation rule.
 
-import { readFileSync } from 'node:fs'
-import { gunzipSync } from 'node:zlib'
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { runToEnd } from '../../src/core/engine/simulation.ts'
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
@@ -11,26 +9,19 @@ import { labOf } from '../../src/labs/lab.ts'
 import { runInputsOf } from '../../src/scenario/compile.ts'
 import { fromFile } from '../../src/scenario/file.ts'
 import { decode, encode, labsInLink } from '../../src/scenario/link/link.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
+import { corpus } from '../support/corpus.ts'
+import { expectSameScenario } from '../support/oldScenario.ts'
 import { traceOf } from '../support/run.ts'
-
-type Entry = { link: string; scenario: Scenario; rows: number[] }
 
 /** The digests were recorded with this limit on the events of a run. */
 const ROW_LIMIT = 20_000
-
-const corpus: Entry[] = gunzipSync(readFileSync(new URL('links.jsonl.gz', import.meta.url)))
-  .toString()
-  .trim()
-  .split('\n')
-  .map((line) => JSON.parse(line))
 
 test('the corpus is complete', () => expect(corpus).toHaveLength(552))
 
 test('each link and each file opens to its scenario', () => {
   for (const { link, scenario } of corpus) {
-    expect(decode(link), link).toEqual({ scenario })
-    expect(fromFile(JSON.stringify(scenario)), link).toEqual({ scenario })
+    expectSameScenario(decode(link), scenario, link)
+    expectSameScenario(fromFile(JSON.stringify(scenario)), scenario, link)
   }
 })
 

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { EventQueue } from '../../src/core/engine/eventQueue.ts'
 
-test('entries come by instant, then class, then key, then order of insertion', () => {
+test('entries are ordered by time, class, key and insertion', () => {
   const entry = fc.record({ at: fc.nat(5), rank: fc.nat(3), key: fc.nat(2) })
   fc.assert(
     fc.property(fc.array(entry, { maxLength: 600 }), (entries) => {
@@ -21,7 +21,7 @@ test('entries come by instant, then class, then key, then order of insertion', (
   )
 })
 
-test('slots are used again and keep what they hold apart', () => {
+test('reused slots do not mix their contents', () => {
   const queue = new EventQueue()
   for (let round = 0; round < 1_000; round++) {
     queue.push(round, 0, 0, 1, round, -round, round + 7)

@@ -15,11 +15,11 @@ test.each<[name: string, keys: number[], order: number[]]>([
   ['and the other way round', [0, 11], [0, 11]],
 ])('%s', (_, keys, order) => expect(orderOf(keys)).toEqual(order))
 
-test('newest first turns the order inside a bucket round, not the buckets', () => {
+test('newest-first reverses the order within a bucket, not the order of buckets', () => {
   expect(orderOf([11, 22, 2], true)).toEqual([22, 11, 2])
 })
 
-test('a table of more than twelve keys doubles, and does not shrink again', () => {
+test('a table with more than 12 keys doubles and never shrinks', () => {
   const keys = Array.from({ length: 13 }, (_, i) => i)
   const map = new JavaHashMap<true>()
   for (const key of [...keys, 30]) map.set(key, true)

@@ -7,7 +7,7 @@ test.each<[initial: number, max: number, capTerm: number]>([
   [10_000, 30_000, 30_000.000000000004],
   [20, 1_000, 999.9999999999998],
   [37, 148, 148],
-])('the cap term of %i to %i is Java’s to the last digit', (initial, max, capTerm) => {
+])('the maximum exponent for %i to %i matches Java to the last digit', (initial, max, capTerm) => {
   expect(initial * powerOfTwo(log(max / initial) / log(2))).toBe(capTerm)
 })
 
@@ -15,6 +15,6 @@ test('powers of two are exact', () => {
   for (let n = 0; n <= 53; n++) expect(powerOfTwo(n)).toBe(2 ** n)
 })
 
-test('logarithms agree with the platform to its last digit or next to it', () => {
+test('logarithms match the platform within 1 in the last digit', () => {
   for (let x = 1.5; x < 1e12; x *= 1.7) expect(Math.abs(log(x) / Math.log(x) - 1)).toBeLessThan(4e-16)
 })

@@ -16,10 +16,9 @@ describe('between', () => {
     ['not even at the end of the run', RUN, RUN + 5, { from: RUN - 1, to: RUN }],
   ])('%s', (_, a, b, range) => expect(rangeBetween(a, b, RUN)).toEqual(range))
 
-  test('a run of one millisecond can be marked, as a whole', () =>
-    expect(rangeBetween(0.2, 0.4, 1)).toEqual({ from: 0, to: 1 }))
+  test('a run of 1 ms can be selected as a whole', () => expect(rangeBetween(0.2, 0.4, 1)).toEqual({ from: 0, to: 1 }))
 
-  test('whatever is dragged, it is a stretch of the run', () => {
+  test('any drag gives a range within the run', () => {
     const at = fc.double({ min: -2e8, max: 2e8, noNaN: true })
     fc.assert(
       fc.property(at, at, fc.integer({ min: 1, max: 86_400_000 }), (a, b, until) => {
@@ -41,7 +40,7 @@ describe('partWithin', () => {
     ['nor of one before the start', { from: -20, to: 0 }, undefined],
   ])('%s', (_, range, part) => expect(clipRange(range, RUN)).toEqual(part))
 
-  test('the same object for what is whole, so that nothing is drawn again for it', () => {
+  test('returns the same object for an unclipped range, to avoid a redraw', () => {
     const range = { from: 10, to: 20 }
     expect(clipRange(range, RUN)).toBe(range)
   })

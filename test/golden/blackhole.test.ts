@@ -141,7 +141,7 @@ function outsideModel(traces: readonly Recorded[]): string[] {
 test('there are recordings', () => expect(traces.length).toBe(24))
 
 test.each([...new Set(traces.map(clientOf))])(
-  '%s: attempts and pauses are the model’s, but for what is doubted',
+  '%s: attempts and backoffs match the model, except for excluded intervals',
   (client) => {
     const same = traces.filter((trace) => clientOf(trace) === client)
     const ids = same.map((trace) => `clients-blackhole/traces/${all.indexOf(trace)}/`)

@@ -11,12 +11,12 @@ import { quorumBehaviors } from '../../src/labs/quorum/behavior/behavior.ts'
 const folder = new URL('.', import.meta.url).pathname
 const files = readdirSync(folder).filter((file) => /^quorum\..*\.jsonl\.gz$/.test(file))
 
-test('there are recordings of every row of knobs', () => {
+test('every combination of switches has recordings', () => {
   const variants = files.flatMap(recordingsOf).map(({ variant }) => variant)
   expect([...new Set(variants)].sort()).toEqual(Object.keys(quorumBehaviors).sort())
 })
 
-test.each(files)('%s is met in everything', (file) => {
+test.each(files)('%s matches completely', (file) => {
   const lines = recordingsOf(file).flatMap((recording) => {
     const verdict = replayRecording(recording)
     return verdict.passed ? [] : [verdict.line]
@@ -27,16 +27,16 @@ test.each(files)('%s is met in everything', (file) => {
 const [first] = recordingsOf('quorum.spec.jsonl.gz')
 if (!first) throw new Error('no recording')
 
-test('a recording of a quorum with one event moved is not met', () => {
+test('a quorum recording with a moved event fails', () => {
   const [event, ...rest] = first.events
   expect(replayRecording({ ...first, events: [...rest, event ?? [0, 'TICK']] }).passed).toBe(false)
 })
 
-test('a recording with another end is not met', () => {
+test('a recording with a different final state fails', () => {
   expect(replayRecording({ ...first, end: {} })).toMatchObject({ passed: false, aside: undefined })
 })
 
-test('a recording with a roll that nobody asks for is not met', () => {
+test('a recording with an unused random number fails', () => {
   const draws = [...first.draws, [1, 'n1.election', 1000, 1] as const]
   expect(replayRecording({ ...first, draws })).toMatchObject({ passed: false, line: expect.stringContaining('draws') })
 })
@@ -73,7 +73,7 @@ test.each<[what: string, input: Record<string, unknown>, says: string]>([
   ],
   ['nothing that is needed', { until: undefined }, 'input.until: expected a number, got nothing.'],
   ['a setting that is missing', { config: { F: 2000 } }, 'input.config.E: expected a number, got nothing.'],
-])('%s is told by its place, and what is known there', (_, change, says) => {
+])('%s is reported with its path and the allowed values', (_, change, says) => {
   const verdict = replayRecording({ ...first, input: { ...(first.input as object), ...change } })
   expect(verdict).toMatchObject({ passed: false, aside: 'unreadable' })
   expect('line' in verdict && verdict.line).toContain(`${first.id}: unreadable: ${says}`)

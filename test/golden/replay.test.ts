@@ -13,7 +13,7 @@ const folder = new URL('.', import.meta.url).pathname
 const layers = /^client-(?:network|producer)\./
 const files = readdirSync(folder).filter((file) => file.endsWith('.jsonl.gz') && layers.test(file))
 
-test('there are recordings of every era but the drafts, which never shipped', () => {
+test('every behavior group has recordings, except the unreleased drafts', () => {
   const recordings = files.flatMap(recordingsOf)
   const eras = recordings.map(({ layer, variant }) =>
     layer === 'client-producer' ? producerBehaviorIds[variant] : variant,
@@ -21,7 +21,7 @@ test('there are recordings of every era but the drafts, which never shipped', ()
   expect([...new Set([...eras, 'kip-19-draft', 'kip-601-draft'])].sort()).toEqual(Object.keys(networkBehaviors).sort())
 })
 
-test.each(files)('%s is met in everything', (file) => {
+test.each(files)('%s matches completely', (file) => {
   const lines = recordingsOf(file).flatMap((recording) => {
     const verdict = replayRecording(recording)
     return verdict.passed ? [] : [verdict.line]
@@ -29,7 +29,7 @@ test.each(files)('%s is met in everything', (file) => {
   expect(lines).toEqual([])
 })
 
-test('what the caller of a producer sees is met, and consumers and admin clients say why they are not', () => {
+test('producer calls match, and skipped consumer and admin calls have a reason', () => {
   const verdicts = recordingsOf('client-producer-caller.jsonl.gz').map(replayRecording)
   expect(
     verdicts.flatMap((verdict) => (verdict.passed || verdict.aside === 'not built' ? [] : [verdict.line])),
@@ -37,7 +37,7 @@ test('what the caller of a producer sees is met, and consumers and admin clients
   expect(verdicts.filter(({ passed }) => passed)).toHaveLength(130)
 })
 
-test.each(['network', 'producer'])('a recording of a %s with one event moved is not met', (layer) => {
+test.each(['network', 'producer'])('a recording of a %s with a moved event fails', (layer) => {
   const [recording] = recordingsOf(`client-${layer}.spec.jsonl.gz`)
   if (!recording) throw new Error('no recording')
   const [first, ...rest] = recording.events

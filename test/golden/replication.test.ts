@@ -18,14 +18,14 @@ const linesOf = (name: string): string[] =>
     .map(replayRecording)
     .flatMap((verdict) => (verdict.passed ? [] : [verdict.line]))
 
-test('there are schedules of every row of knobs', () => {
+test('every combination of switches has schedules', () => {
   const variants = recordingsOf('random').map(({ variant }) => variant)
   expect([...new Set(variants)].sort()).toEqual(Object.keys(replicationBehaviors).sort())
 })
 
-test.each(['schedules', 'random'])('replication.%s is met in every state', (name) => expect(linesOf(name)).toEqual([]))
+test.each(['schedules', 'random'])('replication.%s matches in every state', (name) => expect(linesOf(name)).toEqual([]))
 
-test('real brokers are met step by step; what they showed without a schedule is told apart', () => {
+test('real brokers match step by step, and observations without a schedule are listed separately', () => {
   expect(recordingsOf('real')).toHaveLength(95)
   expect(linesOf('real')).toHaveLength(6)
   for (const line of linesOf('real')) expect(line).toContain('not built: an observation without a schedule')
@@ -43,14 +43,14 @@ test.each([
   ['an enabled step that is missing', 4, []],
   ['a verdict turned round', 3, { ackedLoss: true, visibleLoss: false, blocked: false }],
   ['another state', 2, {}],
-])('a recording with %s is not met', (_, part, value) => {
+])('a recording with %s fails', (_, part, value) => {
   const [recording] = recordingsOf('random')
   if (!recording) throw new Error('no recording')
   expect(replayRecording(recording).passed).toBe(true)
   expect(replayRecording(altered(recording, 3, part, value)).passed).toBe(false)
 })
 
-test('real brokers that lost what the model keeps are not met', () => {
+test('a recording fails if real brokers lost a record that the model keeps', () => {
   const recording = recordingsOf('real').find(({ id }) => id.endsWith('2.1.1/W1'))
   if (!recording) throw new Error('no recording')
   expect(replayRecording({ ...recording, end: { ...(recording.end as object), loss: true } }).passed).toBe(false)

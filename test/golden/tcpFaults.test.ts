@@ -215,13 +215,13 @@ function errnoOf(trace: Trace, row: number): string {
 const named = measured.map((each) => [`${each.scenario} ${JSON.stringify(each.params)}`, each] as const)
 const caseOf = ({ scenario, params }: Measured): Case | string => cases[scenario]?.(params) ?? 'unknown'
 
-test('every scenario is met, or left out for a reason', () =>
+test('every scenario is tested or excluded with a reason', () =>
   expect(measured.filter((each) => caseOf(each) === 'unknown')).toEqual([]))
 
-test('few are left out', () =>
+test('few scenarios are excluded', () =>
   expect(measured.filter((each) => typeof caseOf(each) !== 'string').length).toBeGreaterThanOrEqual(55))
 
-describe('what Linux did', () => {
+describe('measured Linux behavior', () => {
   test.each(named.filter(([, each]) => typeof caseOf(each) !== 'string'))('%s', (_, each) => {
     const ends = PHASES.map((phase) => modeled(caseOf(each) as Case, phase, Math.ceil(each.ms.max) + 2000))
     const took = ends.map(({ ms }) => ms)
@@ -233,7 +233,7 @@ describe('what Linux did', () => {
   const repeatsOf = (scenario: string): readonly Repeat[] =>
     measured.filter((each) => each.scenario === scenario).flatMap(({ repeats }) => repeats)
 
-  test('a connect() two seconds after another one joins its resolution, and fails with it', () => {
+  test('a connect() 2 s after another shares its ARP resolution and fails with it', () => {
     const entry = new NeighborEntry(timersOf({ hz: 250, phase: 0 }))
     const first = entry.send(instant(0))
     expect(entry.send(instant(2000))).toEqual(first)
@@ -243,10 +243,10 @@ describe('what Linux did', () => {
     }
   })
 
-  test('an idle connection into a black hole goes on as if nothing were', () =>
+  test('an idle connection stays open when all packets are dropped', () =>
     expect(rowOf(traceAt({ faults: [{ at: IDLE }], from: connect }, 0, 20_000), ENDS)).toBe(-1))
 
-  test('of twelve attempts at once a router tells six at 0, one at 1 s, two at 3 s and three at 7 s', () => {
+  test('a router rejects 12 simultaneous attempts: 6 at 0 s, 1 at 1 s, 2 at 3 s and 3 at 7 s', () => {
     const limit = new IcmpLimit()
     let waiting = 12
     const told = [0, 1000, 3000, 7000].flatMap((when) => {

@@ -24,17 +24,17 @@ const smallCells = cells.filter((cell) => (endOf(cell).statesAny ?? SMALL) < SMA
 const linesOf = (cases: readonly Recording[]): string[] =>
   cases.map(replayRecording).flatMap((verdict) => (verdict.passed ? [] : [verdict.line]))
 
-test('there are counts of all rows, and verdicts of every row and class of histories', () => {
+test('every behavior has state counts, and results for every history class', () => {
   expect(counts).toHaveLength(318)
   expect(smallCounts).toHaveLength(169)
   expect(cells).toHaveLength(240)
 })
 
-test('each small space has the recorded states, transitions, levels, digest and shortest breaks', () => {
+test('each small state space has the recorded states, transitions, levels, digest and shortest counterexamples', () => {
   expect(linesOf(smallCounts)).toEqual([])
 }, 600_000)
 
-test('each small verdict holds, in every order and in any', () => {
+test('each small search result matches, for each replica order and for any order', () => {
   expect(smallCells.length).toBeGreaterThan(80)
   expect(linesOf(smallCells)).toEqual([])
 }, 600_000)
@@ -48,14 +48,14 @@ test.each<[string, object]>([
   ['one state more', { states: 331 }],
   ['another digest', { digest: '00000000' }],
   ['a shortest break that there is not', { shortest: { ackedLoss: { length: 3, schedule: ['p', 'c A', 'd A'] } } }],
-])('a count with %s is not met', (_, change) => {
+])('a count with %s fails', (_, change) => {
   const count = counts.find(({ id }) => id === 'gold/0.8.1/K1F1')
   if (!count) throw new Error('no such count')
   expect(replayRecording(count).passed).toBe(true)
   expect(replayRecording(changed(count, change)).passed).toBe(false)
 })
 
-test('a verdict turned round is not met', () => {
+test('an inverted result fails', () => {
   const [cell] = smallCells
   if (!cell) throw new Error('no cell')
   const { verdict } = cell.end as { readonly verdict: { readonly ackedLoss: object } }

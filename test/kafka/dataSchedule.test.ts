@@ -29,7 +29,7 @@ test.each([
 test('a loss probe goes first, then the timeout doubles', () =>
   expect(dataSchedule(kernel(5), 208).sends).toEqual([208, 416, 832, 1664, 3328, 6656]))
 
-test('while ICMP errors come back there is no doubling', () => {
+test('the timeout does not double while ICMP errors arrive', () => {
   const timers = timersOf(undefined)
   const timer = dataTimer(0, 208, kernel(3), timers)
   while (!timesOutNext(timer, kernel(3))) fireDataTimer(timer, kernel(3), timers, timer.at)
@@ -44,7 +44,7 @@ test.each([
   ['TCP_USER_TIMEOUT of 10 s', { idle: 2000, interval: 1000, probes: 3 }, 10_000, 10_000],
 ])('keepalive: %s', (_, keepalive, userTimeout, length) => expect(keepaliveTimeout(keepalive, userTimeout)).toBe(length))
 
-test('the largest sysctls come to an end', () =>
+test('the schedule is finite with the largest sysctls', () =>
   expect(Number.isFinite(dataSchedule(kernel(255), 200).givesUpAfter)).toBe(true))
 
 // biome-ignore format: a case is one line.
@@ -57,7 +57,7 @@ test.each([
 test('no timeout is longer than tcp_rto_max_ms', () =>
   expect(dataSchedule(kernel(3, 1000), retransmissionTimeout(2000)).sends[0]).toBe(1000))
 
-test('an error that comes late, as that of ARP does, still undoes the doubling', () => {
+test('a late error, such as from ARP, still undoes the doubling', () => {
   const timers = timersOf(undefined)
   const timer = dataTimer(0, 2000, kernel(15), timers)
   const at: number[] = []

@@ -59,7 +59,7 @@ function recordedSaid({ verdict, effective = {}, constant = {}, unknown = [], wa
   return { verdict, effective: asNumbers(effective), constant: lengths, unknown: [...unknown].sort(), warns }
 }
 
-describe('each offered release says what it said when asked', () => {
+describe('validation matches the recordings of each supported release', () => {
   test('there are cases', () => expect(cases.length).toBe(322))
 
   // biome-ignore format: a case is one line.
@@ -75,7 +75,7 @@ describe('each offered release says what it said when asked', () => {
   })
 })
 
-describe('what a person reads', () => {
+describe('validation messages', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, string, Properties, string, string]>([
     ['a maximum that follows its base (X1)', '2.6', { 'reconnect.backoff.ms': 500 }, 'reconnect.backoff.max.ms', 'adjusted'],
@@ -106,21 +106,21 @@ test.each([
   ['0.9 applies them', '0.9', 'rejected'],
 ])('%s', (_, kafka, verdict) => expect(validateWithMessages(kafka, { 'retry.backoff.ms': -1 }).verdict).toBe(verdict))
 
-describe('a value in force and where it comes from', () => {
+describe('effective values and their origins', () => {
   const SETUP = 'socket.connection.setup.timeout.ms'
   // biome-ignore format: a case is one line.
   test.each<[string, string, Properties, string, Value | undefined, string | undefined]>([
-    ['a default names its release', '2.7', {}, SETUP, 10_000, 'default of Kafka 2.7'],
-    ['a default of the draft of KIP-19 names it', 'kip-19-draft', {}, 'request.timeout.ms', 30_000, 'default of the KIP-19 draft'],
-    ['a default of the draft names the draft', 'kip-601-draft', {}, 'connections.setup.timeout.ms', 10_000, 'default of the KIP-601 draft'],
-    ['a value that was set is changed', '2.7', { [SETUP]: 3000 }, SETUP, 3000, 'changed from 10\u202f000'],
-    ['one that was set to its default is given', '2.7', { [SETUP]: 10_000 }, SETUP, 10_000, 'given, as its default'],
-    ['a maximum that was not set follows its base', '2.7', { 'reconnect.backoff.ms': 70 }, 'reconnect.backoff.max.ms', 70, 'decided by reconnect.backoff.ms (rule X1)'],
-    ['even where the base is set to its default', '2.7', { 'reconnect.backoff.ms': 50 }, 'reconnect.backoff.max.ms', 50, 'decided by reconnect.backoff.ms (rule X1)'],
-    ['a base beyond its maximum counts as the maximum in 3.9', '3.9', { [SETUP]: 45_000 }, SETUP, 30_000, 'decided by socket.connection.setup.timeout.max.ms (rule X7)'],
-    ['and decides itself in 2.8', '2.8', { [SETUP]: 45_000 }, 'socket.connection.setup.timeout.max.ms', 45_000, 'decided by socket.connection.setup.timeout.ms (rule X7)'],
+    ['a default names its release', '2.7', {}, SETUP, 10_000, 'the default of Kafka 2.7'],
+    ['a default of the draft of KIP-19 names it', 'kip-19-draft', {}, 'request.timeout.ms', 30_000, 'the default of the KIP-19 draft'],
+    ['a default of the draft names the draft', 'kip-601-draft', {}, 'connections.setup.timeout.ms', 10_000, 'the default of the KIP-601 draft'],
+    ['a value that was set is changed', '2.7', { [SETUP]: 3000 }, SETUP, 3000, 'changed from 10000'],
+    ['one that was set to its default is given', '2.7', { [SETUP]: 10_000 }, SETUP, 10_000, 'same as the default'],
+    ['a maximum that was not set follows its base', '2.7', { 'reconnect.backoff.ms': 70 }, 'reconnect.backoff.max.ms', 70, 'overridden by reconnect.backoff.ms'],
+    ['even where the base is set to its default', '2.7', { 'reconnect.backoff.ms': 50 }, 'reconnect.backoff.max.ms', 50, 'overridden by reconnect.backoff.ms'],
+    ['a base beyond its maximum counts as the maximum in 3.9', '3.9', { [SETUP]: 45_000 }, SETUP, 30_000, 'overridden by socket.connection.setup.timeout.max.ms'],
+    ['and decides itself in 2.8', '2.8', { [SETUP]: 45_000 }, 'socket.connection.setup.timeout.max.ms', 45_000, 'overridden by socket.connection.setup.timeout.ms'],
     ['the step of the metadata loop stays the raw base', '3.9', { 'reconnect.backoff.ms': 2000, 'reconnect.backoff.max.ms': 1000 }, 'reconnect.backoff.ms', 2000, 'changed from 50'],
-    ['a deprecated setting that was set replaces its successor in 0.9', '0.9', { 'metadata.fetch.timeout.ms': 60_000 }, 'max.block.ms', 60_000, 'decided by metadata.fetch.timeout.ms (rule KIP-19)'],
+    ['a deprecated setting that was set replaces its successor in 0.9', '0.9', { 'metadata.fetch.timeout.ms': 60_000 }, 'max.block.ms', 60_000, 'overridden by metadata.fetch.timeout.ms'],
     ['0.8.2 has no maximum that could follow', '0.8.2', { 'reconnect.backoff.ms': 500 }, 'reconnect.backoff.max.ms', undefined, undefined],
     ['what a release has not is not in force', '2.6', {}, SETUP, undefined, undefined],
     ['a refused value is shown as it is', '2.6', { 'retry.backoff.ms': -1 }, 'retry.backoff.ms', -1, 'changed from 100'],

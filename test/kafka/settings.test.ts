@@ -42,7 +42,7 @@ function recordedFor(key: string, release: string): Recorded | undefined {
 /** Booleans are represented as the strings `true` and `false`. */
 const asWord = <T>(value: T) => (typeof value === 'boolean' ? String(value) : value)
 
-describe('the table is what was recorded', () => {
+describe('the settings table matches the recordings', () => {
   test.each(Object.keys(producerSettings))('%s: every range of every release', (key) => {
     const words = (each: Recorded) => each.in?.map((word) => (each.anyCase ? word.toLowerCase() : word))
     expect(producerSettings[key]).toEqual(
@@ -73,7 +73,7 @@ describe('the table is what was recorded', () => {
   )
 })
 
-describe('what a release has', () => {
+describe('settings by release', () => {
   test.each([
     ['0.8.2 has no request timeout', '0.8.2', 'request.timeout.ms', undefined],
     ['send() of 0.8.2 is bounded by metadata.fetch.timeout.ms', '0.8.2', 'metadata.fetch.timeout.ms', 60_000],
@@ -83,7 +83,7 @@ describe('what a release has', () => {
     ['and the rest of 0.8.2: its reconnect backoff', 'kip-19-draft', 'reconnect.backoff.ms', 10],
     ['and no max.block.ms', 'kip-19-draft', 'max.block.ms', undefined],
     ['the other draft has the settings of 2.6', 'kip-601-draft', 'request.timeout.ms', 30_000],
-    ['KIP-19 came with 0.9', '0.9', 'request.timeout.ms', 30_000],
+    ['KIP-19 added in 0.9', '0.9', 'request.timeout.ms', 30_000],
     ['and max.block.ms with it', '0.9', 'max.block.ms', 60_000],
     ['the reconnect backoff is 10 ms in 0.8.2', '0.8.2', 'reconnect.backoff.ms', 10],
     ['and does not grow before 0.11', '0.9', 'reconnect.backoff.max.ms', undefined],
@@ -102,7 +102,7 @@ describe('what a release has', () => {
     ['4.0 does', '4.0', 'metadata.recovery.strategy', 'rebootstrap'],
     ['2.0 tries a batch once', '2.0', 'retries', 0],
     ['and has no delivery timeout', '2.0', 'delivery.timeout.ms', undefined],
-    ['KIP-91 came with 2.1: any number of retries', '2.1', 'retries', 2_147_483_647],
+    ['KIP-91 added in 2.1: any number of retries', '2.1', 'retries', 2_147_483_647],
     ['within 2 min', '2.1', 'delivery.timeout.ms', 120_000],
     ['one copy is enough to 2.8', '2.8', 'acks', '1'],
     ['from 3.0 all replicas are waited for', '3.1', 'acks', 'all'],
@@ -111,17 +111,17 @@ describe('what a release has', () => {
     ['and does in 4.0', '4.0', 'linger.ms', 5],
   ])('%s', (_, kafka, key, value) => expect(defaultOf(kafka, key)).toBe(value))
 
-  test('a key that is not there says where it is', () => {
-    expect(describeAvailability('socket.connection.setup.timeout.ms')).toBe('came with Kafka 2.7')
-    expect(describeAvailability('request.timeout.ms')).toBe('came with Kafka 0.9')
-    expect(describeAvailability('max.block.ms')).toBe('came with Kafka 0.9')
+  test('a missing setting names the releases that have it', () => {
+    expect(describeAvailability('socket.connection.setup.timeout.ms')).toBe('added in Kafka 2.7')
+    expect(describeAvailability('request.timeout.ms')).toBe('added in Kafka 0.9')
+    expect(describeAvailability('max.block.ms')).toBe('added in Kafka 0.9')
     expect(describeAvailability('metadata.fetch.timeout.ms')).toBe('only up to Kafka 0.10.2')
     expect(describeAvailability('connections.setup.timeout.ms')).toBe('only in the KIP-601 draft')
     expect(describeAvailability('linger')).toBe('')
     expect(settingInAnyRelease('metadata.recovery.strategy')?.default).toBe('rebootstrap')
   })
 
-  test('a lab has the settings that its runs depend on, what decides first', () => {
+  test('a lab lists the settings that affect its runs, most important first', () => {
     expect(labOf({ lab: 'client' }).form.settings).not.toContain('delivery.timeout.ms')
     expect(labOf({ lab: 'client' }).form.settings[0]).toBe('socket.connection.setup.timeout.ms')
     expect(labOf({ lab: 'requests' }).form.settings.slice(0, 3)).toEqual([
@@ -141,13 +141,13 @@ describe('what a release has', () => {
     expect(settingsOf(key)).toEqual([])
   })
 
-  test('acks of a partition tells of no other lab, and of the numbers of 0.8', () => {
+  test('the replication help for acks mentions the numbers of 0.8 and no other lab', () => {
     expect(settingText('acks')?.leavesOut).toMatch(/requests lab/)
     expect(settingText('acks', 'topic')?.leavesOut).toBeUndefined()
     expect(settingText('acks', 'topic')?.help).toMatch(/a number of replicas/)
   })
 
-  test('every row of the form has a line of help, a source, and a slider or words', () => {
+  test('every setting has a help text, a source, and a slider or choices', () => {
     for (const key of settingKeys) {
       const row = components.flatMap((component) => settingInAnyRelease(key, component) ?? [])[0]
       const text = settingText(key)
@@ -157,14 +157,14 @@ describe('what a release has', () => {
   })
 })
 
-test('what was recorded is offered', () => {
+test('every recorded setting is supported', () => {
   const { consumer, admin } = otherClients
   for (const recordedOnes of [producerSettings, controllerSettings, consumer.own, admin.own])
     for (const key of Object.keys(recordedOnes)) expect(settingKeys).toContain(key)
 })
 
 describe('releases', () => {
-  test('those with recordings are offered, in order', () => {
+  test('releases with recordings are supported, in order', () => {
     const ids = [
       '0.8.2',
       'kip-19-draft',
@@ -194,7 +194,7 @@ describe('releases', () => {
     expect(clientReleases.map(({ id }) => id)).toEqual(ids)
   })
 
-  test('the others are named with a reason, and none is both', () => {
+  test('unsupported releases are listed separately, with a reason', () => {
     expect(labOf({ lab: 'client' }).form.notOffered.map(({ label }) => label)).toEqual([
       '0.10',
       '0.11',

@@ -46,7 +46,7 @@ test.each(syn.map((each) => [JSON.stringify(each.params), each] as const))('a ke
 const WITHIN = 15
 
 test.each(syn.map((each) => [JSON.stringify(each.params), each] as const))(
-  'the timer wheel meets every sample of a kernel with %s',
+  'the timer wheel matches every sample of a kernel with %s',
   (_, { params, samples }) => {
     expect(samples.length).toBeGreaterThan(0)
     for (const { syn_ms, timeout_ms, jiffy_mod_4096, jiffy_fraction } of samples) {
@@ -99,7 +99,7 @@ test.each<[string, number[], number[], number]>([
   expect(synSchedule(kernel(retries, ...rest), onTime)).toEqual({ syns, givesUpAfter })
 })
 
-test('the largest sysctls come to an end', () => {
+test('the schedule is finite with the largest sysctls', () => {
   const { syns, givesUpAfter } = synSchedule(kernel(127, 127), onTime)
   expect(syns.length).toBeLessThanOrEqual(255)
   expect(Number.isFinite(givesUpAfter)).toBe(true)
@@ -111,16 +111,13 @@ test.each([
   ['a kernel before 6.5', { release: '3.7', synRetries: 3, linearTimeouts: 0 }, [0, 1000, 3000, 7000], 15_000],
 ] as const)('%s', (_, kernel, syns, givesUpAfter) => expect(synScheduleOf(kernel)).toEqual({ syns, givesUpAfter }))
 
-test.each([100, 300])(
-  'HZ %s: a timer that fires and is armed again stands on a whole jiffy, whatever its last digits',
-  (hz) => {
-    const phase = 2383.92
-    const timers = timersOf({ hz, phase })
-    // A 1 s timer is in the second level of the wheel, which has a granularity of 8 jiffies.
-    const fires = (armed: number) => (Math.floor((armed + hz) / 8) + 1) * 8
-    for (let jiffy = 2384; jiffy < 20_000; jiffy++) {
-      const at = timers(((jiffy - phase) * 1000) / hz, 1000)
-      expect(Math.round(phase + (at * hz) / 1000)).toBe(fires(jiffy))
-    }
-  },
-)
+test.each([100, 300])('HZ %s: a restarted timer expires on a whole jiffy despite rounding errors', (hz) => {
+  const phase = 2383.92
+  const timers = timersOf({ hz, phase })
+  // A 1 s timer is in the second level of the wheel, which has a granularity of 8 jiffies.
+  const fires = (armed: number) => (Math.floor((armed + hz) / 8) + 1) * 8
+  for (let jiffy = 2384; jiffy < 20_000; jiffy++) {
+    const at = timers(((jiffy - phase) * 1000) / hz, 1000)
+    expect(Math.round(phase + (at * hz) / 1000)).toBe(fires(jiffy))
+  }
+})

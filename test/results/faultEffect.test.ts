@@ -19,23 +19,23 @@ describe('a fault is', () => {
     expect(wasFaultEncountered(runWith(asked), 0)).toBe(met)
   })
 
-  test('neither where it does not begin within the run', () => {
+  test('undetermined if it does not start within the run', () => {
     expect(wasFaultEncountered(runWith(fault(1, 'black hole', 70_000)), 0)).toBeUndefined()
     expect(wasFaultEncountered(runWith({ ...fault(1, 'black hole'), on: false }), 0)).toBeUndefined()
   })
 })
 
 describe('two runs are', () => {
-  test('the same where only an unmet fault has come', () => {
+  test('equal if they differ only in a fault without effect', () => {
     expect(sameEvents(runWith(), runWith(fault(1, 'black hole', 20_000, 30_000)))).toBe(true)
   })
 
-  test('the same as themselves', () => expect(sameEvents(runWith(), runWith())).toBe(true))
+  test('equal to themselves', () => expect(sameEvents(runWith(), runWith())).toBe(true))
 
   test.each<readonly [name: string, asked: Fault]>([
     ['a SYN is lost', fault(1, 'black hole', 0, 500)],
     ['an answer comes later', { ...fault(1, 'slow link', 0, 500), slower: 1 }],
-  ])('not the same where %s', (_, asked) => {
+  ])('different if %s', (_, asked) => {
     expect(sameEvents(runWith(), runWith(asked))).toBe(false)
   })
 })

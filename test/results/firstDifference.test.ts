@@ -154,12 +154,12 @@ describe('two runs', () => {
     expect(comparison.differs.map(rowsIn)).toEqual(differs)
   })
 
-  test('are told apart by names, not by the order of their subjects', () => {
+  test('are matched by subject name, not by subject order', () => {
     const events = [up(0, 1), gone(2, 2)]
     expect(compared(runOf(events), runOf(events, true)).firstDifference).toBeUndefined()
   })
 
-  test('are compared an instant further than is asked for at most, however much happens at each', () => {
+  test('are compared at most 1 instant beyond the requested number of events', () => {
     const busy = (event: typeof up) => runOf([0, 1, 2].flatMap((at) => Array.from({ length: 5 }, () => event(at, 1))))
     const comparison = new Comparison(busy(up), busy(gone))
     expect(comparison.advance(6)).toBe(false)
@@ -169,7 +169,7 @@ describe('two runs', () => {
     ])
   })
 
-  test('are compared no further than is asked for', () => {
+  test('are compared only as far as requested', () => {
     const comparison = new Comparison(runOf([up(0, 1), up(1, 1)]), runOf([gone(0, 1), gone(1, 1)]))
     expect(comparison.advance(1)).toBe(false)
     expect(comparison.differs.map(rowsIn)).toEqual([[0], [0]])
@@ -193,54 +193,54 @@ function said(scenario: Scenario, first = 0): string {
 
 const dark = { faults: [fault(1, 'black hole')] }
 
-describe('how two variants part', () => {
+describe('the description of the first difference', () => {
   test.each<readonly [name: string, scenario: Scenario, first: number, says: string]>([
     [
       'a setting ends what the kernel lets go on',
       clientScenario(1, 20_000, [['2.6'], ['2.7']], dark),
       0,
-      'They part at 10 047 ms. 2.7: The client closes its connection to broker 1: it is 10 047 ms old, past its setup timeout of 10 000 ms. 2.6 goes on waiting; its next event comes at 11 000 ms.',
+      'The first difference is at 10 047 ms. 2.7: The client closes its connection to broker 1: it is 10 047 ms old, past its setup timeout of 10 000 ms. 2.6 waits until its next event at 11 000 ms.',
     ],
     [
       'nothing comes after in the one that waits',
       clientScenario(1, 10_900, [['2.6'], ['2.7']], dark),
       0,
-      'They part at 10 047 ms. 2.7: The client closes its connection to broker 1: it is 10 047 ms old, past its setup timeout of 10 000 ms. 2.6 goes on waiting to the end of the run.',
+      'The first difference is at 10 047 ms. 2.7: The client closes its connection to broker 1: it is 10 047 ms old, past its setup timeout of 10 000 ms. 2.6 waits until the end of the run.',
     ],
     [
       'the first of two does more',
       clientScenario(1, 20_000, [['2.7'], ['2.6']], dark),
       0,
-      'They part at 10 047 ms. 2.7: The client closes its connection to broker 1: it is 10 047 ms old, past its setup timeout of 10 000 ms. 2.6 goes on waiting; its next event comes at 11 000 ms.',
+      'The first difference is at 10 047 ms. 2.7: The client closes its connection to broker 1: it is 10 047 ms old, past its setup timeout of 10 000 ms. 2.6 waits until its next event at 11 000 ms.',
     ],
     [
       'another seed chooses another node',
       presetScenario('claim-127-times-m'),
       0,
-      'They part at 0 ms. Kafka 2.6, another seed: leastLoadedNode chooses broker 2 for metadata. Kafka 2.6: leastLoadedNode chooses broker 3 for metadata.',
+      'The first difference is at 0 ms. Kafka 2.6, another seed: leastLoadedNode chooses broker 2 for metadata. Kafka 2.6: leastLoadedNode chooses broker 3 for metadata.',
     ],
     [
       'a fault is on in one of them long before anything comes of it',
       presetScenario('thousand-at-200'),
       0,
-      "They part at 700 ms. 3.9.1, one answer lost: n1's Fetch answer 1 to n2 is lost on its way: nobody is told. 3.9.1, nothing is lost goes on waiting; its next event comes at 900 ms. Before that only their faults differ.",
+      "The first difference is at 700 ms. 3.9.1, one answer lost: n1's Fetch answer 1 to n2 is lost on its way: nobody is told. 3.9.1, nothing is lost waits until its next event at 900 ms. Before that, only their faults differ.",
     ],
     [
       'a release writes another field into each Fetch, and does nothing else for it',
       presetScenario('thousand-at-200'),
       1,
-      "They part at 500 ms. 4.4, nothing is lost: n1's BeginQuorumEpoch tick is for nobody: every voter has fetched within half of controller.quorum.fetch.timeout.ms; the next one is due at 1000 ms. 3.9.1, one answer lost: n1 sends n2 BeginQuorumEpoch 1, epoch 1; it arrives at 700 ms. Before that only their faults differ.",
+      "The first difference is at 500 ms. 4.4, nothing is lost: n1's BeginQuorumEpoch tick is for nobody: every voter has fetched within half of controller.quorum.fetch.timeout.ms; the next one is due at 1000 ms. 3.9.1, one answer lost: n1 sends n2 BeginQuorumEpoch 1, epoch 1; it arrives at 700 ms. Before that, only their faults differ.",
     ],
     [
       'they do not part',
       clientScenario(1, 20_000, [['2.6'], ['2.6']], dark),
       0,
-      '2.6 (A) and 2.6 (B) do not differ: in both the same happens at the same instants.',
+      '2.6 (A) and 2.6 (B) have the same events at the same times.',
     ],
   ])('%s', (_, scenario, first, says) => expect(said(scenario, first)).toBe(says))
 })
 
-test('that a thread spins is no difference: two runs part where they do something else', () => {
+test('a busy loop alone is not a difference', () => {
   const { traces } = runPreset('spin')
   const [sleeps, spins] = traces as [Trace, Trace]
   const comparison = new Comparison(sleeps, spins)

@@ -25,11 +25,11 @@ test.each([
   ['the kernel, where it gave up', kernelBound, 130_000, 131_099, /1 time the kernel gave up/],
   ['what the caller got', kernelBound, 60_000, 60_000, /TimeoutException/],
   ['a connection that came to be ready', kernelBound, 131_100, 131_200, /1 connection ready/],
-])('it names %s', (_, trace, from, to, said) => {
+])('a summary names %s', (_, trace, from, to, said) => {
   expect(summarizeRange(trace, { from, to })).toMatch(said)
 })
 
-test('it says three kinds of things at most', () => {
+test('a summary has at most 3 kinds of events', () => {
   const all = summarizeRange(setupBound, { from: 0, to: dead.until })
   expect(all.split(' · ')).toHaveLength(4)
   expect(all).toMatch(/^\d+ events · 2 faults begin · 14 SYNs lost · 2 setup timeouts$/)
@@ -40,7 +40,7 @@ test('refused connections are counted', () => {
   expect(summarizeRange(refused, { from: 0, to: 300 })).toMatch(/ · \d+ refused/)
 })
 
-test('both ends of the stretch count', () => {
+test('both ends of the range are included', () => {
   const first = notableRows(setupBound).find((row) => timeOfRow(setupBound, row) > 100) ?? 0
   const at = timeOfRow(setupBound, first)
   expect(summarizeRange(setupBound, { from: at - 1, to: at })).toBe(
@@ -48,7 +48,7 @@ test('both ends of the stretch count', () => {
   )
 })
 
-test('polls and draws are no events', () => {
+test('polls and random draws are not counted', () => {
   const rows = [...notableRows(setupBound)]
   expect(rows.some((row) => isQuiet(kindOf(setupBound, row)))).toBe(false)
   const quiet = Array.from({ length: setupBound.rows }, (_, row) => row).filter((row) =>

@@ -16,7 +16,7 @@ function fanOf(seeds: number, entries: number) {
   return { headlines: fan.headlines(), slices }
 }
 
-test('each seed gives what a run under that seed gives', () => {
+test('each result equals that of a single run with the same seed', () => {
   const { headlines } = fanOf(4, 100_000)
   const alone = (seed: number, variant: number) => {
     const seeded = { ...scenario, seed }
@@ -25,7 +25,7 @@ test('each seed gives what a run under that seed gives', () => {
   expect(headlines).toEqual([0, 1].map((variant) => [1, 2, 3, 4].map((seed) => alone(seed, variant))))
 })
 
-test('a release before 0.10.2 is searched like any other', () => {
+test('a sweep supports releases before 0.10.2', () => {
   const early = { ...scenario, variants: [{ name: 'early', kafka: '0.8.2', config: {} }] }
   const fan = createSeedSweep(runInputsOf(early), 6, engineFor(runInputsOf(early)[0] as object))
   while (!fan.advance(100_000));
@@ -33,7 +33,7 @@ test('a release before 0.10.2 is searched like any other', () => {
   expect(new Set(fan.headlines()[0])).toEqual(new Set([undefined, 204]))
 })
 
-test('of records it is the end of the last one that counts', () => {
+test('the result for records is when the last one completes', () => {
   const records = presetScenario('mute-broker')
   const fan = createSeedSweep(runInputsOf(records), 2, engineFor(runInputsOf(records)[0] as object))
   while (!fan.advance(100_000));
@@ -42,20 +42,20 @@ test('of records it is the end of the last one that counts', () => {
   expect(ends[0]).toBeUndefined()
 })
 
-test('where memory may be full it is the first send() that fails', () => {
+test('the result with a full buffer is the first failed send()', () => {
   const sends = presetScenario('buffer-full')
   const fan = createSeedSweep(runInputsOf(sends), 1, engineFor(runInputsOf(sends)[0] as object))
   while (!fan.advance(100_000));
   expect(fan.headlines()).toEqual([[undefined], [0], [2000], [2000]])
 })
 
-test('slices change nothing', () => {
+test('running in slices gives the same results', () => {
   const small = fanOf(3, 500)
   expect(small.slices).toBeGreaterThan(fanOf(3, 100_000).slices)
   expect(small.headlines).toEqual(fanOf(3, 100_000).headlines)
 })
 
-test('a variant’s own seed gives way', () => {
+test('a sweep overrides a variant’s own seed', () => {
   const claim = presetScenario('claim-127-times-m')
   const fan = createSeedSweep(runInputsOf({ ...claim, variants: claim.variants.slice(0, 2) }), 3, engineFor({}))
   while (!fan.advance(100_000));

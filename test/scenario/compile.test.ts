@@ -66,7 +66,7 @@ describe('faults as conditions of a host', () => {
     expect(told?.map(({ at, fault }) => [at, fault])).toEqual(resets)
   })
 
-  test('connecting takes there and back, a request one way and the service', () => {
+  test('connecting takes a round trip, and a request takes the latency plus the service time', () => {
     expect(hostWith([])?.conditions[0]?.[0]).toMatchObject({
       connect: 10,
       latencyOut: 5,
@@ -77,7 +77,7 @@ describe('faults as conditions of a host', () => {
     })
   })
 
-  test('the trace is told of the faults that happen, in order', () => {
+  test('the trace gets the active faults in order', () => {
     const faults: Fault[] = [
       { at: 9, until: 20, kind: 'pause', node: 1, on: true },
       { at: 5, kind: 'stop', node: 2, on: true },
@@ -93,7 +93,7 @@ describe('faults as conditions of a host', () => {
   })
 })
 
-describe('who is known by which id', () => {
+describe('node ids', () => {
   test('bootstrap servers are −1, −2 …, and every broker has its own id in metadata', () => {
     const scenario = edit.setNode(edit.setNode(start, 1, { bootstrap: false }), 2, { name: 'far', addresses: 2 })
     expect(
@@ -106,21 +106,21 @@ describe('who is known by which id', () => {
   })
 })
 
-describe('what the application does', () => {
-  test('send() at 0 waits for metadata that nobody has yet', () => {
+describe('workloads', () => {
+  test('send() at 0 waits for the first metadata', () => {
     const { metadata, caller } = compile(start, 0)
     expect(metadata).toMatchObject({ known: 'bootstrap', start: 'due', order: undefined, draws: 'each' })
     expect(caller).toEqual({ pollTimeout: FOREVER, leader: undefined, maxBlock: 60_000 })
   })
 
-  test('a leader is asked for with fresh metadata', () => {
+  test('the leader workload starts with fresh metadata', () => {
     const { metadata, caller } = compile(edit.setWorld(start, { workload: { kind: 'leader', node: 1 } }), 0)
     expect(metadata).toMatchObject({ known: 'brokers', start: 'fresh' })
     expect(caller).toEqual({ pollTimeout: FOREVER, leader: 2, maxBlock: undefined })
   })
 })
 
-describe('settings after Kafka has worked on them', () => {
+describe('settings after Kafka’s adjustments', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, string, Config['producer'] & object, { [name in keyof ClientConfig]?: number | boolean }]>([
     ['2.6 has no setup timeout at all', '2.6', {}, { setupTimeout: FOREVER, setupTimeoutMax: FOREVER, reconnectBackoff: 50, reconnectBackoffMax: 1000 }],
@@ -162,7 +162,7 @@ describe('the clients before the API versions exchange', () => {
     expect([of(kafka).asksApiVersions, of(kafka).calls]).toEqual([asks, calls])
   })
 
-  test('nobody asks for an update where the metadata is fresh', () => expect(of('0.9', {}, true).calls).toEqual([]))
+  test('no update is requested while the metadata is fresh', () => expect(of('0.9', {}, true).calls).toEqual([]))
 
   // biome-ignore format: a case is one line.
   test.each<[string, string, Config['producer'] & object, number, string | undefined]>([
@@ -174,23 +174,23 @@ describe('the clients before the API versions exchange', () => {
   })
 })
 
-describe('what differs in a variant', () => {
+describe('variant overrides', () => {
   const scenario = edit.setVariantWorld(start, 1, {
     latency: 100,
     seed: 7,
     kernel: { giveUpAfter: null },
     jitter: true,
   })
-  test('its latency and its kernel', () => {
+  test('latency and kernel', () => {
     expect(compile(scenario, 0).hosts[0]?.conditions[0]?.[0]?.latencyOut).toBe(5)
     expect(compile(scenario, 1).hosts[0]?.conditions[0]?.[0]?.latencyBack).toBe(100)
     expect(compile(scenario, 0).kernel.connect).toMatchObject({ retries: 6, linear: 4, initialRto: 1000 })
     expect(compile(scenario, 1).kernel.connect).toEqual({ givesUpAfter: FOREVER })
   })
 
-  test('its seed', () => expect([seedOf(scenario, 0), seedOf(scenario, 1)]).toEqual([start.seed, 7]))
+  test('random seed', () => expect([seedOf(scenario, 0), seedOf(scenario, 1)]).toEqual([start.seed, 7]))
 
-  test('its knobs, against its release', () => {
+  test('behavior switches', () => {
     const asked = edit.setSwitchOverrides(start, 0, { nodeChoice: 'oldest attempt' })
     expect(compile(asked, 0).behavior).toMatchObject({ nodeChoice: 'oldest attempt', setupTimeout: 'none' })
     expect(compile(start, 0).behavior).toMatchObject({ nodeChoice: 'last visited' })

@@ -164,10 +164,10 @@ export const producerReleases: readonly string[] = [${clients.map((client) => `'
 export const excludedIntervals = ${Object.keys(doubted).length}
 `
 
-test('what the page says of the recordings is what they are', async () =>
+test('the page’s recording counts match the recordings', async () =>
   expect(written).toMatchFileSnapshot('../../src/app/modeled/recordingCounts.ts'))
 
-test('there is something to say', () => {
+test('the recordings are not empty', () => {
   expect(recordings.length).toBeGreaterThan(1000)
   expect(attempts).toBeGreaterThan(100)
   expect(byVerdict().length).toBeGreaterThan(5)

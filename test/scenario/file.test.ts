@@ -5,23 +5,23 @@ import { fromFile, toFile } from '../../src/scenario/file.ts'
 import { limits } from '../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
 
-test('a file gives back the scenario', () => {
+test('a saved file loads as the same scenario', () => {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => void expect(fromFile(toFile(scenario))).toEqual({ scenario })),
     { numRuns: 100 },
   )
 })
 
-test('an editor may put a byte order mark before it', () => {
+test('a byte order mark is ignored', () => {
   expect(fromFile(`\ufeff${toFile(defaultPreset.scenario)}`)).toEqual({ scenario: defaultPreset.scenario })
 })
 
 test.each([
-  ['empty', '', /not JSON/],
-  ['a picture', '\u0089PNG', /not JSON/],
-  ['too large', ' '.repeat(limits.fileBytes + 1), /1000001 characters; 1000000/],
+  ['empty', '', /not valid JSON/],
+  ['a picture', '\u0089PNG', /not valid JSON/],
+  ['too large', ' '.repeat(limits.fileBytes + 1), /1000001 characters. The limit is 1000000/],
   ['a deep nest', '['.repeat(500_000) + ']'.repeat(500_000), /object, not a list/],
-  ['other JSON', '{"a":1}', /no such field/],
+  ['other JSON', '{"a":1}', /field is not known/],
 ])('%s', (_, text, what) => {
   const read = fromFile(text)
   expect('problems' in read && read.problems[0]?.what).toMatch(what)

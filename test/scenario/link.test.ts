@@ -16,6 +16,7 @@ import { decode, encode, MAX_DECODE_LENGTH } from '../../src/scenario/link/link.
 import { parse } from '../../src/scenario/parse/parse.ts'
 import { limits, type Scenario } from '../../src/scenario/scenario.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
+import { expectSameScenario } from '../support/oldScenario.ts'
 
 const presets = allPresets()
 
@@ -93,7 +94,7 @@ const editsOf = (scenario: Scenario): Scenario[] => {
   return scenario.lab === 'quorum' ? quorumEdits(scenario) : clientEdits(scenario)
 }
 
-describe('what a link looks like', () => {
+describe('link format', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, string]>([
     ['the preset that the page opens with', start, 'c1.two-dead.1'],
@@ -133,14 +134,14 @@ describe('what a link looks like', () => {
     expect(decode(encode(scenario))).toEqual({ scenario })
   })
 
-  test('any preset takes a dozen characters, and with one edit under 300', () => {
+  test('a preset link has at most 13 characters, and under 300 with an edit', () => {
     for (const { scenario } of presets) {
       expect(encode(scenario).length).toBeLessThanOrEqual(13)
       for (const edited of editsOf(scenario)) expect(encode(edited).length).toBeLessThan(300)
     }
   })
 
-  test('two hundred faults on twenty brokers fit a link that a chat takes', () =>
+  test('200 faults on 20 brokers fit the link length limit', () =>
     expect(encode(large).length).toBeLessThan(limits.linkLength))
 
   test('the leading # and the address before it do not matter', () => {
@@ -149,18 +150,20 @@ describe('what a link looks like', () => {
     expect(decode(`https://lab.example/x/?y#${encode(scenario)}\n`)).toEqual({ scenario })
   })
 
-  test('of two links behind each other none is opened silently', () => {
+  test('2 concatenated links are rejected', () => {
     const twice = `${encode(start)}#${encode(start)}`
-    expect(decode(twice)).toEqual({ problem: expect.stringMatching(/^There are two links here/) })
-    expect(decode(`https://lab.example/#${twice}`)).toEqual({ problem: expect.stringMatching(/^There are two links/) })
+    expect(decode(twice)).toEqual({ problem: expect.stringMatching(/^This address contains more than 1 link/) })
+    expect(decode(`https://lab.example/#${twice}`)).toEqual({
+      problem: expect.stringMatching(/^This address contains more than 1 link/),
+    })
   })
 
-  test('a link whose commas somebody escaped is the same', () => {
+  test('escaped commas do not change a link', () => {
     const scenario = edit.updateFault(start, 0, { at: 5 })
     expect(decode(encode(scenario).replaceAll(',', '%2C'))).toEqual({ scenario })
   })
 
-  test('the largest question of all fits what is unpacked, and a link that can be read', () => {
+  test('the largest scenario fits the limits for decoding', () => {
     const most = widest()
     expect('scenario' in parse(most)).toBe(true)
     expect(encode(most).length).toBeLessThanOrEqual(MAX_DECODE_LENGTH)
@@ -227,15 +230,15 @@ function widest(): Scenario {
   }
 }
 
-describe('laws', () => {
-  test('what is decoded is what was encoded', () => {
+describe('properties', () => {
+  test('decoding reverses encoding', () => {
     fc.assert(
       fc.property(anyClientScenario, (scenario) => void expect(decode(encode(scenario))).toEqual({ scenario })),
       { numRuns: 300 },
     )
   })
 
-  test('a link with one other character is never taken for sound', () => {
+  test('a changed character is always detected', () => {
     const links = [large, edit.setSetting(start, 1, SETUP, 5000)].map(encode)
     fc.assert(
       fc.property(fc.constantFrom(...links), fc.nat(), fc.constantFrom(...'aB0-_.&=+%é'), (link, at, letter) => {
@@ -248,14 +251,14 @@ describe('laws', () => {
     )
   })
 
-  test('a link that was cut is never taken for whole', () => {
+  test('a truncated link is always detected', () => {
     for (const link of [large, edit.setSetting(start, 1, SETUP, 5000), start].map(encode)) {
       for (let length = 0; length < link.length; length++)
         expect(decode(link.slice(0, length))).toHaveProperty('problem')
     }
   })
 
-  test('any text is answered', () => {
+  test('decoding never throws', () => {
     fc.assert(
       fc.property(fc.string({ maxLength: 200 }), (text) => 'problem' in decode(text) || 'scenario' in decode(text)),
     )
@@ -278,47 +281,47 @@ describe('laws', () => {
   })
 })
 
-describe('a bad link says what failed, what was kept, and how to go on', () => {
+describe('an invalid link reports what failed, what was loaded and what to do', () => {
   const json = JSON.stringify(start)
   const edited = encode(edit.setSetting(edit.setWorld(start, { latency: 200 }), 1, SETUP, 5000))
   // biome-ignore format: a case is one line.
   test.each<[string, string, RegExp, boolean]>([
-    ['nothing', '', /not a link of this lab/, false],
-    ['garbage', 'hello world', /not a link of this lab/, false],
-    ['a link of something else', 'L2Zvbw==', /not a link of this lab/, false],
-    ['a codec that never was', 'c0.two-dead.1', /^Another version of the lab.*Reload/, false],
-    ['a newer codec', 'c2.two-dead.1', /newer version of the lab.*Reload/, false],
-    ['a preset that never was', 'c1.three-dead.1', /does not know.*Reload/, false],
-    ['a revision to come', 'c1.two-dead.2', /does not know/, false],
-    ['one letter more than a link can have', `c1.z.${'A'.repeat(MAX_DECODE_LENGTH)}`, /16005 characters; 16000 are possible/, false],
-    ['a readable link that was cut', edited.slice(0, -20), /end of this link is missing.*What stands before the cut was kept/, true],
-    ['a readable link that somebody changed', edited.replace('=5000', '=6000'), /checksum is wrong.*What could be read was kept/, true],
-    ['a link to whose end something was added', `${edited}x`, /Something was added to the end of this link.*was kept/, true],
-    ['a packed link to whose end something was added', `${encode(large)}x`, /Something was added to the end of this link.*Copy/, false],
+    ['nothing', '', /not a complete Timeout Lab link/, false],
+    ['garbage', 'hello world', /not a complete Timeout Lab link/, false],
+    ['a link of something else', 'L2Zvbw==', /not a complete Timeout Lab link/, false],
+    ['a codec that never was', 'c0.two-dead.1', /^Another version of Timeout Lab.*Reload/, false],
+    ['a newer codec', 'c2.two-dead.1', /newer version of Timeout Lab.*Reload/, false],
+    ['a preset that never was', 'c1.three-dead.1', /does not have.*Reload/, false],
+    ['a revision to come', 'c1.two-dead.2', /does not have/, false],
+    ['one letter more than a link can have', `c1.z.${'A'.repeat(MAX_DECODE_LENGTH)}`, /16005 characters. The limit is 16000/, false],
+    ['a readable link that was cut', edited.slice(0, -20), /end of this link is missing.*The readable part was loaded/, true],
+    ['a readable link that somebody changed', edited.replace('=5000', '=6000'), /checksum does not match.*The readable part was loaded/, true],
+    ['a link to whose end something was added', `${edited}x`, /extra text at the end.*was loaded/, true],
+    ['a packed link to whose end something was added', `${encode(large)}x`, /extra text at the end.*Copy/, false],
     ['a question’s name that was cut', '#c1.two-de', /end of this link is missing.*Copy/, false],
     ['a question’s name without its revision', '#c1.two-dead.', /end of this link is missing.*Copy/, false],
     ['a link that was cut to its codec', '#c1.', /end of this link is missing.*Copy/, false],
-    ['a packed link that was cut', encode(large).slice(0, -20), /end of this link is missing.*Nothing of it was kept.*Copy/, false],
+    ['a packed link that was cut', encode(large).slice(0, -20), /end of this link is missing.*Nothing was loaded.*Copy/, false],
     ['a packed link that was damaged', encode(large).replace(/.(?=.{40}$)/, (letter) => (letter === 'A' ? 'B' : 'A')), /damaged.*Nothing/, false],
-    ['packed garbage', sealed('c1.z.AAAA'), /cannot be unpacked/, false],
-    ['no base64url', sealed('c1.z.A A*A'), /cannot be unpacked/, false],
-    ['packed text that is no JSON', packed('hello'), /asks for what cannot be, at its start/, false],
-    ['an inflate bomb', packed(`"${' '.repeat(9_000_000)}"`), /cannot be unpacked/, false],
-    ['a deep nest', packed('['.repeat(30_000)), /asks for what cannot be/, false],
-    ['wrong types', packed(json.replace('"latency":1', '"latency":"1"')), /at world.latency: The latency must be a number, not a string.*What is sound was kept/, true],
-    ['a future version of the format', packed(json.replace('"v":1', '"v":2')), /at v: A newer version/, true],
-    ['a billion brokers', sealed('c1.e.two-dead.1&nodes=1000000000'), /1000000000 brokers; at most 20 are possible/, true],
-    ['more than a list can hold', sealed('c1.e.two-dead.1&nodes=99999999999'), /at world.nodes/, false],
-    ['a prototype key', packed(json.replace('{"v":1', '{"__proto__":{"polluted":1},"v":1')), /at __proto__: There is no such field/, true],
-    ['a prototype key that can be read', sealed('c1.e.two-dead.1&v1.__proto__.x=1&__proto__=2&v1.__proto__=3'), /at variants.0/, true],
-    ['a part of a kernel that has no such part', sealed('c1.e.two-dead.1&kernel.colour=red'), /something unknown: kernel.colour/, true],
-    ['the same in a variant', sealed('c1.e.two-dead.1&v1.kernel.colour=red'), /at variants.0.config.producer.kernel.colour/, true],
-    ['a fault switched to nothing', sealed('c1.e.two-dead.1&v1.faults=1'), /at variants.0.world.faults.0.1/, true],
-    ['half an overlay', sealed('c1.e.two-dead.1&overlay=1'), /at view.overlay/, true],
-    ['a piece of no meaning', sealed('c1.e.two-dead.1&colour=red'), /something unknown: colour/, true],
-    ['a run of a year', sealed('c1.e.two-dead.1&until=31536000000'), /at until: The end of the run can be at most 86400000 ms/, true],
+    ['packed garbage', sealed('c1.z.AAAA'), /cannot be decompressed/, false],
+    ['no base64url', sealed('c1.z.A A*A'), /cannot be decompressed/, false],
+    ['packed text that is no JSON', packed('hello'), /link is not valid/, false],
+    ['an inflate bomb', packed(`"${' '.repeat(9_000_000)}"`), /cannot be decompressed/, false],
+    ['a deep nest', packed('['.repeat(30_000)), /link is not valid/, false],
+    ['wrong types', packed(json.replace('"latency":1', '"latency":"1"')), /not valid. world.latency: The latency must be a number, not a string.*The valid part was loaded/, true],
+    ['a future version of the format', packed(json.replace('"v":1', '"v":2')), /not valid. v: A newer version/, true],
+    ['a billion brokers', sealed('c1.e.two-dead.1&nodes=1000000000'), /too many brokers \(1000000000\). Use 1 to 20/, true],
+    ['more than a list can hold', sealed('c1.e.two-dead.1&nodes=99999999999'), /not valid. world.nodes/, false],
+    ['a prototype key', packed(json.replace('{"v":1', '{"__proto__":{"polluted":1},"v":1')), /not valid. __proto__: This field is not known/, true],
+    ['a prototype key that can be read', sealed('c1.e.two-dead.1&v1.__proto__.x=1&__proto__=2&v1.__proto__=3'), /not valid. variants.0/, true],
+    ['a part of a kernel that has no such part', sealed('c1.e.two-dead.1&kernel.colour=red'), /unknown parameter: kernel.colour/, true],
+    ['the same in a variant', sealed('c1.e.two-dead.1&v1.kernel.colour=red'), /not valid. variants.0.config.producer.kernel.colour/, true],
+    ['a fault switched to nothing', sealed('c1.e.two-dead.1&v1.faults=1'), /not valid. variants.0.world.faults.0.1/, true],
+    ['half an overlay', sealed('c1.e.two-dead.1&overlay=1'), /not valid. view.overlay/, true],
+    ['a piece of no meaning', sealed('c1.e.two-dead.1&colour=red'), /unknown parameter: colour/, true],
+    ['a run of a year', sealed('c1.e.two-dead.1&until=31536000000'), /not valid. until: The end of the run must be at most 86400000 ms/, true],
     ['a setting that the release lacks', sealed(`c1.e.two-dead.1&v1.${SETUP}=5`), /not in Kafka 2.6/, true],
-    ['two slips', sealed('c1.e.two-dead.1&latency=-1&seed=x'), /at seed.*There is one more problem/, true],
+    ['two slips', sealed('c1.e.two-dead.1&latency=-1&seed=x'), /not valid. seed.*There is 1 more problem/, true],
   ])('%s', (_, link, problem, keeps) => {
     const before = performance.now()
     const decoded = decode(link)
@@ -329,14 +332,14 @@ describe('a bad link says what failed, what was kept, and how to go on', () => {
     expect(({} as { polluted?: number }).polluted).toBeUndefined()
   })
 
-  test('what was kept is what could be read', () => {
+  test('the readable part is recovered', () => {
     const decoded = decode(edited.slice(0, -20))
     expect('kept' in decoded && decoded.kept).toEqual(edit.setWorld(start, { latency: 200 }))
   })
 
-  test('a question with problems travels, and whoever opens it is told them', () => {
+  test('an invalid scenario can be shared, and opening it reports its problems', () => {
     const decoded = decode(encode(edit.setWorld(edit.setSeed(start, 7), { latency: -5 })))
-    expect('problem' in decoded && decoded.problem).toMatch(/at world.latency/)
+    expect('problem' in decoded && decoded.problem).toMatch(/not valid. world.latency/)
     expect('kept' in decoded && decoded.kept).toEqual(edit.setSeed(start, 7))
   })
 })
@@ -345,8 +348,8 @@ type Old = { readonly link: string; readonly scenario: Scenario }
 const old: Old[] = JSON.parse(readFileSync(new URL('./links.fixture.json', import.meta.url), 'utf8'))
 
 test.each(old.map(({ link, scenario }) => [link.slice(0, 60), link, scenario] as const))(
-  'the old link %s opens what it did',
+  'the old link %s opens the same scenario',
   (_, link, scenario) => {
-    expect(decode(link)).toEqual({ scenario })
+    expectSameScenario(decode(link), scenario, link)
   },
 )

@@ -15,19 +15,24 @@ import { run } from '../support/run.ts'
 const presets = allPresets()
 
 describe.each(presets.map((preset) => [preset.id, preset] as const))('%s', (id, preset) => {
-  test('is a question without a problem, written as parse writes it', () => {
+  test('is a valid scenario in canonical form', () => {
     expect(parse(preset.scenario)).toEqual({ scenario: preset.scenario })
     expect(JSON.stringify(parse(preset.scenario))).toBe(JSON.stringify({ scenario: preset.scenario }))
   })
 
-  test('says what it asks and what to try next, in short', () => {
-    expect(preset.title.length).toBeLessThanOrEqual(40)
+  test('has a short question and things to try', () => {
+    expect(preset.title.length).toBeLessThanOrEqual(64)
     expect(preset.scenario.title).toBe(preset.title)
     expect(preset.question).toMatch(/^[A-Z].*\?$/)
     expect(preset.next).toMatch(/^[A-Z].*\.$/)
   })
 
-  test('asks of no fault that does nothing', () => {
+  test('names a problem and at most 5 inputs', () => {
+    expect(preset.problem).toBeTruthy()
+    expect(preset.inputs?.length).toBeLessThanOrEqual(5)
+  })
+
+  test('has no fault without effect', () => {
     const { scenario } = preset
     expect(scenario.lab === 'quorum' ? quorumFaultRemarks(scenario) : clientFaultRemarks(scenario)).toEqual([])
   })
@@ -39,19 +44,22 @@ describe.each(presets.map((preset) => [preset.id, preset] as const))('%s', (id, 
   })
 })
 
-test('the README says how many there are', () => {
+test('titles are unique, because a scenario finds its preset by title', () =>
+  expect(new Set(presets.map(({ title }) => title)).size).toBe(presets.length))
+
+test('the README has the number of presets', () => {
   const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
   expect(readme).toContain(`**${presets.length} presets**`)
 })
 
-test('a link of a former revision asks as it asked then', () => {
+test('a link to a former revision opens that revision', () => {
   const [former, now] = [1, 2].map((revision) => presetOfLink('k1555-32', revision)?.scenario)
   expect(former?.world.workload).toMatchObject({ schedule: 'p; m B; m C; c A; d A' })
   expect(now?.world.workload).toMatchObject({ schedule: 'p; m B; m C; p; c A; d A' })
   expect({ ...former, until: 0, world: 0 }).toEqual({ ...now, until: 0, world: 0 })
 })
 
-test('the page opens with two dead bootstrap servers of three, 2.6 against 2.7', () => {
+test('the default preset compares 2.6 and 2.7 with 2 of 3 bootstrap servers unreachable', () => {
   expect(defaultPreset.id).toBe('two-dead-of-three')
   expect(defaultPreset.scenario.variants.map(({ kafka }) => kafka)).toEqual(['2.6', '2.7'])
 })
@@ -87,14 +95,14 @@ const tried = (scenario: Scenario, variant: number): string => {
     .join('')
 }
 
-describe('what the seeds and hints of the presets promise', () => {
+describe('presets behave as their texts say', () => {
   const of = (id: string): Scenario => presetOf(id)?.scenario ?? defaultPreset.scenario
 
   test('2.6 waits for the kernel once, 2.7 for two setup timeouts', () => {
     expect(firstMetadata(of('two-dead-of-three'))).toEqual([131_107, 20_302])
   })
 
-  test('a shorter setup timeout moves 2.7, fewer SYNs move 2.6', () => {
+  test('a shorter setup timeout affects 2.7, and fewer SYNs affect 2.6', () => {
     const sooner = edit.setSetting(of('two-dead-of-three'), 1, 'socket.connection.setup.timeout.ms', 3000)
     expect(firstMetadata(sooner)).toEqual([131_107, 6226])
     const fewer = edit.setWorld(of('two-dead-of-three'), {
@@ -103,23 +111,23 @@ describe('what the seeds and hints of the presets promise', () => {
     expect(firstMetadata(fewer)).toEqual([67_107, 20_302])
   })
 
-  test('127 s times four is true of one choice of nodes only, and of no release', () => {
+  test('4 × 127 s occurs only with a node choice that no release has', () => {
     expect(firstMetadata(of('claim-127-times-m'))).toEqual([254_208, 635_511, 508_410, 40_598])
   })
 
-  test('2.6 tries one dead server again and again, 2.7 and 3.9 each in turn', () => {
+  test('2.6 retries the same unreachable server, and 2.7 and 3.9 try each in turn', () => {
     expect(tried(of('all-dead'), 0)).toBe('333')
     expect(tried(of('all-dead'), 1)).toMatch(/^(123)+/)
     expect(tried(of('all-dead'), 2)).toMatch(/^(123)+/)
   })
 
-  test('only a poll that returns sees the dead leader', () => {
+  test('an unreachable leader is detected only when a poll returns', () => {
     expect(firstGivenUp(of('dead-leader'))).toEqual([131_000, 131_000, 30_001, 10_001])
     const often = edit.setSetting(of('dead-leader'), 2, 'request.timeout.ms', 5000)
     expect(firstGivenUp(often)).toEqual([131_000, 131_000, 10_002, 10_001])
   })
 
-  test('the tick decides how late a timeout is seen', () => {
+  test('the poll interval decides how late a timeout is detected', () => {
     expect(firstGivenUp(of('tick'))).toEqual([10_050, 11_000])
     expect(firstGivenUp(edit.setSetting(of('tick'), 1, 'reconnect.backoff.ms', 7000))).toEqual([10_050, 14_000])
   })

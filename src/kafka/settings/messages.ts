@@ -36,8 +36,8 @@ const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly
   'too large': (type, end) => `This value is out of range for Kafka’s type ${type}. The maximum is ${end}.`,
   'below minimum': (min) => `Kafka rejects values below ${min}.`,
   'maximum follows': (base, value) =>
-    `Only ${base} is set, so the maximum is also ${value}. The backoff does not grow and has no jitter.`,
-  replaced: (key, value) => `${key} overrides this setting with ${value}. Kafka logs a deprecation warning.`,
+    `Only ${base} is set, so reconnect.backoff.max.ms is also ${value}. The backoff does not grow and has no jitter.`,
+  replaced: (key, value) => `The deprecated ${key} overrides this setting with ${value}. Kafka logs a warning.`,
   'delivery too short': (sum) => `Kafka rejects values below ${attempt} (${sum}), the time for 1 attempt.`,
   'delivery raised': (sum) => `Kafka raises this setting to ${attempt} (${sum}) and logs a warning.`,
   'raises delivery': (sum) => `Kafka raises delivery.timeout.ms to ${sum} to allow time for 1 attempt.`,

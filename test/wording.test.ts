@@ -1,0 +1,152 @@
+// Texts that users see use Kafka's usual terms. These phrases were replaced and must not return.
+
+import { expect, test } from 'vitest'
+import { buildLanes } from '../src/core/lanes/laneBuilder.ts'
+import { type RichTextParts, toPlainText } from '../src/core/text/richText.ts'
+import type { Trace } from '../src/core/trace/trace.ts'
+import { settingKeys } from '../src/kafka/settings/form.ts'
+import { modeledSettings } from '../src/kafka/settings/modeled.ts'
+import { settingText } from '../src/kafka/settings/texts.ts'
+import { type Lab, labOf, loadedLabs } from '../src/labs/lab.ts'
+import { allSwitchTexts, modeledByLabs } from '../src/labs/modeled.ts'
+import { chooseCompared, headlineOf, headlineText } from '../src/results/answer.ts'
+import { transcript } from '../src/results/transcript.ts'
+import { runInputOf } from '../src/scenario/compile.ts'
+import { faultLabel } from '../src/scenario/faults.ts'
+import type { Preset } from '../src/scenario/preset.ts'
+import type { Scenario } from '../src/scenario/scenario.ts'
+import { engineFor, tracesOf } from './support/run.ts'
+
+/** Patterns to avoid, by what to write instead. */
+const replaced: { readonly [use: string]: string } = {
+  'Scenario, Why, Events, result': 'the question|the timelines|the reasons|the run as a list|verdicts?',
+  'cluster and network': 'world',
+  Explanation: 'comes? about',
+  'Show this in Requests': 'ask the same',
+  Advanced: 'rarely turned',
+  'all components, no node': 'everyone|nobody',
+  failed: 'in vain|(?:came|comes?) to nothing',
+  'times out, stops retrying': '(?:gives?|gave|given|giving) (?:it )?up',
+  unreachable: 'dead|die[sd]?',
+  'stops responding': 'mute|silent',
+  'drops all packets': 'black holes?',
+  unnecessary: 'needless(?:ly)?',
+  'epoch, replaces, becomes a candidate, has a leader': 'reigns?|depose[sd]?|stands|is led|led and quiet',
+  'response, responds': '(?:un)?answer(?:s|ed)?',
+  'waiting at the leader': 'parked',
+  'delayed the next Fetch': 'no other out',
+  poll: 'looks (?:every|again)|(?:next|a|each) look',
+  detected: '(?:seen|noticed) (?:\\S+ m?s )?late',
+  continues: 'go(?:es)? on',
+  'in flight': 'still open',
+  skipped: 'burnt',
+  although: 'all the same',
+  'no variation over 50 random seeds': 'the same for all \\d+ seeds',
+  range: 'stretch(?:es)?',
+  started: 'armed',
+  BeginQuorumEpoch: 'beacons?',
+  'the simulator': 'the lab',
+  'American spelling': 'modelled|behaviours?|neighbours?|for ever',
+}
+
+const patterns = Object.entries(replaced).map(([use, avoid]) => [use, new RegExp(`\\b(?:${avoid})\\b`, 'i')] as const)
+
+type Text = string | RichTextParts | undefined
+
+const withoutNumbers = (text: string): string => text.replace(/\d[\d,]*/g, '0')
+
+function findReplacedPhrases(texts: readonly Text[]): string[] {
+  const distinct = new Set(
+    texts.map((text = '') => withoutNumbers(typeof text === 'string' ? text : toPlainText(text))),
+  )
+  return [...distinct].flatMap((text) =>
+    patterns.flatMap(([use, avoid]) => avoid.exec(text)?.map((found) => `"${found}" (use: ${use}) in: ${text}`) ?? []),
+  )
+}
+
+function labTexts({ form, behavior, faults, events }: Lab): Text[] {
+  return [
+    ...Object.values(form.releaseNotes),
+    ...form.notOffered.map(({ reason }) => reason),
+    behavior.example,
+    ...Object.entries(behavior.switches).flatMap(([name, { label }]) => [
+      label,
+      ...Object.values(allSwitchTexts[name]),
+    ]),
+    ...Object.keys(faults.kinds).map(faultLabel),
+    ...Object.values(events.deciders),
+    ...events.topics,
+    ...events.notable.flat(),
+  ]
+}
+
+function presetTexts({ id, question, next, problem, scenario }: Preset): Text[] {
+  const { results, faults } = labOf(scenario)
+  const traces = tracesOf(scenario)
+  const pairs = traces.slice(1).map((_, first) => [first, first + 1] as const)
+  const headlines = [chooseCompared(scenario, traces), ...pairs].map((pair) => headlineOf(scenario, traces, pair))
+  return [
+    question,
+    next,
+    problem,
+    ...scenario.world.faults.map((fault) => faults.details(fault)),
+    ...headlines.flatMap((headline) => [headlineText(headline), headline.reason]),
+    ...results.shortResults(scenario, traces).flatMap(({ outcome, figure }) => [outcome, figure]),
+    ...results.answer(id, scenario, traces),
+    // It has the title, the variant names, the results and their differences.
+    ...transcript(scenario, traces).split('\n'),
+    ...traces.flatMap((trace, variant) => [
+      ...eventTexts(trace, scenario, variant),
+      ...laneTexts(trace, scenario, variant),
+    ]),
+  ]
+}
+
+/** Explains only one of the events whose sentences differ only in numbers, to keep the test quick. */
+function eventTexts(trace: Trace, scenario: Scenario, variant: number): Text[] {
+  const { events } = labOf(scenario)
+  const rows = new Map(
+    Array.from({ length: trace.rows }, (_, row) => [withoutNumbers(events.sentence(trace, row)), row]),
+  )
+  return [...rows].flatMap(([sentence, row]) => {
+    const { lead, says, setting } = events.decided(trace, row, scenario, variant)
+    return [
+      sentence,
+      lead,
+      says,
+      setting?.origin,
+      events.snapText(trace, row),
+      ...Object.values(events.ruleText(trace, row)),
+      ...events.causes(trace, row, scenario, variant).flatMap((cause) => [cause.says, cause.details, cause.source]),
+    ]
+  })
+}
+
+function laneTexts(trace: Trace, scenario: Scenario, variant: number): Text[] {
+  const input = runInputOf(scenario, variant)
+  const { lanes } = buildLanes(engineFor(input).lanes(trace, input).builder)
+  return lanes.flatMap(({ name, about, labels, tracks }) => [
+    name,
+    about,
+    ...labels,
+    ...tracks.flatMap(({ says = {} }) => Object.values(says)),
+  ])
+}
+
+test('the check finds whole words in any case', () =>
+  expect(findReplacedPhrases(['Dead broker', 'A deadline'])).toEqual(['"Dead" (use: unreachable) in: Dead broker']))
+
+test('the texts of settings and limitations use no replaced phrase', () => {
+  const help = settingKeys
+    .flatMap((key) => [settingText(key), settingText(key, 'topic')])
+    .flatMap((text) => [text?.help, text?.leavesOut])
+  expect(
+    findReplacedPhrases([...help, ...Object.values(modeledSettings), ...modeledByLabs.flatMap(({ gaps }) => gaps)]),
+  ).toEqual([])
+})
+
+test.each(loadedLabs())(
+  'the texts of the $name lab use no replaced phrase',
+  (lab) => expect(findReplacedPhrases([...labTexts(lab), ...lab.presets.flatMap(presetTexts)])).toEqual([]),
+  60_000,
+)
