@@ -45,11 +45,11 @@ test('ignores a byte order mark and empty lines', () => {
 })
 
 test.each([
-  ['a case over several lines', JSON.stringify(first, null, 2), 'line 1 is no case'],
-  ['a line that breaks off', `${JSON.stringify(first)}\n{"id": `, 'line 2 is no case'],
+  ['a case over several lines', JSON.stringify(first, null, 2), 'line 1 is not a valid case'],
+  ['a truncated line', `${JSON.stringify(first)}\n{"id": `, 'line 2 is not a valid case'],
 ])('%s is reported with the expected file format', (_, text, says) => {
   expect(read(text)).toContain(says)
-  expect(read(text)).toContain('A file holds a case a line, or one document of verdicts.')
+  expect(read(text)).toContain('Use 1 case per line, or one document of verdicts.')
 })
 
 test('--help lists the layers and the exit codes', () => {
@@ -58,5 +58,5 @@ test('--help lists the layers and the exit codes', () => {
   })
   expect(status).toBe(0)
   expect(stdout).toContain('Layers: client-network,')
-  expect(stdout).toContain('Exit 0')
+  expect(stdout).toContain('Exit status: 0')
 }, 120_000)

@@ -8,8 +8,8 @@ const RUN = 1000
 
 describe('between', () => {
   test.each<readonly [name: string, a: number, b: number, range: Range]>([
-    ['two instants are its ends', 100, 300, { from: 100, to: 300 }],
-    ['whichever comes first', 300, 100, { from: 100, to: 300 }],
+    ['the range spans the 2 times', 100, 300, { from: 100, to: 300 }],
+    ['their order does not matter', 300, 100, { from: 100, to: 300 }],
     ['it counts in whole milliseconds', 99.6, 300.4, { from: 100, to: 300 }],
     ['it stays within the run', -50, 2000, { from: 0, to: RUN }],
     ['it is never empty', 400, 400, { from: 400, to: 401 }],
@@ -33,11 +33,11 @@ describe('between', () => {
 
 describe('partWithin', () => {
   test.each<readonly [name: string, range: Range, part: Range | undefined]>([
-    ['a stretch within the run is itself', { from: 10, to: 20 }, { from: 10, to: 20 }],
-    ['one that reaches beyond its end is cut there', { from: 900, to: 1200 }, { from: 900, to: RUN }],
-    ['one that begins before it is cut at its start', { from: -5, to: 20 }, { from: 0, to: 20 }],
-    ['nothing is left of one that lies behind the end', { from: RUN, to: 1200 }, undefined],
-    ['nor of one before the start', { from: -20, to: 0 }, undefined],
+    ['a range within the run is unchanged', { from: 10, to: 20 }, { from: 10, to: 20 }],
+    ['a range is clipped at the end', { from: 900, to: 1200 }, { from: 900, to: RUN }],
+    ['a range is clipped at the start', { from: -5, to: 20 }, { from: 0, to: 20 }],
+    ['a range after the end is dropped', { from: RUN, to: 1200 }, undefined],
+    ['a range before the start is dropped', { from: -20, to: 0 }, undefined],
   ])('%s', (_, range, part) => expect(clipRange(range, RUN)).toEqual(part))
 
   test('returns the same object for an unclipped range, to avoid a redraw', () => {

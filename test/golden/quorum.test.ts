@@ -55,14 +55,14 @@ test.each<[what: string, input: Record<string, unknown>, says: string]>([
     'input.losses[0][2]: expected one of Fetch,',
   ],
   ['a reset without its delay', { resets: [[1, 2, 'Fetch', 1]] }, 'input.resets[0][4]: expected a number'],
-  ['a wire that is no list', { start: { ...startOf(first), wire: 7 } }, 'input.start.wire: expected a list, got 7.'],
+  ['a wire that is not a list', { start: { ...startOf(first), wire: 7 } }, 'input.start.wire: expected a list, got 7.'],
   [
-    'a message on the wire that is no list',
+    'a wire message that is not a list',
     { start: { ...startOf(first), wire: [null] } },
     'input.start.wire[0]: expected a list',
   ],
   [
-    'a message on the wire of no known kind',
+    'an unknown kind of wire message',
     { start: { ...startOf(first), wire: [[5, 1, 2, 'Hello', 1, 1]] } },
     'input.start.wire[0][3]: expected one of Fetch,',
   ],
@@ -71,7 +71,7 @@ test.each<[what: string, input: Record<string, unknown>, says: string]>([
     { start: { nodes: { 1: { role: 'Witness', logEnd: 0, logEpoch: 0 } }, wire: [] } },
     'input.start.nodes.1.role: expected one of Unattached,',
   ],
-  ['nothing that is needed', { until: undefined }, 'input.until: expected a number, got nothing.'],
+  ['an input without the required fields', { until: undefined }, 'input.until: expected a number, got nothing.'],
   ['a setting that is missing', { config: { F: 2000 } }, 'input.config.E: expected a number, got nothing.'],
 ])('%s is reported with its path and the allowed values', (_, change, says) => {
   const verdict = replayRecording({ ...first, input: { ...(first.input as object), ...change } })

@@ -41,7 +41,7 @@ const altered = (recording: Recording, index: number, part: number, value: unkno
 
 test.each([
   ['an enabled step that is missing', 4, []],
-  ['a verdict turned round', 3, { ackedLoss: true, visibleLoss: false, blocked: false }],
+  ['an inverted result', 3, { ackedLoss: true, visibleLoss: false, blocked: false }],
   ['another state', 2, {}],
 ])('a recording with %s fails', (_, part, value) => {
   const [recording] = recordingsOf('random')

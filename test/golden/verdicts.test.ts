@@ -45,9 +45,9 @@ const changed = (recording: Recording, change: object): Recording => ({
 })
 
 test.each<[string, object]>([
-  ['one state more', { states: 331 }],
+  ['an extra state', { states: 331 }],
   ['another digest', { digest: '00000000' }],
-  ['a shortest break that there is not', { shortest: { ackedLoss: { length: 3, schedule: ['p', 'c A', 'd A'] } } }],
+  ['a nonexistent counterexample', { shortest: { ackedLoss: { length: 3, schedule: ['p', 'c A', 'd A'] } } }],
 ])('a count with %s fails', (_, change) => {
   const count = counts.find(({ id }) => id === 'gold/0.8.1/K1F1')
   if (!count) throw new Error('no such count')

@@ -18,7 +18,7 @@ test.each([
   ['tcp_retries2 = 3', kernel(3), 6656],
   ['tcp_retries2 = 5', kernel(5), 13_312],
   ['tcp_retries2 = 8', kernel(8), 106_496],
-  ['tcp_retries2 = 15, as it comes', kernel(15), 932_992],
+  ['tcp_retries2 = 15 (default)', kernel(15), 932_992],
   ['tcp_rto_max_ms = 4000 bounds the doubling', kernel(8, 4000), 22_656],
   ['tcp_rto_max_ms = 1000', kernel(15, 1000), 15_664],
   ['TCP_USER_TIMEOUT of 1 s counts from the second timeout', kernel(15, 120_000, 1000), 1416],
@@ -39,7 +39,7 @@ test('the timeout does not double while ICMP errors arrive', () => {
 // biome-ignore format: a case is one line.
 test.each([
   ['2 s, 1 s, 3 probes', { idle: 2000, interval: 1000, probes: 3 }, 0, 5000],
-  ['as it comes', { idle: 7_200_000, interval: 75_000, probes: 9 }, 0, 7_875_000],
+  ['the defaults', { idle: 7_200_000, interval: 75_000, probes: 9 }, 0, 7_875_000],
   ['TCP_USER_TIMEOUT of 2.5 s takes the place of the number of probes', { idle: 2000, interval: 1000, probes: 3 }, 2500, 3000],
   ['TCP_USER_TIMEOUT of 10 s', { idle: 2000, interval: 1000, probes: 3 }, 10_000, 10_000],
 ])('keepalive: %s', (_, keepalive, userTimeout, length) => expect(keepaliveTimeout(keepalive, userTimeout)).toBe(length))

@@ -83,7 +83,7 @@ describe('settings by release', () => {
     ['and the rest of 0.8.2: its reconnect backoff', 'kip-19-draft', 'reconnect.backoff.ms', 10],
     ['and no max.block.ms', 'kip-19-draft', 'max.block.ms', undefined],
     ['the other draft has the settings of 2.6', 'kip-601-draft', 'request.timeout.ms', 30_000],
-    ['KIP-19 added in 0.9', '0.9', 'request.timeout.ms', 30_000],
+    ['KIP-19 shipped in 0.9', '0.9', 'request.timeout.ms', 30_000],
     ['and max.block.ms with it', '0.9', 'max.block.ms', 60_000],
     ['the reconnect backoff is 10 ms in 0.8.2', '0.8.2', 'reconnect.backoff.ms', 10],
     ['and does not grow before 0.11', '0.9', 'reconnect.backoff.max.ms', undefined],
@@ -91,7 +91,7 @@ describe('settings by release', () => {
     ['KIP-601 shipped in 2.7 with 10 s', '2.7', 'socket.connection.setup.timeout.ms', 10_000],
     ['and let it grow to 127 s', '2.7', 'socket.connection.setup.timeout.max.ms', 127_000],
     ['2.8 lets it grow to 30 s only', '2.8', 'socket.connection.setup.timeout.max.ms', 30_000],
-    ['the draft names its timeout otherwise', 'kip-601-draft', 'connections.setup.timeout.ms', 10_000],
+    ['the draft has its own name for the timeout', 'kip-601-draft', 'connections.setup.timeout.ms', 10_000],
     ['and has none of the shipped name', 'kip-601-draft', 'socket.connection.setup.timeout.ms', undefined],
     ['no release has the name of the draft', '2.7', 'connections.setup.timeout.ms', undefined],
     ['2.5 tries only the first address of a name', '2.5', 'client.dns.lookup', 'default'],
@@ -102,10 +102,10 @@ describe('settings by release', () => {
     ['4.0 does', '4.0', 'metadata.recovery.strategy', 'rebootstrap'],
     ['2.0 tries a batch once', '2.0', 'retries', 0],
     ['and has no delivery timeout', '2.0', 'delivery.timeout.ms', undefined],
-    ['KIP-91 added in 2.1: any number of retries', '2.1', 'retries', 2_147_483_647],
+    ['KIP-91 shipped in 2.1 with unlimited retries', '2.1', 'retries', 2_147_483_647],
     ['within 2 min', '2.1', 'delivery.timeout.ms', 120_000],
-    ['one copy is enough to 2.8', '2.8', 'acks', '1'],
-    ['from 3.0 all replicas are waited for', '3.1', 'acks', 'all'],
+    ['acks defaults to 1 up to 2.8', '2.8', 'acks', '1'],
+    ['acks defaults to all since 3.0', '3.1', 'acks', 'all'],
     ['and idempotence is on', '3.1', 'enable.idempotence', 'true'],
     ['a batch does not linger in 3.9', '3.9', 'linger.ms', 0],
     ['and does in 4.0', '4.0', 'linger.ms', 5],
@@ -142,7 +142,7 @@ describe('settings by release', () => {
   })
 
   test('the replication help for acks mentions the numbers of 0.8 and no other lab', () => {
-    expect(settingText('acks')?.leavesOut).toMatch(/requests lab/)
+    expect(settingText('acks')?.leavesOut).toMatch(/Requests lab/)
     expect(settingText('acks', 'topic')?.leavesOut).toBeUndefined()
     expect(settingText('acks', 'topic')?.help).toMatch(/a number of replicas/)
   })

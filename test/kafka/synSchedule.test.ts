@@ -83,17 +83,17 @@ test.each(windows)(
 
 // biome-ignore format: a case is one line.
 test.each<[string, number[], number[], number]>([
-  ['Linux since 6.5 gives up after 131 s', [6, 4], [0, 1000, 2000, 3000, 4000, 5000, 7000, 11000, 19000, 35000, 67000], 131_000],
-  ['Linux before 6.5 gives up after 127 s', [6, 0], [0, 1000, 3000, 7000, 15000, 31000, 63000], 127_000],
-  ['few retries are bound in time, not in number', [2, 4], [0, 1000, 2000, 3000, 4000, 5000], 7000],
-  ['one retry likewise', [1, 4], [0, 1000, 2000], 3000],
+  ['Linux since 6.5 times out after 131 s', [6, 4], [0, 1000, 2000, 3000, 4000, 5000, 7000, 11000, 19000, 35000, 67000], 131_000],
+  ['Linux before 6.5 times out after 127 s', [6, 0], [0, 1000, 3000, 7000, 15000, 31000, 63000], 127_000],
+  ['few retries are limited by time, not by count', [2, 4], [0, 1000, 2000, 3000, 4000, 5000], 7000],
+  ['1 retry is also limited by time', [1, 4], [0, 1000, 2000], 3000],
   ['a single linear timeout', [6, 1], [0, 1000, 2000, 4000, 8000, 16000, 32000, 64000], 128_000],
   ['tcp_rto_max_ms bounds the doubling', [6, 4, 1000, 8000], [0, 1000, 2000, 3000, 4000, 5000, 7000, 11000, 19000, 27000, 35000], 43_000],
   ['TCP_USER_TIMEOUT does not act before the first retransmission', [6, 4, 1000, 120_000, 500], [0, 1000], 1000],
   ['TCP_USER_TIMEOUT ends an attempt between two SYNs', [6, 4, 1000, 120_000, 2500], [0, 1000, 2000], 2500],
   ['TCP_USER_TIMEOUT of 5 s', [6, 4, 1000, 120_000, 5000], [0, 1000, 2000, 3000, 4000], 5000],
   ['TCP_USER_TIMEOUT of 30 s', [6, 4, 1000, 120_000, 30_000], [0, 1000, 2000, 3000, 4000, 5000, 7000, 11000, 19000], 30_000],
-  ['a long TCP_USER_TIMEOUT leaves the limit in number', [2, 0, 1000, 120_000, 20_000], [0, 1000, 3000], 7000],
+  ['a long TCP_USER_TIMEOUT keeps the retry limit', [2, 0, 1000, 120_000, 20_000], [0, 1000, 3000], 7000],
   ['and can make an attempt last longer', [2, 4, 1000, 120_000, 20_000], [0, 1000, 2000, 3000, 4000, 5000, 7000], 11_000],
 ])('%s', (_, [retries = 0, ...rest], syns, givesUpAfter) => {
   expect(synSchedule(kernel(retries, ...rest), onTime)).toEqual({ syns, givesUpAfter })
@@ -106,8 +106,8 @@ test('the schedule is finite with the largest sysctls', () => {
 })
 
 test.each([
-  ['a plain length sends one SYN', { giveUpAfter: 127_000 }, [0], 127_000],
-  ['a kernel that never gives up', { giveUpAfter: null }, [0], FOREVER],
+  ['a fixed timeout sends 1 SYN', { giveUpAfter: 127_000 }, [0], 127_000],
+  ['a kernel that never times out', { giveUpAfter: null }, [0], FOREVER],
   ['a kernel before 6.5', { release: '3.7', synRetries: 3, linearTimeouts: 0 }, [0, 1000, 3000, 7000], 15_000],
 ] as const)('%s', (_, kernel, syns, givesUpAfter) => expect(synScheduleOf(kernel)).toEqual({ syns, givesUpAfter }))
 

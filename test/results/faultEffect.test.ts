@@ -11,10 +11,10 @@ const runWith = (...faults: readonly Fault[]) => traceOf(clientScenario(1, 60_00
 
 describe('a fault is', () => {
   test.each<readonly [name: string, asked: Fault, met: boolean]>([
-    ['met where a SYN is lost to it', fault(1, 'black hole'), true],
-    ['met where a RST answers the SYN', fault(1, 'refuse'), true],
-    ['met where it only makes all slower', fault(1, 'slow link', 0, 5_000), true],
-    ['not met where nobody asks the broker any more', fault(1, 'black hole', 20_000, 30_000), false],
+    ['encountered if it drops a SYN', fault(1, 'black hole'), true],
+    ['encountered if a SYN gets an RST', fault(1, 'refuse'), true],
+    ['encountered if it only adds latency', fault(1, 'slow link', 0, 5_000), true],
+    ['not encountered if the broker is no longer used', fault(1, 'black hole', 20_000, 30_000), false],
   ])('%s', (_, asked, met) => {
     expect(wasFaultEncountered(runWith(asked), 0)).toBe(met)
   })
@@ -34,7 +34,7 @@ describe('two runs are', () => {
 
   test.each<readonly [name: string, asked: Fault]>([
     ['a SYN is lost', fault(1, 'black hole', 0, 500)],
-    ['an answer comes later', { ...fault(1, 'slow link', 0, 500), slower: 1 }],
+    ['a response arrives later', { ...fault(1, 'slow link', 0, 500), slower: 1 }],
   ])('different if %s', (_, asked) => {
     expect(sameEvents(runWith(), runWith(asked))).toBe(false)
   })

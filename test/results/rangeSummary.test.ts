@@ -14,17 +14,11 @@ const setupBound = traceOf(dead, 1)
 
 test.each([
   ['SYNs that were lost', setupBound, 900, 2100, '2 events · 2 SYNs lost'],
-  ['a silence between two of them', setupBound, 8000, 9000, 'no events'],
-  [
-    'a setup timeout, in the millisecond in which it was seen',
-    setupBound,
-    10_047,
-    10_047,
-    /^\d+ events · 1 setup timeout$/,
-  ],
-  ['the kernel, where it gave up', kernelBound, 130_000, 131_099, /1 time the kernel gave up/],
-  ['what the caller got', kernelBound, 60_000, 60_000, /TimeoutException/],
-  ['a connection that came to be ready', kernelBound, 131_100, 131_200, /1 connection ready/],
+  ['no events between 2 SYNs', setupBound, 8000, 9000, 'no events'],
+  ['a setup timeout when it is detected', setupBound, 10_047, 10_047, /^\d+ events · 1 setup timeout$/],
+  ['a kernel timeout', kernelBound, 130_000, 131_099, /1 kernel timeout/],
+  ['the outcome of the call', kernelBound, 60_000, 60_000, /TimeoutException/],
+  ['a connection that became ready', kernelBound, 131_100, 131_200, /1 connection ready/],
 ])('a summary names %s', (_, trace, from, to, said) => {
   expect(summarizeRange(trace, { from, to })).toMatch(said)
 })
@@ -32,12 +26,12 @@ test.each([
 test('a summary has at most 3 kinds of events', () => {
   const all = summarizeRange(setupBound, { from: 0, to: dead.until })
   expect(all.split(' · ')).toHaveLength(4)
-  expect(all).toMatch(/^\d+ events · 2 faults begin · 14 SYNs lost · 2 setup timeouts$/)
+  expect(all).toMatch(/^\d+ events · 2 faults started · 14 SYNs lost · 2 setup timeouts$/)
 })
 
 test('refused connections are counted', () => {
   const refused = traceOf(clientScenario(1, 300, [['2.7']], { faults: [fault(1, 'refuse')] }))
-  expect(summarizeRange(refused, { from: 0, to: 300 })).toMatch(/ · \d+ refused/)
+  expect(summarizeRange(refused, { from: 0, to: 300 })).toMatch(/ · \d+ connections refused/)
 })
 
 test('both ends of the range are included', () => {

@@ -7,7 +7,7 @@ describe('parsing a cluster or network field', () => {
     ['digits', 'latency', '25', 25],
     ['blanks around them', 'latency', ' 25 ', 25],
     ['a plus sign, as Java reads it', 'latency', '+25', 25],
-    ['nothing at all of a latency', 'latency', '0', 0],
+    ['a latency of 0', 'latency', '0', 0],
     ['a whole day', 'until', '86400000', 86_400_000],
   ])('%s', (_, field, text, value) => expect(parseField(field, text)).toEqual({ value }))
 
@@ -44,15 +44,15 @@ describe('parsing a setting field', () => {
   test.each<[string, ReturnType<typeof of>, string, string, Value, RegExp | undefined]>([
     ['a number', of('2.7'), SETUP, '3000', 3000, undefined],
     ['outer blanks and a plus, as Kafka reads them', of('2.7'), SETUP, ' +3000 ', 3000, undefined],
-    ['0, which Kafka takes for a setup timeout (X8)', of('2.7'), SETUP, '0', 0, /Kafka does not validate/],
-    ['a negative setup timeout, which Kafka takes too', of('4.4'), SETUP, '-1', -1, /Kafka does not validate/],
+    ['a setup timeout of 0, which Kafka accepts (X8)', of('2.7'), SETUP, '0', 0, /Kafka does not validate/],
+    ['a negative setup timeout, which Kafka accepts', of('4.4'), SETUP, '-1', -1, /Kafka does not validate/],
     ['a base that its maximum follows (X1)', of('2.7'), 'reconnect.backoff.ms', '500', 500, /reconnect.backoff.max.ms is also 500/],
     ['a base beyond its maximum (X7)', of('3.9'), SETUP, '45000', 45_000, /always 30000 ms/],
-    ['a request timeout that draws another along (X2)', of('2.7'), 'request.timeout.ms', '130000', 130_000, /delivery.timeout.ms to 130000/],
+    ['a request timeout that raises the delivery timeout (X2)', of('2.7'), 'request.timeout.ms', '130000', 130_000, /delivery.timeout.ms to 130000/],
     ['a value below the bounds that 0.8.2 declares and never checks', of('0.8.2'), 'retry.backoff.ms', '-1', -1, undefined],
     ['a setting that replaces its successor (KIP-19)', of('0.9'), 'timeout.ms', '5000', 5000, undefined],
     ['a word', of('3.9'), 'metadata.recovery.strategy', 'rebootstrap', 'rebootstrap', undefined],
-    ['a word in capitals, where Kafka does not mind', of('3.9'), 'metadata.recovery.strategy', 'REBOOTSTRAP', 'rebootstrap', undefined],
+    ['a case-insensitive choice in capitals', of('3.9'), 'metadata.recovery.strategy', 'REBOOTSTRAP', 'rebootstrap', undefined],
   ])('%s', (_, variant, key, text, value, note) => {
     const parsed = parseSetting(variant, key, text)
     expect('value' in parsed && parsed.value).toBe(value)
@@ -64,15 +64,15 @@ describe('parsing a setting field', () => {
     ['empty', of('2.7'), SETUP, '', /is empty/, 'refuses'],
     ['a word for a number', of('2.7'), SETUP, 'thirty', /must be a number/, 'refuses'],
     ['a fraction', of('2.7'), SETUP, '0.5', /whole/, 'refuses'],
-    ['less than Kafka takes', of('2.7'), 'request.timeout.ms', '-1', /rejects values below 0/, 'refuses'],
+    ['a value below Kafka’s minimum', of('2.7'), 'request.timeout.ms', '-1', /rejects values below 0/, 'refuses'],
     ['an int beyond its type', of('2.7'), 'request.timeout.ms', '2147483648', /out of range/, 'refuses'],
     ['a long beyond its type', of('2.7'), 'max.block.ms', '9223372036854775808', /cannot parse/, 'refuses'],
-    ['a long that Kafka takes and the lab cannot count', of('2.7'), 'max.block.ms', '9223372036854775807', /Kafka accepts .*, but/, 'accepts'],
-    ['a word of no meaning', of('3.9'), 'metadata.recovery.strategy', 'never', /only these values: none, rebootstrap/, 'refuses'],
+    ['a long that is too large only for the simulator', of('2.7'), 'max.block.ms', '9223372036854775807', /Kafka accepts .*, but/, 'accepts'],
+    ['an unknown choice', of('3.9'), 'metadata.recovery.strategy', 'never', /only these values: none, rebootstrap/, 'refuses'],
     ['a word that this release dropped', of('3.1'), 'client.dns.lookup', 'default', /only these values: use_all_dns_ips/, 'refuses'],
     ['six requests in flight from 4.0 (X6)', of('4.0'), 'max.in.flight.requests.per.connection', '6', /rejects values above 5/, 'refuses'],
     ['a request timeout of 0, which the draft of KIP-19 does not bound', of('kip-19-draft'), 'request.timeout.ms', '0', /would time out in the poll that sends it/, 'accepts'],
-    ['a fetch timeout of 0, which 0.8.2 takes for ever', of('0.8.2'), 'metadata.fetch.timeout.ms', '0', /would wait forever/, 'accepts'],
+    ['a fetch timeout of 0, which is unlimited in 0.8.2', of('0.8.2'), 'metadata.fetch.timeout.ms', '0', /would wait forever/, 'accepts'],
     ['a setting that came later', of('2.6'), SETUP, '3000', /not in Kafka 2.6 \(added in Kafka 2.7\)/, undefined],
   ])('%s', (_, variant, key, text, what, kafka) => {
     const parsed = parseSetting(variant, key, text)

@@ -20,7 +20,7 @@ test.each([
   ['empty', '', /not valid JSON/],
   ['a picture', '\u0089PNG', /not valid JSON/],
   ['too large', ' '.repeat(limits.fileBytes + 1), /1000001 characters. The limit is 1000000/],
-  ['a deep nest', '['.repeat(500_000) + ']'.repeat(500_000), /object, not a list/],
+  ['deep nesting', '['.repeat(500_000) + ']'.repeat(500_000), /object, not a list/],
   ['other JSON', '{"a":1}', /field is not known/],
 ])('%s', (_, text, what) => {
   const read = fromFile(text)

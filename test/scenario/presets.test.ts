@@ -23,7 +23,7 @@ describe.each(presets.map((preset) => [preset.id, preset] as const))('%s', (id, 
   test('has a short question and things to try', () => {
     expect(preset.title.length).toBeLessThanOrEqual(64)
     expect(preset.scenario.title).toBe(preset.title)
-    expect(preset.question).toMatch(/^[A-Z].*\?$/)
+    expect(preset.question).toMatch(/^[A-Z\d].*\?$/)
     expect(preset.next).toMatch(/^[A-Z].*\.$/)
   })
 
