@@ -79,10 +79,11 @@ const results: LabResults = {
   shortResults: (scenario, traces) => quorumVariantRuns(scenario, traces).map((run, _, all) => shortResult(run, all)),
   headline,
   card: {
-    paragraphs: (result) => defaultCard.paragraphs(result).toReversed(),
+    paragraphs: (result) =>
+      defaultCard.paragraphs(result).map((paragraph) => ({ ...paragraph, text: [...paragraph.text, '.'] })),
     seeds: ({ least, most, seeds }) =>
       least === most
-        ? undefined
+        ? `${seeds} random seeds: no variation in the time without a working leader`
         : `${seeds} random seeds: ${formatDurationRange(least, most)} without a working leader`,
   },
   resultOf: (trace, scenario, variant): VariantResult =>

@@ -24,69 +24,69 @@ it('names the Fetches that check-quorum missed, when one was last heard, and how
   const five = variantRun(runPreset('five'), 'A')
   const reasons = causeTexts(five, roleChangeRow(five, 'n1', 1500)).slice(1)
   expect(reasons.slice(0, 4)).toEqual([
-    "0 n5's Fetch 1 to n1 is lost: n1 never heard a Fetch of n5.",
-    "0 n4's Fetch 1 to n1 is lost: n1 never heard a Fetch of n4.",
-    "0 n3's Fetch 1 to n1 is lost: n1 never heard a Fetch of n3.",
-    '0 n1 needs a Fetch of two other voters within 1.5 × controller.quorum.fetch.timeout.ms = 1000: from the start on only n2 sent one that came.',
+    "0 n5's Fetch 1 to n1 is lost. n1 has not handled any Fetch from n5.",
+    "0 n4's Fetch 1 to n1 is lost. n1 has not handled any Fetch from n4.",
+    "0 n3's Fetch 1 to n1 is lost. n1 has not handled any Fetch from n3.",
+    '0 n1 needs a Fetch from 2 other voters, but gets one only from n2. The check-quorum timer starts here. It lasts 1.5 × controller.quorum.fetch.timeout.ms=1000.',
   ])
-  expect(reasons.slice(4).every((reason) => reason.startsWith('0 Your fault: '))).toBe(true)
+  expect(reasons.slice(4).every((reason) => reason.startsWith('0 Fault: '))).toBe(true)
   expect(reasons.join()).not.toContain('Vote')
 })
 
-it('names a Fetch that was under way when check-quorum ran out', () => {
+it('names a Fetch that was in transit when check-quorum expired', () => {
   const edge = variantRun(runPreset('edge'), 'D')
   expect(causeTexts(edge, roleChangeRow(edge, 'n1', 1750))).toContain(
-    "1500 n2's Fetch 2 comes to n1 at 1750 ms, too late: n1 last heard one at 250 ms.",
+    "1500 n2's Fetch 2 reaches n1 too late, at 1750 ms. n1 last handled a Fetch from n2 at 250 ms.",
   )
 })
 
 it('tells that a BeginQuorumEpoch came while the fetch timer ran, and that it resets nothing', () => {
   const beacon = variantRun(runPreset('beacon'), 'B')
   expect(causeTexts(beacon, roleChangeRow(beacon, 'n2', 2000))).toContain(
-    "1010 n1's BeginQuorumEpoch came at 1010 ms: it resets no fetch timer.",
+    '1010 BeginQuorumEpoch does not reset the fetch timer. n2 receives it from n1.',
   )
 })
 
-it('tells of a leader that steps down for an answer where its epoch came from', () => {
+it('explains the origin of an epoch that makes the leader step down', () => {
   const back = variantRun(runPreset('return'), 'B')
   expect(causeTexts(back, roleChangeRow(back, 'n1', 9020))[1]).toBe(
-    "9010 n3 answers n1's BeginQuorumEpoch with FENCED_LEADER_EPOCH; epoch 5, leader unknown; it arrives at 9020 ms.",
+    "9010 n3 rejects n1's BeginQuorumEpoch with FENCED_LEADER_EPOCH (arrives at 9020 ms). The leader of epoch 5 is unknown.",
   )
   expect(causeTexts(back, roleChangeRow(back, 'n1', 9020)).join('\n')).toMatch(
-    /7985 n3's backoff .* Candidate of epoch 5/,
+    /7985 n3 becomes a candidate in epoch 5 after a backoff/,
   )
 })
 
-it('says who refused a pre-vote, and why', () => {
+it('says who rejected a pre-vote, and why', () => {
   const slow = variantRun(runPreset('slow'), 'C')
-  expect(sentence(slow.trace, roleChangeRow(slow, 'n2', 900))).toMatch(
-    /^No majority would vote for n2 \(.*n1: it leads epoch 1.*\): it is Follower of n1 in epoch 1 again, and no epoch is burnt\.$/,
+  expect(causeTexts(slow, roleChangeRow(slow, 'n2', 900))[0]).toMatch(
+    /^n2 loses the pre-vote and becomes a follower of n1 in epoch 1.*n1 rejected the request because it is the leader in epoch 1/,
   )
   expect(sentences(slow, SENT, 800).join('\n')).toContain(
-    "n3 answers n2's PreVote: rejected, as it hears n1, which last answered at 520 ms",
+    "n3 rejects n2's PreVote (arrives at 900 ms). n3 fetched from n1 at 520 ms",
   )
 })
 
-it('says that a vote is refused by who stands itself, and by who has voted', () => {
+it('says that a voter rejects a vote as a candidate or after voting', () => {
   const pause = variantRun(runPreset('pause'), 'B')
   const text = [2010, 2020].flatMap((at) => sentences(pause, SENT, at)).join('\n')
-  expect(text).toMatch(/rejected, as it (stands itself|has voted for n2)/)
+  expect(text).toMatch(/rejects .* (is a candidate itself|has voted for n2)/)
 })
 
-it('says who gets a vote where that is stored in a state of its like', () => {
+it('names the candidate when a vote is stored in the same state', () => {
   const old = variantRun(runPreset('first'), 'B')
   const texts = sentences(old, ROLE, 2544)
-  expect(texts).toContain('n2 gives n1 its vote in epoch 6: Unattached in epoch 6.')
-  expect(texts.join()).not.toContain('→')
+  expect(texts).toContain('n2 votes for n1 in epoch 6. Its state is Unattached.')
+  expect(texts.join()).not.toContain('leaves the')
 })
 
-it('says what a thread spins for, and until when, whatever comes in between', () => {
+it('gives the reason and the end of a busy loop', () => {
   const spin = variantRun(runPreset('spin'), 'B')
   expect(causeTexts(spin, first(spin, SPIN))).toEqual([
-    "n2's raft thread spins until 1040 ms: UpdateRaftVoter is due and cannot go out, while its Fetch 2 to n1 is not answered. It asks for a wait of 0 again and again.",
-    "520 n2's Fetch 2 is in flight: there is one slot a node, and nothing else goes out before its answer.",
-    '0 n2 has to tell n1 of its voter entry, by UpdateRaftVoter, controller.quorum.fetch.timeout.ms = 600 after it began to follow.',
-    '0 The run begins.',
+    "n2's Raft thread runs a busy loop until 1040 ms. UpdateRaftVoter is due but cannot be sent. Fetch 2 to n1 is in flight. The thread polls repeatedly with a timeout of 0 ms.",
+    "520 n2's Fetch 2 is in flight and blocks the next request. Only 1 request to each node can be in flight.",
+    '0 n2 becomes a follower and starts its UpdateRaftVoter timer. It must send its voter information to the leader after controller.quorum.fetch.timeout.ms=600.',
+    '0 The run starts.',
   ])
 })
 

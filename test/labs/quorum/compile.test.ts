@@ -21,10 +21,10 @@ const compiled = (scenario: Scenario, variant = 0): QuorumWorld => {
   return input.quorum
 }
 
-describe('the world that a run takes', () => {
+describe('the compiled world', () => {
   const faulty = (...faults: Fault[]): QuorumWorld => compiled(edit.setWorld(start, { faults }))
 
-  test('nodes go by their numbers, the settings by their letters', () => {
+  test('has node ids and effective settings', () => {
     const scenario = edit.setSetting(setObserver(start, 1, true), 0, ELECTION, 5)
     expect(compiled(scenario)).toMatchObject({
       voters: [1, 3],
@@ -80,7 +80,7 @@ describe('the world that a run takes', () => {
     ])
   })
 
-  test('a process that is stopped or paused twice over is so once', () => {
+  test('overlapping stops or pauses are merged', () => {
     const { events } = faulty(
       { at: 100, until: 300, kind: 'stop', node: 1, on: true },
       { at: 200, until: 400, kind: 'stop', node: 1, on: true },
@@ -100,7 +100,7 @@ describe('the world that a run takes', () => {
     ])
   })
 
-  test('what is off, or of nobody, is left out; the rest is told as it begins and ends', () => {
+  test('disabled faults and faults of missing nodes are omitted', () => {
     const { faults, cuts } = faulty(
       { at: 100, until: 300, kind: 'cut link', node: 5, on: true },
       { at: 100, until: 300, kind: 'cut link', node: 0, peer: 5, on: true },

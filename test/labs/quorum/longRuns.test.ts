@@ -46,7 +46,7 @@ test('each cut is read a few times, however many elections there are', () => {
   expect(cuts.reads() - before).toBeLessThan(5 * cuts.list.length)
 })
 
-test('what is armed at the beginning of a long run is known without its end', () => {
+test('timers at the start of a long run are found without reading its end', () => {
   const world = restless(3, { until: instant(36_000_000) })
   const { trace } = run({ quorum: world, seed: 1 })
   expect(trace.chunks.length).toBeGreaterThan(1)

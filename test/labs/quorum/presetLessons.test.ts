@@ -70,7 +70,7 @@ const lessons: readonly (readonly [id: string, says: string, outcomes: readonly 
 
 test.each(lessons)('%s: %s', (id, _, expected) => expect(outcomes(of(id))).toEqual(expected))
 
-describe('what each story turns on', () => {
+describe('the key events of each preset', () => {
   test('G03: with pre-vote a lost first Fetch costs two round trips, and no epoch', () =>
     expect(roleChanges(traceOf(of('kip-1236-pre-vote'), 3))).toEqual([
       '100 n2 Follower 1',
@@ -78,7 +78,7 @@ describe('what each story turns on', () => {
       '1300 n2 Follower 1',
     ]))
 
-  test('G11, G12: the leader is deposed once the lost one is back', () => {
+  test('G11, G12: the leader steps down when the voter returns', () => {
     const [old, newer, preVote] = tracesOf(of('return-of-a-node')).map((trace) => roleChanges(trace))
     expect(old?.filter((line) => line.includes('n1'))[0]).toBe('9530 n1 Unattached 6')
     expect(newer?.filter((line) => line.includes('n1'))[0]).toBe('9020 n1 Unattached 5')
@@ -119,7 +119,7 @@ describe('what each story turns on', () => {
       '4300 n2 Leader 4',
     ]))
 
-  test('G28: needless BeginQuorumEpoch to the fast one', () =>
+  test('G28: unnecessary BeginQuorumEpoch to the fast one', () =>
     expect(sentMessages(traceOf(of('one-slow-follower'), 2), 'BeginQuorumEpoch').slice(0, 6)).toEqual([
       '700 n2',
       '1050 n3',
@@ -129,7 +129,7 @@ describe('what each story turns on', () => {
       '2450 n2',
     ]))
 
-  test('G29: one dead bootstrap node costs the observer a request timeout, until 4540', () => {
+  test('G29: an unreachable bootstrap node costs the observer a request timeout', () => {
     const found = tracesOf(of('observer')).map((trace) => roleChanges(trace).findLast((line) => line.includes('n4')))
     expect(found).toEqual(['4580 n4 Follower 3', '4580 n4 Follower 3', '4560 n4 Follower 3'])
   })
@@ -150,12 +150,12 @@ describe('what each story turns on', () => {
   test('only the thread of 4.1 spins', () =>
     expect(tracesOf(of('spinning-follower')).map(spinStarts)).toEqual([[], ['600 n2'], []]))
 
-  test('the bound refuses the stable one, and lets the broken one through', () => {
+  test('the bound rejects the stable variant and accepts the unstable one', () => {
     const scenario = of('below-the-bound')
     const [refused] = proposedBoundMarks(scenario, 0)
     const [taken] = proposedBoundMarks(scenario, 1)
-    expect(refused).toMatchObject({ key: FETCH, text: 'KIP-1236 refuses' })
-    expect(taken).toMatchObject({ key: FETCH, text: 'KIP-1236 lets through' })
+    expect(refused).toMatchObject({ key: FETCH, text: 'KIP-1236 rejects' })
+    expect(taken).toMatchObject({ key: FETCH, text: 'KIP-1236 accepts' })
     expect(proposedBoundMarks(setQuorum(scenario, { proposedBound: undefined }), 0)).toEqual([])
   })
 })
@@ -167,7 +167,7 @@ describe('what the hints of the presets promise', () => {
   test('kip-1236-readings: with 1 ms more the second reading is stable', () =>
     expect(outcomes(edit.setSetting(of('kip-1236-readings'), 1, FETCH, 701))[1]).toBe('n1 leads epoch 1, margin 1'))
 
-  test('kip-1236-pre-vote: without pre-vote the fourth burns epochs', () =>
+  test('kip-1236-pre-vote: without pre-vote the fourth skips epochs', () =>
     expect(highestEpoch(traceOf(setSwitch(of('kip-1236-pre-vote'), 3, 'preVote', 'none'), 3))).toBeGreaterThan(2))
 
   test('one-lost-answer (G17): a request timeout of 1479 is in time, 1480 is not', () => {
@@ -200,7 +200,7 @@ describe('what the hints of the presets promise', () => {
     expect(came(turned)[1]?.[0]).toBe('1500 n2 Leader 2')
   })
 
-  test('leader-pause: right after a Fetch was parked there is more time', () => {
+  test('leader-pause: right after a Fetch starts waiting there is more time', () => {
     const later = [0, 1].reduce(
       (edited, i) => edit.updateFault(edited, i, { at: 540, until: 2500 }),
       of('leader-pause'),
@@ -218,13 +218,13 @@ describe('what the hints of the presets promise', () => {
   test('five-voters: with one more follower the leader stays', () =>
     expect(outcomes(edit.setVariantFault(of('five-voters'), 2, 0, false))[2]).toBe('n1 leads epoch 1, margin 480'))
 
-  test('churn-with-pre-vote: 701 ms are peace', () =>
+  test('churn-with-pre-vote: 701 ms is stable', () =>
     expect(outcomes(edit.setSetting(of('churn-with-pre-vote'), 2, FETCH, 701))[2]).toBe('n1 leads epoch 1, margin 1'))
 
-  test('one-slow-follower: 701 ms are peace', () =>
+  test('one-slow-follower: 701 ms is stable', () =>
     expect(outcomes(inAll(of('one-slow-follower'), FETCH, 701))).toEqual(Array(3).fill('n1 leads epoch 1, margin 1')))
 
-  test('update-raft-voter: with a timer only, nobody needs to be told', () =>
+  test('update-raft-voter: with a timer only, no BeginQuorumEpoch is sent', () =>
     expect(
       sentMessages(traceOf(setSwitch(of('update-raft-voter'), 2, 'updateVoter', 'timer only'), 2), 'BeginQuorumEpoch'),
     ).toEqual([]))

@@ -94,7 +94,7 @@ const check = (law: (trace: Trace, world: QuorumWorld) => void, runs = 60): void
     { numRuns: runs },
   )
 
-test('a margin is the deadline before minus the arrival of a good answer, and more than 0', () => {
+test('a margin is the deadline before minus the arrival of a successful response, and more than 0', () => {
   check((trace) => {
     const deadlines = new Map<number, number>()
     const resets = new Map(quorumHistory(trace).resets.map((reset) => [reset.row, reset]))
@@ -110,7 +110,7 @@ test('a margin is the deadline before minus the arrival of a good answer, and mo
   })
 })
 
-test('an election is of an epoch of its own, set off no later than it begins, and won by one node at most', () => {
+test('each election has its own epoch, an earlier trigger and at most 1 winner', () => {
   check((trace, world) => {
     const elections = electionsOf(trace, world)
     const epochs = elections.map(({ epoch }) => epoch)
@@ -162,7 +162,7 @@ test('each row has a whole sentence, and each cause lies before what it explains
   }, 15)
 })
 
-test('the verdict, the elections and the rules are whole, and what is armed at an instant began before it', () => {
+test('results, elections and conditions are complete, and running timers started earlier', () => {
   check((trace, world) => {
     const { headline, sentence: says, caller, row } = quorumResult(trace, world)
     if (headline === undefined) expect(trace.ended).not.toBe('until')

@@ -27,15 +27,15 @@ const start = presetScenario('one-lost-answer')
 
 const lossOf = (more: Any) => ({ at: 0, kind: 'lose message', node: 0, peer: 1, on: true, ...more })
 
-describe('what the timeouts leave room for', () => {
+describe('timeout advice', () => {
   const advice = (scenario: Scenario, variant: number, rule: string) =>
     timeoutAdviceFor(scenario, variant).filter((each) => each.rule === rule)
 
   // biome-ignore format: a case is one line.
   test.each<[string, number, number, number, boolean, string]>([
-    ['G10: 249 ms leave 2', 3, 1000, 249, true, 'F 1000 is more than W 500 + 249 there + 249 back = 998 ms: 2 ms to spare'],
-    ['G10: 250 ms leave nothing', 3, 1000, 250, false, 'F 1000 is not more than W 500 + 250 there + 250 back = 1000 ms'],
-    ['G09: 600 ms at 10 ms', 3, 600, 10, true, '= 520 ms: 80 ms to spare'],
+    ['G10: 249 ms leave 2', 3, 1000, 249, true, '998 ms: 249 ms to the leader, 500 ms long poll and 249 ms back. The fetch timeout of 1000 ms leaves a margin of 2 ms'],
+    ['G10: 250 ms leave nothing', 3, 1000, 250, false, '250 ms back. The fetch timeout of 1000 ms expires first'],
+    ['G09: 600 ms at 10 ms', 3, 600, 10, true, 'leaves a margin of 80 ms'],
   ])('%s', (_, variant, fetch, latency, holds, says) => {
     const [found] = advice(edit.setWorld(edit.setSetting(start, variant, FETCH, fetch), { latency }), variant, 'I1')
     expect(found?.holds).toBe(holds)
@@ -45,20 +45,20 @@ describe('what the timeouts leave room for', () => {
   test('followers that are as far away are named together', () => {
     const apart = advice(setLinkLatency(start, 2, 0, 300), 0, 'I1')
     expect(apart.map(({ about }) => about)).toEqual([
-      'n2: an idle Fetch is answered in time',
-      'n3: an idle Fetch is answered in time',
+      'An idle Fetch from n2 completes in time',
+      'An idle Fetch from n3 completes in time',
     ])
-    expect(advice(start, 0, 'I1').map(({ about }) => about)).toEqual(['n2, n3: an idle Fetch is answered in time'])
+    expect(advice(start, 0, 'I1').map(({ about }) => about)).toEqual(['An idle Fetch from n2 and n3 completes in time'])
   })
 
   // biome-ignore format: a case is one line.
   test.each<[string, string, number, boolean, RegExp]>([
-    ['G15: Q = F is too late in 3.9.0', '3.9.0', 2000, false, /Q 2000 is not less than F − W − round trip = 1480 ms/],
-    ['G17: 1480 is, too', '3.9.0', 1480, false, /Q 1480 is not less/],
-    ['G17: 1479 is not', '3.9.0', 1479, true, /n2 asks again in time/],
-    ['nothing helps in 3.7', '3.7', 1000, false, /Nothing wakes a follower/],
-    ['from 3.9.1 on a detour may take a round trip', '3.9.1', 1460, false, /1460 is not less than F − W − round trip − 20 for a detour over another node = 1460 ms/],
-    ['and 1 ms less is in time all the same', '3.9.1', 1459, true, /1459 is less/],
+    ['G15: Q = F is too late in 3.9.0', '3.9.0', 2000, false, /leaves 1480 ms .* 2000 ms is not shorter/],
+    ['G17: 1480 is, too', '3.9.0', 1480, false, /1480 ms is not shorter/],
+    ['G17: 1479 is not', '3.9.0', 1479, true, /n2 retries in time/],
+    ['nothing helps in 3.7', '3.7', 1000, false, /does not wake the follower/],
+    ['from 3.9.1 on a detour may take a round trip', '3.9.1', 1460, false, /20 ms detour .* leaves 1460 ms .* 1460 ms is not shorter/],
+    ['and 1 ms less is in time all the same', '3.9.1', 1459, true, /1459 ms is shorter/],
   ])('%s', (_, kafka, request, holds, says) => {
     const scenario = edit.setSetting(edit.setKafkaRelease(start, 0, kafka), 0, REQUEST, request)
     const [found] = advice(scenario, 0, 'I5')
@@ -66,7 +66,7 @@ describe('what the timeouts leave room for', () => {
     expect(found?.says).toMatch(says)
   })
 
-  test('a request timeout below the parking of a Fetch is said', () => {
+  test('reports a request timeout that is shorter than an idle Fetch', () => {
     const [found] = advice(edit.setSetting(start, 2, REQUEST, 520), 2, 'request')
     expect(found).toMatchObject({ holds: false, key: REQUEST })
     expect(advice(edit.setSetting(start, 2, REQUEST, 521), 2, 'request')[0]?.holds).toBe(true)
@@ -77,7 +77,7 @@ describe('what the timeouts leave room for', () => {
     const [found] = advice(far, 1, 'I5')
     expect(found).toMatchObject({ holds: false, moot: true })
     expect(found?.says).toBe(
-      'Q 600 is not more than W + round trip = 900 ms, so that each Fetch is sent again before its answer can have come, lost or not. F 2000 with Q 1000 would do.',
+      'The request timeout of 600 ms is too short for an idle Fetch of 900 ms. Every Fetch is retried, lost or not. Use controller.quorum.fetch.timeout.ms=2000 with controller.quorum.request.timeout.ms=1000.',
     )
     expect(
       proposedBoundMarks(setQuorum(far, { proposedBound: true }), 1).filter(({ says }) => says.includes('lost or not')),
@@ -88,7 +88,7 @@ describe('what the timeouts leave room for', () => {
     controllerReleases
       .map(({ id }) => id)
       .filter((kafka) => suggestedTimeoutsFor(edit.setKafkaRelease(start, 1, kafka), 1)),
-  )('with the pair that is named no fetch timer runs out after one silent loss: %s', (kafka) => {
+  )('the suggested timeouts tolerate 1 lost message: %s', (kafka) => {
     for (const latency of [0, 10, 100, 200, 350])
       for (const message of ['Fetch', 'Fetch answer'] as const) {
         const from = message === 'Fetch' ? 1 : 0
@@ -111,12 +111,12 @@ describe('what the timeouts leave room for', () => {
       }
   })
 
-  test('W against F/2 is a matter of 4.2 on', () => {
+  test('the BeginQuorumEpoch check applies since 4.2', () => {
     expect(advice(start, 2, 'I2')).toEqual([])
     expect(advice(start, 3, 'I2')[0]).toMatchObject({ holds: true })
     const tight = advice(edit.setSetting(start, 3, FETCH, 1040), 3, 'I2')[0]
     expect(tight?.holds).toBe(false)
-    expect(tight?.says).toContain('= 520 ms is not less than F/2 520')
+    expect(tight?.says).toContain('Half the fetch timeout is 520 ms. A healthy voter may receive')
   })
 
   test('an election takes a round trip, two with pre-vote, and a way more', () => {
@@ -125,31 +125,31 @@ describe('what the timeouts leave room for', () => {
     expect(advice(far, 3, 'election')[0]).toMatchObject({ holds: false, key: ELECTION })
   })
 
-  test('a leader alone has nobody to wait for', () => expect(timeoutAdviceFor(setVoters(start, 1), 0)).toEqual([]))
+  test('a single voter gets no advice', () => expect(timeoutAdviceFor(setVoters(start, 1), 0)).toEqual([]))
 
-  test('the proposed bound says what it refuses, and what it lets through', () => {
+  test('the proposed bound marks what it rejects and accepts', () => {
     const shown = setQuorum(start, { proposedBound: true })
     const marks = (scenario: Scenario) =>
       proposedBoundMarks(scenario, 1).map(({ key, text }) => [key, text.replace('KIP-1236 ', '')])
     expect(proposedBoundMarks(start, 1)).toEqual([])
     expect(marks(edit.setSetting(shown, 1, FETCH, 999))).toEqual([
-      [FETCH, 'refuses'],
-      [REQUEST, 'lets through'],
+      [FETCH, 'rejects'],
+      [REQUEST, 'accepts'],
     ])
-    expect(marks(shown)).toEqual([[REQUEST, 'lets through']])
+    expect(marks(shown)).toEqual([[REQUEST, 'accepts']])
     expect(marks(edit.setSetting(shown, 1, REQUEST, 1000))).toEqual([])
     expect(marks(edit.setWorld(edit.setSetting(shown, 1, FETCH, 1000), { latency: 250 }))).toEqual([
-      [FETCH, 'lets through'],
-      [REQUEST, 'lets through'],
+      [FETCH, 'accepts'],
+      [REQUEST, 'accepts'],
     ])
   })
 
   // biome-ignore format: a case is one line.
   test.each<[string, Fault, RegExp]>([
-    ['a message that nobody sends there', lossOf({ message: 'UpdateRaftVoter' }), /from Kafka 4.1 on/],
-    ['a fault beyond the run', { at: 6000, kind: 'stop', node: 0, on: true }, /never happens/],
-    ['a link to a node that is not there', { at: 0, kind: 'cut link', node: 0, peer: 7, on: true }, /no node n8 now/],
-  ])('%s is said to do nothing', (_, fault, says) => {
+    ['a message that nobody sends there', lossOf({ message: 'UpdateRaftVoter' }), /since Kafka 4.1/],
+    ['a fault beyond the run', { at: 6000, kind: 'stop', node: 0, on: true }, /run ends|end of the run/],
+    ['a link to a node that is not there', { at: 0, kind: 'cut link', node: 0, peer: 7, on: true }, /no node n8/],
+  ])('%s has no effect', (_, fault, says) => {
     const scenario = edit.removeVariant(edit.setWorld(start, { faults: [fault] }), 3)
     expect(quorumFaultRemarks(scenario).map((remark) => remark.says)).toEqual([expect.stringMatching(says)])
   })

@@ -46,43 +46,43 @@ function problemsOf(input: unknown): readonly Problem[] {
 
 const lossOf = (more: Any) => ({ at: 0, kind: 'lose message', node: 0, peer: 1, on: true, ...more })
 
-describe('one slip, said at its place', () => {
+describe('an invalid value is reported at its path', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, (input: Any) => void, string, RegExp]>([
-    ['nobody at all', (s) => (s.world.nodes = []), 'world.nodes', /at least 1/],
-    ['nobody with a vote', (s) => s.world.nodes.forEach((node: Any) => (node.observer = true)), 'world.nodes', /No node has a vote/],
-    ['ten voters', (s) => (s.world.nodes = Array.from({ length: 10 }, () => ({}))), 'world.nodes', /10 voters; at most 9/],
-    ['more nodes than there may be', (s) => (s.world.nodes = Array.from({ length: 21 }, () => ({ observer: true }))), 'world.nodes', /21 nodes; at most 20/],
+    ['no nodes', (s) => (s.world.nodes = []), 'world.nodes', /too few nodes/],
+    ['no voters', (s) => s.world.nodes.forEach((node: Any) => (node.observer = true)), 'world.nodes', /has no voters/],
+    ['ten voters', (s) => (s.world.nodes = Array.from({ length: 10 }, () => ({}))), 'world.nodes', /10 voters. The maximum is 9/],
+    ['more nodes than there may be', (s) => (s.world.nodes = Array.from({ length: 21 }, () => ({ observer: true }))), 'world.nodes', /too many nodes \(21\)/],
     ['a node that is half an observer', (s) => (s.world.nodes[2].observer = 'both'), 'world.nodes.2.observer', /true or false/],
-    ['a node of another name', (s) => (s.world.nodes[2].name = 'controller 3'), 'world.nodes.2.name', /not possible here/],
-    ['a node with two addresses', (s) => (s.world.nodes[2].addresses = 2), 'world.nodes.2.addresses', /not possible here/],
+    ['a node of another name', (s) => (s.world.nodes[2].name = 'controller 3'), 'world.nodes.2.name', /not known/],
+    ['a node with two addresses', (s) => (s.world.nodes[2].addresses = 2), 'world.nodes.2.addresses', /cannot be 2/],
     ['a latency beyond a minute', (s) => (s.world.latency = 60_001), 'world.latency', /at most 60000 ms/],
     ['a negative latency', (s) => (s.world.latency = -1), 'world.latency', /negative/],
-    ['a start of no meaning', (s) => (s.world.workload.start = 'chaos'), 'world.workload.start', /not possible/],
-    ['a link to nobody', (s) => (s.world.workload.links = [{ from: 0, to: 3, latency: 5 }]), 'world.workload.links.0.to', /no node n4/],
-    ['a link of a node to itself', (s) => (s.world.workload.links = [{ from: 1, to: 1, latency: 5 }]), 'world.workload.links.0', /one node to another/],
-    ['a way that is named twice', (s) => (s.world.workload.links = [{ from: 0, to: 1, latency: 5 }, { from: 0, to: 1, latency: 6 }]), 'world.workload.links.1', /named twice/],
+    ['a start of no meaning', (s) => (s.world.workload.start = 'chaos'), 'world.workload.start', /not known/],
+    ['a link to a missing node', (s) => (s.world.workload.links = [{ from: 0, to: 3, latency: 5 }]), 'world.workload.links.0.to', /no node n4/],
+    ['a link of a node to itself', (s) => (s.world.workload.links = [{ from: 1, to: 1, latency: 5 }]), 'world.workload.links.0', /to itself/],
+    ['a way that is listed twice', (s) => (s.world.workload.links = [{ from: 0, to: 1, latency: 5 }, { from: 0, to: 1, latency: 6 }]), 'world.workload.links.1', /listed twice/],
     ['a link without a length', (s) => (s.world.workload.links = [{ from: 0, to: 1 }]), 'world.workload.links.0.latency', /missing/],
     ['a bound that is neither shown nor not', (s) => (s.world.workload.proposedBound = 1000), 'world.workload.proposedBound', /true or false/],
-    ['a fault of a client', (s) => (s.world.faults[0] = { at: 0, kind: 'black hole', node: 0, on: true }), 'world.faults.0.kind', /“black hole” is not possible/],
-    ['a segment of TCP to lose', (s) => (s.world.faults[0].message = 'SYN'), 'world.faults.0.message', /“SYN” is not possible/],
+    ['a fault of a client', (s) => (s.world.faults[0] = { at: 0, kind: 'black hole', node: 0, on: true }), 'world.faults.0.kind', /"black hole" is not known/],
+    ['a segment of TCP to lose', (s) => (s.world.faults[0].message = 'SYN'), 'world.faults.0.message', /"SYN" is not known/],
     ['a link to itself that fails', (s) => (s.world.faults[0].peer = 0), 'world.faults.0.peer', /no link to itself/],
     ['the other node beyond the limit', (s) => (s.world.faults[0].peer = 20), 'world.faults.0.peer', /at most 19/],
-    ['word of a lost answer', (s) => (s.world.faults[0] = lossOf({ message: 'Vote answer', toldAfter: 20 })), 'world.faults.0.toldAfter', /Nobody is told/],
-    ['an address of a node', (s) => (s.world.faults[0].address = 1), 'world.faults.0.address', /one address/],
-    ['an end of what happens in a moment', (s) => (s.world.faults[0] = { at: 0, until: 5, kind: 'resign', node: 0, on: true }), 'world.faults.0.until', /has no end/],
-    ['a way of a pause', (s) => (s.world.faults[0] = { at: 0, kind: 'pause', node: 0, way: 'to broker', on: true }), 'world.faults.0.way', /Only cut link and slow link/],
-    ['a pause that ends in no order', (s) => (s.world.faults[0] = { at: 0, kind: 'pause', node: 0, resumes: 'at random', on: true }), 'world.faults.0.resumes', /not possible/],
-    ['a release without its quorum', (s) => (s.variants[0].kafka = '3.9'), 'variants.0.kafka', /not offered. It is two here/],
-    ['a release from before KRaft', (s) => (s.variants[0].kafka = '2.7'), 'variants.0.kafka', /not possible/],
-    ['a setting of a producer', (s) => (s.variants[0].config = { producer: {} }), 'variants.0.config.producer', /no such field/],
-    ['a producer’s key among the controller’s', (s) => (s.variants[0].config = { controller: { 'linger.ms': 5 } }), 'variants.0.config.controller.linger.ms', /no setting of that name/],
-    ['a knob of a client', (s) => (s.variants[0].knobs = { nodeChoice: 'last visited' }), 'variants.0.knobs.nodeChoice', /no such field/],
-    ['a kernel of a variant', (s) => (s.variants[0].world = { kernel: { giveUpAfter: 5 } }), 'variants.0.world.kernel', /no such field/],
-    ['a negative timeout in 4.1', (s) => (s.variants[3].config = { controller: { [FETCH]: -1 } }), `variants.3.config.controller.${FETCH}`, /refuses less than 0/],
-    ['a negative timeout in 3.9.0, which takes it', (s) => (s.variants[1].config = { controller: { [FETCH]: -1 } }), `variants.1.config.controller.${FETCH}`, /Kafka itself would take this number; .*IllegalArgumentException/],
-    ['an int beyond its type', (s) => (s.variants[1].config = { controller: { [FETCH]: 2 ** 31 } }), `variants.1.config.controller.${FETCH}`, /not a number of type int/],
-    ['a quorum in the lab of connections', (s) => (s.lab = 'client'), 'world.workload.kind', /client has no application of the kind quorum/],
+    ['a reset for a lost response', (s) => (s.world.faults[0] = lossOf({ message: 'Vote answer', toldAfter: 20 })), 'world.faults.0.toldAfter', /Only the loss of a request/],
+    ['an address of a node', (s) => (s.world.faults[0].address = 1), 'world.faults.0.address', /only 1 address/],
+    ['an end of what happens in a moment', (s) => (s.world.faults[0] = { at: 0, until: 5, kind: 'resign', node: 0, on: true }), 'world.faults.0.until', /has no duration/],
+    ['a way of a pause', (s) => (s.world.faults[0] = { at: 0, kind: 'pause', node: 0, way: 'to broker', on: true }), 'world.faults.0.way', /"cut link" or "slow link"/],
+    ['a pause that ends in no order', (s) => (s.world.faults[0] = { at: 0, kind: 'pause', node: 0, resumes: 'at random', on: true }), 'world.faults.0.resumes', /not known/],
+    ['a release without its quorum', (s) => (s.variants[0].kafka = '3.9'), 'variants.0.kafka', /not supported. Choose 3.9.0 or 3.9.1/],
+    ['a release from before KRaft', (s) => (s.variants[0].kafka = '2.7'), 'variants.0.kafka', /not known/],
+    ['a setting of a producer', (s) => (s.variants[0].config = { producer: {} }), 'variants.0.config.producer', /field is not known/],
+    ['a producer’s key among the controller’s', (s) => (s.variants[0].config = { controller: { 'linger.ms': 5 } }), 'variants.0.config.controller.linger.ms', /setting is not supported/],
+    ['a knob of a client', (s) => (s.variants[0].knobs = { nodeChoice: 'last visited' }), 'variants.0.knobs.nodeChoice', /field is not known/],
+    ['a kernel of a variant', (s) => (s.variants[0].world = { kernel: { giveUpAfter: 5 } }), 'variants.0.world.kernel', /field is not known/],
+    ['a negative timeout in 4.1', (s) => (s.variants[3].config = { controller: { [FETCH]: -1 } }), `variants.3.config.controller.${FETCH}`, /rejects values below 0/],
+    ['a negative timeout in 3.9.0, which takes it', (s) => (s.variants[1].config = { controller: { [FETCH]: -1 } }), `variants.1.config.controller.${FETCH}`, /Kafka accepts this value, .*IllegalArgumentException/],
+    ['an int beyond its type', (s) => (s.variants[1].config = { controller: { [FETCH]: 2 ** 31 } }), `variants.1.config.controller.${FETCH}`, /out of range for Kafka’s type int/],
+    ['a quorum in the lab of connections', (s) => (s.lab = 'client'), 'world.workload.kind', /"client" lab has no workload of kind "quorum"/],
   ])('%s', (_, bend, path, what) => {
     const problems = problemsOf(bent(bend))
     expect(problems.map((problem) => problem.path)).toContain(path)
@@ -92,12 +92,12 @@ describe('one slip, said at its place', () => {
     expect(problem?.hint).toMatch(/[.!?]$/)
   })
 
-  test('of a question without anybody to vote a sound one is kept', () => {
+  test('a scenario without voters gets a valid fallback', () => {
     const kept = salvage(bent((s) => s.world.nodes.forEach((node: Any) => (node.observer = true))))
     expect(kept?.world.nodes.map(({ observer }) => observer)).toEqual([undefined, undefined, undefined])
   })
 
-  test('what concerns a client need not be said', () => {
+  test('client fields are optional', () => {
     const input = bent((s) => {
       for (const key of ['kernel', 'service', 'jitter', 'selectOvershootMs']) delete s.world[key]
       s.world.nodes = [{}, {}, {}]
@@ -106,7 +106,7 @@ describe('one slip, said at its place', () => {
   })
 })
 
-describe('odd numbers run, and end', () => {
+describe('extreme values run to the end', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, (scenario: Scenario) => Scenario]>([
     ['one voter', (s) => setVoters(s, 1)],
@@ -143,16 +143,16 @@ describe('odd numbers run, and end', () => {
 })
 
 describe('edits', () => {
-  test('of fewer voters the last ones go, and their faults wait', () => {
+  test('removing voters keeps their faults', () => {
     const fewer = setVoters(edit.addFault(start, { at: 5, kind: 'stop', node: 2, on: true }), 2)
     expect(fewer.world.nodes.map(({ name }) => name)).toEqual(['n1', 'n2'])
     expect(quorumFaultRemarks(fewer).map(({ says }) => says)).toEqual([
-      'There is no node n3 now: the fault is kept for when there is one.',
+      'There is no node n3. The fault applies when you add that node.',
     ])
     expect(quorumFaultRemarks(setVoters(fewer, 3))).toEqual([])
   })
 
-  test('the nodes behind one that goes take the numbers before theirs, with links and faults', () => {
+  test('removing a node renumbers later nodes, links and faults', () => {
     const scenario = setLinkLatency(setLinkLatency(start, 2, 0, 50), 1, 0, 70)
     const less = removeQuorumNode(edit.addFault(scenario, { at: 5, kind: 'cut link', node: 2, peer: 0, on: true }), 1)
     expect(less.world.workload).toEqual({ kind: 'quorum', start: 'steady', links: [{ from: 1, to: 0, latency: 50 }] })
@@ -163,7 +163,7 @@ describe('edits', () => {
     expect(problemsOf(less)).toEqual([])
   })
 
-  test('somebody always has a vote, and no more than nine do', () => {
+  test('a quorum has 1 to 9 voters', () => {
     const one = setVoters(start, 1)
     expect(setObserver(one, 0, true)).toBe(one)
     expect(removeQuorumNode(one, 0)).toBe(one)
@@ -173,7 +173,7 @@ describe('edits', () => {
     expect(setVoters(start, 99).world.nodes).toHaveLength(9)
   })
 
-  test('where there is no room for another node, observers get the votes that are asked for', () => {
+  test('at the node limit, observers become voters', () => {
     const full = Array.from({ length: 19 }).reduce<Scenario>((all) => addNode(all, true), setVoters(start, 1))
     const nine = setVoters(full, 9)
     expect(nine.world.nodes.map(({ observer }) => observer ?? false)).toEqual([
@@ -183,7 +183,7 @@ describe('edits', () => {
     expect(problemsOf(nine)).toEqual([])
   })
 
-  test('a fault loses the other end that it becomes itself, and word of what is an answer now', () => {
+  test('editing a fault drops the fields that no longer apply', () => {
     const moved = edit.updateFault(start, 0, { node: 1 })
     expect(moved.world.faults[0]?.peer).toBeUndefined()
     const scenario = edit.addFault(start, {
@@ -199,18 +199,18 @@ describe('edits', () => {
     expect(problemsOf(answer)).toEqual([])
   })
 
-  test('another release keeps the rules that were turned and parks no setting', () => {
+  test('changing the release keeps the switches and settings', () => {
     const scenario = edit.setSwitchOverrides(edit.setSetting(start, 1, FETCH, 900), 1, { preVote: 'asked' })
     const { variants } = edit.setKafkaRelease(scenario, 1, '4.2')
     expect(variants[1]).toEqual({
-      name: '3.9.0, Q = F = 2000',
+      name: 'Kafka 4.2',
       kafka: '4.2',
       knobs: { preVote: 'asked' },
       config: { controller: { [FETCH]: 900 } },
     })
   })
 
-  test('a quorum is asked of no other lab', () => {
+  test('a quorum does not convert to another lab', () => {
     expect(convertToLab(start, 'client')).toBe(start)
     expect(convertToLab(presetScenario('two-dead-of-three'), 'quorum').lab).toBe('client')
   })
@@ -246,7 +246,7 @@ describe('links', () => {
   })
 })
 
-test('whatever is asked runs to its end, or to the limit of its rows', () => {
+test('any scenario runs to its end or its event limit', () => {
   fc.assert(
     fc.property(anyQuorumScenario, (scenario) => {
       scenario.variants.forEach((_, variant) => {
@@ -265,5 +265,5 @@ test('a number typed for a setting is taken as Kafka takes it', () => {
   expect(parseSetting(of('4.1'), FETCH, 'soon', FETCH, 'controller')).toMatchObject({ problem: { kafka: 'refuses' } })
 })
 
-test('the first question of the lab is the one that is asked most', () =>
-  expect(presetOf('thousand-at-200')?.title).toBe('1000 ms at 200 ms, and one lost answer'))
+test('the lab opens with the lost response', () =>
+  expect(presetOf('thousand-at-200')?.title).toBe('One lost response at 200 ms latency'))

@@ -3,6 +3,7 @@ import { NEVER } from '../../../src/core/time.ts'
 import { kinds, NONE } from '../../../src/core/trace/eventKinds.ts'
 import { type Word, word } from '../../../src/core/trace/words.ts'
 import { quorumCauses } from '../../../src/labs/quorum/explain/causes.ts'
+import { fullText } from '../../../src/labs/quorum/explain/sentences.ts'
 import { quorumFaultKinds } from '../../../src/labs/quorum/scenario/world.ts'
 import * as kind from '../../../src/labs/quorum/trace/events.ts'
 import * as rule from '../../../src/labs/quorum/trace/rules.ts'
@@ -16,7 +17,7 @@ const plainly = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, 
 function said(tell: (story: QuorumTraceBuilder) => number): string {
   const story = new QuorumTraceBuilder(3)
   const row = tell(story)
-  return plainly(sentence(story.finish(), row))
+  return plainly(fullText(story.finish(), row))
 }
 
 describe('every kind of row that only a quorum has', () => {
@@ -48,57 +49,51 @@ describe('a fault of a node', () => {
       'cut link',
       NEVER,
       [2, out, NONE, 1],
-      'The link from n1 to n2 is cut: what is sent on it is lost, and nobody is told.',
-      'The link from n1 to n2 is back.',
+      'The link from n1 to n2 is cut. Messages are lost without an error.',
+      'The cut of the link from n1 to n2 ends.',
     ],
     [
       'cut link',
       800,
       [2, back, NONE, 1],
-      'The link from n2 to n1 is cut, until 800 ms: what is sent on it is lost, and nobody is told.',
-      'The link from n2 to n1 is back.',
+      'The link from n2 to n1 is cut until 800 ms. Messages are lost without an error.',
+      'The cut of the link from n2 to n1 ends.',
     ],
     [
       'cut link',
       NEVER,
       [3, both, NONE, 1],
-      'Both links between n1 and n3 are cut: what is sent on them is lost, and nobody is told.',
-      'Both links between n1 and n3 are back.',
+      'Both links between n1 and n3 are cut. Messages are lost without an error.',
+      'The cut of both links between n1 and n3 ends.',
     ],
     [
       'cut link',
       NEVER,
       [NONE, both, NONE, 1],
-      'All links of n1, both ways, are cut: what is sent on them is lost, and nobody is told.',
-      'All links of n1, both ways, are back.',
+      'All links to and from n1 are cut. Messages are lost without an error.',
+      'The cut of all links to and from n1 ends.',
     ],
     [
       'slow link',
       NEVER,
       [2, out, NONE, 1],
-      'The link from n1 to n2 gets slow: messages on it take longer.',
-      'The link from n1 to n2 is as fast as before.',
+      'The link from n1 to n2 is slow.',
+      'The slowdown of the link from n1 to n2 ends.',
     ],
-    [
-      'slow link',
-      NEVER,
-      [NONE, back, NONE, 1],
-      'All links to n1 get slow: messages on them take longer.',
-      'All links to n1 are as fast as before.',
-    ],
+    ['slow link', NEVER, [NONE, back, NONE, 1], 'All links to n1 are slow.', 'The slowdown of all links to n1 ends.'],
     [
       'lose message',
       NEVER,
       [2, out, 'Fetch answer', 1],
-      'The next Fetch answer from n1 to n2 will be lost.',
-      'Every Fetch answer from n1 to n2 gets through.',
+      'The next Fetch response from n1 to n2 is lost.',
+      'The fault no longer drops any Fetch response from n1 to n2.',
     ],
     [
       'lose message',
       NEVER,
       [NONE, out, 'Vote', 3],
-      'Vote number 3 from n1 to each other node, counted from now, will be lost.',
-      'Every Vote from n1 to each other node gets through.',
+      'The 3rd Vote from n1 to each other node is lost. The count begins when the fault starts.',
+      'The fault no longer drops any Vote from n1 to each other node.',
     ],
   ])('%s (until %s, %j) names the links or the message that it hits', (what, until, hits, begins, ends) => {
     expect(said((story) => story.fault(1, what, until, ...hits))).toBe(begins)
@@ -107,14 +102,14 @@ describe('a fault of a node', () => {
 })
 
 describe('a change of state', () => {
-  it('by the fetch timer says how long there was no good answer, and by which setting', () => {
+  it('by the fetch timer says how long there was no successful response, and by which setting', () => {
     const text = said((story) => {
       const timers = addStableLeader(story, 3)
       story.at = 2000
       return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
     })
     expect(text).toBe(
-      "n2's fetch timer runs out: no good answer to its Fetch for 2000 ms (controller.quorum.fetch.timeout.ms). It becomes Candidate of epoch 2.",
+      'n2 has no successful Fetch for 2000 ms and becomes a candidate in epoch 2. The limit is controller.quorum.fetch.timeout.ms.',
     )
   })
 
@@ -126,7 +121,7 @@ describe('a change of state', () => {
       story.at = 500
       return story.role(3, 'Follower', 'Candidate', 2, NONE, { armedBy: timer })
     })
-    expect(text).toBe("n3's fetch timer runs out, which EndQuorumEpoch had shortened. It becomes Candidate of epoch 2.")
+    expect(text).toBe('n3 becomes a candidate in epoch 2 because EndQuorumEpoch shortened its fetch timer.')
   })
 
   it('by check-quorum says that no majority has fetched', () => {
@@ -137,27 +132,20 @@ describe('a change of state', () => {
       return story.role(1, 'Leader', 'Resigned', 1, 1, { armedBy: timer })
     })
     expect(text).toBe(
-      'No majority has fetched from n1 for 3000 ms (check-quorum: 1.5 × controller.quorum.fetch.timeout.ms): it resigns. It becomes Resigned in epoch 1.',
+      'n1 resigns because no majority has fetched for 3000 ms (check-quorum). It becomes Resigned in epoch 1. The limit is 1.5 × controller.quorum.fetch.timeout.ms.',
     )
   })
 
   it.each([
-    ['Vote answer', 'Candidate', 'Leader', 2, 2, 'A majority of the voters has voted for n2: it is Leader of epoch 2.'],
-    [
-      'PreVote answer',
-      'Prospective',
-      'Candidate',
-      2,
-      NONE,
-      'A majority of the voters would vote for n2: it becomes Candidate of epoch 2.',
-    ],
+    ['Vote answer', 'Candidate', 'Leader', 2, 2, 'n2 wins a majority of votes and becomes the leader in epoch 2.'],
+    ['PreVote answer', 'Prospective', 'Candidate', 2, NONE, 'n2 wins the pre-vote and becomes a candidate in epoch 2.'],
     [
       'PreVote answer',
       'Prospective',
       'Follower',
       1,
       1,
-      'No majority would vote for n2: it is Follower of n1 in epoch 1 again, and no epoch is burnt.',
+      'n2 loses the pre-vote and becomes a follower of n1 in epoch 1. A failed pre-vote starts no new epoch.',
     ],
     [
       'BeginQuorumEpoch',
@@ -165,9 +153,16 @@ describe('a change of state', () => {
       'Follower',
       1,
       1,
-      "n2 learns from n1's BeginQuorumEpoch who leads: it is Follower of n1 in epoch 1.",
+      "n2 becomes a follower of n1 in epoch 1. n1's BeginQuorumEpoch names the leader.",
     ],
-    ['Vote', 'Leader', 'Unattached', 3, NONE, "n2 steps down, as n1's Vote is of epoch 3: Unattached in epoch 3."],
+    [
+      'Vote',
+      'Leader',
+      'Unattached',
+      3,
+      NONE,
+      "n2 steps down because n1's Vote has the higher epoch 3. It becomes Unattached.",
+    ],
   ] as const)('by a %s: %s → %s', (message, from, to, epoch, leader, text) => {
     const description = said((story) => {
       const cause = story.arrived(2, message, 1)
@@ -182,15 +177,15 @@ describe('a change of state', () => {
     const first = story.role(2, 'Follower', 'Unattached', 2, NONE, { cause })
     const second = story.role(2, 'Unattached', 'Unattached', 2, NONE, { cause })
     const trace = story.finish()
-    expect(sentence(trace, first)).toBe("n2 sees epoch 2 in n3's Vote: Unattached in epoch 2.")
-    expect(sentence(trace, second)).toBe('n2 gives n3 its vote in epoch 2: Unattached in epoch 2.')
+    expect(sentence(trace, first)).toBe("n2 learns of epoch 2 from n3's Vote and becomes Unattached.")
+    expect(sentence(trace, second)).toBe('n2 votes for n3 in epoch 2. Its state is Unattached.')
   })
 })
 
 describe('a message', () => {
-  it('of BeginQuorumEpoch to who follows already changes nothing, and says so', () => {
+  it('says that BeginQuorumEpoch does not affect a follower', () => {
     expect(said((story) => story.arrived(2, 'BeginQuorumEpoch', 1))).toBe(
-      "n2 gets n1's BeginQuorumEpoch 1: it changes nothing here, and resets no fetch timer.",
+      'n2 receives BeginQuorumEpoch 1 from n1. It changes no state and does not reset the fetch timer.',
     )
   })
 
@@ -200,59 +195,63 @@ describe('a message', () => {
       story.role(2, 'Unattached', 'Follower', 1, 1, { cause: row })
       return row
     })
-    expect(text).toBe("n2 gets n1's BeginQuorumEpoch 1.")
+    expect(text).toBe('n2 receives BeginQuorumEpoch 1 from n1.')
   })
 
-  it('of a Fetch says where it goes on and when it arrives', () => {
+  it('gives the offset and arrival time of a Fetch', () => {
     expect(said((story) => story.sent(2, 'Fetch', 1, [7, 1, 7]))).toBe(
-      'n2 sends n1 Fetch 1, epoch 1, from offset 7; it arrives at 10 ms.',
+      'n2 sends Fetch 1 to n1 (arrives at 10 ms). It fetches from offset 7 in epoch 1.',
     )
   })
 
-  it('that answers says what', () => {
+  it('gives the content of a response', () => {
     const answer = (rest: readonly number[], message: 'Fetch answer' | 'Vote answer' = 'Fetch answer') =>
       said((story) => story.sent(1, message, 2, rest))
-    expect(answer([1, 0, 5])).toBe("n1 answers n2's Fetch without a record; it arrives at 10 ms.")
-    expect(answer([1, 2, 5])).toBe("n1 answers n2's Fetch with two records; it arrives at 10 ms.")
+    expect(answer([1, 0, 5])).toBe("n1 responds to n2's Fetch (arrives at 10 ms). The response has no records.")
+    expect(answer([1, 2, 5])).toBe("n1 responds to n2's Fetch (arrives at 10 ms). The response has 2 records.")
     expect(answer([1, 0, 5, 1, 3])).toBe(
-      "n1 answers n2's Fetch: its log parts from here on, epoch 1 ends at offset 3; it arrives at 10 ms.",
+      "n1 responds to n2's Fetch (arrives at 10 ms). The logs diverge. Epoch 1 ends at offset 3.",
     )
-    expect(answer([NONE, 1], 'Vote answer')).toBe("n1 answers n2's Vote: granted; it arrives at 10 ms.")
+    expect(answer([NONE, 1], 'Vote answer')).toBe("n1 grants n2's Vote (arrives at 10 ms).")
   })
 
   it('with an error names it and the leader', () => {
     const text = said((story) =>
       story.row(1, kind.SENT, [word('Fetch answer'), 2, 1, 2, word('NOT_LEADER_OR_FOLLOWER'), 30, 3, 0, NONE]),
     )
-    expect(text).toBe("n1 answers n2's Fetch with NOT_LEADER_OR_FOLLOWER; n3 leads epoch 2; it arrives at 30 ms.")
+    expect(text).toBe(
+      "n1 rejects n2's Fetch with NOT_LEADER_OR_FOLLOWER (arrives at 30 ms). The leader of epoch 2 is n3.",
+    )
   })
 })
 
-describe("the leader's books", () => {
+describe('leader events', () => {
   it('say whom a tick was for, and who was skipped as its slot was busy', () => {
     const text = said((story) => {
       story.sent(1, 'BeginQuorumEpoch', 2)
       return story.row(1, kind.TICK, [1000, 2, 3])
     })
     expect(text).toBe(
-      "n1's BeginQuorumEpoch tick, for n2 and n3; n3 is skipped, for a request there is still unanswered; the next one is due at 1000 ms.",
+      "n1's BeginQuorumEpoch is due for n2 and n3. It skips n3 because an earlier request is in flight. The timer expires again at 1000 ms.",
     )
   })
 
-  it('say that a tick was for nobody', () => {
-    expect(said((story) => story.row(1, kind.TICK, [1000]))).toMatch(/is for nobody: every voter has fetched/)
+  it('say that no voter needs BeginQuorumEpoch', () => {
+    expect(said((story) => story.row(1, kind.TICK, [1000]))).toMatch(
+      /does not need to send BeginQuorumEpoch. Every voter has fetched/,
+    )
   })
 
-  it('say how long a Fetch may be parked, and why it is answered', () => {
+  it('say how long a Fetch waits and why it completes', () => {
     const story = new QuorumTraceBuilder(3)
     const parked = story.row(1, kind.PARKED, [2, 4, 500])
     story.at = 500
     const answered = story.row(1, kind.UNPARKED, [2, 4], { armedBy: parked })
     const trace = story.finish()
     expect(plainly(sentence(trace, parked))).toBe(
-      "n1 has nothing new for n2's Fetch 4 and parks it, until 500 ms at the latest (the Fetch's own maximum wait of 500 ms).",
+      "n2's Fetch 4 waits at n1 for new records (long poll). The wait ends by 500 ms.",
     )
-    expect(plainly(sentence(trace, answered))).toBe("n1 answers n2's parked Fetch 4: its wait of 500 ms is over.")
+    expect(plainly(sentence(trace, answered))).toBe("n1 completes n2's Fetch 4 after the maximum wait of 500 ms.")
   })
 })
 
@@ -262,28 +261,28 @@ describe('a timer', () => {
       story.at = 520
       return story.fetchTimer(2, 2000, 1480, story.arrived(2, 'Fetch answer', 1))
     })
-    expect(text).toBe("n2's fetch timer is reset with 1480 ms left: it runs until 2520 ms.")
+    expect(text).toBe("n2's fetch timer is reset with 1480 ms left. It runs until 2520 ms.")
   })
 
-  it('of a request says how long it has gone unanswered', () => {
+  it('of a request says when it times out', () => {
     const text = said((story) => {
       const armedBy = story.sent(2, 'Fetch', 1)
       story.at = 1000
       return story.row(2, kind.REQUEST_TIMEOUT, [word('Fetch'), 1, 1], { armedBy })
     })
     expect(text).toBe(
-      "n2's Fetch 1 to n1 has gone unanswered for 1000 ms (controller.quorum.request.timeout.ms): the slot is free for another request.",
+      "n2's Fetch 1 to n1 times out after 1000 ms. The next request can be sent. The limit is controller.quorum.request.timeout.ms.",
     )
   })
 
   it('that the loop waits for is named by its rule', () => {
     expect(said((story) => story.row(2, kind.WAIT, [2000], { rule: rule.WAIT_FETCH_TIMER }))).toBe(
-      "n2's raft thread waits until 2000 ms at most. A follower looks again when its fetch timer ends.",
+      "n2's Raft thread waits for a message until 2000 ms. A follower polls again when its fetch timer expires.",
     )
   })
 })
 
-describe('why a timer ran out', () => {
+describe('why a timer expired', () => {
   /** The event kinds in the chain of causes of a story's last event. */
   const chainOf = (tell: (story: QuorumTraceBuilder) => number): string[] => {
     const story = new QuorumTraceBuilder(3)
@@ -293,7 +292,7 @@ describe('why a timer ran out', () => {
     )
   }
 
-  it('leads to the answer that was lost, and to the fault that lost it', () => {
+  it('leads to the response that was lost, and to the fault that lost it', () => {
     const chain = chainOf((story) => {
       const timers = addStableLeader(story, 3)
       const fault = story.fault(1, 'lose message', NEVER, 2, 1, 'Fetch answer', 1)
@@ -306,14 +305,14 @@ describe('why a timer ran out', () => {
       return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
     })
     expect(chain).toEqual([
-      expect.stringMatching(/^n2's fetch timer runs out/),
-      "n1's Fetch answer 1 to n2 is lost on its way: nobody is told.",
-      expect.stringMatching(/^n2's fetch timer starts/),
-      'Your fault: The next Fetch answer from n1 to n2 will be lost.',
+      expect.stringMatching(/^n2 has no successful Fetch/),
+      "n1's Fetch response 1 to n2 is lost.",
+
+      'Fault: the next Fetch response from n1 to n2 is lost.',
     ])
   })
 
-  it('leads to an answer that was under way too long, and ends there with the run', () => {
+  it('leads to a response that was in transit too long, and ends there with the run', () => {
     const chain = chainOf((story) => {
       const timers = addStableLeader(story, 3, 1000)
       const fetch = story.sent(2, 'Fetch', 1, [1, 1, 1], 250)
@@ -327,17 +326,17 @@ describe('why a timer ran out', () => {
       return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
     })
     expect(chain.slice(1)).toEqual([
-      "n1 answers n2's Fetch without a record; it arrives at 1000 ms.",
-      "n1 answers n2's parked Fetch 1: its wait of 500 ms is over.",
-      expect.stringMatching(/^n1 has nothing new for n2's Fetch 1/),
-      'n2 sends n1 Fetch 1, epoch 1, from offset 1; it arrives at 250 ms.',
-      expect.stringMatching(/^n2's fetch timer starts/),
-      'n2 is Follower of n1 in epoch 1.',
-      'The run begins.',
+      "n1 responds to n2's Fetch (arrives at 1000 ms).",
+      "n1 completes n2's Fetch 1 after the maximum wait of 500 ms.",
+      expect.stringMatching(/^n2's Fetch 1 waits at n1/),
+      'n2 sends Fetch 1 to n1 (arrives at 250 ms).',
+
+      'n2 starts as a follower of n1 in epoch 1.',
+      'The run starts.',
     ])
   })
 
-  it('of a request leads to its answer that was lost', () => {
+  it('of a request leads to its response that was lost', () => {
     const chain = chainOf((story) => {
       addStableLeader(story, 3)
       const fault = story.fault(1, 'cut link', NEVER, 2, 1, NONE, 1)
@@ -348,10 +347,7 @@ describe('why a timer ran out', () => {
       story.at = 1000
       return story.row(2, kind.REQUEST_TIMEOUT, [word('Fetch'), 1, 1], { armedBy })
     })
-    expect(chain.slice(1)).toEqual([
-      "n1's Fetch answer 1 to n2 is lost on its way: nobody is told.",
-      'Your fault: The link from n1 to n2 is cut: what is sent on it is lost, and nobody is told.',
-    ])
+    expect(chain.slice(1)).toEqual(["n1's Fetch response 1 to n2 is lost.", 'Fault: the link from n1 to n2 is cut.'])
   })
 
   it('leads to the pause of its leader', () => {
@@ -367,9 +363,9 @@ describe('why a timer ran out', () => {
       return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
     })
     expect(chain.slice(1)).toEqual([
-      "n1 answers n2's Fetch without a record; it arrives at 2000 ms.",
-      expect.stringMatching(/^n2's fetch timer starts/),
-      'Your fault: n1 pauses: the whole process stands still, until 1990 ms.',
+      "n1 responds to n2's Fetch (arrives at 2000 ms).",
+
+      'Fault: n1 pauses until 1990 ms.',
     ])
   })
 })

@@ -8,14 +8,13 @@ import { instant, ms, NEVER } from '../../../src/core/time.ts'
 import { causeOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
 import { words } from '../../../src/core/trace/words.ts'
 import { type QuorumBehaviorId, quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
-import { quorumCauses } from '../../../src/labs/quorum/explain/causes.ts'
 import { electionsOf, failedPreVotes, fetchTimeouts } from '../../../src/labs/quorum/results/elections.ts'
 import { marginsOf, quorumHistory, tightestReset, totalDuration } from '../../../src/labs/quorum/results/history.ts'
 import { quorumMetric } from '../../../src/labs/quorum/results/metric.ts'
 import { quorumResult } from '../../../src/labs/quorum/results/result.ts'
 import type { Latency, MessageLoss, QuorumConfig, QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
 import { FETCH_TIMER } from '../../../src/labs/quorum/trace/events.ts'
-import { runQuorum } from '../../support/quorum/run.ts'
+import { causeTexts, runQuorum } from '../../support/quorum/run.ts'
 import { leadershipOf } from '../../support/quorum/traceQueries.ts'
 import { cut, worldWithVoters } from '../../support/quorum/worlds.ts'
 
@@ -88,7 +87,7 @@ describe('G10: F = 1000 and a slow network', () => {
     expect(elections(story)).toEqual([])
   })
 
-  it('moves the leader at 250 ms, needlessly', () => {
+  it('has an unnecessary election at 250 ms', () => {
     const story = play('kraft-3.9', 2, { F: 1000, latency: ms(250), until: instant(1600) })
     expect(elections(story)).toMatchObject([
       { epoch: 2, need: 'unnecessary', trigger: { by: 'fetch timer', node: 2, at: 1000 }, won: { node: 2, at: 1500 } },
@@ -98,65 +97,68 @@ describe('G10: F = 1000 and a slow network', () => {
 
   it('ends in 4.2 with a leader that resigns by check-quorum, all links open', () => {
     const story = play('kraft-4.2', 2, { F: 1000, latency: ms(250), until: instant(4000) })
-    expect(elections(story)[0]).toMatchObject({ need: 'gave up', trigger: { by: 'check-quorum', node: 1, at: 1750 } })
+    expect(elections(story)[0]).toMatchObject({
+      need: 'check-quorum',
+      trigger: { by: 'check-quorum', node: 1, at: 1750 },
+    })
     expect(fetchTimeouts(story.trace)[0]).toMatchObject({ node: 2, at: 1000, role: 'Prospective' })
   })
 })
 
-describe('G15: one lost answer where Q = F = 2000', () => {
-  it.each(['kraft-3.7', 'kraft-3.9.0'] as const)('costs a needless election in %s', (era) => {
+describe('G15: one lost response where Q = F = 2000', () => {
+  it.each(['kraft-3.7', 'kraft-3.9.0'] as const)('costs an unnecessary election in %s', (era) => {
     const story = play(era, 3, { losses: [lostAnswer], until: instant(2500) })
     expect(elections(story)).toMatchObject([
       { need: 'unnecessary', trigger: { by: 'fetch timer', node: 2, at: 2000 }, won: { node: 2, at: 2020 } },
     ])
   })
 
-  it('costs no epoch in 4.2, and its verdict says so', () => {
+  it('costs no epoch in 4.2, and its result says so', () => {
     const story = play('kraft-4.2', 3, { losses: [lostAnswer], until: instant(2500) })
     expect(elections(story)).toEqual([])
     expect(failedPreVotes(story.trace)).toMatchObject([{ node: 2, at: 2020, role: 'Follower', epoch: 1 }])
     const { headline: ms, of, sentence, caller, tone } = quorumResult(story.trace, story.world)
     expect([ms, of, tone]).toEqual([0, 'without a working leader', 'good'])
     expect(toPlainText(sentence)).toBe(
-      "n2's fetch timer runs out at 2000 ms: n1's answer to its Fetch was lost, and controller.quorum.request.timeout.ms = 2000 let no other out in time",
+      "n2's fetch timer expires at 2000 ms (controller.quorum.fetch.timeout.ms=2000). The Fetch response was lost. controller.quorum.request.timeout.ms=2000 kept the next Fetch from being sent in time",
     )
-    expect(toPlainText(caller)).toBe('no election; one round of pre-votes came to nothing')
+    expect(toPlainText(caller)).toBe('There is no election. 1 pre-vote round fails')
   })
 })
 
-describe('why a fetch timer ran out after one lost answer', () => {
+describe('why a fetch timer expired after one lost response', () => {
   const because = ({ trace, world }: Story, row = fetchTimeouts(trace)[0]?.row ?? -1) =>
-    quorumCauses(trace, row, world).map(({ at, says }) => `${at} ${toPlainText(says)}`)
+    causeTexts({ trace, world }, row)
   const lost = play('kraft-3.9.0', 3, { losses: [lostAnswer], until: instant(2500) })
 
-  it('names the Fetch that held the slot, its setting, and that the election was needless', () => {
+  it('names the Fetch that held the slot, its setting, and that the election was unnecessary', () => {
     const reasons = because(lost)
-    expect(reasons[1]).toBe(
-      '0 Needless: at 2000 ms n1 led epoch 1, ran, was not paused, and had both directions open to a majority of the voters.',
+    expect(reasons[0]).toBe(
+      'n2 has no successful Fetch for 2000 ms and becomes a candidate in epoch 2. The limit is controller.quorum.fetch.timeout.ms. The timer started at 0 ms. The election is unnecessary. At 2000 ms, the leader n1 was running and connected to a majority.',
     )
     expect(reasons).toContain(
-      "0 n2's Fetch 1 holds its slot until 2000 ms (controller.quorum.request.timeout.ms = 2000): no other Fetch goes out before.",
+      '0 n2 cannot retry until Fetch 1 times out. Fetch 1 times out at 2000 ms (controller.quorum.request.timeout.ms=2000). No other Fetch can be sent until then.',
     )
   })
 
-  it('says so of no row that sets off no election, and of no timer that ran out for something else', () => {
+  it('omits those reasons for other events', () => {
     const [reset] = quorumHistory(lost.trace).resets
-    expect(because(lost, reset?.row).join()).not.toMatch(/slot|Needless/)
+    expect(because(lost, reset?.row).join()).not.toMatch(/retry|unnecessary/)
     const slow = play('kraft-3.9', 2, { F: 1000, latency: ms(250), until: instant(1600) })
-    expect(because(slow).join()).not.toContain('slot')
-    expect(because(slow)[1]).toMatch(/Needless/)
+    expect(because(slow).join()).not.toContain('retry')
+    expect(because(slow)[0]).toMatch(/unnecessary/)
   })
 
   it('says of 3.7 that the slot was free in time, and that nothing woke the thread', () => {
     const early = play('kraft-3.7', 3, { Q: 1000, losses: [lostAnswer], until: instant(2500) })
     expect(because(early)).toContain(
-      "0 n2's Fetch 1 held its slot until 1000 ms (controller.quorum.request.timeout.ms = 1000), and nothing wakes the raft thread for it.",
+      '0 n2 does not wake up to retry when Fetch 1 times out. Fetch 1 times out at 1000 ms (controller.quorum.request.timeout.ms=1000). No other Fetch can be sent until then.',
     )
   })
 
-  it('calls an election no needless one where the leader is still paused', () => {
+  it('calls the election necessary if the leader is still paused', () => {
     const paused = play('kraft-3.9.0', 3, { F: 1000, events: pause(400, 1300), until: instant(1720) })
-    expect(because(paused).join()).not.toContain('Needless')
+    expect(because(paused).join()).not.toContain('unnecessary')
   })
 })
 
@@ -169,11 +171,11 @@ describe('G16: the same loss where Q = 1000', () => {
     expect(headline(story)).toMatchObject({ of: 'margin', ms: left, reset: { node: 2, at } })
   })
 
-  it('wakes nobody in 3.7', () => {
+  it('does not wake the follower in 3.7', () => {
     const story = play('kraft-3.7', 3, { Q: 1000, losses: [lostAnswer], until: instant(2500) })
     expect(elections(story)).toMatchObject([{ trigger: { by: 'fetch timer', node: 2, at: 2000 } }])
     expect(toPlainText(quorumResult(story.trace, story.world).sentence)).toContain(
-      'and nothing woke it at controller.quorum.request.timeout.ms = 1000',
+      'did not wake up to retry after controller.quorum.request.timeout.ms=1000',
     )
   })
 })
@@ -198,7 +200,7 @@ describe('G22: the leader pauses', () => {
     expect(headline(story)).toMatchObject({ of: 'margin', ms: 1, reset: { at: 1999 } })
   })
 
-  it('takes two leaders after 1490 ms in 3.9, which goes on before the timers fire', () => {
+  it('causes 2 elections after 1490 ms in 3.9', () => {
     const story = play('kraft-3.9.0', 3, { events: pause(500, 1490), rolls, until: instant(2500) })
     expect(elections(story)).toMatchObject([
       { epoch: 2, need: 'unnecessary', trigger: { node: 2, at: 2000 }, won: { node: 2, at: 2020 } },
@@ -206,7 +208,7 @@ describe('G22: the leader pauses', () => {
     ])
   })
 
-  it('takes one in 4.2: pre-vote does not help where all starve', () => {
+  it('causes 1 election in 4.2, because all followers time out', () => {
     const story = play('kraft-4.2', 3, { events: pause(500, 1490), rolls, until: instant(2500) })
     expect(elections(story)).toMatchObject([
       { epoch: 2, need: 'unnecessary', trigger: { by: 'fetch timer', at: 2000 }, won: { node: 2, at: 2040 } },
@@ -220,7 +222,7 @@ describe('G22: the leader pauses', () => {
 })
 
 describe('G24: the way from the leader to n2 is cut', () => {
-  it('deposes a leader whom a majority can reach in 3.9: needless', () => {
+  it('replaces a reachable leader in 3.9', () => {
     const story = play('kraft-3.9.0', 3, {
       cuts: [cut(1, 2)],
       rolls: { '3 election': 500, '1 election': 700 },
@@ -240,7 +242,7 @@ describe('G24: the way from the leader to n2 is cut', () => {
 })
 
 describe('G26: five voters', () => {
-  it('lose their leader at 1500 where three are cut off, and no election is needless', () => {
+  it('lose their leader at 1500 where three are cut off, and no election is unnecessary', () => {
     const story = play('kraft-3.9.0', 5, { F: 1000, cuts: cutOff(3, 4, 5), until: instant(1600) })
     expect(quorumHistory(story.trace).stays.find(({ role }) => role === 'Resigned')).toMatchObject({
       node: 1,
@@ -263,23 +265,26 @@ describe('a margin', () => {
     play('kraft-4.4', 3, { events: pause(500, 1489) }),
   ]
 
-  it.each(stories)('is the deadline before minus the arrival of a good answer, and never less than 1', ({ trace }) => {
-    const deadline = new Map<number, number>()
-    const left = new Map<number, number>()
-    for (let row = 0; row < trace.rows; row++) {
-      if (kindOf(trace, row) !== FETCH_TIMER) continue
-      const subject = subjectOf(trace, row)
-      left.set(row, (deadline.get(subject) ?? Number.NaN) - timeOfRow(trace, row))
-      deadline.set(subject, fieldOf(trace, row, 0))
-    }
-    const { resets } = quorumHistory(trace)
-    expect(resets.length).toBeGreaterThan(3)
-    for (const reset of resets) {
-      expect(reset.left).toBe(left.get(reset.row))
-      expect(reset.left).toBeGreaterThan(0)
-      expect(timeOfRow(trace, causeOf(trace, reset.row))).toBe(reset.at)
-    }
-  })
+  it.each(stories)(
+    'is the deadline before minus the arrival of a successful response, and never less than 1',
+    ({ trace }) => {
+      const deadline = new Map<number, number>()
+      const left = new Map<number, number>()
+      for (let row = 0; row < trace.rows; row++) {
+        if (kindOf(trace, row) !== FETCH_TIMER) continue
+        const subject = subjectOf(trace, row)
+        left.set(row, (deadline.get(subject) ?? Number.NaN) - timeOfRow(trace, row))
+        deadline.set(subject, fieldOf(trace, row, 0))
+      }
+      const { resets } = quorumHistory(trace)
+      expect(resets.length).toBeGreaterThan(3)
+      for (const reset of resets) {
+        expect(reset.left).toBe(left.get(reset.row))
+        expect(reset.left).toBeGreaterThan(0)
+        expect(timeOfRow(trace, causeOf(trace, reset.row))).toBe(reset.at)
+      }
+    },
+  )
 
   it('is F - W - 2L in a steady quorum, at every fetch', () => {
     const { trace } = play('kraft-3.9', 3, { F: 1500, latency: ms(100) })
@@ -290,11 +295,11 @@ describe('a margin', () => {
   })
 })
 
-describe('a voter that nobody can follow', () => {
+describe('a single voter', () => {
   it.each([
-    ['shutdown', 'n1 shuts down at 100 ms, and nobody stands for election'],
-    ['stop', 'n1 dies at 100 ms, and nobody stands for election'],
-  ] as const)('who is alone and does not run is named: %s', (what, says) => {
+    ['shutdown', 'n1 shuts down at 100 ms. No voter becomes a candidate'],
+    ['stop', 'n1 stops at 100 ms. No voter becomes a candidate'],
+  ] as const)('is named when it does not run: %s', (what, says) => {
     const { trace, world } = play('kraft-4.2', 1, { events: [{ at: instant(100), node: 1, fault: 0, what }] })
     expect(toPlainText(quorumResult(trace, world).sentence).replace(/\s/g, ' ')).toBe(says)
   })

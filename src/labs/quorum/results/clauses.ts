@@ -238,15 +238,28 @@ function discoveryFetches(
   return asks
 }
 
-/**
- * Describes when UpdateRaftVoter replaced a Fetch, how long it delayed the Fetch, and whether the delay triggered a
- * BeginQuorumEpoch.
- */
-export function describeUpdateVoter({ trace, world }: QuorumVariantRun): RichTextParts {
+/** Rows, or -1: the first UpdateRaftVoter, the Fetch that it delays, and the BeginQuorumEpoch that the delay causes. */
+export function delayedFetchOf(
+  trace: Trace,
+  world: QuorumWorld,
+): { readonly update: number; readonly next: number; readonly tick: number } {
   const update = firstRow(trace, (row) => isSent(trace, row, 'UpdateRaftVoter'))
-  if (update < 0) return ['No UpdateRaftVoter is sent. Each Fetch follows the previous response immediately']
+  if (update < 0) return { update, next: -1, tick: -1 }
   const node = nodeOf(trace, update)
   const next = firstRow(trace, (row) => isSent(trace, row, 'Fetch') && nodeOf(trace, row) === node, update)
+  if (next < 0 || world.behavior.beginQuorumEpoch !== 'stale voters') return { update, next, tick: -1 }
+  const tick = firstRow(
+    trace,
+    (row) => kindOf(trace, row) === kind.TICK && restFieldsOf(trace, row).includes(node),
+    update,
+  )
+  return { update, next, tick: tick >= 0 && arrivalOf(trace, next) >= timeOfRow(trace, tick) ? tick : -1 }
+}
+
+export function describeUpdateVoter({ trace, world }: QuorumVariantRun): RichTextParts {
+  const { update, next, tick } = delayedFetchOf(trace, world)
+  if (update < 0) return ['No UpdateRaftVoter is sent. Each Fetch follows the previous response immediately']
+  const node = nodeOf(trace, update)
   const says: RichTextPart[] = ['UpdateRaftVoter replaces a Fetch at ', timeFigure(trace, update)]
   if (next < 0) return [...says, '. No Fetch follows']
   says.push(
@@ -254,14 +267,7 @@ export function describeUpdateVoter({ trace, world }: QuorumVariantRun): RichTex
     linkedNumber(formatMillis(timeOfRow(trace, next) - timeOfRow(trace, update)), next),
     ' later',
   )
-  const tick = firstRow(
-    trace,
-    (row) => kindOf(trace, row) === kind.TICK && restFieldsOf(trace, row).includes(node),
-    update,
-  )
-  const isTold =
-    world.behavior.beginQuorumEpoch === 'stale voters' && tick >= 0 && arrivalOf(trace, next) >= timeOfRow(trace, tick)
-  return isTold
+  return tick >= 0
     ? [
         ...says,
         `. As a result, the leader sends ${raftNodeName(trace, node)} an unnecessary BeginQuorumEpoch at `,

@@ -4,6 +4,7 @@ import { armedByOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../co
 import { busyLoopOf } from '../explain/busyLoop.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
+import { delayedFetchOf } from './clauses.ts'
 import { electionsOf, fetchTimeouts, unreplacedResignation } from './elections.ts'
 import { observerRecovery, quorumHistory } from './history.ts'
 import { quorumMetric } from './metric.ts'
@@ -36,7 +37,7 @@ type Highlight = readonly [rank: number, row: number, from: number, to: number]
  * Prefers the first unnecessary election whose Vote reached another node. Its range runs from the triggering timer to
  * the new leader, or covers the time without a leader if no node won. The fallbacks, in order: an observer that finds a
  * new leader, a leader that is never replaced, the first interval without a leader, the first fetch timeout, a busy
- * loop, the smallest margin.
+ * loop, a Fetch delayed by UpdateRaftVoter, the smallest margin.
  */
 function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
   const { voted } = quorumHistory(trace)
@@ -51,7 +52,8 @@ function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
     return [RANK_LEADER_LOST, trigger.row, armedAt(trace, trigger.row), nextWorkingLeaderAt(trace, world, at)]
   }
   const headline = quorumMetric(trace, world)
-  if (headline.of === 'margin') return busyLoopHighlight(trace) ?? marginHighlight(trace, headline.reset.row)
+  if (headline.of === 'margin')
+    return busyLoopHighlight(trace) ?? delayedFetchHighlight(trace, world) ?? marginHighlight(trace, headline.reset.row)
   const [gap] = withoutWorkingLeader(trace, world).filter(({ row }) => row >= 0 && timeOfRow(trace, row) > 0)
   const observer = observerRecovery(trace, world.observers)
   if (gap && observer && gap.from <= observer.at) return [RANK_LEADER_LOST, observer.row, gap.from, observer.at]
@@ -71,9 +73,10 @@ function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
   ]
 }
 
-const RANK_LEADER_LOST = 3
-const RANK_FETCH_TIMEOUT = 2
-const RANK_BUSY_LOOP = 1
+const RANK_LEADER_LOST = 4
+const RANK_FETCH_TIMEOUT = 3
+const RANK_BUSY_LOOP = 2
+const RANK_DELAYED_FETCH = 1
 const RANK_MARGIN = 0
 
 /** The first instant >= `at` with a working leader, or the end of the run. */
@@ -92,6 +95,12 @@ function busyLoopHighlight(trace: Trace): Highlight | undefined {
     return [RANK_BUSY_LOOP, row, inFlight < 0 ? timeOfRow(trace, row) : timeOfRow(trace, inFlight), until]
   }
   return undefined
+}
+
+/** Only if the delay has an effect: the leader sends an unnecessary BeginQuorumEpoch. */
+function delayedFetchHighlight(trace: Trace, world: QuorumWorld): Highlight | undefined {
+  const { update, next, tick } = delayedFetchOf(trace, world)
+  return tick < 0 ? undefined : [RANK_DELAYED_FETCH, next, timeOfRow(trace, update), timeOfRow(trace, next)]
 }
 
 /** The range from the previous reset to the reset with the smallest margin. */

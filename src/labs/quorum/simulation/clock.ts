@@ -65,7 +65,7 @@ export class Clock {
     private readonly maxEntriesPerInstant: number,
     private readonly handlers: Handlers,
   ) {
-    assert(until < MAX_TIME, 'a run ends within 37 hours')
+    assert(until < MAX_TIME, 'a run must end within 37 hours')
   }
 
   /** The nodes must be sorted by id. */

@@ -1,9 +1,8 @@
-import { act, fireEvent, render, screen, within } from '@testing-library/react'
+import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
-import { ResultCards } from '../../../../src/app/results/ResultCards.tsx'
-import { Why } from '../../../../src/app/results/Why.tsx'
-import { reportDrawn } from '../../../../src/app/state/run.ts'
+import Results from '../../../../src/app/sections/Results.tsx'
+import Timers from '../../../../src/app/sections/Timers.tsx'
 import { appState, setAppState } from '../../../../src/app/state/state.ts'
 import { fieldOf, kindOf, timeOfRow } from '../../../../src/core/trace/trace.ts'
 import MarginsPanel from '../../../../src/labs/quorum/panels/Margins.tsx'
@@ -33,92 +32,94 @@ const selectedRow = () => {
   }
 }
 
-/** With this many variants, the section starts collapsed. */
 function open() {
   openLab(enough)
   render(<MarginsPanel />)
-  fireEvent.click(screen.getByRole('button', { name: 'Margins and elections', expanded: false }))
 }
 
-test('each follower has a chart that says its tightest moment, which leads to that fetch', async () => {
+test('each chart links to the Fetch with the smallest margin', async () => {
   open()
-  const chart = of(QUIET).getByRole('img', { name: /^n2 had \d+ good fetches, with 100 ms left at the tightest$/ })
+  const chart = of(QUIET).getByRole('img', {
+    name: /^n2 has \d+ successful Fetch requests and no fetch timeouts\. The smallest margin is 100 ms\.$/,
+  })
   expect(chart).toBeInTheDocument()
-  await userEvent.click(of(QUIET).getByRole('button', { name: '100 ms left on the fetch timer of n2 at 900 ms' }))
+  await userEvent.click(of(QUIET).getByRole('button', { name: '100 ms margin at 900 ms, n2' }))
   const { variant, kind, at, trace, row } = selectedRow()
   expect([variant, kind, at, fieldOf(trace, row, 1)]).toEqual([0, FETCH_TIMER, 900, 100])
 })
 
-test('a fetch timer that ran out is marked, and leads to the moment', async () => {
+test('a fetch timer that expired is marked, and leads to the moment', async () => {
   open()
-  expect(of(LOST).getByRole('img', { name: /^n2 had no good fetch; it ran out once$/ })).toBeInTheDocument()
-  await userEvent.click(of(LOST).getByRole('button', { name: 'The fetch timer of n2 runs out at 1000 ms' }))
+  expect(
+    of(LOST).getByRole('img', { name: 'n2 has no successful Fetch requests and 1 fetch timeout.' }),
+  ).toBeInTheDocument()
+  await userEvent.click(of(LOST).getByRole('button', { name: 'The fetch timer of n2 expires at 1000 ms' }))
   expect(selectedRow()).toMatchObject({ variant: 1, kind: ROLE, at: 1000 })
 })
 
-test('the same as a table: each good fetch with what was left', async () => {
+test('the table lists the margin of each successful Fetch', async () => {
   open()
-  await userEvent.click(screen.getByRole('button', { name: 'as a table' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Show as a table' }))
   const rows = of(QUIET)
     .getAllByRole('row')
     .map((row) => row.textContent)
-  expect(rows).toContain('n2900100 least')
+  expect(rows).toContain('n2900100 (smallest)')
   expect(rows).toContain('n21800100')
 })
 
-test('the rules stand with the run’s own numbers, and those of settings lead to their field', async () => {
+test('the conditions use the values of the run and link to their settings', async () => {
   open()
-  const rules = of(QUIET).getByRole('list', { name: 'The rules for n2, n3' })
+  const rules = of(QUIET).getByRole('list', { name: 'Conditions for n2 and n3' })
   const [first, ...others] = within(rules).getAllByRole('listitem')
   expect(first?.textContent).toBe(
-    '✓ n2, n3: a healthy follower never times out since F 1000 > W 500 + L↑ 200 + L↓ 200 = 900: holds, with 100 ms to spare; in this run at least 100',
+    'A healthy follower never times out: yes (margin 100 ms). The smallest margin in this run is 100 ms.This requires fetch timeout 1000 > long poll 500 + request latency 200 + response latency 200 = 900.',
   )
   // 3.9.1 does not limit its ticks to stale voters. A lost response is not tolerated, whether the loss is reported or
   // silent.
-  expect(others.map(({ textContent }) => textContent?.slice(0, 36))).toEqual([
-    '✕ n2, n3: it survives one lost answe',
-    '✕ n2, n3: it survives one silent los',
+  expect(others.map(({ textContent }) => textContent?.split('.')[0])).toEqual([
+    'A follower tolerates 1 connection reset when a response is due: no (margin −820 ms)',
+    'A follower tolerates 1 message that is lost without an error: no (margin −2300 ms)',
   ])
   expect(
     within(rules).getAllByRole('button', {
-      name: 'F, 1000 ms: controller.quorum.fetch.timeout.ms. Go to its field',
+      name: 'fetch timeout 1000 ms: edit controller.quorum.fetch.timeout.ms',
     })[0],
   ).toBeInTheDocument()
 })
 
-test('an election says what set it off, who won it, and whether it was needless, by a definition that stands below', () => {
+test('an election has a trigger, a winner and a reason', () => {
   open()
   const [election] = of(LOST)
     .getAllByRole('listitem')
     .filter(({ textContent }) => textContent?.startsWith('Epoch'))
   expect(election?.textContent).toBe(
-    "Epoch 2: n2's fetch timer at 1000 ms; n2 leads from 1400 ms; needless: n1 led, was running and reachable when the timer fired, at 1000 ms.",
+    "Epoch 2: n2's fetch timer expires at 1000 ms. n2 becomes the leader at 1400 ms. The election is unnecessary. At 1000 ms, the leader n1 was running and connected to a majority.",
   )
-  expect(screen.getByText(/both directions open to a majority of the voters/)).toBeInTheDocument()
+  expect(screen.getByText(/a majority of the voters in both directions/)).toBeInTheDocument()
 })
 
-test('the cards bear the number, what it is, and what it cost', async () => {
+test('the detailed results have the figure and the consequences', async () => {
   openLab(enough)
-  render(<ResultCards />)
-  reportDrawn(shown())
+  render(<Results />)
+
   const card = await screen.findByRole('article', { name: PRE_VOTE })
-  expect(card.textContent).toContain('0 ms without a working leader')
-  expect(card.textContent).toContain('✓ no election; one round of pre-votes came to nothing')
+  expect(card.textContent).toContain('leader kept')
+  expect(card.textContent).toContain('There is no election. 1 pre-vote round fails.')
   expect(
-    within(screen.getByRole('article', { name: QUIET })).getByRole('button', { name: /tightest margin/ }),
+    within(screen.getByRole('article', { name: QUIET })).getByRole('button', { name: /900.ms/ }),
   ).toBeInTheDocument()
-  expect(screen.getByRole('article', { name: 'The difference' }).textContent).toContain('one election, needless')
+  expect(screen.getByRole('article', { name: 'Difference' }).textContent).toContain('1 unnecessary election')
 })
 
-test('beside the reasons stand the armed timers and the state of each node at the cursor', async () => {
+test('the timers section shows the timers and node states at the cursor', async () => {
   openLab(enough)
   act(() => setAppState({ playhead: 950 }))
-  render(<Why />)
+  render(<Timers />)
   const nodes = await screen.findByRole('table', { name: 'The state of each node at the cursor' })
   const lines = within(nodes)
     .getAllByRole('row')
     .map((row) => row.textContent)
   expect(lines).toContain('B n2Follower of n11150 ms')
   const fuses = screen.getAllByRole('button', { name: /fetch timer/ }).map(({ textContent }) => textContent)
-  expect(fuses[0]).toBe("Bn2's fetch timer 50 ms")
+  expect(fuses[0]).toBe("B n2's fetch timer 50 ms left")
 })

@@ -30,8 +30,8 @@ function deposed(voters: number, done?: Word, back?: { at: number; what: Word })
 const needs = (trace: ReturnType<typeof deposed>, world: QuorumWorld) =>
   electionsOf(trace, world).map(({ need }) => need)
 
-describe('an election is needless when a leader was in office, running, not paused, and open to a majority both ways', () => {
-  it('is so where nothing was wrong with the leader but a lost message', () => {
+describe('an election is unnecessary if a running leader is connected to a majority', () => {
+  it('applies if only a message was lost', () => {
     expect(needs(deposed(3), worldWithVoters(3))).toEqual(['unnecessary'])
   })
 
@@ -73,7 +73,7 @@ describe('an election is needless when a leader was in office, running, not paus
     expect(needs(deposed(3), { ...worldWithVoters(3, { cuts }), observers: [4] })).toEqual(['cut off'])
   })
 
-  it('is not when the leader had resigned, as asked or by its check-quorum with all links open', () => {
+  it('does not apply after a resignation, on request or by check-quorum', () => {
     const resigns = (asked: boolean) => {
       const story = new QuorumTraceBuilder(3)
       addStableLeader(story, 3)
@@ -121,7 +121,7 @@ describe('elections', () => {
     expect(skippedEpochCount(trace)).toBe(0)
   })
 
-  it('begin with the timer that led to the pre-vote, and a pre-vote in vain is none', () => {
+  it('start with the timer before the pre-vote, and exclude failed pre-votes', () => {
     const story = new QuorumTraceBuilder(3)
     const timers = addStableLeader(story, 3)
     story.at = 2000
@@ -141,7 +141,7 @@ describe('elections', () => {
   })
 })
 
-describe('who leads', () => {
+describe('leadership', () => {
   it('tells the time without a leader, and with two at once', () => {
     const story = new QuorumTraceBuilder(3)
     addStableLeader(story, 3)
@@ -171,7 +171,7 @@ describe('who leads', () => {
     ])
   })
 
-  it('is nobody where no node ever was Leader', () => {
+  it('is missing for the whole run if no node becomes Leader', () => {
     const story = new QuorumTraceBuilder(1)
     expect(leadershipOf(story.finish(1000)).none).toMatchObject([{ from: 0, to: 1000 }])
   })

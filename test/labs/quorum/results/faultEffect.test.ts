@@ -35,7 +35,7 @@ test.each<[string, Omit<Fault, 'on'>, boolean | undefined]>([
 test.each<[string, number, number, boolean]>([
   ['nothing is sent', 201, 297, false],
   ['an answer is lost', 690, 710, true],
-])('a cut costs time without a leader only where something met it: while it lasts %s', (_, at, until, isCost) => {
+])('a cut counts as time without a leader only if it drops a message: %s', (_, at, until, isCost) => {
   const fault: Fault = { at, until, kind: 'cut link', node: 0, on: true }
   const scenario: Scenario = {
     ...quiet,
@@ -48,5 +48,5 @@ test.each<[string, number, number, boolean]>([
   expect(wasFaultEncountered(trace, 0)).toBe(isCost)
   expect(unavailableLeaders(trace, world).map(({ from, to }) => [from, to])).toEqual(isCost ? [[at, until]] : [])
   const caller = toPlainText(quorumResult(trace, world).caller)
-  if (!isCost) expect(caller).toBe('no election')
+  if (!isCost) expect(caller).toBe('There is no election')
 })

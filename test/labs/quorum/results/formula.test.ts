@@ -45,7 +45,7 @@ describe('the rules of the fetch timer', () => {
     expect(spare(world(fetchTimeout, latency), 'I2')).toBe(left)
   })
 
-  it('I2 halves F downwards, and stands only where ticks look at who is stale', () => {
+  it('I2 rounds down, and applies only if BeginQuorumEpoch goes to stale voters', () => {
     expect(spare(world(1003, 0), 'I2')).toBe(1)
     expect(ruleOf(world(1000, 1, { beginQuorumEpoch: 'every voter' }), 'I2')).toBeUndefined()
   })
@@ -58,7 +58,7 @@ describe('the rules of the fetch timer', () => {
     expect(spare(world(fetchTimeout, latency), 'I4')).toBe(left)
   })
 
-  it('I5: Q has to be less than M: 1479 is, and 1480 is not', () => {
+  it('I5: the request timeout must be less than the margin', () => {
     expect(ruleOf(world(2000, 10, {}, 1479), 'I5')).toMatchObject({ spare: 1, holds: true })
     expect(ruleOf(world(2000, 10, {}, 1480), 'I5')).toMatchObject({ spare: 0, holds: false })
   })
@@ -68,9 +68,9 @@ describe('the rules of the fetch timer', () => {
     expect(ruleOf(world(2000, 10, { voterFetches: 'best node' }, 1460), 'I5')?.holds).toBe(false)
   })
 
-  it('I5: to 3.7 it never holds, as nothing wakes the follower at Q', () => {
+  it('I5: never holds in 3.7, where the request timeout does not wake the follower', () => {
     const rule = ruleOf(world(2000, 10, { requestSlots: 'by id' }, 100), 'I5')
-    expect(rule).toMatchObject({ holds: false, note: expect.stringContaining('nothing wakes') })
+    expect(rule).toMatchObject({ holds: false, note: expect.stringContaining('does not wake') })
   })
 
   it('take the latency of each way, at its slowest', () => {

@@ -13,77 +13,86 @@ import { variantDifference } from '../../../support/results.ts'
 const ordinary = (text: string | undefined): string => (text ?? '').replace(/\u202f/g, ' ')
 
 const told: readonly (readonly [link: string, says: string])[] = [
-  ['enough', 'Enough by 100 ms, and not for one lost answer.'],
+  [
+    'enough',
+    'A fetch timeout of 1000 ms leaves a margin of 100 ms without faults. It is not enough with a lost Fetch response.',
+  ],
   [
     'kip1236',
-    "B, C and D. A: 300 ms are left on n2's fetch timer at the tightest moment; B: n2's fetch timer runs out at 1000 ms, three elections, all needless; C: n2's fetch timer runs out at 800 ms, four elections, all needless; D: n2's fetch timer runs out at 1100 ms, five elections, one needless, four to repair it.",
+    "A follower times out in B, C and D. A: n2's fetch timer has the smallest margin, 300 ms. B: n2's fetch timer expires at 1000 ms. There are 3 unnecessary elections. C: n2's fetch timer expires at 800 ms. There are 4 unnecessary elections. D: n2's fetch timer expires at 1100 ms. There are 5 elections, including 1 unnecessary one. 4 elections are needed to recover.",
   ],
   [
     'kip1236p',
-    "Pre-votes in vain, and no election. A: 300 ms are left on n2's fetch timer at the tightest moment; B: n2's fetch timer runs out at 1200 ms, and three rounds of pre-votes come to nothing; C: n2's fetch timer runs out at 1000 ms, and five rounds of pre-votes come to nothing; D: n2's fetch timer runs out at 1100 ms, and one round of pre-votes comes to nothing.",
+    "The pre-votes fail, so there is no election. A: n2's fetch timer has the smallest margin, 300 ms. B: n2's fetch timer expires at 1200 ms. 3 pre-vote rounds fail. C: n2's fetch timer expires at 1000 ms. 5 pre-vote rounds fail. D: n2's fetch timer expires at 1100 ms. 1 pre-vote round fails.",
   ],
   [
     'answer',
-    "There is an election in A and B. A and B: n2's fetch timer runs out at 2000 ms, one election, needless; C: controller.quorum.request.timeout.ms lets n2 ask again at 1000 ms; D: n2 asks for pre-votes first, and gets no majority at 2020 ms.",
+    "There is an election in A and B. A and B: n2's fetch timer expires at 2000 ms. There is 1 unnecessary election. C: controller.quorum.request.timeout.ms lets n2 retry at 1000 ms. D: n2 asks for pre-votes first and gets no majority at 2020 ms.",
   ],
   [
     'beacon',
-    "No follower lives on it, and a lost one hurts nobody. A: one is lost at 1000 ms, and 1480 ms are left on n2's fetch timer at the tightest moment; B: BeginQuorumEpoch comes to n2 at 1010 ms, and its fetch timer runs out at 2000 ms all the same; C: 1480 ms are left on n2's fetch timer at the tightest moment; D: n2's fetch timer runs out at 2000 ms, no election.",
+    "BeginQuorumEpoch does not prevent a fetch timeout. A lost BeginQuorumEpoch does no harm. A: A BeginQuorumEpoch request is lost at 1000 ms. n2's fetch timer has the smallest margin, 1480 ms. B: n2 receives BeginQuorumEpoch at 1010 ms. Its fetch timer still expires at 2000 ms. C: n2's fetch timer has the smallest margin, 1480 ms. D: n2's fetch timer expires at 2000 ms. There is no election.",
   ],
   [
     'first',
-    "A and B: n2 by n1's BeginQuorumEpoch at 2564 ms, of epoch 6, n3 by n1's BeginQuorumEpoch at 10 ms; C and D: n2 by n1's answer to its own Fetch at 20 ms, n3 by n1's BeginQuorumEpoch at 10 ms.",
+    "A and B: n2 finds the leader of epoch 6 through n1's BeginQuorumEpoch at 2564 ms. n3 finds the leader through n1's BeginQuorumEpoch at 10 ms. C and D: n2 finds the leader through n1's Fetch response at 20 ms. n3 finds the leader through n1's BeginQuorumEpoch at 10 ms.",
   ],
   [
     'return',
-    "A: n1 steps down at 9530 ms, as n3's Vote is of epoch 6; B: n1 steps down at 9020 ms, as n3's BeginQuorumEpoch answer is of epoch 5; C: n3 asks for pre-votes, in vain three times, raises no epoch, and n1 leads to the end.",
+    "A: n1 steps down at 9530 ms because n3's Vote has the higher epoch 6. B: n1 steps down at 9020 ms because n3's BeginQuorumEpoch response has the higher epoch 5. C: 3 pre-vote rounds fail for n3 without raising the epoch. n1 remains the leader.",
   ],
   [
     'cutoff',
-    'A and B: no leader works for 3125 ms, and n1 takes itself for the leader until 3000 ms; C and D: no leader works for 3393 ms, and n1 takes itself for the leader until 3000 ms.',
+    'A and B: The quorum has no working leader for 3125 ms. n1 is unavailable but stays in the Leader state until 3000 ms. C and D: The quorum has no working leader for 3393 ms. n1 is unavailable but stays in the Leader state until 3000 ms.',
   ],
   [
     'edge',
-    "A and C: 249 ms there, 500 ms parked and 249 ms back leave 2 ms of 1000 ms, and no timer runs out; B: 250 ms there, 500 ms parked and 250 ms back leave 0 ms of 1000 ms, and n2's fetch timer runs out at 1000 ms, five elections, all needless; D: 250 ms there, 500 ms parked and 250 ms back leave 0 ms of 1000 ms, and n2's fetch timer runs out at 1000 ms, two elections, none needless, all after a check-quorum.",
+    "A and C: A Fetch takes 249 ms to the leader, waits 500 ms and takes 249 ms back. That leaves 2 ms of the 1000 ms timeout. No fetch timer expires. B: A Fetch takes 250 ms to the leader, waits 500 ms and takes 250 ms back. That leaves 0 ms of the 1000 ms timeout. n2's fetch timer expires at 1000 ms. There are 5 unnecessary elections. D: A Fetch takes 250 ms to the leader, waits 500 ms and takes 250 ms back. That leaves 0 ms of the 1000 ms timeout. n2's fetch timer expires at 1000 ms. There are 2 necessary elections after check-quorum fails.",
   ],
   [
     'below',
-    "No, it refuses what works and takes what does not. A: a bound of 1000 ms refuses 600 ms, and 80 ms are left on n2's fetch timer at the tightest moment; B: a bound of 1000 ms takes 1000 ms, and n2's fetch timer runs out at 1000 ms, one election, not needless, but after a check-quorum.",
+    "The minimum rejects a stable configuration and accepts an unstable configuration. A: A minimum of 1000 ms rejects a timeout of 600 ms. n2's fetch timer has the smallest margin, 80 ms. B: A minimum of 1000 ms accepts a timeout of 1000 ms. n2's fetch timer expires at 1000 ms. There is 1 necessary election after check-quorum fails.",
   ],
   [
     'asym',
-    "The sum of both counts. A: 50 ms there, 500 ms parked and 300 ms back leave 150 ms of 1000 ms, and no timer runs out; B: 50 ms there, 500 ms parked and 450 ms back leave 0 ms of 1000 ms, and n2's fetch timer runs out at 1000 ms, three elections, all needless; C: 50 ms there, 500 ms parked and 450 ms back leave 0 ms of 1000 ms, and n2's fetch timer runs out at 1000 ms, one election, not needless, but after a check-quorum.",
+    "The round trip decides, not one direction. A: A Fetch takes 50 ms to the leader, waits 500 ms and takes 300 ms back. That leaves 150 ms of the 1000 ms timeout. No fetch timer expires. B: A Fetch takes 50 ms to the leader, waits 500 ms and takes 450 ms back. That leaves 0 ms of the 1000 ms timeout. n2's fetch timer expires at 1000 ms. There are 3 unnecessary elections. C: A Fetch takes 50 ms to the leader, waits 500 ms and takes 450 ms back. That leaves 0 ms of the 1000 ms timeout. n2's fetch timer expires at 1000 ms. There is 1 necessary election after check-quorum fails.",
   ],
   [
     'pause',
-    "1489 ms here, and not 1490 ms. A and C: n1 pauses for 1489 ms, and 1 ms is left on n2's fetch timer at the tightest moment; B: n1 pauses for 1490 ms, and one election, needless: n2 leads from 2020 ms; D: n1 pauses for 1490 ms, and one election, needless: n2 leads from 2040 ms.",
+    "The followers tolerate a pause of 1489 ms, but not 1490 ms. A and C: n1 pauses for 1489 ms. n2's fetch timer has the smallest margin, 1 ms. B: n1 pauses for 1490 ms. There is 1 unnecessary election. n2 becomes the leader at 2020 ms. D: n1 pauses for 1490 ms. There is 1 unnecessary election. n2 becomes the leader at 2040 ms.",
   ],
-  ['resign', 'A and B: n2 comes after 30 ms without a leader; C: n2 comes after 50 ms without a leader.'],
+  [
+    'resign',
+    'A and B: n2 becomes the leader. The quorum has no working leader for 30 ms. C: n2 becomes the leader. The quorum has no working leader for 50 ms.',
+  ],
   [
     'oneway',
-    'A: n3 leads in the end, from 5572 ms, and never two at once; B and D: n1 leads in the end, as from the start, and never two at once; C: n2 leads in the end, from 6383 ms, and two lead at once for 1000 ms.',
+    'A: n3 is the last leader, elected at 5572 ms. There are never 2 working leaders. B and D: n1 remains the leader. There are never 2 working leaders. C: n2 is the last leader, elected at 6383 ms. There are 2 working leaders for 1000 ms.',
   ],
   [
     'five',
-    'A and C: n1 resigns at 1500 ms, for only n2 fetches, and it needs two others; B: n1 never resigns, as n2 and n3 fetch, and it needs two others.',
+    'A and C: n1 resigns at 1500 ms. It needs 2 followers but receives Fetch requests only from n2. B: n1 never fails check-quorum. It needs 2 followers and receives Fetch requests from n2 and n3.',
   ],
   [
     'churn',
-    'It does not. A: eleven elections, all needless, a new leader every 820 ms; B: seven elections, all needless, a new leader every 1.4 s; C: six elections, all needless, a new leader every 1.6 s.',
+    'Pre-vote does not keep the leader. A: There are 11 unnecessary elections. On average, a leader is elected every 820 ms. B: There are 7 unnecessary elections. On average, a leader is elected every 1.4 s. C: There are 6 unnecessary elections. On average, a leader is elected every 1.6 s.',
   ],
   [
     'slow',
-    'A: seven elections, all needless, 790 ms without a leader; B and C: no election, a leader all the time, eight pre-votes in vain, and n2 never has a good answer.',
+    'A: There are 7 unnecessary elections. The quorum has no working leader for 790 ms. B and C: There is no election. The quorum always has a working leader. 8 pre-vote rounds fail. No Fetch from n2 succeeds.',
   ],
   [
     'observer',
-    'A and B: n4 draws whom it asks: n2 at 2520 ms, n3 at 2540 ms, n1 at 2560 ms, n3 at 4560 ms, and follows n2 from 4580 ms; C: n4 draws whom it asks: n2 at 2520 ms, n3 at 4540 ms, and follows n2 from 4560 ms.',
+    'A and B: n4 tries random nodes: n2 at 2520 ms, n3 at 2540 ms, n1 at 2560 ms, n3 at 4560 ms. It follows n2 from 4580 ms. C: n4 tries random nodes: n2 at 2520 ms, n3 at 4540 ms. It follows n2 from 4560 ms.',
   ],
   [
     'update',
-    'A: none is sent, and each Fetch leaves with the answer to the one before; B: UpdateRaftVoter of 1400 ms takes its place, and it leaves 200 ms later; C: UpdateRaftVoter of 1400 ms takes its place, and it leaves 200 ms later, so that n2 is sent a needless BeginQuorumEpoch at 1500 ms.',
+    'A: No UpdateRaftVoter is sent. Each Fetch follows the previous response immediately. B: UpdateRaftVoter replaces a Fetch at 1400 ms. The Fetch is sent 200 ms later. C: UpdateRaftVoter replaces a Fetch at 1400 ms. The Fetch is sent 200 ms later. As a result, the leader sends n2 an unnecessary BeginQuorumEpoch at 1500 ms.',
   ],
-  ['spin', "A and C: no thread spins; B: n2's thread spins for 440 ms, from 600 ms on, till its Fetch is answered."],
+  [
+    'spin',
+    "A and C: There is no busy loop. B: n2's Raft thread runs a busy loop for 440 ms, starting at 600 ms. It is waiting for the Fetch response.",
+  ],
 ]
 
 it('is tested for every preset', () => {
@@ -101,6 +110,14 @@ const quiet = (scenario: Scenario): Scenario => ({
   variants: scenario.variants.map(({ world: _, ...variant }) => variant),
 })
 
+it('names a shutdown among the faults', () => {
+  const faults = [{ at: 100, kind: 'shut down', node: 2, on: false }] as const
+  const [summary] = answersOf(
+    runPreset('enough', (scenario) => ({ ...scenario, world: { ...scenario.world, faults } })),
+  )
+  expect(summary).toContain('with a node that shuts down')
+})
+
 const withF =
   (fetchTimeout: number) =>
   (scenario: Scenario): Scenario => ({
@@ -116,46 +133,51 @@ test.each<[string, string, (scenario: Scenario) => Scenario, string]>([
     'without the loss',
     'answer',
     quiet,
-    "There is no election. A, B, C and D: 1480 ms are left on n2's fetch timer at the tightest moment.",
+    "There is no election. A, B, C and D: n2's fetch timer has the smallest margin, 1480 ms.",
   ],
-  ['without a cut', 'cutoff', quiet, 'A, B, C and D: a leader works all the time.'],
-  ['without a pause', 'pause', quiet, "A, B, C and D: 1480 ms are left on n2's fetch timer at the tightest moment."],
+  ['without a cut', 'cutoff', quiet, 'A, B, C and D: The quorum always has a working leader.'],
+  ['without a pause', 'pause', quiet, "A, B, C and D: n2's fetch timer has the smallest margin, 1480 ms."],
   [
     'without the losses',
     'beacon',
     quiet,
-    "No fetch timer ran out. A, B, C and D: 1480 ms are left on n2's fetch timer at the tightest moment.",
+    "No follower times out. A, B, C and D: n2's fetch timer has the smallest margin, 1480 ms.",
   ],
-  ['with a fetch timeout of 900', 'enough', withF(900), 'Not enough with 900 ms, though nothing fails.'],
+  [
+    'with a fetch timeout of 900',
+    'enough',
+    withF(900),
+    'A fetch timeout of 900 ms is not enough without faults. It is not enough with a lost Fetch response.',
+  ],
   [
     'with a fetch timeout of 900 in one',
     'enough',
     (scenario) => setSetting(scenario, 0, 'controller.quorum.fetch.timeout.ms', 900),
-    'A, 900 ms: not enough, though nothing fails. B, C and D, 1000 ms: enough by 100 ms, and not for one lost answer.',
+    'A fetch timeout of 900 ms (A) is not enough without faults. A fetch timeout of 1000 ms (B, C and D) is not enough with a lost Fetch response. It leaves a margin of 100 ms without faults.',
   ],
   [
     'with a fetch timeout of 2000',
     'below',
     withF(2000),
-    "Here it would. A: a bound of 1000 ms takes 2000 ms, and 1480 ms are left on n2's fetch timer at the tightest moment; B: a bound of 1000 ms takes 2000 ms, and 1000 ms are left on n2's fetch timer at the tightest moment.",
+    "The minimum is right for these variants. A: A minimum of 1000 ms accepts a timeout of 2000 ms. n2's fetch timer has the smallest margin, 1480 ms. B: A minimum of 1000 ms accepts a timeout of 2000 ms. n2's fetch timer has the smallest margin, 1000 ms.",
   ],
   [
     'with a fetch timeout of 1000',
     'spin',
     withF(1000),
-    "A and C: no thread spins; B: n2's thread spins for 40 ms, from 1000 ms on, till its Fetch is answered.",
+    "A and C: There is no busy loop. B: n2's Raft thread runs a busy loop for 40 ms, starting at 1000 ms. It is waiting for the Fetch response.",
   ],
   [
     'with time enough',
     'churn',
     withF(2000),
-    "It keeps the leader. A, B and C: 1300 ms are left on n2's fetch timer at the tightest moment.",
+    "There is no election with pre-vote. A, B and C: n2's fetch timer has the smallest margin, 1300 ms.",
   ],
-])('%s, %s is answered by what is so then', (_, link, edit, says) => {
+])('the summary follows an edit: %s, %s', (_, link, edit, says) => {
   expect(ordinary(answersOf(runPreset(link, edit))[0])).toBe(says)
 })
 
-it('is no good outcome that no leader works for a while, though nobody stands for election', () => {
+it('counts time without a working leader as bad, even without an election', () => {
   const tones = (link: string) => {
     const { scenario, traces } = runPreset(link)
     return quorumVariantRuns(scenario, traces).map(({ trace, world }) => quorumResult(trace, world).tone)

@@ -19,35 +19,35 @@ it.each<[string, string, 'A' | 'B' | 'D', string[], string]>([
     'first',
     'A',
     ['unnecessary', 'stepped down', 'stepped down', 'stepped down', 'stepped down'],
-    'five elections, one needless, four to repair it: n1 leads',
+    '5 elections, including 1 unnecessary one. 4 elections are needed to recover. n1 becomes the leader',
   ],
   [
     'so does the old leader that stands itself',
     'kip1236',
     'D',
     ['unnecessary', 'stepped down', 'stepped down', 'stepped down', 'stepped down'],
-    'five elections, one needless, four to repair it: n1 leads',
+    '5 elections, including 1 unnecessary one. 4 elections are needed to recover. n1 becomes the leader',
   ],
   [
     'a leader that its check-quorum made resign has to be replaced, though its links were open',
     'edge',
     'D',
     ['check-quorum', 'check-quorum'],
-    'two elections, none needless, all after a check-quorum: n1 leads',
+    '2 necessary elections after check-quorum fails. n1 becomes the leader',
   ],
   [
     'one that is cut off is to be replaced, and what it stands for alone is needless and unheard',
     'cutoff',
     'A',
     ['cut off', 'check-quorum', 'unnecessary, unheard'],
-    'three elections, one needless, which nobody heard of: n2 leads',
+    '3 elections, including 1 unnecessary one that no other node learns of. n2 becomes the leader',
   ],
   [
     'two that are cut off stand in vain, one after the other',
     'five',
     'B',
     ['unnecessary, unheard', 'unnecessary, unheard', 'unnecessary, unheard', 'unnecessary, unheard'],
-    'four elections, all needless, which nobody heard of, won by nobody',
+    '4 unnecessary elections that no other node learns of. No candidate wins',
   ],
 ])('%s (%s %s)', (_, link, letter, expected, says) => {
   const ran = variantRun(runPreset(link), letter)
@@ -56,31 +56,25 @@ it.each<[string, string, 'A' | 'B' | 'D', string[], string]>([
 })
 
 it.each<[string, 'A' | 'D', string, number, string]>([
-  ['first', 'A', 'n1', 2534, 'Needed, to repair: n1 had stepped down at 1529 ms, and nobody led when the timer fired.'],
-  [
-    'edge',
-    'D',
-    'n2',
-    2500,
-    'Needed, to repair: n1 had resigned, by its check-quorum at 1750 ms, and nobody led when the timer fired.',
-  ],
-])('the candidacy of %s %s tells what it repairs', (link, letter, node, at, says) => {
+  ['first', 'A', 'n1', 2534, 'The election is necessary because n1 stepped down at 1529 ms.'],
+  ['edge', 'D', 'n2', 2500, 'The election is necessary because n1 resigned at 1750 ms (check-quorum).'],
+])('explains why the election in %s %s is necessary', (link, letter, node, at, says) => {
   const ran = variantRun(runPreset(link), letter)
   const reasons = causeTexts(ran, roleChangeRow(ran, node, at)).join('\n')
   expect(reasons).toContain(says)
-  expect(reasons).not.toContain('Needless')
+  expect(reasons).not.toContain('unnecessary')
 })
 
-it('tells of a pause that it was over when the timer fired', () => {
+it('says that a pause ended before the timer expired', () => {
   const ran = variantRun(runPreset('pause'), 'D')
-  expect(causeTexts(ran, roleChangeRow(ran, 'n2', 2020)).join('\n')).toContain('ran again, was no longer paused')
+  expect(causeTexts(ran, roleChangeRow(ran, 'n2', 2020)).join('\n')).toContain('was running again')
 })
 
 it('says what each election was, with the instant at which the leader had left', () => {
   const { trace, world } = variantRun(runPreset('first'), 'A')
   expect(electionsOf(trace, world).map((election) => describeElectionReason(trace, election))).toEqual([
-    'needless: n1 led, was running and reachable when the timer fired, at 1519 ms',
-    ...Array(4).fill('to repair: n1 had stepped down at 1529 ms, and nobody led'),
+    'The election is unnecessary. At 1519 ms, the leader n1 was running and connected to a majority.',
+    ...Array(4).fill('The election is necessary because n1 stepped down at 1529 ms.'),
   ])
 })
 
@@ -95,38 +89,38 @@ const own = (change: Partial<World>, kafka: string, controller: Readonly<Record<
     'A',
   )
 
-it('calls who is paused and believes that it leads no second leader', () => {
+it('does not count a paused leader as a second leader', () => {
   const faults: World['faults'] = [{ at: 1000, until: 4000, kind: 'pause', node: 0, on: true }]
   const says = counted(own({ latency: 40, faults }, '3.9.1', { 'controller.quorum.fetch.timeout.ms': 900 }))
-  expect(says).toMatch(/n1, paused, still believed for 1335 ms that it led$/)
-  expect(says).not.toContain('two leaders')
+  expect(says).toMatch(/n1 is paused and stays in the Leader state for 1335 ms after it is replaced$/)
+  expect(says).not.toContain('2 working leaders')
 })
 
-it('keeps the lost answer in the sentence where the Fetch after it is too late', () => {
+it('keeps the lost response in the sentence where the Fetch after it is too late', () => {
   const faults: World['faults'] = [{ at: 0, kind: 'lose message', node: 0, peer: 1, message: 'Fetch answer', on: true }]
   const { trace, world } = own({ faults }, '3.9.1', { 'controller.quorum.fetch.timeout.ms': 2400 })
   expect(toPlainText(quorumResult(trace, world).sentence)).toMatch(
-    /n1's answer to its Fetch was lost, it asked again only after controller\.quorum\.request\.timeout\.ms = 2.?000, and /,
+    /The Fetch response was lost\. The follower retried only after controller\.quorum\.request\.timeout\.ms=2000\. The Fetch/,
   )
 })
 
-it('tells how much margin is gone where no leader was missed', () => {
+it('compares margins if both runs keep their leader', () => {
   const { scenario, traces } = runPreset('kip1236p')
   const [answer] = quorumVariantRuns(scenario, traces).map((a, i, all) => quorumDifference(a, all[i + 1] ?? a))
   expect(answer).toMatchObject({ ms: -300, atLeast: true, none: false, words: ['more margin', 'less margin'] })
 })
 
-it('gives the reason for the time without a leader, and not what came to nothing before', () => {
+it('names the event that ends the leadership, not earlier failed elections', () => {
   const says = (letter: 'A' | 'B') => {
     const { trace, world } = variantRun(runPreset('return'), letter)
     return toPlainText(quorumResult(trace, world).sentence)
   }
-  expect(says('B')).toBe("n1 steps down at 9020 ms, as n3's BeginQuorumEpoch answer is of epoch 5")
-  expect(says('A')).toBe('n3 stands again at 9520 ms, after its backoff')
+  expect(says('B')).toBe("n1 steps down at 9020 ms because n3's BeginQuorumEpoch response has the higher epoch 5")
+  expect(says('A')).toBe('n3 starts another election at 9520 ms, after its backoff')
 })
 
-it('says that nobody can lead in the end where nobody stood for election', () => {
+it('reports a run that ends without a leader or an election', () => {
   expect(counted(variantRun(runPreset('five'), 'C'))).toBe(
-    'no election; ten rounds of pre-votes came to nothing; nobody can lead in the end; one epoch burnt',
+    'There is no election. 10 pre-vote rounds fail. The run ends without a working leader. 1 epoch is skipped',
   )
 })

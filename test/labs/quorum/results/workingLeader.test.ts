@@ -31,7 +31,7 @@ const both = (a: number, b: number, at = 0, until?: number) => [
 const END = led(3).until
 
 describe('a leader works', () => {
-  it('all along where nothing is done to it', () => expect(spans(led(3), worldWithVoters(3))).toEqual([]))
+  it('for the whole run without faults', () => expect(spans(led(3), worldWithVoters(3))).toEqual([]))
 
   it.each<[string, readonly Done[], readonly (readonly number[])[]]>([
     [
@@ -74,7 +74,7 @@ describe('a leader works', () => {
 
   it('alone, as the only voter', () => expect(spans(led(1), worldWithVoters(1))).toEqual([]))
 
-  it('once another is elected, though the old one is still cut off and takes itself for leader', () => {
+  it('after an election, while the old leader is still cut off', () => {
     const story = new QuorumTraceBuilder(3)
     const timers = addStableLeader(story, 3)
     story.at = 2000

@@ -70,7 +70,7 @@ export function beginRecorded(nodes: readonly RaftNode[], start: RecordedStart, 
   const indexOf = (id: number | null | undefined): number => (typeof id === 'number' ? ids.indexOf(id) : UNSET)
   const entries = nodes.map((node) => {
     const entry = start.nodes[node.id]
-    assert(entry !== undefined, `start tells nothing of node ${node.id}`)
+    assert(entry !== undefined, `the recorded start has no node ${node.id}`)
     return entry
   })
   const leader = entries.findIndex(({ role }) => role === 'Leader')
@@ -98,7 +98,7 @@ function load(
   leader: number,
 ): void {
   const role = (roles as readonly (string | null)[]).indexOf(entry.role)
-  assert(role > ABSENT, `no role is called ${entry.role}`)
+  assert(role > ABSENT, `unknown role ${entry.role}`)
   node.log.reset(entry.logEnd, entry.logEpoch)
   node.highWatermark = entry.hw ?? UNSET
   // Recordings of 3.8 do not include a follower's leader.
