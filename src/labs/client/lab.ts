@@ -25,8 +25,10 @@ import { notOffered, releaseNotes } from './releaseNotes.ts'
 import { connectionDifference } from './results/compareConnections.ts'
 import { connectionResult } from './results/connections.ts'
 import { describe } from './results/describe.ts'
-import { firstEvent } from './results/firstEvent.ts'
+import { connectionHeadline } from './results/headline.ts'
+import { keyEvent } from './results/keyEvent.ts'
 import { summarizeClientPreset } from './results/presetSummaries.ts'
+import { shortResults } from './results/shortResults.ts'
 import { convertToLab, withNodesMoved } from './scenario/convert.ts'
 import { putWorkload, takeWorkload } from './scenario/link.ts'
 import { readWorkload } from './scenario/read.ts'
@@ -38,7 +40,7 @@ import { clientRuleText } from './trace/ruleTexts.ts'
 function newScenario(): Scenario {
   const { id, name } = clientReleases.findLast(({ draft }) => !draft) as Release
   const variants = [{ name, kafka: id, config: {} }]
-  return { v: 1, lab: 'client', title: 'My three brokers', seed: 1, until: 10_000, world: world(3, 0), variants }
+  return { v: 1, lab: 'client', title: 'My 3 brokers', seed: 1, until: 10_000, world: world(3, 0), variants }
 }
 
 const form: LabForm = {
@@ -61,13 +63,13 @@ const form: LabForm = {
 }
 
 const results: LabResults = {
-  shortResults: (_, traces) => traces.map(() => ({ kind: '', outcome: '', figure: '', tone: 'plain' })),
-  headline: ({ title }) => ({ sentence: [title], reason: [] }),
+  shortResults,
+  headline: connectionHeadline,
   resultOf: connectionResult,
   difference: connectionDifference,
   answer: summarizeClientPreset,
   describe,
-  firstEvent,
+  firstEvent: keyEvent,
 }
 
 const events: LabEvents = {
@@ -78,8 +80,8 @@ const events: LabEvents = {
   deciders: {
     kernel: 'The kernel decides',
     setting: 'A setting decides',
-    world: 'The world decides: no timeout is at work',
-    client: 'The client goes on at once: no timeout is at work',
+    world: 'The network or the broker decides, not a timeout',
+    client: 'The client continues without waiting for a timeout',
   },
   timers: armedTimersInVariant,
   topics: topics.filter((topic) => topic !== 'batches'),

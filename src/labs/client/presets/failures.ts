@@ -222,8 +222,8 @@ export const failurePresets: readonly Preset[] = [
     }),
     variants: [
       variant('Kafka 2.7, no jitter', '2.7'),
-      { ...variant('Kafka 2.7, jitter', '2.7'), world: { jitter: true } },
-      { ...variant('Kafka 3.7, jitter', '3.7'), world: { jitter: true } },
+      { ...variant('Kafka 2.7', '2.7'), world: { jitter: true } },
+      { ...variant('Kafka 3.7', '3.7'), world: { jitter: true } },
     ],
   }),
   preset({
@@ -232,7 +232,7 @@ export const failurePresets: readonly Preset[] = [
     link: 'rolling',
     title: 'A rolling restart takes each broker down for 10 s',
     question: 'When does the producer lose the connection to its leader, and when does it reconnect?',
-    next: 'Let broker 1 drop all packets from 15 s to 25 s. The kernel’s next SYN then decides when the client reconnects, not the backoff.',
+    next: 'Let broker 1 drop all packets from 15 s to 25 s. The kernel’s next SYN then decides when the client reconnects, not the backoff. Variant D detects the cut link because its keepalive probes start after 2 s.',
     problem: problems.restart,
     keywords: [messages.refused, messages.notEstablished, 'Connection reset by peer', 'Node disconnected', 'upgrade'],
     inputs: ['reconnect.backoff.ms', 'reconnect.backoff.max.ms', 'tcp_keepalive_time'],
@@ -245,7 +245,7 @@ export const failurePresets: readonly Preset[] = [
     }),
     variants: [
       variant('Kafka 3.9, restarts', '3.9'),
-      variant('Kafka 3.9, restarts, max 10 s', '3.9', { 'reconnect.backoff.max.ms': 10_000 }),
+      variant('Kafka 3.9, backoff up to 10 s', '3.9', { 'reconnect.backoff.max.ms': 10_000 }),
       { ...variant('Kafka 3.9, cut links', '3.9'), world: { faults: blackHoleOverrides } },
       {
         ...variant('Kafka 3.9, cut links, keepalive', '3.9'),

@@ -1,33 +1,25 @@
-// Compares two adjacent variants: how far apart their headline times are, and which waits cause the difference. It uses
-// the waits that took most of each run up to its headline event. Nothing here depends on a Kafka version.
+// Compares two variants in detail: how far apart their results are, and which waits cause the difference. Nothing here
+// depends on a Kafka version.
 
 import { formatDuration, formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { code, type RichTextPart, type RichTextParts, strong } from '../../../core/text/richText.ts'
-import { rules } from '../../../core/trace/rules.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { variantName } from '../../../results/names.ts'
-import type { ResultDifference, SettingWithOrigin, VariantResult } from '../../../results/result.ts'
+import type { ResultDifference } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { worldOf } from '../../../scenario/variantWorld.ts'
-import { settingInForce } from '../explain/settingValue.ts'
-import { setupTimeoutRule } from '../explain/sysctlValue.ts'
-import { SYN_RETRANSMITTED } from '../trace/rules.ts'
-import { type ConnectionAttempt, connectionAttemptsIn } from './connectionAttempts.ts'
-import { connectionResult, rowCountToResult } from './connections.ts'
-import { type WaitTotals, waitsSinceLost, waitsWithin } from './waits.ts'
-
-/** One of the two variants, with its result and the time it spent. */
-type ComparedVariant = {
-  readonly name: string
-  readonly variant: number
-  readonly verdict: VariantResult
-  /** Looks up a setting or sysctl in this variant. */
-  readonly setting: (key: string) => SettingWithOrigin | undefined
-  readonly waits: readonly WaitTotals[]
-  readonly attempts: readonly ConnectionAttempt[]
-  readonly lost: ConnectionAttempt | undefined
-}
+import { analyzeRun, type RunAnalysis } from './analysis.ts'
+import {
+  differingSetting,
+  isEndless,
+  isLate,
+  isNetwork,
+  isNextSyn,
+  isSameDecider,
+  isUnfinished,
+  largestDifference,
+} from './compareWaits.ts'
+import type { WaitTotals } from './waits.ts'
 
 /** The difference between two variants' runs of one scenario, explained by their settings. */
 export function connectionDifference(
@@ -36,10 +28,8 @@ export function connectionDifference(
   first: number,
   second: number,
 ): ResultDifference {
-  const a = comparedVariantOf(scenario, traces, first)
-  const b = comparedVariantOf(scenario, traces, second)
-  const headlines = [a.verdict.headline, b.verdict.headline] as const
-  return headlineDifference(scenario, traces, [first, second], headlines, () => explainDifference(scenario, a, b))
+  const [a, b] = [first, second].map((index) => analyzeRun(scenario, traces, index))
+  return headlineDifference(scenario, traces, [first, second], [a.at, b.at], () => explainDifference(a, b))
 }
 
 /** The difference between two headline times, if the runs are long enough to show it. `says` builds the explanation. */
@@ -68,287 +58,134 @@ export function headlineDifference(
   }
 }
 
-function comparedVariantOf(scenario: Scenario, traces: readonly Trace[], variant: number): ComparedVariant {
-  const trace = traces[variant] as Trace
-  const verdict = connectionResult(trace, scenario)
-  const name = variantName(scenario, variant)
-  const rows = rowCountToResult(trace, verdict)
-  const attempts = connectionAttemptsIn(trace, rows)
-  const lost = lostLeader(scenario, attempts)
-  return {
-    name,
-    variant,
-    verdict,
-    setting: (key) => settingInForce(scenario, variant, key),
-    waits: lost
-      ? waitsSinceLost(trace, rows, setupTimeoutRule(scenario, variant), lost)
-      : waitsWithin(trace, rows, setupTimeoutRule(scenario, variant)),
-    attempts,
-    lost,
-  }
-}
-
 /** A run that stopped early cannot be compared. */
 const describeTruncatedRun = (name: string, { until }: Trace): RichTextParts => [
+  'The run of ',
   strong(name),
-  `: its run stopped at ${formatDuration(until)}, before its end. How far apart the two are cannot be told.`,
+  ` stopped early, at ${formatDuration(until)}. The results cannot be compared.`,
 ]
 
-function explainDifference(scenario: Scenario, a: ComparedVariant, b: ComparedVariant): RichTextParts {
-  const neither = a.verdict.headline === undefined && b.verdict.headline === undefined
-  const lead = neither ? [`Neither ${goalText(scenario, a)} within ${formatDuration(scenario.until)}. `] : []
-  const [mostA, mostB] = [a.waits[0] ?? noWait, b.waits[0] ?? noWait]
-  if (isSameDecider(mostA, mostB)) return [...lead, ...describeSameDecider(scenario, a, b, mostA, mostB)]
-  return [...lead, ...describeMainWait(scenario, a, mostA), ' ', ...describeMainWait(scenario, b, mostB, mostA)]
+function explainDifference(a: RunAnalysis, b: RunAnalysis): RichTextParts {
+  const goal = a.goal === 'metadata' ? 'gets metadata' : 'has a connection to its leader'
+  const time = `${a.goal === 'metadata' ? 'within' : 'after'} ${formatDuration(a.trace.until)}`
+  const lead = a.at === undefined && b.at === undefined ? [`Neither variant ${goal} ${time}. `] : []
+  if (isSameDecider(a.main, b.main)) return [...lead, ...describeSameDecider(a, b)]
+  return [...lead, ...describeMainWait(a), ' ', ...describeMainWait(b)]
 }
 
-/** The goal of the workload, for the case that neither variant reaches it. */
-function goalText({ world }: Scenario, { lost }: ComparedVariant): string {
-  if (world.workload.kind !== 'leader') return 'has metadata'
-  return lost ? 'has its leader again' : 'gives its leader up'
-}
-
-/**
- * The connection to the leader that was ready and then lost. Undefined if there is none, or if the workload is not
- * `leader`.
- */
-function lostLeader({ world }: Scenario, attempts: readonly ConnectionAttempt[]): ConnectionAttempt | undefined {
-  const { workload, nodes } = world
-  if (workload.kind !== 'leader') return undefined
-  const first = attempts.find(({ name, end }) => name === nodes[workload.node]?.name && end !== 'open')
-  return first?.readyAt === undefined ? undefined : first
-}
-
-/** The totals of a run that did not wait at all. */
-const noWait: WaitTotals = {
-  owner: 'world',
-  setting: undefined,
-  total: 0,
-  times: 0,
-  longest: 0,
-  late: 0,
-  open: 0,
-  ended: 0,
-}
-
-const isSameDecider = (a: WaitTotals, b: WaitTotals): boolean => a.owner === b.owner && a.setting === b.setting
-
-/**
- * `2.6: the kernel ends the wait (tcp_syn_retries = 6).` Shortened after the `other` variant's sentence: `2.7: a
- * setting does (...).`
- */
-function describeMainWait(
-  scenario: Scenario,
-  side: ComparedVariant,
-  most: WaitTotals,
-  other?: WaitTotals,
-): RichTextPart[] {
-  if (isNetwork(most)) return [strong(side.name), ': nothing has to time out.']
-  if (isEndless(most)) return [strong(side.name), ': ', ...endlessWaitText]
-  return [
-    strong(side.name),
-    ': ',
-    ...describeDecider(most, other?.owner === 'setting'),
-    verbOf(most, other),
-    ...describeValue(scenario, side, most),
-    ...describeEarlierAttempts(scenario, side, most),
-    ...describeSingleTarget(scenario, side),
-    '.',
-  ]
-}
-
-/** The verb for what decided the wait, or would have in a longer run. Shortened if `other` has the same verb. */
-function verbOf(most: WaitTotals, other?: WaitTotals): string {
-  if (isLate(most))
-    return isUnfinished(most) ? ' would decide when the timeout is seen' : ' decides when the timeout is seen'
-  const again = other !== undefined && isEnded(other) && isUnfinished(other) === isUnfinished(most)
-  if (isUnfinished(most)) return again ? ' would' : ' would end the wait'
-  return again ? ' does' : ' ends the wait'
-}
-
-/** Whether most of the time belongs to an unfinished wait, and no attempt was ended. */
-const isUnfinished = ({ open, ended, total }: WaitTotals): boolean => ended === 0 && open > total / 2
-
-/** Notes that all attempts went to one broker without success, although there were other brokers. */
-function describeSingleTarget({ world }: Scenario, { attempts, verdict }: ComparedVariant): RichTextPart[] {
-  const first = attempts[0]
-  const all = attempts.length > 1 && attempts.every(({ host }) => host === first?.host)
-  if (!first || !all || world.nodes.length < 2 || world.workload.kind === 'leader' || verdict.headline !== undefined)
-    return []
-  const most = attempts.length === 2 ? 'both attempts' : `all ${formatCount(attempts.length, 'attempt')}`
-  return [`; ${most} went to ${first.name}, and none to another broker`]
-}
-
-/** Describes what ended the attempts before the unfinished one. */
-function describeEarlierAttempts(scenario: Scenario, side: ComparedVariant, most: WaitTotals): RichTextPart[] {
-  const found = side.waits.find(({ ended, owner }) => ended > 0 && !isNetwork({ owner }))
-  if (!isUnfinished(most) || !found || isSameDecider(found, most)) return []
-  const what = found.ended > 1 ? ' ended those before' : ' ended the one before'
-  return ['; ', ...describeDecider(found, most.owner === 'setting'), what, ...describeValue(scenario, side, found)]
-}
+const NO_TIMEOUT = 'the network or the broker takes most of the time.'
 
 /**
  * A real client closes a channel that is idle for too long, even if it is still connecting
  * (Selector.maybeCloseOldestConnection).
  */
 const endlessWaitText: RichTextParts = [
-  strong('nothing'),
-  ' that is modelled here ends the wait; from Kafka 0.9 on ',
+  'no modeled timeout ends the wait. Since Kafka 0.9, ',
   code('connections.max.idle.ms'),
-  ' (9 min by default) would.',
+  ' (9 min by default) would end it.',
 ]
 
-const isNetwork = ({ owner }: Pick<WaitTotals, 'owner'>): boolean => owner === 'world'
-
-/** Whether the wait has no end: TCP is connected, no request is in flight, and no timer is running. */
-const isEndless = ({ owner }: WaitTotals): boolean => owner === 'client'
-
-/** Whether a timer decided the length of the wait. */
-const isEnded = (waited: WaitTotals): boolean => !isNetwork(waited) && !isEndless(waited) && !isLate(waited)
-
-/** Whether most of the time passed between a timeout's deadline and its detection. */
-const isLate = ({ late, total }: WaitTotals): boolean => late > total / 2
-
-function describeDecider({ owner, setting }: WaitTotals, again = false): RichTextPart[] {
-  const nextSyn = setting === undefined || setting === rules[SYN_RETRANSMITTED]?.setting
-  if (owner === 'kernel') return ['the ', strong('kernel'), ...(nextSyn ? ["'s next SYN"] : [])]
-  return [again ? 'another ' : 'a ', strong('setting')]
+/** `With Kafka 2.6, the kernel (tcp_syn_retries=6) ends the wait.` */
+function describeMainWait(run: RunAnalysis): RichTextPart[] {
+  const { main, onlyTarget, attempts } = run
+  const lead = ['With ', strong(run.name), ', ']
+  if (isNetwork(main)) return [...lead, NO_TIMEOUT]
+  if (isEndless(main)) return [...lead, ...endlessWaitText]
+  const all = attempts.length === 2 ? 'Both attempts' : `All ${formatCount(attempts.length, 'attempt')}`
+  return [
+    ...lead,
+    ...describeDecider(main, settingText(run, main)),
+    ` ${verbOf(main)}.`,
+    ...describeEarlierAttempts(run),
+    ...(onlyTarget === undefined ? [] : [` ${all} go to ${onlyTarget}.`]),
+  ]
 }
 
-function describeValue(scenario: Scenario, side: ComparedVariant, waited: WaitTotals): RichTextPart[] {
-  const value = settingText(scenario, side, waited)
-  return value === '' ? [] : [' (', code(value), ')']
+/** The verb for what decided the wait, or would have in a longer run. */
+function verbOf(wait: WaitTotals): string {
+  if (isLate(wait)) return `${isUnfinished(wait) ? 'would decide' : 'decides'} when the timeout is detected`
+  return isUnfinished(wait) ? 'would end the wait' : 'ends the wait'
 }
 
-/** `tcp_syn_retries = 6`, or just the duration if the scenario defines the kernel only by its timeout. */
-function settingText(scenario: Scenario, side: ComparedVariant, { owner, setting }: WaitTotals): string {
+/** Describes what ended the attempts before the unfinished one. */
+function describeEarlierAttempts(run: RunAnalysis): RichTextPart[] {
+  const found = run.waits.find((wait) => wait.ended > 0 && !isNetwork(wait))
+  if (!isUnfinished(run.main) || !found || isSameDecider(found, run.main)) return []
+  return [
+    ' Before that, ',
+    ...describeDecider(found, settingText(run, found)),
+    ` ends ${formatCount(found.ended, 'attempt')}.`,
+  ]
+}
+
+function describeDecider(wait: WaitTotals, setting: string): RichTextPart[] {
+  if (wait.owner !== 'kernel') return [code(setting)]
+  return [isNextSyn(wait) ? 'the kernel’s next SYN' : 'the kernel', ...(setting ? [' (', code(setting), ')'] : [])]
+}
+
+/** `tcp_syn_retries=6`, or just the duration if the scenario defines the kernel only by its timeout. */
+function settingText(run: RunAnalysis, { owner, setting }: WaitTotals): string {
   if (setting === undefined) return ''
-  const found = side.setting(setting)
-  if (found) return `${found.key} = ${found.value}`
-  const { kernel } = worldOf(scenario, side.variant)
+  const found = run.setting(setting)
+  if (found) return `${found.key}=${found.value}`
+  const { kernel } = run.world
   if (owner !== 'kernel' || !('giveUpAfter' in kernel)) return setting
-  return kernel.giveUpAfter === null ? '' : `it gives up after ${formatSecondsOrMillis(kernel.giveUpAfter)}`
+  return kernel.giveUpAfter === null ? '' : `timeout of ${formatSecondsOrMillis(kernel.giveUpAfter)}`
 }
 
 /** Explains the difference when the same thing decides most of the wait in both variants. */
-function describeSameDecider(
-  scenario: Scenario,
-  a: ComparedVariant,
-  b: ComparedVariant,
-  mostA: WaitTotals,
-  mostB: WaitTotals,
-): RichTextParts {
-  if (isNetwork(mostA)) return ['In both nothing has to time out.']
-  if (isEndless(mostA)) return ['In both ', ...endlessWaitText]
-  const value = settingText(scenario, a, mostA)
-  const name = value === settingText(scenario, b, mostB) ? value : mostA.setting
+function describeSameDecider(a: RunAnalysis, b: RunAnalysis): RichTextParts {
+  const lead = 'In both variants, '
+  if (isNetwork(a.main)) return [lead, NO_TIMEOUT]
+  if (isEndless(a.main)) return [lead, ...endlessWaitText]
+  const value = settingText(a, a.main)
+  const setting = value === settingText(b, b.main) ? value : (a.main.setting ?? '')
   return [
-    'In both ',
-    ...describeDecider(mostA),
-    verbInBoth(mostA, mostB),
-    ...(name ? [' (', code(name), ')'] : []),
-    ...describeRemainingDifference(scenario, a, b, mostA, mostB),
+    lead,
+    ...describeDecider(a.main, setting),
+    ` ${verbInBoth(a.main, b.main)}. `,
+    ...describeRemainingDifference(a, b),
   ]
 }
 
-/** The verb for what decided the wait in both variants. Uses "would" if a run ended first. */
 function verbInBoth(a: WaitTotals, b: WaitTotals): string {
-  if (isUnfinished(a) && isUnfinished(b)) return verbOf(a)
-  if (isLate(a)) return ' decides when the timeout is seen'
-  if (isUnfinished(a) !== isUnfinished(b)) return ' ends the wait, or would'
-  return a.times + b.times > 2 ? ' ends each wait' : ' ends the wait'
+  if (verbOf(a) !== verbOf(b)) return 'limits the wait'
+  return isLate(a) || isUnfinished(a) || a.times + b.times <= 2 ? verbOf(a) : 'ends each wait'
 }
 
-function describeRemainingDifference(
-  scenario: Scenario,
-  a: ComparedVariant,
-  b: ComparedVariant,
-  mostA: WaitTotals,
-  mostB: WaitTotals,
-): RichTextPart[] {
-  const other = largestDifference(a.waits, b.waits)
-  if (!other) return [': they do not differ', ...[a, b].flatMap(describeUncheckedTimeout), '.']
-  if (!isSameDecider(other.a, mostA)) return describeSecondaryWait(scenario, a, b, other)
-  const own = describeMaximums(scenario, a, b, mostA, mostB)
-  return [`: ${formatWaits(mostA)} in `, strong(a.name), `, ${formatWaits(mostB)} in `, strong(b.name), ...own, '.']
+function describeRemainingDifference(a: RunAnalysis, b: RunAnalysis): RichTextPart[] {
+  const pair = largestDifference(a.waits, b.waits)
+  if (!pair) return ['The waits are equal.', ...[a, b].flatMap(describeUncheckedTimeout)]
+  const [inA, inB] = pair
+  const differs = differingSetting(a, b, pair)
+  const values = differs ? [' The values of ', code(differs.key), ` are ${differs.values.join(' and ')}.`] : []
+  const each = (format: (wait: WaitTotals) => string): RichTextPart[] => [
+    `${format(inA)} with `,
+    strong(a.name),
+    ` and ${format(inB)} with `,
+    strong(b.name),
+    '.',
+    ...values,
+  ]
+  if (isSameDecider(inA, a.main)) return ['That means ', ...each(formatWaits)]
+  if (inA.setting === undefined) return ['The rest of the difference comes from the network.']
+  return [code(inA.setting), ' adds ', ...each(({ total }) => formatDuration(total))]
 }
 
-/** `one wait of 131 s`, `eleven waits of up to 80 s`. For late detection: `20 s late`. */
-function formatWaits(waited: WaitTotals): string {
-  if (isLate(waited)) return `${formatDuration(waited.late)} late`
-  return `${formatCount(waited.times, 'wait')} of ${waited.times > 1 ? 'up to ' : ''}${formatDuration(waited.longest)}`
+/** `1 wait of 131 s`, `11 waits of up to 80 s`. For late detection: `a delay of 20 s`. */
+function formatWaits(wait: WaitTotals): string {
+  if (isLate(wait)) return `a delay of ${formatDuration(wait.late)}`
+  return `${formatCount(wait.times, 'wait')} of ${wait.times > 1 ? 'up to ' : ''}${formatDuration(wait.longest)}`
 }
 
 /** Notes a setup timeout that expired but was not checked before the kernel timed out. */
-function describeUncheckedTimeout({ name, attempts }: ComparedVariant): RichTextPart[] {
+function describeUncheckedTimeout({ name, attempts }: RunAnalysis): RichTextPart[] {
   const found = attempts.find(({ end, at, endAt, setupTimeout }) => end === 'kernel' && endAt - at > setupTimeout)
   return found
     ? [
-        ', though ',
+        ' With ',
         strong(name),
-        ` has a setup timeout of ${formatDuration(found.setupTimeout)}, at which nobody looked`,
+        `, the setup timeout of ${formatDuration(found.setupTimeout)} expires but is not checked.`,
       ]
     : []
 }
-
-/** Names the `.max.ms` setting if different maximums explain why one variant waits longer. */
-function describeMaximums(
-  scenario: Scenario,
-  a: ComparedVariant,
-  b: ComparedVariant,
-  mostA: WaitTotals,
-  mostB: WaitTotals,
-): RichTextPart[] {
-  if (mostA.longest === mostB.longest || settingText(scenario, a, mostA) !== settingText(scenario, b, mostB)) return []
-  const key = mostA.setting?.replace(/\.ms$/, '.max.ms') ?? ''
-  const [inA, inB] = [a, b].map((side) => side.setting(key)?.value)
-  return inA === inB ? [] : [' (', code(key), `: ${inA ?? 'none'} against ${inB ?? 'none'})`]
-}
-
-/** Explains a difference caused by a secondary wait, such as late detection or a backoff. */
-function describeSecondaryWait(
-  scenario: Scenario,
-  a: ComparedVariant,
-  b: ComparedVariant,
-  { a: inA, b: inB }: WaitPair,
-): RichTextPart[] {
-  const { setting } = inA
-  if (setting === undefined) return ['; the rest is the network.']
-  const [valueA, valueB] = [a, b].map((side) => side.setting(setting)?.value)
-  const why =
-    valueA === valueB
-      ? describeMaximums(scenario, a, b, inA, inB)
-      : [` (${valueA ?? 'none'} against ${valueB ?? 'none'})`]
-  const where: RichTextPart[] = [
-    ' adds ',
-    formatDuration(inA.total),
-    ' in ',
-    strong(a.name),
-    ' and ',
-    formatDuration(inB.total),
-    ' in ',
-    strong(b.name),
-  ]
-  return [', but ', code(setting), ...where, ...why, '.']
-}
-
-type WaitPair = { readonly a: WaitTotals; readonly b: WaitTotals }
-
-/** The pair of waits whose totals differ most, or undefined if none differ. */
-function largestDifference(a: readonly WaitTotals[], b: readonly WaitTotals[]): WaitPair | undefined {
-  const pairs = [
-    ...a.map((each) => pairOf(each, b)),
-    ...b.map((each) => pairOf(each, a)).map(({ a: x, b: y }) => ({ a: y, b: x })),
-  ]
-  const apart = ({ a: x, b: y }: WaitPair) => Math.abs(x.total - y.total)
-  const most = pairs.reduce<WaitPair | undefined>(
-    (best, pair) => (best && apart(best) >= apart(pair) ? best : pair),
-    undefined,
-  )
-  return most && apart(most) > 0 ? most : undefined
-}
-
-const pairOf = (waited: WaitTotals, others: readonly WaitTotals[]): WaitPair => ({
-  a: waited,
-  b: others.find((each) => isSameDecider(each, waited)) ?? { ...noWait, owner: waited.owner, setting: waited.setting },
-})

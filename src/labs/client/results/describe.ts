@@ -8,25 +8,25 @@ import type { ProduceWorkload } from '../scenario/types.ts'
 
 export function describe({ seed, until, world }: Scenario): readonly string[] {
   const { nodes, kernel, latency, service, jitter } = world
-  const takes = service > 0 ? `each answer takes ${formatMillis(service)}, ` : ''
+  const takes = service > 0 ? ` Each response takes ${formatMillis(service)}.` : ''
   const brokers = formatCount(nodes.length, 'broker')
   return [
-    `${capitalize(brokers)}, ${formatMillis(latency)} away, ${takes}${describeKernel(kernel)}.`,
-    `${describeWorkload(world)}; jitter ${jitter ? 'on' : 'off'}, seed ${seed}, until ${formatDuration(until)}.`,
+    `The cluster has ${brokers} with a one-way latency of ${formatMillis(latency)}.${takes} Kernel: ${describeKernel(kernel)}.`,
+    `${describeWorkload(world)}. The run lasts ${formatDuration(until)}, with random seed ${seed} and jitter ${jitter ? 'on' : 'off'}.`,
   ]
 }
 
 function describeWorkload({ nodes, workload }: World): string {
   const named = 'node' in workload ? (nodes[workload.node]?.name ?? '') : ''
   const known = formatList(nodes.filter(({ membership }) => membership !== 'joined').map(({ name }) => name))
-  const hasKnown = ` that has long known ${known || 'no broker'}`
+  const hasKnown = ` that already knows ${known || 'no broker'}`
   switch (workload.kind) {
     case 'leader':
-      return `The producer asks for ${named}`
+      return `The producer needs a connection to its leader, ${named}`
     case 'busy':
-      return `Something else has just asked for ${named}, and send() waits for metadata`
+      return `The client is already connecting to ${named}, and send() waits for metadata`
     case 'refresh':
-      return `The client has long known ${known || 'no broker'}, and send() waits for metadata`
+      return `The client already knows ${known || 'no broker'}, and send() waits for metadata`
     case 'produce':
       return describeProduceWorkload(workload)
     case 'consumer':
@@ -38,18 +38,13 @@ function describeWorkload({ nodes, workload }: World): string {
   }
 }
 
-/** `A producer sends 24 records to two partitions of a topic that it knows; flush() and close() are called` */
+/** `A producer sends 24 records to 2 partitions of a topic with known metadata. It also calls flush()` */
 function describeProduceWorkload({ partitions, topicKnown, calls }: ProduceWorkload): string {
   const records = calls.reduce((sum, call) => sum + (call.what === 'send' ? (call.count ?? 1) : 0), 0)
   const others = (['partitionsFor', 'flush', 'close'] as const).filter((what) =>
     calls.some((call) => call.what === what),
   )
-  const called =
-    others.length > 0
-      ? `; ${formatList(others.map((what) => `${what}()`))} ${others.length > 1 ? 'are' : 'is'} called`
-      : ''
-  const topic = topicKnown ? 'that it knows' : 'whose metadata it has yet to get'
+  const called = others.length > 0 ? `. It also calls ${formatList(others.map((what) => `${what}()`))}` : ''
+  const topic = topicKnown ? 'with known metadata' : 'whose metadata it must fetch first'
   return `A producer sends ${formatCount(records, 'record')} to ${formatCount(partitions, 'partition')} of a topic ${topic}${called}`
 }
-
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

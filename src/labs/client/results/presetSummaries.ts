@@ -2,7 +2,14 @@
 
 import { formatDuration, formatSecondsOrMillis } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
-import { code, linkedNumber, type RichTextPart, type RichTextParts, strong } from '../../../core/text/richText.ts'
+import {
+  code,
+  joinRichText,
+  linkedNumber,
+  type RichTextPart,
+  type RichTextParts,
+  strong,
+} from '../../../core/text/richText.ts'
 import { ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import { synScheduleOf } from '../../../kafka/kernel/timers.ts'
 import { variantName } from '../../../results/names.ts'
@@ -13,7 +20,7 @@ import type { Headlines } from '../../lab.ts'
 import { labOf } from '../../lab.ts'
 import { peerOf } from '../explain/peers.ts'
 import { previousPoll } from '../explain/previousPoll.ts'
-import { type ConnectionAttempt, connectionAttemptsIn } from './connectionAttempts.ts'
+import { type ConnectionAttempt, connectionAttemptsIn, setupDeadlineOf } from './connectionAttempts.ts'
 
 export type Summarizer = (
   scenario: Scenario,
@@ -37,19 +44,10 @@ export const summarizeClientPreset = (
 }
 
 const summarizers: { readonly [preset: string]: Summarizer } = {
-  'two-dead-of-three': summarizeDurations,
   'claim-127-times-m': summarizeClaim,
   'all-dead': summarizeAttemptOrder,
   'dead-leader': summarizeDetection,
   tick: summarizeLateDetection,
-  'refused-unreachable-black-hole': summarizeDurations,
-  'old-kernel-new-kernel': summarizeDurations,
-  'syn-retries': summarizeDurations,
-  'client-limit-kernel-limit': summarizeDurations,
-  'three-addresses': summarizeDurations,
-  'tls-stall': summarizeDurations,
-  'stale-connecting-node': summarizeDurations,
-  rebootstrap: summarizeDurations,
   'draft-against-shipped': summarizeDurationsAndAttempts,
   starved: summarizeDurationsAndAttempts,
   'fan-out': summarizeDurationsAndAttempts,
@@ -59,7 +57,7 @@ const summarizers: { readonly [preset: string]: Summarizer } = {
 
 export const nameOf = (scenario: Scenario, variant: number): RichTextPart => strong(variantName(scenario, variant))
 
-/** `131.11 s`, or `not within 150 s`. */
+/** `131.1 s`, or `not within 150 s`. */
 function formatHeadline(trace: Trace, scenario: Scenario, variant: number): RichTextPart {
   const { headline, row, word } = labOf(scenario).results.resultOf(trace, scenario, variant)
   if (word !== undefined) return row < 0 ? word : linkedNumber(word, row)
@@ -68,14 +66,14 @@ function formatHeadline(trace: Trace, scenario: Scenario, variant: number): Rich
     : linkedNumber(formatDuration(headline), row)
 }
 
-/** Every variant's headline in one sentence. */
+/** The result of every variant. */
 export function describeHeadlines(scenario: Scenario, traces: readonly Trace[]): RichTextParts {
   const parts = traces.map((trace, i): RichTextPart[] => [
     nameOf(scenario, i),
     ': ',
     formatHeadline(trace, scenario, i),
   ])
-  return [...joinWithSeparator(parts, '; '), '.']
+  return [...joinRichText(parts, '. '), '.']
 }
 
 function summarizeDurations(
@@ -91,9 +89,9 @@ function summarizeDurations(
 export function describeSeedRanges(scenario: Scenario, over: Headlines): RichTextParts {
   const seeds = over[0]?.length ?? 0
   const parts = over.flatMap((column, i): RichTextPart[][] =>
-    isRepeated(scenario, over, i) ? [] : [[nameOf(scenario, i), ' ', formatSeedRange(column, scenario.until)]],
+    isRepeated(scenario, over, i) ? [] : [[nameOf(scenario, i), ': ', formatSeedRange(column, scenario.until)]],
   )
-  return [`Over ${formatCount(seeds, 'seed')}: `, ...joinWithSeparator(parts, '; '), '.']
+  return [`These are the results over ${formatCount(seeds, 'random seed')}. `, ...joinRichText(parts, '. '), '.']
 }
 
 /** Variants that differ only in their seed have the same range, which is shown once. */
@@ -108,25 +106,27 @@ const isRepeated = (scenario: Scenario, over: Headlines, variant: number): boole
 const isSameRelease = ({ variants }: Scenario, a: number, b: number): boolean =>
   variants[a]?.kafka === variants[b]?.kafka
 
-/** `6 ms to 20.3 s`; `6 ms to over 150 s (19 of 50 never)`. */
+/** `6 ms to 20.3 s`, or `6 ms to more than 150 s (19 of 50 runs have no result)`. */
 function formatSeedRange(column: readonly (number | undefined)[], until: number): string {
-  const came = column.filter((headline) => headline !== undefined).sort((a, b) => a - b)
-  const never = column.length - came.length
-  const [least, most] = [came[0], came.at(-1)]
-  if (least === undefined || most === undefined) return `never within ${formatDuration(until)}`
+  const reached = column.filter((headline) => headline !== undefined).sort((a, b) => a - b)
+  const never = column.length - reached.length
+  const [least, most] = [reached[0], reached.at(-1)]
+  if (least === undefined || most === undefined) return `not within ${formatDuration(until)}`
   if (never > 0)
-    return `${formatDuration(least)} to over ${formatDuration(until)} (${never} of ${column.length} not within the run)`
+    return `${formatDuration(least)} to more than ${formatDuration(until)} (${never} of ${column.length} runs ${never === 1 ? 'has' : 'have'} no result)`
   return least === most ? `always ${formatDuration(least)}` : `${formatDuration(least)} to ${formatDuration(most)}`
 }
 
 /** Checks the claim that the wait is M times the kernel's timeout, where M is the number of unreachable nodes. */
 function summarizeClaim(scenario: Scenario, traces: readonly Trace[], over: Headlines | undefined): RichTextParts[] {
   const { world } = scenario
-  const dead = new Set(world.faults.filter(({ on, at }) => on && at === 0).map(({ node }) => node)).size
+  const unreachable = new Set(world.faults.filter(({ on, at }) => on && at === 0).map(({ node }) => node)).size
   const each = synScheduleOf(world.kernel).givesUpAfter
-  const claimed = dead * each
+  const claimed = unreachable * each
   const says: RichTextParts = [
-    `The claim: ${dead} × ${formatDuration(each)} = ${formatDuration(claimed)}. `,
+    Number.isFinite(each)
+      ? `The rule of thumb predicts ${unreachable} × ${formatDuration(each)} = ${formatDuration(claimed)}. `
+      : 'This kernel has no timeout, so the rule of thumb predicts no limit. ',
     ...describeHeadlines(scenario, traces),
   ]
   return [
@@ -141,10 +141,12 @@ function compareWithClaim(scenario: Scenario, variant: number, trace: Trace, cla
   const { headline, sentence } = labOf(scenario).results.resultOf(trace, scenario, variant)
   const took = headline ?? scenario.until
   const near = Math.abs(took - claimed) < claimed / 100
-  const how = near ? 'what the claim says' : took > claimed ? 'more than the claim' : 'less than the claim'
+  const how = near ? 'as long as' : took > claimed ? 'longer than' : 'less than'
   return [
     nameOf(scenario, variant),
-    `: ${headline === undefined && took < claimed ? 'nothing yet' : how}; `,
+    headline === undefined && took < claimed
+      ? ': The run is too short to check the prediction. '
+      : `: The client waits ${how} predicted. `,
     ...sentence,
     '.',
   ]
@@ -154,22 +156,28 @@ function compareWithClaim(scenario: Scenario, variant: number, trace: Trace, cla
 function summarizeAttemptOrder(scenario: Scenario, traces: readonly Trace[]): RichTextParts[] {
   return traces.map((trace, i) => {
     const attempts = connectionAttemptsIn(trace, trace.rows)
+    if (attempts.length === 0) return [nameOf(scenario, i), ': The client makes no connection attempt.']
     const shownFirst = attempts.slice(0, 7)
     const more = attempts.length - shownFirst.length
-    const tries = joinWithSeparator(
+    const tries = joinRichText(
       shownFirst.map((attempt): RichTextPart[] => [peerOf(trace, attempt.row), ...describeAttemptLength(attempt)]),
       ', ',
     )
-    return [nameOf(scenario, i), ': ', ...tries, more > 0 ? `; and ${formatCount(more, 'more', 'more')}.` : '.']
+    return [
+      nameOf(scenario, i),
+      ': The client tries ',
+      ...tries,
+      more > 0 ? `. It makes ${formatCount(more, 'more attempt')}.` : '.',
+    ]
   })
 }
 
-/** The text after a broker's name, such as ` for 10.05 s` or `, ready after 4 ms`. */
+/** The text after a broker's name, such as ` for 10 s` or ` (ready after 4 ms)`. */
 function describeAttemptLength({ at, end, endAt, endRow, readyAt, readyRow, row }: ConnectionAttempt): RichTextPart[] {
   if (end !== 'open') return [' for ', linkedNumber(formatDuration(endAt - at), endRow)]
   return readyAt === undefined
-    ? [', ', linkedNumber('still open', row)]
-    : [', ready after ', linkedNumber(formatDuration(readyAt - at), readyRow)]
+    ? [' (', linkedNumber('in progress', row), ')']
+    : [' (ready after ', linkedNumber(formatDuration(readyAt - at), readyRow), ')']
 }
 
 /** Every headline, then each variant's attempts. */
@@ -187,16 +195,18 @@ function summarizeBackoffs(scenario: Scenario, traces: readonly Trace[]): RichTe
   return traces.map((trace, i) => {
     const attempts = connectionAttemptsIn(trace, trace.rows)
     const waits = attempts.slice(1).map(({ at, row }, n) => ({ length: at - (attempts[n]?.endAt ?? at), row }))
-    if (waits.length === 0) return [nameOf(scenario, i), ': no second attempt.']
+    if (waits.length === 0) return [nameOf(scenario, i), ': The client makes no second attempt.']
     const shownFirst = waits
       .slice(0, 8)
       .map(({ length, row }): RichTextPart[] => [linkedNumber(formatSecondsOrMillis(length), row)])
     const longest = waits.reduce((most, { length }) => Math.max(most, length), 0)
     return [
       nameOf(scenario, i),
-      ': ',
-      ...joinWithSeparator(shownFirst, ', '),
-      `; the longest of ${waits.length} is ${formatSecondsOrMillis(longest)}.`,
+      ': The client waits ',
+      ...joinRichText(shownFirst, ', '),
+      waits.length > 1
+        ? `. The longest of ${formatCount(waits.length, 'wait')} is ${formatSecondsOrMillis(longest)}.`
+        : '.',
     ]
   })
 }
@@ -206,9 +216,9 @@ function summarizeOutages(scenario: Scenario, traces: readonly Trace[]): RichTex
   return traces.map((trace, i) => {
     const attempts = connectionAttemptsIn(trace, trace.rows)
     const lost = attempts.filter(({ readyAt, end }) => readyAt !== undefined && end !== 'open')
-    if (lost.length === 0) return [nameOf(scenario, i), ': no connection is lost.']
+    if (lost.length === 0) return [nameOf(scenario, i), ': No connection is lost.']
     const shownFirst = lost.slice(0, 4).map((each) => describeOutage(each, attempts))
-    return [nameOf(scenario, i), ': ', ...joinWithSeparator(shownFirst, '; '), '.']
+    return [nameOf(scenario, i), ': ', ...joinRichText(shownFirst, '. '), '.']
   })
 }
 
@@ -216,14 +226,14 @@ function describeOutage(lost: ConnectionAttempt, attempts: readonly ConnectionAt
   const later = attempts.filter(({ name, at }) => name === lost.name && at >= lost.endAt)
   const back = later.findIndex(({ readyAt }) => readyAt !== undefined)
   const again = later[back]
-  const vain = again ? back : later.length
+  const failed = again ? back : later.length
   return [
-    `${lost.name} lost at `,
+    `The client loses its connection to ${lost.name} at `,
     linkedNumber(formatDuration(lost.endAt), lost.endRow),
     ...(again?.readyAt === undefined
-      ? [', not ready again']
-      : [', ready again at ', linkedNumber(formatDuration(again.readyAt), again.readyRow)]),
-    vain > 0 ? ` after ${formatCount(vain, 'attempt')} in vain` : '',
+      ? [' and does not reconnect']
+      : [' and reconnects at ', linkedNumber(formatDuration(again.readyAt), again.readyRow)]),
+    failed > 0 ? ` after ${formatCount(failed, 'failed attempt')}` : '',
   ]
 }
 
@@ -238,24 +248,20 @@ function summarizeDetection(scenario: Scenario, traces: readonly Trace[]): RichT
 
 function describeDetection(trace: Trace, first: ConnectionAttempt | undefined): RichTextPart[] {
   if (first?.readyAt !== undefined && first.end === 'open')
-    return [
-      'nobody has to, it is ready after ',
-      linkedNumber(formatSecondsOrMillis(first.readyAt), first.readyRow),
-      '.',
-    ]
-  if (!first || first.end === 'open') return ['nobody, within the run.']
+    return ['The connection is ready after ', linkedNumber(formatSecondsOrMillis(first.readyAt), first.readyRow), '.']
+  if (!first || first.end === 'open') return ['No failure is detected within the run.']
   const after = linkedNumber(formatDuration(first.endAt - first.at), first.endRow)
   const bounded = Number.isFinite(first.setupTimeout) && first.endAt - first.at > first.setupTimeout
   if (first.end === 'kernel') {
     return [
-      'the kernel, after ',
+      'The kernel times out the attempt after ',
       after,
-      bounded ? `; its setup timeout of ${formatDuration(first.setupTimeout)} is never looked at.` : '.',
+      bounded ? `. The setup timeout of ${formatDuration(first.setupTimeout)} is never checked.` : '.',
     ]
   }
-  if (first.end !== 'setup timeout') return [`the ${first.end}, after `, after, '.']
+  if (first.end !== 'setup timeout') return ['The connection fails after ', after, ` (${first.end}).`]
   return [
-    `the setup timeout of ${formatDuration(first.setupTimeout)}, seen after `,
+    `The client detects the setup timeout of ${formatDuration(first.setupTimeout)} after `,
     after,
     ...describePollDelay(trace, first),
     '.',
@@ -266,21 +272,23 @@ function describeDetection(trace: Trace, first: ConnectionAttempt | undefined): 
 function describePollDelay(trace: Trace, attempt: ConnectionAttempt): RichTextPart[] {
   const inTime = formatDuration(attempt.endAt - attempt.at) === formatDuration(attempt.setupTimeout)
   const setting = ruleOf(trace, previousPoll(trace, attempt.endRow)).setting
-  return inTime || setting === undefined ? [] : [', when a wait of ', code(setting), ' was over']
+  return inTime || setting === undefined ? [] : ['. Until then, its poll waits for ', code(setting)]
 }
 
 /** Describes how late the first setup timeout was detected. */
 function summarizeLateDetection(scenario: Scenario, traces: readonly Trace[]): RichTextParts[] {
   return traces.map((trace, i) => {
     const first = connectionAttemptsIn(trace, trace.rows).find((attempt) => attempt.end === 'setup timeout')
-    if (!first) return [nameOf(scenario, i), ': no setup timeout ran out.']
-    const late = first.endAt - first.at - first.setupTimeout
+    if (!first) return [nameOf(scenario, i), ': No setup timeout expires.']
+    const late = first.endAt - setupDeadlineOf(first)
     const after = linkedNumber(formatSecondsOrMillis(first.endAt - first.at), first.endRow)
     const { selectOvershootMs } = worldOf(scenario, i)
-    const exactly = selectOvershootMs === 0 ? '; at exactly its length it is not yet past' : ''
-    return [nameOf(scenario, i), ': seen after ', after, `, ${formatSecondsOrMillis(late)} late${exactly}.`]
+    const exactly = selectOvershootMs === 0 ? ' A poll exactly at the deadline does not detect it.' : ''
+    return [
+      nameOf(scenario, i),
+      ': The client detects the timeout after ',
+      after,
+      `, which is ${formatSecondsOrMillis(late)} late.${exactly}`,
+    ]
   })
 }
-
-const joinWithSeparator = (parts: readonly RichTextPart[][], separator: string): RichTextPart[] =>
-  parts.flatMap((part, i) => (i === 0 ? part : [separator, ...part]))

@@ -28,6 +28,18 @@ export type WaitTotals = {
   ended: number
 }
 
+/** The totals of a run that did not wait at all. */
+export const noWait: Readonly<WaitTotals> = {
+  owner: 'world',
+  setting: undefined,
+  total: 0,
+  times: 0,
+  longest: 0,
+  late: 0,
+  open: 0,
+  ended: 0,
+}
+
 /**
  * The wait totals of the first `rows` rows, largest first.
  * @param setupRule the rule by which a setup timeout would end an unfinished attempt, or undefined if it is never
@@ -112,7 +124,7 @@ class WaitAccumulator {
   private totalsFor({ owner, setting }: Rule): WaitTotals {
     const known = this.waits.find((each) => each.owner === owner && each.setting === setting)
     if (known) return known
-    const fresh = { owner, setting, total: 0, times: 0, longest: 0, late: 0, open: 0, ended: 0 }
+    const fresh = { ...noWait, owner, setting }
     this.waits.push(fresh)
     return fresh
   }
