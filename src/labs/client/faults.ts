@@ -1,28 +1,26 @@
 // The faults of a client's broker, and their descriptions.
 
 import { formatDuration } from '../../core/text/duration.ts'
-import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../scenario/faults.ts'
+import { DEFAULT_EXTRA_LATENCY, type Fault, messageLabel } from '../../scenario/faults.ts'
 import type { LabFaults } from '../lab.ts'
 import { clientFaultRemarks } from './scenario/faultRemarks.ts'
 import { losableMessages } from './scenario/types.ts'
 
-/** Formats a fault's parameters: `to broker`, `by ARP`, `partition 1`, `address 2`. */
+/** Formats a fault's parameters, to follow its label: ` (no ARP response)`, ` (partition 1)`, ` (address 2)`. */
 function details({ kind, way, by, slower, message, nth, resets, address, answers, partition, error }: Fault): string {
-  const said = {
-    'cut link': way,
-    'slow link': [`+${formatDuration(slower ?? DEFAULT_EXTRA_LATENCY)}`, way].filter(Boolean).join(' '),
-    unreachable: by && `by ${by}`,
-    'lose message': `${message ?? 'request'}${(nth ?? 1) > 1 ? ` ${nth}` : ''}`,
-    'forget connections': resets ? 'and resets' : undefined,
-    mute: answers === 'API versions' ? 'but for API versions' : answers && 'to PRODUCE',
+  const direction = way && (way === 'to broker' ? 'inbound' : 'outbound')
+  const byKind: { readonly [kind: string]: string | false | undefined } = {
+    'cut link': direction,
+    'slow link': [`+${formatDuration(slower ?? DEFAULT_EXTRA_LATENCY)}`, direction].filter(Boolean).join(' '),
+    unreachable: by && (by === 'ARP' ? 'no ARP response' : `${by} error`),
+    'lose message': `${messageLabel(message ?? 'request')}${(nth ?? 1) > 1 ? ` ${nth}` : ''}`,
+    'forget connections': resets && 'with RST',
+    mute: answers === 'API versions' ? 'except to API_VERSIONS' : answers && 'to PRODUCE',
     'take over': partition !== undefined && `partition ${partition}`,
     'answer error': error ?? 'NOT_ENOUGH_REPLICAS',
   }
-  const own = Object.hasOwn(said, kind) ? said[kind as keyof typeof said] : undefined
-  return [own, address !== undefined && `address ${address}`]
-    .filter(Boolean)
-    .map((each) => ` ${each}`)
-    .join(',')
+  const parts = [byKind[kind], address !== undefined && `address ${address}`].filter(Boolean)
+  return parts.length > 0 ? ` (${parts.join(', ')})` : ''
 }
 
 export const faults: LabFaults = {

@@ -8,15 +8,16 @@ import type { ClientFaultKind } from './scenario/types.ts'
 /** How the client's simulated kernel uses each sysctl or socket option. */
 export const modeledSysctls: { readonly [sysctl in Sysctl]: string } = {
   synRetries:
-    'How often the first SYN is repeated, beside the linear ones; and the time that so many doublings would take bounds an attempt too.',
-  linearTimeouts: 'So many of the first repetitions come without doubling. Since Linux 6.5.',
-  rtoMax: 'Where the doubling ends, of SYNs and of data. Since Linux 6.15; before it, 120 s.',
+    'The number of SYN retransmissions, in addition to the linear ones. The time that this many doublings take also limits an attempt.',
+  linearTimeouts:
+    'The number of initial SYN retransmissions whose interval does not double. It exists since Linux 6.5.',
+  rtoMax: 'The longest retransmission interval for SYNs and data. Before Linux 6.15, it is always 120 s.',
   dataRetries:
-    'The time that so many doublings from 200 ms would take: after it, unacknowledged data ends a connection.',
-  userTimeout: 'Takes the place of the bound in time, for SYNs and for data, and of the number of keepalive probes.',
-  keepaliveIdle: 'So long after the last byte received the first probe goes out.',
-  keepaliveInterval: 'So often a probe that was not answered is repeated.',
-  keepaliveProbes: 'After so many without an answer the connection is given up.',
+    'A connection with unacknowledged data times out after the time that this many doublings of 200 ms take.',
+  userTimeout: 'Replaces the time limit for SYNs and data, and the number of keepalive probes.',
+  keepaliveIdle: 'The time from the last byte received to the first keepalive probe.',
+  keepaliveInterval: 'The interval between probes that get no response.',
+  keepaliveProbes: 'The number of probes without a response after which the kernel closes the connection.',
 }
 
 /** A fault's effect on SYNs, connections, requests and responses, and what its model leaves out. */
@@ -28,146 +29,146 @@ export type FaultEffect = {
   readonly leavesOut?: string
 }
 
-const unaffected = 'as it is'
-const retransmitted = 'lost; sent again until it gets through or the kernel gives up'
+const unaffected = 'Not affected.'
+const retransmitted = 'Lost. Retransmitted until it arrives or the kernel times out.'
 
 export const modeledFaults: { readonly [kind in ClientFaultKind]: FaultEffect } = {
   'black hole': {
-    syn: 'dropped; each repetition meets the world as it then is',
-    connection: 'silent',
+    syn: 'Dropped. A retransmission after the fault gets through.',
+    connection: 'Receives nothing.',
     request: retransmitted,
     answer: retransmitted,
   },
   unreachable: {
-    syn: 'by ARP: EHOSTUNREACH 3 s after the first question for the address, 8 s later where it was known; by ICMP: the error after a round trip, for six attempts at once and then one a second',
-    connection: 'silent; ICMP errors undo the doubling of its timeouts',
+    syn: 'With ARP, EHOSTUNREACH follows 3 s after the first ARP request, or 8 s later if the address was cached. With ICMP, the error arrives after a round trip. ICMP allows a burst of 6 errors, then 1 per second.',
+    connection: 'Receives nothing. ICMP errors undo the doubling of its retransmission timeout.',
     request: retransmitted,
     answer: retransmitted,
-    leavesOut: 'ICMP errors beyond net, host and port; the errno with which an established connection ends.',
+    leavesOut: 'ICMP errors other than net, host and port. The errno with which an established connection ends.',
   },
   'backlog full': {
-    syn: 'ignored by the broker’s kernel, as if it had been lost',
+    syn: 'Ignored by the broker’s kernel, like a lost SYN.',
     connection: unaffected,
     request: unaffected,
     answer: unaffected,
     leavesOut: 'A queue that overflows after the SYN-ACK.',
   },
   refuse: {
-    syn: 'RST after a round trip',
-    connection: 'reset: the client hears of it one way later',
-    request: 'lost with the connection',
-    answer: 'lost, unless it had set out',
+    syn: 'Gets RST after a round trip.',
+    connection: 'Reset. The client detects this after the one-way latency.',
+    request: 'Lost with the connection.',
+    answer: 'Lost, unless it was already sent.',
   },
   stop: {
-    syn: 'as refuse',
-    connection: 'as refuse; its end starts the broker again, and old connections stay lost',
-    request: 'lost with the connection',
-    answer: 'lost, unless it had set out',
-    leavesOut: 'FIN before RST: a broker that ends in good order looks the same here.',
+    syn: 'Gets RST after a round trip.',
+    connection: 'Reset. The broker restarts when the fault ends, without its old connections.',
+    request: 'Lost with the connection.',
+    answer: 'Lost, unless it was already sent.',
+    leavesOut: 'FIN before RST. A clean shutdown is modeled like a crash.',
   },
   pause: {
-    syn: 'accepted: its kernel goes on',
-    connection: 'open',
-    request: 'acknowledged; answered after the pause',
-    answer: 'arrives, if it had set out',
-    leavesOut: 'A backlog that fills up by itself.',
+    syn: 'Accepted, because the kernel keeps running.',
+    connection: 'Stays open.',
+    request: 'Acknowledged by TCP. The broker responds after the pause.',
+    answer: 'Arrives if it was already sent.',
+    leavesOut: 'A backlog that fills up during the pause.',
   },
   mute: {
-    syn: 'accepted',
-    connection: 'open',
+    syn: 'Accepted.',
+    connection: 'Stays open.',
     request:
-      'swallowed, and all later ones of its connection with it; those that it still answers only behind one that was swallowed',
-    answer: 'arrives',
+      'Gets no response and blocks all later requests on its connection. Exempt request types get a response unless they are blocked in this way.',
+    answer: 'Arrives.',
   },
   stall: {
-    syn: 'accepted: TCP comes up',
-    connection: 'one that comes up during the fault never gets through TLS or SASL; others as they are',
-    request: 'none goes out on such a connection',
+    syn: 'Accepted. TCP connects.',
+    connection: 'A connection that opens during the fault never completes TLS or SASL. Others are not affected.',
+    request: 'Not sent on a stalled connection.',
     answer: unaffected,
   },
   'cut link': {
-    syn: 'lost, or its SYN-ACK is, by the way that is cut',
-    connection: 'silent that way',
-    request: 'lost if it sets out or arrives while its way is cut; sent again',
-    answer: 'the same for its way; and what gets through without an acknowledgement is sent again too',
+    syn: 'The SYN or its SYN-ACK is lost, depending on the direction of the cut.',
+    connection: 'Carries nothing in that direction.',
+    request: 'Lost and retransmitted if its direction is cut when it is sent or arrives.',
+    answer: 'Same as a request. Data is also retransmitted if only its acknowledgment is lost.',
   },
   'slow link': {
-    syn: 'later, by the ways that are slow',
-    connection: 'open',
-    request: 'later; nothing overtakes',
-    answer: 'later; nothing overtakes',
+    syn: 'Delayed in each slow direction.',
+    connection: 'Stays open.',
+    request: 'Delayed. The order is preserved.',
+    answer: 'Delayed. The order is preserved.',
   },
   'lose message': {
-    syn: 'the chosen SYN or SYN-ACK is lost, repetitions count',
-    connection: 'open',
-    request: 'the chosen one is lost and sent again; later ones wait behind it',
-    answer: 'the chosen one is lost and sent again; later ones wait behind it',
+    syn: 'The chosen SYN or SYN-ACK is lost. Retransmissions are counted.',
+    connection: 'Stays open.',
+    request: 'The chosen request is lost and retransmitted. Later ones wait for it.',
+    answer: 'The chosen response is lost and retransmitted. Later ones wait for it.',
   },
   'take over': {
     syn: unaffected,
     connection: unaffected,
-    request: 'PRODUCE to who led before is answered with NOT_LEADER_OR_FOLLOWER',
+    request: 'The previous leader responds to PRODUCE with NOT_LEADER_OR_FOLLOWER.',
     answer: unaffected,
-    leavesOut: 'The election itself: it leads from that instant, and gives the partition back when the fault ends.',
+    leavesOut: 'The election. The broker leads from the start of the fault until its end.',
   },
   'no leader': {
     syn: unaffected,
     connection: unaffected,
-    request: 'PRODUCE is answered with NOT_LEADER_OR_FOLLOWER, and metadata tells of no leader',
+    request: 'PRODUCE gets NOT_LEADER_OR_FOLLOWER. Metadata lists no leader.',
     answer: unaffected,
   },
   'answer error': {
     syn: unaffected,
     connection: unaffected,
-    request: 'PRODUCE is answered with the chosen error and not appended',
+    request: 'PRODUCE gets the chosen error. Its records are not appended.',
     answer: unaffected,
   },
   'forget connections': {
-    syn: 'new attempts are not concerned',
+    syn: unaffected,
     connection:
-      'at that moment the path forgets it and lets nothing pass any more; or, with reset, the host answers the next segment by RST',
-    request: 'repeated in vain, or answered by RST',
-    answer: 'lost; with reset it arrives, if it had set out',
+      'The network drops all its packets from then on. With the reset option, the host responds to the next segment with RST instead.',
+    request: 'Retransmitted without success, or gets RST.',
+    answer: 'Lost. With the reset option, it arrives if it was already sent.',
   },
 }
 
 /** The TCP model of the client's kernel (Linux only). */
 export const modeledTcp: readonly ModeledFact[] = [
   {
-    title: 'Opening a connection',
+    title: 'Connection setup',
     models:
-      'The first SYN at once, then after the initial timeout of 1 s (3 s before Linux 3.1): first without doubling, then with it. An attempt ends with ETIMEDOUT by the number of SYNs or by their time, whichever is first, when a timer fires and in place of one more SYN. It succeeds only at a SYN that arrives.',
-    leavesOut: 'Windows, macOS and other systems; TCP Fast Open; a kernel that chooses its initial timeout by BPF.',
+      'The kernel sends the first SYN immediately. It retransmits after 1 s (3 s before Linux 3.1), first at a constant interval and then at doubling intervals. When the limit on SYNs or on time is reached, the next timer ends the attempt with ETIMEDOUT instead of sending a SYN. An attempt can succeed only when a SYN arrives.',
+    leavesOut: 'Windows, macOS and other systems. TCP Fast Open. An initial timeout that is set with BPF.',
     held: 'measured attempts',
   },
   {
     title: 'Late timers',
     models:
-      'Off unless it is asked for. Then each kernel timer fires as its wheel has it: late, never early, in steps that get coarser with its length. By HZ (100, 250, 300, 1000) and the phase of the clock at 0.',
+      'This is off by default. If it is on, each kernel timer expires as the timer wheel schedules it, which can be late but never early. Longer timers have a coarser resolution. The delay depends on HZ (100, 250, 300 or 1000) and on the phase of the clock at 0 s.',
     leavesOut: 'How long the kernel takes to wake the process.',
     held: 'measured attempts',
   },
   {
     title: 'Refused and unreachable',
     models:
-      'RST for a closed port. ARP: three questions, one a second; a second attempt joins the first; an address that was known is believed for 8 s. ICMP net, host and port, final while a connection is being opened, sent six times at once and then once a second.',
+      'A closed port responds with RST. ARP sends 3 requests, 1 s apart, which concurrent attempts share. A cached address is used for another 8 s. ICMP net, host and port errors are fatal during connection setup. They are limited to a burst of 6, then 1 per second.',
     leavesOut:
-      'The client’s own host: no route, link down, no free port. A router that cannot find the server. Other sysctls of neighbours.',
+      'Failures on the client’s host (no route, link down, no free port). A router that cannot find the server. Other neighbor sysctls.',
     held: 'tables',
   },
   {
     title: 'Data on an established connection',
     models:
-      'What is not acknowledged is sent again: first as a loss probe after 200 ms and the round trip, then after the same again, then doubled. In order, the later behind the lost. The kernel gives up by tcp_retries2 or TCP_USER_TIMEOUT. A host that knows nothing of the connection answers by RST. The broker’s kernel does the same for answers.',
+      'Unacknowledged data is retransmitted as a loss probe after 200 ms plus the round trip. The next interval is the same, and later ones double. Data is delivered in order. tcp_retries2 or TCP_USER_TIMEOUT decides when the kernel times out. A host that does not have the connection responds with RST. The broker’s kernel treats responses in the same way.',
     leavesOut:
-      'Sizes, windows, congestion and bandwidth. Smoothed round trips: the handshake’s counts. A broker’s kernel with sysctls of its own, and what it does about a client that is gone.',
+      'Sizes, windows, congestion and bandwidth. Smoothed round-trip times (that of the handshake is used). Separate sysctls for the broker’s kernel, and how it handles a client that is gone.',
     held: 'tables',
   },
   {
     title: 'Idle connections',
     models:
-      'Kafka sets SO_KEEPALIVE, so the kernel probes a connection on which nothing was received for tcp_keepalive_time, and gives it up after the last probe. Without an answer to wait for, nothing else ends it here.',
-    leavesOut: 'connections.max.idle.ms, which closes it from Kafka’s side after 9 min by default.',
+      'Kafka sets SO_KEEPALIVE, so the kernel probes a connection that has received nothing for tcp_keepalive_time. It closes the connection if the last probe gets no response. No other modeled timeout closes an idle connection.',
+    leavesOut: 'connections.max.idle.ms, with which Kafka closes an idle connection after 9 min by default.',
     held: 'tables',
   },
 ]
@@ -177,30 +178,29 @@ export const modeledClient: readonly ModeledFact[] = [
   {
     title: 'Connections',
     models:
-      'ClusterConnectionStates: each state, the reconnect backoff, the setup timeout, the addresses of a name; API versions before READY from 0.10.2. A handshake above TCP takes no time, unless a fault stalls it.',
-    leavesOut:
-      'How long TLS and SASL take; a rejected authentication, which is modelled and recorded, but no fault asks for it.',
+      'All states of ClusterConnectionStates, the reconnect backoff, the setup timeout and the addresses of a host name. Since 0.10.2, the client requests API versions before READY. A TLS or SASL handshake takes no time unless a fault stalls it.',
+    leavesOut: 'The duration of TLS and SASL. Failed authentication is modeled and recorded, but no fault causes it.',
     held: 'recordings of NetworkClient',
   },
   {
-    title: 'The poll loop',
+    title: 'Poll loop',
     models:
-      'NetworkClient.poll in Kafka’s own order, with one select at a time, what it waits for and which term won. Two procedures: before 0.10.2, and since. A select returns on time or 1 ms late.',
-    leavesOut: 'Processor time: all else happens at once. connections.max.idle.ms. Telemetry (KIP-714).',
+      'NetworkClient.poll runs its steps in Kafka’s order, with 1 select at a time. The shortest timeout decides how long a select waits. It returns on time or 1 ms late. Releases before 0.10.2 have a separate procedure.',
+    leavesOut: 'CPU time. connections.max.idle.ms. Telemetry (KIP-714).',
     held: 'recordings of NetworkClient',
   },
   {
     title: 'Metadata',
     models:
-      'When an update is due, which node leastLoadedNode chooses in each era, what a lost connection means, going back to the bootstrap servers. Every answer lists all brokers but those that have left.',
-    leavesOut: 'The updater of the admin client.',
+      'When an update is due, which node leastLoadedNode chooses in each release, the effect of a lost connection, and rebootstrapping. Every response lists all brokers except those that have left the cluster.',
+    leavesOut: 'The metadata updater of the admin client.',
     held: 'recordings of NetworkClient',
   },
   {
-    title: 'The caller',
+    title: 'Caller',
     models:
-      'send() that waits for metadata at most max.block.ms, or a producer that asks for its leader on each turn (Sender.runOnce).',
-    leavesOut: 'In this lab, consumers and admin clients: their calls are asked in the requests lab.',
+      'A send() that waits up to max.block.ms for metadata, or a producer that checks the connection to its leader in each iteration (Sender.runOnce).',
+    leavesOut: 'Consumers and admin clients. Their calls are modeled in Requests.',
     held: 'tables',
   },
 ]
@@ -208,39 +208,39 @@ export const modeledClient: readonly ModeledFact[] = [
 /** The producer model, by section. */
 export const modeledProducer: readonly ModeledFact[] = [
   {
-    title: 'The application of a producer',
+    title: 'Producer calls',
     models:
-      'send(), partitionsFor(), flush() and close() at given instants, each on a thread of its own; what each gets, when, and the class of the exception in each release. max.block.ms is spent on metadata, then on memory, before a record is in a batch.',
-    leavesOut: 'max.request.size; interceptors, serializers, partitioners.',
+      'The application calls send(), partitionsFor(), flush() and close() at given times, each on its own thread. Results, their timing and exception classes follow the release. Before a record joins a batch, max.block.ms covers the wait for metadata and then for memory.',
+    leavesOut: 'max.request.size, interceptors, serializers and partitioners.',
     held: 'recordings of the Sender',
   },
   {
     title: 'Memory',
     models:
-      'buffer.memory, where records have a size: what a batch takes, who waits for it in which order, what a wait in vain comes to in each release, and when a batch gives its memory back: when it is done, or one that expired in flight when its request is over (from 3.9.2, 4.0.2, 4.1.2 and 4.2).',
-    leavesOut: 'Records of different sizes; the few bytes that Kafka estimates too many for a record; compression.',
+      'If records have a size, batches allocate from buffer.memory. The order of waiting calls and the result of a failed wait follow the release. A batch frees its memory when it completes. Since 3.9.2, 4.0.2, 4.1.2 and 4.2, a batch that expires in flight frees it only when its request ends.',
+    leavesOut: 'Records of different sizes. The few bytes by which Kafka overestimates a record. Compression.',
     held: 'tables',
   },
   {
     title: 'Batches',
     models:
-      'The record accumulator: which batch a record goes into, when a batch is full or has lingered, muting with one request in flight, the retry backoff, and how a batch expires in each era: never (0.8.2), by request.timeout.ms (0.9 to 2.0), by delivery.timeout.ms (from 2.1, in flight too).',
+      'The record accumulator assigns records to batches, and releases a batch when it is full or linger.ms expires. It applies the retry backoff, and holds back a partition if only 1 in-flight request is allowed. Batches never expire in 0.8.2. They expire after request.timeout.ms in 0.9 to 2.0. Since 2.1, they expire after delivery.timeout.ms, even in flight.',
     leavesOut: 'Compression and splitting.',
     held: 'recordings of the Sender',
   },
   {
-    title: 'The Sender',
+    title: 'Sender',
     models:
-      'One iteration after the other in Kafka’s own order: who is ready, drain, expire, send, poll, and what it waits for. What an answer, an error, a timeout and a lost connection mean, and in which order batches come back.',
+      'Each iteration runs in Kafka’s order: find ready nodes, drain, expire, send and poll. The model covers the poll timeout, the handling of responses, errors, timeouts and lost connections, and the order in which batches are requeued.',
     leavesOut:
-      'Transactions. Of idempotence: InitProducerId, which comes before the first batch; that only one retry of a partition is in flight; sequence numbers out of order, which a broker refuses; and what becomes of them when a batch has failed.',
+      'Transactions. Parts of idempotence: InitProducerId before the first batch, the limit of 1 in-flight retry per partition, the rejection of out-of-order sequence numbers, and sequence numbers after a failed batch.',
     held: 'recordings of the Sender',
   },
   {
     title: 'Leaders and logs',
     models:
-      'Who leads which partition, in which epoch, and what metadata tells of it, as late as is asked. A broker writes what it takes into its log, whether the producer still waits for it or not.',
-    leavesOut: 'Replication: acks 1 and all are answered alike. Elections: a leader is one from an instant on.',
+      'Each partition has a leader and a leader epoch. Metadata reports changes after a configurable delay. A broker appends the records that it accepts, even if the producer no longer waits for them.',
+    leavesOut: 'Replication (acks=1 and acks=all get the same response). Elections (leadership changes instantly).',
     held: 'recordings of the Sender',
   },
 ]
@@ -248,37 +248,37 @@ export const modeledProducer: readonly ModeledFact[] = [
 /** The model of consumer and admin client calls, by section. */
 export const modeledCalls: readonly ModeledFact[] = [
   {
-    title: 'A call’s one budget',
+    title: 'Call timeout',
     models:
-      'A call has one budget, default.api.timeout.ms where its release has it or what the application gives: attempts, and retry.backoff.ms between them, are paid out of it.',
-    leavesOut: 'Calls beside the one, and what an answer holds.',
+      'A call has 1 overall timeout. It is set by the application, or by default.api.timeout.ms if the release has that setting. All attempts and the retry.backoff.ms between them count toward it.',
+    leavesOut: 'Concurrent calls. The content of a response.',
     held: 'tables',
   },
   {
-    title: 'A consumer’s call',
+    title: 'Consumer call',
     models:
-      'A consumer that is new, and partitionsFor(): one request to any node, and another one until it is answered or the budget is over.',
+      'A new consumer calls partitionsFor(). It sends a request to any node, and retries until it gets a response or the call times out.',
     leavesOut:
-      'Groups and their coordinator, fetches, offsets: poll(), position(), commitSync(). A topic that is not there.',
+      'Groups, coordinators, fetches and offsets (poll(), position(), commitSync()). A topic that does not exist.',
     held: 'tables',
   },
   {
-    title: 'An admin client’s call',
+    title: 'Admin client call',
     models:
-      'listTopics(): the metadata that it needs first, then attempts with request.timeout.ms each at most and as many retries as are set, in the loop of KafkaAdminClient, which is another one than a producer’s.',
-    leavesOut: 'Rebootstrapping (KIP-899). Calls to the controller or to one broker. Shutting down.',
+      'listTopics() first waits for metadata. Each attempt then lasts up to request.timeout.ms, and retries limits their number. KafkaAdminClient has its own loop, which differs from the producer’s.',
+    leavesOut: 'Rebootstrapping (KIP-899). Calls to the controller or to a specific broker. Shutdown.',
     held: 'tables',
   },
 ]
 
 /** Limitations of the lab as a whole. */
 export const knownGaps: readonly string[] = [
-  'connections.max.idle.ms is not modelled: a connection that nothing else ends is open for ever here, and for 9 min in Kafka.',
-  'Name resolution takes no time, never fails, and always gives the same addresses. The lookup of bootstrap servers in the background (4.4, off by default) is left out.',
-  'Brokers have no quotas, so none throttles a client. What a client does when it is throttled is modelled and recorded.',
-  'An idempotent producer asks for no producer id here, and no broker refuses a batch that overtakes another one: where errors let it, the later one is written first.',
-  'A broker takes the same time for every request, and answers those of a connection in their order.',
+  'connections.max.idle.ms is not modeled. An idle connection stays open forever, while Kafka closes it after 9 min.',
+  'Name resolution takes no time, never fails, and always returns the same addresses. Background resolution of bootstrap servers (4.4, off by default) is not modeled.',
+  'Brokers have no quotas, so they never throttle a client. The client’s reaction to throttling is modeled and recorded.',
+  'An idempotent producer does not request a producer ID. Brokers do not reject out-of-order batches, so a later batch can be written first after an error.',
+  'A broker takes the same time for every request. It responds to the requests of a connection in order.',
   'Telemetry (KIP-714) opens no connection and sends no request.',
-  'The draft of KIP-19 has no recording, since it never shipped: it is 0.8.2 with a timeout for each request. What its text leaves open is chosen: a request expires when its time is over and not after; one that has expired counts neither for max.in.flight.requests.per.connection nor for the choice of a node; metadata is asked for again after retry.backoff.ms.',
-  'The draft of KIP-601 has no recording, since it never shipped: it is 2.6 with the two rules that its text names.',
+  'The KIP-19 draft was never released, so it has no recording. It is modeled as 0.8.2 with a timeout for each request, and with 3 assumptions. A request times out exactly at its deadline. It then no longer counts for max.in.flight.requests.per.connection or the choice of a node. A metadata request is retried after retry.backoff.ms.',
+  'The KIP-601 draft was never released, so it has no recording. It is modeled as 2.6 with the 2 changes that the draft describes.',
 ]

@@ -6,187 +6,187 @@ import type { ClientSwitch } from './switches.ts'
 /** The type requires an entry for every switch. */
 export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
   nodeChoice: {
-    help: 'Which node leastLoadedNode picks for metadata: any with the fewest requests in flight, or else which of those that may be connected.',
+    help: 'How leastLoadedNode chooses a node for metadata. “fewest in flight” compares all nodes. The other values choose among the nodes that the client can connect to.',
     source: 'NetworkClient.leastLoadedNode; KIP-601',
   },
   setupTimeout: {
-    help: 'Only the kernel, leastLoadedNode whenever it is called (lazy), or each poll once the setup timeout is over.',
+    help: 'With “none”, only the kernel times out an attempt. With “lazy”, leastLoadedNode checks the setup timeout when it is called. Otherwise, each poll checks it.',
     source: 'NetworkClient.handleTimedOutConnections; KIP-601',
   },
   backoff: {
-    help: 'How reconnect backoff and setup timeout grow: as KIP-144 wrote it, as ExponentialBackoff does, or so and never beyond the maximum.',
+    help: 'The reconnect backoff and the setup timeout grow by the formula of KIP-144 or of ExponentialBackoff. If capped, they never exceed their maximum.',
     source: 'ClusterConnectionStates.updateReconnectBackoff; KIP-144, KIP-580',
   },
   retryBackoff: {
-    help: 'After failed metadata updates in a row, retry.backoff.ms stays as it is or grows to retry.backoff.max.ms.',
+    help: 'After consecutive failed metadata updates, retry.backoff.ms stays constant or grows to retry.backoff.max.ms.',
     source: 'Metadata.timeToAllowUpdate; KIP-580',
   },
   connectingDelay: {
-    help: 'A caller that waits for a connecting node lets the loop sleep without end, or for the setup timeout of that node.',
+    help: 'A caller that waits for a connecting node sets no limit on the poll, or limits it to the node’s setup timeout.',
     source: 'ClusterConnectionStates.connectionDelay; KAFKA-12762',
   },
   checkingFrom: {
-    help: 'When TCP is up, or only when the channel is ready too and the API versions request is queued: until then the setup timeout covers TLS and SASL.',
+    help: 'The state starts when TCP connects, or when the API versions request is queued. In the second case, the setup timeout also covers TLS and SASL.',
     source: 'NetworkClient.handleInitiateApiVersionRequests; KAFKA-13388',
   },
   checkingResetsBackoff: {
-    help: 'The reconnect backoff starts over as soon as the API versions are asked for, not only once the connection is READY.',
+    help: 'The reconnect backoff resets when the client requests API versions, before the connection is READY.',
     source: 'ClusterConnectionStates.checkingApiVersions; KAFKA-13879',
   },
   resetDraws: {
-    help: 'A wait that starts over is drawn with jitter, or is the plain base.',
+    help: 'After a reset, a backoff or timeout is its base value with jitter, instead of exactly the base value.',
     source: 'ClusterConnectionStates.resetReconnectBackoff',
   },
   lostConnection: {
-    help: 'While an update is due it counts as a failed one, so that the next waits for retry.backoff.ms, or it only asks for new metadata.',
+    help: 'A connection that is lost while an update is due can count as a failed update, so the next one waits for retry.backoff.ms. Otherwise, it only requests an update.',
     source: 'DefaultMetadataUpdater.handleServerDisconnect; KAFKA-9261',
   },
   firstUpdate: {
-    help: 'It may go out at the first poll, waits for retry.backoff.ms, or waits for somebody to ask for it too.',
+    help: 'The request is sent at the first poll, after retry.backoff.ms, or only when an update is also requested.',
     source: 'Metadata.timeToAllowUpdate',
   },
   expiresFor: {
-    help: 'Only its oldest request in flight is looked at, or any of them can close it.',
+    help: 'The client checks the timeout of only the oldest in-flight request of a connection, or of all its requests.',
     source: 'InFlightRequests.hasExpiredRequest',
   },
   cancels: {
-    help: 'What is in flight on a lost connection is told of it from the newest request on, or from the oldest on.',
+    help: 'The order in which the in-flight requests of a lost connection fail.',
     source: 'InFlightRequests.clearAll',
   },
   tellsFatal: {
-    help: 'The caller that waits for metadata is told of a failed authentication.',
+    help: 'A caller that waits for metadata gets the authentication error.',
     source: 'DefaultMetadataUpdater.handleServerDisconnect',
   },
   forgetsAddresses: {
-    help: 'A connection that was up and drops makes the client resolve the name again.',
+    help: 'The client resolves the host name again after it loses an established connection.',
     source: 'ClusterConnectionStates.disconnected; KAFKA-12193',
   },
   skipsLastAddress: {
-    help: 'After the name is resolved again, the address tried last is not tried first.',
+    help: 'After it resolves a host name again, the client does not start with the address that it tried last.',
     source: 'ClusterConnectionStates.currentAddress; KAFKA-15817',
   },
   closeLeavesConnecting: {
-    help: 'A node that is closed while it connects stays in the connecting set, and the next poll throws.',
+    help: 'A node that is closed while it connects stays in the set of connecting nodes. The next poll throws an exception.',
     source: 'NetworkClient.close(node); KAFKA-12948',
   },
   timedOutFlag: {
-    help: 'A request that is cancelled by a timeout is marked as timed out, and not only as disconnected.',
+    help: 'A request that a timeout cancels is marked as timed out, not only as disconnected.',
     source: 'NetworkClient.cancelInFlightRequests; KAFKA-14317',
   },
   expiryExcludesThrottle: {
-    help: 'Time for which a broker throttled the client does not count towards request.timeout.ms.',
+    help: 'The time for which a broker throttles the client does not count toward request.timeout.ms.',
     source: 'InFlightRequests.hasExpiredRequest; KAFKA-16083',
   },
   sameBucketExpiry: {
-    help: 'Which node goes first where requests to several expire in one poll and their ids share a hash bucket.',
+    help: 'The order of nodes whose requests time out in the same poll, if their IDs share a hash bucket.',
     source: 'InFlightRequests.nodesWithTimedOutRequests',
   },
   rebootstrap: {
-    help: 'With metadata.recovery.strategy=rebootstrap: never, once no known node is left, or also after metadata.recovery.rebootstrap.trigger.ms.',
+    help: 'When a client with metadata.recovery.strategy=rebootstrap returns to its bootstrap servers: never, when no known node is available, or also after metadata.recovery.rebootstrap.trigger.ms.',
     source: 'NetworkClient.handleRebootstrap; KIP-899, KIP-1102',
   },
   closeForgetsVersions: {
-    help: 'A node that is closed is asked for its API versions from the highest one again.',
+    help: 'After a node is closed, the client starts again with the highest version of the API versions request.',
     source: 'NetworkClient.close(node)',
   },
   backoffFrom: {
-    help: 'reconnect.backoff.ms counts from the start of the attempt, and is long over when the kernel gives it up, or from the moment the connection is lost.',
+    help: 'reconnect.backoff.ms counts from the start of the attempt or from the disconnect. In the first case, it ends long before the kernel times out.',
     source: 'ClusterConnectionStates.disconnected; KAFKA-2459',
   },
   scanOffset: {
-    help: 'leastLoadedNode begins at one place for the whole life of the client, or at a place drawn for each scan.',
+    help: 'leastLoadedNode chooses its random starting node once per client, or for each scan.',
     source: 'NetworkClient.leastLoadedNode',
   },
   requestExpiry: {
-    help: 'No request ever expires, a connection is closed once its oldest request is older than request.timeout.ms, or each request ends by itself when that is over and its connection stays open.',
+    help: 'With “none”, requests never time out. With “oldest”, a connection closes when its oldest request exceeds request.timeout.ms. Otherwise, each request times out separately and the connection stays open.',
     source: 'NetworkClient.handleTimedOutRequests; KIP-19',
   },
   requestsGoWithPoll: {
-    help: 'Requests are handed over with the next poll, which goes on counting with the clock of its caller, or are queued at once.',
+    help: 'Requests are passed to the next poll, which uses its caller’s timestamp. Otherwise, they are queued immediately.',
     source: 'NetworkClient.poll and send',
   },
   emptyAnswer: {
-    help: 'It is ignored, or counts as a failed update; with the latter, metadata ages from its last success.',
+    help: 'The response is ignored, or counts as a failed update. In the second case, the metadata age counts from the last successful update.',
     source: 'DefaultMetadataUpdater.handleResponse',
   },
   awaitsChannel: {
-    help: 'A request goes out only once TLS and SASL are done.',
+    help: 'The client sends a request only after TLS and SASL are complete.',
     source: 'NetworkClient.canSendRequest',
   },
   'producer.batchExpiry': {
-    help: 'Never; request.timeout.ms after its last attempt and linger.ms; or after its last append, its creation and linger.ms, or its last attempt and retry.backoff.ms, as long as it is in the accumulator; or delivery.timeout.ms after its creation, wherever it is.',
+    help: 'With “from last attempt”, a queued batch expires request.timeout.ms after its last attempt plus linger.ms. With “from last append”, that time counts from its last append, its creation plus linger.ms, or its last attempt plus retry.backoff.ms. With “delivery timeout”, any batch expires delivery.timeout.ms after its creation.',
     source: 'RecordAccumulator.abortExpiredBatches, ProducerBatch.hasReachedDeliveryTimeout; KIP-19, KIP-91',
   },
   'producer.timedOut': {
-    help: 'What its records get once no retry is left: the exception of a lost connection, or one that names the timeout.',
+    help: 'The exception that records get if their request times out and no retries remain.',
     source: 'Sender.handleProduceResponse; KAFKA-14317',
   },
   'producer.retryBackoff': {
-    help: 'Between its attempts it waits for retry.backoff.ms each time, or for a wait that grows to retry.backoff.max.ms and is drawn at every look.',
+    help: 'A batch waits for retry.backoff.ms between attempts. If exponential, the wait grows to retry.backoff.max.ms and gets new jitter at each check.',
     source: 'RecordAccumulator.shouldBackoff; KIP-580',
   },
   'producer.leaderChangeEndsBackoff': {
-    help: 'A batch whose partition has moved since its last attempt goes to the new leader at once.',
+    help: 'If the leader has changed since the last attempt, the producer sends the batch to the new leader immediately.',
     source: 'ProducerBatch.hasLeaderChangedForTheOngoingRetry; KAFKA-15415',
   },
   'producer.drainsBackingOff': {
-    help: 'It is sent early when another batch is ready for the same leader.',
+    help: 'A batch in backoff is sent early when another batch is ready for the same leader.',
     source: 'RecordAccumulator.drain',
   },
   'producer.mutes': {
-    help: 'With max.in.flight.requests.per.connection=1 a partition with a batch in flight is passed over, so that nothing overtakes a retry.',
+    help: 'With max.in.flight.requests.per.connection=1, the producer skips a partition that has a batch in flight. No batch can then overtake a retry.',
     source: 'RecordAccumulator.mutePartition',
   },
   'producer.singleRecordFills': {
-    help: 'A batch of one record that takes all its room is full at once, or only with another batch behind it: what is reserved is an upper bound.',
+    help: 'A batch is full immediately if 1 record takes all its space. Otherwise, it counts as full only when another batch follows, because the reserved size is an upper bound.',
     source: 'ProducerBatch.isFull',
   },
   'producer.appendToRetried': {
-    help: 'Where the newest batch of the partition waits for its retry with room left, the record opens a new batch, or send() throws (bug).',
+    help: 'If the newest batch has free space but waits for a retry, the record starts a new batch, or send() throws an exception (a bug).',
     source: 'RecordAccumulator.append; KAFKA-3594',
   },
   'producer.partitions': {
-    help: 'The Sender looks at partitions as their names hash, the highest number first, or by number.',
+    help: 'The Sender visits partitions in hash order, which puts the highest number first, or in ascending order.',
     source: 'RecordAccumulator.ready and expiredBatches',
   },
   'producer.newTopic': {
-    help: 'It is asked for when the next update is allowed, at once, or at once by a request of its own; a partition without a leader in its answer then asks for another update.',
+    help: 'The producer requests a new topic with the next allowed update, immediately, or immediately in a separate request. In the last case, a partition without a leader in the response triggers another update.',
     source: 'Metadata.requestUpdateForNewTopics; KIP-526',
   },
   'producer.emptyPartitionsAsk': {
-    help: 'A partition that has lost its leader asks for an update although no batch waits for it.',
+    help: 'A partition without a leader triggers a metadata update even if it has no batches.',
     source: 'RecordAccumulator.ready',
   },
   'producer.zeroBlocksForEver': {
-    help: 'It never ends, as Object.wait(0) does not, or is over at once.',
+    help: 'A timeout of 0 ms waits forever, like Object.wait(0). Otherwise, it expires immediately.',
     source: 'Metadata.awaitUpdate',
   },
   'producer.boundedClose': {
-    help: 'They are there, or flush() is not called and close() waits for as long as it takes.',
+    help: 'Without these methods, flush() is skipped and close() waits without a timeout.',
     source: 'KafkaProducer; KIP-8, KIP-15',
   },
   'producer.memoryFull': {
-    help: 'A send() waits as block.on.buffer.full says, or for what is left of max.block.ms; and the exception that it then gets.',
+    help: 'send() follows block.on.buffer.full, or waits for the rest of max.block.ms and then fails with this exception.',
     source: 'BufferPool.allocate; KIP-19, KAFKA-3720',
   },
   'producer.closeEndsMemoryWait': {
-    help: 'A send() that waits for memory throws when the producer is closed, or waits on.',
+    help: 'A send() that waits for memory throws an exception when the producer is closed. Otherwise, it keeps waiting.',
     source: 'BufferPool.close; KAFKA-9449',
   },
   'producer.expiredInFlight': {
-    help: 'It comes back at once, though its request is still to be written, or when its request is over.',
+    help: 'The memory is freed immediately, although the request may not be written yet, or only when the request ends.',
     source: 'Sender.failBatch; KAFKA-19012',
   },
   'producer.batchHeader': {
-    help: 'What a batch takes besides its records: nothing, or the header of message format 2.',
+    help: 'The size of a batch without its records. Message format 2 adds a header.',
     source: 'DefaultRecordBatch; KIP-98',
   },
   'producer.aborted': {
-    help: 'The exception of records for which close() waits no longer.',
+    help: 'The exception that unfinished records get when close() times out.',
     source: 'RecordAccumulator.abortBatches',
   },
   'producer.notLeader': {
-    help: 'What records get of a broker that leads their partition no more.',
+    help: 'The exception that records get from a broker that no longer leads their partition.',
     source: 'protocol/Errors',
   },
 }

@@ -14,7 +14,7 @@ export const topics = [
   'connections',
   'requests',
   'poll loop',
-  'draws',
+  'random numbers',
   'everything',
 ] as const
 type Topic = (typeof topics)[number]
@@ -49,7 +49,7 @@ const byKind = new Map<number, Topic>([
   [kind.THROWN, 'poll loop'],
   [kind.METADATA, 'metadata'],
   [kind.CHOSEN, 'metadata'],
-  [kind.DRAW, 'draws'],
+  [kind.DRAW, 'random numbers'],
   [kind.SEND, 'requests'],
   [kind.REACHED, 'requests'],
   [kind.LOST, 'requests'],

@@ -1,5 +1,7 @@
 import { anchorId, Fact, Facts } from '../../../app/modeled/Facts.tsx'
+import { capitalize } from '../../../core/text/grammar.ts'
 import { sysctlNames, sysctls } from '../../../kafka/kernel/sysctls.ts'
+import { faultLabel } from '../../../scenario/faults.ts'
 import type { Modeled } from '../../panels.ts'
 import { switchTexts } from '../behavior/switchTexts.ts'
 import {
@@ -17,10 +19,10 @@ import { clientFaultKinds } from '../scenario/types.ts'
 /** What the client simulation models and what it leaves out. */
 export const modeled: Modeled = {
   chapters: [
-    { title: 'The client', Contents: () => <Facts facts={modeledClient} /> },
-    { title: 'The producer', Contents: () => <Facts facts={modeledProducer} /> },
+    { title: 'Client', Contents: () => <Facts facts={modeledClient} /> },
+    { title: 'Producer', Contents: () => <Facts facts={modeledProducer} /> },
     { title: 'Calls', Contents: () => <Facts facts={modeledCalls} /> },
-    { title: 'What the application does', Contents: Applications },
+    { title: 'Application', Contents: Applications },
     { title: 'Faults', Contents: FaultFacts },
     { title: 'TCP', Contents: Tcp },
   ],
@@ -32,7 +34,7 @@ function Applications() {
   return (
     <dl>
       {Object.entries(workloadTexts).map(([kind, { choice, help }]) => (
-        <Fact key={kind} what={choice('a broker')} models={help} />
+        <Fact key={kind} what={capitalize(choice('a broker'))} models={help} />
       ))}
     </dl>
   )
@@ -42,9 +44,9 @@ function FaultFacts() {
   return (
     <>
       <p>
-        Each from an instant to an instant, on one broker or one address of its name. What is on its way meets the world
-        as it is when it arrives. Where several hold at once, what drops comes first, then unreachable, refuse and stop,
-        backlog full, stall, mute, pause, slow link.
+        A fault affects 1 broker, or 1 of its addresses, for an interval. A packet in transit is subject to the faults
+        that are active when it arrives. Overlapping faults apply in this order: dropped packets, unreachable host,
+        refused connections or stop, full backlog, stalled handshake, no responses, pause, slow link.
       </p>
       <table>
         <thead>
@@ -53,7 +55,7 @@ function FaultFacts() {
             <th scope="col">SYN</th>
             <th scope="col">Open connection</th>
             <th scope="col">Request in flight</th>
-            <th scope="col">Answer under way</th>
+            <th scope="col">Response in flight</th>
           </tr>
         </thead>
         <tbody>
@@ -62,19 +64,19 @@ function FaultFacts() {
             return (
               <tr key={kind}>
                 <th scope="row" id={anchorId(kind)} tabIndex={-1}>
-                  {kind}
+                  {capitalize(faultLabel(kind))}
                 </th>
                 <td data-of="SYN">{syn}</td>
                 <td data-of="Open connection">
                   {connection}
                   {leavesOut && (
                     <span className="aside">
-                      <b>Left out:</b> {leavesOut}
+                      <b>Not modeled:</b> {leavesOut}
                     </span>
                   )}
                 </td>
                 <td data-of="Request in flight">{request}</td>
-                <td data-of="Answer under way">{answer}</td>
+                <td data-of="Response in flight">{answer}</td>
               </tr>
             )
           })}

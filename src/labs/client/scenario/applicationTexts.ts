@@ -11,31 +11,31 @@ export type WorkloadTexts = {
 
 export const workloadTexts: { readonly [kind in ClientWorkload['kind']]: WorkloadTexts } = {
   send: {
-    choice: () => 'calls send() at 0',
-    help: 'It waits for the metadata of its topic, at most max.block.ms. The client is new.',
+    choice: () => 'calls send() on a new producer',
+    help: 'A new producer calls send() at 0 s. It waits up to max.block.ms for the metadata of its topic.',
   },
   refresh: {
-    choice: () => 'calls send(), client not new',
-    help: 'As send() at 0, but the client has long known its brokers: it picks among them and no more among bootstrap.servers.',
+    choice: () => 'calls send() with known brokers',
+    help: 'The producer calls send() at 0 s. It requests metadata from the brokers that it already knows, not from bootstrap.servers.',
   },
   leader: {
-    choice: (broker) => `asks for ${broker}, its leader`,
-    help: 'Metadata is fresh, and the producer keeps asking for one broker, the leader of its partition.',
+    choice: (broker) => `connects to ${broker}, its leader`,
+    help: 'Metadata is fresh. The producer keeps trying to connect to the leader of its partition.',
   },
   produce: {
     choice: () => 'sends records',
-    help: 'A producer of one topic: what becomes of each record, and what its caller sees.',
+    help: 'A producer sends records to 1 topic. The run shows the outcome of each record and what the caller sees.',
   },
   consumer: {
-    choice: () => 'is a consumer, and calls partitionsFor()',
-    help: 'A new consumer asks any broker for the partitions of a topic at 0, and again after each failure, until default.api.timeout.ms is over.',
+    choice: () => 'calls partitionsFor() on a consumer',
+    help: 'A new consumer requests the partitions of a topic from any broker at 0 s. It retries until default.api.timeout.ms expires.',
   },
   admin: {
-    choice: () => 'is an admin client, and calls listTopics()',
-    help: 'An admin client asks any broker at 0, once it has its own metadata; attempts, retries and backoffs all count towards default.api.timeout.ms.',
+    choice: () => 'calls listTopics() on an admin client',
+    help: 'An admin client makes the call at 0 s, and sends it to any broker once it has metadata. All attempts and backoffs count toward default.api.timeout.ms.',
   },
   busy: {
-    choice: (broker) => `calls send(), behind a request for ${broker}`,
-    help: 'As send() at 0, but something else has asked for one bootstrap server just before, and the client is busy connecting to it.',
+    choice: (broker) => `calls send() while connecting to ${broker}`,
+    help: 'The producer calls send() at 0 s. The client is already connecting to a bootstrap server for another request.',
   },
 }

@@ -2,9 +2,10 @@
 // and run.
 
 import { formatPreciseDuration } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
 import { faultHasDuration } from '../../../scenario/faultFields.ts'
 import { type FaultRemark, lateFaultRemark } from '../../../scenario/faultRemarks.ts'
-import { type Fault, type FaultKind, linkDirections } from '../../../scenario/faults.ts'
+import { type Fault, type FaultKind, faultLabel, linkDirections } from '../../../scenario/faults.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { faultPrecedence } from '../compile/hostConditions.ts'
 
@@ -55,18 +56,17 @@ function inapplicableRemark(
   { world, until, lab }: Scenario,
 ): string | undefined {
   const broker = world.nodes[node]
-  if (!broker) return `There is no broker ${node + 1} now: the fault is kept for when there is one.`
+  if (!broker) return `Broker ${node + 1} does not exist. The fault applies once you add it.`
   if (address !== undefined && address > broker.addresses) {
-    const has = broker.addresses === 1 ? 'one address' : `${broker.addresses} addresses`
-    return `The name of ${broker.name} has only ${has}: at address ${address} nothing happens.`
+    return `Address ${address} does not exist, because ${broker.name} has only ${formatCount(broker.addresses, 'address', 'addresses')}.`
   }
   if (producerOnlyFaults.includes(kind) && lab === 'client')
-    return 'It concerns records only, and nobody sends any here.'
+    return 'This fault affects only records, and this scenario sends none.'
   if (partition !== undefined && world.workload.kind === 'produce' && partition >= world.workload.partitions)
-    return `There is no partition ${partition} now: the topic has ${world.workload.partitions}, counted from 0.`
+    return `Partition ${partition} does not exist. The topic has ${formatCount(world.workload.partitions, 'partition')}, numbered from 0.`
   const late = lateFaultRemark(at, until)
   if (late !== undefined) return late
-  if (kind === 'forget connections' && at === 0) return 'At 0 nothing is connected yet: there is nothing to forget.'
+  if (kind === 'forget connections' && at === 0) return 'This fault has no effect, because no connection exists at 0 s.'
   return undefined
 }
 
@@ -74,13 +74,13 @@ function inapplicableRemark(
 const leadershipFaults: readonly FaultKind[] = ['take over', 'no leader']
 const producerOnlyFaults: readonly FaultKind[] = [...leadershipFaults, 'answer error']
 
-const formatFault = ({ index, kind }: IndexedFault): string => `fault ${index + 1} (${kind})`
+const formatFault = ({ index, kind }: IndexedFault): string => `fault ${index + 1} (${faultLabel(kind)})`
 
 /** Describes how a fault interacts with the others on the same address. */
 function interactionRemarks(fault: IndexedFault, others: readonly IndexedFault[]): readonly string[] {
   for (const other of others.filter((each) => covers(each, fault))) {
     const why = maskingReason(fault, other)
-    if (why) return [`It has no effect: ${formatFault(other)} lasts as long, and ${why}.`]
+    if (why) return [`This fault has no effect. It is covered by ${formatFault(other)}, which ${why}.`]
   }
   return [...sameStartRemarks(fault, others), ...overlapRemarks(fault, others)]
 }
@@ -90,7 +90,7 @@ function sameStartRemarks(fault: IndexedFault, others: readonly IndexedFault[]):
   const first = others.findLast(
     ({ at, index, kind }) => at === fault.at && index < fault.index && !leadershipFaults.includes(kind),
   )
-  return first ? [`It begins in the same millisecond as ${formatFault(first)}, which comes first.`] : []
+  return first ? [`This fault starts in the same millisecond as ${formatFault(first)}, which is applied first.`] : []
 }
 
 /** Whether `a` is active wherever and whenever `b` is. */
@@ -112,11 +112,11 @@ const drops = ({ kind, way }: Fault, on: Direction): boolean =>
 /** Describes how a fault blocks the path or the listener. Undefined if it blocks neither. */
 function describeBlocking(fault: Fault): string | undefined {
   const [out, back] = linkDirections.map((way) => drops(fault, way))
-  if (out && back) return 'nothing passes either way'
-  if (out || fault.kind === 'unreachable') return 'nothing arrives'
-  if (back) return 'nothing comes back'
-  if (fault.kind === 'refuse' || fault.kind === 'stop') return 'nobody listens'
-  return fault.kind === 'backlog full' ? 'no connection gets in' : undefined
+  if (out && back) return 'blocks both directions'
+  if (out || fault.kind === 'unreachable') return 'blocks packets to the broker'
+  if (back) return 'blocks packets from the broker'
+  if (fault.kind === 'refuse' || fault.kind === 'stop') return 'closes the port'
+  return fault.kind === 'backlog full' ? 'blocks new connections' : undefined
 }
 
 const behindListener: readonly FaultKind[] = ['backlog full', 'stall', 'mute', 'pause', 'answer error']
@@ -126,7 +126,7 @@ const oncePerCondition: readonly FaultKind[] = ['unreachable', 'refuse', 'stop',
 function maskingReason(fault: IndexedFault, cover: IndexedFault): string | undefined {
   if (fault.kind === 'lose message') return lostAnyway(fault, cover) ? describeBlocking(cover) : undefined
   if (leadershipFaults.includes(fault.kind) || leadershipFaults.includes(cover.kind)) return undefined
-  if (fault.kind === 'answer error' && cover.kind === 'mute') return 'no PRODUCE is answered'
+  if (fault.kind === 'answer error' && cover.kind === 'mute') return 'prevents responses to PRODUCE'
   if (!takesPrecedence(cover, fault)) return undefined
   if (fault.kind === cover.kind && oncePerCondition.includes(fault.kind)) return sameKindMaskingReason(fault, cover)
   const pathOnly = !['refuse', 'stop', 'forget connections'].includes(fault.kind)
@@ -144,8 +144,8 @@ function maskingReason(fault: IndexedFault, cover: IndexedFault): string | undef
  */
 function sameKindMaskingReason(fault: IndexedFault, cover: IndexedFault): string | undefined {
   if (fault.by === cover.by && fault.error === cover.error && fault.answers === cover.answers) return 'does the same'
-  if (fault.kind !== 'mute') return 'decides'
-  return cover.answers === undefined ? 'nothing is answered' : undefined
+  if (fault.kind !== 'mute') return 'takes precedence'
+  return cover.answers === undefined ? 'prevents all responses' : undefined
 }
 
 /** Whether every message of this kind is dropped or never sent while `cover` is active. */
@@ -163,7 +163,7 @@ function overlapRemarks(fault: IndexedFault, others: readonly IndexedFault[]): s
     .filter((other) => Math.max(other.at, fault.at) < Math.min(other.end, fault.end))
     .sort((a, b) => (takesPrecedence(a, b) ? -1 : 1))
     .slice(0, MAX_OVERLAP_REMARKS)
-    .map((other) => `${formatOverlapInterval(fault, other)} ${describeOverlap(fault, other)}`)
+    .map((other) => `${formatOverlapInterval(fault, other)}, ${describeOverlap(fault, other)}`)
 }
 
 function formatOverlapInterval(a: IndexedFault, b: IndexedFault): string {
@@ -173,15 +173,19 @@ function formatOverlapInterval(a: IndexedFault, b: IndexedFault): string {
 }
 
 function describeOverlap(fault: IndexedFault, other: IndexedFault): string {
-  const wall = describeBlocking(other)
-  if (wall && isMaskedBy(fault, other)) {
+  const effect = describeBlocking(other)
+  if (effect && isMaskedBy(fault, other)) {
     const tie =
-      other.weight !== fault.weight ? '' : other.at < fault.at ? ', which began earlier,' : ', which comes first,'
-    return `${formatFault(other)}${tie} decides: ${wall}.`
+      other.weight !== fault.weight
+        ? ''
+        : other.at < fault.at
+          ? ' because it starts earlier'
+          : ' because it is listed first'
+    return `${formatFault(other)} takes precedence${tie}. It ${effect}.`
   }
   return fault.kind === 'slow link' && other.kind === 'slow link'
-    ? `${formatFault(other)} holds too: what both slow down is slowed by their sum.`
-    : `${formatFault(other)} holds too.`
+    ? `${formatFault(other)} also applies. Delays in the same direction add up.`
+    : `${formatFault(other)} also applies.`
 }
 
 /** Whether `other`, while it is active, hides the fault from the client. */

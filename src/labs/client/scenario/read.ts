@@ -19,7 +19,7 @@ export function readWorkload(
   const kind = reader.oneOf(fields.get('kind'), childPath(path, 'kind'), connectionWorkloads)
   if (kind !== 'leader' && kind !== 'busy') {
     if (kind && names)
-      reader.add(childPath(path, 'node'), 'Only the workloads leader and busy name a broker.', 'Take it out.')
+      reader.add(childPath(path, 'node'), 'Only the workloads "leader" and "busy" have a node.', 'Remove this field.')
     return kind && { kind }
   }
   return readIfValid(reader, () => {
@@ -27,8 +27,8 @@ export function readWorkload(
     if (kind === 'busy' && nodes[node]?.bootstrap === false)
       reader.add(
         childPath(path, 'node'),
-        `${nodes[node].name} is no bootstrap server: before any metadata nobody can ask for it.`,
-        'Pick a broker that is in bootstrap.servers.',
+        `The client cannot connect to ${nodes[node].name} before it has metadata, because that is not a bootstrap server.`,
+        'Choose a broker that is in bootstrap.servers.',
       )
     return { kind, node }
   })
@@ -38,8 +38,8 @@ export function readWorkload(
 function readNodeIndex(input: unknown, path: string, nodes: number, reader: Reader): number {
   const node = reader.integer(input, path, { ...fieldBounds.faultNode, name: 'The broker' }, 0)
   if (node >= nodes) {
-    const there = nodes === 0 ? 'There are no brokers.' : `Brokers are counted from 0; the last is ${nodes - 1}.`
-    reader.add(path, `There is no broker ${node + 1}.`, there)
+    const there = nodes === 0 ? 'There are no brokers.' : `Use an index from 0 to ${nodes - 1}.`
+    reader.add(path, `Broker ${node + 1} (index ${node}) does not exist.`, there)
   }
   return node
 }

@@ -6,242 +6,251 @@ import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../cor
 /** The type requires a text for every rule. */
 const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
   // The kernel.
-  syn: { source: 'RFC 9293 3.5; Linux tcp_connect', says: 'connect() sends the first SYN at once.' },
+  syn: { source: 'RFC 9293 3.5; Linux tcp_connect', says: 'connect() sends the first SYN immediately.' },
   'syn-retransmitted': {
     source: 'Linux tcp_retransmit_timer',
-    says: 'No SYN-ACK came: in its linear phase the kernel sends the SYN again every initial RTO.',
+    says: 'No SYN-ACK has arrived. In its linear phase, the kernel retransmits the SYN at intervals of the initial RTO.',
   },
   'syn-doubled': {
     source: 'RFC 6298 5.5',
-    says: 'No SYN-ACK came: the kernel sends the SYN again after the initial RTO, then after twice the wait before.',
+    says: 'No SYN-ACK has arrived. The kernel retransmits the SYN after the initial RTO, and then doubles the interval each time.',
   },
-  'syn-lost': { source: 'the scenario', says: 'The SYN reached nobody: the path drops it.' },
-  'syn-refused': { source: 'RFC 9293 3.10.7.1', says: 'The host is up and the port is closed: it answers RST.' },
+  'syn-lost': { source: 'the scenario', says: 'The network drops the SYN.' },
+  'syn-refused': {
+    source: 'RFC 9293 3.10.7.1',
+    says: 'The host is up, but the port is closed. The host responds with RST.',
+  },
   'kernel-gave-up': {
     source: 'Linux tcp_write_timeout',
-    says: 'The last retransmission went unanswered: the kernel gives the attempt up with ETIMEDOUT.',
+    says: 'The last retransmission gets no response. The kernel ends the attempt with ETIMEDOUT.',
   },
-  reset: { source: 'RFC 9293 3.10.7.1', says: 'The host knows nothing of this connection any more: it answers RST.' },
+  reset: { source: 'RFC 9293 3.10.7.1', says: 'The host no longer has this connection, so it responds with RST.' },
   'syn-ignored': {
     source: 'Linux tcp_conn_request',
-    says: 'The accept queue of the listener is full: its kernel ignores the SYN, as if it had been lost.',
+    says: 'The accept queue of the listener is full, so its kernel ignores the SYN. The client sees a lost SYN.',
   },
   'arp-failed': {
     source: 'Linux neigh_timer_handler; arp(7)',
-    says: 'Three broadcasts, one a second, found nobody who has the address: EHOSTUNREACH.',
+    says: 'The kernel sends 3 ARP requests, 1 s apart. Without a response, the attempt fails with EHOSTUNREACH.',
   },
   'icmp-unreachable': {
     source: 'Linux tcp_v4_err; RFC 1122 4.2.3.9',
-    says: 'A router says that the host cannot be reached: while a connection is being opened Linux takes that as final.',
+    says: 'A router reports that the host is unreachable. During connection setup, Linux treats this error as fatal.',
   },
   'data-retransmitted': {
     source: 'RFC 6298 5; Linux tcp_send_loss_probe, tcp_retransmit_timer',
-    says: 'No acknowledgement came: the kernel sends the data again after its retransmission timeout, then after twice the wait before.',
+    says: 'The data is not acknowledged. The kernel retransmits it after the retransmission timeout, and then doubles the interval each time.',
   },
   'data-gave-up': {
     source: 'Linux tcp_write_timeout',
-    says: 'Data stayed without acknowledgement for too long: the kernel gives the connection up.',
+    says: 'The data is not acknowledged in time, so the kernel closes the connection.',
   },
   'keepalive-gave-up': {
     source: 'Linux tcp_keepalive_timer',
-    says: 'The connection was idle and its keepalive probes went unanswered: the kernel gives it up.',
+    says: 'The keepalive probes of an idle connection get no response, so the kernel closes it.',
   },
   'handshake-stalls': {
     source: 'KafkaChannel.prepare',
-    says: 'TCP is up, and the handshake of TLS or SASL above it never ends.',
+    says: 'The TCP connection is established, but the TLS or SASL handshake never completes.',
   },
   // NetworkClient's poll timeouts. The shortest one decides the wait.
-  'wait-caller': { source: 'NetworkClient.poll', says: 'The caller asked for no longer wait.' },
+  'wait-caller': { source: 'NetworkClient.poll', says: 'The poll uses the timeout that its caller passed.' },
   'wait-reconnect-backoff': {
     source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate',
-    says: 'A metadata update is due and no node can take it: look again after the raw reconnect backoff.',
+    says: 'A metadata update is due, but no node is available. The client polls again after reconnect.backoff.ms, without growth or jitter.',
   },
   'wait-retry-backoff': {
     source: 'Metadata.timeToAllowUpdate',
-    says: 'The last update, and up to 2.4.0 the start of the client counts as one, is too recent: the next one waits for the retry backoff.',
+    says: 'The last update is too recent, so the next one waits for the retry backoff. Up to Kafka 2.4.0, the start of the client counts as an update.',
   },
-  'wait-metadata-age': { source: 'Metadata.timeToNextUpdate', says: 'The metadata is fresh until its age runs out.' },
+  'wait-metadata-age': {
+    source: 'Metadata.timeToNextUpdate',
+    says: 'The metadata is fresh until it reaches its maximum age.',
+  },
   'wait-metadata-answer': {
     source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate',
-    says: 'A metadata request is in flight: nothing to do before its timeout.',
+    says: 'A metadata request is in flight. The client waits for the response or the request timeout.',
   },
   'wait-answer': {
-    source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate, to 0.10.1',
-    says: 'A metadata request is in flight: nothing to do before its answer, and no timeout of its own.',
+    source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate, up to 0.10.1',
+    says: 'A metadata request is in flight. The client waits for the response without a timeout.',
   },
   'wait-no-node': {
-    source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate, to 0.10.1',
-    says: 'leastLoadedNode had nobody to ask or to connect to: it is called again after the retry backoff.',
+    source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate, up to 0.10.1',
+    says: 'leastLoadedNode found no available node. The client calls it again after the retry backoff.',
   },
   'wait-request-timeout': {
     source: 'NetworkClient.poll',
-    says: 'No select lasts longer than the default request timeout, whatever is in flight.',
+    says: 'No poll waits longer than the default request timeout, regardless of what is in flight.',
   },
   'wait-request-deadline': {
     source: 'KIP-19 draft',
-    says: 'No select lasts longer than until the first request in flight would time out.',
+    says: 'A poll waits at most until the first in-flight request would time out.',
   },
-  'wait-nothing': { source: 'NetworkClient.poll', says: 'There is work already: the select returns at once.' },
+  'wait-nothing': { source: 'NetworkClient.poll', says: 'Work is pending, so the poll returns immediately.' },
   'wait-spin': {
     source: 'NetworkClient.poll',
-    says: 'Its wait is 0: a loop that would spin looks again one millisecond later.',
+    says: 'The poll timeout is 0 ms, so the loop spins. The simulator runs the next poll 1 ms later.',
   },
   'wait-setup-timeout': {
     source: 'ClusterConnectionStates.connectionDelay',
-    says: 'The caller waits for a connecting node: its delay is the whole setup timeout, not what is left of it.',
+    says: 'The caller needs a connecting node. The poll waits for the whole setup timeout, not for the remaining time.',
   },
   'wait-reconnect': {
     source: 'ClusterConnectionStates.connectionDelay',
-    says: 'The caller waits for a node in its reconnect backoff.',
+    says: 'The caller needs a node that is in reconnect backoff.',
   },
   'wait-throttle': {
     source: 'ClusterConnectionStates.throttleDelayMs',
-    says: 'The broker announced a throttle time: the caller waits it out.',
+    says: 'The broker returned a throttle time. The caller waits until it ends.',
   },
   'wait-call': { source: 'KafkaProducer', says: 'The caller wakes the client for its next call.' },
   // Connections.
   'connect-metadata': {
     source: 'NetworkClient.leastLoadedNode',
-    says: 'A metadata update is due: the client connects to the node that leastLoadedNode chose.',
+    says: 'A metadata update is due. The client connects to the node that leastLoadedNode chose.',
   },
   'chosen-ready': {
     source: 'NetworkClient.leastLoadedNode',
-    says: 'A node that is ready goes before all others, the one with the fewest requests in flight first.',
+    says: 'The client prefers the ready node with the fewest in-flight requests.',
   },
   'chosen-last-visited': {
     source: 'NetworkClient.leastLoadedNode (2.3 to 2.6)',
-    says: 'Of the nodes that may be connected it keeps the last that its scan visits, and the scan begins anywhere: the one that has just failed may come again.',
+    says: 'The scan starts at a random node and chooses the last available one. It can choose a node that has just failed.',
   },
   'chosen-fewest-failures': {
     source: 'KIP-601, as first proposed',
-    says: 'Of the nodes that may be connected it keeps one with the fewest failed attempts.',
+    says: 'The client chooses an available node with the fewest failed attempts.',
   },
   'chosen-oldest-attempt': {
     source: 'NetworkClient.leastLoadedNode; KIP-601',
-    says: 'Of the nodes that may be connected it keeps the one whose last attempt is oldest: no node comes again before all others had their turn.',
+    says: 'The client chooses the available node whose last attempt is oldest. It tries all nodes before it repeats one.',
   },
   'chosen-fewest-in-flight': {
-    source: 'NetworkClient.leastLoadedNode (to 2.2)',
-    says: 'It keeps the first node that has the fewest requests in flight, connected or not.',
+    source: 'NetworkClient.leastLoadedNode (up to 2.2)',
+    says: 'The client chooses the first node with the fewest in-flight requests, whether it is connected or not.',
   },
   'chosen-from-one-place': {
     source: 'NetworkClient.leastLoadedNode, 0.8.2',
-    says: 'The scan begins at the same place for the whole life of the client, and the first node wins that has least in flight and no backoff to wait for.',
+    says: 'The scan always starts at the same node. It chooses the first node that has the fewest in-flight requests and is not in backoff.',
   },
   'chosen-from-anywhere': {
     source: 'NetworkClient.leastLoadedNode, 0.9',
-    says: 'The scan begins anywhere, and the first node wins that has least in flight and no backoff to wait for: a connecting node is no reason to wait for it.',
+    says: 'The scan starts at a random node. It chooses the first node that has the fewest in-flight requests and is not in backoff. It does not wait for a connecting node.',
   },
-  'connect-caller': { source: 'NetworkClient.ready', says: 'The caller asked for this node and it may be connected.' },
+  'connect-caller': {
+    source: 'NetworkClient.ready',
+    says: 'The caller needs this node, and the node is not in backoff.',
+  },
   'setup-timed-out': {
     source: 'NetworkClient.handleTimedOutConnections; KIP-601',
-    says: 'The poll loop found the connection older than its setup timeout, strictly.',
+    says: 'Each poll closes the connection attempts that are strictly older than their setup timeout.',
   },
   'setup-timed-out-lazily': {
     source: 'KIP-601 draft, leastLoadedNode',
-    says: 'leastLoadedNode found the connection older than its fixed setup timeout. Nothing else ever looks.',
+    says: 'leastLoadedNode closes an attempt that is older than the fixed setup timeout. No other code checks this timeout.',
   },
   'request-timed-out': {
     source: 'NetworkClient.handleTimedOutRequests; KIP-19',
-    says: 'A request in flight is older than its timeout, strictly: the whole connection is closed.',
+    says: 'If an in-flight request is strictly older than its timeout, the client closes the whole connection.',
   },
   'request-expired': {
     source: 'KIP-19 draft',
-    says: 'The time of a request in flight is over: it alone ends, and the connection stays open. Its answer would be discarded.',
+    says: 'Only the request times out, and its connection stays open. The client discards a late response.',
   },
   'disconnect-seen': {
     source: 'NetworkClient.handleDisconnections',
-    says: 'The selector reported the connection gone.',
+    says: 'The selector reports that the connection is closed.',
   },
   'backoff-from-start': {
     source: 'ClusterConnectionStates.disconnected, 0.8.2 (KAFKA-2459)',
-    says: 'The selector reported the connection gone. Its reconnect backoff has counted since the start of the attempt.',
+    says: 'The selector reports that the connection is closed. The reconnect backoff counts from the start of the attempt.',
   },
   'reconnect-backoff': {
     source: 'ClusterConnectionStates.updateReconnectBackoff; KIP-144',
-    says: 'A lost node may be connected again after its reconnect backoff.',
+    says: 'The client can connect to a node again after its reconnect backoff.',
   },
-  'tcp-up': { source: 'NetworkClient.handleConnections', says: 'The TCP handshake is done.' },
+  'tcp-up': { source: 'NetworkClient.handleConnections', says: 'The TCP handshake is complete.' },
   'api-versions-queued': {
     source: 'NetworkClient.handleInitiateApiVersionRequests',
-    says: 'The channel is ready: the client asks the broker for its API versions.',
+    says: 'The channel is ready, so the client requests the broker’s API versions.',
   },
-  ready: { source: 'ClusterConnectionStates.ready', says: 'The connection may carry requests.' },
+  ready: { source: 'ClusterConnectionStates.ready', says: 'The connection is ready for requests.' },
   'authentication-failed': {
     source: 'ClusterConnectionStates.authenticationFailed',
     says: 'The broker rejected the handshake.',
   },
-  'caller-closed': { source: 'NetworkClient.close, disconnect', says: 'The caller asked for it.' },
+  'caller-closed': { source: 'NetworkClient.close, disconnect', says: 'The caller closes the connection.' },
   // Requests.
   'metadata-sent': {
     source: 'NetworkClient.DefaultMetadataUpdater.maybeUpdate',
-    says: 'The chosen node is ready: it gets the metadata request.',
+    says: 'The chosen node is ready, so the client sends the metadata request.',
   },
-  'user-sent': { source: 'NetworkClient.doSend', says: "The node is ready: the caller's request goes out." },
+  'user-sent': { source: 'NetworkClient.doSend', says: 'The node is ready, so the client sends the caller’s request.' },
   'answer-handled': {
     source: 'NetworkClient.handleCompletedReceives',
-    says: 'The answer was handed over by the selector.',
+    says: 'The selector passes the response to the client.',
   },
   cancelled: {
     source: 'NetworkClient.cancelInFlightRequests',
-    says: 'Everything in flight to a lost node is cancelled with it.',
+    says: 'When a connection closes, the client cancels all its in-flight requests.',
   },
   // Metadata.
-  'update-requested': { source: 'Metadata.requestUpdate', says: 'Somebody needs new metadata.' },
+  'update-requested': { source: 'Metadata.requestUpdate', says: 'A part of the client requests a metadata update.' },
   'update-on-disconnect': {
     source: 'NetworkClient.DefaultMetadataUpdater.handleServerDisconnect',
-    says: 'A lost connection asks for new metadata: the cluster may have changed.',
+    says: 'A lost connection triggers a metadata update, because the cluster may have changed.',
   },
   'update-failed': {
     source: 'Metadata.failedUpdate',
-    says: 'The update failed: the next try waits for the retry backoff.',
+    says: 'After a failed update, the next one waits for the retry backoff.',
   },
   'update-failed-while-due': {
     source: 'NetworkClient.DefaultMetadataUpdater.handleServerDisconnect',
-    says: 'A connection was lost while an update was due: that counts as a failed update.',
+    says: 'A connection that is lost while an update is due counts as a failed update.',
   },
-  'update-arrived': { source: 'Metadata.update', says: 'The answer lists the brokers.' },
+  'update-arrived': { source: 'Metadata.update', says: 'The response lists the brokers.' },
   rebootstrapped: {
     source: 'Metadata.rebootstrap; KIP-899',
-    says: 'No known broker is available: back to the bootstrap servers.',
+    says: 'No known broker is available, so the client returns to its bootstrap servers.',
   },
   'rebootstrap-triggered': {
     source: 'NetworkClient.handleRebootstrap; KIP-1102',
-    says: 'No metadata for longer than the trigger: back to the bootstrap servers.',
+    says: 'The client gets no metadata within the trigger time, so it returns to its bootstrap servers.',
   },
-  'rebootstrap-required': { source: 'KIP-1102', says: 'The broker itself asked for a rebootstrap.' },
+  'rebootstrap-required': { source: 'KIP-1102', says: 'The broker tells the client to rebootstrap.' },
   // The caller.
   'send-blocks': {
     source: 'KafkaProducer.waitOnMetadata',
-    says: "send() waits for the topic's metadata, at most max.block.ms.",
+    says: 'send() waits up to max.block.ms for the topic’s metadata.',
   },
   'send-timed-out': {
     source: 'KafkaProducer.waitOnMetadata',
-    says: 'No metadata within max.block.ms: the future and the callback get a TimeoutException.',
+    says: 'No metadata arrives within max.block.ms. The future and the callback get a TimeoutException.',
   },
   'send-blocks-fetch': {
     source: 'KafkaProducer.waitOnMetadata, 0.8.2',
-    says: "send() waits for the topic's metadata, at most metadata.fetch.timeout.ms.",
+    says: 'send() waits up to metadata.fetch.timeout.ms for the topic’s metadata.',
   },
   'send-timed-out-fetch': {
     source: 'KafkaProducer.waitOnMetadata, 0.8.2',
-    says: 'No metadata within metadata.fetch.timeout.ms: the future and the callback get a TimeoutException.',
+    says: 'No metadata arrives within metadata.fetch.timeout.ms. The future and the callback get a TimeoutException.',
   },
-  'send-goes-on': { source: 'KafkaProducer.waitOnMetadata', says: 'The metadata is there: send() goes on.' },
-  called: { source: 'the caller', says: 'The caller did this.' },
+  'send-goes-on': { source: 'KafkaProducer.waitOnMetadata', says: 'The metadata is available, so send() continues.' },
+  called: { source: 'the caller', says: 'The application makes this call.' },
   // Kafka bugs that the model reproduces.
   'connecting-set-bug': {
     source: 'KAFKA-12948',
-    says: 'A removed node was left in the connecting set: the next poll throws.',
+    says: 'A removed node is still in the set of connecting nodes, so the next poll throws an exception.',
   },
   'metadata-forgotten-bug': {
     source: 'KAFKA-9261',
-    says: "Another node's disconnect made the client forget its metadata request: the answer throws.",
+    says: 'A disconnect from another node cleared the pending metadata request, so the response causes an exception.',
   },
   // Not modeled.
   'nothing-ends': {
     source: 'Selector.maybeCloseOldestConnection',
-    says: 'Nothing that is modelled here would end it; from Kafka 0.9 on connections.max.idle.ms (9 min by default) would.',
+    says: 'No modeled timeout ends this wait. Since Kafka 0.9, connections.max.idle.ms (9 min by default) would end it.',
   },
 }
 
