@@ -69,13 +69,6 @@ export function failedSends(trace: Trace): FailedSend[] {
   return failed
 }
 
-/**
- * The row to show first in a scenario about send() itself: the first failed send(), or else the first that waits for
- * memory.
- */
-export const firstSendProblemRow = (trace: Trace): number =>
-  failedSends(trace)[0]?.row ?? firstRowOfKind(trace, producerKind.AWAITS_MEMORY)
-
 /** How long after its call the first send() failed, in ms. `word` is set if it failed immediately or none failed. */
 export function sendHeadline(trace: Trace): Pick<VariantResult, 'headline' | 'row' | 'of' | 'word'> {
   const [first] = failedSends(trace)
