@@ -1,9 +1,8 @@
 import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import { ResultCards } from '../../../../src/app/results/ResultCards.tsx'
+import Results from '../../../../src/app/sections/Results.tsx'
 import { edit } from '../../../../src/app/state/edits.ts'
-import { reportDrawn } from '../../../../src/app/state/run.ts'
 import { appState } from '../../../../src/app/state/state.ts'
 import { kindOf } from '../../../../src/core/trace/trace.ts'
 import { THREW } from '../../../../src/labs/client/trace/producerEvents.ts'
@@ -11,40 +10,33 @@ import { setSetting } from '../../../../src/scenario/edit/edit.ts'
 import { openLab, shown } from '../../../support/page.ts'
 import { presetScenario } from '../../../support/run.ts'
 
-beforeEach(async () => {
+beforeEach(() => {
   openLab(presetScenario('buffer-full'))
-  render(<ResultCards />)
-  reportDrawn(shown())
-  await expect
-    .poll(() => card('0.8.2 waits for ever').textContent, { timeout: 20_000 })
-    .toContain('still wait for memory')
+  render(<Results />)
 })
 
-const card = (name: string) => screen.getByRole('article', { name })
+const result = (name: string) => screen.getByRole('article', { name })
 
-test('cards answer when send() begins to fail: never, at once, after so long', () => {
-  expect(card('0.8.2 waits for ever')).toHaveTextContent(/^never send\(\) fails/)
-  expect(card('0.8.2 does not wait')).toHaveTextContent(/^at once send\(\) fails/)
-  expect(card('3.9, 2 s to block')).toHaveTextContent(/^2000 ms until send\(\) fails/)
-  expect(card('3.9, 2 s to block')).toHaveTextContent(/fails with a BufferExhaustedException after 2 s, eight times/)
+test('the results say whether send() blocks, fails immediately or fails after a wait', () => {
+  expect(result('Kafka 0.8.2')).toHaveTextContent('8 calls of send() wait for memory until the end of the run')
+  expect(result('Kafka 0.8.2, non-blocking')).toHaveTextContent('fail with a BufferExhaustedException immediately')
+  expect(result('Kafka 3.9')).toHaveTextContent('8 calls of send() fail with a BufferExhaustedException after 2 s')
 })
 
-test('the blue card has a number and the setting that makes it', () => {
-  const gap = card('The difference')
-  expect(gap).toHaveTextContent(/at least 10.90 s sooner/)
-  expect(gap).toHaveTextContent('block.on.buffer.full = true lets it wait for ever')
+test('the difference has a number and the setting that causes it', () => {
+  expect(result('Difference')).toHaveTextContent(/at least (8900 ms|8\.9 s) sooner/)
+  expect(result('Difference')).toHaveTextContent('block.on.buffer.full=true blocks without a timeout')
 })
 
-test('what happened at once leads to its row', async () => {
-  const user = userEvent.setup()
-  await user.click(within(card('0.8.2 does not wait')).getByRole('button', { name: /^at once/ }))
+test('the exception links to its event', async () => {
+  const link = within(result('Kafka 0.8.2, non-blocking')).getByRole('button', { name: /^a BufferExhausted/ })
+  await userEvent.setup().click(link)
   const { selected } = appState()
   expect(selected?.variant).toBe(1)
-  expect(kindOf(shown().answers[1]?.trace as never, selected?.row ?? 0)).toBe(THREW)
+  expect(kindOf(shown().answers[1].trace, selected?.row ?? 0)).toBe(THREW)
 })
 
-test('a setting that is turned says what was there before', async () => {
+test('a changed setting updates the result', () => {
   act(() => edit((scenario) => setSetting(scenario, 1, 'block.on.buffer.full', 'true')))
-  expect(card('0.8.2 does not wait')).toHaveTextContent(/^never send\(\) fails/)
-  await expect.poll(() => card('0.8.2 does not wait').textContent, { timeout: 20_000 }).toContain('before: at once')
+  expect(result('Kafka 0.8.2, non-blocking')).toHaveTextContent('wait for memory until the end of the run')
 })

@@ -29,8 +29,8 @@ function open(scenario: Scenario) {
 }
 
 const of = (name: string) => within(screen.getByRole('region', { name: `Where the time went, ${name}` }))
-const bar = (name: string, record = 'record 1') =>
-  within(of(name).getByRole('group', { name: `What the time of ${record} was spent on` })).getAllByRole('button')
+const bar = (name: string, record = 'Record 1') =>
+  within(of(name).getByRole('group', { name: `${record}: time spent` })).getAllByRole('button')
 const selectedRow = () => {
   const { selected } = appState()
   const trace = shown().answers[selected?.variant ?? 0]?.trace
@@ -47,10 +47,10 @@ test('each variant has a bar for its record, with its end and how long that took
   expect(bar('Kafka 2.0').length).toBeGreaterThan(0)
 })
 
-test('the shares of the opened record add up to its life', () => {
+test('the shares of the opened record add up to its lifetime', () => {
   open(both)
   for (const name of ['Kafka 2.0', 'Kafka 3.9']) {
-    const sum = of(name).getByRole('list', { name: 'It adds up' })
+    const sum = of(name).getByRole('list', { name: 'Breakdown' })
     const shares = within(sum)
       .getAllByRole('button')
       .map((share) => number(share.querySelector('.mono')?.textContent ?? ''))
@@ -60,19 +60,19 @@ test('the shares of the opened record add up to its life', () => {
   }
 })
 
-test('a stretch says its length, its owner and what it was, and leads to its row', async () => {
+test('an interval names its length, setting and state, and selects its event', async () => {
   const user = userEvent.setup()
   open(both)
   const inFlight = bar('Kafka 3.9').find((each) => each.getAttribute('aria-label')?.includes('in flight'))
   expect(inFlight).toHaveAccessibleName(/ms of request\.timeout\.ms: in flight/)
   await user.hover(inFlight as HTMLElement)
-  expect(screen.getByText('(default of Kafka 3.9)')).toBeVisible()
+  expect(screen.getByText('(the default of Kafka 3.9)')).toBeVisible()
   await user.click(inFlight as HTMLElement)
   expect(selectedRow().variant).toBe(1)
   expect(inFlight).toHaveAttribute('aria-current', 'true')
 })
 
-test('a bar is one stop of the tab key; arrows go from stretch to stretch', () => {
+test('a bar is one tab stop, and the arrow keys move between its intervals', () => {
   open(both)
   const stretches = bar('Kafka 3.9')
   const [first, second] = stretches
@@ -87,36 +87,34 @@ test('a bar is one stop of the tab key; arrows go from stretch to stretch', () =
   expect(stretches.at(-1)).toHaveFocus()
 })
 
-test('how long it lived leads to the callback', async () => {
+test('the duration links to the callback', async () => {
   const user = userEvent.setup()
   open(both)
   await user.click(of('Kafka 3.9').getByRole('button', { name: /^120.001 ms$/ }))
   expect(selectedRow()).toEqual({ variant: 1, kind: CALLBACK, at: 120_101 })
 })
 
-test('the worst case by settings stands above, and its numbers lead to what they owned', async () => {
+test('each setting of the worst case links to the wait that it ends', async () => {
   const user = userEvent.setup()
   open(both)
-  expect(of('Kafka 2.0').getByText(/^By its settings at most/)).toHaveTextContent(
-    'By its settings at most 2 × 30 000 request.timeout.ms, for a record that waits behind no other; a timeout that is seen late takes so much longer.',
+  expect(of('Kafka 2.0').getByText(/^Worst case/)).toHaveTextContent(
+    'Worst case: 2 × request.timeout.ms=30000. A record that is queued behind others can take longer.',
   )
-  await user.click(of('Kafka 2.0').getByRole('button', { name: /^30.000 ms, request\.timeout\.ms/ }))
+  await user.click(of('Kafka 2.0').getByRole('button', { name: /^request\.timeout\.ms=30000/ }))
   expect(selectedRow()).toMatchObject({ at: 30_101, kind: CLOSE })
 })
 
-test('a setting that is turned moves the worst case and the bars', () => {
+test('a changed setting updates the worst case and the bars', () => {
   open(both)
   act(() => edit((scenario) => setSetting(scenario, 1, 'delivery.timeout.ms', 40_000)))
-  expect(of('Kafka 3.9').getByText(/^By its settings at most/)).toHaveTextContent(
-    'At most 40 000 delivery.timeout.ms'.replace('At', 'at'),
-  )
+  expect(of('Kafka 3.9').getByText(/^Worst case/)).toHaveTextContent('Worst case: delivery.timeout.ms=40000.')
   expect(of('Kafka 3.9').getByRole('button', { name: /^40.001 ms$/ })).toBeVisible()
 })
 
-test('as a table there are the same numbers', async () => {
+test('the table has the same numbers', async () => {
   const user = userEvent.setup()
   open(both)
-  await user.click(screen.getByRole('button', { name: 'as a table' }))
+  await user.click(screen.getByRole('button', { name: 'Show as a table' }))
   const table = of('Kafka 3.9').getByRole('table', { name: /Where the time of each record went, Kafka 3\.9/ })
   const cells = within(table)
     .getAllByRole('button')
@@ -127,45 +125,45 @@ test('as a table there are the same numbers', async () => {
   expect(selectedRow().variant).toBe(1)
 })
 
-test('what nothing ends is still open, and so is said', () => {
+test('a record without a timeout is shown as pending', () => {
   open(producerScenario({ calls: [send(100)], faults: [muteAt50], variants: [variant('Kafka 0.8.2', '0.8.2')] }))
-  expect(of('Kafka 0.8.2').getByText('still open')).toBeVisible()
-  expect(of('Kafka 0.8.2').getByText('No setting bounds how long a record may take.')).toBeVisible()
+  expect(of('Kafka 0.8.2').getByText('pending')).toBeVisible()
+  expect(of('Kafka 0.8.2').getByText('No setting limits how long a record can take.')).toBeVisible()
 })
 
-test('many records are told by what they have in common', async () => {
+test('similar records are grouped', async () => {
   const user = userEvent.setup()
   const calls = [{ at: 0, what: 'send', count: 300, every: 1 }] as const
   // Records that arrive while the broker rejects PRODUCE are retried.
   const faults: Fault[] = [{ at: 100, until: 200, kind: 'answer error', node: 0, on: true }]
   open(producerScenario({ calls, faults, until: 3000 }))
-  const named = () => of('Kafka 3.9').getAllByRole('button', { name: /^(\d+ records,|records? \d)/ })
-  await waitFor(() => expect(screen.queryByText('Still adding up …')).toBeNull())
+  const named = () => of('Kafka 3.9').getAllByRole('button', { name: /^(\d+ records,|Records? \d)/ })
+  await waitFor(() => expect(screen.queryByText('Calculating…')).toBeNull())
   expect(named().length).toBeGreaterThan(1)
   expect(named().length).toBeLessThan(20)
   await user.click(named()[1] as HTMLElement)
-  expect(of('Kafka 3.9').getByText(/^record \d+, the longest:$/)).toBeVisible()
+  expect(of('Kafka 3.9').getByText(/^Record \d+ is the slowest:$/)).toBeVisible()
 })
 
-test('the client lab has none of it', () => {
+test('the section is empty in the Connections lab', () => {
   open(defaultPreset.scenario)
   expect(screen.queryByRole('region')).toBeNull()
 })
 
 const calls = presetScenario('mute-call')
 
-test('a call has a bar as a record has: its own attempts and backoffs add up to it', async () => {
+test('the attempts and backoffs of a call add up to its duration', async () => {
   const user = userEvent.setup()
   open(calls)
-  expect(bar('Kafka 3.9', 'partitionsFor()').map((each) => each.getAttribute('aria-label')?.split(',')[0])).toEqual([
-    '4 ms of latency: waits for the connection',
+  expect(bar('Kafka 3.9', 'partitionsFor()').map((each) => each.getAttribute('aria-label')?.split(', ')[0])).toEqual([
+    '4 ms of latency: waiting for a connection',
     expect.stringMatching(/^30.000 ms of request\.timeout\.ms: in flight$/),
-    '10 ms of heartbeat.interval.ms: over',
-    '100 ms of retry.backoff.ms: backs off before the next attempt',
-    '4 ms of latency: waits for the connection',
+    '10 ms of heartbeat.interval.ms: timeout not detected yet',
+    '100 ms of retry.backoff.ms: retry backoff',
+    '4 ms of latency: waiting for a connection',
     expect.stringMatching(/^29.883 ms of default\.api\.timeout\.ms: in flight$/),
   ])
-  const sum = of('Kafka 3.9').getByRole('list', { name: 'It adds up' })
+  const sum = of('Kafka 3.9').getByRole('list', { name: 'Breakdown' })
   const shares = within(sum).getAllByRole('button')
   const lengths = shares.map((share) => number(share.querySelector('.mono')?.textContent ?? ''))
   expect(lengths.reduce((a, b) => a + b)).toBe(60_001)
@@ -173,24 +171,22 @@ test('a call has a bar as a record has: its own attempts and backoffs add up to 
   expect(selectedRow()).toEqual({ variant: 3, kind: UNBLOCKED, at: 60_001 })
 })
 
-test('above a call stands what its settings allow it, and a number that decided nothing leads to its field', async () => {
+test('the worst case of a call names its timeout and that of each attempt', async () => {
   const user = userEvent.setup()
   open(calls)
-  expect(of('Kafka 3.9').getByText(/^By its settings at most/)).toHaveTextContent(
-    /at most 60.000 default\.api\.timeout\.ms, each attempt 30.000 request\.timeout\.ms; a timeout that is seen late/,
+  expect(of('Kafka 3.9').getByText(/^Worst case/)).toHaveTextContent(
+    'Worst case: default.api.timeout.ms=60000. The limit for each attempt is request.timeout.ms=30000.',
   )
-  expect(of('Kafka 1.1').getByText(/^By its settings at most/)).toHaveTextContent(
-    /at most 305.000 request\.timeout\.ms;/,
-  )
-  await user.click(of('Kafka 3.9').getByRole('button', { name: /^60.000 ms, default\.api/ }))
+  expect(of('Kafka 1.1').getByText(/^Worst case/)).toHaveTextContent(/^Worst case: request\.timeout\.ms=305000\.$/)
+  await user.click(of('Kafka 3.9').getByRole('button', { name: /^default\.api\.timeout\.ms=60000/ }))
   expect(selectedRow()).toMatchObject({ variant: 3, kind: UNBLOCKED })
 })
 
-test('a call that is answered returns, and its table says so', async () => {
+test('a call that gets a response is shown as returned', async () => {
   const user = userEvent.setup()
   open(setWorld(calls, { faults: [] }))
-  expect(of('Kafka 3.9').getByText('returns')).toBeVisible()
-  await user.click(screen.getByRole('button', { name: 'as a table' }))
+  expect(of('Kafka 3.9').getByText('returned')).toBeVisible()
+  await user.click(screen.getByRole('button', { name: 'Show as a table' }))
   const table = of('Kafka 3.9').getByRole('table', { name: 'Where the time of the call went, Kafka 3.9, in ms' })
-  expect(within(table).getByRole('cell', { name: 'returns' })).toBeVisible()
+  expect(within(table).getByRole('cell', { name: 'returned' })).toBeVisible()
 })

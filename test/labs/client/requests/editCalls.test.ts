@@ -34,7 +34,7 @@ const callsOf = (scenario: Scenario): readonly ProduceCall[] => produceOf(scenar
 // biome-ignore format: a case is one line.
 test.each<[string, (scenario: Scenario) => Scenario, readonly ProduceCall[]]>([
   ['a call is added at the end of the list', (s) => addCall(s, { at: 7, what: 'flush' }), [...three, { at: 7, what: 'flush' }]],
-  ['what is usual is not written', (s) => addCall(s, { at: 7, what: 'send', count: 1, every: 0 }), [...three, { at: 7, what: 'send' }]],
+  ['defaults are omitted', (s) => addCall(s, { at: 7, what: 'send', count: 1, every: 0 }), [...three, { at: 7, what: 'send' }]],
   ['a flush() has neither records nor a timeout', (s) => updateCall(s, 1, { what: 'flush' }), three.with(1, { at: 0, what: 'flush' })],
   ['a close() has no records', (s) => updateCall(s, 1, { what: 'close', timeout: 5 }), three.with(1, { at: 0, what: 'close', timeout: 5 })],
   ['a field is taken away', (s) => updateCall(s, 1, { count: undefined }), three.with(1, { at: 0, what: 'send' })],
@@ -53,7 +53,7 @@ test('calls come by time, and at one instant as they are listed', () => {
   expect(callIndicesByTime([...three, { at: 0, what: 'flush' }])).toEqual([1, 3, 0, 2])
 })
 
-test('no more records are sent than a question may send', () => {
+test('a call cannot exceed the record limit', () => {
   const full = asking([{ at: 0, what: 'send', count: limits.records }])
   expect(addCall(full, { at: 1, what: 'send' })).toBe(full)
   const flushed = produceOf(addCall(full, { at: 1, what: 'flush' }))
@@ -61,7 +61,7 @@ test('no more records are sent than a question may send', () => {
   expect(flushed && totalRecordCount(flushed)).toBe(limits.records)
 })
 
-test('the topic is set field by field; what is usual is not written', () => {
+test('the topic is set field by field; defaults are omitted', () => {
   const set = setProduce(asking(three), { partitions: 5, recordsPerBatch: 4, metadataLag: 200, topicKnown: false })
   expect(set.world.workload).toEqual({
     kind: 'produce',
@@ -75,7 +75,7 @@ test('the topic is set field by field; what is usual is not written', () => {
   expect(back.world.workload).toEqual({ kind: 'produce', partitions: 5, topicKnown: false, calls: three })
 })
 
-test('who calls send() and waits for metadata has no calls to edit', () => {
+test('a scenario of the Connections lab has no calls to edit', () => {
   const { scenario } = defaultPreset
   expect([addCall(scenario, { at: 0, what: 'flush' }), setProduce(scenario, { partitions: 2 })]).toEqual([
     scenario,
@@ -83,7 +83,7 @@ test('who calls send() and waits for metadata has no calls to edit', () => {
   ])
 })
 
-describe('the same question in the other lab', () => {
+describe('a scenario converted to the other lab', () => {
   const { scenario } = defaultPreset
   const { nodes } = scenario.world
 
@@ -114,7 +114,7 @@ describe('the same question in the other lab', () => {
     expect(convertToLab(convertToLab(scenario, 'requests'), 'client')).toEqual(scenario)
   })
 
-  test('is itself where it is asked of its own lab', () => {
+  test('is unchanged if it is in that lab already', () => {
     expect(convertToLab(scenario, 'client')).toBe(scenario)
   })
 })

@@ -69,7 +69,7 @@ describe('on the recorder’s clock', () => {
   const endless = { retries: 2_147_483_647 }
   // biome-ignore format: a case is one line.
   test.each<[string, string, Settings, Fault, string[]]>([
-    ['G17: 0.8.2 waits for ever', '0.8.2', {}, mute, []],
+    ['G17: 0.8.2 waits indefinitely', '0.8.2', {}, mute, []],
     ['G17: 0.9 with retries too', '0.9', { 'request.timeout.ms': 1000, ...endless }, mute, []],
     ['G17: 2.7 until the delivery timeout', '2.7', { 'request.timeout.ms': 1000, 'delivery.timeout.ms': 3500 }, mute, ['3500 0 TimeoutException']],
     ['G17: 3.9 as well', '3.9', { 'request.timeout.ms': 1000, 'delivery.timeout.ms': 3500 }, mute, ['3500 0 TimeoutException']],
@@ -82,7 +82,7 @@ describe('on the recorder’s clock', () => {
     ['G18: 1.1 with one', '1.1', { 'request.timeout.ms': 1000, retries: 1 }, mute, ['3100 0 NetworkException']],
     ['G18: 0.9 with one', '0.9', { 'request.timeout.ms': 1000, retries: 1 }, mute, ['4200 0 NetworkException']],
     ['G18: linger comes first', '3.9', { 'request.timeout.ms': 1000, 'linger.ms': 500, retries: 0 }, mute, ['2500 0 TimeoutException']],
-    ['G19: 0.9 gives a dead leader’s batch up at the second look', '0.9', {}, { ...mute, kind: 'black hole' }, ['60000 0 TimeoutException']],
+    ['G19: 0.9 expires the batch for an unreachable leader at the second poll', '0.9', {}, { ...mute, kind: 'black hole' }, ['60000 0 TimeoutException']],
     ['G19: 2.0 too', '2.0', {}, { ...mute, kind: 'black hole' }, ['60000 0 TimeoutException']],
     ['G19: from 2.1 on the delivery timeout', '2.1', {}, { ...mute, kind: 'black hole' }, ['120000 0 TimeoutException']],
     ['G19: in 2.7', '2.7', {}, { ...mute, kind: 'black hole' }, ['120000 0 TimeoutException']],
@@ -94,13 +94,13 @@ describe('on the recorder’s clock', () => {
     expect(callbacks(recorded(kafka, settings, 150_000, met))).toEqual(expected)
   })
 
-  test('G17: three attempts in 3500 ms, the second killed by a metadata request that was older', () => {
+  test('G17: three attempts in 3500 ms, the second canceled by a metadata request that was older', () => {
     const trace = recorded('2.7', { 'request.timeout.ms': 1000, 'delivery.timeout.ms': 3500 }, 4500, mute)
     expect(timesOf(trace, CLOSE)).toEqual([2000, 3100, 4500])
     expect(timesOf(trace, CONNECT)).toEqual([0, 2050, 3200])
   })
 
-  test('G19: the connections of a dead leader in 2.7 and in 3.9', () => {
+  test('G19: the connections of an unreachable leader in 2.7 and in 3.9', () => {
     const dead: Fault = { at: 0, kind: 'black hole', node: 0, on: true }
     expect(timesOf(recorded('2.7', {}, 51_000, dead), CONNECT)).toEqual([0, 30_050, 40_150, 50_250])
     expect(timesOf(recorded('3.9', {}, 51_000, dead), CONNECT)).toEqual([0, 20_050, 30_150, 40_250, 50_350])
@@ -114,7 +114,7 @@ describe('on the recorder’s clock', () => {
     expect(timesOf(recorded('3.9', {}, 160, refused), CONNECT)).toEqual([0, 50, 100, 150])
   })
 
-  test('G9: with the first of three too old all are cancelled, to 1.1 the newest first', () => {
+  test('G9: one timeout cancels all 3 requests, up to 1.1 the newest first', () => {
     const three = { ...record, calls: [{ at: 0, what: 'send', count: 3, every: 100 }] } as const
     const settings = { 'request.timeout.ms': 1000, retries: 0 }
     const order = (kafka: string) => callbacks(recorded(kafka, settings, 1500, mute, { workload: three }))
@@ -141,19 +141,19 @@ describe('on the recorder’s clock', () => {
 })
 
 describe('the presets', () => {
-  test('the mute broker: for ever, 60 s, 120 s; and 30 s where a select is late', () => {
+  test('an unresponsive broker: indefinitely, 60 s, 120 s; and 30 s where a select is late', () => {
     expect(outcomes(of('mute-broker'))).toEqual([[], ['60002 0 NetworkException'], ['120000 0 TimeoutException']])
     const late = edit.setWorld(of('mute-broker'), { selectOvershootMs: 1 })
     expect(outcomes(late)).toEqual([[], ['30003 0 NetworkException'], ['120001 0 TimeoutException']])
   })
 
-  test('exactly on time is not yet too late: twice as long, unless something wakes the loop', () => {
+  test('a timeout is detected after twice its length, unless there is an extra poll', () => {
     expect(outcomes(of('exact-boundary'))).toEqual([['2004 0 TimeoutException'], ['1005 0 TimeoutException']])
     const late = edit.setWorld(of('exact-boundary'), { selectOvershootMs: 1 })
     expect(outcomes(late)).toEqual([['1005 0 TimeoutException'], ['1005 0 TimeoutException']])
   })
 
-  test('one late answer kills its neighbours, in the order of each era', () => {
+  test('one timeout fails all requests on the connection, in the order of each release', () => {
     const failed = (scenario: Scenario) =>
       outcomes(scenario).map((texts) => texts.filter((each) => !each.endsWith('ok')))
     expect(failed(of('late-answer'))).toEqual([
@@ -180,7 +180,7 @@ describe('the presets', () => {
     expect(outcomes(shorter).slice(2)).toEqual([['3001 0 TimeoutException'], ['3001 0 TimeoutException']])
   })
 
-  test('one budget, wherever the record is', () => {
+  test('the delivery timeout applies in any state', () => {
     const scenario = of('delivery-budget')
     expect(outcomes(scenario)).toEqual(Array(3).fill(['5001 0 TimeoutException']))
     expect(tracesOf(scenario).map(attempts)).toEqual([2, 0, 0])
@@ -205,7 +205,7 @@ describe('the presets', () => {
     expect(ends).toEqual([1, 2, 2, 5])
   })
 
-  test('a record for a dead leader: for ever, 30 s, 120 s', () => {
+  test('a record for an unreachable leader: indefinitely, 30 s, 120 s', () => {
     const scenario = of('dead-leader-record')
     const [two, one] = [['120001 0 TimeoutException'], ['30001 0 TimeoutException']]
     expect(outcomes(scenario)).toEqual([[], one, two, two])
@@ -217,7 +217,7 @@ describe('the presets', () => {
     expect(ends.slice(2).every((each) => each?.endsWith('ok'))).toBe(true)
   })
 
-  test('a refused leader: known at once, and the record waits all the same', () => {
+  test('a record waits for its timeout although each connection is refused immediately', () => {
     const scenario = of('refused-leader')
     const ends = outcomes(scenario).map(([first]) => Math.floor(Number(first?.split(' ')[0]) / 1000))
     expect(ends).toEqual([5, 5, 5])
@@ -228,7 +228,7 @@ describe('the presets', () => {
     expect(outcomes(back).every(([first]) => first?.endsWith('ok'))).toBe(true)
   })
 
-  test('the leader moves: 2.7 waits for its backoff, 3.9 goes where it belongs at once', () => {
+  test('the leader moves: 2.7 waits for its backoff, 3.9 retries immediately', () => {
     const scenario = of('leader-moves')
     expect(outcomes(scenario).map(([, second]) => second)).toEqual([
       '10100 1 NotLeaderForPartitionException',
@@ -243,7 +243,7 @@ describe('the presets', () => {
     expect(Number(old) - Number(now)).toBeLessThan(100)
   })
 
-  test('close() with work in flight: for ever, by force, or with the end of the record', () => {
+  test('close() with work in flight: indefinitely, by force, or with the end of the record', () => {
     const scenario = of('close-in-flight')
     expect(outcomes(scenario).map(([, second]) => second)).toEqual([
       undefined,
@@ -256,7 +256,7 @@ describe('the presets', () => {
     expect(traces.map((trace) => timesOf(trace, FORCE))).toEqual([[], [8000], [8000], []])
   })
 
-  test('send() waits for metadata as long as one setting says, and then for whoever comes back', () => {
+  test('send() waits for metadata until its timeout expires or a broker recovers', () => {
     const scenario = of('max-block')
     const ten = ['10000 0 TimeoutException']
     expect(outcomes(scenario)).toEqual([ten, ten, ['41856 0 ok']])
@@ -306,7 +306,7 @@ describe('the presets', () => {
     expect(appended(traceOf(brief, 1))).toHaveLength(1)
   })
 
-  test('a buffer that is full lets send() wait for ever, throw at once, or fail after max.block.ms', () => {
+  test('a buffer that is full lets send() wait indefinitely, throw at once, or fail after max.block.ms', () => {
     const scenario = of('buffer-full')
     const failed = tracesOf(scenario).map((trace) =>
       rowTexts(trace, [CALLBACK, THREW], 2).filter((each) => !each.endsWith('ok')),

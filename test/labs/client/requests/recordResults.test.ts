@@ -15,8 +15,6 @@ import { clientScenario, fault, type VariantSpec } from '../../../support/client
 import { causesOf, decidedBy, sentence, variantDifference, variantResult } from '../../../support/results.ts'
 import { traceOf, tracesOf } from '../../../support/run.ts'
 
-const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
-
 type Asking = Partial<Omit<ProduceWorkload, 'kind' | 'calls'>> & {
   readonly faults?: readonly Fault[]
   readonly until?: number
@@ -40,68 +38,68 @@ const NO_RETRY = { ...BUDGET, retries: 0 }
 const mute = fault(1, 'mute', 50)
 const dead = fault(1, 'black hole')
 
-describe('the verdict: when the last record was done, and what became of all', () => {
+describe('the result: when the last record completes, and the outcome of all records', () => {
   const flushAndClose: ProduceCall[] = [
     { at: 110, what: 'flush' },
     { at: 120, what: 'close', timeout: 2_000 },
   ]
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, number | undefined, string, string]>([
-    ['a healthy broker', produce(sends(0), [['3.9']]), 6, 'the record is done, at the first attempt', ''],
-    ['0.8.2 and a mute broker: open for ever', produce(sends(0, 100), [['0.8.2']], { faults: [mute] }), undefined, 'one of two records done, one still open after 8 s', ''],
-    ['0.8.2 and a dead one: where the record is', produce(sends(0), [['0.8.2']], { faults: [dead] }), undefined, 'not done within 8 s; still waits for a connection', ''],
-    ['the draft of KIP-19, which does not retry either', produce(sends(0, 100), [['kip-19-draft', SHORT]], { faults: [mute] }), 1_101, 'one of two records done, one fails (TimeoutException)', ''],
-    ['the draft of KIP-19 and a dead leader', produce(sends(0), [['kip-19-draft', SHORT]], { faults: [dead] }), undefined, 'not done within 8 s; still waits for a connection', ''],
-    ['0.9, which does not retry', produce(sends(0, 100), [['0.9', SHORT]], { faults: [mute] }), 1_101, 'one of two records done, one fails (NetworkException)', ''],
-    ['3.9, which has a budget', produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }), 3_601, 'one of two records done, one fails (TimeoutException)', ''],
-    ['a dead leader: never sent', produce(sends(0), [['3.9', BUDGET]], { faults: [dead] }), 3_501, 'the record fails with a TimeoutException, never sent', ''],
-    ['no metadata', produce(sends(0), [['3.9', { 'max.block.ms': 2_000 }]], { faults: [dead], topicKnown: false }), 2_000, 'the record fails with a TimeoutException, without metadata', ''],
-    ['flush() and a close() that runs out of time', produce([...sends(0, 100), ...flushAndClose], [['3.9', BUDGET]], { faults: [mute] }), 2_120, 'one of two records done, one fails (KafkaException)', 'flush() returns after 2010 ms; close() returns after 2 s, by force'],
-    ['a close() that never returns', produce([...sends(0, 100), { at: 200, what: 'close' }], [['0.8.2']], { faults: [mute] }), undefined, 'one of two records done, one still open after 8 s', 'close() has not returned by the end of the run'],
-    ['a broker slower than the timeout, with retries', produce(sends(0, 100), [['3.9', { ...SHORT, 'enable.idempotence': 'false' }]], { faults: [fault(1, 'pause', 50, 2_500)] }), 2_503, 'both records are done; one batch in the log more than once', ''],
-    ['the same, idempotent as it comes', produce(sends(0, 100), [['3.9', SHORT]], { faults: [fault(1, 'pause', 50, 2_500)] }), 2_503, 'both records are done; one retried batch known again', ''],
-    ['partitionsFor() without metadata', produce([{ at: 5, what: 'partitionsFor' }], [['3.9', { 'max.block.ms': 400 }]], { faults: [dead], topicKnown: false }), undefined, 'no record was sent', 'partitionsFor() throws a TimeoutException after 400 ms'],
-    ['and with it', produce([{ at: 5, what: 'partitionsFor' }], [['3.9']], { topicKnown: false }), undefined, 'no record was sent', 'partitionsFor() returns after 7 ms'],
-    ['a broker slower than the timeout, without', produce(sends(0, 100), [['3.9', NO_RETRY]], { faults: [fault(1, 'pause', 50, 2_500)] }), 1_101, 'one of two records done, one fails (TimeoutException); one failed batch in the log all the same', ''],
-    ['an error that no retry mends', produce([{ at: 0, what: 'send', count: 3 }], [['3.9']], { faults: [{ ...fault(1, 'answer error'), error: 'INVALID_TOPIC_EXCEPTION' }] }), 6, 'all three records fail (InvalidTopicException)', ''],
-    ['nothing sent', produce([{ at: 5, what: 'flush' }], [['3.9']]), undefined, 'no record was sent', 'flush() returns after 0 ms'],
+    ['a healthy broker', produce(sends(0), [['3.9']]), 6, 'The record succeeds on the 1st attempt', ''],
+    ['0.8.2 and an unresponsive broker: the record stays pending', produce(sends(0, 100), [['0.8.2']], { faults: [mute] }), undefined, '1 of 2 records succeeds. 1 of 2 records is still pending at 8 s', ''],
+    ['0.8.2 and an unreachable broker: where the record is', produce(sends(0), [['0.8.2']], { faults: [dead] }), undefined, 'The record still waits for a connection at 8 s', ''],
+    ['the draft of KIP-19, which does not retry either', produce(sends(0, 100), [['kip-19-draft', SHORT]], { faults: [mute] }), 1_101, '1 of 2 records succeeds. 1 of 2 records fails (TimeoutException)', ''],
+    ['the draft of KIP-19 and an unreachable leader', produce(sends(0), [['kip-19-draft', SHORT]], { faults: [dead] }), undefined, 'The record still waits for a connection at 8 s', ''],
+    ['0.9, which does not retry', produce(sends(0, 100), [['0.9', SHORT]], { faults: [mute] }), 1_101, '1 of 2 records succeeds. 1 of 2 records fails (NetworkException)', ''],
+    ['3.9, which has a delivery timeout', produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }), 3_601, '1 of 2 records succeeds. 1 of 2 records fails (TimeoutException)', ''],
+    ['an unreachable leader: never sent', produce(sends(0), [['3.9', BUDGET]], { faults: [dead] }), 3_501, 'The record fails with a TimeoutException before it is sent', ''],
+    ['no metadata', produce(sends(0), [['3.9', { 'max.block.ms': 2_000 }]], { faults: [dead], topicKnown: false }), 2_000, 'The record fails with a TimeoutException while it waits for metadata', ''],
+    ['flush() and a close() that runs out of time', produce([...sends(0, 100), ...flushAndClose], [['3.9', BUDGET]], { faults: [mute] }), 2_120, '1 of 2 records succeeds. 1 of 2 records fails (KafkaException)', 'flush() returns after 2010 ms; close() returns after 2 s, by force'],
+    ['a close() that never returns', produce([...sends(0, 100), { at: 200, what: 'close' }], [['0.8.2']], { faults: [mute] }), undefined, '1 of 2 records succeeds. 1 of 2 records is still pending at 8 s', 'close() has not returned by the end of the run'],
+    ['a broker slower than the timeout, with retries', produce(sends(0, 100), [['3.9', { ...SHORT, 'enable.idempotence': 'false' }]], { faults: [fault(1, 'pause', 50, 2_500)] }), 2_503, 'Both records succeed. 1 batch is in the log more than once', ''],
+    ['the same, idempotent by default', produce(sends(0, 100), [['3.9', SHORT]], { faults: [fault(1, 'pause', 50, 2_500)] }), 2_503, 'Both records succeed. 1 retried batch is deduplicated by the broker', ''],
+    ['partitionsFor() without metadata', produce([{ at: 5, what: 'partitionsFor' }], [['3.9', { 'max.block.ms': 400 }]], { faults: [dead], topicKnown: false }), undefined, 'No record is sent', 'partitionsFor() throws a TimeoutException after 400 ms'],
+    ['partitionsFor() with metadata', produce([{ at: 5, what: 'partitionsFor' }], [['3.9']], { topicKnown: false }), undefined, 'No record is sent', 'partitionsFor() returns after 7 ms'],
+    ['a broker slower than the timeout, without retries', produce(sends(0, 100), [['3.9', NO_RETRY]], { faults: [fault(1, 'pause', 50, 2_500)] }), 1_101, '1 of 2 records succeeds. 1 of 2 records fails (TimeoutException). 1 batch that failed in the producer is in the log', ''],
+    ['an error that is not retriable', produce([{ at: 0, what: 'send', count: 3 }], [['3.9']], { faults: [{ ...fault(1, 'answer error'), error: 'INVALID_TOPIC_EXCEPTION' }] }), 6, 'All 3 records fail (InvalidTopicException)', ''],
+    ['nothing sent', produce([{ at: 5, what: 'flush' }], [['3.9']]), undefined, 'No record is sent', 'flush() returns after 0 ms'],
   ])('%s', (_, scenario, headline, sentence, caller) => {
     const trace = traceOf(scenario)
     const result = variantResult(trace, scenario, 0)
     expect(result.headline).toBe(headline)
     expect(headlineOf(trace, undefined)).toBe(headline)
-    expect(ordinary(toPlainText(result.sentence))).toBe(sentence)
-    expect(ordinary(toPlainText(result.caller))).toBe(caller)
-    expect(result.tone).toBe(/fail|open|not done/.test(sentence) ? 'bad' : 'good')
+    expect(toPlainText(result.sentence)).toBe(sentence)
+    expect(toPlainText(result.caller)).toBe(caller)
+    expect(result.tone).toBe(/fail|pending|still waits/.test(sentence) ? 'bad' : 'good')
   })
 })
 
-describe('the gap: whose doing each end was', () => {
+describe('the difference names what ends each record', () => {
   const gap = (scenario: Scenario): string =>
-    ordinary(toPlainText(variantDifference(scenario, tracesOf(scenario), 0, 1).sentence))
+    toPlainText(variantDifference(scenario, tracesOf(scenario), 0, 1).sentence)
 
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, number, string]>([
-    ['nothing against retries', produce(sends(0, 100), [['0.8.2'], ['0.9', SHORT]], { faults: [mute] }), 6_899,
-      '0.8.2: no setting would ever end it; it spent all its 7900 ms in flight. 0.9: retries = 0 leaves no second attempt (NetworkException); it spent all its 1001 ms in flight (request.timeout.ms = 1000).'],
-    ['a dead leader: nothing of the draft of KIP-19 bounds that', produce(sends(0), [['kip-19-draft', SHORT], ['0.9', SHORT]], { faults: [dead] }), 6_999,
-      'kip-19-draft: no setting bounds its wait in the accumulator; it spent all its 8 s waiting for its connection (tcp_syn_retries = 6). 0.9: request.timeout.ms = 1000 ends its wait in the accumulator with a TimeoutException; it spent all its 1001 ms waiting for its connection (tcp_syn_retries = 6).'],
+    ['no timeout and a request timeout', produce(sends(0, 100), [['0.8.2'], ['0.9', SHORT]], { faults: [mute] }), 6_899,
+      '0.8.2: Record 1 waits 7.9 s for a response. No setting limits the wait. 0.9: Record 1 waits 1001 ms for a response (request.timeout.ms=1000). retries=0 allows no retry (NetworkException).'],
+    ['an unreachable leader: the draft of KIP-19 has no limit', produce(sends(0), [['kip-19-draft', SHORT], ['0.9', SHORT]], { faults: [dead] }), 6_999,
+      'kip-19-draft: The record waits 8 s for a connection (tcp_syn_retries=6). No setting limits the wait in the accumulator. 0.9: The record waits 1001 ms for a connection (tcp_syn_retries=6). request.timeout.ms=1000 expires the queued batch (TimeoutException).'],
     ['the draft of KIP-19 against what shipped', produce(sends(0, 100), [['kip-19-draft', { ...SHORT, retries: 1 }], ['0.9', SHORT]], { faults: [mute] }), 1_102,
-      'kip-19-draft: retries = 1 leaves no further attempt (TimeoutException); it spent 2002 ms of its 2103 ms in flight (request.timeout.ms = 1000). 0.9: retries = 0 leaves no second attempt (NetworkException); it spent all its 1001 ms in flight (request.timeout.ms = 1000).'],
-    ['the accumulator against the budget', produce(sends(0), [['2.0', SHORT], ['2.1', BUDGET]], { faults: [dead] }), -2_500,
-      '2.0: request.timeout.ms = 1000 ends its wait in the accumulator with a TimeoutException; it spent all its 1001 ms waiting for its connection (tcp_syn_retries = 6). 2.1: delivery.timeout.ms = 3500 ends it with a TimeoutException; it spent all its 3501 ms waiting for its connection (tcp_syn_retries = 6).'],
-    ['one class against the other', produce(sends(0, 100), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [mute] }), 0,
-      '3.4: retries = 0 leaves no second attempt (NetworkException); it spent all its 1001 ms in flight (request.timeout.ms = 1000). 3.9: retries = 0 leaves no second attempt (TimeoutException); it spent all its 1001 ms in flight (request.timeout.ms = 1000).'],
-    ['one class against the other, while another record ends both', produce(sends(0, 100, 3_000), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [fault(1, 'mute', 50, 2_500)] }), 0,
-      '3.4: one record fails (NetworkException), at 1101 ms: retries = 0 leaves no second attempt. 3.9: one record fails (TimeoutException), at 1101 ms: retries = 0 leaves no second attempt.'],
+      'kip-19-draft: Record 1 waits 2002 ms of 2103 ms for a response (request.timeout.ms=1000). retries=1 allows no further retry (TimeoutException). 0.9: Record 1 waits 1001 ms for a response (request.timeout.ms=1000). retries=0 allows no retry (NetworkException).'],
+    ['expiry in the accumulator and the delivery timeout', produce(sends(0), [['2.0', SHORT], ['2.1', BUDGET]], { faults: [dead] }), -2_500,
+      '2.0: The record waits 1001 ms for a connection (tcp_syn_retries=6). request.timeout.ms=1000 expires the queued batch (TimeoutException). 2.1: The record waits 3501 ms for a connection (tcp_syn_retries=6). delivery.timeout.ms=3500 ends the wait (TimeoutException).'],
+    ['different exceptions', produce(sends(0, 100), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [mute] }), 0,
+      '3.4: Record 1 waits 1001 ms for a response (request.timeout.ms=1000). retries=0 allows no retry (NetworkException). 3.9: Record 1 waits 1001 ms for a response (request.timeout.ms=1000). retries=0 allows no retry (TimeoutException).'],
+    ['different exceptions, while another record completes last', produce(sends(0, 100, 3_000), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [fault(1, 'mute', 50, 2_500)] }), 0,
+      '3.4: 1 record fails (NetworkException) at 1101 ms, because retries=0 allows no retry. 3.9: 1 record fails (TimeoutException) at 1101 ms, because retries=0 allows no retry.'],
     ['no difference', produce(sends(0), [['3.4', NO_RETRY], ['3.9', NO_RETRY]]), 0,
-      'In both the answer comes; it spent 4 ms of its 6 ms waiting for its connection and 2 ms in flight.'],
+      '3.4 and 3.9: The record waits 4 ms of 6 ms for a connection and 2 ms for a response. The record succeeds.'],
   ])('%s', (_, scenario, ms, says) => {
     expect(gap(scenario)).toBe(says)
     expect(variantDifference(scenario, tracesOf(scenario), 0, 1).ms).toBe(ms)
   })
 
-  test('linger.ms counts where a batch of 0.9 grows too old', () => {
+  test('linger.ms delays the expiry of a batch in 0.9', () => {
     const asking = { faults: [fault(1, 'no leader')] }
     const scenario = produce(
       sends(0),
@@ -111,83 +109,84 @@ describe('the gap: whose doing each end was', () => {
       ],
       asking,
     )
-    expect(gap(scenario)).toContain('request.timeout.ms = 1000, counted from the end of linger.ms = 500, ends its wait')
+    expect(gap(scenario)).toContain('request.timeout.ms=1000, counted after linger.ms=500, expires the queued batch')
   })
 })
 
 describe('why', () => {
   const chain = (scenario: Scenario, record: number): string[] => {
     const trace = traceOf(scenario)
-    return causesOf(trace, recordIndexOf(trace).ended[record] ?? -1).map(({ at, link, says }) =>
-      ordinary(`${at} ${link}: ${toPlainText(says)}`),
+    return causesOf(trace, recordIndexOf(trace).ended[record] ?? -1).map(
+      ({ at, link, says, details }) =>
+        `${at} ${link}: ${toPlainText(says)}${details ? ` [${toPlainText(details)}]` : ''}`,
     )
   }
 
   test('a record that was never sent: what its batch waited for, down to the fault', () => {
     expect(chain(produce(sends(0), [['3.9', BUDGET]], { faults: [dead] }), 0)).toEqual([
-      '3501 happened: Record 0 fails after 3501 ms: its future and its callback get a TimeoutException.',
-      '3501 happened: Batch 0 fails: it is 3501 ms old, past delivery.timeout.ms, and was never sent; its record fails.',
-      '3000 happened: All four SYNs to broker 1 so far had been lost.',
-      '0 happened: Batch 0 waits for the connection to broker 1, which is CONNECTING.',
-      '0 armed: The client opened the socket to broker 1, for a batch that waits for it.',
-      '0 armed: Batch 0 of partition 0 is opened; still unsent at 3500 ms, it would be too old.',
-      '0 happened: Your fault: broker 1 becomes a black hole: every packet to it and from it is lost.',
+      '3501 happened: Record 0 fails with a TimeoutException after 3501 ms.',
+      '3501 happened: Batch 0 expires after 3501 ms (delivery.timeout.ms). [It was never sent. Its record fails.]',
+      '3000 happened: 4 SYNs to broker 1 are lost. [The attempt continues.]',
+      '0 happened: Batch 0 waits for the connection to broker 1. [The connection is CONNECTING.]',
+      '0 armed: The client opens a connection to broker 1. [A batch is waiting for this broker.]',
+      '0 armed: Batch 0 of partition 0 is created. [Its deadline is 3500 ms.]',
+      '0 happened: Fault: broker 1 drops all packets.',
     ])
   })
 
-  test('a record that goes down with another’s timeout', () => {
+  test('a record that is canceled by the timeout of another request', () => {
     const says = chain(produce(sends(0, 100, 900, 1_150), [['3.9', NO_RETRY]], { faults: [mute] }), 2)
     expect(says.slice(0, 4)).toEqual([
-      '1150 happened: Record 2 fails after 250 ms: its future and its callback get a TimeoutException.',
-      '1150 happened: Batch 2 fails: one attempt failed, and no retry is left; its record fails.',
-      '1150 happened: PRODUCE request 3 to broker 1, 250 ms old, goes down with its connection: PRODUCE request 2 on it has timed out.',
-      '1150 happened: The poll loop woke and found a request to broker 1 older than its timeout of 1000 ms: 1050 ms.',
+      '1150 happened: Record 2 fails with a TimeoutException after 250 ms.',
+      '1150 happened: Batch 2 fails after 1 attempt, with no retry left. [Its record fails.]',
+      '1150 happened: PRODUCE request 3 to broker 1 is canceled after 250 ms. [PRODUCE request 2 timed out on the same connection.]',
+      '1150 happened: A request to broker 1 times out after 1050 ms. [The request timeout is 1 s. The client checks it when a poll returns.]',
     ])
-    expect(says.at(-1)).toMatch(/Your fault: broker 1 falls mute/)
+    expect(says.at(-1)).toMatch(/Fault: broker 1 stops responding/)
   })
 
   test('a record whose request timed out alone, in the draft of KIP-19', () => {
     expect(chain(produce(sends(0, 100, 900), [['kip-19-draft', SHORT]], { faults: [mute] }), 1)).toEqual([
-      '1101 happened: Record 1 fails after 1001 ms: its future and its callback get a TimeoutException.',
-      '1101 happened: Batch 1 fails: one attempt failed, and no retry is left; its record fails.',
-      '1101 happened: PRODUCE request 1 to broker 1 has timed out; its connection stays open.',
-      '1101 happened: The time of PRODUCE request 1 to broker 1 is over (request.timeout.ms): it ends alone, and the connection stays open.',
-      '101 happened: broker 1 gets PRODUCE request 1 and never answers it.',
-      '100 armed: The client sends PRODUCE request 1 to broker 1, with batch 1, to be answered within 1000 ms.',
-      '50 happened: Your fault: broker 1 falls mute: it accepts connections and requests, and answers nothing.',
+      '1101 happened: Record 1 fails with a TimeoutException after 1001 ms.',
+      '1101 happened: Batch 1 fails after 1 attempt, with no retry left. [Its record fails.]',
+      '1101 happened: PRODUCE request 1 to broker 1 times out. [Its connection stays open.]',
+      '1101 happened: PRODUCE request 1 to broker 1 times out (request.timeout.ms). [The connection stays open.]',
+      '101 happened: Broker 1 receives PRODUCE request 1 and never responds.',
+      '100 armed: The client sends PRODUCE request 1 with batch 1 to broker 1. [The request timeout is 1 s.]',
+      '50 happened: Fault: broker 1 stops responding. [It still accepts connections and requests.]',
     ])
   })
 
-  test('a record that is in flight when its budget is over: its request, and who does not answer it', () => {
+  test('a record that expires in flight: its request and the unresponsive broker', () => {
     const stuck: Fault = { ...fault(1, 'mute'), answers: 'API versions' }
     const says = chain(produce(sends(0), [['2.7', BUDGET]], { faults: [stuck] }), 0)
     expect(says[1]).toBe(
-      '3501 happened: Batch 0 fails: it is 3501 ms old, past delivery.timeout.ms, and in flight: its request stays there, and the answer will change nothing; its record fails.',
+      '3501 happened: Batch 0 expires after 3501 ms (delivery.timeout.ms). [Its request stays in flight, and any response is ignored. Its record fails.]',
     )
-    expect(says[2]).toMatch(/happened: broker 1 gets PRODUCE request \d+ and never answers it\.$/)
-    expect(says.at(-1)).toMatch(/Your fault: broker 1 falls mute/)
+    expect(says[2]).toMatch(/happened: Broker 1 receives PRODUCE request \d+ and never responds\.$/)
+    expect(says.at(-1)).toMatch(/Fault: broker 1 stops responding/)
   })
 
-  test('a leader that nobody is', () => {
+  test('a partition without a leader', () => {
     const says = chain(produce(sends(0), [['3.9', BUDGET]], { faults: [fault(1, 'no leader')] }), 0)
-    expect(says).toContain('0 happened: Batch 0 waits: the client knows of no leader for partition 0.')
-    expect(says.at(-1)).toMatch(/Your fault: broker 1 gives its partitions up/)
+    expect(says).toContain('0 happened: Batch 0 waits because partition 0 has no known leader.')
+    expect(says.at(-1)).toMatch(/Fault: broker 1 stops leading its partitions/)
   })
 
-  test('who owned a life: the end by its setting, and where the time went', () => {
+  test('the end of a record names its setting and where the time went', () => {
     const scenario = produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] })
     const trace = traceOf(scenario)
     const { rule, setting, says } = decidedBy(trace, recordIndexOf(trace).ended[1] ?? -1, scenario, 0)
     expect(rule.setting).toBe('delivery.timeout.ms')
-    expect(setting?.value.replace(/\u202f/g, ' ')).toBe('3500')
-    expect(ordinary(toPlainText(says ?? []))).toMatch(
-      /^Of its 3501 ms: \d+ ms waiting for its connection \(request\.timeout\.ms = 1000\); /,
+    expect(setting?.value).toBe('3500')
+    expect(toPlainText(says ?? [])).toMatch(
+      /^The record waited \d+ ms of 3501 ms for a connection \(request\.timeout\.ms=1000\), /,
     )
   })
 })
 
-describe('which timers are armed', () => {
-  test('the backoff of a batch grows, and says that jitter comes upon it', () => {
+describe('running timers', () => {
+  test('the backoff of a batch grows, and is shown before jitter', () => {
     const scenario = produce(sends(0), [['3.9', { 'retry.backoff.ms': 200, 'retry.backoff.max.ms': 1_000 }]], {
       faults: [{ ...fault(1, 'answer error'), error: 'NOT_ENOUGH_REPLICAS' }],
       until: 6_000,
@@ -213,7 +212,7 @@ describe('which timers are armed', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, number, readonly string[]]>([
     ['a batch in flight since 2.1', produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }), 600, ['request timeout, PRODUCE to broker 1: 500', 'delivery.timeout.ms, batch 1: 3000']],
-    ['a batch in flight before: its age is of no account', produce(sends(0, 100), [['0.9', SHORT]], { faults: [mute] }), 600, ['request timeout, PRODUCE to broker 1: 500']],
+    ['a batch in flight before 2.1 does not expire', produce(sends(0, 100), [['0.9', SHORT]], { faults: [mute] }), 600, ['request timeout, PRODUCE to broker 1: 500']],
     ['a batch that lingers', produce(sends(0), [['3.9', { ...BUDGET, 'linger.ms': 50 }]]), 20, ['linger.ms, batch 0: 30', 'delivery.timeout.ms, batch 0: 3480']],
     ['a batch that backs off', produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }), 1_120, ['retry.backoff.ms, batch 1: 81', 'delivery.timeout.ms, batch 1: 2480']],
     ['a send() that waits for metadata', produce(sends(0), [['3.9', { 'max.block.ms': 2_000 }]], { topicKnown: false, faults: [dead] }), 20, ['max.block.ms, record 0: 1980']],
@@ -234,28 +233,32 @@ test('an attempt that fails names the error of each batch, before any callback h
     ...scenario,
     world: { ...scenario.world, nodes: clientScenario(2, 1, [['3.9']]).world.nodes },
   })
-  const says = Array.from({ length: trace.rows }, (_, row) => ordinary(sentence(trace, row)))
-  expect(says.filter((each) => /is answered with|goes back/.test(each))).toEqual([
-    'PRODUCE request 2 to broker 1 is answered with NOT_LEADER_OR_FOLLOWER for batch 2.',
-    'Batch 2 goes back to its place in partition 1 after NOT_LEADER_OR_FOLLOWER, for its first retry.',
+  const says = Array.from({ length: trace.rows }, (_, row) => sentence(trace, row))
+  expect(says.filter((each) => /gets a response with|is queued for/.test(each))).toEqual([
+    'PRODUCE request 2 to broker 1 gets a response with NOT_LEADER_OR_FOLLOWER for batch 2.',
+    'Batch 2 is queued for its 1st retry after NOT_LEADER_OR_FOLLOWER. It returns to its place in partition 1.',
   ])
 })
 
-test('what happens to records within a stretch is counted', () => {
+test('a range summary counts the outcomes of records', () => {
   const trace = traceOf(produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }))
-  expect(summarizeRange(trace, { from: 0, to: 60 })).toMatch(/ · 1 fault begins · 1 record done · 1 connection ready$/)
+  expect(summarizeRange(trace, { from: 0, to: 60 })).toMatch(
+    / · 1 fault started · 1 record succeeded · 1 connection ready$/,
+  )
   expect(summarizeRange(trace, { from: 1_000, to: 1_150 })).toMatch(/ · 1 attempt failed · 1 request timeout$/)
   expect(summarizeRange(trace, { from: 3_600, to: 3_700 })).toMatch(/ · 1 record failed/)
 })
 
-test('a transcript begins with what the producer is asked for', () => {
+test('a transcript describes the calls of the application', () => {
   const calls: ProduceCall[] = [
     { at: 0, what: 'send', count: 12 },
     { at: 5, what: 'flush' },
     { at: 9, what: 'close' },
   ]
   const scenario = produce(calls, [['3.9']], { topicKnown: false, partitions: 3, until: 1_000 })
-  expect(transcript(scenario, tracesOf(scenario)).split('\n')[2]).toBe(
-    'A producer sends twelve records to three partitions of a topic whose metadata it has yet to get; flush() and close() are called; jitter off, seed 1, until 1 s.',
-  )
+  expect(
+    transcript(scenario, tracesOf(scenario))
+      .split('\n')
+      .find((line) => /producer sends/.test(line)),
+  ).toBe('3.9 delivers all 12 records within 12 ms')
 })

@@ -130,8 +130,8 @@ const always = (law: (trace: Trace) => void): void =>
     { numRuns: 150 },
   )
 
-describe('in any trouble', () => {
-  test('the stretches of a call follow one another without a gap and add up to it, to the millisecond', () => {
+describe('with any faults', () => {
+  test('the intervals of a call are contiguous and add up to its duration', () => {
     always((trace) => {
       const call = apiCallIn(trace)
       if (!call) throw new Error('nothing is called')
@@ -147,7 +147,7 @@ describe('in any trouble', () => {
     })
   })
 
-  test('each stretch leads to a row that is there, no later than its end, and names whom it belongs to', () => {
+  test('each interval has a rule and an event no later than its end', () => {
     always((trace) => {
       const call = apiCallIn(trace)
       for (const { row, rule } of call ? callIntervalsOf(trace, call) : []) {

@@ -54,7 +54,7 @@ describe('what the time of a record is spent on', () => {
       ['0-54 connection latency', '54-106 in flight service']],
   ])('%s', (_, trace, record, stretches) => expect(textOf(trace, record)).toEqual(stretches))
 
-  test('one late answer kills its neighbours: a younger request goes down with the connection', () => {
+  test('a timeout cancels the newer requests on its connection', () => {
     const trace = producerTrace({
       kafka: '3.9',
       settings: SHORT,
@@ -71,7 +71,7 @@ describe('what the time of a record is spent on', () => {
     expect(recordIntervalsOf(trace, 1)[0]?.collateralOf).toBeUndefined()
   })
 
-  test('what the front of a partition waits for, all behind it wait for', () => {
+  test('queued batches share the wait of the first batch of their partition', () => {
     const trace = producerTrace({
       kafka: '3.9',
       until: 5_000,
@@ -181,8 +181,8 @@ const always = (law: (trace: Trace) => void, runs = 40): void =>
     { numRuns: runs },
   )
 
-describe('in any trouble', () => {
-  test('the stretches of a life follow one another without a gap and add up to it, to the millisecond', () => {
+describe('with any faults', () => {
+  test('the intervals of a record are contiguous and add up to its lifetime', () => {
     always((trace) => {
       for (let record = 0; record < recordIndexOf(trace).count; record++) {
         const { from, to } = recordLifetimeOf(trace, record)
@@ -200,7 +200,7 @@ describe('in any trouble', () => {
     })
   })
 
-  test('each stretch leads to a row that is there, and names whom it belongs to', () => {
+  test('each interval has a rule and an event', () => {
     always((trace) => {
       for (let record = 0; record < recordIndexOf(trace).count; record++)
         for (const { row, rule, collateralOf, attempt } of recordIntervalsOf(trace, record)) {
@@ -213,7 +213,7 @@ describe('in any trouble', () => {
     })
   })
 
-  test('every row of it says something, and has a chain of causes down to a fault or to the start of the run', () => {
+  test('every event has a sentence and a chain of causes down to a fault or to the start of the run', () => {
     always((trace) => {
       for (let row = 0; row < trace.rows; row += 1 + Math.floor(trace.rows / 80)) {
         expect(sentence(trace, row)).toMatch(/^[A-Zbcfls].*[^.]\.$/)

@@ -24,7 +24,7 @@ function livesOf(scenario: Scenario): RunLifetimes {
   return lives
 }
 
-test('of few records those that lived alike to the millisecond are one, and no others', () => {
+test('in a small run, only records with identical intervals are grouped', () => {
   const { groups, isDone } = livesOf(producerScenario({ calls: [send(0, { count: 3 }), send(50), send(99)] }))
   expect(isDone).toBe(true)
   expect(groups.map(({ records, total, least }) => [records, total, least])).toEqual([
@@ -33,7 +33,7 @@ test('of few records those that lived alike to the millisecond are one, and no o
   ])
 })
 
-test('of many records those that lived alike are one, which tells of the longest', () => {
+test('in a large run, the slowest record represents similar records', () => {
   const { groups, count } = livesOf(
     producerScenario({ calls: [send(0, { count: 2 * MAX_RECORDS_FOR_EXACT_GROUPING, every: 1 })], recordsPerBatch: 4 }),
   )
@@ -45,14 +45,14 @@ test('of many records those that lived alike are one, which tells of the longest
   for (const { total, least } of groups) expect(total).toBeGreaterThanOrEqual(least)
 })
 
-test('records that ended otherwise are never one', () => {
+test('records with different outcomes are never grouped', () => {
   const { groups } = livesOf(
     producerScenario({ calls: [send(0, { count: 80, every: 10 })], faults: [{ ...muteAt50, at: 400 }] }),
   )
   expect(new Set(groups.map(({ outcome }) => outcome))).toEqual(new Set(['ok', 'TimeoutException']))
 })
 
-test('the shares of each life add up to it, to the millisecond', () => {
+test('the shares of each lifetime add up to it, to the millisecond', () => {
   const { groups } = livesOf(
     producerScenario({ calls: [send(0, { count: 20, every: 7 })], faults: [muteAt50], topicKnown: false }),
   )
@@ -62,7 +62,7 @@ test('the shares of each life add up to it, to the millisecond', () => {
   }
 })
 
-test('each record that is told by itself lived as it did by itself, whichever batch it shares', () => {
+test('records that share a batch keep their own intervals', () => {
   const calls = [{ at: 0, what: 'send', count: 45, every: 7 }] as const
   const asking = { partitions: 3, recordsPerBatch: 4, faults: [{ ...muteAt50, at: 100 }] }
   const slow = variant('', '3.9', { 'linger.ms': 30, 'delivery.timeout.ms': 40_000 })
@@ -74,7 +74,7 @@ test('each record that is told by itself lived as it did by itself, whichever ba
   }
 })
 
-test('a life of very many stretches is drawn in few pieces, which are as long as it', () => {
+test('many short intervals are merged into segments of the same total length', () => {
   const stretches = Array.from({ length: 500 }, (_, i) => ({ from: i * 10, to: i * 10 + 10, ...rest }))
   const long = [...stretches, { from: 5_000, to: 9_000, ...rest }]
   const pieces = barSegmentsOf({
@@ -94,7 +94,7 @@ test('a life of very many stretches is drawn in few pieces, which are as long as
 
 const rest = { what: 'queued', rule: rules[HELD_BY_ORDER] as Rule, row: 1, batch: 0, attempt: 1 } as const
 
-test('a run is read in pieces, to the same end', () => {
+test('incremental processing gives the same result', () => {
   const scenario = producerScenario({ calls: [send(0, { count: 120, every: 3 })], faults: [muteAt50] })
   const trace = traceOf(scenario)
   const pieces = new RunLifetimes(trace)

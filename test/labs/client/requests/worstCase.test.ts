@@ -37,7 +37,7 @@ test.each<[string, Variant, string]>([
   expect(told(spec)).toBe(expected)
 })
 
-test('a topic that is known is waited for by nobody', () => {
+test('a known topic adds no wait for metadata', () => {
   expect(told(variant('', '3.9'), true)).toBe('120000 delivery.timeout.ms = 120000')
   expect(told(variant('', '0.8.2'), true)).toBe(' = ever')
 })

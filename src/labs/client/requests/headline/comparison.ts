@@ -60,10 +60,12 @@ function compareCalls(
   return undefined
 }
 
-/** Both sides explain the same record: one whose status differs. */
+/** Both sides explain a record whose status differs, unless each has a problem of its own to explain. */
 function compareStatuses(a: Side, b: Side): Comparison {
   const status = statuses.find((each) => a.counts[each] !== b.counts[each])
   const differs = (record: number): boolean => (a.records[record] === status) !== (b.records[record] === status)
+  const hasOwnProblems = a.status !== b.status && a.status !== 'ok' && b.status !== 'ok'
+  if (hasOwnProblems) return { aspect: 'status', sides: [a, b] }
   const explained = [a.record, b.record, ...a.records.keys()].find(differs) ?? -1
   return {
     aspect: a.status === b.status && status ? status : 'status',

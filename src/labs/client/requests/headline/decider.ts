@@ -22,6 +22,11 @@ import { durationOf, isFailure } from './outcome.ts'
 
 const REQUEST_TIMEOUT = 'request.timeout.ms'
 
+const noAcks: RichTextPart[] = [code('acks=0'), ' does not wait for a response']
+
+const isUnacknowledged = (scenario: Scenario, { index }: Side): boolean =>
+  settingInForce(scenario, index, 'acks')?.value === '0'
+
 export function deciderOf(scenario: Scenario, side: Side, other: Side): RichTextPart[] {
   const { trace, index, status, apiCall, call, explained } = side
   if (status === 'stopped')
@@ -38,7 +43,7 @@ export function deciderOf(scenario: Scenario, side: Side, other: Side): RichText
         ? ['a retry writes the record again (', settingCode(scenario, index, 'enable.idempotence'), ')']
         : [settingCode(scenario, index, 'retries'), ' writes the record again']
     case 'unwritten':
-      return [settingCode(scenario, index, 'acks'), ' does not wait for the broker']
+      return noAcks
     default:
       return [...describeLastAttempt(scenario, side), ...describeRecordEnd(scenario, trace, index, explained)]
   }
@@ -83,6 +88,7 @@ function describeAvoidedProblem(scenario: Scenario, side: Side, other: Side): Ri
   if (hasNoRetryLeft(other) && attempts > attemptCountOf(other.trace, explained))
     return [setting('retries'), ' allows another attempt']
   if (status === 'duplicated' || hasNoRetryLeft(other)) {
+    if (isUnacknowledged(scenario, side)) return noAcks
     const [own, others] = [side, other].map((each) => settingInForce(scenario, each.index, REQUEST_TIMEOUT)?.value)
     return Number(own) > Number(others) ? ['the response arrives within ', setting(REQUEST_TIMEOUT)] : undefined
   }
@@ -106,7 +112,7 @@ function limitOfSameWait(scenario: Scenario, { trace, index, explained }: Side, 
 
 function describeLongestWait(scenario: Scenario, side: Side): RichTextPart[] {
   const [longest] = timeSharesOf(intervalsOf(side)).sort((a, b) => b.total - a.total)
-  if (!longest) return ['there is no wait']
+  if (!longest) return isUnacknowledged(scenario, side) ? noAcks : ['there is no wait']
   // The timeout of a send() that returned has not decided anything.
   const isTimeout = longest.what === 'metadata' || longest.what === 'memory'
   return ['the longest wait is ', ...describeWait(scenario, side.index, longest, { withSetting: !isTimeout })]

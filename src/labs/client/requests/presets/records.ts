@@ -133,7 +133,7 @@ export const requestPresets: readonly Preset[] = [
       variant('Kafka 2.7, retries=0', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000, retries: 0 }),
       variant('Kafka 2.7, retries=1', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000, retries: 1 }),
       variant('Kafka 2.7, retries=3', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000, retries: 3 }),
-      variant('Kafka 2.7 with unlimited retries', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000 }),
+      variant('Kafka 2.7', '2.7', { [REQUEST]: 1000, [DELIVERY]: 10_000 }),
     ],
   }),
   requestPreset({

@@ -53,10 +53,14 @@ function describeAttempts(trace: Trace, end: number): RichTextPart[] {
     if (outcome === 'unsent') unsent++
     else if (outcome !== 'response' && outcome !== 'metadata') lost++
   }
+  const subjectOf = (count: number, one: string, many: string): string =>
+    count === attempts
+      ? `${count === 1 ? 'it' : 'each'} ${one}`
+      : formatCount(count, `attempt ${one}`, `attempts ${many}`)
   return joinSentences([
     [`the client makes ${formatCount(attempts, 'attempt')}`],
-    lost > 0 ? [`${formatCount(lost, 'attempt ends', 'attempts end')} with a disconnect`] : [],
-    unsent > 0 ? [`${formatCount(unsent, 'attempt is', 'attempts are')} never sent`] : [],
+    lost > 0 ? [`${subjectOf(lost, 'ends', 'end')} with a disconnect`] : [],
+    unsent > 0 ? [`${subjectOf(unsent, 'is', 'are')} never sent`] : [],
     internal > 0 ? [`the client also makes ${formatCount(internal, 'attempt')} to fetch metadata`] : [],
   ])
 }

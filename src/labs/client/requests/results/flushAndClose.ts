@@ -24,14 +24,14 @@ export type BlockingCall = {
 export function blockingCallsOf(trace: Trace): BlockingCall[] {
   const ends = new Map<number, number>()
   const calls: number[] = []
-  let isForced = false
+  let forced = -1
   for (let row = 0; row < trace.rows; row++) {
     const what = kindOf(trace, row)
     if (what === producerKind.ASKED && wordAt(trace, row, 0) !== 'send') calls.push(row)
     if (what === producerKind.FLUSHED || what === producerKind.PARTITIONS) ends.set(causeOf(trace, row), row)
-    if (what === producerKind.FORCE) isForced = true
+    if (what === producerKind.FORCE) forced = row
     if (what === producerKind.CLOSED)
-      for (const call of calls) if (wordAt(trace, call, 0) === 'close') ends.set(call, row)
+      for (const call of calls) if (wordAt(trace, call, 0) === 'close' && !ends.has(call)) ends.set(call, row)
   }
   return calls.map((row) => {
     const what = wordAt(trace, row, 0)
@@ -40,7 +40,7 @@ export function blockingCallsOf(trace: Trace): BlockingCall[] {
     const call = { name: `${what}()`, row, at, end }
     if (end < 0) return { ...call, ms: trace.until - at, outcome: 'blocks', isForced: false }
     const outcome = what === 'partitionsFor' && wordAt(trace, end, 0) !== 'ok' ? 'throws' : 'returns'
-    return { ...call, ms: timeOfRow(trace, end) - at, outcome, isForced: isForced && what === 'close' }
+    return { ...call, ms: timeOfRow(trace, end) - at, outcome, isForced: forced > row && what === 'close' }
   })
 }
 

@@ -28,7 +28,9 @@ export function outcomeDifference(
   const details =
     a.explained < 0
       ? inTime.sentence
-      : aboutPair(scenario, pair, (variant) => describeRecord(scenario, traces[variant], variant, a.explained))
+      : aboutPair(scenario, pair, (variant) =>
+          describeRecord(scenario, traces[variant], variant, (variant === a.index ? a : b).explained),
+        )
   const isAboutRecords = !a.apiCall && !mayExhaustBufferMemory(scenario)
   return {
     ...count,

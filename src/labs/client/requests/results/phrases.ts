@@ -59,6 +59,6 @@ export function aboutPair(
   textOf: (variant: number) => RichTextParts,
 ): RichTextPart[] {
   const [a, b] = [textOf(first), textOf(second)]
-  if (hasSameText(a, b)) return ['Both variants: ', ...asSentence(a)]
+  if (hasSameText(a, b)) return [strong(variantName(scenario, first)), ' and ', ...aboutVariant(scenario, second, a)]
   return [...aboutVariant(scenario, first, a), ' ', ...aboutVariant(scenario, second, b)]
 }

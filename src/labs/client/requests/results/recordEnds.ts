@@ -55,12 +55,13 @@ export function decisiveRecord(trace: Trace): number {
   return open[0] ?? lastOf(failed) ?? lastOf(ok) ?? -1
 }
 
-/** Describes what ended a record, its exception, and its longest waits. */
+/** Describes the longest waits of a record, what ended it, and its exception. */
 export function describeRecord(scenario: Scenario, trace: Trace, variant: number, record: number): RichTextPart[] {
   if (record < 0) return ['no record is sent']
+  const ending = describeRecordEnd(scenario, trace, variant, record)
   return joinSentences([
-    [...describeRecordEnd(scenario, trace, variant, record), ...describeException(trace, record)],
-    describeLongestWaits(scenario, trace, variant, record),
+    describeLongestWaits(scenario, trace, variant, record, ending),
+    [...ending, ...describeException(trace, record)],
   ])
 }
 
@@ -138,7 +139,11 @@ function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, 
   }
   const request = settingInForce(scenario, variant, 'request.timeout.ms')
   if (!request) return ['no setting limits the wait']
-  if (waitsForever(trace, batch[record] ?? 0)) return ['no setting limits the wait in the accumulator']
+  const expiresAt = queueDeadlineOf(trace, batch[record] ?? 0)
+  if (expiresAt !== undefined)
+    return Number.isFinite(expiresAt)
+      ? [settingCode(scenario, variant, 'request.timeout.ms'), ' would expire the queued batch']
+      : ['no setting limits the wait in the accumulator']
   return [
     settingCode(scenario, variant, 'request.timeout.ms'),
     ' limits each attempt and ',
@@ -147,11 +152,11 @@ function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, 
   ]
 }
 
-/** Whether a batch is queued at the end of the run and would never expire. */
-function waitsForever(trace: Trace, batch: number): boolean {
+/** The deadline of a batch that is queued at the end of the run. Undefined if it is in flight. */
+function queueDeadlineOf(trace: Trace, batch: number): number | undefined {
   const last = recordIndexOf(trace)
     .rowsOf(batch)
     .findLast((row) => kindOf(trace, row) === producerKind.BATCH)
-  if (last === undefined || wordAt(trace, last, 2) === 'IN_FLIGHT') return false
-  return !Number.isFinite(fieldOf(trace, last, 5))
+  if (last === undefined || wordAt(trace, last, 2) === 'IN_FLIGHT') return undefined
+  return fieldOf(trace, last, 5)
 }

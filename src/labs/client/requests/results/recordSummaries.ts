@@ -27,7 +27,7 @@ export const summarizeRecords = (scenario: Scenario, traces: readonly Trace[]): 
     const record = decisiveRecord(trace)
     const isExplained = record < 0 || recordOutcomeOf(trace, record) === 'ok'
     const end = isExplained ? [] : describeRecordEnd(scenario, trace, variant, record)
-    const waits = record < 0 ? [] : describeLongestWaits(scenario, trace, variant, record)
+    const waits = record < 0 ? [] : describeLongestWaits(scenario, trace, variant, record, end)
     return aboutVariant(scenario, variant, joinSentences([sentence, caller, waits, end]))
   })
 

@@ -1,7 +1,7 @@
 // Describes how a record spent its time.
 
 import { formatDuration } from '../../../../core/text/duration.ts'
-import { linkedNumber, type RichTextPart, type RichTextParts } from '../../../../core/text/richText.ts'
+import { linkedNumber, type RichTextPart, type RichTextParts, toPlainText } from '../../../../core/text/richText.ts'
 import { fieldOf, kindOf, type Trace } from '../../../../core/trace/trace.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
@@ -47,18 +47,21 @@ const sharesOf = (trace: Trace, record: number): TimeShare[] =>
 
 const totalOf = (shares: readonly TimeShare[]): number => shares.reduce((sum, { total }) => sum + total, 0)
 
-/** Describes up to 2 waits that each took a quarter of a record's time or more. Empty if there are none. */
+/** Describes up to 2 waits that each took a quarter of a record's time or more. Does not repeat a setting of `ending`. */
 export function describeLongestWaits(
   scenario: Scenario,
   trace: Trace,
   variant: number,
   record: number,
+  ending: RichTextParts,
 ): RichTextPart[] {
   const shares = sharesOf(trace, record)
   const lifetime = totalOf(shares)
   const longest = shares.slice(0, 2).filter(({ total }) => total * 4 >= lifetime)
   const subject = recordIndexOf(trace).count > 1 ? `record ${record}` : 'the record'
-  return longest.length === 0 ? [] : [`${subject} waits `, ...describeShares(scenario, variant, longest, lifetime)]
+  return longest.length === 0
+    ? []
+    : [`${subject} waits `, ...describeShares(scenario, variant, longest, lifetime, toPlainText(ending))]
 }
 
 /** `30 s of 60 s for a response (request.timeout.ms=30000) and 20 s for a connection`. */
@@ -67,15 +70,20 @@ function describeShares(
   variant: number,
   shares: readonly TimeShare[],
   lifetime: number,
+  alreadySaid = '',
 ): RichTextPart[] {
   const whole = formatDuration(lifetime)
   const parts = shares.map((share, i): RichTextPart[] => {
     const length = formatDuration(share.total)
-    const withSetting = share.what !== 'late' || shares[i - 1]?.rule.setting !== share.rule.setting
+    const { setting } = share.rule
+    const isRepeated =
+      shares.length === 1
+        ? alreadySaid.includes(`${setting}=`)
+        : share.what === 'late' && shares[i - 1]?.rule.setting === setting
     return [
       linkedNumber(length, share.row),
       i === 0 && length !== whole ? ` of ${whole} ` : ' ',
-      ...describeWait(scenario, variant, share, { withSetting }),
+      ...describeWait(scenario, variant, share, { withSetting: !isRepeated }),
     ]
   })
   return joinWithAnd(parts)
