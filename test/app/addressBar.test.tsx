@@ -59,12 +59,12 @@ function answerTo(input: WorkerRequest['orders'][number]): VariantOutput {
 
 const faster = () => edit((scenario) => setSetting(scenario, 1, 'socket.connection.setup.timeout.ms', 3000))
 
-test('an empty address opens the first preset, which nobody has edited', () => {
+test('an empty URL opens the first preset', () => {
   expect(asked()).toEqual(defaultPreset.scenario)
   expect(appState().past).toEqual([])
 })
 
-test('the address follows an edit after a pause, and opening it again gives the same question', async () => {
+test('the URL follows an edit and restores the scenario', async () => {
   act(faster)
   expect(location.hash).toBe('')
   await vi.waitFor(() => expect(location.hash).toContain('socket.connection.setup.timeout.ms=3000'))
@@ -74,7 +74,7 @@ test('the address follows an edit after a pause, and opening it again gives the 
   expect(asked()).toEqual(before)
 })
 
-test('an edit does not write over a link that was put into the address meanwhile', async () => {
+test('an edit does not overwrite a newly entered link', async () => {
   act(faster)
   // A browser changes the URL first and fires the event later.
   history.replaceState(null, '', '#c1.all-dead.1')
@@ -86,7 +86,7 @@ test('an edit does not write over a link that was put into the address meanwhile
   expect(asked().variants[1]?.config).toMatchObject({ producer: { 'socket.connection.setup.timeout.ms': 3000 } })
 })
 
-test('an edit is in the address while the run plays', async () => {
+test('an edit updates the URL during playback', async () => {
   setAppState({ playing: true })
   act(faster)
   const ticks = setInterval(() => seek(appState().playhead === 5 ? 6 : 5), 20)
@@ -94,7 +94,7 @@ test('an edit is in the address while the run plays', async () => {
   clearInterval(ticks)
 })
 
-test('a link carries where its reader looks, and brings it back', async () => {
+test('a link restores the view', async () => {
   act(() => {
     setVisibleRange({ from: 9000, to: 21_000 })
     toggleAxis()
@@ -115,7 +115,7 @@ test('a link carries where its reader looks, and brings it back', async () => {
   expect(asked()).toEqual(defaultPreset.scenario)
 })
 
-test('who is sent a look into what is marked can go out of it again', async () => {
+test('a link into a marked range has a zoom history', async () => {
   act(() => {
     setMarkedRange({ from: 9500, to: 10_200 })
     zoomIntoMarked()
@@ -127,7 +127,7 @@ test('who is sent a look into what is marked can go out of it again', async () =
   expect(appState().trail).toEqual([{ from: 9500, to: 10_200 }])
 })
 
-test('a mark beyond the end of the run stays out of the link', async () => {
+test('a link omits a marked range beyond the run', async () => {
   act(() => setMarkedRange({ from: 100_000, to: 120_000 }))
   act(() => edit((scenario) => setUntil(scenario, 110_000)))
   expect(scenarioWithView(appState()).view?.brush).toEqual([100_000, 110_000])
@@ -135,7 +135,7 @@ test('a mark beyond the end of the run stays out of the link', async () => {
   expect(scenarioWithView(appState()).view).toBeUndefined()
 })
 
-test('a link put into the address bar is opened, and can be undone', async () => {
+test('an entered link opens and can be undone', async () => {
   const other = presetOf('dead-leader')?.scenario
   goTo('#c1.leader.1')
   await vi.waitFor(() => expect(asked()).toEqual(other))
@@ -144,13 +144,13 @@ test('a link put into the address bar is opened, and can be undone', async () =>
   expect(asked()).toEqual(defaultPreset.scenario)
 })
 
-test('a bad link leaves the question as it is, and says so', async () => {
+test('an invalid link shows an error and keeps the scenario', async () => {
   goTo('#c1.z.cut')
   await vi.waitFor(() => expect(appState().notice?.kind).toBe('link'))
   expect(asked()).toEqual(defaultPreset.scenario)
 })
 
-test('choosing another question is a place of its own in the history', async () => {
+test('opening a scenario adds a history entry', async () => {
   const length = history.length
   const other = presetOf('tick')?.scenario ?? defaultPreset.scenario
   await act(() => navigateToScenario(other))
@@ -158,7 +158,7 @@ test('choosing another question is a place of its own in the history', async () 
   expect(location.hash).toBe('#c1.tick.1')
 })
 
-test('a question saved as a file opens as the same question', async () => {
+test('a saved file restores the scenario', async () => {
   act(faster)
   const text = await fileText()
   const before = asked()
@@ -179,12 +179,12 @@ test.each([
   })
 })
 
-test('a link of what is on the screen needs no worker and no answer', async () => {
+test('a link can be made without a run', async () => {
   act(() => edit((scenario) => setWorld(scenario, { latency: 30 })))
   expect(await linkOf(appState())).toBe(encode(asked()))
 })
 
-test('a link carries no view beyond the end of a run that was shortened', async () => {
+test('a link omits a view beyond a shortened run', async () => {
   act(() => {
     setVisibleRange({ from: 9000, to: 21_000 })
     seek(20_000)
@@ -198,7 +198,7 @@ test('a link carries no view beyond the end of a run that was shortened', async 
   expect(decode(await linkOf(appState()))).not.toHaveProperty('problem')
 })
 
-test('a link that is opened over another question selects its own row', async () => {
+test('a link that replaces a scenario selects its own row', async () => {
   selectEvent(1, 12)
   const scenario = presetOf('dead-leader')?.scenario ?? defaultPreset.scenario
   const late = answerLate()

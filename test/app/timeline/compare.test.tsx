@@ -1,23 +1,22 @@
-// Comparing adjacent variants: the event list's filter and marks, jumping to the first difference, and the overlay.
+// Comparing two variants: the event list's filter and marks, jumping to the first difference, and the overlay.
 
-import { act, render, screen, waitFor, within } from '@testing-library/react'
+import { act, render, renderHook, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { Events } from '../../../src/app/events/Events.tsx'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
-import { differingRows } from '../../../src/app/results/differences.ts'
+import { useDifferingRows } from '../../../src/app/results/differences.ts'
 import { Why } from '../../../src/app/results/Why.tsx'
-import { comparisonsOf } from '../../../src/app/state/comparisons.ts'
+import { comparisonOf } from '../../../src/app/state/comparisons.ts'
 import { appState, setAppState } from '../../../src/app/state/state.ts'
 import { activeOverlay, selectEvent } from '../../../src/app/state/view/view.ts'
-import Compare from '../../../src/app/timeline/Compare.tsx'
-import { ribbonsOf } from '../../../src/app/timeline/ribbons.ts'
+import { Toolbar } from '../../../src/app/timeline/Toolbar.tsx'
+import { ViewOptions } from '../../../src/app/timeline/ViewOptions.tsx'
 import { NO_RULE } from '../../../src/core/trace/rules.ts'
 import type { Trace } from '../../../src/core/trace/trace.ts'
 import { type Word, word } from '../../../src/core/trace/words.ts'
 import { TraceWriter } from '../../../src/core/trace/writer.ts'
 import { METADATA } from '../../../src/labs/client/trace/events.ts'
-import { presetOf } from '../../../src/scenario/findPreset.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
 import { openLab, shown } from '../../support/page.ts'
 
@@ -30,24 +29,23 @@ beforeEach(() => {
 const options = () => screen.getAllByRole('option').filter((option) => option.id.startsWith('line-'))
 const list = () => screen.getByRole('listbox', { name: 'Events' })
 const toggle = () => screen.getByRole('button', { name: 'Only differences' })
-const ordinary = (text: string | null): string => (text ?? '').replace(/\u202f/g, ' ')
 
-test('the list can show only where neighbours differ, and says that it does', async () => {
+test('the list can show only differences', async () => {
   const user = userEvent.setup()
   render(<Events />)
   act(() => selectEvent(0, 0))
-  expect(list()).toHaveTextContent(/The run begins/)
+  expect(list()).toHaveTextContent(/The run starts/)
   await user.click(toggle())
   expect(toggle()).toHaveAttribute('aria-pressed', 'true')
   expect(appState().only).toBe('differences')
-  expect(list()).not.toHaveTextContent(/The run begins/)
+  expect(list()).not.toHaveTextContent(/The run starts/)
   expect(options()[0]).toHaveTextContent(/2\.7, differs:.*closes its connection/)
-  await user.click(screen.getByRole('button', { name: 'Show more than differences' }))
+  await user.click(screen.getByRole('button', { name: 'Remove this filter' }))
   expect(appState().only).toBeUndefined()
-  expect(list()).toHaveTextContent(/The run begins/)
+  expect(list()).toHaveTextContent(/The run starts/)
 })
 
-test('the filter is the store’s, so that a link can bring it along, and goes with the other filters', async () => {
+test('the filter from a link combines with other filters', async () => {
   const user = userEvent.setup()
   setAppState({ only: 'differences' })
   render(<Events />)
@@ -58,56 +56,56 @@ test('the filter is the store’s, so that a link can bring it along, and goes w
   for (const option of options()) expect(option).toHaveTextContent(/2\.6, differs:/)
 })
 
-test('without the filter, lines that differ are marked, and others are not', () => {
+test('without the filter, differing events are marked', () => {
   render(<Events />)
   act(() => selectEvent(1, 0))
   expect(options()[0]).not.toHaveTextContent(/differs/)
-  act(() => selectEvent(1, comparisonsOf(shown())[0]?.firstDifference?.rows[1] ?? -1))
+  act(() => selectEvent(1, comparisonOf(shown(), [0, 1])?.firstDifference?.rows[1] ?? -1))
   expect(within(list()).getByRole('option', { selected: true })).toHaveTextContent(/2\.7, differs:/)
 })
 
-test('a search that finds only what both have can show everything', async () => {
+test('a search can remove the filter that hides its matches', async () => {
   const user = userEvent.setup()
   setAppState({ only: 'differences' })
   render(<Events />)
-  await user.type(screen.getByRole('searchbox'), 'the run begins')
+  await user.type(screen.getByRole('searchbox'), 'the run starts')
   await user.click(screen.getByRole('button', { name: 'Show everything' }))
   expect(appState().only).toBeUndefined()
 })
 
-test('a single variant has no neighbour to differ from', () => {
+test('a single variant has no differences filter', () => {
   openLab(clientScenario(1, 20_000, [['2.7']], dark))
   setAppState({ only: 'differences' })
   render(<Events />)
   act(() => selectEvent(0, 0))
   expect(screen.queryByRole('button', { name: 'Only differences' })).toBeNull()
-  expect(list()).toHaveTextContent(/The run begins/)
+  expect(list()).toHaveTextContent(/The run starts/)
 })
 
-test('runs that are equal have no difference to show', () => {
+test('equal runs have no differences', () => {
   openLab(clientScenario(1, 20_000, [['2.7'], ['2.7']], dark))
   setAppState({ only: 'differences' })
   render(<Events />)
-  expect(screen.getByText('Nothing passes the filter.')).toBeVisible()
-  expect(screen.getByRole('region', { name: 'Only differences' })).toHaveTextContent(/The first: none/)
+  expect(screen.getByText('No events match the filter.')).toBeVisible()
+  expect(screen.getByRole('region', { name: 'Only differences' })).toHaveTextContent(/There are none/)
 })
 
-const tools = () => render(<Compare run={shown()} picture={undefined} onParted={() => undefined} />)
+const tools = () => render(<ViewOptions run={shown()} close={() => undefined} />)
 
-test('X goes to the first difference, which is told there', () => {
+test('X selects and describes the first difference', () => {
   const end = listenForShortcuts(() => undefined)
-  tools()
+  render(<Toolbar run={shown()} />)
   render(<Why />)
   act(() => {
     document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'x', bubbles: true }))
   })
   end()
-  expect(appState().selected).toEqual({ variant: 1, row: comparisonsOf(shown())[0]?.firstDifference?.rows[1] })
-  expect(ordinary(screen.getByRole('status').textContent)).toMatch(/^They part at 10 047 ms\. 2\.7: /)
-  expect(screen.getByText(/^First difference of A and B/)).toBeVisible()
+  expect(appState().selected).toEqual({ variant: 1, row: comparisonOf(shown(), [0, 1])?.firstDifference?.rows[1] })
+  expect(screen.getByRole('status').textContent).toMatch(/^They part at 10 047 ms\. 2\.7: /)
+  expect(screen.getByText('A and B:')).toBeVisible()
 })
 
-test('again it goes to the first difference of the next pair, and past pairs that do not differ', async () => {
+test('the first difference belongs to the compared pair', async () => {
   const user = userEvent.setup()
   openLab(
     clientScenario(
@@ -118,13 +116,14 @@ test('again it goes to the first difference of the next pair, and past pairs tha
     ),
   )
   tools()
-  const button = screen.getByRole('button', { name: 'First difference' })
-  const visited: (number | undefined)[] = []
-  for (let i = 0; i < 3; i++) {
-    await user.click(button)
-    visited.push(appState().selected?.variant)
+  for (const [pair, variant] of [
+    ['A and C', 0],
+    ['B and D', 3],
+  ] as const) {
+    await user.selectOptions(screen.getByRole('combobox', { name: 'Compare' }), pair)
+    await user.click(screen.getByRole('button', { name: 'Go to the first difference' }))
+    expect(appState().selected?.variant).toBe(variant)
   }
-  expect(visited).toEqual([1, 3, 1])
 })
 
 /** A run that requests metadata at `instants` instants. Two such runs differ only in `last`, at the last instant. */
@@ -138,53 +137,51 @@ function longRun(instants: number, last: Word): Trace {
   return writer.finish(instants, 'until')
 }
 
-test('long runs are compared in pieces, and every panel is told when that is done', async () => {
+test('long runs are compared in slices', async () => {
   const answers = [longRun(40_000, 'failed'), longRun(40_000, 'updated')].map((trace) => ({
     trace,
     group: { lanes: [] },
   }))
-  setAppState({ run: { ...shown(), answers } })
+  setAppState({ run: { ...shown(), answers }, selected: { variant: 0, row: 0 } })
   setAppState({ only: 'differences' })
   tools()
   render(<Events />)
-  expect(screen.getByRole('button', { name: 'First difference' })).toBeDisabled()
-  expect(screen.getByRole('region', { name: 'Only differences' })).toHaveTextContent(/still being looked for/)
-  await waitFor(() => expect(screen.getByRole('button', { name: 'First difference' })).toBeEnabled())
+  act(() => screen.getByRole('button', { name: 'Go to the first difference' }).click())
+  expect(screen.getByRole('region', { name: 'Only differences' })).toHaveTextContent(/Still comparing/)
+  await waitFor(() => expect(appState().selected).toEqual({ variant: 1, row: 39_999 }))
   await waitFor(() => expect(options()).toHaveLength(2))
-  expect(screen.getByRole('region', { name: 'Only differences' })).not.toHaveTextContent(/still being looked for/)
+  expect(screen.getByRole('region', { name: 'Only differences' })).not.toHaveTextContent(/Still comparing/)
 })
 
-test('where nothing differs there is nowhere to go', () => {
+test('the command is disabled for equal runs', () => {
   openLab(clientScenario(1, 20_000, [['2.7'], ['2.7']], dark))
   tools()
-  expect(screen.getByRole('button', { name: 'First difference' })).toBeDisabled()
+  expect(screen.getByRole('button', { name: 'A and B do not differ' })).toBeDisabled()
 })
 
-test('two variants can be overlaid and taken apart by one switch', async () => {
+test('a checkbox turns the overlay on and off', async () => {
   const user = userEvent.setup()
   tools()
-  await user.click(screen.getByRole('button', { name: 'Overlay A and B', pressed: false }))
+  await user.click(screen.getByRole('checkbox', { name: 'Overlay A and B', checked: false }))
   expect(appState().overlay).toEqual([0, 1])
-  await user.click(screen.getByRole('button', { name: 'Overlay A and B', pressed: true }))
+  await user.click(screen.getByRole('checkbox', { name: 'Overlay A and B', checked: true }))
   expect(appState().overlay).toBeUndefined()
 })
 
-test('of more variants, one pair of neighbours at a time can be overlaid; what a link overlaid stands beside them', async () => {
+test('the overlay follows the compared pair', async () => {
   const user = userEvent.setup()
   openLab(clientScenario(1, 20_000, [['2.6'], ['2.7'], ['3.9']], dark))
-  setAppState({ overlay: [0, 2] })
+  setAppState({ compared: [0, 2] })
   tools()
-  const choice = screen.getByRole('combobox', { name: 'Overlay two variants' })
-  expect(within(choice).getByRole('option', { selected: true })).toHaveTextContent('A + C')
-  await user.selectOptions(choice, 'B + C')
+  await user.click(screen.getByRole('checkbox', { name: 'Overlay A and C' }))
+  expect(appState().overlay).toEqual([0, 2])
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Compare' }), 'B and C')
   expect(appState().overlay).toEqual([1, 2])
-  await user.selectOptions(choice, 'overlay')
-  expect(appState().overlay).toBeUndefined()
 })
 
 test.each<readonly [name: string, overlay: readonly [number, number], held: boolean]>([
-  ['of two that there are', [0, 1], true],
-  ['of one that is gone', [1, 2], false],
+  ['of 2 existing variants', [0, 1], true],
+  ['of a removed variant', [1, 2], false],
   ['of one with itself', [1, 1], false],
   ['in the other order', [1, 0], true],
 ])('an overlay %s', (_, overlay, held) => {
@@ -192,30 +189,10 @@ test.each<readonly [name: string, overlay: readonly [number, number], held: bool
   expect(activeOverlay(appState()) !== undefined).toBe(held)
 })
 
-test('of three variants the middle one differs where either neighbour does', () => {
+test('only the compared variants have differing rows', () => {
   openLab(clientScenario(1, 20_000, [['2.6'], ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3000 }]], dark))
-  const comparisons = comparisonsOf(shown())
-  const middle = differingRows(comparisons)?.[1] ?? new Uint8Array(0)
-  const [before, after] = [comparisons[0]?.differs[1], comparisons[1]?.differs[0]]
-  expect(middle).toHaveLength(shown().answers[1]?.trace.rows ?? -1)
-  expect([...middle]).toEqual([...middle.keys()].map((row) => (before?.[row] || after?.[row] ? 1 : 0)))
-  expect(middle).toContain(0)
-})
-
-test.each<readonly [name: string, until: number, variants: readonly string[], texts: readonly string[]]>([
-  ['by how much the second is sooner', 200_000, ['2.6', '2.7'], ['110.81 s sooner']],
-  ['that one never came', 100_000, ['2.6', '2.7'], ['at least 79.7 s sooner']],
-  ['that neither came', 9_000, ['2.6', '2.7'], ['neither within 9 s']],
-  ['that both came at once', 200_000, ['2.7', '2.7'], ['equal']],
-  [
-    'whom they stand between, where there are more',
-    200_000,
-    ['2.7', '2.7', '2.6'],
-    ['equal · A → B', '110.81 s later · B → C'],
-  ],
-])('a ribbon says %s', (_, until, variants, texts) => {
-  const preset = presetOf('two-dead-of-three')
-  if (preset === undefined) throw new Error('no such preset')
-  openLab({ ...preset.scenario, until, variants: variants.map((kafka) => ({ name: kafka, kafka, config: {} })) })
-  expect(ribbonsOf(shown()).map(({ text }) => ordinary(text))).toEqual(texts)
+  setAppState({ compared: [0, 2] })
+  const masks = renderHook(() => useDifferingRows(shown())).result.current
+  expect(masks?.map((mask) => mask.length)).toEqual(shown().answers.map(({ trace }) => trace.rows))
+  expect(masks?.map((mask) => mask.includes(1))).toEqual([true, false, true])
 })

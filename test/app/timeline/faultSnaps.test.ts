@@ -1,7 +1,7 @@
 // The snap targets for a fault's edge, and their labels.
 
 import { expect, test } from 'vitest'
-import { snapTargetsOf } from '../../../src/app/timeline/faultSnaps.ts'
+import { snapTargetsOf } from '../../../src/app/timeline/tools/faultSnaps.ts'
 import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { asked, openLab, shown } from '../../support/page.ts'
@@ -27,14 +27,14 @@ test.each<readonly [what: string, at: number, word: string]>([
   ['what ended a call', 60_000, 'TimeoutException'],
   ['a change of state', 10_047, 'broker 1: DISCONNECTED'],
   ['a connection that the client closes', 10_047, 'broker 1: close'],
-  ['the start of the run', 0, 'the start of the run'],
-  ['the end of the run', question.until, 'the end of the run'],
-  ['the start of another fault', 40_000, 'broker 3: mute begins'],
-  ['the end of another fault', 42_000, 'broker 3: mute ends'],
+  ['the start of the run', 0, 'Start of the run'],
+  ['the end of the run', question.until, 'End of the run'],
+  ['the start of another fault', 40_000, 'Fault on broker 3 starts'],
+  ['the end of another fault', 42_000, 'Fault on broker 3 ends'],
 ])('%s', (_, at, word) => expect(near(at)).toContain(word))
 
 test('no fault snaps to itself', () => expect(near(40_000, 2)).toEqual([]))
 
-test('the start of the run comes before what happens in it', () => expect(near(0)[0]).toBe('the start of the run'))
+test('the start of the run comes before what happens in it', () => expect(near(0)[0]).toBe('Start of the run'))
 
-test('the client’s habits are nothing to snap to', () => expect(near(30_000)).toEqual([]))
+test('polls are not snap targets', () => expect(near(30_000)).toEqual([]))

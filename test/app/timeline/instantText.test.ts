@@ -8,7 +8,7 @@ import {
   formatShortInstant,
 } from '../../../src/app/timeline/cursor/instantText.ts'
 
-test('behind the last step of a partition there is room, and no other step', () => {
+test('the padding at the end belongs to the last step', () => {
   const six = { lab: 'replication', until: 7000 } as const
   expect(formatRunLength(six, 7000)).toBe('step 6')
   for (const words of [formatExactInstant, formatShortInstant, formatClockInstant])
@@ -23,7 +23,7 @@ test('behind the last step of a partition there is room, and no other step', () 
   expect(formatClockInstant({ lab: 'replication', until: 1000 }, 1000)).toBe('the start')
 })
 
-test('of other runs an instant is told to the millisecond', () => {
+test('timed runs show milliseconds', () => {
   const client = { lab: 'client', until: 7000 } as const
   expect([formatRunLength(client, 7000), formatClockInstant(client, 7000), formatExactInstant(client, 7000)]).toEqual([
     '7 s',

@@ -18,7 +18,7 @@ const many = producerScenario({ calls: [send(0, { count: 120, every: 100 })], un
 const ids = () => visibleLaneGroups(appState())[0]?.lanes.map(({ id }) => id) ?? []
 const batches = () => ids().filter((id) => id.startsWith('batch'))
 const press = (name: string | RegExp) => userEvent.click(screen.getByRole('button', { name }))
-const opener = () => screen.getByRole('button', { name: 'The batches of partition 0, one by one' })
+const opener = () => screen.getByRole('button', { name: /^Batches of partition 0$/i })
 
 beforeEach(() => {
   openLab(many)
@@ -26,22 +26,22 @@ beforeEach(() => {
   render(<LaneOpener lane={lane as Lane} />)
 })
 
-test('closed, a partition is one lane', () => {
+test('a collapsed partition is one lane', () => {
   expect(opener()).toHaveAttribute('aria-expanded', 'false')
   expect(batches()).toEqual([])
 })
 
-test('opened, its first fifty batches follow it', async () => {
-  await press(/one by one/)
+test('an expanded partition shows its first 50 batches', async () => {
+  await press(/^Batches of/)
   expect(opener()).toHaveAttribute('aria-expanded', 'true')
   expect(ids().slice(0, 3)).toEqual(['caller', 'partition 0', 'batch 0'])
   expect(batches()).toHaveLength(50)
-  expect(screen.getByText('1–50')).toBeVisible()
+  expect(screen.getByText('1 to 50 of 120')).toBeVisible()
   expect(screen.getByRole('button', { name: 'Earlier batches' })).toBeDisabled()
 })
 
-test('the later ones are a press away, to the last, and back', async () => {
-  await press(/one by one/)
+test('the buttons page through the batches', async () => {
+  await press(/^Batches of/)
   await press('Later batches')
   await press('Later batches')
   expect(batches()).toHaveLength(20)
@@ -51,8 +51,8 @@ test('the later ones are a press away, to the last, and back', async () => {
   expect(batches()[0]).toBe('batch 50')
 })
 
-test('open, and turned over, it travels in the link; a visitor of another run sees the last ones', async () => {
-  await press(/one by one/)
+test('a link stores the expanded lane and its page', async () => {
+  await press(/^Batches of/)
   await press('Later batches')
   expect(scenarioWithView(appState()).view).toEqual({ opened: ['partition 0', 50] })
   const link = await linkOf(appState())
@@ -61,25 +61,24 @@ test('open, and turned over, it travels in the link; a visitor of another run se
   act(() => setAppState({ ...initialAppState, run: appState().run }, true))
   expect(batches()).toEqual([])
   await act(openInitialUrl)
-  // The code that expands lanes was loaded with the lane.
   expect(batches()[0]).toBe('batch 50')
-  expect(screen.getByText('51–100')).toBeVisible()
+  expect(screen.getByText('51 to 100 of 120')).toBeVisible()
   act(() => setAppState({ opened: { lane: 'partition 0', first: 9_000 } }))
   expect(batches()[0]).toBe('batch 70')
   await press('Earlier batches')
   expect(batches()[0]).toBe('batch 20')
 })
 
-test('another question begins with its lanes closed', async () => {
-  await press(/one by one/)
+test('a new scenario starts with collapsed lanes', async () => {
+  await press(/^Batches of/)
   await act(() => navigateToScenario(many))
   expect(batches()).toEqual([])
 })
 
-test('it opens where one looks, and closes again', async () => {
+test('a lane expands at the visible range and collapses again', async () => {
   setVisibleRange({ from: 6_050, to: 7_000 })
-  await press(/one by one/)
+  await press(/^Batches of/)
   expect(batches()[0]).toBe('batch 61')
-  await press(/one by one/)
+  await press(/^Batches of/)
   expect(batches()).toEqual([])
 })

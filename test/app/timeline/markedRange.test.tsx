@@ -4,7 +4,7 @@ import { act, fireEvent, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { Events } from '../../../src/app/events/Events.tsx'
-import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
+import { listenForShortcuts, registerShortcuts } from '../../../src/app/frame/shortcuts.ts'
 import { edit } from '../../../src/app/state/edits.ts'
 import { appState, setAppState } from '../../../src/app/state/state.ts'
 import { setMarkedRange, zoomIntoMarked, zoomOutTo } from '../../../src/app/state/view/markedRange.ts'
@@ -12,9 +12,12 @@ import { playOrPause, setPace } from '../../../src/app/state/view/playback.ts'
 import { cursorTime, markedRange, seek, setVisibleRange, visibleRange } from '../../../src/app/state/view/view.ts'
 import { Breadcrumbs } from '../../../src/app/timeline/Breadcrumbs.tsx'
 import { followPlayhead } from '../../../src/app/timeline/cursor/followPlayhead.ts'
-import Overview from '../../../src/app/timeline/Overview.tsx'
+import { rangeShortcuts } from '../../../src/app/timeline/rangeShortcuts.ts'
+import TimelineTools from '../../../src/app/timeline/tools/TimelineTools.tsx'
+import { ViewOptions } from '../../../src/app/timeline/ViewOptions.tsx'
 import { setUntil } from '../../../src/scenario/edit/edit.ts'
 import { axisLayoutOf, axisOf } from '../../../src/timeline/axis/axis.ts'
+import { layoutOf } from '../../../src/timeline/layout.ts'
 import type { Layer, LayerHost } from '../../../src/timeline/overlay/layer.ts'
 import type { TimelineHandle } from '../../../src/timeline/Timeline.tsx'
 import { openLab, shown } from '../../support/page.ts'
@@ -41,7 +44,7 @@ afterEach(() => {
 
 const until = () => shown().scenario.until
 const axis = () => axisOf(axisLayoutOf([], until()), visibleRange(appState()), 1000)
-const layout = { narrow: false, left: 140, groups: [], ribbons: [], height: 100 }
+const layout = layoutOf([], [], false)
 
 /** A fake timeline that accepts layers. `place` runs their per-frame update. */
 function pictureOf(root: HTMLElement): TimelineHandle & { place: () => void } {
@@ -74,27 +77,14 @@ function pictureOf(root: HTMLElement): TimelineHandle & { place: () => void } {
   }
 }
 
-const live = {
-  get: () => ({
-    view: visibleRange(appState()),
-    axis: 'linear' as const,
-    cursor: cursorTime(appState()),
-    selected: undefined,
-    marked: markedRange(appState()),
-  }),
-  subscribe: () => () => undefined,
-}
-
-const placeInPage = (): HTMLElement => document.body.appendChild(document.createElement('div'))
-
 function mount() {
-  const [root, way, tool] = [placeInPage(), placeInPage(), placeInPage()]
+  const root = document.body.appendChild(document.createElement('div'))
   const picture = pictureOf(root)
-  const { unmount } = render(<Overview run={shown()} live={live} picture={picture} way={way} tool={tool} />)
+  const { unmount } = render(<TimelineTools run={shown()} timeline={picture} />)
   act(() => picture.place())
-  afterEachTest.push(followPlayhead(picture), () => {
+  afterEachTest.push(followPlayhead(picture), registerShortcuts(rangeShortcuts(picture)), () => {
     unmount()
-    for (const each of [root, way, tool]) each.remove()
+    root.remove()
   })
   return { root, picture }
 }
@@ -107,7 +97,7 @@ afterEach(() => {
 const press = (key: string, more: KeyboardEventInit = {}) => fireEvent.keyDown(document.body, { key, ...more })
 const brush = () => markedRange(appState())
 
-test('the brackets set its ends at the playhead', () => {
+test('the bracket keys set the ends at the cursor', () => {
   mount()
   act(() => seek(10_000))
   press('[')
@@ -120,7 +110,7 @@ test('the brackets set its ends at the playhead', () => {
   expect(brush()).toEqual({ from: 0, to: 9000 })
 })
 
-test('they do so where a keyboard needs AltGr or option for them', () => {
+test('the bracket keys work with AltGr and Option', () => {
   mount()
   act(() => seek(10_000))
   press('[', { ctrlKey: true, altKey: true })
@@ -131,7 +121,7 @@ test('they do so where a keyboard needs AltGr or option for them', () => {
   expect(brush()).toEqual({ from: 10_000, to: 12_000 })
 })
 
-test('at the ends of the run, too, something is marked', () => {
+test('a range can be marked at both ends of the run', () => {
   mount()
   act(() => seek(until()))
   press('[')
@@ -142,7 +132,7 @@ test('at the ends of the run, too, something is marked', () => {
   expect(brush()).toEqual({ from: 0, to: 1 })
 })
 
-test('Enter looks into it, and then steps as ever; Escape takes it away', () => {
+test('Enter zooms in and then steps, and Escape clears the range', () => {
   mount()
   act(() => setMarkedRange({ from: 10_000, to: 14_000 }))
   press('Enter')
@@ -156,45 +146,46 @@ test('Enter looks into it, and then steps as ever; Escape takes it away', () => 
   expect(appState().range).toEqual({ from: 10_000, to: 14_000 })
 })
 
-test('it says how long it is and what happens in each variant', () => {
+test('the summary has the duration and the events of each variant', () => {
   const { root } = mount()
   act(() => setMarkedRange({ from: 900, to: 4100 }))
   const card = document.querySelector('.marked-card')
   expect(card).toHaveTextContent('3.2 s')
-  expect(card).toHaveTextContent(/Kafka 2\.7, KIP-601: 4 events · 4 SYNs lost/)
+  expect(card).toHaveTextContent(/Kafka 2\.7: 4 events · 4 SYNs lost/)
   expect(root).not.toContainElement(card as HTMLElement)
 })
 
-test('its ends are sliders: arrows move them, and they do not pass each other', () => {
+test('arrow keys move the ends, which cannot cross', () => {
   const { picture } = mount()
   act(() => setMarkedRange({ from: 10_000, to: 14_000 }))
   act(() => picture.place())
-  const end = screen.getByRole('slider', { name: 'End of the marked stretch' })
+  const end = screen.getByRole('slider', { name: 'End of the marked range' })
   expect(end).toHaveAttribute('aria-valuetext', '14 s')
   fireEvent.keyDown(end, { key: 'ArrowRight' })
   expect(brush()).toEqual({ from: 10_000, to: 14_600 })
   for (let i = 0; i < 3; i++) fireEvent.keyDown(end, { key: 'PageDown' })
   expect(brush()?.to).toBeGreaterThan(10_000)
-  const start = screen.getByRole('slider', { name: 'Start of the marked stretch' })
+  const start = screen.getByRole('slider', { name: 'Start of the marked range' })
   fireEvent.keyDown(start, { key: 'ArrowLeft' })
   expect(brush()?.from).toBe(9400)
 })
 
-test('the tool marks what stands in the middle of the view, and takes the mark away', async () => {
+test('the menu marks the middle of the view and clears the range', async () => {
   const user = userEvent.setup()
   mount()
-  const tool = screen.getByRole('button', { name: 'Mark a stretch' })
+  render(<ViewOptions run={shown()} close={() => undefined} />)
+  const tool = screen.getByRole('button', { name: 'Mark a range' })
   await user.click(tool)
   expect(brush()).toEqual({ from: until() / 4, to: (until() * 3) / 4 })
-  expect(tool).toHaveAttribute('aria-pressed', 'true')
+  expect(tool).toHaveAccessibleName('Clear the marked range')
   await user.click(tool)
   expect(brush()).toBeUndefined()
 })
 
-test('one leads out of a zoom by the stretches that one came in by', async () => {
+test('the breadcrumbs lead back through the zoom history', async () => {
   const user = userEvent.setup()
   const picture = pictureOf(document.body)
-  render(<Breadcrumbs picture={picture} />)
+  render(<Breadcrumbs run={shown()} onLeave={picture.focus} />)
   expect(screen.queryByRole('navigation')).toBeNull()
   const into = (from: number, to: number) =>
     act(() => {
@@ -203,21 +194,21 @@ test('one leads out of a zoom by the stretches that one came in by', async () =>
     })
   into(10_000, 14_000)
   into(11_000, 11_500)
-  const steps = () => screen.getAllByRole('button').map(({ textContent }) => textContent)
-  expect(steps()).toEqual(['whole run', '10 s to 14 s', '11 s to 11.5 s'])
-  expect(screen.getByRole('button', { current: 'location' })).toHaveTextContent('11 s to 11.5 s')
+  const steps = () => screen.getAllByRole('listitem').map(({ textContent }) => textContent)
+  expect(steps()).toEqual(['Whole run (150 s)', '10 s to 14 s', '11 s to 11.5 s'])
+  expect(screen.getByRole('listitem', { current: 'location' })).toHaveTextContent('11 s to 11.5 s')
   act(() => setVisibleRange({ from: 11_100, to: 11_300 }))
-  expect(screen.queryByRole('button', { current: 'location' })).toBeNull()
+  expect(screen.getByRole('listitem', { current: 'location' })).toHaveTextContent('11.1 s to 11.3 s')
   await user.click(screen.getByRole('button', { name: '10 s to 14 s' }))
   expect(visibleRange(appState())).toEqual({ from: 10_000, to: 14_000 })
-  expect(steps()).toEqual(['whole run', '10 s to 14 s'])
+  expect(steps()).toEqual(['Whole run (150 s)', '10 s to 14 s'])
   expect(picture.focus).toHaveBeenCalled()
-  await user.click(screen.getByRole('button', { name: 'whole run' }))
+  await user.click(screen.getByRole('button', { name: 'Whole run (150 s)' }))
   expect(appState().range).toBeUndefined()
   expect(screen.queryByRole('navigation')).toBeNull()
 })
 
-test('a stretch that does not lie within the last one begins the way anew', () => {
+test('a range outside the last one restarts the history', () => {
   act(() => {
     setMarkedRange({ from: 10_000, to: 14_000 })
     zoomIntoMarked()
@@ -229,8 +220,9 @@ test('a stretch that does not lie within the last one begins the way anew', () =
   expect(appState().trail).toEqual([])
 })
 
-test('the minimap is the scroll bar of the picture: keys pan, zoom and show all', () => {
+test('keys pan and zoom the minimap', () => {
   mount()
+  act(() => setAppState({ minimap: true }))
   const minimap = screen.getByRole('scrollbar', { name: /Minimap/ })
   fireEvent.keyDown(minimap, { key: '+' })
   expect(visibleRange(appState())).toEqual({ from: 25_000, to: 125_000 })
@@ -242,7 +234,7 @@ test('the minimap is the scroll bar of the picture: keys pan, zoom and show all'
   expect(appState().range).toBeUndefined()
 })
 
-test('the end of the run moves before the mark: nothing is marked, until it moves back', () => {
+test('the range is clipped to the run', () => {
   mount()
   act(() => setMarkedRange({ from: 100_000, to: 120_000 }))
   act(() => edit((scenario) => setUntil(scenario, 110_000)))
@@ -254,19 +246,19 @@ test('the end of the run moves before the mark: nothing is marked, until it move
   expect(brush()).toEqual({ from: 100_000, to: 120_000 })
 })
 
-test('the list can be limited to the mark, and says so', async () => {
+test('the event list can be limited to the range', async () => {
   const user = userEvent.setup()
   render(<Events />)
-  const count = () => Number(screen.getByText(/The same run as a list of/).textContent?.replace(/\D/g, ''))
+  const count = () => Number(document.querySelector('[aria-setsize]')?.getAttribute('aria-setsize'))
   const all = count()
   expect(screen.queryByRole('checkbox')).toBeNull()
   act(() => setMarkedRange({ from: 900, to: 2100 }))
-  await user.click(screen.getByRole('checkbox', { name: 'only in the marked stretch' }))
+  await user.click(screen.getByRole('checkbox', { name: /marked range/ }))
   expect(count()).toBeLessThan(all)
   expect(count()).toBeGreaterThan(0)
-  await user.click(screen.getByRole('button', { name: 'clear' }))
+  await user.click(screen.getByRole('button', { name: /^Clear/ }))
   expect(count()).toBe(all)
-  await user.click(screen.getByRole('checkbox', { name: 'only in the marked stretch' }))
+  await user.click(screen.getByRole('checkbox', { name: /marked range/ }))
   act(() => setMarkedRange(undefined))
   expect(count()).toBe(all)
 })
@@ -287,7 +279,7 @@ function framesByHand(): (length: number) => void {
   }
 }
 
-test('playing goes round and round within the mark', () => {
+test('playback loops within the range', () => {
   const frame = framesByHand()
   act(() => {
     setPace(1000)
@@ -306,7 +298,7 @@ test('playing goes round and round within the mark', () => {
   expect(appState().playing).toBe(true)
 })
 
-test('who takes the playhead elsewhere is followed, and the run ends the playing', () => {
+test('playback continues from a moved cursor and stops at the end', () => {
   const frame = framesByHand()
   act(() => {
     setPace(1000)
@@ -323,7 +315,7 @@ test('who takes the playhead elsewhere is followed, and the run ends the playing
   expect(appState().playing).toBe(false)
 })
 
-test('a slow pace loses no fraction of a millisecond', () => {
+test('slow playback keeps fractions of a millisecond', () => {
   const frame = framesByHand()
   act(() => {
     setPace(10_000)
@@ -335,7 +327,7 @@ test('a slow pace loses no fraction of a millisecond', () => {
   expect(cursorTime(appState())).toBe(30)
 })
 
-test('with less motion wished for, the playhead goes from event to event', () => {
+test('with reduced motion, playback jumps between events', () => {
   vi.stubGlobal('matchMedia', (query: string) => ({ matches: query.includes('reduced-motion') }))
   const frame = framesByHand()
   act(() => {
@@ -360,7 +352,7 @@ function lossesUntil(at: number): number[] {
   return marks.flatMap(({ from, to }) => [...from, ...to]).filter((instant) => instant <= at)
 }
 
-test('a zoom that shows all is none', () => {
+test('showing the whole run clears the zoom', () => {
   act(() => setVisibleRange({ from: 100, to: 200 }))
   setAppState({ trail: [{ from: 100, to: 200 }] })
   act(() => setVisibleRange({ from: 0, to: until() }))
@@ -368,7 +360,7 @@ test('a zoom that shows all is none', () => {
   expect(appState().trail).toEqual([])
 })
 
-test('a step out of the view brings what it leads to into the middle; a new run and a drag move nothing', () => {
+test('a step pans to its event, but an edit or a drag does not', () => {
   mount()
   act(() => setVisibleRange({ from: 500, to: 1100 }))
   act(() => seek(1050))

@@ -27,6 +27,8 @@ export const followEdits = (): (() => void) =>
   useAppState.subscribe((now, { run: before }) => {
     const { run, gesture } = now
     if (!run || !before || run === before || run.scenario.lab !== before.scenario.lab) return
+    // A scenario that was just opened is not an edit.
+    if (!now.before && now.past.length > 0) return
     const variant = changedVariant(before, run)
     if (variant === undefined) return
     const continues = gesture !== undefined && gesture === followedGesture

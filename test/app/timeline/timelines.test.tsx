@@ -1,0 +1,146 @@
+// The Timeline card: bands, the compared pair, hidden lanes and the tools that load on demand.
+
+import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
+import { StrictMode } from 'react'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
+import { linkOf, navigateToScenario, scenarioWithView } from '../../../src/app/state/addressBar.ts'
+import { edit } from '../../../src/app/state/edits.ts'
+import { variantResultsOf } from '../../../src/app/state/results.ts'
+import { appState, setAppState } from '../../../src/app/state/state.ts'
+import { compareVariants, toggleOverlay } from '../../../src/app/state/view/compared.ts'
+import { selectEvent, selectedEvent, setVisibleRange } from '../../../src/app/state/view/view.ts'
+import { visibleLaneGroups } from '../../../src/app/state/view/visibleLanes.ts'
+import { liveView } from '../../../src/app/timeline/liveView.ts'
+import { Timelines } from '../../../src/app/timeline/Timelines.tsx'
+import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
+import { labOf } from '../../../src/labs/lab.ts'
+import { copyVariant, removeFault, removeVariant } from '../../../src/scenario/edit/edit.ts'
+import { decode } from '../../../src/scenario/link/link.ts'
+import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { markOfRow } from '../../../src/timeline/hitTest.ts'
+import { asked, openLab, shown } from '../../support/page.ts'
+
+const four: Scenario = {
+  ...defaultPreset.scenario,
+  variants: ['2.6', '2.7', '3.9', '2.6'].map((kafka) => ({ name: `Kafka ${kafka}`, kafka, config: {} })),
+}
+
+beforeEach(() => {
+  vi.stubGlobal(
+    'ResizeObserver',
+    class {
+      observe() {}
+      disconnect() {}
+    },
+  )
+  vi.stubGlobal('matchMedia', (query: string) =>
+    Object.assign(new EventTarget(), { matches: query.includes('min-width') }),
+  )
+  vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null)
+  openLab(four)
+  compareVariants(0, 1)
+  render(<Timelines />, { wrapper: StrictMode })
+})
+
+afterEach(() => {
+  vi.restoreAllMocks()
+  vi.unstubAllGlobals()
+})
+
+const band = (letter: string) => screen.getByRole('button', { name: new RegExp(`^${letter} Kafka`) })
+const openVariants = () => visibleLaneGroups(appState()).flatMap(({ lanes }, i) => (lanes.length > 1 ? [i] : []))
+
+function openLink(link: string): void {
+  const decoded = decode(link)
+  if (!('scenario' in decoded)) throw new Error(decoded.problem)
+  act(() => navigateToScenario(decoded.scenario))
+}
+
+test('a band shows the result, and the previous one after an edit', () => {
+  expect(band('B')).toHaveTextContent(/^B Kafka 2\.7 .* 20(\.\d+)? s$/)
+  act(() => edit((scenario) => removeFault(scenario, 1)))
+  expect(band('A')).toHaveTextContent(/was 131 s$/)
+})
+
+test('an open band selects the event of its result, and its causes are the chain', () => {
+  fireEvent.click(band('A'))
+  const { row } = variantResultsOf(shown())[0]
+  const causes = labOf(four).events.causes(shown().answers[0].trace, row, four, 0)
+  expect(appState().selected).toEqual({ variant: 0, row })
+  expect(liveView.get().chain).toEqual({ group: 0, rows: new Set([row, ...causes.map((cause) => cause.row)]) })
+})
+
+test('clicks on 2 closed bands compare these variants', () => {
+  expect(openVariants()).toEqual([0, 1])
+  fireEvent.click(band('D'))
+  fireEvent.click(band('C'))
+  expect(appState().compared).toEqual([2, 3])
+  expect(openVariants()).toEqual([2, 3])
+  expect([2, 3]).toContain(selectedEvent(appState())?.variant)
+})
+
+test('a selected event becomes visible in any lane of a closed variant', () => {
+  const rows = shown().answers[2].group.lanes.flatMap(({ tracks }) => tracks.flatMap(({ row }) => row[0] ?? []))
+  for (const row of rows.filter((each) => each >= 0)) {
+    act(() => selectEvent(2, row))
+    expect(markOfRow(visibleLaneGroups(appState()), 2, row)).toBeDefined()
+  }
+  expect(appState().compared).toEqual([0, 1])
+  fireEvent.click(screen.getByRole('button', { name: 'View' }))
+  fireEvent.click(screen.getByRole('button', { name: 'Hide the extra lanes' }))
+  expect(openVariants()).toEqual([0, 1])
+})
+
+test('the pair, the overlay and the selection follow their variants when another is removed', () => {
+  act(() => {
+    compareVariants(1, 3)
+    toggleOverlay()
+    selectEvent(3, 0)
+    edit((scenario) => removeVariant(scenario, 0))
+  })
+  expect(appState()).toMatchObject({ compared: [0, 2], overlay: [0, 2], selected: { variant: 2 } })
+  act(() => edit((scenario) => removeVariant(scenario, 2)))
+  expect(appState()).toMatchObject({ compared: undefined, overlay: undefined, selected: undefined })
+  act(() => edit((scenario) => copyVariant(scenario, 1)))
+  expect(openVariants()).toContain(2)
+})
+
+test('a link stores the pair and the switches, and a new scenario resets them', () => {
+  const view = { compared: [1, 3], allLanes: true, allMessages: true } as const
+  act(() => setAppState(view))
+  const link = linkOf(appState())
+  act(() => navigateToScenario(defaultPreset.scenario))
+  expect(appState()).toMatchObject({ compared: undefined, allLanes: false, allMessages: false })
+  openLink(link)
+  expect(appState()).toMatchObject(view)
+})
+
+test('the overlay of a link sets the compared pair', () => {
+  act(() => navigateToScenario({ ...four, view: { overlay: [3, 1] } }))
+  expect(openVariants()).toEqual([1, 3])
+  expect(scenarioWithView(appState()).view).toEqual({ overlay: [3, 1] })
+})
+
+test('an initial range has a way to the whole run, and is stored together with other view fields', () => {
+  const range = { from: 0, to: 2000 }
+  act(() => setAppState({ range, opens: range, compared: undefined }))
+  expect(screen.getByRole('listitem', { current: 'location' })).toHaveTextContent('0 s to 2 s')
+  expect(scenarioWithView(appState()).view).toBeUndefined()
+  act(() => setAppState({ allLanes: true }))
+  expect(scenarioWithView(appState()).view).toEqual({ ...range, allLanes: true })
+  fireEvent.click(screen.getByRole('button', { name: 'Whole run (150 s)' }))
+  expect(appState().range).toBeUndefined()
+})
+
+test('the minimap appears when the user zooms', async () => {
+  expect(screen.queryByRole('scrollbar')).toBeNull()
+  act(() => setVisibleRange({ from: 0, to: 2000 }))
+  expect(await screen.findByRole('scrollbar', { name: 'Minimap' }, { timeout: 10_000 })).toBeVisible()
+})
+
+test('N adds 1 fault, even before the tools are loaded', async () => {
+  onTestFinished(listenForShortcuts(() => undefined))
+  fireEvent.keyDown(document.body, { key: 'n' })
+  await waitFor(() => expect(asked().world.faults).toHaveLength(3), { timeout: 10_000 })
+})
