@@ -34,7 +34,7 @@ function Pager({ lane, first }: { readonly lane: Lane; readonly first: number })
     <button
       type="button"
       aria-label={label}
-      title={`${label} (showing ${page})`}
+      title={label}
       disabled={disabled}
       onClick={() => pageInnerLanes(lane, direction)}
     >
@@ -44,9 +44,7 @@ function Pager({ lane, first }: { readonly lane: Lane; readonly first: number })
   return (
     <>
       {turn('Earlier batches', '‹', -1, first === 0)}
-      <span className="unseen" role="status">
-        {page}
-      </span>
+      <span role="status">{page}</span>
       {turn('Later batches', '›', 1, last === count)}
     </>
   )

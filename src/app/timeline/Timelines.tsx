@@ -31,7 +31,7 @@ export function Timelines() {
   return (
     <section className="card timelines" id="timeline" aria-label="Timeline">
       <h2 className="unseen">Timeline</h2>
-      {run && <Toolbar run={run} />}
+      <div className="timelines-top">{run && <Toolbar run={run} />}</div>
       {run && <RunTimeline run={run} />}
     </section>
   )

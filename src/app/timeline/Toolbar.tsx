@@ -1,4 +1,5 @@
 import { type Tone, tones } from '../../core/lanes/lane.ts'
+import { formatPreciseDuration } from '../../core/text/duration.ts'
 import { panelsOf } from '../../labs/loadPage.ts'
 import { Icon, type IconName } from '../controls/Icon.tsx'
 import { Menu } from '../controls/Menu.tsx'
@@ -6,7 +7,7 @@ import { useFoundDifference } from '../state/comparisons.ts'
 import { type Run, useAppState } from '../state/state.ts'
 import { playOrPause } from '../state/view/playback.ts'
 import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
-import { formatClockInstant } from './cursor/instantText.ts'
+import { formatClockInstant, isStepBased } from './cursor/instantText.ts'
 import { useCursor } from './cursor/useCursor.ts'
 import { ViewOptions } from './ViewOptions.tsx'
 import { zoomIn, zoomOut } from './zoom.ts'
@@ -64,10 +65,12 @@ function Legend({ run }: { readonly run: Run }) {
   )
 }
 
-function Clock({ run }: { readonly run: Run }) {
+function Clock({ run: { scenario } }: { readonly run: Run }) {
+  const at = useCursor()
+  const playing = useAppState((state) => state.playing)
   return (
     <span className="clock" title="Time at the cursor">
-      {formatClockInstant(run.scenario, useCursor())}
+      {playing || isStepBased(scenario) ? formatClockInstant(scenario, at) : formatPreciseDuration(at)}
     </span>
   )
 }

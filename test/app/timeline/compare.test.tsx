@@ -39,7 +39,7 @@ test('the list can show only differences', async () => {
   expect(toggle()).toHaveAttribute('aria-pressed', 'true')
   expect(appState().only).toBe('differences')
   expect(list()).not.toHaveTextContent(/The run starts/)
-  expect(options()[0]).toHaveTextContent(/2\.7, differs:.*closes its connection/)
+  expect(options()[0]).toHaveTextContent(/2\.7, differs:.*disconnects from broker 1/)
   await user.click(screen.getByRole('button', { name: 'Remove this filter' }))
   expect(appState().only).toBeUndefined()
   expect(list()).toHaveTextContent(/The run starts/)
@@ -50,7 +50,7 @@ test('the filter from a link combines with other filters', async () => {
   setAppState({ only: 'differences' })
   render(<Events />)
   const all = options().length
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Which variant' }), '2.6')
+  await user.selectOptions(screen.getByRole('combobox', { name: /variant/i }), '2.6')
   expect(options().length).toBeGreaterThan(0)
   expect(options().length).toBeLessThan(all)
   for (const option of options()) expect(option).toHaveTextContent(/2\.6, differs:/)
@@ -101,7 +101,7 @@ test('X selects and describes the first difference', () => {
   })
   end()
   expect(appState().selected).toEqual({ variant: 1, row: comparisonOf(shown(), [0, 1])?.firstDifference?.rows[1] })
-  expect(screen.getByRole('status').textContent).toMatch(/^They part at 10 047 ms\. 2\.7: /)
+  expect(screen.getByRole('status').textContent).toMatch(/^The first difference is at 10,047 ms\. 2\.7: /)
   expect(screen.getByText('A and B:')).toBeVisible()
 })
 

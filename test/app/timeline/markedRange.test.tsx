@@ -44,7 +44,7 @@ afterEach(() => {
 
 const until = () => shown().scenario.until
 const axis = () => axisOf(axisLayoutOf([], until()), visibleRange(appState()), 1000)
-const layout = layoutOf([], [], false)
+const layout = layoutOf([])
 
 /** A fake timeline that accepts layers. `place` runs their per-frame update. */
 function pictureOf(root: HTMLElement): TimelineHandle & { place: () => void } {
