@@ -7,46 +7,46 @@ import { words } from '../../../src/core/trace/words.ts'
 import { decidingSettingOf } from '../../../src/labs/client/explain/decidingSetting.ts'
 import * as kind from '../../../src/labs/client/trace/events.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
-import { dark, ordinary, rowOf } from '../../support/client/events.ts'
+import { dark, rowOf } from '../../support/client/events.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
 import { presetScenario, traceOf } from '../../support/run.ts'
 
-describe('the owner of a wait', () => {
+describe('what decides a wait', () => {
   test.each<readonly [name: string, scenario: Scenario, what: number, word: string | undefined, owner: string]>([
     [
       'a setup timeout',
       dark('2.7', 11_000),
       kind.CLOSE,
       undefined,
-      'setting socket.connection.setup.timeout.ms = 10 000 (default of Kafka 2.7)',
+      'setting socket.connection.setup.timeout.ms = 10000 (the default of Kafka 2.7)',
     ],
     [
-      'what follows from it',
+      'the disconnect after a setup timeout',
       dark('2.7', 11_000),
       kind.STATE,
       'CONNECTING',
-      'setting socket.connection.setup.timeout.ms = 10 000 (default of Kafka 2.7)',
+      'setting socket.connection.setup.timeout.ms = 10000 (the default of Kafka 2.7)',
     ],
     [
       'the draft’s own timeout',
       dark('kip-601-draft', 11_000),
       kind.CLOSE,
       undefined,
-      'setting connections.setup.timeout.ms = 10 000 (default of the KIP-601 draft)',
+      'setting connections.setup.timeout.ms = 10000 (the default of the KIP-601 draft)',
     ],
     [
       'the kernel',
       dark('2.6', 132_000),
       kind.KERNEL_TIMEOUT,
       undefined,
-      "kernel tcp_syn_retries = 6 (the kernel's default)",
+      'kernel tcp_syn_retries = 6 (the default of Linux)',
     ],
     [
-      'a caller that waited in vain',
+      'a send() that times out',
       dark('2.6', 61_000),
       kind.UNBLOCKED,
       undefined,
-      'setting max.block.ms = 60 000 (default of Kafka 2.6)',
+      'setting max.block.ms = 60000 (the default of Kafka 2.6)',
     ],
     [
       'a changed value',
@@ -55,29 +55,29 @@ describe('the owner of a wait', () => {
       }),
       kind.CLOSE,
       undefined,
-      'setting socket.connection.setup.timeout.ms = 3000 (changed from 10 000)',
+      'setting socket.connection.setup.timeout.ms = 3000 (changed from 10000)',
     ],
     [
       'a SYN of the linear phase',
       dark('2.6', 9_000),
       kind.SYN,
       '2',
-      "kernel tcp_syn_linear_timeouts = 4 (the kernel's default)",
+      'kernel tcp_syn_linear_timeouts = 4 (the default of Linux)',
     ],
-    ['a SYN after twice the wait before', dark('2.6', 9_000), kind.SYN, '6', 'kernel'],
+    ['a SYN after a doubled interval', dark('2.6', 9_000), kind.SYN, '6', 'kernel'],
     ['a TCP handshake', clientScenario(1, 50, [['2.7']]), kind.CONNECTED, undefined, 'client'],
   ])('%s', (_, scenario, what, word, expected) => {
     const trace = traceOf(scenario)
     const { owner, setting } = decidingSettingOf(trace, rowOf(trace, what, word), scenario, 0)
-    expect(ordinary(setting ? `${owner} ${setting.key} = ${setting.value} (${setting.origin})` : owner)).toBe(expected)
+    expect(setting ? `${owner} ${setting.key} = ${setting.value} (${setting.origin})` : owner).toBe(expected)
   })
 })
 
-describe('what the owner of a wait leaves open', () => {
+describe('the details of a wait', () => {
   const says = (scenario: Scenario, row: (trace: Trace) => number, variant = 0): string => {
     const trace = traceOf(scenario, variant)
     const { owner, setting, says: more = [] } = decidingSettingOf(trace, row(trace), scenario, variant)
-    return ordinary(`${owner} ${setting?.key ?? ''}: ${toPlainText(more)}`)
+    return `${owner} ${setting?.key ?? ''}: ${toPlainText(more)}`
   }
   const state = (to: string) => (trace: Trace) =>
     [...Array(trace.rows).keys()].findLast(
@@ -88,21 +88,21 @@ describe('what the owner of a wait leaves open', () => {
     const updated = (trace: Trace) => rowOf(trace, kind.METADATA, 'updated')
     const scenario = presetScenario('two-dead-of-three')
     expect(says(scenario, updated)).toBe(
-      'kernel tcp_syn_retries: Of the 131.11 s up to here: 131 s for the kernel (tcp_syn_retries = 6); 101 ms for a setting (retry.backoff.ms = 100).',
+      'kernel tcp_syn_retries: It takes 131.1 s to get here. The kernel (tcp_syn_retries=6) accounts for 131 s. retry.backoff.ms=100 accounts for 101 ms.',
     )
     expect(says(scenario, updated, 1)).toMatch(
-      /^setting socket\.connection\.setup\.timeout\.ms: Of the 20\.3 s up to here: 20 s in two waits for a setting \(socket/,
+      /^setting socket\.connection\.setup\.timeout\.ms: It takes 20\.3 s to get here\. socket\S+=10000 accounts for 20 s in 2 waits\./,
     )
   })
 
-  test('metadata that comes at once waited for nobody', () => {
+  test('immediate metadata has no wait to explain', () => {
     expect(says(clientScenario(1, 50, [['3.9']]), (trace) => rowOf(trace, kind.METADATA, 'updated'))).toBe('client : ')
   })
 
-  test('a timeout that is seen late: both settings', () => {
+  test('a timeout that is detected late names both settings', () => {
     const late = (trace: Trace) => rowOf(trace, kind.CLOSE)
     expect(says(presetScenario('dead-leader'), late, 2)).toBe(
-      'setting socket.connection.setup.timeout.ms: It was over at 10 000 ms, and seen 20 001 ms later: request.timeout.ms = 30 000 decided when, for which the loop had gone to sleep at 0 ms.',
+      'setting socket.connection.setup.timeout.ms: The timeout expires at 10,000 ms and is detected 20,001 ms late. The poll that starts at 0 ms waits for request.timeout.ms=30000.',
     )
     expect(says(presetScenario('dead-leader'), late, 3)).toBe('setting socket.connection.setup.timeout.ms: ')
   })
@@ -112,31 +112,31 @@ describe('what the owner of a wait leaves open', () => {
       'the kernel',
       dark('2.6', 9_000),
       'CONNECTING',
-      'kernel tcp_syn_retries: It goes on at the end of the run: its time would be over at 131 000 ms.',
+      'kernel tcp_syn_retries: The wait continues at the end of the run. Its timeout expires at 131,000 ms.',
     ],
     [
       'a setting',
       dark('2.7', 9_000),
       'CONNECTING',
-      'setting socket.connection.setup.timeout.ms: It goes on at the end of the run: its time would be over at 10 000 ms, which the first look after that would see.',
+      'setting socket.connection.setup.timeout.ms: The wait continues at the end of the run. Its timeout expires at 10,000 ms. The next poll after that would detect it.',
     ],
     [
       'nothing',
       clientScenario(1, 9_000, [['2.7']], { faults: [fault(1, 'stall')] }),
       'CHECKING_API_VERSIONS',
-      'world : It goes on at the end of the run. Nothing that is modelled here would end it; from Kafka 0.9 on connections.max.idle.ms (9 min by default) would.',
+      'world : The wait continues at the end of the run. No modeled timeout ends this wait. Since Kafka 0.9, connections.max.idle.ms (9 min by default) would end it.',
     ],
     [
       'a request’s timeout',
       clientScenario(1, 9_000, [['2.7']], { faults: [fault(1, 'mute')] }),
       'CHECKING_API_VERSIONS',
-      'setting request.timeout.ms: It goes on at the end of the run: its time would be over at 30 002 ms, which the first look after that would see.',
+      'setting request.timeout.ms: The wait continues at the end of the run. Its timeout expires at 30,002 ms. The next poll after that would detect it.',
     ],
-  ])('an attempt that goes on: %s would end it', (_, scenario, to, expected) => {
+  ])('%s would end an attempt in progress', (_, scenario, to, expected) => {
     expect(says(scenario, state(to))).toBe(expected)
   })
 
-  test('a look is owned by what the loop waits for', () => {
+  test('the setting behind its timeout decides a poll', () => {
     expect(says(dark('2.7', 11_000), (trace) => rowOf(trace, kind.POLL))).toBe('setting reconnect.backoff.ms: ')
   })
 })

@@ -11,11 +11,10 @@ import { armedTimersAt } from '../../../src/labs/client/explain/timers.ts'
 import { connectionResult } from '../../../src/labs/client/results/connections.ts'
 import * as kind from '../../../src/labs/client/trace/events.ts'
 import type { Scenario, Workload } from '../../../src/scenario/scenario.ts'
+import { causeText } from '../../support/client/events.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
 import { causesOf, sentence, variantDifference } from '../../support/results.ts'
 import { traceOf, tracesOf } from '../../support/run.ts'
-
-const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
 
 const dark = (until: number, ...variants: VariantSpec[]) =>
   clientScenario(1, until, variants, { faults: [fault(1, 'black hole')] })
@@ -41,28 +40,28 @@ describe('the sentence of a row', () => {
       'send() of 0.8.2 is bounded by its own setting',
       dark(50, ['0.8.2']),
       (trace) => rowOf(trace, kind.BLOCKED),
-      'send() blocks until metadata is there, for metadata.fetch.timeout.ms = 60 000 at most.',
+      'send() waits for metadata for up to 60 s (metadata.fetch.timeout.ms).',
     ],
     [
-      'a backoff that has counted since the start of the attempt is over when the kernel gives up',
+      'the backoff of 0.8.2 has ended when the kernel times out',
       leader(140_000, ['0.8.2']),
       (trace) => rowOf(trace, kind.STATE, 0, 'DISCONNECTED'),
-      'broker 1: CONNECTING → DISCONNECTED; it may be tried again at once: its reconnect backoff counts from the start of the attempt and was over at 10 ms.',
+      'The connection to broker 1 changes from CONNECTING to DISCONNECTED. The backoff counts from the start of the attempt and already ended at 10 ms.',
     ],
     [
-      'or goes on for a little, where the port is closed',
+      'the backoff of 0.8.2 outlasts a refused attempt',
       clientScenario(1, 200, [['0.8.2']], { faults: [fault(1, 'refuse')] }),
       (trace) => rowOf(trace, kind.STATE, 0, 'DISCONNECTED'),
-      'broker 1: CONNECTING → DISCONNECTED; it may be tried again from 111 ms on: its reconnect backoff counts from the start of the attempt.',
+      'The connection to broker 1 changes from CONNECTING to DISCONNECTED. The backoff counts from the start of the attempt and ends at 111 ms.',
     ],
     [
-      'in 0.9 it begins with the loss',
+      'the backoff of 0.9 starts at the disconnect',
       leader(140_000, ['0.9']),
       (trace) => rowOf(trace, kind.STATE, 0, 'DISCONNECTED'),
-      'broker 1: CONNECTING → DISCONNECTED; it may be tried again from 131 050 ms on.',
+      'The connection to broker 1 changes from CONNECTING to DISCONNECTED. The backoff ends at 131,050 ms.',
     ],
     [
-      'the loop of 0.8.2 waits for its answer without an end',
+      '0.8.2 waits for a response without a timeout',
       mute(1_000, ['0.8.2']),
       (trace) =>
         rowOf(
@@ -70,137 +69,133 @@ describe('the sentence of a row', () => {
           kind.POLL,
           Array.from({ length: trace.rows }, (_, r) => r).filter((r) => kindOf(trace, r) === kind.POLL).length - 1,
         ),
-      'The poll loop waits until something happens: a metadata request is in flight, and no timeout bounds its answer.',
+      'The poll waits without a timeout. A metadata request without a timeout is in flight.',
     ],
     [
-      'in the draft of KIP-19 a request ends alone',
+      'the KIP-19 draft times out a single request',
       mute(40_000, ['kip-19-draft']),
       (trace) => rowOf(trace, kind.EXPIRED),
-      'The time of METADATA request 0 to broker 1 is over (request.timeout.ms): it ends alone, and the connection stays open.',
+      'METADATA request 0 to broker 1 times out (request.timeout.ms). The connection stays open.',
     ],
     [
-      'and its select waits for the first deadline',
+      'the KIP-19 draft polls until the first deadline',
       mute(40_000, ['kip-19-draft']),
       (trace) => previousPoll(trace, previousPoll(trace, rowOf(trace, kind.EXPIRED))),
-      'The poll loop waits at most 30 000 ms: then the first request in flight would time out, by request.timeout.ms.',
+      'The poll waits up to 30 s. The first in-flight request then reaches request.timeout.ms.',
     ],
     [
-      'and a late answer says so',
+      'the KIP-19 draft discards a late response',
       clientScenario(1, 40_000, [['kip-19-draft', { 'request.timeout.ms': 1_000 }]], {
         faults: [fault(1, 'pause', 0, 5_000)],
       }),
       (trace) => rowOf(trace, kind.RECEIVE),
-      'The answer of broker 1 to METADATA request 0 arrives too late and is discarded: the request has timed out.',
+      'The response from broker 1 to METADATA request 0 arrives after the timeout. The client discards it.',
     ],
     [
-      'an attempt that is bound by no setting',
+      'an attempt without a setup timeout',
       dark(200, ['0.9']),
       (trace) => rowOf(trace, kind.CONNECT),
-      'The client opens a connection to broker 1: no setting bounds it, the kernel would end it after 131 s.',
+      'The client opens a connection to broker 1. It has no setup timeout and a kernel timeout of 131 s.',
     ],
   ])('%s', (_, scenario, row, says) => {
     const trace = traceOf(scenario)
-    expect(ordinary(sentence(trace, row(trace)))).toBe(says)
+    expect(sentence(trace, row(trace))).toBe(says)
   })
 })
 
-describe('verdicts', () => {
+describe('results', () => {
   test.each<
     readonly [name: string, scenario: Scenario, headline: number | undefined, sentence: string, caller: string]
   >([
     [
-      'a healthy cluster: the first update waits for retry.backoff.ms, and the request for the next look',
+      'in a healthy cluster, the update and then the request wait for retry.backoff.ms',
       clientScenario(1, 1_000, [['0.8.2']]),
       204,
-      'first metadata, from the first node tried',
-      'send() goes on after 204 ms',
+      'The first metadata arrives from the first broker tried',
+      'send() continues after 204 ms',
     ],
     [
-      'a mute broker is asked and not given up',
+      '0.8.2 keeps waiting for a broker that does not respond',
       mute(70_000, ['0.8.2']),
       undefined,
-      'no metadata within 70 s; one node tried in vain, one request not answered yet',
+      'No metadata arrives within 70 s. The client tries 1 broker without success. 1 request is in flight',
       'send() fails with a TimeoutException after 60 s',
     ],
     [
-      'the draft of KIP-19 asks it again and again by one connection',
+      'the KIP-19 draft retries on the same connection',
       mute(70_000, ['kip-19-draft']),
       undefined,
-      'no metadata within 70 s; one node tried in vain, two requests timed out, one request not answered yet',
+      'No metadata arrives within 70 s. The client tries 1 broker without success. 2 requests time out. 1 request is in flight',
       'send() fails with a TimeoutException after 60 s',
     ],
     [
-      '0.9 gives it up with its request, again and again',
+      '0.9 reconnects after each request timeout',
       mute(70_000, ['0.9']),
       undefined,
-      'no metadata within 70 s; one node tried in vain in three attempts, two requests timed out, one request not answered yet',
+      'No metadata arrives within 70 s. The client tries 1 broker without success, in 3 attempts. 2 requests time out. 1 request is in flight',
       'send() fails with a TimeoutException after 60 s',
     ],
     [
       'a handshake that stalls leaves an attempt open',
       clientScenario(1, 5_000, [['0.9']], { faults: [fault(1, 'stall')] }),
       undefined,
-      'no metadata within 5 s; one node tried in vain, one attempt still open',
+      'No metadata arrives within 5 s. The client tries 1 broker without success. 1 attempt is in progress',
       'send() is still blocked at the end of the run',
     ],
     [
       '0.9 opens connections to others meanwhile',
       clientScenario(3, 1_000, [['0.9']], { faults: [fault(2, 'black hole'), fault(3, 'black hole')] }),
       810,
-      'first metadata, while two attempts at other nodes went on',
-      'send() goes on after 810 ms',
+      'The first metadata arrives. 2 other attempts are in progress',
+      'send() continues after 810 ms',
     ],
     [
-      'a dead leader',
+      'an unreachable leader',
       leader(140_000, ['0.8.2']),
       131_000,
-      'gave broker 1 up; the kernel gave up once, eleven SYNs lost',
+      'The connection to broker 1 fails. 1 attempt times out in the kernel. 11 SYNs are lost',
       '',
     ],
     [
       'a leader that is CONNECTED is ready',
       clientScenario(2, 100, [['0.9']], { workload: leads }),
       2,
-      'broker 1 ready after 2 ms; nothing to give up',
+      'The client connects to broker 1',
       '',
     ],
   ])('%s', (_, scenario, headline, says, caller) => {
     const found = connectionResult(traceOf(scenario), scenario)
-    expect([found.headline, ordinary(toPlainText(found.sentence)), ordinary(toPlainText(found.caller))]).toEqual([
-      headline,
-      says,
-      caller,
-    ])
+    expect([found.headline, toPlainText(found.sentence), toPlainText(found.caller)]).toEqual([headline, says, caller])
   })
 })
 
 describe('differences', () => {
   test.each<readonly [name: string, scenario: Scenario, sentence: string]>([
     [
-      'nothing ends the wait of 0.8.2 for an answer, a setting that of 0.9 (KIP-19)',
+      '0.9 has a request timeout, and 0.8.2 does not (KIP-19)',
       mute(100_000, ['0.8.2'], ['0.9']),
-      'Neither has metadata within 100 s. 0.8.2: nothing that is modelled here ends the wait; from Kafka 0.9 on connections.max.idle.ms (9 min by default) would. 0.9: a setting ends the wait (request.timeout.ms = 30 000).',
+      'Neither variant gets metadata within 100 s. With 0.8.2, no modeled timeout ends the wait. Since Kafka 0.9, connections.max.idle.ms (9 min by default) would end it. With 0.9, request.timeout.ms=30000 ends the wait.',
     ],
     [
-      'a silent attempt is the kernel’s in both',
+      'the kernel ends the attempt in both',
       leader(140_000, ['0.8.2'], ['0.9']),
-      'In both the kernel ends the wait (tcp_syn_retries = 6): they do not differ.',
+      'In both variants, the kernel (tcp_syn_retries=6) ends the wait. The waits are equal.',
     ],
     [
       'the first update of 0.9 is held back, that of 2.6 is not',
       clientScenario(1, 1_000, [['0.9'], ['2.6']]),
-      '0.9: a setting ends the wait (retry.backoff.ms = 100). 2.6: nothing has to time out.',
+      'With 0.9, retry.backoff.ms=100 ends the wait. With 2.6, the network or the broker takes most of the time.',
     ],
   ])('%s', (_, scenario, says) => {
-    expect(ordinary(toPlainText(variantDifference(scenario, tracesOf(scenario), 0, 1).sentence))).toBe(says)
+    expect(toPlainText(variantDifference(scenario, tracesOf(scenario), 0, 1).sentence)).toBe(says)
   })
 })
 
-describe('who owned a wait, and why a row is there', () => {
+describe('deciding settings and causes', () => {
   const owner = (scenario: Scenario, row: (trace: Trace) => number): string => {
     const trace = traceOf(scenario)
     const found = decidingSettingOf(trace, row(trace), scenario, 0)
-    return `${found.owner} ${found.setting?.key ?? ''}: ${found.says ? ordinary(toPlainText(found.says)) : ''}`
+    return `${found.owner} ${found.setting?.key ?? ''}: ${found.says ? toPlainText(found.says) : ''}`
   }
 
   test.each<readonly [name: string, scenario: Scenario, row: (trace: Trace) => number, says: string]>([
@@ -211,50 +206,54 @@ describe('who owned a wait, and why a row is there', () => {
       'setting retry.backoff.ms: ',
     ],
     [
-      'the connect after a kernel timeout, for the next look and not for a backoff that was over',
+      'the connect after a kernel timeout waits for the next poll',
       dark(140_000, ['0.8.2']),
       (trace) => rowOf(trace, kind.CHOSEN, 1),
       'setting retry.backoff.ms: ',
     ],
     [
-      'a leader of 0.9, for its reconnect backoff',
+      '0.9 waits for the reconnect backoff of its leader',
       leader(270_000, ['0.9']),
       (trace) => rowOf(trace, kind.STATE, 2, 'CONNECTING'),
       'setting reconnect.backoff.ms: ',
     ],
     [
-      'a connection whose request nobody answers goes on',
+      'a request of 0.8.2 stays in flight',
       mute(9_000, ['0.8.2']),
       (trace) => rowOf(trace, kind.STATE, 0, 'CONNECTED'),
-      'world : It goes on at the end of the run. Nothing that is modelled here would end it; from Kafka 0.9 on connections.max.idle.ms (9 min by default) would.',
+      'world : The wait continues at the end of the run. No modeled timeout ends this wait. Since Kafka 0.9, connections.max.idle.ms (9 min by default) would end it.',
     ],
     [
-      'in 0.9 until its request timeout',
+      'a request of 0.9 would time out',
       mute(9_000, ['0.9']),
       (trace) => rowOf(trace, kind.STATE, 0, 'CONNECTED'),
-      'setting request.timeout.ms: It goes on at the end of the run: its time would be over at 30 202 ms, which the first look after that would see.',
+      'setting request.timeout.ms: The wait continues at the end of the run. Its timeout expires at 30,202 ms. The next poll after that would detect it.',
     ],
   ])('%s', (_, scenario, row, says) => expect(owner(scenario, row)).toBe(says))
 
-  test('the one node that 0.8.2 chooses again: the scan, the look, what asked for it', () => {
+  test('the causes of choosing the same node again in 0.8.2', () => {
     const trace = traceOf(dark(140_000, ['0.8.2']))
     const row = rowOf(trace, kind.CHOSEN, 1)
     expect(timeOfRow(trace, row)).toBeGreaterThan(131_000)
-    expect(causesOf(trace, row).map(({ link, says }) => `${link}: ${ordinary(toPlainText(says))}`)).toEqual([
-      'happened: leastLoadedNode chose broker 1: a metadata update was due. The scan begins at the same place for the whole life of the client, and the first node wins that has least in flight and no backoff to wait for.',
-      'looked: It sleeps in steps of retry.backoff.ms here, so it looks up to 98 ms late.',
-      'happened: The caller asks for new metadata.',
-      'happened: The run begins.',
+    expect(causesOf(trace, row).map((cause) => `${cause.link}: ${causeText(cause)}`)).toEqual([
+      'happened: The client chooses broker 1 for a metadata request. [An update is due, so it calls leastLoadedNode. The scan always starts at the same node. It chooses the first node that has the fewest in-flight requests and is not in backoff.]',
+      'looked: The client starts a poll that waits up to 97 ms. [No node is available, so the poll waits for the rest of the retry backoff (retry.backoff.ms).]',
+      'happened: The caller requests a metadata update.',
+      'happened: The run starts.',
     ])
   })
 
   test.each<readonly [name: string, scenario: Scenario, at: number, timers: string[]]>([
-    ['a request of 0.8.2 arms nothing', mute(9_000, ['0.8.2']), 5_000, ['metadata.fetch.timeout.ms: 55000']],
+    ['a request of 0.8.2 starts no timer', mute(9_000, ['0.8.2']), 5_000, ['metadata.fetch.timeout.ms: 55000']],
     [
-      'one of 0.9 its timeout',
+      'a request of 0.9 starts its timeout',
       mute(9_000, ['0.9']),
       5_000,
-      ['request timeout, METADATA to broker 1: 25202', "poll's wait, request.timeout.ms: 25203", 'max.block.ms: 55000'],
+      [
+        'request timeout, METADATA to broker 1: 25202',
+        'poll timeout, request.timeout.ms: 25203',
+        'max.block.ms: 55000',
+      ],
     ],
   ])('%s', (_, scenario, at, timers) => {
     expect(armedTimersAt(traceOf(scenario), at).map(({ name, deadline }) => `${name}: ${deadline - at}`)).toEqual(

@@ -40,7 +40,7 @@ const asking = (workload: Partial<ProduceWorkload>, faults: readonly Fault[] = [
   lab: 'requests',
 })
 
-describe('what is said of calls', () => {
+describe('remarks on calls', () => {
   const saidOf = (calls: readonly ProduceCall[], kafka?: string): string[] =>
     callRemarksOn(asking({ calls }, [], kafka)).map(({ call, path, says }) => {
       expect(path).toBe(`world.workload.calls.${call}`)
@@ -51,18 +51,18 @@ describe('what is said of calls', () => {
 
   // biome-ignore format: a case is one line.
   test.each<[string, readonly ProduceCall[], string[]]>([
-    ['nothing of what comes', [send(0, { count: 10 }), { at: 5, what: 'flush' }, { at: 9, what: 'close' }], []],
-    ['a call after the run', [send(150_001)], ['1: It never happens: it would be at 150.001 s, and the run ends at 150 s.']],
-    ['records after the run', [send(149_000, { count: 10, every: 500 })], ['1: Only 3 of its 10 records come before the run ends at 150 s.']],
-    ['a partition that is not there', [send(0, { partition: 2 })], ['1: There is no partition 2: the topic has partitions 0 to 1. Nothing is sent.']],
-    ['a send() after close()', [{ at: 9, what: 'close' }, send(10)], ['2: It comes after close() at 9 ms: send() throws.']],
-    ['one at the same instant, listed after it', [send(9), { at: 9, what: 'close' }, send(9)], ['3: It comes after close() at 9 ms: send() throws.']],
-    ['the last records', [send(0, { count: 10, every: 5 }), { at: 20, what: 'close' }], ['1: The last 5 of its records come after close() at 20 ms: send() throws.']],
-    ['a second close()', [{ at: 9, what: 'close' }, { at: 20, what: 'close', timeout: 5 }], ['2: close() was called before, at 9 ms.']],
-    ['more records than there may be', [send(0, { count: 9000 }), send(0, { count: 1001 }), send(5)], ['2: The first 10 000 records of all calls are sent, and no more.']],
-  ])('%s', (_, calls, expected) => expect(saidOf(calls).map((each) => each.replaceAll('\u202f', ' '))).toEqual(expected))
+    ['none for valid calls', [send(0, { count: 10 }), { at: 5, what: 'flush' }, { at: 9, what: 'close' }], []],
+    ['a call after the run', [send(150_001)], ['1: This call at 150.001 s is never made. The run ends at 150 s.']],
+    ['records after the run', [send(149_000, { count: 10, every: 500 })], ['1: Only 3 of 10 records are sent before the run ends at 150 s.']],
+    ['a partition that is not there', [send(0, { partition: 2 })], ['1: Nothing is sent, because partition 2 does not exist. The topic has partitions 0 to 1.']],
+    ['a send() after close()', [{ at: 9, what: 'close' }, send(10)], ['2: send() throws, because close() was called at 9 ms.']],
+    ['one at the same instant, listed after it', [send(9), { at: 9, what: 'close' }, send(9)], ['3: send() throws, because close() was called at 9 ms.']],
+    ['the last records', [send(0, { count: 10, every: 5 }), { at: 20, what: 'close' }], ['1: send() throws for 5 records after close() at 20 ms.']],
+    ['a second close()', [{ at: 9, what: 'close' }, { at: 20, what: 'close', timeout: 5 }], ['2: close() was already called at 9 ms.']],
+    ['more records than the limit', [send(0, { count: 9000 }), send(0, { count: 1001 }), send(5)], ['2: Only the first 10,000 records of the scenario are sent.']],
+  ])('%s', (_, calls, expected) => expect(saidOf(calls)).toEqual(expected))
 
-  test('that 0.8.2 has neither flush() nor a close() with a time', () => {
+  test('0.8.2 has neither flush() nor close(timeout)', () => {
     expect(
       saidOf(
         [
@@ -72,39 +72,41 @@ describe('what is said of calls', () => {
         '0.8.2',
       ),
     ).toEqual([
-      '1: Kafka 0.8.2 has no flush(): nothing is called there.',
-      '2: In Kafka 0.8.2 close() takes no time: it waits as long as it takes.',
+      '1: flush() does not exist in Kafka 0.8.2, so the call is skipped there.',
+      '2: close() has no timeout in Kafka 0.8.2. It waits until all requests complete.',
     ])
   })
 
-  test('a newer release that is to do without them is named as the variant is', () => {
+  test('a variant that switches them off is named', () => {
     const scenario = edit.setSwitchOverrides(asking({ calls: [{ at: 5, what: 'flush' }] }), 0, {
       'producer.boundedClose': false,
     })
     const named = edit.setVariantName(scenario, 0, 'no flush')
-    expect(callRemarksOn(named).map(({ says }) => says)).toEqual(['no flush has no flush(): nothing is called there.'])
+    expect(callRemarksOn(named).map(({ says }) => says)).toEqual([
+      'flush() does not exist in no flush, so the call is skipped there.',
+    ])
   })
 
-  test('nothing where nobody sends records', () => expect(callRemarksOn(defaultPreset.scenario)).toEqual([]))
+  test('none in a scenario without records', () => expect(callRemarksOn(defaultPreset.scenario)).toEqual([]))
 })
 
-describe('what is said of faults of records', () => {
+describe('remarks on faults that affect records', () => {
   const takesOver = fault('take over', 5, 9, { partition: 0 })
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, string[]]>([
-    ['nothing of a leader that moves while its broker cannot be reached', asking({}, [hole, takesOver]), []],
-    ['nothing of two partitions that move at once', asking({}, [takesOver, { ...takesOver, partition: 1 }]), []],
-    ['they do nothing where nobody sends records', withFaults([takesOver]), ['1: It concerns records only, and nobody sends any here.']],
-    ['a partition that is not there cannot be taken over', asking({}, [{ ...takesOver, partition: 7 }]), ['1: There is no partition 7 now: the topic has 2, counted from 0.']],
-    ['no error comes out of a black hole', asking({}, [hole, fault('answer error', 5)]), ['2: It has no effect: fault 1 (black hole) lasts as long, and nothing passes either way.']],
-    ['nor from a broker that is mute', asking({}, [fault('mute', 0, undefined, { answers: 'all but PRODUCE' }), fault('answer error', 5)]), ['2: It has no effect: fault 1 (mute) lasts as long, and no PRODUCE is answered.']],
-    ['of two errors the first is answered', asking({}, [fault('answer error', 0), fault('answer error', 5, 9, { error: 'REQUEST_TIMED_OUT' })]), ['2: It has no effect: fault 1 (answer error) lasts as long, and decides.']],
-    ['a broker that answers nothing answers no less', asking({}, [fault('mute', 0), fault('mute', 5, 9, { answers: 'API versions' })]), ['2: It has no effect: fault 1 (mute) lasts as long, and nothing is answered.']],
-    ['the other way round it is mute to more', asking({}, [fault('mute', 0, undefined, { answers: 'all but PRODUCE' }), fault('mute', 5, 9)]), ['2: From 5 ms to 9 ms fault 1 (mute) holds too.']],
+    ['none for a leader change to an unreachable broker', asking({}, [hole, takesOver]), []],
+    ['none for 2 partitions that move at once', asking({}, [takesOver, { ...takesOver, partition: 1 }]), []],
+    ['a scenario without records', withFaults([takesOver]), ['1: This fault affects only records, and this scenario sends none.']],
+    ['a partition that does not exist', asking({}, [{ ...takesOver, partition: 7 }]), ['1: Partition 7 does not exist. The topic has 2 partitions, numbered from 0.']],
+    ['dropped packets hide an error', asking({}, [hole, fault('answer error', 5)]), ['2: This fault has no effect. It is covered by fault 1 (drops all packets), which blocks both directions.']],
+    ['a broker that does not respond returns no error', asking({}, [fault('mute', 0, undefined, { answers: 'all but PRODUCE' }), fault('answer error', 5)]), ['2: This fault has no effect. It is covered by fault 1 (stops responding), which prevents responses to PRODUCE.']],
+    ['the first of 2 errors applies', asking({}, [fault('answer error', 0), fault('answer error', 5, 9, { error: 'REQUEST_TIMED_OUT' })]), ['2: This fault has no effect. It is covered by fault 1 (returns an error), which takes precedence.']],
+    ['no responses at all covers no responses to some requests', asking({}, [fault('mute', 0), fault('mute', 5, 9, { answers: 'API versions' })]), ['2: This fault has no effect. It is covered by fault 1 (stops responding), which prevents all responses.']],
+    ['no responses to PRODUCE does not cover other requests', asking({}, [fault('mute', 0, undefined, { answers: 'all but PRODUCE' }), fault('mute', 5, 9)]), ['2: From 5 ms to 9 ms, fault 1 (stops responding) also applies.']],
   ])('%s', (_, scenario, expected) => expect(textOf(scenario)).toEqual(expected))
 })
 
-describe('nothing is said', () => {
+describe('there is no remark in the case', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, readonly Fault[]]>([
     ['of a fault at 0', [hole]],
@@ -113,13 +115,13 @@ describe('nothing is said', () => {
     ['of faults of two addresses', [fault('refuse', 0, undefined, { address: 1 }), fault('mute', 5, undefined, { address: 2 })].map((each) => ({ ...each, node: 0 }))],
     ['of a fault that is off', [hole, fault('mute', 5, 9, { on: false })]],
     ['of a message that is lost while the broker is slow', [fault('slow link', 0), lose('SYN')]],
-    ['of connections that are forgotten while it pauses', [fault('pause', 0), fault('forget connections', 5)]],
+    ['of connections that are lost during a pause', [fault('pause', 0), fault('forget connections', 5)]],
   ])('%s', (_, faults) => {
     const twoAddresses = edit.setNode(withFaults(faults), 0, { addresses: 2 })
     expect(textOf(twoAddresses)).toEqual([])
   })
 
-  test('where one is on in this variant and the other in that', () => {
+  test('of faults in different variants', () => {
     const apart = edit.setVariantFault(
       edit.setVariantFault(withFaults([hole, fault('mute', 5)]), 0, 0, false),
       1,
@@ -133,53 +135,53 @@ describe('nothing is said', () => {
 describe('a fault that cannot happen', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Fault, string]>([
-    ['its broker is not there', { ...hole, node: 5 }, 'There is no broker 6 now: the fault is kept for when there is one.'],
-    ['its address is not there', { ...hole, address: 2 }, 'The name of broker 1 has only one address: at address 2 nothing happens.'],
-    ['it lies beyond the end', fault('stop', 200_000), 'It never happens: it would begin at 200 s, and the run ends at 150 s.'],
-    ['it begins with the end', fault('stop', 150_000), 'It begins at 150 s, in the very millisecond in which the run ends.'],
-    ['nothing is connected yet', fault('forget connections', 0), 'At 0 nothing is connected yet: there is nothing to forget.'],
+    ['its broker does not exist', { ...hole, node: 5 }, 'Broker 6 does not exist. The fault applies once you add it.'],
+    ['its address does not exist', { ...hole, address: 2 }, 'Address 2 does not exist, because broker 1 has only 1 address.'],
+    ['it starts after the run', fault('stop', 200_000), 'This fault has no effect. It starts at 200 s, but the run ends at 150 s.'],
+    ['it starts when the run ends', fault('stop', 150_000), 'This fault starts at 150 s, in the last millisecond of the run.'],
+    ['nothing is connected yet', fault('forget connections', 0), 'This fault has no effect, because no connection exists at 0 s.'],
   ])('%s', (_, only, says) => {
     expect(clientFaultRemarks(withFaults([only]))).toEqual([{ path: 'world.faults.0', fault: 0, says }])
   })
 })
 
-describe('a fault without effect beside another one', () => {
+describe('a fault that another one covers', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, readonly Fault[], string[]]>([
-    ['a SYN that is lost in a black hole', [hole, lose('SYN')], ['2: It has no effect: fault 1 (black hole) lasts as long, and nothing passes either way.']],
-    ['an answer that is lost where nothing comes back', [cutFrom(0), lose('answer')], ['2: It has no effect: fault 1 (cut link) lasts as long, and nothing comes back.']],
-    ['a SYN-ACK of a broker that refuses', [fault('refuse', 0), lose('SYN-ACK')], ['2: It has no effect: fault 1 (refuse) lasts as long, and nobody listens.']],
-    ['a pause of a stopped broker', [fault('stop', 0), fault('pause', 5, 9)], ['2: It has no effect: fault 1 (stop) lasts as long, and nobody listens.']],
-    ['a full backlog that nobody reaches', [fault('backlog full', 5, 9), fault('unreachable', 0)], ['1: It has no effect: fault 2 (unreachable) lasts as long, and nothing arrives.']],
-    ['a slow link in a black hole', [hole, fault('slow link', 5)], ['2: It has no effect: fault 1 (black hole) lasts as long, and nothing passes either way.']],
-    ['the same again', [fault('mute', 0), fault('mute', 5, 9)], ['2: It has no effect: fault 1 (mute) lasts as long, and does the same.']],
-    ['a link that is cut twice', [cutTo(0), cutTo(5)], ['2: It has no effect: fault 1 (cut link) lasts as long, and nothing arrives.']],
+    ['a lost SYN while all packets are dropped', [hole, lose('SYN')], ['2: This fault has no effect. It is covered by fault 1 (drops all packets), which blocks both directions.']],
+    ['a lost response on a cut link', [cutFrom(0), lose('answer')], ['2: This fault has no effect. It is covered by fault 1 (has a cut link), which blocks packets from the broker.']],
+    ['a SYN-ACK of a broker that refuses', [fault('refuse', 0), lose('SYN-ACK')], ['2: This fault has no effect. It is covered by fault 1 (refuses connections), which closes the port.']],
+    ['a pause of a stopped broker', [fault('stop', 0), fault('pause', 5, 9)], ['2: This fault has no effect. It is covered by fault 1 (stops), which closes the port.']],
+    ['a full backlog of an unreachable broker', [fault('backlog full', 5, 9), fault('unreachable', 0)], ['1: This fault has no effect. It is covered by fault 2 (is unreachable), which blocks packets to the broker.']],
+    ['a slow link while all packets are dropped', [hole, fault('slow link', 5)], ['2: This fault has no effect. It is covered by fault 1 (drops all packets), which blocks both directions.']],
+    ['the same fault twice', [fault('mute', 0), fault('mute', 5, 9)], ['2: This fault has no effect. It is covered by fault 1 (stops responding), which does the same.']],
+    ['a link that is cut twice', [cutTo(0), cutTo(5)], ['2: This fault has no effect. It is covered by fault 1 (has a cut link), which blocks packets to the broker.']],
   ])('%s', (_, faults, says) => expect(textOf(withFaults(faults))).toEqual(says))
 
-  test('has one in the variant where the other is off', () => {
+  test('has an effect in a variant in which the other is off', () => {
     const own = edit.setVariantFault(withFaults([hole, lose('SYN')]), 1, 0, false)
     expect(textOf(own)).toEqual([])
   })
 })
 
-describe('of two that overlap', () => {
+describe('overlapping faults', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, readonly Fault[], string[]]>([
-    ['the path decides before the listener, yet a stop still ends connections', [hole, fault('stop', 1000, 2000)], ['2: From 1 s to 2 s fault 1 (black hole) decides: nothing passes either way.']],
-    ['the listener decides before the process', [fault('mute', 0, 5000), fault('refuse', 1000)], ['1: From 1 s to 5 s fault 2 (refuse) decides: nobody listens.']],
-    ['the word of a router decides before the listener', [fault('refuse', 0, 5000), fault('unreachable', 1000)], ['1: From 1 s to 5 s fault 2 (unreachable) decides: nothing arrives.']],
-    ['of equal ones the one that began earlier', [fault('black hole', 1000), fault('black hole', 0, 5000)], ['1: From 1 s to 5 s fault 2 (black hole), which began earlier, decides: nothing passes either way.']],
-    ['the two ways of a link are both cut', [cutTo(0, 5000), cutFrom(1000)], ['2: From 1 s to 5 s fault 1 (cut link) holds too.']],
-    ['a black hole takes the way back, too', [cutTo(0), fault('black hole', 1000)], ['2: From 1 s on fault 1 (cut link) holds too.']],
-    ['mute and pause hold both', [fault('pause', 0, 5000), fault('mute', 1000)], ['1: From 1 s to 5 s fault 2 (mute) holds too.']],
-    ['a refusal comes late over a slow link', [fault('slow link', 0, 5000), fault('refuse', 1000)], ['1: From 1 s to 5 s fault 2 (refuse) holds too.']],
-    ['two slow links add up', [fault('slow link', 0, 5000), fault('slow link', 1000)], ['2: From 1 s to 5 s fault 1 (slow link) holds too: what both slow down is slowed by their sum.']],
-    ['a full backlog does not keep an open connection from falling silent', [fault('backlog full', 0), fault('mute', 1000, 1500)], ['2: From 1 s to 1.5 s fault 1 (backlog full) holds too.']],
-    ['the first of the list comes first where both begin in one millisecond', [fault('stall', 7), fault('mute', 7)], ['2: It begins in the same millisecond as fault 1 (stall), which comes first.', '2: From 7 ms on fault 1 (stall) holds too.']],
-    ['a lost message comes after what began with it', [fault('mute', 7), fault('lose message', 7)], ['2: It begins in the same millisecond as fault 1 (mute), which comes first.']],
+    ['the path decides before the listener, yet a stop still ends connections', [hole, fault('stop', 1000, 2000)], ['2: From 1 s to 2 s, fault 1 (drops all packets) takes precedence. It blocks both directions.']],
+    ['the listener decides before the process', [fault('mute', 0, 5000), fault('refuse', 1000)], ['1: From 1 s to 5 s, fault 2 (refuses connections) takes precedence. It closes the port.']],
+    ['an ICMP error takes precedence over a closed port', [fault('refuse', 0, 5000), fault('unreachable', 1000)], ['1: From 1 s to 5 s, fault 2 (is unreachable) takes precedence. It blocks packets to the broker.']],
+    ['the earlier of 2 equal faults takes precedence', [fault('black hole', 1000), fault('black hole', 0, 5000)], ['1: From 1 s to 5 s, fault 2 (drops all packets) takes precedence because it starts earlier. It blocks both directions.']],
+    ['the two ways of a link are both cut', [cutTo(0, 5000), cutFrom(1000)], ['2: From 1 s to 5 s, fault 1 (has a cut link) also applies.']],
+    ['dropping all packets adds the other direction', [cutTo(0), fault('black hole', 1000)], ['2: From 1 s on, fault 1 (has a cut link) also applies.']],
+    ['a pause and missing responses both apply', [fault('pause', 0, 5000), fault('mute', 1000)], ['1: From 1 s to 5 s, fault 2 (stops responding) also applies.']],
+    ['a refusal comes late over a slow link', [fault('slow link', 0, 5000), fault('refuse', 1000)], ['1: From 1 s to 5 s, fault 2 (refuses connections) also applies.']],
+    ['two slow links add up', [fault('slow link', 0, 5000), fault('slow link', 1000)], ['2: From 1 s to 5 s, fault 1 (has a slow link) also applies. Delays in the same direction add up.']],
+    ['a full backlog does not hide missing responses', [fault('backlog full', 0), fault('mute', 1000, 1500)], ['2: From 1 s to 1.5 s, fault 1 (has a full listen backlog) also applies.']],
+    ['the first of the list comes first where both begin in one millisecond', [fault('stall', 7), fault('mute', 7)], ['2: This fault starts in the same millisecond as fault 1 (stalls the handshake), which is applied first.', '2: From 7 ms on, fault 1 (stalls the handshake) also applies.']],
+    ['a lost message is applied after a fault with the same start', [fault('mute', 7), fault('lose message', 7)], ['2: This fault starts in the same millisecond as fault 1 (stops responding), which is applied first.']],
   ])('%s', (_, faults, says) => expect(textOf(withFaults(faults))).toEqual(says))
 
-  test('two hundred on one broker say no more of each than can be read', () => {
+  test('a fault has at most 3 remarks on overlaps', () => {
     const all = Array.from({ length: 200 }, (_, i) => fault(i % 2 ? 'stop' : 'mute', i * 10, 100_000 + i * 10))
     const counts = new Map<number, number>()
     for (const { fault: of } of clientFaultRemarks(withFaults(all))) counts.set(of, (counts.get(of) ?? 0) + 1)

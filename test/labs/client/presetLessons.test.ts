@@ -36,14 +36,14 @@ const tried = (scenario: Scenario, variant: number): string =>
 
 const ofWorld = (id: string, change: Parameters<typeof edit.setWorld>[1]) => edit.setWorld(of(id), change)
 
-describe('refused, unreachable, black hole', () => {
+describe('refused, unreachable or dropped', () => {
   const scenario = of('refused-unreachable-black-hole')
 
-  test('what is said costs milliseconds or ARP’s three seconds, and silence the kernel’s whole schedule', () => {
+  test('an error takes milliseconds, ARP 3 s, and dropped packets the whole kernel timeout', () => {
     expect(firstMetadata(scenario)).toEqual([109, 109, 3107, 131_107])
   })
 
-  test('each variant meets the same broker in its own way, and then goes to the other', () => {
+  test('each variant fails differently on the same broker, and then tries the other', () => {
     const ends = scenario.variants.map((_, i) =>
       rowTexts(traceOf(scenario, i), [REFUSED, UNREACHABLE, KERNEL_TIMEOUT], 1),
     )
@@ -56,7 +56,7 @@ describe('refused, unreachable, black hole', () => {
     expect(scenario.variants.map((_, i) => tried(scenario, i))).toEqual(['12', '12', '12', '12'])
   })
 
-  test('fewer SYNs shorten the silence, and nothing that somebody says', () => {
+  test('fewer SYNs shorten only the wait for dropped packets', () => {
     const fewer = ofWorld('refused-unreachable-black-hole', {
       kernel: { release: '6.5', synRetries: 2, linearTimeouts: 4 },
     })
@@ -102,7 +102,7 @@ describe('the kernel decides', () => {
   })
 })
 
-describe('three addresses, the first one dead', () => {
+describe('three addresses, the first one unreachable', () => {
   const scenario = of('three-addresses')
 
   test('2.4.0 stays with the first; 2.6 needs the kernel’s time for the second, and 2.7 its setup timeout', () => {
@@ -122,7 +122,7 @@ describe('three addresses, the first one dead', () => {
 describe('TCP is up, and TLS never ends (G12)', () => {
   const scenario = of('tls-stall')
 
-  test('2.7 takes the open connection for set up and asks nobody else; 3.9 gives it up after its setup timeout', () => {
+  test('2.7 keeps the stalled connection, and 3.9 closes it after its setup timeout', () => {
     expect(firstMetadata(scenario)).toEqual([undefined, 10_156])
     expect(rowTexts(traceOf(scenario, 0), [CONNECT, CONNECTED, CLOSE])).toEqual([
       '0 CONNECT broker 1',
@@ -142,7 +142,7 @@ describe('TCP is up, and TLS never ends (G12)', () => {
 describe('a stale connecting node (G7)', () => {
   const scenario = of('stale-connecting-node')
 
-  test('nobody else is asked while it connects: for the kernel’s time, or for the setup timeout', () => {
+  test('no other node is tried until the kernel or the setup timeout ends the attempt', () => {
     const connects = scenario.variants.map((_, i) =>
       rowTexts(traceOf(scenario, i), [CONNECT]).map((row) => row.split(' ')[0]),
     )
@@ -200,7 +200,7 @@ test('with a higher maximum the leader is found later, and asked less often', ()
 describe('the draft against what shipped (G23)', () => {
   const scenario = of('draft-against-shipped')
 
-  test('both find the living one after four setup timeouts, the draft without a retry backoff between', () => {
+  test('both find the healthy server after four setup timeouts, the draft without a retry backoff between', () => {
     expect(firstMetadata(scenario)).toEqual([40_194, 6, 40_598])
     expect(attempts(scenario, 0).map((each) => each.split(' ')[0])).toEqual([
       '0-10047',
@@ -218,7 +218,7 @@ describe('the draft against what shipped (G23)', () => {
     ])
   })
 
-  test('by its other reading the draft asks first whom it asked last', () => {
+  test('the other tie-break tries the healthy server first instead of last', () => {
     expect(tried(scenario, 0)).toMatch(/^\d{4}5$/)
     expect(tried(scenario, 1)).toBe('5')
   })
@@ -227,7 +227,7 @@ describe('the draft against what shipped (G23)', () => {
 describe('0.8.2 starves (G1)', () => {
   const scenario = of('starved')
 
-  test('it tries the one dead server again and again; 0.9 and 2.7 meet it first, too, and go on', () => {
+  test('it retries the unreachable server, while 0.9 and 2.7 try another', () => {
     expect(firstMetadata(scenario)).toEqual([undefined, 204, 10_154])
     const exact = ofWorld('starved', { selectOvershootMs: 0 })
     expect(rowTexts(traceOf(exact, 0), [CONNECT])).toEqual([
@@ -253,7 +253,7 @@ describe('0.8.2 starves (G1)', () => {
 describe('0.9 fans out (G2)', () => {
   const scenario = of('fan-out')
 
-  test('it connects to several within one millisecond, and the living one is among them', () => {
+  test('it connects to several within one millisecond, and the healthy server is among them', () => {
     expect(firstMetadata(scenario)).toEqual([204, 127_107, 20_302])
     expect(rowTexts(traceOf(scenario, 0), [CONNECT, CONNECTED]).slice(0, 5)).toEqual([
       '101 CONNECT broker 4',
@@ -278,7 +278,7 @@ describe('every known broker has gone (G16)', () => {
   const rebootstraps = (of: Scenario, variant: number): string[] =>
     rowTexts(traceOf(of, variant), [METADATA], 1).filter((row) => row.endsWith('rebootstrap'))
 
-  test('refused, 3.9 goes back once both brokers are in their backoff, if it may; silent, only 4.0 does, after five minutes', () => {
+  test('3.9 can rebootstrap after refusals, but only 4.0 does after dropped packets', () => {
     expect(firstMetadata(scenario)).toEqual([undefined, 11_548, undefined, 301_034])
     expect([0, 1, 2, 3].map((variant) => rebootstraps(scenario, variant))).toEqual([
       [],
@@ -321,7 +321,7 @@ describe('a rolling restart', () => {
     expect(leader(1).at(-1)).toBe('17773- broker 1 ready')
   })
 
-  test('after silence it is found by the kernel’s next SYN', () => {
+  test('after dropped packets it is found by the kernel’s next SYN', () => {
     const silent = edit.addFault(scenario, { at: 15_000, until: 25_000, kind: 'black hole', node: 0, on: true })
     const trace = traceOf(silent, 0)
     const back = connectionAttemptsIn(trace, trace.rows).filter(
@@ -331,7 +331,7 @@ describe('a rolling restart', () => {
     expect(back?.readyAt).toBe(26_595)
   })
 
-  test('nobody notices that a leader is cut off while nothing is sent to it, but for a kernel that probes soon', () => {
+  test('only keepalive probes detect a cut link to an idle leader', () => {
     expect(leader(2)).toEqual(['0- broker 1 ready'])
     // Idle for 2 s after the response at 4 ms, then 3 probes. The SYN at 16055 ms is the first after the link recovers.
     expect(leader(3)).toEqual(['0-9008 broker 1 ready', '9059- broker 1 ready'])

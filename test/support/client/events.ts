@@ -5,11 +5,10 @@ import { kinds } from '../../../src/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, type Trace } from '../../../src/core/trace/trace.ts'
 import { words } from '../../../src/core/trace/words.ts'
 import * as kind from '../../../src/labs/client/trace/events.ts'
+import type { CauseLink } from '../../../src/results/result.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { causesOf } from '../results.ts'
 import { clientScenario, fault } from './scenario.ts'
-
-export const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
 
 /** The first event of a kind. If `word` is given, the event's first word field must match it. */
 export function rowOf(trace: Trace, what: number, word?: string): number {
@@ -21,8 +20,12 @@ export function rowOf(trace: Trace, what: number, word?: string): number {
   throw new Error(`no such row: ${kinds[what]?.name} ${word ?? ''}`)
 }
 
+/** The sentence of a cause, with its details in brackets. */
+export const causeText = ({ says, details }: CauseLink): string =>
+  `${toPlainText(says)}${details ? ` [${toPlainText(details)}]` : ''}`
+
 export const chain = (trace: Trace, row: number): string[] =>
-  causesOf(trace, row).map(({ at, link, says }) => ordinary(`${at} ${link}: ${toPlainText(says)}`))
+  causesOf(trace, row).map((cause) => `${cause.at} ${cause.link}: ${causeText(cause)}`)
 
 export const dark = (kafka: string, until: number): Scenario =>
   clientScenario(1, until, [[kafka]], { faults: [fault(1, 'black hole')] })

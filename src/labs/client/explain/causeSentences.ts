@@ -151,6 +151,7 @@ export function describeExpiredMetadata(trace: Trace, row: number): CauseText {
 const pollWaitTexts: readonly (readonly [rule: number, text: string])[] = [
   [rule.WAIT_SETUP, 'The caller needs a connecting node, so the poll waits for the whole setup timeout'],
   [rule.WAIT_RETRY, 'The poll waits until the next metadata update is allowed'],
+  [rule.WAIT_NO_NODE, 'No node is available, so the poll waits for the rest of the retry backoff'],
   [rule.WAIT_RECONNECT, 'The poll waits until a reconnect backoff ends'],
   [rule.WAIT_DEADLINE, 'The poll waits until the first in-flight request would time out'],
 ]
@@ -160,7 +161,7 @@ export function describePollDelay(trace: Trace, poll: number): CauseText {
   const { setting } = ruleOf(trace, poll)
   if (setting === undefined) return explained('The client starts a poll.', ruleSentence(trace, poll))
   const length = linkedNumber(formatSecondsOrMillis(fieldOf(trace, poll, 1)), poll)
-  if (hasRule(trace, poll, rule.WAIT_BACKOFF) || hasRule(trace, poll, rule.WAIT_NO_NODE)) {
+  if (hasRule(trace, poll, rule.WAIT_BACKOFF)) {
     // A select can return later than its timeout.
     const late = formatSecondsOrMillis(fieldOf(trace, poll, 2) - timeOfRow(trace, poll))
     return {
