@@ -49,6 +49,8 @@ export type WidthOf = (text: string, font: string) => number
 
 /** The minimum gap between two labels. */
 const GAP = 6
+/** Labels outside of spans keep this much further apart, so that they do not read as one. */
+const OUTSIDE_MARGIN = 12
 /** The height of a label at the default font size. */
 export const LINE_HEIGHT = 13
 /** A label does not look for a gap between more obstacles than this. */
@@ -102,7 +104,8 @@ export class LabelPlacer {
         if (!place) return true
         found.push(place)
         shown.add(shortest)
-        this.taken.push({ y: place.y, from: place.x, to: place.x + widthOf(place.text, place.font) })
+        const margin = rank > LABEL_RANK.inside ? OUTSIDE_MARGIN : 0
+        this.taken.push({ y: place.y, from: place.x - margin, to: place.x + widthOf(place.text, place.font) + margin })
         return false
       })
     }

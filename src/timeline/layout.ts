@@ -101,8 +101,8 @@ function laneBox(lane: Lane, top: number, { narrow, scale, isLast }: LaneOptions
     scale,
     isLast,
   )
-  // The label row is mostly empty, so it also serves as padding unless it holds messages.
-  const padding = words && lane.tracks.every(({ mark }) => mark !== 'message') ? 0 : LANE_PADDING * scale
+  // The label row is mostly empty, so it also separates two lanes unless it holds messages.
+  const padding = words && !isLast && lane.tracks.every(({ mark }) => mark !== 'message') ? 0 : LANE_PADDING * scale
   const height = Math.ceil(Math.max(bottom + padding - top, lane.about ? MIN_HEIGHT_WITH_SUBTITLE * scale : 0))
   return {
     top,

@@ -112,7 +112,7 @@ function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
       const fill = tile(HATCH, (pen) => {
         pen.fillStyle = token('card')
         pen.fillRect(0, 0, HATCH, HATCH)
-        hatch(pen, token('backoff'), 2.6)
+        hatch(pen, token('backoff'), 1.8)
       })
       return { ...plain('backoff', 'ink'), fill }
     }

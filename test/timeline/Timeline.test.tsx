@@ -3,14 +3,15 @@
 import { act, fireEvent, render, screen } from '@testing-library/react'
 import { createRef } from 'react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { layoutOf } from '../../src/timeline/layout.ts'
+import { layoutOf, RIGHT_MARGIN } from '../../src/timeline/layout.ts'
 import type { TimelineViewState, ViewStateSource } from '../../src/timeline/renderer.ts'
 import { Timeline, type TimelineHandle, type TimelineProps } from '../../src/timeline/Timeline.tsx'
+import { type CanvasLog, stubCanvas } from '../support/canvas.ts'
 import { laneGroupOf } from '../support/lanes.ts'
 
 const RUN = 1000
 /** Makes 1 pixel of the plot equal 1 ms. */
-const WIDTH = layoutOf([]).left + RUN + 14
+const WIDTH = layoutOf([]).left + RUN + RIGHT_MARGIN
 
 const caller = laneGroupOf(['caller', 'waits', ['span', [0, 400, 'failed', 'blocked', 7]]])
 const groups = [
@@ -22,42 +23,14 @@ const groups = [
   },
 ]
 
-/** A fake canvas that accepts every call and draws nothing. Text measures 6 pixels per character. */
-function blankCanvas(): CanvasRenderingContext2D {
-  const known: Record<string, unknown> = {
-    measureText: (text: string) => ({ width: 6 * text.length }),
-    createImageData: (width: number) => ({ width, data: new Uint8ClampedArray(4 * width) }),
-    createPattern: () => null,
-  }
-  return new Proxy(known, {
-    get: (_, name: string) => known[name] ?? (() => undefined),
-  }) as unknown as CanvasRenderingContext2D
-}
-
-class Nothing {
-  observe() {}
-  disconnect() {}
-  moveTo() {}
-  lineTo() {}
-  rect() {}
-  closePath() {}
-}
-
+let canvas: CanvasLog
 let still = false
 
 beforeEach(() => {
   still = false
-  vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockImplementation(blankCanvas as never)
+  canvas = stubCanvas()
   vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(WIDTH)
-  vi.stubGlobal('ResizeObserver', Nothing)
-  vi.stubGlobal('Path2D', Nothing)
-  vi.stubGlobal(
-    'OffscreenCanvas',
-    class {
-      getContext = () => null
-    },
-  )
-  vi.stubGlobal('matchMedia', () => ({ matches: still }))
+  vi.stubGlobal('matchMedia', (query: string) => ({ matches: still && query.includes('motion') }))
   vi.stubGlobal(
     'PointerEvent',
     class extends MouseEvent {
@@ -105,7 +78,6 @@ async function mount(props: Partial<TimelineProps> = {}) {
   const heard = { onView: vi.fn(), onCursor: vi.fn(), onSelect: vi.fn(), onDrawn: vi.fn() }
   const all: TimelineProps = {
     groups,
-    ribbons: [undefined],
     until: RUN,
     live,
     tooltip: (group, row) => ({ title: `variant ${group}`, lines: [`row ${row}`] }),
@@ -135,14 +107,14 @@ function press(root: HTMLElement, from: { clientX: number; clientY: number }, to
 
 test('names every variant and every lane', async () => {
   await mount()
-  expect(screen.getAllByRole('heading').map(({ textContent }) => textContent)).toEqual(['AKafka 2.6', 'BKafka 2.7'])
+  expect(screen.getAllByRole('heading').map(({ textContent }) => textContent)).toEqual(['A Kafka 2.6', 'B Kafka 2.7'])
   expect(screen.getAllByRole('listitem').map(({ textContent }) => textContent)).toEqual([
     'callerwaits',
     'broker 1healthy',
   ])
 })
 
-test('the playhead is a slider that speaks', async () => {
+test('the playhead is a slider with a spoken value', async () => {
   const { live } = await mount()
   const slider = screen.getByRole('slider', { name: 'Playhead' })
   expect(slider).toHaveAttribute('aria-valuetext', '100 ms, nothing happened')
@@ -190,20 +162,20 @@ test('a click on a mark selects its row and keeps its tooltip until Escape', asy
   expect(screen.queryByRole('tooltip')).toBeNull()
 })
 
-test('a click on empty ground calls the playhead', async () => {
+test('a click on the background moves the playhead', async () => {
   const { root, onCursor, onSelect } = await mount()
   press(root, pointAt(700))
   expect(onCursor).toHaveBeenCalledWith(700)
   expect(onSelect).not.toHaveBeenCalled()
 })
 
-test('where the reasons are out of sight, a kept tooltip leads to them', async () => {
+test('a pinned tooltip links to the Why panel', async () => {
   const onWhy = vi.fn()
   const { root, onSelect, live } = await mount({ onWhy })
   press(root, pointAt(50))
   live.set({ selected: { group: 0, row: 7 } })
   await frame()
-  const why = screen.getByRole('button', { name: 'why?' })
+  const why = screen.getByRole('button', { name: 'Why?' })
   press(why, pointAt(50))
   fireEvent.click(why)
   expect(onWhy).toHaveBeenCalledOnce()
@@ -217,7 +189,7 @@ test('hovering shows the tooltip at once', async () => {
   expect(screen.getByRole('tooltip')).toHaveTextContent('row 7')
 })
 
-test('a drag on empty ground pans and selects nothing', async () => {
+test('a drag on the background pans and selects nothing', async () => {
   const store = storeOf({ view: { from: 0, to: 500 } })
   const { root, onView, onCursor } = await mount({ live: store })
   press(root, pointAt(700), pointAt(600))
@@ -225,20 +197,38 @@ test('a drag on empty ground pans and selects nothing', async () => {
   expect(onCursor).not.toHaveBeenCalled()
 })
 
-test('of steps the playhead names the last one where its room ends', async () => {
-  const live = storeOf({ view: { from: 0, to: 3000 }, cursor: 3000 })
-  const stepped = groups.map((each) => ({ ...each, group: { ...each.group, step: 1000 } }))
-  const { root } = await mount({ live, groups: stepped, until: 3000 })
-  const badge = root.querySelector('.timeline-badge') as HTMLElement
-  expect(badge).toHaveTextContent('step 2')
-  act(() => live.set({ cursor: 1500 }))
+test('the first frame paints once, and hovering, playing and scrolling do not paint again', async () => {
+  const { root, live, again } = await mount()
+  again({})
+  live.set({ cursor: 300 })
+  fireEvent.pointerMove(root, pointAt(50))
+  fireEvent.scroll(document)
   await frame()
-  expect(badge).toHaveTextContent('step 1')
+  expect(canvas.paints).toBe(1)
+  live.set({ view: { from: 0, to: 500 } })
+  await frame()
+  expect(canvas.paints).toBe(2)
+})
+
+test('printing draws the lanes that are outside the window', async () => {
+  const lanes = Array.from({ length: 100 }, (_, i) => caller.lanes.map((lane) => ({ ...lane, id: `${i}` }))).flat()
+  await mount({ groups: [{ name: 'Tall', letter: 'A', group: { lanes } }] })
+  expect(canvas.texts.length).toBeLessThan(50)
+  fireEvent(window, new Event('beforeprint'))
+  expect(canvas.texts).toHaveLength(100)
+})
+
+test('headers follow the order, and a press on one does not move the playhead', async () => {
+  const headed = groups.map((each) => ({ ...each, header: <h3>{each.letter}</h3> }))
+  const { onCursor } = await mount({ groups: headed, order: [1, 0] })
+  expect(screen.getAllByRole('heading').map(({ textContent }) => textContent)).toEqual(['B', 'A'])
+  press(screen.getByText('B'), pointAt(700))
+  expect(onCursor).not.toHaveBeenCalled()
 })
 
 test('the playhead can be dragged', async () => {
   const { root, onCursor, onView } = await mount()
-  const cursor = root.querySelector('.timeline-badge') as HTMLElement
+  const cursor = root.querySelector('.timeline-handle') as HTMLElement
   fireEvent.pointerDown(cursor, { ...pointAt(100), button: 0 })
   fireEvent.pointerMove(root, pointAt(300))
   fireEvent.pointerUp(root, pointAt(300))
@@ -310,7 +300,7 @@ test.each<readonly [name: string, act: (root: HTMLElement) => void, told: string
   expect(onView).toHaveBeenCalled()
 })
 
-test('while something is dragged, a new run does not move the ground under it', async () => {
+test('while something is dragged, a new run does not change the axis', async () => {
   const folded = groups.map((each) => ({
     ...each,
     group: laneGroupOf(['caller', 'waits', ['dot', [0, 0, 'failed', 'x', 1], [999, 999, 'failed', 'y', 2]]]),
@@ -360,7 +350,7 @@ test('of several marks that lead to one row, the one that was pressed is outline
     ['batch 0', '', ['span', [0, 400, 'failed', 'in flight', 7]]],
     ['broker 1', '', ['span', [0, 400, 'setting', 'READY', 7]]],
   )
-  const { root, live } = await mount({ groups: [{ name: 'Kafka 3.9', letter: 'A', group }], ribbons: [] })
+  const { root, live } = await mount({ groups: [{ name: 'Kafka 3.9', letter: 'A', group }] })
   const layout = layoutOf([group])
   const box = layout.groups[0]?.lanes[1]?.tracks[0]
   press(root, { clientX: layout.left + 100, clientY: (box?.top ?? 0) + 10 })
@@ -370,7 +360,7 @@ test('of several marks that lead to one row, the one that was pressed is outline
   expect(outline.style.transform).toContain(`${(box?.top ?? 0) - 2}px`)
 })
 
-test('a lane’s tool stands with its name', async () => {
+test('a lane’s tool is next to its name', async () => {
   await mount({ tool: (lane) => lane.id === 'caller' && <button type="button">open {lane.name}</button> })
   expect(screen.getAllByRole('button').map(({ textContent }) => textContent)).toEqual(['open caller'])
 })

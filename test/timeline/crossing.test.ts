@@ -4,6 +4,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Lane, LaneGroup, Track } from '../../src/core/lanes/lane.ts'
+import { selectLanes } from '../../src/core/lanes/selectLanes.ts'
 import { type Axis, axisLayoutOf, axisOf } from '../../src/timeline/axis/axis.ts'
 import { foldsOf } from '../../src/timeline/axis/folds.ts'
 import { hitTest, markOfRow } from '../../src/timeline/hitTest.ts'
@@ -11,6 +12,7 @@ import { type GroupBox, layoutOf } from '../../src/timeline/layout.ts'
 import { arrowTracksOf } from '../../src/timeline/marks/arrow.ts'
 import { arrowPathOf, pathFractionAt } from '../../src/timeline/marks/arrowPath.ts'
 import { minTimeLeft } from '../../src/timeline/marks/minTimeLeft.ts'
+import { type MessageChoice, withShownMessages } from '../../src/timeline/shownMessages.ts'
 import { laneGroupOf, type MarkSpec } from '../support/lanes.ts'
 
 const RUN = 1000
@@ -61,7 +63,7 @@ describe('the course of an arrow', () => {
   test('has its words in the first gap that it crosses', () => {
     expect(arrowPathOf(box, 1, 3)?.air).toBe(1)
     expect(arrowPathOf(box, 3, 1)?.air).toBe(2)
-    for (const lane of [1, 2]) expect(box.lanes[lane]?.air.length).toBe(2)
+    for (const lane of [1, 2]) expect(box.lanes[lane]?.rows.words).toBeDefined()
   })
 
   test('to the lane that it came from is a hop under it', () => {
@@ -71,7 +73,7 @@ describe('the course of an arrow', () => {
 })
 
 describe('a lane of a node', () => {
-  test('keeps fuses, what waits, what burns down and the words of arrows apart, within its height', () => {
+  test('keeps waits, timers and labels apart, within its height', () => {
     const [saw] = laneGroupOf(['', '', ['span', [0, 1]]]).lanes[0]?.tracks ?? []
     const lane = node('n1', [[2, [0, 1]]])
     const parked: Track = { ...(saw as Track), within: true }
@@ -79,16 +81,14 @@ describe('a lane of a node', () => {
     const tracks = [...lane.tracks, fuse, parked, { ...parked }, { ...(saw as Track), mark: 'saw' as const }]
     for (const narrow of [false, true]) {
       const [first] = layoutOf([{ lanes: [{ ...lane, tracks }, node('n2', [])] }], { narrow }).groups[0]?.lanes ?? []
-      const [states, , burning, one, two, left] = first?.tracks ?? []
+      const [states, , timer, one, two, left] = first?.tracks ?? []
       const bottomOf = (each = { top: 0, height: 0 }) => each.top + each.height
-      expect(burning?.top).toBeGreaterThanOrEqual(bottomOf(states))
-      expect(one?.top).toBeGreaterThanOrEqual(bottomOf(burning))
+      expect(one?.top).toBeGreaterThanOrEqual(bottomOf(states))
       expect(two?.top).toBeGreaterThanOrEqual(bottomOf(one))
-      expect(left?.top).toBe(one?.top)
-      for (const y of first?.air ?? []) {
-        expect(y).toBeGreaterThan(bottomOf(left))
-        expect(y).toBeLessThan(bottomOf(first))
-      }
+      expect(left?.top).toBeGreaterThanOrEqual(bottomOf(two))
+      expect(timer).toEqual(left)
+      expect(first?.rows.words).toBeGreaterThan(bottomOf(left))
+      expect(first?.rows.words).toBeLessThan(bottomOf(first))
     }
   })
 })
@@ -145,6 +145,60 @@ describe('the head of an arrow', () => {
   test('is the mark of the arrival', () => {
     expect(markOfRow([group], 0, 1010)).toMatchObject({ lane: 1, head: true })
     expect(markOfRow([group], 0, 10)).not.toHaveProperty('head')
+  })
+})
+
+const arrowsOf = ({ lanes }: LaneGroup): Track[] =>
+  lanes.flatMap(({ tracks }) => tracks.filter(({ mark }) => mark === 'arrow'))
+
+describe('the messages that are shown', () => {
+  const sent: MarkSpec[] = [1, 2, 3].map((row) => [100 * row, 100 * row + 1, 'setting', '', row])
+  const group = {
+    lanes: [
+      node('n1', [[1, ...sent]], { lost: Uint8Array.of(0, 0, 1), arrival: Int32Array.of(11, 12, 13) }),
+      node('n2', []),
+    ],
+  }
+  const chain = (of: number, row: number): MessageChoice => ({ chain: { group: of, rows: new Set([row]) } })
+
+  test.each<readonly [name: string, choice: MessageChoice, to: number, rows: number[]]>([
+    ['are the lost ones without a selection', {}, RUN, [3]],
+    ['include one that is sent in the chain', chain(0, 1), RUN, [1, 3]],
+    ['include one that arrives in the chain', chain(0, 12), RUN, [2, 3]],
+    ['ignore the chain of another variant', chain(1, 1), RUN, [3]],
+    ['are all on demand', { allMessages: true }, RUN, [1, 2, 3]],
+    ['are all when few are in a zoomed view', {}, 200, [1, 2, 3]],
+  ])('%s', (_, choice, to, rows) => {
+    const [shown] = withShownMessages([group], axisOf(axis.stretch, { from: 0, to }, RUN), choice)
+    expect([...arrowsOf(shown)[0].row]).toEqual(rows)
+  })
+
+  test('are the only ones that can be hit', () => {
+    const place = layoutOf([group])
+    const shown = withShownMessages([group], axis, chain(0, 1))
+    const y = place.groups[0].lanes[0].rows.words ?? 0
+    expect([100, 200, 300].map((x) => hitTest(shown, place, axis, x, y)?.row)).toEqual([1, undefined, 13])
+  })
+})
+
+describe('selecting lanes', () => {
+  const [leader, n1, n2, n3] = three.lanes
+  const tracks = n3.tracks.map((track): Track => (track.mark === 'span' ? { ...track, detail: true } : track))
+  const group: LaneGroup = {
+    step: 1000,
+    lanes: [{ ...leader, role: 'summary' }, n1, { ...n2, role: 'detail' }, { ...n3, tracks }],
+  }
+
+  test('leaves out details, and arrows still point to their lanes', () => {
+    const main = selectLanes(group, 'main')
+    expect(arrowsOf(main).map(({ other = 0 }) => main.lanes[other].id)).toEqual(['n3', 'n1'])
+    expect(main.lanes.map((lane) => lane.tracks.length)).toEqual([1, 2, 1])
+    expect(main.step).toBe(1000)
+  })
+
+  test('keeps a requested lane with its details, but not its arrows to hidden lanes', () => {
+    const { lanes } = selectLanes(group, 'summary', ['n3'])
+    expect(lanes.map((lane) => lane.tracks.map(({ mark }) => mark))).toEqual([['span'], ['span']])
   })
 })
 

@@ -33,7 +33,8 @@ function rowAt(at: number, lane: number, track: number, of: readonly LaneGroup[]
 describe('a point', () => {
   test.each<readonly [name: string, at: number, lane: number, track: number, row: number | undefined]>([
     ['lies in a span', 50, 0, 0, 1],
-    ['lies in a span near its end', 599, 0, 0, 1],
+    ['lies in a span near its end', 590, 0, 0, 1],
+    ['belongs to a dot that lies on a span', 597, 0, 0, 9],
     ['belongs to a dot near it', 603, 0, 1, 9],
     ['belongs to nothing far from everything', 700, 0, 0, undefined],
     ['belongs to the nearer of two spans', 308, 1, 1, 6],
@@ -51,7 +52,7 @@ describe('a point', () => {
   test('finds its mark among very many', () => {
     const busy = [busyLaneGroup(1, 100_000, 20)]
     const wide = axisOf(axisLayoutOf([], 2_000_000), { from: 1_000_000, to: 1_001_000 }, 1000)
-    const found = hitTest(busy, layoutOf(busy), wide, 505, 40)
+    const found = hitTest(busy, layoutOf(busy), wide, 505, 60)
     expect(found?.index).toBe(50_025)
   })
 })

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Lane, Mark } from '../../src/core/lanes/lane.ts'
-import { HEADER_HEIGHT, layoutOf, overlayOf } from '../../src/timeline/layout.ts'
+import { layoutOf } from '../../src/timeline/layout.ts'
 import { type LaneSpec, laneGroupOf } from '../support/lanes.ts'
 
 const lane = (name: string, ...marks: readonly Mark[]): LaneSpec => [
@@ -19,18 +19,18 @@ describe.each([false, true])('a layout (narrow: %s)', (narrow) => {
   ]
   const layout = layoutOf(groups, { narrow })
 
-  test('stacks groups, lanes and ribbons without a gap or an overlap', () => {
+  test('stacks groups and lanes without a gap or an overlap', () => {
     let bottom = 0
-    for (const [i, group] of layout.groups.entries()) {
+    for (const group of layout.groups) {
       expect(group.top).toBeGreaterThanOrEqual(bottom)
-      bottom = group.top + HEADER_HEIGHT
+      bottom = group.lanes[0].top
+      expect(bottom).toBeGreaterThanOrEqual(group.top + layout.header)
       for (const box of group.lanes) {
         expect(box.top).toBe(bottom)
         bottom = box.top + box.height
       }
-      expect(group.top + group.height).toBe(bottom)
-      const ribbon = layout.ribbons[i]
-      if (ribbon) expect(ribbon.top).toBeGreaterThanOrEqual(bottom)
+      expect(group.top + group.height).toBeGreaterThanOrEqual(bottom)
+      bottom = group.top + group.height
     }
     expect(layout.height).toBe(bottom)
   })
@@ -62,7 +62,7 @@ describe.each([false, true])('a lane of a batch (narrow: %s)', (narrow) => {
   const boxes = layoutOf([{ lanes: [{ ...(batch as Lane), tracks }] }], { narrow }).groups[0]?.lanes[0]
   const [span, fuse, over, dot, end] = boxes?.tracks ?? []
 
-  test('has a row of its own for the fuse that runs over all attempts, and its dot there', () => {
+  test('has a row of its own for the timer that runs over all attempts, and its dot there', () => {
     expect(fuse?.top).toBeGreaterThanOrEqual((span?.top ?? 0) + (span?.height ?? 0))
     expect(over?.top).toBeGreaterThanOrEqual((fuse?.top ?? 0) + (fuse?.height ?? 0))
     expect(dot).toEqual(fuse)
@@ -88,23 +88,42 @@ describe.each([false, true])('a lane of a stack (narrow: %s)', (narrow) => {
   })
 })
 
-test('names stand beside the lanes where there is room', () => {
+test('names are beside the lanes where there is room', () => {
   expect(layoutOf([]).left).toBeGreaterThan(layoutOf([], { narrow: true }).left)
 })
 
-test('without a ribbon, neighbouring groups are closer', () => {
-  const groups = [laneGroupOf(broker), laneGroupOf(broker)]
-  expect(layoutOf(groups).height).toBeLessThan(layoutOf(groups).height)
+test('a longer name widens the column, and a name of 32 characters goes above its lane', () => {
+  const [short, longer, longest] = ['n1', 'kafka-1.example', 'W'.repeat(32)].map((name) =>
+    layoutOf([laneGroupOf(lane(name, 'span'))]),
+  )
+  expect(longer.left).toBeGreaterThan(short.left)
+  expect(longest.left).toBe(short.left)
+  expect([longer, longest].map(({ groups }) => groups[0].lanes[0].isNameAbove)).toEqual([false, true])
+})
+
+test('a name that wraps on a phone gets a second line', () => {
+  const heightOf = (name: string) => layoutOf([laneGroupOf(lane(name, 'span'))], { narrow: true }).height
+  expect(heightOf('W'.repeat(32)) - heightOf('n1')).toBe(16)
+})
+
+test('sizes follow the font size', () => {
+  const { header, groups } = layoutOf([laneGroupOf(broker)], { scale: 1.5 })
+  expect([header, groups[0].lanes[0].states.height]).toEqual([66, 36])
+})
+
+test('groups keep their indexes in another order', () => {
+  const { groups } = layoutOf(Array(3).fill(laneGroupOf(broker)), { order: [2, 0, 1] })
+  expect(groups.map(({ top, height }) => top / height)).toEqual([1, 2, 0])
 })
 
 describe.each([false, true])('two groups in one place (narrow: %s)', (narrow) => {
   const upper = laneGroupOf(lane('caller', 'span'), lane('broker 1', 'span'), lane('only above', 'span'))
   const lower = laneGroupOf(lane('caller', 'span', 'dot'), lane('only below', 'span'), lane('broker 1', 'span', 'fuse'))
-  const [first, second] = overlayOf(upper, lower, 100, narrow)
+  const [first, second] = layoutOf([upper, lower], { narrow, overlay: [0, 1] }).groups
 
-  test('cover the same ground', () => {
+  test('cover the same area, below both headers', () => {
     expect([first.top, first.height]).toEqual([second.top, second.height])
-    expect(first.top).toBe(100)
+    expect(first.lanes[0].top).toBeGreaterThanOrEqual(2 * 44)
   })
 
   test('have the lanes of one name right above each other, and each other lane once', () => {
@@ -116,18 +135,13 @@ describe.each([false, true])('two groups in one place (narrow: %s)', (narrow) =>
       [first, 2],
       [second, 1],
     ] as const
-    let bottom = first.top + HEADER_HEIGHT
+    let bottom = first.lanes[0].top
     for (const [group, index] of order) {
       const box = group.lanes[index]
       expect(box?.top).toBe(bottom)
       bottom += box?.height ?? 0
     }
-    expect(first.top + first.height).toBe(bottom)
-  })
-
-  test('draw no line between the two halves of a lane', () => {
-    expect(first.lanes.map(({ continues = false }) => continues)).toEqual([true, true, false])
-    expect(second.lanes.map(({ continues = false }) => continues)).toEqual([false, false, false])
+    expect(first.top + first.height).toBeGreaterThanOrEqual(bottom)
   })
 
   test('keep every mark within its half', () => {
@@ -140,23 +154,13 @@ describe.each([false, true])('two groups in one place (narrow: %s)', (narrow) =>
   })
 })
 
-test.each<readonly [name: string, overlay: readonly [number, number], order: number[], ribbons: number[]]>([
-  ['the first two', [0, 1], [0, 0, 1, 2], [0, 0, 1]],
-  ['the two in the middle', [1, 2], [0, 1, 1, 2], [0, 1, 1]],
-  ['the last two', [2, 3], [0, 1, 2, 2], [0, 1, 2]],
-  ['two that are no neighbours', [0, 2], [0, 1, 0, 2], [0, 0, 0]],
-])(
-  'an overlay of %s takes the place of its first; each ribbon follows the upper of its two',
-  (_, overlay, order, below) => {
-    const { groups, ribbons } = layoutOf(Array(4).fill(laneGroupOf(broker)), { overlay })
-    const tops = [...new Set(groups.map(({ top }) => top))].sort((a, b) => a - b)
-    expect(groups.map(({ top }) => tops.indexOf(top))).toEqual(order)
-    const places = ribbons.map((box) => tops.findLastIndex((top) => top < (box?.top ?? 0)))
-    expect(places).toEqual(below)
-    const all = [...groups.filter((_, i) => i !== overlay[1]), ...ribbons].sort((a, b) => (a?.top ?? 0) - (b?.top ?? 0))
-    for (const [i, box] of all.entries()) {
-      const before = all[i - 1]
-      if (before) expect(box?.top).toBeGreaterThanOrEqual(before.top + before.height)
-    }
-  },
-)
+test.each<readonly [name: string, overlay: readonly [number, number], order: number[]]>([
+  ['the first two', [0, 1], [0, 0, 1, 2]],
+  ['the two in the middle', [1, 2], [0, 1, 1, 2]],
+  ['the last two', [2, 3], [0, 1, 2, 2]],
+  ['two that are not adjacent', [0, 2], [0, 1, 0, 2]],
+])('an overlay of %s takes the place of its first group', (_, overlay, order) => {
+  const { groups } = layoutOf(Array(4).fill(laneGroupOf(broker)), { overlay })
+  const tops = [...new Set(groups.map(({ top }) => top))].sort((a, b) => a - b)
+  expect(groups.map(({ top }) => tops.indexOf(top))).toEqual(order)
+})

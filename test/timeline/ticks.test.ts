@@ -3,13 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { axisLayoutOf, axisOf, type Fold, type View } from '../../src/timeline/axis/axis.ts'
-import {
-  type AxisLabels,
-  axisLabelsOf,
-  type CoveredRange,
-  formatTimestamp,
-  unitOf,
-} from '../../src/timeline/axis/ticks.ts'
+import { type AxisLabels, axisLabelsOf, type CoveredRange, unitOf } from '../../src/timeline/axis/ticks.ts'
 
 const widthOf = (text: string): number => text.length * 6.3
 const plain = (text: string): string => text.replace(/[\u00a0\u202f]/g, ' ')
@@ -37,13 +31,13 @@ describe('labels', () => {
       'count in milliseconds below two seconds',
       133_000,
       { from: 10_040, to: 10_060 },
-      ['10 040 ms', '10 045 ms', '10 050 ms'],
+      ['10,040 ms', '10,045 ms', '10,050 ms'],
     ],
     [
       'never point between two milliseconds',
       133_000,
       { from: 10_046, to: 10_050 },
-      ['10 046 ms', '10 047 ms', '10 048 ms'],
+      ['10,046 ms', '10,047 ms', '10,048 ms'],
     ],
     ['count in minutes from an hour on', 7_200_000, { from: 0, to: 7_200_000 }, ['0', '20 min', '40 min']],
   ])('%s', (_, until, view, first) => expect(labels(marking(until, view)).slice(0, first.length)).toEqual(first))
@@ -56,7 +50,7 @@ describe('labels', () => {
     expect(labels(marking(133_000, undefined, { folds }))).toContain('60 s')
   })
 
-  test('short pieces of a long run are told by the clock', () => {
+  test('short pieces of a long run are labeled in minutes and seconds', () => {
     const folds = [{ from: 60_000, to: 7_190_500 }]
     expect(labels(marking(7_195_000, undefined, { folds })).at(-1)).toBe('119:55 min')
   })
@@ -68,12 +62,7 @@ test.each<readonly [span: number, unit: string]>([
   [2000, 's'],
   [3_599_999, 's'],
   [3_600_000, 'min'],
-])('a view of %i ms is told in %s', (span, unit) => expect(unitOf(span)).toBe(unit))
-
-test('a moment is told to the millisecond', () => {
-  expect(plain(formatTimestamp(10_047, 's'))).toBe('10.047 s')
-  expect(plain(formatTimestamp(10_047, 'ms'))).toBe('10 047 ms')
-})
+])('a view of %i ms is labeled in %s', (span, unit) => expect(unitOf(span)).toBe(unit))
 
 describe('folds', () => {
   const folds = [
@@ -82,22 +71,22 @@ describe('folds', () => {
   ]
 
   test('say how much they cut', () => {
-    expect(marking(133_000, undefined, { folds }).cuts.map(({ text }) => plain(text))).toEqual([
-      '… 8.7 s …',
-      '… 110.5 s …',
+    expect(marking(133_000, undefined, { folds }).cuts.map(({ title }) => plain(title))).toEqual([
+      'skips 8.7 s',
+      'skips 110 s',
     ])
   })
 
   test('say the whole cut where the view shows a part of it', () => {
-    expect(marking(133_000, { from: 0, to: 100_000 }, { folds }).cuts.map(({ text }) => plain(text))).toEqual([
-      '… 8.7 s …',
-      '… 110.5 s …',
+    expect(marking(133_000, { from: 0, to: 100_000 }, { folds }).cuts.map(({ title }) => plain(title))).toEqual([
+      'skips 8.7 s',
+      'skips 110 s',
     ])
   })
 
-  test('shorten what they say in a narrow picture', () => {
-    const texts = marking(133_000, undefined, { folds, width: 110 }).cuts.map(({ text }) => plain(text))
-    expect(texts.every((text) => text.length > 0 && text.length < 9)).toBe(true)
+  test('have a label only where there is room, starting with the longest', () => {
+    expect(plain(marking(133_000, undefined, { folds }).cuts[1].text)).toBe('skips 110 s')
+    expect(marking(133_000, undefined, { folds, width: 110 }).cuts.map(({ text }) => text)).toEqual(['', ''])
   })
 })
 
@@ -106,24 +95,23 @@ describe('under what covers a part of the axis', () => {
   const cut = marking(133_000, undefined, { folds }).cuts[0]
   const middle = ((cut?.left ?? 0) + (cut?.right ?? 0)) / 2
 
-  test('stands no label, and the others stay where they were', () => {
+  test('there is no label, and the others stay where they were', () => {
     const all = labels(marking(133_000))
     const covered = [{ from: 80, to: 104 }]
     const left = labels(marking(133_000, undefined, { covered }))
     expect(all.filter((label) => !left.includes(label))).toEqual(['20 s'])
   })
 
-  test('the length of a fold goes beside it', () => {
+  test('a fold has no label', () => {
     const covered = [{ from: middle, to: middle + 24 }]
-    const beside = marking(133_000, undefined, { folds, covered }).cuts[0]
-    expect(plain(beside?.text ?? '')).toBe('… 129.8 s …')
-    expect((beside?.textX ?? 0) + widthOf(beside?.text ?? '')).toBeLessThanOrEqual(middle + 0.001)
+    expect(cut?.text).not.toBe('')
+    expect(marking(133_000, undefined, { folds, covered }).cuts[0]?.text).toBe('')
   })
 })
 
-test('a fold that fills the picture is told like any other stretch', () => {
+test('a fold that fills the picture has ticks', () => {
   const folds = [{ from: 20_500, to: 130_950 }]
-  expect(labels(marking(133_000, { from: 40_000, to: 50_000 }, { folds })).slice(0, 2)).toEqual(['40 s', '41 s'])
+  expect(labels(marking(133_000, { from: 40_000, to: 50_000 }, { folds })).slice(0, 2)).toEqual(['40 s', '42 s'])
 })
 
 test('no label lies over another, over an edge or under what covers it, in one unit', () => {
@@ -143,15 +131,13 @@ test('no label lies over another, over an edge or under what covers it, in one u
       const folds = cut && until > 100 ? [{ from: Math.floor(cut[0] * until), to: Math.ceil(cut[1] * until) }] : []
       const covered = mark === null ? [] : [{ from: mark * width, to: mark * width + 24 }]
       const { ticks, cuts, unit } = marking(until, view, { folds, width, covered })
-      const rows = [ticks, cuts.filter(({ text }) => text)]
-      for (const row of rows) {
-        for (const [i, { textX, text }] of row.entries()) {
-          expect(textX).toBeGreaterThanOrEqual(-4.001)
-          expect(textX + widthOf(text)).toBeLessThanOrEqual(width + 4.001)
-          for (const other of covered) expect(textX + widthOf(text) <= other.from || textX >= other.to).toBe(true)
-          const next = row[i + 1]
-          if (next) expect(next.textX).toBeGreaterThanOrEqual(textX + widthOf(text))
-        }
+      const row = [...ticks, ...cuts.filter(({ text }) => text)].sort((a, b) => a.textX - b.textX)
+      for (const [i, { textX, text }] of row.entries()) {
+        expect(textX).toBeGreaterThanOrEqual(-4.001)
+        expect(textX + widthOf(text)).toBeLessThanOrEqual(width + 4.001)
+        for (const other of covered) expect(textX + widthOf(text) <= other.from || textX >= other.to).toBe(true)
+        const next = row[i + 1]
+        if (next) expect(next.textX).toBeGreaterThanOrEqual(textX + widthOf(text))
       }
       for (const { at, text } of ticks) {
         expect(Number.isInteger(at)).toBe(true)
@@ -161,12 +147,18 @@ test('no label lies over another, over an edge or under what covers it, in one u
   )
 })
 
-test('of steps, which take no time, each label is the number of one, and none stands between two', () => {
+test('a step has its number, and what happens in it if that fits', () => {
   const stepped = (until: number, view: View = { from: 0, to: until }): string[] =>
-    labels(axisLabelsOf(axisOf(axisLayoutOf([], until), view, 900), widthOf, { narrow: true }))
+    labels(
+      axisLabelsOf(
+        axisOf(axisLayoutOf([], until), view, 900),
+        widthOf,
+        [],
+        ['produce', 'A crashes', 'a label that is much too long for one step'],
+      ),
+    )
   // A run of 4 steps ends at the end of the fourth step's interval.
-  expect(stepped(5000)).toEqual(['start', 'step 1', 'step 2', 'step 3', 'step 4'])
-  expect(stepped(100_000).slice(0, 3)).toEqual(['start', 'step 10', 'step 20'])
-  expect(stepped(5000, { from: 1800, to: 2300 })).toEqual(['step 2'])
-  expect([formatTimestamp(3999, 'step'), formatTimestamp(0, 'step')].map(plain)).toEqual(['step 3', 'start'])
+  expect(stepped(5000)).toEqual(['start', '1 produce', '2 A crashes', '3', '4'])
+  expect(stepped(100_000).slice(0, 3)).toEqual(['0', '10', '20'])
+  expect(stepped(5000, { from: 1800, to: 2300 })).toEqual(['2 A crashes'])
 })

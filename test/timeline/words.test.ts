@@ -16,7 +16,7 @@ function said(build: (words: LabelPlacer) => void): string[] {
 
 describe('a label', () => {
   test.each<readonly [name: string, slots: readonly LabelSlot[], said: readonly string[]]>([
-    ['stands where it fits', [slot(0, 60, ['CONNECTING', 'CONN'])], ['CONNECTING at 0']],
+    ['is placed where it fits', [slot(0, 60, ['CONNECTING', 'CONN'])], ['CONNECTING at 0']],
     [
       'is shortened before it is moved',
       [slot(0, 30, ['CONNECTING', 'CONN']), slot(30, 200, ['CONNECTING'])],
@@ -67,6 +67,28 @@ describe('a label', () => {
     ).toEqual(['state at 0'])
   })
 
+  test('slides past an obstacle', () => {
+    expect(
+      said((words) => {
+        words.keepClear(0, 10, 14)
+        words.request('font', [slot(0, 100, ['leader'], { slides: true })])
+      }),
+    ).toEqual(['leader at 20'])
+  })
+
+  test('appears once outside of spans, in the first place with room', () => {
+    expect(
+      said((words) => {
+        for (const [from, to] of [
+          [0, 10],
+          [100, 200],
+          [300, 400],
+        ])
+          words.request('font', [slot(from, to, ['SYN lost'], { rank: LABEL_RANK.beside })])
+      }),
+    ).toEqual(['SYN lost at 100'])
+  })
+
   test('gives way to one of a lower rank, whichever came first', () => {
     expect(
       said((words) => {
@@ -79,11 +101,8 @@ describe('a label', () => {
 
 test.each<readonly [text: string, forms: readonly string[]]>([
   ['READY', ['READY']],
-  ['CONNECTING · the kernel decides', ['CONNECTING · the kernel decides', 'CONNECTING']],
-  [
-    'looks every 50 ms · reconnect.backoff.ms ×5',
-    ['looks every 50 ms · reconnect.backoff.ms ×5', 'looks every 50 ms', 'looks every …'],
-  ],
-  ['backoff 50', ['backoff 50']],
-  ['send() blocked', ['send() blocked']],
-])('%s can be said as %j', (text, forms) => expect(labelFormsOf(text)).toEqual(forms))
+  ['leader · epoch 1', ['leader, epoch 1', 'leader']],
+  ['follower of n1 · epoch 1', ['follower of n1, epoch 1', 'follower of n1', 'follower']],
+  ['waits for metadata', ['waits for metadata', 'waits']],
+  ['checks API versions', ['checks API versions']],
+])('%s has the forms %j', (text, forms) => expect(labelFormsOf(text)).toEqual(forms))

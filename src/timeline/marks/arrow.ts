@@ -193,7 +193,7 @@ function drawArrowTrack(
     }
     wishes.push(() =>
       requestLabel(crossing, ends, labelOf(lane, track, i), {
-        rank: rankOf(tone, lost),
+        rank: track.crossOnly?.[i] ? LABEL_RANK.standing : rankOf(tone, lost),
         tone,
         lost: lost > 0,
         theme,
@@ -307,7 +307,7 @@ class ArrowBatch {
   draw({ canvas, axis, theme }: DrawContext): void {
     canvas.save()
     canvas.beginPath()
-    canvas.rect(0, this.box.top, axis.width, this.box.height)
+    canvas.rect(-CROSS - 1, this.box.top, axis.width + 2 * (CROSS + 1), this.box.height)
     canvas.clip()
     for (const [ink, { lines, crowd, heads, quiet }] of this.pathsByColor) {
       canvas.strokeStyle = ink

@@ -50,18 +50,20 @@ const drawIndividually: DrawMark = (paint, lane, track, box, { words, rows }) =>
     like.push(x)
     words.keepClear(y, x - RADIUS, x + RADIUS)
   }
+  const addLabeled = (i: number) => {
+    const tone = track.tone[i] as number
+    const [x] = edgesOf(paint, track, i)
+    add(x, tone)
+    // A routine event that repeats is labeled once.
+    const again = tone === PLAIN && track.label[i] === said
+    if (tone === PLAIN) said = track.label[i] as number
+    if (again) return
+    words.request(paint.theme.quietFont, slotsOf(paint, rows, x, tone, labelOf(lane, track, i), font))
+  }
   forEachVisibleMark(track, paint.axis, {
-    one: (i) => {
-      const tone = track.tone[i] as number
-      const [x] = edgesOf(paint, track, i)
-      add(x, tone)
-      // A routine event that repeats is labeled once.
-      const again = tone === PLAIN && track.label[i] === said
-      if (tone === PLAIN) said = track.label[i] as number
-      if (again) return
-      words.request(paint.theme.quietFont, slotsOf(paint, rows, x, tone, labelOf(lane, track, i), font))
-    },
-    pile: (first, end, x) => add(x + 0.5, topPriorityTone(track, first, end)),
+    one: addLabeled,
+    // The last of the most important dots represents its pixel column.
+    pile: (first, end) => addLabeled(track.tone.lastIndexOf(topPriorityTone(track, first, end), end - 1)),
   })
   for (const [tone, xs] of dots) fillDots(paint, xs, y, tone)
 }

@@ -11,13 +11,11 @@ import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
 import { presetScenario, run, traceOf } from '../../support/run.ts'
 
-const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
-
 function linesOf(lane: Lane, track: Track): string[] {
   return Array.from(track.from, (from, i) => {
     const label = lane.labels[track.label[i] as number] as string
     const tone = tones[track.tone[i] as number]
-    return ordinary(`${from}-${track.to[i]} ${tone} ${label}${track.lost[i] ? ' LOST' : ''}`)
+    return `${from}-${track.to[i]} ${tone} ${label}${track.lost[i] ? ' LOST' : ''}`
   })
 }
 
@@ -39,89 +37,85 @@ const one = (asked: VariantSpec, faults: Parameters<typeof fault>, until = 12_00
 describe('a connection', () => {
   test.each<readonly [name: string, scenario: Scenario, spans: readonly string[]]>([
     [
-      'that nothing answers is the kernel’s in 2.6',
+      'without a response is timed out by the kernel in 2.6',
       one(['2.6'], [1, 'black hole'], 9_000),
-      ['0-9000 kernel CONNECTING · the kernel decides'],
+      ['0-9000 kernel connecting · no timeout in Kafka'],
     ],
     [
-      'that not even the kernel gives up is nobody’s',
+      'without any timeout is plain',
       clientScenario(1, 9_000, [['2.6']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }),
-      ['0-9000 plain CONNECTING · nothing ends it'],
+      ['0-9000 plain connecting · no timeout'],
     ],
     [
-      'is a setting’s in 2.7, then backed off, then quiet until it is tried again',
+      'times out by a setting in 2.7, backs off and is retried',
       one(['2.7'], [1, 'black hole'], 10_200),
       [
-        '0-10047 setting CONNECTING · setup timeout 10 000',
-        '10047-10097 backoff backoff 50',
-        '10097-10148 plain DISCONNECTED',
-        '10148-10200 setting CONNECTING · setup timeout 20 000',
+        '0-10047 setting connecting · 10 s timeout',
+        '10047-10097 backoff backoff · 50 ms',
+        '10097-10148 plain disconnected',
+        '10148-10200 setting connecting · 20 s timeout',
       ],
     ],
     [
       'that came up by a later SYN waited for the kernel',
       one(['2.6'], [1, 'black hole', 0, 500], 1_100),
-      ['0-1002 kernel CONNECTING · until SYN 2', '1002-1004 plain CHECKING_API_VERSIONS', '1004-1100 healthy READY'],
+      ['0-1002 kernel connecting · 2 SYNs', '1002-1004 plain checks API versions', '1004-1100 healthy connected'],
     ],
     [
       'that is refused is over at once',
       one(['2.6'], [1, 'refuse'], 60),
-      ['0-2 failed CONNECTING · refused', '2-52 backoff backoff 50', '52-60 plain DISCONNECTED'],
+      ['0-2 failed connecting · refused', '2-52 backoff backoff · 50 ms', '52-60 plain disconnected'],
     ],
     [
-      'to a mute broker is the request timeout’s',
+      'to an unresponsive broker ends with the request timeout',
       one(['2.6', { 'request.timeout.ms': 1_000 }], [1, 'mute'], 1_010),
       [
-        '0-2 plain CONNECTING',
-        '2-1003 setting CHECKING_API_VERSIONS · request timeout',
-        '1003-1010 backoff backoff 50',
+        '0-2 plain connecting',
+        '2-1003 setting checks API versions · request timeout',
+        '1003-1010 backoff backoff · 50 ms',
       ],
     ],
     [
-      'is CONNECTED and not READY before 0.10.2',
+      'is connected without an ApiVersions request before 0.10.2',
       clientScenario(1, 300, [['0.9']]),
-      ['101-103 plain CONNECTING', '103-300 healthy CONNECTED'],
+      ['101-103 plain connecting', '103-300 healthy connected'],
     ],
     [
-      'of 0.9 whose handshake stalls is up and of no use',
+      'of 0.9 whose handshake stalls is connected but not usable',
       one(['0.9'], [1, 'stall'], 300),
-      ['101-103 plain CONNECTING', '103-300 plain CONNECTED · handshake stalls'],
+      ['101-103 plain connecting', '103-300 plain connected · handshake stalls'],
     ],
     [
-      'of 0.8.2 has no backoff left when the kernel gives it up',
+      'of 0.8.2 has no backoff left when the kernel times it out',
       one(['0.8.2'], [1, 'black hole'], 131_300),
       [
-        '101-131101 kernel CONNECTING · the kernel decides',
-        '131101-131199 plain DISCONNECTED',
-        '131199-131300 kernel CONNECTING · the kernel decides',
+        '101-131101 kernel connecting · no timeout in Kafka',
+        '131101-131199 plain disconnected',
+        '131199-131300 kernel connecting · no timeout in Kafka',
       ],
     ],
   ])('%s', (_, scenario, spans) => expect(marks(scenario, 'broker 1', 'span')).toEqual(spans))
 
   test('carries no request timeout in 0.8.2', () => {
-    expect(marks(one(['0.8.2'], [1, 'mute'], 300), 'broker 1', 'fuse')).toEqual([
-      '101-103 kernel the kernel gives up after 131 s',
-    ])
-    expect(marks(one(['0.9'], [1, 'mute'], 300), 'broker 1', 'fuse')).toContain(
-      '202-300 setting request timeout 30 000 ms',
-    )
+    expect(marks(one(['0.8.2'], [1, 'mute'], 300), 'broker 1', 'fuse')).toEqual(['101-103 kernel kernel timeout 131 s'])
+    expect(marks(one(['0.9'], [1, 'mute'], 300), 'broker 1', 'fuse')).toContain('202-300 setting request timeout 30 s')
   })
 
-  test('of the KIP-601 draft is the kernel’s where nobody looks', () => {
+  test('of the KIP-601 draft is timed out by the kernel if its timeout is not checked', () => {
     const [first] = marks(presetScenario('dead-leader'), 'broker 1', 'span', 1)
-    expect(first).toBe('0-131000 kernel CONNECTING · setup timeout 10 000, nobody looks')
+    expect(first).toBe('0-131000 kernel connecting · 10 s timeout is not checked')
   })
 
   test('under both ids of one machine has a track for each', () => {
     const scenario = presetScenario('claim-127-times-m')
     const lane = laneOf(lanesOf(traceOf(scenario, 3)), 'broker 5')
     const [boot, node] = lane.tracks.filter(({ mark }) => mark === 'span').map((track) => linesOf(lane, track))
-    expect(boot?.at(-1)).toContain('READY · bootstrap')
-    expect(node?.at(-1)).toMatch(/healthy READY$/)
+    expect(boot?.at(-1)).toContain('connected · bootstrap')
+    expect(node?.at(-1)).toMatch(/healthy connected$/)
   })
 })
 
-describe('a span leads to what ended it, and one that goes on to what began it', () => {
+describe('a finished span links to its end, and an unfinished one to its start', () => {
   /** The kinds and times of the events that broker 1's spans link to. */
   function leads(scenario: Scenario): string[] {
     const trace = traceOf(scenario)
@@ -131,9 +125,9 @@ describe('a span leads to what ended it, and one that goes on to what began it',
   }
 
   test.each<readonly [name: string, scenario: Scenario, rows: readonly string[]]>([
-    ['the kernel gave up', one(['2.6'], [1, 'black hole'], 131_010), ['131000 KERNEL_TIMEOUT', '131000 STATE']],
+    ['a kernel timeout', one(['2.6'], [1, 'black hole'], 131_010), ['131000 KERNEL_TIMEOUT', '131000 STATE']],
     [
-      'a setup timeout; a backoff that goes before what it lets through; an attempt that goes on',
+      'a setup timeout, a backoff and an unfinished attempt',
       one(['2.7'], [1, 'black hole'], 10_200),
       ['10047 CLOSE', '10047 STATE', '10148 STATE', '10148 STATE'],
     ],
@@ -147,81 +141,98 @@ describe('marks beside a connection', () => {
   test('each SYN is an arrow, lost ones say so', () => {
     expect(marks(scenario, 'broker 1', 'message').slice(0, 3)).toEqual([
       '0-1 plain SYN LOST',
-      '1000-1001 plain SYN 2 LOST',
-      '2000-2001 plain SYN 3 LOST',
+      '1000-1001 plain SYN · retry 1 LOST',
+      '2000-2001 plain SYN · retry 2 LOST',
     ])
   })
 
-  test('the setup timeout is a fuse that burns to its deadline, and a dot where it is seen', () => {
-    expect(marks(scenario, 'broker 1', 'fuse')).toEqual(['0-10000 setting setup timeout 10 000 ms'])
-    expect(marks(scenario, 'broker 1', 'dot')).toEqual(['10047-10047 failed setup timeout seen'])
+  test('the setup timeout is a wedge up to its deadline, and a dot where it is detected', () => {
+    expect(marks(scenario, 'broker 1', 'fuse')).toEqual(['0-10000 setting setup timeout 10 s'])
+    expect(marks(scenario, 'broker 1', 'dot')).toEqual(['10047-10047 failed setup timeout'])
   })
 
-  test('a request and its answer cross, and its fuse ends with the answer', () => {
+  test('the timer of a request ends with its response', () => {
     const healthy = clientScenario(1, 100, [['3.9']])
     expect(marks(healthy, 'broker 1', 'message')).toEqual([
       '0-1 plain SYN',
-      '2-3 plain API_VERSIONS',
-      '4-5 plain METADATA',
+      '2-3 plain ApiVersions',
+      '4-5 plain Metadata',
       '1-2 plain SYN-ACK',
-      '3-4 plain API_VERSIONS answer',
-      '5-6 plain METADATA answer',
+      '3-4 plain ApiVersions response',
+      '5-6 plain Metadata response',
     ])
-    expect(marks(healthy, 'broker 1', 'fuse').at(-1)).toBe('4-6 setting request timeout 30 000 ms')
+    expect(marks(healthy, 'broker 1', 'fuse').at(-1)).toBe('4-6 setting request timeout 30 s')
   })
 
-  test('an answer that is lost on the way ends in a cross', () => {
+  test('a lost response is a cross', () => {
     const cut = clientScenario(1, 3_000, [['2.6', { 'request.timeout.ms': 1_000 }]], {
       latency: 100,
       faults: [{ at: 250, kind: 'cut link', node: 0, way: 'from broker', on: true }],
     })
-    expect(marks(cut, 'broker 1', 'message')).toContain('300-400 plain API_VERSIONS answer LOST')
+    expect(marks(cut, 'broker 1', 'message')).toContain('300-400 plain ApiVersions response LOST')
   })
 
   test('a fault is a band, from its beginning to its end', () => {
-    expect(marks(one(['2.6'], [1, 'black hole', 40, 90], 100), 'broker 1', 'band')).toEqual(['40-90 fault black hole'])
+    expect(marks(one(['2.6'], [1, 'black hole', 40, 90], 100), 'broker 1', 'band')).toEqual([
+      '40-90 fault drops all packets',
+    ])
   })
 })
 
-describe('what a lane is about', () => {
-  test.each<readonly [name: string, scenario: Scenario, about: string]>([
-    ['a healthy broker', clientScenario(1, 50, [['2.6']]), 'healthy'],
-    ['a broker that was never tried', clientScenario(2, 50, [['2.6']]), 'healthy · never tried'],
-    ['a black hole for ever', one(['2.6'], [1, 'black hole'], 50), 'black hole'],
-    ['a fault for a while', one(['2.6'], [1, 'mute', 1_000, 2_500]), 'mute from 1 s until 2.5 s'],
-    ['a fault of a moment', one(['2.6'], [1, 'forget connections', 1_000]), 'forget connections at 1 s'],
-    ['a caller that waits for metadata', clientScenario(1, 50, [['2.6']]), 'waits for metadata'],
-    ['a caller that asks for a leader', presetScenario('dead-leader'), 'asks for broker 1'],
-  ])('%s', (_, scenario, about) => {
-    expect(lanesOf(traceOf(scenario)).lanes.map((lane) => lane.about)).toContain(about)
-  })
+test('lanes have short names, and the poll loop is a detail', () => {
+  const { lanes } = lanesOf(traceOf(presetScenario('two-dead-of-three')))
+  expect(lanes.map(({ name, role, placeholder }) => [name, role ?? placeholder])).toEqual([
+    ['send()', 'summary'],
+    ['Poll loop', 'detail'],
+    ['Broker 1', 'not tried'],
+    ['Broker 2', undefined],
+    ['Broker 3', undefined],
+  ])
+})
+
+test('an instantaneous fault has a dot', () => {
+  expect(marks(one(['2.6'], [1, 'forget connections', 1_000]), 'broker 1', 'dot')).toContain(
+    '1000-1000 failed loses its connections',
+  )
+})
+
+test('a timer that is stopped early keeps its deadline', () => {
+  const { tracks } = laneOf(lanesOf(traceOf(clientScenario(1, 50, [['2.6']]))), 'caller')
+  const timer = tracks.find(({ mark }) => mark === 'fuse')
+  expect([timer?.to[0], timer?.deadline?.[0]]).toEqual([6, 60_000])
 })
 
 describe('the caller', () => {
-  test('that times out is red, and the dot says when', () => {
+  test('that waits for the kernel has its color, and a dot for the exception', () => {
     const scenario = presetScenario('two-dead-of-three')
-    expect(marks(scenario, 'caller', 'span')).toEqual(['0-60000 failed send() blocked'])
-    expect(marks(scenario, 'caller', 'dot')).toEqual(['60000-60000 failed TimeoutException at 60 s'])
+    expect(marks(scenario, 'caller', 'span')).toEqual(['0-60000 kernel waits for metadata'])
+    expect(marks(scenario, 'caller', 'dot')).toEqual(['60000-60000 failed TimeoutException'])
   })
 
-  test('that gets its metadata goes on', () => {
+  test('that times out after setup timeouts is red', () => {
+    expect(marks(one(['2.7'], [1, 'black hole'], 61_000), 'caller', 'span')).toEqual([
+      '0-60000 failed waits for metadata',
+    ])
+  })
+
+  test('that gets its metadata continues', () => {
     const scenario = clientScenario(1, 50, [['2.6']])
-    expect(marks(scenario, 'caller', 'span')).toEqual(['0-6 setting send() blocked'])
-    expect(marks(scenario, 'caller', 'dot')).toEqual(['6-6 healthy metadata at 6 ms'])
+    expect(marks(scenario, 'caller', 'span')).toEqual(['0-6 setting waits for metadata'])
+    expect(marks(scenario, 'caller', 'dot')).toEqual(['6-6 healthy metadata received'])
   })
 })
 
 describe('the poll loop', () => {
-  test('looks that repeat are one span', () => {
+  test('repeated polls are one span', () => {
     expect(marks(one(['2.7'], [1, 'black hole'], 10_148), 'poll loop', 'span')).toEqual([
-      '0-10047 setting looks every 50 ms · reconnect.backoff.ms ×197',
-      '10047-10148 backoff waits 100 ms · retry.backoff.ms',
+      '0-10047 setting polls every 50 ms · reconnect.backoff.ms · 197 times',
+      '10047-10148 backoff waits up to 100 ms · retry.backoff.ms',
     ])
   })
 
-  test('what it saw run out is a dot', () => {
+  test('a detected timeout is a dot', () => {
     const seen = marks(one(['2.7'], [1, 'black hole'], 10_148), 'poll loop', 'dot')
-    expect(seen).toEqual(['10047-10047 failed setup timeout of broker 1 seen'])
+    expect(seen).toEqual(['10047-10047 failed setup timeout detected · broker 1'])
   })
 })
 
@@ -240,7 +251,7 @@ function always(law: (lane: Lane, until: number) => void): void {
   )
 }
 
-describe('laws', () => {
+describe('properties', () => {
   test('columns are sorted by their beginning, end no earlier, and stay within the run', () => {
     always((lane, until) => {
       for (const { from, to, label, row } of lane.tracks) {

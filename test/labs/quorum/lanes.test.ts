@@ -38,12 +38,10 @@ function asked(preset: string, kafka: string, change: Partial<World> = {}, until
 
 const at = (fault: Partial<Fault> & Pick<Fault, 'kind' | 'node'>): Fault => ({ at: 0, on: true, ...fault })
 
-const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
-
 function linesOf(lane: Lane, track: Track): string[] {
   return Array.from(track.from, (from, i) => {
     const moment = track.mark === 'dot' ? `${from}` : `${from}-${track.to[i]}`
-    return ordinary(`${moment} ${tones[track.tone[i] as number]} ${lane.labels[track.label[i] as number]}`)
+    return `${moment} ${tones[track.tone[i] as number]} ${lane.labels[track.label[i] as number]}`
   })
 }
 
@@ -61,29 +59,33 @@ function marks(group: LaneGroup, id: string, mark: Mark, within = false): string
   return tracksOf(lane, mark, within).flatMap((track) => linesOf(lane, track))
 }
 
-describe('one lost answer at the defaults of 3.9.0', () => {
+describe('one lost response at the defaults of 3.9.0', () => {
   const { group } = drawn(asked('one-lost-answer', '3.9.0'))
 
-  test('shows who led, and how long nobody did', () => {
+  test('shows the leaders and the time without one', () => {
     expect(marks(group, 'leader', 'span')).toEqual([
       '0-2010 leads n1 · epoch 1',
       '2010-2020 failed no leader · 10 ms',
       '2020-5000 leads n2 · epoch 2',
     ])
-    expect(laneOf(group, 'leader').about).toBe('2 leaders, gap 10 ms')
+    expect(laneOf(group, 'leader').role).toBe('summary')
+  })
+
+  test('shows only the fetch timer that expired at first', () => {
+    expect(['node 2', 'node 3'].map((id) => tracksOf(laneOf(group, id), 'saw')[0]?.detail)).toEqual([undefined, true])
   })
 
   test('shows the roles of each node with their epochs', () => {
     expect(marks(group, 'node 2', 'span')).toEqual([
-      '0-2000 healthy Follower of n1 · epoch 1',
-      '2000-2020 seeks Candidate · epoch 2',
-      '2020-5000 leads Leader · epoch 2',
+      '0-2000 healthy follower of n1 · epoch 1',
+      '2000-2020 seeks candidate · epoch 2',
+      '2020-5000 leads leader · epoch 2',
     ])
   })
 
-  test('lets the fetch timer burn down to where it fires, and sets it anew at each good answer', () => {
+  test('runs the fetch timer down until it expires, and resets it at each successful response', () => {
     expect(marks(group, 'node 2', 'saw')).toEqual(['0-2000 setting fetch timer'])
-    expect(marks(group, 'node 2', 'dot')).toContain('2000 failed fetch timer fires')
+    expect(marks(group, 'node 2', 'dot')).toContain('2000 failed fetch timeout')
     expect(marks(group, 'node 3', 'saw').slice(0, 2)).toEqual([
       '0-520 setting margin 1480 ms',
       '520-1040 setting margin 1480 ms',
@@ -93,76 +95,71 @@ describe('one lost answer at the defaults of 3.9.0', () => {
     expect([...(saw?.deadline ?? [])].slice(0, 3)).toEqual([2000, 2520, 3040])
   })
 
-  test('shows which Fetches the leader had parked, and what became of them', () => {
+  test('shows which Fetches waited at the leader, and how they ended', () => {
     expect(marks(group, 'node 1', 'span', true).slice(0, 2)).toEqual([
-      '10-510 setting n2’s Fetch parked · W = 500',
-      '10-510 setting n3’s Fetch parked · W = 500',
+      '10-510 setting Fetch from n2 · waits up to 500 ms',
+      '10-510 setting Fetch from n3 · waits up to 500 ms',
     ])
     expect(marks(group, 'node 1', 'span', true).filter((text) => text.includes('failed'))).toEqual([
-      '1570-2030 failed n3’s Fetch parked · failed',
+      '1570-2030 failed Fetch from n3 · failed',
     ])
   })
 
-  test('lets the lost answer end on its way to its lane, where the band of its fault ends too', () => {
+  test('ends the fault when the response is lost', () => {
     const lane = laneOf(group, 'node 1')
     const lost = tracksOf(lane, 'arrow').filter(({ lost }) => lost.includes(1))
     expect(lost.map((track) => [track.other, ...linesOf(lane, track)])).toEqual([
-      [2, '510-520 healthy lost · Fetch answer'],
+      [2, '510-520 healthy Fetch response lost'],
     ])
-    expect(marks(group, 'node 1', 'band')).toEqual(['0-510 fault lose message · Fetch answer, n1 → n2'])
-    expect(marks(group, 'node 2', 'band')).toEqual(['0-510 fault lose message · Fetch answer, n1 → n2'])
+    expect(marks(group, 'node 1', 'band')).toEqual(['0-510 fault loses a message · Fetch response, n1 → n2'])
+    expect(marks(group, 'node 2', 'band')).toEqual(['0-510 fault loses a message · Fetch response, n1 → n2'])
     expect(laneOf(group, 'node 2').tracks.find(({ mark }) => mark === 'band')?.refers).toBe(true)
     expect(marks(group, 'node 3', 'band')).toEqual([])
   })
 
-  test('says of a BeginQuorumEpoch to a follower that it resets nothing, and of one that tells of a leader its epoch', () => {
+  test('labels a BeginQuorumEpoch with its epoch only if it has an effect', () => {
     const texts = [...marks(group, 'node 1', 'arrow'), ...marks(group, 'node 2', 'arrow')]
-    expect(texts).toContain('1000-1010 plain BeginQuorumEpoch · resets nothing')
+    expect(texts).toContain('1000-1010 plain BeginQuorumEpoch · no effect')
     expect(texts).toContain('2020-2030 plain BeginQuorumEpoch · epoch 2')
   })
 
-  test('names whom each tick was for', () => {
-    expect(marks(group, 'node 1', 'dot')).toContain('1000 plain tick · for n2, n3')
+  test('names the receivers of each periodic BeginQuorumEpoch', () => {
+    expect(marks(group, 'node 1', 'dot')).toContain('1000 plain BeginQuorumEpoch due · to n2, n3')
   })
 
-  test('burns a fuse of check-quorum under the leader', () => {
+  test('shows the check-quorum timer under the leader', () => {
     expect(marks(group, 'node 1', 'fuse')[0]).toBe('0-10 setting check-quorum 3000 ms · a majority must fetch')
   })
 })
 
-test('of two leaders at once the one of the later epoch stands above', () => {
+test('of two concurrent leaders, the one with the higher epoch is on top', () => {
   // n2's messages do not reach n1. n3 receives from both and elects n2, while n1 continues as leader.
   const { group } = drawn(presetScenario('one-way-cuts'), 2)
   const under = marks(group, 'leader', 'span', true)
   expect(marks(group, 'leader', 'span')).toContain('2020-5030 leads n2 · epoch 2')
-  expect(under).toContain('2020-3020 leads n1 still leads epoch 1')
+  expect(under).toContain('2020-3020 leads n1 is still leader · epoch 1')
 })
 
-describe('who can lead nobody', () => {
+describe('a leader that cannot work', () => {
   const cutOff = drawn(presetScenario('leader-cut-off'), 3)
   const paused = drawn(presetScenario('leader-pause'), 1)
 
-  test('leads in name only, and the gap is as long as the headline says', () => {
+  test('is unavailable, and the gap is as long as the headline says', () => {
     expect(marks(cutOff.group, 'leader', 'span')).toEqual([
-      '0-3393 failed no working leader · 3.39 s',
+      '0-3393 failed no working leader · 3393 ms',
       '3393-8000 leads n2 · epoch 3',
     ])
-    expect(marks(cutOff.group, 'leader', 'span', true)[0]).toBe(
-      '0-3000 backoff n1 leads epoch 1 in name only · cut off',
-    )
+    expect(marks(cutOff.group, 'leader', 'span', true)[0]).toBe('0-3000 backoff n1 unavailable · cut off · epoch 1')
     expect(leaderlessTime(cutOff.trace, cutOff.world)).toBe(3393)
-    expect(laneOf(cutOff.group, 'leader').about).toBe('2 leaders, gap 3.39 s')
   })
 
-  test('does so as long as it is paused', () => {
+  test('is unavailable while it is paused', () => {
     expect(marks(paused.group, 'leader', 'span').slice(0, 3)).toEqual([
       '0-500 leads n1 · epoch 1',
-      '500-1990 failed no working leader · 1.49 s',
+      '500-1990 failed no working leader · 1490 ms',
       '1990-2010 leads n1 · epoch 1',
     ])
-    expect(marks(paused.group, 'leader', 'span', true)[0]).toBe(
-      '500-1990 backoff n1 leads epoch 1 in name only · paused',
-    )
+    expect(marks(paused.group, 'leader', 'span', true)[0]).toBe('500-1990 backoff n1 unavailable · paused · epoch 1')
   })
 })
 
@@ -182,39 +179,39 @@ test.each(quorumPresets.map(({ id, scenario }) => [id, scenario] as const))(
 
 test('a thread spins until it waits again, whatever comes in between', () => {
   const { group } = drawn(presetScenario('spinning-follower'), 1)
-  expect(marks(group, 'node 2', 'fuse')).toEqual(['600-1040 failed spins · asks for a wait of 0 again and again'])
+  expect(marks(group, 'node 2', 'fuse')).toEqual(['600-1040 failed busy loop · polls with a timeout of 0'])
 })
 
-test('a node that stands still or is gone says so in place of its role', () => {
+test('a paused or stopped node says so in place of its role', () => {
   const faults = [
     at({ kind: 'pause', node: 1, at: 100, until: 300 }),
     at({ kind: 'stop', node: 2, at: 200, until: 1_000 }),
   ]
   const { group } = drawn(asked('one-lost-answer', '3.9.0', { faults }, 1_500))
   expect(marks(group, 'node 2', 'span')).toEqual([
-    '0-100 healthy Follower of n1 · epoch 1',
-    '100-300 backoff paused · Follower of n1 · epoch 1',
-    '300-1500 healthy Follower of n1 · epoch 1',
+    '0-100 healthy follower of n1 · epoch 1',
+    '100-300 backoff paused · follower of n1 · epoch 1',
+    '300-1500 healthy follower of n1 · epoch 1',
   ])
   expect(marks(group, 'node 3', 'span').slice(0, 2)).toEqual([
-    '0-200 healthy Follower of n1 · epoch 1',
+    '0-200 healthy follower of n1 · epoch 1',
     '200-1000 failed stopped',
   ])
   expect(marks(group, 'node 3', 'saw')[0]).toBe('0-200 setting fetch timer')
 })
 
-test('a needless election stands under who led', () => {
+test('an unnecessary election is shown below the leader', () => {
   const { trace, world } = drawn(asked('one-lost-answer', '3.9.0'))
   const group = buildLanes(
     quorumLanes(trace, world, { unnecessary: [{ from: 2000, to: 2020, row: 7 }], inNameOnly: [] }),
   )
-  expect(marks(group, 'leader', 'span', true)).toEqual(['2000-2020 failed needless election'])
+  expect(marks(group, 'leader', 'span', true)).toEqual(['2000-2020 failed unnecessary election'])
 })
 
 describe.each(quorumPresets.map(({ id, scenario }) => [id, scenario] as const))('of the preset %s', (_, scenario) => {
   const all = scenario.variants.map((__, variant) => drawn(scenario, variant))
 
-  test('spans of a node and of who leads neither overlap nor leave gaps', () => {
+  test('spans of a node and of the leader neither overlap nor leave gaps', () => {
     for (const { group, trace } of all)
       for (const lane of group.lanes) {
         const [spans] = tracksOf(lane, 'span')
@@ -251,7 +248,7 @@ describe.each(quorumPresets.map(({ id, scenario }) => [id, scenario] as const))(
     }
   })
 
-  test('no tooth outlives its deadline but at a node that has not looked yet', () => {
+  test('no timer starts after its deadline', () => {
     for (const { group } of all)
       for (const lane of group.lanes)
         for (const { from, deadline } of tracksOf(lane, 'saw'))
@@ -259,7 +256,7 @@ describe.each(quorumPresets.map(({ id, scenario }) => [id, scenario] as const))(
   })
 })
 
-test('every arrow that arrives leads to its arrival at its head, and one that nobody took to that', () => {
+test('the end of every arrow links to its arrival or its loss', () => {
   const { group, trace } = drawn(asked('return-of-a-node', '3.9.0'))
   const heads = group.lanes.flatMap(({ tracks }) =>
     tracks.flatMap(({ arrival, row, lost, to }) =>
@@ -267,9 +264,8 @@ test('every arrow that arrives leads to its arrival at its head, and one that no
     ),
   )
   for (const { head, tail, lost, to } of heads) {
-    if (lost === 1) expect(head).toBe(-1)
-    else if (to < trace.until) {
-      expect(kindOf(trace, head)).toBe(lost === 2 ? kind.MISSED : kind.ARRIVED)
+    if (to < trace.until) {
+      expect(kindOf(trace, head)).toBe(lost ? kind.MISSED : kind.ARRIVED)
       expect(causeOf(trace, head)).toBe(tail)
     }
   }
@@ -282,13 +278,15 @@ test('a run that a limit stopped says so where the rest of it would be', () => {
   const { trace } = run(input)
   const group = buildLanes(quorumLanes(trace, input.quorum))
   expect(trace.until).toBeLessThan(until)
-  expect(marks(group, 'leader', 'span').at(-1)).toBe(`${trace.until}-60000 plain stopped at its limit of 200 rows`)
+  expect(marks(group, 'leader', 'span').at(-1)).toBe(
+    `${trace.until}-60000 plain simulation stopped · limit of 200 events`,
+  )
   const [leaders] = tracksOf(laneOf(group, 'leader'), 'span')
   expect(kindOf(trace, leaders?.row.at(-1) as number)).toBe(LIMIT)
   expect(marks(drawn(asked('one-lost-answer', '3.9.0')).group, 'leader', 'span').join()).not.toContain('stopped')
 })
 
-test('lanes are fetched for an order, and all their buffers can be handed over', async () => {
+test('the engine builds lanes whose buffers can be transferred', async () => {
   const scenario = presetScenario('one-lost-answer')
   const input = runInputOf(scenario, 0)
   const group = buildLanes(engineFor(input).lanes(run(input).trace, input).builder)

@@ -37,6 +37,8 @@ export class CallerLane {
   private readonly spans = new TrackColumns('span', this.labels)
   private readonly timerWedges = new TrackColumns('fuse', this.labels, undefined, { detail: true })
   private readonly dots = new TrackColumns('dot', this.labels)
+  /** The outcomes of requests that also have the span of an attempt. */
+  private readonly attemptDots = new TrackColumns('dot', this.labels, undefined, { detail: true })
   private readonly callAttempts = this.attemptsTrack()
   private readonly metadataAttempts = this.attemptsTrack()
   private readonly backoffs = new TrackColumns('fuse', this.labels, undefined, { detail: true })
@@ -125,11 +127,12 @@ export class CallerLane {
   }
 
   onCompleted(at: number, row: number, request: number, outcome: Word): void {
-    this.dots.push(
+    const dots = this.callAttempts.spans.length > 0 ? this.attemptDots : this.dots
+    dots.push(
       at,
       at,
       outcome === 'response' ? 'healthy' : 'failed',
-      `request ${request} · ${outcomeLabels[outcome] ?? outcome}`,
+      `request ${request}, ${outcomeLabels[outcome] ?? outcome}`,
       row,
     )
   }
@@ -144,7 +147,10 @@ export class CallerLane {
   finish(until: number, brokers: readonly Lane[]): Lane {
     for (const span of [this.metadataSpan, this.wantedSpan]) if (span >= 0) this.colorByKernel(span, until, brokers)
     const { labels, call, spans, timerWedges, dots, callAttempts, metadataAttempts, backoffs } = this
-    const tracks = finishTracks([spans, timerWedges, callAttempts.spans, metadataAttempts.spans, backoffs, dots], until)
+    const tracks = finishTracks(
+      [spans, timerWedges, callAttempts.spans, metadataAttempts.spans, backoffs, dots, this.attemptDots],
+      until,
+    )
     return {
       id: 'caller',
       name: call ?? 'Application',

@@ -147,7 +147,11 @@ class QuorumLanePass implements RowPass {
   private stop(): LimitStop | undefined {
     const row = this.trace.rows - 1
     if (this.trace.ended === 'until' || kindOf(this.trace, row) !== kind.LIMIT) return undefined
-    return { to: this.world.until, limit: `${formatNumber(this.field(row, 1))} ${this.word(row, 0)}`, row }
+    return {
+      to: this.world.until,
+      limit: `${formatNumber(this.field(row, 1))} ${this.word(row, 0).replace('rows', 'events')}`,
+      row,
+    }
   }
 
   private otherEvent(lane: NodeLane, number: number, row: number, at: number, what: number): void {

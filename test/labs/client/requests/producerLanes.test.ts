@@ -26,12 +26,10 @@ async function drawn(input: ClientInput): Promise<Drawn> {
   return { trace, group: buildLanes(engineFor(input).lanes(trace, input).builder) }
 }
 
-const ordinary = (text: string): string => text.replace(/\u202f/g, ' ')
-
 function linesOf(lane: Lane, track: Track): string[] {
   return Array.from(track.from, (from, i) => {
     const moment = track.mark === 'dot' ? `${from}` : `${from}-${track.to[i]}`
-    return ordinary(`${moment} ${tones[track.tone[i] as number]} ${lane.labels[track.label[i] as number]}`)
+    return `${moment} ${tones[track.tone[i] as number]} ${lane.labels[track.label[i] as number]}`
   })
 }
 
@@ -61,9 +59,9 @@ describe('a batch', () => {
       'batch 0',
       [
         '0-6 setting waits for metadata · max.block.ms',
-        '6-12 setting lingers · linger.ms',
+        '6-12 setting waits · linger.ms',
         '12-16 plain waits for the connection',
-        '16-18 healthy in flight, attempt 1',
+        '16-18 healthy attempt 1',
       ],
     ],
     [
@@ -76,13 +74,13 @@ describe('a batch', () => {
       }),
       'batch 1',
       [
-        '60-1061 setting in flight, attempt 1 · request.timeout.ms',
-        '1061-1162 backoff backing off · retry.backoff.ms',
+        '60-1061 setting attempt 1 · request.timeout.ms',
+        '1061-1162 backoff backoff · retry.backoff.ms',
         '1162-3561 plain waits for the connection',
       ],
     ],
     [
-      'waits for a connection that nobody answers',
+      'waits for a connection that gets no response',
       producerOrder({ kafka: '3.9', until: 500, faults: [fault(1, 'black hole')] }),
       'batch 0',
       ['0-500 plain waits for the connection'],
@@ -91,49 +89,49 @@ describe('a batch', () => {
       'that the broker refuses has an attempt that failed',
       producerOrder({ kafka: '3.9', until: 100, errors: [{ from: 0 as never, to: 99 as never, broker: 1, code: 17 }] }),
       'batch 0',
-      ['0-4 plain waits for the connection', '4-6 failed in flight, attempt 1 · INVALID_TOPIC_EXCEPTION'],
+      ['0-4 plain waits for the connection', '4-6 failed attempt 1 · INVALID_TOPIC_EXCEPTION'],
     ],
     [
       'times out alone in the draft of KIP-19',
       muteAfterFirstSend({ kafka: 'kip-19-draft', settings: impatient, calls: [send(60), send(700)] }),
       'batch 2',
       [
-        '700-1701 setting in flight, attempt 1 · request.timeout.ms',
-        '1701-1802 backoff backing off · retry.backoff.ms',
-        '1802-2803 setting in flight, attempt 2 · request.timeout.ms',
-        '2803-2904 backoff backing off · retry.backoff.ms',
-        '2904-3905 setting in flight, attempt 3 · request.timeout.ms',
-        '3905-4006 backoff backing off · retry.backoff.ms',
-        '4006-5007 setting in flight, attempt 4 · request.timeout.ms',
-        '5007-5108 backoff backing off · retry.backoff.ms',
-        '5108-6000 healthy in flight, attempt 5',
+        '700-1701 setting attempt 1 · request.timeout.ms',
+        '1701-1802 backoff backoff · retry.backoff.ms',
+        '1802-2803 setting attempt 2 · request.timeout.ms',
+        '2803-2904 backoff backoff · retry.backoff.ms',
+        '2904-3905 setting attempt 3 · request.timeout.ms',
+        '3905-4006 backoff backoff · retry.backoff.ms',
+        '4006-5007 setting attempt 4 · request.timeout.ms',
+        '5007-5108 backoff backoff · retry.backoff.ms',
+        '5108-6000 plain attempt 5 · in flight',
       ],
     ],
     [
-      'that a forced close() gives up ends there',
+      'that a forced close() aborts ends there',
       muteAfterFirstSend({ kafka: '3.9', calls: [send(60), close(200, 300)] }),
       'batch 1',
-      ['60-500 failed in flight, attempt 1 · close() by force'],
+      ['60-500 failed attempt 1 · close() timed out'],
     ],
     [
       'is in flight to the end of the run where nothing ends it (0.8.2)',
       producerOrder({ kafka: '0.8.2', until: 900, calls: [send(0), send(300)], faults: [mute(290)] }),
       'batch 1',
-      ['300-900 healthy in flight, attempt 1'],
+      ['300-900 plain attempt 1 · in flight'],
     ],
   ])('%s', async (_, input, id, spans) => {
     const { group } = await drawn(input)
     expect(marks(group, id, 'span')).toEqual(spans)
   })
 
-  test('that another request’s timeout takes along ends in a mark that leads there', async () => {
+  test('that another request’s timeout disconnects links to that timeout', async () => {
     const input = muteAfterFirstSend({ kafka: '3.9', settings: impatient, calls: [send(60), send(700), send(1_100)] })
     const { group, trace } = await drawn(input)
     const [own, taken] = [laneOf(group, 'batch 1'), laneOf(group, 'batch 2')]
-    expect(marksOf(own, 'span')[0]).toMatch(/setting in flight, attempt 1 · request\.timeout\.ms$/)
+    expect(marksOf(own, 'span')[0]).toMatch(/setting attempt 1 · request\.timeout\.ms$/)
     expect(marksOf(own, 'dot')[0]).toMatch(/failed request timeout$/)
-    expect(marksOf(taken, 'span')[0]).toMatch(/collateral in flight, attempt 1 · collateral of batch 1’s timeout$/)
-    expect(marksOf(taken, 'dot')[0]).toMatch(/collateral collateral · batch 1’s timeout$/)
+    expect(marksOf(taken, 'span')[0]).toMatch(/collateral attempt 1 · disconnected · batch 1 timed out$/)
+    expect(marksOf(taken, 'dot')[0]).toMatch(/collateral disconnected · batch 1 timed out$/)
     const refers = taken.tracks.find((track) => track.refers)
     const row = refers?.row[0] as number
     expect(declarationOf(trace, row).name).toBe('CLOSE')
@@ -141,7 +139,7 @@ describe('a batch', () => {
   })
 
   // Matches the recording of an unresponsive broker, with no API versions request and an exact clock.
-  test('may go down with an older metadata request', async () => {
+  test('can be disconnected by an older metadata request', async () => {
     const constant = { ...impatient, 'retry.backoff.max.ms': 100 }
     const input = producerOrder({
       kafka: '3.9',
@@ -154,20 +152,20 @@ describe('a batch', () => {
     })
     const { group } = await drawn(input)
     expect(marks(group, 'batch 0', 'span')).toEqual([
-      '0-2000 setting in flight, attempt 1 · request.timeout.ms',
-      '2000-2100 backoff backing off · retry.backoff.ms',
-      '2100-3100 collateral in flight, attempt 2 · collateral of METADATA’s timeout',
-      '3100-3200 backoff backing off · retry.backoff.ms',
-      '3200-3500 setting in flight, attempt 3 · delivery.timeout.ms',
+      '0-2000 setting attempt 1 · request.timeout.ms',
+      '2000-2100 backoff backoff · retry.backoff.ms',
+      '2100-3100 collateral attempt 2 · disconnected · Metadata timed out',
+      '3100-3200 backoff backoff · retry.backoff.ms',
+      '3200-3500 setting attempt 3 · delivery.timeout.ms',
     ])
     expect(marks(group, 'batch 0', 'dot')).toEqual([
       '2000 failed request timeout',
       '3500 failed TimeoutException · delivery.timeout.ms',
-      '3100 collateral collateral · METADATA’s timeout',
+      '3100 collateral disconnected · Metadata timed out',
     ])
   })
 
-  test('has one fuse over all its attempts since 2.1, and a request timeout under each', async () => {
+  test('has one timer over all its attempts since 2.1, and a request timeout under each', async () => {
     const { group } = await drawn(
       muteAfterFirstSend({
         kafka: '3.9',
@@ -179,35 +177,35 @@ describe('a batch', () => {
     const lane = laneOf(group, 'batch 1')
     const fuses = lane.tracks.filter(({ mark }) => mark === 'fuse')
     expect(fuses.filter(({ apart }) => !apart).flatMap((track) => linesOf(lane, track))).toEqual([
-      '60-1060 setting request timeout 1000 ms',
+      '60-1060 setting request timeout 1 s',
     ])
     expect(fuses.filter(({ apart }) => apart).flatMap((track) => linesOf(lane, track))).toEqual([
-      '60-3560 setting delivery.timeout.ms 3500 ms',
+      '60-3560 setting delivery.timeout.ms 3.5 s',
     ])
     expect(marksOf(lane, 'dot')).toContain('3561 failed TimeoutException · delivery.timeout.ms')
   })
 
-  test('of 1.1 has a fuse only while it lies unsent', async () => {
+  test('of 1.1 has a timer only while it is unsent', async () => {
     const { group } = await drawn(
       muteAfterFirstSend({ kafka: '1.1', settings: impatient, producer: { retries: 1 }, calls: [send(60)] }),
     )
     const lane = laneOf(group, 'batch 1')
     const apart = lane.tracks.filter((track) => track.mark === 'fuse' && track.apart)
-    expect(apart.flatMap((track) => linesOf(lane, track))[0]).toMatch(/setting unsent at most 1100 ms · request/)
+    expect(apart.flatMap((track) => linesOf(lane, track))[0]).toMatch(/setting must be sent within 1\.1 s · request/)
   })
 
-  test('is named after its number, and says its partition and how many records share it', async () => {
+  test('is named after its number, and says how many records share it', async () => {
     const { group } = await drawn(
       producerOrder({ kafka: '3.9', until: 100, producer: { linger: ms(5) }, calls: [send(0, { count: 3 })] }),
     )
-    expect(laneOf(group, 'batch 0')).toMatchObject({ name: 'batch 0', about: 'partition 0 · 3 records' })
+    expect(laneOf(group, 'batch 0')).toMatchObject({ name: 'Batch 0', about: '3 records' })
   })
 
   test('is named beside the arrow of its request, and where the broker writes it', async () => {
     const { group } = await drawn(producerOrder({ kafka: '3.9', until: 100 }))
-    expect(marks(group, 'broker 1', 'message')).toContain('4-5 plain PRODUCE · batch 0')
-    expect(marks(group, 'broker 1', 'message')).toContain('5-6 plain PRODUCE answer')
-    expect(marks(group, 'broker 1', 'dot')).toContain('5 healthy appended at offset 0')
+    expect(marks(group, 'broker 1', 'message')).toContain('4-5 plain Produce · batch 0')
+    expect(marks(group, 'broker 1', 'message')).toContain('5-6 plain Produce response')
+    expect(marks(group, 'broker 1', 'dot')).toContain('5 healthy appended · offset 0')
   })
 
   test('that a broker writes again after a pause is a duplicate', async () => {
@@ -220,9 +218,9 @@ describe('a batch', () => {
     })
     const appended = marks((await drawn(input)).group, 'broker 1', 'dot').filter((line) => line.includes('appended'))
     expect(appended.map((line) => line.replace(/^\d+ /, ''))).toEqual([
-      'healthy appended at offset 0',
-      'healthy appended at offset 1',
-      'failed appended again: duplicate at offset 2',
+      'healthy appended · offset 0',
+      'healthy appended · offset 1',
+      'failed duplicate appended · offset 2',
     ])
   })
 })
@@ -239,10 +237,10 @@ describe('records without a batch', () => {
 
   test('have a lane for as long as they wait for metadata', async () => {
     const { group } = await drawn(input)
-    expect(laneOf(group, 'record 0').about).toBe('partition 0 · 3 records')
-    expect(laneOf(group, 'record 3').about).toBe('partition 0 · no batch')
+    expect(laneOf(group, 'record 0').about).toBe('3 records')
+    expect(laneOf(group, 'record 3').about).toBe('')
     expect(marks(group, 'record 0', 'span')).toEqual(['0-3000 failed waits for metadata · max.block.ms'])
-    expect(marks(group, 'record 0', 'fuse')).toEqual(['0-3000 setting max.block.ms 3000 ms'])
+    expect(marks(group, 'record 0', 'fuse')).toEqual(['0-3000 setting max.block.ms 3 s'])
     expect(marks(group, 'record 3', 'dot')).toEqual(['3060 failed TimeoutException · max.block.ms'])
   })
 
@@ -254,29 +252,24 @@ describe('records without a batch', () => {
 
 describe('the application', () => {
   test.each<readonly [name: string, calls: readonly ProduceCall[], spans: readonly string[], about: string]>([
-    [
-      'sends that share a batch are one mark',
-      [send(0, { count: 3 })],
-      ['0-6 healthy send() ×3 · ok'],
-      '3 sent, all ok',
-    ],
+    ['sends that share a batch are one mark', [send(0, { count: 3 })], ['0-6 healthy send() ×3 succeeds'], '3 records'],
     [
       'flush() returns when what it waits for is done',
       [send(0), flush(1)],
-      ['0-6 healthy send() · ok', '1-6 healthy flush() · returned'],
-      '1 sent, all ok',
+      ['0-6 healthy send() succeeds', '1-6 healthy flush() returns'],
+      '',
     ],
     [
       'close() returns when the Sender has ended',
       [send(0), close(2)],
-      ['0-6 healthy send() · ok', '2-6 healthy close() · returned'],
-      '1 sent, all ok',
+      ['0-6 healthy send() succeeds', '2-6 healthy close() returns'],
+      '',
     ],
     [
       'a send() after close() throws',
       [close(0), send(10)],
-      ['0-0 healthy close() · returned', '10-10 failed send() · IllegalStateException'],
-      '1 of 1 failed',
+      ['0-0 healthy close() returns', '10-10 failed send() fails'],
+      '',
     ],
   ])('%s', async (_, calls, spans, about) => {
     const { group } = await drawn(producerOrder({ kafka: '3.9', until: 100, calls }))
@@ -287,7 +280,7 @@ describe('the application', () => {
 
   test('a close() whose time is up says so', async () => {
     const { group } = await drawn(muteAfterFirstSend({ kafka: '3.9', calls: [send(60), close(200, 300)] }))
-    expect(marks(group, 'caller', 'dot')).toContain('500 failed timeout of close() over at 500 ms')
+    expect(marks(group, 'caller', 'dot')).toContain('500 failed close() timed out')
   })
 
   test('more calls of flush() at once than can lie beside one another are stacked, too', async () => {
@@ -326,19 +319,20 @@ describe('more than fifty batches', () => {
       'broker 2',
     ])
     const lane = laneOf(group, 'partition 0')
-    expect(lane.about).toBe('80 batches, peak 1')
+    expect(lane.about).toBe('80 batches, up to 1 at once')
     expect(lane.inside?.names).toHaveLength(80)
     const opened = innerLanesOf(lane, 0)
     expect(opened).toHaveLength(MAX_INNER_LANES)
     expect(opened[1]?.id).toBe('batch 2')
-    expect(marksOf(opened[1] as Lane, 'span')).toEqual(['40-42 healthy in flight, attempt 1'])
+    expect(opened[1]?.about).toBe('partition 0')
+    expect(marksOf(opened[1] as Lane, 'span')).toEqual(['40-42 healthy attempt 1'])
   })
 
   test('are opened at the first that the view shows', async () => {
     const lane = laneOf((await drawn(input)).group, 'partition 0')
     const first = firstInnerLaneAt(lane, 1_990)
     const [opened] = innerLanesOf(lane, first, 1)
-    expect(opened && marksOf(opened, 'span')).toEqual(['2000-2002 healthy in flight, attempt 1'])
+    expect(opened && marksOf(opened, 'span')).toEqual(['2000-2002 healthy attempt 1'])
     expect(innerLanesOf(lane, 75)).toHaveLength(5)
     // An offset beyond the end shows the last 50.
     expect(innerLanesOf(lane, 80).map(({ id }) => id)).toEqual(innerLanesOf(lane, 30).map(({ id }) => id))
@@ -350,9 +344,10 @@ describe('more than fifty batches', () => {
       producerOrder({ kafka: '3.9', until: 4_000, calls: [send(0, { count: 50, every: 20 })] }),
     )
     expect(group.lanes.filter(({ id }) => id.startsWith('batch'))).toHaveLength(50)
+    expect(group.lanes.filter(({ id, role }) => id.startsWith('batch') && !role)).toHaveLength(4)
   })
 
-  test('cross the hatch in buffers that are named once', async () => {
+  test('can be transferred from the worker', async () => {
     const { group } = await drawn(input)
     const buffers = laneBuffers(group)
     expect(new Set(buffers).size).toBe(buffers.length)
