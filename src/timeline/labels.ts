@@ -161,17 +161,19 @@ function addObstacle(list: Obstacle[], y: number, from: number, to: number): voi
   } else list.push({ y, from, to })
 }
 
+/** A word that can stand for its label: `follower of n1`, `waits for metadata`, `m0 lost`. */
+const KEY_WORD = /^follower(?= of )|^waits(?= for )|(?<=^m\d+ )lost$/
+
 const formsCache = new Map<string, readonly string[]>()
 
-/** The forms of a label from longest to shortest: the full text, then the text before each ` · `. */
+/** The forms of a label from longest to shortest: the full text, then the text before each ` · `, then its key word. */
 export function labelFormsOf(text: string): readonly string[] {
   const found = formsCache.get(text)
   if (found) return found
   const parts = text.split(' · ')
   const forms = parts.map((_, i) => parts.slice(0, parts.length - i).join(', '))
-  // A role can do without its object, as in `follower of n1`, and so can a wait.
-  const head = /^(follower|waits) (?:of|for) /.exec(text)?.[1]
-  if (head) forms.push(head)
+  const word = KEY_WORD.exec(text)?.[0]
+  if (word) forms.push(word)
   formsCache.set(text, forms)
   return forms
 }

@@ -51,7 +51,7 @@ const NARROW_LEFT_MARGIN = 16
 const LETTER_WIDTH = 16
 /** The space above and below the rows of a lane. The line of a fault is drawn in the space above. */
 const LANE_PADDING = 6
-/** The space above the first lane of a group and below the last, if it has several. */
+/** The space above the first lane of a group and below the last. Names above lanes need twice as much. */
 const GROUP_PADDING = 2
 /** A name and a subtitle need 2 lines. */
 const MIN_HEIGHT_WITH_SUBTITLE = 42
@@ -65,7 +65,7 @@ export function layoutOf(groups: readonly LaneGroup[], options: LayoutOptions = 
     if (first === overlay?.[1]) continue
     const members = first === overlay?.[0] ? overlay : [first]
     const entries = interleave(members.map((i) => groups[i]?.lanes ?? []))
-    const padding = entries.length > 1 ? GROUP_PADDING : 0
+    const padding = narrow ? 2 * GROUP_PADDING : entries.length > 1 ? GROUP_PADDING : 0
     const lanes = members.map((): LaneBox[] => [])
     const top = bottom
     bottom += Math.ceil(members.length * header) + padding

@@ -104,5 +104,6 @@ test.each<readonly [text: string, forms: readonly string[]]>([
   ['leader · epoch 1', ['leader, epoch 1', 'leader']],
   ['follower of n1 · epoch 1', ['follower of n1, epoch 1', 'follower of n1', 'follower']],
   ['waits for metadata', ['waits for metadata', 'waits']],
+  ['m0 lost', ['m0 lost', 'lost']],
   ['checks API versions', ['checks API versions']],
 ])('%s has the forms %j', (text, forms) => expect(labelFormsOf(text)).toEqual(forms))

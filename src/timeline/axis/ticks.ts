@@ -171,6 +171,6 @@ function foldLabelOf(
   const title = `skips ${formatInUnit(to - from, unit, unit === 's' && to - from < 9950 ? 1 : 0)}`
   const width = widthOf(title)
   const textX = (left + right - width) / 2
-  const fits = textX >= left && isClear(covered, textX, textX + width)
+  const fits = textX >= left - INSET && isClear(covered, textX, textX + width)
   return { left, right, length: to - from, title, text: fits ? title : '', textX }
 }

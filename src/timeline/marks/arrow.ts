@@ -281,11 +281,17 @@ function requestLabel(
 }
 
 type ArrowStyle = { readonly lost: boolean; readonly crowded: boolean; readonly hops: boolean; readonly quiet: boolean }
-type ColorPaths = { readonly lines: Path2D; readonly crowd: Path2D; readonly heads: Path2D; quiet: boolean }
+type ColorPaths = {
+  readonly lines: Path2D
+  readonly crowd: Path2D
+  readonly heads: Path2D
+  readonly ink: string
+  readonly quiet: boolean
+}
 
 /** Batches the arrows into 3 paths per color, and all crosses into 1 path. A canvas call costs more than a line. */
 class ArrowBatch {
-  private readonly pathsByColor = new Map<string, ColorPaths>()
+  private readonly styles: ColorPaths[] = []
   readonly crosses = new Path2D()
 
   constructor(private readonly box: Box) {}
@@ -309,7 +315,7 @@ class ArrowBatch {
     canvas.beginPath()
     canvas.rect(-CROSS - 1, this.box.top, axis.width + 2 * (CROSS + 1), this.box.height)
     canvas.clip()
-    for (const [ink, { lines, crowd, heads, quiet }] of this.pathsByColor) {
+    for (const { ink, lines, crowd, heads, quiet } of this.styles) {
       canvas.strokeStyle = ink
       canvas.lineWidth = 0.75
       canvas.globalAlpha = 0.7
@@ -329,8 +335,11 @@ class ArrowBatch {
   }
 
   private pathsOf(ink: string, quiet: boolean): ColorPaths {
-    const pens = this.pathsByColor.get(ink) ?? { lines: new Path2D(), crowd: new Path2D(), heads: new Path2D(), quiet }
-    this.pathsByColor.set(ink, pens)
+    // In forced colors, dashed and solid arrows have the same color.
+    const known = this.styles.find((style) => style.ink === ink && style.quiet === quiet)
+    if (known) return known
+    const pens = { lines: new Path2D(), crowd: new Path2D(), heads: new Path2D(), ink, quiet }
+    this.styles.push(pens)
     return pens
   }
 }
