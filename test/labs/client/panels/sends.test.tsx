@@ -38,5 +38,5 @@ test('the exception links to its event', async () => {
 
 test('a changed setting updates the result', () => {
   act(() => edit((scenario) => setSetting(scenario, 1, 'block.on.buffer.full', 'true')))
-  expect(result('Kafka 0.8.2, non-blocking')).toHaveTextContent('wait for memory until the end of the run')
+  expect(screen.getAllByRole('article')[1]).toHaveTextContent('wait for memory until the end of the run')
 })

@@ -54,7 +54,7 @@ describe('the result: when the last record completes, and the outcome of all rec
     ['3.9, which has a delivery timeout', produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }), 3_601, '1 of 2 records succeeds. 1 of 2 records fails (TimeoutException)', ''],
     ['an unreachable leader: never sent', produce(sends(0), [['3.9', BUDGET]], { faults: [dead] }), 3_501, 'The record fails with a TimeoutException before it is sent', ''],
     ['no metadata', produce(sends(0), [['3.9', { 'max.block.ms': 2_000 }]], { faults: [dead], topicKnown: false }), 2_000, 'The record fails with a TimeoutException while it waits for metadata', ''],
-    ['flush() and a close() that runs out of time', produce([...sends(0, 100), ...flushAndClose], [['3.9', BUDGET]], { faults: [mute] }), 2_120, '1 of 2 records succeeds. 1 of 2 records fails (KafkaException)', 'flush() returns after 2010 ms; close() returns after 2 s, by force'],
+    ['flush() and a close() that runs out of time', produce([...sends(0, 100), ...flushAndClose], [['3.9', BUDGET]], { faults: [mute] }), 2_120, '1 of 2 records succeeds. 1 of 2 records fails (KafkaException)', 'flush() returns after 2010 ms. close() returns after 2 s, when its timeout expires'],
     ['a close() that never returns', produce([...sends(0, 100), { at: 200, what: 'close' }], [['0.8.2']], { faults: [mute] }), undefined, '1 of 2 records succeeds. 1 of 2 records is still pending at 8 s', 'close() has not returned by the end of the run'],
     ['a broker slower than the timeout, with retries', produce(sends(0, 100), [['3.9', { ...SHORT, 'enable.idempotence': 'false' }]], { faults: [fault(1, 'pause', 50, 2_500)] }), 2_503, 'Both records succeed. 1 batch is in the log more than once', ''],
     ['the same, idempotent by default', produce(sends(0, 100), [['3.9', SHORT]], { faults: [fault(1, 'pause', 50, 2_500)] }), 2_503, 'Both records succeed. 1 retried batch is deduplicated by the broker', ''],
@@ -260,5 +260,7 @@ test('a transcript describes the calls of the application', () => {
     transcript(scenario, tracesOf(scenario))
       .split('\n')
       .find((line) => /producer sends/.test(line)),
-  ).toBe('3.9 delivers all 12 records within 12 ms')
+  ).toBe(
+    'A producer sends 12 records to 3 partitions of a topic whose metadata it must fetch first. It also calls flush() and close(). The run lasts 1 s, with random seed 1 and jitter off.',
+  )
 })

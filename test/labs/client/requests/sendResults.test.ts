@@ -87,7 +87,7 @@ test('the preset: when does send() itself begin to fail? Never, at once, after 2
   const scenario = presetScenario('buffer-full')
   const [answer] = requestAnswer('buffer-full', scenario, tracesOf(scenario))
   expect(toPlainText(answer ?? [])).toBe(
-    'Kafka 0.8.2: never; Kafka 0.8.2, non-blocking: at once; Kafka 2.5: 2 s; Kafka 3.9: 2 s.',
+    'Kafka 0.8.2: never. Kafka 0.8.2, non-blocking: at once. Kafka 2.5: 2 s. Kafka 3.9: 2 s.',
   )
   const healed = updateFault(scenario, 0, { until: 3_000 })
   expect(tracesOf(healed).map((trace, i) => variantResult(trace, healed, i).word)).toEqual([

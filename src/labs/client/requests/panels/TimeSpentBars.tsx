@@ -200,7 +200,7 @@ function Breakdown({ variant, lives }: Pick<LineProps, 'variant' | 'lives'>) {
       {several && <li className="quiet">Record {formatNumber(lives.record)} is the slowest:</li>}
       {groupTimeShares(lives).map((share, index) => (
         <li key={index}>
-          {index > 0 && <span>+</span>}
+          <span>{index > 0 && '+'}</span>
           <button
             type="button"
             className={`share-of ${colorClassOf(share.rule)}`}

@@ -1,3 +1,4 @@
+import { DottedName } from '../../../../app/controls/RichTextView.tsx'
 import type { Run } from '../../../../app/state/state.ts'
 import { selectEvent } from '../../../../app/state/view/view.ts'
 import { formatNumber } from '../../../../core/text/number.ts'
@@ -38,7 +39,9 @@ export function TimeSpentTable({ run, variant, lives }: Props) {
               </th>
               <td>{intervalKindLabel(share)}</td>
               <td>
-                <code>{decidedByLabel(share.rule)}</code>
+                <code>
+                  <DottedName text={decidedByLabel(share.rule)} />
+                </code>
               </td>
               <td className="mono">{share.times}</td>
               <td className="mono">

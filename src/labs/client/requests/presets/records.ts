@@ -65,7 +65,7 @@ export const requestPresets: readonly Preset[] = [
     next: 'Make select() return 1 ms late, in All settings. Kafka 0.9 then detects the timeout at the first poll, after 30 s.',
     problem: RECORDS_TIME_OUT,
     keywords: [EXPIRING, DISCONNECTED, 'KIP-19', 'KIP-91'],
-    inputs: [DELIVERY, REQUEST, 'retries'],
+    inputs: [DELIVERY, REQUEST],
     compare: [0, 2],
     until: 150_000,
     world: produceWorld(1, produceWorkload([sendAt()]), [unresponsiveBroker], { selectOvershootMs: 0 }),
