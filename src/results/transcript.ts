@@ -13,10 +13,11 @@ import { faultLabel } from '../scenario/faults.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
 import { chooseCompared, headlineOf, headlineText } from './answer.ts'
-import { formatEqual, formatWordHeadline } from './headlineFormat.ts'
+import { defaultCard } from './card.ts'
+import { formatEqual } from './headlineFormat.ts'
 import { formatTraceInstant, subjectAt, variantName } from './names.ts'
 import { notableRows } from './notableEvents.ts'
-import type { ResultDifference } from './result.ts'
+import type { ResultDifference, VariantResult } from './result.ts'
 
 /** Replaces non-breaking and thin spaces, so that the text aligns in a terminal and can be searched. */
 const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, ' ')
@@ -61,7 +62,10 @@ function variantLines(scenario: Scenario, index: number, trace: Trace): string[]
     own.push(`${on ? 'with' : 'without'} fault ${fault + 1} (${faultName(scenario, fault)})`)
   const differs = [...settings, ...own].join(', ')
   const name = variant?.name ?? ''
-  return [`== ${name}${name === release ? '' : ` (${release})`}${differs ? `: ${differs}` : ''}`, ...rowLines(trace)]
+  return [
+    `== ${name}${name.split(/, | with /).includes(release) ? '' : ` (${release})`}${differs ? `: ${differs}` : ''}`,
+    ...rowLines(trace),
+  ]
 }
 
 /** For example, `broker 1 drops all packets`. */
@@ -85,14 +89,16 @@ function rowLines(trace: Trace): string[] {
 }
 
 function resultLines(scenario: Scenario, traces: readonly Trace[]): string[] {
-  const results = traces.map((trace, i) => {
-    const result = labOf(scenario).results.resultOf(trace, scenario, i)
-    const { headline, unit, of, word, sentence: says, caller } = result
-    const seen = caller.length > 0 ? `; ${toPlainText(caller)}` : ''
-    const number =
-      headline === undefined ? '' : `${unit ? `${headline} ${unit}` : formatMillis(headline)}${of ? ` ${of}` : ''}: `
-    const figure = word === undefined ? number : `${formatWordHeadline(result)}: `
-    return `${variantName(scenario, i)}: ${figure}${toPlainText(says)}${seen}.`
+  const { resultOf, card } = labOf(scenario).results
+  const { paragraphs } = { ...defaultCard, ...card }
+  const results = traces.flatMap((trace, i) => {
+    const result = resultOf(trace, scenario, i)
+    return [
+      [variantName(scenario, i), formatFigure(result)].filter(Boolean).join(': '),
+      ...paragraphs(result).flatMap(({ text }) =>
+        text.length > 0 ? `  ${toPlainText(text).replace(/\.?$/, '.')}` : [],
+      ),
+    ]
   })
   const gaps = traces.slice(1).flatMap((_, i) => {
     const gap = labOf(scenario).results.difference(scenario, traces, i, i + 1)
@@ -100,6 +106,12 @@ function resultLines(scenario: Scenario, traces: readonly Trace[]): string[] {
     return [`${from}  →  ${to}${formatDifference(gap)}`, `  ${withQuotedNames(gap.sentence)}`]
   })
   return ['== Results', ...results, ...(gaps.length > 0 ? ['', '== Differences', ...gaps] : [])]
+}
+
+/** The main figure, to the millisecond: `100 ms margin`, `blocked from step 5`. Empty if it was not reached. */
+function formatFigure({ headline, unit, of = '', word }: VariantResult): string {
+  if (word !== undefined) return (unit === undefined ? `${of} ${word}` : `${word} ${of}`).trim()
+  return headline === undefined ? '' : `${unit ? `${headline} ${unit}` : formatMillis(headline)} ${of}`.trim()
 }
 
 function formatDifference({ ms, unit, atLeast, word, equal, words = ['sooner', 'later'] }: ResultDifference): string {

@@ -61,7 +61,7 @@ function nameFromPreset(
 ): string | undefined {
   const original = index === undefined ? undefined : preset.scenario.variants[index]
   if (!original || variant.name === releaseName(variant.kafka)) return undefined
-  const before = { ...preset.scenario, lab: scenario.lab, variants: [original] }
+  const before = { ...preset.scenario, variants: [original] }
   const after = { ...scenario, variants: [{ ...variant, name: original.name }] }
   return renameOutdatedVariants(before, after).variants[0].name
 }

@@ -50,14 +50,11 @@ const releasesOf = ({ variants }: Scenario): string => variants.map(({ kafka }) 
 export const sameWorld = (a: Scenario, b: Scenario): boolean =>
   a.world === b.world || JSON.stringify(a.world) === JSON.stringify(b.world)
 
-/**
- * Describes what differs from the preset: world, variants or settings. Ignores variant names. Undefined if nothing
- * differs.
- */
-export function describePresetChanges(preset: Scenario, scenario: Scenario): string | undefined {
+/** Whether the world or the variants differ from the preset's. Variant names are ignored. */
+export function differsFromPreset(preset: Scenario, scenario: Scenario): boolean {
   const unnamed = ({ variants }: Scenario) => JSON.stringify(variants.map(({ name: _, ...variant }) => variant))
-  const releases = releasesOf(preset) !== releasesOf(scenario)
-  const variants = unnamed(preset) === unnamed(scenario) ? [] : [releases ? 'its variants' : 'its settings']
-  const changed = [...(sameWorld(preset, scenario) ? [] : ['its cluster, faults or workload']), ...variants]
-  return changed.length > 0 ? changed.toReversed().join(' and ') : undefined
+  return !sameWorld(preset, scenario) || unnamed(preset) !== unnamed(scenario)
 }
+
+export const describePresetChanges = (preset: Scenario, scenario: Scenario): true | undefined =>
+  differsFromPreset(preset, scenario) || undefined

@@ -12,20 +12,21 @@ describe('parsing a cluster or network field', () => {
   ])('%s', (_, field, text, value) => expect(parseField(field, text)).toEqual({ value }))
 
   test.each<[string, FieldName, string, RegExp, RegExp]>([
-    ['empty', 'latency', '', /The latency is empty/, /digits/],
-    ['blank', 'latency', '   ', /empty/, /digits/],
-    ['a word', 'latency', 'slow', /must be a number/, /digits/],
-    ['a fraction', 'latency', '0.5', /must be a whole number/, /digits/],
+    ['empty', 'latency', '', /The latency is empty/, /Use a whole number/],
+    ['blank', 'latency', '   ', /empty/, /Use a whole number/],
+    ['a word', 'latency', 'slow', /must be a number/, /Use a whole number/],
+    ['a fraction', 'latency', '0.5', /must be a whole number/, /Use a whole number/],
     ['a negative number', 'latency', '-1', /cannot be negative/, /from 0 to 60000 ms/],
     ['too much', 'latency', '60001', /at most 60000 ms/, /from 0 to 60000 ms/],
     ['too little', 'until', '0', /at least 1 ms/, /from 1 to/],
     ['a huge number', 'until', '9'.repeat(60), /at most 86400000 ms/, /from 1 to/],
-    ['a huge text', 'until', '9'.repeat(1_000_000), /too many characters/, /digits/],
+    ['a huge text', 'until', '9'.repeat(1_000_000), /too many characters/, /Use a whole number/],
     ['seconds', 'latency', '2 s', /must be a number/, /Did you mean 2000/],
     ['minutes', 'until', '1.5min', /must be a number/, /Did you mean 90000/],
     ['a comma for thousands', 'until', '30,000', /must be a number/, /Did you mean 30000/],
     ['a blank for thousands', 'until', '1 800 000', /must be a number/, /Did you mean 1800000/],
-    ['an exponent', 'until', '3e4', /must be a number/, /digits/],
+    ['an unknown unit', 'until', '5 constructor', /must be a number/, /Use a whole number/],
+    ['an exponent', 'until', '3e4', /must be a number/, /Use a whole number/],
     ['twenty-one brokers', 'nodes', '21', /at most 20/, /from 1 to 20/],
     ['no retransmission', 'synRetries', '0', /at least 1/, /from 1 to 127/],
   ])('%s', (_, field, text, what, hint) => {

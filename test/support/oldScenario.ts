@@ -23,10 +23,13 @@ export function expectSameScenario(opened: object, stored: Scenario, message: st
   const variants = stored.variants.map((variant) => {
     const index = preset?.old.variants.findIndex(({ name }) => name === variant.name) ?? -1
     if (!preset || index < 0 || variant.name === releaseName(variant.kafka)) return variant
-    const { name } = preset.current.variants[index]
-    const isEdited =
-      JSON.stringify([stored.world, variant]) !== JSON.stringify([preset.old.world, preset.old.variants[index]])
-    return { ...variant, name: isEdited ? expect.toBeOneOf([name, releaseName(variant.kafka)]) : name }
+    const { name, kafka } = preset.current.variants[index]
+    // Old links also change the release and the latency, which a name can state.
+    const latency = variant.world?.latency ?? stored.world.latency
+    return {
+      ...variant,
+      name: name.replace(releaseName(kafka), releaseName(variant.kafka)).replace(/\d+(?= ms latency)/, String(latency)),
+    }
   })
   expect(opened, message).toEqual({ scenario: { ...stored, title, variants } })
 }

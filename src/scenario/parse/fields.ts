@@ -98,13 +98,13 @@ const units: { readonly [unit: string]: number } = { ms: 1, s: 1000, sec: 1000, 
 function guessNumber(text: string): string | undefined {
   if (/^[+-]?\d{1,3}([ ,_'\u00a0\u202f]\d{3})+$/.test(text)) return text.replace(/[^\d-]/g, '')
   const [, digits, unit] = /^(\d+(?:\.\d+)?) *([a-z]+)$/i.exec(text) ?? []
-  const factor = unit === undefined ? undefined : units[unit.toLowerCase()]
-  return factor === undefined ? undefined : String(Math.round(Number(digits) * factor))
+  const name = unit?.toLowerCase() ?? ''
+  return Object.hasOwn(units, name) ? String(Math.round(Number(digits) * units[name])) : undefined
 }
 
 /** Parses an integer, or returns the problem with the text. */
 function numberIn(text: string, path: string, name: string): number | Problem {
-  const hint = 'Use a whole number, with digits only.'
+  const hint = 'Use a whole number.'
   if (text.length > MAX_TEXT_LENGTH) return { path, what: `${name} has too many characters.`, hint }
   const trimmed = text.trim()
   if (trimmed === '') return { path, what: `${name} is empty.`, hint }
