@@ -52,8 +52,9 @@ const engine = (): Plugin => ({
 
 const inSource = (id: string): string => id.replaceAll('\\', '/').split('/src/').at(-1) ?? ''
 
-/** Code that belongs neither to a lab nor to the dialog on what is modeled. */
-const isShared = (id: string): boolean => !/^labs\/\w+\/|modeled/.test(inSource(id))
+/** Code that belongs neither to a lab nor to a dialog or section. */
+const isShared = (id: string): boolean =>
+  !/^labs\/\w+\/|modeled|^app\/(scenario\/form|sections)\/|settings\/texts|forms\.css/.test(inSource(id))
 
 /** The lab whose entry file is in a chunk, by the last part of its folder. */
 const labIn = (moduleIds: readonly string[]): string | undefined =>

@@ -32,11 +32,7 @@ export function Menu({ label, button, className, children }: MenuProps) {
     const listeners = new AbortController()
     const options = { signal: listeners.signal, capture: true }
     for (const type of ['pointerdown', 'focusin'])
-      addEventListener(
-        type,
-        ({ target }) => setOpen(target instanceof Node && !!root.current?.contains(target)),
-        options,
-      )
+      addEventListener(type, ({ target }) => root.current?.contains(target as Node) || setOpen(false), options)
     for (const type of ['scroll', 'resize']) addEventListener(type, () => place(panel.current, opener.current), options)
     return () => listeners.abort()
   }, [open])
@@ -75,12 +71,15 @@ export function Menu({ label, button, className, children }: MenuProps) {
   )
 }
 
-/** Places the panel below its button, or higher if the window ends there. */
+/** Places the panel below its button, or above it if there is more room. */
 function place(panel: HTMLElement | null, opener: HTMLElement | null): void {
   if (!panel || !opener) return
-  const { right, bottom } = opener.getBoundingClientRect()
+  const { top, right, bottom } = opener.getBoundingClientRect()
+  const fitsBelow = bottom + panel.offsetHeight + MARGIN <= innerHeight
+  const below = fitsBelow || innerHeight - bottom >= top
+  panel.style.maxHeight = `${(below ? innerHeight - bottom : top) - MARGIN}px`
   panel.style.left = `${Math.max(right - panel.offsetWidth, MARGIN)}px`
-  panel.style.top = `${Math.max(Math.min(bottom + 4, innerHeight - panel.offsetHeight - MARGIN), MARGIN)}px`
+  panel.style.top = `${below ? bottom + 4 : top - 4 - panel.offsetHeight}px`
 }
 
 /** Handles the up and down keys on buttons and checkboxes. Returns false for any other key or control. */

@@ -1,14 +1,14 @@
 import { formatCount } from '../../core/text/grammar.ts'
+import { letterOf } from '../../core/text/letter.ts'
 import './why.css'
 import { useDeferredValue, useState } from 'react'
 import { timeOfRow } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
 import type { CauseLink, DecidingFactor } from '../../results/result.ts'
-import { Badge } from '../controls/Badge.tsx'
 import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useAppState } from '../state/state.ts'
 import { selectEvent, selectedEvent } from '../state/view/view.ts'
-import { formatExactInstant } from '../timeline/cursor/instantText.ts'
+import { formatClockInstant } from '../timeline/cursor/instantText.ts'
 import { FirstDifferenceNote } from './FirstDifference.tsx'
 
 /** Without details, a longer chain shows its first causes and its origin. */
@@ -39,8 +39,7 @@ export function Why() {
   return (
     <div className="why" aria-live={playing ? 'off' : 'polite'}>
       <p className="why-when">
-        <Badge index={variant} /> <span className="unseen">{scenario.variants[variant].name}</span> at{' '}
-        {formatExactInstant(scenario, timeOfRow(trace, row))}
+        Variant {letterOf(variant)} at {formatClockInstant(scenario, timeOfRow(trace, row))}
       </p>
       <h2>{withNonBreakingSpaces(events.sentence(trace, row))}</h2>
       <DecidingSetting factor={factor} label={events.deciders[factor.owner]} />
@@ -51,7 +50,7 @@ export function Why() {
       )}
       <ol className={hidden > 0 ? 'chain shortened' : 'chain'} aria-label="Causes">
         {shown.map((cause, index) => (
-          <Cause key={index} {...{ cause, detailed, onRow }} time={formatExactInstant(scenario, cause.at)} />
+          <Cause key={index} {...{ cause, detailed, onRow }} time={formatClockInstant(scenario, cause.at)} />
         ))}
       </ol>
       {detailed && rule.says !== '' && (

@@ -14,7 +14,7 @@ export default function Seeds() {
   if (isTooLongForSeeds(run))
     return <p>This run has too many events to repeat. Shorten it, or change the seed in All settings.</p>
   const { seeds } = { ...defaultCard, ...labOf(run.scenario).results.card }
-  const describe = (variant: number): string => {
+  const rangeText = (variant: number): string => {
     if (!spread) return 'Computing…'
     const range = seedRangeOf(spread, variant)
     if (!range) return `No seed gives a result within ${formatDuration(run.scenario.until)}`
@@ -28,7 +28,7 @@ export default function Seeds() {
           <h3>
             <Badge index={index} /> {name}
           </h3>
-          <p className="seeds">{describe(index)}</p>
+          <p className="seeds">{rangeText(index)}</p>
         </div>
       ))}
     </div>

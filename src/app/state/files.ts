@@ -4,6 +4,7 @@ import { formatCount } from '../../core/text/grammar.ts'
 import { formatNumber } from '../../core/text/number.ts'
 import { loadAllLabPages } from '../../labs/loadPage.ts'
 import { fromFile, toFile } from '../../scenario/file.ts'
+import { describeProblem } from '../../scenario/parse/reader.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { navigateToScenario, reportLoadError, scenarioWithView } from './addressBar.ts'
 import { appState, setAppState } from './state.ts'
@@ -26,9 +27,8 @@ export async function openFile(file: File): Promise<void> {
   const read = fromFile(await file.text())
   if ('scenario' in read) return navigateToScenario(read.scenario)
   const [first, ...more] = read.problems
-  const where = first?.path ? `${first.path}: ` : ''
   const rest = more.length > 0 ? ` The file has ${formatCount(more.length, 'more problem')}.` : ''
-  reportFileError(`${where}${first?.what ?? ''} ${first?.hint ?? ''}${rest} The file was not opened.`)
+  reportFileError(`${describeProblem(first)}${rest} The file was not opened.`)
 }
 
 /** The current scenario and view, serialized for a file. */

@@ -3,7 +3,6 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { appState } from '../../../src/app/state/state.ts'
 import { redo, undo } from '../../../src/app/state/undo.ts'
-import { World } from '../../../src/labs/client/panels/World.tsx'
 import type { Workload } from '../../../src/scenario/scenario.ts'
 import { asked, openLab, shown } from '../../support/page.ts'
 

@@ -3,7 +3,6 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { edit } from '../../../../src/app/state/edits.ts'
 import { undo } from '../../../../src/app/state/undo.ts'
-import { World } from '../../../../src/labs/client/panels/World.tsx'
 import { setWorld } from '../../../../src/scenario/edit/edit.ts'
 import { asked, openLab } from '../../../support/page.ts'
 

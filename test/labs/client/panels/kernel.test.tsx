@@ -4,7 +4,6 @@ import { beforeEach, expect, test } from 'vitest'
 import { appState } from '../../../../src/app/state/state.ts'
 import { undo } from '../../../../src/app/state/undo.ts'
 import type { Kernel } from '../../../../src/kafka/kernel/types.ts'
-import { World } from '../../../../src/labs/client/panels/World.tsx'
 import { asked, openLab } from '../../../support/page.ts'
 
 beforeEach(() => {
