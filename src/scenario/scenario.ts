@@ -39,7 +39,6 @@ export const limits = {
   calls: 200,
   /** Steps of a schedule. */
   steps: 100,
-  scheduleLength: 2_000,
   seed: 0xffff_ffff,
   linkLength: 8_000,
   fileBytes: 1_000_000,

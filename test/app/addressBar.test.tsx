@@ -171,11 +171,11 @@ test.each([
   ['no JSON', 'hello'],
   ['another shape', '{"v":1,"variants":7}'],
   ['a newer version', '{"v":9}'],
-])('a file with %s is said', async (_, text) => {
+])('a file with %s is reported', async (_, text) => {
   await act(() => openFile(new File([text], 'question.json')))
   expect(appState().notice).toMatchObject({
     kind: 'link',
-    what: expect.stringContaining('Nothing of this file was opened'),
+    what: expect.stringContaining('The file was not opened'),
   })
 })
 

@@ -7,6 +7,7 @@ import { comparisonOf, EVENTS_PER_SLICE, type PairComparison, useFoundDifference
 import { comparedIn, tracesOf } from '../state/results.ts'
 import { appState, type EventRef, type Run, useAppState } from '../state/state.ts'
 import { selectEvent } from '../state/view/view.ts'
+import { isStepBased } from '../timeline/cursor/instantText.ts'
 import { centerCursor } from '../timeline/zoom.ts'
 
 /** Compares the compared variants in the background, if `needed`, and renders again as results arrive. */
@@ -63,5 +64,6 @@ export function goToFirstDifference(): void {
   const row = firstDifference?.rows[side]
   if (row === undefined) return
   selectEvent(pair[side], row)
-  centerCursor()
+  // A step is wide enough without a zoom.
+  if (!isStepBased(run.scenario)) centerCursor()
 }

@@ -5,8 +5,8 @@ import { timeOfRow } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
 import { chooseCompared } from '../../results/answer.ts'
 import type { SeedRange } from '../../results/card.ts'
-import type { Compared, ResultDifference, ShortResult, VariantResult } from '../../results/result.ts'
-import { mapAdjacentVariants, memoizePerRun } from './perRun.ts'
+import type { Compared, ShortResult, VariantResult } from '../../results/result.ts'
+import { memoizePerRun } from './perRun.ts'
 import type { Run, SeedResults } from './state.ts'
 
 /** The result of each variant. */
@@ -23,11 +23,6 @@ export const headlineTimes = (run: Run): (number | undefined)[] =>
     const trace = run.answers[variant]?.trace
     return of === undefined || trace === undefined ? headline : row < 0 ? undefined : timeOfRow(trace, row)
   })
-
-/** The difference between each variant and the next. */
-export const resultDifferencesOf: (run: Run) => readonly ResultDifference[] = memoizePerRun(({ answers, scenario }) =>
-  mapAdjacentVariants(answers, (traces, i) => labOf(scenario).results.difference(scenario, traces, i, i + 1)),
-)
 
 /** The range of a variant's headlines, or undefined if no seed reached one. */
 export function seedRangeOf(spread: SeedResults, variant: number): SeedRange | undefined {

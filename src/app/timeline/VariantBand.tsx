@@ -14,6 +14,9 @@ import './variantBand.css'
 /** With more characters than this, a narrow band uses a smaller font. */
 const LONG_TEXT = 34
 
+/** Keeps a count on the same line as its noun. */
+const withCountsJoined = (name: string): string => name.replace(/ (\d+) /g, ' $1\u00a0')
+
 /** The band above a variant's lanes: its name and its result. */
 export function VariantBand({ run, variant }: { readonly run: Run; readonly variant: number }) {
   const compared = useAppState((state) => comparedIn(run, state.compared).includes(variant))
@@ -34,7 +37,7 @@ export function VariantBand({ run, variant }: { readonly run: Run; readonly vari
         title={compared ? 'Show the event behind this result' : 'Open and compare this variant'}
         onClick={onClick}
       >
-        <span>{letterOf(variant)}</span> <span className="band-name">{withNonBreakingSpaces(name)}</span>{' '}
+        <span>{letterOf(variant)}</span> <span className="band-name">{withCountsJoined(name)}</span>{' '}
         {!compared && <Icon name="down" />}
         <span className="band-outcome">{withNonBreakingSpaces(outcome)}</span>{' '}
         <span className="band-result">

@@ -99,9 +99,16 @@ export function seek(at: number): void {
   if (run === undefined) return
   const playhead = Math.min(Math.max(Math.round(at), 0), run.scenario.until)
   const variant = selectedEvent(appState())?.variant ?? 0
-  const ofStep = labOf(run.scenario).events.steps?.eventAt(tracesOf(run), playhead, variant)
-  const place = ofStep ?? lastEventRef(run, playhead, variant)
+  const place = mainEventOfStep(run, playhead, variant) ?? lastEventRef(run, playhead, variant)
   setAppState({ playhead, ...(place && { selected: stableEventRef(place.variant, place.row) }) })
+}
+
+/** The main event of a step, in the given variant or a compared one. Undefined if the lab does not count steps. */
+function mainEventOfStep(run: Run, at: number, variant: number): EventRef | undefined {
+  const variants = [variant, ...comparedIn(run, appState().compared)].filter((each) => each !== undefined)
+  const traces = variants.map((each) => tracesOf(run)[each])
+  const event = labOf(run.scenario).events.steps?.eventAt(traces, at, 0)
+  return event && { variant: variants[event.variant], row: event.row }
 }
 
 function lastEventRef(run: Run, at: number, variant: number): EventRef | undefined {

@@ -12,6 +12,7 @@ import { Icon } from '../../controls/Icon.tsx'
 import { appState, type Run, useAppState } from '../../state/state.ts'
 import { setMarkedRange, zoomIntoMarked } from '../../state/view/markedRange.ts'
 import { markedRange, visibleRange } from '../../state/view/view.ts'
+import { formatRange, isStepBased } from '../cursor/instantText.ts'
 
 type Props = { readonly run: Run; readonly live: ViewStateSource; readonly timeline: TimelineHandle }
 
@@ -87,7 +88,11 @@ function RangeCard({ run, timeline }: Omit<Props, 'live'>) {
   return (
     <div className="marked-card">
       <span className="marked-words" role="status">
-        <strong>{formatPreciseDuration(marked.to - marked.from)}</strong>
+        <strong>
+          {isStepBased(run.scenario)
+            ? formatRange(run.scenario, marked)
+            : formatPreciseDuration(marked.to - marked.from)}
+        </strong>
         {summarized && <RangeSummary run={run} range={summarized} />}
       </span>
       <button

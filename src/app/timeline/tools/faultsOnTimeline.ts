@@ -15,7 +15,8 @@ import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
 import { accessibleFaultLabel, firstHealthyNode, isFaultEnabledIn, placementOfCopy } from '../../scenario/faultTexts.ts'
 import { openFault } from '../../scenario/showFault.ts'
 import { type Change, cancelGesture, edit, endGesture } from '../../state/edits.ts'
-import { appState, useAppState } from '../../state/state.ts'
+import { comparedIn } from '../../state/results.ts'
+import { appState, setAppState, useAppState } from '../../state/state.ts'
 import { cursorTime, setVisibleRange } from '../../state/view/view.ts'
 import { snapTargetsOf } from './faultSnaps.ts'
 
@@ -49,10 +50,17 @@ function selectedHost(): number | undefined {
   return trace.subjects[subjectOf(trace, selected.row)]?.host
 }
 
+/** An edit can change the default pair. It is fixed first, so that the lane under the pointer stays open. */
+function editFaults(change: Change, gesture?: string): void {
+  const { run, compared } = appState()
+  if (run && run.answers.length > 2) setAppState({ compared: comparedIn(run, compared) })
+  edit(change, gesture)
+}
+
 /** Applies an edit and returns the index of the fault that it added, or undefined if it added none. */
 function applyAddition(change: Change, gesture: string): number | undefined {
   const before = faultsOf(appState().draft.scenario).length
-  edit(change, gesture)
+  editFaults(change, gesture)
   const after = faultsOf(appState().draft.scenario).length
   return after > before ? after - 1 : undefined
 }
@@ -77,15 +85,16 @@ const faultActionsFor = (timeline: TimelineHandle, onDrawing: (drawing: boolean)
   kinds,
   labelOf: (kind) => (isKind(kind) ? faultLabel(kind) : kind),
   host: () => labOf(appState().draft.scenario).faults.host,
-  shape: (fault, { at, until }, gesture) => edit((scenario) => updateFault(scenario, fault, { at, until }), gesture),
+  shape: (fault, { at, until }, gesture) =>
+    editFaults((scenario) => updateFault(scenario, fault, { at, until }), gesture),
   settle: endGesture,
   takeBack: cancelGesture,
   add: (lane, { at, until }, gesture) =>
     applyAddition((scenario) => addFault(scenario, newFault(scenario, nodeOf(lane), at, until)), gesture),
   copy: (fault, shape, gesture) => applyAddition((scenario) => withFaultCopy(scenario, fault, shape), gesture),
-  remove: (fault) => edit((scenario) => removeFault(scenario, fault)),
-  turn: (fault, on) => edit((scenario) => withFaultEnabled(scenario, fault, on)),
-  become: (fault, kind) => isKind(kind) && edit((scenario) => updateFault(scenario, fault, { kind })),
+  remove: (fault) => editFaults((scenario) => removeFault(scenario, fault)),
+  turn: (fault, on) => editFaults((scenario) => withFaultEnabled(scenario, fault, on)),
+  become: (fault, kind) => isKind(kind) && editFaults((scenario) => updateFault(scenario, fault, { kind })),
   open: openFault,
   bring: (at) => setVisibleRange(panToCenter(timeline.axis(), at)),
   snaps: (fault) => {
