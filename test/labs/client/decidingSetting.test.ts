@@ -95,6 +95,12 @@ describe('the details of a wait', () => {
     )
   })
 
+  test('a reconnect backoff is decided by its maximum once it has grown that far', () => {
+    const scenario = presetScenario('backoff-growth')
+    expect(says({ ...scenario, until: 1100 }, state('CONNECTING'))).toBe('setting reconnect.backoff.ms: ')
+    expect(says(scenario, state('CONNECTING'))).toBe('setting reconnect.backoff.max.ms: ')
+  })
+
   test('immediate metadata has no wait to explain', () => {
     expect(says(clientScenario(1, 50, [['3.9']]), (trace) => rowOf(trace, kind.METADATA, 'updated'))).toBe('client : ')
   })

@@ -4,7 +4,7 @@ import type { RichTextParts } from '../../../core/text/richText.ts'
 import { type Rule, rules } from '../../../core/trace/rules.ts'
 import { armedByOf, causeOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
-import type { DecidingFactor } from '../../../results/result.ts'
+import type { DecidingFactor, SettingWithOrigin } from '../../../results/result.ts'
 import { withSetting } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import * as kind from '../trace/events.ts'
@@ -12,7 +12,7 @@ import * as producerKind from '../trace/producerEvents.ts'
 import { PRODUCE_SENT } from '../trace/producerRules.ts'
 import { RECONNECT_BACKOFF, SYN_DOUBLED, SYN_RETRANSMITTED } from '../trace/rules.ts'
 import { describeLateDetection } from './lateDetection.ts'
-import { settingInForce } from './settingValue.ts'
+import { limitingKeyOf, settingInForce } from './settingValue.ts'
 import { explainTimeBeforeReady } from './timeBeforeReady.ts'
 import { explainUnfinishedAttempt } from './unfinishedAttempt.ts'
 
@@ -36,9 +36,20 @@ export function decidingSettingOf(
   const own = kindOf(trace, row) === kind.POLL ? ruleOf(trace, row) : decidingRule(trace, row, records)
   const rule = found?.rule ?? own
   const says = found?.says ?? records?.says ?? describeLateDetection(trace, row, scenario, variant)
+  const find = (key: string): SettingWithOrigin | undefined => settingInForce(scenario, variant, key)
+  const backoff = rule === rules[RECONNECT_BACKOFF] ? reconnectBackoffBefore(trace, row) : 0
   return withSetting({ owner: rule.owner, rule, ...(says && { says }) }, (key) =>
-    settingInForce(scenario, variant, key),
+    find(limitingKeyOf(key, backoff, find)),
   )
+}
+
+/** The length of the reconnect backoff that ends with an event, or with its cause at the same instant. 0 if none does. */
+function reconnectBackoffBefore(trace: Trace, row: number): number {
+  for (let r = row; r >= 0 && timeOfRow(trace, r) === timeOfRow(trace, row); r = causeOf(trace, r)) {
+    const start = armedByOf(trace, r)
+    if (start >= 0 && kindOf(trace, start) === kind.STATE) return fieldOf(trace, start, 2) - timeOfRow(trace, start)
+  }
+  return 0
 }
 
 /** The rule that decided the wait: the event's own rule, or that of its cause at the same instant. */

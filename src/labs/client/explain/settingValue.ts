@@ -8,3 +8,20 @@ import { isSysctl, sysctlInForce } from './sysctlValue.ts'
 /** The value and origin of a setting or sysctl in a variant. Undefined if the variant has no such key. */
 export const settingInForce = (scenario: Scenario, variant: number, key: string): SettingWithOrigin | undefined =>
   isSysctl(key) ? sysctlInForce(scenario, variant, key) : settingValue(scenario, variant, key)
+
+/** The setting that limits the growth of a backoff or timeout. Not every setting has one. */
+export const maximumKeyOf = (key: string): string => key.replace(/\.ms$/, '.max.ms')
+
+/** Jitter shortens a backoff to this share of its length at most. */
+const MIN_JITTER_FACTOR = 0.8
+
+/** The setting to change for a wait of this length: `key`, or its maximum once a backoff has grown that far. */
+export function limitingKeyOf(
+  key: string,
+  lengthMs: number,
+  find: (key: string) => SettingWithOrigin | undefined,
+): string {
+  if (!key.endsWith('.backoff.ms')) return key
+  const [base, max] = [key, maximumKeyOf(key)].map((each) => Number(find(each)?.value))
+  return max > base && lengthMs >= max * MIN_JITTER_FACTOR ? maximumKeyOf(key) : key
+}

@@ -34,7 +34,8 @@ export function explainTimeBeforeReady(
   if (isBeside || !isArrival(trace, row)) return undefined
   const waits = waitsWithin(trace, row + 1, setupTimeoutRule(scenario, variant)).filter(isConfiguredWait)
   const [most] = waits
-  const rule = most && rules.find(({ owner, setting }) => owner === most.owner && setting === most.setting)
+  // Rule numbers have gaps, which find() visits.
+  const rule = most && rules.find((each) => each?.owner === most.owner && each.setting === most.setting)
   if (!rule) return undefined
   const parts = waits.slice(0, MAX_DESCRIBED_WAITS).map((waited) => describeWaitTotals(waited, scenario, variant))
   return {

@@ -1,5 +1,6 @@
 // Classifies the waits of a run, and finds where those of two runs differ.
 
+import { maximumKeyOf } from '../explain/settingValue.ts'
 import type { RunAnalysis } from './analysis.ts'
 import { noWait, type WaitTotals } from './waits.ts'
 
@@ -19,9 +20,6 @@ export const isUnfinished = ({ open, ended, total }: WaitTotals): boolean => end
 /** Whether the client waited for the kernel to retransmit a SYN. */
 export const isNextSyn = ({ owner, setting }: WaitTotals): boolean =>
   owner === 'kernel' && (setting === undefined || setting === 'tcp_syn_linear_timeouts')
-
-/** The setting that limits the growth of a backoff or timeout. Not every setting has one. */
-export const maximumKeyOf = (key: string): string => key.replace(/\.ms$/, '.max.ms')
 
 export type WaitPair = readonly [WaitTotals, WaitTotals]
 

@@ -6,6 +6,7 @@ import { code, type RichTextPart, type RichTextParts, toPlainText } from '../../
 import { fieldOf, ruleOf } from '../../../core/trace/trace.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { seedOf } from '../../../scenario/variantWorld.ts'
+import { limitingKeyOf } from '../explain/settingValue.ts'
 import type { RunAnalysis } from './analysis.ts'
 import {
   differingSetting,
@@ -16,7 +17,6 @@ import {
   isSameDecider,
   isUnfinished,
   largestDifference,
-  maximumKeyOf,
   type WaitPair,
 } from './compareWaits.ts'
 import type { WaitTotals } from './waits.ts'
@@ -185,16 +185,7 @@ function subjectOf(run: RunAnalysis, wait: WaitTotals): RichTextParts {
   if (isNextSyn(wait)) return ['the kernel’s next SYN']
   if (setting === 'mcast_solicit') return ['the kernel’s ARP timeout']
   if (owner === 'kernel') return ['the kernel', ...(found ? [' (', code(found.key), ')'] : [])]
-  return [code(hasReachedMaximum(run, wait) ? maximumKeyOf(setting) : (found?.key ?? setting))]
-}
-
-/** Jitter shortens a backoff to this share of its length at most. */
-const MIN_JITTER_FACTOR = 0.8
-
-/** Once a backoff has grown to its maximum, that is the setting to change. */
-function hasReachedMaximum(run: RunAnalysis, { setting = '', longest }: WaitTotals): boolean {
-  const [base, max] = [setting, maximumKeyOf(setting)].map((key) => Number(run.setting(key)?.value))
-  return setting.endsWith('.backoff.ms') && max > base && longest >= max * MIN_JITTER_FACTOR
+  return [code(limitingKeyOf(found?.key ?? setting, wait.longest, run.setting))]
 }
 
 function verbOf(wait: WaitTotals): string {
