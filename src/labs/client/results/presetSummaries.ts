@@ -55,7 +55,7 @@ const summarizers: { readonly [preset: string]: Summarizer } = {
   'rolling-restart': summarizeOutages,
 }
 
-export const nameOf = (scenario: Scenario, variant: number): RichTextPart => strong(variantName(scenario, variant))
+const nameOf = (scenario: Scenario, variant: number): RichTextPart => strong(variantName(scenario, variant))
 
 /** `131.1 s`, or `not within 150 s`. */
 function formatHeadline(trace: Trace, scenario: Scenario, variant: number): RichTextPart {
