@@ -275,8 +275,8 @@ function describeActivity(trace: Trace, row: number | undefined, at: number): st
   if (row !== undefined) return `: ${labOf(trace).events.sentence(trace, row)}`
   const events = notableRows(trace)
   const next = events[countBefore(trace, events, at + 1)]
-  if (next !== undefined) return ` waits until its next event at ${formatTraceInstant(trace, timeOfRow(trace, next))}.`
+  if (next !== undefined) return `: The next event is at ${formatTraceInstant(trace, timeOfRow(trace, next))}.`
   return trace.until < at
-    ? ` has no more events, because its run stopped at ${formatTraceInstant(trace, trace.until)}.`
-    : ' waits until the end of the run.'
+    ? `: The run stopped at ${formatTraceInstant(trace, trace.until)}.`
+    : ': There are no more events.'
 }

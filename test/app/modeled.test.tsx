@@ -6,6 +6,7 @@ import Modeled from '../../src/app/modeled/ModeledDialog.tsx'
 import { quorumCases, recordedCases } from '../../src/app/modeled/recordingCounts.ts'
 import { Settings } from '../../src/app/scenario/form/Settings.tsx'
 import { closeModeledDialog, useModeledDialog } from '../../src/app/state/modeledDialog.ts'
+import { capitalize } from '../../src/core/text/grammar.ts'
 import { sysctlNames, sysctls } from '../../src/kafka/kernel/sysctls.ts'
 import { type SettingKey, settingKeys } from '../../src/kafka/settings/form.ts'
 import { modeledSettings } from '../../src/kafka/settings/modeled.ts'
@@ -16,6 +17,7 @@ import { loadedLabs } from '../../src/labs/lab.ts'
 import { allSwitchTexts } from '../../src/labs/modeled.ts'
 import { modeledQuorumFaults, quorumLimitations } from '../../src/labs/quorum/modeled.ts'
 import { modeledPartition, partitionLimitations } from '../../src/labs/replication/modeled.ts'
+import { faultLabel } from '../../src/scenario/faults.ts'
 import { openLab } from '../support/page.ts'
 
 // jsdom has the dialog element, but not the methods that open it.
@@ -54,7 +56,7 @@ describe('the dialog describes', () => {
   test('every fault: SYN, open connection, request and response', () => {
     const rows = [...pageAt().querySelectorAll('tbody tr')]
     const texts = rows.map((row) => [...row.children].map(({ textContent }) => textContent ?? ''))
-    expect(texts.map(([kind]) => kind)).toEqual(clientFaultKinds)
+    expect(texts.map(([kind]) => kind)).toEqual(clientFaultKinds.map(faultLabel).map(capitalize))
     for (const [, ...effects] of texts) expect(effects.map((effect) => effect.length > 3)).toEqual(Array(4).fill(true))
   })
 
@@ -75,8 +77,9 @@ describe('the dialog describes', () => {
 
   test('every workload, with its label from the form', () => {
     const said = facts()
-    expect(said.get('asks for a broker, its leader')).toMatch(/the leader of its partition/)
-    for (const { choice, help } of Object.values(workloadTexts)) expect(said.get(choice('a broker'))).toBe(help)
+    expect(said.get('Connects to a broker, its leader')).toMatch(/the leader of its partition/)
+    for (const { choice, help } of Object.values(workloadTexts))
+      expect(said.get(capitalize(choice('a broker')))).toBe(help)
   })
 
   test('every behavior switch', () => {

@@ -49,7 +49,7 @@ test.each([
   ['a truncated line', `${JSON.stringify(first)}\n{"id": `, 'line 2 is not a valid case'],
 ])('%s is reported with the expected file format', (_, text, says) => {
   expect(read(text)).toContain(says)
-  expect(read(text)).toContain('Use 1 case per line, or one document of verdicts.')
+  expect(read(text)).toContain('Use 1 case per line, or a document of search results.')
 })
 
 test('--help lists the layers and the exit codes', () => {

@@ -111,7 +111,7 @@ test.each<[what: string, recording: Recording, says: string]>([
   [
     'an unknown step',
     withInput(model, { steps: ['x Q'] }),
-    'input.steps[0]: x Q, at 0: A step begins with one of p, f,',
+    'input.steps[0]: x Q, at 0: A step in the short form must begin with one of p, f,',
   ],
   ['an unknown order', withInput(model, { order: 'ABD' }), 'input.order: expected one of ABC, ACB,'],
   ['an empty event', changed(model, ['events', 2], null), 'events[2]: expected a list, got null.'],

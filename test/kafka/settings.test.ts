@@ -144,7 +144,7 @@ describe('settings by release', () => {
   test('the replication help for acks mentions the numbers of 0.8 and no other lab', () => {
     expect(settingText('acks')?.leavesOut).toMatch(/Requests lab/)
     expect(settingText('acks', 'topic')?.leavesOut).toBeUndefined()
-    expect(settingText('acks', 'topic')?.help).toMatch(/a number of replicas/)
+    expect(settingText('acks', 'topic')?.help).toMatch(/a number of in-sync replicas/)
   })
 
   test('every setting has a help text, a source, and a slider or choices', () => {
@@ -206,7 +206,7 @@ describe('releases', () => {
       '3.5',
     ])
     for (const { label, reason } of labOf({ lab: 'client' }).form.notOffered) {
-      expect(reason).toMatch(/^Not recorded: .+\.$/)
+      expect(reason).toMatch(/not recorded\. .+\.$/)
       expect(clientReleases.find(({ id }) => id === label)).toBeUndefined()
     }
   })

@@ -11,8 +11,8 @@ import { presetScenario, run, tracesOf } from '../support/run.ts'
 test('repeated polls are collapsed, even with network events between them', () => {
   const scenario = clientScenario(1, 10_100, [['2.7']], { faults: [fault(1, 'black hole')] })
   const lines = transcript(scenario, tracesOf(scenario)).split('\n')
-  expect(lines.filter((line) => line.includes('looks again after reconnect.backoff.ms'))).toHaveLength(1)
-  expect(lines).toContain('10 047 ms  client    The poll loop waited 197 times, 50 ms each at most.')
+  expect(lines.filter((line) => line.includes('so reconnect.backoff.ms applies'))).toHaveLength(1)
+  expect(lines).toContain('10,047 ms  client    The client polled 197 times for up to 50 ms each.')
 })
 
 test('the headline and its reason come before the details', () => {
