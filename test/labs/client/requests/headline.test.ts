@@ -140,6 +140,18 @@ describe('other scenarios', () => {
     expect(bands(scenario, traces)).toMatch(/^run stopped early: at \d+ ms$/)
   })
 
+  test.each([
+    ['The timeout of close() decides', presetScenario('close-in-flight')],
+    [
+      'The timeout argument of the call decides',
+      setWorld(consumer, { workload: { kind: 'consumer', known: false, timeout: 5000 } }),
+    ],
+  ])('%s the first event', (lead, scenario) => {
+    const traces = tracesOf(scenario)
+    const { row = -1 } = results.firstEvent(scenario, traces, [0, 2]) ?? {}
+    expect(events.decided(traces[2], row, scenario, 2).lead).toBe(lead)
+  })
+
   test('a second close() does not change the duration of the first', () => {
     const scenario = producerScenario({ calls: [...calls, close(200, 1000), close(5000)], faults: [muteAt50] })
     expect(toPlainText(results.resultOf(traceOf(scenario), scenario, 0).caller)).toBe(
@@ -197,13 +209,14 @@ describe('any pair of variants has a well-formed answer', () => {
     for (const text of short.flatMap(({ outcome, figure }) => [outcome, figure]))
       expect(text.split(' ').length).toBeLessThanOrEqual(5)
     const pairs = traces.flatMap((_, b): Compared[] => [[b], ...traces.slice(0, b).map((_, a): Compared => [a, b])])
-    for (const [a, b] of pairs) {
-      const text = answer(scenario, traces, [a, b])
+    for (const pair of pairs) {
+      const [a, b] = pair
+      const text = answer(scenario, traces, pair)
 
       expect(text).toMatch(/^\S.+ \| \S.+\.$/)
       const difference = toPlainText(results.difference(scenario, traces, a, b ?? a).sentence)
       expect(`${text} ${difference}`).not.toMatch(/undefined|NaN|Infinity|\bever\b|−| {2}| [,.]|\b1 records/)
-      const { variant: index = -1, row = -1 } = results.firstEvent(scenario, traces, [a, b]) ?? {}
+      const { variant: index = -1, row = -1 } = results.firstEvent(scenario, traces, pair) ?? {}
       expect([a, b]).toContain(index)
       expect(events.sentence(traces[index], row)).not.toBe('')
     }

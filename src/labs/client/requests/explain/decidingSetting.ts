@@ -10,11 +10,20 @@ import { describeRecordLifetime } from '../results/recordTime.ts'
 import { batchIntervalsOf } from '../timeSpent/record.ts'
 import { retryBehindDuplicate } from './recordCause.ts'
 
-export const decidedForRecords: LabEvents['decided'] = (trace, row, scenario, variant) =>
-  decidingSettingOf(trace, row, scenario, variant, {
+/** Labels for timeouts that are arguments and not settings, by rule id. */
+const argumentLeads: { readonly [rule: string]: string } = {
+  'close-forced': 'The timeout of close() decides',
+  'api-timed-out-given': 'The timeout argument of the call decides',
+}
+
+export const decidedForRecords: LabEvents['decided'] = (trace, row, scenario, variant) => {
+  const found = decidingSettingOf(trace, row, scenario, variant, {
     ruleAt: (at) => batchWaitRule(trace, retryBehindDuplicate(trace, at) ?? at),
     says: describeRecordLifetime(trace, row, scenario, variant),
   })
+  const lead = argumentLeads[found.rule.id]
+  return lead ? { ...found, lead } : found
+}
 
 /**
  * The rule that decided the wait of a batch that is sent or re-enqueued. Undefined if the batch did not wait, or for
@@ -25,5 +34,5 @@ function batchWaitRule(trace: Trace, row: number): Rule | undefined {
   const to = wordAt(trace, row, 2)
   if (to !== 'IN_FLIGHT' && to !== 'RETRYING') return undefined
   const at = timeOfRow(trace, row)
-  return batchIntervalsOf(trace, fieldOf(trace, row, 0)).find((stretch) => stretch.to === at)?.rule
+  return batchIntervalsOf(trace, fieldOf(trace, row, 0)).find((interval) => interval.to === at)?.rule
 }

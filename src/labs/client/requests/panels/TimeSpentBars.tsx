@@ -208,11 +208,10 @@ function Breakdown({ variant, lives }: Pick<LineProps, 'variant' | 'lives'>) {
             onClick={() => selectEvent(variant, share.row)}
           >
             <span className="dot" aria-hidden="true" />
-            <span className="mono">{formatMillis(share.total)}</span>{' '}
+            <span className="mono">{formatMillis(share.total)}</span> <span>{describeShare(share)}</span>{' '}
             <code>
-              <DottedName text={decidedByLabel(share.rule)} />
-            </code>{' '}
-            <span className="quiet">{describeShare(share)}</span>
+              (<DottedName text={decidedByLabel(share.rule)} />)
+            </code>
           </button>
         </li>
       ))}

@@ -35,6 +35,7 @@ const ruleLabels: { readonly [rule: string]: string } = {
   'held-by-connection': 'the connection',
   'wait-nothing': 'the Sender',
   'data-retransmitted': 'TCP retransmission',
+  'close-forced': 'the timeout of close()',
   'api-blocks-given': OWN_TIMEOUT,
   'attempt-begins': 'the connection',
 }
