@@ -18,11 +18,14 @@ export function Breadcrumbs({ run, onLeave }: Props) {
   const zoomed = useAppState((state) => !sameRange(visibleRange(state), { from: 0, to: until }))
   // The row stays with the minimap, which would otherwise move during a drag.
   const minimap = useAppState(showsMinimap)
+  const isInitial = useAppState(({ range, opens }) => range !== undefined && range === opens)
   const trail = useAppState((state) => state.trail)
   const visible = useAppState((state) => formatRange(scenario, visibleRange(state)))
   if (!zoomed && !minimap) return undefined
   const whole = isStepBased(scenario) ? 'All steps' : `Whole run (${formatDuration(until)})`
-  const outer = zoomed ? [whole, ...trail.map((range) => formatRange(scenario, range))] : []
+  // The automatic initial range needs only the way out. The axis shows where it is.
+  const first = isInitial ? `Show all ${formatDuration(until)}` : whole
+  const outer = zoomed ? [first, ...trail.map((range) => formatRange(scenario, range))] : []
   if (outer.at(-1) === visible) outer.pop()
   const goTo = (nth: number): void => {
     zoomOutTo(nth)
@@ -38,7 +41,7 @@ export function Breadcrumbs({ run, onLeave }: Props) {
             </button>
           </li>
         ))}
-        <li aria-current="location">{zoomed ? visible : whole}</li>
+        {!isInitial && <li aria-current="location">{zoomed ? visible : whole}</li>}
       </ol>
     </nav>
   )

@@ -125,11 +125,10 @@ test('the overlay of a link sets the compared pair', () => {
 test('an initial range has a way to the whole run, and is stored together with other view fields', () => {
   const range = { from: 0, to: 2000 }
   act(() => setAppState({ range, opens: range, compared: undefined }))
-  expect(screen.getByRole('listitem', { current: 'location' })).toHaveTextContent('0 s to 2 s')
   expect(scenarioWithView(appState()).view).toBeUndefined()
   act(() => setAppState({ allLanes: true }))
   expect(scenarioWithView(appState()).view).toEqual({ ...range, allLanes: true })
-  fireEvent.click(screen.getByRole('button', { name: 'Whole run (150 s)' }))
+  fireEvent.click(screen.getByRole('button', { name: 'Show all 150 s' }))
   expect(appState().range).toBeUndefined()
 })
 
