@@ -8,18 +8,17 @@ import { defaultCard } from '../../results/card.ts'
 import { formatDurationRange } from '../../results/headlineFormat.ts'
 import { subjectAt, wordAt } from '../../results/names.ts'
 import { notableRows } from '../../results/notableEvents.ts'
-import { type ResultDifference, type VariantResult, withSetting } from '../../results/result.ts'
-import { settingValue } from '../../results/settingValue.ts'
+import type { ResultDifference, VariantResult } from '../../results/result.ts'
 import type { Scenario, Workload } from '../../scenario/scenario.ts'
 import type { Lab, LabEvents, LabForm, LabResults } from '../lab.ts'
 import { behavior } from './behavior/switches.ts'
-import { quorumCauses } from './explain/causes.ts'
-import { decidedBy, displayedRule } from './explain/decidingTimer.ts'
+import { displayedRule } from './explain/decidingTimer.ts'
 import { faultHadEffect } from './explain/faultEffect.ts'
 import { fullText, sentence } from './explain/sentences.ts'
 import { snapText } from './explain/snapText.ts'
 import { quorumTimersAt } from './explain/timers.ts'
 import { topicOf, topics } from './explain/topics.ts'
+import { causes, decided } from './explain/why.ts'
 import { faults } from './faults.ts'
 import { quorumPresets } from './presets.ts'
 import { notOffered, releaseNotes } from './releaseNotes.ts'
@@ -96,9 +95,8 @@ const results: LabResults = {
 
 const events: LabEvents = {
   sentence,
-  causes: (trace, row, scenario, variant) => quorumCauses(trace, row, quorumWorldOf(scenario, variant)),
-  decided: (trace, row, scenario, variant) =>
-    withSetting(decidedBy(trace, row, quorumWorldOf(scenario, variant)), (key) => settingValue(scenario, variant, key)),
+  causes,
+  decided,
   ruleText: (trace, row) => textOf(displayedRule(trace, row)),
   deciders: {
     kernel: 'The kernel decides',

@@ -1,7 +1,9 @@
 // The causes of raft events in the presets: what mattered, what was lost, and what did not help.
 
 import { expect, it } from 'vitest'
+import { toPlainText } from '../../../src/core/text/richText.ts'
 import { kindOf, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { lab } from '../../../src/labs/quorum/lab.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { ROLE, SENT, SPIN } from '../../../src/labs/quorum/trace/events.ts'
 import { wasFaultEncountered } from '../../../src/results/faultEffect.ts'
@@ -94,6 +96,16 @@ it('says in the details whether an election was necessary', () => {
   const edge = variantRun(runPreset('edge'), 'B')
   for (const { row } of electionsOf(edge.trace, edge.world))
     expect(causeTexts(edge, row)[0]).toContain('The election is unnecessary.')
+})
+
+it.each([
+  ['enough', 1000, false],
+  ['beacon', 2000, true],
+])('a BeginQuorumEpoch without effect is in either the chain or the note: %s', (link, at, isInChain) => {
+  const preset = runPreset(link)
+  const event = [preset.traces[1], roleChangeRow(variantRun(preset, 'B'), 'n2', at), preset.scenario, 1] as const
+  const texts = [lab.events.causes(...event).flatMap(({ says }) => says), lab.events.decided(...event).says ?? []]
+  expect(texts.map((text) => toPlainText(text).includes('BeginQuorumEpoch'))).toEqual([isInChain, !isInChain])
 })
 
 it('blames the cut that is still active when cuts overlap', () => {

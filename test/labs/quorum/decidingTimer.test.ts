@@ -40,7 +40,13 @@ it.each<[string, string, 'A' | 'B' | 'C' | 'D', (ran: ReturnType<typeof variantR
     role('n2', 110),
     'client; EndQuorumEpoch names n2 as the first successor, which does not wait; It sets the fetch timer to 0 ms for n2 and 500 ms for n3, based on controller.quorum.election.backoff.max.ms=1000.',
   ],
-  ['the fetch timer that ran out', 'return', 'B', role('n3', 2000), `setting; ${FETCH} = 2000`],
+  [
+    'the fetch timer that ran out',
+    'return',
+    'B',
+    role('n3', 2000),
+    `setting; ${FETCH} = 2000; The limit is ${FETCH}. The timer started at 0 ms. The election is unnecessary. At 2000 ms, the leader n1 was running and connected to a majority. No other node learns of the election.`,
+  ],
   [
     'the timer at the root of an election, of who leads after it',
     'answer',
@@ -60,7 +66,7 @@ it.each<[string, string, 'A' | 'B' | 'C' | 'D', (ran: ReturnType<typeof variantR
     'edge',
     'D',
     role('n2', 2500),
-    'client; EndQuorumEpoch names n2 as the first successor, which does not wait; It sets the fetch timer to 0 ms for n2, based on controller.quorum.election.backoff.max.ms=1000.',
+    'client; EndQuorumEpoch names n2 as the first successor, which does not wait; It sets the fetch timer to 0 ms for n2, based on controller.quorum.election.backoff.max.ms=1000. The election is necessary because n1 resigned at 1750 ms (check-quorum).',
   ],
   [
     'the timer of who came to an epoch, of a leader that learns of that by an answer',
@@ -70,7 +76,13 @@ it.each<[string, string, 'A' | 'B' | 'C' | 'D', (ran: ReturnType<typeof variantR
     "setting; controller.quorum.election.backoff.max.ms = 1000; n3's backoff expired at 7985 ms.",
   ],
   ['a fault, of a message that it loses', 'answer', 'B', first(MISSED), 'world; A fault drops the message'],
-  ['the period of UpdateRaftVoter, of a thread that spins', 'spin', 'B', first(SPIN), `setting; ${FETCH} = 600`],
+  [
+    'the period of UpdateRaftVoter, of a thread that spins',
+    'spin',
+    'B',
+    first(SPIN),
+    `setting; ${FETCH} = 600; Fetch 2 to n1 is in flight. The thread polls repeatedly with a timeout of 0 ms.`,
+  ],
 ])('%s (%s %s)', (_, link, letter, rowOf, says) => {
   expect(decided(link, letter, rowOf)).toBe(says)
 })

@@ -147,7 +147,7 @@ describe('timeout advice', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Fault, RegExp]>([
     ['a message that nobody sends there', lossOf({ message: 'UpdateRaftVoter' }), /since Kafka 4.1/],
-    ['a fault beyond the run', { at: 6000, kind: 'stop', node: 0, on: true }, /run ends|end of the run/],
+    ['a fault beyond the run', { at: 6000, kind: 'stop', node: 0, on: true }, /no effect.*the run ends at 5 s/],
     ['a link to a node that is not there', { at: 0, kind: 'cut link', node: 0, peer: 7, on: true }, /no node n8/],
   ])('%s has no effect', (_, fault, says) => {
     const scenario = edit.removeVariant(edit.setWorld(start, { faults: [fault] }), 3)

@@ -43,7 +43,7 @@ const isFetchTimeout = (trace: Trace, row: number): boolean =>
   expiredTimerOf(trace, row) === 'fetch timer' && shortenedBy(trace, row) < 0
 
 /** Points out a BeginQuorumEpoch that arrived but did not reset the fetch timer. */
-function beginQuorumEpochReason(trace: Trace, row: number): CauseLink[] {
+export function beginQuorumEpochReason(trace: Trace, row: number): CauseLink[] {
   const armedBy = isFetchTimeout(trace, row) ? armedByOf(trace, row) : -1
   for (let at = row - 1; armedBy >= 0 && at > armedBy; at--) {
     if (!isReceivedMessage(trace, at) || subjectOf(trace, at) !== subjectOf(trace, row)) continue

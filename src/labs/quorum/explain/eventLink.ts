@@ -11,20 +11,21 @@ import { eventText } from './sentences.ts'
 
 const timers = new Set([kind.FETCH_TIMER, kind.ELECTION_TIMER, kind.BACKOFF, kind.QUORUM_TIMER])
 
-/** The details link to the event that started the timer, if a timer expired. */
+/** Links to the event that started the timer, if a timer expired. */
+export function describeTimerStart(trace: Trace, row: number): RichTextParts {
+  const timer = armedByOf(trace, row)
+  if (timer < 0 || !timers.has(kindOf(trace, timer))) return []
+  return ['The timer started at ', linkedNumber(formatMillis(timeOfRow(trace, timer)), timer), '.']
+}
+
 export function eventLink(trace: Trace, row: number): CauseLink {
   const rule = ruleOf(trace, row)
   const [brief, ...rest] = eventText(trace, row)
-  const timer = armedByOf(trace, row)
-  const started =
-    timer >= 0 && timers.has(kindOf(trace, timer))
-      ? ['The timer started at ', linkedNumber(formatMillis(timeOfRow(trace, timer)), timer), '.']
-      : []
   return {
     row,
     at: timeOfRow(trace, row),
     says: [isInjected(trace, row) ? `Fault: ${brief.charAt(0).toLowerCase()}${brief.slice(1)}` : brief],
-    details: joinSentences([...rest.map((text) => (text ? [text] : [])), started]),
+    details: joinSentences([...rest.map((text) => (text ? [text] : [])), describeTimerStart(trace, row)]),
     source: textOf(rule).source || 'the scenario',
     owner: rule.owner,
     link: 'happened',

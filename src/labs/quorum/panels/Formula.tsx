@@ -53,7 +53,7 @@ function Conditions({ variant, trace, world, leader, followers }: ConditionsProp
             {condition.id === 'I1' && tightest && (
               <>
                 {' '}
-                The smallest margin in this run is{' '}
+                Smallest margin of a successful Fetch:{' '}
                 <button
                   type="button"
                   className="link"
@@ -62,7 +62,6 @@ function Conditions({ variant, trace, world, leader, followers }: ConditionsProp
                 >
                   {formatMillis(tightest.left)}
                 </button>
-                .
               </>
             )}
           </ConditionItem>

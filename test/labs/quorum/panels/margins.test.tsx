@@ -72,7 +72,7 @@ test('the conditions use the values of the run and link to their settings', asyn
   const rules = of(QUIET).getByRole('list', { name: 'Conditions for n2 and n3' })
   const [first, ...others] = within(rules).getAllByRole('listitem')
   expect(first?.textContent).toBe(
-    'A healthy follower never times out: yes (margin 100 ms). The smallest margin in this run is 100 ms.This requires fetch timeout 1000 > long poll 500 + request latency 200 + response latency 200 = 900.',
+    'A healthy follower never times out: yes (margin 100 ms). Smallest margin of a successful Fetch: 100 msThis requires fetch timeout 1000 > long poll 500 + request latency 200 + response latency 200 = 900.',
   )
   // 3.9.1 does not limit its ticks to stale voters. A lost response is not tolerated, whether the loss is reported or
   // silent.

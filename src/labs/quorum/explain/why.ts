@@ -1,0 +1,39 @@
+// Divides the explanation of an event between its chain of causes and the note that is shown on demand.
+
+import { linkedText, toPlainText } from '../../../core/text/richText.ts'
+import { withSetting } from '../../../results/result.ts'
+import { settingValue } from '../../../results/settingValue.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import type { LabEvents } from '../../lab.ts'
+import { quorumWorldOf } from '../results/variantRuns.ts'
+import { quorumCauses } from './causes.ts'
+import { beginQuorumEpochReason, describeNecessity } from './circumstances.ts'
+import { decidedBy } from './decidingTimer.ts'
+import { describeTimerStart, joinSentences } from './eventLink.ts'
+import { eventText } from './sentences.ts'
+
+/** The timeline draws the messages of the chain. A BeginQuorumEpoch without effect matters only in such a scenario. */
+const isAboutBeginQuorumEpoch = ({ world }: Scenario): boolean =>
+  world.faults.some(({ message }) => message === 'BeginQuorumEpoch')
+
+export const causes: LabEvents['causes'] = (trace, row, scenario, variant) => {
+  const [{ details: _, ...event }, ...rest] = quorumCauses(trace, row, quorumWorldOf(scenario, variant))
+  const omitted = isAboutBeginQuorumEpoch(scenario) ? undefined : beginQuorumEpochReason(trace, row)[0]?.row
+  return [event, ...rest.filter((link) => link.row !== omitted)]
+}
+
+/** The note holds the details of the event itself, except what its sentence already says. */
+export const decided: LabEvents['decided'] = (trace, row, scenario, variant) => {
+  const world = quorumWorldOf(scenario, variant)
+  const factor = withSetting(decidedBy(trace, row, world), (key) => settingValue(scenario, variant, key))
+  const [, , details] = eventText(trace, row)
+  const omitted = isAboutBeginQuorumEpoch(scenario) ? [] : beginQuorumEpochReason(trace, row)
+  const says = joinSentences([
+    factor.says ?? [],
+    details ? [details] : [],
+    describeTimerStart(trace, row),
+    ...omitted.map((link) => [linkedText(toPlainText(link.says), link.row)]),
+    world ? describeNecessity(trace, row, world) : [],
+  ])
+  return says.length > 0 ? { ...factor, says } : factor
+}
