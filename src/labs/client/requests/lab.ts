@@ -56,7 +56,12 @@ export const lab: Lab = {
   presets: [...requestPresets, ...callPresets],
   results: {
     ...client.results,
-    card: { paragraphs: recordParagraphs },
+    card: {
+      paragraphs: (result) =>
+        recordParagraphs(result)
+          .filter(({ text }) => text.length > 0)
+          .map((paragraph) => ({ ...paragraph, text: [...paragraph.text, '.'] })),
+    },
     shortResults,
     headline,
     firstEvent,
