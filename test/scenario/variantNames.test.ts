@@ -1,26 +1,62 @@
 import { expect, test } from 'vitest'
-import { setSetting, setWorld } from '../../src/scenario/edit/edit.ts'
+import { removeFault, setKafkaRelease, setSetting, setWorld, updateFault } from '../../src/scenario/edit/edit.ts'
+import { namePartsOf } from '../../src/scenario/edit/nameParts.ts'
 import { renameOutdatedVariants } from '../../src/scenario/edit/variantNames.ts'
+import { allPresets, presetOfLink } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { presetScenario } from '../support/run.ts'
 
-type Row = readonly [
-  what: string,
-  preset: string,
-  edit: (scenario: Scenario) => Scenario,
-  name: string,
-  after: string,
-  variant: number,
-]
+type Edit = (scenario: Scenario, variant: number) => Scenario
+const setting =
+  (key: string, value: number | string): Edit =>
+  (scenario, variant) =>
+    setSetting(scenario, variant, key, value)
+const release =
+  (kafka: string): Edit =>
+  (scenario, variant) =>
+    setKafkaRelease(scenario, variant, kafka)
+const applied = (scenario: Scenario, variant: number, edit: Edit): Scenario =>
+  renameOutdatedVariants(scenario, edit(scenario, variant))
+const FETCH = 'controller.quorum.fetch.timeout.ms'
 
 // biome-ignore format: a case is one line.
-test.each<Row>([
-  ['a value that the name quotes', 'kafka-1555-case-1', (scenario) => setSetting(scenario, 0, 'request.required.acks', '-1'), '0.8.1, acks=0', 'Kafka 0.8.1', 0],
-  ['a setting that the name calls by a word', 'eligible-leader-replicas', (scenario) => setSetting(scenario, 3, 'eligible.leader.replicas.version', 0), '4.1 with ELR', 'Kafka 4.1', 3],
-  ['a latency, where the name quotes one', 'bound-249-250', (scenario) => setWorld(scenario, { latency: 200 }), '3.9.1 at 249 ms', 'Kafka 3.9.1', 0],
-  ['a value that the name does not quote', 'thousand-at-200', (scenario) => setSetting(scenario, 0, 'controller.quorum.fetch.timeout.ms', 900), '3.9.1, nothing is lost', '3.9.1, nothing is lost', 0],
-])('after another value the name of a preset goes if it spoke of the old one: %s', (_, preset, edit, name, after, variant) => {
-  const scenario = presetScenario(preset)
-  expect(scenario.variants[variant]?.name).toBe(name)
-  expect(renameOutdatedVariants(scenario, edit(scenario)).variants[variant]?.name).toBe(after)
+test.each<readonly [link: string, variant: number, name: string, edits: Edit[]]>([
+  ['k1555-1', 0, 'Kafka 0.8.1, acks=all', [setting('request.required.acks', -1)]],
+  ['k1555-1', 0, 'Kafka 4.1, acks=all', [release('4.1')]],
+  ['elr', 3, 'Kafka 4.1, no ELR', [setting('eligible.leader.replicas.version', '0')]],
+  ['unclean', 0, 'Kafka 2.1, clean election', [release('2.1')]],
+  ['edge', 0, 'Kafka 4.0, 200 ms latency', [(scenario) => setWorld(scenario, { latency: 200 }), release('4.0')]],
+  ['enough', 0, 'Kafka 3.9.1, nothing lost', [setting(FETCH, 900)]],
+  ['kip1236', 3, '2 s timeout and 1 Fetch lost', [setting(FETCH, 900), setting(FETCH, 2000)]],
+  ['pause', 0, 'Kafka 3.9.1, 400 ms pause', [(scenario) => updateFault(scenario, 0, { until: 900 })]],
+  ['block', 3, 'Kafka 3.9, 7 s timeout', [setting('max.block.ms', 7000)]],
+  ['delivery', 0, 'Kafka 3.9', [(scenario) => removeFault(scenario, 0)]],
+  ['syn', 0, 'Kafka 2.6', [(scenario) => setWorld(scenario, { kernel: { giveUpAfter: null } })]],
+  ['answer', 1, 'Kafka 3.9.0', [setting('controller.quorum.request.timeout.ms', 1234)]],
+])('%s, variant %i becomes "%s"', (link, variant, name, edits) => {
+  const edited = edits.reduce((scenario, edit) => applied(scenario, variant, edit), presetOfLink(link, 1)!.scenario)
+  expect(edited.variants[variant].name).toBe(name)
+})
+
+test.each(allPresets())('the names of $link survive an unrelated edit and follow the release', ({ scenario }) => {
+  expect(renameOutdatedVariants(scenario, { ...scenario, title: 'Mine' }).variants).toBe(scenario.variants)
+  scenario.variants.forEach(({ kafka }, variant) => {
+    const other = kafka === '4.0' ? '4.1' : '4.0'
+    const { name } = applied(scenario, variant, release(other)).variants[variant]
+    expect(name.replace(`Kafka ${other}`, '')).not.toMatch(/Kafka|draft/)
+  })
+})
+
+test('every value in the name of a preset variant is one that can be updated', () => {
+  const unknown = allPresets().flatMap(({ scenario }) =>
+    scenario.variants.flatMap(({ name }, variant) => {
+      const known = Object.values(namePartsOf(scenario, variant))
+      return name
+        .split(/, | with | and /)
+        .filter(
+          (part) =>
+            /[\d=]/.test(part) && !/^Kafka [\d.]+$|(draft|lost|cut|cut off)$/.test(part) && !known.includes(part),
+        )
+    }),
+  )
+  expect(unknown).toEqual([])
 })

@@ -3,7 +3,8 @@ import { capitalize } from '../../core/text/grammar.ts'
 import { letterOf } from '../../core/text/letter.ts'
 import type { LabFaults } from '../../labs/lab.ts'
 import { labOf } from '../../labs/lab.ts'
-import { addFault, copyFault, removeFault, updateFault } from '../../scenario/edit/edit.ts'
+import { addFault, copyFault, removeFault } from '../../scenario/edit/edit.ts'
+import { setFaultInAllVariants } from '../../scenario/edit/variantOverrides.ts'
 import type { Fault } from '../../scenario/faults.ts'
 import { limits, type Node, type Scenario, type Variant } from '../../scenario/scenario.ts'
 import { useFocusAfterRemoval } from '../controls/focus.ts'
@@ -176,7 +177,7 @@ const FaultLine = memo(function FaultLine({
     if (appState().draft.scenario.world.faults.length > before) acts.added()
   }
   const enabledIn = variants.flatMap((variant, i) => (isFaultEnabledIn(variant, index, fault) ? [letterOf(i)] : []))
-  const turn = (on: boolean) => edit((scenario) => updateFault(scenario, index, { on }))
+  const turn = (on: boolean) => edit((scenario) => setFaultInAllVariants(scenario, index, on))
   return (
     <div className={open ? 'fault open' : 'fault'}>
       <div className="fault-line">
@@ -184,7 +185,10 @@ const FaultLine = memo(function FaultLine({
           <input
             type="checkbox"
             aria-label={`Enabled: ${text}`}
-            checked={fault.on}
+            checked={enabledIn.length === variants.length}
+            ref={(box) => {
+              if (box) box.indeterminate = enabledIn.length > 0 && enabledIn.length < variants.length
+            }}
             onChange={(event) => turn(event.target.checked)}
           />
         )}

@@ -1,6 +1,7 @@
 // User edits of the scenario. A valid edit runs immediately. Invalid input stays in its field.
 
 import type { Kernel } from '../../kafka/kernel/types.ts'
+import { settingOf, settingPath } from '../../kafka/settings/settings.ts'
 import { componentOf, labOf } from '../../labs/lab.ts'
 import { renameOutdatedVariants } from '../../scenario/edit/variantNames.ts'
 import type { Scenario, Variant, Workload } from '../../scenario/scenario.ts'
@@ -43,6 +44,10 @@ function remainingInvalidInputs({ scenario: before, invalidInputs }: Draft, afte
     before.world.faults.length !== after.world.faults.length ? 'world.faults.' : undefined,
     kernelFormKey(before.world.kernel) !== kernelFormKey(after.world.kernel) ? 'world.kernel.' : undefined,
     before.variants.length !== after.variants.length ? 'variants.' : undefined,
+    ...before.world.faults.map(({ kind }, index) =>
+      kind === after.world.faults[index]?.kind ? undefined : `world.faults.${index}.`,
+    ),
+    ...missingSettingPaths(after),
     ...staleWorkloadPaths(before.world.workload, after.world.workload),
     ...(labOf(after).form.movedFields?.(before.world.workload, after.world.workload) ?? []),
     ...before.variants.flatMap((variant, index) => staleVariantPaths(variant, after.variants[index], index)),
@@ -51,6 +56,15 @@ function remainingInvalidInputs({ scenario: before, invalidInputs }: Draft, afte
     moved.some((start) => start !== undefined && path.startsWith(start)),
   )
   return gone.reduce(withoutInvalidInput, invalidInputs)
+}
+
+/** The settings that have no field, because the variant's release lacks them. */
+function missingSettingPaths(scenario: Scenario): string[] {
+  const component = componentOf(scenario.world.workload)
+  const { settings } = labOf(scenario).form
+  return scenario.variants.flatMap(({ kafka }, index) =>
+    settings.filter((key) => !settingOf(kafka, key, component)).map((key) => settingPath(index, key, component)),
+  )
 }
 
 /** The fields that disappear when the workload becomes another kind. */

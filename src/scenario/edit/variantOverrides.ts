@@ -3,7 +3,7 @@
 import { changedSysctls } from '../../kafka/kernel/edit.ts'
 import type { Kernel } from '../../kafka/kernel/types.ts'
 import type { Scenario, Variant } from '../scenario.ts'
-import { type Change, setVariantFault, setVariantWorld } from './edit.ts'
+import { type Change, setVariantFault, setVariantWorld, updateFault } from './edit.ts'
 
 type WorldOverrides = NonNullable<Variant['world']>
 
@@ -54,3 +54,10 @@ export const resetWorldOverrides = (scenario: Scenario, variant: number): Scenar
     seed: undefined,
     faults: undefined,
   })
+
+/** Enables or disables a fault, and removes the variants' overrides of it. */
+export const setFaultInAllVariants = (scenario: Scenario, fault: number, on: boolean): Scenario =>
+  scenario.variants.reduce(
+    (after, _, variant) => setVariantFault(after, variant, fault, undefined),
+    updateFault(scenario, fault, { on }),
+  )

@@ -33,7 +33,7 @@ const wordsOf = (name: SwitchName) => {
   return label + help + source
 }
 
-test('every rule of the procedure is there, with what it decides and where Kafka does, but for those of a producer', () => {
+test('lists each connection switch with its help and source', () => {
   expect(texts()).toEqual(
     labOf({ lab: 'client' })
       .behavior.switchesOf('2.7')
@@ -42,7 +42,7 @@ test('every rule of the procedure is there, with what it decides and where Kafka
   )
 })
 
-test('a rule is changed alone, is marked beside the release’s own, and runs', async () => {
+test('changes one switch, marks it and runs', async () => {
   const select = choice('Node choice, variant B')
   expect(select).toHaveDisplayValue('oldest attempt (2.7)')
   await userEvent.setup().selectOptions(select, 'last visited')
@@ -53,7 +53,7 @@ test('a rule is changed alone, is marked beside the release’s own, and runs', 
   expect(knobs(0)).toBeUndefined()
 })
 
-test('a yes or no is changed and reset by itself, with the focus on its field', async () => {
+test('resets a boolean switch and keeps the focus', async () => {
   const user = userEvent.setup()
   await user.selectOptions(choice('A reset draws jitter, variant B'), 'no')
   expect(knobs(1)).toEqual({ resetDraws: false })
@@ -62,24 +62,24 @@ test('a yes or no is changed and reset by itself, with the focus on its field', 
   expect(choice('A reset draws jitter, variant B')).toHaveFocus()
 })
 
-test('the release’s own value, chosen by hand, is no change', async () => {
+test('choosing the default of the release removes the override', async () => {
   const user = userEvent.setup()
   await user.selectOptions(choice('Node choice, variant B'), 'last visited')
   await user.selectOptions(choice('Node choice, variant B'), 'oldest attempt (2.7)')
   expect(knobs(1)).toBeUndefined()
 })
 
-test('all rules of a variant are reset by one click, and undo brings them back', async () => {
+test('resets all switches of a variant in one undo step', async () => {
   const user = userEvent.setup()
   await user.selectOptions(choice('Node choice, variant B'), 'last visited')
   await user.selectOptions(choice('Who ends a silent attempt, variant B'), 'none')
-  await user.click(button('Reset all rules of variant B'))
+  await user.click(button('Reset all switches of variant B'))
   expect(knobs(1)).toBeUndefined()
   act(undo)
   expect(knobs(1)).toEqual({ nodeChoice: 'last visited', setupTimeout: 'none' })
 })
 
-test('only rules in which variants differ are listed where that is wanted', async () => {
+test('filters the switches that differ', async () => {
   await userEvent.setup().click(screen.getByRole('checkbox', { hidden: true }))
   expect(rows().map((row) => row.firstChild?.textContent)).toEqual([
     'Node choice',
@@ -91,16 +91,16 @@ test('only rules in which variants differ are listed where that is wanted', asyn
   ])
 })
 
-test('a release of another procedure has rules of its own', () => {
+test('an early release has different switches', () => {
   act(() => edit((scenario) => addVariant(scenario, '0.9')))
   const row = rows()
     .find((each) => each.firstChild?.textContent === 'Node choice')
     ?.closest('tr')
-  expect(within(row as HTMLElement).getByText('no rule of Kafka 0.9')).toBeInTheDocument()
+  expect(within(row as HTMLElement).getByText('not in Kafka 0.9')).toBeInTheDocument()
   expect(choice('Start of the node scan, variant C')).toHaveDisplayValue('each scan (0.9)')
 })
 
-test('a producer’s rule that came from the lab of records can still be reset in the lab of connections', async () => {
+test('a producer switch can be reset in Connections', async () => {
   act(() => edit((scenario) => setSwitch(scenario, 1, 'producer.mutes', false)))
   await userEvent.setup().click(button('Reset One request in flight keeps the order of variant B'))
   expect(knobs(1)).toBeUndefined()
@@ -112,7 +112,7 @@ describe('in the lab of records', () => {
     act(() => void openLab(producerScenario({ calls: [send(100)], variants, faults: [muteAt50] })))
   })
 
-  test('the producer’s rules come first, under a name of their own', () => {
+  test('producer switches come first, under their own heading', () => {
     const groups = ['Of the producer', 'Of connections and metadata']
     expect(texts().filter((text) => groups.includes(text ?? ''))).toEqual(groups)
     expect(texts()[0]).toBe(groups[0])
@@ -120,7 +120,7 @@ describe('in the lab of records', () => {
     expect([...texts()].sort()).toEqual([...groups, ...listed].sort())
   })
 
-  test('one is turned alone, is marked, runs, is reset, and undo brings it back', async () => {
+  test('changes, resets and restores a producer switch', async () => {
     const user = userEvent.setup()
     const ended = () => variantResultsOf(shown())[1]?.headline
     expect(ended()).toBe(120_101)
@@ -139,10 +139,10 @@ describe('in the lab of records', () => {
     expect(knobs(1)).toEqual({ 'producer.batchExpiry': 'none' })
   })
 
-  test('a rule that an early procedure does not have is said to be none of its', () => {
+  test('marks a switch that a release lacks', () => {
     act(() => edit((scenario) => addVariant(scenario, '0.9')))
     const row = rows().find((each) => each.firstChild?.textContent === 'A topic not known yet')
-    expect(within(row?.closest('tr') as HTMLElement).getByText('no rule of Kafka 0.9')).toBeInTheDocument()
+    expect(within(row?.closest('tr') as HTMLElement).getByText('not in Kafka 0.9')).toBeInTheDocument()
     expect(choice('When a batch is too old, variant C')).toHaveDisplayValue('from last attempt (0.9)')
   })
 })

@@ -19,7 +19,7 @@ beforeEach(() => {
 const latency = (ms: number, gesture?: string) => edit((scenario) => setWorld(scenario, { latency: ms }), gesture)
 const root = document.documentElement.dataset
 
-test('each accepted edit is counted on the root at once, and marked as drawn with its picture', () => {
+test('the root element counts accepted and drawn edits', () => {
   latency(5)
   latency(6)
   expect(root.asked).toBe('2')
@@ -28,12 +28,12 @@ test('each accepted edit is counted on the root at once, and marked as drawn wit
   expect(root.ready).toBe('1')
 })
 
-test('an edit that changes nothing is none', () => {
+test('an edit that changes nothing is ignored', () => {
   edit((scenario) => scenario)
   expect([appState().asked, appState().past.length]).toEqual([0, 0])
 })
 
-test('edits of one drag are undone as one, of two drags as two', () => {
+test('each drag is one undo step', () => {
   for (const ms of [5, 6, 7]) latency(ms, 'drag')
   endGesture()
   for (const ms of [8, 9]) latency(ms, 'drag')
@@ -47,7 +47,7 @@ test('edits of one drag are undone as one, of two drags as two', () => {
   expect(shown().scenario).toBe(asked())
 })
 
-test('a drag that is taken back leaves nothing to undo and nothing to redo', () => {
+test('a canceled drag leaves no undo or redo step', () => {
   latency(5)
   for (const ms of [6, 7]) latency(ms, 'drag')
   act(() => cancelGesture('drag'))
@@ -59,7 +59,7 @@ test.each([
   ['that changed nothing', () => undefined],
   ['that is over', () => endGesture()],
   ['that another has followed', () => latency(9, 'another drag')],
-])('a drag %s cannot be taken back', (_, then) => {
+])('a drag %s cannot be canceled', (_, then) => {
   latency(5)
   endGesture()
   then()
@@ -68,7 +68,7 @@ test.each([
   expect(appState().draft).toBe(before)
 })
 
-test('a new edit after undo leaves nothing to do again', () => {
+test('a new edit clears the redo steps', () => {
   latency(5)
   undo()
   latency(6)
@@ -76,7 +76,7 @@ test('a new edit after undo leaves nothing to do again', () => {
   expect(asked().world.latency).toBe(6)
 })
 
-test('a text that is no value is kept, and undone like any edit', () => {
+test('invalid text is kept and can be undone', () => {
   const run = shown()
   applyFieldInput('latency', 'world.latency', 'soon', (ms) => (scenario) => setWorld(scenario, { latency: ms }))
   expect(appState().draft.invalidInputs['world.latency']?.text).toBe('soon')
@@ -85,14 +85,14 @@ test('a text that is no value is kept, and undone like any edit', () => {
   expect(appState().draft.invalidInputs).toEqual({})
 })
 
-test('a variant that goes takes the wrong texts of its fields along', () => {
+test('removing a variant discards its invalid text', () => {
   const path = settingPath(1, 'max.block.ms')
   applyFieldInput('latency', path, 'x', () => (scenario) => scenario)
   edit((scenario) => removeVariant(scenario, 1))
   expect(appState().draft.invalidInputs).toEqual({})
 })
 
-test('the page opens on the moment at which the last variant’s client first lets go', () => {
+test('the first selection is the first closed connection of the last variant', () => {
   const place = selectedEvent(appState())
   const trace = shown().answers[1]?.trace
   expect(place?.variant).toBe(1)
@@ -119,7 +119,7 @@ test('a selected event stays selected where an edit moves it', () => {
   expect(trace && kindOf(trace, after?.row ?? 0)).toBe(CLOSE)
 })
 
-test('a number typed digit by digit takes nothing away on its way', () => {
+test('typing a number digit by digit loses no data', () => {
   const before = asked().world
   for (const text of ['', '1', '10'])
     applyFieldInput('nodes', 'world.nodes', text, (count) => (scenario) => setNodeCount(scenario, count))

@@ -1,9 +1,10 @@
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { Computing } from '../../../src/app/frame/Computing.tsx'
-import { isEdited } from '../../../src/app/frame/PresetPicker.tsx'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
+import { AllSettingsHost } from '../../../src/app/scenario/AllSettingsHost.tsx'
+import { CompleteForm } from '../../../src/app/scenario/form/AllSettings.tsx'
 import ScenarioPanel from '../../../src/app/scenario/ScenarioPanel.tsx'
 import { edit } from '../../../src/app/state/edits.ts'
 import { variantResultsOf } from '../../../src/app/state/results.ts'
@@ -22,23 +23,31 @@ import {
   updateFault,
 } from '../../../src/scenario/edit/edit.ts'
 import { allPresets, basePresetOf, presetOfLink } from '../../../src/scenario/findPreset.ts'
+import { loadForms } from '../../support/form.tsx'
 import { asked, openLab, shown } from '../../support/page.ts'
 import { presetScenario } from '../../support/run.ts'
 
+beforeAll(loadForms, 60_000)
+
 const presets = allPresets()
 
-const title = () => screen.getByRole('textbox', { name: 'Title of the question' })
+const title = () => screen.getByRole('textbox', { name: 'Title' })
 
-test('a preset under another title still says what is asked', async () => {
+test('a renamed preset keeps its question', async () => {
   openLab()
-  render(<ScenarioPanel />)
+  render(
+    <>
+      <ScenarioPanel />
+      <CompleteForm />
+    </>,
+  )
   await userEvent.clear(title())
   await userEvent.type(title(), 'For the review on Monday')
   expect(asked().title).toBe('For the review on Monday')
   expect(screen.getByText(defaultPreset.question)).toBeVisible()
 })
 
-test('of two presets with one world the releases tell which it was', () => {
+test('the releases identify a renamed preset', () => {
   for (const preset of presets) expect(basePresetOf({ ...preset.scenario, title: 'Mine' })).toBe(preset)
   for (const {
     presets: [preset],
@@ -50,7 +59,7 @@ test('of two presets with one world the releases tell which it was', () => {
   }
 })
 
-test('another world under another title is nobody’s question but the visitor’s', () => {
+test('a scenario with its own title and network has no question', () => {
   openLab(setWorld({ ...defaultPreset.scenario, title: 'Mine' }, { latency: 7 }))
   render(<ScenarioPanel />)
   expect(screen.queryByText(defaultPreset.question)).toBeNull()
@@ -58,50 +67,42 @@ test('another world under another title is nobody’s question but the visitor�
 
 test.each([
   ['its settings', setSetting(defaultPreset.scenario, 0, 'max.block.ms', 7_000)],
-  ['its world', setWorld(defaultPreset.scenario, { latency: 7 })],
+  ['the network', setWorld(defaultPreset.scenario, { latency: 7 })],
   [
-    'its world and its settings',
+    'the network and its settings',
     setSetting(setWorld(defaultPreset.scenario, { latency: 7 }), 0, 'max.block.ms', 7_000),
   ],
   ['its variants', setKafkaRelease(defaultPreset.scenario, 0, '3.9')],
-])('it is said beside the preset’s question that %s changed', (what, scenario) => {
+])('notes that %s changed', (_, scenario) => {
   openLab(scenario)
   render(<ScenarioPanel />)
-  expect(screen.getByText(`That is the preset’s question; you have changed ${what} since.`)).toBeVisible()
+  expect(screen.getByText('Preset was edited')).toBeVisible()
 })
 
-test('a variant under another name changes nothing that was asked', () => {
+test('renaming a variant does not count as an edit', () => {
   openLab(setVariantName(defaultPreset.scenario, 0, 'Ours'))
   render(<ScenarioPanel />)
-  expect(screen.queryByText(/you have changed/)).toBeNull()
+  expect(screen.queryByText('Preset was edited')).toBeNull()
 })
 
-test('a link to a former revision is asked as before, and nobody edited it', () => {
+test('an earlier revision is not marked as edited', () => {
   const former = presetOfLink('k1555-32', 1)!.scenario
   openLab(former)
   render(<ScenarioPanel />)
-  expect(screen.getByText(/^As it was asked before/)).toBeVisible()
-  expect(screen.queryByText(/you have changed its world/)).toBeNull()
-  expect(isEdited({ ...former })).toBe(false)
-  expect(isEdited(setKafkaRelease(former, 0, '0.8.2'))).toBe(true)
+  expect(screen.getByText(/^This link is for an earlier revision/)).toBeVisible()
+  expect(screen.queryByText('Preset was edited')).toBeNull()
 })
 
-test('the answer stands below the question, and what it comes from is there for who opens it', async () => {
+test('the selection follows an edit of a single variant', async () => {
   openLab()
-  render(<ScenarioPanel />)
-  expect(document.querySelector('.short-answer')).toHaveTextContent(/Kafka 2.6, kernel-bound: 131.*Kafka 2.7.*20/)
-  const words = /the kernel ends the wait/
-  const shut = screen.getByText('How it comes about, and what to try').closest('details')
-  expect(shut?.textContent).not.toMatch(words)
-  await userEvent.click(screen.getByText('How it comes about, and what to try'))
-  await vi.waitFor(() => expect(shut?.textContent).toMatch(words))
-})
-
-test('the selection follows an edit into the variant that it changes, and no edit of all', async () => {
-  openLab()
-  render(<ScenarioPanel />)
+  render(
+    <>
+      <AllSettingsHost />
+      <CompleteForm />
+    </>,
+  )
   act(() => selectEvent(1, 3))
-  const field = screen.getByRole('textbox', { name: 'max.block.ms, Kafka 2.6, kernel-bound' })
+  const field = screen.getByRole('textbox', { name: 'max.block.ms, Kafka 2.6' })
   await userEvent.clear(field)
   await userEvent.type(field, '7000')
   expect(appState().selected).toEqual({ variant: 0, row: variantResultsOf(shown())[0]?.row })
@@ -112,58 +113,63 @@ test('the selection follows an edit into the variant that it changes, and no edi
   expect(appState().selected?.variant).toBe(1)
 })
 
-describe('a name that a preset gave', () => {
+describe('a variant name from a preset', () => {
   const names = () => asked().variants.map(({ name }) => name)
-  const given = ['3.9.1, nothing is lost', '3.9.1, one answer lost', '4.4, nothing is lost', '4.4, one answer lost']
+  const given = [
+    'Kafka 3.9.1, nothing lost',
+    'Kafka 3.9.1, 1 response lost',
+    'Kafka 4.4, nothing lost',
+    'Kafka 4.4, 1 response lost',
+  ]
   beforeEach(() => {
     openLab(presetScenario('thousand-at-200'))
     render(<ScenarioPanel />)
     expect(names()).toEqual(given)
   })
 
-  test('goes with another release, and comes back with it', () => {
+  test('follows the release, and undo restores it', () => {
     act(() => edit((scenario) => setKafkaRelease(scenario, 1, '4.1')))
-    expect(names()).toEqual(given.with(1, 'Kafka 4.1'))
+    expect(names()).toEqual(given.with(1, 'Kafka 4.1, 1 response lost'))
     act(() => undo())
     expect(names()).toEqual(given)
   })
 
-  test('goes with a fault that it speaks of, and not where nothing has changed', () => {
+  test('drops the part about a removed fault', () => {
     act(() => edit((scenario) => updateFault(scenario, 0, { at: 5 })))
     expect(names()).toEqual(given)
     act(() => edit((scenario) => removeFault(scenario, 0)))
     expect(names()).toEqual(given.with(1, 'Kafka 3.9.1').with(3, 'Kafka 4.4'))
   })
 
-  test('stays where no variant is told apart by its faults', () => {
+  test('stays if it does not describe a fault', () => {
     act(() => openLab())
     act(() => edit((scenario) => removeFault(scenario, 0)))
     expect(names()).toEqual(defaultPreset.scenario.variants.map(({ name }) => name))
   })
 
-  test('stays where somebody has typed another', () => {
+  test('stays as the user typed it', () => {
     act(() => edit((scenario) => setVariantName(scenario, 1, '3.9.1 of ours')))
     act(() => edit((scenario) => setKafkaRelease(scenario, 1, '4.1')))
     expect(names()[1]).toBe('3.9.1 of ours')
   })
 })
 
-test('undo brings a removed variant back from the name that the focus goes to, and a typed name as one step', async () => {
+test('undo restores a removed variant and a typed name', async () => {
   openLab()
   const end = listenForShortcuts(() => undefined)
-  render(<ScenarioPanel />)
+  render(<CompleteForm />)
   await userEvent.click(screen.getByRole('button', { name: 'Remove variant B' }))
   expect(screen.getByRole('textbox', { name: 'Name of variant A' })).toHaveFocus()
   await userEvent.keyboard('{Control>}z{/Control}')
   expect(asked().variants).toHaveLength(2)
   await userEvent.type(screen.getByRole('textbox', { name: 'Name of variant A' }), ' here')
-  expect(asked().variants[0]?.name).toBe('Kafka 2.6, kernel-bound here')
+  expect(asked().variants[0]?.name).toBe('Kafka 2.6 here')
   await userEvent.keyboard('{Control>}z{/Control}')
   expect(asked().variants).toEqual(defaultPreset.scenario.variants)
   end()
 })
 
-test('a run that takes long is said to be under way, until it is there', () => {
+test('shows a status during a long run', () => {
   vi.useFakeTimers()
   openLab()
   render(<Computing />)

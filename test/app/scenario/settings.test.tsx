@@ -9,7 +9,7 @@ import {
   valueAtPosition,
 } from '../../../src/app/controls/values.ts'
 import { Settings } from '../../../src/app/scenario/form/Settings.tsx'
-import { Variants } from '../../../src/app/scenario/Variants.tsx'
+import { VariantForms } from '../../../src/app/scenario/form/VariantForms.tsx'
 import { appState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { settingFormOf, settingKeys } from '../../../src/kafka/settings/form.ts'
@@ -22,14 +22,14 @@ beforeEach(() => {
   openLab()
   render(
     <>
-      <Variants />
+      <VariantForms />
       <Settings />
     </>,
   )
 })
 
-const setup = () => screen.getByRole('textbox', { name: `${SETUP}, Kafka 2.7, KIP-601` })
-const slider = () => screen.getByRole('slider', { name: `${SETUP}, Kafka 2.7, KIP-601` })
+const setup = () => screen.getByRole('textbox', { name: `${SETUP}, Kafka 2.7` })
+const slider = () => screen.getByRole('slider', { name: `${SETUP}, Kafka 2.7` })
 const producer = (variant: number) => asked().variants[variant]?.config.producer
 
 async function retype(field: HTMLElement, text: string): Promise<void> {
@@ -51,18 +51,18 @@ test('a changed setting is marked, counted, and runs', async () => {
   expect(shown().scenario).toBe(asked())
 })
 
-test('the setting in hand tells its default, its range, its source, and what it is for', async () => {
+test('the selected setting shows its default, range and help', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByRole('textbox', { name: 'max.block.ms, Kafka 2.6, kernel-bound' }))
+  await user.click(screen.getByRole('textbox', { name: 'max.block.ms, Kafka 2.6' }))
   expect(screen.getByText(/How long send\(\) may block/)).toBeVisible()
-  expect(screen.getByText(/default 60.000 ms of Kafka 2.6/)).toHaveTextContent(/from 0 on/)
+  expect(screen.getByText(/Default of Kafka 2.6: 60,000 ms/)).toHaveTextContent(/at least 0/)
 })
 
-test('a value is set in all variants by one click and taken back by one step', async () => {
+test('sets a value in all variants in one undo step', async () => {
   const user = userEvent.setup()
-  const field = screen.getByRole('textbox', { name: 'max.block.ms, Kafka 2.6, kernel-bound' })
+  const field = screen.getByRole('textbox', { name: 'max.block.ms, Kafka 2.6' })
   await user.click(field)
-  expect(screen.queryByRole('button', { name: /in all$/ })).toBeNull()
+  expect(screen.queryByRole('button', { name: /in all variants$/ })).toBeNull()
   await retype(field, '7000')
   await user.click(screen.getByRole('button', { name: /^Set 7000 ms in all/ }))
   expect([producer(0), producer(1)]).toEqual([{ 'max.block.ms': 7000 }, { 'max.block.ms': 7000 }])
@@ -75,18 +75,18 @@ test('a value is set in all variants by one click and taken back by one step', a
   expect(screen.queryByRole('button', { name: /^Set .* in all/ })).toBeNull()
 })
 
-test('one setting is reset by itself, all of them by one click', async () => {
+test('resets one setting or all', async () => {
   const user = userEvent.setup()
   await retype(setup(), '3000')
   await user.click(screen.getByRole('button', { name: /^Reset B to 10.000 ms/ }))
   expect(producer(1)).toBeUndefined()
   await retype(setup(), '4000')
-  await retype(screen.getByRole('textbox', { name: 'max.block.ms, Kafka 2.6, kernel-bound' }), '5000')
-  await user.click(screen.getByRole('button', { name: 'reset all' }))
+  await retype(screen.getByRole('textbox', { name: 'max.block.ms, Kafka 2.6' }), '5000')
+  await user.click(screen.getByRole('button', { name: 'Reset all' }))
   expect([producer(0), producer(1)]).toEqual([undefined, undefined])
 })
 
-test('a reset and a removed variant leave the focus in a field beside them', async () => {
+test('the focus stays nearby after a reset or removal', async () => {
   const user = userEvent.setup()
   await retype(setup(), '3000')
   await user.click(screen.getByRole('button', { name: /^Reset B to 10.000 ms/ }))
@@ -95,15 +95,15 @@ test('a reset and a removed variant leave the focus in a field beside them', asy
   expect(screen.getByRole('textbox', { name: 'Name of variant A' })).toHaveFocus()
 })
 
-test('a value that Kafka refuses stays, with the reason, and the last good run stays too', async () => {
-  const field = screen.getByRole('textbox', { name: 'reconnect.backoff.ms, Kafka 2.7, KIP-601' })
+test('a rejected value stays, with the reason and the last valid run', async () => {
+  const field = screen.getByRole('textbox', { name: 'reconnect.backoff.ms, Kafka 2.7' })
   const before = shown()
   const user = userEvent.setup()
   await user.clear(field)
   await user.paste('-5')
   expect(field).toHaveValue('-5')
   expect(field).toBeInvalid()
-  expect(screen.getByRole('alert')).toHaveTextContent(/Kafka refuses/)
+  expect(screen.getByRole('alert')).toHaveTextContent(/Kafka rejects/)
   expect(shown()).toBe(before)
 })
 
@@ -111,13 +111,13 @@ test('a drag of the slider runs at each step and is one step of undo', () => {
   for (const travel of [600, 500, 400]) fireEvent.change(slider(), { target: { value: String(travel) } })
   fireEvent.pointerUp(slider())
   expect(appState().asked).toBe(3)
-  expect(slider()).toHaveAttribute('aria-valuetext', expect.stringMatching(/^[\d\u202f]+ ms$/))
+  expect(slider()).toHaveAttribute('aria-valuetext', expect.stringMatching(/^[\d,]+ ms$/))
   expect(appState().past).toHaveLength(1)
   act(undo)
   expect(producer(1)).toBeUndefined()
 })
 
-test('arrow keys move a slider from any value, one press of keys is one step of undo, and a press at its end is none', async () => {
+test('slider keys form one undo step and stop at the end', async () => {
   const user = userEvent.setup()
   act(() => slider().focus())
   await user.keyboard('{ArrowRight}{ArrowUp}')
@@ -145,7 +145,7 @@ test.each(sliders)('the slider of $key moves by each key, both ways', ({ slider:
   for (const key of ['ArrowLeft', 'PageDown']) expect(valueAfterKey(key, inside, from, to)).toBeLessThan(inside)
 })
 
-test('a slider goes by ratio, ends where its range ends, and finds a value again', () => {
+test('slider positions and values convert both ways', () => {
   expect(valueAtPosition(0, 0, 60_000)).toBe(0)
   expect(valueAtPosition(SLIDER_STEPS, 0, 60_000)).toBe(60_000)
   for (const value of [100, 1000, 10_000, 120_000]) {
@@ -155,7 +155,7 @@ test('a slider goes by ratio, ends where its range ends, and finds a value again
   }
 })
 
-test('a nudge is a tenth of the number’s size', () => {
+test('a step is a tenth of the order of magnitude', () => {
   expect([steppedValue(10_000, 1), steppedValue(10_000, -1), steppedValue(50, 1), steppedValue(5, -1)]).toEqual([
     11_000, 9_900, 51, 4,
   ])
@@ -172,7 +172,7 @@ test('another release keeps what was typed for a setting that it lacks', async (
   expect(producer(1)).toEqual({ [SETUP]: 3000 })
 })
 
-test('releases that are not offered are named, greyed, with the reason', () => {
+test('unsupported releases are disabled, with the reason', () => {
   const release = screen.getByRole('combobox', { name: 'Kafka release of variant A' })
   const greyed = within(release)
     .getAllByRole('option')
@@ -181,22 +181,22 @@ test('releases that are not offered are named, greyed, with the reason', () => {
   for (const option of greyed) expect(option.title).not.toBe('')
 })
 
-test('a release that refuses what stands in a field is said, and the last good run stays', async () => {
+test('reports a value that the new release rejects', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByText(/Rarely turned/, { selector: 'summary' }))
-  await retype(screen.getByRole('textbox', { name: 'max.in.flight.requests.per.connection, Kafka 2.7, KIP-601' }), '9')
+
+  await retype(screen.getByRole('textbox', { name: 'max.in.flight.requests.per.connection, Kafka 2.7' }), '9')
   const before = shown()
   await user.selectOptions(screen.getByRole('combobox', { name: 'Kafka release of variant B' }), '4.1')
   expect(screen.getByRole('alert')).toHaveTextContent(/refuses more than 5/)
   expect(shown()).toBe(before)
 })
 
-test('variants are added up to four, named, copied and removed', async () => {
+test('adds, duplicates, renames and removes variants', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByRole('button', { name: '+ add' }))
-  await user.click(screen.getByRole('button', { name: 'copy C' }))
+  await user.click(screen.getByRole('button', { name: 'Add a variant' }))
+  await user.click(screen.getByRole('button', { name: 'Duplicate variant C' }))
   expect(asked().variants).toHaveLength(4)
-  expect(screen.queryByRole('button', { name: '+ add' })).toBeNull()
+  expect(screen.queryByRole('button', { name: 'Add a variant' })).toBeNull()
   const name = screen.getByRole('textbox', { name: 'Name of variant D' })
   await retype(name, 'What if')
   expect(asked().variants[3]?.name).toBe('What if')
@@ -207,7 +207,7 @@ test('variants are added up to four, named, copied and removed', async () => {
   expect(screen.getByRole('button', { name: 'Remove variant A' })).toBeDisabled()
 })
 
-test('a name takes no characters that a link may not carry', () => {
+test('a name drops characters that a link cannot contain', () => {
   fireEvent.change(screen.getByRole('textbox', { name: 'Name of variant A' }), { target: { value: 'a\u202eb' } })
   expect(asked().variants[0]?.name).toBe('ab')
 })

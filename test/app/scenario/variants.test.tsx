@@ -1,7 +1,7 @@
 import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import { Variants } from '../../../src/app/scenario/Variants.tsx'
+import { VariantForms } from '../../../src/app/scenario/form/VariantForms.tsx'
 import { edit } from '../../../src/app/state/edits.ts'
 import { appState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
@@ -11,13 +11,13 @@ import { asked, openLab, shown } from '../../support/page.ts'
 
 beforeEach(async () => {
   openLab()
-  render(<Variants />)
-  await userEvent.setup().click(screen.getByRole('button', { name: 'Own world of variant B' }))
+  render(<VariantForms />)
+  await userEvent.setup().click(screen.getByRole('button', { name: 'Different cluster or network for variant B' }))
 })
 
 const own = () => asked().variants[1]?.world
 const field = (name: string) => screen.getByRole('textbox', { name: `${name}, variant B` })
-const chips = () => within(screen.getByRole('list', { name: 'What only variant B has' })).getAllByRole('listitem')
+const chips = () => within(screen.getByRole('list', { name: 'Overrides of variant B' })).getAllByRole('listitem')
 const latency = () => field('Latency, one way')
 
 async function retype(name: string, text: string): Promise<void> {
@@ -26,7 +26,7 @@ async function retype(name: string, text: string): Promise<void> {
   await user.type(field(name), text)
 }
 
-test('a world of one’s own begins as the common one', () => {
+test('a variant starts with the shared values', () => {
   expect(latency()).toHaveValue('1')
   expect(latency()).not.toHaveClass('changed')
   expect(own()).toBeUndefined()
@@ -34,9 +34,9 @@ test('a world of one’s own begins as the common one', () => {
 
 test.each<[string, string, string, object]>([
   ['latency', 'Latency, one way', '40', { latency: 40 }],
-  ['a seed', 'Seed', '7', { seed: 7 }],
+  ['a seed', 'Random seed', '7', { seed: 7 }],
   ['a kernel', 'tcp_syn_retries', '2', { kernel: { release: '6.5', synRetries: 2, linearTimeouts: 4 } }],
-])('%s of its own is marked, runs, and goes back to the common one', async (_, name, text, world) => {
+])('overrides %s and resets it', async (_, name, text, world) => {
   const before = field(name)
   const common = before.getAttribute('value') ?? ''
   await retype(name, text)
@@ -52,91 +52,93 @@ test.each<[string, string, string, object]>([
   expect(own()).toBeUndefined()
 })
 
-test('jitter and faults are switched for one variant alone', async () => {
+test('overrides jitter and faults in one variant', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByRole('checkbox', { name: /Jitter of ±20 %/ }))
-  await user.click(screen.getByRole('checkbox', { name: /broker 2 black hole/ }))
+  await user.click(screen.getByRole('checkbox', { name: /Jitter of ±20%/ }))
+  await user.click(screen.getByRole('checkbox', { name: /Broker 2 drops all packets/ }))
   expect(own()).toEqual({ jitter: true, faults: [[1, false]] })
-  expect(chips().map((chip) => chip.textContent)).toEqual(['with jitter', 'without broker 2 black hole, from 0'])
-  await user.click(screen.getByRole('checkbox', { name: /broker 2 black hole/ }))
-  await user.click(screen.getByRole('checkbox', { name: /Jitter of ±20 %/ }))
+  expect(chips().map((chip) => chip.textContent)).toEqual(['with jitter', 'Fault off: broker 2 drops all packets'])
+  await user.click(screen.getByRole('checkbox', { name: /Broker 2 drops all packets/ }))
+  await user.click(screen.getByRole('checkbox', { name: /Jitter of ±20%/ }))
   expect(own()).toBeUndefined()
 })
 
-test('a chip drops what it names, and the focus goes to the next one', async () => {
+test('removing a chip resets its override and focuses the next', async () => {
   const user = userEvent.setup()
   await retype('Latency, one way', '40')
-  await retype('Seed', '7')
-  await user.click(screen.getByRole('button', { name: 'Drop: seed 7' }))
+  await retype('Random seed', '7')
+  await user.click(screen.getByRole('button', { name: 'Reset: seed 7' }))
   expect(own()).toEqual({ latency: 40 })
-  expect(screen.getByRole('button', { name: 'Drop: latency 40 ms' })).toHaveFocus()
-  await user.click(screen.getByRole('button', { name: 'Drop: latency 40 ms' }))
+  expect(screen.getByRole('button', { name: 'Reset: latency 40 ms' })).toHaveFocus()
+  await user.click(screen.getByRole('button', { name: 'Reset: latency 40 ms' }))
   expect(own()).toBeUndefined()
-  expect(screen.getByRole('button', { name: 'Rules of variant B' })).toHaveFocus()
+  expect(screen.getByRole('button', { name: 'Behavior of variant B' })).toHaveFocus()
 })
 
-test('all of it is reset by one click, and undo brings all of it back', async () => {
+test('resets all overrides in one undo step', async () => {
   const user = userEvent.setup()
   await retype('Latency, one way', '40')
-  await retype('Seed', '7')
+  await retype('Random seed', '7')
   await user.click(screen.getByRole('button', { name: /^Reset all/ }))
   expect(own()).toBeUndefined()
   act(undo)
   expect(own()).toEqual({ latency: 40, seed: 7 })
 })
 
-test('what is no value stays beside its field and goes with a reset', async () => {
+test('a reset discards invalid text', async () => {
   await retype('Latency, one way', '40')
   await retype('Latency, one way', 'soon')
   expect(latency()).toBeInvalid()
-  expect(screen.getByRole('alert')).toHaveTextContent(/not a number/)
-  await userEvent.setup().click(screen.getByRole('button', { name: 'Drop: latency 40 ms' }))
+  expect(screen.getByRole('alert')).toHaveTextContent(/must be a number/)
+  await userEvent.setup().click(screen.getByRole('button', { name: 'Reset: latency 40 ms' }))
   expect(appState().draft.invalidInputs).toEqual({})
   expect(latency()).toHaveValue('1')
 })
 
-test('a fault that goes takes its switch along', async () => {
-  await userEvent.setup().click(screen.getByRole('checkbox', { name: /broker 2 black hole/ }))
+test('removing a fault removes its overrides', async () => {
+  await userEvent.setup().click(screen.getByRole('checkbox', { name: /Broker 2 drops all packets/ }))
   act(() => edit((scenario) => removeFault(scenario, 1)))
   expect(own()).toBeUndefined()
 })
 
-test('a kernel of another release is said as such, and dropped as a whole', async () => {
+test('overrides the kernel release and resets it', async () => {
   const user = userEvent.setup()
   await user.selectOptions(screen.getByRole('combobox', { name: 'Kernel, variant B' }), 'Linux 3.7 to 6.4')
   expect(chips().map((chip) => chip.textContent)).toEqual(['Linux 3.7 to 6.4'])
-  await user.click(screen.getByRole('button', { name: 'The kernel of the common world again' }))
+  await user.click(screen.getByRole('button', { name: 'Use the shared kernel' }))
   expect(own()).toBeUndefined()
 })
 
-test('a changed rule is a chip that names the release’s own value', () => {
+test('the chip of a switch names the default', () => {
   act(() => edit((scenario) => setSwitch(scenario, 1, 'nodeChoice', 'last visited')))
   expect(chips()[0]).toHaveTextContent('Node choice: last visited (2.7: oldest attempt)')
 })
 
-test('a name that is the release’s is offered one that says what differs', async () => {
+test('suggests a name that describes the override', async () => {
   act(() => edit((scenario) => setSwitch(scenario, 1, 'nodeChoice', 'last visited')))
-  await userEvent.setup().click(screen.getByRole('button', { name: 'call it “Kafka 2.7, last visited”' }))
+  await userEvent.setup().click(screen.getByRole('button', { name: 'Rename to “Kafka 2.7, last visited”' }))
   expect(asked().variants[1]?.name).toBe('Kafka 2.7, last visited')
-  expect(screen.queryByRole('button', { name: /^call it/ })).toBeNull()
+  expect(screen.queryByRole('button', { name: /^Rename to/ })).toBeNull()
   expect(screen.getByRole('textbox', { name: 'Name of variant B' })).toHaveFocus()
 })
 
-test('somebody’s own name is left alone', async () => {
+test('suggests nothing for a custom name', async () => {
   const name = screen.getByRole('textbox', { name: 'Name of variant B' })
   await userEvent.setup().clear(name)
   await userEvent.setup().type(name, 'ours')
   act(() => edit((scenario) => setSwitch(scenario, 1, 'nodeChoice', 'last visited')))
-  expect(screen.queryByRole('button', { name: /^call it/ })).toBeNull()
+  expect(screen.queryByRole('button', { name: /^Rename to/ })).toBeNull()
 })
 
-test('rules that another procedure does not have go with the release, which is said, and undo brings them back', async () => {
+test('reports switches that the new release lacks, with undo', async () => {
   const user = userEvent.setup()
   act(() => edit((scenario) => setSwitch(scenario, 1, 'nodeChoice', 'last visited')))
   await user.selectOptions(screen.getByRole('combobox', { name: 'Kafka release of variant B' }), '0.9')
   expect(asked().variants[1]?.knobs).toBeUndefined()
-  expect(screen.getByRole('status')).toHaveTextContent('No rule of Kafka 0.9: Node choice;')
-  await user.click(screen.getByRole('button', { name: 'undo' }))
+  expect(screen.getByRole('status')).toHaveTextContent(
+    'Removed because Kafka 0.9 does not have this behavior: Node choice.',
+  )
+  await user.click(screen.getByRole('button', { name: 'Undo' }))
   expect(asked().variants[1]?.knobs).toEqual({ nodeChoice: 'last visited' })
   expect(screen.queryByRole('status')).toBeNull()
 })

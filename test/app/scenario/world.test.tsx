@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { appState } from '../../../src/app/state/state.ts'
 import { redo, undo } from '../../../src/app/state/undo.ts'
+import World from '../../../src/labs/client/panels/World.tsx'
 import type { Workload } from '../../../src/scenario/scenario.ts'
 import { asked, openLab, shown } from '../../support/page.ts'
 
@@ -28,11 +29,11 @@ test('a number typed into a field runs at once', async () => {
 
 test.each([
   ['nothing', '', /empty/],
-  ['a word', 'soon', /not a number/],
+  ['a word', 'soon', /must be a number/],
   ['a fraction', '1.5', /whole/],
   ['a negative number', '-1', /negative/],
   ['a huge number', '99999999', /at most/],
-])('%s is said at the field, stays as typed, and the last good run stays', async (_, text, says) => {
+])('%s shows an error and keeps the last valid run', async (_, text, says) => {
   await typeLatency(text)
   expect(latency()).toHaveValue(text)
   expect(latency()).toBeInvalid()
@@ -42,17 +43,17 @@ test.each([
   expect(asked().world.latency).toBeGreaterThan(0)
 })
 
-test('leaving the field keeps what was typed wrongly; one click brings the last good value back', async () => {
+test('invalid text stays after blur until it is discarded', async () => {
   const user = userEvent.setup()
   await typeLatency('soon')
   await user.tab()
   expect(latency()).toHaveValue('soon')
-  await user.click(screen.getByRole('button', { name: 'Back to the last good value' }))
+  await user.click(screen.getByRole('button', { name: 'Restore the last valid value' }))
   expect(latency()).toHaveValue('1')
   expect(screen.queryByRole('alert')).toBeNull()
 })
 
-test('what is typed in one go is one step of undo', async () => {
+test('typing a value is one undo step', async () => {
   const user = userEvent.setup()
   await typeLatency('250')
   await user.tab()
@@ -63,7 +64,7 @@ test('what is typed in one go is one step of undo', async () => {
   expect(asked().world.latency).toBe(250)
 })
 
-test('arrow keys in a field go up and down by a tenth of its size', async () => {
+test('arrow keys step a number', async () => {
   const user = userEvent.setup()
   await typeLatency('200')
   await user.keyboard('{ArrowUp}')
@@ -72,36 +73,36 @@ test('arrow keys in a field go up and down by a tenth of its size', async () => 
   expect(asked().world.latency).toBe(190)
 })
 
-test('faults of brokers that go are kept and said to wait, and undo brings the brokers back', async () => {
+test('keeps the faults of removed brokers, with undo', async () => {
   const user = userEvent.setup()
   const field = screen.getByRole('textbox', { name: 'Brokers' })
   await user.clear(field)
   await user.type(field, '1')
   expect(asked().world.nodes).toHaveLength(1)
   expect(asked().world.faults).toHaveLength(2)
-  expect(screen.getByRole('status')).toHaveTextContent('1 fault waits for its broker, which is not there.')
-  await user.click(screen.getByRole('button', { name: 'undo' }))
+  expect(screen.getByRole('status')).toHaveTextContent('1 fault has no effect because its broker is missing.')
+  await user.click(screen.getByRole('button', { name: 'Undo' }))
   expect(asked().world.nodes).toHaveLength(3)
   expect(screen.queryByRole('status')).toBeNull()
 })
 
-test.each(['1 250', '1\u00a0250', '1\u202f250'])('thousands may be set apart: %s', async (text) => {
+test.each(['1 250', '1\u00a0250', '1\u202f250'])('accepts thousands separators: %s', async (text) => {
   await typeLatency(text)
   expect(asked().world.latency).toBe(1250)
   expect(latency()).toBeValid()
 })
 
-test('re-rolling the seed draws another one', async () => {
+test('a button picks another seed', async () => {
   const before = asked().seed
-  await userEvent.click(screen.getByRole('button', { name: 'Re-roll' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Try another seed' }))
   expect(asked().seed).not.toBe(before)
 })
 
-test('a number in hand shows its slider, what it is for and its range', async () => {
+test('the focused number shows its slider, help and range', async () => {
   const user = userEvent.setup()
   expect(screen.queryByRole('slider')).toBeNull()
   await user.click(latency())
-  expect(screen.getByText(/for every packet/)).toBeVisible()
+  expect(screen.getByText(/that a packet takes/)).toBeVisible()
   expect(screen.getByText(/from 0 to 60000 ms/)).toBeVisible()
   await user.click(screen.getByRole('textbox', { name: 'tcp_syn_retries' }))
   expect(screen.getByRole('slider', { name: 'tcp_syn_retries' })).toBeVisible()
@@ -128,10 +129,10 @@ test.each<[string, string, Workload, RegExp]>([
     { kind: 'busy', node: 0 },
     /something else has asked for one bootstrap server/,
   ],
-])('the caller can be %s, and it is said what that means', async (_, choice, workload, help) => {
+])('selects and explains the application: %s', async (_, choice, workload, help) => {
   const user = userEvent.setup()
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Caller' }), 'asks for broker 3, its leader')
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Caller' }), choice)
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Application' }), 'asks for broker 3, its leader')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Application' }), choice)
   expect(asked().world.workload).toEqual(workload)
   expect(screen.getByText(help)).toBeInTheDocument()
 })

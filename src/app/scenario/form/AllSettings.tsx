@@ -39,8 +39,8 @@ export function CompleteForm() {
         {labOf({ lab }).form.world !== 'none' && <Faults isComplete />}
       </div>
       <div>
-        <VariantForms />
         <Settings key={lab} />
+        <VariantForms />
         {panels?.Advice && <panels.Advice />}
       </div>
     </div>

@@ -105,9 +105,9 @@ function Head({ variants }: { readonly variants: readonly Variant[] }) {
           <span className="unseen">Setting</span>
         </th>
         {variants.map((variant, index) => (
-          <th key={index} scope="col" title={variant.name}>
-            <Badge index={index} /> <span className="unseen">{variant.name}, </span>
-            {shortReleaseLabel(variant)}
+          <th key={index} scope="col">
+            <Badge index={index} /> {variant.name}
+            {!variant.name.includes(shortReleaseLabel(variant)) && ` (${shortReleaseLabel(variant)})`}
           </th>
         ))}
       </tr>

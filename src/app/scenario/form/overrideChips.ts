@@ -99,7 +99,7 @@ export function suggestedName(scenario: Scenario, variant: Variant, index: numbe
   const [first, ...more] = overrideChipsOf(scenario, variant, index)
   const release = releaseName(variant.kafka)
   const shared = scenario.variants.some((other, i) => i !== index && other.name === variant.name)
-  if (first === undefined || !(shared || variant.name.startsWith(release)) || variant.name.includes(first.short))
+  if (first === undefined || !(shared || variant.name === release) || variant.name.includes(first.short))
     return undefined
   const name = `${release}, ${first.short}${more.length > 0 ? ' and more' : ''}`
   return name.length <= limits.nameLength ? name : undefined

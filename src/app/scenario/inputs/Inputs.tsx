@@ -1,5 +1,6 @@
 import { useId, useRef } from 'react'
 import { letterOf } from '../../../core/text/letter.ts'
+import { releaseName } from '../../../kafka/releases.ts'
 import type { Value } from '../../../kafka/settings/types.ts'
 import { panelsOf } from '../../../labs/loadPage.ts'
 import { variantName } from '../../../results/names.ts'
@@ -40,7 +41,10 @@ function InputRows({ input, groups, scenario }: RowsProps) {
   const isSplit = groups.length > 1
   const [first = []] = groups
   const isPartial = !isSplit && first.length < scenario.variants.length
-  const scope = isPartial && (first.length === 1 ? variantName(scenario, first[0]) : `variants ${lettersOf(first)}`)
+  const only = first.length === 1 ? scenario.variants[first[0]] : undefined
+  const scope =
+    isPartial &&
+    (only && only.name === releaseName(only.kafka) ? variantName(scenario, first[0]) : `only in ${lettersOf(first)}`)
   const note = [input.note, scope].filter(Boolean).join(', ')
   return (
     <div className={isSplit ? 'input split' : 'input'} title={input.values.findLast(Boolean)?.key}>

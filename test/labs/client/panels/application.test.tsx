@@ -5,6 +5,7 @@ import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
 import { Settings } from '../../../../src/app/scenario/form/Settings.tsx'
 import { undo } from '../../../../src/app/state/undo.ts'
+import World from '../../../../src/labs/client/panels/World.tsx'
 import Application from '../../../../src/labs/client/requests/panels/Application.tsx'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { producerScenario, send } from '../../../support/client/producer.ts'
@@ -23,13 +24,13 @@ function open(scenario: Scenario = records) {
   )
 }
 
-const selector = () => screen.getByRole('combobox', { name: 'Application' })
-const heading = () => screen.getByRole('heading', { name: /^The application/ })
+const selector = () => screen.getByRole('combobox', { name: 'Client' })
+const heading = () => screen.getByRole('heading', { name: /^Application/ })
 
 test('who the application is stands under its heading, and nowhere else', () => {
   open()
   expect(heading().closest('section')).toContainElement(selector())
-  expect(screen.getAllByRole('combobox', { name: 'Application' })).toHaveLength(1)
+  expect(screen.getAllByRole('combobox', { name: 'Client' })).toHaveLength(1)
 })
 
 test.each([
@@ -60,7 +61,7 @@ test('and back to a producer, which sends a record', async () => {
 test('a client that has long known its brokers is told by a tick', async () => {
   const user = userEvent.setup()
   open(presetScenario('mute-call'))
-  const known = screen.getByRole('checkbox', { name: 'The client has long known its brokers' })
+  const known = screen.getByRole('checkbox', { name: 'The client already knows the brokers' })
   expect(known).not.toBeChecked()
   await user.click(known)
   expect(asked().world.workload).toEqual({ kind: 'consumer', known: true })
@@ -70,8 +71,8 @@ test('a client that has long known its brokers is told by a tick', async () => {
 test('a timeout that the call brings along bounds it, and is taken out again with its text', async () => {
   const user = userEvent.setup()
   open(presetScenario('mute-call'))
-  const timeout = screen.getByRole('textbox', { name: 'Timeout of the call itself' })
-  expect(timeout).toHaveAttribute('placeholder', 'as settings say')
+  const timeout = screen.getByRole('textbox', { name: 'Timeout of the Rename toself' })
+  expect(timeout).toHaveAttribute('placeholder', 'not set')
   await user.type(timeout, '5000')
   expect(asked().world.workload).toEqual({ kind: 'consumer', known: false, timeout: 5000 })
   await user.clear(timeout)
@@ -81,7 +82,7 @@ test('a timeout that the call brings along bounds it, and is taken out again wit
 test('what is no length is said at the field, and the last good question stays', async () => {
   const user = userEvent.setup()
   open(presetScenario('mute-call'))
-  const timeout = screen.getByRole('textbox', { name: 'Timeout of the call itself' })
+  const timeout = screen.getByRole('textbox', { name: 'Timeout of the Rename toself' })
   await user.type(timeout, 'soon')
   expect(timeout).toBeInvalid()
   expect(asked().world.workload).toEqual({ kind: 'consumer', known: false })
@@ -96,10 +97,10 @@ test('settings of memory say that they do nothing while records have no size, an
       <Settings />
     </>,
   )
-  const links = () => screen.queryAllByRole('button', { name: /has no effect: records have no size/, hidden: true })
+  const links = () => screen.queryAllByRole('button', { name: /has no effect without a record size/, hidden: true })
   const named = links().map((link) => link.getAttribute('aria-label')?.split(' ')[0])
   expect(named).toEqual(expect.arrayContaining(['batch.size', 'buffer.memory']))
-  const size = screen.getByRole('textbox', { name: 'Size of a record', hidden: true })
+  const size = screen.getByRole('textbox', { name: 'Record size', hidden: true })
   expect(size.closest('details')).not.toHaveAttribute('open')
   await user.click(links()[0] as HTMLElement)
   expect(size.closest('details')).toHaveAttribute('open')

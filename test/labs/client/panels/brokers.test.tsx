@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { edit } from '../../../../src/app/state/edits.ts'
 import { undo } from '../../../../src/app/state/undo.ts'
+import World from '../../../../src/labs/client/panels/World.tsx'
 import { setWorld } from '../../../../src/scenario/edit/edit.ts'
 import { asked, openLab } from '../../../support/page.ts'
 
@@ -12,18 +13,17 @@ beforeEach(async () => {
 })
 
 const nodes = () => asked().world.nodes
-const open = (name: string) =>
-  userEvent.setup().click(screen.getByRole('button', { name: `How the client knows ${name}` }))
+const open = (name: string) => userEvent.setup().click(screen.getByRole('button', { name: `Details of ${name}` }))
 const nameOf = (n: number) => screen.getByRole('textbox', { name: `Name of broker ${n}` })
 
-test('a broker is renamed, and two can never have one name', async () => {
+test('broker names must be unique', async () => {
   const user = userEvent.setup()
   await user.clear(nameOf(2))
   expect(screen.getByRole('alert')).toHaveTextContent('A broker needs a name.')
   expect(nodes()[1]?.name).toBe('broker 2')
   await user.type(nameOf(2), 'broker 1')
   expect(nameOf(2)).toBeInvalid()
-  expect(nameOf(2)).toHaveAccessibleDescription(/Another broker is called broker 1/)
+  expect(nameOf(2)).toHaveAccessibleDescription(/Another broker is named broker 1/)
   await user.type(nameOf(2), '7')
   expect(nodes()[1]?.name).toBe('broker 17')
   expect(screen.queryByRole('alert')).toBeNull()
@@ -32,7 +32,7 @@ test('a broker is renamed, and two can never have one name', async () => {
   expect(nodes()[1]?.name).toBe('broker 2')
 })
 
-test('a broker leaves bootstrap.servers, and the last one there stays', async () => {
+test('at least one broker stays in bootstrap.servers', async () => {
   const user = userEvent.setup()
   for (const name of ['broker 1', 'broker 2']) {
     await open(name)
@@ -40,10 +40,10 @@ test('a broker leaves bootstrap.servers, and the last one there stays', async ()
   }
   expect(nodes().map(({ bootstrap }) => bootstrap)).toEqual([false, false, true])
   await open('broker 3')
-  expect(screen.getByRole('checkbox', { name: /the only one, so it stays/ })).toBeDisabled()
+  expect(screen.getByRole('checkbox', { name: /at least 1 is required/ })).toBeDisabled()
 })
 
-test('what was busy with a bootstrap server turns to another one when that is none any more', async () => {
+test('the busy workload moves to a remaining bootstrap server', async () => {
   act(() => edit((scenario) => setWorld(scenario, { workload: { kind: 'busy', node: 0 } })))
   await open('broker 1')
   await userEvent.setup().click(screen.getByRole('checkbox', { name: /In bootstrap.servers/ }))
@@ -51,10 +51,10 @@ test('what was busy with a bootstrap server turns to another one when that is no
 })
 
 test.each<[string, 'left' | 'joined' | undefined]>([
-  ['has left it', 'left'],
-  ['has joined since', 'joined'],
-  ['is in the cluster', undefined],
-])('a broker %s', async (choice, membership) => {
+  ['left the cluster', 'left'],
+  ['newly joined', 'joined'],
+  ['in the cluster', undefined],
+])('sets the membership: %s', async (choice, membership) => {
   const user = userEvent.setup()
   await open('broker 3')
   const select = screen.getByRole('combobox', { name: 'Membership of broker 3' })
@@ -77,7 +77,7 @@ test('a name can resolve to several addresses, from 1 to 16', async () => {
   expect(nodes()[0]?.addresses).toBe(1)
 })
 
-test('a broker that is removed leaves its faults, and the focus to its neighbour', async () => {
+test('removing a broker keeps its faults and focuses a neighbor', async () => {
   await userEvent.setup().click(screen.getByRole('button', { name: 'Remove broker 1' }))
   expect(nodes().map(({ name }) => name)).toEqual(['broker 2', 'broker 3'])
   expect(asked().world.faults).toHaveLength(2)
@@ -85,6 +85,6 @@ test('a broker that is removed leaves its faults, and the focus to its neighbour
 })
 
 test('a broker is added at the end', async () => {
-  await userEvent.setup().click(screen.getByRole('button', { name: '+ add a broker' }))
+  await userEvent.setup().click(screen.getByRole('button', { name: 'Add a broker' }))
   expect(nodes().map(({ name }) => name)).toEqual(['broker 1', 'broker 2', 'broker 3', 'broker 4'])
 })

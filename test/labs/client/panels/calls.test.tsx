@@ -30,24 +30,24 @@ const line = (name: RegExp) => screen.getByRole('button', { name })
 
 test('calls are listed by time, each as a sentence', () => {
   expect(names()).toEqual([
-    'at 0 send() 10 records, one each 100 ms',
+    'at 0 s send() 10 records, one every 100 ms',
     'at 1 s flush()',
-    'at 3 s close(), 500 ms at most',
+    'at 3 s close() with a timeout of 500 ms',
   ])
   expect(screen.getByText(/^10 records/)).toBeVisible()
 })
 
 test('a new call sends a record after the last call, and opens', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByRole('button', { name: '+ add a call' }))
+  await user.click(screen.getByRole('button', { name: 'Add a call' }))
   expect(calls().at(-1)).toEqual({ at: 4000, what: 'send' })
-  expect(line(/^at 4 s: send\(\) a record$/)).toHaveFocus()
+  expect(line(/^at 4 s: send\(\) 1 record$/)).toHaveFocus()
   expect(screen.getByText(/11 records/)).toBeVisible()
 })
 
-test('a call that is open stays in its place while its instant is typed, and takes the new one when it is closed', async () => {
+test('an open call keeps its position until it is closed', async () => {
   const user = userEvent.setup()
-  await user.click(line(/^at 0: send/))
+  await user.click(line(/^at 0 s: send/))
   const at = screen.getByRole('textbox', { name: 'At' })
   await user.clear(at)
   await user.type(at, '2000')
@@ -56,82 +56,82 @@ test('a call that is open stays in its place while its instant is typed, and tak
     within(screen.getByRole('list')).getAllByRole('button')[0],
   )
   await user.click(line(/^at 2 s: send/))
-  expect(names()[1]).toBe('at 2 s send() 10 records, one each 100 ms')
+  expect(names()[1]).toBe('at 2 s send() 10 records, one every 100 ms')
   expect(shown().scenario).toBe(asked())
 })
 
-test('what is no number stays beside its field, and goes with its call', async () => {
+test('removing a call discards its invalid text', async () => {
   const user = userEvent.setup()
-  await user.click(line(/^at 0: send/))
+  await user.click(line(/^at 0 s: send/))
   await user.type(screen.getByRole('textbox', { name: 'Records' }), 'x')
-  expect(screen.getByRole('alert')).toHaveTextContent(/not a number/)
+  expect(screen.getByRole('alert')).toHaveTextContent(/must be a number/)
   expect(calls()[1]).toEqual(three[1])
   await user.click(line(/^Remove: at 0/))
   await user.click(line(/^at 1 s: flush/))
   expect(screen.queryByRole('alert')).toBeNull()
 })
 
-test('all calls together send at most ten thousand records', async () => {
+test('all calls together send at most 10,000 records', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByRole('button', { name: '+ add a call' }))
+  await user.click(screen.getByRole('button', { name: 'Add a call' }))
   await user.type(screen.getByRole('textbox', { name: 'Records' }), '9991')
-  expect(screen.getByRole('alert')).toHaveTextContent(/at most 10.?000 records.*At most 9990 here/)
+  expect(screen.getByRole('alert')).toHaveTextContent(/at most 10.?000 records.*Use at most 9990 in this call/)
 })
 
-test('a call becomes another kind, with what that kind has', async () => {
+test('changing the method changes the fields', async () => {
   const user = userEvent.setup()
   await user.click(line(/^at 1 s: flush/))
-  await user.selectOptions(screen.getByRole('combobox', { name: 'It calls' }), 'close')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Method' }), 'close')
   await user.type(screen.getByRole('textbox', { name: 'Timeout' }), '0')
   expect(calls()[2]).toEqual({ at: 1000, what: 'close', timeout: 0 })
   expect(screen.queryByRole('textbox', { name: 'Records' })).toBeNull()
 })
 
-test('calls pass each other by keyboard, and undo takes it back', async () => {
+test('the keyboard reorders calls, with undo', async () => {
   line(/^at 1 s: flush/).focus()
   fireEvent.keyDown(line(/^at 1 s: flush/), { key: 'ArrowUp', altKey: true })
-  expect(names()[0]).toBe('at 0 flush()')
-  expect(line(/^at 0: flush/)).toHaveFocus()
-  fireEvent.keyDown(line(/^at 0: flush/), { key: 'ArrowUp', altKey: true })
-  expect(names()[0]).toBe('at 0 flush()')
+  expect(names()[0]).toBe('at 0 s flush()')
+  expect(line(/^at 0 s: flush/)).toHaveFocus()
+  fireEvent.keyDown(line(/^at 0 s: flush/), { key: 'ArrowUp', altKey: true })
+  expect(names()[0]).toBe('at 0 s flush()')
   act(() => undo())
   expect(calls()).toEqual(three)
 })
 
-test('a copy stands behind its first, and the focus is on it', async () => {
+test('a duplicate follows its original and has the focus', async () => {
   const user = userEvent.setup()
-  await user.click(line(/^Copy: at 1 s: flush/))
+  await user.click(line(/^Duplicate: at 1 s: flush/))
   expect(calls()).toEqual([...three, { at: 1000, what: 'flush' }])
   expect(document.activeElement).toHaveAttribute('data-call', '3')
 })
 
-test('the focus goes from a removed call to its neighbour', async () => {
+test('removing a call focuses a neighbor', async () => {
   const user = userEvent.setup()
   await user.click(line(/^Remove: at 0/))
   expect(line(/^at 1 s: flush/)).toHaveFocus()
 })
 
-test('records go to a partition or to each in turn, once there are several', async () => {
+test('records go to one partition or round-robin', async () => {
   const user = userEvent.setup()
-  await user.click(line(/^at 0: send/))
-  expect(screen.queryByRole('textbox', { name: 'To partition' })).toBeNull()
+  await user.click(line(/^at 0 s: send/))
+  expect(screen.queryByRole('textbox', { name: 'Partition' })).toBeNull()
   await user.click(screen.getByText(/^Topic/))
   await user.clear(screen.getByRole('textbox', { name: 'Partitions' }))
   await user.type(screen.getByRole('textbox', { name: 'Partitions' }), '4')
-  expect(line(/^at 0: send\(\) 10 records, to each partition in turn, one each 100 ms$/)).toBeVisible()
-  await user.type(screen.getByRole('textbox', { name: 'To partition' }), '2')
+  expect(line(/^at 0 s: send\(\) 10 records round-robin, one every 100 ms$/)).toBeVisible()
+  await user.type(screen.getByRole('textbox', { name: 'Partition' }), '2')
   expect(calls()[1]).toEqual({ at: 0, what: 'send', partition: 2, count: 10, every: 100 })
-  await user.clear(screen.getByRole('textbox', { name: 'To partition' }))
-  await user.type(screen.getByRole('textbox', { name: 'To partition' }), '4')
+  await user.clear(screen.getByRole('textbox', { name: 'Partition' }))
+  await user.type(screen.getByRole('textbox', { name: 'Partition' }), '4')
   expect(screen.getByText(/There is no partition 4/)).toBeVisible()
 })
 
-test('the topic: records that fill a batch, whether the client knows it, how old metadata is', async () => {
+test('edits the batch limit, known topic and metadata delay', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByText(/^Topic/))
-  await user.type(screen.getByRole('textbox', { name: 'Records that fill a batch' }), '5')
+  await user.type(screen.getByRole('textbox', { name: 'Max records per batch' }), '5')
   await user.click(screen.getByRole('checkbox', { name: 'The client knows the topic' }))
-  const lag = screen.getByRole('textbox', { name: 'Brokers learn of a new leader after' })
+  const lag = screen.getByRole('textbox', { name: 'Metadata delay' })
   await user.clear(lag)
   await user.type(lag, '250')
   expect(asked().world.workload).toEqual({
@@ -144,7 +144,7 @@ test('the topic: records that fill a batch, whether the client knows it, how old
   })
 })
 
-test('of many calls some are listed, and all on request', async () => {
+test('a long list expands on demand', async () => {
   const user = userEvent.setup()
   openLab(producerScenario({ calls: Array.from({ length: 60 }, (_, i) => ({ at: i, what: 'flush' }) as const) }))
   const list = screen.getByRole('list')

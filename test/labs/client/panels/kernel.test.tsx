@@ -4,6 +4,7 @@ import { beforeEach, expect, test } from 'vitest'
 import { appState } from '../../../../src/app/state/state.ts'
 import { undo } from '../../../../src/app/state/undo.ts'
 import type { Kernel } from '../../../../src/kafka/kernel/types.ts'
+import World from '../../../../src/labs/client/panels/World.tsx'
 import { asked, openLab } from '../../../support/page.ts'
 
 beforeEach(() => {
@@ -24,8 +25,8 @@ async function retype(name: string, text: string): Promise<void> {
 }
 
 test.each<[string, string, Kernel]>([
-  ['never gives up', 'never gives up', { giveUpAfter: null }],
-  ['is known by the length of an attempt only', 'gives up after …', { giveUpAfter: 131_000 }],
+  ['never times out', 'No timeout', { giveUpAfter: null }],
+  ['is known by the length of an attempt only', 'Fixed timeout', { giveUpAfter: 131_000 }],
   ['is the first that began with 3 s', 'Linux before 3.1', { release: '3.0', synRetries: 5, linearTimeouts: 0 }],
   ['doubles from the first SYN on', 'Linux 3.7 to 6.4', { release: '3.7', synRetries: 6, linearTimeouts: 0 }],
   ['has a maximum to set', 'Linux 6.15 and later', { release: '6.15', synRetries: 6, linearTimeouts: 4 }],
@@ -35,12 +36,16 @@ test.each<[string, string, Kernel]>([
 })
 
 test.each<[string, string, string]>([
-  ['Linux 6.5 to 6.14', '6', 'SYNs at 0, 1, 2, 3, 4, 5, 7, 11, 19, 35, 67 s; gives up after 131 s.'],
-  ['Linux 3.7 to 6.4', '6', 'SYNs at 0, 1, 3, 7, 15, 31, 63 s; gives up after 127 s.'],
-  ['Linux before 3.1', '5', 'SYNs at 0, 3, 9, 21, 45, 93 s; gives up after 189 s.'],
-  ['Linux 6.5 to 6.14', '2', 'SYNs at 0, 1, 2, 3, 4, 5 s; gives up after 7 s.'],
-])('%s with %s retries says what that comes to', async (release, retries, schedule) => {
-  await choose('never gives up')
+  [
+    'Linux 6.5 to 6.14',
+    '6',
+    'SYNs are sent at 0, 1, 2, 3, 4, 5, 7, 11, 19, 35, 67 s. The attempt times out after 131 s.',
+  ],
+  ['Linux 3.7 to 6.4', '6', 'SYNs are sent at 0, 1, 3, 7, 15, 31, 63 s. The attempt times out after 127 s.'],
+  ['Linux before 3.1', '5', 'SYNs are sent at 0, 3, 9, 21, 45, 93 s. The attempt times out after 189 s.'],
+  ['Linux 6.5 to 6.14', '2', 'SYNs are sent at 0, 1, 2, 3, 4, 5 s. The attempt times out after 7 s.'],
+])('shows the SYN schedule of %s with %s retries', async (release, retries, schedule) => {
+  await choose('No timeout')
   await choose(release)
   await retype('tcp_syn_retries', retries)
   expect(screen.getByText(schedule)).toBeInTheDocument()
@@ -54,7 +59,7 @@ test.each<[string, string, string, Partial<Extract<Kernel, { release: string }>>
   ['tcp_keepalive_time', '60000', '7200000', { keepalive: { idle: 60_000, interval: 75_000, probes: 9 } }],
   ['tcp_keepalive_intvl', '5000', '75000', { keepalive: { idle: 7_200_000, interval: 5000, probes: 9 } }],
   ['tcp_keepalive_probes', '3', '9', { keepalive: { idle: 7_200_000, interval: 75_000, probes: 3 } }],
-])('%s can be set, is marked, and goes back to what the release has', async (name, text, usual, changed) => {
+])('sets, marks and resets %s', async (name, text, usual, changed) => {
   await choose('Linux 6.15 and later')
   const fresh = kernel()
   await retype(name, text)
@@ -68,25 +73,25 @@ test.each<[string, string, string, Partial<Extract<Kernel, { release: string }>>
   expect(kernel()).toEqual(fresh)
 })
 
-test('another release keeps what was set and can be set there, says what it drops, and undo brings that back', async () => {
+test('another release keeps the sysctls that it has and reports the others', async () => {
   await choose('Linux 6.15 and later')
   await retype('tcp_rto_max_ms', '4000')
   await retype('tcp_syn_retries', '3')
   await choose('Linux 3.7 to 6.4')
   expect(kernel()).toEqual({ release: '3.7', synRetries: 3, linearTimeouts: 0 })
-  expect(screen.getByRole('status')).toHaveTextContent('Not in this kernel: tcp_rto_max_ms 4000;')
-  await userEvent.setup().click(screen.getByRole('button', { name: 'undo' }))
+  expect(screen.getByRole('status')).toHaveTextContent('this kernel does not support it: tcp_rto_max_ms=4000.')
+  await userEvent.setup().click(screen.getByRole('button', { name: 'Undo' }))
   expect(kernel()).toEqual({ release: '6.15', synRetries: 3, linearTimeouts: 4, rtoMax: 4000 })
   expect(screen.queryByRole('status')).toBeNull()
 })
 
-test('a release that lacks a number does not show it', async () => {
+test('hides sysctls that the release lacks', async () => {
   await choose('Linux 3.7 to 6.4')
   expect(screen.queryByRole('textbox', { name: 'tcp_syn_linear_timeouts' })).toBeNull()
   expect(screen.queryByRole('textbox', { name: 'tcp_rto_max_ms' })).toBeNull()
 })
 
-test('a number that the kernel refuses stays as typed, and goes with a release that has no such number', async () => {
+test('invalid text is discarded when the release lacks the sysctl', async () => {
   await retype('tcp_syn_linear_timeouts', '200')
   expect(field('tcp_syn_linear_timeouts')).toBeInvalid()
   expect(screen.getByRole('alert')).toHaveTextContent(/at most 127/)
@@ -96,20 +101,20 @@ test('a number that the kernel refuses stays as typed, and goes with a release t
   expect(field('tcp_syn_linear_timeouts')).toHaveValue('200')
 })
 
-test('timers can be as late as a real wheel makes them', async () => {
+test('configures the timer wheel', async () => {
   const user = userEvent.setup()
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Its timers fire' }), 'late, HZ 250')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Kernel timers expire' }), 'late, HZ=250')
   expect(kernel()).toMatchObject({ wheel: { hz: 250, phase: 0 } })
-  expect(screen.getByText(/gives up after 13[345]\.\d+ s/)).toBeInTheDocument()
-  await retype('Jiffies at 0', '2383')
+  expect(screen.getByText(/times out after 13[345]\.\d+ s/)).toBeInTheDocument()
+  await retype('Jiffies at the start', '2383')
   expect(kernel()).toMatchObject({ wheel: { hz: 250, phase: 2383 } })
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Its timers fire' }), 'on time')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Kernel timers expire' }), 'on time')
   expect(kernel()).not.toHaveProperty('wheel')
 })
 
-test('all of a kernel is reset by one click', async () => {
+test('resets all kernel settings', async () => {
   await retype('tcp_retries2', '8')
   await retype('TCP_USER_TIMEOUT', '5000')
-  await userEvent.setup().click(screen.getByRole('button', { name: 'reset all of this kernel' }))
+  await userEvent.setup().click(screen.getByRole('button', { name: 'Reset the kernel settings' }))
   expect(kernel()).toEqual({ release: '6.5', synRetries: 6, linearTimeouts: 4 })
 })

@@ -18,19 +18,19 @@ const field = (key: string) => screen.getByRole('textbox', { name: `${key}, ${K3
 const set = (key: string, text: string) => fireEvent.change(field(key), { target: { value: text } })
 const producer = () => asked().variants[1]?.config.producer
 
-test('what decides over records comes first; what decides over connections is folded away', () => {
-  const [first, folded] = screen.getAllByRole('table', { hidden: true })
+test('record settings come before the advanced ones', () => {
+  const [, first, advanced] = screen.getAllByRole('rowgroup', { hidden: true })
   const keys = within(first as HTMLElement)
     .getAllByRole('rowheader', { hidden: true })
     .map(({ textContent }) => textContent)
   expect(keys.slice(0, 2)).toEqual(['delivery.timeout.ms', 'request.timeout.ms'])
   expect(keys).not.toContain('reconnect.backoff.ms')
   expect(
-    within(folded as HTMLElement).getByRole('rowheader', { name: 'reconnect.backoff.ms', hidden: true }),
+    within(advanced as HTMLElement).getByRole('rowheader', { name: 'reconnect.backoff.ms', hidden: true }),
   ).toBeInTheDocument()
 })
 
-test('X2: request.timeout.ms that does not fit into delivery.timeout.ms is refused beside both, and the last run stays', async () => {
+test('X2: a request timeout above the delivery timeout is rejected at both fields', async () => {
   const user = userEvent.setup()
   set('delivery.timeout.ms', '40000')
   const before = shown()
@@ -38,30 +38,30 @@ test('X2: request.timeout.ms that does not fit into delivery.timeout.ms is refus
   expect(producer()).toEqual({ 'delivery.timeout.ms': 40_000, 'request.timeout.ms': 50_000 })
   expect(shown()).toBe(before)
   expect(screen.getByRole('alert')).toHaveTextContent(
-    /Kafka refuses this.*less than linger\.ms \+ request\.timeout\.ms, which is 50000/,
+    /Kafka rejects this.*less than linger\.ms \+ request\.timeout\.ms, which is 50000/,
   )
   const notes = screen.getAllByRole('note')
   // One note each for request.timeout.ms and linger.ms, because the rule involves both.
   expect(notes).toHaveLength(2)
   expect(notes[0]).toHaveTextContent(/delivery\.timeout\.ms: Kafka refuses less than/)
-  await user.click(within(notes[0] as HTMLElement).getByRole('button', { name: 'Go to its field' }))
+  await user.click(within(notes[0] as HTMLElement).getByRole('button', { name: 'Go to the setting' }))
   expect(field('delivery.timeout.ms')).toHaveFocus()
   set('request.timeout.ms', '30000')
   expect(screen.queryByRole('alert')).toBeNull()
   expect(appState().notice).toBeUndefined()
 })
 
-test('X2: delivery.timeout.ms by default is raised, which its field and request.timeout.ms both say', async () => {
+test('X2: both fields explain a raised delivery timeout', async () => {
   const user = userEvent.setup()
   set('request.timeout.ms', '130000')
-  expect(screen.getByText(/acts as 130.000/)).toBeVisible()
+  expect(screen.getByText(/effective: 130.000/)).toBeVisible()
   await user.click(field('request.timeout.ms'))
   expect(screen.getByText(/Kafka raises delivery\.timeout\.ms to 130000/)).toBeVisible()
   await user.click(field('delivery.timeout.ms'))
   expect(screen.getByText(/^Raised to linger\.ms \+ request\.timeout\.ms/)).toBeVisible()
 })
 
-test('X6: retries of 0 switch idempotence off, which both say', async () => {
+test('X6: both fields explain that retries=0 disables idempotence', async () => {
   const user = userEvent.setup()
   set('retries', '0')
   await user.click(field('retries'))
@@ -70,7 +70,7 @@ test('X6: retries of 0 switch idempotence off, which both say', async () => {
   expect(screen.getByText(/^Switched off by retries/)).toBeVisible()
 })
 
-test('X6: idempotence that is asked for refuses retries of 0, beside both', async () => {
+test('X6: explicit idempotence rejects retries=0 at both fields', async () => {
   const user = userEvent.setup()
   set('retries', '0')
   await user.selectOptions(screen.getByRole('combobox', { name: `enable.idempotence, ${K39}` }), 'true')

@@ -1,8 +1,8 @@
 import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { beforeEach, expect, test } from 'vitest'
+import { beforeAll, beforeEach, expect, test } from 'vitest'
+import { CompleteForm } from '../../../../src/app/scenario/form/AllSettings.tsx'
 import { Settings } from '../../../../src/app/scenario/form/Settings.tsx'
-import ScenarioPanel from '../../../../src/app/scenario/ScenarioPanel.tsx'
 import { edit } from '../../../../src/app/state/edits.ts'
 import { useAppState } from '../../../../src/app/state/state.ts'
 import { undo } from '../../../../src/app/state/undo.ts'
@@ -10,8 +10,11 @@ import AdvicePanel from '../../../../src/labs/quorum/panels/Advice.tsx'
 import FaultFields from '../../../../src/labs/quorum/panels/FaultFields.tsx'
 import WorldPanel from '../../../../src/labs/quorum/panels/World.tsx'
 import { updateFault } from '../../../../src/scenario/edit/edit.ts'
+import { loadForms } from '../../../support/form.tsx'
 import { asked, openLab, shown } from '../../../support/page.ts'
 import { presetScenario } from '../../../support/run.ts'
+
+beforeAll(loadForms, 60_000)
 
 beforeEach(() => {
   openLab(presetScenario('one-lost-answer'))
@@ -42,49 +45,49 @@ test('the number of voters and their latency run at once, and can be undone', as
   expect(asked().world.latency).toBe(10)
 })
 
-test('each node is a voter or an observer, comes and goes', async () => {
+test('adds and removes voters and observers', async () => {
   const user = userEvent.setup()
   render(<WorldPanel />)
-  await user.click(screen.getByText('Each node'))
-  await user.click(screen.getByRole('button', { name: '+ add an observer' }))
+  await user.click(screen.getByText('Per node'))
+  await user.click(screen.getByRole('button', { name: 'Add an observer' }))
   expect(names()).toBe('n1 n2 n3 (n4)')
-  await user.selectOptions(screen.getByRole('combobox', { name: 'n1 is' }), 'observer')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Role of n1' }), 'observer')
   expect(names()).toBe('(n1) n2 n3 (n4)')
-  expect(screen.getByText('leads at first').parentElement).toHaveTextContent('n2')
+  expect(screen.getByText('(initial leader)').parentElement).toHaveTextContent('n2')
   await user.click(screen.getByRole('button', { name: 'Remove n3' }))
   expect(names()).toBe('(n1) n2 (n3)')
-  expect(screen.getByRole('combobox', { name: 'n2 is' })).toBeDisabled()
+  expect(screen.getByRole('combobox', { name: 'Role of n2' })).toBeDisabled()
   expect(screen.getByRole('button', { name: 'Remove n2' })).toBeDisabled()
 })
 
-test('one direction can be slower than the others, and all be alike again', async () => {
+test('sets and resets the latency of one direction', async () => {
   const user = userEvent.setup()
   render(<WorldPanel />)
   await user.click(screen.getByText('Latency by direction'))
   await type('Latency from n2 to n1', '300')
   expect(asked().world.workload).toMatchObject({ links: [{ from: 1, to: 0, latency: 300 }] })
   await type('Latency from n1 to n2', 'soon')
-  expect(screen.getByRole('alert')).toHaveTextContent(/not a number/)
-  await user.click(screen.getByRole('button', { name: 'All alike again' }))
+  expect(screen.getByRole('alert')).toHaveTextContent(/must be a number/)
+  await user.click(screen.getByRole('button', { name: 'Reset all directions' }))
   expect(asked().world.workload).toEqual({ kind: 'quorum', start: 'steady' })
 })
 
-test('it begins with a new leader, and the proposed bound is marked', async () => {
+test('sets the initial state and the proposed minimum', async () => {
   const user = userEvent.setup()
   render(<WorldPanel />)
-  await user.selectOptions(screen.getByRole('combobox', { name: 'It begins' }), 'just elected')
-  expect(screen.getByText(/has just won epoch 1/)).toBeVisible()
-  await user.click(screen.getByRole('checkbox', { name: /proposed bound of 1000 ms/ }))
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Initial state' }), 'newly elected leader')
+  expect(screen.getByText(/has just won the election for epoch 1/)).toBeVisible()
+  await user.click(screen.getByRole('checkbox', { name: /proposed minimum of 1000 ms/ }))
   expect(asked().world.workload).toEqual({ kind: 'quorum', start: 'elected', proposedBound: true })
 })
 
-test('nothing of a client is asked', async () => {
-  render(<ScenarioPanel />)
+test('the form has no client fields', async () => {
+  render(<CompleteForm />)
   expect(await screen.findByRole('textbox', { name: 'Voters' }, { timeout: 10_000 })).toBeVisible()
-  for (const name of [/Brokers/, /kernel/i, /retries/i, /answers after/])
+  for (const name of [/Brokers/, /kernel/i, /retries/i, /Response time/])
     expect(screen.queryByRole('textbox', { name })).toBeNull()
   expect(screen.queryByText(/jitter/i)).toBeNull()
-  expect(screen.queryByText(/Ask the same about/)).toBeNull()
+  expect(screen.queryByText(/Show this in/)).toBeNull()
   const [release] = screen.getAllByRole('combobox', { name: /Kafka release of variant/ })
   const labels = within(release as HTMLElement)
     .getAllByRole('option')
@@ -96,10 +99,10 @@ test('nothing of a client is asked', async () => {
 test('a fault has two ends, a message and a number', async () => {
   const user = userEvent.setup()
   render(<Rows />)
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Which message' }), 'BeginQuorumEpoch')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Message' }), 'BeginQuorumEpoch')
   await user.selectOptions(screen.getByRole('combobox', { name: 'To' }), 'n3')
-  await type('The nth since then', '2')
-  await type('n1 learns of it after', '20')
+  await type('Message number', '2')
+  await type('n1 gets an error after', '20')
   expect(asked().world.faults[0]).toEqual({
     at: 0,
     kind: 'lose message',
@@ -126,9 +129,9 @@ function Rows() {
   )
 }
 
-test('whether the timeouts leave room is said sum by sum, variants of which the same is said together', () => {
+test('groups the timeout checks of equal variants', () => {
   render(<AdvicePanel />)
-  const advice = screen.getByRole('region', { name: /Room in the timeouts/ })
+  const advice = screen.getByRole('region', { name: /Timeout checks/ })
   expect(advice).toHaveTextContent(/F 2000 is more than W 500 \+ 10 there \+ 10 back = 520 ms: 1480 ms to spare/)
   expect(advice).toHaveTextContent(
     /One Fetch, or one answer, lost for good: does not fit\. Q 2000 is not less than F − W − round trip = 1480 ms/,
@@ -136,7 +139,7 @@ test('whether the timeouts leave room is said sum by sum, variants of which the 
   expect(within(advice).getAllByRole('group')).toHaveLength(8)
 })
 
-test('beside a setting stands what the proposed bound would do, once it is switched on', () => {
+test('marks settings against the proposed minimum', () => {
   act(() => openLab(presetScenario('below-the-bound')))
   render(<Settings />)
   expect(screen.getByText('KIP-1236 refuses')).toBeVisible()

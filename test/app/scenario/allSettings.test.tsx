@@ -1,0 +1,99 @@
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { afterEach, expect, test, vi } from 'vitest'
+import { focusField } from '../../../src/app/controls/focus.ts'
+import { AllSettingsHost } from '../../../src/app/scenario/AllSettingsHost.tsx'
+import { Faults } from '../../../src/app/scenario/Faults.tsx'
+import { Settings } from '../../../src/app/scenario/form/Settings.tsx'
+import ScenarioPanel from '../../../src/app/scenario/ScenarioPanel.tsx'
+import { usePanels } from '../../../src/app/state/panels.ts'
+import { presetOfLink } from '../../../src/scenario/findPreset.ts'
+import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { asked, openLab } from '../../support/page.ts'
+
+const field = (name: string) => screen.getByRole('textbox', { name })
+const preset = (link: string): Scenario => presetOfLink(link, 1)!.scenario
+
+async function retype(name: string, text: string): Promise<void> {
+  await userEvent.clear(field(name))
+  await userEvent.keyboard(text)
+}
+
+function load(link: string): void {
+  cleanup()
+  openLab(preset(link))
+  render(
+    <>
+      <ScenarioPanel />
+      <AllSettingsHost />
+    </>,
+  )
+}
+
+afterEach(() => {
+  vi.restoreAllMocks()
+  cleanup()
+  sessionStorage.clear()
+  usePanels.setState({ allSettings: false })
+})
+
+test('focusField opens the dialog at a field, and its headline follows edits and undo', async () => {
+  load('two-dead')
+  act(() => focusField('world.service'))
+  const input = await screen.findByLabelText('Response time', { selector: '[type=text]' })
+  await vi.waitFor(() => expect(input).toHaveFocus())
+  const headline = () => document.querySelector('.form-result')?.textContent
+  const before = headline()
+  fireEvent.change(input, { target: { value: '5 s' } })
+  expect(headline()).not.toBe(before)
+  fireEvent.click(screen.getByLabelText('Undo'))
+  expect(headline()).toBe(before)
+})
+
+test('the settings table is one tab stop with arrow keys inside', async () => {
+  openLab()
+  render(<Settings />)
+  const before = asked()
+  await userEvent.tab()
+  expect(field('socket.connection.setup.timeout.ms, Kafka 2.7')).toHaveFocus()
+  await userEvent.keyboard('{ArrowDown}{ArrowDown}{ArrowLeft}')
+  expect(field('reconnect.backoff.ms, Kafka 2.6')).toHaveFocus()
+  expect(asked()).toBe(before)
+  await userEvent.tab()
+  expect(screen.getByRole('grid')).not.toContainElement(document.activeElement as HTMLElement)
+  await userEvent.tab({ shift: true })
+  await userEvent.keyboard('{Shift>}{ArrowUp}{/Shift}{ArrowUp}')
+  expect(asked().variants[0].config.producer).toEqual({ 'reconnect.backoff.ms': 51 })
+  expect(field('socket.connection.setup.timeout.max.ms, Kafka 2.7')).toHaveFocus()
+})
+
+test('a half-typed value survives a reload of the same scenario only', async () => {
+  load('two-dead')
+  await retype('Latency', '.')
+  load('enough')
+  expect(field('Latency')).toBeValid()
+  load('two-dead')
+  expect(field('Latency')).toHaveValue('.')
+  await userEvent.click(screen.getByRole('button', { name: '1 invalid value' }))
+  await userEvent.keyboard('{Escape}')
+  load('two-dead')
+  expect(field('Latency')).toHaveValue('1 ms')
+})
+
+test('damaged or blocked storage is harmless', async () => {
+  sessionStorage.setItem('timeout-lab.invalid-inputs', '{')
+  vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
+    throw new Error('blocked')
+  })
+  load('two-dead')
+  await retype('Latency', '7')
+  expect(asked().world.latency).toBe(7)
+})
+
+test('the checkbox of a fault applies to all variants', async () => {
+  openLab(preset('enough'))
+  render(<Faults isComplete />)
+  expect(screen.getByRole('checkbox')).toBePartiallyChecked()
+  await userEvent.dblClick(screen.getByRole('checkbox'))
+  expect(screen.getByText('off')).toBeVisible()
+})

@@ -1,0 +1,26 @@
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { Suspense } from 'react'
+import { CompleteForm } from '../../src/app/scenario/form/AllSettings.tsx'
+import { loadedLabs } from '../../src/labs/lab.ts'
+import { openLab } from './page.ts'
+
+/** Renders each lab's lazy form parts once, so that they render synchronously afterwards. */
+export async function loadForms(): Promise<void> {
+  for (const { presets } of loadedLabs()) {
+    openLab(presets[0].scenario)
+    await act(async () =>
+      render(
+        <Suspense>
+          <CompleteForm />
+        </Suspense>,
+      ),
+    )
+    await screen.findByText('Title')
+    const fault = document.querySelector('[aria-label=Faults] .fault-name')
+    if (fault) {
+      fireEvent.click(fault)
+      await screen.findByText('Duplicate this fault')
+    }
+    cleanup()
+  }
+}
