@@ -15,7 +15,7 @@ function answer(line: string): string {
   return formatReport(asked.order, check.partition, check.result())
 }
 
-test('what is not given is the default of the release, and the class of histories sets the bounds', () => {
+test('omitted options use the release defaults and the bounds of the history class', () => {
   expect(reading('--variant kafka-0.8.2 --history H2a --slow-drops 1')).toMatchObject({
     order: {
       question: {
@@ -34,63 +34,63 @@ test('what is not given is the default of the release, and the class of historie
 })
 
 test.each([
-  ['--acks all', 'Name an era or a release with --variant.'],
+  ['--acks all', '--variant is required. Use a release such as 3.9.'],
   [
     '--variant kafka-9',
-    "--variant is one of kafka-0.8.1, kafka-0.8.2, kafka-0.9, kafka-kip101, kafka-2.1, kafka-3.7, kafka-4.0-elr, 0.8.1, 0.8.2, 0.9, 0.10, 0.11, 1.0, 1.1, 2.1, 2.2, 2.3, 2.4, 2.5, 2.6, 2.7, 2.8, 3.0, 3.1, 3.2, 3.3, 3.4, 3.5, 3.6, 3.7, 3.8, 3.9, 4.0, 4.1, 4.2, 4.3, 4.4, not 'kafka-9'.",
+    "--variant must be one of kafka-0.8.1, kafka-0.8.2, kafka-0.9, kafka-kip101, kafka-2.1, kafka-3.7, kafka-4.0-elr, 0.8.1, 0.8.2, 0.9, 0.10, 0.11, 1.0, 1.1, 2.1, 2.2, 2.3, 2.4, 2.5, 2.6, 2.7, 2.8, 3.0, 3.1, 3.2, 3.3, 3.4, 3.5, 3.6, 3.7, 3.8, 3.9, 4.0, 4.1, 4.2, 4.3, 4.4, not 'kafka-9'.",
   ],
   ['--variant kafka-2.1 --speed 3', "There is no option '--speed'."],
-  ['--variant kafka-2.1 --acks', '--acks is followed by a value.'],
+  ['--variant kafka-2.1 --acks', '--acks needs a value.'],
   ['--variant kafka-2.1 --acks 0 --acks 1', '--acks is given twice.'],
-  ['--variant kafka-2.1 --acks some', "--acks is a whole number, not 'some'."],
+  ['--variant kafka-2.1 --acks some', "--acks must be an integer, not 'some'."],
   [
     '--variant kafka-2.1 --acks 2',
-    'config.acks: Since 0.9 a broker answers acks=2 with INVALID_REQUIRED_ACKS (21). Use -1, 0 or 1.',
+    'config.acks: Since Kafka 0.9, a broker rejects acks=2 with INVALID_REQUIRED_ACKS (21). Use -1, 0 or 1.',
   ],
   [
     '--variant kafka-0.8.1 --min-isr 2',
-    'config.min.insync.replicas: There is no min.insync.replicas here: it came with 0.8.2. Use 1.',
+    'config.min.insync.replicas: min.insync.replicas was added in Kafka 0.8.2. Use 1.',
   ],
   [
     '--variant kafka-0.8.1 --unclean off',
-    'config.unclean.leader.election.enable: Unclean election cannot be turned off here: the setting came with 0.8.2. Use true.',
+    'config.unclean.leader.election.enable: Unclean election cannot be disabled before Kafka 0.8.2. Use true.',
   ],
   [
     '--variant kafka-0.9 --lag-max 4000',
-    'config.replica.lag.max.messages: There is no replica.lag.max.messages here: it went with 0.9. Leave it out.',
+    'config.replica.lag.max.messages: replica.lag.max.messages was removed in Kafka 0.9. Leave it out.',
   ],
-  ['--variant kafka-2.1 --records 7', 'bounds.records: records lies between 1 and 6. Not 7.'],
+  ['--variant kafka-2.1 --records 7', 'bounds.records: 7 is out of range. Use 1 to 6.'],
   [
     '--variant kafka-2.1 --crashes 10 --moves 6',
-    'bounds.crashes: Each crash and each preferred move may begin an epoch, and at most 15 fit. Allow fewer crashes or moves.',
+    'bounds.crashes: Each crash and each preferred leader election can start an epoch. The limit is 15 epochs. Allow fewer crashes or elections.',
   ],
-  ['--variant kafka-2.1 --states 0', '--states lies between 1 and 50000000.'],
-])('%s is refused in a sentence', (line, what) => expect(reading(line)).toContain(what))
+  ['--variant kafka-2.1 --states 0', '--states must be between 1 and 50000000.'],
+])('%s is rejected with a message', (line, what) => expect(reading(line)).toContain(what))
 
-test('every slip is told at once', () => expect(reading('--variant x --down 0.5 --restarts yes')).toHaveLength(3))
+test('all errors are reported together', () => expect(reading('--variant x --down 0.5 --restarts yes')).toHaveLength(3))
 
-test('a break is a story, a sentence a step', () => {
+test('a counterexample has one sentence per step', () => {
   expect(answer('--variant kafka-0.8.1 --acks all --lag-max 0')).toBe(
     `kafka-0.8.1, request.required.acks=-1, replica.lag.max.messages=0, assignment order ABC
-Bounds: 2 records, 1 crash, 1 down at once, no restarts
-Broken: an acknowledged record is lost. No shorter history does it than these 5 steps:
-  1  p      A appends m0 at offset 0 in epoch 0.
-  2  m B    B is 1 behind, more than replica.lag.max.messages=0. The ISR is AC.
-  3  m C    C is 1 behind, more than replica.lag.max.messages=0. The ISR is A. The high watermark of A rises from 0 to 1. m0 is acknowledged.
-  4  c A    A crashes; on its disk the high watermark is 1.
-  5  d A    The controller takes A for dead. B leads epoch 1 with an empty log. The ISR is B. m0 was acknowledged and is lost: B leads without it.
+Bounds: 1 crash, 1 broker down at a time, no restarts, 2 records
+Violated: an acknowledged record is lost. The shortest counterexample has 5 steps:
+  1  produce a record           A appends m0. The record has offset 0 and leader epoch 0.
+  2  remove lagging follower B  B lags by 1 record, more than replica.lag.max.messages=0. The ISR is now [A, C].
+  3  remove lagging follower C  C lags by 1 record, more than replica.lag.max.messages=0. The ISR is now [A]. The high watermark of A advances from 0 to 1. m0 is acknowledged.
+  4  crash A                    A crashes. Its high watermark on disk is 1.
+  5  mark A as failed           The controller marks A as failed. B becomes the leader with an empty log. The leader epoch is 1. The ISR is now [B]. The acknowledged record m0 is lost because the new leader B lacks it.
 359 states, 657 transitions, depth 5
 `,
   )
 })
 
-test('what holds says within which bounds', () => {
+test('a property that holds is reported with its bounds', () => {
   expect(answer('--variant kafka-4.0-elr --min-isr 2 --slow-drops 2')).toContain(
-    'Holds within these bounds: no acknowledged record is lost, and writes never stay blocked, with no broker coming back.\n5854 states',
+    'Holds within these bounds: no acknowledged record is lost, and writes are never blocked.\n5854 states',
   )
 })
 
-test('an option may stand with its value, and a release in the place of its era', () => {
+test('accepts --option=value, and a release in place of its behavior group', () => {
   const config = { acks: 1, 'min.insync.replicas': 2, 'unclean.leader.election.enable': false }
   expect(reading('--variant=0.11 --min-isr=2')).toMatchObject({
     order: { question: { variant: 'kafka-kip101', config } },
@@ -101,40 +101,42 @@ test('an option may stand with its value, and a release in the place of its era'
   expect(reading('--variant 1.1')).toMatchObject({ order: { question: { knobs: { lastInSync: 'stays' } } } })
 })
 
-test('min.insync.replicas above the replicas is taken, as Kafka takes it', () => {
-  expect(answer('--variant 2.1 --acks all --min-isr 4 --history H1')).toContain('Broken: writes stay blocked')
+test('accepts min.insync.replicas above the replica count, as Kafka does', () => {
+  expect(answer('--variant 2.1 --acks all --min-isr 4 --history H1')).toContain('Violated: writes are blocked')
 })
 
-test('with acks=0 a record was sent, and acknowledged by nobody', () => {
+test('with acks=0 a record is sent but not acknowledged', () => {
   const text = answer('--variant kafka-0.8.1')
   expect(text).toContain('kafka-0.8.1, request.required.acks=0, replica.lag.max.messages=4000')
-  expect(text).toContain('Broken: a record that was sent is lost.')
+  expect(text).toContain('Violated: a record that was sent is lost.')
   expect(text).not.toContain('acknowledged')
 })
 
-test('what was visible and is lost is told in the last step', () => {
+test('the last step reports a visible record that is lost', () => {
   const text = answer('--variant 2.1 --acks all --min-isr 2 --unclean on --history H1 --slow-drops 2 --require visible')
-  expect(text).toMatch(/A consumer may have read m0, which is lost: \w leads without it\.\n\d/)
+  expect(text).toMatch(/A consumer may have read m0, but the new leader \w lacks it\.\n\d/)
 })
 
-test('what is undecided says how far it is known', () => {
+test('an undecided search reports how far it got', () => {
   expect(answer('--variant kafka-2.1 --acks all --states 100')).toContain(
-    'Undecided: no break among the histories of up to 4 steps',
+    'Undecided: the search reached its state limit. There is no violation in schedules of up to 4 steps',
   )
 })
 
-test('what is broken from the start takes no step', () => {
+test('a violation in the initial state has no steps', () => {
   expect(answer('--variant kafka-0.8.1 --acks 4')).toContain(
-    `Broken: writes stay blocked, with no broker coming back. It takes no step: so it begins.
-  So it stays: when every crash is detected`,
+    `Violated: writes are blocked. This is the initial state.
+  Writes are blocked because too few replicas remain for acks=4.`,
   )
 })
 
-test('what is undecided at once is known of the start alone', () => {
-  expect(answer('--variant kafka-2.1 --acks all --states 1')).toContain('Undecided: no break at the start, and more')
+test('a search that stops immediately covers only the initial state', () => {
+  expect(answer('--variant kafka-2.1 --acks all --states 1')).toContain(
+    'Undecided: the search reached its state limit. There is no violation at the start.',
+  )
 })
 
-test('a place is marked in its own line', () => {
+test('an error position is marked in its own line', () => {
   expect(formatErrorAt('p\nf B\n xx\nd A', 7, 'No step.')).toBe('No step.\n   xx\n   ^')
   expect(formatErrorAt('p; xx', 3, 'No step.')).toBe('No step.\n  p; xx\n     ^')
 })

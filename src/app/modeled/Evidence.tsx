@@ -30,8 +30,8 @@ function totalCases(cases: Counts): number {
 
 /** Case counts by release, such as `3.9.1: 262, 4.4.0: 262`. */
 function ByRelease({ cases: counts }: { readonly cases: Counts }) {
-  const texts = Object.entries(counts).map(([release, count]) => `${release}: ${formatNumber(count)}`)
-  return <span className="quiet">{texts.join(', ')}.</span>
+  const texts = Object.entries(counts).map(([release, count]) => `${release}:\u00a0${formatNumber(count)}`)
+  return <span className="aside">By release ({texts.join(', ')})</span>
 }
 
 /** Lists the recordings and measurements that the simulations are tested against. */

@@ -110,7 +110,7 @@ const texts: { readonly [key in SettingKey]: SettingText } = {
   'batch.size': {
     help: 'The capacity of a batch in bytes. Each batch takes this much of buffer.memory, even if it is not full. A larger record gets its own batch.',
     source: 'ProducerConfig; RecordAccumulator.append',
-    leavesOut: 'The setting applies only if records have a size.',
+    leavesOut: 'Any effect in scenarios that set no record size.',
   },
   'block.on.buffer.full': {
     help: 'Whether send() in 0.8.2 waits forever for memory or throws immediately. In 0.9, true removes the limit of max.block.ms.',
