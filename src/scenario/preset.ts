@@ -13,11 +13,11 @@ export type Preset = {
   /** What to try next. */
   readonly next: string
   /** The problem that a person has, which is its heading in the menu: `A broker is unreachable`. */
-  readonly problem?: string
+  readonly problem: string
   /** Further text that the search matches: error messages, KIPs and issue keys. */
-  readonly keywords?: readonly string[]
+  readonly keywords: readonly string[]
   /** Up to five inputs for the scenario panel: setting keys, sysctl names, or fields such as `nodes` and `latency`. */
-  readonly inputs?: readonly string[]
+  readonly inputs: readonly string[]
   /** With more than two variants: the two that answer the question, in ascending order. */
   readonly compare?: readonly [first: number, second: number]
   readonly scenario: Scenario
