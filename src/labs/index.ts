@@ -6,21 +6,19 @@ export type LabEntry = {
   readonly folder: string
   /** The tab label. */
   readonly title: string
-  /** The subject of the lab, in one word. */
-  readonly about: string
   /** The link names of its presets, separated by spaces. They determine which lab to load for a link. */
   readonly presets: string
 }
 
 // biome-ignore format: one entry per lab.
 export const labs: readonly LabEntry[] = [
-  { name: 'client', folder: 'client', title: 'Connections', about: 'connections',
+  { name: 'client', folder: 'client', title: 'Connections',
     presets: 'two-dead claim all-dead leader tick fail kernels syn limits dns tls stale backoff rolling draft starve fan-out reboot' },
-  { name: 'requests', folder: 'client/requests', title: 'Requests', about: 'records',
+  { name: 'requests', folder: 'client/requests', title: 'Requests',
     presets: 'mute boundary late retries delivery linger dead refused moves close block class twice memory call admin' },
-  { name: 'quorum', folder: 'quorum', title: 'KRaft quorum', about: 'elections',
+  { name: 'quorum', folder: 'quorum', title: 'KRaft quorum',
     presets: 'enough kip1236 kip1236p answer beacon first return cutoff edge below asym pause resign oneway five churn slow observer update spin' },
-  { name: 'replication', folder: 'replication', title: 'Replication', about: 'promises',
+  { name: 'replication', folder: 'replication', title: 'Replication',
     presets: 'k1555-1 k1555-2 k1555-31 k1555-32 lag-one k1555-r2 acks3 min-isr min-only appended unclean kip101 prefer rejoin kip279 k7128 last-one elr crashes elr-max unclean2 zombie' },
 ]
 

@@ -17,8 +17,6 @@ export type VariantResult = {
   readonly unit?: string
   /** The label if the headline is not an instant of the run, such as `tightest margin`. */
   readonly of?: string
-  /** A short form of the unit and label for small cards, such as `of 2 lost`. */
-  readonly short?: string
   /** Text shown in place of the number, such as `at once` or `never`. */
   readonly word?: string
   /** The row at which the headline was reached, or -1 if it never was. */
@@ -31,8 +29,6 @@ export type VariantResult = {
   readonly tone: 'good' | 'bad' | undefined
   /** Replication only: set if `caller` describes a failure. `tone` refers to the records. */
   readonly callerTone?: 'bad'
-  /** Replication only: a short outcome of the acknowledged records, such as `m0 lost at step 3`. */
-  readonly came?: string
 }
 
 /**

@@ -8,7 +8,7 @@ import type { CauseLink, DecidingFactor } from '../../results/result.ts'
 import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useAppState } from '../state/state.ts'
 import { selectEvent, selectedEvent } from '../state/view/view.ts'
-import { formatClockInstant } from '../timeline/cursor/instantText.ts'
+import { formatExactInstant } from '../timeline/cursor/instantText.ts'
 import { FirstDifferenceNote } from './FirstDifference.tsx'
 
 /** Without details, a longer chain shows its first causes and its origin. */
@@ -39,7 +39,7 @@ export function Why() {
   return (
     <div className="why" aria-live={playing ? 'off' : 'polite'}>
       <p className="why-when">
-        Variant {letterOf(variant)} at {formatClockInstant(scenario, timeOfRow(trace, row))}
+        Variant {letterOf(variant)} at {formatExactInstant(scenario, timeOfRow(trace, row))}
       </p>
       <h2>{withNonBreakingSpaces(events.sentence(trace, row))}</h2>
       <DecidingSetting factor={factor} label={events.deciders[factor.owner]} />
@@ -50,7 +50,7 @@ export function Why() {
       )}
       <ol className={hidden > 0 ? 'chain shortened' : 'chain'} aria-label="Causes">
         {shown.map((cause, index) => (
-          <Cause key={index} {...{ cause, detailed, onRow }} time={formatClockInstant(scenario, cause.at)} />
+          <Cause key={index} {...{ cause, detailed, onRow }} time={formatExactInstant(scenario, cause.at)} />
         ))}
       </ol>
       {detailed && rule.says !== '' && (

@@ -7,7 +7,7 @@ import type { ArmedTimer } from '../../results/result.ts'
 import { tracesOf } from '../state/results.ts'
 import { useAppState } from '../state/state.ts'
 import { selectEvent } from '../state/view/view.ts'
-import { formatClockInstant } from '../timeline/cursor/instantText.ts'
+import { formatExactInstant } from '../timeline/cursor/instantText.ts'
 import { useCursor } from '../timeline/cursor/useCursor.ts'
 /** The timers of all variants that run at the cursor, earliest deadline first, and the lab's state at that time. */
 export default function Timers() {
@@ -26,7 +26,7 @@ export default function Timers() {
   return (
     <>
       <p>
-        Running at {formatClockInstant(scenario, at)}: {formatCount(timers.length, 'timer')}.
+        Running at {formatExactInstant(scenario, at)}: {formatCount(timers.length, 'timer')}.
       </p>
       <ol className="timers">
         {timers.map((each, index) => (

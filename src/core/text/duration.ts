@@ -14,11 +14,11 @@ export function formatDuration(ms: number): string {
 }
 
 /**
- * Formats a duration or an instant without trailing zeros, to the millisecond if it is under 1 hour: `847 ms`, `3.2 s`,
- * `10.047 s`, `90 min`.
+ * Formats a duration or an instant without trailing zeros, to the millisecond: `847 ms`, `3.2 s`,
+ * `10.047 s`.
  */
 export function formatPreciseDuration(ms: number): string {
-  if (ms < 1000 || ms >= 3_600_000) return formatDuration(ms)
+  if (ms < 1000 || !Number.isFinite(ms)) return formatDuration(ms)
   return `${trimTrailingZeros(formatNumber(ms / 1000, 3))} s`
 }
 

@@ -1,7 +1,7 @@
 // Formats instants as times, or as steps in the replication lab, where steps take no time.
 
 import type { Range } from '../../../core/range.ts'
-import { formatDuration } from '../../../core/text/duration.ts'
+import { formatDuration, formatPreciseDuration } from '../../../core/text/duration.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { labOf } from '../../../labs/lab.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
@@ -23,9 +23,9 @@ const stepNameAt = (scenario: Pick<Scenario, 'lab' | 'until'>, at: number): stri
 export const formatRunLength = (scenario: ScenarioTiming, until: number): string =>
   isStepBased(scenario) ? stepNameAt(scenario, until) : formatDuration(until)
 
-/** For example, `10,047 ms` or `step 4`. */
+/** For example, `847 ms`, `10.047 s` or `step 4`. */
 export const formatExactInstant = (scenario: ScenarioTiming, at: number): string =>
-  isStepBased(scenario) ? stepNameAt(scenario, at) : `${formatNumber(at)} ms`
+  isStepBased(scenario) ? stepNameAt(scenario, at) : formatPreciseDuration(at)
 
 /** For example, `20.3 s` or `step 4`. */
 export const formatShortInstant = (scenario: ScenarioTiming, at: number): string =>
