@@ -35,9 +35,11 @@ export function laneRowsOf({ tracks }: Lane, top: number, scale: number, isLast:
     tracks.some((track) => track.mark === 'fuse' && track.apart === apart) ? addRow(HEIGHT.wedge) : undefined
 
   const states = addRow(has('density') ? HEIGHT.density : HEIGHT.span)
+  // A sawtooth belongs to the state, so it comes directly below it.
+  const sawtooth = has('saw') ? addRow(HEIGHT.sawtooth) : undefined
   const further = tracks.filter(({ mark, chip }) => mark === 'span' && !chip).slice(has('density') ? 0 : 1)
   const spans = new Map(further.map((track) => [track, addRow(HEIGHT.smallSpan)]))
-  const timers = has('saw') ? addRow(HEIGHT.sawtooth) : addWedgeRow()
+  const timers = sawtooth ?? addWedgeRow()
   const longTimers = addWedgeRow(true)
   // Arrows are labeled between lanes, so they need no row below the last.
   const words =

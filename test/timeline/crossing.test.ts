@@ -83,11 +83,11 @@ describe('a lane of a node', () => {
       const [first] = layoutOf([{ lanes: [{ ...lane, tracks }, node('n2', [])] }], { narrow }).groups[0]?.lanes ?? []
       const [states, , timer, one, two, left] = first?.tracks ?? []
       const bottomOf = (each = { top: 0, height: 0 }) => each.top + each.height
-      expect(one?.top).toBeGreaterThanOrEqual(bottomOf(states))
+      expect(one?.top).toBeGreaterThanOrEqual(bottomOf(left))
       expect(two?.top).toBeGreaterThanOrEqual(bottomOf(one))
-      expect(left?.top).toBeGreaterThanOrEqual(bottomOf(two))
+      expect(left?.top).toBeGreaterThanOrEqual(bottomOf(states))
       expect(timer).toEqual(left)
-      expect(first?.rows.words).toBeGreaterThan(bottomOf(left))
+      expect(first?.rows.words).toBeGreaterThan(bottomOf(two))
       expect(first?.rows.words).toBeLessThan(bottomOf(first))
     }
   })

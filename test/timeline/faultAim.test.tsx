@@ -10,7 +10,7 @@ import { laneGroupOf } from '../support/lanes.ts'
 const RUN = 1000
 const group = laneGroupOf(['node 1', '', ['band', [0, 1, 'fault', 'pause', 0]]])
 const groups = [group, group]
-const layout = layoutOf(groups, [false, false], false)
+const layout = layoutOf(groups)
 const axis = axisOf(axisLayoutOf([], RUN), { from: 0, to: RUN }, RUN)
 const under = { axis: () => axis, layout: () => layout, groups: () => groups }
 
