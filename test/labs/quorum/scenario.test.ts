@@ -203,7 +203,7 @@ describe('edits', () => {
     const scenario = edit.setSwitchOverrides(edit.setSetting(start, 1, FETCH, 900), 1, { preVote: 'asked' })
     const { variants } = edit.setKafkaRelease(scenario, 1, '4.2')
     expect(variants[1]).toEqual({
-      name: 'Kafka 4.2',
+      name: 'Kafka 3.9.0, 2 s request timeout',
       kafka: '4.2',
       knobs: { preVote: 'asked' },
       config: { controller: { [FETCH]: 900 } },

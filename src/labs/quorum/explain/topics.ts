@@ -11,7 +11,7 @@ export const topics = [
   'timers',
   'logs',
   'poll loop',
-  'draws',
+  'random numbers',
   'everything',
 ] as const
 type Topic = (typeof topics)[number]

@@ -1,14 +1,12 @@
 // The headline about one or two variants, and the event that explains it.
 
 import { capitalize, formatCount } from '../../../core/text/grammar.ts'
-import { letterOf } from '../../../core/text/letter.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { formatResultDuration } from '../../../results/answer.ts'
 import type { ComparedVariant, Headline, ResultTone } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { seedOf } from '../../../scenario/variantWorld.ts'
 import type { LabResults } from '../../lab.ts'
-import type { QuorumWorld } from '../scenario/world.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'
 import { openingViewOf } from './openingView.ts'
 import { outcomeOf } from './outcome.ts'
@@ -30,28 +28,13 @@ export function headline(
     ({ index, name }): ComparedRun => ({
       ...runs[index],
       index,
-      name: isOutdated(name, runs[index].world) ? `variant ${letterOf(index)}` : name,
+      name,
       seed: seedOf(scenario, index),
     }),
   )
   const [start, ...rest] = second ? compare(a, b) : clause(isSubject(a.name) ? a.name : 'The quorum', mainFinding(a, a))
   const capitalized = typeof start === 'string' ? capitalize(start) : { ...start, text: capitalize(start.text) }
   return { sentence: [capitalized, ...rest], reason: reasonFor(a, b) }
-}
-
-/** Whether a name such as `700 ms fetch timeout` states a duration that an edit has changed. */
-function isOutdated(name: string, { config, latency, latencies, faults }: QuorumWorld): boolean {
-  const durations: { readonly [noun: string]: readonly number[] } = {
-    fetch: [config.fetchTimeout],
-    request: [config.requestTimeout],
-    timeout: [config.fetchTimeout],
-    latency: [latency],
-    return: [latency, ...latencies.map((link) => link.latency)],
-    pause: faults.map(({ at, until }) => until - at),
-  }
-  return [...name.matchAll(/([\d.]+) (m?s) (fetch|request|timeout|latency|return|pause)/g)].some(
-    ([, value, unit, noun]) => !durations[noun].includes(Number(value) * (unit === 's' ? 1000 : 1)),
-  )
 }
 
 function compare(a: ComparedRun, b: ComparedRun): Headline['sentence'] {

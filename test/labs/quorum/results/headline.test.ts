@@ -9,6 +9,7 @@ import { FETCH } from '../../../../src/labs/quorum/scenario/settingKeys.ts'
 import { chooseCompared, headlineOf, headlineText } from '../../../../src/results/answer.ts'
 import type { Compared } from '../../../../src/results/result.ts'
 import { setSetting, setWorld } from '../../../../src/scenario/edit/edit.ts'
+import { renameOutdatedVariants } from '../../../../src/scenario/edit/variantNames.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { anyQuorumScenario } from '../../../support/quorum/anyScenario.ts'
 import { runPreset } from '../../../support/quorum/run.ts'
@@ -63,6 +64,7 @@ test('each band has an outcome and a figure', () => {
   ])
 })
 
+const example = presetScenario('kip-1236-readings')
 const stable = lab.form.newScenario()
 
 // biome-ignore format: a case is one line.
@@ -73,7 +75,7 @@ test.each<[string, Scenario, Compared, string]>([
   ['a leader that stops just before the end', setWorld(stable, { faults: [{ at: 5900, kind: 'stop', node: 0, on: true }] }), [0], 'Kafka 4.4 has no leader for at least 100 ms | The leader is unavailable, but no follower acts on controller.quorum.fetch.timeout.ms=2000 within the run.'],
   ['equal results', presetScenario('one-slow-follower'), [1, 2], 'Kafka 4.0 and Kafka 4.4 both keep their leader | n2 completes no Fetch within controller.quorum.fetch.timeout.ms=700. The variants differ only in Kafka behavior.'],
   ['no leader in either variant', presetScenario('five-voters'), [0, 2], '3 voters cut off: Kafka 3.9.1 and Kafka 4.4 both have no leader for at least 6 s | No majority fetches from n1 within 1.5 × controller.quorum.fetch.timeout.ms=1000. Kafka 4.4 asks the other voters first (pre-vote), which prevents an election.'],
-  ['a name that an edit has made wrong', setSetting(presetScenario('kip-1236-readings'), 1, FETCH, 701), [0, 1], '300 ms margin with 1000 ms fetch timeout, 1 ms margin with variant B | In variant A, the margin is the time left before a follower reaches controller.quorum.fetch.timeout.ms=1000. Variant B uses 701 ms.'],
+  ['an edited timeout', renameOutdatedVariants(example, setSetting(example, 1, FETCH, 701)), [0, 1], '300 ms margin with 1000 ms fetch timeout, 1 ms margin with 701 ms fetch timeout | In variant A, the margin is the time left before a follower reaches controller.quorum.fetch.timeout.ms=1000. Variant B uses 701 ms.'],
 ])('the headline for %s', (_, scenario, compared, expected) => expect(textOf(scenario, compared)).toBe(expected))
 
 test('a run that reaches its event limit has no result', () => {
