@@ -51,6 +51,8 @@ class Replica {
   readonly role = new SpanTrack(this.labels)
   readonly log = new SpanTrack(this.labels, DETAIL_ROW)
   readonly dots = new TrackColumns('dot', this.labels, undefined, { detail: true })
+  /** Each record, at the step in which the replica gets it. */
+  readonly chips = new TrackColumns('span', this.labels, undefined, { chip: true })
   readonly removals = new TrackColumns('dot', this.labels)
   isUp = true
   highWatermark = 0
@@ -302,8 +304,9 @@ class PartitionLanePass implements RowPass {
 
   private setLog(replica: Replica, row: number, records: number[]): void {
     if (records.length === replica.records.length) return
+    const added = records.slice(replica.records.length)
+    if (added.length > 0) replica.chips.push(this.now, this.now + STEP_MS, 'plain', recordLabel(added), row)
     replica.records = records
-    replica.row = row
     replica.logRow = row
   }
 
@@ -315,7 +318,7 @@ class PartitionLanePass implements RowPass {
   private showReplica(replica: Replica, at: number): void {
     const { broker, isUp, records, highWatermark, row, logRow, role, log } = replica
     const [tone, state] = this.roleOf(broker)
-    if (isUp) role.update(at, tone, records.length === 0 ? state : `${state} · ${recordLabel(records)}`, row)
+    if (isUp) role.update(at, tone, state, row)
     else role.update(at, 'plain', 'down', row)
     log.update(at, 'plain', `${recordLabel(records) || 'empty'} · LEO ${records.length} · HW ${highWatermark}`, logRow)
   }
@@ -337,8 +340,7 @@ function showRecords(
   ids: readonly number[],
 ): void {
   const names = recordLabel(ids)
-  const text = status === 'unknown' ? 'outcome unknown' : status
-  if (!lost) track.update(at, tones[status], `${names} · ${text}`, row)
+  if (!lost) track.update(at, tones[status], `${names} · ${status}`, row)
   else
     track.update(
       at,
@@ -348,10 +350,10 @@ function showRecords(
     )
 }
 
-const laneOf = ({ broker, labels, role, log, dots, removals }: Replica, until: number): Lane => ({
+const laneOf = ({ broker, labels, role, chips, log, dots, removals }: Replica, until: number): Lane => ({
   id: `broker ${letterOf(broker)}`,
   name: letterOf(broker),
   about: '',
   labels: labels.texts,
-  tracks: finishTracks([role.track, log.track, dots, removals], until),
+  tracks: finishTracks([role.track, chips, log.track, dots, removals], until),
 })

@@ -69,7 +69,7 @@ export const partitionPresets: readonly Preset[] = [
     id: 'kafka-1555-case-1',
     link: 'k1555-1',
     schedule: 'p; c A; d A; p; f C; f C',
-    inputs: [OLD_ACKS, 'nodes'],
+    inputs: ['acks', 'nodes'],
     compare: [1, 3],
     variants: [
       releaseVariant('0.8.1', { [OLD_ACKS]: 0 }, 'acks=0'),
@@ -83,7 +83,7 @@ export const partitionPresets: readonly Preset[] = [
     id: 'kafka-1555-case-2',
     link: 'k1555-2',
     schedule: 'p; f C; f C; c A; d A; f C',
-    inputs: [OLD_ACKS, 'nodes'],
+    inputs: ['acks', 'nodes'],
     compare: [0, 2],
     variants: [
       releaseVariant('0.8.1', { [OLD_ACKS]: 2 }, 'acks=2'),
@@ -96,7 +96,7 @@ export const partitionPresets: readonly Preset[] = [
     id: 'kafka-1555-case-3-1',
     link: 'k1555-31',
     schedule: 'c C; d C; p; p; f B; f B; r C; fl C; c A; d A',
-    inputs: [OLD_ACKS, MIN_ISR],
+    inputs: ['acks', MIN_ISR],
     compare: [0, 2],
     variants: [
       releaseVariant('0.8.1', { ...OLD_ACKS_ALL, [LAG_MAX]: 2 }, 'max lag 2'),
@@ -125,7 +125,7 @@ export const partitionPresets: readonly Preset[] = [
     link: 'lag-one',
     revision: 2,
     schedule: 'p; p; m B; m C; p; c A; d A',
-    inputs: [LAG_MAX, UNCLEAN],
+    inputs: [LAG_MAX, 'acks'],
     compare: [0, 2],
     variants: [
       releaseVariant('0.8.1', { ...OLD_ACKS_ALL, [LAG_MAX]: 1 }, 'max lag 1'),
@@ -153,7 +153,7 @@ export const partitionPresets: readonly Preset[] = [
     id: 'acks-three-two-crashes',
     link: 'acks3',
     schedule: 'p; f B; f B; f C; fl C; c A[h=0]; c B; d A; d B',
-    inputs: [OLD_ACKS, 'nodes'],
+    inputs: ['acks', 'nodes'],
     compare: [0, 2],
     variants: [
       releaseVariant('0.8.1', { [OLD_ACKS]: 3 }, 'acks=3'),

@@ -14,10 +14,9 @@ test('the title of each story says what was asked, and within which bounds', () 
           const title = counterexampleTitle({ row, release, history, extras }, 'blocked', 12)
           expect(title.length).toBeLessThanOrEqual(limits.titleLength)
           const asked = explainCounterexampleTitle(title)
-          expect(asked?.question).toMatch(`${history.requirement} of Kafka ${release}, ${row.says}: `)
-          expect(asked?.bounds).toMatch(
-            extras === many ? /2 slow followers dropped.*lose any end.*3 records/ : /, 2 records/,
-          )
+          expect(asked?.question).toMatch(`Does Kafka ${release} (${row.says}) `)
+          expect(asked?.question).toContain(history.requirement)
+          expect(asked?.bounds).toMatch(extras === many ? /2 slow followers.*lose the end.*3 records/ : /, 2 records/)
         }
 })
 
@@ -29,12 +28,12 @@ test('as it reads', () => {
     'blocked',
     7,
   )
-  expect(title).toBe('Unclean election off, 2.1: R1 in H1a with 1 slow blocks in 7')
+  expect(title).toBe('Unclean election off: Kafka 2.1 blocks writes in 7 steps (H1a, 1 slow follower)')
   expect(explainCounterexampleTitle(title)).toEqual({
     question:
-      'R1 of Kafka 2.1, acks=all · min ISR 1 · unclean off: with one broker down at a time, is nothing acknowledged lost, and do writes go on?',
+      'Does Kafka 2.1 (acks=all, min.insync.replicas=1, unclean election off) keep acknowledged records and accept writes with 1 broker down (R1)?',
     bounds:
-      'No. This is a shortest story among all of H1a: up to 3 crashes, one down at once, restarts, up to 1 slow follower dropped, 2 records.',
+      'No. The search found a shortest counterexample within the bounds H1a: up to 3 crashes, 1 broker down at a time, restarts, up to 1 slow follower, 2 records.',
   })
 })
 

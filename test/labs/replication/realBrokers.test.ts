@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { differenceNote } from '../../../src/labs/replication/realBrokers/notes.ts'
 import { realStepCount, runsOfSchedule, violatingRuns } from '../../../src/labs/replication/realBrokers/realBrokers.ts'
 import type { RealRun } from '../../../src/labs/replication/realBrokers/realRun.ts'
-import { realRuns } from '../../../src/labs/replication/realBrokers/recorded.ts'
+import { realNotes, realRuns } from '../../../src/labs/replication/realBrokers/recorded.ts'
 import { readSchedule } from '../../../src/labs/replication/scenario/scheduleText.ts'
 import { historyClasses, unbounded } from '../../../src/labs/replication/scenario/world.ts'
 import { snapshotsOf } from '../../../src/labs/replication/simulation/snapshots.ts'
@@ -31,7 +31,7 @@ const askedOf = ({ variant, config: [acks, minIsr, unclean, lagMax] }: RealRun) 
 
 test('each recorded schedule is there, with its release, its end and its note', () => {
   expect(realRuns.map(({ name, release }) => `partition-real/${release}/${name}`)).toEqual(recorded.map(({ id }) => id))
-  expect(realRuns.map((run) => [run.loss, run.blocked, differenceNote(run)])).toEqual(
+  expect(realRuns.map((run) => [run.loss, run.blocked, realNotes[run.note ?? -1]])).toEqual(
     // Remove the reference to the specification.
     recorded.map(({ end, note }) => [end.loss, end.blocked, note?.replace(/ \(replication\.md .*\)/, '')]),
   )
@@ -64,4 +64,9 @@ test('a run confirms a cell only within its bounds', () => {
   }
   expect(within('H2')).toEqual(['W1', 'W1-parked'])
   expect(within('H1a')).toEqual([])
+})
+
+test('each recorded note is shown as whole sentences', () => {
+  for (const run of realRuns.filter(({ note }) => note !== undefined))
+    expect(differenceNote(run)).toMatch(/^[A-Z].*\.$/)
 })

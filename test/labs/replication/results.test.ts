@@ -5,7 +5,6 @@ import { toPlainText } from '../../../src/core/text/richText.ts'
 import { kindOf, type Trace } from '../../../src/core/trace/trace.ts'
 import { ACKED_LOST, ACKNOWLEDGED, ELECTED, WRITE_REFUSED } from '../../../src/labs/replication/trace/events.ts'
 import { Comparison, describeFirstDifference } from '../../../src/results/firstDifference.ts'
-import { quantityParts } from '../../../src/results/headlineFormat.ts'
 import { presetOfLink } from '../../../src/scenario/findPreset.ts'
 import { answerOf, causesOf, decidedBy, sentence, variantDifference, variantResult } from '../../support/results.ts'
 import { presetScenario, tracesOf } from '../../support/run.ts'
@@ -30,9 +29,8 @@ describe('a verdict counts acknowledged records that are lost', () => {
   test('one of one, by which step and why', () => {
     const { headline, unit, of, row, sentence, tone } = verdict('kip-101-two-crashes', 1)
     expect([headline, unit, of, tone]).toEqual([1, 'of 1 acknowledged', 'lost', 'bad'])
-    expect(quantityParts(headline as number, unit)).toEqual({ figure: '1', unit: 'of 1 acknowledged' })
     expect(toPlainText(sentence)).toBe(
-      'm0, acknowledged at step 5, is lost at step 9 by a clean election: C leads without it, for its log was cut at step 8',
+      'm0 is acknowledged at step 5. m0 is lost at step 9. C is elected without it in a clean election. C truncated m0 at step 8.',
     )
     expect(row).toBe(rowOf(asked('kip-101-two-crashes').traces[1] as Trace, ACKED_LOST))
   })
@@ -40,7 +38,7 @@ describe('a verdict counts acknowledged records that are lost', () => {
   test('with acks=0 they were sent, and nobody acknowledged them', () => {
     const { unit, sentence: says } = verdict('kafka-1555-case-1', 0)
     expect(unit).toBe('of 2 sent')
-    expect(toPlainText(says)).toMatch(/^m0, sent at step 1, is lost at step 3 /)
+    expect(toPlainText(says)).toMatch(/^m0 is sent at step 1\. .* m0 is lost at step 3\./)
     const { scenario, traces } = asked('kafka-1555-case-1')
     for (const text of [
       answerOf('', scenario, traces)[1] ?? [],
@@ -49,13 +47,7 @@ describe('a verdict counts acknowledged records that are lost', () => {
       expect(toPlainText(text)).not.toContain('acknowledged')
   })
 
-  test('in the fewest words: what is lost, and by which step; else what is kept', () => {
-    expect(verdict('kafka-1555-case-1', 0).came).toBe('m0 lost at step 3')
-    expect(verdict('kafka-1555-case-1', 3).came).toBe('m1 acknowledged')
-    expect(verdict('kafka-1555-case-2', 2).came).toBeUndefined()
-  })
-
-  test('none, where writes go on', () => {
+  test('none, where writes continue', () => {
     expect(verdict('kip-101-two-crashes', 0)).toMatchObject({ headline: 0, tone: 'good' })
     expect(verdict('kip-101-two-crashes', 0).word).toBeUndefined()
   })
@@ -63,7 +55,7 @@ describe('a verdict counts acknowledged records that are lost', () => {
   test('a standstill stands in its place, and nothing acknowledged is no number', () => {
     expect(verdict('kip-101-two-crashes', 3)).toMatchObject({
       word: 'blocked',
-      of: 'from step 7 on',
+      of: 'from step 7',
       callerTone: 'bad',
     })
     expect(verdict('kafka-1555-case-2', 2)).toMatchObject({ word: '0', of: 'acknowledged' })
@@ -76,12 +68,12 @@ describe('a verdict counts acknowledged records that are lost', () => {
 
   // biome-ignore format: a case is one line.
   test.each<[id: string, variant: number, caller: string]>([
-    ['min-isr-rejects', 2, 'a write is refused at step 5; writes were blocked from step 3 to step 6, and are from step 7 on'],
-    ['not-enough-after-append', 0, 'm0 failed after the append'],
-    ['zombie-leader', 2, 'm1 unknown to the producer'],
-    ['min-isr-is-not-enough', 0, 'm1 failed after the append; m1 visible once, and lost'],
-    ['kafka-1555-case-1', 2, 'writes are blocked from step 2 on; m0 unknown to the producer; m1 not answered yet'],
-    ['unclean-election', 1, 'a write finds no leader at step 6; writes were blocked from step 4 to step 9; three steps are impossible here, from step 7 on'],
+    ['min-isr-rejects', 2, 'A write is rejected at step 5. Writes are blocked from step 3 to step 6 and from step 7 to the end.'],
+    ['not-enough-after-append', 0, 'm0 is appended, but the producer gets an error.'],
+    ['zombie-leader', 2, 'The producer does not know the outcome of m1.'],
+    ['min-isr-is-not-enough', 0, 'm1 is appended, but the producer gets an error. m1 is lost after consumers could read it.'],
+    ['kafka-1555-case-1', 2, 'Writes are blocked from step 2 to the end. The producer does not know the outcome of m0. m1 is still in flight.'],
+    ['unclean-election', 1, 'A write finds no leader at step 6. Writes are blocked from step 4 to step 9. This variant skips 3 steps, starting with step 7.'],
     ['kafka-1555-case-1', 0, ''],
     ['kip-101-two-crashes', 0, ''],
   ])('%s, variant %i: what its producer sees', (id, variant, caller) =>
@@ -93,18 +85,18 @@ test('a difference counts records, and tells both', () => {
   const gap = variantDifference(scenario, traces, 2, 3)
   expect(gap).toMatchObject({ ms: 1, unit: 'fewer', words: ['lost', 'lost'] })
   expect(toPlainText(gap.sentence)).toMatch(
-    /^0\.9, the recipe: m0, acknowledged at step 5, is lost .* 0\.11, the recipe: m0 is acknowledged, by step 5, and kept/,
+    /^Kafka 0\.9, min ISR 2: m0 is acknowledged at step 5\. m0 is lost .* 0\.11, min ISR 2: .* m0 is not lost/,
   )
 })
 
 test('writes that go on are a difference, too, and where both differ it counts more', () => {
   const { scenario, traces } = asked('eligible-leader-replicas')
-  expect(variantDifference(scenario, traces, 2, 3)).toMatchObject({ ms: 0, word: 'writes go on', tells: 1 })
+  expect(variantDifference(scenario, traces, 2, 3)).toMatchObject({ ms: 0, word: 'writes continue', tells: 1 })
   expect(variantDifference(scenario, traces, 0, 1)).toMatchObject({ ms: 0, tells: 0 })
   const { scenario: other, traces: others } = asked('kafka-1555-case-3-2')
   expect(variantDifference(other, others, 1, 2)).toMatchObject({
     ms: 2,
-    words: ['lost, but writes stop', 'lost, but writes stop'],
+    words: ['lost, but writes are blocked', 'lost, but writes are blocked'],
     tells: 5,
   })
 })
@@ -126,10 +118,12 @@ test('where nothing is lost and nothing stands still, a record more that is ackn
 test('where real brokers came to another end, the verdict says so', () => {
   const scenario = presetOfLink('k1555-32', 1)!.scenario
   const [trace] = tracesOf(scenario)
-  expect(toPlainText(variantResult(trace!, scenario, 0).caller)).toBe('real Kafka 0.8.1.1 loses nothing here')
+  expect(toPlainText(variantResult(trace!, scenario, 0).caller)).toBe(
+    'Real Kafka 0.8.1.1 loses nothing with this schedule.',
+  )
   expect(toPlainText(verdict('kafka-1555-case-3-2', 0).caller)).toBe('')
   expect(toPlainText(verdict('eligible-leader-replicas', 3).caller)).toMatch(
-    /real Kafka 4\.3\.1: ELR = BC, B leads, at step 5$/,
+    /Real Kafka 4\.3\.1 has the ELR \[B, C\] and elects B at step 5\.$/,
   )
 })
 
@@ -138,7 +132,7 @@ describe('the setting that decides, by its name in the release', () => {
   test.each<[id: string, variant: number, kind: number, setting: string | undefined, value: string | undefined]>([
     ['kafka-1555-case-1', 0, ACKNOWLEDGED, 'request.required.acks', '0'],
     ['kafka-1555-case-1', 1, ACKNOWLEDGED, 'request.required.acks', '1'],
-    ['kafka-1555-case-1', 3, ACKNOWLEDGED, 'request.required.acks', '−1'],
+    ['kafka-1555-case-1', 3, ACKNOWLEDGED, 'request.required.acks', '-1'],
     ['kafka-1555-case-2', 0, ACKNOWLEDGED, 'request.required.acks', '2'],
     ['kafka-1555-case-2', 1, ACKNOWLEDGED, 'acks', '2'],
     ['kafka-1555-case-2', 1, ACKED_LOST, 'acks', '2'],
@@ -162,21 +156,21 @@ test('two variants part at a step', () => {
   const comparison = new Comparison(traces[2] as Trace, traces[3] as Trace)
   comparison.advance()
   expect(toPlainText(describeFirstDifference(scenario, traces, [2, 3], comparison.firstDifference))).toMatch(
-    /^They part at step 8\./,
+    /^The first difference is at step 8\./,
   )
 })
 
 test('where a question has no answer of its own, it begins with the figures of all', () => {
   const { scenario, traces } = asked('kafka-1555-case-3-2')
   expect(toPlainText(answerOf('', scenario, traces)[0] ?? [])).toBe(
-    '0.8.1: 2 of 2 acknowledged lost; 0.8.2, unclean on: 2 of 2 acknowledged lost; 0.8.2, unclean off: blocked from step 5 on; 0.8.2, the recipe: blocked from step 5 on.',
+    'Variants A and B: m0 and m1 are lost at step 6. B is elected without them in an unclean election. Variant C: m0 and m1 are not lost. Writes are blocked from step 5 to the end. Variant D: No record is acknowledged. A write is rejected at step 4. Writes are blocked from step 5 to the end.',
   )
 })
 
 test('the answer says what the schedule could not do', () => {
   const { scenario, traces } = asked('unclean-election')
   expect(toPlainText(answerOf('unclean-election', scenario, traces)[2] ?? [])).toBe(
-    '0.8.2, off: m0 is acknowledged, by step 3, and kept; a write finds no leader at step 6; writes were blocked from step 4 to step 9; three steps are impossible here, from step 7 on. Step 7, f C, is impossible here and is skipped. No leader is up: nobody is elected.',
+    'Kafka 0.8.2, clean election: m0 is acknowledged at step 3. m0 is not lost. A write finds no leader at step 6. Writes are blocked from step 4 to step 9. This variant skips 3 steps, starting with step 7. Step 7, "let C fetch", is skipped. The partition has no leader.',
   )
 })
 
@@ -185,21 +179,19 @@ describe('why', () => {
     const trace = asked('kip-101-two-crashes').traces[1] as Trace
     const says = causesOf(trace, rowOf(trace, ACKED_LOST)).map((reason) => toPlainText(reason.says))
     const expected = [
-      'm0 was acknowledged and is lost: C leads without it.',
-      'C leads epoch 2 with an empty log.',
-      'The controller takes B for dead.',
-      'Step 9, d B: the controller notices that B is gone.',
-      'C cuts its log to offset 0: m0 is gone there.',
-      'B leads epoch 1 with the log m0, though it is down too.',
-      'The controller takes A for dead.',
-      'Step 8, d A: the controller notices that A is gone.',
-      'B crashes; on its disk the high watermark is 0.',
+      'The acknowledged record m0 is lost because the new leader C lacks it.',
+      'C becomes the leader with an empty log.',
+      'The controller marks B as failed.',
+      'C truncates its log to offset 0, which removes m0.',
+      'B becomes the leader with m0 in its log, although it is down.',
+      'The controller marks A as failed.',
+      'B crashes.',
+      'A crashes.',
       'm0 is acknowledged.',
-      'The high watermark of A rises from 0 to 1.',
-      'C fetches at 1.',
-      'Step 5, f C: C fetches.',
+      'The high watermark of A advances from 0 to 1.',
+      'C fetches from offset 1.',
     ]
-    expect(says.filter((each) => expected.includes(each))).toEqual(expected)
+    expect(says).toEqual(expected)
   })
 
   test('each link has a source', () => {

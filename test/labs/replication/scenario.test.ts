@@ -31,14 +31,14 @@ describe('a schedule is read', () => {
     ['as it is written', 'p; f B; c A[h=0,k=1]', undefined],
     ['with line ends and blanks', 'p\n  f B ;; d A', undefined],
     ['with no step at all', '', undefined],
-    ['a kind of step that there is none of', 'p; x B', 'Step 2, column 4: A step begins with one of p, f, fl, m, s, c, d, r, pl.'],
-    ['a broker that there is none of', 'p; f B; f D', 'Step 3, column 11: A broker is A, B or C.'],
-    ['no broker', 'f', 'Step 1, column 2: A space and a broker follow f.'],
-    ['something behind a step', 'p; f B x', 'Step 2, column 7: Nothing follows the broker of f.'],
-    ['a crash that keeps what no log has', 'p\nc A[k=9]', 'Step 2, column 9: No log here is longer than 6 records.'],
-    ['more steps than there may be', 'p;'.repeat(101), 'Here are 101 steps; at most 100 are possible.'],
-    ['a text that nobody writes', 'p;'.repeat(5000), 'This schedule has 10000 characters; 2000 are possible.'],
-    ['what is no text', 7, 'This must be a text, not a number.'],
+    ['a kind of step that there is none of', 'p; x B', 'Step 2, column 4: "x" is not a known step.'],
+    ['a broker that there is none of', 'p; f B; f D', 'Step 3, column 11: The broker must be A, B or C.'],
+    ['no broker', 'f', 'Step 1, column 2: Expected a space and a broker after "f".'],
+    ['something behind a step', 'p; f B x', 'Step 2, column 7: Expected ";" after the broker.'],
+    ['a crash that keeps what no log has', 'p\nc A[k=9]', 'Step 2, column 9: The offset must be between 0 and 6.'],
+    ['more steps than there may be', 'p;'.repeat(101), 'The schedule has 101 steps, but the limit is 100.'],
+    ['a text that nobody writes', 'p;'.repeat(5000), 'The schedule has 10000 characters, but the limit is 6000.'],
+    ['what is no text', 7, 'The value must be a string, not a number.'],
   ])('%s', (_, schedule, problem) =>
     expect(wrong(schedule)).toEqual(problem === undefined ? [] : [`world.workload.schedule: ${problem}`]),
   )
@@ -134,18 +134,18 @@ describe('a variant becomes a question to the step machine', () => {
 describe('what Kafka would say', () => {
   // biome-ignore format: a case is one line.
   test.each<[kafka: string, key: string, text: string, says: string]>([
-    ['2.1', 'min.insync.replicas', '4', 'checks it against no replication factor'],
-    ['3.7', 'min.insync.replicas', '4', 'works with 3'],
-    ['0.9', 'min.insync.replicas', '2', 'counts only with acks=all: with acks=1'],
-    ['2.1', 'min.insync.replicas', '0', 'Kafka refuses less than 1'],
-    ['0.8.1', 'min.insync.replicas', '2', 'is not in Kafka 0.8.1: came with Kafka 0.8.2'],
+    ['2.1', 'min.insync.replicas', '4', 'Kafka does not validate this value against the replication factor. With 3 replicas, every write with acks=all fails with NOT_ENOUGH_REPLICAS. This setting rejects writes only with acks=all, not with acks=1.'],
+    ['3.7', 'min.insync.replicas', '4', 'Kafka accepts this value but uses 3, the number of replicas (KAFKA-15583).'],
+    ['0.9', 'min.insync.replicas', '2', 'This setting rejects writes only with acks=all, not with acks=1.'],
+    ['2.1', 'min.insync.replicas', '0', 'Kafka rejects values below 1.'],
+    ['0.8.1', 'min.insync.replicas', '2', 'min.insync.replicas is not in Kafka 0.8.1 (added in Kafka 0.8.2).'],
     ['0.9', 'replica.lag.max.messages', '5', 'only up to Kafka 0.8.2'],
-    ['0.9', 'acks', '2', 'Kafka takes only all, -1, 0, 1 here'],
-    ['0.8.1', 'request.required.acks', '40000', 'it ends at 32767'],
+    ['0.9', 'acks', '2', 'Kafka accepts only these values: all, -1, 0, 1.'],
+    ['0.8.1', 'request.required.acks', '40000', 'This value is out of range for Kafka’s type short. The maximum is 32767.'],
     ['0.8.1', 'request.required.acks', '-5', 'the same as -1'],
-    ['2.1', 'replica.lag.time.max.ms', '499', 'does not start with less than replica.fetch.wait.max.ms'],
-    ['3.7', 'unclean.leader.election.enable', 'true', 'a KRaft controller before 3.9'],
-    ['2.1', 'unclean.leader.election.enable', 'yes', 'Kafka takes only true, false here'],
+    ['2.1', 'replica.lag.time.max.ms', '499', 'A broker does not start with a value below replica.fetch.wait.max.ms (500).'],
+    ['3.7', 'unclean.leader.election.enable', 'true', 'This setting applies with ZooKeeper. A KRaft controller before 3.9 accepts it but never holds an unclean election.'],
+    ['2.1', 'unclean.leader.election.enable', 'yes', 'Kafka accepts only these values: true, false.'],
   ])('%s, %s=%s', (kafka, key, text, says) => {
     const parsed = parseSetting(variant(kafka), key, text, key, 'topic')
     expect('problem' in parsed ? parsed.problem.what : parsed.note).toContain(says)

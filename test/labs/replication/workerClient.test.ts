@@ -27,12 +27,12 @@ function stopped(first?: PartitionResponse): string {
 }
 
 test('one that never came was not short of memory', () => {
-  expect(stopped()).toContain('its script could not be fetched')
+  expect(stopped()).toContain('The worker’s script could not be loaded. Check your network connection.')
   expect(stopped()).not.toContain('memory')
 })
 
 test('one that worked before perhaps was', () => {
   expect(
     stopped({ kind: 'progress', id: 1, progress: { states: 1, transitions: 0, depth: 0, frontier: 1 } }),
-  ).toContain('want of memory')
+  ).toContain('The worker stopped. It may have run out of memory.')
 })

@@ -46,19 +46,30 @@ function contrast(measure: Measure, own: ComparedRun, other: ComparedRun): Parts
   // Avoiding one failure often causes another, such as blocked writes in place of a loss.
   const [cost] = failuresOf(other.trace)
   if (cost && countOf(cost, own.trace) === 0) return [...start, resultOf(cost, other.trace)]
+  // "does not" would hide a more important failure that both have.
+  if (cost && cost === failuresOf(own.trace)[0])
+    return ['Both variants ', sharedResult(cost, own, other), `, and ${own.name} also `, resultOf(measure, own.trace)]
   return [...start, { text: 'does not', tone: measure.id === 'acked' ? 'plain' : 'good' }]
 }
 
-function sameResult(measure: Measure, runs: readonly ComparedRun[]): Parts {
-  const [a, b = a] = runs
-  const count = countOf(measure, a.trace)
-  // An acknowledged record was also sent, so the words for acks=0 are true for both runs.
-  const { trace } = successWord(b.trace) === 'sent' ? b : a
-  const isSafe = measure.id === 'acked' && count > 0
-  const [verb, object] = isSafe ? ['lose', `no ${successWord(trace)} record`] : measure.predicate(count, trace)
-  const tone = isSafe ? 'good' : count > 0 ? 'bad' : 'plain'
-  if (runs.length === 1) return [`${a.name} `, { text: `${verb}s ${object}`, tone }]
-  return [`${a.name} and ${b.name} both `, { text: `${verb} ${object}`, tone }]
+/** An acknowledged record was also sent, so the words for acks=0 are true for both runs. */
+const traceForWords = (a: ComparedRun, b: ComparedRun): Trace => (successWord(b.trace) === 'sent' ? b : a).trace
+
+function sharedResult(measure: Measure, a: ComparedRun, b: ComparedRun): Parts[number] {
+  return {
+    text: measure.predicate(countOf(measure, a.trace), traceForWords(a, b)).join(' '),
+    tone: measure.id === 'acked' ? 'plain' : 'bad',
+  }
+}
+
+function sameResult(measure: Measure, [a, b = a]: readonly ComparedRun[]): Parts {
+  const subject = a === b ? `${a.name} ` : `${a.name} and ${b.name} both `
+  if (measure.id === 'acked' && countOf(measure, a.trace) > 0)
+    return [
+      subject,
+      { text: `${a === b ? 'keeps' : 'keep'} all ${successWord(traceForWords(a, b))} records`, tone: 'good' },
+    ]
+  return [subject, a === b ? resultOf(measure, a.trace) : sharedResult(measure, a, b)]
 }
 
 /** The event that the headline is about. Undefined if nothing notable happens. */

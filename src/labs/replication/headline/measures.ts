@@ -93,8 +93,10 @@ export type Topic = {
 
 /** The most important measure in which one or two runs differ, or else their most important failure. */
 export function headlineTopic([a, b = a]: readonly Trace[]): Topic {
-  const measure = measures.find((each) => countOf(each, a) !== countOf(each, b))
-  if (measure) return { measure, differs: true, subject: countOf(measure, a) > countOf(measure, b) ? 0 : 1 }
+  const measure = (failuresOf(a).length > 0 ? failures : measures).find((each) => countOf(each, a) !== countOf(each, b))
+  // A different count of a minor failure must not hide a major one that both runs have.
+  const isMinor = measure && failuresOf(a).indexOf(measure) > 0 && countOf(measure, b) > 0
+  if (measure && !isMinor) return { measure, differs: true, subject: countOf(measure, a) > countOf(measure, b) ? 0 : 1 }
   return { measure: failuresOf(a)[0] ?? acknowledged, differs: false, subject: 0 }
 }
 

@@ -31,7 +31,7 @@ export function reasonFor(measure: Measure, own: ComparedRun, other?: ComparedRu
 /** `With key=value, text` */
 function withSetting(run: ComparedRun, key: Factor, text: string): Reason {
   const setting = run.setting(key)
-  return setting ? [key, 'With ', setting, `, ${text}`] : [key, 'Without the setting ', code(key), `, ${text}`]
+  return setting ? [key, 'With ', setting, `, ${text}`] : [key, code(key), ` is not available, so ${text}`]
 }
 
 function* reasonsFor(measure: Measure, own: ComparedRun, other?: ComparedRun): Reasons {
@@ -45,6 +45,13 @@ function* reasonsFor(measure: Measure, own: ComparedRun, other?: ComparedRun): R
     case 'visible':
       if (isUncleanElection(own.trace, causeOf(own.trace, row)))
         yield withSetting(own, UNCLEAN, 'an out-of-sync replica is elected without a record that consumers could read.')
+      if (other?.factors.watermarkNeedsMinIsr)
+        yield [
+          'watermarkNeedsMinIsr',
+          'With KAFKA-15583, consumers cannot read new records while the ISR is below ',
+          code(MIN_ISR),
+          '.',
+        ]
       return
     case 'rejected':
     case 'failed':

@@ -19,7 +19,7 @@ export const stepTexts: readonly (readonly [command: string, label: string, sent
     'The leader removes @ from the ISR because it exceeds replica.lag.time.max.ms',
   ],
   ['crash @', '@ crashes', '@ crashes'],
-  ['mark @ as failed', '@ marked failed', 'The controller detects that @ is down'],
+  ['mark @ as failed', 'detect @', 'The controller detects that @ is down'],
   ['restart @', '@ restarts', '@ restarts'],
   ['move leadership to @', '@ elected', 'Leadership moves to the preferred leader @'],
 ]

@@ -3,9 +3,9 @@
 
 import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { reportDrawn } from '../../../../src/app/state/run.ts'
-import { appState } from '../../../../src/app/state/state.ts'
+import { appState, setAppState } from '../../../../src/app/state/state.ts'
 import { redo, undo } from '../../../../src/app/state/undo.ts'
 import { selectedEvent } from '../../../../src/app/state/view/view.ts'
 import { goToStep } from '../../../../src/labs/replication/panels/cursor.ts'
@@ -18,17 +18,6 @@ import { asked, openLab, shown } from '../../../support/page.ts'
 import { stubWorker, waitForWorker } from '../../../support/replication/workerStub.ts'
 
 beforeEach(stubWorker)
-
-// jsdom has no layout, so nothing is ever resized.
-beforeEach(() => {
-  vi.stubGlobal(
-    'ResizeObserver',
-    class {
-      observe() {}
-      disconnect() {}
-    },
-  )
-})
 
 const fix = { acks: 'all', 'min.insync.replicas': 2, 'unclean.leader.election.enable': 'false' }
 
@@ -49,7 +38,7 @@ async function open(schedule: string, ...variants: readonly (readonly [kafka: st
   openLab(scenario(schedule, ...variants))
   render(<Partition />)
   await waitForWorker(() =>
-    expect(screen.getAllByRole('region', { name: /^The partition, / })).toHaveLength(variants.length),
+    expect(screen.getAllByRole('region', { name: /^Partition, / })).toHaveLength(Math.min(variants.length, 2)),
   )
   await act(async () => {
     reportDrawn(shown())
@@ -63,7 +52,7 @@ const steps = () => {
 }
 const where = () => document.querySelector('.where')?.textContent
 const on = async (times: number) => {
-  for (let i = 0; i < times; i++) await userEvent.click(screen.getByRole('button', { name: 'One step on' }))
+  for (let i = 0; i < times; i++) await userEvent.click(screen.getByRole('button', { name: 'Next step' }))
 }
 const rows = (table: HTMLElement) =>
   within(table)
@@ -75,34 +64,34 @@ const rows = (table: HTMLElement) =>
 const twoCrashes = 'p; f B; f B; f C; f C; c A; c B; d A; d B'
 
 const knows = (name: string) =>
-  within(screen.getByRole('region', { name: `The partition, ${name}` }))
+  within(screen.getByRole('region', { name: `Partition, ${name}` }))
     .getAllByRole('listitem')
     .map(({ textContent }) => textContent)
 
 test('what is drawn reads as a table, at the step of the cursor', async () => {
   await open(twoCrashes, ['0.9', fix])
   await on(5)
-  expect(where()).toBe('after step 5 of 9, f C')
-  const table = screen.getByRole('table', { name: 'Kafka 0.9: the partition after step 5; ISR ABC' })
+  expect(where()).toBe('After step 5 of 9: let C fetch')
+  const table = screen.getByRole('table', { name: 'Kafka 0.9: the partition at step 5. ISR: A, B, C.' })
   expect(rows(table)).toEqual([
-    ['A', 'leads in epoch 0', 'in ISR', 'm0 of epoch 0', '1', '1', 'it leads'],
-    ['B', 'follows', 'in ISR', 'm0 of epoch 0', '1', '0', 'up to offset 1'],
-    ['C', 'follows', 'in ISR', 'm0 of epoch 0', '1', '0', 'up to offset 1'],
+    ['A', 'leader, epoch 0', 'in ISR', 'm0 of epoch 0', '1', '1', 'is the leader'],
+    ['B', 'follower', 'in ISR', 'm0 of epoch 0', '1', '0', 'up to offset 1'],
+    ['C', 'follower', 'in ISR', 'm0 of epoch 0', '1', '0', 'up to offset 1'],
   ])
 })
 
 test('the ledger says by which step a record was acknowledged, visible and lost, and by what', async () => {
   await open(twoCrashes, ['0.9', fix], ['3.9', { 'min.insync.replicas': 2 }])
-  const tracing = (name: string) => rows(screen.getByRole('table', { name: `${name}: the ledger` }))
-  expect(tracing('Kafka 0.9')).toEqual([['Nothing was sent yet.']])
+  const tracing = (name: string) => rows(screen.getByRole('table', { name: `${name}: records` }))
+  expect(tracing('Kafka 0.9')).toEqual([['No record has been sent yet.']])
   await on(8)
   expect(tracing('Kafka 0.9')).toEqual([['m0', 'step 5', 'step 5', '–']])
   await on(1)
   expect(tracing('Kafka 0.9')).toEqual([
     ['m0', 'step 5', 'step 5', 'step 9'],
-    ['✕ lost by a clean election: C leads without it, for its log was cut at step 8'],
+    ['✕ C is elected without it in a clean election. C truncated m0 at step 8.'],
   ])
-  expect(knows('Kafka 0.9')).toEqual(['m0 ✓ acknowledged, ✕ lost', '✕ blocked from step 7'])
+  expect(knows('Kafka 0.9')).toEqual(['m0 ✓ acknowledged, ✕ lost', '✕ writes blocked from step 7'])
   expect(tracing('Kafka 3.9')).toEqual([['m0', 'step 5', 'step 5', '–']])
 })
 
@@ -110,10 +99,10 @@ test('what a step did stands beside the logs, and what it came to in the ledger 
   await open('p; s B; s C; c A', ['2.1', fix])
   const happened = () => document.querySelector('.happened')?.textContent?.trim()
   await on(3)
-  expect(happened()).toMatch(/^C was not caught up for .* ✕ NOT_ENOUGH_REPLICAS_AFTER_APPEND \(20\): m0 is in the log/)
+  expect(happened()).toMatch(/^C has not caught up .* ✕ m0 is in the log, .* NOT_ENOUGH_REPLICAS_AFTER_APPEND \(20\)/)
   await on(1)
-  expect(happened()).toBe('A crashes; on its disk the high watermark is 1.')
-  expect(knows('Kafka 2.1')).toEqual(['m0 ✕ failed', '✕ blocked from step 4'])
+  expect(happened()).toBe('A crashes. Its high watermark on disk is 1.')
+  expect(knows('Kafka 2.1')).toEqual(['m0 ✕ failed', '✕ writes blocked from step 4'])
 })
 
 test('what the producer knows: sent, acknowledged, failed, unknown, and refused before it was written', async () => {
@@ -123,9 +112,9 @@ test('what the producer knows: sent, acknowledged, failed, unknown, and refused 
   await on(2)
   expect(knows('Kafka 2.1')).toEqual(['m0 ✕ failed'])
   await on(1)
-  expect(knows('Kafka 2.1')).toEqual(['m0 ✕ failed', '✕ refused at step 4'])
+  expect(knows('Kafka 2.1')).toEqual(['m0 ✕ failed', '✕ rejected at step 4'])
   expect(document.querySelector('.happened')?.textContent).toMatch(
-    /^✕ The record is refused.*NOT_ENOUGH_REPLICAS \(19\)/,
+    /^✕ The leader rejects the write.*NOT_ENOUGH_REPLICAS \(19\)/,
   )
 })
 
@@ -133,33 +122,33 @@ test('a record that will be refused can be sent all the same', async () => {
   await open('p; s B; s C', ['2.1', fix])
   await on(3)
   await userEvent.click(screen.getByRole('button', { name: 'Produce a record' }))
-  await waitForWorker(() => expect(where()).toBe('after step 4 of 4, p'))
-  expect(knows('Kafka 2.1')).toEqual(['m0 ✕ failed', '✕ refused at step 4'])
+  await waitForWorker(() => expect(where()).toBe('After step 4 of 4: produce a record'))
+  expect(knows('Kafka 2.1')).toEqual(['m0 ✕ failed', '✕ rejected at step 4'])
 })
 
 test('a producer without a leader waits, and is refused by nobody', async () => {
   await open('c A; p', ['2.1', fix])
   await on(2)
   expect(knows('Kafka 2.1')).toEqual(['… no leader at step 2'])
-  expect(screen.getByText(/^The producer waits:/)).toBeInTheDocument()
+  expect(screen.getByText(/^The producer waits\./)).toBeInTheDocument()
 })
 
 test('with acks=0 a record is sent, and nobody acknowledges it', async () => {
   await open('p; c A; d A', ['0.8.1', { 'request.required.acks': 0 }])
   await on(3)
   expect(knows('Kafka 0.8.1')).toEqual(['m0 … sent, ✕ lost'])
-  const tracing = rows(screen.getByRole('table', { name: 'Kafka 0.8.1: the ledger' }))
-  expect(tracing[0]?.[1]).toBe('not asked for')
+  const tracing = rows(screen.getByRole('table', { name: 'Kafka 0.8.1: records' }))
+  expect(tracing[0]?.[1]).toBe('not requested')
   expect(document.querySelector('.log .block i')).toBeNull()
 })
 
 test('what was cut leaves its mark in the log where it was, until another record takes its place', async () => {
   await open('p; f B; f B; f C; f C; c A; c B; d A; d B; p', ['0.9', { ...fix, 'min.insync.replicas': 1 }])
-  const logs = () => rows(screen.getByRole('table', { name: /: the partition after/ })).map((cells) => cells[3])
+  const logs = () => rows(screen.getByRole('table', { name: /: the partition at/ })).map((cells) => cells[3])
   await on(7)
   expect(logs()).toEqual(['m0 of epoch 0', 'm0 of epoch 0', 'm0 of epoch 0'])
   await on(1)
-  expect(logs()[2]).toBe('empty; gone: m0')
+  expect(logs()[2]).toBe('empty (removed: m0)')
   expect([...document.querySelectorAll('.log s')].map(({ textContent }) => textContent)).toEqual(['m0'])
   await on(2)
   expect(logs()[2]).toBe('m1 of epoch 2')
@@ -167,54 +156,56 @@ test('what was cut leaves its mark in the log where it was, until another record
 
 test('a schedule that real brokers were taken through says so, with the release; where they differ, why', async () => {
   await open(twoCrashes, ['0.9', fix])
-  expect(screen.getByText(/real Kafka 0\.9\.0\.1 did the same/)).toBeInTheDocument()
+  expect(screen.getByText(/Real Kafka 0\.9\.0\.1 behaves the same/)).toBeInTheDocument()
 })
 
 test('where they come to the same end by other steps, that is said', async () => {
   await open('p; m B; m C; p; c A; d A', ['0.8.1', { 'request.required.acks': -1, 'replica.lag.max.messages': 0 }])
-  expect(screen.getByText(/real Kafka 0\.8\.1\.1 ends the same, by other steps$/)).toBeInTheDocument()
+  expect(
+    screen.getByText(/Real Kafka 0\.8\.1\.1 reaches the same result through different states$/),
+  ).toBeInTheDocument()
 })
 
 test('where others may lead in real brokers, no end is said to be the same', async () => {
   await open('p; s B; s C; c A; d A; f B', ['4.1', { 'min.insync.replicas': 2 }])
-  expect(screen.getByText(/real Kafka 4\.3\.1: ELR = BC, B leads, to step 5$/)).toBeInTheDocument()
-  expect(screen.queryByText(/ends the same/)).toBeNull()
+  expect(
+    screen.getByText(/Real Kafka 4\.3\.1 has the ELR \[B, C\] and elects B \(recorded up to step 5\)$/),
+  ).toBeInTheDocument()
+  expect(screen.queryByText(/reaches the same result/)).toBeNull()
 })
 
 test('where real brokers part from the model, the picture says why', async () => {
   await open('p; m B; m C; c A; d A', ['0.8.1', { 'request.required.acks': -1, 'replica.lag.max.messages': 0 }])
-  const mark = screen.getByText(/real Kafka 0\.8\.1\.1 differs/).closest('details')
-  expect(mark).toHaveTextContent(/only when something is fetched/)
+  const mark = screen.getByText(/Real Kafka 0\.8\.1\.1 has a different result/).closest('details')
+  expect(mark).toHaveTextContent(/only at the partition’s next fetch/)
 })
 
 test('a step in the middle takes the place of what came after, which can be undone', async () => {
   await open(twoCrashes, ['0.9', fix])
   await on(2)
-  expect(screen.getByText(/A step taken here takes the place of steps 3 to 9/)).toBeInTheDocument()
+  expect(screen.getByText(/A new step replaces steps 3 to 9/)).toBeInTheDocument()
   await userEvent.click(screen.getByRole('button', { name: 'C: fetch' }))
-  await waitForWorker(() => expect(where()).toBe('after step 3 of 3, f C'))
+  await waitForWorker(() => expect(where()).toBe('After step 3 of 3: let C fetch'))
   expect(steps()).toBe('p; f B; f C')
   act(undo)
   expect(steps()).toBe(twoCrashes)
   act(redo)
-  await userEvent.click(screen.getByRole('button', { name: 'take back step 3' }))
-  await waitForWorker(() => expect(where()).toBe('after step 2 of 2, f B'))
+  await userEvent.click(screen.getByRole('button', { name: 'Remove step 3' }))
+  await waitForWorker(() => expect(where()).toBe('After step 2 of 2: let B fetch'))
   expect(steps()).toBe('p; f B')
 })
 
-test('beside many pictures the steps are folded, and come with a click', async () => {
+test('only the compared variants are drawn', async () => {
   await open('p; f B', ['0.9', fix], ['2.1', fix], ['3.9', fix])
-  expect(screen.queryByRole('button', { name: 'B: fetch' })).not.toBeInTheDocument()
-  await userEvent.click(screen.getByRole('button', { name: /^\d+ steps are possible$/ }))
-  expect(screen.getByRole('button', { name: 'B: fetch' })).toBeInTheDocument()
-  await userEvent.click(screen.getByRole('button', { name: 'What happens next' }))
-  expect(screen.queryByRole('button', { name: 'B: fetch' })).not.toBeInTheDocument()
+  act(() => setAppState({ compared: [0, 2] }))
+  expect(screen.getByRole('region', { name: 'Partition, Kafka 3.9' })).toBeVisible()
+  expect(screen.queryByRole('region', { name: 'Partition, Kafka 2.1' })).toBeNull()
 })
 
 test('the step that comes next anyhow only moves the cursor', async () => {
   await open(twoCrashes, ['0.9', fix])
   await userEvent.click(screen.getByRole('button', { name: 'Produce a record' }))
-  expect(where()).toBe('after step 1 of 9, p')
+  expect(where()).toBe('After step 1 of 9: produce a record')
   expect(steps()).toBe(twoCrashes)
 })
 
@@ -225,26 +216,26 @@ test('a step that is not possible stays, says why, and does nothing', async () =
   expect(fetch).toHaveAccessibleDescription('A is the leader.')
   await userEvent.click(fetch)
   expect(steps()).toBe('p')
-  expect(screen.getByText(/is not possible now: A is the leader/)).toBeInTheDocument()
+  expect(screen.getByText(/You cannot let A fetch now\. A is the leader/)).toBeInTheDocument()
 })
 
 test('a step that is possible in one variant only says where', async () => {
   await open('p; f B; f B; f C; f C', ['0.9', fix], ['3.9', fix])
   await on(5)
-  expect(screen.getByRole('button', { name: 'B: slow, possible in A only' })).toBeInTheDocument()
+  expect(screen.getByRole('button', { name: 'B: slow, only in variant A' })).toBeInTheDocument()
 })
 
 test('arrows go from step to step', async () => {
   await open('p', ['3.9', fix])
   screen.getByRole('button', { name: 'A: fetch' }).focus()
   await userEvent.keyboard('{ArrowDown}{ArrowRight}')
-  expect(document.activeElement).toHaveAccessibleName('B: fetch, lost')
+  expect(document.activeElement).toHaveAccessibleName('B: fetch, no response')
 })
 
 test('the schedule as text: what cannot be read stays, with its step and column', async () => {
   openLab(scenario('p', ['3.9', fix]))
   render(<World />)
-  const field = screen.getByRole('textbox', { name: 'The schedule' })
+  const field = screen.getByRole('textbox', { name: 'Schedule' })
   await userEvent.clear(field)
   await userEvent.type(field, 'p; f B; x C')
   expect(field).toHaveAccessibleDescription(/^Step 3, column 9: /)
@@ -257,9 +248,9 @@ test('after an undo the reasons tell of the step at which the cursor stays', asy
   await open(twoCrashes, ['0.9', fix])
   await on(2)
   await userEvent.click(screen.getByRole('button', { name: 'C: fetch' }))
-  await waitForWorker(() => expect(where()).toBe('after step 3 of 3, f C'))
+  await waitForWorker(() => expect(where()).toBe('After step 3 of 3: let C fetch'))
   act(undo)
-  await waitForWorker(() => expect(where()).toBe('after step 3 of 9, f B'))
+  await waitForWorker(() => expect(where()).toBe('After step 3 of 9: let B fetch'))
   const place = selectedEvent(appState())
   const trace = place && shown().answers[place.variant]?.trace
   expect(place && trace && stepOf(trace, place.row)).toBe(3)
@@ -268,21 +259,21 @@ test('after an undo the reasons tell of the step at which the cursor stays', asy
 test('a step that is played takes the place of a text that cannot be read', async () => {
   await open('p; f B', ['2.1', fix])
   render(<World />)
-  const schedule = screen.getByRole('textbox', { name: 'The schedule' })
+  const schedule = screen.getByRole('textbox', { name: 'Schedule' })
   await userEvent.type(schedule, '; oops')
-  expect(schedule).toHaveValue('p; f B; oops')
+  expect(schedule).toHaveValue('produce a record; let B fetch; oops')
   expect(schedule).toBeInvalid()
   await on(2)
   await userEvent.click(screen.getByRole('button', { name: 'Produce a record' }))
   expect(steps()).toBe('p; f B; p')
-  expect(schedule).toHaveValue('p; f B; p')
+  expect(schedule).toHaveValue('produce a record; let B fetch; produce a record')
   expect(schedule).toBeValid()
-  await waitForWorker(() => expect(where()).toBe('after step 3 of 3, p'))
+  await waitForWorker(() => expect(where()).toBe('After step 3 of 3: produce a record'))
   await userEvent.click(screen.getByRole('button', { name: 'Produce a record' }))
   expect(steps()).toBe('p; f B; p; p')
   await act(async () => undo())
   expect(steps()).toBe('p; f B; p')
   await act(async () => undo())
   expect(steps()).toBe('p; f B')
-  expect(schedule).toHaveValue('p; f B; oops')
+  expect(schedule).toHaveValue('produce a record; let B fetch; oops')
 })

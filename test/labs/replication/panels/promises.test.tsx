@@ -39,28 +39,28 @@ async function open() {
   show()
 }
 
-/** jsdom cannot open dialogs. */
 function show() {
   render(<Promises />)
-  document.querySelector('dialog')?.setAttribute('open', '')
 }
 
 test('a cell that is not known is searched for by a click, and says how it came out, with its bounds', async () => {
   await open()
-  await userEvent.click(chip('The fix: both', '4.0 with ELR', 'H1'))
-  await waitForWorker(() => expect(chip('The fix: both', '4.0 with ELR', 'H1')).toHaveAccessibleName(/holds, in/))
+  await userEvent.click(chip('Min ISR 2, clean election', '4.0 with ELR', 'H1'))
+  await waitForWorker(() =>
+    expect(chip('Min ISR 2, clean election', '4.0 with ELR', 'H1')).toHaveAccessibleName(/holds \(.* states checked/),
+  )
   act(pauseSearches)
-  expect(chip('The fix: both', '4.0 with ELR', 'H1')).toHaveAccessibleName(
-    /Bounds: 1 crash, one down at once, no restart, 2 records\.$/,
+  expect(chip('Min ISR 2, clean election', '4.0 with ELR', 'H1')).toHaveAccessibleName(
+    /Bounds: 1 crash, 1 broker down at a time, no restarts, 2 records\.$/,
   )
 })
 
 test('what is broken opens its story, which real brokers were seen to break as well', async () => {
   await open()
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
-  await waitForWorker(() => expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/is broken/))
+  await waitForWorker(() => expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/is violated/))
   act(pauseSearches)
-  expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/Seen on real Kafka 0\.8\.1\.1 \(G2\)\./)
+  expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/Reproduced on real Kafka 0\.8\.1\.1 \(G2\)\./)
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
   await waitForWorker(() => expect(asked().lab).toBe('replication'))
   const { variants, world } = asked()
@@ -72,12 +72,12 @@ test('the search stops where it stands, says so, and goes on from there', async 
   await open()
   await userEvent.click(screen.getByText('Search all'))
   await waitForWorker(() => expect(usePromises.getState().known.size).toBeGreaterThan(3))
-  await userEvent.click(screen.getByText('Stop'))
+  await userEvent.click(screen.getByText('Pause'))
   const known = usePromises.getState().known.size
   await new Promise((resolve) => setTimeout(resolve, 60))
   // Each search that was running may still deliver 1 result. No new search starts.
   expect(usePromises.getState().known.size).toBeLessThanOrEqual(known + memoryEstimate(stateLimits[0]).searches)
-  await userEvent.click(screen.getByText('Go on'))
+  await userEvent.click(screen.getByText('Resume'))
   await waitForWorker(() => expect(usePromises.getState().known.size).toBeGreaterThan(known + 4))
   act(pauseSearches)
 })
@@ -85,20 +85,22 @@ test('the search stops where it stands, says so, and goes on from there', async 
 test('what is known stays for as long as the page does', async () => {
   await open()
   await userEvent.click(chip('Case 2, acks=2', '0.8.2', 'H2'))
-  await waitForWorker(() => expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/is broken/))
+  await waitForWorker(() => expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/is violated/))
   act(pauseSearches)
   cleanup()
   show()
-  expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/is broken/)
+  expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/is violated/)
   await userEvent.selectOptions(screen.getByLabelText('slow followers'), '1')
-  expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/not searched through yet/)
+  expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/not checked yet/)
   await userEvent.selectOptions(screen.getByLabelText('slow followers'), '0')
-  expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/is broken/)
+  expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/is violated/)
 })
 
 test('how much memory it may take stands there before anything starts', async () => {
   await open()
-  expect(screen.getByText(/up to \d+ MB of memory; one that meets more states stays undecided/)).toBeInTheDocument()
+  expect(
+    screen.getByText(/up to \d+ MB of memory\. A search that exceeds the state limit is undecided/),
+  ).toBeInTheDocument()
   const room = screen.getByLabelText(/^at most/)
   await userEvent.selectOptions(room, String(stateLimits[2]))
   expect(screen.getByText(/up to .* MB of memory/)).toBeInTheDocument()
@@ -121,15 +123,16 @@ test('a search with too little room is undecided, and asked again with more', as
 
 test('the note says where the code disagrees with the argument', async () => {
   await open()
-  expect(screen.getByText('the code disagrees')).toBeInTheDocument()
-  expect(screen.getByText(/the loss of case 3\.1 does not happen/)).toBeInTheDocument()
+  expect(screen.getByText(/The loss in case 3\.1 of KAFKA-1555 does not happen/)).toBeInTheDocument()
 })
 
 test('the words under the table follow what is found of the cell that they tell of', async () => {
   await open()
   await userEvent.click(chip('Case 1, acks=0', '0.8.1', 'H1'))
   await waitForWorker(() =>
-    expect(document.querySelector('.cell-told')).toHaveTextContent(/is broken: a record that was sent is lost/),
+    expect(document.querySelector('.cell-told')).toHaveTextContent(
+      /is violated in 3 steps .* A record that was sent is lost/,
+    ),
   )
   act(pauseSearches)
 })
@@ -137,13 +140,12 @@ test('the words under the table follow what is found of the cell that they tell 
 test('a finger that points at a broken cell opens nothing: its story has a button', async () => {
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener() {}, removeEventListener() {} }))
   await open()
-  await userEvent.selectOptions(screen.getByLabelText('Release'), 'kafka-0.8.1')
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
-  await waitForWorker(() => expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/is broken/))
+  await waitForWorker(() => expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/is violated/))
   act(pauseSearches)
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
   expect(asked().lab).toBe('client')
-  await userEvent.click(screen.getByText('Open its story'))
+  await userEvent.click(screen.getByText('Open the counterexample'))
   await waitForWorker(() => expect(asked().lab).toBe('replication'))
   vi.unstubAllGlobals()
 })
@@ -163,30 +165,34 @@ function found(row: string, variant: string, history: string, story: NonNullable
 }
 
 test('loss and standstill have signs of their own', async () => {
-  found('The fix: both', 'kafka-2.1', 'H1a', { breaks: 'blocked', order: 'ABC', steps: ['c A', 'd A'] })
+  found('Min ISR 2, clean election', 'kafka-2.1', 'H1a', { breaks: 'blocked', order: 'ABC', steps: ['c A', 'd A'] })
   found('Case 1, acks=1', 'kafka-0.8.1', 'H1', { breaks: 'ackedLoss', order: 'ABC', steps: ['p', 'c A', 'd A'] })
   await open()
-  expect(chip('The fix: both', '2.1 – 3.6', 'H1a')).toHaveTextContent('‖2')
-  expect(chip('The fix: both', '2.1 – 3.6', 'H1a')).toHaveAccessibleName(/writes are blocked .* is not searched here/)
+  expect(chip('Min ISR 2, clean election', '2.1 – 3.6', 'H1a')).toHaveTextContent('‖2')
+  expect(chip('Min ISR 2, clean election', '2.1 – 3.6', 'H1a')).toHaveAccessibleName(
+    /Writes are blocked\. The search does not check/,
+  )
   expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveTextContent('✕3')
 })
 
 test('what was seen on real brokers says by which story, and where they denied it', async () => {
   const w1 = 'p; f B; f B; f C; f C; c A; c B; d A; d B'.split('; ')
   const other = 'p; f C; f B; f B; f C; c A; c B; d A; d B'.split('; ')
-  found('The fix: both', 'kafka-0.9', 'H2', { breaks: 'ackedLoss', order: 'ABC', steps: w1 })
-  found('The fix: both', 'kafka-0.8.2', 'H2', { breaks: 'ackedLoss', order: 'ABC', steps: other })
+  found('Min ISR 2, clean election', 'kafka-0.9', 'H2', { breaks: 'ackedLoss', order: 'ABC', steps: w1 })
+  found('Min ISR 2, clean election', 'kafka-0.8.2', 'H2', { breaks: 'ackedLoss', order: 'ABC', steps: other })
   const g6 = 'p; m B; m C; c A; d A'.split('; ')
-  found('Case 3.2, none may lag', 'kafka-0.8.1', 'H1', { breaks: 'ackedLoss', order: 'ABC', steps: g6 })
+  found('Case 3.2, max lag 0', 'kafka-0.8.1', 'H1', { breaks: 'ackedLoss', order: 'ABC', steps: g6 })
   await open()
-  const own = chip('The fix: both', '0.9 – 0.10', 'H2')
-  expect(own).toHaveAccessibleName(/Seen on real Kafka 0\.9\.0\.1 \(W1\)\./)
+  const own = chip('Min ISR 2, clean election', '0.9 – 0.10', 'H2')
+  expect(own).toHaveAccessibleName(/Reproduced on real Kafka 0\.9\.0\.1 \(W1\)\./)
   expect(own).not.toHaveClass('by-another')
-  const another = chip('The fix: both', '0.8.2', 'H2')
-  expect(another).toHaveAccessibleName(/Seen on real Kafka 0\.8\.2\.2 by another story \(W1: p; f B; .*\)\./)
+  const another = chip('Min ISR 2, clean election', '0.8.2', 'H2')
+  expect(another).toHaveAccessibleName(
+    /Reproduced on real Kafka 0\.8\.2\.2 with a different schedule \(W1: produce a record; let B fetch; .*\)\./,
+  )
   expect(another).toHaveClass('by-another')
-  expect(chip('Case 3.2, none may lag', '0.8.1', 'H1')).toHaveAccessibleName(
-    /by another story \(G6-next-record: .*Not by this story on real Kafka 0\.8\.1\.1 \(G6\): the model answers/,
+  expect(chip('Case 3.2, max lag 0', '0.8.1', 'H1')).toHaveAccessibleName(
+    /with a different schedule \(G6-next-record: .*This schedule does not reproduce it on real Kafka 0\.8\.1\.1 \(G6\)\. The simulator completes/,
   )
 })
 

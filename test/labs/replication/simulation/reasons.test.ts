@@ -158,13 +158,13 @@ test.each<Row>([
 test('a step is told in its order, from the crash to the loss', () => {
   const { played: steps } = playSchedule(partitionInput('kafka-0.8.2', min2), `${copied}; c A; c B; d A; d B`)
   expect(joinDescriptions(steps.at(-1)?.reasons ?? [])).toBe(
-    'The controller takes B for dead. C leads epoch 2 with an empty log. The ISR is C. m0 was acknowledged and is lost: C leads without it.',
+    'The controller marks B as failed. C becomes the leader with an empty log. The leader epoch is 2. The ISR is now [C]. The acknowledged record m0 is lost because the new leader C lacks it.',
   )
 })
 
 test('what keeps writes blocked is told', () => {
   const { played: offline } = playSchedule(partitionInput('kafka-2.1', min2), 'p; s B; s C; c A')
-  expect(offline.at(-1)?.blockedBy).toBe('when every crash is detected, no replica that may lead is up.')
+  expect(offline.at(-1)?.blockedBy).toBe('Writes are blocked because no running replica can be elected.')
   const { played: few } = playSchedule(partitionInput('kafka-0.8.1', { acks: 3 }), 'c A; d A')
-  expect(few.at(-1)?.blockedBy).toContain('the ISR is BC, too few for 3 acknowledgements')
+  expect(few.at(-1)?.blockedBy).toContain('too few replicas remain for acks=3. The ISR is [B, C]')
 })

@@ -16,6 +16,7 @@ import {
 } from '../../../../src/core/trace/trace.ts'
 import { type ReplicationBehaviorId, replicationBehaviors } from '../../../../src/labs/replication/behavior/behavior.ts'
 import { partitionOutcomes } from '../../../../src/labs/replication/results/recordOutcomes.ts'
+import { fullText } from '../../../../src/labs/replication/results/sentences.ts'
 import { readSchedule } from '../../../../src/labs/replication/scenario/scheduleText.ts'
 import { assignments, type PartitionSpec, STEP_MS, unbounded } from '../../../../src/labs/replication/scenario/world.ts'
 import { recordIdSet } from '../../../../src/labs/replication/simulation/log.ts'
@@ -104,10 +105,10 @@ describe('for any schedule', () => {
         const refusal = impossibleReason(partition, s, taken)
         const row = rows[i] as number
         // A step in which Kafka rejects a record is still a valid step.
-        const isRefused = refusal?.startsWith('NOT_ENOUGH_REPLICAS') ?? false
+        const isRefused = refusal?.includes('but min.insync.replicas') ?? false
         expect(kindOf(trace, row)).toBe(refusal === undefined || isRefused ? kind.STEP : kind.SKIPPED)
         if (refusal === undefined) partition.apply(s, taken)
-        else expect(sentence(trace, isRefused ? row + 1 : row)).toContain(refusal)
+        else expect(fullText(trace, isRefused ? row + 1 : row)).toContain(refusal)
       })
     }))
 
@@ -169,7 +170,7 @@ test('a producer that finds no leader is refused by nobody', () => {
   const trace = played(recipe, 'c A; p')
   expect(ruleOf(trace, trace.rows - 1).id).toBe('no-leader-found')
   expect(sentence(trace, trace.rows - 1)).toBe(
-    'Step 2, p: a producer finds no leader and waits; nothing is sent. No leader is up: the crash is not detected yet.',
+    'Step 2: The producer waits for a leader and sends nothing. The leader is down, and a crash is not detected yet.',
   )
 })
 
@@ -187,5 +188,5 @@ test('since 3.7 no more replicas count than there are', () => {
 test('a run ends where its rows do', () => {
   const trace = played(recipe, 'p; f B; f B; f C; f C', 5)
   expect(trace.ended).toBe('rows')
-  expect(sentence(trace, trace.rows - 1)).toBe('The run ends here: it reached its limit of 5 rows.')
+  expect(sentence(trace, trace.rows - 1)).toBe('The run stops at its limit of 5 events.')
 })

@@ -1,7 +1,6 @@
 // Formats the output of a check: the settings, the result, and the shortest counterexample with one line per step.
 
 import { formatCount } from '../../../../core/text/grammar.ts'
-import { formatNumber } from '../../../../core/text/number.ts'
 import { replicationBehaviors } from '../../behavior/behavior.ts'
 import type { CheckInput, CheckResult, Violation } from '../../promises/search.ts'
 import { describeBounds } from '../../promises/table.ts'
@@ -35,7 +34,7 @@ export function formatReport(input: CheckInput, partition: Partition, result: Ch
     describeSpec(question),
     `Bounds: ${describeBounds(question.bounds)}`,
     ...resultLines(question, properties, partition, result),
-    `${formatNumber(result.states)} states, ${formatNumber(result.transitions)} transitions, depth ${result.depth}`,
+    `${formatCount(result.states, 'state')}, ${formatCount(result.transitions, 'transition')}, depth ${result.depth}`,
   ]
   return `${lines.join('\n')}\n`
 }

@@ -144,7 +144,7 @@ function showCounterexample({ cell, history }: PromiseQuery, story: Counterexamp
   const { extras } = usePromises.getState()
   const told = { row: cell.row, release: cell.column.release, history, extras }
   // The counterexample appears in the timeline, far above the tables.
-  goToElement('answer', 'end')
+  goToElement('result')
   void openCounterexample({ ...cell, ...story, title: counterexampleTitle(told, story.breaks, story.steps.length) })
 }
 
