@@ -21,14 +21,14 @@ type Props = {
   /** Set to false if the caller displays the error elsewhere. */
   readonly tellsProblem?: boolean
   /** The id of the element that shows the error in that case. */
-  readonly errorId?: string
+  readonly errorId?: string | undefined
 }
 
 /** Values with more characters than this get a wider field. */
 const LONG_VALUE_LENGTH = 10
 
 /** The validation problem at a path, or undefined if there is none. */
-function useProblem(path: string) {
+export function useProblem(path: string) {
   const error = useAppState((state) => state.draft.invalidInputs[path]?.problem)
   const refused = useAppState((state) =>
     state.notice?.kind === 'refused' ? state.notice.problems.find((problem) => problem.path === path) : undefined,
@@ -79,7 +79,7 @@ export function Field(props: Props) {
           spellCheck={false}
           aria-label={label}
           aria-invalid={problem !== undefined}
-          aria-describedby={problem && (tellsProblem ? id : props.errorId)}
+          aria-describedby={tellsProblem ? problem && id : props.errorId}
           placeholder={placeholder}
           value={error ?? typing ?? shown}
           onFocus={onFocus}
@@ -104,7 +104,9 @@ export function FieldError({ id, path }: { readonly id?: string; readonly path: 
   if (problem === undefined) return null
   return (
     <span className="complaint" id={id} role="alert">
-      {problem.kafka === 'refuses' && <strong>Kafka rejects this value. </strong>}
+      {problem.kafka === 'refuses' && !problem.what.includes('Kafka rejects') && (
+        <strong>Kafka rejects this value. </strong>
+      )}
       {problem.what} {problem.hint}{' '}
       {isInvalid && (
         <button

@@ -1,7 +1,7 @@
 import { formatCount } from '../../core/text/grammar.ts'
 import { labOf } from '../../labs/lab.ts'
 import { panelsOf } from '../../labs/loadPage.ts'
-import { basePresetOf, describePresetChanges, formerPresetOf } from '../../scenario/findPreset.ts'
+import { basePresetOf, differsFromPreset, formerPresetOf } from '../../scenario/findPreset.ts'
 import { focusField } from '../controls/focus.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { navigateToScenario } from '../state/addressBar.ts'
@@ -50,7 +50,7 @@ function Question() {
   // The text changes only after typing has ended, so that the fields below it do not move.
   const scenario = useAppState(({ draft, past, gesture }) => ((gesture && past.at(-1)) || draft).scenario)
   const preset = basePresetOf(scenario)
-  const isEdited = preset && describePresetChanges(preset.scenario, scenario) !== undefined
+  const isEdited = preset && differsFromPreset(preset.scenario, scenario)
   const isFormer = isEdited && formerPresetOf(scenario)?.id === preset.id
   return (
     <>

@@ -55,11 +55,11 @@ test('changes one switch, marks it and runs', async () => {
 
 test('resets a boolean switch and keeps the focus', async () => {
   const user = userEvent.setup()
-  await user.selectOptions(choice('A reset draws jitter, variant B'), 'no')
+  await user.selectOptions(choice('Jitter after a reset, variant B'), 'no')
   expect(knobs(1)).toEqual({ resetDraws: false })
-  await user.click(button('Reset A reset draws jitter of variant B'))
+  await user.click(button('Reset Jitter after a reset of variant B'))
   expect(knobs(1)).toBeUndefined()
-  expect(choice('A reset draws jitter, variant B')).toHaveFocus()
+  expect(choice('Jitter after a reset, variant B')).toHaveFocus()
 })
 
 test('choosing the default of the release removes the override', async () => {
@@ -72,7 +72,7 @@ test('choosing the default of the release removes the override', async () => {
 test('resets all switches of a variant in one undo step', async () => {
   const user = userEvent.setup()
   await user.selectOptions(choice('Node choice, variant B'), 'last visited')
-  await user.selectOptions(choice('Who ends a silent attempt, variant B'), 'none')
+  await user.selectOptions(choice('Setup timeout check, variant B'), 'none')
   await user.click(button('Reset all switches of variant B'))
   expect(knobs(1)).toBeUndefined()
   act(undo)
@@ -83,11 +83,11 @@ test('filters the switches that differ', async () => {
   await userEvent.setup().click(screen.getByRole('checkbox', { hidden: true }))
   expect(rows().map((row) => row.firstChild?.textContent)).toEqual([
     'Node choice',
-    'Who ends a silent attempt',
-    'Growth of waits',
+    'Setup timeout check',
+    'Backoff formula',
     'CHECKING_API_VERSIONS resets the backoff',
-    'A reset draws jitter',
-    'close() leaves a trace (bug)',
+    'Jitter after a reset',
+    'close() leaves a node connecting (bug)',
   ])
 })
 
@@ -102,18 +102,18 @@ test('an early release has different switches', () => {
 
 test('a producer switch can be reset in Connections', async () => {
   act(() => edit((scenario) => setSwitch(scenario, 1, 'producer.mutes', false)))
-  await userEvent.setup().click(button('Reset One request in flight keeps the order of variant B'))
+  await userEvent.setup().click(button('Reset 1 in-flight request preserves order of variant B'))
   expect(knobs(1)).toBeUndefined()
 })
 
-describe('in the lab of records', () => {
+describe('in Requests', () => {
   beforeEach(() => {
     const variants = [variant('Kafka 2.0', '2.0'), variant('Kafka 3.9', '3.9')]
     act(() => void openLab(producerScenario({ calls: [send(100)], variants, faults: [muteAt50] })))
   })
 
   test('producer switches come first, under their own heading', () => {
-    const groups = ['Of the producer', 'Of connections and metadata']
+    const groups = ['Producer', 'Connections and metadata']
     expect(texts().filter((text) => groups.includes(text ?? ''))).toEqual(groups)
     expect(texts()[0]).toBe(groups[0])
     const listed = labOf({ lab: 'requests' }).behavior.switchesOf('3.9').map(wordsOf)
@@ -124,7 +124,7 @@ describe('in the lab of records', () => {
     const user = userEvent.setup()
     const ended = () => variantResultsOf(shown())[1]?.headline
     expect(ended()).toBe(120_101)
-    const select = choice('When a batch is too old, variant B')
+    const select = choice('Batch expiry, variant B')
     expect(select).toHaveDisplayValue('delivery timeout (3.9)')
     await user.selectOptions(select, 'none')
     expect(knobs(1)).toEqual({ 'producer.batchExpiry': 'none' })
@@ -133,7 +133,7 @@ describe('in the lab of records', () => {
     expect(shown().scenario).toBe(asked())
     // The record that delivery.timeout.ms expired now never completes.
     expect(ended()).toBeUndefined()
-    await user.click(button('Reset When a batch is too old of variant B'))
+    await user.click(button('Reset Batch expiry of variant B'))
     expect(knobs(1)).toBeUndefined()
     act(undo)
     expect(knobs(1)).toEqual({ 'producer.batchExpiry': 'none' })
@@ -141,8 +141,8 @@ describe('in the lab of records', () => {
 
   test('marks a switch that a release lacks', () => {
     act(() => edit((scenario) => addVariant(scenario, '0.9')))
-    const row = rows().find((each) => each.firstChild?.textContent === 'A topic not known yet')
+    const row = rows().find((each) => each.firstChild?.textContent === 'Metadata for a new topic')
     expect(within(row?.closest('tr') as HTMLElement).getByText('not in Kafka 0.9')).toBeInTheDocument()
-    expect(choice('When a batch is too old, variant C')).toHaveDisplayValue('from last attempt (0.9)')
+    expect(choice('Batch expiry, variant C')).toHaveDisplayValue('from last attempt (0.9)')
   })
 })

@@ -193,11 +193,11 @@ test.each<readonly [name: string, of: Partial<Fault>, copy: Partial<Fault>]>([
 test('a fault of a missing broker is kept and can be moved', async () => {
   openWith(fault({ node: 9 }))
   const user = userEvent.setup()
-  expect(screen.getByText(/There is no broker 10 now/)).toBeVisible()
+  expect(screen.getByText(/Broker 10 does not exist/)).toBeVisible()
   await user.click(screen.getByRole('button', { expanded: false }))
   await choose('Broker', 'broker 2')(user)
   expect(faults()[0]?.node).toBe(1)
-  expect(screen.queryByText(/There is no broker/)).toBeNull()
+  expect(screen.queryByText(/does not exist/)).toBeNull()
   expect(screen.queryByRole('option', { name: /missing broker/ })).toBeNull()
 })
 

@@ -100,7 +100,7 @@ test('the quorum lab has its own input for voters', async () => {
 test('shows the rejection that an input causes in another setting', async () => {
   open(preset('retries'))
   await retype('Request timeout', '50 s')
-  expect(field('Request timeout')).toHaveAccessibleDescription(/Kafka rejects.*delivery.timeout.ms/)
+  expect(field('Request timeout')).toHaveAccessibleDescription(/delivery.timeout.ms.*Kafka rejects/)
 })
 
 test('a custom scenario lists its changed values first, and keeps the row after a reset', async () => {

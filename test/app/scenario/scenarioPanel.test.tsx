@@ -1,6 +1,6 @@
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { Computing } from '../../../src/app/frame/Computing.tsx'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
 import { AllSettingsHost } from '../../../src/app/scenario/AllSettingsHost.tsx'
@@ -171,6 +171,7 @@ test('undo restores a removed variant and a typed name', async () => {
 
 test('shows a status during a long run', () => {
   vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
   openLab()
   render(<Computing />)
   const quiet = () => expect(screen.getByRole('status')).toBeEmptyDOMElement()
@@ -182,8 +183,7 @@ test('shows a status during a long run', () => {
   act(() => void vi.advanceTimersByTime(300))
   quiet()
   act(() => void vi.advanceTimersByTime(300))
-  expect(screen.getByRole('status')).toHaveTextContent('computing')
+  expect(screen.getByRole('status')).toHaveTextContent('Computing')
   act(() => retryRun())
   quiet()
-  vi.useRealTimers()
 })

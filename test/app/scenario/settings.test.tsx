@@ -40,7 +40,7 @@ async function retype(field: HTMLElement, text: string): Promise<void> {
 
 test('a setting that a release lacks says so in its column', () => {
   const row = screen.getByRole('row', { name: new RegExp(`^${SETUP} not in 2.6`) })
-  expect(within(row).getByText('not in 2.6')).toHaveAttribute('title', expect.stringContaining('came with Kafka 2.7'))
+  expect(within(row).getByText('not in 2.6')).toHaveAttribute('title', expect.stringContaining('added in Kafka 2.7'))
 })
 
 test('a changed setting is marked, counted, and runs', async () => {
@@ -54,7 +54,7 @@ test('a changed setting is marked, counted, and runs', async () => {
 test('the selected setting shows its default, range and help', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('textbox', { name: 'max.block.ms, Kafka 2.6' }))
-  expect(screen.getByText(/How long send\(\) may block/)).toBeVisible()
+  expect(screen.getByText(/How long send\(\) can block/)).toBeVisible()
   expect(screen.getByText(/Default of Kafka 2.6: 60,000 ms/)).toHaveTextContent(/at least 0/)
 })
 
@@ -187,7 +187,7 @@ test('reports a value that the new release rejects', async () => {
   await retype(screen.getByRole('textbox', { name: 'max.in.flight.requests.per.connection, Kafka 2.7' }), '9')
   const before = shown()
   await user.selectOptions(screen.getByRole('combobox', { name: 'Kafka release of variant B' }), '4.1')
-  expect(screen.getByRole('alert')).toHaveTextContent(/refuses more than 5/)
+  expect(screen.getByRole('alert')).toHaveTextContent(/rejects values above 5/)
   expect(shown()).toBe(before)
 })
 

@@ -120,18 +120,18 @@ test('a drag of the latency slider is one step of undo', async () => {
 })
 
 test.each<[string, string, Workload, RegExp]>([
-  ['send()', 'calls send() at 0', { kind: 'send' }, /at most max.block.ms/],
-  ['a client that is not new', 'calls send(), client not new', { kind: 'refresh' }, /has long known its brokers/],
-  ['a leader', 'asks for broker 2, its leader', { kind: 'leader', node: 1 }, /the leader of its partition/],
+  ['send()', 'calls send() on a new producer', { kind: 'send' }, /up to max.block.ms/],
+  ['a client that is not new', 'calls send() with known brokers', { kind: 'refresh' }, /brokers that it already knows/],
+  ['a leader', 'connects to broker 2, its leader', { kind: 'leader', node: 1 }, /the leader of its partition/],
   [
     'something else before it',
-    'calls send(), behind a request for broker 1',
+    'calls send() while connecting to broker 1',
     { kind: 'busy', node: 0 },
-    /something else has asked for one bootstrap server/,
+    /already connecting to a bootstrap server/,
   ],
 ])('selects and explains the application: %s', async (_, choice, workload, help) => {
   const user = userEvent.setup()
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Application' }), 'asks for broker 3, its leader')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Application' }), 'connects to broker 3, its leader')
   await user.selectOptions(screen.getByRole('combobox', { name: 'Application' }), choice)
   expect(asked().world.workload).toEqual(workload)
   expect(screen.getByText(help)).toBeInTheDocument()

@@ -7,7 +7,7 @@ import { type EffectiveValue, effectiveValueOf } from '../../../kafka/settings/v
 import { componentOf, labOf, type SettingMark } from '../../../labs/lab.ts'
 import { setSetting } from '../../../scenario/edit/edit.ts'
 import type { Variant } from '../../../scenario/scenario.ts'
-import { Field } from '../../controls/Field.tsx'
+import { Field, useProblem } from '../../controls/Field.tsx'
 import { formatFieldValue } from '../../controls/values.ts'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
@@ -27,6 +27,7 @@ type CellProps = {
 /** The field or drop-down list for a setting in one variant, with the effective value if it differs. */
 export function SettingCell({ name, variant, index, onFocus }: CellProps) {
   const component = useComponent()
+  const problem = useProblem(settingPath(index, name, component))
   const row = settingOf(variant.kafka, name, component)
   if (row === undefined) return <NotInRelease name={name} variant={variant} />
   const force = effectiveValueOf(variant, name, component)
@@ -45,11 +46,11 @@ export function SettingCell({ name, variant, index, onFocus }: CellProps) {
       <Field
         label={label}
         path={settingPath(index, name, component)}
-        shown={formatFieldValue(value)}
+        shown={String(value)}
         plain={String(value)}
         changed={given !== undefined}
         tellsProblem={false}
-        errorId={`problem-${settingPath(index, name, component)}`}
+        errorId={problem && `problem-${problem.path}`}
         onFocus={onFocus}
         onText={(text) =>
           applySettingInput(

@@ -83,13 +83,30 @@ function switchChips(variant: Variant, index: number): OverrideChip[] {
   })
 }
 
+/** Switch values are stored in links, so they never change. These labels replace the unclear ones. */
+const valueLabels: { readonly [value: string]: string } = {
+  true: 'yes',
+  false: 'no',
+  asked: 'enabled',
+  endless: 'unlimited',
+  'in turn': 'next update',
+  'at once, looked through': 'separate request',
+  'records or mark': 'records or high watermark',
+  'its own': 'Voted',
+  hundreds: '100 ms steps',
+  fifties: '50 ms steps',
+  'fifties less one': '50 ms steps, 1 step fewer',
+}
+
 /** For example, `yes` or `oldest attempt`. */
 export const formatSwitchValue = (value: string | boolean | undefined): string =>
-  value === true ? 'yes' : value === false ? 'no' : String(value)
+  valueLabels[String(value)] ?? String(value)
 
-/** A value such as `last visited` is clear by itself. Booleans and `none` also need the switch's label. */
+/** A value such as `last visited` is clear by itself. Booleans, `none` and relabeled values also need the switch's label. */
 const shortSwitchText = (name: SwitchName, value: string | boolean | undefined): string =>
-  typeof value === 'string' && value !== 'none' ? value : `${switchNamed(name).label}: ${formatSwitchValue(value)}`
+  typeof value === 'string' && value !== 'none' && !(value in valueLabels)
+    ? value
+    : `${switchNamed(name).label}: ${formatSwitchValue(value)}`
 
 /**
  * A name that describes the overrides, such as `Kafka 2.7, last visited`. Undefined if there are none, the current name

@@ -27,15 +27,15 @@ function open(scenario: Scenario = records) {
 const selector = () => screen.getByRole('combobox', { name: 'Client' })
 const heading = () => screen.getByRole('heading', { name: /^Application/ })
 
-test('who the application is stands under its heading, and nowhere else', () => {
+test('the client selector is in the Application section', () => {
   open()
   expect(heading().closest('section')).toContainElement(selector())
   expect(screen.getAllByRole('combobox', { name: 'Client' })).toHaveLength(1)
 })
 
 test.each([
-  ['consumer', 'is a consumer, and calls partitionsFor()', 'partitionsFor()'],
-  ['admin', 'is an admin client, and calls listTopics()', 'listTopics()'],
+  ['consumer', 'calls partitionsFor() on a consumer', 'partitionsFor()'],
+  ['admin', 'calls listTopics() on an admin client', 'listTopics()'],
 ] as const)('another client, %s, runs at once, and the focus stays on the selector', async (kind, choice, call) => {
   const user = userEvent.setup()
   open()
@@ -50,7 +50,7 @@ test.each([
   expect(asked().world).toEqual(records.world)
 })
 
-test('and back to a producer, which sends a record', async () => {
+test('switching back to a producer sends a record', async () => {
   const user = userEvent.setup()
   open(presetScenario('mute-call'))
   await user.selectOptions(selector(), 'sends records')
@@ -58,7 +58,7 @@ test('and back to a producer, which sends a record', async () => {
   expect(selector()).toHaveFocus()
 })
 
-test('a client that has long known its brokers is told by a tick', async () => {
+test('a checkbox sets whether the brokers are known', async () => {
   const user = userEvent.setup()
   open(presetScenario('mute-call'))
   const known = screen.getByRole('checkbox', { name: 'The client already knows the brokers' })
@@ -68,7 +68,7 @@ test('a client that has long known its brokers is told by a tick', async () => {
   expect(known).toBeChecked()
 })
 
-test('a timeout that the call brings along bounds it, and is taken out again with its text', async () => {
+test('sets and clears the timeout of the call', async () => {
   const user = userEvent.setup()
   open(presetScenario('mute-call'))
   const timeout = screen.getByRole('textbox', { name: 'Timeout of the Rename toself' })
@@ -79,7 +79,7 @@ test('a timeout that the call brings along bounds it, and is taken out again wit
   expect(asked().world.workload).toEqual({ kind: 'consumer', known: false })
 })
 
-test('what is no length is said at the field, and the last good question stays', async () => {
+test('an invalid timeout shows an error and changes nothing', async () => {
   const user = userEvent.setup()
   open(presetScenario('mute-call'))
   const timeout = screen.getByRole('textbox', { name: 'Timeout of the Rename toself' })
@@ -88,7 +88,7 @@ test('what is no length is said at the field, and the last good question stays',
   expect(asked().world.workload).toEqual({ kind: 'consumer', known: false })
 })
 
-test('settings of memory say that they do nothing while records have no size, and lead to that field', async () => {
+test('memory settings link to the record size if it is not set', async () => {
   const user = userEvent.setup()
   openLab(records)
   render(

@@ -123,7 +123,7 @@ test('records go to one partition or round-robin', async () => {
   expect(calls()[1]).toEqual({ at: 0, what: 'send', partition: 2, count: 10, every: 100 })
   await user.clear(screen.getByRole('textbox', { name: 'Partition' }))
   await user.type(screen.getByRole('textbox', { name: 'Partition' }), '4')
-  expect(screen.getByText(/There is no partition 4/)).toBeVisible()
+  expect(screen.getByText(/partition 4 does not exist/)).toBeVisible()
 })
 
 test('edits the batch limit, known topic and metadata delay', async () => {

@@ -38,12 +38,12 @@ test('X2: a request timeout above the delivery timeout is rejected at both field
   expect(producer()).toEqual({ 'delivery.timeout.ms': 40_000, 'request.timeout.ms': 50_000 })
   expect(shown()).toBe(before)
   expect(screen.getByRole('alert')).toHaveTextContent(
-    /Kafka rejects this.*less than linger\.ms \+ request\.timeout\.ms, which is 50000/,
+    /Kafka rejects values below linger\.ms \+ request\.timeout\.ms \(50000\)/,
   )
   const notes = screen.getAllByRole('note')
   // One note each for request.timeout.ms and linger.ms, because the rule involves both.
   expect(notes).toHaveLength(2)
-  expect(notes[0]).toHaveTextContent(/delivery\.timeout\.ms: Kafka refuses less than/)
+  expect(notes[0]).toHaveTextContent(/delivery\.timeout\.ms in Kafka 3.9: Kafka rejects values below/)
   await user.click(within(notes[0] as HTMLElement).getByRole('button', { name: 'Go to the setting' }))
   expect(field('delivery.timeout.ms')).toHaveFocus()
   set('request.timeout.ms', '30000')
@@ -58,22 +58,24 @@ test('X2: both fields explain a raised delivery timeout', async () => {
   await user.click(field('request.timeout.ms'))
   expect(screen.getByText(/Kafka raises delivery\.timeout\.ms to 130000/)).toBeVisible()
   await user.click(field('delivery.timeout.ms'))
-  expect(screen.getByText(/^Raised to linger\.ms \+ request\.timeout\.ms/)).toBeVisible()
+  expect(screen.getByText(/^Kafka raises this setting to linger\.ms \+ request\.timeout\.ms/)).toBeVisible()
 })
 
 test('X6: both fields explain that retries=0 disables idempotence', async () => {
   const user = userEvent.setup()
   set('retries', '0')
   await user.click(field('retries'))
-  expect(screen.getByText(/With 0, Kafka switches idempotence off/)).toBeVisible()
+  expect(screen.getByText(/With 0, Kafka disables idempotence/)).toBeVisible()
   await user.click(screen.getByRole('combobox', { name: `enable.idempotence, ${K39}` }))
-  expect(screen.getByText(/^Switched off by retries/)).toBeVisible()
+  expect(screen.getByText(/^Kafka disables idempotence because of retries/)).toBeVisible()
 })
 
 test('X6: explicit idempotence rejects retries=0 at both fields', async () => {
   const user = userEvent.setup()
   set('retries', '0')
   await user.selectOptions(screen.getByRole('combobox', { name: `enable.idempotence, ${K39}` }), 'true')
-  expect(screen.getByRole('alert')).toHaveTextContent(/Kafka refuses 0 with enable\.idempotence=true/)
-  expect(screen.getByRole('note')).toHaveTextContent(/retries: Kafka refuses 0 with enable\.idempotence=true/)
+  expect(screen.getByRole('alert')).toHaveTextContent(/Kafka rejects 0, because enable\.idempotence=true/)
+  expect(screen.getByRole('note')).toHaveTextContent(
+    /retries in Kafka 3.9: Kafka rejects 0, because enable\.idempotence=true/,
+  )
 })

@@ -93,7 +93,7 @@ test('the form has no client fields', async () => {
     .getAllByRole('option')
     .map((option) => option.textContent)
   expect(labels.slice(0, 9)).toEqual(['3.7', '3.8', '3.9.0', '3.9.1', '4.0', '4.1', '4.2', '4.3', '4.4'])
-  expect(labels.slice(9).join()).toMatch(/3.3 to 3.6: Not recorded/)
+  expect(labels.slice(9).join()).toMatch(/3.3 to 3.6: There are no recordings/)
 })
 
 test('a fault has two ends, a message and a number', async () => {
@@ -132,18 +132,16 @@ function Rows() {
 test('groups the timeout checks of equal variants', () => {
   render(<AdvicePanel />)
   const advice = screen.getByRole('region', { name: /Timeout checks/ })
-  expect(advice).toHaveTextContent(/F 2000 is more than W 500 \+ 10 there \+ 10 back = 520 ms: 1480 ms to spare/)
-  expect(advice).toHaveTextContent(
-    /One Fetch, or one answer, lost for good: does not fit\. Q 2000 is not less than F − W − round trip = 1480 ms/,
-  )
+  expect(advice).toHaveTextContent(/An idle Fetch takes 520 ms.*2000 ms leaves a margin of 1480 ms/)
+  expect(advice).toHaveTextContent(/A follower tolerates 1 lost Fetch or response: failed\. [^.]*2000 ms.*1480 ms/)
   expect(within(advice).getAllByRole('group')).toHaveLength(8)
 })
 
 test('marks settings against the proposed minimum', () => {
   act(() => openLab(presetScenario('below-the-bound')))
   render(<Settings />)
-  expect(screen.getByText('KIP-1236 refuses')).toBeVisible()
-  expect(screen.getAllByText('KIP-1236 lets through').length).toBeGreaterThan(0)
+  expect(screen.getByText('KIP-1236 rejects')).toBeVisible()
+  expect(screen.getAllByText('KIP-1236 accepts').length).toBeGreaterThan(0)
   act(() =>
     edit((scenario) => ({ ...scenario, world: { ...scenario.world, workload: { kind: 'quorum', start: 'steady' } } })),
   )
