@@ -55,6 +55,3 @@ export function differsFromPreset(preset: Scenario, scenario: Scenario): boolean
   const unnamed = ({ variants }: Scenario) => JSON.stringify(variants.map(({ name: _, ...variant }) => variant))
   return !sameWorld(preset, scenario) || unnamed(preset) !== unnamed(scenario)
 }
-
-export const describePresetChanges = (preset: Scenario, scenario: Scenario): true | undefined =>
-  differsFromPreset(preset, scenario) || undefined
