@@ -3,22 +3,12 @@
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 
-/** Runs in the page. After each run the page computes 50 random seeds, which takes about a fifth of a test's time. */
-function limitSeeds(): void {
-  const post = Worker.prototype.postMessage
-  Worker.prototype.postMessage = function (message) {
-    post.call(this, message.kind === 'seeds' ? { ...message, seeds: 2 } : message)
-  }
-}
-
-/** Opens a link and waits until the timeline is drawn. Tests that look at the spread over seeds set `allSeeds`. */
-export async function openLab(page: Page, link = '', { allSeeds = false } = {}): Promise<void> {
-  if (!allSeeds) await page.addInitScript(limitSeeds)
+/** Opens a link and waits until the timeline is drawn. */
+export async function openLab(page: Page, link = ''): Promise<void> {
   // Changing only the fragment would not reload the page, so the previous scenario would remain briefly.
   if (page.url() !== 'about:blank') await page.goto('about:blank')
   await page.goto(link === '' ? '/' : `/#${link}`)
   await expect(page.locator('html')).toHaveAttribute('data-ready', '1')
-  await expect(page.getByRole('region', { name: 'Verdicts' }).getByRole('article').first()).toBeVisible()
 }
 
 /** Waits until the timeline reflects every accepted edit. */
@@ -42,8 +32,8 @@ export const setting = (page: Page, key: string, variant: string) =>
   page.getByRole('textbox', { name: `${key}, ${variant}` })
 
 export const SETUP = 'socket.connection.setup.timeout.ms'
-export const OLD = 'Kafka 2.6, kernel-bound'
-export const NEW = 'Kafka 2.7, KIP-601'
+export const OLD = 'Kafka 2.6'
+export const NEW = 'Kafka 2.7'
 
 /** The timeline's pixels as a string, for detecting changes. */
 export const pixels = (page: Page) =>

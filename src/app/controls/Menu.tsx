@@ -62,6 +62,8 @@ export function Menu({ label, button, className, children }: MenuProps) {
           popover={'showPopover' in document.body ? 'manual' : undefined}
           aria-label={label}
           ref={panel}
+          // A click on a label focuses the nearest focusable ancestor first. That must be inside the menu.
+          tabIndex={-1}
           onKeyDown={onKeyDown}
         >
           {children(close)}
