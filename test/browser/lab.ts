@@ -1,7 +1,7 @@
 // Page helpers for the browser tests.
 
 import AxeBuilder from '@axe-core/playwright'
-import { expect, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 
 /** Opens a link and waits until the timeline is drawn. */
 export async function openLab(page: Page, link = ''): Promise<void> {
@@ -23,11 +23,48 @@ export async function pictured(page: Page): Promise<void> {
 export const framesLater = (page: Page) =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 
-/** The headline figure of a variant's result, such as `20.30 s`. */
-export const figure = (page: Page, variant: string) =>
-  page.getByRole('article', { name: variant }).getByTitle('Show the moment')
+export const headline = (page: Page) => page.locator('h1')
 
-/** The input field of a setting in a variant. */
+/** The band of the variant with exactly this name. */
+export const band = (page: Page, variant: string) =>
+  page.locator('.band', { has: page.getByText(variant, { exact: true }) })
+
+/** The result in a variant's band. It has non-breaking spaces, so a regular expression needs `\s`. */
+export const figure = (page: Page, variant: string) => band(page, variant).locator('.band-result > strong')
+
+/** Clicks an entry of the main menu. */
+export async function chooseFromMenu(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Menu', exact: true }).click()
+  await page.getByRole('group', { name: 'Menu', exact: true }).getByRole('button', { name }).click()
+}
+
+/** Opens the "All settings" dialog and returns it. Its "Done" button closes it. */
+export async function openAllSettings(page: Page): Promise<Locator> {
+  const link = page.getByRole('button', { name: 'All settings', exact: true })
+  if (await link.isVisible()) await link.click()
+  else await chooseFromMenu(page, 'All settings')
+  const dialog = page.getByRole('dialog', { name: 'All settings' })
+  await dialog.waitFor()
+  return dialog
+}
+
+/** Opens a section below the timeline and returns it when its contents have loaded. */
+export async function openSection(page: Page, title: string): Promise<Locator> {
+  const section = page.locator('.sections > section').and(page.getByRole('region', { name: title }))
+  const button = section.locator('> h2 > button')
+  if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click()
+  await section.locator('.section-body:not(:has(.section-loading))').waitFor()
+  return section
+}
+
+/** Opens the timeline's View menu, unless it is open, and returns it. */
+export async function openViewMenu(page: Page): Promise<Locator> {
+  const menu = page.getByRole('group', { name: 'View', exact: true })
+  if (!(await menu.isVisible())) await page.getByRole('button', { name: 'View', exact: true }).click()
+  return menu
+}
+
+/** The input field of a setting in a variant, in the "All settings" dialog. */
 export const setting = (page: Page, key: string, variant: string) =>
   page.getByRole('textbox', { name: `${key}, ${variant}` })
 
