@@ -20,7 +20,7 @@ import { mainEventOfStep } from './results/mainEvent.ts'
 import { describePartitionPreset } from './results/presetSummaries.ts'
 import { stepName, stepOfInstant } from './results/recordOutcomes.ts'
 import { partitionDifference, partitionResult } from './results/result.ts'
-import { fullText, INITIAL_STATE_TEXT, sentence } from './results/sentences.ts'
+import { describeRow, fullText, INITIAL_STATE_TEXT, sentence } from './results/sentences.ts'
 import { topicOf, topics } from './results/topics.ts'
 import { partitionInputOf } from './scenario/compile.ts'
 import { replicationOf } from './scenario/edit.ts'
@@ -110,7 +110,11 @@ const events: LabEvents = {
   causes: partitionCauses,
   decided(trace, row, scenario, variant) {
     const rule = decidingRule(trace, row)
-    return withSetting({ owner: rule.owner, rule }, (key) => settingValue(scenario, variant, key))
+    // The panel shows the text of the event's own rule, which is not always the deciding one.
+    const details = rule === effectiveRule(trace, row) ? describeRow(trace, row)[1] : partitionRuleText(rule).says
+    return withSetting({ owner: rule.owner, rule, ...(details && { says: [details] }) }, (key) =>
+      settingValue(scenario, variant, key),
+    )
   },
   ruleText: (trace, row) => partitionRuleText(effectiveRule(trace, row)),
   deciders: {

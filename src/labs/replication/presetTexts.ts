@@ -11,7 +11,7 @@ const FAILING = 'Writes fail'
 export const presetTexts = {
   'kafka-1555-case-1': {
     title: 'The leader crashes before followers copy a record',
-    question: 'Which acks values lose the record?',
+    question: 'Which acks value tolerates a leader crash?',
     next: 'Let B fetch twice before the crash. Then acks=1 keeps the record.',
     problem: LOST,
     keywords: ['KAFKA-1555 case 1', 'data loss', 'NetworkException'],

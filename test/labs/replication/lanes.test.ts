@@ -27,7 +27,7 @@ const lane = ({ lanes }: LaneGroup, id: string): Lane | undefined => lanes.find(
 describe('the loss of KIP-101 in 0.8.2', () => {
   const group = lanesOf('kip-101-two-crashes', 1)
 
-  test('the producer, the controller and a lane a replica, in steps', () => {
+  test('the producer, the controller and each replica have a lane', () => {
     expect(group.lanes.map(({ id, name, role }) => [id, name, role].join(' ').trim())).toEqual([
       'producer Producer summary',
       'controller Controller detail',
@@ -49,14 +49,14 @@ describe('the loss of KIP-101 in 0.8.2', () => {
       '9-10 m0 lost (failed)',
     ]))
 
-  test('who leads, and who is in sync', () =>
+  test('the controller lane shows the leader and the ISR', () =>
     expect(marks(lane(group, 'controller'), 'span')).toEqual([
       '0-8 leader A · epoch 0 · ISR [A, B, C]',
       '8-9 leader B · epoch 1 · ISR [B, C]',
       '9-10 leader C · epoch 2 · ISR [C]',
     ]))
 
-  test('a replica: its place, its log with LEO and HW, and what happened to it', () => {
+  test('a replica lane shows its role, log and events', () => {
     expect(marks(lane(group, 'broker C'), 'span')).toEqual([
       '0-9 in sync',
       '9-10 leader',
@@ -73,12 +73,12 @@ describe('the loss of KIP-101 in 0.8.2', () => {
     expect(marks(lane(group, 'producer'), 'band')).toEqual(['7-10 writes blocked']))
 })
 
-test('a refused write is a dot, and no record', () => {
+test('a rejected write is not shown as a record', () => {
   const group = lanesOf('min-isr-rejects', 2)
   expect(marks(lane(group, 'producer'), 'span')).toEqual(['5-9 rejected'])
 })
 
-test('a write that finds no leader is refused by nobody', () =>
+test('a write without a leader is not shown as rejected', () =>
   expect(marks(lane(lanesOf('unclean-election', 1), 'producer'), 'span')).toContain('6-11 no leader'))
 
 test('with acks=0 a record is sent, and never acknowledged', () => {
@@ -87,12 +87,12 @@ test('with acks=0 a record is sent, and never acknowledged', () => {
   expect(marks(producer, 'span').slice(0, 3)).toEqual(['1-3 m0 · sent', '3-4 m0 lost', '4-7 m1 · sent'])
 })
 
-test('an error after the append, and an answer that never comes', () => {
+test('an error after the append and an unknown outcome have labels', () => {
   expect(marks(lane(lanesOf('not-enough-after-append', 0), 'producer'), 'span')).toContain('3-9 m0 · failed')
   expect(marks(lane(lanesOf('zombie-leader', 2), 'producer'), 'span')).toContain('9-14 m1 · unknown')
 })
 
-test('out of the ISR, and eligible all the same', () => {
+test('an eligible replica outside the ISR has a label', () => {
   const group = lanesOf('eligible-leader-replicas', 3)
   expect(marks(lane(group, 'broker C'), 'span')).toEqual(
     expect.arrayContaining(['0-3 in sync', '3-5 eligible', '5-10 leader']),

@@ -37,7 +37,7 @@ test.each<[id: string, says: string]>([
   ['zombie-leader', 'Variants A and B: m1 is lost at step 10. B is elected without it in a clean election. Variants C and D: m0 is not lost. m1 is never acknowledged.'],
 ])('%s', (id, says) => expect(answer(id)).toBe(says))
 
-test('another world and another setting have another answer', () => {
+test('the summary follows edits', () => {
   const joins = setReplication(presetScenario('kafka-1555-case-3-1'), { schedule: 'c C; d C; r C; fl C; c A; d A' })
   expect(answer('kafka-1555-case-3-1', joins)).toBe(
     'Yes. Variants A, B and C: At step 4, C joins the ISR, which is now [A, B, C].',

@@ -50,16 +50,16 @@ const lessons: readonly Lesson[] = [
   ['zombie-leader', 'acks=1 loses, acks=all never promised it', ['m0 kept, m1 lost at 10', 'm0 kept, m1 lost at 10', 'm0 kept', 'm0 kept']],
 ]
 
-test('every preset is a lesson here', () =>
+test('every preset has expected outcomes', () =>
   expect(lessons.map(([id]) => id)).toEqual(partitionPresets.map(({ id }) => id)))
 
-describe('what each variant comes to', () => {
+describe('the outcome of each variant', () => {
   test.each(lessons)('%s: %s', (id, _, expected) => expect(outcomes(of(id))).toEqual(expected))
 })
 
 const scheduled = (id: string, schedule: string): Scenario => setReplication(of(id), { schedule })
 
-describe('the hints lead where they say', () => {
+describe('the things to try have the stated effect', () => {
   // biome-ignore format: a case is one line.
   test.each<[id: string, says: string, scenario: () => Scenario, outcomes: readonly string[]]>([
     ['kafka-1555-case-1', 'B has it before the crash', () => scheduled('kafka-1555-case-1', 'p; f B; f B; c A; d A'), ['m0 kept', 'm0 kept', 'nothing acknowledged, blocked from 4', 'nothing acknowledged']],

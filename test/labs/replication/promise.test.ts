@@ -88,7 +88,7 @@ test.each(quick.map((cell) => [`row ${cell.row}, ${cell.column}`, cell] as const
   expect(endOf(input, found)).toEqual({ refused: undefined, verdict: true })
 })
 
-test('a promise with too little room stays undecided', () => {
+test('a promise is undecided at the state limit', () => {
   const cell = recorded.cells.find(({ column, row }) => column === 'H2a' && row === 19)!
   expect(decided({ ...orderOf(cell), statesMax: 1000 })).toMatchObject({ verdict: 'undecided' })
 })

@@ -6,7 +6,7 @@ import { limits } from '../../../src/scenario/scenario.ts'
 
 const many = { records: 3, slowDrops: 2, preferredMoves: 1, crashMayLoseLog: true }
 
-test('the title of each story says what was asked, and within which bounds', () => {
+test('a counterexample title encodes its query and bounds', () => {
   for (const row of promiseRows)
     for (const { release } of promiseColumns)
       for (const history of historyClasses)
@@ -20,7 +20,7 @@ test('the title of each story says what was asked, and within which bounds', () 
         }
 })
 
-test('as it reads', () => {
+test('the wording of a title and its explanation', () => {
   const row = promiseRows.find(({ name }) => name === 'Unclean election off')!
   const history = historyClasses.find(({ name }) => name === 'H1a')!
   const title = counterexampleTitle(

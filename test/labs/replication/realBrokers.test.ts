@@ -48,7 +48,7 @@ test.each(realRuns.map((run) => [`${run.release} ${run.name}`, run] as const))('
   expect(runsOfSchedule(askedOf(run), run.order, run.schedule.replaceAll('; ', ';\n'))).toContain(run)
 })
 
-test('who goes on after a recorded schedule is told how far it was seen, by the longest one', () => {
+test('a longer schedule matches its longest recorded prefix', () => {
   const w7 = realRuns.find(({ name, release }) => name === 'W7' && release === '4.3.1')!
   const further = `${w7.schedule}; f B; p`
   expect(runsOfSchedule(askedOf(w7), w7.order, further)).toEqual([w7])

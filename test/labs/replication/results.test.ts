@@ -25,8 +25,8 @@ const verdict = (id: string, variant: number) => {
   return variantResult(traces[variant] as Trace, scenario, variant)
 }
 
-describe('a verdict counts acknowledged records that are lost', () => {
-  test('one of one, by which step and why', () => {
+describe('a result counts lost acknowledged records', () => {
+  test('a loss has a step and a cause', () => {
     const { headline, unit, of, row, sentence, tone } = verdict('kip-101-two-crashes', 1)
     expect([headline, unit, of, tone]).toEqual([1, 'of 1 acknowledged', 'lost', 'bad'])
     expect(toPlainText(sentence)).toBe(
@@ -35,7 +35,7 @@ describe('a verdict counts acknowledged records that are lost', () => {
     expect(row).toBe(rowOf(asked('kip-101-two-crashes').traces[1] as Trace, ACKED_LOST))
   })
 
-  test('with acks=0 they were sent, and nobody acknowledged them', () => {
+  test('with acks=0 records are called sent', () => {
     const { unit, sentence: says } = verdict('kafka-1555-case-1', 0)
     expect(unit).toBe('of 2 sent')
     expect(toPlainText(says)).toMatch(/^m0 is sent at step 1\. .* m0 is lost at step 3\./)
@@ -52,7 +52,7 @@ describe('a verdict counts acknowledged records that are lost', () => {
     expect(verdict('kip-101-two-crashes', 0).word).toBeUndefined()
   })
 
-  test('a standstill stands in its place, and nothing acknowledged is no number', () => {
+  test('blocked writes or no acknowledgments replace the count', () => {
     expect(verdict('kip-101-two-crashes', 3)).toMatchObject({
       word: 'blocked',
       of: 'from step 7',
@@ -61,7 +61,7 @@ describe('a verdict counts acknowledged records that are lost', () => {
     expect(verdict('kafka-1555-case-2', 2)).toMatchObject({ word: '0', of: 'acknowledged' })
   })
 
-  test('what is open is neither good nor bad', () => {
+  test('an unknown outcome has no tone', () => {
     const { tone, callerTone } = verdict('kafka-1555-case-2', 2)
     expect([tone, callerTone]).toEqual([undefined, undefined])
   })
@@ -80,7 +80,7 @@ describe('a verdict counts acknowledged records that are lost', () => {
     expect(toPlainText(verdict(id, variant).caller)).toBe(caller))
 })
 
-test('a difference counts records, and tells both', () => {
+test('a difference counts records and describes both variants', () => {
   const { scenario, traces } = asked('kip-101-two-crashes')
   const gap = variantDifference(scenario, traces, 2, 3)
   expect(gap).toMatchObject({ ms: 1, unit: 'fewer', words: ['lost', 'lost'] })
@@ -89,7 +89,7 @@ test('a difference counts records, and tells both', () => {
   )
 })
 
-test('writes that go on are a difference, too, and where both differ it counts more', () => {
+test('blocked writes add to a difference', () => {
   const { scenario, traces } = asked('eligible-leader-replicas')
   expect(variantDifference(scenario, traces, 2, 3)).toMatchObject({ ms: 0, word: 'writes continue', tells: 1 })
   expect(variantDifference(scenario, traces, 0, 1)).toMatchObject({ ms: 0, tells: 0 })
@@ -101,7 +101,7 @@ test('writes that go on are a difference, too, and where both differ it counts m
   })
 })
 
-test('where nothing is lost and nothing stands still, a record more that is acknowledged is the difference', () => {
+test('without failures, the difference counts acknowledged records', () => {
   const { scenario, traces } = asked('not-enough-after-append')
   expect(variantDifference(scenario, traces, 1, 2)).toMatchObject({
     ms: -1,
@@ -115,7 +115,7 @@ test('where nothing is lost and nothing stands still, a record more that is ackn
   )
 })
 
-test('where real brokers came to another end, the verdict says so', () => {
+test('a result mentions real brokers that differ', () => {
   const scenario = presetOfLink('k1555-32', 1)!.scenario
   const [trace] = tracesOf(scenario)
   expect(toPlainText(variantResult(trace!, scenario, 0).caller)).toBe(
@@ -151,7 +151,7 @@ describe('the setting that decides, by its name in the release', () => {
   })
 })
 
-test('two variants part at a step', () => {
+test('the first difference is at a step', () => {
   const { scenario, traces } = asked('kip-101-two-crashes')
   const comparison = new Comparison(traces[2] as Trace, traces[3] as Trace)
   comparison.advance()
@@ -160,14 +160,14 @@ test('two variants part at a step', () => {
   )
 })
 
-test('where a question has no answer of its own, it begins with the figures of all', () => {
+test('the default summary describes all variants', () => {
   const { scenario, traces } = asked('kafka-1555-case-3-2')
   expect(toPlainText(answerOf('', scenario, traces)[0] ?? [])).toBe(
     'Variants A and B: m0 and m1 are lost at step 6. B is elected without them in an unclean election. Variant C: m0 and m1 are not lost. Writes are blocked from step 5 to the end. Variant D: No record is acknowledged. A write is rejected at step 4. Writes are blocked from step 5 to the end.',
   )
 })
 
-test('the answer says what the schedule could not do', () => {
+test('the explanation gives the reason for a skipped step', () => {
   const { scenario, traces } = asked('unclean-election')
   expect(toPlainText(answerOf('unclean-election', scenario, traces)[2] ?? [])).toBe(
     'Kafka 0.8.2, clean election: m0 is acknowledged at step 3. m0 is not lost. A write finds no leader at step 6. Writes are blocked from step 4 to step 9. This variant skips 3 steps, starting with step 7. Step 7, "let C fetch", is skipped. The partition has no leader.',
@@ -175,7 +175,7 @@ test('the answer says what the schedule could not do', () => {
 })
 
 describe('why', () => {
-  test('a loss goes back to the election, the cut before it, the crash, and the promise', () => {
+  test('the causes of a loss include the election, truncation, crashes and acknowledgment', () => {
     const trace = asked('kip-101-two-crashes').traces[1] as Trace
     const says = causesOf(trace, rowOf(trace, ACKED_LOST)).map((reason) => toPlainText(reason.says))
     const expected = [
@@ -188,8 +188,6 @@ describe('why', () => {
       'B crashes.',
       'A crashes.',
       'm0 is acknowledged.',
-      'The high watermark of A advances from 0 to 1.',
-      'C fetches from offset 1.',
     ]
     expect(says).toEqual(expected)
   })

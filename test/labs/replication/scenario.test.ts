@@ -75,7 +75,7 @@ describe('a partition has three replicas, and nothing else of a world', () => {
     expect(problems({ nodes: [{ ...nodes[0], name: 'Z' }, nodes[1], nodes[2]] })).toEqual(['world.nodes.0.name'])
   })
 
-  test('what goes wrong is a step, and no fault', () =>
+  test('faults are rejected', () =>
     expect(problems({ faults: [{ at: 0, kind: 'stop', node: 0, on: true }] })).not.toEqual([]))
 
   test('a variant has no world of its own', () => {
@@ -83,7 +83,7 @@ describe('a partition has three replicas, and nothing else of a world', () => {
     expect(parse({ ...start, variants })).toHaveProperty('problems')
   })
 
-  test('it is no question of another lab', () =>
+  test('another lab rejects the workload', () =>
     expect(parse({ ...start, lab: 'quorum' })).toMatchObject({ problems: [{ path: 'world.workload.kind' }] }))
 })
 
@@ -100,7 +100,7 @@ function questionOf(...of: Parameters<typeof variant>): PartitionSpec {
   return input.partition.question
 }
 
-describe('a variant becomes a question to the step machine', () => {
+describe('a variant compiles to a partition spec', () => {
   // biome-ignore format: a case is one line.
   test.each<[says: string, asked: Parameters<typeof variant>, config: object]>([
     ['0.8.1 has neither setting', ['0.8.1'], { acks: 0, 'min.insync.replicas': 1, 'unclean.leader.election.enable': true, 'replica.lag.max.messages': 4000 }],
@@ -119,7 +119,7 @@ describe('a variant becomes a question to the step machine', () => {
     expect([isOn('4.0', { [feature]: '1' }), isOn('4.1', { [feature]: '0' })]).toEqual([true, false])
   })
 
-  test('a knob that is turned counts', () => {
+  test('a changed behavior switch is applied', () => {
     const turned = setSwitch(start, 1, 'truncation', 'common prefix')
     expect(parse(turned)).toEqual({ scenario: turned })
     expect(runInputOf(turned, 1)).toMatchObject({ partition: { question: { knobs: { truncation: 'common prefix' } } } })
@@ -181,8 +181,8 @@ const asked: fc.Arbitrary<Scenario> = fc
     return kafka === '0.8.1' ? scenario : edit.setSetting(scenario, 0, 'min.insync.replicas', minIsr)
   })
 
-describe('it travels', () => {
-  test('every question is read as it is written, and by a link', () =>
+describe('serialization', () => {
+  test('every scenario survives parsing and a link', () =>
     fc.assert(
       fc.property(asked, (scenario) => {
         expect(parse(scenario)).toEqual({ scenario })

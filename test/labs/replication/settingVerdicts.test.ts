@@ -58,7 +58,7 @@ test.each(partitionReleases.map(({ id, settingsRelease }) => [id, settingsReleas
   },
 )
 
-describe('each offered release says what it said when asked', () => {
+describe('validation matches the recordings of each release', () => {
   test('there are cases', () => expect(cases.length).toBeGreaterThan(30))
 
   test.each(cases.map((each) => [each.id, each] as const))('%s', (_, { input, verdicts }) => {

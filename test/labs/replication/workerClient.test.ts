@@ -26,12 +26,12 @@ function stopped(first?: PartitionResponse): string {
   return last?.kind === 'failed' ? last.message : ''
 }
 
-test('one that never came was not short of memory', () => {
+test('a worker that did not start reports a load error', () => {
   expect(stopped()).toContain('The worker’s script could not be loaded. Check your network connection.')
   expect(stopped()).not.toContain('memory')
 })
 
-test('one that worked before perhaps was', () => {
+test('a worker that stopped may have run out of memory', () => {
   expect(
     stopped({ kind: 'progress', id: 1, progress: { states: 1, transitions: 0, depth: 0, frontier: 1 } }),
   ).toContain('The worker stopped. It may have run out of memory.')

@@ -1,8 +1,8 @@
 import { formatCount } from '../../../core/text/grammar.ts'
+import { nameVariants } from '../results/variantLetters.ts'
 import { scheduleInWords } from '../scenario/scheduleText.ts'
 import './schedule.css'
 import { useId, useState } from 'react'
-import { Badge } from '../../../app/controls/Badge.tsx'
 import { FieldError } from '../../../app/controls/Field.tsx'
 import { RichTextView } from '../../../app/controls/RichTextView.tsx'
 import { endGesture } from '../../../app/state/edits.ts'
@@ -74,7 +74,7 @@ function SkippedSteps() {
     <div role="status">
       {all.slice(0, MAX_LISTED).map(({ says, row, variants }) => (
         <p key={says} className="quiet kind-help">
-          {variants.length < run.answers.length && variants.map((variant) => <Badge key={variant} index={variant} />)}{' '}
+          {variants.length < run.answers.length && `In ${nameVariants(variants)}: `}
           <RichTextView richText={[linkedText(says, row)]} onRow={() => selectEvent(variants[0] ?? 0, row)} />
         </p>
       ))}

@@ -1,9 +1,8 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
-import { Badge } from '../../../app/controls/Badge.tsx'
 import { Icon } from '../../../app/controls/Icon.tsx'
 import { letterOf } from '../../../core/text/letter.ts'
-import { formatVariantLetters } from '../../../results/groupVariants.ts'
 import { limits } from '../../../scenario/scenario.ts'
+import { nameVariants } from '../results/variantLetters.ts'
 import { scheduleInWords, stepsOf } from '../scenario/scheduleText.ts'
 import { describeStep } from '../scenario/stepWords.ts'
 import type { StepChoice } from '../simulation/play.ts'
@@ -14,7 +13,7 @@ type Props = { readonly shown: RunSnapshots; readonly step: number; readonly las
 /** The short form and the button label of each kind of step. */
 const kinds = [
   ['f', 'fetch'],
-  ['fl', 'fetch, no response'],
+  ['fl', 'lost response'],
   ['s', 'slow'],
   ['m', 'lagging'],
   ['c', 'crash'],
@@ -114,7 +113,7 @@ function StepButton({ chosen, label, name, variants, full, onTake, onTell }: But
       type="button"
       className="choice"
       aria-disabled={!possible}
-      aria-label={`${name}${onlyIn ? `, only in ${where.length === 1 ? 'variant' : 'variants'} ${formatVariantLetters(where)}` : ''}`}
+      aria-label={`${name}${onlyIn ? ` (${nameVariants(where)})` : ''}`}
       aria-describedby={possible ? undefined : why}
       onClick={() => onTake(chosen)}
       onFocus={() => onTell(chosen)}
@@ -122,7 +121,7 @@ function StepButton({ chosen, label, name, variants, full, onTake, onTell }: But
       onMouseLeave={() => onTell(undefined)}
     >
       {label}
-      {onlyIn && where.map((variant) => <Badge key={variant} index={variant} />)}
+      {onlyIn && <span className="quiet">({nameVariants(where)})</span>}
       {!possible && (
         <span className="unseen" id={why}>
           {disabledReason(chosen, full)}

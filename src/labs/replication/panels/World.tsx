@@ -21,17 +21,18 @@ export default function World() {
           <tr>
             <th scope="col">Step</th>
             <th scope="col">Short form</th>
-            <th scope="col">Meaning</th>
           </tr>
         </thead>
         <tbody>
           {stepsOf(exampleSteps.join(';')).map((step, i) => (
             <tr key={step}>
-              <td>{stepInWords(step)}</td>
+              <td>
+                {stepInWords(step)}
+                <p className="quiet">{describeStep(step)}.</p>
+              </td>
               <td>
                 <code>{exampleSteps[i]}</code>
               </td>
-              <td>{describeStep(step)}.</td>
             </tr>
           ))}
         </tbody>

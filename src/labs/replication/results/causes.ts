@@ -21,6 +21,8 @@ export function partitionCauses(trace: Trace, row: number): CauseLink[] {
     const next = open.shift() as number
     if (next < 0 || rows.has(next)) continue
     rows.add(next)
+    // The acknowledgment is where a loss begins. It has its own chain.
+    if (next !== row && kindOf(trace, next) === kind.ACKNOWLEDGED) continue
     open.push(causeOf(trace, next))
     // A loss is explained by the removal of its own records, not by the leader's latest truncation.
     if (next !== lossElection || !isRemoval(trace, armedByOf(trace, next))) open.push(armedByOf(trace, next))

@@ -6,7 +6,6 @@ import { letterOf } from '../../../core/text/letter.ts'
 import { linkedText, type RichTextParts, strong, toPlainText } from '../../../core/text/richText.ts'
 import { NONE } from '../../../core/trace/eventKinds.ts'
 import { fieldOf, kindOf, restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
-import { formatVariantLetters } from '../../../results/groupVariants.ts'
 import { subjectAt } from '../../../results/names.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { describeRealDifferences } from '../realBrokers/differences.ts'
@@ -26,6 +25,7 @@ import {
 import { ackedRecords, idsOf, lostRecords, partitionOutcomes, successWord } from './recordOutcomes.ts'
 import { describeVariantResult } from './result.ts'
 import { sentence } from './sentences.ts'
+import { nameVariants } from './variantLetters.ts'
 
 /** The preset's summary, followed by the result of each variant and the reason for its first skipped step. */
 export const describePartitionPreset = (
@@ -80,10 +80,6 @@ function summaryOf(preset: string, scenario: Scenario, traces: readonly Trace[])
   })
   return paragraphOf([...(isYes ? [[strong(yesOrNo(traces, isYes))]] : []), ...groups])
 }
-
-/** Brokers have letters too, so a letter alone would be ambiguous. */
-const nameVariants = (variants: readonly number[]): string =>
-  `${variants.length === 1 ? 'variant' : 'variants'} ${formatVariantLetters(variants)}`
 
 function yesOrNo(traces: readonly Trace[], isYes: (trace: Trace) => boolean): string {
   const variants = traces.flatMap((trace, variant) => (isYes(trace) ? [variant] : []))

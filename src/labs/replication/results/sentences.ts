@@ -4,7 +4,6 @@ import { letterOf } from '../../../core/text/letter.ts'
 import { kinds, LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
 import { fieldOf, kindOf, restFieldsOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import { describeLimitReached, subjectAt } from '../../../results/names.ts'
-import { SKIPPED } from '../trace/events.ts'
 import type { PartitionRuleId } from '../trace/rules.ts'
 import { type EventText, eventText } from '../trace/sentences.ts'
 
@@ -25,9 +24,7 @@ export function describeRow(trace: Trace, row: number): EventText {
 }
 
 /** Describes an event in one sentence. */
-export const sentence = (trace: Trace, row: number): string =>
-  // A skipped step has no causes that could give the reason.
-  kindOf(trace, row) === SKIPPED ? fullText(trace, row) : describeRow(trace, row)[0]
+export const sentence = (trace: Trace, row: number): string => describeRow(trace, row)[0]
 
 /** The sentence of an event, followed by its details. */
 export const fullText = (trace: Trace, row: number): string => describeRow(trace, row).join(' ')

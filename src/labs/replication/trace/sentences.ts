@@ -40,8 +40,8 @@ function describeTakenStep({ facts: [nth, what, broker, watermark = NONE, end = 
 function describeSkippedStep({ rule, facts: [nth, what, host, why, ...values] }: PartitionEvent): EventText {
   const broker = host === NONE ? 0 : host
   const reason = describeRefusal(why, letterOf(broker), values)
-  if (rule === 'no-leader-found') return [`Step ${nth}: The producer waits for a leader and sends nothing.`, reason]
-  return [`Step ${nth}, "${stepInWords(stepOf(what, broker))}", is skipped.`, reason]
+  if (rule === 'no-leader-found') return [`Step ${nth}: The producer waits for a leader and sends nothing. ${reason}`]
+  return [`Step ${nth}, "${stepInWords(stepOf(what, broker))}", is skipped. ${reason}`]
 }
 
 function describeFetch({ broker, facts: [offset, lost, ...ids] }: PartitionEvent): EventText {

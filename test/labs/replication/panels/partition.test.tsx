@@ -68,7 +68,7 @@ const knows = (name: string) =>
     .getAllByRole('listitem')
     .map(({ textContent }) => textContent)
 
-test('what is drawn reads as a table, at the step of the cursor', async () => {
+test('the diagram has an equivalent table', async () => {
   await open(twoCrashes, ['0.9', fix])
   await on(5)
   expect(where()).toBe('After step 5 of 9: let C fetch')
@@ -80,7 +80,7 @@ test('what is drawn reads as a table, at the step of the cursor', async () => {
   ])
 })
 
-test('the ledger says by which step a record was acknowledged, visible and lost, and by what', async () => {
+test('the record list shows when a record was acknowledged, visible and lost', async () => {
   await open(twoCrashes, ['0.9', fix], ['3.9', { 'min.insync.replicas': 2 }])
   const tracing = (name: string) => rows(screen.getByRole('table', { name: `${name}: records` }))
   expect(tracing('Kafka 0.9')).toEqual([['No record has been sent yet.']])
@@ -95,7 +95,7 @@ test('the ledger says by which step a record was acknowledged, visible and lost,
   expect(tracing('Kafka 3.9')).toEqual([['m0', 'step 5', 'step 5', '–']])
 })
 
-test('what a step did stands beside the logs, and what it came to in the ledger and with the producer', async () => {
+test('the effects of a step are shown next to the logs', async () => {
   await open('p; s B; s C; c A', ['2.1', fix])
   const happened = () => document.querySelector('.happened')?.textContent?.trim()
   await on(3)
@@ -118,7 +118,7 @@ test('what the producer knows: sent, acknowledged, failed, unknown, and refused 
   )
 })
 
-test('a record that will be refused can be sent all the same', async () => {
+test('a write that will be rejected can be added', async () => {
   await open('p; s B; s C', ['2.1', fix])
   await on(3)
   await userEvent.click(screen.getByRole('button', { name: 'Produce a record' }))
@@ -126,14 +126,14 @@ test('a record that will be refused can be sent all the same', async () => {
   expect(knows('Kafka 2.1')).toEqual(['m0 ✕ failed', '✕ rejected at step 4'])
 })
 
-test('a producer without a leader waits, and is refused by nobody', async () => {
+test('a producer without a leader waits', async () => {
   await open('c A; p', ['2.1', fix])
   await on(2)
   expect(knows('Kafka 2.1')).toEqual(['… no leader at step 2'])
   expect(screen.getByText(/^The producer waits\./)).toBeInTheDocument()
 })
 
-test('with acks=0 a record is sent, and nobody acknowledges it', async () => {
+test('with acks=0 a record is sent but not acknowledged', async () => {
   await open('p; c A; d A', ['0.8.1', { 'request.required.acks': 0 }])
   await on(3)
   expect(knows('Kafka 0.8.1')).toEqual(['m0 … sent, ✕ lost'])
@@ -142,7 +142,7 @@ test('with acks=0 a record is sent, and nobody acknowledges it', async () => {
   expect(document.querySelector('.log .block i')).toBeNull()
 })
 
-test('what was cut leaves its mark in the log where it was, until another record takes its place', async () => {
+test('a truncated record is shown until its offset is reused', async () => {
   await open('p; f B; f B; f C; f C; c A; c B; d A; d B; p', ['0.9', { ...fix, 'min.insync.replicas': 1 }])
   const logs = () => rows(screen.getByRole('table', { name: /: the partition at/ })).map((cells) => cells[3])
   await on(7)
@@ -154,19 +154,19 @@ test('what was cut leaves its mark in the log where it was, until another record
   expect(logs()[2]).toBe('m1 of epoch 2')
 })
 
-test('a schedule that real brokers were taken through says so, with the release; where they differ, why', async () => {
+test('a schedule recorded on real brokers names the release', async () => {
   await open(twoCrashes, ['0.9', fix])
   expect(screen.getByText(/Real Kafka 0\.9\.0\.1 behaves the same/)).toBeInTheDocument()
 })
 
-test('where they come to the same end by other steps, that is said', async () => {
+test('a real run with different intermediate states is noted', async () => {
   await open('p; m B; m C; p; c A; d A', ['0.8.1', { 'request.required.acks': -1, 'replica.lag.max.messages': 0 }])
   expect(
     screen.getByText(/Real Kafka 0\.8\.1\.1 reaches the same result through different states$/),
   ).toBeInTheDocument()
 })
 
-test('where others may lead in real brokers, no end is said to be the same', async () => {
+test('a real run with a different leader is noted', async () => {
   await open('p; s B; s C; c A; d A; f B', ['4.1', { 'min.insync.replicas': 2 }])
   expect(
     screen.getByText(/Real Kafka 4\.3\.1 has the ELR \[B, C\] and elects B \(recorded up to step 5\)$/),
@@ -174,7 +174,7 @@ test('where others may lead in real brokers, no end is said to be the same', asy
   expect(screen.queryByText(/reaches the same result/)).toBeNull()
 })
 
-test('where real brokers part from the model, the picture says why', async () => {
+test('a different result on real brokers is explained', async () => {
   await open('p; m B; m C; c A; d A', ['0.8.1', { 'request.required.acks': -1, 'replica.lag.max.messages': 0 }])
   const mark = screen.getByText(/Real Kafka 0\.8\.1\.1 has a different result/).closest('details')
   expect(mark).toHaveTextContent(/only at the partition’s next fetch/)
@@ -202,7 +202,7 @@ test('only the compared variants are drawn', async () => {
   expect(screen.queryByRole('region', { name: 'Partition, Kafka 2.1' })).toBeNull()
 })
 
-test('the step that comes next anyhow only moves the cursor', async () => {
+test('choosing the scheduled next step only moves the cursor', async () => {
   await open(twoCrashes, ['0.9', fix])
   await userEvent.click(screen.getByRole('button', { name: 'Produce a record' }))
   expect(where()).toBe('After step 1 of 9: produce a record')
@@ -222,17 +222,17 @@ test('a step that is not possible stays, says why, and does nothing', async () =
 test('a step that is possible in one variant only says where', async () => {
   await open('p; f B; f B; f C; f C', ['0.9', fix], ['3.9', fix])
   await on(5)
-  expect(screen.getByRole('button', { name: 'B: slow, only in variant A' })).toBeInTheDocument()
+  expect(screen.getByRole('button', { name: 'B: slow (variant A)' })).toBeInTheDocument()
 })
 
 test('arrows go from step to step', async () => {
   await open('p', ['3.9', fix])
   screen.getByRole('button', { name: 'A: fetch' }).focus()
   await userEvent.keyboard('{ArrowDown}{ArrowRight}')
-  expect(document.activeElement).toHaveAccessibleName('B: fetch, no response')
+  expect(document.activeElement).toHaveAccessibleName('B: lost response')
 })
 
-test('the schedule as text: what cannot be read stays, with its step and column', async () => {
+test('an invalid schedule stays as typed, with the position of the error', async () => {
   openLab(scenario('p', ['3.9', fix]))
   render(<World />)
   const field = screen.getByRole('textbox', { name: 'Schedule' })
@@ -244,7 +244,7 @@ test('the schedule as text: what cannot be read stays, with its step and column'
   expect(steps()).toBe('p; f B; c A')
 })
 
-test('after an undo the reasons tell of the step at which the cursor stays', async () => {
+test('after an undo, the selected event is at the cursor', async () => {
   await open(twoCrashes, ['0.9', fix])
   await on(2)
   await userEvent.click(screen.getByRole('button', { name: 'C: fetch' }))
@@ -256,7 +256,7 @@ test('after an undo the reasons tell of the step at which the cursor stays', asy
   expect(place && trace && stepOf(trace, place.row)).toBe(3)
 })
 
-test('a step that is played takes the place of a text that cannot be read', async () => {
+test('adding a step replaces invalid text', async () => {
   await open('p; f B', ['2.1', fix])
   render(<World />)
   const schedule = screen.getByRole('textbox', { name: 'Schedule' })

@@ -17,7 +17,7 @@ beforeEach(() => {
   return () => vi.unstubAllEnvs()
 })
 
-test('what was found comes back, but for what ran out of room', () => {
+test('results are restored, except undecided ones', () => {
   saveCachedResults(
     new Map([
       ['a', holds],
@@ -31,7 +31,7 @@ test('what was found comes back, but for what ran out of room', () => {
   ])
 })
 
-test('another engine answers for itself', () => {
+test('results of another engine version are ignored', () => {
   saveCachedResults(new Map([['a', holds]]))
   vi.stubEnv('ENGINE', 'of tomorrow')
   expect(loadCachedResults().size).toBe(0)
@@ -58,12 +58,12 @@ test.each<[says: string, found: unknown]>([
   expect(loadCachedResults().size).toBe(0)
 })
 
-test('what was cut short is asked anew', () => {
+test('a truncated cache is ignored', () => {
   localStorage.setItem('timeout-lab.promises', '{"by":"of today","found":[["a"')
   expect(loadCachedResults().size).toBe(0)
 })
 
-test('the oldest give way to the newest', () => {
+test('the oldest results are evicted first', () => {
   saveCachedResults(new Map(Array.from({ length: 1600 }, (_, nth) => [`cell ${nth}`, holds])))
   const [first] = [...loadCachedResults().keys()]
   expect(loadCachedResults().size).toBe(1500)

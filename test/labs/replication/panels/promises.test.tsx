@@ -43,7 +43,7 @@ function show() {
   render(<Promises />)
 }
 
-test('a cell that is not known is searched for by a click, and says how it came out, with its bounds', async () => {
+test('a click starts a search and shows the result with its bounds', async () => {
   await open()
   await userEvent.click(chip('Min ISR 2, clean election', '4.0 with ELR', 'H1'))
   await waitForWorker(() =>
@@ -55,7 +55,7 @@ test('a cell that is not known is searched for by a click, and says how it came 
   )
 })
 
-test('what is broken opens its story, which real brokers were seen to break as well', async () => {
+test('a violation opens its counterexample', async () => {
   await open()
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
   await waitForWorker(() => expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveAccessibleName(/is violated/))
@@ -68,7 +68,7 @@ test('what is broken opens its story, which real brokers were seen to break as w
   expect(world.workload).toMatchObject({ kind: 'replication', schedule: 'p; c A; d A' })
 })
 
-test('the search stops where it stands, says so, and goes on from there', async () => {
+test('the search pauses and resumes', async () => {
   await open()
   await userEvent.click(screen.getByText('Search all'))
   await waitForWorker(() => expect(usePromises.getState().known.size).toBeGreaterThan(3))
@@ -82,7 +82,7 @@ test('the search stops where it stands, says so, and goes on from there', async 
   act(pauseSearches)
 })
 
-test('what is known stays for as long as the page does', async () => {
+test('results are kept when the section closes', async () => {
   await open()
   await userEvent.click(chip('Case 2, acks=2', '0.8.2', 'H2'))
   await waitForWorker(() => expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/is violated/))
@@ -96,18 +96,18 @@ test('what is known stays for as long as the page does', async () => {
   expect(chip('Case 2, acks=2', '0.8.2', 'H2')).toHaveAccessibleName(/is violated/)
 })
 
-test('how much memory it may take stands there before anything starts', async () => {
+test('the memory estimate is shown before the search', async () => {
   await open()
   expect(
     screen.getByText(/up to \d+ MB of memory\. A search that exceeds the state limit is undecided/),
   ).toBeInTheDocument()
-  const room = screen.getByLabelText(/^at most/)
+  const room = screen.getByLabelText(/^At most/)
   await userEvent.selectOptions(room, String(stateLimits[2]))
   expect(screen.getByText(/up to .* MB of memory/)).toBeInTheDocument()
   expect(usePromises.getState().phase).toBe('idle')
 })
 
-test('a search with too little room is undecided, and asked again with more', async () => {
+test('a new state limit discards undecided results', async () => {
   usePromises.setState({ statesMax: 50 as never })
   const first = promiseQueries.find(
     ({ cell, history }) => history.name === 'H1a' && cell.column.variant === 'kafka-2.1',
@@ -126,7 +126,7 @@ test('the note says where the code disagrees with the argument', async () => {
   expect(screen.getByText(/The loss in case 3\.1 of KAFKA-1555 does not happen/)).toBeInTheDocument()
 })
 
-test('the words under the table follow what is found of the cell that they tell of', async () => {
+test('the details update when the result arrives', async () => {
   await open()
   await userEvent.click(chip('Case 1, acks=0', '0.8.1', 'H1'))
   await waitForWorker(() =>
@@ -137,7 +137,7 @@ test('the words under the table follow what is found of the cell that they tell 
   act(pauseSearches)
 })
 
-test('a finger that points at a broken cell opens nothing: its story has a button', async () => {
+test('on a phone, a separate button opens the counterexample', async () => {
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener() {}, removeEventListener() {} }))
   await open()
   await userEvent.click(chip('Case 1, acks=1', '0.8.1', 'H1'))
@@ -164,7 +164,7 @@ function found(row: string, variant: string, history: string, story: NonNullable
   })
 }
 
-test('loss and standstill have signs of their own', async () => {
+test('loss and blocked writes have different signs', async () => {
   found('Min ISR 2, clean election', 'kafka-2.1', 'H1a', { breaks: 'blocked', order: 'ABC', steps: ['c A', 'd A'] })
   found('Case 1, acks=1', 'kafka-0.8.1', 'H1', { breaks: 'ackedLoss', order: 'ABC', steps: ['p', 'c A', 'd A'] })
   await open()
@@ -175,7 +175,7 @@ test('loss and standstill have signs of their own', async () => {
   expect(chip('Case 1, acks=1', '0.8.1', 'H1')).toHaveTextContent('✕3')
 })
 
-test('what was seen on real brokers says by which story, and where they denied it', async () => {
+test('a result lists the real runs that confirm or contradict it', async () => {
   const w1 = 'p; f B; f B; f C; f C; c A; c B; d A; d B'.split('; ')
   const other = 'p; f C; f B; f B; f C; c A; c B; d A; d B'.split('; ')
   found('Min ISR 2, clean election', 'kafka-0.9', 'H2', { breaks: 'ackedLoss', order: 'ABC', steps: w1 })

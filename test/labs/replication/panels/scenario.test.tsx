@@ -1,99 +1,98 @@
-import { render, screen, waitFor, within } from '@testing-library/react'
+import { render, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { listEvents, noFilter } from '../../../../src/app/events/eventList.ts'
 import Share from '../../../../src/app/frame/Share.tsx'
-import { ResultCards } from '../../../../src/app/results/ResultCards.tsx'
 import { Why } from '../../../../src/app/results/Why.tsx'
-import ScenarioPanel from '../../../../src/app/scenario/ScenarioPanel.tsx'
-import { reportDrawn } from '../../../../src/app/state/run.ts'
+import AllSettings from '../../../../src/app/scenario/form/AllSettings.tsx'
+import Results from '../../../../src/app/sections/Results.tsx'
+import { usePanels } from '../../../../src/app/state/panels.ts'
+import { appState } from '../../../../src/app/state/state.ts'
 import { selectEvent } from '../../../../src/app/state/view/view.ts'
 import { kindOf } from '../../../../src/core/trace/trace.ts'
 import { labOf } from '../../../../src/labs/lab.ts'
+import { Schedule } from '../../../../src/labs/replication/panels/Schedule.tsx'
 import { ScheduleField } from '../../../../src/labs/replication/panels/ScheduleField.tsx'
-import World from '../../../../src/labs/replication/panels/World.tsx'
 import { partitionOutcomes } from '../../../../src/labs/replication/results/recordOutcomes.ts'
 import { ACKED_LOST } from '../../../../src/labs/replication/trace/events.ts'
 import { asked, openLab, shown } from '../../../support/page.ts'
 import { presetScenario } from '../../../support/run.ts'
 
+async function showAllSettings(): Promise<void> {
+  await import('../../../../src/labs/replication/panels/World.tsx')
+  render(<AllSettings />)
+  // jsdom cannot open dialogs.
+  document.querySelector('dialog')?.setAttribute('open', '')
+}
+
 beforeEach(() => {
   openLab(presetScenario('preferred-leader-move'))
 })
 
-test('a partition’s form has its order, its variants and their settings, and no broker, fault or world of a client', async () => {
+test('the form has the assignment and settings, but no faults or network', async () => {
   const user = userEvent.setup()
-  render(<ScenarioPanel />)
-  const order = await screen.findByRole('combobox', { name: 'Order of the assignment' })
+  await showAllSettings()
+  const order = await screen.findByRole('combobox', { name: 'Replicas in assignment order' }, { timeout: 5000 })
   expect(order).toHaveValue('BCA')
   await user.selectOptions(order, 'A, B, C')
   expect(asked().world.workload).toMatchObject({ order: 'ABC', schedule: expect.stringMatching(/^p; f B/) })
   expect(shown().scenario).toBe(asked())
   expect(screen.queryByRole('heading', { name: /^Faults/ })).toBeNull()
-  expect(screen.queryByRole('button', { name: /^Own world of/ })).toBeNull()
-  expect(screen.queryByRole('button', { name: /^Ask the same/ })).toBeNull()
-  expect(screen.getByRole('combobox', { name: 'unclean.leader.election.enable, 0.8.2, the recipe' })).toHaveValue(
+  expect(screen.queryByRole('button', { name: /^Different cluster/ })).toBeNull()
+  expect(screen.queryByRole('button', { name: /^Show this in/ })).toBeNull()
+  expect(screen.getByRole('combobox', { name: 'unclean.leader.election.enable, Kafka 0.8.2, min ISR 2' })).toHaveValue(
     'false',
   )
 })
 
 test('a release that takes a number of replicas shows the one that is set', async () => {
   openLab(presetScenario('kafka-1555-case-2'))
-  render(<ScenarioPanel />)
-  const acks = await screen.findByRole('combobox', { name: 'acks, 0.8.2, acks=2' })
+  await showAllSettings()
+  const acks = await screen.findByRole('combobox', { name: 'acks, Kafka 0.8.2, acks=2' })
   expect(acks).toHaveValue('2')
   await userEvent.selectOptions(acks, '3')
   expect(asked().variants[1]?.config.topic).toEqual({ acks: '3' })
 })
 
-const difference = async () => {
-  const card = await screen.findByRole('article', { name: 'The difference' })
-  return [card.querySelector('.figure')?.textContent?.trim(), card.querySelector('[aria-pressed=true]')?.textContent]
-}
-
-test('the difference shows first the pair that tells, be it that writes go on', async () => {
+test('the difference can be that writes continue', () => {
   openLab(presetScenario('eligible-leader-replicas'))
-  render(<ResultCards />)
-  reportDrawn(shown())
-  await waitFor(async () => expect(await difference()).toEqual(['writes go on', 'C → D']))
+  render(<Results />)
+  expect(screen.getByRole('heading', { name: 'D compared with C: writes continue' })).toBeVisible()
 })
 
-test('only what is good has a tick, and what stands still says so in place of a number', async () => {
+test('kept records and failed writes have separate tones', () => {
   openLab(presetScenario('unclean-election'))
-  render(<ResultCards />)
-  reportDrawn(shown())
-  const card = await screen.findByRole('article', { name: '0.8.2, off' })
-  await waitFor(() => expect(card.querySelectorAll('p.good, p.bad')).toHaveLength(2))
-  expect(card.querySelector('p.good')).toHaveTextContent('✓ m0 is acknowledged, by step 3, and kept')
-  expect(card.querySelector('p.bad')).toHaveTextContent(/^✕ a write finds no leader at step 6; writes were blocked/)
+  render(<Results />)
+  const result = screen.getByRole('article', { name: 'Kafka 0.8.2, clean election' })
+  expect(result.querySelector('p.good')).toHaveTextContent('m0 is acknowledged at step 3. m0 is not lost.')
+  expect(result.querySelector('p.bad')).toHaveTextContent(/^A write finds no leader at step 6\. Writes are blocked/)
 })
 
-test('its verdicts count records', async () => {
-  render(<ResultCards />)
-  reportDrawn(shown())
-  const figures = await waitFor(() => {
-    const all = screen.getAllByTitle('Show the moment').map(({ textContent }) => textContent?.replace(/\s+/g, ' '))
-    expect(all.length).toBe(4)
-    return all
-  })
-  expect(figures.map((each) => each?.trim())).toEqual([
-    '0 of 1 acknowledged lost',
-    '1 of 1 acknowledged lost',
-    '1 of 1 acknowledged lost',
-    '0 of 1 acknowledged lost',
-  ])
+test('the results count lost records', () => {
+  render(<Results />)
+  const counts = screen
+    .getAllByRole('heading')
+    .flatMap(({ textContent }) => /(\w+) acknowledged record lost$/.exec(textContent)?.[1] ?? [])
+  expect(counts).toEqual(['no', '1', '1', 'no'])
 })
 
-test('its reasons go back by steps, and no timer is armed', async () => {
+test('"Add a step" opens the Partition section after the last step', async () => {
+  render(<Schedule />)
+  await userEvent.click(screen.getByRole('button', { name: 'Add a step' }))
+  expect(usePanels.getState().sections).toContain('partition')
+  expect(appState().playhead).toBe(8000)
+})
+
+test('causes link to their steps', async () => {
   render(<Why />)
   const trace = shown().answers[1]?.trace
   if (!trace) throw new Error('no run')
   const lost = Array.from({ length: trace.rows }, (_, row) => row).find((row) => kindOf(trace, row) === ACKED_LOST) ?? 0
   selectEvent(1, lost)
-  expect(await screen.findByRole('heading', { name: /m0 was acknowledged and is lost/ })).toBeVisible()
+  expect(await screen.findByRole('heading', { name: /acknowledged record m0 is lost/ })).toBeVisible()
   expect(screen.getAllByRole('button', { name: 'Go to step 8' }).length).toBeGreaterThan(0)
+  await userEvent.click(screen.getByRole('button', { name: /source$/ }))
   expect(screen.getAllByRole('button', { name: 'Go to step 6' }).length).toBeGreaterThan(0)
-  expect(screen.queryByText(/^Armed timers/)).toBeNull()
 })
 
 const topicsOf = (lab: string): readonly string[] => labOf({ lab }).events.topics
@@ -109,41 +108,39 @@ test('the list of a partition has topics of its own, and each has its rows', () 
   expect(topicsOf('quorum')).not.toContain('crashes')
 })
 
-test('a story of the table says what was asked, and within which bounds', async () => {
+test('a counterexample with an old title shows its query and bounds', async () => {
   openLab({ ...presetScenario('rolling-crashes'), title: 'The fix: both, 2.1: R1 in H1a blocks in 9' })
-  render(<World />)
-  expect(screen.getByText(/^R1 of Kafka 2\.1, acks=all · min ISR 2 · unclean off: with one broker down/)).toBeVisible()
-  expect(screen.getByText(/^No\. This is a shortest story among all of H1a: up to 3 crashes/)).toBeVisible()
+  render(<Schedule />)
+  expect(screen.getByText(/^Does Kafka 2\.1 \(acks=all, min.insync.replicas=2, unclean election off\)/)).toBeVisible()
+  expect(screen.getByText(/^No\. The search found .* H1a: up to 3 crashes/)).toBeVisible()
 })
 
-test('what its schedule could not do is told below it, with the variants where it could not', async () => {
+test('skipped steps are listed below the schedule', async () => {
   const user = userEvent.setup()
-  render(<ScenarioPanel />)
-  const schedule = await screen.findByRole('textbox', { name: 'The schedule' })
+  render(<Schedule />)
+  const schedule = await screen.findByRole('textbox', { name: 'Schedule' })
   await user.clear(schedule)
   await user.type(schedule, 'p; f B; r A; p; p; p; p; p; p')
   await user.tab()
-  const notes = within(schedule.parentElement as HTMLElement).getByRole('status')
-  await waitFor(() => expect(notes).toHaveTextContent('Step 3, r A, is impossible here and is skipped. A is up.'))
-  expect(notes).toHaveTextContent(
-    'Step 9, p, is impossible here and is skipped. All 6 records of this question are sent.',
-  )
+  const notes = screen.getByRole('status')
+  await waitFor(() => expect(notes).toHaveTextContent('Step 3, "restart A", is skipped. A is up.'))
+  expect(notes).toHaveTextContent('Step 9, "produce a record", is skipped. The limit of 6 records is reached.')
   expect(notes).not.toHaveTextContent('more')
   // Reaching the lab's record limit does not count as a rejected write.
   for (const { trace } of shown().answers) expect(partitionOutcomes(trace).refused).toEqual([])
 })
 
-test('a schedule that could be taken has nothing below it', async () => {
-  render(<ScenarioPanel />)
-  const schedule = await screen.findByRole('textbox', { name: 'The schedule' })
+test('nothing is listed if no step is skipped', async () => {
+  render(<Schedule />)
+  const schedule = await screen.findByRole('textbox', { name: 'Schedule' })
   const user = userEvent.setup()
   await user.clear(schedule)
   await user.type(schedule, 'p; f B')
   await waitFor(() => expect(shown().scenario.until).toBe(3000))
-  expect(within(schedule.parentElement as HTMLElement).getByRole('status')).toBeEmptyDOMElement()
+  expect(screen.getByRole('status')).toBeEmptyDOMElement()
 })
 
-test('a link that is copied while something cannot be read says so', async () => {
+test('sharing warns about an invalid schedule', async () => {
   const user = userEvent.setup()
   render(
     <>
@@ -151,9 +148,9 @@ test('a link that is copied while something cannot be read says so', async () =>
       <Share />
     </>,
   )
-  await user.click(screen.getByRole('button', { name: /^Copy link/ }))
-  expect(await screen.findByText(/^Copied\. Whoever opens it/)).toBeVisible()
-  await user.type(screen.getByRole('textbox', { name: 'The schedule' }), '; oops')
-  await user.click(screen.getByRole('button', { name: /^Copy link/ }))
-  expect(await screen.findByText(/^Copied, but for what cannot be read/)).toBeVisible()
+  await user.click(screen.getByRole('button', { name: /^Share/ }))
+  expect(await screen.findByText(/^Link copied/)).toBeVisible()
+  await user.type(screen.getByRole('textbox', { name: 'Schedule' }), '; oops')
+  await user.click(screen.getByRole('button', { name: /^Share/ }))
+  expect(await screen.findByText(/For invalid fields/)).toBeVisible()
 })

@@ -155,14 +155,14 @@ test.each<Row>([
   expect(result.played.at(-1)?.reasons.map(({ rule }) => rule)).toEqual(rules)
 })
 
-test('a step is told in its order, from the crash to the loss', () => {
+test('the events of a step are in causal order', () => {
   const { played: steps } = playSchedule(partitionInput('kafka-0.8.2', min2), `${copied}; c A; c B; d A; d B`)
   expect(joinDescriptions(steps.at(-1)?.reasons ?? [])).toBe(
     'The controller marks B as failed. C becomes the leader with an empty log. The leader epoch is 2. The ISR is now [C]. The acknowledged record m0 is lost because the new leader C lacks it.',
   )
 })
 
-test('what keeps writes blocked is told', () => {
+test('blocked writes have a reason', () => {
   const { played: offline } = playSchedule(partitionInput('kafka-2.1', min2), 'p; s B; s C; c A')
   expect(offline.at(-1)?.blockedBy).toBe('Writes are blocked because no running replica can be elected.')
   const { played: few } = playSchedule(partitionInput('kafka-0.8.1', { acks: 3 }), 'c A; d A')

@@ -128,7 +128,7 @@ describe('for any schedule', () => {
       expect(records.filter((record) => record.lost !== undefined).map(({ id }) => id)).toEqual(idsIn(lost))
     }))
 
-  test('it is the same twice', () =>
+  test('the run is deterministic', () =>
     everywhere((trace, spec, schedule) => {
       expect(played(spec, schedule).digest).toBe(trace.digest)
     }))
@@ -166,7 +166,7 @@ test('a refused record is the producer’s step, and the setting that refuses it
   expect(ruleOf(trace, trace.rows - 1)).toMatchObject({ owner: 'setting', setting: 'min.insync.replicas' })
 })
 
-test('a producer that finds no leader is refused by nobody', () => {
+test('a write without a leader is not rejected', () => {
   const trace = played(recipe, 'c A; p')
   expect(ruleOf(trace, trace.rows - 1).id).toBe('no-leader-found')
   expect(sentence(trace, trace.rows - 1)).toBe(

@@ -169,7 +169,7 @@ function Progress() {
           {done} of {promiseQueries.length}
         </span>
         <label>
-          at most
+          At most
           <select value={statesMax} onChange={(event) => setSearchOptions({ statesMax: Number(event.target.value) })}>
             {stateLimits.map((room) => (
               <option key={room} value={room}>
