@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import * as edit from '../../src/scenario/edit/edit.ts'
+import { renameOutdatedVariants } from '../../src/scenario/edit/variantNames.ts'
 import type { Fault } from '../../src/scenario/faults.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
@@ -33,7 +34,7 @@ describe('settings', () => {
     ['a variant that is not there is left alone', edit.setSetting(start, 7, SETUP, 3000), (s) => s, start],
   ])('%s', (_, edited, part, expected) => expect(part(edited)).toEqual(expected))
 
-  test('another release parks what it lacks, and the old one has it back: nothing typed is lost', () => {
+  test('values that a release lacks are kept for a release that has them', () => {
     const typed = edit.setSetting(edit.setSetting(start, 1, SETUP, 3000), 1, 'max.block.ms', 5)
     const older = edit.setKafkaRelease(typed, 1, '2.6')
     expect(older.variants[1]).toMatchObject({
@@ -44,12 +45,14 @@ describe('settings', () => {
     expect(edit.setKafkaRelease(older, 1, '2.7')).toEqual(edit.setVariantName(typed, 1, 'Kafka 2.7'))
   })
 
-  test('a variant keeps the name that somebody gave it, and changes one that begins with its release', () => {
-    const named = (name: string) =>
-      edit.setKafkaRelease(edit.setVariantName(start, 1, name), 1, '3.9').variants[1]?.name
+  test('a custom name follows the release only if it starts with it', () => {
+    const named = (name: string) => {
+      const before = edit.setVariantName(start, 1, name)
+      return renameOutdatedVariants(before, edit.setKafkaRelease(before, 1, '3.9')).variants[1]?.name
+    }
     expect(named('mine, once Kafka 2.7')).toBe('mine, once Kafka 2.7')
     expect(named('Kafka 2.7.1, mine')).toBe('Kafka 2.7.1, mine')
-    expect(named('Kafka 2.7, KIP-601')).toBe('Kafka 3.9')
+    expect(named('Kafka 2.7, mine')).toBe('Kafka 3.9, mine')
     const added = edit.addVariant(start, '2.7')
     expect(edit.setKafkaRelease(added, 2, '3.9').variants[2]?.name).toBe('Kafka 3.9')
   })

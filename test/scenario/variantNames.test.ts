@@ -28,7 +28,9 @@ test.each<readonly [link: string, variant: number, name: string, edits: Edit[]]>
   ['enough', 0, 'Kafka 3.9.1, nothing lost', [setting(FETCH, 900)]],
   ['kip1236', 3, '2 s timeout and 1 Fetch lost', [setting(FETCH, 900), setting(FETCH, 2000)]],
   ['pause', 0, 'Kafka 3.9.1, 400 ms pause', [(scenario) => updateFault(scenario, 0, { until: 900 })]],
-  ['block', 3, 'Kafka 3.9, 7 s timeout', [setting('max.block.ms', 7000)]],
+  ['tick', 1, 'Kafka 2.7, 700 ms backoff', [setting('reconnect.backoff.ms', 700)]],
+  ['linger', 0, 'Kafka 0.9', [setting('linger.ms', 5)]],
+  ['linger', 0, 'Kafka 4.0', [release('4.0')]],
   ['delivery', 0, 'Kafka 3.9', [(scenario) => removeFault(scenario, 0)]],
   ['syn', 0, 'Kafka 2.6', [(scenario) => setWorld(scenario, { kernel: { giveUpAfter: null } })]],
   ['answer', 1, 'Kafka 3.9.0', [setting('controller.quorum.request.timeout.ms', 1234)]],
@@ -51,7 +53,7 @@ test('every value in the name of a preset variant is one that can be updated', (
     scenario.variants.flatMap(({ name }, variant) => {
       const known = Object.values(namePartsOf(scenario, variant))
       return name
-        .split(/, | with | and /)
+        .split(/, | with | without | and /)
         .filter(
           (part) =>
             /[\d=]/.test(part) && !/^Kafka [\d.]+$|(draft|lost|cut|cut off)$/.test(part) && !known.includes(part),

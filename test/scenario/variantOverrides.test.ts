@@ -74,12 +74,12 @@ test.each<Case>([
   expect(parse(edited)).toEqual({ scenario: edited })
 })
 
-test('what was named stays named when the common world comes to the same', () => {
+test('an override stays when the shared value becomes equal', () => {
   const edited = setWorld(setVariantWorld(scenario, 0, { latency: 5 }), { latency: 5 })
   expect(world(edited)).toEqual({ latency: 5 })
 })
 
-test('a knob that the release has anyway is not named', () => {
+test('a switch at its default is not stored', () => {
   const edited = setSwitch(scenario, 0, 'nodeChoice', 'last visited')
   expect(knobs(edited)).toEqual({ nodeChoice: 'last visited' })
   expect(knobs(setSwitch(edited, 0, 'nodeChoice', releaseSwitchValue('2.7', 'nodeChoice')))).toBeUndefined()
@@ -87,7 +87,7 @@ test('a knob that the release has anyway is not named', () => {
   expect(parse(edited)).toEqual({ scenario: edited })
 })
 
-test('a rule of the producer is another than the network layer’s of the same name', () => {
+test('producer and network switches of the same name are separate', () => {
   const edited = setSwitch(scenario, 0, 'producer.retryBackoff', 'exponential')
   expect(knobs(edited)).toEqual({ 'producer.retryBackoff': 'exponential' })
   expect(
@@ -100,16 +100,16 @@ test('a rule of the producer is another than the network layer’s of the same n
   expect(parse(edited)).toEqual({ scenario: edited })
 })
 
-test('a knob that a file names as the release has it is no change', () => {
+test('a stored switch at its default does not count as changed', () => {
   expect(changedSwitches({ kafka: '2.7', knobs: { nodeChoice: 'oldest attempt' } })).toEqual([])
 })
 
-test('a kernel of a whole release knows when it gave up', () => {
+test('a fixed timeout starts at the timeout of the kernel release', () => {
   expect(toFixedTimeoutKernel({ release: '6.5', synRetries: 2, linearTimeouts: 4 })).toEqual({ giveUpAfter: 7000 })
   expect(toFixedTimeoutKernel({ giveUpAfter: null })).toEqual({ giveUpAfter: 127_000 })
 })
 
-test('what is as a release comes turns to what the next one has', () => {
+test('default sysctls follow the kernel release', () => {
   expect(withKernelRelease({ release: '3.0', synRetries: 5, linearTimeouts: 0 }, '6.5')).toEqual(scenario.world.kernel)
   const set = setSysctl({ release: '6.5', synRetries: 6, linearTimeouts: 9 }, 'dataRetries', 8)
   expect(withKernelRelease(set, '6.15')).toEqual({ release: '6.15', synRetries: 6, linearTimeouts: 9, dataRetries: 8 })

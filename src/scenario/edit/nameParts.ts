@@ -31,11 +31,9 @@ const durationPhrases: readonly (readonly [key: string, phrase: string])[] = [
   ['max.block.ms', '# timeout'],
   ['metadata.fetch.timeout.ms', '# timeout'],
   ['request.timeout.ms', '# request timeout'],
-  ['delivery.timeout.ms', '# delivery timeout'],
   ['reconnect.backoff.ms', '# backoff'],
   ['retry.backoff.ms', '# backoff'],
-  ['reconnect.backoff.max.ms', 'max #'],
-  ['metadata.max.age.ms', '# metadata age'],
+  ['reconnect.backoff.max.ms', 'backoff up to #'],
 ]
 
 /** A duration in both of its spellings: `1 s` and `1000 ms`. */
@@ -65,14 +63,11 @@ function settingParts(scenario: Scenario, index: number): NameParts {
     anyAcks: acks && `acks=${acks === '-1' ? 'all' : acks}`,
     ...Object.fromEntries(settingKeys.map((key) => [key, say(key, `${key}=`)])),
     noRetries: retries === '0' ? 'no retries' : say('retries', 'retries='),
-    attempts:
-      retries &&
-      `${formatCount(Number(retries) + 1, 'attempt')} of ${formatSecondsOrMillis(Number(value('request.timeout.ms')))}`,
     minIsr: say('min.insync.replicas', 'min ISR '),
     maxLag: say('replica.lag.max.messages', 'max lag ') ?? 'no max lag',
     election: value('unclean.leader.election.enable') === 'false' ? 'clean election' : 'unclean election',
     elr: value('eligible.leader.replicas.version') === '1' ? 'ELR' : 'no ELR',
-    idempotence: value('enable.idempotence') === 'true' ? 'idempotent' : 'not idempotent',
+    idempotence: value('enable.idempotence') === 'true' && 'idempotence',
     recovery: value('metadata.recovery.strategy') === 'rebootstrap' ? 'rebootstrap' : 'no rebootstrap',
     growth:
       constant.reconnect === undefined && value('reconnect.backoff.max.ms') ? 'growing backoff' : 'constant backoff',

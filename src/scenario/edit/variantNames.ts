@@ -6,7 +6,7 @@ import { limits, type Scenario } from '../scenario.ts'
 import { worldOf } from '../variantWorld.ts'
 import { namePartsOf } from './nameParts.ts'
 
-const SEPARATOR = /(, | with | and )/
+const SEPARATOR = /(, | with | without | and )/
 
 /** The edited scenario. Each part of a name that the edit made wrong is updated, or else dropped. */
 export function renameOutdatedVariants(before: Scenario, after: Scenario): Scenario {
@@ -22,15 +22,16 @@ export function renameOutdatedVariants(before: Scenario, after: Scenario): Scena
 function updatedName(before: Scenario, after: Scenario, index: number): string {
   const { name, kafka } = after.variants[index]
   const [was, is] = [namePartsOf(before, index), namePartsOf(after, index)]
-  const update = (part: string): string => {
+  const update = (part: string, isFirst: boolean): string => {
     const id = Object.keys(was).find((each) => was[each] === part)
     if (id !== undefined) return is[id] || ''
     return (
-      withRelease(part, before.variants[index].kafka, kafka) ?? (isOutdated(part, before, after, index) ? '' : part)
+      (isFirst && withRelease(part, before.variants[index].kafka, kafka)) ||
+      (isOutdated(part, before, after, index) ? '' : part)
     )
   }
   // Parts and separators alternate.
-  const pieces = name.split(SEPARATOR).map((piece, at) => (at % 2 === 0 ? update(piece) : piece))
+  const pieces = name.split(SEPARATOR).map((piece, at) => (at % 2 === 0 ? update(piece, at === 0) : piece))
   if (pieces.join('') === name) return name
   const joined = pieces.reduce((text, piece, at) => {
     const longer = text === '' ? piece : text + pieces[at - 1] + piece
@@ -60,7 +61,7 @@ function isOutdated(part: string, before: Scenario, after: Scenario, index: numb
     if (variants.some(({ world }) => world?.faults)) return enabledFaults(scenario, index)
     return variants.some((each) => each.knobs)
       ? [kafka, knobs]
-      : Object.values(config).map((values) => Object.entries(values).sort())
+      : [kafka, ...Object.values(config).map((values) => Object.entries(values).sort())]
   }
   return JSON.stringify(subjectIn(before)) !== JSON.stringify(subjectIn(after))
 }

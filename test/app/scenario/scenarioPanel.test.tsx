@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { Computing } from '../../../src/app/frame/Computing.tsx'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
+import { isEdited } from '../../../src/app/presets/PresetPicker.tsx'
 import { AllSettingsHost } from '../../../src/app/scenario/AllSettingsHost.tsx'
 import { CompleteForm } from '../../../src/app/scenario/form/AllSettings.tsx'
 import ScenarioPanel from '../../../src/app/scenario/ScenarioPanel.tsx'
@@ -90,6 +91,8 @@ test('an earlier revision is not marked as edited', () => {
   openLab(former)
   render(<ScenarioPanel />)
   expect(screen.getByText(/^This link is for an earlier revision/)).toBeVisible()
+  expect(isEdited({ ...former })).toBe(false)
+  expect(isEdited(setKafkaRelease(former, 0, '0.8.2'))).toBe(true)
   expect(screen.queryByText('Preset was edited')).toBeNull()
 })
 

@@ -166,7 +166,7 @@ const kindHelp: { readonly [kind in ClientFaultKind]: string } = {
   'take over':
     'The broker leads the partition until the fault ends. The previous leader responds with NOT_LEADER_OR_FOLLOWER.',
   'no leader': 'The partitions of this broker have no leader. Their records wait in the producer.',
-  'answer error': 'The broker responds to Produce requests with an error and appends nothing.',
+  'answer error': 'The broker responds to PRODUCE requests with an error and appends nothing.',
   'forget connections':
     'A firewall or a crashed host loses the state of open connections. They get no response or are reset. New connections work.',
 }

@@ -22,7 +22,7 @@ export const panels: LabPanels = {
       ['kernel', 'Amber: the kernel decides how long the wait is'],
       ['config', 'Blue: a Kafka setting decides how long the wait is'],
       ['backoff', 'Hatched gray: backoff before the next attempt'],
-      ['ready', 'Green: the connection is ready for requests'],
+      ['ready', 'Green: a connection is ready, or a request succeeded'],
       ['fail', 'Red: a fault or a failure'],
       ['fail', 'Cross-hatched red with a diamond: a request that failed because another request timed out'],
     ],

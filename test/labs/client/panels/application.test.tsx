@@ -71,7 +71,7 @@ test('a checkbox sets whether the brokers are known', async () => {
 test('sets and clears the timeout of the call', async () => {
   const user = userEvent.setup()
   open(presetScenario('mute-call'))
-  const timeout = screen.getByRole('textbox', { name: 'Timeout of the Rename toself' })
+  const timeout = screen.getByRole('textbox', { name: 'Timeout argument of the call' })
   expect(timeout).toHaveAttribute('placeholder', 'not set')
   await user.type(timeout, '5000')
   expect(asked().world.workload).toEqual({ kind: 'consumer', known: false, timeout: 5000 })
@@ -82,7 +82,7 @@ test('sets and clears the timeout of the call', async () => {
 test('an invalid timeout shows an error and changes nothing', async () => {
   const user = userEvent.setup()
   open(presetScenario('mute-call'))
-  const timeout = screen.getByRole('textbox', { name: 'Timeout of the Rename toself' })
+  const timeout = screen.getByRole('textbox', { name: 'Timeout argument of the call' })
   await user.type(timeout, 'soon')
   expect(timeout).toBeInvalid()
   expect(asked().world.workload).toEqual({ kind: 'consumer', known: false })

@@ -133,7 +133,9 @@ test('groups the timeout checks of equal variants', () => {
   render(<AdvicePanel />)
   const advice = screen.getByRole('region', { name: /Timeout checks/ })
   expect(advice).toHaveTextContent(/An idle Fetch takes 520 ms.*2000 ms leaves a margin of 1480 ms/)
-  expect(advice).toHaveTextContent(/A follower tolerates 1 lost Fetch or response: failed\. [^.]*2000 ms.*1480 ms/)
+  expect(advice).toHaveTextContent(
+    /A follower tolerates 1 lost Fetch or response: failed\. A retry takes 520 ms. That leaves 1480 ms.*2000 ms is not shorter/,
+  )
   expect(within(advice).getAllByRole('group')).toHaveLength(8)
 })
 

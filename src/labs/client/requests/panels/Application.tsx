@@ -165,7 +165,7 @@ function Topic({ produce }: { readonly produce: ProduceWorkload }) {
           path={`${PATH}.metadataLag`}
           value={metadataLag}
           range={[0, 60_000]}
-          help="Metadata responses name the old leader for this long after a change. The old leader rejects Produce requests immediately."
+          help="Metadata responses name the old leader for this long after a change. The old leader rejects PRODUCE requests immediately."
           usual={{ value: 0, whose: 'Default' }}
           changed={metadataLag !== 0}
           change={(lag) => (scenario) => setProduce(scenario, { metadataLag: lag })}
