@@ -64,13 +64,14 @@ function nameCompared(scenario: Scenario, [first, second]: Compared): { context:
 }
 
 /**
- * Formats a duration in ms for a headline or a band: `1250 ms`, `5 s`, `131 s`. It gets decimals only if that is needed
- * to tell it from a different value in `others`.
+ * Formats a duration in ms for a headline or a band: `1250 ms`, `5 s`, `131 s`. From 10 s on, it and `others` all get
+ * the same number of decimals: the fewest that tell different values apart.
  */
 export function formatResultDuration(ms: number, others: readonly (number | undefined)[] = []): string {
   if (Math.abs(ms) < 10_000) return formatSecondsOrMillis(ms)
   const seconds = (value: number, decimals: number): string => `${formatNumber(value / 1000, decimals)} s`
+  const values = [...new Set([ms, ...others])].filter((value): value is number => Math.abs(value ?? 0) >= 10_000)
   const isDistinct = (decimals: number): boolean =>
-    others.every((other) => other === undefined || other === ms || seconds(other, decimals) !== seconds(ms, decimals))
+    new Set(values.map((value) => seconds(value, decimals))).size === values.length
   return seconds(ms, [0, 1].find(isDistinct) ?? 3)
 }

@@ -71,7 +71,7 @@ const presetTexts: { readonly [id: string]: readonly [headline: string, reason: 
     'In Kafka 2.6, the kernel (tcp_syn_retries) ends a connection attempt. In Kafka 2.7, socket.connection.setup.timeout.ms does.',
   ],
   'backoff-growth': [
-    'Kafka 2.7 reconnects to its leader at 12.9 s, Kafka 3.7 at 12 s',
+    'Kafka 2.7 reconnects to its leader at 12.9 s, Kafka 3.7 at 12.3 s',
     'reconnect.backoff.max.ms delays the next attempt. The longest wait is 1185 ms in Kafka 2.7 and 1001 ms in Kafka 3.7.',
   ],
   'rolling-restart': [
