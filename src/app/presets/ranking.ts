@@ -1,0 +1,106 @@
+// Orders search entries by how well they match typed words or a pasted log line.
+
+export type Searchable = {
+  readonly title: string
+  readonly heading: string
+  readonly description: string
+  /** Exception names, log messages and other terms that the entry is about. */
+  readonly keywords: readonly string[]
+  /** The settings that change its result, the most important one first. */
+  readonly inputs: readonly string[]
+  /** Texts that count least, such as variant names. */
+  readonly mentions: readonly string[]
+}
+
+/** The matches, best first. If no entry has every word, the query is read as a pasted message. */
+export function rank<Entry extends Searchable>(entries: readonly Entry[], query: string): readonly Entry[] {
+  const terms = termsIn(query)
+  const typed = best(entries, (entry) => typedScore(entry, terms) * (hasVerbatim(entry, query) ? 1.1 : 1))
+  if (typed.length > 0) return typed
+  const pasted = new Set([...wordsIn(query), ...terms])
+  return best(entries, (entry) => pastedScore(entry, pasted))
+}
+
+/** Terms have no values, so only this tells `acks=all` from `acks=2`. */
+const hasVerbatim = ({ title }: Searchable, query: string): boolean => title.includes(query.trim())
+
+/** Matches are shown in groups, so a much weaker one would push good ones down. */
+const MIN_SHARE_OF_BEST = 0.4
+
+function best<Entry>(entries: readonly Entry[], scoreOf: (entry: Entry) => number): Entry[] {
+  const scored = entries.map((entry) => ({ entry, score: scoreOf(entry) })).sort((a, b) => b.score - a.score)
+  return scored.filter(({ score }) => score > scored[0].score * MIN_SHARE_OF_BEST).map(({ entry }) => entry)
+}
+
+const FILLER = /^(a|an|the|my|is|are|do|does|why|how)$/
+
+/** Words and whole setting keys. Java packages and the value in `linger.ms=5` are dropped. */
+function termsIn(text: string): readonly string[] {
+  const terms =
+    text
+      .toLowerCase()
+      .replace(/\b(?:org|java|net)\.(?:\w+\.)+|=\s*\S*/g, ' ')
+      .match(/\w+(?:\.\w+)*/g) ?? []
+  const meaningful = terms.filter((term) => !FILLER.test(term))
+  return meaningful.length > 0 ? meaningful : terms
+}
+
+/** 0 unless the entry has every term. The terms count again if they occur as a phrase. */
+function typedScore(entry: Searchable, terms: readonly string[]): number {
+  const field = (weight: number, texts: readonly string[]) => ({
+    weight,
+    text: ` ${texts.map((text) => termsIn(text).join(' ')).join(' | ')} `,
+  })
+  const fields = [
+    field(10, [entry.title]),
+    field(8, [entry.heading, ...entry.keywords]),
+    field(8, entry.inputs.slice(0, 1)),
+    field(6, entry.inputs),
+    field(5, [entry.description]),
+    field(3, entry.mentions),
+  ]
+  const scoreOf = (term: string): number => combine(fields.map(({ weight, text }) => weight * fit(text, term)))
+  const scores = terms.map(scoreOf)
+  if (terms.length === 0 || scores.includes(0)) return 0
+  return sum(scores) / terms.length + scoreOf(terms.join(' '))
+}
+
+/** A whole term fits best. `retries` is only a weak match for `tcp_syn_retries`. */
+function fit(text: string, term: string): number {
+  if (text.includes(` ${term} `)) return 1
+  if (text.includes(` ${term.replace(/([a-z]{4})s$/, '$1')}`)) return 0.7
+  return text.includes(term) ? 0.3 : 0
+}
+
+/** A code such as NOT_ENOUGH_REPLICAS says more than the general message around it. */
+const ERROR_CODE = /^[A-Z_]+$/
+
+/** An error code or the longest known message decides. The exception's name and settings in the line break ties. */
+function pastedScore({ keywords, inputs }: Searchable, pasted: ReadonlySet<string>): number {
+  // A log line often has an exception's name or its message alone, and never the errno.
+  const parts = new Set(keywords.flatMap((keyword) => keyword.replace(/ \(E[A-Z]+\)/, '').split(/(?<=Exception): /)))
+  const scores = [
+    ...[...parts].map((part) => lettersMatched(part, pasted) * (ERROR_CODE.test(part) ? 5 : 1)),
+    ...inputs.filter((key) => /[._]/.test(key) && pasted.has(key)).map((key) => key.length),
+  ]
+  return combine(scores)
+}
+
+/** The wording of a message varies between releases, so some of its words may be missing. */
+const MIN_SHARE = 0.7
+/** A single common word is no match, but the name of an exception is. */
+const MIN_LETTERS = 12
+
+const wordsIn = (text: string): readonly string[] => text.toLowerCase().match(/[a-z_]{2,}/g) ?? []
+
+function lettersMatched(message: string, pasted: ReadonlySet<string>): number {
+  const words = wordsIn(message)
+  const letters = words.filter((word) => pasted.has(word)).join('').length
+  const share = letters / words.join('').length
+  return letters >= MIN_LETTERS && share >= MIN_SHARE ? letters * share : 0
+}
+
+const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0)
+
+/** The best score counts, and the others add a little. */
+const combine = (scores: readonly number[]): number => Math.max(0, ...scores) + sum(scores) / 10
