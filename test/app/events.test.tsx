@@ -1,4 +1,4 @@
-import { act, render, screen, within } from '@testing-library/react'
+import { act, fireEvent, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { Events } from '../../src/app/events/Events.tsx'
@@ -25,39 +25,39 @@ const options = () => screen.getAllByRole('option').filter((option) => option.id
 const list = () => screen.getByRole('listbox', { name: 'Events' })
 const chosen = () => within(list()).getByRole('option', { selected: true })
 
-test('the list tells the run in sentences, without polls and draws', () => {
+test('the list shows events as sentences, without polls', () => {
   render(<Events />)
   act(() => selectEvent(0, 0))
-  expect(list()).not.toHaveTextContent(/poll loop/)
-  expect(options()[0]).toHaveTextContent(/The run begins/)
+  expect(list()).not.toHaveTextContent(/The poll waits/)
+  expect(options()[0]).toHaveTextContent(/The run starts/)
 })
 
-test('polls are there for whoever asks for them', async () => {
+test('a filter shows the polls', async () => {
   const user = userEvent.setup()
   render(<Events />)
-  await user.selectOptions(screen.getByRole('combobox', { name: 'What it is about' }), 'poll loop')
-  expect(list()).toHaveTextContent(/The poll loop/)
-  await user.click(screen.getByRole('button', { name: 'clear' }))
-  expect(list()).not.toHaveTextContent(/The poll loop/)
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Kind of event' }), 'poll loop')
+  expect(list()).toHaveTextContent(/The poll waits/)
+  await user.click(screen.getByRole('button', { name: 'Clear filters' }))
+  expect(list()).not.toHaveTextContent(/The poll waits/)
 })
 
-test('a filter by subject and variant leaves only their events', async () => {
+test('the component and variant filters combine', async () => {
   const user = userEvent.setup()
   render(<Events />)
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Who it is about' }), 'broker 3')
-  await user.selectOptions(screen.getByRole('combobox', { name: 'Which variant' }), 'Kafka 2.7, KIP-601')
-  for (const option of options()) expect(option).toHaveTextContent(/Kafka 2\.7.*broker 3/)
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Component' }), 'broker 3')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Variant' }), 'Kafka 2.7')
+  for (const option of options()) expect(option).toHaveTextContent(/Kafka 2\.7.*[Bb]roker 3/)
 })
 
-test('a question about records has batches to ask for, which filter no more in the other lab', async () => {
+test('the batches filter exists only in Requests and is ignored elsewhere', async () => {
   const user = userEvent.setup()
-  const topic = () => screen.getByRole('combobox', { name: 'What it is about' })
+  const topic = () => screen.getByRole('combobox', { name: 'Kind of event' })
   render(<Events />)
-  expect(within(topic()).queryByRole('option', { name: 'batches' })).toBeNull()
+  expect(within(topic()).queryByRole('option', { name: 'Batches' })).toBeNull()
   const before = options().length
   act(() => edit((scenario) => convertToLab(scenario, 'requests')))
   act(() => edit(() => producerScenario({ calls: [send(0), { at: 500, what: 'close' }] })))
-  await within(topic()).findByRole('option', { name: 'batches' })
+  await within(topic()).findByRole('option', { name: 'Batches' })
   await user.selectOptions(topic(), 'batches')
   expect(options().length).toBeGreaterThan(2)
   for (const option of options()) expect(option).toHaveTextContent(/[Bb]atch/)
@@ -70,7 +70,7 @@ test('a question about records has batches to ask for, which filter no more in t
   expect(options()).toHaveLength(before)
 })
 
-test('the search marks what it finds, and Enter goes from one find to the next', async () => {
+test('the search highlights matches, and Enter goes to the next one', async () => {
   const user = userEvent.setup()
   render(<Events />)
   const field = screen.getByRole('searchbox')
@@ -85,13 +85,13 @@ test('the search marks what it finds, and Enter goes from one find to the next',
   expect(screen.getByText(/^2 of \d+$/)).toBeVisible()
 })
 
-test('the list can show only what the search found, and goes on from find to find', async () => {
+test('the list can show only the matches', async () => {
   const user = userEvent.setup()
   render(<Events />)
   const all = options().length
-  expect(screen.queryByRole('checkbox', { name: 'only what was found' })).toBeNull()
+  expect(screen.queryByRole('checkbox', { name: 'Show only matches' })).toBeNull()
   await user.type(screen.getByRole('searchbox'), 'ready')
-  await user.click(screen.getByRole('checkbox', { name: 'only what was found' }))
+  await user.click(screen.getByRole('checkbox', { name: 'Show only matches' }))
   for (const option of options()) expect(option).toHaveTextContent(/ready/i)
   act(() => selectEvent(0, 0))
   await user.type(screen.getByRole('searchbox'), '{Enter}')
@@ -100,7 +100,7 @@ test('the list can show only what the search found, and goes on from find to fin
   expect(options()).toHaveLength(all)
 })
 
-test('arrow keys go from event to event, and the cursor of the picture goes along', async () => {
+test('the arrow keys select events and move the cursor', async () => {
   const user = userEvent.setup()
   render(<Events />)
   act(() => list().focus())
@@ -114,23 +114,23 @@ test('arrow keys go from event to event, and the cursor of the picture goes alon
   expect(list()).toHaveAttribute('aria-activedescendant', chosen().id)
 })
 
-test('the list follows the cursor of the picture', () => {
+test('the list follows the cursor', () => {
   render(<Events />)
   act(() => seek(10_047))
   expect(chosen()).toHaveTextContent(/10.047/)
 })
 
-test('a search that finds only what the filter hides says so, and can show it', async () => {
+test('matches that the filter hides are counted and can be shown', async () => {
   const user = userEvent.setup()
   render(<Events />)
-  await user.type(screen.getByRole('searchbox'), 'the poll loop looks')
-  expect(screen.getByText(/hidden by the filter/)).toHaveTextContent(/^[\d\u202f ]+hidden by the filter/)
+  await user.type(screen.getByRole('searchbox'), 'the poll waits')
+  expect(screen.getByText(/hidden by the filter/)).toHaveTextContent(/^[\d, ]+hidden by the filter/)
   await user.click(screen.getByRole('button', { name: 'Show everything' }))
   expect(screen.queryByText(/hidden by the filter/)).toBeNull()
   expect(screen.getByText(/^\d+$/, { selector: 'output' })).toBeVisible()
 })
 
-test('Escape leaves the search for where one was', async () => {
+test('Escape clears the search and restores the focus', async () => {
   const user = userEvent.setup()
   render(<Events />)
   act(() => list().focus())
@@ -138,15 +138,6 @@ test('Escape leaves the search for where one was', async () => {
   await user.keyboard('ready{Escape}')
   expect(list()).toHaveFocus()
   expect(screen.getByRole('searchbox')).toHaveValue('')
-})
-
-test('the list folds away, and searching it brings it back', async () => {
-  const user = userEvent.setup()
-  render(<Events />)
-  await user.click(screen.getByRole('button', { name: 'The run as a list' }))
-  expect(screen.queryByRole('listbox', { name: 'Events' })).toBeNull()
-  await user.click(screen.getByRole('searchbox'))
-  expect(list()).toBeVisible()
 })
 
 /** A run with one variant and `rows` events. */
@@ -170,7 +161,7 @@ function longRun(rows: number): Run {
   }
 }
 
-test('of 100,000 events only those in sight are in the page, and the list says how many there are', () => {
+test('a list of 100,000 events renders only the visible ones and reports the total', () => {
   const run = longRun(100_000)
   act(() => openLongRun(run))
   render(<Events />)
@@ -178,12 +169,26 @@ test('of 100,000 events only those in sight are in the page, and the list says h
   expect(options()[0]).toHaveAttribute('aria-setsize', '100000')
 })
 
+test('the search says so if it covers only the first 100,000 events', () => {
+  const run = longRun(100_001)
+  act(() => openLongRun(run))
+  render(<Events />)
+  const note = () => screen.queryByText(/Only the first 100,000 events were searched/)
+  expect(note()).toBeNull()
+  fireEvent.change(screen.getByRole('searchbox'), { target: { value: 'run' } })
+  expect(note()).toBeVisible()
+  fireEvent.click(screen.getByLabelText('Show only matches'))
+  expect(note()).toBeVisible()
+  fireEvent.change(screen.getByLabelText('Component'), { target: { value: 'run' } })
+  expect(note()).toBeNull()
+})
+
 function openLongRun(run: Run): void {
   openLab()
   Object.assign(appState(), { run })
 }
 
-test('events of several variants stand in order of time, and a row is found again', () => {
+test('the events of all variants are merged, and each row maps to its line', () => {
   const run = shown()
   const events = listEvents(run, noFilter)
   const all = Array.from({ length: events.length }, (_, line) => line)

@@ -1,17 +1,20 @@
 import { type KeyboardEvent, useRef } from 'react'
 import { formatNumber } from '../../core/text/number.ts'
+import { MAX_SEARCHED_LINES } from './eventList.ts'
 import { onSearchMounted } from './focusSearch.ts'
 
 type SearchProps = {
   readonly text: string
   readonly found: readonly number[]
+  /** The number of events that pass the filter. */
+  readonly total?: number
   readonly here: number
   readonly onText: (text: string) => void
   readonly onCycle: (direction: 1 | -1) => void
 }
 
 /** The search field of the event list. It shows the number of matches and which one is selected. */
-export function Search({ text, found, here, onText, onCycle }: SearchProps) {
+export function Search({ text, found, total = 0, here, onText, onCycle }: SearchProps) {
   const from = useRef<Element>(null)
   const nth = found.indexOf(here) + 1
   const count =
@@ -28,22 +31,29 @@ export function Search({ text, found, here, onText, onCycle }: SearchProps) {
     if (from.current instanceof HTMLElement) from.current.focus()
   }
   return (
-    <search className="search">
-      <input
-        type="search"
-        id="search"
-        ref={onSearchMounted}
-        aria-label="Search events"
-        placeholder="Search events"
-        value={text}
-        onChange={(event) => onText(event.target.value)}
-        onFocus={(event) => {
-          from.current = event.relatedTarget
-        }}
-        onKeyDown={keyed}
-      />
-      {text.trim() !== '' && <output className="quiet">{count}</output>}
-      {text === '' && <kbd>/</kbd>}
-    </search>
+    <>
+      <search className="search">
+        <input
+          type="search"
+          id="search"
+          ref={onSearchMounted}
+          aria-label="Search events"
+          placeholder="Search events"
+          value={text}
+          onChange={(event) => onText(event.target.value)}
+          onFocus={(event) => {
+            from.current = event.relatedTarget
+          }}
+          onKeyDown={keyed}
+        />
+        {text.trim() !== '' && <output className="quiet">{count}</output>}
+        {text === '' && <kbd>/</kbd>}
+      </search>
+      {text.trim() !== '' && total > MAX_SEARCHED_LINES && (
+        <p className="quiet more-lines" role="status">
+          Only the first {formatNumber(MAX_SEARCHED_LINES)} events were searched. Use a filter to search later ones.
+        </p>
+      )}
+    </>
   )
 }

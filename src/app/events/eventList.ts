@@ -142,7 +142,7 @@ function firstLineAfter(run: Run, events: EventList, at: number): number {
 }
 
 /** The search is limited because it has to format the text of every line. */
-const MAX_SEARCHED_LINES = 100_000
+export const MAX_SEARCHED_LINES = 100_000
 
 /** The lines that contain a text, ignoring case. */
 export function matchingLines(run: Run, events: EventList, text: string): readonly number[] {
