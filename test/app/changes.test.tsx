@@ -5,13 +5,13 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import Announcements from '../../src/app/frame/Announcements.tsx'
 import { describeEdit } from '../../src/app/frame/describeEdit.ts'
 import { changesOf } from '../../src/app/results/changes.ts'
-import { ResultCards } from '../../src/app/results/ResultCards.tsx'
 import { Faults } from '../../src/app/scenario/Faults.tsx'
 import { type Change, edit, endGesture } from '../../src/app/state/edits.ts'
 import { variantResultsOf } from '../../src/app/state/results.ts'
 import { reportDrawn } from '../../src/app/state/run.ts'
 import { appState } from '../../src/app/state/state.ts'
 import { redo, undo } from '../../src/app/state/undo.ts'
+import { VariantBand } from '../../src/app/timeline/VariantBand.tsx'
 import {
   addFault,
   addVariant,
@@ -34,15 +34,14 @@ const changes = () => {
   return before && changesOf(before, shown())
 }
 
-test('before any edit there is nothing to say', () => expect(changes()).toBeUndefined())
+test('there are no changes before the first edit', () => expect(changes()).toBeUndefined())
 
-test('each card tells its number before, or that nothing changed', () => {
+test('each variant shows its previous result', () => {
   edit((scenario) => updateFault(scenario, 1, { until: 12_000 }))
-  expect(changes()?.verdicts).toEqual(['before: 131.11 s', 'before: 20.30 s'])
-  expect(changes()?.gaps).toEqual(['before: 110.81 s sooner'])
+  expect(changes()?.results).toEqual(['was 131 s', 'was 20 s'])
 })
 
-describe('of a quorum', () => {
+describe('in the quorum lab', () => {
   const FETCH = 'controller.quorum.fetch.timeout.ms'
 
   beforeEach(async () => {
@@ -51,31 +50,31 @@ describe('of a quorum', () => {
     await vi.waitFor(() => expect(variantResultsOf(shown())).toHaveLength(4))
   })
 
-  test('a number of another kind comes with its kind, and no gap of another kind is told', () => {
+  test('a previous result says what it measured', () => {
     edit((scenario) => setSetting(scenario, 0, FETCH, 800))
-    expect(changes()?.verdicts).toEqual(['before: tightest margin, 100 ms', 'no change', 'no change', 'no change'])
+    expect(changes()?.results).toEqual(['was 100 ms margin', 'no change', 'no change', 'no change'])
     edit((scenario) => setSetting(scenario, 0, FETCH, 1200))
-    expect(changes()?.verdicts[0]).toMatch(/^before: without a working leader, \d+ ms$/)
+    expect(changes()?.results[0]).toBe('was 1 s without a leader')
     edit((scenario) => setSetting(scenario, 0, FETCH, 1300))
-    expect(changes()?.verdicts[0]).toBe('before: 300 ms')
+    expect(changes()?.results[0]).toBe('was 300 ms margin')
   })
 
-  test('a number that is as it was though the run is not is told as the same', () => {
+  test('different events with an equal result are reported as the same result', () => {
     edit((scenario) => setSetting(scenario, 3, FETCH, 1100))
-    expect(changes()?.verdicts[3]).toBe('before: the same')
+    expect(changes()?.results[3]).toBe('same result')
   })
 })
 
-test('of a drag, what is told is the number before the drag', () => {
-  for (const latency of [5, 10, 20]) edit((scenario) => setWorld(scenario, { latency }), 'drag')
-  const first = changes()?.verdicts
+test('a drag is compared with the result before the drag', () => {
+  for (const latency of [200, 400, 600]) edit((scenario) => setWorld(scenario, { latency }), 'drag')
+  const first = changes()?.results
   endGesture()
-  edit((scenario) => setWorld(scenario, { latency: 21 }))
-  expect(first?.[1]).toBe('before: 20.30 s')
-  expect(changes()?.verdicts[1]).not.toBe(first?.[1])
+  edit((scenario) => setWorld(scenario, { latency: 900 }))
+  expect(first?.[1]).toBe('was 20 s')
+  expect(changes()?.results[1]).not.toBe(first?.[1])
 })
 
-test('undo is told like an edit', () => {
+test('undo is reported like an edit', () => {
   edit((scenario) => setWorld(scenario, { latency: 5 }))
   edit((scenario) => updateFault(scenario, 1, { on: false }))
   const was = shown()
@@ -83,82 +82,88 @@ test('undo is told like an edit', () => {
   expect(appState().before).toBe(was)
 })
 
-test('once all is undone there is nothing to say, and once it is done again there is', () => {
+test('undoing all edits clears the changes, and redo restores them', () => {
   edit((scenario) => updateFault(scenario, 1, { on: false }))
   undo()
   expect(changes()).toBeUndefined()
   redo()
-  expect(changes()?.verdicts[1]).toMatch(/^before/)
+  expect(changes()?.results[1]).toMatch(/^was /)
 })
 
-test('a fault that nothing met is told as no change, with its name', () => {
+test('a new fault without effect is named', () => {
   edit((scenario) => addFault(scenario, fault(3, 'black hole', 140_000, 141_000)))
   expect(changes()).toEqual({
-    verdicts: ['no change', 'no change'],
-    gaps: ['no change'],
+    results: ['no change', 'no change'],
     ineffective: [2],
-    spoken: 'No change. Nothing met it: black hole on broker 3, 140 s to 141 s.',
+    spoken: 'No change. This fault had no effect: broker 3 drops all packets from 140 s to 141 s.',
   })
 })
 
-test('a fault that was moved to where nothing meets it, too, though the run has changed', () => {
+test('a fault that is moved to where it has no effect is reported, although the run changed', () => {
   edit((scenario) => updateFault(scenario, 0, { at: 145_000 }))
   expect(changes()?.ineffective).toEqual([0])
-  expect(changes()?.verdicts[1]).toMatch(/^before/)
+  expect(changes()?.results[1]).toMatch(/^was /)
 })
 
-test('where a variant comes or goes, the others are compared with themselves', () => {
+test('adding or removing a variant does not change the others', () => {
   edit((scenario) => addVariant(scenario, '3.9'))
-  expect(changes()?.verdicts).toEqual(['no change', 'no change', undefined])
-  expect(changes()?.gaps).toEqual(['no change', undefined])
+  expect(changes()?.results).toEqual(['no change', 'no change', undefined])
   edit((scenario) => removeVariant(scenario, 0))
-  expect(changes()?.verdicts).toEqual(['no change', 'no change'])
+  expect(changes()?.results).toEqual(['no change', 'no change'])
 })
 
-test('the page shows it at the cards and at the fault, and speaks it', async () => {
+test('the effect is shown in the bands and at the fault, and is announced', async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true })
   render(
     <>
-      <ResultCards />
+      <VariantBand run={shown()} variant={0} />
+      <VariantBand run={shown()} variant={1} />
       <Faults />
       <Announcements />
     </>,
   )
   reportDrawn(shown())
   act(() => edit((scenario) => addFault(scenario, fault(3, 'black hole', 140_000, 141_000))))
-  const cards = await screen.findAllByText('no change')
-  expect(cards).toHaveLength(3)
-  const line = screen.getByRole('button', { name: 'broker 3 black hole, 140 s to 141 s' }).closest('li')
-  expect(within(line as HTMLElement).getByText(/Nothing met it/)).toBeVisible()
+  const bands = await screen.findAllByText('no change')
+  expect(bands).toHaveLength(2)
+  const line = screen.getByRole('button', { name: /^Broker 3 drops all packets/ }).closest('li')
+  expect(within(line as HTMLElement).getByText(/affects no packet/)).toBeVisible()
   act(() => vi.advanceTimersByTime(1_000))
-  expect(screen.getByText(/^No change\. Nothing met it: black hole on broker 3/)).toHaveAttribute('role', 'status')
+  expect(screen.getByText(/^No change\. This fault had no effect: broker 3 drops all packets/)).toHaveAttribute(
+    'role',
+    'status',
+  )
   vi.useRealTimers()
 })
 
-test('undo and redo are spoken, until the next edit', () => {
+test('undo and redo are announced until the next edit', () => {
   render(<Announcements />)
   const textOf = () => screen.getAllByRole('status')[0]?.textContent
   act(() => edit((scenario) => addFault(scenario, fault(3, 'black hole'))))
   expect(textOf()).toBe('')
   act(undo)
-  expect(textOf()).toBe('undone: black hole on broker 3, from 0 removed')
+  expect(textOf()).toBe('Undone: broker 3 drops all packets from 0 s removed')
   act(redo)
-  expect(textOf()).toBe('redone: black hole on broker 3, from 0 added')
+  expect(textOf()).toBe('Redone: broker 3 drops all packets from 0 s added')
   act(() => edit((scenario) => updateFault(scenario, 2, { until: 9_000 })))
   expect(textOf()).toBe('')
 })
 
 test.each<readonly [name: string, change: Change, words: string]>([
-  ['a fault that was moved', (scenario) => updateFault(scenario, 0, { at: 3_000 }), 'black hole on broker 1, from 3 s'],
+  [
+    'a fault that was moved',
+    (scenario) => updateFault(scenario, 0, { at: 3_000 }),
+    'broker 1 drops all packets from 3 s',
+  ],
   [
     'a setting, by its key and variant',
     (scenario) => setSetting(scenario, 1, 'retry.backoff.ms', 500),
-    'Kafka 2.7, KIP-601: retry.backoff.ms',
+    'Kafka 2.7: retry.backoff.ms',
   ],
-  ['a number of the world', (scenario) => setWorld(scenario, { latency: 20 }), 'latency'],
-  ['a variant that came', (scenario) => addVariant(scenario, '3.9'), 'Kafka 3.9 added'],
+  ['a network value', (scenario) => setWorld(scenario, { latency: 20 }), 'latency'],
+  ['a new variant', (scenario) => addVariant(scenario, '3.9'), 'Kafka 3.9 added'],
   ['the length of the run', (scenario) => setUntil(scenario, 90_000), 'length of the run'],
-])('what was done again is named: %s', (_, change, words) => {
+])('describeEdit names %s', (_, change, words) => {
   const { scenario } = appState().draft
   expect(describeEdit(scenario, change(scenario))).toBe(words)
 })

@@ -4,33 +4,29 @@ import Help from '../../src/app/frame/Help.tsx'
 import { openLab } from '../support/page.ts'
 import { presetScenario } from '../support/run.ts'
 
-const dialog = () => screen.getByText(/, in one run for each variant\./)
+const dialog = () => screen.getByText(/Each variant is one run/)
 const heading = (name: string) => screen.queryByRole('heading', { name, hidden: true })
 
 test.each([
-  ['two-dead-of-three', /^The page runs a Kafka client/, false],
-  ['mute-broker', /^The page runs a producer and its records, or one call/, true],
-  ['thousand-at-200', /^The page runs the nodes of a KRaft quorum/, false],
-  [
-    'eligible-leader-replicas',
-    /^The page takes one replicated partition through a schedule, step by step, as each release would, in one run for each variant\./,
-    false,
-  ],
-])('help says what the lab of %s is, and has the keys of no other', (preset, subject, ofRecords) => {
+  ['two-dead-of-three', /^This lab simulates how a Kafka client connects/, false],
+  ['mute-broker', /^This lab simulates a producer’s records, or one consumer or admin call/, true],
+  ['thousand-at-200', /^This lab simulates a KRaft quorum/, false],
+  ['eligible-leader-replicas', /^This lab runs one replicated partition through a schedule of steps/, false],
+])('the help for %s describes its lab and lists only its keys', (preset, subject, ofRecords) => {
   openLab(presetScenario(preset))
   render(<Help onClose={() => undefined} />)
   expect(dialog()).toHaveTextContent(subject)
   expect(heading('Where the time went') !== null).toBe(ofRecords)
-  expect(screen.queryByText(/on a call of the application/) !== null).toBe(ofRecords)
-  expect(heading('The question')).toBeInTheDocument()
+  expect(screen.queryByText(/Move the focused call/) !== null).toBe(ofRecords)
+  expect(heading('Scenario')).toBeInTheDocument()
 })
 
-test('a partition has colours of its own, and no faults on the picture', () => {
+test('the replication help has its own colors and no keys for faults', () => {
   openLab(presetScenario('eligible-leader-replicas'))
   render(<Help onClose={() => undefined} />)
   expect(screen.getByText(/eligible leader replica/)).toBeInTheDocument()
-  expect(screen.queryByText(/the connection carries requests/)).toBeNull()
-  expect(heading('Faults on the picture')).toBeNull()
-  expect(screen.queryByText(/a new fault/)).toBeNull()
-  expect(heading('What happens next')).toBeInTheDocument()
+  expect(screen.queryByText(/the connection is ready for requests/)).toBeNull()
+  expect(heading('Faults on the timeline')).toBeNull()
+  expect(screen.queryByText(/Add a fault/)).toBeNull()
+  expect(heading('Next step')).toBeInTheDocument()
 })

@@ -7,7 +7,7 @@ import { appState } from '../../src/app/state/state.ts'
 import * as loadPage from '../../src/labs/loadPage.ts'
 import { openLab } from '../support/page.ts'
 
-test('a file gets a message if the labs cannot be loaded', async () => {
+test('opening a file reports an error if the labs cannot be loaded', async () => {
   const load = vi.spyOn(loadPage, 'loadAllLabPages').mockRejectedValue(new Error('404'))
   openLab()
   await openFile(new File(['{}'], 'scenario.json'))
@@ -15,7 +15,7 @@ test('a file gets a message if the labs cannot be loaded', async () => {
   expect(appState().notice).toMatchObject({ what: expect.stringContaining('could not be loaded: 404') })
 })
 
-test('a part that does not arrive says so in its place, and the rest of the page stays', async () => {
+test('a part that fails to load shows an error, and the rest of the page stays', async () => {
   vi.spyOn(console, 'error').mockImplementation(() => undefined)
   const Lost = lazy(() => Promise.reject(new Error('404')))
   render(
@@ -28,7 +28,7 @@ test('a part that does not arrive says so in its place, and the rest of the page
       </ErrorBoundary>
     </>,
   )
-  expect(await screen.findByRole('alert')).toHaveTextContent('A part of the lab could not be loaded: 404; reload')
+  expect(await screen.findByRole('alert')).toHaveTextContent('Part of the page could not be loaded: 404.')
   expect(screen.getByRole('button', { name: 'Reload' })).toBeVisible()
   expect(screen.getByText('The rest')).toBeVisible()
 })

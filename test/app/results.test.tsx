@@ -3,11 +3,15 @@ import userEvent from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { RichTextView } from '../../src/app/controls/RichTextView.tsx'
 import { Notices } from '../../src/app/frame/Notices.tsx'
-import { ResultCards } from '../../src/app/results/ResultCards.tsx'
+import { Answer } from '../../src/app/results/Answer.tsx'
 import { Why } from '../../src/app/results/Why.tsx'
+import Results from '../../src/app/sections/Results.tsx'
+import Timers from '../../src/app/sections/Timers.tsx'
 import { edit } from '../../src/app/state/edits.ts'
 import { appState } from '../../src/app/state/state.ts'
-import { cursorTime, seek, selectEvent } from '../../src/app/state/view/view.ts'
+import { compareVariants } from '../../src/app/state/view/compared.ts'
+import { cursorTime, seek } from '../../src/app/state/view/view.ts'
+import { VariantBand } from '../../src/app/timeline/VariantBand.tsx'
 import { addVariant, setUntil, setWorld } from '../../src/scenario/edit/edit.ts'
 import { type Bench, openLab, shown } from '../support/page.ts'
 
@@ -22,112 +26,132 @@ afterEach(() => vi.useRealTimers())
 
 const user = () => userEvent.setup({ advanceTimers: vi.advanceTimersByTime })
 
-test('the verdict of each variant is a large figure and a sentence with what the caller saw', () => {
-  render(<ResultCards />)
-  const old = screen.getByRole('article', { name: 'Kafka 2.6, kernel-bound' })
-  expect(within(old).getByTitle('Show the moment')).toHaveTextContent(/^131\.\d\d s$/)
-  expect(old).toHaveTextContent(/TimeoutException after 60 s/)
-  const fresh = screen.getByRole('article', { name: 'Kafka 2.7, KIP-601' })
-  expect(within(fresh).getByTitle('Show the moment')).toHaveTextContent(/^20\.\d\d s$/)
+const headline = () => screen.getByRole('heading', { level: 1 })
+const article = (name: string) => screen.getByRole('article', { name })
+const causes = () => within(screen.getByRole('list', { name: 'Causes' })).getAllByRole('listitem')
+
+test('the headline highlights both results, and the next line names the deciding setting', () => {
+  render(<Answer />)
+  expect(headline()).toHaveTextContent(/^Kafka 2\.6 waits 131 s .*Kafka 2\.7 .*20 s/)
+  expect([...headline().querySelectorAll('em')].map((em) => em.textContent)).toEqual(['131\u00a0s', '20\u00a0s'])
+  expect(headline().nextElementSibling).toHaveTextContent('socket.connection.setup.timeout.ms')
 })
 
-test('the gap names how much sooner, the kernel and the setting', () => {
-  render(<ResultCards />)
-  const gap = screen.getByRole('article', { name: 'The difference' })
-  expect(gap).toHaveTextContent(/110\.\d\d s sooner/)
-  expect(gap).toHaveTextContent(/kernel.*tcp_syn_retries = 6.*socket\.connection\.setup\.timeout\.ms/)
-})
-
-test('what did not come within the run says so with its length; where neither came the gap has no figure', () => {
-  render(<ResultCards />)
+test('an edit updates the headline and marks the title', () => {
+  render(<Answer />)
+  expect(screen.getByTitle('Choose a scenario')).not.toHaveTextContent('(edited)')
   act(() => edit((scenario) => setUntil(scenario, 25_000)))
-  expect(screen.getByRole('article', { name: 'Kafka 2.6, kernel-bound' })).toHaveTextContent(/^not within 25 s/)
-  expect(screen.getByRole('article', { name: 'The difference' })).toHaveTextContent(/^at least 4698 ms sooner/)
+  expect(headline()).toHaveTextContent('within 25 s')
+  expect(screen.getByTitle('Choose a scenario')).toHaveTextContent('(edited)')
+})
+
+test('the detailed result of a variant has its time and what the caller saw', () => {
+  render(<Results />)
+  expect(article('Kafka 2.6')).toHaveTextContent(/Kafka 2\.6: 131 s.*TimeoutException after 60 s/)
+  expect(article('Kafka 2.7')).toHaveTextContent('Kafka 2.7: 20 s')
+})
+
+test('the difference names its size, the sysctl and the setting', () => {
+  render(<Results />)
+  expect(article('Difference')).toHaveTextContent('B compared with A: 110.8 s sooner')
+  expect(article('Difference')).toHaveTextContent(/kernel.*tcp_syn_retries=6.*socket\.connection\.setup\.timeout\.ms/)
+})
+
+test('the difference is a lower bound if 1 variant has no result, and has no size if both have none', () => {
+  render(<Results />)
+  act(() => edit((scenario) => setUntil(scenario, 25_000)))
+  expect(article('Kafka 2.6')).toHaveTextContent('no metadata within 25 s')
+  expect(article('Difference')).toHaveTextContent('at least 4698 ms sooner')
   act(() => edit((scenario) => setUntil(scenario, 5000)))
-  expect(screen.getByRole('article', { name: 'The difference' })).toHaveTextContent(
-    /^before: at least 4698 ms soonerNeither has metadata within 5 s/,
+  expect(article('Difference')).toHaveTextContent(/no time to compare.*within 5 s/)
+})
+
+test('the headline and the difference follow the chosen pair', () => {
+  render(
+    <>
+      <Answer />
+      <Results />
+    </>,
   )
-})
-
-test('of more than two variants the visitor picks the pair that is compared', async () => {
-  render(<ResultCards />)
   act(() => edit((scenario) => addVariant(scenario, '3.9')))
-  expect(screen.getByRole('button', { name: 'A → B' })).toHaveAttribute('aria-pressed', 'true')
-  await user().click(screen.getByRole('button', { name: 'B → C' }))
-  expect(screen.getByRole('article', { name: 'The difference' })).not.toHaveTextContent(/Kafka 2\.6/)
+  expect(headline()).toHaveTextContent('Kafka 2.6')
+  act(() => compareVariants(1, 2))
+  expect(article('Difference')).toHaveTextContent('C compared with B')
+  for (const part of [headline(), article('Difference')]) expect(part).not.toHaveTextContent('Kafka 2.6')
 })
 
-test('a figure and its unit stay in one line', () => {
+test('a number and its unit stay on one line', () => {
   render(
     <RichTextView
-      richText={['it is 10 047 ms old, ', { text: '60', as: 'number', row: 1 }, ' s late; a = 5']}
+      richText={['it is 10,047 ms old, ', { text: '60', as: 'number', row: 1 }, ' s late; a = 5']}
       onRow={() => undefined}
     />,
   )
-  expect(document.body.textContent).toContain('10 047\u00a0ms old, 60\u00a0s late; a =\u00a05')
+  expect(document.body.textContent).toContain('10,047\u00a0ms old, 60\u00a0s late; a =\u00a05')
 })
 
-test('the figure leads to the moment at which it was reached', async () => {
-  render(<ResultCards />)
-  await user().click(within(screen.getByRole('article', { name: 'Kafka 2.7, KIP-601' })).getByTitle('Show the moment'))
+test('a band selects the event behind its result', async () => {
+  render(<VariantBand run={shown()} variant={1} />)
+  await user().click(screen.getByRole('button'))
   expect(cursorTime(appState())).toBeGreaterThan(20_000)
   expect(appState().selected?.variant).toBe(1)
 })
 
-test('after a pause the range over fifty seeds stands beside the figure', () => {
-  render(<ResultCards />)
-  expect(screen.queryByText(/50 seeds/)).toBeNull()
-  act(() => void vi.advanceTimersByTime(1000))
-  expect(screen.getAllByText(/50 seeds/)).toHaveLength(2)
-  expect(bench.asked.map(({ kind }) => kind)).toEqual(['run', 'seeds'])
-})
-
-test('the reasons lead from the closed connection down to the fault, and say who owned the wait', () => {
+test('Why shows the event, the deciding setting and the causes back to the fault', () => {
   render(<Why />)
-  expect(screen.getByText(/setup timeout of 10.000 ms/)).toBeVisible()
-  expect(screen.getByText(/A setting decides/)).toHaveTextContent(
-    /socket\.connection\.setup\.timeout\.ms = 10.000 \(default of Kafka 2\.7\)/,
+  expect(screen.getByRole('heading')).toHaveTextContent(/setup timeout/)
+  expect(document.querySelector('.deciding')).toHaveTextContent(
+    'socket.connection.setup.timeout.ms=10000 the default of Kafka 2.7',
   )
-  const chain = within(screen.getByRole('list', { name: 'Because' })).getAllByRole('listitem')
-  expect(chain.at(-1)).toHaveTextContent(/Your fault: broker \d becomes a black hole/)
+  expect(causes().at(-1)).toHaveTextContent(/Fault: broker \d drops all packets/)
 })
 
-test('a link of the chain leads to its row', async () => {
+test('a long chain shows 3 causes and its origin, and the details add the rest with sources', async () => {
+  render(
+    <>
+      <VariantBand run={shown()} variant={1} />
+      <Why />
+    </>,
+  )
+  await user().click(screen.getByTitle('Show the event behind this result'))
+  const sentences = () => causes().map((cause) => cause.firstChild?.textContent)
+  const short = sentences()
+  const more = screen.getByRole('button', { name: /more causes? and source/ })
+  const hidden = Number.parseInt(more.textContent, 10)
+  expect(document.querySelector('.source')).toBeNull()
+  await user().click(more)
+  expect(sentences()).toHaveLength(4 + hidden)
+  expect(short).toEqual([...sentences().slice(0, 3), sentences().at(-1)])
+  expect(document.querySelector('.rule .source')).toHaveTextContent(/\w/)
+  await user().click(screen.getByRole('button', { name: 'Hide details' }))
+  expect(sentences()).toEqual(short)
+})
+
+test('the time of a cause selects its event', async () => {
   render(<Why />)
-  const last = within(screen.getByRole('list', { name: 'Because' }))
-    .getAllByRole('button')
-    .at(-1)
-  if (last) await user().click(last)
+  await user().click(screen.getAllByRole('button', { name: /^Go to \d/ }).at(-1) as HTMLElement)
   expect(cursorTime(appState())).toBe(0)
 })
 
-test('armed timers stand in the order in which they fire, the first one lit', async () => {
-  render(<Why />)
+test('running timers are listed in the order in which they expire', () => {
   act(() => seek(5000))
-  await user().click(screen.getByRole('button', { name: /that fire later/ }))
-  const fuses = screen.getAllByTitle('Show what armed it')
-  expect(fuses[0]?.closest('li')).toHaveClass('first')
-  const left = fuses.map((fuse) => Number(/ ([\d\u202f]+) ms$/.exec(fuse.textContent ?? '')?.[1]?.replace(/\D/g, '')))
+  render(<Timers />)
+  const left = screen.getAllByText(/ms left$/).map((time) => Number(time.textContent.replace(/\D/g, '')))
+  expect(left.length).toBeGreaterThan(2)
   expect(left).toEqual([...left].sort((a, b) => a - b))
-  expect(screen.getByText(/setup timeout, broker \d/).closest('button')).toHaveTextContent(/5000 ms/)
+  expect(screen.getByText(/setup timeout.*broker \d/i)).toHaveTextContent('5000 ms left')
 })
 
-test('the selection stays with its event when the question changes', () => {
+test('the selection stays on its event after an edit', () => {
   render(<Why />)
-  act(() => selectEvent(1, appState().run?.answers[1]?.trace.rows ? firstClose(1) : 0))
+  act(() => seek(10_047))
+  const sentence = screen.getByRole('heading').textContent
   act(() => edit((scenario) => setWorld(scenario, { latency: 20 })))
-  expect(screen.getByText(/setup timeout of 10.000 ms/)).toBeVisible()
+  expect(appState().selected?.variant).toBe(1)
+  expect(screen.getByRole('heading').textContent).toBe(sentence)
 })
 
-/** The event that ends the first attempt. The page selects it initially. */
-function firstClose(variant: number): number {
-  const trace = shown().answers[variant]?.trace
-  if (trace === undefined) return 0
-  act(() => seek(10_047))
-  return appState().selected?.row ?? 0
-}
-
-test('a crash keeps the last good run, and offers the link that replays it', async () => {
+test('a crash keeps the last valid run and offers a link that reproduces it', async () => {
   render(<Notices />)
   const before = shown()
   bench.crashes = 'queue is jammed'

@@ -1,7 +1,10 @@
-import { act, render, screen, waitFor, within } from '@testing-library/react'
+import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { beforeEach, expect, test } from 'vitest'
+import { beforeAll, beforeEach, expect, test } from 'vitest'
+import { Dialogs } from '../../src/app/frame/Dialogs.tsx'
 import { Header } from '../../src/app/frame/Header.tsx'
+import { PresetPicker } from '../../src/app/presets/PresetPicker.tsx'
+import { CompleteForm } from '../../src/app/scenario/form/AllSettings.tsx'
 import ScenarioPanel from '../../src/app/scenario/ScenarioPanel.tsx'
 import { edit } from '../../src/app/state/edits.ts'
 import { reportDrawn } from '../../src/app/state/run.ts'
@@ -11,25 +14,39 @@ import { labOf as labNamed } from '../../src/labs/lab.ts'
 import { setSeed } from '../../src/scenario/edit/edit.ts'
 import { allPresets } from '../../src/scenario/findPreset.ts'
 import { parse } from '../../src/scenario/parse/parse.ts'
-import { asked, openLab, openPresetMenu, shown } from '../support/page.ts'
+import { loadForms } from '../support/form.tsx'
+import { asked, openLab, shown } from '../support/page.ts'
 
 const presets = allPresets()
+
+beforeAll(loadForms, 60_000)
 
 beforeEach(() => {
   openLab()
   act(() => reportDrawn(shown()))
 })
 
-const header = () => render(<Header onHelp={() => undefined} />)
+const header = () => render(<Header />)
 const labOf = (name: RegExp) => within(screen.getByRole('navigation', { name: 'Labs' })).getByRole('button', { name })
 
-test('the header names both labs, and which one is on the screen', () => {
+async function openPresetMenu(): Promise<void> {
+  render(
+    <>
+      <PresetPicker />
+      <Dialogs />
+    </>,
+  )
+  fireEvent.click(screen.getByTitle('Choose a scenario'))
+  await waitFor(() => expect(screen.getByLabelText('Search scenarios and sections')).toHaveFocus())
+}
+
+test('the header lists the labs and marks the current one', () => {
   header()
-  expect(labOf(/^Client: connections$/)).toHaveAttribute('aria-current', 'page')
-  expect(labOf(/^Requests: records$/)).not.toHaveAttribute('aria-current')
+  expect(labOf(/^Connections$/)).toHaveAttribute('aria-current', 'page')
+  expect(labOf(/^Requests$/)).not.toHaveAttribute('aria-current')
 })
 
-test('each lab keeps the question that was asked in it last', async () => {
+test('each lab keeps its last scenario', async () => {
   const user = userEvent.setup()
   header()
   act(() => edit((scenario) => setSeed(scenario, 77)))
@@ -38,14 +55,14 @@ test('each lab keeps the question that was asked in it last', async () => {
   expect(labOf(/^Requests/)).toHaveAttribute('aria-current', 'page')
   expect(shown().scenario).toBe(asked())
   act(() => edit((scenario) => setSeed(scenario, 78)))
-  await user.click(labOf(/^Client/))
+  await user.click(labOf(/^Connections/))
   await waitFor(() => expect(asked().lab).toBe('client'))
   expect(asked().seed).toBe(77)
   await user.click(labOf(/^Requests/))
   await waitFor(() => expect(asked().seed).toBe(78))
 })
 
-test('going to the other lab can be undone', async () => {
+test('switching labs can be undone', async () => {
   const user = userEvent.setup()
   header()
   await user.click(labOf(/^Requests/))
@@ -54,79 +71,79 @@ test('going to the other lab can be undone', async () => {
   expect(asked()).toEqual(defaultPreset.scenario)
 })
 
-test('questions to begin with stand by lab, those of the present one first', async () => {
-  header()
-  openPresetMenu()
-  await waitFor(() => expect(document.querySelectorAll('.presets li').length).toBe(presets.length))
-  const labs = [...document.querySelectorAll('.presets section')].map((section) => section.getAttribute('aria-label'))
-  expect(labs[0]).toBe('Questions about connections')
-  expect(labs).toHaveLength(new Set(presets.map(({ scenario }) => scenario.lab)).size)
+test('all presets are listed by problem, those of the current lab first', async () => {
+  await openPresetMenu()
+  // Each lab also has an empty scenario.
+  expect(document.querySelectorAll('.presets li')).toHaveLength(presets.length + 4)
+  expect(document.querySelector('.presets h3')).toHaveTextContent('A bootstrap server is unreachable')
+  const labs = [...document.querySelectorAll('.presets h3 .aside')].map((lab) => lab.textContent)
+  expect([...new Set(labs)]).toEqual(['Connections', 'Requests', 'KRaft quorum', 'Replication'])
 })
 
-test('the questions can be searched, and the present one is marked', async () => {
+test('choosing a preset opens it and updates the link', async () => {
+  const title = 'The leader is unreachable while metadata is fresh'
+  await openPresetMenu()
+  await userEvent.click(screen.getByText(title))
+  await waitFor(() => expect(asked().title).toBe(title))
+  expect(asked().variants).toHaveLength(4)
+  expect(location.hash).toBe('#c1.leader.1')
+})
+
+test('the presets can be searched, and the current one is marked', async () => {
   const user = userEvent.setup()
-  header()
-  openPresetMenu()
-  // The menu is a popover, which jsdom does not support.
-  const sought = await screen.findByRole('searchbox', { name: 'Search the questions', hidden: true })
+  await openPresetMenu()
+  const field = screen.getByLabelText('Search scenarios and sections')
   const offered = () => [...document.querySelectorAll('.presets li strong')].map((title) => title.textContent)
   expect(document.querySelector('.presets [aria-current]')).toHaveTextContent(defaultPreset.title)
-  await user.type(sought, 'dead THREE')
+  await user.type(field, 'drop BOOTSTRAP')
   expect(offered()).toContain(defaultPreset.title)
   expect(offered().length).toBeLessThan(presets.length / 3)
-  await user.type(sought, ' zebra')
+  await user.type(field, ' zebra')
   expect(offered()).toEqual([])
-  expect(screen.getByText('No question says all of these words.')).toBeInTheDocument()
+  expect(screen.getByText(/^Nothing matches/)).toBeInTheDocument()
 })
 
-test('Enter opens the first question found, and arrows lead to the others and back', async () => {
+test('Enter opens the first match, and the arrow keys move through the matches', async () => {
   const user = userEvent.setup()
-  header()
-  openPresetMenu()
-  const sought = await screen.findByRole('searchbox', { name: 'Search the questions', hidden: true })
+  await openPresetMenu()
+  const field = screen.getByLabelText('Search scenarios and sections')
   const before = asked()
-  await user.type(sought, '{Enter}')
+  await user.type(field, '{Enter}')
   expect(asked()).toBe(before)
-  await user.type(sought, 'acks')
+  await user.type(field, 'acks')
   const [first, second] = document.querySelectorAll<HTMLElement>('.presets li > button')
   await user.keyboard('{ArrowDown}')
   expect(first).toHaveFocus()
   await user.keyboard('{ArrowDown}')
   expect(second).toHaveFocus()
   await user.keyboard('{ArrowUp}{ArrowUp}')
-  expect(sought).toHaveFocus()
+  expect(field).toHaveFocus()
   const title = first?.querySelector('strong')?.textContent
   await user.keyboard('{Enter}')
   await waitFor(() => expect(asked().title).toBe(title))
 })
 
-test.each(['client', 'requests', 'quorum', 'replication'] as const)('%s has a start of one’s own', async (lab) => {
+test.each(['client', 'requests', 'quorum', 'replication'] as const)('%s offers an empty scenario', async (lab) => {
   const user = userEvent.setup()
-  header()
-  openPresetMenu()
-  await user.click(
-    await screen.findByRole('button', {
-      name: new RegExp(`^${labNamed({ lab }).form.newScenario().title}: `),
-      hidden: true,
-    }),
-  )
+  await openPresetMenu()
+  await user.click(screen.getByText(labNamed({ lab }).form.newScenario().title, { selector: 'strong' }))
   await waitFor(() => expect(asked().title).toBe(labNamed({ lab }).form.newScenario().title))
   expect(asked()).toMatchObject({ lab, variants: [{ config: {} }], world: { faults: [] } })
   // The scenario is valid for a link, and is not a preset.
   expect(parse(asked())).toEqual({ scenario: asked() })
   render(<ScenarioPanel />)
-  expect(document.querySelector('.short-answer')).toBeNull()
+  expect(document.querySelector('.scenario-question')).toBeNull()
 })
 
-test('a question is asked of the other lab with the same brokers, faults and variants, and undo brings it back', async () => {
+test('a scenario moves to Requests with its faults and variants, and undo brings it back', async () => {
   const user = userEvent.setup()
-  render(<ScenarioPanel />)
-  await user.click(screen.getByRole('button', { name: 'Ask the same about records' }))
+  render(<CompleteForm />)
+  await user.click(screen.getByRole('button', { name: 'Show this in Requests' }))
   await waitFor(() => expect(asked()).toMatchObject({ lab: 'requests', variants: defaultPreset.scenario.variants }))
   expect(asked().world.faults).toEqual(defaultPreset.scenario.world.faults)
-  expect(await screen.findByRole('heading', { name: /^The application/ }, { timeout: 10_000 })).toBeVisible()
+  expect(await screen.findByRole('heading', { name: /^Application/ }, { timeout: 10_000 })).toBeVisible()
   expect(screen.queryByRole('combobox', { name: 'Caller' })).toBeNull()
   act(() => undo())
   expect(asked()).toEqual(defaultPreset.scenario)
-  expect(screen.queryByRole('heading', { name: /^The application/ })).toBeNull()
+  expect(screen.queryByRole('heading', { name: /^Application/ })).toBeNull()
 })

@@ -1,0 +1,86 @@
+import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react'
+import { afterEach, expect, test, vi } from 'vitest'
+import { Header } from '../../src/app/frame/Header.tsx'
+import { Sections } from '../../src/app/sections/Sections.tsx'
+import { edit } from '../../src/app/state/edits.ts'
+import { usePanels } from '../../src/app/state/panels.ts'
+import { reportDrawn } from '../../src/app/state/run.ts'
+import { labOf } from '../../src/labs/lab.ts'
+import { setWorld } from '../../src/scenario/edit/edit.ts'
+import { openLab, shown } from '../support/page.ts'
+
+afterEach(() => vi.useRealTimers())
+
+function chooseFromMenu(title: string): void {
+  fireEvent.click(screen.getByLabelText('Menu'))
+  fireEvent.click(within(screen.getByRole('group', { name: 'Menu' })).getByText(title))
+}
+
+test.each([
+  ['client', 'Explanation and things to try'],
+  ['client', 'Results in detail'],
+  ['requests', 'Where the time went'],
+  ['quorum', 'Margins and elections'],
+  ['quorum', 'Timers at the cursor'],
+  ['replication', 'Partition'],
+  ['replication', 'What each release promises'],
+])('in the %s lab, "%s" is closed at first and opens from the menu', async (lab, name) => {
+  openLab(labOf({ lab }).presets[0].scenario)
+  render(
+    <>
+      <Header />
+      <Sections />
+    </>,
+  )
+  const section = screen.getByRole('region', { name })
+  const toggle = within(section).getByRole('button', { expanded: false })
+  chooseFromMenu(name)
+  await waitFor(() => expect(section).toHaveFocus())
+  await waitFor(() => expect(section.querySelector('.section-body')).toHaveTextContent(/.{40}/))
+  expect(within(section).queryByRole('alert')).toBeNull()
+  fireEvent.click(toggle)
+  expect(section.textContent).toBe(name)
+})
+
+test.each([
+  ['Search scenarios and sections', { dialog: 'presets' }],
+  ['Help and keys', { dialog: 'help' }],
+  ['All settings', { allSettings: true }],
+])('the menu opens "%s"', (title, panels) => {
+  openLab()
+  render(<Header />)
+  chooseFromMenu(title)
+  expect(usePanels.getState()).toMatchObject(panels)
+})
+
+test('the replication lab has no timers and no random seeds', () => {
+  openLab(labOf({ lab: 'replication' }).presets[0].scenario)
+  render(<Sections />)
+  expect(screen.queryByText(/Timers|Random seeds/)).toBeNull()
+})
+
+test('other seeds are run only while their section is open, once per scenario', async () => {
+  vi.useFakeTimers({ shouldAdvanceTime: true })
+  const { asked } = openLab()
+  const requestsAfterPause = (): number => {
+    act(() => void vi.advanceTimersByTime(1000))
+    return asked.filter(({ kind }) => kind === 'seeds').length
+  }
+  const toggle = () => fireEvent.click(screen.getByRole('button', { name: 'Random seeds' }))
+  const setLatency = (latency: number) => act(() => edit((scenario) => setWorld(scenario, { latency })))
+  render(<Sections />)
+  reportDrawn(shown())
+  expect(requestsAfterPause()).toBe(0)
+  toggle()
+  expect(await screen.findAllByText(/50 random seeds/)).toHaveLength(2)
+  toggle()
+  toggle()
+  expect(requestsAfterPause()).toBe(1)
+  setLatency(5)
+  setLatency(6)
+  expect(screen.queryByText(/50 random seeds/)).toBeNull()
+  expect(requestsAfterPause()).toBe(2)
+  toggle()
+  setLatency(7)
+  expect(requestsAfterPause()).toBe(2)
+})
