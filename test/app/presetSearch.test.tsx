@@ -15,9 +15,9 @@ const firstLink = (query: string, lab?: string): string | undefined => {
 test.each([
   ['linger', 'linger.ms'],
   ['linger', 'linger.ms=5'],
-  ['leader', 'request.timeout.ms = 45000'],
-  ['mute', 'delivery.timeout.ms=300000'],
-  ['retries', 'retries=7'],
+  ['boundary', 'request.timeout.ms = 45000'],
+  ['delivery', 'delivery.timeout.ms=300000'],
+  ['moves', 'retries=7'],
   ['block', 'max.block.ms'],
   ['memory', 'buffer.memory'],
   ['twice', 'enable.idempotence=false'],

@@ -15,14 +15,18 @@ export type Searchable = {
 /** The matches, best first. If no entry has every word, the query is read as a pasted message. */
 export function rank<Entry extends Searchable>(entries: readonly Entry[], query: string): readonly Entry[] {
   const terms = termsIn(query)
-  const typed = best(entries, (entry) => typedScore(entry, terms) * (hasVerbatim(entry, query) ? 1.1 : 1))
+  const typed = best(entries, (entry) => typedScore(entry, terms) * settingFactor(entry, query.trim()))
   if (typed.length > 0) return typed
   const pasted = new Set([...wordsIn(query), ...terms])
   return best(entries, (entry) => pastedScore(entry, pasted))
 }
 
-/** Terms have no values, so only this tells `acks=all` from `acks=2`. */
-const hasVerbatim = ({ title }: Searchable, query: string): boolean => title.includes(query.trim())
+/** For `key=value`, prefers a title with that value, then an entry that has the key as an input. */
+function settingFactor({ title, inputs }: Searchable, query: string): number {
+  if (!query.includes('=')) return 1
+  if (title.includes(query)) return 2
+  return inputs.includes(termsIn(query)[0]) ? 1.5 : 1
+}
 
 /** Matches are shown in groups, so a much weaker one would push good ones down. */
 const MIN_SHARE_OF_BEST = 0.4
