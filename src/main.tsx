@@ -1,16 +1,20 @@
 // Reads the link and runs its scenario. Mounts the page after the first result, so that the first render is complete.
 
-import { type ReactNode, StrictMode } from 'react'
+import { type ReactNode, StrictMode, startTransition } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/App.tsx'
 import { LoadError } from './app/controls/ErrorBoundary.tsx'
 import { openInitialUrl, startUrlSync } from './app/state/addressBar.ts'
 import { firstResult, requestFirstRun, startWorker } from './app/state/run.ts'
 import { initLetterShortcuts, initTheme } from './app/state/theme.ts'
+import { labs } from './labs/index.ts'
+import { labsInLink } from './scenario/link/link.ts'
+import { createWorker, createWorkerClient } from './worker/client.ts'
 
 initTheme()
 initLetterShortcuts()
-startWorker()
+const [firstLab = labs[0].name] = labsInLink(location.hash)
+startWorker((onReply) => createWorkerClient(onReply, () => createWorker(firstLab)))
 
 async function firstScreen(): Promise<ReactNode> {
   try {
@@ -26,5 +30,6 @@ async function firstScreen(): Promise<ReactNode> {
 
 void firstScreen().then((screen) => {
   const root = document.getElementById('root')
-  if (root) createRoot(root).render(<StrictMode>{screen}</StrictMode>)
+  // A transition renders in short slices, so a slow phone stays responsive.
+  if (root) startTransition(() => createRoot(root).render(<StrictMode>{screen}</StrictMode>))
 })

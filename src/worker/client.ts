@@ -11,8 +11,9 @@ export type WorkerClient = { ask(question: WorkerRequest): void; close(): void }
 /** The part of Worker that the client uses, so that tests can supply a fake. */
 export type WorkerPort = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror' | 'onmessageerror'>
 
-const createWorker = (): WorkerPort =>
-  new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: 'timeout-lab' })
+/** The worker starts to load the engine of `lab` at once, while the page still loads its own part of that lab. */
+export const createWorker = (lab = ''): WorkerPort =>
+  new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: lab })
 
 /** After this many failures without a response, the worker is replaced only on the next request. */
 const MAX_FAILURES = 3

@@ -18,6 +18,9 @@ let latestRequestId = 0
 /** The current simulation, kept to report the simulated time of a crash. */
 let running: Simulation | undefined
 
+// If this fails, the first request reports it.
+if (self.name) void Promise.allSettled([loadEngine(self.name)])
+
 self.onmessage = ({ data }: MessageEvent<WorkerRequest>): void => {
   latestRequestId = data.id
   void handleRequest(data)
