@@ -68,7 +68,7 @@ function EventsOfRun({ run }: { readonly run: Run }) {
   }
   return (
     <>
-      <Search text={text} found={found} here={here} onText={setText} onCycle={cycle} />
+      <Search total={passing.length} text={text} found={found} here={here} onText={setText} onCycle={cycle} />
       <Filters run={run} filter={held} onFilter={setFilter} onMarked={setMarked} />
       {isSearch && (
         <label className="filters">

@@ -7,14 +7,14 @@ type SearchProps = {
   readonly text: string
   readonly found: readonly number[]
   /** The number of events that pass the filter. */
-  readonly total?: number
+  readonly total: number
   readonly here: number
   readonly onText: (text: string) => void
   readonly onCycle: (direction: 1 | -1) => void
 }
 
 /** The search field of the event list. It shows the number of matches and which one is selected. */
-export function Search({ text, found, total = 0, here, onText, onCycle }: SearchProps) {
+export function Search({ text, found, total, here, onText, onCycle }: SearchProps) {
   const from = useRef<Element>(null)
   const nth = found.indexOf(here) + 1
   const count =
