@@ -58,7 +58,8 @@ const drawIndividually: DrawMark = (paint, lane, track, box, { words, rows }) =>
     const again = tone === PLAIN && track.label[i] === said
     if (tone === PLAIN) said = track.label[i] as number
     if (again) return
-    words.request(paint.theme.quietFont, slotsOf(paint, rows, x, tone, labelOf(lane, track, i), font))
+    const dot = { x, tone, text: labelOf(lane, track, i), prefersLeft: isFollowedClosely(paint, track, i) }
+    words.request(paint.theme.quietFont, slotsOf(paint, rows, dot, font))
   }
   forEachVisibleMark(track, paint.axis, {
     one: addLabeled,
@@ -107,20 +108,25 @@ function colorOf({ good, act, ink2, fail }: Theme, tone: number): string {
   return tone === SETTING ? act : tone === PLAIN ? ink2 : fail
 }
 
+/** Whether the next dot is close and has another label. That label needs the right side, to keep both in time order. */
+const isFollowedClosely = ({ axis }: DrawContext, { from, label }: Track, i: number): boolean =>
+  i + 1 < from.length && label[i + 1] !== label[i] && axis.x(from[i + 1]) - axis.x(from[i]) < INSET
+
+type LabeledDot = { readonly x: number; readonly tone: number; readonly text: string; readonly prefersLeft: boolean }
+
 /** The label positions of a dot: next to it if the state row is empty there, or in the label row on either side. */
 function slotsOf(
   { axis, theme }: DrawContext,
   rows: LabelRows,
-  x: number,
-  tone: number,
-  text: string,
+  { x, tone, text, prefersLeft }: LabeledDot,
   font: string,
 ): LabelSlot[] {
   const common = { rank: LABEL_RANK.moment, ink: colorOf(theme, tone), texts: labelFormsOf(text), over: true }
   const right = { ...common, from: x + INSET, to: axis.width, align: 'start' } as const
   const left = { ...common, from: 0, to: x - INSET, align: 'end' } as const
   const { span, words } = rows
-  const below = words === undefined ? [] : [right, left].map((side) => ({ ...side, y: words }))
+  const sides = prefersLeft ? [left, right] : [right, left]
+  const below = words === undefined ? [] : sides.map((side) => ({ ...side, y: words }))
   const beside = { ...right, y: span, onGround: true }
   return [{ ...beside, font }, beside, ...below, { ...left, y: span, onGround: true }]
 }
