@@ -1,4 +1,4 @@
-import { lazy, type RefObject, startTransition, useEffect, useState } from 'react'
+import { lazy, type RefObject, startTransition, useLayoutEffect, useState } from 'react'
 import type { TimelineHandle } from '../../timeline/Timeline.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { type Run, useAppState } from '../state/state.ts'
@@ -17,7 +17,8 @@ export function Footer({ run, timeline }: Props) {
   const minimap = useAppState(showsMinimap)
   const marked = useAppState((state) => markedRange(state) !== undefined)
   const [toolsFor, setToolsFor] = useState<TimelineHandle | null>(null)
-  useEffect(() => {
+  // A passive effect can run after the first paint, and would miss an input before it.
+  useLayoutEffect(() => {
     const listeners = new AbortController()
     const load = (): void => {
       listeners.abort()

@@ -146,7 +146,8 @@ export class FaultLayer implements Layer {
   }
 
   clicked(point: Point, spot: MarkRef | undefined): void {
-    const place = this.hitTester.laneAt(point)
+    // The fault of a long press can change the headline, which moves the lanes under the finger.
+    const place = this.addedInLane ?? this.hitTester.laneAt(point)
     if (!place) return
     if (this.drawingMode) {
       this.addedInLane = place
