@@ -1,62 +1,89 @@
-// Comparing adjacent variants on the timeline: the first difference, the overlay, and a link that restores both.
+// Comparing variants on the timeline: the pair, its first difference, the overlay, and links that restore them.
 
-import { expect, type Locator, test } from '@playwright/test'
-import { NEW, OLD, openLab } from './lab.ts'
+import { expect, type Locator, type Page, test } from '@playwright/test'
+import { band, headline, NEW, OLD, openLab, openViewMenu } from './lab.ts'
 
-// Tall enough to show the lanes of all variants. Otherwise they scroll to follow the selection.
+// Tall enough to show the lanes of all variants.
 test.use({ viewport: { width: 1280, height: 1100 } })
 
-const AT_KERNEL_OR_SETTING = 'c1.leader.1'
+const FOUR_VARIANTS = 'c1.leader.1'
 
-test('X goes to where neighbours part, from pair to pair; the flag and the reasons say so', async ({ page }) => {
-  await openLab(page, AT_KERNEL_OR_SETTING)
-  const flags = page.getByRole('button', { name: 'first difference', exact: true })
-  // The first two do not differ.
-  await expect(flags.filter({ visible: true })).toHaveCount(2)
-  await page.keyboard.press('x')
-  await expect(page.locator('.timeline-badge')).toHaveText('30.001 s')
-  await expect(page.getByText(/^First difference of B and C\. They part at\s30.001.ms\./)).toBeVisible()
-  await page.keyboard.press('x')
-  await expect(page.locator('.timeline-badge')).toHaveText('10.001 s')
-  await expect(page.getByText(/^First difference of C and D\./)).toBeVisible()
+const clock = (page: Page): Locator => page.locator('.timelines .clock')
+/** The names of the variants that show more than their summary lane. */
+const openVariants = (page: Page): Locator => page.locator('.timeline-group:has(li + li) .band-name')
+const overlaySwitch = async (page: Page): Promise<Locator> => (await openViewMenu(page)).getByLabel('Overlay A and B')
+
+test('a click on a closed band compares its variant, and a link restores the pair', async ({ page }) => {
+  await openLab(page, FOUR_VARIANTS)
+  await expect(openVariants(page)).toHaveText([NEW, 'Kafka 3.9'])
+  await band(page, OLD).click()
+  await band(page, 'KIP-601 draft').click()
+  await expect(openVariants(page)).toHaveText([OLD, 'KIP-601 draft'])
+  await expect(headline(page)).toContainText('131 s')
+  const sentence = (await headline(page).textContent()) ?? ''
+
+  await expect(page).toHaveURL(/compared=1,2/)
+  await page.reload()
+  await expect(openVariants(page)).toHaveText([OLD, 'KIP-601 draft'])
+  await expect(headline(page)).toHaveText(sentence)
 })
 
-test('flag and ribbon can be pressed by keys', async ({ page }) => {
+test('X goes to the first difference of the compared variants, and Why describes it', async ({ page }) => {
+  await openLab(page, FOUR_VARIANTS)
+  const note = page.locator('.why .difference-note')
+  await page.keyboard.press('x')
+  await expect(clock(page)).toHaveText('10.001 s')
+  await expect(note).toContainText('C and D: The first difference is at')
+
+  const menu = await openViewMenu(page)
+  await menu.getByLabel('Compare').selectOption('A and B')
+  await expect(menu.getByRole('button', { name: 'A and B do not differ' })).toBeDisabled()
+  await menu.getByLabel('Compare').selectOption('B and C')
+  await page.keyboard.press('Escape')
+  await page.keyboard.press('x')
+  await expect(clock(page)).toHaveText('30.001 s')
+  await expect(note).toContainText('B and C: The first difference is at')
+})
+
+test('Enter goes to the first difference from the View menu, and to a result from its band', async ({ page }) => {
   await openLab(page)
-  await page.getByRole('button', { name: 'first difference', exact: true }).press('Enter')
-  await expect(page.locator('.timeline-badge')).toHaveText('0.000 s')
-  const ribbon = page.getByRole('button', { name: /^From A to B: 110.81 s sooner/ })
-  await page.keyboard.press('0')
-  await ribbon.press('Enter')
-  await expect(page.locator('.timeline-badge')).toHaveText('20.302 s')
-  await ribbon.press('Enter')
-  await expect(page.locator('.timeline-badge')).toHaveText('131.107 s')
+  await (await openViewMenu(page)).getByRole('button', { name: 'Go to the first difference' }).press('Enter')
+  await expect(clock(page)).toHaveText('0 ms')
+  await band(page, NEW).getByRole('button').press('Enter')
+  await expect(clock(page)).toHaveText('20.302 s')
+  await band(page, OLD).getByRole('button').press('Enter')
+  await expect(clock(page)).toHaveText('131.107 s')
 })
 
-test('an overlay draws both in one group; a mark of the lower one leads to its own row', async ({ page }) => {
+test('an overlay draws both variants in one group, and a mark selects its own variant', async ({ page }) => {
   await openLab(page)
   const lower = page.locator('.timeline-group', { has: page.getByRole('heading', { name: NEW }) })
   const upper = page.locator('.timeline-group', { has: page.getByRole('heading', { name: OLD }) })
-  await page.getByRole('button', { name: 'Overlay A and B' }).click()
+  await (await overlaySwitch(page)).check()
+  await page.keyboard.press('Escape')
   const top = async (group: Locator) => (await group.boundingBox())?.y
   await expect.poll(async () => (await top(lower)) === (await top(upper))).toBe(true)
   const caller = await lower.getByRole('listitem').first().boundingBox()
   const plot = await page.locator('.timeline-strip').boundingBox()
   await page.mouse.click((plot?.x ?? 0) + 20, (caller?.y ?? 0) + 14)
-  await expect(page.getByRole('heading', { name: new RegExp(`^${NEW}: send\\(\\)`) })).toBeVisible()
+  await expect(page.locator('.why-when')).toContainText('Variant B')
+  await expect(page.locator('.why h2')).toContainText('send()')
 })
 
-test('a link brings overlay and filter along', async ({ page, context }) => {
+test('a link restores the overlay and the differences filter', async ({ page, context }) => {
   await openLab(page)
-  await page.getByRole('button', { name: 'Overlay A and B' }).click()
+  await (await overlaySwitch(page)).check()
+  await page.keyboard.press('Escape')
+  await page.getByRole('tab', { name: 'Events' }).click()
   await page.getByRole('button', { name: 'Only differences' }).click()
   const link = () => page.evaluate(() => location.hash.slice(1))
   await expect.poll(link).toMatch(/differences/)
   const other = await context.newPage()
   await openLab(other, await link())
-  await expect(other.getByRole('button', { name: 'Overlay A and B' })).toHaveAttribute('aria-pressed', 'true')
+  await expect(await overlaySwitch(other)).toBeChecked()
+  await other.getByRole('tab', { name: 'Events' }).click()
   await expect(other.getByRole('region', { name: 'Only differences' })).toBeVisible()
-  await other.getByRole('button', { name: 'Show more than differences' }).click()
-  await other.getByRole('button', { name: 'Overlay A and B' }).click()
-  await expect.poll(() => other.evaluate(() => location.hash)).not.toMatch(/differences/)
+  await other.getByRole('button', { name: 'Remove this filter' }).click()
+  await (await overlaySwitch(other)).uncheck()
+  await expect.poll(() => other.evaluate(() => location.hash)).not.toMatch(/differences|overlay/)
 })

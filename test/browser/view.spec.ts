@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { framesLater, openLab } from './lab.ts'
+import { framesLater, openLab, openViewMenu, pixels } from './lab.ts'
 
 const minimap = (page: Page) => page.getByRole('scrollbar', { name: /Minimap/ })
 /** The visible range according to the minimap. */
@@ -24,9 +24,50 @@ async function drag(page: Page, selector: string, from: number, to: number, shif
 
 const strip = '.minimap-strip'
 
-test('the minimap: a drag draws a view, its box pans, its edges zoom, a click centres', async ({ page }) => {
+async function openWithMinimap(page: Page): Promise<void> {
   await openLab(page)
-  await expect(minimap(page)).toHaveAttribute('aria-valuetext', 'the whole run, 150 s')
+  await (await openViewMenu(page)).getByLabel('Minimap').check()
+  await page.keyboard.press('Escape')
+  await expect(minimap(page)).toBeVisible()
+}
+
+test('a click on a label keeps the View menu open, and Escape closes it', async ({ page }) => {
+  await openLab(page)
+  const menu = await openViewMenu(page)
+  await menu.getByText('Linear time axis').click()
+  await expect(menu.getByRole('checkbox', { name: 'Linear time axis' })).toBeChecked()
+  await page.keyboard.press('Escape')
+  await expect(menu).toBeHidden()
+  await expect(page.getByRole('button', { name: 'View', exact: true })).toBeFocused()
+})
+
+test('the View menu shows all messages, and a link restores that', async ({ page }) => {
+  await openLab(page, 'c1.answer.1')
+  const allMessages = (await openViewMenu(page)).getByLabel('All messages')
+  const before = await pixels(page)
+  await allMessages.check()
+  await expect.poll(async () => (await pixels(page)) === before).toBe(false)
+  await expect(page).toHaveURL(/allMessages=yes/)
+  await page.reload()
+  await openViewMenu(page)
+  await expect(allMessages).toBeChecked()
+})
+
+test('the View menu shows all lanes, and a link restores that', async ({ page }) => {
+  await openLab(page)
+  const lanes = page.locator('.timeline-name')
+  const mainCount = await lanes.count()
+  await (await openViewMenu(page)).getByLabel('All lanes').check()
+  await expect(page).toHaveURL(/allLanes=yes/)
+  await page.reload()
+  await expect.poll(() => lanes.count()).toBeGreaterThan(mainCount)
+  await (await openViewMenu(page)).getByLabel('All lanes').uncheck()
+  await expect(lanes).toHaveCount(mainCount)
+})
+
+test('the minimap selects a range, pans, zooms and centers', async ({ page }) => {
+  await openWithMinimap(page)
+  await expect(minimap(page)).toHaveAttribute('aria-valuetext', 'Whole run, 150 s')
   await drag(page, strip, 0.2, 0.4)
   await expect.poll(() => ends(page)).toMatchObject({ from: expect.closeTo(30, 0), to: expect.closeTo(60, 0) })
   await drag(page, strip, 0.3, 0.5)
@@ -38,11 +79,11 @@ test('the minimap: a drag draws a view, its box pans, its edges zoom, a click ce
   await page.keyboard.press('ArrowRight')
   await expect.poll(() => ends(page)).toMatchObject({ from: expect.closeTo(6, 0), to: expect.closeTo(66, 0) })
   await page.keyboard.press('Home')
-  await expect(minimap(page)).toHaveAttribute('aria-valuetext', 'the whole run, 150 s')
+  await expect(minimap(page)).toHaveAttribute('aria-valuetext', 'Whole run, 150 s')
 })
 
-test('Escape takes a drag on the minimap back', async ({ page }) => {
-  await openLab(page)
+test('Escape cancels a drag on the minimap', async ({ page }) => {
+  await openWithMinimap(page)
   await drag(page, strip, 0.2, 0.4)
   const before = await inView(page)
   const box = await page.locator(strip).boundingBox()
@@ -58,38 +99,34 @@ test('Escape takes a drag on the minimap back', async ({ page }) => {
   expect(await inView(page)).toBe(before)
 })
 
-test('shift and a drag mark; the mark is dragged by its ends, looked into, and left by the way out', async ({
-  page,
-}) => {
-  await openLab(page)
-  await expect(minimap(page)).toBeVisible()
+test('Shift+drag marks a range to zoom into, and the zoom history leads back', async ({ page }) => {
+  await openWithMinimap(page)
   await drag(page, '.timeline-body', 0.4, 0.7, true)
   const note = page.locator('.marked-card')
   await expect(note).toContainText(/events · \d+ SYNs? lost/)
   const length = await note.locator('strong').textContent()
-  const end = page.getByRole('slider', { name: 'End of the marked stretch' })
+  const end = page.getByRole('slider', { name: 'End of the marked range' })
   await expect(end).toBeFocused()
   await page.keyboard.press('PageUp')
   await expect(note.locator('strong')).not.toHaveText(length ?? '')
 
   await page.keyboard.press('Enter')
-  const way = page.getByRole('navigation', { name: 'The way out of the zoom' })
-  await expect(way.getByRole('button')).toHaveCount(2)
+  const history = page.getByRole('navigation', { name: 'Zoom history' })
+  await expect(history.getByRole('listitem')).toHaveCount(2)
   await drag(page, '.timeline-body', 0.5, 0.6, true)
-  await note.getByRole('button', { name: 'zoom in' }).click()
-  await expect(way.getByRole('button')).toHaveCount(3)
-  await way.getByRole('button').nth(1).click()
-  await expect(way.getByRole('button')).toHaveCount(2)
-  await way.getByRole('button', { name: 'whole run' }).click()
-  await expect(way).toHaveCount(0)
-  await expect(minimap(page)).toHaveAttribute('aria-valuetext', 'the whole run, 150 s')
-  await note.getByRole('button', { name: 'Take the mark away' }).click()
+  await note.getByRole('button', { name: 'Zoom to range' }).click()
+  await expect(history.getByRole('listitem')).toHaveCount(3)
+  await history.getByRole('button').nth(1).click()
+  await expect(history.getByRole('listitem')).toHaveCount(2)
+  await history.getByRole('button', { name: 'Whole run' }).click()
+  await expect(history.getByRole('button')).toHaveCount(0)
+  await expect(minimap(page)).toHaveAttribute('aria-valuetext', 'Whole run, 150 s')
+  await note.getByRole('button', { name: 'Clear the marked range' }).click()
   await expect(note).toHaveCount(0)
 })
 
-test('who opens a link sees the sender’s view: part, mark, playhead, selection', async ({ page, context }) => {
-  await openLab(page)
-  await expect(minimap(page)).toBeVisible()
+test('a link restores the visible range, the marked range, the cursor and the selection', async ({ page, context }) => {
+  await openWithMinimap(page)
   await drag(page, strip, 0.05, 0.2)
   await drag(page, '.timeline-body', 0.4, 0.6, true)
   await page.keyboard.press('.')
@@ -98,8 +135,8 @@ test('who opens a link sees the sender’s view: part, mark, playhead, selection
   const seen = async (by: Page) => [
     await by.locator('.marked-card strong').textContent(),
     await inView(by),
-    await by.locator('.timeline-badge').textContent(),
-    await by.locator('#reasons h3, .reasons h3').first().textContent(),
+    await by.locator('.timelines .clock').textContent(),
+    await by.locator('.why h2').first().textContent(),
   ]
 
   const other = await context.newPage()
@@ -110,14 +147,13 @@ test('who opens a link sees the sender’s view: part, mark, playhead, selection
   }).toPass()
 })
 
-test('while playing in a zoom the view follows the playhead, and a mark is played round and round', async ({
-  page,
-}) => {
-  await openLab(page)
-  await page.getByRole('combobox', { name: 'A second of the run takes' }).selectOption('20')
+test('the view follows playback, and a marked range plays in a loop', async ({ page }) => {
+  await openWithMinimap(page)
+  await (await openViewMenu(page)).getByRole('combobox', { name: 'Play 1 s in' }).selectOption('20')
+  await page.keyboard.press('Escape')
   await page.keyboard.press('Home')
   await drag(page, strip, 0.03, 0.1)
-  await page.getByRole('heading', { name: 'World' }).click()
+  await page.getByRole('heading', { name: 'Scenario' }).click()
   await page.keyboard.press('Space')
   await expect.poll(async () => (await ends(page)).from).toBeGreaterThan(20)
   await page.keyboard.press('Space')
@@ -128,18 +164,18 @@ test('while playing in a zoom the view follows the playhead, and a mark is playe
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
   await page.setViewportSize({ width: 1280, height: 720 })
   await page.getByRole('button', { name: 'Pause' }).click()
-  const at = Number(await page.locator('.transport .playhead').inputValue())
+  const at = Number(await page.getByRole('slider', { name: 'Playhead' }).getAttribute('aria-valuenow'))
   expect(at).toBeGreaterThanOrEqual(7400)
   expect(at).toBeLessThanOrEqual(15_100)
 })
 
-test('by touch and on a narrow screen: the tool marks, and its end is dragged', async ({ page }) => {
+test('on a narrow screen, the View menu marks a range that can be resized', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openLab(page)
-  await page.getByRole('button', { name: 'Mark a stretch' }).click()
+  await (await openViewMenu(page)).getByRole('button', { name: 'Mark a range' }).click()
   const note = page.locator('.marked-card')
   await expect(note).toContainText('75 s')
-  await page.getByRole('slider', { name: 'End of the marked stretch' }).press('ArrowLeft')
+  await page.getByRole('slider', { name: 'End of the marked range' }).press('ArrowLeft')
   await expect(note).not.toContainText('75 s')
   await page.keyboard.press('Escape')
   await expect(note).toHaveCount(0)
