@@ -4,7 +4,7 @@ import { switchTexts } from '../behavior/switchTexts.ts'
 import { modeledPartition, partitionLimitations } from '../modeled.ts'
 
 export const modeled: Modeled = {
-  chapters: [{ title: 'The partition', Contents: () => <Facts facts={modeledPartition} /> }],
+  chapters: [{ title: 'Replication', Contents: () => <Facts facts={modeledPartition} /> }],
   switches: switchTexts,
   gaps: partitionLimitations,
 }

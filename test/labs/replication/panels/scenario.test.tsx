@@ -1,10 +1,10 @@
 import { render, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { beforeEach, expect, test } from 'vitest'
+import { beforeAll, beforeEach, expect, test } from 'vitest'
 import { listEvents, noFilter } from '../../../../src/app/events/eventList.ts'
 import Share from '../../../../src/app/frame/Share.tsx'
 import { Why } from '../../../../src/app/results/Why.tsx'
-import AllSettings from '../../../../src/app/scenario/form/AllSettings.tsx'
+import { CompleteForm } from '../../../../src/app/scenario/form/AllSettings.tsx'
 import Results from '../../../../src/app/sections/Results.tsx'
 import { usePanels } from '../../../../src/app/state/panels.ts'
 import { appState } from '../../../../src/app/state/state.ts'
@@ -15,15 +15,11 @@ import { Schedule } from '../../../../src/labs/replication/panels/Schedule.tsx'
 import { ScheduleField } from '../../../../src/labs/replication/panels/ScheduleField.tsx'
 import { partitionOutcomes } from '../../../../src/labs/replication/results/recordOutcomes.ts'
 import { ACKED_LOST } from '../../../../src/labs/replication/trace/events.ts'
+import { loadForms } from '../../../support/form.tsx'
 import { asked, openLab, shown } from '../../../support/page.ts'
 import { presetScenario } from '../../../support/run.ts'
 
-async function showAllSettings(): Promise<void> {
-  await import('../../../../src/labs/replication/panels/World.tsx')
-  render(<AllSettings />)
-  // jsdom cannot open dialogs.
-  document.querySelector('dialog')?.setAttribute('open', '')
-}
+beforeAll(loadForms, 30_000)
 
 beforeEach(() => {
   openLab(presetScenario('preferred-leader-move'))
@@ -31,8 +27,8 @@ beforeEach(() => {
 
 test('the form has the assignment and settings, but no faults or network', async () => {
   const user = userEvent.setup()
-  await showAllSettings()
-  const order = await screen.findByRole('combobox', { name: 'Replicas in assignment order' }, { timeout: 5000 })
+  render(<CompleteForm />)
+  const order = await screen.findByRole('combobox', { name: 'Replicas in assignment order' })
   expect(order).toHaveValue('BCA')
   await user.selectOptions(order, 'A, B, C')
   expect(asked().world.workload).toMatchObject({ order: 'ABC', schedule: expect.stringMatching(/^p; f B/) })
@@ -47,7 +43,7 @@ test('the form has the assignment and settings, but no faults or network', async
 
 test('a release that takes a number of replicas shows the one that is set', async () => {
   openLab(presetScenario('kafka-1555-case-2'))
-  await showAllSettings()
+  render(<CompleteForm />)
   const acks = await screen.findByRole('combobox', { name: 'acks, Kafka 0.8.2, acks=2' })
   expect(acks).toHaveValue('2')
   await userEvent.selectOptions(acks, '3')
