@@ -18,7 +18,7 @@ export default function PresetMenu({ onDone }: Props) {
         name="query"
         ref={focusUnlessTouch}
         aria-label="Search scenarios and sections"
-        placeholder="Search by problem, error message or setting"
+        placeholder="Problem, error message or setting"
         autoComplete="off"
         value={query}
         onChange={(event) => setQuery(event.target.value)}

@@ -20,7 +20,7 @@ export function Answer() {
       <h1>
         {headline?.sentence.map((part, index) =>
           typeof part === 'string' ? (
-            withNonBreakingSpaces(part)
+            <PlainPart key={index} text={part} />
           ) : (
             <em key={index} className={`tone-${part.tone}`}>
               {withNonBreakingSpaces(part.text)}
@@ -32,3 +32,9 @@ export function Answer() {
     </div>
   )
 }
+
+/** Keeps a release name, such as "Kafka 2.7", on one line. */
+const PlainPart = ({ text }: { readonly text: string }) =>
+  withNonBreakingSpaces(text)
+    .split(/(Kafka \d\S*)/)
+    .map((piece, index) => (index % 2 === 0 ? piece : <span key={index}>{piece}</span>))

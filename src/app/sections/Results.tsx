@@ -1,4 +1,5 @@
 import { letterOf } from '../../core/text/letter.ts'
+import { type RichTextParts, toPlainText } from '../../core/text/richText.ts'
 import { labOf } from '../../labs/lab.ts'
 import { defaultCard } from '../../results/card.ts'
 import { formatEqual, formatQuantity } from '../../results/headlineFormat.ts'
@@ -33,6 +34,7 @@ export default function Results() {
           {paragraphs(result).map(({ text, tone }, n) => (
             <p key={n} className={tone}>
               <RichTextView richText={text} onRow={(row) => show(index, row)} />
+              {lacksPeriod(text) && '.'}
             </p>
           ))}
         </article>
@@ -50,6 +52,8 @@ export default function Results() {
     </div>
   )
 }
+
+const lacksPeriod = (text: RichTextParts): boolean => /[^.:?\s]$/.test(toPlainText(text))
 
 /** `110.8 s sooner`, `equal in margin`. */
 function sizeOf({ word, none, ms, equal, atLeast, unit, words = ['sooner', 'later'] }: ResultDifference): string {
