@@ -1,5 +1,16 @@
 import { type Browser, type BrowserContextOptions, expect, type Page, test } from '@playwright/test'
-import { expectAccessible, figure, NEW, openLab, pictured, SETUP, setting } from './lab.ts'
+import {
+  chooseFromMenu,
+  expectAccessible,
+  figure,
+  headline,
+  NEW,
+  openAllSettings,
+  openLab,
+  openSection,
+  pictured,
+} from './lab.ts'
+import { boxOf, expectNoHorizontalScroll } from './measure.ts'
 
 /** A page in a new browser context with these device options. */
 async function pageOf(browser: Browser, options: BrowserContextOptions): Promise<Page> {
@@ -15,17 +26,14 @@ const sizes = [
 
 for (const [name, viewport] of sizes) {
   for (const colorScheme of ['light', 'dark'] as const) {
-    test(`at ${name}, ${colorScheme}: no fault for assistive tools, nothing scrolls sideways, targets have 24 px`, async ({
+    test(`at ${name}, ${colorScheme}: axe finds no violation, nothing scrolls sideways, targets have 24 px`, async ({
       browser,
     }) => {
       const page = await pageOf(browser, { viewport, colorScheme })
-      await openLab(page, '', { allSeeds: true })
-      if (viewport.width < 500) await page.getByRole('button', { name: 'more', exact: true }).click()
-      await expect(page.locator('.seeds').first()).toHaveText(/50 seeds/)
+      await openLab(page)
       await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
       await expectAccessible(page)
-      const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
-      expect(wide).toBeLessThanOrEqual(0)
+      await expectNoHorizontalScroll(page)
       const small = await page.evaluate(() => {
         // Inline links are as tall as their line. Every other target needs 24 px, including its margin.
         const targets = document.querySelectorAll('button:not(p button, .chain button), input, select, summary')
@@ -43,64 +51,46 @@ for (const [name, viewport] of sizes) {
   }
 }
 
-test('with the help, the questions, an error and an open fault on the screen there is no fault either', async ({
-  page,
-}) => {
+for (const colorScheme of ['light', 'dark'] as const)
+  test(`an error, an open fault, Events and the sections are accessible, ${colorScheme}`, async ({ page }) => {
+    await page.emulateMedia({ colorScheme })
+    await openLab(page)
+    await page.getByRole('textbox', { name: 'Setup timeout' }).fill('soon')
+    await page.keyboard.press('Enter')
+    await page.locator('.fault-name').first().click()
+    await page.getByRole('tab', { name: 'Events' }).click()
+    for (const title of ['Random seeds', 'Explanation', 'Results in detail', 'Timers']) await openSection(page, title)
+    await expect(page.locator('.seeds').first()).toContainText('50 random seeds')
+    await expectAccessible(page, '.scenario-card', '.side-card', '.sections')
+  })
+
+test('the main menu, the presets, the help and all settings are accessible', async ({ page }) => {
   await openLab(page)
-  await setting(page, SETUP, NEW).fill('soon')
-  await page.getByRole('button', { name: 'broker 1 black hole, from 0', exact: true }).click()
-  await page.getByText(/^More/).click()
-  await page.getByRole('button', { name: /^Question:/ }).click()
-  await expectAccessible(page)
+  await page.getByRole('button', { name: 'Menu' }).click()
+  await expectAccessible(page, '.header')
+  await page.getByRole('button', { name: 'Search scenarios' }).click()
+  await page.getByRole('searchbox').fill('bootstrap')
+  await expectAccessible(page, 'dialog')
+  await page.getByRole('button', { name: 'Close', exact: true }).click()
+  await chooseFromMenu(page, 'Help and keys')
+  await page.getByRole('dialog', { name: 'Help' }).waitFor()
+  await expectAccessible(page, 'dialog')
   await page.keyboard.press('Escape')
-  await page.getByRole('button', { name: 'Help and keys' }).click()
-  await expect(page.getByRole('dialog')).toBeVisible()
-  await expectAccessible(page)
+  await openAllSettings(page)
+  await expectAccessible(page, 'dialog')
 })
 
-test('on a telephone the question opens as a sheet, and the verdicts stay in sight while one edits', async ({
-  browser,
-}) => {
+test('on a phone, the headline stays visible above the scenario sheet', async ({ browser }) => {
   const page = await pageOf(browser, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
   await openLab(page)
-  await page.getByRole('button', { name: 'Question', exact: true }).tap()
-  const sheet = page.getByRole('dialog', { name: 'The question' })
-  await expect(sheet).toBeVisible()
-  await setting(page, SETUP, NEW).fill('3000')
+  await page.getByRole('button', { name: 'Scenario', exact: true }).tap()
+  const sheet = page.getByRole('dialog', { name: 'Scenario' })
+  await sheet.getByRole('textbox', { name: 'Setup timeout' }).fill('3000 ms')
   await pictured(page)
+  await expect(headline(page)).toBeInViewport({ ratio: 1 })
+  expect((await boxOf(headline(page))).bottom).toBeLessThan((await boxOf(sheet)).top)
   await page.getByRole('button', { name: 'Done' }).tap()
   await expect(sheet).toBeHidden()
-  await figure(page, NEW).scrollIntoViewIfNeeded()
-  await expect(figure(page, NEW)).not.toHaveText(/^20\.\d\d s$/)
-  const verdicts = await page.getByRole('region', { name: 'Verdicts' }).boundingBox()
-  const picture = await page.locator('.timeline').boundingBox()
-  expect(verdicts?.y).toBeLessThan(picture?.y ?? 0)
+  await expect(figure(page, NEW)).toHaveText(/^6\d{3}\sms$/)
   await page.context().close()
-})
-
-test('a reader who has chosen larger letters gets them, in as many columns as they leave room for', async ({
-  playwright,
-  baseURL,
-  launchOptions,
-}) => {
-  const args = [...(launchOptions.args ?? []), '--blink-settings=defaultFontSize=24']
-  const browser = await playwright.chromium.launch({ ...launchOptions, args })
-  for (const [width, columns] of [
-    [1440, /middle/],
-    [390, /narrow/],
-  ] as const) {
-    const page = await browser.newPage({ viewport: { width, height: 900 }, ...(baseURL && { baseURL }) })
-    await openLab(page)
-    await expect(page.locator('.page')).toHaveClass(columns)
-    const { body, wide, right } = await page.evaluate(() => ({
-      body: getComputedStyle(document.body).fontSize,
-      wide: document.documentElement.scrollWidth - window.innerWidth,
-      right: document.querySelector('.pace')?.getBoundingClientRect().right,
-    }))
-    expect(body).toBe('19.5px')
-    expect(wide).toBeLessThanOrEqual(0)
-    expect(right).toBeLessThanOrEqual(width)
-    await page.close()
-  }
-  await browser.close()
 })

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { figure, NEW, OLD, openLab, pictured, SETUP, setting } from './lab.ts'
+import { figure, NEW, OLD, openLab, pictured } from './lab.ts'
 
 /** Serves a worker with an injected bug that is triggered at this latency. */
 async function trap(page: Page, latency: number, error: string): Promise<void> {
@@ -16,25 +16,25 @@ async function trap(page: Page, latency: number, error: string): Promise<void> {
   })
 }
 
-const latency = (page: Page) => page.getByRole('textbox', { name: 'Latency, one way' })
+const latency = (page: Page) => page.getByRole('textbox', { name: 'Latency' })
 
-test('a core that fails is caught: message, link, last good run; the next edit works', async ({ page }) => {
+test('a failed simulation shows a message, a link and the last run, and the next edit works', async ({ page }) => {
   await trap(page, 666, "Object.defineProperty(event, 'data', { value: { ...event.data, orders: [{}] } })")
   await openLab(page)
   await latency(page).fill('666')
   const notice = page.getByRole('alert')
-  await expect(notice).toContainText('The lab itself failed')
+  await expect(notice).toContainText('The simulation failed')
   await expect(notice.getByRole('link')).toHaveAttribute('href', /latency=666/)
-  await expect(figure(page, OLD)).toHaveText(/^131\.\d\d s$/)
+  await expect(figure(page, OLD)).toHaveText('131 s')
   await expect(latency(page)).toHaveValue('666')
   await latency(page).fill('5')
   await expect(notice).toHaveCount(0)
-  await setting(page, SETUP, NEW).fill('3000')
+  await page.getByRole('textbox', { name: 'Setup timeout' }).fill('3000')
   await pictured(page)
-  await expect(figure(page, NEW)).not.toHaveText(/^20\.\d\d s$/)
+  await expect(figure(page, NEW)).toHaveText(/^6\d{3}\sms$/)
 })
 
-test('a worker that dies is replaced', async ({ page }) => {
+test('a worker that crashes is replaced', async ({ page }) => {
   await trap(page, 667, "throw new Error('gone')")
   await openLab(page)
   await latency(page).fill('667')

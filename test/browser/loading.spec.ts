@@ -7,17 +7,17 @@ test('the first screen takes at most 260 kB of script in 12 files, workers inclu
   page.on('response', (response) => {
     if (response.url().endsWith('.js')) sizes.push(response.body().then((body) => gzipSync(body, { level: 9 }).length))
   })
-  await openLab(page, '', { allSeeds: true })
-  await expect(page.locator('.seeds').first()).toHaveText(/50 seeds/)
+  await openLab(page)
+  await page.waitForLoadState('networkidle')
   expect(sizes.length).toBeLessThanOrEqual(12)
   expect((await Promise.all(sizes)).reduce((sum, size) => sum + size)).toBeLessThanOrEqual(260_000)
 })
 
 for (const [link, ownPanel] of [
-  ['c1.two-dead.1', '.kernel'],
-  ['c1.mute.1', '.lab-section table, .lab-section li'],
-  ['c1.five.1', '.margins h2'],
-  ['c1.kip101.1', '.partition table'],
+  ['c1.two-dead.1', '.fault-name'],
+  ['c1.mute.1', '#time-spent'],
+  ['c1.five.1', '#margins'],
+  ['c1.kip101.1', '.schedule textarea'],
 ])
   test(`all panels of ${link} are filled in the first render`, async ({ page }) => {
     await page.addInitScript(
@@ -28,7 +28,7 @@ for (const [link, ownPanel] of [
           document.documentElement.dataset.missing = panels.filter((panel) => !document.querySelector(panel)).join()
         }).observe(document, { childList: true, subtree: true })
       },
-      ['.verdict .figure', '.settings', '.chain li', '[role=option]', '.timeline canvas', ownPanel],
+      ['h1 em', '.band strong', '.scenario input', '.chain li', '.timeline canvas', ownPanel],
     )
     await openLab(page, link)
     await expect(page.locator('html')).toHaveAttribute('data-missing', '')
@@ -45,7 +45,7 @@ test.describe('when the script of a lab cannot be fetched', () => {
 
   test('its tab gets a message, and the open lab stays', async ({ page }) => {
     await openLab(page)
-    await page.getByRole('button', { name: /^Quorum/ }).click()
+    await page.getByRole('button', { name: 'KRaft quorum' }).click()
     await expect(page.getByRole('alert')).toContainText('could not be loaded')
     await expect(figure(page, OLD)).toBeVisible()
   })

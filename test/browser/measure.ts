@@ -1,0 +1,63 @@
+// Measurements of the rendered page.
+
+import { expect, type Locator, type Page } from '@playwright/test'
+
+export const boxOf = (element: Locator): Promise<DOMRect> =>
+  element.evaluate((each) => each.getBoundingClientRect().toJSON())
+
+export async function expectNoHorizontalScroll(page: Page): Promise<void> {
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(page.viewportSize()?.width)
+}
+
+/** Expects all text of the variant bands to be inside its band. */
+export async function expectBandsFit(page: Page): Promise<void> {
+  const overflowing = await page.locator('.band').evaluateAll((bands) =>
+    bands.flatMap((band) => {
+      const { top, right, bottom } = band.getBoundingClientRect()
+      return [...band.querySelectorAll('span')].flatMap((part) => {
+        const box = part.getBoundingClientRect()
+        const isOutside = box.top < top - 1 || box.right > right + 1 || box.bottom > bottom + 1
+        return box.width > 0 && isOutside ? [part.textContent] : []
+      })
+    }),
+  )
+  expect(overflowing).toEqual([])
+}
+
+type Density = { readonly words: number; readonly controls: number; readonly smallestFont: number }
+
+/** Counts the words and controls in the window. Text on the canvas is not counted. */
+export const densityOf = (page: Page): Promise<Density> =>
+  page.evaluate(() => {
+    const isInWindow = ({ width, height, top, right, bottom, left }: DOMRect): boolean =>
+      Math.min(width, height) > 2 && Math.min(right, bottom) > 0 && top < innerHeight && left < innerWidth
+    const isCovered = (element: Element, { x, y, width, height }: DOMRect): boolean => {
+      const front = document.elementFromPoint(x + width / 2, Math.min(y + height / 2, innerHeight - 1))
+      return front !== null && !front.contains(element) && !element.contains(front)
+    }
+    const fontOfEachWord = [...document.body.querySelectorAll('*')].flatMap((element) => {
+      const { visibility, opacity, fontSize } = getComputedStyle(element)
+      if (visibility === 'hidden' || opacity === '0') return []
+      return [...element.childNodes].flatMap((node) => {
+        const range = new Range()
+        range.selectNodeContents(node)
+        const box = range.getBoundingClientRect()
+        if (!(node instanceof Text) || !isInWindow(box) || isCovered(element, box)) return []
+        return node.data.match(/\S+/g)?.map(() => Number.parseFloat(fontSize)) ?? []
+      })
+    })
+    const controls = [...document.querySelectorAll('a, button, input, select, summary, textarea')]
+    return {
+      words: fontOfEachWord.length,
+      controls: controls.filter((control) => isInWindow(control.getBoundingClientRect())).length,
+      smallestFont: Math.min(...fontOfEachWord),
+    }
+  })
+
+/** The sum of all layout shifts since the page started to load. */
+export const layoutShiftOf = (page: Page): Promise<number> =>
+  page.evaluate(() => {
+    const observer = new PerformanceObserver(() => undefined)
+    observer.observe({ type: 'layout-shift', buffered: true })
+    return observer.takeRecords().reduce((sum, entry) => sum + entry.toJSON().value, 0)
+  })
