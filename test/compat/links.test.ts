@@ -10,6 +10,7 @@ import { runInputsOf } from '../../src/scenario/compile.ts'
 import { fromFile } from '../../src/scenario/file.ts'
 import { decode, encode, labsInLink } from '../../src/scenario/link/link.ts'
 import { corpus } from '../support/corpus.ts'
+import { expectedDigests, recordCorrection } from '../support/corrections.ts'
 import { expectSameScenario } from '../support/oldScenario.ts'
 import { traceOf } from '../support/run.ts'
 
@@ -46,19 +47,20 @@ test.each(labs)('a file of $name with an unknown kind of workload is refused', (
 
 // Other tests have all labs loaded. A worker has one engine and no lab, and the page may have a single lab.
 describe.each(labs)('with nothing but $name loaded', ({ name, folder, presets }) => {
-  const entries = corpus.filter(({ scenario }) => scenario.lab === name)
+  const entries = [...corpus.entries()].filter(([, { scenario }]) => scenario.lab === name)
   afterAll(() => void vi.resetModules())
 
   test('the engine gives the recorded digests, and builds lanes', async () => {
     vi.resetModules()
     const engine = await (await import('../../src/labs/loadEngine.ts')).loadEngine(name)
-    for (const { link, scenario, rows } of entries) {
+    for (const [index, { link, scenario }] of entries) {
       const digests = runInputsOf(scenario, ROW_LIMIT).map((input) => {
         const { trace } = runToEnd(engine.begin(input))
         if (trace.rows < ROW_LIMIT) buildLanes(engine.lanes(trace, input).builder)
         return trace.digest
       })
-      expect(digests, link).toEqual(rows)
+      recordCorrection(index, digests)
+      expect(digests, link).toEqual(expectedDigests[index])
     }
   }, 300_000)
 
