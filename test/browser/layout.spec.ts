@@ -81,7 +81,7 @@ test.describe('in a wide window', () => {
     await openLab(page, 'c1.elr.1')
     await button(page, 'Add a step').click()
     await expect(page.getByRole('button', { name: 'Produce a record' })).toBeInViewport({ ratio: 1 })
-    await expect(page.locator('#partition table').first()).toBeInViewport()
+    await expect(page.locator('.picture-logs').first()).toBeInViewport({ ratio: 0.9 })
   })
 })
 
