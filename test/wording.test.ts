@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { buildLanes } from '../src/core/lanes/laneBuilder.ts'
 import { type RichTextParts, toPlainText } from '../src/core/text/richText.ts'
-import type { Trace } from '../src/core/trace/trace.ts'
+import { kindOf, ruleOf, type Trace } from '../src/core/trace/trace.ts'
 import { settingKeys } from '../src/kafka/settings/form.ts'
 import { modeledSettings } from '../src/kafka/settings/modeled.ts'
 import { settingText } from '../src/kafka/settings/texts.ts'
@@ -83,6 +83,7 @@ function labTexts({ form, behavior, faults, events }: Lab): Text[] {
 function presetTexts({ id, question, next, problem, scenario }: Preset): Text[] {
   const { results, faults } = labOf(scenario)
   const traces = tracesOf(scenario)
+  const explained = new Set<string>()
   const pairs = traces.slice(1).map((_, first) => [first, first + 1] as const)
   const headlines = [chooseCompared(scenario, traces), ...pairs].map((pair) => headlineOf(scenario, traces, pair))
   return [
@@ -96,19 +97,33 @@ function presetTexts({ id, question, next, problem, scenario }: Preset): Text[] 
     // It has the title, the variant names, the results and their differences.
     ...transcript(scenario, traces).split('\n'),
     ...traces.flatMap((trace, variant) => [
-      ...eventTexts(trace, scenario, variant),
+      ...eventTexts(trace, scenario, variant, explained),
       ...laneTexts(trace, scenario, variant),
     ]),
   ]
 }
 
-/** Explains only one of the events whose sentences differ only in numbers, to keep the test quick. */
-function eventTexts(trace: Trace, scenario: Scenario, variant: number): Text[] {
+const EVENTS_PER_RULE = 20
+
+/** The first events of each kind and rule. Most other events are repeated polls. */
+function sampleRows(trace: Trace): number[] {
+  const counts = new Map<object, number[]>()
+  return Array.from({ length: trace.rows }, (_, row) => row).filter((row) => {
+    const [rule, kind] = [ruleOf(trace, row), kindOf(trace, row)]
+    const byKind = counts.get(rule) ?? []
+    byKind[kind] = (byKind[kind] ?? 0) + 1
+    counts.set(rule, byKind)
+    return byKind[kind] <= EVENTS_PER_RULE
+  })
+}
+
+/** To keep the test quick, it skips an event whose sentence differs only in numbers from one in `explained`. */
+function eventTexts(trace: Trace, scenario: Scenario, variant: number, explained: Set<string>): Text[] {
   const { events } = labOf(scenario)
-  const rows = new Map(
-    Array.from({ length: trace.rows }, (_, row) => [withoutNumbers(events.sentence(trace, row)), row]),
-  )
-  return [...rows].flatMap(([sentence, row]) => {
+  return sampleRows(trace).flatMap((row) => {
+    const sentence = withoutNumbers(events.sentence(trace, row))
+    if (explained.has(sentence)) return []
+    explained.add(sentence)
     const { lead, says, setting } = events.decided(trace, row, scenario, variant)
     return [
       sentence,
@@ -145,8 +160,6 @@ test('the texts of settings and limitations use no replaced phrase', () => {
   ).toEqual([])
 })
 
-test.each(loadedLabs())(
-  'the texts of the $name lab use no replaced phrase',
-  (lab) => expect(findReplacedPhrases([...labTexts(lab), ...lab.presets.flatMap(presetTexts)])).toEqual([]),
-  60_000,
+test.each(loadedLabs())('the texts of the $name lab use no replaced phrase', (lab) =>
+  expect(findReplacedPhrases([...labTexts(lab), ...lab.presets.flatMap(presetTexts)])).toEqual([]),
 )

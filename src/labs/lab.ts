@@ -143,6 +143,8 @@ export type LabResults = {
   /** How a result is shown, where that differs from `defaultCard`. */
   readonly card?: Partial<ResultCard>
   resultOf(trace: Trace, scenario: Scenario, variant: number): VariantResult
+  /** A sentence on what the figure of `resultOf` measures, if that can differ from the figure of `shortResults`. */
+  describeMeasure?(scenario: Scenario): string
   /** The result of each variant in a few words. */
   shortResults(scenario: Scenario, traces: readonly Trace[]): readonly ShortResult[]
   /** The headline about any two variants, or about the only one. */

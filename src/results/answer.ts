@@ -1,6 +1,7 @@
 // The answer on the first screen: a headline about two variants, what decides, and a short result for each variant.
 
 import { formatSecondsOrMillis } from '../core/text/duration.ts'
+import { capitalize } from '../core/text/grammar.ts'
 import { letterOf } from '../core/text/letter.ts'
 import { formatNumber } from '../core/text/number.ts'
 import type { Trace } from '../core/trace/trace.ts'
@@ -37,7 +38,8 @@ export function chooseCompared(scenario: Scenario, traces: readonly Trace[]): Co
 export function headlineOf(scenario: Scenario, traces: readonly Trace[], compared: Compared): Headline {
   const { context, variants } = nameCompared(scenario, compared)
   const { sentence, reason } = labOf(scenario).results.headline(scenario, traces, variants[0], variants[1])
-  return { sentence: context ? [`${context}: `, ...sentence] : sentence, reason }
+  const parts = sentence.map((part, index) => (index === 0 && typeof part === 'string' ? capitalize(part) : part))
+  return { sentence: context ? [`${capitalize(context)}: `, ...parts] : parts, reason }
 }
 
 export const headlineText = ({ sentence }: Headline): string =>

@@ -142,9 +142,9 @@ test('undo and redo are announced until the next edit', () => {
   act(() => edit((scenario) => addFault(scenario, fault(3, 'black hole'))))
   expect(textOf()).toBe('')
   act(undo)
-  expect(textOf()).toBe('Undone: broker 3 drops all packets from 0 s removed')
+  expect(textOf()).toBe('Undo: removed the fault “broker 3 drops all packets from 0 s”')
   act(redo)
-  expect(textOf()).toBe('Redone: broker 3 drops all packets from 0 s added')
+  expect(textOf()).toBe('Redo: added the fault “broker 3 drops all packets from 0 s”')
   act(() => edit((scenario) => updateFault(scenario, 2, { until: 9_000 })))
   expect(textOf()).toBe('')
 })
@@ -161,8 +161,8 @@ test.each<readonly [name: string, change: Change, words: string]>([
     'Kafka 2.7: retry.backoff.ms',
   ],
   ['a network value', (scenario) => setWorld(scenario, { latency: 20 }), 'latency'],
-  ['a new variant', (scenario) => addVariant(scenario, '3.9'), 'Kafka 3.9 added'],
-  ['the length of the run', (scenario) => setUntil(scenario, 90_000), 'length of the run'],
+  ['a new variant', (scenario) => addVariant(scenario, '3.9'), 'added Kafka 3.9'],
+  ['the run length', (scenario) => setUntil(scenario, 90_000), 'run length'],
 ])('describeEdit names %s', (_, change, words) => {
   const { scenario } = appState().draft
   expect(describeEdit(scenario, change(scenario))).toBe(words)

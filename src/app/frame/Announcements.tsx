@@ -31,7 +31,7 @@ function useDebounced(words: string): string {
   return settled
 }
 
-/** For example, `Undone: latency`. The next edit clears it. */
+/** For example, `Undo: latency`. The next edit clears it. */
 function useUndoAnnouncement(): string {
   const [words, setWords] = useState('')
   useEffect(
@@ -40,7 +40,7 @@ function useUndoAnnouncement(): string {
         if (now.draft === was.draft) return
         const isUndo = now.draft === was.past.at(-1) && now.future[0] === was.draft
         const isRedo = now.draft === was.future[0] && now.past.at(-1) === was.draft
-        const done = isUndo ? 'Undone' : isRedo ? 'Redone' : undefined
+        const done = isUndo ? 'Undo' : isRedo ? 'Redo' : undefined
         setWords(done ? `${done}: ${describeEdit(was.draft.scenario, now.draft.scenario)}` : '')
       }),
     [],

@@ -4,7 +4,7 @@ import type { Scenario, Variant } from '../../scenario/scenario.ts'
 import { accessibleFaultLabel } from '../scenario/faultTexts.ts'
 
 /**
- * Describes what changed between two scenarios: `Kafka 3.9 removed`, `Kafka 2.7:
+ * Describes what changed between two scenarios: `removed Kafka 3.9`, `Kafka 2.7:
  * linger.ms`, `latency`.
  */
 export function describeEdit(before: Scenario, after: Scenario): string {
@@ -22,14 +22,16 @@ function describeFaultChanges(before: Scenario, after: Scenario): string[] {
   const gone = old.faults.filter((fault) => !now.faults.includes(fault))
   const come = now.faults.filter((fault) => !old.faults.includes(fault))
   const isMore = (more: Scenario, less: Scenario) => more.world.faults.length > less.world.faults.length
-  if (isMore(after, before)) return come.map((fault) => `${accessibleFaultLabel(fault, now.nodes, after.lab)} added`)
-  if (isMore(before, after)) return gone.map((fault) => `${accessibleFaultLabel(fault, old.nodes, after.lab)} removed`)
+  if (isMore(after, before))
+    return come.map((fault) => `added the fault “${accessibleFaultLabel(fault, now.nodes, after.lab)}”`)
+  if (isMore(before, after))
+    return gone.map((fault) => `removed the fault “${accessibleFaultLabel(fault, old.nodes, after.lab)}”`)
   return come.map((fault) => `${accessibleFaultLabel(fault, now.nodes, after.lab)}${fault.on ? '' : ', off'}`)
 }
 
 function describeVariantChanges({ variants: old }: Scenario, { variants: now }: Scenario): string[] {
-  if (now.length > old.length) return now.filter((each) => !old.includes(each)).map(({ name }) => `${name} added`)
-  if (now.length < old.length) return old.filter((each) => !now.includes(each)).map(({ name }) => `${name} removed`)
+  if (now.length > old.length) return now.filter((each) => !old.includes(each)).map(({ name }) => `added ${name}`)
+  if (now.length < old.length) return old.filter((each) => !now.includes(each)).map(({ name }) => `removed ${name}`)
   return now.flatMap((variant, index) => describeVariantChange(old[index], variant))
 }
 
@@ -44,7 +46,7 @@ function describeOtherChanges(before: Scenario, after: Scenario): string[] {
   const rest = ({ world: { faults: _, ...world }, seed, until }: Scenario) => ({
     ...world,
     seed,
-    'length of the run': until,
+    'run length': until,
   })
   return changedKeys(rest(before), rest(after))
 }

@@ -13,7 +13,8 @@ export default function Seeds() {
   if (!run) return null
   if (isTooLongForSeeds(run))
     return <p>This run has too many events to repeat. Shorten it, or change the seed in All settings.</p>
-  const { seeds } = { ...defaultCard, ...labOf(run.scenario).results.card }
+  const { card, describeMeasure } = labOf(run.scenario).results
+  const { seeds } = { ...defaultCard, ...card }
   const rangeText = (variant: number): string => {
     if (!spread) return 'Computing…'
     const range = seedRangeOf(spread, variant)
@@ -23,6 +24,7 @@ export default function Seeds() {
   return (
     <div className="prose">
       <p>Kafka makes some choices at random. The timeline shows the run with seed {run.scenario.seed}.</p>
+      {describeMeasure && <p>{describeMeasure(run.scenario)}</p>}
       {run.scenario.variants.map(({ name }, index) => (
         <div key={index}>
           <h3>

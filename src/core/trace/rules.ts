@@ -53,7 +53,7 @@ const sharedRuleTexts = {
   none: { source: '', says: '' },
   fault: { source: 'the scenario', says: 'The scenario injects this fault.' },
   latency: { source: 'the scenario', says: 'A packet arrives after the latency of its link.' },
-  service: { source: 'the scenario', says: 'The broker responds after its service time.' },
+  service: { source: 'the scenario', says: 'The broker takes its response time to process a request.' },
   limit: { source: 'the simulator', says: 'A run stops when it reaches its event limit.' },
 } as const satisfies { readonly [id: string]: RuleText }
 

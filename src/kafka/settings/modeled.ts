@@ -39,13 +39,13 @@ export const modeledSettings: { readonly [key in SettingKey]: string } = {
     'A batch is sent when it has waited this long, is full, or has another batch behind it. After flush() or close(), it is sent immediately. Up to 2.0, this time is added to the batch’s expiry time.',
   acks: 'With acks=0, a request completes when it is written. Otherwise, it completes when the response arrives.',
   'controller.quorum.fetch.timeout.ms':
-    'Each follower has a fetch timer of this length (F). Only a successful Fetch response resets it. The raft thread checks it when it expires and after each message. The check-quorum timeout is 1.5 × F. Since 3.9, the BeginQuorumEpoch interval is F/2. Both are rounded down to whole milliseconds.',
+    'Each follower has a fetch timer of this length (F). Only a successful Fetch response resets it. The Raft thread checks it when it expires and after each message. The check-quorum timeout is 1.5 × F. Since 3.9, the BeginQuorumEpoch interval is F/2. Both are rounded down to whole milliseconds.',
   'controller.quorum.election.timeout.ms':
     'A voter that enters a state without a leader waits this long (E), plus a random 0 to E − 1 ms. The remaining time carries over between states as in Kafka. With 0, nothing is added.',
   'controller.quorum.election.backoff.max.ms':
     'Up to 4.0, it limits a candidate’s backoff, which grows and varies as in that release. In every release, it limits the wait after EndQuorumEpoch for all successors except the first.',
   'controller.quorum.request.timeout.ms':
-    'A node has at most 1 in-flight request to each other node. Without a response, it can send the next one after this timeout. In 3.7, the timeout does not wake the raft thread.',
+    'A node has at most 1 in-flight request to each other node. Without a response, it can send the next one after this timeout. In 3.7, the timeout does not wake the Raft thread.',
   'controller.quorum.retry.backoff.ms':
     'After a failed request, the next request to the same node waits this long. The wait does not grow and has no jitter.',
   'controller.quorum.append.linger.ms':
@@ -59,9 +59,9 @@ export const modeledSettings: { readonly [key in SettingKey]: string } = {
   'eligible.leader.replicas.version':
     'With 1, a replica that leaves an ISR below min.insync.replicas stays eligible. It can become the leader when the ISR is empty.',
   'replica.lag.max.messages':
-    'The message lag check (m in a schedule) removes a follower from the ISR if the leader sees it lag by more than this.',
+    'The step “remove lagging follower” removes a follower from the ISR if the leader sees it lag by more than this.',
   'replica.lag.time.max.ms':
-    'The Replication lab has no clock. The lag time check (s in a schedule) assumes that the follower has lagged for longer than this.',
+    'The Replication lab has no clock. The step “remove slow follower” assumes that the follower has lagged for longer than this.',
   'default.api.timeout.ms':
     'A consumer or admin client call without its own timeout fails after this time, regardless of its attempts. Consumers before 2.0 and admin clients before 2.5 use request.timeout.ms instead.',
   'session.timeout.ms': 'It is validated against heartbeat.interval.ms and, up to 1.1, against request.timeout.ms.',

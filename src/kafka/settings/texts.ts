@@ -94,8 +94,7 @@ const texts: { readonly [key in SettingKey]: SettingText } = {
   acks: {
     help: 'Which replicas must have a batch before it is acknowledged: none (0), the leader (1), or all in-sync replicas (all or -1).',
     source: 'ProducerConfig; KIP-679',
-    leavesOut:
-      'Replication, in the Requests lab. With both acks=1 and acks=all, the broker responds after its service time.',
+    leavesOut: 'Replication, in the Requests lab. With acks=1 and acks=all, the broker has the same response time.',
   },
   'enable.idempotence': {
     help: 'Whether the broker detects duplicate batches by their sequence numbers. It requires retries, acks=all and at most 5 in-flight requests.',
@@ -165,7 +164,7 @@ const texts: { readonly [key in SettingKey]: SettingText } = {
   'replica.lag.time.max.ms': {
     help: 'How long a follower can lag or stop fetching before the leader removes it from the ISR.',
     source: 'Partition.maybeShrinkIsr; KIP-537',
-    leavesOut: 'Elapsed time. A step of the schedule (s) represents this check.',
+    leavesOut: 'Elapsed time. The step “remove slow follower” represents this check.',
   },
   'default.api.timeout.ms': {
     help: 'The total time that a consumer or admin client call can take, including retries. It applies to calls without their own timeout.',

@@ -194,7 +194,7 @@ export const quorumPresets: readonly Preset[] = [
     title: '1 ms more latency causes repeated elections',
     question:
       'The fetch timeout is 1000 ms and nothing fails. What changes when the latency grows from 249 ms to 250 ms?',
-    next: 'Turn on the lower bound of KIP-1236 in All settings. It accepts all 4 variants.',
+    next: 'Check the proposed minimum of KIP-1236 in All settings. It accepts all 4 variants.',
     problem: TIMEOUT_TOO_SHORT,
     keywords: [...fetchTimeoutLogs, CHECK_QUORUM_LOG, 'KIP-1236'],
     inputs: ['nodes', 'latency', FETCH],

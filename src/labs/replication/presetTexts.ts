@@ -92,7 +92,7 @@ export const presetTexts = {
   'unclean-election': {
     title: 'The last in-sync replica crashes',
     question: 'Only A has the record when it crashes. Does Kafka elect another leader, or wait for A to restart?',
-    next: 'Change step 4 to "crash A with log end offset 0". A loses its log, so waiting for it does not help.',
+    next: 'Change step 4 to “crash A with log end offset 0”. A loses its log, so waiting for it does not help.',
     problem: LOST,
     keywords: ['KIP-106', 'LEADER_NOT_AVAILABLE', 'No broker in ISR is alive'],
   },
@@ -123,14 +123,14 @@ export const presetTexts = {
     title: 'Fast leader changes truncate an acknowledged record (KIP-279)',
     question:
       'With KIP-101, a follower asks the leader where its last epoch ends. What happens if the leader does not know that epoch?',
-    next: 'Open Behavior for variant A and set "Log truncation" to "common prefix". This alone prevents the loss.',
+    next: 'Open Behavior for variant A and set “Log truncation” to “common prefix”. This alone prevents the loss.',
     problem: TRUNCATED,
     keywords: ['OffsetsForLeaderEpoch', 'KAFKA-6361', 'log divergence'],
   },
   'stale-watermark-join': {
     title: 'A follower joins the ISR too early (KAFKA-7128)',
     question: 'The new leader has a stale high watermark. Can a follower join the ISR without an acknowledged record?',
-    next: 'Open Behavior for variant A and set "Offset needed to join the ISR" to "high watermark and epoch start".',
+    next: 'Open Behavior for variant A and set “Offset needed to join the ISR” to “high watermark and epoch start”.',
     problem: ISR,
     keywords: ['Expanding ISR', 'data loss'],
   },

@@ -29,7 +29,7 @@ export const fieldBounds = {
   voters: count('The number of voters', 1, limits.voters),
   addresses: count('The number of addresses', 1, limits.addresses),
   latency: length('The latency', 0, limits.latencyMs),
-  service: length('The service time', 0, limits.serviceMs),
+  service: length('The response time', 0, limits.serviceMs),
   synRetries: count('tcp_syn_retries', 1, limits.syns),
   linearTimeouts: count('tcp_syn_linear_timeouts', 0, limits.syns),
   rtoMax: length('tcp_rto_max_ms', 1000, 120_000),

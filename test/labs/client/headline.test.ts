@@ -40,7 +40,7 @@ const presetTexts: { readonly [id: string]: readonly [headline: string, reason: 
   ],
   tick: [
     'The first metadata takes 20 s with 50 ms backoff, 22 s with 1 s backoff',
-    'The main difference is that reconnect.backoff.ms adds 100 ms with 50 ms backoff and 2 s with 1 s backoff.',
+    'The main difference is that reconnect.backoff.ms delays the timeout checks by 100 ms with 50 ms backoff and 2 s with 1 s backoff.',
   ],
   'refused-unreachable-black-hole': [
     'The first metadata takes 109 ms with a closed port, 131 s with dropped packets',
@@ -80,7 +80,7 @@ const presetTexts: { readonly [id: string]: readonly [headline: string, reason: 
   ],
   'draft-against-shipped': [
     'KIP-601 draft waits 40 s for its first metadata, Kafka 2.7 41 s',
-    'The main difference is that retry.backoff.ms adds 0 ms in KIP-601 draft and 404 ms in Kafka 2.7.',
+    'The main difference is that retry.backoff.ms adds 404 ms in Kafka 2.7.',
   ],
   starved: [
     'Kafka 0.8.2 gets no metadata within 300 s, Kafka 0.9 waits 204 ms',

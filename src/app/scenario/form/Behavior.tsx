@@ -19,7 +19,7 @@ import { useScreenSize } from '../../frame/screenSize.ts'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 import { FormDialog } from './FormDialog.tsx'
-import { formatSwitchValue } from './overrideChips.ts'
+import { formatSwitchValue } from './switchLabels.ts'
 
 type Props = {
   /** The variant that the dialog was opened from. A narrow screen initially shows this one. */

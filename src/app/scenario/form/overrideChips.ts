@@ -6,12 +6,12 @@ import type { Kernel } from '../../../kafka/kernel/types.ts'
 import { releaseById, releaseName } from '../../../kafka/releases.ts'
 import { setVariantFault } from '../../../scenario/edit/edit.ts'
 import { setWorldOverrides } from '../../../scenario/edit/variantOverrides.ts'
-import type { SwitchName } from '../../../scenario/scenario.ts'
 import { limits, type Scenario, type Variant } from '../../../scenario/scenario.ts'
 import { changedSwitches, releaseSwitchValue, setSwitch, switchNamed, switchValue } from '../../../scenario/switches.ts'
 import type { Change } from '../../state/edits.ts'
 import { describeFault } from '../faultTexts.ts'
 import { kernelSummary } from './Kernel.tsx'
+import { formatSwitchValue, shortSwitchText } from './switchLabels.ts'
 
 type OverrideChip = {
   readonly key: string
@@ -82,31 +82,6 @@ function switchChips(variant: Variant, index: number): OverrideChip[] {
     }
   })
 }
-
-/** Switch values are stored in links, so they never change. These labels replace the unclear ones. */
-const valueLabels: { readonly [value: string]: string } = {
-  true: 'yes',
-  false: 'no',
-  asked: 'enabled',
-  endless: 'unlimited',
-  'in turn': 'next update',
-  'at once, looked through': 'separate request',
-  'records or mark': 'records or high watermark',
-  'its own': 'Voted',
-  hundreds: '100 ms steps',
-  fifties: '50 ms steps',
-  'fifties less one': '50 ms steps, 1 step fewer',
-}
-
-/** For example, `yes` or `oldest attempt`. */
-export const formatSwitchValue = (value: string | boolean | undefined): string =>
-  valueLabels[String(value)] ?? String(value)
-
-/** A value such as `last visited` is clear by itself. Booleans, `none` and relabeled values also need the switch's label. */
-const shortSwitchText = (name: SwitchName, value: string | boolean | undefined): string =>
-  typeof value === 'string' && value !== 'none' && !(value in valueLabels)
-    ? value
-    : `${switchNamed(name).label}: ${formatSwitchValue(value)}`
 
 /**
  * A name that describes the overrides, such as `Kafka 2.7, last visited`. Undefined if there are none, the current name

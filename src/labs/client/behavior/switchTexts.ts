@@ -10,7 +10,7 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'NetworkClient.leastLoadedNode; KIP-601',
   },
   setupTimeout: {
-    help: 'With “none”, only the kernel times out an attempt. With “lazy”, leastLoadedNode checks the setup timeout when it is called. Otherwise, each poll checks it.',
+    help: 'With “none”, only the kernel times out an attempt. Otherwise, the client checks the setup timeout when leastLoadedNode chooses a node, or in each poll.',
     source: 'NetworkClient.handleTimedOutConnections; KIP-601',
   },
   backoff: {
@@ -98,7 +98,7 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'NetworkClient.leastLoadedNode',
   },
   requestExpiry: {
-    help: 'With “none”, requests never time out. With “oldest”, a connection closes when its oldest request exceeds request.timeout.ms. Otherwise, each request times out separately and the connection stays open.',
+    help: 'With “none”, requests never time out. With “oldest request”, a connection closes when its oldest request exceeds request.timeout.ms. Otherwise, each request times out separately and the connection stays open.',
     source: 'NetworkClient.handleTimedOutRequests; KIP-19',
   },
   requestsGoWithPoll: {

@@ -15,7 +15,7 @@ export const defaultPreset: Preset = preset({
   id: 'two-dead-of-three',
   link: 'two-dead',
   title: '2 of 3 bootstrap servers drop all packets',
-  question: 'How long does a new producer wait for its first metadata?',
+  question: 'How long does a producer wait for its first metadata?',
   next: 'Set socket.connection.setup.timeout.ms=3000 or tcp_syn_retries=5, and see which variant changes.',
   problem: problems.bootstrap,
   keywords: [...kernelTimeoutMessages, messages.setupTimeout, 'KIP-601', 'bootstrap.servers', 'firewall'],

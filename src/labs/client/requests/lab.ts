@@ -23,7 +23,7 @@ import { shortResults } from './headline/shortResults.ts'
 import { callPresets } from './presets/calls.ts'
 import { requestPresets } from './presets/records.ts'
 import { requestAnswer } from './results/presetSummaries.ts'
-import { difference, resultOf } from './results/result.ts'
+import { describeMeasure, difference, resultOf } from './results/result.ts'
 import { putRequestWorkload, takeRequestWorkload } from './scenario/link.ts'
 import { readRequestWorkload } from './scenario/read.ts'
 
@@ -66,6 +66,7 @@ export const lab: Lab = {
     headline,
     firstEvent,
     resultOf,
+    describeMeasure,
     difference,
     answer: requestAnswer,
   },

@@ -76,7 +76,7 @@ export function sendHeadline(trace: Trace): Pick<VariantResult, 'headline' | 'ro
   const { waited: headline, row } = first
   return headline > 0
     ? { headline, row, of: 'until send() fails' }
-    : { headline, row, of: 'send() fails', word: 'at once' }
+    : { headline, row, of: 'send() fails', word: 'immediately' }
 }
 
 /** The row at which a consumer or admin client call ended, or -1. */

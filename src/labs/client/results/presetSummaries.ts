@@ -73,7 +73,8 @@ export function describeHeadlines(scenario: Scenario, traces: readonly Trace[]):
     ': ',
     formatHeadline(trace, scenario, i),
   ])
-  return [...joinRichText(parts, '. '), '.']
+  const measure = labOf(scenario).results.describeMeasure?.(scenario)
+  return [...(measure ? [`${measure} `] : []), ...joinRichText(parts, '. '), '.']
 }
 
 function summarizeDurations(

@@ -114,8 +114,10 @@ const formatTotal = ({ total }: WaitTotals): string => formatDuration(total)
 function describeOtherWait(a: RunAnalysis, b: RunAnalysis, pair: WaitPair): RichTextParts {
   const totals = inEach(a, b, pair.map(formatTotal))
   if (isNetwork(pair[0])) return [`The network or the broker takes ${totals}.`]
-  const subject = pair[0].total > 0 ? subjectOf(a, pair[0]) : subjectOf(b, pair[1])
-  return ['The main difference is that ', ...subject, ` adds ${totals}.`]
+  const verb = pair.every(isLate) ? 'delays the timeout checks by' : 'adds'
+  const [run, wait] = pair[0].total > 0 ? [a, pair[0]] : [b, pair[1]]
+  const amount = pair.some(({ total }) => total === 0) ? `${formatTotal(wait)} ${inVariant(run)}` : totals
+  return ['The main difference is that ', ...subjectOf(run, wait), ` ${verb} ${amount}.`]
 }
 
 function describeSameFactor(a: RunAnalysis, b: RunAnalysis, factor: Factor): RichTextParts {

@@ -13,11 +13,11 @@ export const switchTexts: { readonly [name in keyof QuorumBehavior]: SwitchTexts
     source: 'ProspectiveState; KIP-996, KAFKA-17642',
   },
   voterFetches: {
-    help: 'A voter fetches only from its leader, or from the best node. That is a bootstrap node if the leader is unknown, or if requests to it time out or back off.',
+    help: 'A voter fetches only from its leader, or also from a bootstrap node. It uses one if the leader is unknown, or if requests to it time out or back off.',
     source: 'KafkaRaftClient.maybeSendFetchToBestNode; KAFKA-17030',
   },
   observerFetches: {
-    help: 'An observer tries bootstrap nodes until it reaches the leader. With the best node, it tries its leader again and uses a bootstrap node only if that fails.',
+    help: 'An observer tries bootstrap nodes until it reaches the leader. In newer releases, it tries its leader again and uses a bootstrap node only if that fails.',
     source: 'KafkaRaftClient.pollFollowerAsObserver; KAFKA-19354',
   },
   requestSlots: {

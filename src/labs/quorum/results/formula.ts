@@ -35,7 +35,7 @@ export type Condition = {
 }
 
 /** The highest one-way latency of a link during the run, in ms. */
-function maxLatency({ latency, latencies }: QuorumWorld, from: number, to: number): number {
+export function maxLatency({ latency, latencies }: QuorumWorld, from: number, to: number): number {
   const own = latencies.filter((entry) => entry.from === from && entry.to === to)
   const atFirst = own.some(({ at }) => at <= 0) ? [] : [latency]
   return Math.max(...atFirst, ...own.map((entry) => entry.latency))

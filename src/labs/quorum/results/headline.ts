@@ -62,12 +62,15 @@ function mainFinding(run: ComparedRun, other: ComparedRun): Finding {
   const time = formatResultDuration(ms, [outcomeOf(other).ms])
   switch (kind) {
     case 'margin':
-      return { text: `${time} margin`, tone }
+      // A margin cannot be compared with an election.
+      return { text: electionsOf(other.trace, other.world).length > 0 ? elections : `${time} margin`, tone }
     case 'kept': {
       // Next to a stable quorum, which also keeps its leader, the timeouts are the difference.
       const timeouts = fetchTimeouts(run.trace).length
       if (timeouts > 0 && outcomeOf(other).kind === 'margin')
-        return { text: formatCount(timeouts, 'fetch timeout'), tone: 'setting' }
+        return electionsOf(run.trace, run.world).length > 0
+          ? { text: elections, tone: 'setting' }
+          : { text: `${formatCount(timeouts, 'timeout')} but no election`, tone: 'setting' }
       return { text: 'no leader change', predicate: 'keeps its leader', tone }
     }
     case 'replaced':
@@ -76,12 +79,21 @@ function mainFinding(run: ComparedRun, other: ComparedRun): Finding {
       // If the other leader is unavailable for a while too, the election is the difference.
       const isOutageInBoth = outcomeOf(other).kind === 'margin' && leaderlessTime(other.trace, other.world) > 0
       if (isOutageInBoth && electionsOf(run.trace, run.world).length > 0) return { text: elections, tone }
+      const isComparable = outcomeOf(other).kind !== 'leaderless' || hasLeaderChurn(other)
+      if (hasLeaderChurn(run) && isComparable && elections !== outcomeOf(other).elections)
+        return { text: elections, tone }
       const neverRecovers = isOngoing && !electionsOf(run.trace, run.world).some(({ won }) => won)
       return { text: `no leader for ${neverRecovers ? 'at least ' : ''}${time}`, tone }
     }
     case 'stopped':
       return { text: 'too many events to simulate', tone }
   }
+}
+
+/** Working leaders are replaced repeatedly. The number of elections then says more than the sum of the short outages. */
+function hasLeaderChurn({ trace, world }: ComparedRun): boolean {
+  const all = electionsOf(trace, world)
+  return all.every(({ need }) => need === 'unnecessary') && all.filter(({ won }) => won).length > 1
 }
 
 const electionFinding = (run: ComparedRun): Finding => ({

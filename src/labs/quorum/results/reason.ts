@@ -4,14 +4,17 @@ import { formatDuration, formatMillis } from '../../../core/text/duration.ts'
 import { capitalize, formatList } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { code, type RichTextParts, toPlainText } from '../../../core/text/richText.ts'
+import { timeOfRow } from '../../../core/trace/trace.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 import { raftNodeName } from '../explain/events.ts'
 import { heldSlot } from '../explain/heldRequestSlot.ts'
 import { resetBlockerOf } from '../explain/missingReset.ts'
 import type { SettingName } from '../scenario/settingKeys.ts'
 import { REQUEST, settingCode, settingKeys } from '../scenario/settingKeys.ts'
+import { delayedFetchOf } from './clauses.ts'
 import { electionsOf, failedPreVotes, fetchTimeouts, unreplacedResignation } from './elections.ts'
-import { observerRecovery } from './history.ts'
+import { maxLatency } from './formula.ts'
+import { observerRecovery, quorumHistory, stateBefore } from './history.ts'
 import { outcomeKinds, outcomeOf } from './outcome.ts'
 import { firstTrigger, type QuorumVariantRun } from './result.ts'
 
@@ -68,6 +71,8 @@ function describeCause(run: ComparedRun, other: ComparedRun): readonly [string, 
   const name = raftNodeName(trace, trigger.node)
   switch (trigger.by) {
     case 'fetch timer': {
+      const idle = tooSlowIdleFetch(run, trigger)
+      if (idle) return [`a long-poll Fetch takes ${formatMillis(idle)}, too long for `, fetchTimeout]
       const held = heldSlot(trace, world.config, trigger.row, resetBlockerOf(trace, trigger.row))
       return held && held.until >= trigger.at && world.config.requestTimeout > other.world.config.requestTimeout
         ? [`${name} cannot retry its Fetch in time because of `, settingCode(world.config, 'requestTimeout')]
@@ -84,6 +89,15 @@ function describeCause(run: ComparedRun, other: ComparedRun): readonly [string, 
     case 'start':
       return [`${name} starts an election when it restarts`]
   }
+}
+
+/** How long an idle Fetch takes in ms, if that alone makes the fetch timer expire. */
+function tooSlowIdleFetch({ trace, world }: ComparedRun, expiry: { node: number; row: number }): number | undefined {
+  const leader = stateBefore(quorumHistory(trace), expiry.node, expiry.row)?.leader ?? -1
+  if (leader < 0 || world.faults.length > 0 || world.latencies.some(({ at }) => at > 0)) return undefined
+  const duration =
+    world.config.maxFetchWait + maxLatency(world, expiry.node, leader) + maxLatency(world, leader, expiry.node)
+  return duration >= world.config.fetchTimeout ? duration : undefined
 }
 
 /** For a run without a fetch timeout or an election. */
@@ -124,7 +138,7 @@ function describeInputs(worse: ComparedRun, other: ComparedRun, cause: string): 
     ]
   }
   const behavior = inputs[0] === 'Kafka behavior' ? describeBehavior(worse, other) : undefined
-  return [` ${behavior ?? `The variants differ only in ${inputs[0]}`}.`]
+  return [` ${behavior ?? `Only the ${inputs[0]} ${inputs[0].endsWith('s') ? 'differ' : 'differs'}`}.`]
 }
 
 /** Names the behavior switch that matters most for these runs, if it is one of the usual ones. */
@@ -137,7 +151,7 @@ function describeBehavior(worse: ComparedRun, other: ComparedRun): string | unde
   if (preVote && electionsOf(preVote.trace, preVote.world).length > 0)
     return `${capitalize(shortName(preVote))} adds a pre-vote round before each election`
   if (preVote && failedPreVotes(preVote.trace).length > 0)
-    return `${capitalize(shortName(preVote))} asks the other voters first (pre-vote), which prevents an election`
+    return `In ${shortName(preVote)}, pre-vote prevents an election`
   const trigger = firstTrigger(worse.trace, worse.world)?.by
   if (trigger === 'election timer' && only(({ voterFetches }) => voterFetches === 'best node') === other)
     return `${capitalize(shortName(other))} asks a bootstrap node for the leader`
@@ -150,5 +164,8 @@ function describeBehavior(worse: ComparedRun, other: ComparedRun): string | unde
   if (trigger) return undefined
   if (outcomeOf(worse).busyLoop > 0 && outcomeOf(other).busyLoop === 0) return 'The thread polls without waiting'
   const updates = only(({ updateVoter }) => updateVoter.startsWith('sent'))
-  return updates && `In ${shortName(updates)}, UpdateRaftVoter can delay 1 Fetch`
+  if (!updates) return undefined
+  const { update, next } = delayedFetchOf(updates.trace, updates.world)
+  const delay = next < 0 ? 0 : timeOfRow(updates.trace, next) - timeOfRow(updates.trace, update)
+  return delay > 0 ? `In ${shortName(updates)}, UpdateRaftVoter delays a Fetch by ${formatMillis(delay)}` : undefined
 }

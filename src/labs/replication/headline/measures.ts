@@ -102,7 +102,9 @@ export function headlineTopic([a, b = a]: readonly Trace[]): Topic {
 
 export function shortResultOf(trace: Trace): ShortResult {
   const figure = (measure: Measure): string => measure.figure(countOf(measure, trace), trace)
-  const [worst, next] = failuresOf(trace)
+  const [worst, ...others] = failuresOf(trace)
+  // "writes blocked temporarily" would seem to contradict "writes blocked".
+  const next = others.find(({ id }) => worst.id !== 'blocked' || id !== 'paused')
   const kind = failures.map((measure) => countOf(measure, trace)).join()
   const safe = `no ${successWord(trace)} record lost`
   if (trace.ended !== 'until')

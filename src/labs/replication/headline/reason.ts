@@ -48,7 +48,7 @@ function* reasonsFor(measure: Measure, own: ComparedRun, other?: ComparedRun): R
       if (other?.factors.watermarkNeedsMinIsr)
         yield [
           'watermarkNeedsMinIsr',
-          'With KAFKA-15583, consumers cannot read new records while the ISR is below ',
+          'Since KAFKA-15583, consumers cannot read new records while the ISR is below ',
           code(MIN_ISR),
           '.',
         ]
@@ -69,7 +69,7 @@ function* reasonsFor(measure: Measure, own: ComparedRun, other?: ComparedRun): R
           'watermarkNeedsMinIsr',
           'The ISR shrinks below ',
           code(MIN_ISR),
-          '. With KAFKA-15583, the write waits for a follower to rejoin instead of failing.',
+          '. Since KAFKA-15583, the write waits for a follower to rejoin instead of failing.',
         ]
       return
     case 'leaderless':
@@ -116,7 +116,7 @@ function* lossReasons(own: ComparedRun, other?: ComparedRun): Reasons {
   if (other && !isUnclean && lastRowOfRule(other.trace, 'stays-out-of-epoch') >= 0)
     yield [
       'join',
-      `${leader} is in the ISR without m${id} and is elected. With KAFKA-7128, a follower must first reach the leader epoch’s start.`,
+      `${leader} is in the ISR without m${id} and is elected. Since KAFKA-7128, a follower must first reach the leader epoch’s start.`,
     ]
 }
 

@@ -40,13 +40,13 @@ describe('the result of send()', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, string, string]>([
     ['it blocks without a timeout', sends(calls, [['0.8.2']], mute), 'never send() fails', '2 calls of send() wait for memory until the end of the run (up to 4.8 s)'],
-    ['it throws at once', sends(calls, [['0.8.2', { 'block.on.buffer.full': 'false' }]], mute), 'at once send() fails', '2 calls of send() fail with a BufferExhaustedException immediately'],
+    ['it throws immediately', sends(calls, [['0.8.2', { 'block.on.buffer.full': 'false' }]], mute), 'immediately send() fails', '2 calls of send() fail with a BufferExhaustedException immediately'],
     ['it fails when max.block.ms expires', sends(calls, [['2.5', short]], mute), '400 until send() fails', '2 calls of send() fail with a TimeoutException after 400 ms'],
     ['the exception is different since 2.6', sends(calls, [['3.9', short]], mute), '400 until send() fails', '2 calls of send() fail with a BufferExhaustedException after 400 ms'],
     ['one has failed, one still waits', sends([...calls.slice(0, 2), send(200), send(500)], [['3.9', short]], mute, 700), '400 until send() fails', 'send() fails with a BufferExhaustedException after 400 ms. send() waits for memory until the end of the run (200 ms)'],
     ['it waits and then returns', sends(calls, [['3.9']], paused), 'never send() fails', '2 calls of send() wait for memory until it is free (up to 801 ms)'],
     ['the buffer never fills up', sends(calls, [['3.9']], []), 'never send() fails', 'No send() waits for memory'],
-    ['a record that is larger than all memory', sends(calls, [['3.9', { 'buffer.memory': 900 }]], []), 'at once send() fails', '5 calls of send() fail with a RecordTooLargeException immediately'],
+    ['a record that is larger than all memory', sends(calls, [['3.9', { 'buffer.memory': 900 }]], []), 'immediately send() fails', '5 calls of send() fail with a RecordTooLargeException immediately'],
   ])('%s', (_, scenario, headline, sentence) => {
     const { word, headline: ms, of, ...result } = variantResult(traceOf(scenario), scenario, 0)
     expect(`${word ?? ms} ${of}`).toBe(headline)
@@ -83,16 +83,16 @@ describe('the difference names the setting that limits send()', () => {
   ])('%s', (_, texts, ms, sentence) => expect(texts).toEqual([ms, sentence]))
 })
 
-test('the preset: when does send() itself begin to fail? Never, at once, after 2 s', () => {
+test('the preset: when does send() itself begin to fail? Never, immediately, after 2 s', () => {
   const scenario = presetScenario('buffer-full')
   const [answer] = requestAnswer('buffer-full', scenario, tracesOf(scenario))
   expect(toPlainText(answer ?? [])).toBe(
-    'Kafka 0.8.2: never. Kafka 0.8.2, non-blocking: at once. Kafka 2.5: 2 s. Kafka 3.9: 2 s.',
+    'Each time is how long the first failed send() blocks. Kafka 0.8.2: never. Kafka 0.8.2, non-blocking: immediately. Kafka 2.5: 2 s. Kafka 3.9: 2 s.',
   )
   const healed = updateFault(scenario, 0, { until: 3_000 })
   expect(tracesOf(healed).map((trace, i) => variantResult(trace, healed, i).word)).toEqual([
     'never',
-    'at once',
+    'immediately',
     'never',
     'never',
   ])

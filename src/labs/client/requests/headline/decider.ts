@@ -68,11 +68,19 @@ function describeLastAttempt(scenario: Scenario, side: Side): RichTextPart[] {
   if (isErrorResponse(trace, causeOf(trace, batchEnd))) return ['the broker returns an error and ']
   const setting = intervalsOf(side).findLast(({ what }) => what === 'in flight')?.rule.setting
   if (setting === undefined) return ['the connection fails and ']
+  if (setting === REQUEST_TIMEOUT && cancelsOtherRequests(side))
+    return [settingCode(scenario, index, setting), ' cancels all requests on the connection and ']
   return [
     settingCode(scenario, index, setting),
     setting.endsWith('.ms') ? ' expires and ' : ' ends the connection and ',
   ]
 }
+
+/** Whether the explained record, or the next one that fails, is canceled by the timeout of another request. */
+const cancelsOtherRequests = ({ trace, records, explained }: Side): boolean =>
+  [explained, records.indexOf('failed', explained + 1)].some(
+    (record) => record >= 0 && recordIntervalsOf(trace, record).some(({ collateralOf }) => collateralOf !== undefined),
+  )
 
 /** Why a record is delivered once here, although the other variant fails or duplicates it. */
 function describeAvoidedProblem(scenario: Scenario, side: Side, other: Side): RichTextPart[] | undefined {

@@ -20,6 +20,10 @@ export function reasonOf(scenario: Scenario, comparison: Comparison): RichTextPa
   const differences = [...client, ...(cluster.length > 0 ? [[`their ${formatList(cluster)}`]] : [])]
   const only = differences.length > 0 ? [' The variants differ only in ', ...joinWithAnd(differences), '.'] : []
   if (hasSameText(inA, inB)) {
+    const reporter =
+      comparison.aspect === 'exception' && [a, b].find(({ exception }) => exception === 'TimeoutException')
+    if (reporter && [a, b].some(({ exception }) => exception === 'NetworkException'))
+      return ['In both, ', ...inA, `. Only ${labelOf(reporter, reporter === a ? b : a)} reports a timeout.`]
     const late = comparison.aspect === 'time' ? describeLaterDetection(a, b) : ''
     return ['In both, ', ...inA, `.${late}`, ...(late && differences.length > 1 ? [] : only)]
   }
@@ -33,7 +37,7 @@ export function reasonOf(scenario: Scenario, comparison: Comparison): RichTextPa
 
 /** Names that are more than a release would crowd the line, so the letters of the bands replace them. */
 const labelOf = (side: Side, other: Side): string =>
-  [side, other].every(({ name }) => /^(Kafka )?[\d.]+$/.test(name)) ? side.name : letterOf(side.index)
+  [side, other].every(({ name }) => /^(Kafka )?[\d.]+$/.test(name)) ? side.name : `variant ${letterOf(side.index)}`
 
 /** Empty unless late detection explains most of the difference in time. */
 function describeLaterDetection(a: Side, b: Side): string {

@@ -16,6 +16,13 @@ export function resultOf(trace: Trace, scenario: Scenario): VariantResult {
   return mayExhaustBufferMemory(scenario) ? sendResult(trace) : producerResult(trace)
 }
 
+export function describeMeasure(scenario: Scenario): string {
+  if ('known' in scenario.world.workload) return 'Each time is the duration of the call.'
+  return mayExhaustBufferMemory(scenario)
+    ? 'Each time is how long the first failed send() blocks.'
+    : 'Each time is when the last record completes, counted from the start of the run.'
+}
+
 /** The difference between two variants' runs. A different outcome comes before a different time. */
 export function difference(
   scenario: Scenario,

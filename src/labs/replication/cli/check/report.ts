@@ -2,6 +2,7 @@
 
 import { formatCount } from '../../../../core/text/grammar.ts'
 import { replicationBehaviors } from '../../behavior/behavior.ts'
+import { behavior } from '../../behavior/switches.ts'
 import type { CheckInput, CheckResult, Violation } from '../../promises/search.ts'
 import { describeBounds } from '../../promises/table.ts'
 import { scheduleInWords } from '../../scenario/scheduleText.ts'
@@ -106,6 +107,6 @@ export function describeSpec(spec: PartitionSpec): string {
   const { variant, config, order } = spec
   const row = replicationBehaviors[variant]
   const own = Object.entries(effectiveBehavior(spec)).filter(([knob, value]) => value !== row[knob as keyof typeof row])
-  const rules = own.map(([knob, value]) => `${knob}: ${value}`)
+  const rules = own.map(([knob, value]) => `${behavior.switches[knob].label}: ${value}`)
   return [variant, ...rules, formatSettings(variant, config), `assignment order ${order}`].join(', ')
 }
