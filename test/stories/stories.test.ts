@@ -18,17 +18,17 @@ test.each(presets.map((preset) => [preset.id, preset.scenario] as const))('%s', 
 
 const stories: readonly (readonly [name: string, file: string, scenario: Scenario])[] = [
   [
-    'a closed port costs a round trip and a backoff, whoever would have ended a silent attempt',
+    'A closed port costs a round trip and a backoff',
     'refused',
     clientScenario(1, 3_000, [['2.6'], ['3.9']], { faults: [fault(1, 'refuse', 0, 1_000)] }),
   ],
   [
-    'an attempt succeeds only at a SYN: a path that heals at 7.5 s is seen at 11 s',
+    'A link recovers at 7.5 s, but the next SYN is sent at 11 s',
     'heal-in-mid-attempt',
     clientScenario(1, 15_000, [['2.6'], ['2.7']], { faults: [fault(1, 'black hole', 0, 7_500)] }),
   ],
   [
-    'a broker that accepts and never answers is found by its request timeout',
+    'The request timeout detects a broker that does not respond',
     'mute',
     clientScenario(
       2,
@@ -43,7 +43,7 @@ const stories: readonly (readonly [name: string, file: string, scenario: Scenari
     ),
   ],
   [
-    'one dead node is tried for ever by 0.8.2, while 0.9 asks others before it is given up',
+    'Kafka 0.8.2 retries an unreachable broker, and Kafka 0.9 tries others',
     'starvation',
     clientScenario(3, 2_400, [['0.8.2'], ['0.9']], {
       kernel: { giveUpAfter: 1_000 },
