@@ -58,7 +58,8 @@ const drawIndividually: DrawMark = (paint, lane, track, box, { words, rows }) =>
     const again = tone === PLAIN && track.label[i] === said
     if (tone === PLAIN) said = track.label[i] as number
     if (again) return
-    const dot = { x, tone, text: labelOf(lane, track, i), prefersLeft: isFollowedClosely(paint, track, i) }
+    const staysLeft = isFollowedClosely(paint, track, i) && labelOf(lane, track, i + 1) !== ''
+    const dot = { x, tone, text: labelOf(lane, track, i), staysLeft }
     words.request(paint.theme.quietFont, slotsOf(paint, rows, dot, font))
   }
   forEachVisibleMark(track, paint.axis, {
@@ -112,20 +113,20 @@ function colorOf({ good, act, ink2, fail }: Theme, tone: number): string {
 const isFollowedClosely = ({ axis }: DrawContext, { from, label }: Track, i: number): boolean =>
   i + 1 < from.length && label[i + 1] !== label[i] && axis.x(from[i + 1]) - axis.x(from[i]) < INSET
 
-type LabeledDot = { readonly x: number; readonly tone: number; readonly text: string; readonly prefersLeft: boolean }
+type LabeledDot = { readonly x: number; readonly tone: number; readonly text: string; readonly staysLeft: boolean }
 
 /** The label positions of a dot: next to it if the state row is empty there, or in the label row on either side. */
 function slotsOf(
   { axis, theme }: DrawContext,
   rows: LabelRows,
-  { x, tone, text, prefersLeft }: LabeledDot,
+  { x, tone, text, staysLeft }: LabeledDot,
   font: string,
 ): LabelSlot[] {
   const common = { rank: LABEL_RANK.moment, ink: colorOf(theme, tone), texts: labelFormsOf(text), over: true }
   const right = { ...common, from: x + INSET, to: axis.width, align: 'start' } as const
   const left = { ...common, from: 0, to: x - INSET, align: 'end' } as const
   const { span, words } = rows
-  const sides = prefersLeft ? [left, right] : [right, left]
+  const sides = staysLeft ? [left] : [right, left]
   const below = words === undefined ? [] : sides.map((side) => ({ ...side, y: words }))
   const beside = { ...right, y: span, onGround: true }
   return [{ ...beside, font }, beside, ...below, { ...left, y: span, onGround: true }]
