@@ -22,16 +22,17 @@ import { formatSchedule } from '../scenario/schedule.ts'
 export function ScheduleField() {
   const stored = useAppState(({ draft }) => replicationOf(draft.scenario)?.schedule ?? '')
   const invalid = useAppState((state) => state.draft.invalidInputs[PATH])
-  const [typing, setTyping] = useState<string>()
-  const value = invalid?.text ?? typing ?? scheduleInWords(stored)
+  const [typing, setTyping] = useState<{ readonly text: string; readonly schedule: string }>()
+  // Undo can change the schedule while the field has the focus.
+  const value = invalid?.text ?? (typing?.schedule === stored ? typing.text : scheduleInWords(stored))
   const complaint = useId()
   const type = (text: string) => {
-    setTyping(text)
     const read = validateSchedule(text)
     const parsed =
       'problem' in read
         ? { problem: { path: PATH, what: read.problem, hint: read.hint } }
         : { value: formatSchedule(read.steps) }
+    setTyping(parsed.value === undefined ? undefined : { text, schedule: parsed.value })
     applyInput(PATH, text, parsed, (schedule) => (scenario) => setReplication(scenario, { schedule }))
   }
   return (
