@@ -57,7 +57,7 @@ function Question() {
       <div className="scenario-line">
         <h2>Scenario</h2>
         {isEdited && !isFormer && (
-          <small title="The question describes the preset before your edits.">Preset was edited</small>
+          <small title="This text describes the preset before your edits.">Preset was edited</small>
         )}
       </div>
       {preset && <p className="scenario-question">{preset.question}</p>}

@@ -9,7 +9,7 @@ let showInList: ((fault: number) => void) | undefined
 export function openFault(fault: number): void {
   if (showInList) return showInList(fault)
   pendingFault = fault
-  usePanels.setState(document.querySelector('.narrow') ? { dialog: 'scenario' } : { tab: 'scenario' })
+  usePanels.setState(document.querySelector('.page.narrow') ? { dialog: 'scenario' } : { tab: 'scenario' })
 }
 
 /** Called when the fault list mounts. Shows the pending fault, if any. Returns a function to call on unmount. */

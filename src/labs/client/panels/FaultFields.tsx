@@ -150,7 +150,7 @@ const kindHelp: { readonly [kind in ClientFaultKind]: string } = {
   'black hole':
     'All packets are lost without an error. SYNs are retransmitted until a timeout. Requests on open connections get no response.',
   unreachable:
-    'ARP gets no reply, or a router sends an ICMP error. A connection attempt fails immediately or after 3 s. Open connections get no response.',
+    'ARP gets no response, or a router sends an ICMP error. A connection attempt fails immediately or after 3 s. Open connections get no response.',
   'backlog full': 'The listener’s accept queue is full, so the kernel ignores each SYN. Open connections still work.',
   refuse:
     'The port is closed, so a SYN is refused immediately. An open connection is reset when it sends data, and its requests are lost.',
