@@ -1,33 +1,100 @@
 import { expect, test } from '@playwright/test'
-import { figure, NEW, OLD, openLab, pictured, pixels, SETUP, setting } from './lab.ts'
+import {
+  chooseFromMenu,
+  figure,
+  headline,
+  NEW,
+  OLD,
+  openAllSettings,
+  openLab,
+  openSection,
+  openViewMenu,
+  pictured,
+  pixels,
+  SETUP,
+  setting,
+} from './lab.ts'
 
-test('opens finished: the verdicts, their gap and its owners, without a click', async ({ page }) => {
-  await openLab(page, '', { allSeeds: true })
-  await expect(figure(page, OLD)).toHaveText(/^131\.\d\d s$/)
-  await expect(figure(page, NEW)).toHaveText(/^20\.\d\d s$/)
-  const gap = page.getByRole('article', { name: 'The difference' })
-  await expect(gap).toContainText(/110\.\d\d s sooner/)
-  await expect(gap).toContainText('tcp_syn_retries = 6')
+test('the first screen shows the results, and the sections show their difference and range', async ({ page }) => {
+  await openLab(page)
+  await expect(figure(page, OLD)).toHaveText('131 s')
+  await expect(figure(page, NEW)).toHaveText('20 s')
+  await openSection(page, 'Results in detail')
+  const gap = page.getByRole('article', { name: 'Difference' })
+  await expect(gap).toContainText(/110\.\d\ss sooner/)
+  await expect(gap).toContainText('tcp_syn_retries=6')
   await expect(gap).toContainText(SETUP)
-  await expect(page.locator('.seeds')).toHaveText([/50 seeds/, /50 seeds/])
+  await openSection(page, 'Random seeds')
+  await expect(page.locator('.seeds')).toHaveText([/50 random seeds/, /50 random seeds/])
 })
 
-test('a changed timeout changes picture, verdict and sentence', async ({ page }) => {
+test('a changed setting updates the timeline and the result, and can be undone and redone', async ({ page }) => {
   await openLab(page)
   const before = await pixels(page)
+  const form = await openAllSettings(page)
   await setting(page, SETUP, NEW).fill('3000')
   await pictured(page)
-  await expect(figure(page, NEW)).toHaveText(/^6\.\d\d s$|^6\d\d\d ms$/)
+  await expect(figure(page, NEW)).toHaveText('6226 ms')
   expect(await pixels(page)).not.toBe(before)
   await page.keyboard.press('Control+z')
   await pictured(page)
-  await expect(figure(page, NEW)).toHaveText(/^20\.\d\d s$/)
-  await page.getByRole('button', { name: 'Redo' }).click()
-  await expect(figure(page, NEW)).not.toHaveText(/^20\.\d\d s$/)
+  await expect(figure(page, NEW)).toHaveText('20 s')
+  await form.getByRole('button', { name: 'Redo' }).click()
+  await expect(figure(page, NEW)).not.toHaveText('20 s')
 })
 
-test('the slider of the setting in hand moves the picture at each step, and is undone as one', async ({ page }) => {
+test('an edit in the scenario panel changes the headline', async ({ page }) => {
   await openLab(page)
+  await expect(headline(page)).toHaveText('Kafka 2.6 waits 131 s for its first metadata, Kafka 2.7 20 s')
+  const field = page.getByRole('textbox', { name: 'Setup timeout' })
+  await field.selectText()
+  await page.keyboard.type('15 s')
+  await expect(headline(page)).toHaveText('Kafka 2.6 waits 131 s for its first metadata, Kafka 2.7 30 s')
+  await expect(field).toHaveValue('15 s')
+  await expect(field).toBeFocused()
+})
+
+test('the settings table is one tab stop, and arrow keys move between its fields', async ({ page }) => {
+  await openLab(page)
+  const form = await openAllSettings(page)
+  await form.getByRole('button', { name: 'Add a fault' }).press('Tab')
+  await expect(setting(page, SETUP, NEW)).toBeFocused()
+  for (const [press, key, variant] of [
+    ['ArrowDown', 'socket.connection.setup.timeout.max.ms', NEW],
+    ['ArrowDown', 'reconnect.backoff.ms', NEW],
+    ['ArrowLeft', 'reconnect.backoff.ms', OLD],
+    ['ArrowDown', 'reconnect.backoff.max.ms', OLD],
+    ['ArrowRight', 'reconnect.backoff.max.ms', NEW],
+    ['ArrowUp', 'reconnect.backoff.ms', NEW],
+  ]) {
+    await page.keyboard.press(press)
+    await expect(setting(page, key, variant)).toBeFocused()
+  }
+  await page.keyboard.press('Tab')
+  await expect(form.getByRole('grid').locator(':focus')).toHaveCount(0)
+  await page.keyboard.press('Shift+Tab')
+  await expect(setting(page, 'reconnect.backoff.ms', NEW)).toBeFocused()
+  await expect(form.getByRole('button', { name: 'Undo' })).toBeDisabled()
+})
+
+test('a half-typed value survives a reload', async ({ page }) => {
+  await openLab(page)
+  const field = page.getByRole('textbox', { name: 'Setup timeout' })
+  await field.selectText()
+  await page.keyboard.type('15 mi')
+  // The valid prefix of the text is an edit, which reaches the URL after a short delay.
+  await expect(page).toHaveURL(/=15(\D|$)/)
+  await page.reload()
+  await expect(field).toHaveValue('15 mi')
+  await expect(field).toHaveAttribute('aria-invalid', 'true')
+  await field.fill('15 s')
+  await expect(figure(page, NEW)).toHaveText('30 s')
+  await expect(page.getByRole('alert')).toHaveCount(0)
+})
+
+test('a drag of the slider changes the result and is undone in one step', async ({ page }) => {
+  await openLab(page)
+  const form = await openAllSettings(page)
   const slider = page.getByRole('slider', { name: `${SETUP}, ${NEW}` })
   await slider.scrollIntoViewIfNeeded()
   const box = await slider.boundingBox()
@@ -38,76 +105,78 @@ test('the slider of the setting in hand moves the picture at each step, and is u
     await page.mouse.move(box.x + box.width * share, box.y + box.height / 2)
   await page.mouse.up()
   await pictured(page)
-  await expect(figure(page, NEW)).not.toHaveText(/^20\.\d\d s$/)
-  await page.getByRole('button', { name: 'Undo' }).click()
-  await expect(figure(page, NEW)).toHaveText(/^20\.\d\d s$/)
-  await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
+  await expect(figure(page, NEW)).not.toHaveText('20 s')
+  await form.getByRole('button', { name: 'Undo' }).click()
+  await expect(figure(page, NEW)).toHaveText('20 s')
+  await expect(form.getByRole('button', { name: 'Undo' })).toBeDisabled()
 })
 
-test('a value that is none, or that Kafka refuses, stays at its field; the last good run stays on the screen', async ({
-  page,
-}) => {
+test('an invalid value stays in its field and keeps the last valid run', async ({ page }) => {
   await openLab(page)
+  await openAllSettings(page)
   const backoff = setting(page, 'reconnect.backoff.ms', NEW)
   for (const text of ['', 'soon', '1.5', '-1', '99999999999999999999']) {
     await backoff.fill(text)
     await expect(backoff).toHaveAttribute('aria-invalid', 'true')
     await expect(page.getByRole('alert')).toBeVisible()
-    await expect(figure(page, NEW)).toHaveText(/^20\.\d\d s$/)
+    await expect(figure(page, NEW)).toHaveText('20 s')
     await expect(backoff).toHaveValue(text)
   }
-  await page.getByRole('button', { name: 'Back to the last good value' }).click()
+  await page.getByRole('button', { name: 'Restore the last valid value' }).click()
   await expect(page.getByRole('alert')).toHaveCount(0)
 })
 
-test('a click on a mark shows why it happened, down to the fault', async ({ page }) => {
+test('Why explains the selected event back to the fault', async ({ page }) => {
   await openLab(page)
-  await expect(page.getByText(/A setting decides/)).toContainText(`${SETUP} = `)
-  await expect(page.getByRole('list', { name: 'Because' })).toContainText('Your fault')
-  await page
-    .getByRole('article', { name: OLD })
-    .getByRole('button', { name: /kernel gave up/ })
-    .click()
-  await expect(page.getByText(/The kernel decides/)).toContainText('tcp_syn_retries = 6')
+  await expect(page.locator('.deciding.by-setting')).toContainText(`${SETUP}=10000`)
+  await expect(page.getByRole('list', { name: 'Causes' })).toContainText('Fault: broker 1 drops all packets.')
+  await openSection(page, 'Results in detail')
+  await page.getByRole('article', { name: OLD }).getByRole('button', { name: '1 attempt' }).click()
+  await expect(page.locator('.deciding.by-kernel')).toContainText('tcp_syn_retries=6')
 })
 
-test('plays at the labelled pace and stops at the end', async ({ page }) => {
+test('playback stops at the end of the run', async ({ page }) => {
   await openLab(page)
-  await page.getByRole('combobox', { name: 'A second of the run takes' }).selectOption('10')
-  const playhead = page.locator('.playhead')
+  await (await openViewMenu(page)).getByLabel('Play 1 s in').selectOption('10')
+  await page.keyboard.press('Escape')
+  const playhead = page.getByRole('slider', { name: 'Playhead' })
   await page.getByRole('button', { name: 'Play' }).click()
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible()
-  await expect(playhead).toHaveValue('150000')
+  await expect(playhead).toHaveAttribute('aria-valuenow', '150000')
 })
 
-test('a fault taken away heals the client, and a fourth variant is the last', async ({ page }) => {
+test('disabling the faults removes the wait, and at most 4 variants can be added', async ({ page }) => {
   await openLab(page)
-  for (const name of ['broker 1', 'broker 2']) {
-    await page.getByRole('checkbox', { name: `${name} black hole, from 0: on` }).uncheck()
+  await openAllSettings(page)
+  for (const name of ['Broker 1', 'Broker 2']) {
+    await page.getByRole('checkbox', { name: `Enabled: ${name} drops all packets` }).uncheck()
   }
   await pictured(page)
-  await expect(figure(page, OLD)).toHaveText(/^\d+ ms$/)
+  await expect(figure(page, OLD)).toHaveText(/^\d+\sms$/)
   const add = page.getByRole('button', { name: 'Add a variant' })
   await add.click()
-  await expect(page.getByRole('region', { name: 'Verdicts' }).getByRole('article')).toHaveCount(4)
+  await expect(page.locator('.band')).toHaveCount(3)
   await add.click()
-  await expect(add).toBeDisabled()
+  await expect(page.locator('.band')).toHaveCount(4)
+  await expect(add).toBeHidden()
 })
 
-test('a run that never ends stops at its limit, and the page says so', async ({ page }) => {
+test('a run that reaches the event limit stops with a notice', async ({ page }) => {
   test.slow()
   await openLab(page, 'c1.all-dead.1')
-  await page.getByText(/^More/).click()
+  await openAllSettings(page)
   await setting(page, 'reconnect.backoff.ms', 'Kafka 2.6').fill('1')
-  await page.getByRole('textbox', { name: 'Length of the run' }).fill('86400000')
-  await expect(page.getByText(/Kafka 2\.6: the run was stopped at .* limit of 1.000.000 rows/)).toBeVisible({
+  await page.getByRole('textbox', { name: 'Run length' }).fill('86400000')
+  await expect(page.getByText(/Kafka 2\.6: the run was stopped at .* limit of 1.000.000 events/)).toBeVisible({
     timeout: 60_000,
   })
+  await page.getByRole('button', { name: 'Done' }).click()
+  await page.getByRole('tab', { name: 'Events' }).click()
   await expect(page.getByRole('listbox', { name: 'Events' }).getByRole('option').first()).toBeVisible()
 })
 
-test('asks nobody else for anything, and nothing goes wrong in the console', async ({ page, context }) => {
+test('the page makes no external requests and logs no errors', async ({ page, context }) => {
   const others: string[] = []
   const noise: string[] = []
   context.on('request', (request) => {
@@ -118,16 +187,18 @@ test('asks nobody else for anything, and nothing goes wrong in the console', asy
   })
   page.on('pageerror', (error) => noise.push(error.message))
   await openLab(page)
+  await openAllSettings(page)
   await setting(page, SETUP, NEW).fill('2000')
   await pictured(page)
-  await page.getByRole('button', { name: 'Help and keys' }).click()
+  await page.getByRole('button', { name: 'Done' }).click()
+  await chooseFromMenu(page, 'Help and keys')
   await expect(page.getByRole('dialog', { name: 'Help and keys' })).toBeVisible()
   expect(page.workers()).toHaveLength(1)
   expect(others).toEqual([])
   expect(noise).toEqual([])
 })
 
-test('on paper the picture is whole and as it was on the screen, light, with nothing to press', async ({ browser }) => {
+test('print shows the whole timeline in the light theme without controls', async ({ browser }) => {
   const context = await browser.newContext({ viewport: { width: 1440, height: 700 }, colorScheme: 'dark' })
   const page = await context.newPage()
   await openLab(page, 'c1.leader.1')
@@ -136,7 +207,8 @@ test('on paper the picture is whole and as it was on the screen, light, with not
   await page.setViewportSize({ width: 718, height: 1047 })
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
   await expect(page.locator('.page')).toHaveClass(/wide/)
-  for (const name of ['.transport', '.tools', '.header .actions']) await expect(page.locator(name)).toBeHidden()
+  for (const name of ['Play', 'Zoom in', 'View', 'Share', 'Menu', 'All settings'])
+    await expect(page.getByRole('button', { name, exact: true })).toBeHidden()
   // The print layout takes a few frames to apply. Measure everything at once, and retry until the layout
   // is stable.
   await expect(async () => {
@@ -159,10 +231,12 @@ test('on paper the picture is whole and as it was on the screen, light, with not
 })
 
 for (const width of [1024, 1280, 1440])
-  test(`at ${width} pixels an edited question leaves the page as wide as its window`, async ({ page }) => {
+  test(`at ${width} px an edited scenario does not widen the page`, async ({ page }) => {
     await page.setViewportSize({ width, height: 720 })
     await openLab(page)
-    await page.getByRole('textbox', { name: 'Latency, one way' }).fill('3')
-    await expect(page.getByText('edited', { exact: true })).toBeVisible()
+    if (width === 1024) await page.getByRole('tab', { name: 'Scenario' }).click()
+    await page.getByRole('textbox', { name: 'Latency' }).fill('3')
+    await page.keyboard.press('Tab')
+    await expect(page.getByText('Preset was edited')).toBeVisible()
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width)
   })

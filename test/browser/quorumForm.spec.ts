@@ -1,21 +1,18 @@
-import { expect, type Page, test } from '@playwright/test'
-import { expectAccessible, framesLater, openLab, pictured } from './lab.ts'
+import { expect, type Locator, test } from '@playwright/test'
+import { band, expectAccessible, openAllSettings, openLab, pictured, setting } from './lab.ts'
 
 // Tall enough to show the whole form.
 test.use({ viewport: { width: 1280, height: 1100 } })
 
-const question = (page: Page) => page.getByRole('region', { name: 'The question' })
-
 /** Expands every section of the quorum form and opens a fault. */
-async function unfold(page: Page): Promise<void> {
-  const form = question(page)
-  await form.getByText(/^Each node/).click()
+async function expandAll(form: Locator): Promise<void> {
+  await form.getByText(/^Per node/).click()
   await form.getByText(/^Latency by direction/).click()
   await form
-    .getByRole('button', { name: /lose message/ })
+    .getByRole('button', { name: /^A Fetch response/ })
     .first()
     .click()
-  await expect(form.getByRole('combobox', { name: 'Which message' })).toBeVisible()
+  await expect(form.getByRole('combobox', { name: 'Message' })).toBeVisible()
 }
 
 const sizes = [
@@ -25,14 +22,14 @@ const sizes = [
 
 for (const [name, viewport] of sizes) {
   for (const colorScheme of ['light', 'dark'] as const) {
-    test.describe(`the question of a quorum at ${name}, ${colorScheme}`, () => {
+    test.describe(`the quorum form at ${name}, ${colorScheme}`, () => {
       test.use({ viewport, colorScheme })
 
-      test('no fault for assistive tools, and nothing scrolls sideways', async ({ page }) => {
+      test('is accessible and does not scroll sideways', async ({ page }) => {
         await openLab(page, 'c1.answer.1')
-        if (viewport.width < 500) await page.getByRole('button', { name: 'Question', exact: true }).click()
-        await unfold(page)
-        await expectAccessible(page, '.question')
+        await expandAll(await openAllSettings(page))
+        await expectAccessible(page, 'dialog')
+        expect(await page.getByRole('dialog').evaluate((form) => form.scrollWidth - form.clientWidth)).toBe(0)
         expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(
           0,
         )
@@ -41,47 +38,49 @@ for (const [name, viewport] of sizes) {
   }
 }
 
-test('nodes, latencies and the start are edits like any other, in the link and undone', async ({ page }) => {
+test('edits of nodes, latencies and the initial state are stored in the link and can be undone', async ({ page }) => {
   await openLab(page, 'c1.answer.1')
-  await unfold(page)
-  const form = question(page)
-  await form.getByRole('button', { name: '+ add an observer' }).click()
+  const form = await openAllSettings(page)
+  await expandAll(form)
+  await form.getByRole('button', { name: 'Add an observer' }).click()
   await form.getByRole('textbox', { name: 'Latency from n2 to n1' }).fill('300')
-  await form.getByRole('combobox', { name: 'It begins' }).selectOption('elected')
+  await form.getByRole('combobox', { name: 'Initial state' }).selectOption('elected')
   await pictured(page)
   await expect(page).toHaveURL(/#c1\.e\.answer\.1&nodes=4&n4\.observer=yes&start=elected&links=2-1-300\.\w+$/)
   await page.reload()
-  await expect(form.getByRole('combobox', { name: 'It begins' })).toHaveValue('elected')
+  await openAllSettings(page)
+  await expect(form.getByRole('combobox', { name: 'Initial state' })).toHaveValue('elected')
   await expect(form.getByText('3 voters, 1 observer')).toBeVisible()
-  await form.getByText(/^Each node/).click()
+  await form.getByText(/^Per node/).click()
   await form.getByRole('button', { name: 'Remove n4' }).click()
   await pictured(page)
   await expect(form.getByText('3 voters', { exact: true })).toBeVisible()
-  await page.getByRole('button', { name: 'Undo' }).click()
+  await form.getByRole('button', { name: 'Undo' }).click()
   await expect(form.getByText('3 voters, 1 observer')).toBeVisible()
 })
 
-test('by keyboard alone a request timeout is found that saves the leader', async ({ page }) => {
+test('a request timeout of 1479 ms prevents the election, and 1480 ms does not', async ({ page }) => {
   await openLab(page, 'c1.answer.1')
-  const field = page.getByRole('textbox', { name: 'controller.quorum.request.timeout.ms, 3.9.0, Q = F = 2000' })
+  await openAllSettings(page)
+  const variant = 'Kafka 3.9.0, 2 s request timeout'
+  const field = setting(page, 'controller.quorum.request.timeout.ms', variant)
   await field.focus()
-  await field.press('ControlOrMeta+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type('1479')
   await pictured(page)
-  const card = page.getByRole('article', { name: '3.9.0, Q = F = 2000' })
-  await expect(card).toContainText('no election')
-  await field.press('ControlOrMeta+a')
+  // The edit removes the timeout from the variant's name.
+  const outcome = band(page, 'Kafka 3.9.0').locator('.band-outcome')
+  await expect(outcome).toContainText('no election')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type('1480')
   await pictured(page)
-  await expect(card).toContainText(/election/)
-  await expect(card).not.toContainText('no election')
+  await expect(outcome).toHaveText('1 unnecessary election')
 })
 
-test('the proposed bound is marked beside the settings, and runs nothing anew', async ({ page }) => {
+test('the marks of the proposed minimum can be turned off', async ({ page }) => {
   await openLab(page, 'c1.below.1')
-  const form = question(page)
-  await expect(form.getByText('KIP-1236 refuses')).toBeVisible()
-  await form.getByRole('checkbox', { name: /proposed bound/ }).click()
-  await framesLater(page)
-  await expect(form.getByText('KIP-1236 refuses')).toHaveCount(0)
+  const form = await openAllSettings(page)
+  await expect(form.getByText('KIP-1236 rejects')).toBeVisible()
+  await form.getByRole('checkbox', { name: /proposed minimum/ }).click()
+  await expect(form.getByText('KIP-1236 rejects')).toHaveCount(0)
 })

@@ -1,143 +1,137 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { partitionPresets } from '../../src/labs/replication/presets.ts'
-import { expectAccessible, openLab, pictured } from './lab.ts'
+import { expectAccessible, openLab, openSection, openViewMenu, pictured } from './lab.ts'
 
-/** Replication presets: eligible leader replicas (4 variants), and one message behind (3 variants). */
+/** The preset about eligible leader replicas, with 4 variants and 9 steps. */
 const ELR = 'c1.elr.1'
-const THREE = 'c1.lag-one.1'
+const PROMISES = 'What each release promises'
 
-const schedule = (page: Page) => page.getByRole('textbox', { name: 'The schedule' })
-const table = (page: Page) => page.getByRole('dialog', { name: 'What each release promises' })
-const pictures = (page: Page) => page.getByRole('region', { name: /^The partition, / })
+const schedule = (page: Page) => page.getByRole('textbox', { name: 'Schedule' })
+const table = (page: Page) => page.getByRole('region', { name: PROMISES }).locator('.promises')
+const pictures = (page: Page) => page.getByRole('region', { name: /^Partition, / })
 
 async function open(page: Page, link: string): Promise<void> {
   await openLab(page, link)
-  await expect(pictures(page).first()).toBeVisible()
+  await openSection(page, 'Partition')
 }
 
-/** Expects the element to be fully visible in the partition panel, which may scroll separately. */
-async function expectWhole(page: Page, part: Locator): Promise<void> {
-  const frame = page.locator('.partition > .column-body')
-  await expect(async () => {
-    const [own, seen] = await Promise.all([part.boundingBox(), frame.boundingBox()])
-    if (!own || !seen) throw new Error('it is not on the screen')
-    expect(own.y).toBeGreaterThanOrEqual(seen.y - 1)
-    expect(own.y + own.height).toBeLessThanOrEqual(seen.y + seen.height + 1)
-  }).toPass()
+/** Expects a variant's logs and record list to be completely in the window. */
+async function expectVisibleInFull(picture: Locator): Promise<void> {
+  for (const part of ['.picture-logs', '.picture-told'])
+    await expect(picture.locator(part)).toBeInViewport({ ratio: 0.99 })
 }
 
-/** Expects a variant's logs and record list to be visible. */
-async function expectInSight(page: Page, picture: Locator): Promise<void> {
-  await expectWhole(page, picture.locator('.logs'))
-  await expectWhole(page, picture.locator('.ledger'))
-}
-
-test('the table of promises stays open when the window gets narrow, and wide again', async ({ page }) => {
+test('the table of promises stays open when the window is resized', async ({ page }) => {
   await page.setViewportSize({ width: 1400, height: 900 })
   await open(page, ELR)
-  await page.getByRole('button', { name: 'What each release promises' }).click()
+  await openSection(page, PROMISES)
   await expect(table(page)).toBeVisible()
   await page.setViewportSize({ width: 390, height: 844 })
-  await expect(page.getByRole('button', { name: 'Question', exact: true })).toBeAttached()
+  await expect(page.getByRole('button', { name: 'Scenario', exact: true })).toBeAttached()
   await expect(table(page)).toBeVisible()
   await page.setViewportSize({ width: 1400, height: 900 })
-  await expect(page.getByRole('button', { name: 'Question', exact: true })).not.toBeAttached()
+  await expect(page.getByRole('button', { name: 'Scenario', exact: true })).not.toBeAttached()
   await expect(table(page)).toBeVisible()
 })
 
-test('played to its end it stands at its last step, and nowhere behind', async ({ page }) => {
+test('playback stops at the last step', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await open(page, ELR)
-  await page.getByLabel('A second of the run takes').selectOption('10')
+  await (await openViewMenu(page)).getByLabel('Play 1 step in').selectOption('10')
+  await page.keyboard.press('Escape')
   await page.getByRole('button', { name: 'Play', exact: true }).click()
-  await expect(page.locator('.where')).toContainText('after step 9 of 9')
+  await expect(page.locator('.where')).toContainText('After step 9 of 9')
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
-  await expect(page.locator('.transport .clock')).toHaveText('step 9')
-  await expect(page.locator('.transport .end')).toHaveText('of step 9')
-  await expect(page.locator('.timeline-badge')).toHaveText('step 9')
+  await expect(page.locator('.clock')).toHaveText('step 9')
 })
 
-test.describe('played', () => {
+test.describe('with the partition open', () => {
   test.beforeEach(async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 1400 })
     await open(page, ELR)
   })
 
-  test('a schedule is played by keyboard alone, and what came after gives way', async ({ page }) => {
+  test('a step added by keyboard replaces the steps after the cursor', async ({ page }) => {
     // The initial step is the election from the eligible leader replicas.
-    await expect(page.locator('.where')).toContainText('after step 5 of 9')
-    await page.getByRole('button', { name: 'One step back' }).focus()
+    await expect(page.locator('.where')).toContainText('After step 5 of 9')
+    await page.getByRole('button', { name: 'Previous step' }).focus()
     for (let i = 0; i < 4; i++) await page.keyboard.press('Enter')
-    await expect(page.locator('.where')).toContainText('after step 1 of')
-    await page.getByRole('button', { name: 'What happens next' }).focus()
-    await page.keyboard.press('Enter')
+    await expect(page.locator('.where')).toContainText('After step 1 of')
     await page.getByRole('button', { name: 'B: fetch', exact: true }).focus()
     await page.keyboard.press('ArrowUp')
     await expect(page.getByRole('button', { name: 'A: fetch', exact: true })).toBeFocused()
     await page.keyboard.press('ArrowDown')
     await page.keyboard.press('ArrowDown')
     await page.keyboard.press('Enter')
-    await expect(schedule(page)).toHaveValue('p; f C')
+    await expect(schedule(page)).toHaveValue('produce a record; let C fetch')
     await pictured(page)
-    await expect(page.locator('.where')).toContainText('after step 2 of 2')
+    await expect(page.locator('.where')).toContainText('After step 2 of 2')
     await page.keyboard.press('Control+z')
-    await expect(schedule(page)).not.toHaveValue('p; f C')
+    await expect(schedule(page)).not.toHaveValue('produce a record; let C fetch')
   })
 
-  test('the table is searched through in workers, stops, goes on, and opens a story that breaks a promise; it is there after a reload', async ({
-    page,
-  }) => {
-    const open = () => page.getByRole('button', { name: 'What each release promises' }).click()
-    await open()
+  test('the search pauses, resumes, keeps its results after a reload and opens a counterexample', async ({ page }) => {
+    await openSection(page, PROMISES)
     const cell = table(page).locator('button[aria-label^="Case 2, acks=2, Kafka 0.8.1: R1 in H1 "]')
     await cell.click()
-    await expect(cell).toHaveAttribute('aria-label', /is broken: an acknowledged record is lost in 5 steps/)
+    await expect(cell).toHaveAttribute('aria-label', /is violated in 5 steps .* lost/)
     await table(page).getByRole('button', { name: 'Search all' }).click()
-    await table(page).getByRole('button', { name: 'Stop' }).click()
-    await table(page).getByRole('button', { name: 'Go on' }).click()
-    await table(page).getByRole('button', { name: 'Stop' }).click()
+    await table(page).getByRole('button', { name: 'Pause' }).click()
+    await table(page).getByRole('button', { name: 'Resume' }).click()
+    await table(page).getByRole('button', { name: 'Pause' }).click()
     await page.reload()
-    await open()
-    await expect(cell).toHaveAttribute('aria-label', /is broken: an acknowledged record is lost in 5 steps/)
+    await openSection(page, PROMISES)
+    await expect(cell).toHaveAttribute('aria-label', /is violated in 5 steps .* lost/)
     await cell.click()
-    await expect(table(page)).toBeHidden()
+    await expect(page.locator('h1')).toContainText('loses')
+    await expect(page.locator('h1')).toBeInViewport()
+    await openSection(page, 'Partition')
     await expect(page.getByText('m0 ✓ acknowledged, ✕ lost')).toBeVisible()
-    await expect(page.locator('.where')).toContainText('after step 5 of 5')
+    await expect(page.locator('.where')).toContainText('After step 5 of 5')
   })
 
-  test('past all that stands before it, the tab key leads to the partition', async ({ page }) => {
-    await page.keyboard.press('Tab')
-    await page.keyboard.press('Tab')
-    await expect(page.getByRole('button', { name: 'Skip to the partition' })).toBeFocused()
-    await page.keyboard.press('Enter')
-    await expect(page.locator('#partition')).toBeFocused()
+  test('"Add a step" moves the cursor to the last step and the focus to the partition', async ({ page }) => {
+    await page.getByRole('button', { name: 'Partition', exact: true }).click()
+    await expect(pictures(page)).toHaveCount(0)
+    await page.getByRole('button', { name: 'Add a step' }).press('Enter')
+    await expect(page.locator('#partition:focus-within')).toBeVisible()
+    await expect(page.locator('.where')).toContainText('After step 9 of 9')
   })
 
-  test('folded away it leaves its room to the timelines', async ({ page }) => {
-    const lanes = page.locator('.timelines > .column-body')
-    const before = (await lanes.boundingBox())?.height ?? 0
-    await page.getByRole('button', { name: 'The partition', exact: true }).click()
-    await expect(async () => expect((await lanes.boundingBox())?.height).toBeGreaterThan(before + 300)).toPass()
+  test('the schedule accepts words and the short form, and is shown in words', async ({ page }) => {
+    const original = await schedule(page).inputValue()
+    const words = 'produce a record; crash A; mark A as failed'
+    await schedule(page).fill('p; c A; d A')
+    await expect(page.locator('.where')).toContainText('of 3')
+    await expect(schedule(page)).toHaveValue('p; c A; d A')
+    await schedule(page).blur()
+    await expect(schedule(page)).toHaveValue(words)
+    await expect(page).toHaveURL(/schedule=/)
+    const link = page.url()
+    await page.keyboard.press('Control+z')
+    await expect(page).not.toHaveURL(link)
+    await schedule(page).fill(words)
+    await expect(page).toHaveURL(link)
+    // Undo also works while the field has the focus.
+    await page.keyboard.press('Control+z')
+    await expect(schedule(page)).toHaveValue(original)
   })
 })
 
-test('at 1440x900 logs and ledger of two variants are in sight', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 })
-  await open(page, THREE)
-  await page.getByRole('button', { name: 'Remove variant C' }).click()
-  await expect(pictures(page)).toHaveCount(2)
-  for (const picture of await pictures(page).all()) await expectInSight(page, picture)
-})
-
-for (const height of [768, 900]) {
-  test(`at ${height === 768 ? 1024 : 1440}x${height} logs and ledger of the selected variant are in sight`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width: height === 768 ? 1024 : 1440, height })
+for (const viewport of [
+  { width: 1024, height: 768 },
+  { width: 1440, height: 900 },
+]) {
+  test(`at ${viewport.width} px the logs and records of both compared variants fit in the window`, async ({ page }) => {
+    await page.setViewportSize(viewport)
     await open(page, 'c1.kip101.1')
-    await expectInSight(page, pictures(page).nth(1))
-    await page.getByRole('article', { name: '0.11, the recipe' }).getByTitle('Show the moment').click()
-    await expectInSight(page, pictures(page).nth(3))
+    const closed = page.getByTitle('Open and compare this variant').last()
+    const name = String(await closed.locator('.band-name').textContent())
+    await closed.click()
+    await expect(pictures(page).getByText(name, { exact: true })).toBeVisible()
+    await expect(pictures(page)).toHaveCount(2)
+    await page.locator('.pictures').evaluate((both) => both.scrollIntoView())
+    for (const picture of await pictures(page).all()) await expectVisibleInFull(picture)
   })
 }
 
@@ -149,7 +143,7 @@ for (const viewport of [
     test.describe(`at ${viewport.width}, ${colorScheme}`, () => {
       test.use({ viewport, colorScheme })
 
-      test('no fault for assistive tools', async ({ page }) => {
+      test('the page with the partition is accessible', async ({ page }) => {
         await open(page, 'c1.kip101.1')
         await expectAccessible(page)
       })
@@ -157,31 +151,30 @@ for (const viewport of [
   }
 }
 
-test.describe('on a telephone', () => {
+test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('every figure of every preset is whole, and nothing but the lanes goes sideways', async ({ page }) => {
+  test('no preset cuts off a result or scrolls sideways', async ({ page }) => {
     for (const { link, revision } of partitionPresets) {
       await open(page, `c1.${link}.${revision}`)
-      const figures = page.getByRole('region', { name: 'Verdicts' }).locator('.figure')
-      const cut = await figures.evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth).length)
+      const bands = page.locator('.band > button')
+      await expect(bands.first()).toBeVisible()
+      const cut = await bands.evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth).length)
       expect([link, cut]).toEqual([link, 0])
       const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
       expect([link, wide]).toEqual([link, 0])
     }
   })
 
-  test('logs and ledger come after the verdicts, before the lanes', async ({ page }) => {
-    await open(page, ELR)
-    const tops = await Promise.all(
-      [
-        page.getByRole('region', { name: 'Verdicts' }),
-        page.locator('.logs').first(),
-        page.locator('.ledger').first(),
-        page.locator('.timelines'),
-      ].map(async (part) => (await part.boundingBox())?.y ?? Number.NaN),
-    )
-    expect(tops).toEqual([...tops].sort((a, b) => a - b))
-    await expect(page.locator('.logs').first()).toBeInViewport({ ratio: 1 })
+  test('"Add a step" closes the sheet and shows the partition', async ({ page }) => {
+    await openLab(page, ELR)
+    await page.getByRole('button', { name: 'Scenario', exact: true }).tap()
+    await page.getByRole('button', { name: 'Add a step' }).tap()
+    await expect(page.getByRole('dialog')).toBeHidden()
+    await expect(page.getByRole('button', { name: 'Produce a record' })).toBeInViewport()
+    await pictures(page)
+      .first()
+      .evaluate((picture) => picture.scrollIntoView())
+    await expectVisibleInFull(pictures(page).first())
   })
 })
