@@ -38,7 +38,7 @@ test('there are no changes before the first edit', () => expect(changes()).toBeU
 
 test('each variant shows its previous result', () => {
   edit((scenario) => updateFault(scenario, 1, { until: 12_000 }))
-  expect(changes()?.results).toEqual(['was 131 s', 'was 20 s'])
+  expect(changes()?.results).toEqual(['before: 131 s', 'before: 20 s'])
 })
 
 describe('in the quorum lab', () => {
@@ -52,11 +52,11 @@ describe('in the quorum lab', () => {
 
   test('a previous result says what it measured', () => {
     edit((scenario) => setSetting(scenario, 0, FETCH, 800))
-    expect(changes()?.results).toEqual(['was 100 ms margin', 'no change', 'no change', 'no change'])
+    expect(changes()?.results).toEqual(['before: 100 ms margin', 'no change', 'no change', 'no change'])
     edit((scenario) => setSetting(scenario, 0, FETCH, 1200))
-    expect(changes()?.results[0]).toBe('was 1 s without a leader')
+    expect(changes()?.results[0]).toBe('before: 1 s without a leader')
     edit((scenario) => setSetting(scenario, 0, FETCH, 1300))
-    expect(changes()?.results[0]).toBe('was 300 ms margin')
+    expect(changes()?.results[0]).toBe('before: 300 ms margin')
   })
 
   test('different events with an equal result are reported as the same result', () => {
@@ -70,7 +70,7 @@ test('a drag is compared with the result before the drag', () => {
   const first = changes()?.results
   endGesture()
   edit((scenario) => setWorld(scenario, { latency: 900 }))
-  expect(first?.[1]).toBe('was 20 s')
+  expect(first?.[1]).toBe('before: 20 s')
   expect(changes()?.results[1]).not.toBe(first?.[1])
 })
 
@@ -87,7 +87,7 @@ test('undoing all edits clears the changes, and redo restores them', () => {
   undo()
   expect(changes()).toBeUndefined()
   redo()
-  expect(changes()?.results[1]).toMatch(/^was /)
+  expect(changes()?.results[1]).toMatch(/^before: /)
 })
 
 test('a new fault without effect is named', () => {
@@ -102,7 +102,7 @@ test('a new fault without effect is named', () => {
 test('a fault that is moved to where it has no effect is reported, although the run changed', () => {
   edit((scenario) => updateFault(scenario, 0, { at: 145_000 }))
   expect(changes()?.ineffective).toEqual([0])
-  expect(changes()?.results[1]).toMatch(/^was /)
+  expect(changes()?.results[1]).toMatch(/^before: /)
 })
 
 test('adding or removing a variant does not change the others', () => {

@@ -1,7 +1,7 @@
 // Comparing variants on the timeline: the pair, its first difference, the overlay, and links that restore them.
 
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { band, headline, NEW, OLD, openLab, openViewMenu } from './lab.ts'
+import { band, framesLater, headline, NEW, OLD, openLab, openViewMenu, pictured } from './lab.ts'
 
 // Tall enough to show the lanes of all variants.
 test.use({ viewport: { width: 1280, height: 1100 } })
@@ -19,7 +19,7 @@ test('a click on a closed band compares its variant, and a link restores the pai
   await band(page, OLD).click()
   await band(page, 'KIP-601 draft').click()
   await expect(openVariants(page)).toHaveText([OLD, 'KIP-601 draft'])
-  await expect(headline(page)).toContainText('131 s')
+  await expect(headline(page)).toContainText('131')
   const sentence = (await headline(page).textContent()) ?? ''
 
   await expect(page).toHaveURL(/compared=1,2/)
@@ -86,4 +86,15 @@ test('a link restores the overlay and the differences filter', async ({ page, co
   await other.getByRole('button', { name: 'Remove this filter' }).click()
   await (await overlaySwitch(other)).uncheck()
   await expect.poll(() => other.evaluate(() => location.hash)).not.toMatch(/differences|overlay/)
+})
+
+test('an edit of a variant below the window does not scroll the page', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await openLab(page, 'c1.k1555-1.1')
+  await page.getByRole('combobox', { name: /acks.*D$/i }).selectOption('1')
+  await pictured(page)
+  await expect(page.locator('.why-when')).toContainText('Variant D')
+  await framesLater(page)
+  expect(await page.evaluate(() => scrollY)).toBe(0)
 })

@@ -167,7 +167,7 @@ test('drawing shows a hint and a linear axis, and undo keeps the focus on a faul
   await expect(page.locator('.timeline').getByRole('combobox', { name: 'Fault type' })).toBeFocused()
   await page.keyboard.press('Control+z')
   await expect(band(page, BROKER_2)).toBeFocused()
-  await expect(page.getByText(/^Undone: broker 3 drops all packets from .* removed$/)).toBeAttached()
+  await expect(page.getByText(/^Undo: removed the fault “broker 3 drops all packets from .*”$/)).toBeAttached()
 })
 
 test('N adds a fault at the cursor, and no tooltip covers its toolbar', async ({ page }) => {

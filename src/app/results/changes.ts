@@ -6,7 +6,7 @@ import { shortResultsOf } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 
 export type Changes = {
-  /** Per variant: `was 110 s`, `same result` or `no change`. Undefined for a new variant. */
+  /** Per variant: `before: 110 s`, `same result` or `no change`. Undefined for a new variant. */
   readonly results: readonly (string | undefined)[]
   /** The indexes of added or changed faults that had no effect. */
   readonly ineffective: readonly number[]
@@ -55,7 +55,7 @@ function isSame(before: Run, was: number, run: Run, variant: number): boolean {
 
 function describePreviousResult(before: Run, was: number, run: Run, variant: number): string {
   const [old, now] = [shortResultsOf(before)[was], shortResultsOf(run)[variant]]
-  if (old.figure !== now.figure) return `was ${old.figure}`
+  if (old.figure !== now.figure) return `before: ${old.figure}`
   return old.outcome === now.outcome ? 'same result' : 'different outcome'
 }
 

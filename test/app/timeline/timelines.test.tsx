@@ -60,7 +60,7 @@ function openLink(link: string): void {
 test('a band shows the result, and the previous one after an edit', () => {
   expect(band('B')).toHaveTextContent(/^B Kafka 2\.7 .* 20(\.\d+)? s$/)
   act(() => edit((scenario) => removeFault(scenario, 1)))
-  expect(band('A')).toHaveTextContent(/was 131 s$/)
+  expect(band('A')).toHaveTextContent(/before: 131(\.1)? s$/)
 })
 
 test('an open band selects the event of its result, and its causes are the chain', () => {

@@ -28,11 +28,16 @@ export function followPlayhead(timeline: TimelineHandle): () => void {
   ] as const) {
     window.addEventListener(event, holds(now), { capture: true, signal: ending.signal })
   }
+  // An edit moves the selection as soon as its run arrives. That must not scroll the page.
+  let settledRun = useAppState.getState().run
+  const settle = (): void => {
+    settledRun = useAppState.getState().run
+  }
   const stop = useAppState.subscribe((now, before) => {
-    if (now.run !== before.run) return
+    if (now.run !== before.run) return queueMicrotask(settle)
     const chosen = !held && !now.playing && now.selected !== before.selected
     // Do not scroll if the selection changed only because the playhead moved.
-    if (chosen && now.selected && now.playhead === undefined && mayScroll(now)) {
+    if (chosen && now.selected && now.playhead === undefined && now.run === settledRun && mayScroll(now)) {
       const event = { group: now.selected.variant, row: now.selected.row }
       clearTimeout(scrollTimer)
       // A lane that the selection opens must be rendered first.
