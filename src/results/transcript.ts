@@ -89,7 +89,7 @@ function rowLines(trace: Trace): string[] {
 }
 
 function resultLines(scenario: Scenario, traces: readonly Trace[]): string[] {
-  const { resultOf, card } = labOf(scenario).results
+  const { resultOf, card, describeMeasure } = labOf(scenario).results
   const { paragraphs } = { ...defaultCard, ...card }
   const results = traces.flatMap((trace, i) => {
     const result = resultOf(trace, scenario, i)
@@ -105,7 +105,8 @@ function resultLines(scenario: Scenario, traces: readonly Trace[]): string[] {
     const [from, to] = [variantName(scenario, i), variantName(scenario, i + 1)]
     return [`${from}  →  ${to}${formatDifference(gap)}`, `  ${withQuotedNames(gap.sentence)}`]
   })
-  return ['== Results', ...results, ...(gaps.length > 0 ? ['', '== Differences', ...gaps] : [])]
+  const measure = describeMeasure ? [describeMeasure(scenario)] : []
+  return ['== Results', ...measure, ...results, ...(gaps.length > 0 ? ['', '== Differences', ...gaps] : [])]
 }
 
 /** The main figure, to the millisecond: `100 ms margin`, `blocked from step 5`. Empty if it was not reached. */
