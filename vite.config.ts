@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import react from '@vitejs/plugin-react'
 import type { Plugin, Rolldown } from 'vite'
 import { defineConfig } from 'vitest/config'
+import { labs } from './src/labs/index.ts'
 
 /**
  * The Content Security Policy: the page loads only its own files. It applies to built pages only, because the dev
@@ -68,10 +69,50 @@ const chunkName =
     return `assets/${lab ? `lab-${lab}-${thread}` : isDynamicEntry ? 'dialog-[name]' : `shared-${thread}`}-[hash].js`
   }
 
+/**
+ * Adds a small script that starts to fetch the lab of a preset's link, or the first lab, in parallel with the main script.
+ * It is a file because the policy allows no inline script.
+ */
+const preloadLab = (): Plugin => ({
+  name: 'preload-lab',
+  apply: 'build',
+  transformIndexHtml: () => [{ tag: 'script', attrs: { async: true, src: './preload.js' }, injectTo: 'head' }],
+  generateBundle(_, bundle) {
+    const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
+    const table = labs.map(({ name, presets }) => [
+      presets.split(' '),
+      chunks
+        .filter(({ moduleIds }) => labIn(moduleIds) === name)
+        .flatMap(({ fileName, imports }) => [fileName, ...imports]),
+    ])
+    const source = `{
+      const preset = /^#c1\\.(?:e\\.)?([^.]+)/.exec(location.hash)?.[1]
+      const [, files = []] = ${JSON.stringify(table)}.find(([presets]) => !preset || presets.includes(preset)) ?? []
+      for (const href of files) document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }))
+    }`
+    this.emitFile({ type: 'asset', fileName: 'preload.js', source })
+  },
+})
+
+/** Makes V8 compile a script in the background during its download, instead of on the main thread at each first call. */
+const COMPILE_HINT = '//# allFunctionsCalledOnLoad'
+
+/** The hint works only in the first line, where Vite puts a line of its own. */
+const compileHintFirst = (): Plugin => ({
+  name: 'compile-hint-first',
+  generateBundle: {
+    order: 'post',
+    handler(_, bundle) {
+      for (const file of Object.values(bundle))
+        if (file.type === 'chunk') file.code = `${COMPILE_HINT}\n${file.code.replace(`${COMPILE_HINT}\n`, '')}`
+    },
+  },
+})
+
 export default defineConfig({
   // Relative, so that the built folder runs from any path of any static host.
   base: './',
-  plugins: [react(), policy(), engine()],
+  plugins: [react(), policy(), engine(), preloadLab(), compileHintFirst()],
   server: { host: '127.0.0.1' },
   preview: { host: '127.0.0.1' },
   worker: {
@@ -102,6 +143,7 @@ export default defineConfig({
       output: {
         entryFileNames: 'assets/index-[hash].js',
         chunkFileNames: chunkName('page'),
+        postBanner: COMPILE_HINT,
         // One script for all that the first screen needs of shared code: it compresses better.
         codeSplitting: {
           groups: [

@@ -11,17 +11,22 @@ import { labs } from './labs/index.ts'
 import { labsInLink } from './scenario/link/link.ts'
 import { createWorker, createWorkerClient } from './worker/client.ts'
 
-initTheme()
-initLetterShortcuts()
 const [firstLab = labs[0].name] = labsInLink(location.hash)
 startWorker((onReply) => createWorkerClient(onReply, () => createWorker(firstLab)))
 
+/** Startup runs in short tasks, so that a slow phone stays responsive. */
+const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))
+
 async function firstScreen(): Promise<ReactNode> {
+  await nextTask()
+  initTheme()
+  initLetterShortcuts()
   try {
     await openInitialUrl()
   } catch (error) {
     return <LoadError reason={error instanceof Error ? error.message : String(error)} />
   }
+  await nextTask()
   requestFirstRun()
   startUrlSync()
   await firstResult
@@ -30,6 +35,6 @@ async function firstScreen(): Promise<ReactNode> {
 
 void firstScreen().then((screen) => {
   const root = document.getElementById('root')
-  // A transition renders in short slices, so a slow phone stays responsive.
+  // A transition renders in short slices.
   if (root) startTransition(() => createRoot(root).render(<StrictMode>{screen}</StrictMode>))
 })

@@ -178,6 +178,8 @@ function writeUrl(): void {
 export function startUrlSync(): () => void {
   const stop = useAppState.subscribe((now, before) => {
     const edited = now.draft.scenario !== before.draft.scenario
+    // Half-typed text is restored only for the scenario in the URL, so the URL must not lag behind it.
+    if (!edited && now.draft !== before.draft && Object.keys(now.draft.invalidInputs).length > 0) return writeUrl()
     // During playback, only edits update the URL.
     if (!edited && (now.playing || sameView(now, before))) return
     clearTimeout(debounceTimer)
