@@ -109,7 +109,9 @@ const client240: ClientBehavior = {
   tellsFatal: false,
 }
 
-const client211: ClientBehavior = { ...client240, nodeChoice: 'fewest in flight', firstUpdate: 'when asked for' }
+const client222: ClientBehavior = { ...client240, nodeChoice: 'fewest in flight' }
+
+const client211: ClientBehavior = { ...client222, firstUpdate: 'when asked for' }
 
 const client111: ClientBehavior = { ...client211, expiresFor: 'its oldest request', cancels: 'newest first' }
 
@@ -131,11 +133,9 @@ const client312: ClientBehavior = { ...client282, connectingDelay: 'setup timeou
 
 const client341: ClientBehavior = { ...client312, checkingResetsBackoff: false }
 
-const client362: ClientBehavior = {
-  ...client341,
-  skipsLastAddress: true,
-  timedOutFlag: true,
-}
+const client352: ClientBehavior = { ...client341, timedOutFlag: true }
+
+const client362: ClientBehavior = { ...client352, skipsLastAddress: true }
 
 const client372: ClientBehavior = { ...client362, backoff: 'exponential, capped', retryBackoff: 'exponential' }
 
@@ -150,16 +150,24 @@ const current4: ClientBehavior = { ...current, rebootstrap: 'trigger', closeForg
 
 /** The behaviors by variant id, as used in recordings. */
 export const clientBehaviors = {
+  'client-0.10.2.2': client111,
+  'client-0.11.0.3': client111,
+  'client-1.0.2': client111,
   'client-1.1.1': client111,
   'client-2.0.1': client211,
   'client-2.1.1': client211,
+  'client-2.2.2': client222,
+  'client-2.3.1': client240,
   'client-2.4.0': client240,
   'kernel-bound': kernelBound,
   'kip-601-draft': kip601Draft,
   'kip-601-shipped': kip601Shipped,
   'client-2.8.2': client282,
+  'client-3.0.2': client312,
   'client-3.1.2': client312,
+  'client-3.3.2': client341,
   'client-3.4.1': client341,
+  'client-3.5.2': client352,
   'client-3.6.2': client362,
   'client-3.7.2': client372,
   current,
@@ -169,7 +177,7 @@ export const clientBehaviors = {
 export type ClientBehaviorId = keyof typeof clientBehaviors
 
 /**
- * The behavior switches of 0.8.2 and 0.9. They predate the API versions exchange of 0.10.2 and have a different poll
+ * The behavior switches of 0.8.2 to 0.10.1. They predate the API versions exchange of 0.10.2 and have a different poll
  * implementation.
  */
 export type LegacyBehavior = {
@@ -226,6 +234,8 @@ export const legacyBehaviors = {
   'no-request-timeout': noRequestTimeout,
   'kip-19-draft': kip19Draft,
   'kip-19-shipped': kip19Shipped,
+  'client-0.10.0.1': kip19Shipped,
+  'client-0.10.1.1': kip19Shipped,
 } as const satisfies Record<string, LegacyBehavior>
 
 /** All behaviors by variant id. */
