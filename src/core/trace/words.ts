@@ -148,6 +148,8 @@ const list = [
   'election',
   'backoff',
   'bootstrap',
+  // The request for a producer ID.
+  'INIT_PRODUCER_ID',
 ] as const
 
 /** A string that a trace can contain. */

@@ -75,3 +75,14 @@ export const AWAITS_MEMORY = kind('AWAITS_MEMORY', {
 export const FREED = kind('FREED', { batch: 'count', bytes: 'count', left: 'count' })
 /** partitionsFor() returns (ok), or throws. Its cause is the call. Subject: the caller. */
 export const PARTITIONS = kind('PARTITIONS', { outcome: 'word' })
+
+// A new idempotent producer. Subject: the client.
+/**
+ * The Sender needs a producer ID and waits for `node` to become ready, until `deadline` at the latest. If no node is
+ * available, `node` is NONE and `deadline` is the next check.
+ */
+export const AWAITS_PRODUCER_ID = kind('AWAITS_PRODUCER_ID', { node: 'node', deadline: 'instant' })
+/** The Sender's thread sleeps and does not poll. */
+export const SLEEP = kind('SLEEP', { duration: 'ms' })
+/** The producer has its ID from `node`. From now on, batches are sent and can expire. */
+export const PRODUCER_ID = kind('PRODUCER_ID', { node: 'node' })
