@@ -105,27 +105,26 @@ const producer090: ProducerBehavior = {
   memoryFull: 'TimeoutException',
 }
 
-const producer111: ProducerBehavior = {
-  ...producer082,
+const producer0100: ProducerBehavior = {
+  ...producer090,
   batchExpiry: 'from last append',
-  drainsBackingOff: false,
-  zeroBlocksForEver: false,
+  appendToRetried: 'new batch',
   mutes: true,
-  singleRecordFills: false,
-  emptyPartitionsAsk: false,
-  boundedClose: true,
-  newTopic: 'at once',
-  memoryFull: 'TimeoutException',
-  batchHeader: '61 bytes',
 }
 
-const producer201: ProducerBehavior = { ...producer111, aborted: 'KafkaException' }
+const producer0101: ProducerBehavior = { ...producer0100, emptyPartitionsAsk: false }
+
+const producer0102: ProducerBehavior = { ...producer0101, newTopic: 'at once' }
+
+const producer0110: ProducerBehavior = { ...producer0102, singleRecordFills: false, batchHeader: '61 bytes' }
+
+const producer201: ProducerBehavior = { ...producer0110, aborted: 'KafkaException' }
 
 const producer211: ProducerBehavior = { ...producer201, batchExpiry: 'delivery timeout' }
 
-const producer240: ProducerBehavior = { ...producer211, newTopic: 'at once, looked through' }
+const producer231: ProducerBehavior = { ...producer211, newTopic: 'at once, looked through' }
 
-const producer250: ProducerBehavior = { ...producer240, closeEndsMemoryWait: true }
+const producer250: ProducerBehavior = { ...producer231, closeEndsMemoryWait: true }
 
 const producer260: ProducerBehavior = {
   ...producer250,
@@ -133,9 +132,11 @@ const producer260: ProducerBehavior = {
   memoryFull: 'BufferExhaustedException',
 }
 
-const producer341: ProducerBehavior = { ...producer260, partitions: 'lowest first' }
+const producer332: ProducerBehavior = { ...producer260, partitions: 'lowest first' }
 
-const producer362: ProducerBehavior = { ...producer341, timedOut: 'TimeoutException', leaderChangeEndsBackoff: true }
+const producer352: ProducerBehavior = { ...producer332, timedOut: 'TimeoutException' }
+
+const producer362: ProducerBehavior = { ...producer352, leaderChangeEndsBackoff: true }
 
 const producer372: ProducerBehavior = { ...producer362, retryBackoff: 'exponential' }
 
@@ -148,17 +149,27 @@ export const producerBehaviors: { readonly [id in ProducerBehaviorId]: ProducerB
   'no-request-timeout': producer082,
   'kip-19-draft': producer082Draft,
   'kip-19-shipped': producer090,
-  'client-1.1.1': producer111,
+  'client-0.10.0.1': producer0100,
+  'client-0.10.1.1': producer0101,
+  'client-0.10.2.2': producer0102,
+  'client-0.11.0.3': producer0110,
+  'client-1.0.2': producer0110,
+  'client-1.1.1': producer0110,
   'client-2.0.1': producer201,
   'client-2.1.1': producer211,
-  'client-2.4.0': producer240,
+  'client-2.2.2': producer211,
+  'client-2.3.1': producer231,
+  'client-2.4.0': producer231,
   'producer-2.5.0': producer250,
   'kernel-bound': producer260,
   'kip-601-draft': producer260,
   'kip-601-shipped': producer260,
   'client-2.8.2': producer260,
+  'client-3.0.2': producer260,
   'client-3.1.2': producer260,
-  'client-3.4.1': producer341,
+  'client-3.3.2': producer332,
+  'client-3.4.1': producer332,
+  'client-3.5.2': producer352,
   'client-3.6.2': producer362,
   'client-3.7.2': producer372,
   'producer-3.8.1': producer372,
