@@ -164,11 +164,14 @@ export class TraceWriter {
   }
 }
 
+/** The words that every digest covers. Later ones are left out, so that appending a word changes no digest. */
+const digestedWords = words.slice(0, words.indexOf('bootstrap') + 1)
+
 /** FNV-1a 32 over every column of every chunk, then the pool, then the words. Typed arrays are little-endian wherever browsers run. */
 function digestOf(chunks: readonly Chunk[], pool: readonly Float64Array[]): number {
   let hash = FNV_START
   for (const chunk of chunks) for (const column of Object.values(chunk)) hash = fnvBytes(hash, bytes(column))
   for (const part of pool) hash = fnvBytes(hash, bytes(part))
-  for (const text of words) hash = fnvText(hash, text)
+  for (const text of digestedWords) hash = fnvText(hash, text)
   return hash
 }
