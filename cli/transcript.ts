@@ -1,7 +1,8 @@
-// npm run --silent transcript -- PRESET | LINK | FILE.json: prints a run as text. The result goes to stdout and errors
-// to stderr. Exits with 2 on unreadable input.
+// npm run --silent transcript -- PRESET | LINK | FILE.json [--kafka VERSION]... [--kernel VERSION]: prints a run as
+// text. The result goes to stdout and errors to stderr. Exits with 2 on unreadable input.
 
 import { readFileSync } from 'node:fs'
+import { parseArgs } from 'node:util'
 import type { Problem } from '../src/core/problem.ts'
 import { loadEngine } from '../src/labs/loadEngine.ts'
 import { loadAllLabs } from '../src/labs/loadLabs.ts'
@@ -12,20 +13,30 @@ import { allPresets, presetOf } from '../src/scenario/findPreset.ts'
 import { decode } from '../src/scenario/link/link.ts'
 import { describeProblem } from '../src/scenario/parse/reader.ts'
 import { limits, type Scenario } from '../src/scenario/scenario.ts'
+import { withVersions } from './versionOptions.ts'
 
 const EXIT_UNREADABLE = 2
+const USAGE = 'Usage: transcript PRESET | LINK | FILE.json [--kafka VERSION]... [--kernel VERSION]'
+const options = { kafka: { type: 'string', multiple: true }, kernel: { type: 'string' } } as const
 
 /** The scenario that an argument refers to, or an error message. */
 type ScenarioLookup = { readonly scenario: Scenario } | { readonly error: string }
 
 async function main(args: readonly string[]): Promise<number> {
   await loadAllLabs()
-  const [asked, ...more] = args
-  if (asked === undefined || more.length > 0) return printError(`Specify 1 preset, link or file.\n${presetList()}`)
-  const found = findScenario(asked)
+  const { values, positionals } = parseArgs({ args: [...args], options, strict: false })
+  const unknown = Object.keys(values).find((name) => !Object.hasOwn(options, name))
+  if (unknown !== undefined) return printError(`The option '${unknown}' is not known.\n${USAGE}`)
+  const { kafka = [], kernel } = values
+  if ([kafka, kernel].flat().includes(true)) return printError(`--kafka and --kernel need a version.\n${USAGE}`)
+  if (positionals.length !== 1) return printError(`Specify 1 preset, link or file.\n${USAGE}\n${presetList()}`)
+  const found = findScenario(positionals[0])
   if ('error' in found) return printError(found.error)
-  const engine = await loadEngine(found.scenario.lab)
-  process.stdout.write(transcript(found.scenario, runScenario(found.scenario, engine, limits.rowsHeadless)))
+  const changed = withVersions(found.scenario, [kafka].flat().map(String), kernel?.toString())
+  if ('problems' in changed) return printError(changed.problems.map(describeProblem).join('\n'))
+  const { scenario } = changed
+  const engine = await loadEngine(scenario.lab)
+  process.stdout.write(transcript(scenario, runScenario(scenario, engine, limits.rowsHeadless)))
   return 0
 }
 

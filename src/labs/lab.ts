@@ -54,11 +54,11 @@ export type LabForm = {
   readonly variantWorld: readonly (keyof NonNullable<Variant['world']>)[]
   /** The component whose settings apply to a workload. */
   componentOf(workload: Pick<Workload, 'kind'>): Component
-  /** Oldest first. */
+  /** Oldest first. An entry also covers its patch releases (`listedRelease`). */
   readonly releases: readonly Release[]
   /** How each release differs from the previous one in the list. */
   readonly releaseNotes: { readonly [id: string]: string }
-  /** Releases that are listed but not supported, with the reason. */
+  /** Releases that are listed but not supported, with the reason. A label is `2.0` or `2.8 to 3.2`. */
   readonly notOffered: readonly { readonly label: string; readonly reason: string }[]
   /**
    * The settings that affect its runs, in form order. `mainSettings` are those that its scenarios focus on (default:

@@ -17,6 +17,7 @@ import { defaultCard } from './card.ts'
 import { formatEqual } from './headlineFormat.ts'
 import { formatTraceInstant, subjectAt, variantName } from './names.ts'
 import { notableRows } from './notableEvents.ts'
+import { describeReleaseBasis } from './releaseBasis.ts'
 import type { ResultDifference, VariantResult } from './result.ts'
 
 /** Replaces non-breaking and thin spaces, so that the text aligns in a terminal and can be searched. */
@@ -41,6 +42,7 @@ export function transcript(scenario: Scenario, traces: readonly Trace[]): string
     '',
     '== Scenario',
     ...labOf(scenario).results.describe(scenario),
+    ...new Set(scenario.variants.flatMap(({ kafka }) => describeReleaseBasis(labOf(scenario), kafka) || [])),
     ...variants,
     '',
     ...resultLines(scenario, traces),

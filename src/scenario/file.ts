@@ -8,6 +8,10 @@ import { limits, type Scenario } from './scenario.ts'
 /** Serializes a scenario as JSON. */
 export const toFile = (scenario: Scenario): string => `${JSON.stringify(toStored(scenario), null, 2)}\n`
 
+/** Turns versions that are written as numbers into strings, because JSON reads 3.10 as 3.1. */
+const quoteVersions = (text: string): string =>
+  text.replace(/("(?:kafka|release)"\s*:\s*)(\d+(?:\.\d+)+)(?=\s*[,}])/g, '$1"$2"')
+
 /** Parses the text of a file. Returns the scenario or all of its problems. */
 export function fromFile(text: string): { readonly scenario: Scenario } | { readonly problems: readonly Problem[] } {
   if (text.length > limits.fileBytes) {
@@ -16,7 +20,7 @@ export function fromFile(text: string): { readonly scenario: Scenario } | { read
   }
   try {
     // Some editors start a file with a byte order mark.
-    const { input, reword } = fromStored(JSON.parse(text.replace(/^\ufeff/, '')))
+    const { input, reword } = fromStored(JSON.parse(quoteVersions(text).replace(/^\ufeff/, '')))
     const parsed = parse(input)
     return 'scenario' in parsed ? { scenario: reword(parsed.scenario) } : parsed
   } catch (error) {

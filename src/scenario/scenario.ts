@@ -101,7 +101,7 @@ export type World = {
   readonly workload: Workload
 }
 
-/** One configuration to run the scenario with. `kafka` is the id of a release or draft in the lab's `releases`. */
+/** One configuration to run the scenario with. `kafka` is a version or draft that the lab's `releases` cover. */
 export type Variant = {
   readonly name: string
   readonly kafka: string

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { clientReleases } from '../../src/kafka/releases.ts'
+import { clientReleases, releaseById } from '../../src/kafka/releases.ts'
 import type { Properties } from '../../src/kafka/settings/crossValidation.ts'
 import { validateWithMessages } from '../../src/kafka/settings/messages.ts'
 import { hasClient } from '../../src/kafka/settings/settings.ts'
@@ -27,7 +27,7 @@ const casesIn = (name: string): Case[] =>
     .split('\n')
     .map((line) => JSON.parse(line))
 const cases = [...casesIn('config-verdicts.client.jsonl'), ...casesIn('config-verdicts.callers.jsonl')]
-const kafkas = clientReleases.filter(({ draft }) => !draft)
+const kafkas = order.flatMap((version) => releaseById(version, clientReleases) ?? [])
 
 /**
  * The validation result in the recording's format. Durations are numbers, so a very large long is rounded to a double.

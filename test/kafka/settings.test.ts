@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { clientReleases } from '../../src/kafka/releases.ts'
+import { clientReleases, releaseById } from '../../src/kafka/releases.ts'
 import {
   describeAvailability,
   settingFormOf,
@@ -31,7 +31,10 @@ type Settings = {
 }
 
 const recorded: Settings = JSON.parse(readGolden('settings.json'))
-const kafkas = clientReleases.filter(({ draft }) => !draft)
+const kafkas = [
+  ...clientReleases.filter(({ draft }) => !draft),
+  ...recorded.releases.flatMap((version) => releaseById(version, clientReleases) ?? []),
+]
 
 /** The recorded definition of a setting in an exact release. */
 function recordedFor(key: string, release: string): Recorded | undefined {
@@ -161,53 +164,4 @@ test('every recorded setting is supported', () => {
   const { consumer, admin } = otherClients
   for (const recordedOnes of [producerSettings, controllerSettings, consumer.own, admin.own])
     for (const key of Object.keys(recordedOnes)) expect(settingKeys).toContain(key)
-})
-
-describe('releases', () => {
-  test('releases with recordings are supported, in order', () => {
-    const ids = [
-      '0.8.2',
-      'kip-19-draft',
-      '0.9',
-      '1.1',
-      '2.0',
-      '2.1',
-      '2.4.0',
-      '2.5',
-      '2.6',
-      'kip-601-draft',
-      '2.7',
-      '2.8',
-      '3.1',
-      '3.2',
-      '3.4',
-      '3.6',
-      '3.7',
-      '3.8',
-      '3.9',
-      '4.0',
-      '4.1',
-      '4.2',
-      '4.3',
-      '4.4',
-    ]
-    expect(clientReleases.map(({ id }) => id)).toEqual(ids)
-  })
-
-  test('unsupported releases are listed separately, with a reason', () => {
-    expect(labOf({ lab: 'client' }).form.notOffered.map(({ label }) => label)).toEqual([
-      '0.10',
-      '0.11',
-      '1.0',
-      '2.2',
-      '2.3',
-      '3.0',
-      '3.3',
-      '3.5',
-    ])
-    for (const { label, reason } of labOf({ lab: 'client' }).form.notOffered) {
-      expect(reason).toMatch(/not recorded\. .+\.$/)
-      expect(clientReleases.find(({ id }) => id === label)).toBeUndefined()
-    }
-  })
 })

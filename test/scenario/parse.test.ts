@@ -70,7 +70,7 @@ describe('an error is reported with its path', () => {
     ['a partition beyond any topic', (s) => Object.assign(s.world.faults[0], { kind: 'take over', partition: 50 }), 'world.faults.0.partition', /at most 49/],
     ['an unknown produce error', (s) => Object.assign(s.world.faults[0], { kind: 'answer error', error: 'OOPS' }), 'world.faults.0.error', /" is not known/],
     ['an unknown membership', (s) => (s.world.nodes[0].membership = 'expelled'), 'world.nodes.0.membership', /" is not known/],
-    ['an unknown kernel release', (s) => (s.world.kernel.release = '5.0'), 'world.kernel.release', /" is not known/],
+    ['an unknown kernel release', (s) => (s.world.kernel.release = '5.40'), 'world.kernel.release', /" is not known/],
     ['linear timeouts before Linux 3.1', (s) => (s.world.kernel.release = '3.0'), 'world.kernel.linearTimeouts', /6.5/],
     ['an RTO maximum before Linux 6.15', (s) => (s.world.kernel.rtoMax = 60_000), 'world.kernel.rtoMax', /6.15/],
     ['an RTO maximum under a second', (s) => Object.assign(s.world.kernel, { release: '6.15', rtoMax: 999 }), 'world.kernel.rtoMax', /at least 1000 ms/],
@@ -86,8 +86,8 @@ describe('an error is reported with its path', () => {
     ['a kernel of both kinds', (s) => (s.world.kernel.giveUpAfter = 5), 'world.kernel.release', /field is not known/],
     ['no variant', (s) => (s.variants = []), 'variants', /too few \w+ \(0\)/],
     ['five variants', (s) => (s.variants = Array(5).fill(s.variants[0])), 'variants', /too many variants \(5\)/],
-    ['a release that is not supported', (s) => (s.variants[0].kafka = '3.3'), 'variants.0.kafka', /not supported.*KAFKA-13879/],
-    ['an unknown release', (s) => (s.variants[0].kafka = '2.99'), 'variants.0.kafka', /" is not known/],
+    ['a release that is not supported', (s) => (s.variants[0].kafka = '0.8.1'), 'variants.0.kafka', /too old/],
+    ['an unknown release', (s) => (s.variants[0].kafka = '2.99'), 'variants.0.kafka', /2.99 is not known/],
     ['a setting that came later', (s) => (s.variants[0].config = { producer: { 'socket.connection.setup.timeout.ms': 1 } }), 'variants.0.config.producer.socket.connection.setup.timeout.ms', /not in Kafka 2.6 \(added in Kafka 2.7\)/],
     ['an unknown setting', (s) => (s.variants[0].config = { producer: { retires: 1 } }), 'variants.0.config.producer.retires', /setting is not supported/],
     ['a value that Kafka refuses', (s) => (s.variants[1].config = { producer: { 'request.timeout.ms': -1 } }), 'variants.1.config.producer.request.timeout.ms', /rejects values below 0/],
@@ -134,8 +134,8 @@ describe('an error is reported with its path', () => {
 })
 
 test('an error says where it is, what is wrong and what is allowed', () =>
-  expect(problemsOf(bent((s) => (s.world.kernel.release = '5.4'))).map(describeProblem)).toEqual([
-    'world.kernel.release: "5.4" is not known. Use "3.0", "3.7", "6.5" or "6.15".',
+  expect(problemsOf(bent((s) => (s.world.kernel.release = '5.40'))).map(describeProblem)).toEqual([
+    'world.kernel.release: "5.40" is not known. Use a Linux version from 2.6 to 7.x, such as 5.15, or the output of uname -r.',
   ]))
 
 describe('producer workloads', () => {

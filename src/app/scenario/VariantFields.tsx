@@ -1,15 +1,18 @@
 // The fields of a variant that its menu and the complete form share.
 
 import { letterOf } from '../../core/text/letter.ts'
-import { releaseName } from '../../kafka/releases.ts'
+import { listedRelease, releaseName } from '../../kafka/releases.ts'
 import { labOf } from '../../labs/lab.ts'
+import { describeReleaseBasis } from '../../results/releaseBasis.ts'
 import { setKafkaRelease, setVariantName } from '../../scenario/edit/edit.ts'
 import { sanitizeText } from '../../scenario/parse/reader.ts'
+import { parseKafkaVersion } from '../../scenario/parse/versions.ts'
 import { limits, type Variant } from '../../scenario/scenario.ts'
 import { changedSwitches, switchNamed } from '../../scenario/switches.ts'
 import { edit, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { undo } from '../state/undo.ts'
+import { VersionField } from './VersionField.tsx'
 
 export type VariantProps = { readonly variant: Variant; readonly index: number }
 
@@ -37,10 +40,11 @@ const rename = (index: number, name: string): void =>
 export function ReleasePicker({ variant, index }: VariantProps) {
   const lab = useAppState((state) => state.draft.scenario.lab)
   const { releases, releaseNotes, notOffered } = labOf({ lab }).form
+  const listed = listedRelease(releases, variant.kafka)
   return (
     <select
       aria-label={`Kafka release of variant ${letterOf(index)}`}
-      title={releaseNotes[variant.kafka]}
+      title={listed && releaseNotes[listed.id]}
       name={`variants.${index}.kafka`}
       value={variant.kafka}
       onChange={(event) => {
@@ -48,19 +52,40 @@ export function ReleasePicker({ variant, index }: VariantProps) {
         edit((scenario) => setKafkaRelease(scenario, index, kafka))
       }}
     >
+      {listed?.id !== variant.kafka && <option>{variant.kafka}</option>}
       {releases.map((release) => (
         <option key={release.id} value={release.id} title={releaseNotes[release.id]}>
           {release.label}
         </option>
       ))}
-      <optgroup label="Not supported">
-        {notOffered.map(({ label, reason }) => (
-          <option key={label} value={label} disabled title={reason}>
-            {label}: {reason}
-          </option>
-        ))}
-      </optgroup>
+      {notOffered.length > 0 && (
+        <optgroup label="Not supported">
+          {notOffered.map(({ label, reason }) => (
+            <option key={label} value={label} disabled title={reason}>
+              {label}: {reason}
+            </option>
+          ))}
+        </optgroup>
+      )}
     </select>
+  )
+}
+
+/** A field for any Kafka version, and the recorded release that the variant follows. */
+export function TypedRelease({ variant, index }: VariantProps) {
+  const lab = useAppState(({ draft }) => labOf(draft.scenario))
+  return (
+    <>
+      <VersionField
+        label={`Kafka version of variant ${letterOf(index)}`}
+        example="3.9.1"
+        parse={(text) => parseKafkaVersion(text, `variants.${index}.kafka`, lab.form)}
+        onVersion={(kafka) => edit((scenario) => setKafkaRelease(scenario, index, kafka))}
+      />
+      <p className="release-note" aria-live="polite">
+        {describeReleaseBasis(lab, variant.kafka)}
+      </p>
+    </>
   )
 }
 

@@ -1,10 +1,11 @@
 import { lazy, useRef, useState } from 'react'
 import { formatList } from '../../core/text/grammar.ts'
 import { letterOf } from '../../core/text/letter.ts'
-import { releaseName } from '../../kafka/releases.ts'
+import { listedRelease, releaseName } from '../../kafka/releases.ts'
 import { labOf } from '../../labs/lab.ts'
 import { addComparedRelease } from '../../scenario/edit/compareRelease.ts'
 import { copyVariant, removeVariant } from '../../scenario/edit/edit.ts'
+import { parseKafkaVersion } from '../../scenario/parse/versions.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { changedSwitches } from '../../scenario/switches.ts'
 import { Badge } from '../controls/Badge.tsx'
@@ -16,7 +17,8 @@ import { Menu } from '../controls/Menu.tsx'
 import { Row } from '../controls/Row.tsx'
 import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
-import { DroppedSwitches, NameField, ReleasePicker, type VariantProps } from './VariantFields.tsx'
+import { DroppedSwitches, NameField, ReleasePicker, TypedRelease, type VariantProps } from './VariantFields.tsx'
+import { VersionField } from './VersionField.tsx'
 
 const Behavior = lazy(() => import('./form/Behavior.tsx'))
 const VariantWorldDialog = lazy(() => import('./form/VariantWorld.tsx'))
@@ -47,25 +49,31 @@ export function Variants() {
 
 /** Adds a variant with the chosen release. The newest release is first. */
 function ReleaseMenu({ onAdd }: { readonly onAdd: () => void }) {
-  const { releases, releaseNotes } = useAppState(({ draft }) => labOf(draft.scenario).form)
+  const form = useAppState(({ draft }) => labOf(draft.scenario).form)
   return (
     <Menu label="Compare another release" button="Compare another release" className="link">
-      {(close) =>
-        releases.toReversed().map(({ id, name }) => (
-          <button
-            key={id}
-            type="button"
-            title={releaseNotes[id]}
-            onClick={() => {
-              close()
-              onAdd()
-              edit((scenario) => addComparedRelease(scenario, id))
-            }}
-          >
-            {name}
-          </button>
-        ))
-      }
+      {(close) => {
+        const add = (kafka: string): void => {
+          close()
+          onAdd()
+          edit((scenario) => addComparedRelease(scenario, kafka))
+        }
+        return (
+          <>
+            <VersionField
+              label="Kafka version to compare"
+              example="3.9.1"
+              parse={(text) => parseKafkaVersion(text, 'variants', form)}
+              onVersion={add}
+            />
+            {form.releases.toReversed().map(({ id, name }) => (
+              <button key={id} type="button" title={form.releaseNotes[id]} onClick={() => add(id)}>
+                {name}
+              </button>
+            ))}
+          </>
+        )
+      }}
     </Menu>
   )
 }
@@ -73,7 +81,9 @@ function ReleaseMenu({ onAdd }: { readonly onAdd: () => void }) {
 type LineProps = VariantProps & { readonly count: number; readonly onRemove: () => void }
 
 function VariantLine({ variant, index, count, onRemove }: LineProps) {
-  const { variantWorld } = useAppState(({ draft }) => labOf(draft.scenario).form)
+  const { variantWorld, releases } = useAppState(({ draft }) => labOf(draft.scenario).form)
+  const listed = listedRelease(releases, variant.kafka)
+  const followed = listed?.id === variant.kafka ? variant.kafka : (listed?.recorded ?? listed?.id)
   const [dialog, setDialog] = useState<'behavior' | 'world'>()
   const remove = (): void => {
     onRemove()
@@ -90,7 +100,8 @@ function VariantLine({ variant, index, count, onRemove }: LineProps) {
       <div className="variant">
         <Badge index={index} />
         <span className="variant-title">
-          {variant.name} <OverrideHint variant={variant} />
+          {variant.name} {followed !== variant.kafka && <small>follows {followed} </small>}
+          <OverrideHint variant={variant} />
         </span>
         <Menu label={`Edit variant ${letterOf(index)}`} button={<Icon name="more" />} className="icon bare">
           {(close) => (
@@ -99,6 +110,7 @@ function VariantLine({ variant, index, count, onRemove }: LineProps) {
                 <Row name="Release">
                   <ReleasePicker variant={variant} index={index} />
                 </Row>
+                <TypedRelease variant={variant} index={index} />
                 <Row name="Name">
                   <NameField variant={variant} index={index} />
                 </Row>

@@ -1,11 +1,15 @@
 // The kernel fields that the scenario panel and the complete form share.
 
 import { toFixedTimeoutKernel, withKernelRelease } from '../../kafka/kernel/edit.ts'
-import { kernels } from '../../kafka/kernel/releases.ts'
+import { kernelName, kernels } from '../../kafka/kernel/releases.ts'
 import type { Sysctl } from '../../kafka/kernel/sysctls.ts'
 import type { Kernel } from '../../kafka/kernel/types.ts'
 
-export const kernelOptions: readonly (readonly [option: string, label: string])[] = [
+/** The options of the list. A version that the user typed is first. */
+export const kernelOptions = (kernel: Kernel): readonly (readonly [option: string, label: string])[] => [
+  ...('release' in kernel && !kernels.some(({ id }) => id === kernel.release)
+    ? [[kernel.release, kernelName(kernel.release)] as const]
+    : []),
   ...kernels.map(({ id, label }) => [id, label] as const).reverse(),
   ['after', 'Fixed timeout'],
   ['never', 'No timeout'],
@@ -14,12 +18,11 @@ export const kernelOptions: readonly (readonly [option: string, label: string])[
 export const optionOf = (kernel: Kernel): string =>
   'release' in kernel ? kernel.release : kernel.giveUpAfter === null ? 'never' : 'after'
 
-/** The kernel after an option was chosen. */
+/** The kernel after an option was chosen or a version was typed. */
 export function kernelOf(shape: string, before: Kernel): Kernel {
   if (shape === optionOf(before)) return before
   if (shape === 'never') return { giveUpAfter: null }
-  const release = kernels.find(({ id }) => id === shape)?.id
-  return release === undefined ? toFixedTimeoutKernel(before) : withKernelRelease(before, release)
+  return shape === 'after' ? toFixedTimeoutKernel(before) : withKernelRelease(before, shape)
 }
 
 /** The scenario paths that differ from the sysctl's name. */

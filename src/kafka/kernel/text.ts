@@ -1,7 +1,7 @@
 // Describes a kernel as text.
 
 import { formatSecondsOrMillis } from '../../core/text/duration.ts'
-import type { LinuxKernel } from './releases.ts'
+import { kernelDefaults, type LinuxKernel } from './releases.ts'
 import type { Kernel } from './types.ts'
 
 /** `tcp_syn_retries=6, tcp_syn_linear_timeouts=4`, or `a kernel that times out after 20 s`. */
@@ -22,7 +22,9 @@ function describeLinuxKernel(kernel: LinuxKernel): string {
     tcp_retries2: dataRetries,
     TCP_USER_TIMEOUT: userTimeout,
   }
+  const { id, label } = kernelDefaults(kernel.release)
   return [
+    id !== kernel.release && `Linux ${kernel.release} (follows ${label})`,
     ...Object.entries(values).map(([name, value]) => value !== undefined && `${name}=${value}`),
     keepalive &&
       `keepalive ${formatSecondsOrMillis(keepalive.idle)} + ${keepalive.probes} × ${formatSecondsOrMillis(keepalive.interval)}`,

@@ -29,8 +29,8 @@ export type Kernel =
 
 export type Keepalive = { readonly idle: number; readonly interval: number; readonly probes: number }
 
-export const kernelReleases = ['3.0', '3.7', '6.5', '6.15'] as const
-export type KernelRelease = (typeof kernelReleases)[number]
+/** A Linux version without the suffix of a distribution, such as `5.15` or `4.18.0`. */
+export type KernelRelease = string
 
 export const wheelHz = [100, 250, 300, 1000] as const
 export type WheelHz = (typeof wheelHz)[number]

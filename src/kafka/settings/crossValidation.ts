@@ -156,15 +156,27 @@ function checkIdempotence(context: ValidationContext): void {
   if (!releaseHasSetting(context, IDEMPOTENCE) || !isIdempotent(context)) return
   const broken = idempotenceConflicts(context)
   if (isSet(context, IDEMPOTENCE)) checkExplicitIdempotence(context, broken[0])
+  else if (IGNORE_IDEMPOTENCE_DEFAULT.includes(context.kafka)) disableIdempotence(context, ['default ignored'])
   else checkDefaultIdempotence(context, broken)
 }
+
+/** These releases declare enable.idempotence=true, but use it only if it is set (KAFKA-13598). */
+const IGNORE_IDEMPOTENCE_DEFAULT = ['3.0.0', '3.1.0']
+
+function disableIdempotence(context: ValidationContext, note: Note): void {
+  context.effective[IDEMPOTENCE] = 'false'
+  context.fields.push({ key: IDEMPOTENCE, verdict: 'adjusted', value: 'false', note, rule: 'X6' })
+}
+
+/** The most in-flight requests that idempotence allows. */
+const inFlightLimit = (context: ValidationContext): number => (isReleaseAtLeast(context, '1.0.0') ? 5 : 1)
 
 /** The settings that conflict with idempotence, in the order in which the release checks them. */
 function idempotenceConflicts(context: ValidationContext): readonly string[] {
   const broken: { readonly [key: string]: boolean } = {
     [RETRIES]: isSet(context, RETRIES) && effectiveNumber(context, RETRIES) === 0,
     [ACKS]: !isAcksAllOrUnset(context),
-    [IN_FLIGHT]: effectiveNumber(context, IN_FLIGHT) > 5,
+    [IN_FLIGHT]: isSet(context, IN_FLIGHT) && effectiveNumber(context, IN_FLIGHT) > inFlightLimit(context),
   }
   const order = isReleaseAtLeast(context, '2.5.0')
     ? [RETRIES, ACKS, IN_FLIGHT]
@@ -177,7 +189,15 @@ function idempotenceConflicts(context: ValidationContext): readonly string[] {
 /** With explicit idempotence, Kafka rejects a conflicting setting and adjusts those that are not set. */
 function checkExplicitIdempotence(context: ValidationContext, broken: string | undefined): void {
   if (broken !== undefined) {
-    context.fields.push({ ...rejectedField(broken, 'X6', 'idempotence needs', broken), rule: 'X6' })
+    context.fields.push({
+      ...rejectedField(
+        broken,
+        'X6',
+        broken === IN_FLIGHT && inFlightLimit(context) === 1 ? 'idempotence needs 1' : 'idempotence needs',
+        broken,
+      ),
+      rule: 'X6',
+    })
     return
   }
   const follows = (key: string, value: Value) => {
@@ -187,6 +207,7 @@ function checkExplicitIdempotence(context: ValidationContext, broken: string | u
   }
   follows(ACKS, 'all')
   follows(RETRIES, INT_MAX)
+  follows(IN_FLIGHT, inFlightLimit(context))
 }
 
 /**
@@ -200,10 +221,8 @@ function checkDefaultIdempotence(context: ValidationContext, broken: readonly st
     context.fields.push({ ...rejectedField(IN_FLIGHT, 'X6', 'idempotence is on'), rule: 'X6' })
     return
   }
-  context.effective[IDEMPOTENCE] = 'false'
   if (tooMany) context.warns.push('X6-off')
-  const note: Note = ['switched off', broken.join(' and '), tooMany]
-  context.fields.push({ key: IDEMPOTENCE, verdict: 'adjusted', value: 'false', note, rule: 'X6' })
+  disableIdempotence(context, ['switched off', broken.join(' and '), tooMany])
   for (const key of broken) context.fields.push({ key, verdict: 'accepted', note: ['switches off', key], rule: 'X6' })
 }
 

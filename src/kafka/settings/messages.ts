@@ -45,6 +45,9 @@ const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly
   'idempotence needs': (key) => idempotenceRejectedMessages[String(key)] ?? '',
   'idempotence is on': () => 'Kafka rejects values above 5, because idempotence is enabled by default.',
   'follows idempotence': (value) => `Kafka uses ${value}, because enable.idempotence is set.`,
+  'idempotence needs 1': () => 'Kafka rejects values above 1 with enable.idempotence=true in this release.',
+  'default ignored': () =>
+    'This release ignores the default because of a bug (KAFKA-13598). Set enable.idempotence=true to use idempotence.',
   'switched off': (by, warned) =>
     `Kafka disables idempotence because of ${by}. It logs ${warned ? 'a' : 'no'} warning.`,
   'switches off': (key) => idempotenceDisabledMessages[String(key)] ?? '',

@@ -156,7 +156,7 @@ function tableOf(kafka: string, component: Component): Table {
   const id = `${component} ${kafka}`
   const known = tables.get(id)
   if (known) return known
-  const release = releasesWith(component).find((each) => each.id === kafka)
+  const release = releaseById(kafka, releasesWith(component))
   if (!release || !hasClient(release, component)) return none
   const rows = Object.entries(rangesOf(component)).map(([key, ranges]) => rowOf(key, ranges, release, component))
   const table: Table = new Map(rows.flatMap((row) => (row ? [[row.key, row]] : [])))

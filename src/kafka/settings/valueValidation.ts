@@ -34,6 +34,8 @@ export type NoteId =
   | 'idempotence needs'
   | 'idempotence is on'
   | 'follows idempotence'
+  | 'idempotence needs 1'
+  | 'default ignored'
   | 'switched off'
   | 'switches off'
   | 'constant wait'

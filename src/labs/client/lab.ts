@@ -21,7 +21,7 @@ import { connectionPresets } from './presets/connections.ts'
 import { failurePresets } from './presets/failures.ts'
 import { releasePresets } from './presets/releases.ts'
 import { world } from './presets/world.ts'
-import { notOffered, releaseNotes } from './releaseNotes.ts'
+import { releaseNotes } from './releaseNotes.ts'
 import { connectionDifference } from './results/compareConnections.ts'
 import { connectionResult } from './results/connections.ts'
 import { describe } from './results/describe.ts'
@@ -50,7 +50,7 @@ const form: LabForm = {
   componentOf: ({ kind }) => (kind === 'consumer' || kind === 'admin' ? kind : 'producer'),
   releases: clientReleases,
   releaseNotes,
-  notOffered,
+  notOffered: [],
   settings: connectionSettings,
   freshNode: defaultBrokerNode,
   readNodes,

@@ -13,7 +13,7 @@ export const releaseNotes: { readonly [id in ControllerReleaseId]: string } = {
   '3.9.1':
     'A voter fetches from a bootstrap node if it has no leader or its Fetch timed out (KAFKA-17030). Kafka 3.9.2 differs only in the steps of the election backoff.',
   '4.0':
-    'A follower whose fetch timer expires first becomes Prospective and asks for pre-votes (KIP-996). The epoch does not change while the other voters can fetch from the leader. The recordings are from Kafka 4.0.1.',
+    'A follower whose fetch timer expires first becomes Prospective and asks for pre-votes (KIP-996). The epoch does not change while the other voters can fetch from the leader.',
   '4.1':
     'A candidate that loses waits for its election timer, without a backoff (KAFKA-18345). A Fetch completes immediately if the high watermark has advanced (KIP-1166). UpdateRaftVoter replaces one Fetch. The follower runs a busy loop until it can send that request.',
   '4.2':
@@ -29,5 +29,4 @@ export const notOffered: LabForm['notOffered'] = [
     label: '3.3 to 3.6',
     reason: 'There are no recordings. These releases have no check-quorum, so an isolated leader never resigns.',
   },
-  { label: '3.9', reason: 'Choose 3.9.0 or 3.9.1. In 3.9.1, a voter without a leader fetches from bootstrap nodes.' },
 ]

@@ -3,7 +3,7 @@
 import { formatMillis, formatSecondsOrMillis } from '../../core/text/duration.ts'
 import { formatCount } from '../../core/text/grammar.ts'
 import { hasSysctl } from '../../kafka/kernel/edit.ts'
-import { kernelDefaults, type LinuxKernel } from '../../kafka/kernel/releases.ts'
+import { kernelName, type LinuxKernel } from '../../kafka/kernel/releases.ts'
 import { sysctlNames, sysctls, sysctlsOf } from '../../kafka/kernel/sysctls.ts'
 import { settingKeys } from '../../kafka/settings/form.ts'
 import { formerNames, settingOf } from '../../kafka/settings/settings.ts'
@@ -98,7 +98,7 @@ function kernelParts(kernel: LinuxKernel): NameParts {
     ...Object.fromEntries(
       sysctls.map((name) => [name, hasSysctl(kernel.release, name) && `${sysctlNames[name]}=${values[name]}`]),
     ),
-    linuxRange: kernelDefaults(kernel.release).label,
+    linuxRange: kernelName(kernel.release),
     linux: `Linux ${kernel.release}`,
     linuxSince: kernel.release === '6.5' ? 'Linux 6.5+' : `Linux ${kernel.release}`,
     syns: formatCount(kernel.synRetries, 'SYN retry', 'SYN retries'),

@@ -70,7 +70,8 @@ const rewordEdits = (scenario: Scenario, preset: Preset, change: LinkParams): Sc
   withCurrentWording(scenario, { preset, inherits: (variant) => !change.has(`v${variant + 1}.name`) })
 
 const checksum = (text: string): string => hex32(fnvText(FNV_START, text))
-const withChecksum = (text: string): string => `${text}.${checksum(text)}`
+/** Appends the checksum that ends a link. */
+export const withChecksum = (text: string): string => `${text}.${checksum(text)}`
 
 function encodeEdits(preset: Preset, pieces: readonly (readonly [key: string, value: string])[]): string {
   const name = `${preset.link}.${preset.revision}`

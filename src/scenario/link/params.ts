@@ -208,6 +208,8 @@ function kernelIn(key: string, take: TakeParam): unknown {
   })
   if (text === undefined) return Object.keys(further).length > 0 ? further : undefined
   if (text === 'never') return { giveUpAfter: null, ...further }
+  // A version without sysctls, such as 5.15 or 5.15.0-91-generic.
+  if (/^[^-]+\.\d+$|\d\.\d+\.\d/.test(text) && !/^[^-]+-\d+-\d+$/.test(text)) return { release: text, ...further }
   if (!text.includes('-')) return { giveUpAfter: numberOrText(text), ...further }
   const [release, synRetries, linearTimeouts] = text.split('-')
   return { release, synRetries: numberOrText(synRetries), linearTimeouts: numberOrText(linearTimeouts), ...further }

@@ -1,10 +1,11 @@
 // Parses a client's kernel from untrusted input.
 
 import { kernelDefaults } from '../../kafka/kernel/releases.ts'
-import { defaultKernel, type Keepalive, type Kernel, kernelReleases, wheelHz } from '../../kafka/kernel/types.ts'
+import { defaultKernel, type Keepalive, type Kernel, wheelHz } from '../../kafka/kernel/types.ts'
 import { type Bounds, fieldBounds } from './fields.ts'
 import { integerReader, optionalField, readIfValid } from './optional.ts'
 import { childPath, type Fields, type Reader } from './reader.ts'
+import { parseKernelVersion } from './versions.ts'
 
 const kernelFields = [
   'release',
@@ -36,10 +37,11 @@ function readFixedTimeoutKernel(fields: Fields, path: string, reader: Reader): K
 function readLinux(fields: Fields, path: string, reader: Reader): Kernel {
   const at = (key: string) => childPath(path, key)
   const { get } = fields
-  const release = reader.oneOf(get('release'), at('release'), kernelReleases) ?? defaultKernel.release
-  const synRetries = reader.integer(get('synRetries'), at('synRetries'), fieldBounds.synRetries, 6)
-  const linearTimeouts = reader.integer(get('linearTimeouts'), at('linearTimeouts'), fieldBounds.linearTimeouts, 0)
-  const { hasLinear, hasRtoMax } = kernelDefaults(release)
+  const release = reader.take(parseKernelVersion(get('release'), at('release'))) ?? defaultKernel.release
+  const { hasLinear, hasRtoMax, ...defaults } = kernelDefaults(release)
+  const [synRetries, linearTimeouts] = (['synRetries', 'linearTimeouts'] as const).map((key) =>
+    fields.has(key) ? reader.integer(get(key), at(key), fieldBounds[key], defaults[key]) : defaults[key],
+  )
   if (!hasLinear && linearTimeouts > 0)
     reader.add(
       at('linearTimeouts'),

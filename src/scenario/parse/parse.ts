@@ -13,6 +13,7 @@ import type { FaultIndexMap } from './faults.ts'
 import { fieldBounds, notInRelease, rejectionHint, settingProblem } from './fields.ts'
 import { workloadKindIn } from './optional.ts'
 import { childPath, formatChoices, Reader } from './reader.ts'
+import { parseKafkaVersion } from './versions.ts'
 import { readView } from './view.ts'
 import { readVariantWorld, readWorld } from './world.ts'
 
@@ -85,7 +86,7 @@ function readVariant(
   const fields = reader.fields(input, path, ['name', 'kafka', 'knobs', 'config', 'parked', 'world'])
   if (!fields) return undefined
   const part = (key: string) => childPath(path, key)
-  const kafka = readKafka(fields.get('kafka'), part('kafka'), lab, reader)
+  const kafka = reader.take(parseKafkaVersion(fields.get('kafka'), part('kafka'), labOf({ lab }).form))
   if (kafka === undefined || !checkClientExists(kafka, component, part('kafka'), reader)) return undefined
   const of = { kafka, component }
   const read = <T>(key: string, of: (input: unknown, path: string) => T | undefined): T | undefined =>
@@ -102,20 +103,6 @@ function readVariant(
     ...(parked && { parked }),
     ...(world && { world }),
   }
-}
-
-function readKafka(input: unknown, path: string, lab: string, reader: Reader): string | undefined {
-  const { releases, notOffered } = labOf({ lab }).form
-  const ids = releases.map(({ id }) => id)
-  if (typeof input === 'string' && input.length <= limits.nameLength) {
-    if (ids.includes(input)) return input
-    const named = notOffered.find(({ label }) => label === input)
-    if (named) {
-      reader.add(path, `Kafka ${input} is not supported. ${named.reason}`, `Use ${formatChoices(ids)}.`)
-      return undefined
-    }
-  }
-  return reader.oneOf(input, path, ids)
 }
 
 /** A client of a release. */

@@ -4,7 +4,7 @@
 
 import type { Problem } from '../../core/problem.ts'
 import { formatCount, formatList } from '../../core/text/grammar.ts'
-import { type Bounds, outOfBounds } from './fields.ts'
+import { type Bounds, outOfBounds, type Parsed } from './fields.ts'
 
 /** The own fields of an object. */
 export type Fields = { has(key: string): boolean; get(key: string): unknown }
@@ -33,6 +33,13 @@ const literal = (value: string | number | boolean): string => (typeof value === 
 /** Lists values as they are written in a file: `"stop", "pause" or "stall"`. */
 export const formatChoices = (values: readonly (string | number | boolean)[]): string =>
   formatList(values.map(literal), 'or')
+
+/** Says that an input is none of the allowed values. */
+export function describeUnknown(input: unknown): string {
+  if (input === undefined) return 'This field is missing.'
+  if (typeof input === 'string') return `${literal(excerpt(input))} is not known.`
+  return `The value cannot be ${typeof input === 'number' ? input : kindOf(input)}.`
+}
 
 /** Says where a problem is, what is wrong, and what is allowed. */
 export const describeProblem = ({ path, what, hint }: Problem): string => `${path && `${path}: `}${what} ${hint}`
@@ -146,11 +153,15 @@ export class Reader {
   oneOf<T extends string | number | boolean>(input: unknown, path: string, values: readonly T[]): T | undefined {
     const found = values.find((value) => value === input)
     if (found !== undefined) return found
-    const shown =
-      typeof input === 'string' ? literal(excerpt(input)) : typeof input === 'number' ? input : kindOf(input)
-    const what = typeof input === 'string' ? `${shown} is not known.` : `The value cannot be ${shown}.`
     const hint = values.length > 0 ? `Use ${formatChoices(values)}.` : 'Remove this entry.'
-    this.add(path, input === undefined ? 'This field is missing.' : what, hint)
+    this.add(path, describeUnknown(input), hint)
+    return undefined
+  }
+
+  /** Returns a parsed value, or reports its problem. */
+  take<T>(parsed: Parsed<T>): T | undefined {
+    if ('value' in parsed) return parsed.value
+    this.problems.push(parsed.problem)
     return undefined
   }
 

@@ -172,13 +172,15 @@ test('another release keeps what was typed for a setting that it lacks', async (
   expect(producer(1)).toEqual({ [SETUP]: 3000 })
 })
 
-test('unsupported releases are disabled, with the reason', () => {
-  const release = screen.getByRole('combobox', { name: 'Kafka release of variant A' })
-  const greyed = within(release)
-    .getAllByRole('option')
-    .filter((option) => (option as HTMLOptionElement).disabled)
-  expect(greyed.length).toBeGreaterThan(5)
-  for (const option of greyed) expect(option.title).not.toBe('')
+test('a version can be typed, and an unknown one changes nothing', async () => {
+  const release = screen.getByRole<HTMLSelectElement>('combobox', { name: 'Kafka release of variant A' })
+  const field = screen.getByRole('textbox', { name: 'Kafka version of variant A' })
+  await userEvent.type(field, 'v3.5.9{Enter}')
+  expect(screen.getByRole('alert').textContent).toContain('Kafka 3.5.9 is not known.')
+  expect(release.value).toBe('2.6')
+  await userEvent.type(field, '{Backspace}1{Enter}')
+  expect(release.value).toBe('3.5.1')
+  expect(screen.queryByText('Kafka 3.5.1 follows the recordings of 3.5.2.')).not.toBeNull()
 })
 
 test('reports a value that the new release rejects', async () => {

@@ -1,8 +1,8 @@
 // Generates valid client scenarios for property tests.
 
 import fc from 'fast-check'
-import { kernelDefaults } from '../../../src/kafka/kernel/releases.ts'
-import { kernelReleases, wheelHz } from '../../../src/kafka/kernel/types.ts'
+import { kernelDefaults, kernels } from '../../../src/kafka/kernel/releases.ts'
+import { wheelHz } from '../../../src/kafka/kernel/types.ts'
 import { clientReleases } from '../../../src/kafka/releases.ts'
 import { settingFormOf, settingInAnyRelease } from '../../../src/kafka/settings/form.ts'
 import { missingClientProblem, settingOf } from '../../../src/kafka/settings/settings.ts'
@@ -46,7 +46,7 @@ const seconds = fc.integer({ min: 1000, max: limits.kernelMs })
 const linux = fc
   .record(
     {
-      release: fc.constantFrom(...kernelReleases),
+      release: fc.constantFrom(...kernels.map(({ id }) => id), '4.18.0'),
       synRetries: fc.integer({ min: 1, max: 127 }),
       linearTimeouts: fc.nat({ max: 127 }),
       rtoMax: fc.integer({ min: 1000, max: 120_000 }),

@@ -3,12 +3,13 @@ import { formatNumber } from '../../../core/text/number.ts'
 import { dataSchedule, retransmissionTimeout } from '../../../kafka/kernel/dataSchedule.ts'
 import { changedSysctls, hasSysctl, lostSysctls, setWheel } from '../../../kafka/kernel/edit.ts'
 import { keepaliveTimeout } from '../../../kafka/kernel/keepalive.ts'
-import { defaultKernelOf, kernelDefaults, type LinuxKernel } from '../../../kafka/kernel/releases.ts'
+import { defaultKernelOf, kernelDefaults, kernelName, type LinuxKernel } from '../../../kafka/kernel/releases.ts'
 import { type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
 import { compileKernel, synScheduleOf } from '../../../kafka/kernel/timers.ts'
 import { timersOf } from '../../../kafka/kernel/timerWheel.ts'
 import { type Kernel, wheelHz } from '../../../kafka/kernel/types.ts'
 import type { FieldName } from '../../../scenario/parse/fields.ts'
+import { parseKernelVersion } from '../../../scenario/parse/versions.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { NumberControl } from '../../controls/NumberControl.tsx'
 import { Row } from '../../controls/Row.tsx'
@@ -16,6 +17,7 @@ import { type Change, edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 import { undo } from '../../state/undo.ts'
 import { kernelOf, kernelOptions, optionOf, sysctlPaths } from '../kernelOptions.ts'
+import { VersionField } from '../VersionField.tsx'
 
 /** Binds the form to a kernel in the scenario: its path, its defaults, and how to edit it. */
 export type KernelBinding = {
@@ -44,7 +46,7 @@ export function kernelSummary(kernel: Kernel): string {
   if (!('release' in kernel))
     return kernel.giveUpAfter === null ? 'never times out' : `times out after ${formatDuration(kernel.giveUpAfter)}`
   const changed = changedSysctls(kernel).length + (kernel.wheel ? 1 : 0)
-  const { label } = kernelDefaults(kernel.release)
+  const label = kernelName(kernel.release)
   return changed > 0 ? `${label}, ${changed} changed` : label
 }
 
@@ -83,13 +85,24 @@ export function KernelForm({ place }: { readonly place: KernelBinding }) {
             edit(change((before) => kernelOf(chosen, before)))
           }}
         >
-          {kernelOptions.map(([id, label]) => (
+          {kernelOptions(kernel).map(([id, label]) => (
             <option key={id} value={id}>
               {label}
             </option>
           ))}
         </select>
       </Row>
+      <VersionField
+        label={`Linux version${place.of}`}
+        example="5.15"
+        parse={(text) => parseKernelVersion(text, `${place.path}.release`)}
+        onVersion={(version) => edit(change((before) => kernelOf(version, before)))}
+      />
+      {'release' in kernel && kernelDefaults(shape).id !== shape && (
+        <p className="release-note">
+          Linux {shape} follows {kernelDefaults(shape).label}.
+        </p>
+      )}
       <DroppedSysctls place={place} />
       {'release' in kernel && <Sysctls place={place} kernel={kernel} />}
       <Schedule kernel={kernel} latency={place.latency} />

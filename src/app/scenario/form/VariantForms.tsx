@@ -11,7 +11,7 @@ import { Lazy } from '../../controls/Lazy.tsx'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 import { invalidIndexUnder } from '../../state/typing.ts'
-import { DroppedSwitches, NameField, ReleasePicker, type VariantProps } from '../VariantFields.tsx'
+import { DroppedSwitches, NameField, ReleasePicker, TypedRelease, type VariantProps } from '../VariantFields.tsx'
 
 import { overrideChipsOf, suggestedName } from './overrideChips.ts'
 import { VariantWorld } from './VariantWorld.tsx'
@@ -67,6 +67,7 @@ export function VariantForms() {
                 <Icon name="remove" />
               </button>
             </div>
+            <TypedRelease variant={variant} index={index} />
             <FieldError path={`variants.${index}.kafka`} />
             <Tools variant={variant} index={index} />
           </li>

@@ -65,7 +65,7 @@ function clientInput(scenario: Scenario, name: string): Input | undefined {
       values: mapVariants(scenario, name, (kernel, path) => ({
         path,
         value: optionOf(kernel),
-        options: kernelOptions,
+        options: kernelOptions(kernel),
       })),
       change: (variants, value) => update(name, variants, (kernel) => kernelOf(String(value), kernel)),
     }

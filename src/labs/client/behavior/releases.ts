@@ -1,6 +1,6 @@
 // Maps each release to its network behavior id, and to its producer behavior id if that differs.
 
-import { type ClientReleaseId, clientReleases } from '../../../kafka/releases.ts'
+import { type ClientReleaseId, clientReleases, listedRelease } from '../../../kafka/releases.ts'
 import type { BehaviorId } from './connections.ts'
 import type { ProducerBehaviorId } from './producer.ts'
 
@@ -11,18 +11,29 @@ const behaviorIdsByRelease: {
   '0.8.2': 'no-request-timeout',
   'kip-19-draft': 'kip-19-draft',
   '0.9': 'kip-19-shipped',
+  '0.10.0': 'client-0.10.0.1',
+  '0.10.1': 'client-0.10.1.1',
+  '0.10.2': 'client-0.10.2.2',
+  '0.11': 'client-0.11.0.3',
+  '1.0': 'client-1.0.2',
   '1.1': 'client-1.1.1',
   '2.0': 'client-2.0.1',
   '2.1': 'client-2.1.1',
+  '2.2': 'client-2.2.2',
+  '2.3': 'client-2.3.1',
   '2.4.0': 'client-2.4.0',
+  '2.4.1': ['kernel-bound', 'client-2.4.0'],
   '2.5': ['kernel-bound', 'producer-2.5.0'],
   '2.6': 'kernel-bound',
   'kip-601-draft': 'kip-601-draft',
   '2.7': 'kip-601-shipped',
   '2.8': 'client-2.8.2',
+  '3.0': 'client-3.0.2',
   '3.1': 'client-3.1.2',
   '3.2': 'client-3.1.2',
+  '3.3': 'client-3.3.2',
   '3.4': 'client-3.4.1',
+  '3.5': 'client-3.5.2',
   '3.6': 'client-3.6.2',
   '3.7': 'client-3.7.2',
   '3.8': ['current', 'producer-3.8.1'],
@@ -34,18 +45,16 @@ const behaviorIdsByRelease: {
   '4.4': 'current-4',
 }
 
-const NEWEST = 'current-4'
-
-const isSupportedRelease = (kafka: string): kafka is ClientReleaseId => clientReleases.some(({ id }) => id === kafka)
+const rowOf = (kafka: string) => behaviorIdsByRelease[listedRelease(clientReleases, kafka)?.id ?? '4.4']
 
 /** The network behavior id of a release. Falls back to the newest for an unsupported release. */
 export function behaviorIdOf(kafka: string): BehaviorId {
-  const row = isSupportedRelease(kafka) ? behaviorIdsByRelease[kafka] : NEWEST
+  const row = rowOf(kafka)
   return typeof row === 'string' ? row : row[0]
 }
 
 /** The producer behavior id of a release. Falls back to the newest for an unsupported release. */
 export function producerBehaviorIdOf(kafka: string): ProducerBehaviorId {
-  const row = isSupportedRelease(kafka) ? behaviorIdsByRelease[kafka] : NEWEST
+  const row = rowOf(kafka)
   return typeof row === 'string' ? row : row[1]
 }

@@ -2,6 +2,7 @@
 
 import type { Variant } from '../../../scenario/scenario.ts'
 import { type ClientBehavior, type LegacyBehavior, networkBehaviors } from './connections.ts'
+import { networkPatches } from './patches.ts'
 import { behaviorIdOf } from './releases.ts'
 
 /** The fields of a variant that determine its behavior. */
@@ -20,5 +21,7 @@ export const producerSwitchName = (knob: string): string | undefined =>
 export function clientBehaviorOf({ kafka, knobs = {} }: BehaviorSelection): ClientBehavior | LegacyBehavior {
   const own = Object.entries(knobs).filter(([knob]) => producerSwitchName(knob) === undefined)
   // The cast is safe: `parse` rejects switches of the other poll implementation.
-  return { ...networkBehaviors[behaviorIdOf(kafka)], ...Object.fromEntries(own) } as ClientBehavior | LegacyBehavior
+  return { ...networkBehaviors[behaviorIdOf(kafka)], ...networkPatches[kafka], ...Object.fromEntries(own) } as
+    | ClientBehavior
+    | LegacyBehavior
 }

@@ -1,5 +1,6 @@
 // Resolves a variant's producer behavior: the switches of its release plus its own overrides.
 
+import { producerPatches } from './patches.ts'
 import { type ProducerBehavior, producerBehaviors } from './producer.ts'
 import { producerBehaviorIdOf } from './releases.ts'
 import { type BehaviorSelection, producerSwitchName } from './resolveConnections.ts'
@@ -10,5 +11,5 @@ export function producerBehaviorOf({ kafka, knobs = {} }: BehaviorSelection): Pr
     const name = producerSwitchName(knob)
     return name === undefined ? [] : [[name, value] as const]
   })
-  return { ...producerBehaviors[producerBehaviorIdOf(kafka)], ...Object.fromEntries(own) }
+  return { ...producerBehaviors[producerBehaviorIdOf(kafka)], ...producerPatches[kafka], ...Object.fromEntries(own) }
 }

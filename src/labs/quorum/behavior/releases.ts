@@ -1,6 +1,6 @@
 // Maps each release to its behavior switches.
 
-import { type ControllerReleaseId, controllerReleases } from '../../../kafka/releases.ts'
+import { type ControllerReleaseId, controllerReleases, listedRelease } from '../../../kafka/releases.ts'
 import { type QuorumBehavior, type QuorumBehaviorId, quorumBehaviors } from './behavior.ts'
 
 const behaviorIdByRelease: { readonly [id in ControllerReleaseId]: QuorumBehaviorId } = {
@@ -15,9 +15,8 @@ const behaviorIdByRelease: { readonly [id in ControllerReleaseId]: QuorumBehavio
   '4.4': 'kraft-4.4',
 }
 
-const isOffered = (kafka: string): kafka is ControllerReleaseId => controllerReleases.some(({ id }) => id === kafka)
-
 /** Falls back to the newest behavior if the release is not supported. */
-const behaviorIdOf = (kafka: string): QuorumBehaviorId => (isOffered(kafka) ? behaviorIdByRelease[kafka] : 'kraft-4.4')
+const behaviorIdOf = (kafka: string): QuorumBehaviorId =>
+  behaviorIdByRelease[listedRelease(controllerReleases, kafka)?.id ?? '4.4']
 
 export const behaviorOf = (kafka: string): QuorumBehavior => quorumBehaviors[behaviorIdOf(kafka)]

@@ -1,6 +1,6 @@
 // Maps each release to the behavior of its era, and lists the exceptions.
 
-import { type PartitionReleaseId, partitionReleases } from '../../../kafka/releases.ts'
+import { listedRelease, type PartitionReleaseId, partitionReleases } from '../../../kafka/releases.ts'
 import { type ReplicationBehavior, type ReplicationBehaviorId, replicationBehaviors } from './behavior.ts'
 
 /** The type requires an entry for every release. */
@@ -43,20 +43,19 @@ const eraByRelease: { readonly [id in PartitionReleaseId]: ReplicationBehaviorId
  */
 const exceptions: { readonly [id: string]: Partial<ReplicationBehavior> } = { '1.1': { lastInSync: 'stays' } }
 
-const isOffered = (kafka: string): kafka is PartitionReleaseId => partitionReleases.some(({ id }) => id === kafka)
+const listedId = (kafka: string): PartitionReleaseId => listedRelease(partitionReleases, kafka)?.id ?? '4.4'
 
 /** The era of a release, or the newest era if the release is not offered. */
-export const behaviorIdOf = (kafka: string): ReplicationBehaviorId =>
-  isOffered(kafka) ? eraByRelease[kafka] : 'kafka-4.0-elr'
+export const behaviorIdOf = (kafka: string): ReplicationBehaviorId => eraByRelease[listedId(kafka)]
 
 /** The first release of an era. */
 export const firstReleaseOf = (era: ReplicationBehaviorId): string =>
   partitionReleases.find(({ id }) => behaviorIdOf(id) === era)?.id ?? ''
 
-export const differsFromEra = (kafka: string): boolean => Object.hasOwn(exceptions, kafka)
+export const differsFromEra = (kafka: string): boolean => Object.hasOwn(exceptions, listedId(kafka))
 
 /** The behavior of a release, including its exceptions. */
 export const replicationBehaviorOf = (kafka: string): ReplicationBehavior => ({
   ...replicationBehaviors[behaviorIdOf(kafka)],
-  ...exceptions[kafka],
+  ...exceptions[listedId(kafka)],
 })

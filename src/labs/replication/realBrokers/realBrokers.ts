@@ -1,6 +1,7 @@
 // Looks up recorded runs on three real brokers. In these runs, replica fetches were let through one at a time, and
 // brokers were killed and restarted according to a schedule.
 
+import { minorOf } from '../../../kafka/versions.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
 import { differsFromEra, replicationBehaviorOf } from '../behavior/ofRelease.ts'
@@ -70,7 +71,7 @@ const hasReleaseBehavior = (spec: PartitionSpec, kafka: string): boolean =>
   JSON.stringify(Object.entries(replicationBehaviorOf(kafka)).sort())
 
 const representsRelease = (exact: string, kafka: string): boolean =>
-  exact.startsWith(`${kafka}.`) || ![exact.replace(/\.\d+$/, ''), kafka].some(differsFromEra)
+  minorOf(exact) === minorOf(kafka) || ![exact, kafka].some(differsFromEra)
 
 /** Whether the real run covers the whole schedule. */
 export const coversSchedule = (run: RealRun, schedule: string): boolean => run.schedule === normalizeSchedule(schedule)

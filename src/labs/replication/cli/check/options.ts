@@ -1,6 +1,7 @@
 // Parses the command-line options of `check`.
 
-import { partitionReleases } from '../../../../kafka/releases.ts'
+import { listedRelease, partitionReleases } from '../../../../kafka/releases.ts'
+import { kafkaVersionIn } from '../../../../kafka/versions.ts'
 import { type ReplicationBehaviorId, replicationBehaviors } from '../../behavior/behavior.ts'
 import type { CheckInput } from '../../promises/search.ts'
 import { partitionSpecOf } from '../../scenario/compile.ts'
@@ -104,7 +105,10 @@ const eras = Object.keys(replicationBehaviors) as ReplicationBehaviorId[]
 
 /** The behavior and default settings of the era or release that --variant names. */
 function variantDefaults(options: Options): Pick<PartitionSpec, 'variant' | 'knobs' | 'config'> | undefined {
-  const asked = options.oneOf('variant', [...eras, ...partitionReleases.map(({ id }) => id)])
+  const version = kafkaVersionIn(options.text('variant') ?? '') ?? ''
+  const asked = listedRelease(partitionReleases, version)
+    ? version
+    : options.oneOf('variant', [...eras, ...partitionReleases.map(({ id }) => id)])
   if (asked === undefined) return undefined
   const variant = eras.find((era) => era === asked)
   if (variant !== undefined) return { variant, config: partitionDefaults[variant] }

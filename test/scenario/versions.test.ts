@@ -1,0 +1,117 @@
+import { spawnSync } from 'node:child_process'
+import { describe, expect, test } from 'vitest'
+import { withVersions } from '../../cli/versionOptions.ts'
+import { releaseById } from '../../src/kafka/releases.ts'
+import { missingClientProblem } from '../../src/kafka/settings/settings.ts'
+import { exactVersions, minorOf } from '../../src/kafka/versions.ts'
+import { componentOf, labOf } from '../../src/labs/lab.ts'
+import { loadEngine } from '../../src/labs/loadEngine.ts'
+import { describeReleaseBasis } from '../../src/results/releaseBasis.ts'
+import { transcript } from '../../src/results/transcript.ts'
+import { runScenario } from '../../src/runs/runScenario.ts'
+import { fromFile, toFile } from '../../src/scenario/file.ts'
+import { allPresets } from '../../src/scenario/findPreset.ts'
+import { decode, encode, withChecksum } from '../../src/scenario/link/link.ts'
+import { describeProblem } from '../../src/scenario/parse/reader.ts'
+import { parseKafkaVersion, parseKernelVersion } from '../../src/scenario/parse/versions.ts'
+import { readGolden } from '../support/golden.ts'
+
+function parsed(lab: string, input: unknown): string {
+  const result = parseKafkaVersion(input, '', labOf({ lab }).form)
+  return 'value' in result ? result.value : describeProblem(result.problem)
+}
+
+describe('Kafka versions', () => {
+  // biome-ignore format: a compact table.
+  test.each([
+    ['0.10', '0.10'], [0.1, '0.10'], [3, '3.0'], [2.8, '2.8'], ['v3.5', '3.5'], [' Kafka 3.5 ', '3.5'], ['3.5.x', '3.5'],
+    ['kafka_2.13-3.5.1', '3.5.1'], ['kafka_2.9.2-0.8.2.1.tgz', '0.8.2.1'], ['kafka-clients-3.9.0.jar', '3.9.0'],
+    ['KIP-601 draft', 'kip-601-draft'],
+  ])('%s is %s', (input, id) => expect(parsed('client', input)).toBe(id))
+
+  test.each([
+    ['client', '3.5.9', 'Kafka 3.5.9 is not known. Use 3.5.0, 3.5.1 or 3.5.2.'],
+    ['client', '3.10', 'Kafka 3.10 is not known. Use a version from 0.8.2 to 4.4'],
+    ['client', '0.8.1', 'Kafka 0.8.1 is too old for this lab.'],
+    ['client', 'newest', '"newest" is not known.'],
+    ['quorum', '3.6.1', 'no check-quorum'],
+    ['replication', '2.0.1', 'Kafka 2.0.1 is not supported.'],
+  ])('the %s lab refuses %s', (lab, input, says) => expect(parsed(lab, input)).toContain(says))
+
+  test('the client labs accept every recorded release since 0.8.2', () => {
+    const recorded: string[] = JSON.parse(readGolden('settings.json')).releases.slice(1)
+    expect(recorded.map((version) => parsed('requests', version))).toEqual(recorded)
+  })
+
+  test.each([
+    ['client', '0.10', 'recordings of 0.10.2.2.'],
+    ['client', '0.10.1.0', 'recordings of 0.10.1.1.'],
+    ['client', '2.4.0', 'recordings of 2.4.0.'],
+    ['client', '2.4', 'recordings of 2.6.0.'],
+    ['client', '3.1.0', 'recordings of 3.1.2, except for “Start of CHECKING_API_VERSIONS”.'],
+    ['requests', '4.0.1', 'recordings of 4.4.0, except for “Memory of a batch that expires in flight”.'],
+    ['quorum', '3.9.0', 'recordings of 3.9.0.'],
+    ['quorum', '3.9', 'recordings of 3.9.1.'],
+    ['replication', '1.1.0', 'rules of 1.1.'],
+  ])('in the %s lab, %s follows the %s', (lab, kafka, basis) =>
+    expect(describeReleaseBasis(labOf({ lab }), kafka)).toBe(`Kafka ${kafka} follows the ${basis}`),
+  )
+
+  const byWorkload = new Map(
+    allPresets()
+      .toReversed()
+      .map(({ scenario }) => [scenario.world.workload.kind, scenario]),
+  )
+  test.each([...byWorkload])(
+    'each release and patch release has a transcript of the workload %s',
+    async (_, preset) => {
+      const engine = await loadEngine(preset.lab)
+      const { releases } = labOf(preset).form
+      const short = { ...preset, until: Math.min(preset.until, 2000), variants: [] }
+      for (const kafka of new Set([...exactVersions, ...exactVersions.map(minorOf)])) {
+        const changed = withVersions(short, [kafka])
+        const isRefused =
+          !releaseById(kafka, releases) || !!missingClientProblem(kafka, componentOf(preset.world.workload))
+        expect('problems' in changed, kafka).toBe(isRefused)
+        if ('scenario' in changed)
+          expect(transcript(changed.scenario, runScenario(changed.scenario, engine))).toContain(`== Kafka ${kafka}\n`)
+      }
+    },
+  )
+})
+
+describe('Linux versions', () => {
+  test.each([
+    ['5.15', '5.15', 6, 0],
+    ['4.18.0-553.el8', '4.18.0', 6, 0],
+    ['5.15.0-91-generic', '5.15.0', 6, 0],
+    ['3.2', '3.2', 5, 0],
+    ['6.10', '6.10', 6, 4],
+    ['6.8.0-3-2', '6.8.0', 3, 2],
+  ])('a link with kernel=%s', (text, release, synRetries, linearTimeouts) =>
+    expect(decode(withChecksum(`c1.e.two-dead.1&kernel=${text}&v1.kafka=v3.5.1`))).toMatchObject({
+      scenario: { world: { kernel: { release, synRetries, linearTimeouts } }, variants: [{ kafka: '3.5.1' }, {}] },
+    }),
+  )
+
+  test.each(['2.4', '5.25', '22.04', 'ubuntu'])('%s is refused', (text) =>
+    expect(parseKernelVersion(text, '')).toMatchObject({ problem: { what: `"${text}" is not known.` } }),
+  )
+})
+
+test('versions survive a link, and a file that has them as numbers', () => {
+  const changed = withVersions(labOf({ lab: 'client' }).form.newScenario(), ['0.10', '3.5.1'], '3.10')
+  if ('problems' in changed) throw new Error(changed.problems[0].what)
+  expect(fromFile(toFile(changed.scenario).replace(/"(\d\.10)"/g, '$1'))).toEqual(changed)
+  expect(decode(encode(changed.scenario))).toMatchObject(changed)
+})
+
+test('the command line takes several Kafka versions and a kernel', () => {
+  const args = 'scripts/cli.mjs transcript two-dead-of-three --kafka 2.3.0 --kafka=v3.5 --kernel 4.18.0-553.el8'.split(
+    ' ',
+  )
+  const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' })
+  expect(stdout.match(/^== Kafka.*/gm)).toEqual(['== Kafka 2.3.0', '== Kafka 3.5'])
+  expect(stdout).toContain('Linux 4.18.0 (follows Linux 3.7 to 6.4)')
+  expect(stdout).toContain('Kafka 3.5 follows the recordings of 3.5.2.')
+}, 30_000)
