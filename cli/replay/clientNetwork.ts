@@ -338,13 +338,17 @@ function endDifference(
 
 const finiteOrNull = (value: number): number | null => (Number.isFinite(value) ? value : null)
 
-/** Before 0.10.2 the recorder could not read attempt counters or backoffs. */
+/** Before 0.11, a node's entry has no attempt counter or backoff. */
 export function nodeEndState(c: FinalClientState['connections'][number], behavior: ClientBehavior | undefined) {
   return {
     state: c.state,
     lastAttempt: c.lastAttempt,
     inFlight: c.inFlight,
-    ...(behavior && { failedAttempts: c.failedAttempts, reconnectBackoffMs: c.reconnectBackoff }),
+    ...(behavior &&
+      behavior.reconnectBackoff !== 'constant' && {
+        failedAttempts: c.failedAttempts,
+        reconnectBackoffMs: c.reconnectBackoff,
+      }),
     ...(behavior?.setupTimeout === 'each poll' && {
       failedConnectAttempts: c.failedConnectAttempts,
       setupTimeoutMs: finiteOrNull(c.setupTimeout),

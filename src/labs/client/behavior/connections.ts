@@ -10,9 +10,11 @@ export type ClientBehavior = {
    * How leastLoadedNode chooses. Up to 2.2, a single pass takes the first node with the fewest in-flight requests,
    * connected or not. Later releases choose among connectable nodes: the last visited (up to 2.6), the one with the
    * fewest failed attempts (KIP-601 draft), or the one with the oldest attempt (KIP-601, 2.7). The draft does not
-   * specify ties, so either the last or the first visited can win.
+   * specify ties, so either the last or the first visited can win. The single pass stops at an idle connection: always
+   * in 0.10.2, later only if no metadata update is due.
    */
   readonly nodeChoice:
+    | 'idle, or fewest in flight'
     | 'fewest in flight'
     | 'last visited'
     | 'fewest failures'
@@ -65,7 +67,7 @@ export type ClientBehavior = {
   readonly expiryExcludesThrottle: boolean
   /**
    * The order of nodes whose requests expire in the same poll and whose ids share a hash bucket: insertion order, or
-   * newest first (observed in 3.9.1 and 4.4.0).
+   * newest first (observed in 3.9.1 and 4.4.0). InFlightRequests.add then uses computeIfAbsent, which prepends.
    */
   readonly sameBucketExpiry: 'oldest first' | 'newest first'
   /**
@@ -75,6 +77,18 @@ export type ClientBehavior = {
   readonly rebootstrap: 'none' | 'no node left' | 'trigger'
   /** close(node) clears the node's cached API versions (4.0). */
   readonly closeForgetsVersions: boolean
+  /**
+   * The reconnect backoff is constant (0.10.2), has jitter but starts again with each attempt (0.11, KAFKA-6101), or
+   * grows with consecutive failures (1.0).
+   */
+  readonly reconnectBackoff: 'constant' | 'jitter only' | 'exponential'
+  /** The order in which the disconnects of one select are handled. The selector keeps them in a HashMap since 0.11. */
+  readonly disconnectOrder: 'arrival order' | 'hash order'
+  /**
+   * The client starts with version 3 of API_VERSIONS and falls back to the version that the broker names (2.4, KIP-511).
+   * Otherwise, it starts with version 2 and falls back to version 0.
+   */
+  readonly negotiatesApiVersions: boolean
 }
 
 const kernelBound: ClientBehavior = {
@@ -100,6 +114,9 @@ const kernelBound: ClientBehavior = {
   sameBucketExpiry: 'oldest first',
   rebootstrap: 'none',
   closeForgetsVersions: false,
+  reconnectBackoff: 'exponential',
+  disconnectOrder: 'hash order',
+  negotiatesApiVersions: true,
 }
 
 const client240: ClientBehavior = {
@@ -109,11 +126,22 @@ const client240: ClientBehavior = {
   tellsFatal: false,
 }
 
-const client222: ClientBehavior = { ...client240, nodeChoice: 'fewest in flight' }
+const client231: ClientBehavior = { ...client240, negotiatesApiVersions: false }
+
+const client222: ClientBehavior = { ...client231, nodeChoice: 'fewest in flight' }
 
 const client211: ClientBehavior = { ...client222, firstUpdate: 'when asked for' }
 
 const client111: ClientBehavior = { ...client211, expiresFor: 'its oldest request', cancels: 'newest first' }
+
+const client0110: ClientBehavior = { ...client111, reconnectBackoff: 'jitter only' }
+
+const client0102: ClientBehavior = {
+  ...client111,
+  nodeChoice: 'idle, or fewest in flight',
+  reconnectBackoff: 'constant',
+  disconnectOrder: 'arrival order',
+}
 
 const kip601Draft: ClientBehavior = { ...kernelBound, nodeChoice: 'fewest failures', setupTimeout: 'lazy' }
 
@@ -150,14 +178,14 @@ const current4: ClientBehavior = { ...current, rebootstrap: 'trigger', closeForg
 
 /** The behaviors by variant id, as used in recordings. */
 export const clientBehaviors = {
-  'client-0.10.2.2': client111,
-  'client-0.11.0.3': client111,
+  'client-0.10.2.2': client0102,
+  'client-0.11.0.3': client0110,
   'client-1.0.2': client111,
   'client-1.1.1': client111,
   'client-2.0.1': client211,
   'client-2.1.1': client211,
   'client-2.2.2': client222,
-  'client-2.3.1': client240,
+  'client-2.3.1': client231,
   'client-2.4.0': client240,
   'kernel-bound': kernelBound,
   'kip-601-draft': kip601Draft,
@@ -198,10 +226,10 @@ export type LegacyBehavior = {
   /** leastLoadedNode uses one offset for the client's lifetime (0.8.2), or draws a new one for each scan (0.9). */
   readonly scanOffset: 'once' | 'each scan'
   /**
-   * A response without brokers is ignored (0.8.2) or fails the update (0.9). In the second case, metadata age counts
-   * from the last success.
+   * A response without brokers fails the update. In 0.8.2, a failed update also resets the metadata age. Since 0.9,
+   * the age counts from the last success. No recorded release ignores the response.
    */
-  readonly emptyAnswer: 'ignored' | 'fails'
+  readonly emptyAnswer: 'ignored' | 'fails, resets the age' | 'fails'
   /** A request waits for the channel's handshake (0.9, with TLS and SASL). */
   readonly awaitsChannel: boolean
 }
@@ -212,7 +240,7 @@ const noRequestTimeout: LegacyBehavior = {
   backoffFrom: 'connect start',
   requestExpiry: 'none',
   scanOffset: 'once',
-  emptyAnswer: 'ignored',
+  emptyAnswer: 'fails, resets the age',
   awaitsChannel: false,
 }
 

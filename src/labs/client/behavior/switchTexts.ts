@@ -6,7 +6,7 @@ import type { ClientSwitch } from './switches.ts'
 /** The type requires an entry for every switch. */
 export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
   nodeChoice: {
-    help: 'How leastLoadedNode chooses a node for metadata. “fewest in flight” compares all nodes. The other values choose among the nodes that the client can connect to.',
+    help: 'How leastLoadedNode chooses a node for metadata. “fewest in flight” compares all nodes, and “idle” prefers a connection without requests. The other values choose among the nodes that the client can connect to.',
     source: 'NetworkClient.leastLoadedNode; KIP-601',
   },
   setupTimeout: {
@@ -89,6 +89,18 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     help: 'After a node is closed, the client starts again with the highest version of the API versions request.',
     source: 'NetworkClient.close(node)',
   },
+  reconnectBackoff: {
+    help: 'The backoff is always reconnect.backoff.ms, or grows to reconnect.backoff.max.ms. With “jitter only”, each attempt resets the failure count, so the backoff never grows (a bug).',
+    source: 'ClusterConnectionStates.connecting; KIP-144, KAFKA-6101',
+  },
+  disconnectOrder: {
+    help: 'The order in which the client handles connections that are lost in the same poll.',
+    source: 'NetworkClient.handleDisconnections',
+  },
+  negotiatesApiVersions: {
+    help: 'The client starts with version 3 of the request and falls back to the version that the broker names. Otherwise, it starts with version 2 and falls back to version 0.',
+    source: 'NetworkClient.handleApiVersionsResponse; KIP-511',
+  },
   backoffFrom: {
     help: 'reconnect.backoff.ms counts from the start of the attempt or from the disconnect. In the first case, it ends long before the kernel times out.',
     source: 'ClusterConnectionStates.disconnected; KAFKA-2459',
@@ -106,7 +118,7 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'NetworkClient.poll and send',
   },
   emptyAnswer: {
-    help: 'The response is ignored, or counts as a failed update. In the second case, the metadata age counts from the last successful update.',
+    help: 'The response is ignored, or counts as a failed update. If that resets the metadata age, a periodic update is repeated only after metadata.max.age.ms.',
     source: 'DefaultMetadataUpdater.handleResponse',
   },
   awaitsChannel: {

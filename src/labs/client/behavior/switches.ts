@@ -17,7 +17,14 @@ const booleanValues = [false, true] as const
 const clientValues: { readonly [name in ConnectionSwitch]: BehaviorSwitch<ClientBehavior[name]> } = {
   nodeChoice: {
     label: 'Node choice',
-    values: ['fewest in flight', 'last visited', 'fewest failures', 'fewest failures, first visited', 'oldest attempt'],
+    values: [
+      'idle, or fewest in flight',
+      'fewest in flight',
+      'last visited',
+      'fewest failures',
+      'fewest failures, first visited',
+      'oldest attempt',
+    ],
   },
   setupTimeout: { label: 'Setup timeout check', values: ['none', 'lazy', 'each poll'] },
   backoff: { label: 'Backoff formula', values: ['KIP-144', 'exponential', 'exponential, capped'] },
@@ -39,6 +46,9 @@ const clientValues: { readonly [name in ConnectionSwitch]: BehaviorSwitch<Client
   sameBucketExpiry: { label: 'Order of timed-out nodes', values: ['oldest first', 'newest first'] },
   rebootstrap: { label: 'Rebootstrap', values: ['none', 'no node left', 'trigger'] },
   closeForgetsVersions: { label: 'close() clears API versions', values: booleanValues },
+  reconnectBackoff: { label: 'Reconnect backoff', values: ['constant', 'jitter only', 'exponential'] },
+  disconnectOrder: { label: 'Order of disconnects', values: ['arrival order', 'hash order'] },
+  negotiatesApiVersions: { label: 'API versions request v3', values: booleanValues },
 }
 
 const legacyValues: { readonly [name in LegacySwitch]: BehaviorSwitch<LegacyBehavior[name]> } = {
@@ -46,7 +56,7 @@ const legacyValues: { readonly [name in LegacySwitch]: BehaviorSwitch<LegacyBeha
   scanOffset: { label: 'Start of the node scan', values: ['once', 'each scan'] },
   requestExpiry: { label: 'Request timeout', values: ['none', 'oldest', 'each, at its deadline'] },
   requestsGoWithPoll: { label: 'Requests wait for poll', values: booleanValues },
-  emptyAnswer: { label: 'Response without brokers', values: ['ignored', 'fails'] },
+  emptyAnswer: { label: 'Response without brokers', values: ['ignored', 'fails, resets the age', 'fails'] },
   awaitsChannel: { label: 'Requests wait for the handshake', values: booleanValues },
 }
 

@@ -3,17 +3,16 @@
 
 import { JavaHashMap } from '../../../../core/javaHashMap.ts'
 import type { Ms } from '../../../../core/time.ts'
+import type { ClientBehavior } from '../../behavior/connections.ts'
 import * as rule from '../../trace/rules.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import type { Connection, ConnectionEvent } from './connection.ts'
 import { type Api, canSendMore, type InFlightRequest } from './inFlightRequests.ts'
 import type { PollingClient } from './pollingClient.ts'
 
-/** The client's newest API_VERSIONS version. A scripted broker with a lower maximum rejects it. */
-const NEWEST_API_VERSIONS = 3
-
 /** What the exchange needs from its network client. */
 interface NegotiatingClient extends PollingClient {
+  readonly behavior: ClientBehavior
   readonly cause: number
   connection(node: number): Connection
   applyEvent(c: Connection, event: ConnectionEvent, why: number, cause: number): void
@@ -28,15 +27,18 @@ export class ApiVersions {
 
   constructor(private readonly client: NegotiatingClient) {}
 
+  /** The client's newest API_VERSIONS version. A scripted broker with a lower maximum rejects it. */
+  private newestVersion(): number {
+    return this.client.behavior.negotiatesApiVersions ? 3 : 2
+  }
+
   queueRequest(node: number): void {
-    this.versionsToFetch.set(node, NEWEST_API_VERSIONS)
+    this.versionsToFetch.set(node, this.newestVersion())
   }
 
-  cancelRequest(node: number): void {
+  /** Clears the node's pending request and its learned version. */
+  remove(node: number): void {
     this.versionsToFetch.delete(node)
-  }
-
-  forgetVersion(node: number): void {
     this.versions.delete(node)
   }
 
@@ -50,7 +52,7 @@ export class ApiVersions {
       const cause = this.client.network.channelTo(node)?.row ?? this.client.cause
       const c = this.client.connection(node)
       this.client.applyEvent(c, 'versionsQueued', rule.API_VERSIONS_QUEUED, cause)
-      const newest = this.versionsToFetch.get(node) ?? NEWEST_API_VERSIONS
+      const newest = this.versionsToFetch.get(node) ?? this.newestVersion()
       const version = Math.min(newest, this.versions.get(node) ?? newest)
       this.client.send(
         node,
@@ -68,10 +70,10 @@ export class ApiVersions {
   handleApiVersions(answer: BrokerResponse, request: InFlightRequest): void {
     const { node } = answer.channel
     if (answer.unsupported && request.version > 0) {
-      this.versionsToFetch.set(node, answer.newestVersion)
+      this.versionsToFetch.set(node, this.client.behavior.negotiatesApiVersions ? answer.newestVersion : 0)
       return
     }
-    this.versions.set(node, Math.min(answer.newestVersion, NEWEST_API_VERSIONS))
+    this.versions.set(node, Math.min(answer.newestVersion, this.newestVersion()))
     this.client.applyEvent(this.client.connection(node), 'ready', rule.NOW_READY, answer.row)
   }
 }

@@ -125,6 +125,8 @@ function firstAttempt(c: Connection, x: ConnectionContext): void {
 
 function nextAttempt(c: Connection, x: ConnectionContext): void {
   c.attemptAt = x.now
+  // KAFKA-6101: each attempt replaces the node's entry.
+  if (x.behavior.reconnectBackoff === 'jitter only') resetReconnectBackoff(c, x)
   if (c.addresses > 0) c.address = (c.address + 1) % c.addresses
   if (c.address === 0) c.addresses = 0
   resolve(c, x)

@@ -44,10 +44,11 @@ export class Connections {
     const { config } = client.world
     // Before KIP-601, the setup timeout does not grow: there is none, or it is fixed (draft).
     const setupMax = behavior.setupTimeout === 'each poll' ? config.setupTimeoutMax : config.setupTimeout
+    const reconnectMax = behavior.reconnectBackoff === 'constant' ? config.reconnectBackoff : config.reconnectBackoffMax
     this.context = {
       now: client.engine.now,
       behavior,
-      reconnect: createBackoff(config.reconnectBackoff, config.reconnectBackoffMax, behavior.backoff),
+      reconnect: createBackoff(config.reconnectBackoff, reconnectMax, behavior.backoff),
       setup: createBackoff(config.setupTimeout, setupMax, behavior.backoff),
       draw: (name, node, failures, b) => this.draw(name, node, failures, b),
       became: (c, from) => this.onStateChange(c, from),

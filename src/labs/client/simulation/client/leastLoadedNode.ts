@@ -10,6 +10,7 @@ import { type Connection, canConnect, isDisconnected, isReady } from './connecti
 export type NodeSelectionContext = {
   readonly behavior: ClientBehavior
   readonly network: { isChannelReady(node: number): boolean }
+  readonly updater: { isUpdateDue(now: Instant): boolean }
   connection(node: number): Connection
   /** Whether a request can be sent to the node now (canSendRequest). */
   sendable(node: number): boolean
@@ -24,11 +25,18 @@ export type NodeSelection = { node: number | undefined; connectionReady: boolean
 
 /** The candidate with the lowest rank is chosen. */
 const ranks: { readonly [choice in ClientBehavior['nodeChoice']]: (c: Connection, inFlight: number) => number } = {
+  'idle, or fewest in flight': (_, inFlight) => inFlight,
   'fewest in flight': (_, inFlight) => inFlight,
   'last visited': () => 0,
   'fewest failures': (c) => c.failedAttempts,
   'fewest failures, first visited': (c) => c.failedAttempts,
   'oldest attempt': (c) => c.attemptAt,
+}
+
+/** Whether an idle node is returned early. From 0.11 to 2.2, no node counts as ready while an update is due. */
+function endsSinglePass(client: NodeSelectionContext, c: Connection, now: Instant): boolean {
+  if (client.behavior.nodeChoice === 'idle, or fewest in flight') return c.state === 'READY'
+  return client.sendable(c.node) && !client.updater.isUpdateDue(now)
 }
 
 /**
@@ -45,8 +53,8 @@ export function leastLoadedNode(
   now: Instant,
 ): NodeSelection {
   const { nodeChoice } = client.behavior
-  // Single pass, up to 2.2. No node counts as ready while an update is due, so an idle node is not returned early.
-  const onePass = nodeChoice === 'fewest in flight'
+  // Single pass, up to 2.2.
+  const onePass = nodeChoice === 'fewest in flight' || nodeChoice === 'idle, or fewest in flight'
   const lastWinsTies = nodeChoice === 'last visited' || nodeChoice === 'fewest failures'
   let ready: number | undefined
   let readyInFlight = Number.POSITIVE_INFINITY
@@ -59,6 +67,7 @@ export function leastLoadedNode(
     const c = client.connection(node)
     if (isReady(c, now) && client.network.isChannelReady(node)) connectionReady = true
     const inFlight = client.inFlightTo(node)
+    if (onePass && inFlight === 0 && endsSinglePass(client, c, now)) return { node, connectionReady }
     if (!onePass && client.sendable(node)) {
       if (inFlight === 0) return { node, connectionReady: true }
       if (inFlight < readyInFlight) {

@@ -1,5 +1,5 @@
 // Models      metadata updates of a client before 0.10.2: when one is due and which node gets the request.
-// Kafka       clients/NetworkClient.maybeUpdateMetadata and leastLoadedNode, clients/Metadata (0.8.2 and 0.9.0).
+// Kafka       clients/NetworkClient.maybeUpdateMetadata and leastLoadedNode, clients/Metadata (0.8.2 to 0.10.1).
 
 import { uniformIntBelow } from '../../../../core/engine/randomSource.ts'
 import { type Instant, ms, remaining } from '../../../../core/time.ts'
@@ -49,7 +49,7 @@ export class EarlyMetadataUpdater {
   handleMetadata(answer: BrokerResponse): void {
     this.fetchInProgress = false
     if (answer.brokers.length === 0) {
-      if (this.client.behavior.emptyAnswer === 'fails') this.fail(answer.row)
+      if (this.client.behavior.emptyAnswer !== 'ignored') this.fail(answer.row)
       return
     }
     this.lastRefreshAt = this.client.callbackClock()

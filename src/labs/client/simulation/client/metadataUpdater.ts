@@ -22,6 +22,7 @@ import type { PollingClient, Wait } from './pollingClient.ts'
 
 /** The trace rule for choosing a node that is not connected yet. */
 const choiceRules: { readonly [choice in ClientBehavior['nodeChoice']]: number } = {
+  'idle, or fewest in flight': rule.CHOSEN_FEWEST_IN_FLIGHT,
   'fewest in flight': rule.CHOSEN_FEWEST_IN_FLIGHT,
   'last visited': rule.CHOSEN_LAST_VISITED,
   'fewest failures': rule.CHOSEN_FEWEST_FAILURES,

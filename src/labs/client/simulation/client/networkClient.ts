@@ -184,7 +184,7 @@ export class NetworkClient extends PollingClient {
     this.cancelInFlight(node, 'disconnected', row, undefined)
     const c = this.connection(node)
     if (c.state !== 'ABSENT') this.connections.applyEvent(c, 'removed', rule.CALLER_CLOSED, row)
-    if (this.behavior.closeForgetsVersions) this.apiVersions.forgetVersion(node)
+    if (this.behavior.closeForgetsVersions) this.apiVersions.remove(node)
   }
 
   /** pollDelayMs: the poll timeout of a caller that waits for this node, and its reason. */
@@ -247,17 +247,17 @@ export class NetworkClient extends PollingClient {
     }
   }
 
-  /** maybeThrottle; API_VERSIONS before version 2 does not throttle the client. */
+  /** maybeThrottle; API_VERSIONS before version 2 does not throttle the client. A rejection has version 0. */
   private throttle(answer: BrokerResponse, request: InFlightRequest): void {
-    if (answer.throttle === 0 || (request.api === 'API_VERSIONS' && answer.newestVersion < 2)) return
+    if (answer.throttle === 0 || answer.unsupported || (request.api === 'API_VERSIONS' && request.version < 2)) return
     const c = this.connection(answer.channel.node)
     c.throttledUntil = later(c.throttledUntil, plus(this.engine.now, answer.throttle))
     for (const other of this.inFlight.get(c.node) ?? []) other.throttle = ms(other.throttle + answer.throttle)
   }
 
   private handleDisconnections(): void {
-    // Kafka's selector stores disconnects in a HashMap, which determines their order.
-    const lost = new JavaHashMap<Disconnect>()
+    const byHash = this.behavior.disconnectOrder === 'hash order'
+    const lost = byHash ? new JavaHashMap<Disconnect>() : new Map<number, Disconnect>()
     for (const loss of this.network.disconnected) lost.set(loss.node, loss)
     for (const { node, rejected, row } of lost.values()) {
       this.processDisconnection(node, rule.DISCONNECT_SEEN, row, { outcome: 'disconnected', rejected })
@@ -331,8 +331,7 @@ export class NetworkClient extends PollingClient {
   private processDisconnection(node: number, why: number, cause: number, how: Disconnection = CONNECTION_LOST): void {
     const c = this.connection(node)
     this.applyEvent(c, 'disconnected', why, cause)
-    this.apiVersions.forgetVersion(node)
-    this.apiVersions.cancelRequest(node)
+    this.apiVersions.remove(node)
     if (how.rejected) {
       this.applyEvent(c, 'authenticationFailed', rule.AUTHENTICATION, c.row)
       this.updater.handleRejection(c.row)

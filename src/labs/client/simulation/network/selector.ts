@@ -56,7 +56,7 @@ export class Selector {
   readonly exchange: Exchange
   private readonly channels: Channel[] = []
   private readonly byNode = new Map<number, Channel>()
-  private readonly writes: ChannelWrite[] = []
+  private writes: ChannelWrite[] = []
   private arrived: BrokerResponse[] = []
   private suspended = false
 
@@ -169,7 +169,6 @@ export class Selector {
     const wrote = this.writes.length > 0
     for (const write of this.writes) {
       const { channel, request } = write
-      if (!channel.open) continue
       this.exchange.write(channel, request)
       if (request.produce?.acknowledged === false) this.written.push(write)
     }
@@ -199,7 +198,6 @@ export class Selector {
     const rest: BrokerResponse[] = []
     const handed = new Set<number>()
     for (const answer of this.arrived) {
-      if (!answer.channel.open) continue
       if (handed.has(answer.channel.id)) rest.push(answer)
       else this.deliverResponse(answer)
       handed.add(answer.channel.id)
@@ -374,7 +372,10 @@ export class Selector {
     this.wake(row)
   }
 
+  /** Unsent requests and unread responses are discarded with the channel, so they do not end the next select. */
   private removeChannel(channel: Channel): void {
+    this.writes = this.writes.filter((write) => write.channel !== channel)
+    this.arrived = this.arrived.filter((answer) => answer.channel !== channel)
     channel.open = false
     channel.ready = false
     this.byNode.delete(channel.node)
