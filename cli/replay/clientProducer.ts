@@ -75,6 +75,7 @@ export type Input = {
     argument?: number | null,
   ])[]
   readonly polls: boolean
+  readonly idempotence?: boolean
 }
 
 /** The behavior id for each recorded variant. */
@@ -176,8 +177,7 @@ export function worldOf(input: Input, id: BehaviorId, memory?: MemoryConfig): Cl
       behavior: producerBehaviors[id],
       config: {
         acknowledged: number('acks') !== 0,
-        // The recorder disables idempotence regardless of the release's default.
-        idempotent: false,
+        idempotent: input.idempotence ?? false,
         retries: number('retries'),
         linger: msOrForever(settings['linger.ms']),
         deliveryTimeout: msOrForever(settings['delivery.timeout.ms']),
@@ -194,6 +194,9 @@ export function worldOf(input: Input, id: BehaviorId, memory?: MemoryConfig): Cl
       })),
       metadataLag: ms(input.metadataLagMs),
       errors: input.errors.map(([from, to, broker, code]) => ({ from: instant(from), to: instant(to), broker, code })),
+      isNew: true,
+      // The recorder's broker ignores the topics of a request from Kafka 3.x or 4.x.
+      alwaysReportsTopic: /^(client-3|current)/.test(id),
       topicKnown: !bootstrap,
       calls: input.calls.map(callOf),
     },
@@ -216,11 +219,13 @@ const producerKinds = new Set([
   producing.FLUSHED,
   producing.FORCE,
   producing.CLOSED,
+  producing.SLEEP,
 ])
 
 /** Converts a trace to the recorder's format. */
 function eventsOf(trace: Trace, polls: boolean): Event[] {
   const events: Event[] = []
+  const repeatedRetries = repeatedRetryEvents(trace)
   const seen = metadataEventFilter()
   /** Batches drained since the last select. */
   let drained = new Set<number>()
@@ -234,10 +239,31 @@ function eventsOf(trace: Trace, polls: boolean): Event[] {
     if (rowKind === kind.POLL && !polls) continue
     const told = producerKinds.has(rowKind) ? producerEvent(trace, row, drained) : networkEvent(trace, row)
     if (told) events.push([timeOfRow(trace, row), ...told])
+    events.push(...repeatedRetries(row))
     // A rebootstrap also requests a metadata update.
     if (told?.[1] === 'rebootstrap') events.push([timeOfRow(trace, row), 'METADATA', 'requested'])
   }
   return events
+}
+
+/**
+ * The recorder logs RETRY whenever a batch is put at the front of its queue. insertInSequenceOrder takes out the earlier
+ * batches and puts them back, so they are logged again.
+ */
+function repeatedRetryEvents(trace: Trace): (row: number) => Event[] {
+  /** The BATCH row of each batch that waits for a retry. */
+  const retrying = new Map<number, number>()
+  return (row) => {
+    if (kindOf(trace, row) !== producing.BATCH) return []
+    const batch = fieldOf(trace, row, 0)
+    retrying.delete(batch)
+    if (ruleOf(trace, row).id !== 'batch-retried-in-order') return []
+    retrying.set(batch, row)
+    return [...retrying]
+      .filter(([other, at]) => other < batch && subjectOf(trace, at) === subjectOf(trace, row))
+      .sort(([a], [b]) => b - a)
+      .map(([other, at]) => [timeOfRow(trace, row), 'RETRY', other, fieldOf(trace, at, 4)])
+  }
 }
 
 const newBatchState = (trace: Trace, row: number): string => words[fieldOf(trace, row, 2)] as string

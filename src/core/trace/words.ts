@@ -148,8 +148,10 @@ const list = [
   'election',
   'backoff',
   'bootstrap',
-  // The request for a producer ID.
+  // Idempotence: the request for a producer ID, and the error for a gap in the sequence numbers.
   'INIT_PRODUCER_ID',
+  'OUT_OF_ORDER_SEQUENCE_NUMBER',
+  'OutOfOrderSequenceException',
 ] as const
 
 /** A string that a trace can contain. */

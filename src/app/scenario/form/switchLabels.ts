@@ -11,6 +11,7 @@ const valueLabels: { readonly [value: string]: string } = {
   endless: 'unlimited',
   'in turn': 'next update',
   'at once, looked through': 'separate request',
+  'at once, in full': 'full update',
   'records or mark': 'records or high watermark',
   'its own': 'Voted',
   lazy: 'when choosing a node',

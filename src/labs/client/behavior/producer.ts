@@ -38,7 +38,7 @@ export type ProducerBehavior = {
    * as full only when another is queued behind it.
    */
   readonly singleRecordFills: boolean
-  /** In 0.9.0, send() throws if the newest batch was re-enqueued for a retry and still has room (KAFKA-3594). */
+  /** In 0.9.0, send() throws if the newest batch was re-enqueued for a retry, full or not (KAFKA-3594). */
   readonly appendToRetried: 'new batch' | 'throws'
   /** A batch in retry backoff is drained anyway when another batch is ready for the same leader (0.8.2). */
   readonly drainsBackingOff: boolean
@@ -48,10 +48,10 @@ export type ProducerBehavior = {
   readonly emptyPartitionsAsk: boolean
   /**
    * Metadata for an unknown topic is requested when the next update is allowed (up to 0.10.1), or immediately. Since
-   * 2.5 it has its own request (KIP-526). After the response, another update is requested if a topic was requested in
-   * the meantime or a partition has no leader.
+   * 2.3 (`in full`), another update follows if a topic was added in the meantime or a partition has no leader. Since
+   * 2.5 (`looked through`), new topics also have their own request (KIP-526).
    */
-  readonly newTopic: 'in turn' | 'at once' | 'at once, looked through'
+  readonly newTopic: 'in turn' | 'at once' | 'at once, in full' | 'at once, looked through'
   /** flush() and close() with a timeout are available (0.9, KIP-8, KIP-15). */
   readonly boundedClose: boolean
   /**
@@ -69,6 +69,13 @@ export type ProducerBehavior = {
   readonly expiredInFlight: 'frees its memory' | 'keeps its memory'
   /** The overhead per batch. Batches have a header since message format 2 (0.11). */
   readonly batchHeader: 'none' | '61 bytes'
+  /**
+   * Where a drain starts after sequence numbers stopped the previous one: at the next index, which all nodes share, or
+   * at the same partition of that node (3.3).
+   */
+  readonly drainIndex: 'shared' | 'per node'
+  /** While the Sender waits for a node to request a producer ID from, a poll lasts at most pollDelayMs (3.9.1). */
+  readonly awaitReadyUsesPollDelay: boolean
 }
 
 const producer082: ProducerBehavior = {
@@ -91,6 +98,8 @@ const producer082: ProducerBehavior = {
   closeEndsMemoryWait: false,
   expiredInFlight: 'frees its memory',
   batchHeader: 'none',
+  drainIndex: 'shared',
+  awaitReadyUsesPollDelay: false,
 }
 
 const producer082Draft: ProducerBehavior = { ...producer082, timedOut: 'TimeoutException' }
@@ -122,9 +131,9 @@ const producer201: ProducerBehavior = { ...producer0110, aborted: 'KafkaExceptio
 
 const producer211: ProducerBehavior = { ...producer201, batchExpiry: 'delivery timeout' }
 
-const producer231: ProducerBehavior = { ...producer211, newTopic: 'at once, looked through' }
+const producer231: ProducerBehavior = { ...producer211, newTopic: 'at once, in full' }
 
-const producer250: ProducerBehavior = { ...producer231, closeEndsMemoryWait: true }
+const producer250: ProducerBehavior = { ...producer231, newTopic: 'at once, looked through', closeEndsMemoryWait: true }
 
 const producer260: ProducerBehavior = {
   ...producer250,
@@ -132,7 +141,7 @@ const producer260: ProducerBehavior = {
   memoryFull: 'BufferExhaustedException',
 }
 
-const producer332: ProducerBehavior = { ...producer260, partitions: 'lowest first' }
+const producer332: ProducerBehavior = { ...producer260, partitions: 'lowest first', drainIndex: 'per node' }
 
 const producer352: ProducerBehavior = { ...producer332, timedOut: 'TimeoutException' }
 
@@ -140,7 +149,11 @@ const producer362: ProducerBehavior = { ...producer352, leaderChangeEndsBackoff:
 
 const producer372: ProducerBehavior = { ...producer362, retryBackoff: 'exponential' }
 
-const producer392: ProducerBehavior = { ...producer372, expiredInFlight: 'keeps its memory' }
+const producer392: ProducerBehavior = {
+  ...producer372,
+  expiredInFlight: 'keeps its memory',
+  awaitReadyUsesPollDelay: true,
+}
 
 /** One id per network behavior, plus ids for releases that differ only in the producer. */
 export type ProducerBehaviorId = BehaviorId | 'producer-2.5.0' | 'producer-3.8.1'

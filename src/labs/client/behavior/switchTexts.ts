@@ -154,7 +154,7 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'ProducerBatch.isFull',
   },
   'producer.appendToRetried': {
-    help: 'If the newest batch has free space but waits for a retry, the record starts a new batch, or send() throws an exception (a bug).',
+    help: 'If the newest batch waits for a retry, the record starts a new batch, or send() throws an exception (a bug).',
     source: 'RecordAccumulator.append; KAFKA-3594',
   },
   'producer.partitions': {
@@ -162,7 +162,7 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'RecordAccumulator.ready and expiredBatches',
   },
   'producer.newTopic': {
-    help: 'The producer requests a new topic with the next allowed update, immediately, or immediately in a separate request. In the last case, a partition without a leader in the response triggers another update.',
+    help: 'The producer requests a new topic with the next allowed update, immediately, or immediately in a separate request or a full update. In the last 2 cases, a partition without a leader in the response triggers another update.',
     source: 'Metadata.requestUpdateForNewTopics; KIP-526',
   },
   'producer.emptyPartitionsAsk': {
@@ -192,6 +192,14 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
   'producer.batchHeader': {
     help: 'The size of a batch without its records. Message format 2 adds a header.',
     source: 'DefaultRecordBatch; KIP-98',
+  },
+  'producer.drainIndex': {
+    help: 'If sequence numbers hold back a batch, the next drain starts at the following partition (shared) or at the same one (per node).',
+    source: 'RecordAccumulator.drainBatchesForOneNode',
+  },
+  'producer.awaitReadyUsesPollDelay': {
+    help: 'While a new idempotent producer waits for a connection, a poll lasts no longer than the connection setup timeout.',
+    source: 'NetworkClientUtils.awaitReady',
   },
   'producer.aborted': {
     help: 'The exception that unfinished records get when close() times out.',

@@ -73,7 +73,10 @@ const producerValues: { readonly [name in ProducerSwitch]: BehaviorSwitch<Produc
   'producer.singleRecordFills': { label: '1 record can fill a batch', values: booleanValues },
   'producer.appendToRetried': { label: 'send() to a requeued batch', values: ['new batch', 'throws'] },
   'producer.partitions': { label: 'Order of partitions', values: ['highest first', 'lowest first'] },
-  'producer.newTopic': { label: 'Metadata for a new topic', values: ['in turn', 'at once', 'at once, looked through'] },
+  'producer.newTopic': {
+    label: 'Metadata for a new topic',
+    values: ['in turn', 'at once', 'at once, looked through', 'at once, in full'],
+  },
   'producer.emptyPartitionsAsk': { label: 'Empty partitions request metadata', values: booleanValues },
   'producer.zeroBlocksForEver': { label: 'A metadata timeout of 0 ms never expires', values: booleanValues },
   'producer.boundedClose': { label: 'flush() and close(timeout) exist', values: booleanValues },
@@ -87,6 +90,8 @@ const producerValues: { readonly [name in ProducerSwitch]: BehaviorSwitch<Produc
     values: ['frees its memory', 'keeps its memory'],
   },
   'producer.batchHeader': { label: 'Batch header', values: ['none', '61 bytes'] },
+  'producer.drainIndex': { label: 'Drain index', values: ['shared', 'per node'] },
+  'producer.awaitReadyUsesPollDelay': { label: 'Shorter polls for a producer ID', values: booleanValues },
   'producer.aborted': { label: 'Exception of a forced close()', values: ['IllegalStateException', 'KafkaException'] },
   'producer.notLeader': {
     label: 'Exception for error code 6',

@@ -212,6 +212,10 @@ export type ProducerWorld = {
   readonly errors: readonly ProduceError[]
   /** The client already has metadata for the topic. */
   readonly topicKnown: boolean
+  /** The producer has just been created. If it is idempotent, it has no producer ID yet. */
+  readonly isNew?: boolean
+  /** Metadata responses include the topic even if it was not requested, as in some recordings. */
+  readonly alwaysReportsTopic?: boolean
   /** Sorted by `at`. The k-th send is record k. */
   readonly calls: readonly ProducerCall[]
 }

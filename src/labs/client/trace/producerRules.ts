@@ -57,3 +57,4 @@ export const WAIT_PRODUCER_ID = rule('wait-producer-id', 'setting', 'retry.backo
 export const HELD_WITHOUT_PRODUCER_ID = rule('held-without-producer-id', 'setting', 'enable.idempotence')
 export const HELD_BY_EARLIER_BATCH = rule('held-by-earlier-batch', 'setting', 'enable.idempotence')
 export const HELD_BY_SEQUENCE = rule('held-by-sequence', 'setting', 'enable.idempotence')
+export const WAIT_BUSY = rule('wait-busy', 'client')

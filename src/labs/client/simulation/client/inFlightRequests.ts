@@ -3,13 +3,16 @@
 // Leaves out  nothing.
 
 import { elapsed, type Instant, type Ms, plus } from '../../../../core/time.ts'
+import type { Sequence } from '../producer/batch.ts'
 
-export type Api = 'METADATA' | 'API_VERSIONS' | 'USER' | 'PRODUCE'
+export type Api = 'METADATA' | 'API_VERSIONS' | 'USER' | 'PRODUCE' | 'INIT_PRODUCER_ID'
 
 /** The batches of a PRODUCE request. `acknowledged` means that a response is expected (acks is not 0). */
 export type ProducePayload = {
   readonly batches: readonly number[]
   readonly partitions: readonly number[]
+  /** Empty without idempotence. */
+  readonly sequences: readonly Sequence[]
   readonly acknowledged: boolean
 }
 

@@ -84,10 +84,15 @@ export class NetworkClient extends PollingClient {
 
   ready(node: number, cause: number): boolean {
     const { now } = this.engine
-    if (!this.updater.isUpdateDue(now) && this.sendable(node)) return true
+    if (this.isReady(node)) return true
     const c = this.connection(node)
     if (canConnect(c, now)) this.connect(node, rule.CONNECT_CALLER, cause, c.row)
     return false
+  }
+
+  /** Whether the node can take a request now. A metadata update that is due goes first. */
+  isReady(node: number): boolean {
+    return !this.updater.isUpdateDue(this.engine.now) && this.sendable(node)
   }
 
   /** canSendRequest. */
@@ -127,24 +132,15 @@ export class NetworkClient extends PollingClient {
   }
 
   sendProduce(node: number, produce: ProducePayload, why: number): number {
-    const correlation = this.nextCorrelation()
-    const { requestTimeout } = this.world.config
-    const { row } = this.connection(node)
-    this.dispatch(
-      {
-        node,
-        api: 'PRODUCE',
-        request: correlation,
-        timeout: requestTimeout,
-        version: 0,
-        produce,
-        rule: why,
-        cause: row,
-        armedBy: -1,
-      },
-      correlation,
-    )
-    return correlation
+    return this.sendForProducer(node, 'PRODUCE', why, this.connection(node).row, produce)
+  }
+
+  /** Sends a request of the Sender and returns its correlation id. */
+  sendForProducer(node: number, api: Api, why: number, cause: number, produce?: ProducePayload): number {
+    const request = this.nextCorrelation()
+    const timeout = this.world.config.requestTimeout
+    this.dispatch({ node, api, request, timeout, version: 0, produce, rule: why, cause, armedBy: -1 }, request)
+    return request
   }
 
   override metadata(): Metadata {

@@ -37,12 +37,12 @@ export type Completion = {
   readonly brokers?: readonly number[]
 }
 
-/** A candidate poll timeout, with its rule and the row that armed it. */
-export type Wait = { readonly wait: Ms; readonly rule: number; readonly armedBy: number }
+/** A candidate poll timeout, with its rule and the row that armed it. `once`: a zero timeout is no busy loop. */
+export type Wait = { readonly wait: Ms; readonly rule: number; readonly armedBy: number; readonly once?: true }
 
 /**
  * The code that polls the client. `turn` runs one iteration and returns the poll timeout, or undefined if the loop has
- * ended. `nextCallAt` is when its next call wakes up the client.
+ * ended or it sleeps. `nextCallAt` is when its next call wakes up the client.
  */
 export type Caller = {
   turn(): Wait | undefined
@@ -150,17 +150,19 @@ export abstract class PollingClient {
 
   /** Runs the caller's next iteration and the following poll, unless its loop has ended. */
   private runNextIteration(): void {
-    const { caller, engine } = this
-    const sleepsUntil = caller?.sleepsUntil?.() ?? engine.now
-    if (sleepsUntil > engine.now) {
-      this.network.suspend()
-      this.sleeping = true
-      engine.schedule(sleepsUntil, RANK_PROCESS, this.onSleepEnd, 0, 0, this.pollRow)
-      return
-    }
-    if (this.turn(this.caller as Caller)) return
+    if (this.maybeSleep() || this.turn(this.caller as Caller) || this.maybeSleep()) return
     this.selectAt = this.engine.now
     for (const { node } of this.connectionEnds()) this.network.close(node)
+  }
+
+  private maybeSleep(): boolean {
+    const { caller, engine } = this
+    const sleepsUntil = caller?.sleepsUntil?.() ?? engine.now
+    if (sleepsUntil <= engine.now) return false
+    this.network.suspend()
+    this.sleeping = true
+    engine.schedule(sleepsUntil, RANK_PROCESS, this.onSleepEnd, 0, 0, this.pollRow)
+    return true
   }
 
   /** KafkaClient.wakeup: makes the current select, or else the next one, return immediately. */
@@ -227,6 +229,7 @@ export abstract class PollingClient {
 
   /** Ends the current select because of a network event or a wakeup. */
   private wakeSelect(row: number): void {
+    if (this.sleeping) this.network.idleAt = this.engine.now
     if (this.sleeping || this.wokenAt === this.engine.now) return
     this.wokenAt = this.engine.now
     this.engine.schedule(this.engine.now, RANK_PROCESS, this.onWake, this.selectGeneration, 0, row)
@@ -241,7 +244,7 @@ export abstract class PollingClient {
     const atOnce = this.network.beginSelect() || this.wakeupPending
     this.wakeupPending = false
     // Real time passes between iterations of a busy loop. The clock of a recording does not advance.
-    const spins = timeout === 0 && !atOnce && !world.scripted && this.wouldSpin()
+    const spins = timeout === 0 && !atOnce && !caller.once && !world.scripted && this.wouldSpin()
     const full = plus(plus(now, timeout), spins ? ms(1) : timeout > 0 ? world.selectOvershoot : ms(0))
     const called = nextCallAt < full
     const wakesAt = atOnce ? now : called ? nextCallAt : full
@@ -257,7 +260,7 @@ export abstract class PollingClient {
   }
 
   /** Allocates the next correlation id. */
-  protected nextCorrelation(): number {
+  nextCorrelation(): number {
     return this.correlation++
   }
 

@@ -6,6 +6,7 @@ const apiWords: { readonly [api in Api]: number } = {
   API_VERSIONS: word('API_VERSIONS'),
   USER: word('USER'),
   PRODUCE: word('PRODUCE'),
+  INIT_PRODUCER_ID: word('INIT_PRODUCER_ID'),
 }
 
 /** The code of an API's name in the trace. */

@@ -146,15 +146,17 @@ export class Selector {
     return this.byNode.get(node)
   }
 
-  /** Selector.send: the request is written in the next select. The node must have a channel. */
+  /** Selector.send: the request is written in the next select. The channel may be lost while the caller sleeps. */
   send(node: number, request: InFlightRequest): void {
-    this.writes.push({ channel: this.byNode.get(node) as Channel, request })
+    const channel = this.byNode.get(node)
+    if (channel) this.writes.push({ channel, request })
   }
 
   /** When a packet sent now would reach the node. */
   arrivalAt(node: number): Instant {
     const { now } = this.engine
-    return plus(now, this.hosts.conditionAt(this.byNode.get(node) as Channel, now).latencyOut)
+    const channel = this.byNode.get(node)
+    return channel ? plus(now, this.hosts.conditionAt(channel, now).latencyOut) : now
   }
 
   /**
@@ -176,10 +178,11 @@ export class Selector {
     return wrote || had || this.arrived.length > 0
   }
 
-  /** Called when the client stops polling for a while. Events are kept for the next select. */
+  /** Called when the client stops polling for a while. Events are kept for the next select, unless it is scripted. */
   suspend(): void {
     this.clearResults()
-    this.suspended = true
+    this.suspended = !this.world.scripted
+    this.idleAt = this.engine.now
   }
 
   private clearResults(): void {

@@ -3,7 +3,6 @@
 //             reenqueue.
 // Leaves out  the partitioner, transactions.
 
-import { jittered } from '../../../../core/engine/randomSource.ts'
 import { happen } from '../../../../core/engine/stateMachine.ts'
 import { FOREVER, type Instant, later, type Ms, ms, NEVER, plus } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
@@ -12,7 +11,6 @@ import type { ClientWorld, ProducerWorld } from '../../compile/world.ts'
 import { BATCH, HELD } from '../../trace/producerEvents.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
-import { type Backoff, createBackoff, nominalBackoff } from '../client/backoff.ts'
 import type { PollingClient, Wait } from '../client/pollingClient.ts'
 import {
   type Batch,
@@ -29,6 +27,8 @@ import {
   waitedTimeMs,
 } from './batch.ts'
 import type { ProducerMemory } from './memory.ts'
+import { RetryBackoff } from './retryBackoff.ts'
+import { Sequences } from './sequences.ts'
 import type { TopicMetadata } from './topicMetadata.ts'
 
 const stateWords: { readonly [state in BatchState | 'ABSENT']: number } = {
@@ -54,6 +54,7 @@ export type ReadyCheckResult = {
 export class Accumulator {
   /** All incomplete batches, in order of creation. */
   readonly incomplete = new Set<Batch>()
+  readonly sequences: Sequences | undefined
   readonly muted = new Set<number>()
   /** Whether close() was called, and the number of flushes in progress. Either one disables lingering. */
   closed = false
@@ -62,9 +63,7 @@ export class Accumulator {
   private readonly queues: Batch[][]
   private readonly order: readonly number[]
   private readonly expiryConfig: ExpiryConfig
-  private readonly backoff: Backoff
-  /** Backoffs cached until the next retry. Used only if `world.metadata.draws` is `once`. */
-  private cachedDraws = new Map<number, number>()
+  private readonly backoff: RetryBackoff
   private readonly drainFrom = new Map<number, number>()
   /** The last reason that each batch was held back (rule and node), and the batches held back in this iteration. */
   private readonly heldBy = new Map<Batch, { readonly why: number; readonly node: number }>()
@@ -88,9 +87,8 @@ export class Accumulator {
     this.queues = ascending.map(() => [])
     this.order = behavior.partitions === 'lowest first' ? ascending : ascending.toReversed()
     this.expiryConfig = { ...producer.config, requestTimeout: config.requestTimeout, retryBackoff: config.retryBackoff }
-    const grows = behavior.retryBackoff === 'exponential'
-    const max = grows ? config.retryBackoffMax : config.retryBackoff
-    this.backoff = createBackoff(config.retryBackoff, max, grows ? 'exponential, capped' : 'exponential')
+    this.backoff = new RetryBackoff(client, behavior)
+    this.sequences = producer.config.idempotent ? new Sequences(partitions) : undefined
     this.context = { now: client.engine.now, became: (batch, from) => this.onStateChange(batch, from) }
   }
 
@@ -100,10 +98,9 @@ export class Accumulator {
     return newest?.state === 'OPEN' && this.hasRoom(newest) ? newest : undefined
   }
 
-  /** Whether the newest batch was re-enqueued for a retry and appears to have room (KAFKA-3594). */
+  /** Whether the newest batch was re-enqueued for a retry, full or not (KAFKA-3594). */
   wouldAppendToRetried(partition: number): boolean {
-    const newest = this.queues[partition]?.at(-1)
-    return newest?.state === 'RETRYING' && this.hasRoom(newest)
+    return this.queues[partition]?.at(-1)?.state === 'RETRYING'
   }
 
   /**
@@ -122,6 +119,17 @@ export class Accumulator {
 
   get hasUndrained(): boolean {
     return this.queues.some((queue) => queue.length > 0)
+  }
+
+  /** The first batch of each partition. */
+  get firstBatches(): Batch[] {
+    return this.queues.flatMap(([batch]) => batch ?? [])
+  }
+
+  /** The time until a backoff can end, among the batches that sequence numbers do not hold back. */
+  earliestBackoffEnd(): Ms {
+    const free = this.firstBatches.filter((batch) => !this.sequences?.obstacleOf(batch))
+    return free.reduce((least, batch) => ms(Math.min(least, this.backoff.earliestEnd(batch))), FOREVER)
   }
 
   /** RecordAccumulator.ready. */
@@ -155,7 +163,7 @@ export class Accumulator {
     if (leader === undefined) this.hold(batch, producing.HELD_WITHOUT_LEADER, this.client.lastMetadataRow())
     else if (this.muted.has(batch.partition)) this.hold(batch, producing.HELD_BY_ORDER, batch.row)
     else if (!nodes.has(leader)) {
-      const length = backingOff ? this.retryBackoff(batch.attempts) : linger
+      const length = backingOff ? this.backoff.draw(batch.attempts) : linger
       const goes = waitedFor >= length || this.isFull(batch) || this.skipsLinger
       if (goes && !backingOff) nodes.add(leader)
       else {
@@ -172,16 +180,21 @@ export class Accumulator {
     return this.closed || this.flushes > 0 || this.memory?.hasWaiters === true
   }
 
-  /** drain: takes the first batch of each partition that the node leads, except batches in backoff. */
+  /**
+   * drain: takes the first batch of each partition that the node leads, except batches in backoff. It stops at a batch
+   * that sequence numbers hold back. Only then does it matter where the next drain starts.
+   */
   drain(node: number): Batch[] {
     const drained: Batch[] = []
     const led = this.queues
       .flatMap((_, partition) => (this.topic.leader(partition) === node ? [partition] : []))
       .reverse()
-    const from = (this.drainFrom.get(node) ?? 0) % Math.max(led.length, 1)
+    const isShared = this.sequences && this.producer.behavior.drainIndex === 'shared'
+    const key = isShared ? NONE : node
+    const from = (this.drainFrom.get(key) ?? 0) % Math.max(led.length, 1)
     for (let i = 0; i < led.length; i++) {
       const index = (from + i) % led.length
-      this.drainFrom.set(node, index)
+      this.drainFrom.set(key, isShared ? (index + 1) % led.length : index)
       const partition = led[index] as number
       const queue = this.queueOf(partition)
       const batch = queue[0]
@@ -189,6 +202,12 @@ export class Accumulator {
       const changed = this.leaderChanged(batch)
       const backsOff = this.shouldBackOff(batch, changed, waitedTimeMs(batch, this.client.engine.now))
       if (backsOff && !this.producer.behavior.drainsBackingOff) continue
+      const obstacle = this.sequences?.obstacleOf(batch)
+      if (obstacle) {
+        this.hold(batch, obstacle.why, obstacle.cause)
+        break
+      }
+      this.sequences?.drained(batch)
       queue.shift()
       drained.push(batch)
     }
@@ -254,7 +273,7 @@ export class Accumulator {
     const later = queue.findIndex(({ number }) => number > batch.number)
     if (!idempotent) queue.unshift(batch)
     else queue.splice(later < 0 ? queue.length : later, 0, batch)
-    this.cachedDraws.clear()
+    this.backoff.clearDraws()
   }
 
   /** abortIncompleteBatches: empties all queues. */
@@ -327,7 +346,7 @@ export class Accumulator {
       batch.state === 'OPEN'
         ? batch.createdAt + linger
         : batch.state === 'RETRYING'
-          ? batch.lastAttemptAt + Math.floor(nominalBackoff(this.backoff, batch.attempts - 1))
+          ? batch.lastAttemptAt + Math.floor(this.backoff.nominal(batch.attempts))
           : NEVER,
     )
     tracing.writer.field(batch.attempts)
@@ -368,21 +387,7 @@ export class Accumulator {
   }
 
   private shouldBackOff({ attempts }: Batch, leaderHasChanged: boolean, waitedFor: number): boolean {
-    const waits = attempts > 0 && waitedFor < this.retryBackoff(attempts)
+    const waits = attempts > 0 && waitedFor < this.backoff.draw(attempts)
     return waits && !leaderHasChanged
-  }
-
-  /** The retry backoff after a number of attempts. It is drawn again at every check (3.7). */
-  private retryBackoff(attempts: number): Ms {
-    const { backoff: b, client } = this
-    if (b.exponentMax === 0) return ms(b.initial)
-    const failures = attempts - 1
-    const kept = this.world.metadata.draws === 'once' ? this.cachedDraws.get(failures) : undefined
-    if (kept !== undefined) return ms(kept)
-    const argument = nominalBackoff(b, failures)
-    const value = client.random.draw(client.engine.now, word('retry'), 0, failures, argument, jittered, b.cap)
-    client.recordDraw('retry', NONE, failures, Math.floor(argument), value)
-    this.cachedDraws.set(failures, value)
-    return ms(value)
   }
 }

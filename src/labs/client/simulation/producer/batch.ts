@@ -1,7 +1,7 @@
 // Models      a batch of records for one partition: its state, attempts and timestamps.
 // Kafka       producer/internals/ProducerBatch (RecordBatch before 0.11). Sender and RecordAccumulator trigger the
 //             transitions.
-// Leaves out  sizes in bytes, compression, splitting, sequence numbers.
+// Leaves out  sizes in bytes, compression, splitting.
 
 import type { Rules } from '../../../../core/engine/stateMachine.ts'
 import { elapsed, type Instant, later, type Ms, NEVER, plus } from '../../../../core/time.ts'
@@ -12,6 +12,9 @@ import type { ClientConfig, ProducerConfig } from '../../compile/world.ts'
 export type BatchState = 'OPEN' | 'IN_FLIGHT' | 'RETRYING' | 'SUCCEEDED' | 'FAILED' | 'ABORTED'
 export type BatchEvent = 'drained' | 'reenqueued' | 'succeeded' | 'failed' | 'aborted'
 
+/** The producer epoch and the sequence number of a batch. */
+export type Sequence = { readonly epoch: number; readonly number: number }
+
 export type Batch = {
   readonly number: number
   readonly partition: number
@@ -20,6 +23,8 @@ export type Batch = {
   readonly records: number[]
   state: BatchState
   attempts: number
+  /** Assigned when an idempotent producer first drains the batch. */
+  sequence: Sequence | undefined
   /** When the batch was created or last re-enqueued. ready() measures the wait from this time. */
   lastAttemptAt: Instant
   lastAppendAt: Instant
@@ -43,6 +48,7 @@ export const newBatch = (number: number, partition: number, now: Instant): Batch
   records: [],
   state: 'OPEN',
   attempts: 0,
+  sequence: undefined,
   lastAttemptAt: now,
   lastAppendAt: now,
   leaderEpoch: -1,

@@ -4,7 +4,7 @@
 // Leaves out  interceptors, serializers, the partitioner.
 
 import { type Engine, RANK_CALLS, RANK_NETWORK } from '../../../../core/engine/engine.ts'
-import { type Instant, NEVER, plus } from '../../../../core/time.ts'
+import { type Instant, NEVER, plus, START } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
 import { type Word, word } from '../../../../core/trace/words.ts'
 import type { ClientWorld, ProducerCall, ProducerWorld } from '../../compile/world.ts'
@@ -21,6 +21,7 @@ import {
 } from '../../trace/producerEvents.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
+import { NetworkClient } from '../client/networkClient.ts'
 import type { Caller, Completion, PollingClient, Wait } from '../client/pollingClient.ts'
 import type { ChannelWrite } from '../network/selector.ts'
 import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
@@ -28,6 +29,7 @@ import { Accumulator } from './accumulator.ts'
 import type { Batch } from './batch.ts'
 import { type PendingSend, ProducerMemory } from './memory.ts'
 import { Partitions } from './partitions.ts'
+import { ProducerIdRequest } from './producerId.ts'
 import { Sender } from './sender.ts'
 import { TopicMetadata } from './topicMetadata.ts'
 
@@ -51,6 +53,8 @@ export class Producer implements Caller {
 
   private readonly accumulator: Accumulator
   private readonly sender: Sender
+  /** Defined until a new idempotent producer has its ID. */
+  private idRequest: ProducerIdRequest | undefined
   private readonly topic: TopicMetadata
   private readonly memory: ProducerMemory | undefined
   /** The calls waiting for metadata, in order, and the total number that have waited. */
@@ -87,6 +91,8 @@ export class Producer implements Caller {
     this.memory = producer.memory && new ProducerMemory(producer.memory, producer.behavior, engine, tracing, this)
     this.accumulator = new Accumulator(client, world, producer, this.topic, this.memory)
     this.sender = new Sender(client, world, producer, this.accumulator, this.topic, this)
+    if (producer.config.idempotent && producer.isNew && client instanceof NetworkClient)
+      this.idRequest = new ProducerIdRequest(client, producer.behavior)
     const onCall = engine.on((nth, _, cause) => this.call(producer.calls[nth] as ProducerCall, cause))
     this.onMaxBlock = engine.on((nth, _, cause) => this.handleMetadataTimeout(nth, cause))
     this.onForce = engine.on((_a, _b, cause) => this.forceClose(cause))
@@ -105,14 +111,24 @@ export class Producer implements Caller {
     this.updatedRow = cause
   }
 
-  /** One iteration of Sender.run. Returns undefined when the loop ends. */
+  /** Runs Sender.run up to its next poll. Returns undefined if the thread sleeps first or the loop ends. */
   turn(): Wait | undefined {
+    // Blocked calls have their own threads. In a recording, they resume only once the producer has its ID.
+    if (this.idRequest && !this.client.world.scripted) this.resumeBlockedCalls()
+    // Not even a forced close() interrupts an iteration.
+    const step = this.idRequest?.resume()
+    if (step) return step === 'sleep' ? undefined : step
     if (this.shouldStop()) {
       this.end()
       return undefined
     }
+    if (this.idRequest && !this.idRequest.isLost) return this.idRequest.start()
     this.resumeBlockedCalls()
-    return this.sender.runOnce()
+    return this.sender.runOnce(this.idRequest === undefined)
+  }
+
+  sleepsUntil(): Instant {
+    return this.idRequest?.sleepsUntil ?? START
   }
 
   nextCallAt(): Instant {
@@ -124,7 +140,8 @@ export class Producer implements Caller {
   }
 
   completed(completion: Completion, row: number): void {
-    this.sender.completed(completion, row)
+    if (!this.idRequest) this.sender.completed(completion, row)
+    else if (this.idRequest.completed(completion, row)) this.idRequest = undefined
   }
 
   written(writes: readonly ChannelWrite[]): void {
@@ -206,8 +223,8 @@ export class Producer implements Caller {
   }
 
   private requestTopicMetadata(cause: number): void {
-    this.topic.added = true
     this.topic.requestUpdate(rule.UPDATE_REQUESTED, cause)
+    this.topic.added = true
     this.client.wakeup(cause)
   }
 
@@ -236,6 +253,8 @@ export class Producer implements Caller {
     const row = writer.row(this.engine.now, this.tracing.partition(partition), APPEND, rule.NO_RULE, cause, -1)
     writer.field(record)
     writer.field(batch.number)
+    if (this.idRequest && this.accumulator.firstBatches.includes(batch))
+      this.accumulator.hold(batch, producing.HELD_WITHOUT_PRODUCER_ID, this.idRequest.row)
     if (wakes) this.client.wakeup(row)
   }
 

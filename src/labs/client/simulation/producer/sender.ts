@@ -1,7 +1,6 @@
 // Models      the producer's I/O thread: the steps of each iteration in Kafka's order, and response handling.
 // Kafka       producer/internals/Sender: runOnce, sendProducerData, completeBatch, canRetry, failBatch.
-// Leaves out  for idempotence: InitProducerId, the limit of one retry in flight, unresolved sequences.
-//             Also transactions, batch splitting, node latency statistics.
+// Leaves out  transactions, batch splitting, node latency statistics.
 
 import { type Instant, ms, NEVER, remaining } from '../../../../core/time.ts'
 import { NONE } from '../../../../core/trace/eventKinds.ts'
@@ -12,6 +11,8 @@ import * as rule from '../../trace/rules.ts'
 import type { Completion, PollingClient, Wait } from '../client/pollingClient.ts'
 import type { Accumulator } from './accumulator.ts'
 import { type Batch, isDone } from './batch.ts'
+import { busyLoopWait } from './busyLoop.ts'
+import { OUT_OF_ORDER } from './partitions.ts'
 import type { TopicMetadata } from './topicMetadata.ts'
 
 /** How the Sender handles an error. `name` is its name in the protocol. */
@@ -38,6 +39,7 @@ const failures: { readonly [code: number]: Failure } = {
   7: failure('REQUEST_TIMED_OUT', 'TimeoutException', true),
   17: failure('INVALID_TOPIC_EXCEPTION', 'InvalidTopicException', false),
   19: failure('NOT_ENOUGH_REPLICAS', 'NotEnoughReplicasException', true),
+  [OUT_OF_ORDER]: failure('OUT_OF_ORDER_SEQUENCE_NUMBER', 'OutOfOrderSequenceException', true),
 }
 
 /** The not-leader error, with its names before and since 2.6. */
@@ -45,6 +47,8 @@ const notLeader = {
   NotLeaderForPartitionException: failure('NOT_LEADER_FOR_PARTITION', 'NotLeaderForPartitionException', true, true),
   NotLeaderOrFollowerException: failure('NOT_LEADER_OR_FOLLOWER', 'NotLeaderOrFollowerException', true, true),
 }
+
+const NO_WAIT: Wait = { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: -1 }
 
 /** Receives the outcome of each batch. */
 export type BatchListener = {
@@ -56,6 +60,8 @@ export class Sender {
   /** Unexpired in-flight batches by partition, in send order (KIP-91). */
   private readonly inFlightBatches = new Map<number, Batch[]>()
   private readonly guaranteeMessageOrder: boolean
+  /** The consecutive iterations at `at` in which a node was ready but no batch was drained or expired. */
+  private idle = { at: NEVER, iterations: 0 }
 
   constructor(
     private readonly client: PollingClient,
@@ -69,8 +75,10 @@ export class Sender {
   }
 
   /** Runs one iteration up to its poll. Returns the poll timeout and its reason. */
-  runOnce(): Wait {
+  runOnce(canDrain: boolean): Wait {
     const { accumulator } = this
+    accumulator.sequences?.resolve()
+    const incomplete = accumulator.incomplete.size
     const found = accumulator.ready()
     if (found.leaderUnknown) this.topic.requestUpdate(producing.LEADER_UNKNOWN, this.client.lastMetadataRow())
     let least = found.wait
@@ -83,13 +91,30 @@ export class Sender {
         if (delay.wait < least.wait) least = delay
       }
     }
-    const drained = ready.map((node) => ({ node, batches: this.drain(node) }))
+    const drained = ready.map((node) => ({ node, batches: canDrain ? this.drain(node) : [] }))
     const expiry = this.expire()
     const untilExpiry = remaining(expiry.at, this.client.engine.now)
     if (untilExpiry < least.wait) least = { wait: untilExpiry, rule: producing.WAIT_DELIVERY, armedBy: expiry.row }
     for (const { node, batches } of drained.sort((a, b) => a.node - b.node))
       if (batches.length > 0) this.send(node, batches)
-    return ready.length > 0 ? { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: -1 } : least
+    if (ready.length === 0) return least
+    const isIdle = accumulator.incomplete.size === incomplete && drained.every(({ batches }) => batches.length === 0)
+    return isIdle && this.isHeldBySequence() && !this.world.scripted ? this.busyWait(least) : NO_WAIT
+  }
+
+  private isHeldBySequence(): boolean {
+    const { sequences, firstBatches } = this.accumulator
+    return firstBatches.some((batch) => sequences?.obstacleOf(batch))
+  }
+
+  /** The poll of an idle iteration. A shared drain index moves on, so every partition gets its turn first. */
+  private busyWait(least: Wait): Wait {
+    const { client, producer } = this
+    const { now } = client.engine
+    this.idle = { at: now, iterations: this.idle.at === now ? this.idle.iterations + 1 : 1 }
+    if (producer.behavior.drainIndex === 'shared' && this.idle.iterations < producer.partitions)
+      return { ...NO_WAIT, once: true }
+    return busyLoopWait(client, ms(Math.min(least.wait, this.accumulator.earliestBackoffEnd())))
   }
 
   /** Handles a completed PRODUCE request. */
@@ -100,7 +125,10 @@ export class Sender {
     batches.forEach((batch, i) => {
       const failed = this.failureOf(outcome, codes?.[i] ?? 0)
       if (failed) this.retryOrFail(batch, failed, cause)
-      else this.finish(batch, 'succeeded', 'ok', rule.RESPONSE_HANDLED, cause)
+      else {
+        this.accumulator.sequences?.acknowledged(batch)
+        this.finish(batch, 'succeeded', 'ok', rule.RESPONSE_HANDLED, cause)
+      }
       // A batch that expired in flight may still hold its memory.
       if (isDone(batch)) this.accumulator.free(batch, cause)
       if (this.guaranteeMessageOrder) this.accumulator.muted.delete(batch.partition)
@@ -142,8 +170,10 @@ export class Sender {
       this.producer.behavior.batchExpiry === 'delivery timeout'
         ? producing.BATCH_EXPIRED
         : producing.BATCH_EXPIRED_UNSENT
-    for (const batch of [...accumulator.removeExpired(), ...inFlight])
+    for (const batch of [...accumulator.removeExpired(), ...inFlight]) {
+      accumulator.sequences?.expired(batch)
       this.finish(batch, 'failed', 'TimeoutException', why, batch.row, batch.openedRow)
+    }
     accumulator.findNextExpiry(next)
     return next
   }
@@ -153,10 +183,12 @@ export class Sender {
     const produce = {
       batches: batches.map(({ number }) => number),
       partitions: batches.map(({ partition }) => partition),
+      sequences: batches.flatMap(({ sequence }) => sequence ?? []),
       acknowledged: this.producer.config.acknowledged,
     }
     const correlation = this.client.sendProduce(node, produce, producing.PRODUCE_SENT)
     this.inFlight.set(correlation, batches)
+    this.idle.iterations = 0
   }
 
   /** The name of an error code. */
@@ -177,7 +209,9 @@ export class Sender {
 
   private retryOrFail(batch: Batch, failed: Failure, cause: number): void {
     const { accumulator } = this
+    const isOutOfOrder = failed === failures[OUT_OF_ORDER]
     if (this.canRetry(batch, failed)) {
+      if (isOutOfOrder) accumulator.sequences?.outOfOrder(batch)
       this.removeInFlightBatch(batch)
       accumulator.reenqueue(batch, this.client.callbackClock(), cause)
     } else {
@@ -186,6 +220,9 @@ export class Sender {
         : accumulator.hasReachedDeliveryTimeout(batch)
           ? producing.BATCH_EXPIRED
           : producing.RETRIES_EXHAUSTED
+      // After the last retry, the broker may have the batch, so its sequence number stays in use.
+      const leavesGap = isOutOfOrder || batch.attempts < this.producer.config.retries
+      if (!isDone(batch)) accumulator.sequences?.failed(batch, leavesGap)
       this.finish(batch, 'failed', failed.class, why, cause)
     }
     if (failed.asksForUpdate) this.client.askForUpdate(false, producing.ERROR_ASKS_FOR_UPDATE, cause)

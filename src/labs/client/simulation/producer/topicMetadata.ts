@@ -58,23 +58,22 @@ export class TopicMetadata {
   }
 
   /**
-   * requestUpdateForTopic: skips the backoff if no response has included the topic yet. Otherwise calls requestUpdate.
+   * requestUpdateForTopic: skips the backoff for a new topic, and calls requestUpdate for any other. With partial
+   * updates, a topic is new until a response includes it. Without them, it is new only until it is added.
    */
   requestUpdate(why: number, cause: number): void {
     const { client } = this
     const { newTopic } = this.producer.behavior
     const metadata = client.metadata()
-    if (metadata === undefined || this.lastSeenEpochs || newTopic === 'in turn') {
+    const isNew = this.hasPartialUpdates ? this.lastSeenEpochs === undefined : !this.added
+    if (metadata === undefined || !isNew || newTopic === 'in turn') {
       client.askForUpdate(false, why, cause)
       return
     }
     metadata.lastRefreshAt = Number.NEGATIVE_INFINITY as Instant
     metadata.equivalent = 0
-    if (newTopic === 'at once') metadata.requested = true
-    else {
-      metadata.partial = true
-      this.requestVersion++
-    }
+    metadata[this.hasPartialUpdates ? 'partial' : 'requested'] = true
+    if (this.checksResponse) this.requestVersion++
     client.tellMetadata('requested', why, cause, Number.POSITIVE_INFINITY, [])
   }
 
@@ -103,16 +102,17 @@ export class TopicMetadata {
 
   /**
    * Called after a response is handled. Requests another update if a partition has no leader or the topic was requested
-   * again in the meantime.
+   * again in the meantime. A partial update leaves a request for a full one pending.
    */
   onResponseHandled(): void {
     const { client } = this
     const metadata = client.metadata()
-    if (metadata && this.requestVersion > this.sentRequestVersion) {
-      metadata.partial = true
+    if (metadata === undefined) return
+    const isOutdated = this.requestVersion > this.sentRequestVersion
+    if (isOutdated) metadata[this.hasPartialUpdates ? 'partial' : 'requested'] = true
+    if (isOutdated || metadata.requested)
       client.tellMetadata('requested', producing.UPDATE_INCOMPLETE, metadata.row, Number.POSITIVE_INFINITY, [])
-    } else if (this.needsLeaderUpdate())
-      client.askForUpdate(false, producing.UPDATE_INCOMPLETE, client.lastMetadataRow())
+    else if (this.needsLeaderUpdate()) client.askForUpdate(false, producing.UPDATE_INCOMPLETE, client.lastMetadataRow())
   }
 
   /** A rebootstrap clears the leaders and the topic id, so the next response counts as new. */
@@ -123,7 +123,14 @@ export class TopicMetadata {
 
   /** LEADER_NOT_AVAILABLE for a partition triggers another update (2.3). */
   private needsLeaderUpdate(): boolean {
-    const { newTopic } = this.producer.behavior
-    return newTopic === 'at once, looked through' && (this.current?.leaders.includes(undefined) ?? false)
+    return this.checksResponse && (this.current?.leaders.includes(undefined) ?? false)
+  }
+
+  private get hasPartialUpdates(): boolean {
+    return this.producer.behavior.newTopic === 'at once, looked through'
+  }
+
+  private get checksResponse(): boolean {
+    return this.hasPartialUpdates || this.producer.behavior.newTopic === 'at once, in full'
   }
 }
