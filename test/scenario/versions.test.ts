@@ -57,14 +57,10 @@ describe('Kafka versions', () => {
     expect(describeReleaseBasis(labOf({ lab }), kafka)).toBe(`Kafka ${kafka} follows the ${basis}`),
   )
 
-  const byWorkload = new Map(
-    allPresets()
-      .toReversed()
-      .map(({ scenario }) => [scenario.world.workload.kind, scenario]),
-  )
-  test.each([...byWorkload])(
+  test.each(['send', 'produce', 'consumer', 'admin', 'quorum', 'replication'])(
     'each release and patch release has a transcript of the workload %s',
-    async (_, preset) => {
+    async (kind) => {
+      const [{ scenario: preset }] = allPresets().filter(({ scenario }) => scenario.world.workload.kind === kind)
       const engine = await loadEngine(preset.lab)
       const { releases } = labOf(preset).form
       const short = { ...preset, until: Math.min(preset.until, 2000), variants: [] }

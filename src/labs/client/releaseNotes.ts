@@ -13,23 +13,21 @@ export const releaseNotes: { readonly [id in ClientReleaseId]: string } = {
   '0.10.0':
     'Batch expiry counts from the last append. A limit of 1 in-flight request preserves the order of batches. send() no longer throws while a batch waits for a retry (KAFKA-3594). Only the producer is recorded.',
   '0.10.1':
-    'The default request.timeout.ms of the consumer is 305 s instead of 40 s (KIP-62). Only the producer is recorded.',
+    'A partition without a leader triggers a metadata update only if it has a batch. The default request.timeout.ms of the consumer is 305 s instead of 40 s (KIP-62). Only the producer is recorded.',
   '0.10.2':
     'The client requests API versions before a connection is READY. It connects to 1 node at a time for metadata (KAFKA-4024). Only the producer is recorded.',
   '0.11':
     'This release adds the admin client, enable.idempotence and reconnect.backoff.max.ms (KIP-144). The backoff does not grow yet, because each attempt resets it. Only the producer is recorded.',
   '1.0': 'The reconnect backoff grows with each failed attempt (KAFKA-6101). Only the producer is recorded.',
-  '1.1':
-    'The client has the same timeouts as in 1.0. It prefers an untried node to a busy connected one. Only the producer is recorded.',
+  '1.1': 'The client behaves as in 1.0. Only the producer is recorded.',
   '2.0':
     'A connection closes when any of its requests times out. Its batches are requeued oldest first. Only the producer is recorded.',
   '2.1':
     'delivery.timeout.ms limits all attempts to send a record, and retries are unlimited by default (KIP-91). Only the producer is recorded.',
-  '2.2': 'The client has the same timeouts as in 2.1. Only the producer is recorded.',
+  '2.2': 'The client requests its first metadata even if no caller needs it. Only the producer is recorded.',
   '2.3':
     'The client prefers a ready node, then a connecting one, then the last available node that it visits (KAFKA-8275, KAFKA-8376).',
-  '2.4.0':
-    'The client chooses nodes as in 2.3. This is the last release whose first metadata request waits for retry.backoff.ms.',
+  '2.4.0': 'The client falls back to the version of API_VERSIONS that the broker names (KIP-511).',
   '2.4.1':
     'The first poll requests metadata. A connection that is lost while an update is due counts as a failed update.',
   '2.5':
@@ -53,7 +51,8 @@ export const releaseNotes: { readonly [id in ClientReleaseId]: string } = {
     'Since 3.6.1, a batch skips its backoff if the leader has changed (KAFKA-15415). Since 3.6.2, the client skips the address that it tried last (KAFKA-15817).',
   '3.7': 'retry.backoff.ms grows to retry.backoff.max.ms (KIP-580). Jitter no longer makes a wait exceed its maximum.',
   '3.8': 'A client with no available broker can return to its bootstrap servers (KIP-899). This is off by default.',
-  '3.9': 'The client behaves as in 3.8.',
+  '3.9':
+    'Connections behave as in 3.8. Since 3.9.2, a batch that expires in flight keeps its memory until its request completes (KAFKA-19012).',
   '4.0':
     'Rebootstrapping is on by default. It also starts after metadata.recovery.rebootstrap.trigger.ms without metadata (KIP-1102).',
   '4.1': 'The client behaves as in 4.0.',

@@ -21,7 +21,7 @@ const freesMemoryEarly = { expiredInFlight: 'frees its memory' } as const
 /** By exact version. */
 export const producerPatches: { readonly [version: string]: Partial<ProducerBehavior> } = {
   '3.6.0': { leaderChangeEndsBackoff: false },
-  '3.9.0': freesMemoryEarly,
+  '3.9.0': { ...freesMemoryEarly, awaitReadyUsesPollDelay: false },
   '3.9.1': freesMemoryEarly,
   '4.0.0': freesMemoryEarly,
   '4.0.1': freesMemoryEarly,
