@@ -109,7 +109,7 @@ describe('node ids', () => {
 describe('workloads', () => {
   test('send() at 0 waits for the first metadata', () => {
     const { metadata, caller } = compile(start, 0)
-    expect(metadata).toMatchObject({ known: 'bootstrap', start: 'due', order: undefined, draws: 'each' })
+    expect(metadata).toMatchObject({ known: 'bootstrap', start: 'new topic', order: undefined, draws: 'each' })
     expect(caller).toEqual({ pollTimeout: FOREVER, leader: undefined, maxBlock: 60_000 })
   })
 

@@ -108,7 +108,7 @@ describe('three addresses, the first one unreachable', () => {
   test('2.4.0 stays with the first; 2.6 needs the kernel’s time for the second, and 2.7 its setup timeout', () => {
     expect(firstMetadata(scenario)).toEqual([undefined, 131_107, 10_154])
     const addresses = (variant: number) => rowTexts(traceOf(scenario, variant), [CONNECT], 1)
-    expect(addresses(0)).toEqual(['101 CONNECT broker 1 0', '131152 CONNECT broker 1 0', '262254 CONNECT broker 1 0'])
+    expect(addresses(0)).toEqual(['0 CONNECT broker 1 0', '131051 CONNECT broker 1 0', '262153 CONNECT broker 1 0'])
     expect(addresses(1).slice(0, 2)).toEqual(['0 CONNECT broker 1 0', '131101 CONNECT broker 1 1'])
     expect(addresses(2).slice(0, 2)).toEqual(['0 CONNECT broker 1 0', '10148 CONNECT broker 1 1'])
   })

@@ -42,7 +42,7 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     source: 'DefaultMetadataUpdater.handleServerDisconnect; KAFKA-9261',
   },
   firstUpdate: {
-    help: 'The request is sent at the first poll, after retry.backoff.ms, or only when an update is also requested.',
+    help: 'The request is sent at the first poll, after retry.backoff.ms, or only when an update is also requested. A send() to a new topic does not wait for this.',
     source: 'Metadata.timeToAllowUpdate',
   },
   expiresFor: {

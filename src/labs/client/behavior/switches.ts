@@ -132,5 +132,11 @@ export const behavior: LabBehavior = {
   groupOf: (name) => (isProducerSwitch(name) ? 'Producer' : 'Connections and metadata'),
 }
 
-/** The behavior switches of the client lab. It sends no records, so producer switches have no effect. */
-export const connectionBehavior: LabBehavior = { ...behavior, counts: (name) => !isProducerSwitch(name) }
+/**
+ * The behavior switches of the client lab. It sends no records, so producer switches have no effect. Neither has
+ * `firstUpdate`, because send() requests the first update.
+ */
+export const connectionBehavior: LabBehavior = {
+  ...behavior,
+  counts: (name) => !isProducerSwitch(name) && name !== 'firstUpdate',
+}

@@ -26,6 +26,7 @@ export function compileClient(
   const { workload } = world
   const produces = workload.kind === 'produce'
   const leads = workload.kind === 'leader'
+  const sends = startsWithSend(workload)
   const knowsTopic = leads || (produces && workload.topicKnown)
   const knowsBrokers = knowsTopic || workload.kind === 'refresh' || ('known' in workload && workload.known)
   const behavior = clientBehaviorOf(spec)
@@ -43,7 +44,7 @@ export function compileClient(
     metadata: {
       known: knowsBrokers ? 'brokers' : 'bootstrap',
       knownBrokers: brokerIdsExcept(world, 'joined'),
-      start: knowsTopic || ('known' in workload && workload.known) ? 'fresh' : 'due',
+      start: knowsTopic || ('known' in workload && workload.known) ? 'fresh' : sends ? 'new topic' : 'due',
       order: undefined,
       answers: [{ at: START, brokers: brokerIdsExcept(world, 'left'), rebootstrapRequired: false }],
       draws: 'each',
@@ -51,13 +52,16 @@ export function compileClient(
     caller: {
       pollTimeout: FOREVER,
       leader: leads ? brokerId(workload.node) : undefined,
-      maxBlock: leads || isRequestWorkload(workload) ? undefined : maxBlock(value),
+      maxBlock: sends ? maxBlock(value) : undefined,
       ...(value('max.block.ms') === undefined && { boundBy: 'metadata.fetch.timeout.ms' }),
     },
     calls: initialCalls(workload, hosts, behavior),
     rowLimit,
   }
 }
+
+/** Whether the workload is a single send() at time 0 that waits for its topic's metadata. */
+const startsWithSend = (workload: Workload): boolean => workload.kind !== 'leader' && !isRequestWorkload(workload)
 
 /** How long send() waits for metadata. */
 export const maxBlock = (value: EffectiveSettings): Ms =>
@@ -72,7 +76,7 @@ const brokerIdsExcept = ({ nodes }: World, membership: (typeof memberships)[numb
 
 /**
  * The calls made at time 0. A producer before 0.10.2 treats its bootstrap servers as fresh metadata, so send() must
- * request an update (KafkaProducer.waitOnMetadata). Later producers start with an update due.
+ * request an update (KafkaProducer.waitOnMetadata). In later producers, the new topic makes an update due.
  */
 function initialCalls(
   workload: Workload,
@@ -82,8 +86,7 @@ function initialCalls(
   const calls: Call[] = []
   const boot = workload.kind === 'busy' ? hosts[workload.node]?.boot : undefined
   if (boot !== undefined) calls.push({ at: START, what: 'ready', node: boot })
-  const asksByItself = workload.kind !== 'leader' && !isRequestWorkload(workload)
-  if (procedure === 'poll before 0.10.2' && asksByItself) calls.push({ at: START, what: 'update' })
+  if (procedure === 'poll before 0.10.2' && startsWithSend(workload)) calls.push({ at: START, what: 'update' })
   return calls
 }
 
@@ -109,7 +112,8 @@ function clientConfig(value: EffectiveSettings, component: Component): ClientCon
     rebootstraps: String(value('metadata.recovery.strategy')).trim().toLowerCase() === 'rebootstrap',
     rebootstrapTrigger: settingDuration(value('metadata.recovery.rebootstrap.trigger.ms')),
     maxInFlight: fixedMaxInFlight[component] ?? Number(value('max.in.flight.requests.per.connection')),
-    firstAddressOnly: value('client.dns.lookup') === 'default',
+    // Releases without the setting use only the first address (NetworkClient.initiateConnect before KIP-302).
+    firstAddressOnly: (value('client.dns.lookup') ?? 'default') === 'default',
   }
 }
 

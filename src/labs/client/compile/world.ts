@@ -264,7 +264,8 @@ export type ClientWorld = {
     readonly known: 'bootstrap' | 'brokers'
     /** The brokers that the client knows from an earlier response. Undefined means all. */
     readonly knownBrokers: readonly number[] | undefined
-    readonly start: 'due' | 'fresh'
+    /** `due`: as the release starts. `new topic`: send() has just added its topic. `fresh`: no update is needed. */
+    readonly start: 'due' | 'fresh' | 'new topic'
     /** The client's initial node list. If undefined, the client shuffles the nodes. */
     readonly order: readonly number[] | undefined
     /** Sorted by `at`. If empty, every response lists all brokers. */

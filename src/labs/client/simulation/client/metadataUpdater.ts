@@ -75,10 +75,12 @@ export class MetadataUpdater {
       drawRetry: (failures, b, lastRefreshAt) => this.drawRetry(failures, b, lastRefreshAt),
     }
     const fresh = metadata.start === 'fresh'
-    const waits = fresh || behavior.firstUpdate !== 'at once'
+    // Metadata.requestUpdateForNewTopics requests an update and skips the retry backoff.
+    const firstUpdate = metadata.start === 'new topic' ? 'at once' : behavior.firstUpdate
+    const waits = fresh || firstUpdate !== 'at once'
     this.metadata = {
       order: metadata.order ?? [],
-      requested: !fresh && behavior.firstUpdate !== 'when asked for',
+      requested: !fresh && firstUpdate !== 'when asked for',
       partial: false,
       lastRefreshAt: waits ? client.engine.now : LONG_AGO,
       lastSuccessAt: waits ? client.engine.now : LONG_AGO,
