@@ -24,12 +24,14 @@ const KEY_TO_TIME = 1 / MAX_MESSAGES
 export type ScheduledNode = {
   readonly index: number
   readonly role: number
+  readonly isStarting: boolean
   readonly pausedUntil: number
   readonly wakesAt: number
 }
 
 /** Whether the process is running and not paused. */
-const isRunning = ({ role, pausedUntil }: ScheduledNode): boolean => role !== ABSENT && pausedUntil === UNSET
+const isRunning = ({ role, isStarting, pausedUntil }: ScheduledNode): boolean =>
+  (role !== ABSENT || isStarting) && pausedUntil === UNSET
 
 /** The callbacks for due entries. Nodes are passed by index. */
 export type Handlers = {

@@ -57,7 +57,7 @@ export const UNKNOWN_EPOCH = 3
 export const NOT_AVAILABLE = 4
 export const INVALID_REQUEST = 5
 export const TIMED_OUT = 6
-export const errorWords = numbered([
+export const errors = [
   'NONE',
   'NOT_LEADER_OR_FOLLOWER',
   'FENCED_LEADER_EPOCH',
@@ -65,7 +65,8 @@ export const errorWords = numbered([
   'BROKER_NOT_AVAILABLE',
   'INVALID_REQUEST',
   'REQUEST_TIMED_OUT',
-])
+] as const
+export const errorWords = numbered(errors)
 
 /** No node, offset or epoch. Kafka's messages also use -1. */
 export const UNSET = -1

@@ -117,7 +117,14 @@ class Quorum {
 
   private wake(index: number): void {
     const node = this.nodes[index] as RaftNode
+    if (node.isStarting) this.finishStart(node)
     wake(node, node.waitArmedBy())
+  }
+
+  /** A node loads its state in its own turn: after the faults, the expired Fetches and the nodes with lower ids. */
+  private finishStart(node: RaftNode): void {
+    initialize(node)
+    node.waitRow = node.cause
   }
 
   private expireFetch(index: number, message: Message): void {
@@ -203,6 +210,8 @@ class Quorum {
   private applyEvent(event: NodeEvent): void {
     const node = this.nodes[this.ids.indexOf(event.node)]
     if (node === undefined) return
+    // A fault that pauses or ends the process at the instant of its start needs a state to act on.
+    if (node.isStarting && ['pause', 'shutdown', 'stop'].includes(event.what)) this.finishStart(node)
     const runs = node.role !== ABSENT
     const looks = runs && node.pausedUntil === UNSET
     switch (event.what) {
@@ -232,10 +241,10 @@ class Quorum {
         this.traceNodeEvent(node, event, 'stop')
         return stopProcess(node)
       case 'start':
-        if (runs) return
+        if (runs || node.isStarting) return
         node.cause = this.traceNodeEvent(node, event, 'start')
         node.armedBy = -1
-        initialize(node)
+        node.isStarting = true
         return this.wakeNow(node, node.cause)
     }
   }
@@ -287,6 +296,10 @@ class Quorum {
     if (event.resumes === 'timers' && (node.isSpinning || node.wakesAt <= now)) wake(node, node.waitArmedBy())
     else drainInbox(node)
     if (event.resumes === 'timers') drainInbox(node)
+    // These steps do not use up the node's turn at this instant, even in a busy loop.
+    const hasWorkLeft = node.isSpinning && node.spunAt === now && node.hasActed
+    if (hasWorkLeft || node.wakesAt < now) node.wakesAt = now
+    node.spunAt = UNSET
     this.clock.scheduleWake(node)
   }
 

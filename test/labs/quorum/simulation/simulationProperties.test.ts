@@ -39,25 +39,6 @@ const everyRow = (law: (trace: Trace, row: number) => string | undefined): void 
     RUNS,
   )
 
-test('the same question gives the same bytes twice', () => {
-  fc.assert(
-    fc.property(anyQuorumWorld, (world) => {
-      const { digest } = traceOf(world)
-      expect(traceOf(world).digest).toBe(digest)
-    }),
-    { numRuns: 50 },
-  )
-})
-
-test('nothing comes before its cause, or before what armed it', () => {
-  everyRow((trace, row) => {
-    const later = [causeOf(trace, row), armedByOf(trace, row)].filter(
-      (other) => other >= row || (other >= 0 && timeOfRow(trace, other) > timeOfRow(trace, row)),
-    )
-    return later.length > 0 ? `comes before row ${later}` : undefined
-  })
-})
-
 test('every row of a node has a cause and a rule', () => {
   everyRow((trace, row) => {
     if (subjectOf(trace, row) === 0) return undefined

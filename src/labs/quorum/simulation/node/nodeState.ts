@@ -47,6 +47,8 @@ export abstract class NodeState {
   /** The time of the first poll, and the high watermark when the process first starts. */
   firstWake = 0
   initialHighWatermark = UNSET
+  /** The process has started, but its thread has not loaded the election state yet. */
+  isStarting = false
   /** Incremented each time the process stops. */
   incarnation = 0
   pausedUntil = UNSET

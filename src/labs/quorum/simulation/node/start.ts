@@ -8,7 +8,7 @@ import * as rule from '../../trace/rules.ts'
 import {
   ABSENT,
   CANDIDATE,
-  errorWords,
+  errors,
   FETCH,
   FOLLOWER,
   LEADER,
@@ -101,9 +101,10 @@ function load(
   assert(role > ABSENT, `unknown role ${entry.role}`)
   node.log.reset(entry.logEnd, entry.logEpoch)
   node.highWatermark = entry.hw ?? UNSET
-  // Recordings of 3.8 do not include a follower's leader.
+  // Recordings of 3.8 do not include a follower's leader or the vote of a Voted node.
   const follows = role === FOLLOWER && entry.leader === null ? leader : indexOf(entry.leader)
-  enterInitialState(node, role, entry.epoch ?? 0, follows, indexOf(entry.voted))
+  const voted = role === VOTED && entry.voted === null ? leader : indexOf(entry.voted)
+  enterInitialState(node, role, entry.epoch ?? 0, follows, voted)
   node.fetchDeadline = entry.fetchTimer ?? 0
   node.updateVoterAt = entry.updateVoterTimer ?? NEVER
   node.hasFetched = entry.hasFetched ?? false
@@ -160,6 +161,12 @@ function traceInitialState(node: RaftNode): void {
 
 const recordedKinds = ['Fetch', 'Vote', 'PreVote', 'BQE', 'EQE', 'UpdateVoter']
 
+function errorCode(name: unknown): number {
+  const code = (errors as readonly unknown[]).indexOf(name)
+  assert(code >= 0, `a response in transit has the error ${name}, expected one of ${errors.join(', ')}`)
+  return code
+}
+
 /** Adds a message sent before time 0. Its fields are those of a recording's SEND. */
 function putOnWire(
   nodes: readonly RaftNode[],
@@ -189,7 +196,7 @@ function putOnWire(
     const slot = slots.of(indexOf(from))
     if (!slot.expects(UNSET)) slots.sent(slot, UNSET, 0)
   }
-  if (isAnswer) message.error = Math.max(0, errorWords.indexOf(rest[0] as never))
+  if (isAnswer) message.error = errorCode(rest[0])
   message.a = isAnswer ? indexOf(numbers[0]) : (numbers[0] ?? UNSET)
   message.b = numbers[1] ?? 0
   message.c = numbers[2] ?? UNSET
@@ -209,6 +216,7 @@ function roleAtStart({ index, context, storedLeader, storedVote }: RaftNode): nu
 export function initialize(node: RaftNode): void {
   const { context, index, storedEpoch, storedLeader, storedVote } = node
   const role = roleAtStart(node)
+  node.isStarting = false
   const timeout = role === FOLLOWER ? context.config.fetchTimeout : node.drawElectionTimeout()
   node.highWatermark = node.initialHighWatermark
   node.initialHighWatermark = UNSET
