@@ -217,7 +217,7 @@ describe('the description of the first difference', () => {
       'a fault starts long before its effect',
       presetScenario('thousand-at-200'),
       0,
-      "The first difference is at 700 ms. Kafka 3.9.1, 1 response lost: n1's Fetch response 1 to n2 is lost. Neither node gets an error. Kafka 3.9.1, nothing lost: The next event is at 900 ms. Before that, only their faults differ.",
+      'The first difference is at 700 ms. Kafka 3.9.1, 1 response lost: n1’s Fetch response 1 to n2 is lost. Neither node gets an error. Kafka 3.9.1, nothing lost: The next event is at 900 ms. Before that, only their faults differ.',
     ],
     [
       'an extra Fetch field alone is not a difference',

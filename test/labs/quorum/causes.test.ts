@@ -26,9 +26,9 @@ it('names the Fetches that check-quorum missed, when one was last heard, and how
   const five = variantRun(runPreset('five'), 'A')
   const reasons = causeTexts(five, roleChangeRow(five, 'n1', 1500)).slice(1)
   expect(reasons.slice(0, 4)).toEqual([
-    "0 n5's Fetch 1 to n1 is lost. n1 has not handled any Fetch from n5.",
-    "0 n4's Fetch 1 to n1 is lost. n1 has not handled any Fetch from n4.",
-    "0 n3's Fetch 1 to n1 is lost. n1 has not handled any Fetch from n3.",
+    '0 n5’s Fetch 1 to n1 is lost. n1 has not handled any Fetch from n5.',
+    '0 n4’s Fetch 1 to n1 is lost. n1 has not handled any Fetch from n4.',
+    '0 n3’s Fetch 1 to n1 is lost. n1 has not handled any Fetch from n3.',
     '0 n1 needs a Fetch from 2 other voters, but gets one only from n2. The check-quorum timer starts here. It lasts 1.5 × controller.quorum.fetch.timeout.ms=1000.',
   ])
   expect(reasons.slice(4).every((reason) => reason.startsWith('0 Fault: '))).toBe(true)
@@ -38,7 +38,7 @@ it('names the Fetches that check-quorum missed, when one was last heard, and how
 it('names a Fetch that was in transit when check-quorum expired', () => {
   const edge = variantRun(runPreset('edge'), 'D')
   expect(causeTexts(edge, roleChangeRow(edge, 'n1', 1750))).toContain(
-    "1500 n2's Fetch 2 reaches n1 too late, at 1750 ms. n1 last handled a Fetch from n2 at 250 ms.",
+    '1500 n2’s Fetch 2 reaches n1 too late, at 1750 ms. n1 last handled a Fetch from n2 at 250 ms.',
   )
 })
 
@@ -52,7 +52,7 @@ it('tells that a BeginQuorumEpoch came while the fetch timer ran, and that it re
 it('explains the origin of an epoch that makes the leader step down', () => {
   const back = variantRun(runPreset('return'), 'B')
   expect(causeTexts(back, roleChangeRow(back, 'n1', 9020))[1]).toBe(
-    "9010 n3 rejects n1's BeginQuorumEpoch with FENCED_LEADER_EPOCH (arrives at 9020 ms). The leader of epoch 5 is unknown.",
+    '9010 n3 rejects n1’s BeginQuorumEpoch with FENCED_LEADER_EPOCH (arrives at 9020 ms). The leader of epoch 5 is unknown.',
   )
   expect(causeTexts(back, roleChangeRow(back, 'n1', 9020)).join('\n')).toMatch(
     /7985 n3 becomes a candidate in epoch 5 after a backoff/,
@@ -65,7 +65,7 @@ it('says who rejected a pre-vote, and why', () => {
     /^n2 loses the pre-vote and becomes a follower of n1 in epoch 1.*n1 rejected the request because it is the leader in epoch 1/,
   )
   expect(sentences(slow, SENT, 800).join('\n')).toContain(
-    "n3 rejects n2's PreVote (arrives at 900 ms). n3 fetched from n1 at 520 ms",
+    'n3 rejects n2’s PreVote (arrives at 900 ms). n3 fetched from n1 at 520 ms',
   )
 })
 
@@ -85,8 +85,8 @@ it('names the candidate when a vote is stored in the same state', () => {
 it('gives the reason and the end of a busy loop', () => {
   const spin = variantRun(runPreset('spin'), 'B')
   expect(causeTexts(spin, first(spin, SPIN))).toEqual([
-    "n2's Raft thread runs a busy loop until 1040 ms. UpdateRaftVoter is due but cannot be sent. Fetch 2 to n1 is in flight. The thread polls repeatedly with a timeout of 0 ms.",
-    "520 n2's Fetch 2 is in flight and blocks the next request. Only 1 request to each node can be in flight.",
+    'n2’s Raft thread runs a busy loop until 1040 ms. UpdateRaftVoter is due but cannot be sent. Fetch 2 to n1 is in flight. The thread polls repeatedly with a timeout of 0 ms.',
+    '520 n2’s Fetch 2 is in flight and blocks the next request. Only 1 request to each node can be in flight.',
     '0 n2 becomes a follower and starts its UpdateRaftVoter timer. It must send its voter information to the leader after controller.quorum.fetch.timeout.ms=600.',
     '0 The run starts.',
   ])

@@ -52,14 +52,14 @@ it.each<[string, string, 'A' | 'B' | 'C' | 'D', (ran: ReturnType<typeof variantR
     'answer',
     'B',
     role('n2', 2020),
-    `setting; ${FETCH} = 2000; n2's fetch timer expired at 2000 ms.`,
+    `setting; ${FETCH} = 2000; n2’s fetch timer expired at 2000 ms.`,
   ],
   [
     'the backoff of who stood before, of who leads after a node has returned',
     'return',
     'B',
     role('n3', 9540),
-    "setting; controller.quorum.election.backoff.max.ms = 1000; n3's backoff expired at 9520 ms.",
+    'setting; controller.quorum.election.backoff.max.ms = 1000; n3’s backoff expired at 9520 ms.',
   ],
   [
     'EndQuorumEpoch again, of a candidate that asked for pre-votes first',
@@ -73,7 +73,7 @@ it.each<[string, string, 'A' | 'B' | 'C' | 'D', (ran: ReturnType<typeof variantR
     'return',
     'B',
     role('n1', 9020),
-    "setting; controller.quorum.election.backoff.max.ms = 1000; n3's backoff expired at 7985 ms.",
+    'setting; controller.quorum.election.backoff.max.ms = 1000; n3’s backoff expired at 7985 ms.',
   ],
   ['a fault, of a message that it loses', 'answer', 'B', first(MISSED), 'world; A fault drops the message'],
   [

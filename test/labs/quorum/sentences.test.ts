@@ -153,7 +153,7 @@ describe('a change of state', () => {
       'Follower',
       1,
       1,
-      "n2 becomes a follower of n1 in epoch 1. n1's BeginQuorumEpoch names the leader.",
+      'n2 becomes a follower of n1 in epoch 1. n1’s BeginQuorumEpoch names the leader.',
     ],
     [
       'Vote',
@@ -161,7 +161,7 @@ describe('a change of state', () => {
       'Unattached',
       3,
       NONE,
-      "n2 steps down because n1's Vote has the higher epoch 3. It becomes Unattached.",
+      'n2 steps down because n1’s Vote has the higher epoch 3. It becomes Unattached.',
     ],
   ] as const)('by a %s: %s → %s', (message, from, to, epoch, leader, text) => {
     const description = said((story) => {
@@ -177,7 +177,7 @@ describe('a change of state', () => {
     const first = story.role(2, 'Follower', 'Unattached', 2, NONE, { cause })
     const second = story.role(2, 'Unattached', 'Unattached', 2, NONE, { cause })
     const trace = story.finish()
-    expect(sentence(trace, first)).toBe("n2 learns of epoch 2 from n3's Vote and becomes Unattached.")
+    expect(sentence(trace, first)).toBe('n2 learns of epoch 2 from n3’s Vote and becomes Unattached.')
     expect(sentence(trace, second)).toBe('n2 votes for n3 in epoch 2. Its state is Unattached.')
   })
 })
@@ -207,12 +207,12 @@ describe('a message', () => {
   it('gives the content of a response', () => {
     const answer = (rest: readonly number[], message: 'Fetch answer' | 'Vote answer' = 'Fetch answer') =>
       said((story) => story.sent(1, message, 2, rest))
-    expect(answer([1, 0, 5])).toBe("n1 responds to n2's Fetch (arrives at 10 ms). The response has no records.")
-    expect(answer([1, 2, 5])).toBe("n1 responds to n2's Fetch (arrives at 10 ms). The response has 2 records.")
+    expect(answer([1, 0, 5])).toBe('n1 responds to n2’s Fetch (arrives at 10 ms). The response has no records.')
+    expect(answer([1, 2, 5])).toBe('n1 responds to n2’s Fetch (arrives at 10 ms). The response has 2 records.')
     expect(answer([1, 0, 5, 1, 3])).toBe(
-      "n1 responds to n2's Fetch (arrives at 10 ms). The logs diverge. Epoch 1 ends at offset 3.",
+      'n1 responds to n2’s Fetch (arrives at 10 ms). The logs diverge. Epoch 1 ends at offset 3.',
     )
-    expect(answer([NONE, 1], 'Vote answer')).toBe("n1 grants n2's Vote (arrives at 10 ms).")
+    expect(answer([NONE, 1], 'Vote answer')).toBe('n1 grants n2’s Vote (arrives at 10 ms).')
   })
 
   it('with an error names it and the leader', () => {
@@ -220,7 +220,7 @@ describe('a message', () => {
       story.row(1, kind.SENT, [word('Fetch answer'), 2, 1, 2, word('NOT_LEADER_OR_FOLLOWER'), 30, 3, 0, NONE]),
     )
     expect(text).toBe(
-      "n1 rejects n2's Fetch with NOT_LEADER_OR_FOLLOWER (arrives at 30 ms). The leader of epoch 2 is n3.",
+      'n1 rejects n2’s Fetch with NOT_LEADER_OR_FOLLOWER (arrives at 30 ms). The leader of epoch 2 is n3.',
     )
   })
 })
@@ -232,7 +232,7 @@ describe('leader events', () => {
       return story.row(1, kind.TICK, [1000, 2, 3])
     })
     expect(text).toBe(
-      "n1's BeginQuorumEpoch is due for n2 and n3. It skips n3 because an earlier request is in flight. The timer expires again at 1000 ms.",
+      'n1’s BeginQuorumEpoch is due for n2 and n3. It skips n3 because an earlier request is in flight. The timer expires again at 1000 ms.',
     )
   })
 
@@ -249,9 +249,9 @@ describe('leader events', () => {
     const answered = story.row(1, kind.UNPARKED, [2, 4], { armedBy: parked })
     const trace = story.finish()
     expect(plainly(sentence(trace, parked))).toBe(
-      "n2's Fetch 4 waits at n1 for new records (long poll). The wait ends by 500 ms.",
+      'n2’s Fetch 4 waits at n1 for new records (long poll). The wait ends by 500 ms.',
     )
-    expect(plainly(sentence(trace, answered))).toBe("n1 completes n2's Fetch 4 after the maximum wait of 500 ms.")
+    expect(plainly(sentence(trace, answered))).toBe('n1 completes n2’s Fetch 4 after the maximum wait of 500 ms.')
   })
 })
 
@@ -261,7 +261,7 @@ describe('a timer', () => {
       story.at = 520
       return story.fetchTimer(2, 2000, 1480, story.arrived(2, 'Fetch answer', 1))
     })
-    expect(text).toBe("n2's fetch timer is reset with 1480 ms left. It runs until 2520 ms.")
+    expect(text).toBe('n2’s fetch timer is reset with 1480 ms left. It runs until 2520 ms.')
   })
 
   it('of a request says when it times out', () => {
@@ -271,13 +271,13 @@ describe('a timer', () => {
       return story.row(2, kind.REQUEST_TIMEOUT, [word('Fetch'), 1, 1], { armedBy })
     })
     expect(text).toBe(
-      "n2's Fetch 1 to n1 times out after 1000 ms. The next request can be sent. The limit is controller.quorum.request.timeout.ms.",
+      'n2’s Fetch 1 to n1 times out after 1000 ms. The next request can be sent. The limit is controller.quorum.request.timeout.ms.',
     )
   })
 
   it('that the loop waits for is named by its rule', () => {
     expect(said((story) => story.row(2, kind.WAIT, [2000], { rule: rule.WAIT_FETCH_TIMER }))).toBe(
-      "n2's Raft thread waits for a message until 2000 ms. A follower polls again when its fetch timer expires.",
+      'n2’s Raft thread waits for a message until 2000 ms. A follower polls again when its fetch timer expires.',
     )
   })
 })
@@ -306,7 +306,7 @@ describe('why a timer expired', () => {
     })
     expect(chain).toEqual([
       expect.stringMatching(/^n2 has no successful Fetch/),
-      "n1's Fetch response 1 to n2 is lost.",
+      'n1’s Fetch response 1 to n2 is lost.',
 
       'Fault: the next Fetch response from n1 to n2 is lost.',
     ])
@@ -326,9 +326,9 @@ describe('why a timer expired', () => {
       return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
     })
     expect(chain.slice(1)).toEqual([
-      "n1 responds to n2's Fetch (arrives at 1000 ms).",
-      "n1 completes n2's Fetch 1 after the maximum wait of 500 ms.",
-      expect.stringMatching(/^n2's Fetch 1 waits at n1/),
+      'n1 responds to n2’s Fetch (arrives at 1000 ms).',
+      'n1 completes n2’s Fetch 1 after the maximum wait of 500 ms.',
+      expect.stringMatching(/^n2’s Fetch 1 waits at n1/),
       'n2 sends Fetch 1 to n1 (arrives at 250 ms).',
 
       'n2 starts as a follower of n1 in epoch 1.',
@@ -347,7 +347,7 @@ describe('why a timer expired', () => {
       story.at = 1000
       return story.row(2, kind.REQUEST_TIMEOUT, [word('Fetch'), 1, 1], { armedBy })
     })
-    expect(chain.slice(1)).toEqual(["n1's Fetch response 1 to n2 is lost.", 'Fault: the link from n1 to n2 is cut.'])
+    expect(chain.slice(1)).toEqual(['n1’s Fetch response 1 to n2 is lost.', 'Fault: the link from n1 to n2 is cut.'])
   })
 
   it('leads to the pause of its leader', () => {
@@ -363,7 +363,7 @@ describe('why a timer expired', () => {
       return story.role(2, 'Follower', 'Candidate', 2, NONE, { armedBy: timers[2] as number })
     })
     expect(chain.slice(1)).toEqual([
-      "n1 responds to n2's Fetch (arrives at 2000 ms).",
+      'n1 responds to n2’s Fetch (arrives at 2000 ms).',
 
       'Fault: n1 pauses until 1990 ms.',
     ])

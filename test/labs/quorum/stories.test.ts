@@ -120,7 +120,7 @@ describe('G15: one lost response where Q = F = 2000', () => {
     const { headline: ms, of, sentence, caller, tone } = quorumResult(story.trace, story.world)
     expect([ms, of, tone]).toEqual([0, 'without a working leader', 'good'])
     expect(toPlainText(sentence)).toBe(
-      "n2's fetch timer expires at 2000 ms (controller.quorum.fetch.timeout.ms=2000). The Fetch response was lost. controller.quorum.request.timeout.ms=2000 kept the next Fetch from being sent in time",
+      'n2’s fetch timer expires at 2000 ms (controller.quorum.fetch.timeout.ms=2000). The Fetch response was lost. controller.quorum.request.timeout.ms=2000 kept the next Fetch from being sent in time',
     )
     expect(toPlainText(caller)).toBe('There is no election. 1 pre-vote round fails')
   })

@@ -90,7 +90,7 @@ function missingVoterReasons(trace: Trace, row: number, { node, heard, lost }: M
     const says = [`${voter} sends no Fetch to ${leader} in the ${state.role} state.`]
     return [linkAt(trace, state.row, { says, details, owner: 'client', source: 'KafkaRaftClient.poll' })]
   }
-  const says = [`${voter}'s ${numberedMessage(trace, lost)}${describeMissingFetch(trace, lost, leader)}.`]
+  const says = [`${voter}’s ${numberedMessage(trace, lost)}${describeMissingFetch(trace, lost, leader)}.`]
   const fault = faultOfLoss(trace, lost)
   return [
     linkAt(trace, lost, { says, details, owner: 'world', source: 'the scenario' }),
@@ -105,7 +105,7 @@ function describeMissingFetch(trace: Trace, row: number, leader: string): string
     case SENT:
       return ` reaches ${leader} too late, at ${formatMillis(fieldOf(trace, row, 5))}`
     default:
-      return ` waits in ${leader}'s queue during the pause`
+      return ` waits in ${leader}’s queue during the pause`
   }
 }
 
@@ -129,7 +129,7 @@ function busyLoopReasons(trace: Trace, row: number, { config }: QuorumWorld): Ca
   })
   const timer = spin.why === 'update voter' ? [due] : []
   if (inFlight < 0) return timer
-  const says = [`${name}'s ${numberedMessage(trace, inFlight)} is in flight and blocks the next request.`]
+  const says = [`${name}’s ${numberedMessage(trace, inFlight)} is in flight and blocks the next request.`]
   const details = ['Only 1 request to each node can be in flight.']
   return [linkAt(trace, inFlight, { says, details, owner: 'client', source: 'RequestManager.isReady' }), ...timer]
 }

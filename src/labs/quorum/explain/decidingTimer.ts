@@ -194,7 +194,7 @@ function powerOfTwo(exponent: number): number {
 /** Describes the expired timer that indirectly caused an event. */
 function describeExpiry(trace: Trace, row: number): RichTextParts {
   return [
-    `${subjectAt(trace, row).name}'s ${expiryText(trace, row)} at `,
+    `${subjectAt(trace, row).name}’s ${expiryText(trace, row)} at `,
     linkedNumber(formatMillis(timeOfRow(trace, row)), row),
     '.',
   ]

@@ -53,7 +53,7 @@ export function describeSent(trace: Trace, row: number): EventText {
     Number.isFinite(arrives) && arrives > timeOfRow(trace, row) ? ` (arrives at ${formatMillis(arrives)})` : ''
   if (!isResponse(message))
     return [`${from} sends ${numberedMessage(trace, row)} to ${to}${arrival}.`, requestDetails(trace, row, message)]
-  const request = `${to}'s ${requestOf(message)}`
+  const request = `${to}’s ${requestOf(message)}`
   const error = errorOf(trace, row)
   if (error !== undefined) return [`${from} rejects ${request} with ${error}${arrival}.`, leaderDetails(trace, row)]
   if (!isVoteResponse(message))
@@ -135,7 +135,7 @@ function changesRole(trace: Trace, row: number): boolean {
 /** Describes a message that was lost in transit or at its destination. */
 export function describeLost(trace: Trace, row: number): EventText {
   const to = peerName(trace, row)
-  const lost = `${subjectAt(trace, row).name}'s ${numberedMessage(trace, row)} to ${to} is lost.`
+  const lost = `${subjectAt(trace, row).name}’s ${numberedMessage(trace, row)} to ${to} is lost.`
   switch (ruleOf(trace, row)) {
     case rules[LOST_NOT_RUNNING]:
       return [lost, `${to} is not running.`]
@@ -154,7 +154,7 @@ export const describeIgnored = (trace: Trace, row: number): EventText => [
 ]
 
 export const describeDisconnected = (trace: Trace, row: number): EventText => [
-  `${subjectAt(trace, row).name}'s ${numberedMessage(trace, row)} to ${peerName(trace, row)} fails with BROKER_NOT_AVAILABLE.`,
+  `${subjectAt(trace, row).name}’s ${numberedMessage(trace, row)} to ${peerName(trace, row)} fails with BROKER_NOT_AVAILABLE.`,
   'The next request to that node waits for controller.quorum.retry.backoff.ms.',
 ]
 
@@ -162,14 +162,14 @@ export function describeRequestTimeout(trace: Trace, row: number): EventText {
   const armedBy = armedByOf(trace, row)
   const waited = armedBy < 0 ? '' : ` after ${formatMillis(timeOfRow(trace, row) - timeOfRow(trace, armedBy))}`
   return [
-    `${subjectAt(trace, row).name}'s ${numberedMessage(trace, row)} to ${peerName(trace, row)} times out${waited}.`,
+    `${subjectAt(trace, row).name}’s ${numberedMessage(trace, row)} to ${peerName(trace, row)} times out${waited}.`,
     'The next request can be sent.',
     `The limit is ${REQUEST}.`,
   ]
 }
 
 const waitingFetch = (trace: Trace, row: number): string =>
-  `${raftNodeName(trace, fieldOf(trace, row, 0))}'s Fetch ${fieldOf(trace, row, 1)}`
+  `${raftNodeName(trace, fieldOf(trace, row, 0))}’s Fetch ${fieldOf(trace, row, 1)}`
 
 export function describeWaitingFetch(trace: Trace, row: number): EventText {
   const until = fieldOf(trace, row, 2)
@@ -204,7 +204,7 @@ export function describeTick(trace: Trace, row: number): EventText {
   const recipients = new Set(tickRecipients(trace, row))
   const busy = targets.filter((node) => !recipients.has(node))
   return [
-    `${leader}'s BeginQuorumEpoch is due for ${nodeNames(trace, targets)}.`,
+    `${leader}’s BeginQuorumEpoch is due for ${nodeNames(trace, targets)}.`,
     busy.length > 0 ? `It skips ${nodeNames(trace, busy)} because an earlier request is in flight.` : '',
     next,
   ]

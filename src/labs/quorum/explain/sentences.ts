@@ -44,7 +44,7 @@ const isKind = (trace: Trace, row: number, what: number): boolean => row >= 0 &&
 
 function wait(trace: Trace, row: number): EventText {
   const until = fieldOf(trace, row, 0)
-  const waits = `${subjectName(trace, row)}'s Raft thread waits for a message`
+  const waits = `${subjectName(trace, row)}’s Raft thread waits for a message`
   if (!Number.isFinite(until)) return [`${waits} without a timeout.`]
   return [`${waits} until ${formatMillis(until)}.`, textOf(ruleOf(trace, row)).says]
 }
@@ -113,7 +113,7 @@ function describeMessageTransition(trace: Trace, row: number, from: Word): Event
   if (!isReceivedMessage(trace, cause)) return [`${name} leaves the ${from} state and ${becomes}.`]
   const received = wordAt(trace, cause, 0)
   const sender = raftNodeName(trace, fieldOf(trace, cause, 1))
-  const source = `${sender}'s ${messageName(trace, cause)}`
+  const source = `${sender}’s ${messageName(trace, cause)}`
   if (from === 'Prospective' && received === 'PreVote answer')
     return [
       `${name} loses the pre-vote and ${becomes}.`,
@@ -152,13 +152,13 @@ function epochBefore(trace: Trace, row: number): number | undefined {
 }
 
 const log: EventDescriber = (trace, row) => [
-  `${subjectName(trace, row)}'s log end offset is ${fieldOf(trace, row, 0)}.`,
+  `${subjectName(trace, row)}’s log end offset is ${fieldOf(trace, row, 0)}.`,
   `The last record has epoch ${fieldOf(trace, row, 1)}.`,
 ]
 
 function highWatermark(trace: Trace, row: number): EventText {
   const mark = fieldOf(trace, row, 0)
-  return [`${subjectName(trace, row)}'s high watermark is ${mark === NONE ? 'unknown in this state' : mark}.`]
+  return [`${subjectName(trace, row)}’s high watermark is ${mark === NONE ? 'unknown in this state' : mark}.`]
 }
 
 const votes: EventDescriber = (trace, row) => [
@@ -166,7 +166,7 @@ const votes: EventDescriber = (trace, row) => [
 ]
 
 function fetchTimer(trace: Trace, row: number): EventText {
-  const timer = `${subjectName(trace, row)}'s fetch timer`
+  const timer = `${subjectName(trace, row)}’s fetch timer`
   const [deadline, left] = [fieldOf(trace, row, 0), fieldOf(trace, row, 1)]
   if (!Number.isFinite(deadline)) return [`${timer} stops.`]
   const until = `It runs until ${formatMillis(deadline)}.`
@@ -178,7 +178,7 @@ function fetchTimer(trace: Trace, row: number): EventText {
 function electionTimer(trace: Trace, row: number): EventText {
   const deadline = fieldOf(trace, row, 0)
   if (!Number.isFinite(deadline)) return [`${subjectName(trace, row)} has no election timer.`]
-  return [`${subjectName(trace, row)}'s election timer runs until ${formatMillis(deadline)}.`]
+  return [`${subjectName(trace, row)}’s election timer runs until ${formatMillis(deadline)}.`]
 }
 
 const backoff: EventDescriber = (trace, row) => [
@@ -186,7 +186,7 @@ const backoff: EventDescriber = (trace, row) => [
 ]
 
 function quorumTimer(trace: Trace, row: number): EventText {
-  const timer = `${subjectName(trace, row)}'s check-quorum timer`
+  const timer = `${subjectName(trace, row)}’s check-quorum timer`
   const deadline = fieldOf(trace, row, 0)
   if (!Number.isFinite(deadline)) return [`${timer} stops.`]
   const cause = causeOf(trace, row)
@@ -199,7 +199,7 @@ function quorumTimer(trace: Trace, row: number): EventText {
 
 function describeBusyLoop(trace: Trace, row: number): EventText {
   const found = busyLoopOf(trace, row)
-  const loops = `${subjectName(trace, row)}'s Raft thread runs a busy loop`
+  const loops = `${subjectName(trace, row)}’s Raft thread runs a busy loop`
   const polls = 'The thread polls repeatedly with a timeout of 0 ms.'
   if (!found) return [`${loops}.`, polls]
   const { why, inFlight, until } = found
@@ -251,7 +251,7 @@ function describeNodeFault(trace: Trace, row: number): EventText {
   const hit = faultTargetOf(trace, kindOf(trace, row) === HEALED ? causeOf(trace, row) : row)
   if (hit) return describeLinkFault(trace, row, hit, ends)
   if (kindOf(trace, row) === HEALED)
-    return [`${subjectName(trace, row)}'s ${what === 'pause' ? 'pause' : 'downtime'} ends.`]
+    return [`${subjectName(trace, row)}’s ${what === 'pause' ? 'pause' : 'downtime'} ends.`]
   const [action, more = ''] = faultTexts[what] ?? ['has a fault']
   return [`${subjectName(trace, row)} ${action}${ends}.`, more]
 }

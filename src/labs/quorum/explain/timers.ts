@@ -175,19 +175,19 @@ function nameOf(trace: Trace, row: number): string {
   const { name } = subjectAt(trace, row)
   switch (kindOf(trace, row)) {
     case kind.FETCH_TIMER:
-      return `${name}'s fetch timer`
+      return `${name}’s fetch timer`
     case kind.ELECTION_TIMER:
-      return `${name}'s election timer`
+      return `${name}’s election timer`
     case kind.BACKOFF:
-      return `${name}'s election backoff`
+      return `${name}’s election backoff`
     case kind.QUORUM_TIMER:
-      return `${name}'s check-quorum timer`
+      return `${name}’s check-quorum timer`
     case kind.TICK:
-      return `${name}'s BeginQuorumEpoch timer`
+      return `${name}’s BeginQuorumEpoch timer`
     case kind.PARKED:
-      return `${raftNodeName(trace, fieldOf(trace, row, 0))}'s Fetch waiting at ${name}`
+      return `${raftNodeName(trace, fieldOf(trace, row, 0))}’s Fetch waiting at ${name}`
     default:
-      return `Request timeout of ${name}'s ${wordAt(trace, row, 0)} to ${raftNodeName(trace, fieldOf(trace, row, 1))}`
+      return `Request timeout of ${name}’s ${wordAt(trace, row, 0)} to ${raftNodeName(trace, fieldOf(trace, row, 1))}`
   }
 }
 

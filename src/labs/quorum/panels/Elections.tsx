@@ -51,10 +51,10 @@ export function ElectionTerms() {
 }
 
 const triggerTexts: { readonly [trigger in Trigger['by']]: (name: string) => string } = {
-  'fetch timer': (name) => `${name}'s fetch timer expires`,
-  'election timer': (name) => `${name}'s election timer expires`,
-  backoff: (name) => `${name}'s backoff ends`,
-  'check-quorum': (name) => `${name}'s check-quorum timer expires`,
+  'fetch timer': (name) => `${name}’s fetch timer expires`,
+  'election timer': (name) => `${name}’s election timer expires`,
+  backoff: (name) => `${name}’s backoff ends`,
+  'check-quorum': (name) => `${name}’s check-quorum timer expires`,
   resignation: (name) => `${name} resigns`,
   start: (name) => `${name} starts`,
 }

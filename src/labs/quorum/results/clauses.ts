@@ -33,7 +33,7 @@ export function describeOutcome({ trace, world }: QuorumVariantRun): RichTextPar
   if (headline.of === 'margin') {
     const { ms, reset } = headline
     return [
-      `${raftNodeName(trace, reset.node)}'s fetch timer has the smallest margin, `,
+      `${raftNodeName(trace, reset.node)}’s fetch timer has the smallest margin, `,
       linkedNumber(formatMillis(ms), reset.row),
     ]
   }
@@ -41,7 +41,7 @@ export function describeOutcome({ trace, world }: QuorumVariantRun): RichTextPar
   const elections = describeElectionCount(electionsOf(trace, world))
   if (!timeout) return elections
   return [
-    `${raftNodeName(trace, timeout.node)}'s fetch timer expires at `,
+    `${raftNodeName(trace, timeout.node)}’s fetch timer expires at `,
     timeFigure(trace, timeout.row),
     '. ',
     ...elections,
@@ -55,7 +55,7 @@ export function describeFailedPreVotes(variant: QuorumVariantRun): RichTextParts
   const [timeout] = fetchTimeouts(trace)
   if (!failed[0] || !timeout || electionsOf(trace, world).length > 0) return describeOutcome(variant)
   return [
-    `${raftNodeName(trace, timeout.node)}'s fetch timer expires at `,
+    `${raftNodeName(trace, timeout.node)}’s fetch timer expires at `,
     timeFigure(trace, timeout.row),
     '. ',
     ...describePreVoteCount(trace),
@@ -148,7 +148,7 @@ export function describeLeaderDiscovery({ trace, world }: QuorumVariantRun): Ric
 function describeCauseMessage(trace: Trace, { row }: StateInterval): string {
   const cause = causeOf(trace, row)
   if (!isReceivedMessage(trace, cause)) return ''
-  return ` through ${raftNodeName(trace, fieldOf(trace, cause, 1))}'s ${messageName(trace, cause)}`
+  return ` through ${raftNodeName(trace, fieldOf(trace, cause, 1))}’s ${messageName(trace, cause)}`
 }
 
 /**
@@ -286,7 +286,7 @@ export function describeBusyLoop({ trace }: QuorumVariantRun): RichTextParts {
   const until = found.until ?? trace.until
   const name = raftNodeName(trace, nodeOf(trace, spin))
   const long: RichTextParts = [
-    `${name}'s Raft thread runs a busy loop for `,
+    `${name}’s Raft thread runs a busy loop for `,
     linkedNumber(formatMillis(until - timeOfRow(trace, spin)), spin),
     `, starting at ${formatMillis(timeOfRow(trace, spin))}`,
   ]

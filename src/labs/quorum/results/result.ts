@@ -145,7 +145,7 @@ function sentenceOf(trace: Trace, world: QuorumWorld): RichTextParts {
 export const describeStepDown = (trace: Trace, row: number, by: number): RichTextParts => [
   `${raftNodeName(trace, nodeOf(trace, row))} steps down at `,
   linkedNumber(formatMillis(timeOfRow(trace, row)), row),
-  ` because ${raftNodeName(trace, fieldOf(trace, by, 1))}'s ${messageName(trace, by)} has the higher epoch ${fieldOf(trace, row, 2)}`,
+  ` because ${raftNodeName(trace, fieldOf(trace, by, 1))}’s ${messageName(trace, by)} has the higher epoch ${fieldOf(trace, row, 2)}`,
 ]
 
 const outageVerbs: { readonly [what in Word]?: string } = { left: 'shuts down', pause: 'pauses' }
@@ -156,7 +156,7 @@ function describeTrigger(trace: Trace, { config }: QuorumWorld, { by, node, row,
   switch (by) {
     case 'fetch timer': {
       const obstacle = resetBlockerOf(trace, row)
-      const expires = [`${name}'s fetch timer expires at `, when, ' (', settingCode(config, 'fetchTimeout'), ')']
+      const expires = [`${name}’s fetch timer expires at `, when, ' (', settingCode(config, 'fetchTimeout'), ')']
       if (obstacle < 0) return expires
       return [
         ...expires,

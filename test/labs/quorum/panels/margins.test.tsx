@@ -93,7 +93,7 @@ test('an election has a trigger, a winner and a reason', () => {
     .getAllByRole('listitem')
     .filter(({ textContent }) => textContent?.startsWith('Epoch'))
   expect(election?.textContent).toBe(
-    "Epoch 2: n2's fetch timer expires at 1000 ms. n2 becomes the leader at 1400 ms. The election is unnecessary. At 1000 ms, the leader n1 was running and connected to a majority.",
+    'Epoch 2: n2’s fetch timer expires at 1000 ms. n2 becomes the leader at 1400 ms. The election is unnecessary. At 1000 ms, the leader n1 was running and connected to a majority.',
   )
   expect(screen.getByText(/a majority of the voters in both directions/)).toBeInTheDocument()
 })
@@ -121,5 +121,5 @@ test('the timers section shows the timers and node states at the cursor', async 
     .map((row) => row.textContent)
   expect(lines).toContain('B n2Follower of n11150 ms')
   const fuses = screen.getAllByRole('button', { name: /fetch timer/ }).map(({ textContent }) => textContent)
-  expect(fuses[0]).toBe("B n2's fetch timer 50 ms left")
+  expect(fuses[0]).toBe('B n2’s fetch timer 50 ms left')
 })

@@ -30,7 +30,7 @@ test.each([
   ['answer', 'B 0-2323: n2 has no successful Fetch for 2000 ms and becomes a candidate in epoch 2.'],
   ['beacon', 'B 0-2323: n2 has no successful Fetch for 2000 ms and becomes a candidate in epoch 2.'],
   ['first', 'B 1364-2709: n2 becomes a candidate in epoch 2 after an election timeout of 1519 ms.'],
-  ['return', "B 8942-9618: n1 steps down because n3's BeginQuorumEpoch response has the higher epoch 5"],
+  ['return', 'B 8942-9618: n1 steps down because n3’s BeginQuorumEpoch response has the higher epoch 5'],
   ['cutoff', 'B 0-3902: n2 has no successful Fetch for 2000 ms and becomes a candidate in epoch 2.'],
   ['edge', 'B 0-2250: n2 has no successful Fetch for 1000 ms and becomes a candidate in epoch 2.'],
   ['below', 'B 1000-3750: n1 resigns because no majority has fetched for 1500 ms (check-quorum).'],
@@ -43,7 +43,7 @@ test.each([
   ['slow', 'A 0-1200: n2 has no successful Fetch for 700 ms and becomes a candidate in epoch 2.'],
   ['observer', 'C 3-5177: n4 becomes a follower of n2 in epoch 3'],
   ['update', 'C 1100-1900: n2 sends Fetch 3 to n1 (arrives at 1700 ms)'],
-  ['spin', "B 442-1118: n2's Raft thread runs a busy loop until 1040 ms"],
+  ['spin', 'B 442-1118: n2’s Raft thread runs a busy loop until 1040 ms'],
 ])('%s opens on its most important event', (link, says) => {
   expect(opened(link)).toBe(says)
 })

@@ -19,27 +19,27 @@ const told: readonly (readonly [link: string, says: string])[] = [
   ],
   [
     'kip1236',
-    "A follower times out in B, C and D. A: n2's fetch timer has the smallest margin, 300 ms. B: n2's fetch timer expires at 1000 ms. There are 3 unnecessary elections. C: n2's fetch timer expires at 800 ms. There are 4 unnecessary elections. D: n2's fetch timer expires at 1100 ms. There are 5 elections, including 1 unnecessary one. 4 elections are needed to recover.",
+    'A follower times out in B, C and D. A: n2’s fetch timer has the smallest margin, 300 ms. B: n2’s fetch timer expires at 1000 ms. There are 3 unnecessary elections. C: n2’s fetch timer expires at 800 ms. There are 4 unnecessary elections. D: n2’s fetch timer expires at 1100 ms. There are 5 elections, including 1 unnecessary one. 4 elections are needed to recover.',
   ],
   [
     'kip1236p',
-    "The pre-votes fail, so there is no election. A: n2's fetch timer has the smallest margin, 300 ms. B: n2's fetch timer expires at 1200 ms. 3 pre-vote rounds fail. C: n2's fetch timer expires at 1000 ms. 5 pre-vote rounds fail. D: n2's fetch timer expires at 1100 ms. 1 pre-vote round fails.",
+    'The pre-votes fail, so there is no election. A: n2’s fetch timer has the smallest margin, 300 ms. B: n2’s fetch timer expires at 1200 ms. 3 pre-vote rounds fail. C: n2’s fetch timer expires at 1000 ms. 5 pre-vote rounds fail. D: n2’s fetch timer expires at 1100 ms. 1 pre-vote round fails.',
   ],
   [
     'answer',
-    "There is an election in A and B. A and B: n2's fetch timer expires at 2000 ms. There is 1 unnecessary election. C: controller.quorum.request.timeout.ms lets n2 retry at 1000 ms. D: n2 asks for pre-votes first and gets no majority at 2020 ms.",
+    'There is an election in A and B. A and B: n2’s fetch timer expires at 2000 ms. There is 1 unnecessary election. C: controller.quorum.request.timeout.ms lets n2 retry at 1000 ms. D: n2 asks for pre-votes first and gets no majority at 2020 ms.',
   ],
   [
     'beacon',
-    "BeginQuorumEpoch does not prevent a fetch timeout. A lost BeginQuorumEpoch does no harm. A: A BeginQuorumEpoch request is lost at 1000 ms. n2's fetch timer has the smallest margin, 1480 ms. B: n2 receives BeginQuorumEpoch at 1010 ms. Its fetch timer still expires at 2000 ms. C: n2's fetch timer has the smallest margin, 1480 ms. D: n2's fetch timer expires at 2000 ms. There is no election.",
+    'BeginQuorumEpoch does not prevent a fetch timeout. A lost BeginQuorumEpoch does no harm. A: A BeginQuorumEpoch request is lost at 1000 ms. n2’s fetch timer has the smallest margin, 1480 ms. B: n2 receives BeginQuorumEpoch at 1010 ms. Its fetch timer still expires at 2000 ms. C: n2’s fetch timer has the smallest margin, 1480 ms. D: n2’s fetch timer expires at 2000 ms. There is no election.',
   ],
   [
     'first',
-    "A and B: n2 finds the leader of epoch 6 through n1's BeginQuorumEpoch at 2564 ms. n3 finds the leader through n1's BeginQuorumEpoch at 10 ms. C and D: n2 finds the leader through n1's Fetch response at 20 ms. n3 finds the leader through n1's BeginQuorumEpoch at 10 ms.",
+    'A and B: n2 finds the leader of epoch 6 through n1’s BeginQuorumEpoch at 2564 ms. n3 finds the leader through n1’s BeginQuorumEpoch at 10 ms. C and D: n2 finds the leader through n1’s Fetch response at 20 ms. n3 finds the leader through n1’s BeginQuorumEpoch at 10 ms.',
   ],
   [
     'return',
-    "A: n1 steps down at 9530 ms because n3's Vote has the higher epoch 6. B: n1 steps down at 9020 ms because n3's BeginQuorumEpoch response has the higher epoch 5. C: 3 pre-vote rounds fail for n3 without raising the epoch. n1 remains the leader.",
+    'A: n1 steps down at 9530 ms because n3’s Vote has the higher epoch 6. B: n1 steps down at 9020 ms because n3’s BeginQuorumEpoch response has the higher epoch 5. C: 3 pre-vote rounds fail for n3 without raising the epoch. n1 remains the leader.',
   ],
   [
     'cutoff',
@@ -47,19 +47,19 @@ const told: readonly (readonly [link: string, says: string])[] = [
   ],
   [
     'edge',
-    "A and C: A Fetch takes 249 ms to the leader, waits 500 ms and takes 249 ms back. That leaves 2 ms of the 1000 ms timeout. No fetch timer expires. B: A Fetch takes 250 ms to the leader, waits 500 ms and takes 250 ms back. That leaves 0 ms of the 1000 ms timeout. n2's fetch timer expires at 1000 ms. There are 5 unnecessary elections. D: A Fetch takes 250 ms to the leader, waits 500 ms and takes 250 ms back. That leaves 0 ms of the 1000 ms timeout. n2's fetch timer expires at 1000 ms. There are 2 necessary elections after check-quorum fails.",
+    'A and C: A Fetch takes 249 ms to the leader, waits 500 ms and takes 249 ms back. That leaves 2 ms of the 1000 ms timeout. No fetch timer expires. B: A Fetch takes 250 ms to the leader, waits 500 ms and takes 250 ms back. That leaves 0 ms of the 1000 ms timeout. n2’s fetch timer expires at 1000 ms. There are 5 unnecessary elections. D: A Fetch takes 250 ms to the leader, waits 500 ms and takes 250 ms back. That leaves 0 ms of the 1000 ms timeout. n2’s fetch timer expires at 1000 ms. There are 2 necessary elections after check-quorum fails.',
   ],
   [
     'below',
-    "The minimum rejects a stable configuration and accepts an unstable configuration. A: A minimum of 1000 ms rejects a timeout of 600 ms. n2's fetch timer has the smallest margin, 80 ms. B: A minimum of 1000 ms accepts a timeout of 1000 ms. n2's fetch timer expires at 1000 ms. There is 1 necessary election after check-quorum fails.",
+    'The minimum rejects a stable configuration and accepts an unstable configuration. A: A minimum of 1000 ms rejects a timeout of 600 ms. n2’s fetch timer has the smallest margin, 80 ms. B: A minimum of 1000 ms accepts a timeout of 1000 ms. n2’s fetch timer expires at 1000 ms. There is 1 necessary election after check-quorum fails.',
   ],
   [
     'asym',
-    "The round trip decides, not one direction. A: A Fetch takes 50 ms to the leader, waits 500 ms and takes 300 ms back. That leaves 150 ms of the 1000 ms timeout. No fetch timer expires. B: A Fetch takes 50 ms to the leader, waits 500 ms and takes 450 ms back. That leaves 0 ms of the 1000 ms timeout. n2's fetch timer expires at 1000 ms. There are 3 unnecessary elections. C: A Fetch takes 50 ms to the leader, waits 500 ms and takes 450 ms back. That leaves 0 ms of the 1000 ms timeout. n2's fetch timer expires at 1000 ms. There is 1 necessary election after check-quorum fails.",
+    'The round trip decides, not one direction. A: A Fetch takes 50 ms to the leader, waits 500 ms and takes 300 ms back. That leaves 150 ms of the 1000 ms timeout. No fetch timer expires. B: A Fetch takes 50 ms to the leader, waits 500 ms and takes 450 ms back. That leaves 0 ms of the 1000 ms timeout. n2’s fetch timer expires at 1000 ms. There are 3 unnecessary elections. C: A Fetch takes 50 ms to the leader, waits 500 ms and takes 450 ms back. That leaves 0 ms of the 1000 ms timeout. n2’s fetch timer expires at 1000 ms. There is 1 necessary election after check-quorum fails.',
   ],
   [
     'pause',
-    "The followers tolerate a pause of 1489 ms, but not 1490 ms. A and C: n1 pauses for 1489 ms. n2's fetch timer has the smallest margin, 1 ms. B: n1 pauses for 1490 ms. There is 1 unnecessary election. n2 becomes the leader at 2020 ms. D: n1 pauses for 1490 ms. There is 1 unnecessary election. n2 becomes the leader at 2040 ms.",
+    'The followers tolerate a pause of 1489 ms, but not 1490 ms. A and C: n1 pauses for 1489 ms. n2’s fetch timer has the smallest margin, 1 ms. B: n1 pauses for 1490 ms. There is 1 unnecessary election. n2 becomes the leader at 2020 ms. D: n1 pauses for 1490 ms. There is 1 unnecessary election. n2 becomes the leader at 2040 ms.',
   ],
   [
     'resign',
@@ -91,7 +91,7 @@ const told: readonly (readonly [link: string, says: string])[] = [
   ],
   [
     'spin',
-    "A and C: There is no busy loop. B: n2's Raft thread runs a busy loop for 440 ms, starting at 600 ms. It is waiting for the Fetch response.",
+    'A and C: There is no busy loop. B: n2’s Raft thread runs a busy loop for 440 ms, starting at 600 ms. It is waiting for the Fetch response.',
   ],
 ]
 
@@ -133,15 +133,15 @@ test.each<[string, string, (scenario: Scenario) => Scenario, string]>([
     'without the loss',
     'answer',
     quiet,
-    "There is no election. A, B, C and D: n2's fetch timer has the smallest margin, 1480 ms.",
+    'There is no election. A, B, C and D: n2’s fetch timer has the smallest margin, 1480 ms.',
   ],
   ['without a cut', 'cutoff', quiet, 'A, B, C and D: The quorum always has a working leader.'],
-  ['without a pause', 'pause', quiet, "A, B, C and D: n2's fetch timer has the smallest margin, 1480 ms."],
+  ['without a pause', 'pause', quiet, 'A, B, C and D: n2’s fetch timer has the smallest margin, 1480 ms.'],
   [
     'without the losses',
     'beacon',
     quiet,
-    "No follower times out. A, B, C and D: n2's fetch timer has the smallest margin, 1480 ms.",
+    'No follower times out. A, B, C and D: n2’s fetch timer has the smallest margin, 1480 ms.',
   ],
   [
     'with a fetch timeout of 900',
@@ -159,19 +159,19 @@ test.each<[string, string, (scenario: Scenario) => Scenario, string]>([
     'with a fetch timeout of 2000',
     'below',
     withF(2000),
-    "The minimum is right for these variants. A: A minimum of 1000 ms accepts a timeout of 2000 ms. n2's fetch timer has the smallest margin, 1480 ms. B: A minimum of 1000 ms accepts a timeout of 2000 ms. n2's fetch timer has the smallest margin, 1000 ms.",
+    'The minimum is right for these variants. A: A minimum of 1000 ms accepts a timeout of 2000 ms. n2’s fetch timer has the smallest margin, 1480 ms. B: A minimum of 1000 ms accepts a timeout of 2000 ms. n2’s fetch timer has the smallest margin, 1000 ms.',
   ],
   [
     'with a fetch timeout of 1000',
     'spin',
     withF(1000),
-    "A and C: There is no busy loop. B: n2's Raft thread runs a busy loop for 40 ms, starting at 1000 ms. It is waiting for the Fetch response.",
+    'A and C: There is no busy loop. B: n2’s Raft thread runs a busy loop for 40 ms, starting at 1000 ms. It is waiting for the Fetch response.',
   ],
   [
     'with time enough',
     'churn',
     withF(2000),
-    "There is no election with pre-vote. A, B and C: n2's fetch timer has the smallest margin, 1300 ms.",
+    'There is no election with pre-vote. A, B and C: n2’s fetch timer has the smallest margin, 1300 ms.',
   ],
 ])('the summary follows an edit: %s, %s', (_, link, edit, says) => {
   expect(ordinary(answersOf(runPreset(link, edit))[0])).toBe(says)

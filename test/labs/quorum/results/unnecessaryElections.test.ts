@@ -115,7 +115,7 @@ it('names the event that ends the leadership, not earlier failed elections', () 
     const { trace, world } = variantRun(runPreset('return'), letter)
     return toPlainText(quorumResult(trace, world).sentence)
   }
-  expect(says('B')).toBe("n1 steps down at 9020 ms because n3's BeginQuorumEpoch response has the higher epoch 5")
+  expect(says('B')).toBe('n1 steps down at 9020 ms because n3’s BeginQuorumEpoch response has the higher epoch 5')
   expect(says('A')).toBe('n3 starts another election at 9520 ms, after its backoff')
 })
 
