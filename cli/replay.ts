@@ -2,6 +2,7 @@
 // case that does not pass, then the counts. Exits with 1 if a case failed, and with 2 if a file is unreadable or a case
 // has unknown content.
 
+import { loadAllLabs } from '../src/labs/loadLabs.ts'
 import { layerNames, replayRecording } from './replay/layers.ts'
 import { readRecordings } from './replay/read.ts'
 
@@ -64,4 +65,5 @@ function print(text: string): void {
   process.stdout.write(`${text}\n`)
 }
 
+await loadAllLabs()
 process.exitCode = main(process.argv.slice(2))

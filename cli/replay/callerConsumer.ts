@@ -19,9 +19,7 @@ const constructors: { readonly [what: string]: Component } = {
 
 export const isConsumerOrAdminCase = (what: string): boolean => /Consumer|Admin/.test(what)
 
-/**
- * Replays one constructor case. There are no recordings of other consumer or admin calls to check the model against.
- */
+/** Replays one constructor case. */
 export const replayCallerConsumer: Replay = (recording) => {
   const { what, config } = recording.input as Input
   const component = Object.entries(constructors).find(([name]) => what.startsWith(name))?.[1]

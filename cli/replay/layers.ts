@@ -2,6 +2,7 @@
 
 import doubted from '../../test/golden/doubted.json' with { type: 'json' }
 import { replayCell, replayCount } from './checkerResults.ts'
+import { replayClientCall, validateCallCase } from './clientCalls.ts'
 import { validateCallerCase, validateNetworkCase, validateProducerCase } from './clientInput.ts'
 import { replayClientNetwork } from './clientNetwork.ts'
 import { replayClientProducer } from './clientProducer.ts'
@@ -14,6 +15,7 @@ import type { Difference, Layer, Recording } from './recording.ts'
 import { listOf, number, object, oneOf, text, tuple } from './shape.ts'
 
 const layers: { readonly [layer: string]: Layer } = {
+  'client-calls-real': { unreadable: validateCallCase, replay: replayClientCall },
   'client-network': { unreadable: validateNetworkCase, replay: replayClientNetwork },
   'client-producer': { unreadable: validateProducerCase, replay: replayClientProducer },
   'client-producer-caller': { unreadable: validateCallerCase, replay: replayClientProducerCaller },

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { casesOf, isCheckerResults } from './checkerResults.ts'
 import type { Recording } from './recording.ts'
+import { isObject } from './shape.ts'
 
 /** Returns the cases in a file, or an error message. */
 export function readRecordings(file: string): Recording[] | string {
@@ -12,7 +13,7 @@ export function readRecordings(file: string): Recording[] | string {
     const bytes = readFileSync(file)
     const text = new TextDecoder().decode(file.endsWith('.gz') ? gunzipSync(bytes) : bytes)
     const document = parseDocument(text)
-    const cases = isCheckerResults(document) ? casesOf(document) : parseCases(text)
+    const cases = isCheckerResults(document) ? casesOf(document) : parseCases(text).map(withEmptyLists)
     const odd = cases.findIndex((entry) => !isRecording(entry))
     return odd < 0
       ? cases.filter(isRecording)
@@ -45,6 +46,10 @@ function parseCase(line: string, nth: number): unknown {
     throw new Error(`line ${nth} is not a valid case (${why}). Use 1 case per line, or a document of search results.`)
   }
 }
+
+/** A case that was recorded in real time has `seen` in place of draws and events. */
+const withEmptyLists = (entry: unknown): unknown =>
+  isObject(entry) && 'seen' in entry ? { draws: [], events: [], ...entry } : entry
 
 const requiredKeys = ['id', 'layer', 'variant', 'input', 'draws', 'events']
 

@@ -11,6 +11,8 @@ export type Recording = {
   readonly draws: readonly Draw[]
   readonly events: readonly Event[]
   readonly end?: unknown
+  /** The observations of a case that was recorded in real time. */
+  readonly seen?: unknown
 }
 
 /** The first mismatch between a replay and its recording, at `index` in the part named by `what`. */

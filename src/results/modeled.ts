@@ -12,6 +12,7 @@ export type EvidenceKind =
   | 'recordings of NetworkClient'
   | 'recordings of the Sender'
   | 'recordings of KafkaRaftClient'
+  | 'real calls'
   | 'schedules of two models'
   | 'schedules of real brokers'
   | 'searches of two models'

@@ -21,6 +21,7 @@ const folder = new URL('../golden', import.meta.url)
 const recordings = linesLike<Recorded>(/^client-network\./)
 const senders = linesLike<Pick<Recorded, 'id'>>(/^client-producer\./)
 const callers = linesLike(/^client-producer-caller\./)
+const realCalls = linesLike<Pick<Recorded, 'id'>>(/^client-calls\./)
 const verdicts = linesOf<Verdict>('config-verdicts.client.jsonl')
 const quorumVerdicts = linesOf<Verdict>('config-verdicts.quorum.jsonl')
 const quorums = linesLike<Pick<Recorded, 'id'> & { readonly source: { readonly what: string } }>(/^quorum\./)
@@ -124,6 +125,11 @@ export const senderCases: { readonly [release: string]: number } = {
 ${byRelease(senders, releaseOf).join('\n')}
 }
 export const callerCases = ${callers.length}
+
+/** Calls of real consumers and admin clients in real time, by release. */
+export const realCallCases: { readonly [release: string]: number } = {
+${byRelease(realCalls, releaseOf).join('\n')}
+}
 
 /** Replication schedules whose every state was recorded from two independent models. */
 export const playedSchedules = ${schedules.length}

@@ -12,6 +12,7 @@ import {
   producerReleases,
   producerRuns,
   quorumCases,
+  realCallCases,
   recordedCases,
   senderCases,
   settingsReleases,
@@ -20,6 +21,7 @@ import {
 const cases = totalCases(recordedCases)
 const quorums = totalCases(quorumCases)
 const senders = totalCases(senderCases)
+const calls = totalCases(realCallCases)
 const brokers = totalCases(brokerCases)
 
 type Counts = { readonly [release: string]: number }
@@ -46,6 +48,10 @@ export function Evidence() {
       <li>
         <strong>{formatNumber(senders)} recorded producer runs</strong> of Kafka’s Sender and accumulator, and{' '}
         {callerCases} recordings of calls to KafkaProducer. <ByRelease cases={senderCases} />
+      </li>
+      <li>
+        <strong>{calls} calls of real consumers and admin clients</strong>, in real time. Requests match within 350 ms
+        on the first connection, and within 30 ms after that. <ByRelease cases={realCallCases} />
       </li>
       <li>
         <strong>{formatNumber(quorums)} recorded quorum runs</strong> of KafkaRaftClient, with 1 thread per node and a
@@ -87,6 +93,7 @@ export function describeEvidence(held: EvidenceKind): string {
   if (held === 'recordings of NetworkClient') return `${formatNumber(cases)} recorded cases`
   if (held === 'recordings of the Sender') return `${formatNumber(senders)} recorded producer runs`
   if (held === 'recordings of KafkaRaftClient') return `${formatNumber(quorums)} recorded quorum runs`
+  if (held === 'real calls') return `${calls} calls of real consumers and admin clients`
   if (held === 'schedules of two models') return `${playedSchedules} schedules, each run by 2 independent models`
   if (held === 'schedules of real brokers') return `${brokers} schedules run on real brokers`
   if (held === 'searches of two models')

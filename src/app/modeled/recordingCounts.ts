@@ -2,44 +2,68 @@
 
 /** Recorded cases of Kafka's NetworkClient by the release that they were recorded from. */
 export const recordedCases: { readonly [release: string]: number } = {
-  '0.8.2.2': 52,
-  '0.9.0.1': 52,
-  '2.4.0': 33,
-  '2.6.0': 419,
-  '2.7.0': 427,
-  '2.8.2': 30,
-  '3.1.2': 30,
-  '3.6.2': 30,
-  '3.7.2': 30,
-  '3.9.1': 431,
-  '4.4.0': 432,
+  '0.8.2.2': 60,
+  '0.9.0.1': 53,
+  '2.3.1': 60,
+  '2.4.0': 42,
+  '2.6.0': 427,
+  '2.7.0': 436,
+  '2.8.2': 39,
+  '3.0.2': 60,
+  '3.1.2': 39,
+  '3.3.2': 60,
+  '3.5.2': 60,
+  '3.6.2': 39,
+  '3.7.2': 39,
+  '3.9.1': 439,
+  '4.4.0': 440,
 }
 
 /** Recorded cases of Kafka's KafkaRaftClient by the release that they were recorded from. */
 export const quorumCases: { readonly [release: string]: number } = {
-  '3.7.2': 262,
-  '3.8.1': 62,
+  '3.7.2': 263,
+  '3.8.1': 64,
   '3.9.0': 62,
   '3.9.1': 262,
   '4.0.1': 62,
-  '4.1.1': 262,
+  '4.1.1': 263,
   '4.2.1': 262,
   '4.4.0': 262,
 }
 
 /** Recorded cases of Kafka's Sender by the release that they were recorded from, and of what a caller of KafkaProducer sees. */
 export const senderCases: { readonly [release: string]: number } = {
-  '0.8.2.2': 336,
-  '0.9.0.1': 343,
-  '1.1.1': 103,
-  '2.0.1': 103,
-  '2.1.1': 106,
-  '2.7.0': 110,
-  '3.4.1': 109,
-  '3.9.1': 349,
-  '4.4.0': 349,
+  '0.8.2.2': 337,
+  '0.9.0.1': 350,
+  '0.10.0.1': 60,
+  '0.10.1.1': 60,
+  '0.10.2.2': 60,
+  '0.11.0.3': 60,
+  '1.0.2': 60,
+  '1.1.1': 105,
+  '2.0.1': 105,
+  '2.1.1': 108,
+  '2.2.2': 60,
+  '2.3.1': 60,
+  '2.7.0': 112,
+  '3.0.2': 140,
+  '3.3.2': 60,
+  '3.4.1': 111,
+  '3.5.2': 140,
+  '3.9.1': 591,
+  '4.4.0': 391,
 }
 export const callerCases = 130
+
+/** Calls of real consumers and admin clients in real time, by release. */
+export const realCallCases: { readonly [release: string]: number } = {
+  '0.9.0.1': 3,
+  '0.10.1.1': 3,
+  '2.3.1': 12,
+  '2.8.2': 9,
+  '3.9.1': 9,
+  '4.4.0': 9,
+}
 
 /** Replication schedules whose every state was recorded from two independent models. */
 export const playedSchedules = 334
@@ -61,21 +85,21 @@ export const countedSearches = 318
 
 /** For each setting: the recorded NetworkClient cases that have it, and its number of distinct values. */
 export const settingCases: { readonly [key: string]: { readonly cases: number; readonly values: number } } = {
-  'socket.connection.setup.timeout.ms': { cases: 1410, values: 8 },
-  'socket.connection.setup.timeout.max.ms': { cases: 1410, values: 24 },
-  'reconnect.backoff.ms': { cases: 1966, values: 8 },
-  'reconnect.backoff.max.ms': { cases: 1862, values: 21 },
-  'request.timeout.ms': { cases: 1914, values: 7 },
-  'metadata.max.age.ms': { cases: 1966, values: 4 },
-  'retry.backoff.ms': { cases: 1966, values: 6 },
-  'retry.backoff.max.ms': { cases: 893, values: 10 },
-  'metadata.recovery.strategy': { cases: 863, values: 2 },
-  'metadata.recovery.rebootstrap.trigger.ms': { cases: 432, values: 5 },
-  'max.in.flight.requests.per.connection': { cases: 1966, values: 4 },
+  'socket.connection.setup.timeout.ms': { cases: 1651, values: 8 },
+  'socket.connection.setup.timeout.max.ms': { cases: 1651, values: 24 },
+  'reconnect.backoff.ms': { cases: 2293, values: 8 },
+  'reconnect.backoff.max.ms': { cases: 2180, values: 21 },
+  'request.timeout.ms': { cases: 2233, values: 7 },
+  'metadata.max.age.ms': { cases: 2293, values: 4 },
+  'retry.backoff.ms': { cases: 2293, values: 6 },
+  'retry.backoff.max.ms': { cases: 918, values: 10 },
+  'metadata.recovery.strategy': { cases: 879, values: 2 },
+  'metadata.recovery.rebootstrap.trigger.ms': { cases: 440, values: 5 },
+  'max.in.flight.requests.per.connection': { cases: 2293, values: 4 },
 }
 
 /** Recorded cases in which a name has several addresses. */
-export const severalAddresses = 643
+export const severalAddresses = 753
 
 /** For each setting: the recorded validations by Kafka's configuration classes. */
 export const validationCases: { readonly [key: string]: number } = {

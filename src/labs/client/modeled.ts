@@ -252,7 +252,7 @@ export const modeledCalls: readonly ModeledFact[] = [
     models:
       'A call has 1 overall timeout. It is set by the application, or by default.api.timeout.ms if the release has that setting. All attempts and the retry.backoff.ms between them count toward it.',
     leavesOut: 'Concurrent calls. The content of a response.',
-    held: 'tables',
+    held: 'real calls',
   },
   {
     title: 'Consumer call',
@@ -260,14 +260,15 @@ export const modeledCalls: readonly ModeledFact[] = [
       'A new consumer calls partitionsFor(). It sends a request to any node, and retries until it gets a response or the call times out.',
     leavesOut:
       'Groups, coordinators, fetches and offsets (poll(), position(), commitSync()). A topic that does not exist.',
-    held: 'tables',
+    held: 'real calls',
   },
   {
     title: 'Admin client call',
     models:
-      'listTopics() first waits for metadata. Each attempt then lasts up to request.timeout.ms, and retries limits their number. KafkaAdminClient has its own loop, which differs from the producer’s.',
-    leavesOut: 'Rebootstrapping (KIP-899). Calls to the controller or to a specific broker. Shutdown.',
-    held: 'tables',
+      'listTopics() first waits for metadata. Each attempt then lasts up to request.timeout.ms, and retries limits their number. KafkaAdminClient has its own loop, which differs from the producer’s. If no node is available, it rebootstraps (KIP-899, the default since 4.0) and starts an additional metadata request. It disconnects from a node that is not ready within request.timeout.ms (KAFKA-12432). That rule is recorded for 3.9 and 4.4. Its start in 3.0, and all attempts after the client has metadata, are taken from Kafka’s source code only.',
+    leavesOut:
+      'metadata.recovery.rebootstrap.trigger.ms (KIP-1102). Calls to the controller or to a specific broker. Shutdown.',
+    held: 'real calls',
   },
 ]
 

@@ -57,7 +57,7 @@ describe('what the time of a call is spent on', () => {
     ['a healthy broker: the connection, and the way there and back', called('3.9', consumer),
       ['0-4 connection latency', '4-6 in flight latency']],
     ['a consumer of 0.9: request.timeout.ms bounds the call', called('0.9', consumer, [mute]),
-      ['0-2 connection latency', '2-40001 in flight request.timeout.ms']],
+      ['0-100 backoff retry.backoff.ms, attempt 2', '100-200 backoff retry.backoff.ms, attempt 3', '200-40001 in flight request.timeout.ms, attempt 3']],
     ['since 2.0 attempts, the look that came late, a backoff, and the end of the budget', called('2.0', consumer, [mute]),
       ['0-4 connection latency', '4-30004 in flight request.timeout.ms', '30004-30014 late heartbeat.interval.ms',
        '30014-30114 backoff retry.backoff.ms, attempt 2', '30114-30118 connection latency, attempt 2', '30118-60001 in flight default.api.timeout.ms, attempt 2']],
@@ -77,7 +77,7 @@ describe('what the time of a call is spent on', () => {
     ['a call that is open at the end of the run', called('3.9', consumer, [mute], {}, { until: 20_000 }),
       ['0-4 connection latency', '4-20000 in flight request.timeout.ms']],
     ['a dark broker: the kernel would end the attempt', called('2.0', consumer, [fault(1, 'black hole')], SHORT),
-      ['0-1204 connection tcp_syn_retries', '1204-1504 backoff retry.backoff.ms, attempt 2', '1504-2501 connection tcp_syn_retries, attempt 2']],
+      ['0-1020 connection tcp_syn_retries', '1020-1320 backoff retry.backoff.ms, attempt 2', '1320-2340 connection tcp_syn_retries, attempt 2', '2340-2500 backoff retry.backoff.ms, attempt 3']],
   ])('%s', (_, trace, stretches) => expect(textOf(trace)).toEqual(stretches))
 })
 

@@ -51,7 +51,7 @@ describe('partitionsFor() of a consumer', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, string, ApiWorkload, Fault[], Settings, string, number[]]>([
     ['is answered by the first node', '3.9', consumer, [], {}, '6 response api-returns', [0]],
-    ['blocks for request.timeout.ms in 0.9', '0.9', consumer, [mute], {}, '40001 TimeoutException api-timed-out-request', [0]],
+    ['blocks for request.timeout.ms in 0.9', '0.9', consumer, [mute], {}, '40001 TimeoutException api-timed-out-request', [0, 100, 200]],
     ['and in 1.1, where that is 305 s', '1.1', consumer, [mute], {}, '305001 TimeoutException api-timed-out-request', [0]],
     ['for default.api.timeout.ms since 2.0, request by request', '2.0', consumer, [mute], {}, '60001 TimeoutException api-timed-out', [0, 30_114]],
     ['and now', '3.9', consumer, [mute], {}, '60001 TimeoutException api-timed-out', [0, 30_114]],
@@ -88,6 +88,27 @@ describe('listTopics() of an admin client', () => {
     ['finds no node to ask while its metadata is missing', '2.7', { ...admin, known: false }, [muteAtAll], {}, '60001 TimeoutException api-timed-out', []],
   ])('%s', (_, kafka, workload, faults, settings, how, attempts) => {
     expect(ended(run(kafka, workload, faults, settings))).toEqual([how, attempts])
+  })
+
+  test.each<[string, Settings, boolean]>([
+    ['3.9', {}, false],
+    ['3.9', { 'metadata.recovery.strategy': 'rebootstrap' }, true],
+    ['4.4', {}, true],
+    ['4.4', { 'metadata.recovery.strategy': 'none' }, false],
+  ])('%s with %o starts 2 metadata attempts at once after a disconnect: %s', (kafka, strategy, overlaps) => {
+    const settings = {
+      'request.timeout.ms': 1000,
+      'default.api.timeout.ms': 3500,
+      'reconnect.backoff.max.ms': 50,
+      ...strategy,
+    }
+    const trace = run(kafka, { ...admin, known: false }, [mute], settings)
+    const times = rowsOf(trace, ATTEMPT).map((row) => timeOfRow(trace, row))
+    expect(new Set(times).size < times.length).toBe(overlaps)
+  })
+
+  test('it times out with the defaults of 4.4, although metadata calls pile up at a broker that refuses', () => {
+    expect(ended(run('4.4', admin, [refusing], {}))[0]).toBe('60001 TimeoutException api-timed-out')
   })
 
   test('its loop closes the connection of a call whose time is over, and nobody polls it afterwards', () => {

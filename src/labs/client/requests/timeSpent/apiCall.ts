@@ -75,7 +75,7 @@ class CallIntervalBuilder extends IntervalBuilder {
 
   build(): WaitInterval[] {
     const [first] = this.callAttemptRows
-    // A call is not assigned to a node until there is metadata, and never waits for metadata after that.
+    // A call is not assigned to a node until there is metadata. A later wait, after a rebootstrap, counts as 'no node'.
     if (this.metadataAttemptRows.length > 0) {
       const until = first === undefined ? this.call.to : timeOfRow(this.trace, first)
       this.addAttempts(this.metadataAttemptRows, until, { forMetadata: true })

@@ -1,6 +1,6 @@
 // Models      an admin client's listTopics() call: the initial metadata fetch, attempts, retries and deadline checks.
 // Kafka       KafkaAdminClient.AdminClientRunnable.processRequests and Call.fail; internals/AdminMetadataManager.
-// Leaves out  rebootstrapping (KIP-899), calls to the controller or to a specific broker, shutdown.
+// Leaves out  the rebootstrap trigger (KIP-1102), calls to the controller or to a specific broker, shutdown.
 
 import type { Engine } from '../../../../core/engine/engine.ts'
 import { elapsed, FOREVER, type Instant, ms, NEVER, plus, remaining } from '../../../../core/time.ts'
@@ -52,7 +52,8 @@ export class AdminCall implements Caller {
   ) {
     this.caller = new ApiCaller(call, world, 'listTopics()', engine, tracing, client)
     this.ready = world.metadata.known === 'brokers'
-    this.updatedAt = engine.now
+    // The bootstrap list does not count as an update.
+    this.updatedAt = this.ready ? engine.now : (Number.NEGATIVE_INFINITY as Instant)
     client.keepNoMetadata((cause) => this.requestUpdate(cause))
   }
 
@@ -122,7 +123,7 @@ export class AdminCall implements Caller {
     this.unassign(() => true, 'metadata')
   }
 
-  /** Call.fail, for retriable errors. */
+  /** Call.fail, for retriable errors. The next call to the node gets a new deadline for the node to become ready. */
   private fail(call: Call, outcome: Word, why: number, cause: number): void {
     const { caller, engine } = this
     const failures = call.tries++
@@ -130,6 +131,7 @@ export class AdminCall implements Caller {
     const late = remaining(call.deadline, engine.now) === 0
     const continues = !late && call.tries <= this.call.retries
     const wasAssigned = call.place !== 'pending'
+    if (wasAssigned) this.readyDeadlines.delete(call.node)
     call.place = continues ? 'pending' : 'done'
     if (wasAssigned)
       call.row = caller.recordAttemptResult(
@@ -181,7 +183,10 @@ export class AdminCall implements Caller {
       return
     }
     const node = this.client.leastLoaded()
-    if (node === undefined) return
+    if (node === undefined) {
+      if (call.what === 'metadata') this.maybeRebootstrap(call.row)
+      return
+    }
     call.place = 'to send'
     call.node = node
     call.row = this.caller.recordAttempt(call.what, ++call.assigned, node, call.row)
@@ -251,6 +256,26 @@ export class AdminCall implements Caller {
     if (this.fetch !== 'quiescent') return
     this.fetch = 'requested'
     this.metadataRow = cause
+  }
+
+  /**
+   * MetadataUpdateNodeIdProvider.provide (KIP-899): returns to the bootstrap servers if no node is available or ready.
+   * AdminMetadataManager.update then forgets that a fetch is pending, so a second metadata call starts beside the
+   * first. Each has its own deadline, and closes the connection when it expires.
+   */
+  private maybeRebootstrap(cause: number): void {
+    const { client, world } = this
+    if (!world.config.rebootstraps || !('rebootstrap' in world.behavior) || world.behavior.rebootstrap === 'none')
+      return
+    const metadata = client.metadata()
+    if (!metadata || metadata.order.some((node) => client.connection(node).state === 'READY')) return
+    // Every waiting metadata call repeats this in every iteration. Only a change is an event.
+    if (this.fetch === 'quiescent' && !this.ready) return
+    this.fetch = 'quiescent'
+    if (this.ready) metadata.order = client.shuffled(world.hosts.flatMap(({ boot }) => boot ?? []))
+    this.ready = false
+    metadata.row = client.tellMetadata('rebootstrap', rule.REBOOTSTRAPPED, cause, NEVER, metadata.order)
+    this.metadataRow = metadata.row
   }
 
   /** metadataFetchDelayMs. */

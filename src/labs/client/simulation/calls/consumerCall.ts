@@ -41,6 +41,13 @@ export class ConsumerCall implements Caller {
     private readonly client: PollingClient,
   ) {
     this.caller = new ApiCaller(call, world, CALL_NAME, engine, tracing, client)
+    // A new consumer's first update is due immediately. Early releases date the bootstrap list to 1970. Others wait for
+    // retry.backoff.ms from the constructor, which is taken to have passed, as in the recordings of 2.3.
+    const metadata = client.metadata()
+    if (metadata && world.metadata.known === 'bootstrap') {
+      metadata.lastRefreshAt = Number.NEGATIVE_INFINITY as Instant
+      metadata.lastSuccessAt = metadata.lastRefreshAt
+    }
   }
 
   begins(cause: number): void {

@@ -42,6 +42,12 @@ export class EarlyMetadataUpdater {
   constructor(private readonly client: EarlyUpdatingClient) {}
 
   start(): void {
+    const { apiCall, metadata } = this.client.world
+    // KafkaConsumer's constructor dates its bootstrap list to 1970, so an update is due immediately.
+    if (apiCall && metadata.known === 'bootstrap') {
+      this.lastRefreshAt = Number.NEGATIVE_INFINITY as Instant
+      this.lastSuccessAt = this.lastRefreshAt
+    }
     this.order = this.client.world.metadata.order ?? this.client.shuffled(this.client.knownNodes())
     if (this.client.behavior.scanOffset === 'once') this.offset = this.drawOffset(INT_MAX)
   }
