@@ -76,6 +76,8 @@ export type ProducerBehavior = {
   readonly drainIndex: 'shared' | 'per node'
   /** While the Sender waits for a node to request a producer ID from, a poll lasts at most pollDelayMs (3.9.1). */
   readonly awaitReadyUsesPollDelay: boolean
+  /** If the request of a batch that expired in flight fails, an idempotent producer bumps its epoch (up to 3.5). */
+  readonly lateFailureBumpsEpoch: boolean
 }
 
 const producer082: ProducerBehavior = {
@@ -100,6 +102,7 @@ const producer082: ProducerBehavior = {
   batchHeader: 'none',
   drainIndex: 'shared',
   awaitReadyUsesPollDelay: false,
+  lateFailureBumpsEpoch: true,
 }
 
 const producer082Draft: ProducerBehavior = { ...producer082, timedOut: 'TimeoutException' }
@@ -145,7 +148,7 @@ const producer332: ProducerBehavior = { ...producer260, partitions: 'lowest firs
 
 const producer352: ProducerBehavior = { ...producer332, timedOut: 'TimeoutException' }
 
-const producer362: ProducerBehavior = { ...producer352, leaderChangeEndsBackoff: true }
+const producer362: ProducerBehavior = { ...producer352, leaderChangeEndsBackoff: true, lateFailureBumpsEpoch: false }
 
 const producer372: ProducerBehavior = { ...producer362, retryBackoff: 'exponential' }
 

@@ -201,6 +201,10 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     help: 'While a new idempotent producer waits for a connection, a poll lasts no longer than the connection setup timeout.',
     source: 'NetworkClientUtils.awaitReady',
   },
+  'producer.lateFailureBumpsEpoch': {
+    help: 'If a batch expires in flight and its request then fails, an idempotent producer restarts its sequence numbers.',
+    source: 'Sender.failBatch',
+  },
   'producer.aborted': {
     help: 'The exception that unfinished records get when close() times out.',
     source: 'RecordAccumulator.abortBatches',

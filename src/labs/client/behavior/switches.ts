@@ -92,6 +92,7 @@ const producerValues: { readonly [name in ProducerSwitch]: BehaviorSwitch<Produc
   'producer.batchHeader': { label: 'Batch header', values: ['none', '61 bytes'] },
   'producer.drainIndex': { label: 'Drain index', values: ['shared', 'per node'] },
   'producer.awaitReadyUsesPollDelay': { label: 'Shorter polls for a producer ID', values: booleanValues },
+  'producer.lateFailureBumpsEpoch': { label: 'A late failure bumps the epoch', values: booleanValues },
   'producer.aborted': { label: 'Exception of a forced close()', values: ['IllegalStateException', 'KafkaException'] },
   'producer.notLeader': {
     label: 'Exception for error code 6',

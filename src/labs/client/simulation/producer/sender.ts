@@ -99,7 +99,7 @@ export class Sender {
       if (batches.length > 0) this.send(node, batches)
     if (ready.length === 0) return least
     const isIdle = accumulator.incomplete.size === incomplete && drained.every(({ batches }) => batches.length === 0)
-    return isIdle && this.isHeldBySequence() && !this.world.scripted ? this.busyWait(least) : NO_WAIT
+    return isIdle && this.isHeldBySequence() && !this.world.scripted ? this.busyWait(ready, least) : NO_WAIT
   }
 
   private isHeldBySequence(): boolean {
@@ -108,13 +108,23 @@ export class Sender {
   }
 
   /** The poll of an idle iteration. A shared drain index moves on, so every partition gets its turn first. */
-  private busyWait(least: Wait): Wait {
+  private busyWait(ready: readonly number[], least: Wait): Wait {
     const { client, producer } = this
     const { now } = client.engine
     this.idle = { at: now, iterations: this.idle.at === now ? this.idle.iterations + 1 : 1 }
     if (producer.behavior.drainIndex === 'shared' && this.idle.iterations < producer.partitions)
       return { ...NO_WAIT, once: true }
+    for (const node of ready) this.holdUndrained(node)
     return busyLoopWait(client, ms(Math.min(least.wait, this.accumulator.earliestBackoffEnd())))
+  }
+
+  /** Holds back the batches that the drain did not reach, because it stopped at another partition of the node. */
+  private holdUndrained(node: number): void {
+    const { accumulator, topic } = this
+    const [first] = accumulator.firstBatches.flatMap((batch) =>
+      topic.leader(batch.partition) === node ? (accumulator.sequences?.obstacleOf(batch) ?? []) : [],
+    )
+    if (first) for (const batch of accumulator.readyFor(node)) accumulator.hold(batch, first.why, first.cause)
   }
 
   /** Handles a completed PRODUCE request. */
@@ -222,7 +232,8 @@ export class Sender {
           : producing.RETRIES_EXHAUSTED
       // After the last retry, the broker may have the batch, so its sequence number stays in use.
       const leavesGap = isOutOfOrder || batch.attempts < this.producer.config.retries
-      if (!isDone(batch)) accumulator.sequences?.failed(batch, leavesGap)
+      if (!isDone(batch) || this.producer.behavior.lateFailureBumpsEpoch)
+        accumulator.sequences?.failed(batch, leavesGap)
       this.finish(batch, 'failed', failed.class, why, cause)
     }
     if (failed.asksForUpdate) this.client.askForUpdate(false, producing.ERROR_ASKS_FOR_UPDATE, cause)
