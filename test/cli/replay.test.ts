@@ -57,6 +57,6 @@ test('--help lists the layers and the exit codes', () => {
     encoding: 'utf8',
   })
   expect(status).toBe(0)
-  expect(stdout).toContain('Layers: client-network,')
+  expect(stdout).toContain('Layers: client-calls-real, client-network,')
   expect(stdout).toContain('Exit status: 0')
 }, 120_000)
