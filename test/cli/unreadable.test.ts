@@ -100,7 +100,7 @@ test.each<[what: string, recording: Recording, says: string]>([
   ['a layer that is not a string', { ...model, layer: 'constructor' }, `layer: expected one of ${layers}`],
   ['no draws', changed(model, ['draws'], null), 'draws: expected a list, got null.'],
   ['an unknown variant', { ...model, variant: 'kafka-5' }, 'variant: expected one of kafka-0.8.1, kafka-0.8.2,'],
-  ['a client of an unknown variant', { ...network, variant: 'x' }, 'variant: expected one of client-1.1.1,'],
+  ['a client of an unknown variant', { ...network, variant: 'x' }, 'variant: expected one of client-0.10.2.2,'],
   ['a producer of an unknown variant', { ...producer, variant: 'x' }, 'variant: expected one of no-request-timeout,'],
   ['a quorum of an unknown variant', { ...quorum, variant: 'x' }, 'variant: expected one of kraft-3.7,'],
   ['no input', changed(model, ['input'], null), 'input: expected an object, got null.'],

@@ -32,7 +32,9 @@ test('a quiet one tells of its margin, and that it was stopped', () => {
   const quiet = ran({}, { rowLimit: 200 })
   const { headline, caller, tone } = told(quiet)
   expect(headline).toBe(1480)
-  expect(caller).toBe(`stopped at ${quiet.trace.until} ms, at its limit of 200 rows; until then: no election`)
+  expect(caller).toBe(
+    `The run stops at its event limit at ${quiet.trace.until} ms (200 events). The result covers only the time until then. There is no election`,
+  )
   expect(tone).toBe('bad')
 })
 
@@ -40,7 +42,9 @@ test('one that was stopped before anything was seen has no figure', () => {
   const { trace, world } = ran({}, { rowLimit: 20 })
   const { headline, caller } = told({ trace, world })
   expect(headline).toBeUndefined()
-  expect(caller).toBe(`stopped at ${trace.until} ms, at its limit of 20 rows; until then: no election`)
+  expect(caller).toBe(
+    `The run stops at its event limit at ${trace.until} ms (20 events). The result covers only the time until then. There is no election`,
+  )
   const [link] = quorumResult(trace, world).caller
   expect(typeof link === 'object' && 'row' in link && kindOf(trace, link.row as number)).toBe(LIMIT)
   expect(ordinary(toPlainText(summarizeQuorumPreset('', [{ name: 'it', trace, world }])[0] ?? []))).not.toContain(
@@ -51,7 +55,9 @@ test('one that was stopped before anything was seen has no figure', () => {
 test('one that elects at once tells of its elections until then', () => {
   const settings = { fetchTimeout: ms(0), electionTimeout: ms(0) }
   const { trace, world } = ran(settings, { latency: ms(0), rowLimit: 100 })
-  expect(told({ trace, world }).caller).toMatch(/^stopped at \d+ ms, at its limit of 100 rows; until then: .*elections/)
+  expect(told({ trace, world }).caller).toMatch(
+    /^The run stops at its event limit .*100 events.* until then.*elections/,
+  )
 })
 
 test('the answer claims nothing for what was not seen', () => {
@@ -64,10 +70,10 @@ test('the answer claims nothing for what was not seen', () => {
     summarizeQuorumPreset('thousand-at-200', [answer('quiet', [], rowLimit), answer('lost', [fault], 1_000_000)])
       .map(toPlainText)
       .join(' ')
-  expect(words(1_000_000)).toContain('Enough by')
-  expect(words(200)).not.toContain('Enough by')
+  expect(words(1_000_000)).toContain('margin of 1480 ms without faults')
+  expect(words(200)).not.toContain('margin of 1480 ms without faults')
 })
 
 test('one that came to its end is not said to have been stopped', () => {
-  expect(told(ran({}, {})).caller).toBe('no election')
+  expect(told(ran({}, {})).caller).toBe('There is no election')
 })
