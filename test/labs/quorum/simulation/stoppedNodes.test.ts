@@ -45,7 +45,7 @@ test('one that was stopped before anything was seen has no figure', () => {
   expect(caller).toBe(
     `The run stops at its event limit at ${trace.until} ms (20 events). The result covers only the time until then. There is no election`,
   )
-  const [link] = quorumResult(trace, world).caller
+  const link = quorumResult(trace, world).caller.find((part) => typeof part === 'object')
   expect(typeof link === 'object' && 'row' in link && kindOf(trace, link.row as number)).toBe(LIMIT)
   expect(ordinary(toPlainText(summarizeQuorumPreset('', [{ name: 'it', trace, world }])[0] ?? []))).not.toContain(
     '0 ms without',
