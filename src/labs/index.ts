@@ -15,7 +15,7 @@ export const labs: readonly LabEntry[] = [
   { name: 'client', folder: 'client', title: 'Connections',
     presets: 'two-dead claim all-dead leader tick fail kernels syn limits dns tls stale backoff rolling draft starve fan-out reboot' },
   { name: 'requests', folder: 'client/requests', title: 'Requests',
-    presets: 'mute boundary late retries delivery linger dead refused moves close block class twice memory call admin' },
+    presets: 'mute boundary late retries delivery linger dead refused moves close block class twice memory no-id ordered call admin' },
   { name: 'quorum', folder: 'quorum', title: 'KRaft quorum',
     presets: 'enough kip1236 kip1236p answer beacon first return cutoff edge below asym pause resign oneway five churn slow observer update spin' },
   { name: 'replication', folder: 'replication', title: 'Replication',

@@ -52,8 +52,8 @@ export const produceErrors = [
   'INVALID_TOPIC_EXCEPTION',
 ] as const
 
-/** The requests that a partly unresponsive broker still responds to. */
-export const stillServedRequests = ['API versions', 'all but PRODUCE'] as const
+/** The requests that a partly unresponsive broker still responds to. Each value includes those before it. */
+export const stillServedRequests = ['API versions', 'API versions and METADATA', 'all but PRODUCE'] as const
 
 /** What a paused raft thread handles first when it resumes. */
 export const resumeOrders = ['timers', 'inbox'] as const

@@ -75,5 +75,5 @@ export const modeledSettings: { readonly [key in SettingKey]: string } = {
   'block.on.buffer.full':
     'In 0.8.2, send() either waits forever for memory or throws a BufferExhaustedException immediately. In 0.9, true removes the time limit from every wait in send().',
   'enable.idempotence':
-    'It is validated together with retries, acks and max.in.flight.requests.per.connection. Kafka rejects a conflict, adjusts those settings, or disables idempotence. With idempotence, a broker detects duplicate batches, and retried batches keep their order.',
+    'It is validated together with retries, acks and max.in.flight.requests.per.connection. Kafka rejects a conflict, adjusts those settings, or disables idempotence. With idempotence, a broker detects duplicate batches, and a partition retries 1 batch at a time, in order. A new producer waits for its producer ID. Kafka 3.0.0 and 3.1.0 declare the default true, but run without idempotence unless it is set.',
 }

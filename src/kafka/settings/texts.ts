@@ -38,7 +38,6 @@ const texts: { readonly [key in SettingKey]: SettingText } = {
   'max.in.flight.requests.per.connection': {
     help: 'The maximum number of requests on one connection that can wait for a response.',
     source: 'ProducerConfig',
-    leavesOut: 'Its effect on idempotence, which a value above 5 disables.',
   },
   'max.block.ms': {
     help: 'How long send() can block in total, first for metadata and then for space in buffer.memory.',
@@ -97,9 +96,9 @@ const texts: { readonly [key in SettingKey]: SettingText } = {
     leavesOut: 'Replication, in the Requests lab. With acks=1 and acks=all, the broker has the same response time.',
   },
   'enable.idempotence': {
-    help: 'Whether the broker detects duplicate batches by their sequence numbers. It requires retries, acks=all and at most 5 in-flight requests.',
+    help: 'Whether the broker detects duplicate batches by their sequence numbers. A new producer must then get a producer ID first. Idempotence requires retries, acks=all and at most 5 in-flight requests.',
     source: 'ProducerConfig; KIP-98, KIP-679',
-    leavesOut: 'The request for a producer ID, and the rejection of out-of-order sequence numbers.',
+    leavesOut: 'A broker that has lost the state of a producer (UNKNOWN_PRODUCER_ID).',
   },
   'buffer.memory': {
     help: 'The total bytes available for incomplete batches. send() blocks if there is not enough space for a new batch.',

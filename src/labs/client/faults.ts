@@ -15,7 +15,7 @@ function details({ kind, way, by, slower, message, nth, resets, address, answers
     unreachable: by && (by === 'ARP' ? 'no ARP response' : `${by} error`),
     'lose message': `${messageLabel(message ?? 'request')}${(nth ?? 1) > 1 ? ` ${nth}` : ''}`,
     'forget connections': resets && 'with RST',
-    mute: answers === 'API versions' ? 'except to API_VERSIONS' : answers && 'to PRODUCE',
+    mute: answers === 'all but PRODUCE' ? 'to PRODUCE' : answers?.replace('API versions', 'except to API_VERSIONS'),
     'take over': partition !== undefined && `partition ${partition}`,
     'answer error': error ?? 'NOT_ENOUGH_REPLICAS',
   }

@@ -200,7 +200,7 @@ export const modeledClient: readonly ModeledFact[] = [
     title: 'Caller',
     models:
       'A send() that waits up to max.block.ms for metadata, or a producer that checks the connection to its leader in each iteration (Sender.runOnce).',
-    leavesOut: 'Consumers and admin clients. Their calls are modeled in Requests.',
+    leavesOut: 'Consumers, admin clients, and the request for a producer ID. They are modeled in Requests.',
     held: 'tables',
   },
 ]
@@ -232,8 +232,15 @@ export const modeledProducer: readonly ModeledFact[] = [
     title: 'Sender',
     models:
       'Each iteration runs in Kafka’s order: find ready nodes, drain, expire, send and poll. The model covers the poll timeout, the handling of responses, errors, timeouts and lost connections, and the order in which batches are requeued.',
+    leavesOut: 'Transactions.',
+    held: 'recordings of the Sender',
+  },
+  {
+    title: 'Idempotence',
+    models:
+      'A new producer requests its producer ID from the least loaded node, and retries without a limit. Until it has the ID, no batch is sent or expires. A producer that has been running already has it. A partition has only 1 retry in flight. After a sent batch fails, new batches wait for those in flight. Taken from the source only: the Sender’s busy loop during these waits, the rejection of out-of-order batches, and the epoch bump.',
     leavesOut:
-      'Transactions. Parts of idempotence: InitProducerId before the first batch, the limit of 1 in-flight retry per partition, the rejection of out-of-order sequence numbers, and sequence numbers after a failed batch.',
+      'UNKNOWN_PRODUCER_ID, and errors in InitProducerId responses. With idempotence, 0.11 to 2.4 follow the rules of 3.0.',
     held: 'recordings of the Sender',
   },
   {
@@ -277,7 +284,7 @@ export const knownGaps: readonly string[] = [
   'connections.max.idle.ms is not modeled. An idle connection stays open forever, while Kafka closes it after 9 min.',
   'Name resolution takes no time, never fails, and always returns the same addresses. Background resolution of bootstrap servers (4.4, off by default) is not modeled.',
   'Brokers have no quotas, so they never throttle a client. The client’s reaction to throttling is modeled and recorded.',
-  'An idempotent producer does not request a producer ID. Brokers do not reject out-of-order batches, so a later batch can be written first after an error.',
+  'Connections does not model the request for a producer ID. A new idempotent producer can wait for another broker than its metadata does, which Requests shows.',
   'A broker takes the same time for every request. It responds to the requests of a connection in order.',
   'Telemetry (KIP-714) opens no connection and sends no request.',
   'The KIP-19 draft was never released, so it has no recording. It is modeled as 0.8.2 with a timeout for each request, and with 3 assumptions. A request times out exactly at its deadline. It then no longer counts for max.in.flight.requests.per.connection or the choice of a node. A metadata request is retried after retry.backoff.ms.',

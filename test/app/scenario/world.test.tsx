@@ -120,7 +120,7 @@ test('a drag of the latency slider is one step of undo', async () => {
 })
 
 test.each<[string, string, Workload, RegExp]>([
-  ['send()', 'calls send() on a new producer', { kind: 'send' }, /up to max.block.ms/],
+  ['send()', 'calls send() without metadata', { kind: 'send' }, /up to max.block.ms/],
   ['a client that is not new', 'calls send() with known brokers', { kind: 'refresh' }, /brokers that it already knows/],
   ['a leader', 'connects to broker 2, its leader', { kind: 'leader', node: 1 }, /the leader of its partition/],
   [
@@ -135,4 +135,13 @@ test.each<[string, string, Workload, RegExp]>([
   await user.selectOptions(screen.getByRole('combobox', { name: 'Application' }), choice)
   expect(asked().world.workload).toEqual(workload)
   expect(screen.getByText(help)).toBeInTheDocument()
+})
+
+test('the first record of a new producer opens in Requests, and undo returns', async () => {
+  const before = asked()
+  await userEvent.click(screen.getByRole('button', { name: /new producer’s first record/ }))
+  await expect.poll(() => asked().lab).toBe('requests')
+  expect(asked().world).toMatchObject({ faults: before.world.faults, workload: { newProducer: true } })
+  act(undo)
+  expect(asked()).toEqual(before)
 })

@@ -26,6 +26,7 @@ import {
   SYN,
   UNREACHABLE,
 } from '../../../src/labs/client/trace/events.ts'
+import { SLEEP } from '../../../src/labs/client/trace/producerEvents.ts'
 import { runInputsOf } from '../../../src/scenario/compile.ts'
 import { withApplicableFields } from '../../../src/scenario/faultFields.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
@@ -176,12 +177,13 @@ test('a client has one socket to a node at a time', () => {
   })
 })
 
-test('a select returns when it said, or earlier; a consumer may sleep out a backoff before the next one', () => {
+test('a select returns when it said, or earlier; a consumer or Sender may sleep out a backoff before the next one', () => {
   always((trace, world) => {
     const sleeps = world.apiCall?.client === 'consumer'
     let wakesAt = 0
     for (const row of rowsOf(trace)) {
       if (sleeps && kindOf(trace, row) === ATTEMPTED) wakesAt = Math.max(wakesAt, fieldOf(trace, row, 3))
+      if (kindOf(trace, row) === SLEEP) wakesAt = timeOfRow(trace, row) + fieldOf(trace, row, 0)
       if (kindOf(trace, row) !== POLL) continue
       expect(timeOfRow(trace, row)).toBeLessThanOrEqual(wakesAt)
       wakesAt = fieldOf(trace, row, 2)

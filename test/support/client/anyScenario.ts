@@ -123,6 +123,7 @@ const produce = fc.record(
     recordSize: fc.integer({ min: 1, max: limits.recordSize }),
     topicKnown: fc.boolean(),
     metadataLag: fc.integer({ min: 1, max: limits.untilMs }),
+    newProducer: fc.constant(true as const),
     calls: fc.array(call, { maxLength: 10 }),
   },
   { requiredKeys: ['kind', 'partitions', 'topicKnown', 'calls'] },

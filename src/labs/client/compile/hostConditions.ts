@@ -6,7 +6,7 @@
 // Faults that drop packets take precedence, then faults that refuse connections. The rest apply together.
 
 import { type Instant, instant, later, type Ms, ms, NEVER, plus, START } from '../../../core/time.ts'
-import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../../scenario/faults.ts'
+import { DEFAULT_EXTRA_LATENCY, type Fault, stillServedRequests } from '../../../scenario/faults.ts'
 import { type ClientFault, clientFaultKinds, losableMessages } from '../scenario/types.ts'
 import type { ConditionCauses, FaultRow, Host, HostCondition, MessageLoss, Reset } from './world.ts'
 
@@ -21,9 +21,8 @@ const drops = (fault: Fault, way: 'to broker' | 'from broker'): boolean =>
   fault.kind === 'black hole' || (fault.kind === 'cut link' && affectsDirection(fault, way))
 /** Combines concurrent `mute` faults. A request gets no response if any of them applies to it. */
 function servedRequests(mute: readonly Fault[]): HostCondition['answers'] {
-  if (mute.length === 0) return 'all'
   if (mute.some(({ answers }) => answers === undefined)) return 'none'
-  return mute.some(({ answers }) => answers === 'API versions') ? 'API versions' : 'all but PRODUCE'
+  return stillServedRequests.find((served) => mute.some(({ answers }) => answers === served)) ?? 'all'
 }
 
 const refuses = (fault: Fault): boolean => fault.kind === 'refuse' || fault.kind === 'stop'

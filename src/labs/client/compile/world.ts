@@ -42,7 +42,7 @@ export type HostCondition = {
   readonly unreachable: Fault['by']
   readonly channel: 'ready' | 'stalls' | 'rejects'
   /** The requests that the host responds to. */
-  readonly answers: 'all' | 'API versions' | 'all but PRODUCE' | 'none'
+  readonly answers: 'all' | NonNullable<Fault['answers']> | 'none'
   /** The process is paused and requests wait until this time. A time in the past means it is not paused. */
   readonly pausedUntil: Instant
   /** The time from sending a SYN until the connection is established or refused: one round trip. */

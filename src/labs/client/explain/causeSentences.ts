@@ -230,6 +230,6 @@ const isDisconnected = (state: Word): boolean => state === 'DISCONNECTED' || sta
 function describeConnect(trace: Trace, row: number): CauseText {
   const cause = causeOf(trace, row)
   const byCaller = cause >= 0 && hasRule(trace, cause, rule.CONNECT_CALLER)
-  const need = isProducerTrace(trace) ? 'A batch is waiting for this broker.' : 'The caller needs this broker.'
+  const need = `The ${isProducerTrace(trace) ? 'Sender' : 'caller'} needs this broker.`
   return explained(`The client opens a connection to ${peerOf(trace, row)}.`, byCaller ? need : 'It needs metadata.')
 }

@@ -19,6 +19,7 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import { type BatchExpirySetting, batchExpirySetting } from '../results/batchExpiry.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
+import { WAIT_BUSY } from '../trace/producerRules.ts'
 import { WAIT_RESPONSE } from '../trace/rules.ts'
 import { peerOf } from './peers.ts'
 
@@ -48,7 +49,9 @@ export function armedTimersAt(trace: Trace, at: number, bound?: BatchExpirySetti
 /** The select that is waiting at an instant. */
 function pollAt(trace: Trace, at: number): ArmedTimer | undefined {
   for (let row = firstRowFrom(trace, at + 1) - 1; row >= 0; row--) {
+    if (kindOf(trace, row) === producerKind.SLEEP) return undefined
     if (kindOf(trace, row) !== kind.POLL) continue
+    if (ruleOf(trace, row) === rules[WAIT_BUSY]) return undefined
     const { owner, setting } = ruleOf(trace, row)
     const deadline = fieldOf(trace, row, 2)
     if (!Number.isFinite(deadline) || ruleOf(trace, row) === rules[WAIT_RESPONSE]) return undefined
@@ -133,6 +136,7 @@ class TimerCollector {
         this.retransmitted(row, subject)
         break
       case kind.SEND:
+        if (wordAt(trace, row, 0) === 'INIT_PRODUCER_ID') this.end('producer id', row)
         this.arm(
           `request ${subject} ${fieldOf(trace, row, 1)}`,
           `request timeout, ${wordAt(trace, row, 0)} to ${peerOf(trace, row)}`,
@@ -178,6 +182,25 @@ class TimerCollector {
       case producerKind.FORCE:
       case producerKind.CLOSED:
         this.end('close', row)
+        break
+      case producerKind.AWAITS_PRODUCER_ID:
+        this.arm(
+          'producer id',
+          `${ruleOf(trace, row).setting}, node for the producer ID`,
+          row,
+          fieldOf(trace, row, 1),
+          'setting',
+        )
+        break
+      case producerKind.SLEEP:
+        this.end('producer id', row)
+        this.arm(
+          'backoff of the Sender',
+          'retry.backoff.ms, producer ID',
+          row,
+          timeOfRow(trace, row) + fieldOf(trace, row, 0),
+          'setting',
+        )
         break
       case producerKind.BATCH:
         this.batch(row, fieldOf(trace, row, 0))

@@ -86,6 +86,9 @@ class ClientLanePass implements RowPass {
       case kind.POLL:
         this.loop.onPoll(at, row, why, this.field(row, 1), this.field(row, 2))
         break
+      case producerKind.SLEEP:
+        this.loop.onSleep(at)
+        break
       case kind.BLOCKED:
         this.caller.onBlocked(at, row, this.word(row, 0), this.field(row, 1), rules[why]?.setting ?? 'bound')
         break

@@ -31,6 +31,7 @@ const apiLabels: { readonly [api: string]: string } = {
   API_VERSIONS: 'ApiVersions',
   USER: 'request',
   PRODUCE: 'Produce',
+  INIT_PRODUCER_ID: 'InitProducerId',
 }
 
 /** The name of an API as Kafka's protocol guide writes it. */
@@ -41,6 +42,7 @@ const responseLabels: { readonly [api in Word]?: string } = {
   API_VERSIONS: 'ApiVersions response',
   USER: 'response',
   PRODUCE: 'Produce response',
+  INIT_PRODUCER_ID: 'InitProducerId response',
 }
 
 const stateLabels: { readonly [state in Word]?: string } = {

@@ -28,6 +28,7 @@ const toneOf = (why: number): Tone => {
 }
 
 function labelOf(why: number, timeout: number, times: number): string {
+  if (why === producerRule.WAIT_BUSY) return 'busy loop'
   const isBounded = Number.isFinite(timeout) && why !== rule.WAIT_RESPONSE
   const wait = isBounded ? `${times === 1 ? 'waits up to' : 'polls every'} ${formatDuration(timeout)}` : 'waits'
   const reason = rules[why]?.setting ?? waitLabels.get(why)
@@ -58,6 +59,12 @@ export class PollLoopLane {
     this.why = why
     this.timeout = timeout
     this.wakesAt = wakesAt
+  }
+
+  /** A sleeping thread is in no select. */
+  onSleep(at: number): void {
+    this.endWait(at)
+    this.row = -1
   }
 
   onTimeoutDetected(at: number, row: number, what: string): void {

@@ -21,6 +21,7 @@ import { firstEvent } from './headline/firstEvent.ts'
 import { headline } from './headline/headline.ts'
 import { shortResults } from './headline/shortResults.ts'
 import { callPresets } from './presets/calls.ts'
+import { idempotencePresets } from './presets/idempotence.ts'
 import { requestPresets } from './presets/records.ts'
 import { requestAnswer } from './results/presetSummaries.ts'
 import { describeMeasure, difference, resultOf } from './results/result.ts'
@@ -53,7 +54,7 @@ export const lab: Lab = {
   },
   behavior,
   faults,
-  presets: [...requestPresets, ...callPresets],
+  presets: [...requestPresets, ...idempotencePresets, ...callPresets],
   results: {
     ...client.results,
     card: {

@@ -39,12 +39,12 @@ function describeWorkload({ nodes, workload }: World): string {
 }
 
 /** `A producer sends 24 records to 2 partitions of a topic with known metadata. It also calls flush()` */
-function describeProduceWorkload({ partitions, topicKnown, calls }: ProduceWorkload): string {
+function describeProduceWorkload({ partitions, topicKnown, newProducer, calls }: ProduceWorkload): string {
   const records = calls.reduce((sum, call) => sum + (call.what === 'send' ? (call.count ?? 1) : 0), 0)
   const others = (['partitionsFor', 'flush', 'close'] as const).filter((what) =>
     calls.some((call) => call.what === what),
   )
   const called = others.length > 0 ? `. It also calls ${formatList(others.map((what) => `${what}()`))}` : ''
   const topic = topicKnown ? 'with known metadata' : 'whose metadata it must fetch first'
-  return `A producer sends ${formatCount(records, 'record')} to ${formatCount(partitions, 'partition')} of a topic ${topic}${called}`
+  return `A ${newProducer ? 'new ' : ''}producer sends ${formatCount(records, 'record')} to ${formatCount(partitions, 'partition')} of a topic ${topic}${called}`
 }

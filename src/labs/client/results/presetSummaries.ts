@@ -12,6 +12,7 @@ import {
 } from '../../../core/text/richText.ts'
 import { ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import { synScheduleOf } from '../../../kafka/kernel/timers.ts'
+import { effectiveSettings } from '../../../kafka/settings/effective.ts'
 import { variantName } from '../../../results/names.ts'
 import { relatedPresets } from '../../../scenario/findPreset.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
@@ -20,6 +21,7 @@ import type { Headlines } from '../../lab.ts'
 import { labOf } from '../../lab.ts'
 import { peerOf } from '../explain/peers.ts'
 import { previousPoll } from '../explain/previousPoll.ts'
+import { isIdempotent } from '../scenario/settings.ts'
 import { type ConnectionAttempt, connectionAttemptsIn, setupDeadlineOf } from './connectionAttempts.ts'
 
 export type Summarizer = (
@@ -40,7 +42,19 @@ export const summarizeClientPreset = (
 ): RichTextParts[] => {
   // A preset of the requests lab can be converted to this lab.
   const isPreset = relatedPresets(scenario).some(({ id }) => id === preset)
-  return isPreset ? (summarizers[preset] ?? summarizeDurations)(scenario, traces, headlines) : []
+  if (!isPreset) return []
+  return [...(summarizers[preset] ?? summarizeDurations)(scenario, traces, headlines), ...producerIdNote(scenario)]
+}
+
+/** The client lab has no Sender, so it leaves out a wait that an idempotent producer has when it starts. */
+function producerIdNote({ world: { workload }, variants }: Scenario): RichTextParts[] {
+  const bootstraps = workload.kind === 'send' || workload.kind === 'busy'
+  if (!bootstraps || !variants.some((variant) => isIdempotent(effectiveSettings(variant)))) return []
+  return [
+    [
+      'These times leave out the producer ID. A new idempotent producer may connect to another broker to get it, which can change the waits for metadata and for the first record. To include it, choose “Show a new producer’s first record in Requests” in All settings.',
+    ],
+  ]
 }
 
 const summarizers: { readonly [preset: string]: Summarizer } = {

@@ -11,8 +11,8 @@ export type WorkloadTexts = {
 
 export const workloadTexts: { readonly [kind in ClientWorkload['kind']]: WorkloadTexts } = {
   send: {
-    choice: () => 'calls send() on a new producer',
-    help: 'A new producer calls send() at 0 s. It waits up to max.block.ms for the metadata of its topic.',
+    choice: () => 'calls send() without metadata',
+    help: 'The producer calls send() at 0 s. It waits up to max.block.ms for the metadata of its topic. It does not request a producer ID, as a new idempotent producer would.',
   },
   refresh: {
     choice: () => 'calls send() with known brokers',

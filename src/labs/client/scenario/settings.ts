@@ -1,5 +1,8 @@
 // The settings that affect a client run, in form order.
 
+import type { EffectiveSettings } from '../../../kafka/settings/effective.ts'
+import type { Value } from '../../../kafka/settings/types.ts'
+
 /** The settings of the client lab. */
 export const connectionSettings = [
   'socket.connection.setup.timeout.ms',
@@ -47,3 +50,8 @@ export const requestSettings: readonly string[] = [
     'block.on.buffer.full',
   ]),
 ]
+
+export const isTrue = (value: Value): boolean => String(value).trim().toLowerCase() === 'true'
+
+/** Whether the producer runs with idempotence, after the release's default and conflicting settings are applied. */
+export const isIdempotent = (value: EffectiveSettings): boolean => isTrue(value('enable.idempotence') ?? false)

@@ -69,6 +69,8 @@ export type ClientWorkload =
  * The workload of a producer of one topic. Leaders are assigned round-robin (partition p to node p) until a fault moves
  * them.
  * `topicKnown`: the client already has the topic's metadata. Otherwise the first send() waits for it.
+ * `newProducer`: the producer starts at time 0, so with idempotence it must request a producer ID. If absent, it has
+ * been running and has one.
  * `recordsPerBatch`: the number of records that fill a batch. If absent, a batch takes all that arrive while it
  * lingers.
  * `recordSize`: bytes per record, counted against batch.size and buffer.memory. If absent, records have no size.
@@ -81,6 +83,7 @@ export type ProduceWorkload = {
   readonly recordSize?: number
   readonly topicKnown: boolean
   readonly metadataLag?: number
+  readonly newProducer?: true
   readonly calls: readonly ProduceCall[]
 }
 

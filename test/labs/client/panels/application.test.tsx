@@ -109,3 +109,12 @@ test('memory settings link to the record size if it is not set', async () => {
   expect(asked().world.workload).toMatchObject({ recordSize: 900 })
   expect(links()).toEqual([])
 })
+
+test('a producer has been running unless it is chosen to be new', async () => {
+  open()
+  const producer = screen.getByRole('combobox', { name: 'Producer' })
+  await userEvent.selectOptions(producer, 'is new')
+  expect(shown().scenario.world.workload).toMatchObject({ newProducer: true })
+  await userEvent.selectOptions(producer, 'has been running')
+  expect(asked().world).toStrictEqual(records.world)
+})

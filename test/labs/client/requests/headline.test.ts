@@ -53,6 +53,8 @@ describe('presets', () => {
     'network-or-timeout': 'Kafka 3.4 fails 1 of 2 records with NetworkException, Kafka 3.9 with TimeoutException | In both, request.timeout.ms=2000 expires and retries=0 allows no retry. Only Kafka 3.9 reports a timeout.',
     'duplicates': 'Kafka 2.7 duplicates 1 of 2 records, Kafka 2.7 with idempotence writes no duplicate | In variant B, a retry writes the record again (enable.idempotence=false). In variant C, enable.idempotence=true prevents a duplicate.',
     'buffer-full': 'Kafka 0.8.2 blocks send() for more than 10 s, Kafka 3.9 fails send() after 2 s | In Kafka 0.8.2, block.on.buffer.full=true blocks without a timeout. In Kafka 3.9, max.block.ms=2000 ends the wait for buffer.memory=8400.',
+    'no-producer-id': 'Kafka 3.9 waits for more than 200 s, Kafka 2.8 fails the record after 120 s | In Kafka 3.9, delivery.timeout.ms=120000 does not apply without a producer ID. In Kafka 2.8, delivery.timeout.ms=120000 ends the wait.',
+    'one-retry-in-flight': 'Kafka 2.8 delivers all 4 records within 1201 ms, Kafka 3.9 within 1801 ms | In Kafka 2.8, the longest wait is for a connection. In Kafka 3.9, enable.idempotence=true allows only 1 retry in flight.',
     'mute-call': 'Kafka 1.1 times out in partitionsFor() after 305 s, Kafka 2.0 after 60 s | In Kafka 1.1, request.timeout.ms=305000 ends the call. In Kafka 2.0, default.api.timeout.ms=60000 ends the call.',
     'admin-attempts': 'Kafka 2.4 times out in listTopics() after 120 s, Kafka 2.7 after 60 s | In Kafka 2.4, request.timeout.ms=120000 ends the call. In Kafka 2.7, default.api.timeout.ms=60000 ends the call.',
   }

@@ -38,6 +38,7 @@ const orders = fc
     calls: anyCalls,
     partitions: fc.integer({ min: 1, max: 4 }),
     topicKnown: fc.boolean(),
+    isNew: fc.boolean(),
     linger: fc.nat(30),
     timeout: fc.integer({ min: 100, max: 2_000 }),
     retries: fc.constantFrom(0, 1, 5, 2_147_483_647),
@@ -45,7 +46,7 @@ const orders = fc
     muteFor: fc.nat(4_000),
     kind: fc.constantFrom('mute' as const, 'black hole' as const, 'stop' as const, 'pause' as const),
   })
-  .map(({ release, calls, partitions, topicKnown, linger, timeout, retries, muteFrom, muteFor, kind }) =>
+  .map(({ release, calls, partitions, topicKnown, isNew, linger, timeout, retries, muteFrom, muteFor, kind }) =>
     producerOrder({
       kafka: release,
       settings: release === '0.8.2' ? {} : { 'request.timeout.ms': timeout },
@@ -55,7 +56,14 @@ const orders = fc
       partitions,
       topicKnown,
       calls,
-      producer: { linger: ms(linger), retries, deliveryTimeout: ms(2 * timeout), maxBlock: ms(timeout) },
+      ...(isNew && { newProducer: true }),
+      producer: {
+        idempotent: isNew && Number(release) >= 3,
+        linger: ms(linger),
+        retries,
+        deliveryTimeout: ms(2 * timeout),
+        maxBlock: ms(timeout),
+      },
     }),
   )
 

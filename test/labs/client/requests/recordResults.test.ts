@@ -128,7 +128,7 @@ describe('why', () => {
       '3501 happened: Batch 0 expires after 3501 ms (delivery.timeout.ms). [It was never sent. Its record fails.]',
       '3000 happened: 4 SYNs to broker 1 are lost. [The attempt continues.]',
       '0 happened: Batch 0 waits for the connection to broker 1. [The connection is CONNECTING.]',
-      '0 armed: The client opens a connection to broker 1. [A batch is waiting for this broker.]',
+      '0 armed: The client opens a connection to broker 1. [The Sender needs this broker.]',
       '0 armed: Batch 0 of partition 0 is created. [Its deadline is 3500 ms.]',
       '0 happened: Fault: broker 1 drops all packets.',
     ])

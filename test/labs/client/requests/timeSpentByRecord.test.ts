@@ -82,9 +82,9 @@ describe('what the time of a record is spent on', () => {
     expect(textOf(trace, 2)).toEqual(['0-5000 connection socket.connection.setup.timeout.ms, behind batch 0'])
   })
 
-  test('2.4 opens a connection that nothing bounds when close() ends the wait: the network had it', () => {
+  test('if close() interrupts the API versions request, the wait counts for the timeout that would end it', () => {
     const trace = producerTrace({ kafka: '2.4', until: 400, calls: [send(0), close(2, 0)] })
-    expect(textOf(trace, 0)).toEqual(['0-2 connection latency'])
+    expect(textOf(trace, 0)).toEqual(['0-2 connection request.timeout.ms'])
   })
 
   test('a broker slower than request.timeout.ms has written what it is sent again', () => {

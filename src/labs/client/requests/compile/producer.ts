@@ -2,7 +2,6 @@
 
 import { FOREVER, type Instant, instant, ms, NEVER } from '../../../../core/time.ts'
 import { type EffectiveSettings, settingDuration } from '../../../../kafka/settings/effective.ts'
-import type { Value } from '../../../../kafka/settings/types.ts'
 import type { Fault, produceErrors } from '../../../../scenario/faults.ts'
 import { limits, type World } from '../../../../scenario/scenario.ts'
 import type { ProducerBehavior } from '../../behavior/producer.ts'
@@ -15,6 +14,7 @@ import type {
   ProducerConfig,
   ProducerWorld,
 } from '../../compile/world.ts'
+import { isIdempotent, isTrue } from '../../scenario/settings.ts'
 import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 
 /** Compiles the producer's part of a client world. `value` looks up the effective settings. */
@@ -37,13 +37,14 @@ export function compileProducer(
     metadataLag: ms(metadataLag),
     errors: errorsOf(world),
     topicKnown,
+    ...(produce.newProducer && { isNew: true }),
     calls: expandCalls(produce, until).filter(isSupportedBy(behavior)).map(withSupportedTimeout(behavior)),
   }
 }
 
 const producerConfig = (value: EffectiveSettings): ProducerConfig => ({
   acknowledged: String(value('acks')).trim() !== '0',
-  idempotent: isTrue(value('enable.idempotence') ?? false),
+  idempotent: isIdempotent(value),
   retries: Number(value('retries')),
   linger: settingDuration(value('linger.ms')),
   deliveryTimeout: settingDuration(value('delivery.timeout.ms')),
@@ -67,8 +68,6 @@ const memoryOf = (
         header: batchHeader === 'none' ? 0 : 61,
         blocks: isTrue(value('block.on.buffer.full') ?? true) || value('max.block.ms') !== undefined,
       }
-
-const isTrue = (value: Value): boolean => String(value).trim().toLowerCase() === 'true'
 
 /** The number of records per batch: the configured number or as many as fit, whichever is less. It is at least 1. */
 function batchCapacity(

@@ -8,6 +8,7 @@ import { wordAt } from '../../../../results/names.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
+import { awaitedConnection, isExpiryPostponed, producerIdRowsOf } from '../results/producerId.ts'
 import { lastSendRow, recordIndexOf } from '../results/recordIndex.ts'
 import { isErrorResponse } from './recordSentences.ts'
 
@@ -19,6 +20,7 @@ export function recordCause(trace: Trace, row: number, top: number): number | un
     case producerKind.BATCH:
       return isExpired(trace, row) ? expiryCause(trace, row) : undefined
     case producerKind.HELD:
+      if (hasRule(trace, row, producerRule.HELD_WITHOUT_PRODUCER_ID)) return producerIdCause(trace, top)
       return row === top ? undefined : holdCause(trace, row, top)
     case kind.COMPLETED:
       return wordAt(trace, row, 1) === 'response' && isErrorResponse(trace, row)
@@ -52,6 +54,7 @@ const isExpired = (trace: Trace, row: number): boolean =>
 /** What delayed an expired batch: the outcome of its request, or what blocked the first batch of its partition. */
 function expiryCause(trace: Trace, row: number): number | undefined {
   const batch = fieldOf(trace, row, 0)
+  if (isExpiryPostponed(trace, row)) return producerIdRowsOf(trace).received
   if (wordAt(trace, row, 1) === 'IN_FLIGHT') return requestOutcomeRow(trace, lastSendRow(trace, batch, row), row)
   return heldBefore(trace, subjectOf(trace, row), row)
 }
@@ -94,6 +97,21 @@ function requestOutcomeRow(trace: Trace, sent: number, until: number): number | 
   return sent
 }
 
+/** Why the producer had no ID when `top` happened: the outcome of its last request, or the node that it waited for. */
+function producerIdCause(trace: Trace, top: number): number | undefined {
+  const step = producerIdRowsOf(trace).steps.findLast((row) => row < top)
+  if (step === undefined) return undefined
+  if (kindOf(trace, step) === kind.SEND) return requestOutcomeRow(trace, step, top)
+  if (kindOf(trace, step) !== producerKind.AWAITS_PRODUCER_ID) return step
+  return lastConnectionFailure(trace, awaitedConnection(trace, step), top) ?? step
+}
+
+const heldByBatchInFlight = [
+  producerRule.HELD_BY_ORDER,
+  producerRule.HELD_BY_EARLIER_BATCH,
+  producerRule.HELD_BY_SEQUENCE,
+]
+
 /** Why a batch was still held when `top` happened. */
 function holdCause(trace: Trace, row: number, top: number): number | undefined {
   if (hasRule(trace, row, producerRule.HELD_WITHOUT_LEADER)) return faultBefore(trace, top, ['no leader'])
@@ -101,7 +119,7 @@ function holdCause(trace: Trace, row: number, top: number): number | undefined {
   const onConnection =
     hasRule(trace, row, producerRule.HELD_BY_CONNECTION) || hasRule(trace, row, producerRule.HELD_BY_REQUESTS)
   if (onConnection && cause >= 0) return lastConnectionFailure(trace, subjectOf(trace, cause), top)
-  if (!hasRule(trace, row, producerRule.HELD_BY_ORDER)) return undefined
+  if (!heldByBatchInFlight.some((why) => hasRule(trace, row, why))) return undefined
   for (let r = top - 1; r >= 0; r--) {
     const isInFlight = kindOf(trace, r) === producerKind.BATCH && wordAt(trace, r, 2) === 'IN_FLIGHT'
     if (isInFlight && subjectOf(trace, r) === subjectOf(trace, row))

@@ -20,6 +20,7 @@ import { isProducerTrace, peerOf } from '../../explain/peers.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
+import { isExpiryPostponed, producerIdRowsOf } from '../results/producerId.ts'
 import { closingRowOf, recordIndexOf } from '../results/recordIndex.ts'
 
 type RowDescriber = (trace: Trace, row: number) => string
@@ -172,6 +173,7 @@ function failureText(trace: Trace, row: number): string {
 function expiredStateText(trace: Trace, row: number): string {
   const from = wordAt(trace, row, 1)
   if (from === 'IN_FLIGHT') return 'Its request stays in flight, and any response is ignored'
+  if (isExpiryPostponed(trace, row)) return 'It could not expire until the producer had its ID'
   return from === 'RETRYING' ? 'It was waiting for a retry' : 'It was never sent'
 }
 
@@ -187,6 +189,12 @@ function describeBatchWait(trace: Trace, row: number): string {
   if (hasRule(trace, row, producerRule.HELD_WITHOUT_LEADER))
     return `${what} because ${subjectAt(trace, row).name} has no known leader.`
   if (hasRule(trace, row, producerRule.HELD_BY_UPDATE)) return `${what} because a metadata update has priority.`
+  if (hasRule(trace, row, producerRule.HELD_WITHOUT_PRODUCER_ID))
+    return `${what} for the producer ID. It cannot expire until the producer has one.`
+  if (hasRule(trace, row, producerRule.HELD_BY_EARLIER_BATCH))
+    return `${what} for an earlier batch. An idempotent producer has only 1 retry in flight per partition.`
+  if (hasRule(trace, row, producerRule.HELD_BY_SEQUENCE))
+    return `${what} for the batches in flight. An earlier batch failed, so the next sequence number is not known.`
   const peer = cause < 0 ? 'its leader' : peerOf(trace, cause)
   if (hasRule(trace, row, producerRule.HELD_BY_REQUESTS))
     return `${what} for earlier requests to ${peer} (max.in.flight.requests.per.connection).`
@@ -218,7 +226,8 @@ function hasFailed(trace: Trace, number: number, row: number): boolean {
 const isFailure = (state: Word): boolean => state === 'FAILED' || state === 'ABORTED'
 
 function describeProduceOutcome(trace: Trace, row: number): string {
-  const what = `PRODUCE request ${fieldOf(trace, row, 0)} to ${peerOf(trace, row)}`
+  const api = producerIdRowsOf(trace).steps.includes(row) ? 'INIT_PRODUCER_ID' : 'PRODUCE'
+  const what = `${api} request ${fieldOf(trace, row, 0)} to ${peerOf(trace, row)}`
   if (wordAt(trace, row, 1) === 'response') return `${what} gets a response${errorsText(trace, row)}.`
   const closing = closingRowOf(trace, row)
   if (kindOf(trace, closing) === kind.EXPIRED) return `${what} times out. Its connection stays open.`
@@ -257,7 +266,7 @@ function errorOf(trace: Trace, row: number): string | undefined {
   return words[errors[restFieldsOf(trace, sendRowOf(trace, completed)).indexOf(fieldOf(trace, row, 0))] ?? -1]
 }
 
-/** The SEND row of the PRODUCE request that a COMPLETED row ends, or -1. */
+/** The SEND row of the request that a COMPLETED row ends, or -1. */
 function sendRowOf(trace: Trace, completed: number): number {
   const correlation = fieldOf(trace, completed, 0)
   for (let row = completed - 1; row >= 0; row--)
@@ -293,11 +302,14 @@ export const senderWaitTexts: readonly (readonly [rule: number, says: string])[]
   [producerRule.WAIT_LINGER, 'A batch waits for more records (linger.ms)'],
   [producerRule.WAIT_BATCH_BACKOFF, 'A batch waits for its retry backoff (retry.backoff.ms)'],
   [producerRule.WAIT_DELIVERY, 'The oldest batch expires then (delivery.timeout.ms)'],
+  [producerRule.PRODUCER_ID_AWAITS_NODE, 'The Sender needs a ready node to request a producer ID (request.timeout.ms)'],
+  [producerRule.WAIT_PRODUCER_ID, 'The Sender waits for a producer ID (retry.backoff.ms)'],
 ]
 
 /** The reasons why a producer requests a metadata update, by rule. */
 export const producerUpdateTexts: readonly (readonly [rule: number, says: string])[] = [
   [producerRule.LEADER_UNKNOWN, 'A batch has no known leader, so the producer requests metadata.'],
+  [producerRule.PRODUCER_ID_NODE_FAILED, 'The producer could not request its ID, so it requests metadata.'],
   [producerRule.ERROR_ASKS_FOR_UPDATE, 'The error may mean stale metadata, so the producer requests an update.'],
   [
     producerRule.UPDATE_INCOMPLETE,

@@ -70,6 +70,50 @@ export const requestRuleTexts: RuleTexts<Ids> = {
     source: 'ProducerStateManager; UnifiedLog.analyzeAndValidateProducerState; KIP-98',
     says: 'The broker recognizes a retry of an idempotent producer by its sequence number. It reports success and writes nothing.',
   },
+  'producer-id-awaits-node': {
+    source: 'NetworkClientUtils.awaitReady',
+    says: 'The Sender requests its producer ID from the least loaded node. It waits until that node is ready, its connection fails, or request.timeout.ms expires. It does not switch to a node that is ready sooner.',
+  },
+  'producer-id-no-node': {
+    source: 'Sender.maybeSendAndPollTransactionalRequest',
+    says: 'If no node is available for InitProducerId, the Sender polls for retry.backoff.ms and tries again.',
+  },
+  'producer-id-node-failed': {
+    source: 'Sender.maybeSendAndPollTransactionalRequest',
+    says: 'If the node does not become ready, the Sender sleeps for retry.backoff.ms. It then requests metadata and chooses a node again.',
+  },
+  'producer-id-backoff': {
+    source: 'Sender.maybeSendAndPollTransactionalRequest',
+    says: 'The Sender sleeps for retry.backoff.ms before it repeats InitProducerId. It does not poll during that time.',
+  },
+  'producer-id-sent': {
+    source: 'Sender.maybeSendAndPollTransactionalRequest',
+    says: 'InitProducerId times out after request.timeout.ms. The Sender retries it without a limit.',
+  },
+  'producer-id-received': {
+    source: 'TransactionManager; KIP-98',
+    says: 'An idempotent producer needs a producer ID before it sends its first batch.',
+  },
+  'wait-producer-id': {
+    source: 'Sender.maybeSendAndPollTransactionalRequest',
+    says: 'The Sender polls every retry.backoff.ms while it waits for a producer ID.',
+  },
+  'held-without-producer-id': {
+    source: 'Sender.runOnce',
+    says: 'Without a producer ID, the Sender neither sends nor expires batches. So delivery.timeout.ms does not limit this wait.',
+  },
+  'held-by-earlier-batch': {
+    source: 'RecordAccumulator.shouldStopDrainBatchesForPartition',
+    says: 'An idempotent producer retries a batch only when all earlier batches of its partition are complete.',
+  },
+  'wait-busy': {
+    source: 'Sender.sendProducerData',
+    says: 'A node is ready, so the poll timeout is 0 ms. The Sender spins until the sequence numbers allow it to send the batch.',
+  },
+  'held-by-sequence': {
+    source: 'RecordAccumulator.shouldStopDrainBatchesForPartition',
+    says: 'After a sent batch fails, its partition sends no new batch until all batches in flight are complete.',
+  },
   'batch-expired': {
     source: 'ProducerBatch.hasReachedDeliveryTimeout; KIP-91',
     says: 'A batch expires delivery.timeout.ms after its creation, whether it is queued or in flight. The future and the callback of each record get the exception.',

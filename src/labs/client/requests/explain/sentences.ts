@@ -2,9 +2,12 @@
 
 import { kindOf, type Trace } from '../../../../core/trace/trace.ts'
 import { wordAt } from '../../../../results/names.ts'
+import { hasRule } from '../../explain/causeSentences.ts'
 import { describeClientEvent as connectionSentence, describePoll, textByRule } from '../../explain/sentences.ts'
 import * as kind from '../../trace/events.ts'
+import { WAIT_BUSY } from '../../trace/producerRules.ts'
 import { callDescribers, callWaitTexts, describeCallEnd, describeCallStart, isApiCallRow } from './callSentences.ts'
+import { producerIdDescribers } from './producerIdSentences.ts'
 import {
   describeProducerCompletion,
   producerUpdateTexts,
@@ -12,7 +15,7 @@ import {
   senderWaitTexts,
 } from './recordSentences.ts'
 
-const byKind = new Map([...recordDescribers, ...callDescribers])
+const byKind = new Map([...recordDescribers, ...producerIdDescribers, ...callDescribers])
 const waits = [...callWaitTexts, ...senderWaitTexts]
 
 export const requestSentence = (trace: Trace, row: number): string =>
@@ -25,6 +28,8 @@ function ownSentence(trace: Trace, row: number): string | undefined {
     case kind.UNBLOCKED:
       return isApiCallRow(trace, row) ? describeCallEnd(trace, row) : undefined
     case kind.POLL:
+      if (hasRule(trace, row, WAIT_BUSY))
+        return 'The Sender polls in a busy loop. A node is ready, but its batch must wait for earlier batches.'
       return describePoll(trace, row, textByRule(waits, trace, row))
     case kind.METADATA:
       return wordAt(trace, row, 0) === 'requested' ? textByRule(producerUpdateTexts, trace, row) : undefined

@@ -6,7 +6,7 @@ import { causeOf, ruleOf } from '../../../../core/trace/trace.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
 import { settingInForce } from '../../explain/settingValue.ts'
 import { batchExpirySetting } from '../../results/batchExpiry.ts'
-import { RETRIES_EXHAUSTED } from '../../trace/producerRules.ts'
+import { HELD_BY_EARLIER_BATCH, RETRIES_EXHAUSTED } from '../../trace/producerRules.ts'
 import { isErrorResponse } from '../explain/recordSentences.ts'
 import { describeCallLimit } from '../results/apiCall.ts'
 import type { BlockingCall } from '../results/flushAndClose.ts'
@@ -37,7 +37,11 @@ export function deciderOf(scenario: Scenario, side: Side, other: Side): RichText
     case undefined:
       return ['the application sends no record during the run']
     case 'ok':
-      return describeAvoidedProblem(scenario, side, other) ?? describeLongestWait(scenario, side)
+      return (
+        describeAvoidedProblem(scenario, side, other) ??
+        describeSerialRetries(scenario, side, other) ??
+        describeLongestWait(scenario, side)
+      )
     case 'duplicated':
       return settingInForce(scenario, index, 'enable.idempotence')
         ? ['a retry writes the record again (', settingCode(scenario, index, 'enable.idempotence'), ')']
@@ -116,6 +120,17 @@ function limitOfSameWait(scenario: Scenario, { trace, index, explained }: Side, 
   if (!key || !expired) return undefined
   const isEqual = settingInForce(scenario, index, key)?.value === settingInForce(scenario, other.index, expired)?.value
   return isEqual ? undefined : key
+}
+
+/** Undefined unless the limit of 1 retry in flight explains most of the time by which this variant is slower. */
+function describeSerialRetries(scenario: Scenario, side: Side, other: Side): RichTextPart[] | undefined {
+  const heldMs = (of: Side): number =>
+    intervalsOf(of).reduce(
+      (sum, { rule, from, to }) => (rule === rules[HELD_BY_EARLIER_BATCH] ? sum + to - from : sum),
+      0,
+    )
+  if (side.ms <= other.ms || 2 * (heldMs(side) - heldMs(other)) <= side.ms - other.ms) return undefined
+  return [settingCode(scenario, side.index, 'enable.idempotence'), ' allows only 1 retry in flight']
 }
 
 function describeLongestWait(scenario: Scenario, side: Side): RichTextPart[] {

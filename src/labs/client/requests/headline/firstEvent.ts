@@ -1,13 +1,18 @@
 // Chooses the event that best explains the headline.
 
+import { subjectOf } from '../../../../core/trace/trace.ts'
 import type { LabResults } from '../../../lab.ts'
+import { lacksProducerId } from '../results/producerId.ts'
 import { recordIndexOf } from '../results/recordIndex.ts'
 import { compare, type Side, worseSide } from './comparison.ts'
 import { intervalsOf } from './decider.ts'
 
 export const firstEvent: LabResults['firstEvent'] = (scenario, traces, compared) => {
   const variants = compared.flatMap((index) => (index === undefined ? [] : [{ index, name: '' }]))
-  const side = worseSide(compare(scenario, traces, variants))
+  const comparison = compare(scenario, traces, variants)
+  const side =
+    comparison.sides.find(({ status, trace }) => status === 'pending' && lacksProducerId(trace)) ??
+    worseSide(comparison)
   return { variant: side.index, row: Math.max(rowOf(side), 0) }
 }
 
@@ -16,8 +21,10 @@ function rowOf(side: Side): number {
   const { trace, status, call, apiCall, records, explained } = side
   if (status === 'stopped') return trace.rows - 1
   if (call) return Math.max(call.end, call.row)
-  const { written, batch, ended, asked } = recordIndexOf(trace)
+  const { written, batch, ended, asked, opened, fronts } = recordIndexOf(trace)
   if (records[explained] === 'duplicated') return written[batch[explained]]
   const end = apiCall?.end ?? ended[explained] ?? -1
+  if (end < 0 && lacksProducerId(trace) && batch[explained] >= 0)
+    return fronts.get(subjectOf(trace, opened[batch[explained]]))?.why.at(-1) ?? asked[explained]
   return end >= 0 ? end : (intervalsOf(side).at(-1)?.row ?? asked[explained] ?? 0)
 }

@@ -28,6 +28,9 @@ const holdStyles = new Map<number, readonly [tone: Tone, label: string]>([
   [producerRule.HELD_BY_CONNECTION, ['plain', 'waits for the connection']],
   [producerRule.HELD_BY_REQUESTS, ['setting', 'too many requests in flight · max.in.flight.requests.per.connection']],
   [producerRule.HELD_BY_UPDATE, ['plain', 'waits for metadata']],
+  [producerRule.HELD_WITHOUT_PRODUCER_ID, ['plain', 'waits for the producer ID · cannot expire']],
+  [producerRule.HELD_BY_EARLIER_BATCH, ['setting', 'waits for an earlier batch · enable.idempotence']],
+  [producerRule.HELD_BY_SEQUENCE, ['setting', 'waits for the batches in flight · enable.idempotence']],
 ])
 
 /** What ended a batch or record, by rule. Shown next to its exception. */

@@ -24,6 +24,7 @@ import * as rule from '../../trace/rules.ts'
 import { ApplicationLane, type CallGroup } from './application.ts'
 import { type AttemptEndStyle, BatchTimeline, deliveryPhrase, type SendWait, unsentPhrase } from './batch.ts'
 import { batchLaneId, partitionLane } from './partition.ts'
+import { producerIdLanes } from './producerId.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
 /** How far to follow causes back, for example from the end of an attempt to the event that closed its connection. */
@@ -136,7 +137,7 @@ class ProducerLanePass implements ProducerLanes {
       .sort(([a], [b]) => a - b)
       .map(([partition, own]) => partitionLane(partition, own, until, partitions.size > 1))
     const all = order.length > MAX_INNER_LANES ? lanes : lanesPerBatch(lanes, order)
-    return [this.application.finish(until), ...all]
+    return [this.application.finish(until), ...producerIdLanes(this.trace), ...all]
   }
 
   private onCall(at: number, row: number): void {

@@ -1,4 +1,5 @@
 import { flushSync } from 'react-dom'
+import { Choice } from '../../../../app/controls/Choice.tsx'
 import { focusField } from '../../../../app/controls/focus.ts'
 import { NumberControl, NumberControlGroup } from '../../../../app/controls/NumberControl.tsx'
 import { OptionalField } from '../../../../app/controls/OptionalField.tsx'
@@ -20,6 +21,7 @@ export default function Application() {
   if (workload.kind === 'produce')
     return (
       <Calls produce={workload} client={<ClientRow workload={workload} />}>
+        <ProducerRow produce={workload} />
         <Topic produce={workload} />
       </Calls>
     )
@@ -99,6 +101,28 @@ function CallRows({ workload }: { readonly workload: ApiWorkload }) {
 }
 
 const PATH = 'world.workload'
+
+/** Selects whether the producer still needs its producer ID. */
+function ProducerRow({ produce: { newProducer } }: { readonly produce: ProduceWorkload }) {
+  return (
+    <>
+      <Choice
+        name="Producer"
+        value={newProducer ? 'new' : 'running'}
+        choices={[
+          ['running', 'has been running'],
+          ['new', 'is new'],
+        ]}
+        onChoose={(next) => edit((scenario) => setProduce(scenario, { newProducer: next === 'new' || undefined }))}
+      />
+      <p className="quiet kind-help">
+        {newProducer
+          ? 'With idempotence, it requests a producer ID first. Until it has one, no record is sent or expires.'
+          : 'With idempotence, it already has its producer ID.'}
+      </p>
+    </>
+  )
+}
 
 /** Edits the topic and what the client knows about it. */
 function Topic({ produce }: { readonly produce: ProduceWorkload }) {

@@ -83,8 +83,9 @@ function useLifetimes(run: Run): readonly RunLifetimes[] {
 
 /** `Worst case: max.block.ms=60000 + delivery.timeout.ms=120000, in total 180 s.`. */
 function WorstCaseLine({ run, variant, lives }: VariantProps) {
-  const { terms, total, ends, alone, each } = worstCaseOf(run.scenario, variant)
-  if (terms.length === 0) return <p className="worst">No setting limits how long a record can take.</p>
+  const { terms, total, ends, alone, each, needsProducerId } = worstCaseOf(run.scenario, variant)
+  const why = needsProducerId && ' No record expires until the producer has its ID.'
+  if (terms.length === 0) return <p className="worst">No setting limits how long a record can take.{why}</p>
   return (
     <p className="worst">
       {ends ? 'Worst case: ' : 'The limit for send() is '}
@@ -107,6 +108,7 @@ function WorstCaseLine({ run, variant, lives }: VariantProps) {
         </>
       )}
       {!ends && ' No setting limits the time after that.'}
+      {why}
       {alone && ' A record that is queued behind others can take longer.'}
     </p>
   )

@@ -12,6 +12,7 @@ const kindLabels: { readonly [what in IntervalKind]: string } = {
   metadata: 'send() waiting for metadata',
   memory: 'send() waiting for memory',
   queued: 'in the accumulator',
+  'producer ID': 'waiting for the producer ID',
   connection: 'waiting for a connection',
   'in flight': 'in flight',
   late: 'timeout not detected yet',

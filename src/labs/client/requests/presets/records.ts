@@ -2,29 +2,25 @@
 
 import type { Fault } from '../../../../scenario/faults.ts'
 import type { Preset } from '../../../../scenario/preset.ts'
-import { preset } from '../../../../scenario/preset.ts'
-import type { Variant, World } from '../../../../scenario/scenario.ts'
-import { variant, world } from '../../presets/world.ts'
-import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
-
-/** A workload that makes the given calls on a known topic with one partition. */
-const produceWorkload = (calls: readonly ProduceCall[], change: Partial<ProduceWorkload> = {}): ProduceWorkload => ({
-  kind: 'produce',
-  partitions: 1,
-  topicKnown: true,
-  ...change,
-  calls,
-})
-
-const sendAt = (at = 0): ProduceCall => ({ at, what: 'send' })
-
-/** A world with `nodes` brokers and the given workload and faults. */
-const produceWorld = (
-  nodes: number,
-  workload: ProduceWorkload,
-  faults: readonly Fault[],
-  change: Partial<World> = {},
-): World => world(nodes, 0, { faults, workload, ...change })
+import type { Variant } from '../../../../scenario/scenario.ts'
+import { variant } from '../../presets/world.ts'
+import {
+  DELIVERY,
+  DISCONNECTED,
+  EXPIRING,
+  LINGER,
+  MAX_BLOCK,
+  PRODUCER_BLOCKS,
+  produceWorkload,
+  produceWorld,
+  RECORDS_FAIL,
+  RECORDS_TIME_OUT,
+  REQUEST,
+  RETRYING,
+  requestPreset,
+  sendAt,
+  TIMED_OUT,
+} from './parts.ts'
 
 /** A variant with only one fault enabled. `faults` is the number of faults. */
 const withOnlyFault = (of: Variant, fault: number, faults: number): Variant => ({
@@ -32,26 +28,8 @@ const withOnlyFault = (of: Variant, fault: number, faults: number): Variant => (
   world: { faults: Array.from({ length: faults }, (_, i) => [i, i === fault] as const) },
 })
 
-const requestPreset = (definition: Omit<Parameters<typeof preset>[0], 'lab' | 'seed'>): Preset =>
-  preset({ ...definition, lab: 'requests', seed: 1 })
-
 /** For the whole run, the broker accepts connections but responds only to API_VERSIONS. */
 const unresponsiveBroker: Fault = { at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }
-
-const REQUEST = 'request.timeout.ms'
-const DELIVERY = 'delivery.timeout.ms'
-const MAX_BLOCK = 'max.block.ms'
-const LINGER = 'linger.ms'
-
-const RECORDS_TIME_OUT = 'Records time out'
-const RECORDS_FAIL = 'Records fail or are duplicated'
-const PRODUCER_BLOCKS = 'send() or close() blocks'
-
-// Kafka's messages, without their variable parts.
-const EXPIRING = 'TimeoutException: Expiring 1 record(s) for topic: ms has passed since batch creation'
-const DISCONNECTED = 'NetworkException: The server disconnected before a response was received'
-const TIMED_OUT = 'TimeoutException: Disconnected from node due to timeout'
-const RETRYING = 'Got error produce response with correlation id on topic-partition, retrying'
 
 /** Room for 4 batches of at most 2 records each. */
 const MEMORY = { 'buffer.memory': 8400, 'batch.size': 2100 }

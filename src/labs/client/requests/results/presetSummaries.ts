@@ -37,6 +37,8 @@ const answers: { readonly [preset: string]: Summarizer } = {
   'max-block': recordSummarizer(),
   'network-or-timeout': recordSummarizer(),
   duplicates: recordSummarizer(),
+  'no-producer-id': recordSummarizer(),
+  'one-retry-in-flight': recordSummarizer(),
   'mute-call': summarizeCalls,
   'admin-attempts': summarizeCalls,
   'buffer-full': summarizeCalls,

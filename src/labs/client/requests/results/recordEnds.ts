@@ -13,6 +13,7 @@ import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
 import { joinSentences, settingCode } from './phrases.ts'
+import { isExpiryPostponed, lacksProducerId } from './producerId.ts'
 import { recordIndexOf, recordOutcomeOf } from './recordIndex.ts'
 import { describeLongestWaits } from './recordTime.ts'
 
@@ -78,6 +79,9 @@ export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: num
   if (wordAt(trace, row, 1) === 'ok') return ['the record succeeds']
   const by = endRule(trace, row)
   const value = (key: string | undefined) => settingCode(scenario, variant, key ?? '')
+  const isExpired = by === rules[producerRule.BATCH_EXPIRED] || by === rules[producerRule.BATCH_EXPIRED_UNSENT]
+  if (isExpired && isExpiryPostponed(trace, causeOf(trace, row)))
+    return [value(by.setting), ' ends the wait only when the producer has its ID']
   switch (by) {
     case rules[producerRule.RETRIES_EXHAUSTED]:
       return [value('retries'), attemptCountOf(trace, record) > 1 ? ' allows no further retry' : ' allows no retry']
@@ -132,8 +136,11 @@ function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, 
       ? ['the run ends just after send()']
       : [settingCode(scenario, variant, ruleOf(trace, awaits).setting ?? ''), ' would end the wait']
   }
+  const expiry = batchExpirySetting(scenario, variant)
+  if (expiry && lacksProducerId(trace))
+    return [settingCode(scenario, variant, expiry), ' does not apply without a producer ID']
   const begun = opened[batch[record] ?? 0] ?? 0
-  if (batchExpirySetting(scenario, variant) === 'delivery.timeout.ms') {
+  if (expiry === 'delivery.timeout.ms') {
     const at = linkedNumber(formatDuration(fieldOf(trace, begun, 5)), begun)
     return [settingCode(scenario, variant, 'delivery.timeout.ms'), ' would end the wait at ', at]
   }

@@ -15,6 +15,7 @@ export const waitTexts: { readonly [what in IntervalKind]: string } = {
   metadata: 'for metadata',
   memory: 'for buffer memory',
   queued: 'in the accumulator',
+  'producer ID': 'for the producer ID',
   connection: 'for a connection',
   'in flight': 'for a response',
   late: 'for a poll to detect a timeout',
@@ -27,6 +28,8 @@ const holdTexts: { readonly [rule: string]: string } = {
   'held-by-backoff': waitTexts.backoff,
   'held-by-order': 'for earlier requests',
   'held-by-requests': 'for earlier requests',
+  'held-by-earlier-batch': 'for earlier retries',
+  'held-by-sequence': 'for earlier requests',
   'held-without-leader': 'for a leader',
   'held-by-update': 'for a metadata update',
 }

@@ -48,7 +48,7 @@ const editCalls = (
  */
 export function setProduce(scenario: Scenario, change: Change<Omit<ProduceWorkload, 'kind' | 'calls'>>): Scenario {
   return editProduce(scenario, (produce) => {
-    const { recordsPerBatch, recordSize, metadataLag, topicKnown, partitions } = { ...produce, ...change }
+    const { recordsPerBatch, recordSize, metadataLag, newProducer, topicKnown, partitions } = { ...produce, ...change }
     return {
       kind: 'produce',
       partitions: partitions ?? produce.partitions,
@@ -56,6 +56,7 @@ export function setProduce(scenario: Scenario, change: Change<Omit<ProduceWorklo
       topicKnown: topicKnown ?? produce.topicKnown,
       ...(recordSize !== undefined && { recordSize }),
       ...(metadataLag !== undefined && metadataLag > 0 && { metadataLag }),
+      ...(newProducer && { newProducer }),
       calls: produce.calls,
     }
   })

@@ -21,7 +21,7 @@ export function putRequestWorkload(workload: ClientWorkload, put: PutParam): voi
 }
 
 function putProduce(
-  { partitions, recordsPerBatch, recordSize, topicKnown, metadataLag, calls }: ProduceWorkload,
+  { partitions, recordsPerBatch, recordSize, topicKnown, metadataLag, newProducer, calls }: ProduceWorkload,
   put: PutParam,
 ): void {
   put('partitions', partitions)
@@ -29,6 +29,7 @@ function putProduce(
   put('recordSize', recordSize)
   if (!topicKnown) put('topicKnown', 'no')
   put('metadataLag', metadataLag)
+  if (newProducer) put('newProducer', 'yes')
   put('calls', calls.length)
   calls.forEach(({ at, what, ...parts }, i) => {
     put(`c${i + 1}`, `${what},${at}`)
@@ -61,6 +62,7 @@ function takeProduce(take: TakeParam): object {
     recordSize: numberOrText(take('recordSize')),
     topicKnown: topicKnown === undefined ? true : parseYesNo(topicKnown),
     metadataLag: numberOrText(take('metadataLag')),
+    newProducer: parseYesNo(take('newProducer') ?? 'no'),
     calls: listFromCount(take('calls'), limits.calls, (n) => takeCall(`c${n}`, take)),
   })
 }

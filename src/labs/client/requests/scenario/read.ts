@@ -8,7 +8,16 @@ import type { LabForm } from '../../../lab.ts'
 import type { ApiWorkload, ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
 import { normalizeCall } from './editCalls.ts'
 
-const produceFields = ['kind', 'partitions', 'recordsPerBatch', 'recordSize', 'topicKnown', 'metadataLag', 'calls']
+const produceFields = [
+  'kind',
+  'partitions',
+  'recordsPerBatch',
+  'recordSize',
+  'topicKnown',
+  'metadataLag',
+  'newProducer',
+  'calls',
+]
 
 /** The fields of each kind of call, besides `at` and `what`. */
 const callFields = {
@@ -31,6 +40,8 @@ function readProduce(input: unknown, path: string, reader: Reader): ProduceWorkl
   const { recordsPerBatch } = number('recordsPerBatch', fieldBounds.recordsPerBatch)
   const { recordSize } = number('recordSize', fieldBounds.recordSize)
   const { metadataLag = 0 } = number('metadataLag', fieldBounds.metadataLag)
+  const newProducer =
+    fields.has('newProducer') && reader.flag(fields.get('newProducer'), childPath(path, 'newProducer'), false)
   const calls = childPath(path, 'calls')
   return {
     kind: 'produce',
@@ -39,6 +50,7 @@ function readProduce(input: unknown, path: string, reader: Reader): ProduceWorkl
     topicKnown: reader.flag(fields.get('topicKnown'), childPath(path, 'topicKnown'), true),
     ...(recordSize !== undefined && { recordSize }),
     ...(metadataLag > 0 && { metadataLag }),
+    ...(newProducer && { newProducer }),
     calls: reader
       .list(fields.get('calls'), calls, 0, limits.calls, 'calls')
       .flatMap((call, i) => readCall(call, childPath(calls, i), reader) ?? []),

@@ -23,6 +23,7 @@ import { closingRowOf } from '../results/recordIndex.ts'
 /**
  * metadata, memory: send() is blocked waiting for it.
  * queued: in the accumulator, held back by the rule.
+ * producer ID: in the accumulator until the producer has its ID. The rule is what the request for it waits for.
  * connection: waiting for the connection to be ready. The rule is what the connection waits for.
  * in flight: sent, with no response yet.
  * late: a timeout has expired but has not been detected yet.
@@ -33,6 +34,7 @@ export type IntervalKind =
   | 'metadata'
   | 'memory'
   | 'queued'
+  | 'producer ID'
   | 'connection'
   | 'in flight'
   | 'late'

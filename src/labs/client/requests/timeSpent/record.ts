@@ -9,6 +9,7 @@ import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
+import { awaitedConnection, producerIdRowsOf } from '../results/producerId.ts'
 import { type QueueHeadHistory, recordIndexOf, recordLifetimeOf } from '../results/recordIndex.ts'
 import {
   IntervalBuilder,
@@ -105,6 +106,8 @@ class BatchIntervalBuilder extends IntervalBuilder {
       const why = front.why[i] ?? -1
       const tile = { batch, attempt, ...(first !== batch && first >= 0 && { behind: first }) }
       if (why < 0) this.add(until, { ...tile, what: 'queued', rule: ruleByNumber(rule.WAIT_NOTHING), row })
+      else if (ruleOf(trace, why) === rules[producerRule.HELD_WITHOUT_PRODUCER_ID])
+        this.addProducerIdWait(until, { ...tile, what: 'producer ID', rule: ruleOf(trace, why), row: why })
       else if (ruleOf(trace, why) === rules[producerRule.HELD_BY_CONNECTION]) {
         const cause = causeOf(trace, why)
         const held: IntervalDetails = { ...tile, what: 'connection', rule: ruleOf(trace, why), row: why }
@@ -112,6 +115,24 @@ class BatchIntervalBuilder extends IntervalBuilder {
       } else this.add(until, { ...tile, what: 'queued', rule: holdingRule(trace, why), row: why })
     }
     this.add(to, { what: 'queued', rule: ruleByNumber(rule.WAIT_NOTHING), row, batch, attempt })
+  }
+
+  /** Splits the wait for the producer ID into the Sender's connection attempts, requests and sleeps. */
+  private addProducerIdWait(to: number, held: IntervalDetails): void {
+    const { trace } = this
+    const { steps } = producerIdRowsOf(trace)
+    for (let i = lastIndexAtOrBefore(trace, steps, this.at); i < steps.length && this.at < to; i++) {
+      const row = steps[i]
+      const next = steps.at(i + 1)
+      const until = next === undefined ? to : Math.min(timeOfRow(trace, next), to)
+      const step = { ...held, rule: ruleOf(trace, row), row }
+      const what = kindOf(trace, row)
+      if (what === producerKind.AWAITS_PRODUCER_ID) this.addConnectionWait(awaitedConnection(trace, row), until, step)
+      else if (what !== kind.SEND) this.add(until, what === producerKind.SLEEP ? step : held)
+      else if (next === undefined) this.addPendingRequest(row, until, step)
+      else this.addCompletedRequest(row, next, until, step)
+    }
+    this.add(to, held)
   }
 
   /**

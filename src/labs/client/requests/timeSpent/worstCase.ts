@@ -1,10 +1,12 @@
 // Computes the longest time that a record or call can take under a release's settings, regardless of faults.
 
+import { effectiveSettings } from '../../../../kafka/settings/effective.ts'
 import { effectiveValueOf } from '../../../../kafka/settings/validation.ts'
 import type { Scenario, Variant } from '../../../../scenario/scenario.ts'
 import type { ProducerBehavior } from '../../behavior/producer.ts'
 import { producerBehaviorOf } from '../../behavior/resolveProducer.ts'
 import { batchExpirySetting } from '../../results/batchExpiry.ts'
+import { isIdempotent } from '../../scenario/settings.ts'
 import { compile } from '../compile/compile.ts'
 
 /** One term of the sum: a setting's value in ms, multiplied by `times`. */
@@ -21,6 +23,8 @@ export type WorstCase = {
   readonly alone: boolean
   /** The timeout of each attempt of a call, within the total. */
   readonly each?: WorstCaseTerm
+  /** Set for a new idempotent producer. No batch expires until it has its producer ID (Sender.runOnce). */
+  readonly needsProducerId?: true
 }
 
 /** Shown instead of a setting's key if the call has its own timeout argument. */
@@ -32,7 +36,8 @@ export function worstCaseOf(scenario: Scenario, variant: number): WorstCase {
   const { workload } = scenario.world
   if (spec !== undefined && 'known' in workload) return worstCaseOfCall(scenario, variant)
   if (spec === undefined || workload.kind !== 'produce') return { terms: [], total: 0, ends: false, alone: false }
-  const ends = batchExpirySetting(scenario, variant) !== undefined
+  const needsProducerId = workload.newProducer && isIdempotent(effectiveSettings(spec))
+  const ends = batchExpirySetting(scenario, variant) !== undefined && !needsProducerId
   const expiry = producerBehaviorOf(spec).batchExpiry
   const blocks = !workload.topicKnown || workload.recordSize !== undefined
   // Only max.block.ms limits the wait for memory. Before 0.9, nothing does.
@@ -41,7 +46,13 @@ export function worstCaseOf(scenario: Scenario, variant: number): WorstCase {
   const first = block.slice(0, 1)
   const terms = ends ? [...first, ...termsAfterAppend(spec, expiry)] : first
   const total = terms.reduce((sum, { value, times }) => sum + value * times, 0)
-  return { terms, total, ends, alone: ends && expiry !== 'delivery timeout' }
+  return {
+    terms,
+    total,
+    ends,
+    alone: ends && expiry !== 'delivery timeout',
+    ...(needsProducerId && { needsProducerId }),
+  }
 }
 
 /**

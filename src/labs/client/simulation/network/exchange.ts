@@ -180,6 +180,7 @@ export class Exchange {
 
 function respondsTo({ answers }: HostCondition, { api }: InFlightRequest): boolean {
   if (answers === 'all but PRODUCE') return api !== 'PRODUCE'
+  if (answers === 'API versions and METADATA') return api === 'API_VERSIONS' || api === 'METADATA'
   return answers === 'all' || (answers === 'API versions' && api === 'API_VERSIONS')
 }
 

@@ -1,0 +1,36 @@
+// The lane of a new idempotent producer's request for its ID: the nodes that it waits for, its requests and its sleeps.
+
+import { finishTracks, Labels, TrackColumns } from '../../../../core/lanes/columns.ts'
+import type { Lane, Tone } from '../../../../core/lanes/lane.ts'
+import { kindOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
+import { subjectAt, wordAt } from '../../../../results/names.ts'
+import * as kind from '../../trace/events.ts'
+import * as producerKind from '../../trace/producerEvents.ts'
+import { awaitedConnection, producerIdRowsOf } from '../results/producerId.ts'
+
+/** Empty if the producer does not request an ID. */
+export function producerIdLanes(trace: Trace): Lane[] {
+  const { steps, received } = producerIdRowsOf(trace)
+  if (steps.length === 0) return []
+  const labels = new Labels()
+  const spans = new TrackColumns('span', labels)
+  const dots = new TrackColumns('dot', labels)
+  steps.forEach((row, i) => {
+    const next = steps.at(i + 1)
+    const from = timeOfRow(trace, row)
+    const to = next === undefined ? Number.POSITIVE_INFINITY : timeOfRow(trace, next)
+    if (to > from && kindOf(trace, row) !== kind.COMPLETED) spans.push(from, to, ...styleOf(trace, row, next), row)
+  })
+  if (received >= 0) dots.push(timeOfRow(trace, received), timeOfRow(trace, received), 'healthy', 'received', received)
+  const tracks = finishTracks([spans, dots], trace.until)
+  return [{ id: 'producer id', name: 'Producer ID', about: '', labels: labels.texts, tracks }]
+}
+
+function styleOf(trace: Trace, row: number, next: number | undefined): [Tone, string] {
+  if (kindOf(trace, row) === producerKind.SLEEP) return ['backoff', 'backoff · retry.backoff.ms']
+  if (kindOf(trace, row) === producerKind.AWAITS_PRODUCER_ID)
+    return ['plain', `waits for ${trace.subjects[awaitedConnection(trace, row)]?.name ?? 'an available broker'}`]
+  const { name } = subjectAt(trace, row)
+  if (next === undefined) return ['plain', `in flight · ${name}`]
+  return wordAt(trace, next, 1) === 'response' ? ['healthy', `request · ${name}`] : ['failed', `no response · ${name}`]
+}

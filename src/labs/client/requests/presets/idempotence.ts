@@ -1,0 +1,65 @@
+// Presets about the waits that idempotence adds.
+
+import type { Preset } from '../../../../scenario/preset.ts'
+import { variant } from '../../presets/world.ts'
+import {
+  DELIVERY,
+  produceWorkload,
+  produceWorld,
+  RECORDS_FAIL,
+  RECORDS_TIME_OUT,
+  REQUEST,
+  RETRYING,
+  requestPreset,
+  sendAt,
+} from './parts.ts'
+
+const IDEMPOTENCE = 'enable.idempotence'
+
+export const idempotencePresets: readonly Preset[] = [
+  requestPreset({
+    id: 'no-producer-id',
+    link: 'no-id',
+    title: 'The delivery timeout does not apply without a producer ID',
+    question:
+      'A broker responds to Metadata, but not to InitProducerId or Produce. When does the first record of a new producer fail?',
+    next: 'Choose a producer that has been running, in All settings. It has its producer ID, so the record fails after 120 s.',
+    problem: RECORDS_TIME_OUT,
+    keywords: [
+      'Cancelled in-flight INIT_PRODUCER_ID request due to node being disconnected',
+      'idempotent producer',
+      'future never completes',
+      'KIP-679',
+    ],
+    inputs: [IDEMPOTENCE, DELIVERY, REQUEST],
+    compare: [0, 2],
+    until: 200_000,
+    world: produceWorld(1, produceWorkload([sendAt()], { topicKnown: false, newProducer: true }), [
+      { at: 0, kind: 'mute', node: 0, answers: 'API versions and METADATA', on: true },
+    ]),
+    variants: [
+      variant('Kafka 3.9', '3.9'),
+      variant('Kafka 3.9 without idempotence', '3.9', { [IDEMPOTENCE]: 'false' }),
+      variant('Kafka 2.8', '2.8'),
+    ],
+  }),
+  requestPreset({
+    id: 'one-retry-in-flight',
+    link: 'ordered',
+    title: 'An idempotent producer has one retry in flight at a time',
+    question: 'A broker restarts while 4 batches of a partition are in flight. How long do their retries take?',
+    next: 'Set max.in.flight.requests.per.connection=1 in Kafka 2.8. It then also keeps the order, and needs 1 round trip per batch.',
+    problem: RECORDS_FAIL,
+    keywords: [RETRYING, 'records out of order', 'slow retries', 'KIP-98'],
+    inputs: [IDEMPOTENCE, 'max.in.flight.requests.per.connection', 'latency'],
+    compare: [0, 1],
+    until: 2400,
+    world: produceWorld(
+      1,
+      produceWorkload([{ at: 0, what: 'send', count: 4 }], { recordsPerBatch: 1 }),
+      [{ at: 450, until: 550, kind: 'stop', node: 0, on: true }],
+      { latency: 100 },
+    ),
+    variants: [variant('Kafka 2.8', '2.8'), variant('Kafka 3.9', '3.9')],
+  }),
+]

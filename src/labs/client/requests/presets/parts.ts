@@ -1,0 +1,48 @@
+// The worlds, setting keys and search terms that presets about records share.
+
+import type { Fault } from '../../../../scenario/faults.ts'
+import { type Preset, preset } from '../../../../scenario/preset.ts'
+import type { World } from '../../../../scenario/scenario.ts'
+import { world } from '../../presets/world.ts'
+import type { ProduceCall, ProduceWorkload } from '../../scenario/types.ts'
+
+/** A workload that makes the given calls on a known topic with one partition. */
+export const produceWorkload = (
+  calls: readonly ProduceCall[],
+  { topicKnown = true, recordsPerBatch, ...change }: Partial<ProduceWorkload> = {},
+): ProduceWorkload => ({
+  kind: 'produce',
+  partitions: 1,
+  ...(recordsPerBatch !== undefined && { recordsPerBatch }),
+  topicKnown,
+  ...change,
+  calls,
+})
+
+export const sendAt = (at = 0): ProduceCall => ({ at, what: 'send' })
+
+/** A world with `nodes` brokers and the given workload and faults. */
+export const produceWorld = (
+  nodes: number,
+  workload: ProduceWorkload,
+  faults: readonly Fault[],
+  change: Partial<World> = {},
+): World => world(nodes, 0, { faults, workload, ...change })
+
+export const requestPreset = (definition: Omit<Parameters<typeof preset>[0], 'lab' | 'seed'>): Preset =>
+  preset({ ...definition, lab: 'requests', seed: 1 })
+
+export const REQUEST = 'request.timeout.ms'
+export const DELIVERY = 'delivery.timeout.ms'
+export const MAX_BLOCK = 'max.block.ms'
+export const LINGER = 'linger.ms'
+
+export const RECORDS_TIME_OUT = 'Records time out'
+export const RECORDS_FAIL = 'Records fail or are duplicated'
+export const PRODUCER_BLOCKS = 'send() or close() blocks'
+
+// Kafka's messages, without their variable parts.
+export const EXPIRING = 'TimeoutException: Expiring 1 record(s) for topic: ms has passed since batch creation'
+export const DISCONNECTED = 'NetworkException: The server disconnected before a response was received'
+export const TIMED_OUT = 'TimeoutException: Disconnected from node due to timeout'
+export const RETRYING = 'Got error produce response with correlation id on topic-partition, retrying'

@@ -1,0 +1,206 @@
+// What the lab says about idempotent producers: the wait for the producer ID, and retries.
+
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { toPlainText } from '../../../../src/core/text/richText.ts'
+import { causeOf, kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
+import { variant } from '../../../../src/labs/client/presets/world.ts'
+import { lab } from '../../../../src/labs/client/requests/lab.ts'
+import { lacksProducerId, producerIdRowsOf } from '../../../../src/labs/client/requests/results/producerId.ts'
+import { recordIndexOf, recordLifetimeOf } from '../../../../src/labs/client/requests/results/recordIndex.ts'
+import { setProduce } from '../../../../src/labs/client/requests/scenario/editCalls.ts'
+import { recordIntervalsOf, timeSharesOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
+import { worstCaseOf } from '../../../../src/labs/client/requests/timeSpent/worstCase.ts'
+import { toFirstRecord } from '../../../../src/labs/client/scenario/firstRecord.ts'
+import { APPENDED, BATCH } from '../../../../src/labs/client/trace/producerEvents.ts'
+import { chooseCompared, headlineOf, headlineText } from '../../../../src/results/answer.ts'
+import { wordAt } from '../../../../src/results/names.ts'
+import { runInputOf } from '../../../../src/scenario/compile.ts'
+import { setSetting, updateFault } from '../../../../src/scenario/edit/edit.ts'
+import { parse } from '../../../../src/scenario/parse/parse.ts'
+import type { Scenario } from '../../../../src/scenario/scenario.ts'
+import { close, producerScenario, send } from '../../../support/client/producer.ts'
+import { fault, type VariantSpec } from '../../../support/client/scenario.ts'
+import { answerOf, causesOf, lanesOfRun, sentence } from '../../../support/results.ts'
+import { presetScenario, rowTexts, traceOf, tracesOf } from '../../../support/run.ts'
+
+function answer(scenario: Scenario): string {
+  const traces = tracesOf(scenario)
+  const headline = headlineOf(scenario, traces, chooseCompared(scenario, traces))
+  return `${headlineText(headline)} | ${toPlainText(headline.reason)}`
+}
+
+const timeSpent = (trace: Trace): string[] =>
+  timeSharesOf(recordIntervalsOf(trace, 0)).map(
+    ({ what, rule, total }) => `${what}, ${rule.setting ?? rule.id}: ${total}`,
+  )
+
+const why = (trace: Trace, row: number): string[] => causesOf(trace, row).map(({ says }) => toPlainText(says))
+
+describe('a broker that does not respond to InitProducerId', () => {
+  const scenario = presetScenario('no-producer-id')
+  const trace = traceOf(scenario)
+
+  test.each<[VariantSpec, boolean]>([
+    [['2.8'], false],
+    [['2.8', { 'enable.idempotence': 'true' }], true],
+    [['3.0.0'], false],
+    [['3.0.0', { 'enable.idempotence': 'true' }], true],
+    [['3.0.1'], true],
+    [['3.1.0'], false],
+    [['3.1.1'], true],
+    [['3.9', { acks: '1' }], false],
+    [['3.9', { retries: 0 }], false],
+    [['3.9', { 'max.in.flight.requests.per.connection': 6 }], false],
+    [['4.4'], true],
+  ])('%j waits for its ID without a limit: %s', ([kafka, settings], waits) => {
+    const changed = { ...scenario, until: 100, variants: [variant('A', kafka, settings)] }
+    expect(lacksProducerId(traceOf(changed))).toBe(waits)
+    expect(worstCaseOf(changed, 0).ends).toBe(!waits)
+  })
+
+  test('the time of the record is split into requests and backoffs', () => {
+    expect(timeSpent(trace)).toMatchInlineSnapshot(`
+      [
+        "metadata, max.block.ms: 6",
+        "producer ID, request.timeout.ms: 198525",
+        "late, retry.backoff.ms: 590",
+        "producer ID, latency: 24",
+        "producer ID, retry.backoff.ms: 855",
+      ]
+    `)
+  })
+
+  test('the first event leads from the waiting batch to the fault', () => {
+    const first = lab.results.firstEvent?.(scenario, [trace], [0])
+    expect(why(trace, first?.row ?? 0)).toMatchInlineSnapshot(`
+      [
+        "Batch 0 waits for the producer ID.",
+        "Batch 0 of partition 0 is created.",
+        "Broker 1 receives INIT_PRODUCER_ID request 2 and never responds.",
+        "The client sends INIT_PRODUCER_ID request 2 to broker 1.",
+        "Fault: broker 1 stops responding, except to API_VERSIONS and METADATA.",
+      ]
+    `)
+  })
+
+  test('the request timeout and the overdue delivery timeout are listed as timers', () => {
+    expect(lab.events.timers?.(trace, 130_000, scenario, 0).map(({ name }) => name)).toMatchInlineSnapshot(`
+      [
+        "delivery.timeout.ms, batch 0",
+        "poll timeout, retry.backoff.ms",
+        "request timeout, INIT_PRODUCER_ID to broker 1 (node 1)",
+        "metadata.max.age.ms",
+      ]
+    `)
+  })
+
+  test('the record of a running producer expires', () => {
+    expect(answer(setProduce(scenario, { newProducer: undefined }))).toMatchInlineSnapshot(
+      `"Kafka 3.9 and Kafka 2.8 fail the record after 120 s | In both, delivery.timeout.ms=120000 ends the wait. The variants differ only in their release."`,
+    )
+  })
+
+  test('an overdue record expires when the ID arrives', () => {
+    const healed = updateFault(scenario, 0, { until: 140_000 })
+    expect(answer(healed)).toMatchInlineSnapshot(
+      `"Kafka 3.9 fails the record after 151 s, Kafka 2.8 after 120 s | In Kafka 3.9, delivery.timeout.ms=120000 ends the wait only when the producer has its ID. In Kafka 2.8, delivery.timeout.ms=120000 ends the wait."`,
+    )
+    const late = traceOf(healed)
+    expect(why(late, recordIndexOf(late).ended[0]).slice(0, 3)).toMatchInlineSnapshot(`
+      [
+        "Record 0 fails with a TimeoutException after 151.2 s.",
+        "Batch 0 expires after 151.2 s (delivery.timeout.ms).",
+        "The producer gets its producer ID from broker 1 (node 1).",
+      ]
+    `)
+  })
+})
+
+describe('2 of 3 bootstrap servers are unreachable', () => {
+  const preset = presetScenario('two-dead-of-three')
+  const connections = { ...preset, until: 60_000, variants: presetScenario('no-producer-id').variants.slice(0, 2) }
+
+  test('Connections says that it leaves out the producer ID, if a variant needs one', () => {
+    const text = (scenario: Scenario) =>
+      answerOf('two-dead-of-three', scenario, tracesOf(scenario)).map(toPlainText).join()
+    expect(text(connections)).toContain('leave out the producer ID')
+    expect(text(preset)).not.toContain('producer ID')
+  })
+
+  test('the first record can wait for another node than the metadata', () => {
+    const scenario = toFirstRecord({ ...connections, seed: 4 })
+    expect(parse(scenario)).toEqual({ scenario })
+    expect(timeSpent(traceOf(scenario)).slice(0, 2)).toEqual([
+      'metadata, max.block.ms: 6',
+      'producer ID, socket.connection.setup.timeout.ms: 9994',
+    ])
+    expect(answer(scenario)).toContain(
+      'the longest wait is for the producer ID (socket.connection.setup.timeout.ms=10000)',
+    )
+  })
+})
+
+test('retries keep their order and take 1 round trip each with idempotence or 1 request in flight', () => {
+  const scenario = presetScenario('one-retry-in-flight')
+  const traces = [...tracesOf(scenario), traceOf(setSetting(scenario, 0, 'max.in.flight.requests.per.connection', 1))]
+  expect(traces.map((trace) => rowTexts(trace, [APPENDED], 1).join(', '))).toMatchInlineSnapshot(`
+    [
+      "1101 APPENDED broker 1 3, 1101 APPENDED broker 1 2, 1101 APPENDED broker 1 1, 1101 APPENDED broker 1 0",
+      "1101 APPENDED broker 1 0, 1301 APPENDED broker 1 1, 1501 APPENDED broker 1 2, 1701 APPENDED broker 1 3",
+      "1301 APPENDED broker 1 0, 1501 APPENDED broker 1 1, 1701 APPENDED broker 1 2, 1901 APPENDED broker 1 3",
+    ]
+  `)
+})
+
+const anyFault = fc
+  .tuple(
+    fc.integer({ min: 1, max: 2 }),
+    fc.constantFrom('mute', 'black hole', 'stop', 'pause', 'stall'),
+    fc.nat(8),
+    fc.integer({ min: 1, max: 4000 }),
+  )
+  .map(([broker, kind, at, lasts]) => fault(broker, kind, at, at + lasts))
+
+const anyNewProducer = fc
+  .record({
+    kafka: fc.constantFrom('1.1', '2.7', '3.4', '3.9', '4.4'),
+    brokers: fc.integer({ min: 1, max: 3 }),
+    topicKnown: fc.boolean(),
+    faults: fc.array(anyFault, { minLength: 1, maxLength: 4 }),
+    calls: fc.tuple(
+      fc.nat(500).map((at) => send(at, { count: 3, every: 200 })),
+      fc.nat(9000).map((at) => close(at + 1, 500)),
+    ),
+  })
+  .map((options) =>
+    producerScenario({
+      ...options,
+      until: 3000,
+      partitions: 2,
+      newProducer: true,
+      settings: { 'enable.idempotence': 'true', 'request.timeout.ms': 400, 'delivery.timeout.ms': 600 },
+    }),
+  )
+
+test('no batch of any new producer is sent or expires before the ID, and the whole run is explained', () => {
+  fc.assert(
+    fc.property(anyNewProducer, (scenario) => {
+      const trace = traceOf(scenario)
+      const { received } = producerIdRowsOf(trace)
+      const rows = Array.from({ length: trace.rows }, (_, row) => row)
+      const early = rows.filter((row) => kindOf(trace, row) === BATCH && (received < 0 || row < received))
+      for (const row of early) expect(['OPEN', 'ABORTED']).toContain(wordAt(trace, row, 2))
+      expect(rows.filter((row) => causeOf(trace, row) >= row)).toEqual([])
+      const texts = [answer(scenario), ...rows.map((row) => sentence(trace, row))]
+      expect(texts.filter((text) => /^$|undefined|NaN|Infinity/.test(text))).toEqual([])
+      recordIndexOf(trace).ended.forEach((end, record) => {
+        const { from, to } = recordLifetimeOf(trace, record)
+        expect(recordIntervalsOf(trace, record).reduce((sum, each) => sum + each.to - each.from, 0)).toBe(to - from)
+        if (end >= 0) expect(causesOf(trace, end).filter(({ row }) => row > end)).toEqual([])
+      })
+      expect(lanesOfRun(trace, runInputOf(scenario, 0)).lanes.map(({ name }) => name)).toContain('Producer ID')
+    }),
+    { numRuns: 60 },
+  )
+})
