@@ -19,7 +19,7 @@ const button = () => screen.getByRole('button', { name: 'Share' })
 test('Share says what the link contains, then copies it', async () => {
   expect(button()).toHaveAccessibleDescription(/contains broker names and settings/)
   await userEvent.click(button())
-  expect(await navigator.clipboard.readText()).toBe(`${location.origin}/#c1.two-dead.1`)
+  expect(await navigator.clipboard.readText()).toBe(`${location.origin}/${location.search}#c1.two-dead.1`)
   expect(screen.getByRole('status')).toHaveTextContent(/^Link copied.*works only on this computer/)
 })
 

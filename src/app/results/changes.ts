@@ -41,7 +41,7 @@ function computeChanges(before: Run, run: Run): Changes {
  * A variant's index in the previous run, or undefined if it is new. Matches by identity if variants were added or
  * removed.
  */
-export function previousIndex(before: Run, run: Run, variant: number): number | undefined {
+function previousIndex(before: Run, run: Run, variant: number): number | undefined {
   const [old, now] = [before.scenario.variants, run.scenario.variants]
   if (old.length === now.length) return variant
   const index = old.indexOf(now[variant] as (typeof now)[number])
