@@ -105,13 +105,14 @@ const eras = Object.keys(replicationBehaviors) as ReplicationBehaviorId[]
 
 /** The behavior and default settings of the era or release that --variant names. */
 function variantDefaults(options: Options): Pick<PartitionSpec, 'variant' | 'knobs' | 'config'> | undefined {
+  // Eras come first, because a name such as kafka-4.0-elr can also be read as a version.
+  const variant = eras.find((era) => era === options.text('variant'))
+  if (variant !== undefined) return { variant, config: partitionDefaults[variant] }
   const version = kafkaVersionIn(options.text('variant') ?? '') ?? ''
   const asked = listedRelease(partitionReleases, version)
     ? version
     : options.oneOf('variant', [...eras, ...partitionReleases.map(({ id }) => id)])
   if (asked === undefined) return undefined
-  const variant = eras.find((era) => era === asked)
-  if (variant !== undefined) return { variant, config: partitionDefaults[variant] }
   return partitionSpecOf({ name: asked, kafka: asked, config: {} }, { order: 'ABC' })
 }
 
