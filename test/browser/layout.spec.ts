@@ -73,7 +73,7 @@ test.describe('in a wide window', () => {
   test('a new quorum fault starts at the cursor and has an end', async ({ page }) => {
     await openLab(page, FOUR)
     await button(page, 'Add a fault').click()
-    await expect(page.locator('.fault-name').last()).toHaveText(/1\ss to 1\.333\ss/)
+    await expect(page.locator('.fault-name').last()).toHaveText(/1\ss to 1333\sms/)
   })
 
   test('"Add a step" shows the next steps together with the partition', async ({ page }) => {

@@ -28,7 +28,7 @@ describe.each(presets.map((preset) => [preset.id, preset] as const))('%s', (id, 
   })
 
   test('names a problem and at most 5 inputs', () => {
-    expect(preset.problem).toBeTruthy()
+    expect(preset.problem).toMatch(/^\S+ \S/)
     expect(preset.inputs?.length).toBeLessThanOrEqual(5)
   })
 

@@ -1,6 +1,7 @@
 import { formerPresetOf, relatedPresets } from '../../scenario/findPreset.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { Icon } from '../controls/Icon.tsx'
+import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { openDialog } from '../state/panels.ts'
 import { useAppState } from '../state/state.ts'
 
@@ -15,7 +16,7 @@ export function PresetPicker() {
       title="Choose a scenario"
       onClick={() => openDialog('presets')}
     >
-      {scenario.title || 'Untitled scenario'}
+      {withNonBreakingSpaces(scenario.title) || 'Untitled scenario'}
       {isEdited(scenario) && ' (edited)'}
       <Icon name="down" />
     </button>

@@ -18,7 +18,7 @@ export function formatDuration(ms: number): string {
  * `10.047 s`.
  */
 export function formatPreciseDuration(ms: number): string {
-  if (ms < 1000 || !Number.isFinite(ms)) return formatDuration(ms)
+  if (ms < 10_000 || !Number.isFinite(ms)) return formatDuration(ms)
   return `${trimTrailingZeros(formatNumber(ms / 1000, 3))} s`
 }
 

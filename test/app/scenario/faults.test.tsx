@@ -117,7 +117,7 @@ test.each<readonly [fault: Partial<Fault>, says: string]>([
   [{ kind: 'lose message', message: 'SYN-ACK', nth: 3, at: 50 }, 'The 3rd SYN-ACK from broker 1 is lost after 50 ms'],
   [{ kind: 'forget connections', resets: true, at: 4000 }, 'Broker 1 loses its connections (with RST) at 4 s'],
   [{ kind: 'refuse', address: 2 }, 'Broker 1 refuses connections (address 2)'],
-  [{ at: 7001, until: 9000 }, 'Broker 1 drops all packets from 7.001 s to 9 s'],
+  [{ at: 7001, until: 9000 }, 'Broker 1 drops all packets from 7001 ms to 9 s'],
   [{ node: 7 }, 'Missing broker 8 drops all packets'],
 ])('describes %j', (part, says) => {
   openWith(fault(part))

@@ -7,8 +7,9 @@ test('a leader that resigns in the millisecond in which it was elected is no lea
     lane.startLeadership(epoch * 10, epoch, 0, 'n1', epoch)
     lane.endLeadership(epoch * 10, epoch, 0)
   }
-  const { tracks, about } = lane.finish(100, { unnecessary: [], inNameOnly: [] })
+  const { tracks, labels } = lane.finish(100, { unnecessary: [], inNameOnly: [] })
   expect(tracks).toHaveLength(1)
   expect(tracks[0]?.from).toHaveLength(1)
-  expect(about).toBe('3 leaders, gap 100 ms')
+  expect([tracks[0].from[0], tracks[0].to[0]]).toEqual([0, 100])
+  expect(labels[tracks[0].label[0]]).toMatch(/^no leader/)
 })
