@@ -199,8 +199,8 @@ export const modeledClient: readonly ModeledFact[] = [
   {
     title: 'Caller',
     models:
-      'A send() that waits up to max.block.ms for metadata, or a producer that checks the connection to its leader in each iteration (Sender.runOnce).',
-    leavesOut: 'Consumers, admin clients, and the request for a producer ID. They are modeled in Requests.',
+      'A send() that waits up to max.block.ms for metadata, or a producer that checks the connection to its leader in each iteration (Sender.runOnce). A new idempotent producer also requests its producer ID, as in Requests.',
+    leavesOut: 'Records, consumers and admin clients. They are modeled in Requests.',
     held: 'tables',
   },
 ]
@@ -284,7 +284,6 @@ export const knownGaps: readonly string[] = [
   'connections.max.idle.ms is not modeled. An idle connection stays open forever, while Kafka closes it after 9 min.',
   'Name resolution takes no time, never fails, and always returns the same addresses. Background resolution of bootstrap servers (4.4, off by default) is not modeled.',
   'Brokers have no quotas, so they never throttle a client. The client’s reaction to throttling is modeled and recorded.',
-  'Connections does not model the request for a producer ID. A new idempotent producer can wait for another broker than its metadata does, which Requests shows.',
   'A broker takes the same time for every request. It responds to the requests of a connection in order.',
   'Telemetry (KIP-714) opens no connection and sends no request.',
   'The KIP-19 draft was never released, so it has no recording. It is modeled as 0.8.2 with a timeout for each request, and with 3 assumptions. A request times out exactly at its deadline. It then no longer counts for max.in.flight.requests.per.connection or the choice of a node. A metadata request is retried after retry.backoff.ms.',

@@ -137,11 +137,10 @@ test.each<[string, string, Workload, RegExp]>([
   expect(screen.getByText(help)).toBeInTheDocument()
 })
 
-test('the first record of a new producer opens in Requests, and undo returns', async () => {
-  const before = asked()
-  await userEvent.click(screen.getByRole('button', { name: /new producer’s first record/ }))
-  await expect.poll(() => asked().lab).toBe('requests')
-  expect(asked().world).toMatchObject({ faults: before.world.faults, workload: { newProducer: true } })
-  act(undo)
-  expect(asked()).toEqual(before)
+test('the producer of send() can be new', async () => {
+  const producer = screen.getByRole('combobox', { name: 'Producer' })
+  await userEvent.selectOptions(producer, 'is new')
+  expect(asked().world.workload).toStrictEqual({ kind: 'send', newProducer: true })
+  await userEvent.selectOptions(producer, 'has been running')
+  expect(asked().world.workload).toStrictEqual({ kind: 'send' })
 })

@@ -293,7 +293,12 @@ export const anyClientScenario: fc.Arbitrary<Scenario> = fc
         selectOvershootMs: fc.constantFrom(0, 1),
         faults: fc.constant(faults),
         workload: fc.oneof(
-          fc.constantFrom({ kind: 'send' }, { kind: 'refresh' }, { kind: 'busy', node: 0 }),
+          fc.constantFrom(
+            { kind: 'send' },
+            { kind: 'send', newProducer: true },
+            { kind: 'refresh' },
+            { kind: 'busy', node: 0 },
+          ),
           fc.nat({ max: nodes - 1 }).map((node) => ({ kind: 'leader', node })),
           produce,
           fc.record(

@@ -134,8 +134,9 @@ export const behavior: LabBehavior = {
 }
 
 /**
- * The behavior switches of the client lab. It sends no records, so producer switches have no effect. Neither has
- * `firstUpdate`, because send() requests the first update.
+ * The behavior switches of the client lab. It sends no records, so producer switches are not offered, although a new
+ * producer follows `newTopic` and `awaitReadyUsesPollDelay`. `firstUpdate` has no effect, because send() requests the
+ * first update.
  */
 export const connectionBehavior: LabBehavior = {
   ...behavior,

@@ -10,6 +10,8 @@ import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import { componentOf } from '../../lab.ts'
 import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
+import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
+import { isIdempotent } from '../scenario/settings.ts'
 import { isRequestWorkload } from '../scenario/types.ts'
 import { compileHostFaults, faultRowsOf, faultsOfNode, healthyCondition } from './hostConditions.ts'
 import type { Call, ClientConfig, ClientWorld, Host } from './world.ts'
@@ -27,6 +29,7 @@ export function compileClient(
   const produces = workload.kind === 'produce'
   const leads = workload.kind === 'leader'
   const sends = startsWithSend(workload)
+  const needsId = workload.kind === 'send' && workload.newProducer && isIdempotent(value)
   const knowsTopic = leads || (produces && workload.topicKnown)
   const knowsBrokers = knowsTopic || workload.kind === 'refresh' || ('known' in workload && workload.known)
   const behavior = clientBehaviorOf(spec)
@@ -44,7 +47,8 @@ export function compileClient(
     metadata: {
       known: knowsBrokers ? 'brokers' : 'bootstrap',
       knownBrokers: brokerIdsExcept(world, 'joined'),
-      start: knowsTopic || ('known' in workload && workload.known) ? 'fresh' : sends ? 'new topic' : 'due',
+      // A producer that needs its ID adds the topic itself.
+      start: knowsTopic || ('known' in workload && workload.known) ? 'fresh' : sends && !needsId ? 'new topic' : 'due',
       order: undefined,
       answers: [{ at: START, brokers: brokerIdsExcept(world, 'left'), rebootstrapRequired: false }],
       draws: 'each',
@@ -54,6 +58,7 @@ export function compileClient(
       leader: leads ? brokerId(workload.node) : undefined,
       maxBlock: sends ? maxBlock(value) : undefined,
       ...(value('max.block.ms') === undefined && { boundBy: 'metadata.fetch.timeout.ms' }),
+      ...(needsId && { newProducer: producerBehaviorOf(spec) }),
     },
     calls: initialCalls(workload, hosts, behavior),
     rowLimit,

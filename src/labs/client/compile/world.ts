@@ -283,6 +283,8 @@ export type ClientWorld = {
     readonly maxBlock: Ms | undefined
     /** The setting that `maxBlock` comes from. Defaults to max.block.ms. */
     readonly boundBy?: 'metadata.fetch.timeout.ms'
+    /** Present if that send() is the first of an idempotent producer, which has no producer ID yet. */
+    readonly newProducer?: ProducerBehavior
   }
   readonly calls: readonly Call[]
   readonly producer?: ProducerWorld

@@ -17,6 +17,7 @@ import {
 import type { Word } from '../../../core/trace/words.ts'
 import { sentenceOf, wordAt } from '../../../results/names.ts'
 import type { CauseLink } from '../../../results/result.ts'
+import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { clientRuleText } from '../trace/ruleTexts.ts'
@@ -230,6 +231,6 @@ const isDisconnected = (state: Word): boolean => state === 'DISCONNECTED' || sta
 function describeConnect(trace: Trace, row: number): CauseText {
   const cause = causeOf(trace, row)
   const byCaller = cause >= 0 && hasRule(trace, cause, rule.CONNECT_CALLER)
-  const need = `The ${isProducerTrace(trace) ? 'Sender' : 'caller'} needs this broker.`
+  const need = `The ${isProducerTrace(trace) || requestsProducerId(trace) ? 'Sender' : 'caller'} needs this broker.`
   return explained(`The client opens a connection to ${peerOf(trace, row)}.`, byCaller ? need : 'It needs metadata.')
 }

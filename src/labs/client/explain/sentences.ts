@@ -8,11 +8,14 @@ import { rules } from '../../../core/trace/rules.ts'
 import { armedByOf, fieldOf, kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { Word } from '../../../core/trace/words.ts'
 import { describeLimitReached, wordAt } from '../../../results/names.ts'
+import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
+import * as producerRule from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
 import { clientRuleText } from '../trace/ruleTexts.ts'
 import { describeFaultEnd, describeFaultStart } from './faultSentences.ts'
 import { nodeName, peerOf } from './peers.ts'
+import { producerIdDescribers } from './producerIdSentences.ts'
 
 type RowDescriber = (trace: Trace, row: number) => string
 
@@ -67,6 +70,8 @@ const waitTexts: readonly (readonly [rule: number, says: string])[] = [
   [rule.WAIT_RECONNECT, 'The caller needs a node that is in reconnect backoff'],
   [rule.WAIT_THROTTLE, 'The caller waits for a throttle time to end'],
   [rule.WAIT_CALL, 'The caller then makes its next call'],
+  [producerRule.PRODUCER_ID_AWAITS_NODE, 'The Sender needs a ready node to request a producer ID (request.timeout.ms)'],
+  [producerRule.WAIT_PRODUCER_ID, 'The Sender waits for a producer ID (retry.backoff.ms)'],
 ]
 
 /** `why`: what the poll waits for, as a sentence without its period. */
@@ -84,6 +89,7 @@ export function describePoll(trace: Trace, row: number, why: string = textByRule
 
 const updateReasonTexts: readonly (readonly [rule: number, says: string])[] = [
   [rule.UPDATE_ON_DISCONNECT, 'The client needs a metadata update because a connection was lost.'],
+  [producerRule.PRODUCER_ID_NODE_FAILED, 'The producer could not request its ID, so it requests metadata.'],
   [rule.REBOOTSTRAP_REQUIRED, 'The broker tells the client to return to its bootstrap servers.'],
 ]
 
@@ -298,7 +304,8 @@ function describeCompletion(trace: Trace, row: number): string {
   const outcome = wordAt(trace, row, 1)
   if (hasRule(trace, row, rule.REQUEST_EXPIRED))
     return `The caller’s request ${fieldOf(trace, row, 0)} to ${peerOf(trace, row)} times out. The connection stays open.`
-  return `The caller’s request ${fieldOf(trace, row, 0)} to ${peerOf(trace, row)} ${outcomeTexts[outcome] ?? `ends with ${outcome}`}.`
+  const whose = requestsProducerId(trace) ? 'INIT_PRODUCER_ID' : 'The caller’s'
+  return `${whose} request ${fieldOf(trace, row, 0)} to ${peerOf(trace, row)} ${outcomeTexts[outcome] ?? `ends with ${outcome}`}.`
 }
 
 const describers = new Map<number, RowDescriber>([
@@ -333,4 +340,5 @@ const describers = new Map<number, RowDescriber>([
   [kind.RECEIVE, describeReceive],
   [kind.EXPIRED, describeExpiry],
   [kind.COMPLETED, describeCompletion],
+  ...producerIdDescribers,
 ])

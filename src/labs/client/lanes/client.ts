@@ -7,6 +7,7 @@ import { buildLanes, createLaneBuilder, type LaneBuilder, type RowPass } from '.
 import { rules } from '../../../core/trace/rules.ts'
 import { fieldOf, type Trace } from '../../../core/trace/trace.ts'
 import { isReadyState, type Word, words } from '../../../core/trace/words.ts'
+import { requestsProducerId } from '../results/producerId.ts'
 import * as callKind from '../trace/callEvents.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
@@ -15,6 +16,7 @@ import { BrokerLane } from './broker.ts'
 import { CallerLane } from './caller.ts'
 import type { ConnectionTrack } from './connection.ts'
 import { PollLoopLane } from './pollLoop.ts'
+import { producerIdLanes } from './producerId.ts'
 
 /** The timeouts that the poll loop detects, by rule. They are drawn as dots on its lane. */
 const detectedTimeoutLabels = new Map<number, string>([
@@ -108,7 +110,7 @@ class ClientLanePass implements RowPass {
         this.caller.onCall(at, row, this.word(row, 0), this.nodeNames.get(this.field(row, 1)) ?? '')
         break
       case kind.COMPLETED:
-        this.caller.onCompleted(at, row, this.field(row, 0), this.word(row, 1))
+        if (!requestsProducerId(this.trace)) this.caller.onCompleted(at, row, this.field(row, 0), this.word(row, 1))
         break
       case producerKind.APPENDED:
         this.lanes[subject]?.onAppended(at, row, this.field(row, 2), this.field(row, 3))
@@ -203,7 +205,7 @@ class ClientLanePass implements RowPass {
     }
   }
 
-  /** A caller that asks for one node waits until it is ready. */
+  /** A caller that asks for one node waits until it is ready. The wait for a producer ID has its own lane. */
   private updateCallerLane(
     c: ConnectionTrack,
     row: number,
@@ -212,6 +214,7 @@ class ClientLanePass implements RowPass {
     why: number,
     subject: number,
   ): void {
+    if (requestsProducerId(this.trace)) return
     const name = this.trace.subjects[subject]?.name ?? ''
     if (state === 'CONNECTING' && why === rule.CONNECT_CALLER) this.caller.onNodeRequested(at, row, subject, name)
     if (isReadyState(state) && !c.isStalled) this.caller.onNodeReady(at, row, subject, name)
@@ -220,7 +223,7 @@ class ClientLanePass implements RowPass {
   finish(): LaneGroup {
     const { until } = this.trace
     const brokers = this.brokers.map((lane) => lane.finish(until))
-    const above = this.producer?.finish(until) ?? [this.caller.finish(until, brokers)]
+    const above = this.producer?.finish(until) ?? [this.caller.finish(until, brokers), ...producerIdLanes(this.trace)]
     return { lanes: [...above, this.loop.finish(until), ...(this.producer ? brokers.map(hideIfUnused) : brokers)] }
   }
 

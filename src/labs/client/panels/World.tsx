@@ -8,16 +8,14 @@ import {
   kernelSummary,
 } from '../../../app/scenario/form/Kernel.tsx'
 import { OrphanedFaultsNotice, RunLengthControl, SeedControl } from '../../../app/scenario/form/WorldFields.tsx'
-import { reportLoadError } from '../../../app/state/addressBar.ts'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
 import { setNodeCount, setSeed, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Workload, type World as WorldData } from '../../../scenario/scenario.ts'
-import { loadLabPage } from '../../loadPage.ts'
 import { workloadTexts } from '../scenario/applicationTexts.ts'
-import { toFirstRecord } from '../scenario/firstRecord.ts'
 import { isClientWorkload, isRequestWorkload } from '../scenario/types.ts'
 import { Brokers } from './Brokers.tsx'
+import { ProducerRow } from './ProducerRow.tsx'
 
 /** Edits the world that all variants share: brokers, latency and kernel. */
 export default function World() {
@@ -138,16 +136,14 @@ function WorkloadRow({ world }: { readonly world: WorldData }) {
         </select>
       </Row>
       {isClientWorkload(workload) && <p className="quiet kind-help">{workloadTexts[workload.kind].help}</p>}
-      <button
-        type="button"
-        className="link"
-        onClick={(event) => {
-          event.currentTarget.closest('dialog')?.close?.()
-          void loadLabPage('requests').then(() => edit(toFirstRecord), reportLoadError)
-        }}
-      >
-        Show a new producer’s first record in Requests
-      </button>
+      {workload.kind === 'send' && (
+        <ProducerRow
+          newProducer={workload.newProducer}
+          onChange={(newProducer) =>
+            edit((scenario) => setWorld(scenario, { workload: { kind: 'send', ...(newProducer && { newProducer }) } }))
+          }
+        />
+      )}
     </>
   )
 }

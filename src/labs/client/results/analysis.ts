@@ -9,7 +9,14 @@ import { settingInForce } from '../explain/settingValue.ts'
 import { setupTimeoutRule } from '../explain/sysctlValue.ts'
 import { METADATA } from '../trace/events.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from './connectionAttempts.ts'
-import { connectionResult, firstEndedAttempt, type SendOutcome, sendOutcomeOf } from './connections.ts'
+import {
+  connectionResult,
+  firstEndedAttempt,
+  type ProducerIdOutcome,
+  producerIdOutcomeOf,
+  type SendOutcome,
+  sendOutcomeOf,
+} from './connections.ts'
 import { noWait, type WaitTotals, waitsSinceLost, waitsWithin } from './waits.ts'
 
 /** What the result measures. With a leader, that depends on what happens to the first connection. */
@@ -23,6 +30,7 @@ type Measured = {
   /** The run ended early and has no result. */
   readonly stopped: boolean
   readonly send: SendOutcome | undefined
+  readonly producerId: ProducerIdOutcome | undefined
   /** The attempts to reach the goal. With a leader, only those to the leader since its connection was lost. */
   readonly attempts: readonly ConnectionAttempt[]
   /** Largest first. `main` is the largest. */
@@ -78,6 +86,7 @@ function measure(scenario: Scenario, trace: Trace, variant: number): Measured {
     row,
     stopped: row < 0 && trace.ended !== 'until',
     send: sendOutcomeOf(trace),
+    producerId: producerIdOutcomeOf(trace, at),
     attempts,
     waits,
     main: waits[0] ?? noWait,

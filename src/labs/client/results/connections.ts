@@ -16,6 +16,7 @@ import {
   wasRefusedOrUnreachable,
 } from './connectionAttempts.ts'
 import { firstMetadataRow, firstRowOfKind, leaderHeadlineRow } from './headlineEvent.ts'
+import { producerIdRowsOf } from './producerId.ts'
 
 /** The result of one variant's run in the client lab. */
 export function connectionResult(trace: Trace, scenario: Scenario): VariantResult {
@@ -53,8 +54,38 @@ function metadataResult(trace: Trace): VariantResult {
           ...summarizeAttempts(attempts.filter(isUnsuccessful)),
         ]
       : describeArrival(attempts)
-  const tone = send?.state === 'failed' || row < 0 ? 'bad' : 'good'
-  return { headline, row, sentence: paragraph(...sentences), caller: describeSend(trace, send, headline), tone }
+  const id = producerIdOutcomeOf(trace, headline)
+  const tone = send?.state === 'failed' || row < 0 || (id && id.at === undefined) ? 'bad' : 'good'
+  return {
+    headline,
+    row,
+    sentence: paragraph(...sentences, describeProducerId(id)),
+    caller: describeSend(trace, send, headline),
+    tone,
+  }
+}
+
+/**
+ * When a new producer got its ID, in ms. If it never did, `at` is undefined and `row` is its last step. `isLate`: it
+ * has metadata, but the ID is missing or came clearly later.
+ */
+export type ProducerIdOutcome = { readonly at: number | undefined; readonly row: number; readonly isLate: boolean }
+
+/** Undefined if the producer does not request an ID. */
+export function producerIdOutcomeOf(trace: Trace, metadataAt: number | undefined): ProducerIdOutcome | undefined {
+  const { steps, received } = producerIdRowsOf(trace)
+  if (steps.length === 0) return undefined
+  const at = received < 0 ? undefined : timeOfRow(trace, received)
+  const isLate = metadataAt !== undefined && (at === undefined || at - metadataAt >= NOTABLE_DELAY_MS)
+  return { at, row: received < 0 ? steps[steps.length - 1] : received, isLate }
+}
+
+function describeProducerId(id: ProducerIdOutcome | undefined): Sentence {
+  if (!id) return []
+  return [
+    'The first record also needs the producer ID, which ',
+    ...(id.at === undefined ? ['does not arrive'] : ['arrives after ', linkedNumber(formatDuration(id.at), id.row)]),
+  ]
 }
 
 function describeArrival(attempts: readonly ConnectionAttempt[]): Sentence[] {
@@ -145,7 +176,7 @@ function describeAttemptEnds(attempts: readonly ConnectionAttempt[]): Sentence[]
   ]
 }
 
-/** Late detection of a timeout is mentioned from this delay on. */
+/** A late producer ID or late detection of a timeout is mentioned from this delay on. */
 const NOTABLE_DELAY_MS = 1000
 
 function describeSetupTimeouts(attempts: readonly ConnectionAttempt[]): Sentence[] {

@@ -34,7 +34,7 @@ function describeWorkload({ nodes, workload }: World): string {
     case 'admin':
       return `An admin client${workload.known ? hasKnown : ''} calls listTopics()`
     default:
-      return 'send() waits for metadata'
+      return `${'newProducer' in workload ? 'The producer is new, and ' : ''}send() waits for metadata`
   }
 }
 

@@ -8,7 +8,7 @@ import { formatResultDuration } from '../../../results/answer.ts'
 import type { ComparedVariant, Headline, ShortResult } from '../../../results/result.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { analyzeRun, type Goal, type RunAnalysis } from './analysis.ts'
-import { inVariant, isClientName, reasonOf } from './reason.ts'
+import { describeLateId, inVariant, isClientName, reasonOf } from './reason.ts'
 import { shortResults } from './shortResults.ts'
 
 type Sentence = Headline['sentence']
@@ -43,6 +43,7 @@ function sendHeadline(failed: Side, other: Side): Headline | undefined {
   if ((failed.at ?? Number.POSITIVE_INFINITY) > (other.at ?? Number.POSITIVE_INFINITY)) return undefined
   const key = ruleOf(trace, send.row).setting ?? ''
   const setting = failed.setting(key)
+  const lateId = describeLateId(failed, other)
   return {
     sentence: [
       'send() ',
@@ -54,6 +55,7 @@ function sendHeadline(failed: Side, other: Side): Headline | undefined {
     reason: [
       code(setting ? `${setting.key}=${setting.value}` : key),
       ` limits the wait for metadata ${inVariant(failed)}.`,
+      ...(lateId ? [' ', ...lateId] : []),
     ],
   }
 }

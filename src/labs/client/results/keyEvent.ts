@@ -9,6 +9,7 @@ import { firstEndedAttempt } from './connections.ts'
 
 /** In order of preference. Each returns a negative row or undefined if the run has no such event. */
 const candidates: readonly ((run: RunAnalysis) => number | undefined)[] = [
+  ({ producerId }) => (producerId?.isLate ? producerId.row : undefined),
   ({ at, rebootstrapRow }) => (at === undefined ? undefined : rebootstrapRow),
   ({ main, attempts }) => (isLate(main) ? firstEndedAttempt(attempts)?.endRow : undefined),
   // The state change before the last attempt is the end of its backoff.

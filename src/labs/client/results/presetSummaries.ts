@@ -46,13 +46,13 @@ export const summarizeClientPreset = (
   return [...(summarizers[preset] ?? summarizeDurations)(scenario, traces, headlines), ...producerIdNote(scenario)]
 }
 
-/** The client lab has no Sender, so it leaves out a wait that an idempotent producer has when it starts. */
+/** Points to the wait that an idempotent producer has only when it is new. */
 function producerIdNote({ world: { workload }, variants }: Scenario): RichTextParts[] {
-  const bootstraps = workload.kind === 'send' || workload.kind === 'busy'
-  if (!bootstraps || !variants.some((variant) => isIdempotent(effectiveSettings(variant)))) return []
+  const isRunning = workload.kind === 'send' && !workload.newProducer
+  if (!isRunning || !variants.some((variant) => isIdempotent(effectiveSettings(variant)))) return []
   return [
     [
-      'These times leave out the producer ID. A new idempotent producer may connect to another broker to get it, which can change the waits for metadata and for the first record. To include it, choose “Show a new producer’s first record in Requests” in All settings.',
+      'This producer already has its producer ID. A new one may wait for another broker to get it. To see that, set Producer to “is new” in All settings.',
     ],
   ]
 }

@@ -4,6 +4,7 @@ import { formatDuration } from '../../../core/text/duration.ts'
 import { capitalize, formatCount } from '../../../core/text/grammar.ts'
 import { code, type RichTextPart, type RichTextParts, toPlainText } from '../../../core/text/richText.ts'
 import { fieldOf, ruleOf } from '../../../core/trace/trace.ts'
+import { formatResultDuration } from '../../../results/answer.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { seedOf } from '../../../scenario/variantWorld.ts'
 import { limitingKeyOf } from '../explain/settingValue.ts'
@@ -32,11 +33,24 @@ export function reasonOf(scenario: Scenario, a: RunAnalysis, b?: RunAnalysis): R
     const why = stopped.trace.ended === 'thrown' ? 'a Kafka bug makes poll() throw' : 'the run reaches its event limit'
     return [`${capitalize(inVariant(stopped))}, ${why} before there is a result.`]
   }
+  const lateId = describeLateId(a, b)
+  if (lateId) return lateId
   if (!b) return sentence(factorOf(a))
   return [
     ...describeOnlyDifference(scenario, a, b),
     ...(describeRecovery(a, b) ?? describeRecovery(b, a) ?? compareFactors(a, b)),
   ]
+}
+
+/** Says so if the time to metadata understates the wait of the first record. */
+export function describeLateId(a: RunAnalysis, b?: RunAnalysis): RichTextParts | undefined {
+  const late = [a, b].flatMap((run) => {
+    if (!run?.producerId?.isLate) return []
+    const { at } = run.producerId
+    const when = `${at === undefined ? 'does not arrive within' : 'arrives after'} ${formatResultDuration(at ?? run.trace.until)}`
+    return b ? `${when} ${inVariant(run)}` : when
+  })
+  return late.length > 0 ? [`The first record also needs the producer ID, which ${late.join(' and ')}.`] : undefined
 }
 
 /** Says so if the clients are the same, and exactly one thing around them differs. */

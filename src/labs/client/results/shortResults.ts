@@ -20,7 +20,12 @@ export function shortResults(scenario: Scenario, traces: readonly Trace[]): read
         tone: 'plain',
       }
     return {
-      kind: [goal, at === undefined ? 'missed' : 'reached', send?.state].join(),
+      kind: [
+        goal,
+        at === undefined ? 'missed' : 'reached',
+        send?.state,
+        ...(run.producerId?.isLate ? ['late ID'] : []),
+      ].join(),
       outcome: outcomeOf(run),
       figure: at === undefined ? `${missedTexts[goal]} within ${until}` : formatResultDuration(at, times),
       tone: toneOf(run),
@@ -42,8 +47,10 @@ const reachedTexts: { readonly [goal in Goal]: string } = {
   reconnect: 'reconnected',
 }
 
-function outcomeOf({ goal, at, send }: RunAnalysis): string {
+function outcomeOf({ goal, at, send, producerId }: RunAnalysis): string {
   if (send?.state === 'failed') return `send() failed after ${formatResultDuration(send.waited)}`
+  if (producerId)
+    return producerId.at === undefined ? 'no producer ID' : `producer ID after ${formatResultDuration(producerId.at)}`
   if (send) return send.state === 'blocked' ? 'send() is still blocked' : 'send() succeeded'
   if (at !== undefined) return reachedTexts[goal]
   return goal === 'reconnect' ? 'connection lost' : ''

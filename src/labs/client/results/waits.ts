@@ -5,6 +5,7 @@ import { type DecidedBy, LATENCY, NO_RULE, type Rule, rules } from '../../../cor
 import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { previousPoll } from '../explain/previousPoll.ts'
 import { POLL } from '../trace/events.ts'
+import { SLEEP } from '../trace/producerEvents.ts'
 import { KERNEL_GAVE_UP, WAIT_RECONNECT } from '../trace/rules.ts'
 import {
   type ConnectionAttempt,
@@ -227,7 +228,7 @@ function setupRangesOf(attempts: readonly ConnectionAttempt[], end: number): Set
   return busy
 }
 
-/** Adds the poll waits outside of connection setup. A wait that ended early is attributed to the network. */
+/** Adds the polls and sleeps outside of connection setup. A wait that ended early is attributed to the network. */
 function addPolls(totals: WaitAccumulator, trace: Trace, rows: number, end: number, busy: readonly SetupRange[]): void {
   let poll = -1
   let next = 0
@@ -238,10 +239,12 @@ function addPolls(totals: WaitAccumulator, trace: Trace, rows: number, end: numb
     return at - from - Math.max(Math.min(at, busyTo) - Math.max(from, busyFrom), 0)
   }
   const close = (at: number) => {
-    if (poll >= 0) totals.add(at < fieldOf(trace, poll, 2) ? ruleByNumber(LATENCY) : ruleOf(trace, poll), freeUntil(at))
+    if (poll < 0) return
+    const isEarly = kindOf(trace, poll) === POLL && at < fieldOf(trace, poll, 2)
+    totals.add(isEarly ? ruleByNumber(LATENCY) : ruleOf(trace, poll), freeUntil(at))
   }
   for (let r = 0; r < rows; r++) {
-    if (kindOf(trace, r) !== POLL) continue
+    if (kindOf(trace, r) !== POLL && kindOf(trace, r) !== SLEEP) continue
     close(timeOfRow(trace, r))
     poll = r
   }

@@ -12,7 +12,7 @@ export type WorkloadTexts = {
 export const workloadTexts: { readonly [kind in ClientWorkload['kind']]: WorkloadTexts } = {
   send: {
     choice: () => 'calls send() without metadata',
-    help: 'The producer calls send() at 0 s. It waits up to max.block.ms for the metadata of its topic. It does not request a producer ID, as a new idempotent producer would.',
+    help: 'The producer calls send() at 0 s. It waits up to max.block.ms for the metadata of its topic.',
   },
   refresh: {
     choice: () => 'calls send() with known brokers',

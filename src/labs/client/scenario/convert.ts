@@ -36,12 +36,19 @@ function toRequestWorkload({ nodes, workload }: World): Workload {
   const partitions = Math.min(nodes.length, limits.partitions)
   const topicKnown = workload.kind === 'leader'
   const to = workload.kind === 'leader' ? { partition: workload.node % partitions } : { count: partitions }
-  return { kind: 'produce', partitions, topicKnown, calls: [{ at: 0, what: 'send', ...(partitions > 1 && to) }] }
+  return {
+    kind: 'produce',
+    partitions,
+    topicKnown,
+    ...(workload.kind === 'send' && workload.newProducer && { newProducer: true }),
+    calls: [{ at: 0, what: 'send', ...(partitions > 1 && to) }],
+  }
 }
 
 function toConnectionWorkload({ nodes, workload }: World): Workload {
   if (!isRequestWorkload(workload)) return workload
   if (workload.kind !== 'produce') return { kind: 'known' in workload && workload.known ? 'refresh' : 'send' }
+  if (workload.newProducer) return { kind: 'send', newProducer: true }
   const first = workload.calls.find((call) => call.what === 'send')
   return workload.topicKnown ? { kind: 'leader', node: (first?.partition ?? 0) % nodes.length } : { kind: 'send' }
 }

@@ -13,14 +13,18 @@ export function readWorkload(
   nodes: readonly Node[],
   reader: Reader,
 ): ClientWorkload | undefined {
-  const names = typeof input === 'object' && input !== null && Object.hasOwn(input, 'node')
-  const fields = reader.fields(input, path, names ? ['kind', 'node'] : ['kind'])
+  const has = (field: string) => typeof input === 'object' && input !== null && Object.hasOwn(input, field)
+  const fields = reader.fields(input, path, ['kind', ...['node', 'newProducer'].filter(has)])
   if (!fields) return undefined
   const kind = reader.oneOf(fields.get('kind'), childPath(path, 'kind'), connectionWorkloads)
+  const newPath = childPath(path, 'newProducer')
+  const newProducer = has('newProducer') && reader.flag(fields.get('newProducer'), newPath, false)
+  if (kind && kind !== 'send' && newProducer)
+    reader.add(newPath, 'Only the workloads "send" and "produce" have a new producer.', 'Remove this field.')
   if (kind !== 'leader' && kind !== 'busy') {
-    if (kind && names)
+    if (kind && has('node'))
       reader.add(childPath(path, 'node'), 'Only the workloads "leader" and "busy" have a node.', 'Remove this field.')
-    return kind && { kind }
+    return kind === 'send' && newProducer ? { kind, newProducer } : kind && { kind }
   }
   return readIfValid(reader, () => {
     const node = readNodeIndex(fields.get('node'), childPath(path, 'node'), nodes.length, reader)

@@ -21,6 +21,7 @@ export const connectionSettings = [
   'metadata.recovery.strategy',
   'metadata.recovery.rebootstrap.trigger.ms',
   'client.dns.lookup',
+  'enable.idempotence',
 ] as const
 
 /** The settings that control records and calls. */

@@ -54,13 +54,15 @@ export type ClientFault = Omit<Fault, 'kind' | 'message'> & {
 
 /**
  * What the application does.
- * `send`: calls send() at time 0 and waits up to max.block.ms for the topic's metadata.
+ * `send`: calls send() at time 0 and waits up to max.block.ms for the topic's metadata. `newProducer` is as in
+ * ProduceWorkload.
  * `leader`: metadata is fresh, and the producer needs a connection to the leader (index in world.nodes).
  * `busy`: like `send`, but a connection attempt to one bootstrap server has just started.
  * `refresh`: like `send`, but the client already knows its brokers.
  */
 export type ClientWorkload =
-  | { readonly kind: 'send' | 'refresh' }
+  | { readonly kind: 'send'; readonly newProducer?: true }
+  | { readonly kind: 'refresh' }
   | { readonly kind: 'leader' | 'busy'; readonly node: number }
   | ProduceWorkload
   | ApiWorkload

@@ -18,6 +18,7 @@ import { Application } from './client/application.ts'
 import { LegacyNetworkClient } from './client/legacyNetworkClient.ts'
 import { NetworkClient } from './client/networkClient.ts'
 import type { FinalConnectionState, FinalMetadataState, PollingClient } from './client/pollingClient.ts'
+import { NewProducer } from './producer/newProducer.ts'
 import type { FinalProducerState, Producer } from './producer/producer.ts'
 import { createTraceContext, type TraceContext } from './subjects.ts'
 
@@ -48,7 +49,7 @@ export function simulate(world: ClientWorld, random: RandomSource, create?: Crea
     engine.stop()
   })
   const client = createClient(world, engine, tracing, random)
-  const application = create?.(world, engine, tracing, client) ?? new Application(world, engine, tracing, client)
+  const application = create?.(world, engine, tracing, client) ?? createCaller(client)
   const producer = 'lastActivityAt' in application ? application : undefined
   client.onMetadataUpdate = (row) => application.metadataArrived(row)
   start(engine, tracing, client, application)
@@ -76,6 +77,14 @@ function createClient(world: ClientWorld, engine: Engine, tracing: TraceContext,
   return behavior.procedure === 'poll before 0.10.2'
     ? new LegacyNetworkClient(world, behavior, engine, tracing, random)
     : new NetworkClient(world, behavior, engine, tracing, random)
+}
+
+/** The caller of the client lab. */
+function createCaller(client: PollingClient): Application {
+  const { world, engine, tracing } = client
+  return world.caller.newProducer && client instanceof NetworkClient
+    ? new NewProducer(client, world.caller.newProducer)
+    : new Application(world, engine, tracing, client)
 }
 
 type ClientCaller = Application | Producer | ConsumerCall | AdminCall

@@ -3,8 +3,14 @@
 import type { RuleText } from '../../../core/trace/rules.ts'
 import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../core/trace/rules.ts'
 
+/** The producer's rules that both client labs have. */
+export type NewProducerRuleId = Extract<
+  RuleIds<typeof import('./producerRules.ts')>,
+  `producer-id-${string}` | 'wait-producer-id' | 'update-not-enough'
+>
+
 /** The type requires a text for every rule. */
-const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
+const texts: RuleTexts<RuleIds<typeof import('./rules.ts')> | NewProducerRuleId> = {
   // The kernel.
   syn: { source: 'RFC 9293 3.5; Linux tcp_connect', says: 'connect() sends the first SYN immediately.' },
   'syn-retransmitted': {
@@ -247,6 +253,40 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
     source: 'KAFKA-9261',
     says: 'A disconnect from another node cleared the pending metadata request, so the response causes an exception.',
   },
+  // A new idempotent producer.
+  'producer-id-awaits-node': {
+    source: 'NetworkClientUtils.awaitReady',
+    says: 'The Sender requests its producer ID from the least loaded node. It waits until that node is ready, its connection fails, or request.timeout.ms expires. It does not switch to a node that is ready sooner.',
+  },
+  'producer-id-no-node': {
+    source: 'Sender.maybeSendAndPollTransactionalRequest',
+    says: 'If no node is available for InitProducerId, the Sender polls for retry.backoff.ms and tries again.',
+  },
+  'producer-id-node-failed': {
+    source: 'Sender.maybeSendAndPollTransactionalRequest',
+    says: 'If the node does not become ready, the Sender sleeps for retry.backoff.ms. It then requests metadata and chooses a node again.',
+  },
+  'producer-id-backoff': {
+    source: 'Sender.maybeSendAndPollTransactionalRequest',
+    says: 'The Sender sleeps for retry.backoff.ms before it repeats InitProducerId. It does not poll during that time.',
+  },
+  'producer-id-sent': {
+    source: 'Sender.maybeSendAndPollTransactionalRequest',
+    says: 'InitProducerId times out after request.timeout.ms. The Sender retries it without a limit.',
+  },
+  'producer-id-received': {
+    source: 'TransactionManager; KIP-98',
+    says: 'An idempotent producer needs a producer ID before it sends its first batch.',
+  },
+  'wait-producer-id': {
+    source: 'Sender.maybeSendAndPollTransactionalRequest',
+    says: 'The Sender polls every retry.backoff.ms while it waits for a producer ID.',
+  },
+  'update-not-enough': {
+    source: 'Metadata.update',
+    says: 'Another update is due if the response lacks a leader or a newly requested topic.',
+  },
+
   // Not modeled.
   'nothing-ends': {
     source: 'Selector.maybeCloseOldestConnection',

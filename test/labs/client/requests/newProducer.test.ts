@@ -6,17 +6,17 @@ import { toPlainText } from '../../../../src/core/text/richText.ts'
 import { causeOf, kindOf, type Trace } from '../../../../src/core/trace/trace.ts'
 import { variant } from '../../../../src/labs/client/presets/world.ts'
 import { lab } from '../../../../src/labs/client/requests/lab.ts'
-import { lacksProducerId, producerIdRowsOf } from '../../../../src/labs/client/requests/results/producerId.ts'
 import { recordIndexOf, recordLifetimeOf } from '../../../../src/labs/client/requests/results/recordIndex.ts'
 import { setProduce } from '../../../../src/labs/client/requests/scenario/editCalls.ts'
 import { recordIntervalsOf, timeSharesOf } from '../../../../src/labs/client/requests/timeSpent/record.ts'
 import { worstCaseOf } from '../../../../src/labs/client/requests/timeSpent/worstCase.ts'
-import { toFirstRecord } from '../../../../src/labs/client/scenario/firstRecord.ts'
+import { lacksProducerId, producerIdRowsOf } from '../../../../src/labs/client/results/producerId.ts'
+import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
 import { APPENDED, BATCH } from '../../../../src/labs/client/trace/producerEvents.ts'
 import { chooseCompared, headlineOf, headlineText } from '../../../../src/results/answer.ts'
 import { wordAt } from '../../../../src/results/names.ts'
 import { runInputOf } from '../../../../src/scenario/compile.ts'
-import { setSetting, updateFault } from '../../../../src/scenario/edit/edit.ts'
+import { setSetting, setWorld, updateFault } from '../../../../src/scenario/edit/edit.ts'
 import { parse } from '../../../../src/scenario/parse/parse.ts'
 import type { Scenario } from '../../../../src/scenario/scenario.ts'
 import { close, producerScenario, send } from '../../../support/client/producer.ts'
@@ -121,15 +121,23 @@ describe('2 of 3 bootstrap servers are unreachable', () => {
   const preset = presetScenario('two-dead-of-three')
   const connections = { ...preset, until: 60_000, variants: presetScenario('no-producer-id').variants.slice(0, 2) }
 
-  test('Connections says that it leaves out the producer ID, if a variant needs one', () => {
+  test('Connections says that a running producer has its ID, if a variant is idempotent', () => {
     const text = (scenario: Scenario) =>
       answerOf('two-dead-of-three', scenario, tracesOf(scenario)).map(toPlainText).join()
-    expect(text(connections)).toContain('leave out the producer ID')
+    expect(text(connections)).toContain('already has its producer ID')
     expect(text(preset)).not.toContain('producer ID')
   })
 
   test('the first record can wait for another node than the metadata', () => {
-    const scenario = toFirstRecord({ ...connections, seed: 4 })
+    const scenario = setWorld(convertToLab({ ...connections, seed: 4 }, 'requests'), {
+      workload: {
+        kind: 'produce',
+        partitions: 3,
+        topicKnown: false,
+        newProducer: true,
+        calls: [send(0, { partition: 2 })],
+      },
+    })
     expect(parse(scenario)).toEqual({ scenario })
     expect(timeSpent(traceOf(scenario)).slice(0, 2)).toEqual([
       'metadata, max.block.ms: 6',

@@ -17,10 +17,10 @@ import {
 import { type Word, words } from '../../../../core/trace/words.ts'
 import { subjectAt, wordAt } from '../../../../results/names.ts'
 import { isProducerTrace, peerOf } from '../../explain/peers.ts'
+import { isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
-import { isExpiryPostponed, producerIdRowsOf } from '../results/producerId.ts'
 import { closingRowOf, recordIndexOf } from '../results/recordIndex.ts'
 
 type RowDescriber = (trace: Trace, row: number) => string
@@ -302,14 +302,11 @@ export const senderWaitTexts: readonly (readonly [rule: number, says: string])[]
   [producerRule.WAIT_LINGER, 'A batch waits for more records (linger.ms)'],
   [producerRule.WAIT_BATCH_BACKOFF, 'A batch waits for its retry backoff (retry.backoff.ms)'],
   [producerRule.WAIT_DELIVERY, 'The oldest batch expires then (delivery.timeout.ms)'],
-  [producerRule.PRODUCER_ID_AWAITS_NODE, 'The Sender needs a ready node to request a producer ID (request.timeout.ms)'],
-  [producerRule.WAIT_PRODUCER_ID, 'The Sender waits for a producer ID (retry.backoff.ms)'],
 ]
 
 /** The reasons why a producer requests a metadata update, by rule. */
 export const producerUpdateTexts: readonly (readonly [rule: number, says: string])[] = [
   [producerRule.LEADER_UNKNOWN, 'A batch has no known leader, so the producer requests metadata.'],
-  [producerRule.PRODUCER_ID_NODE_FAILED, 'The producer could not request its ID, so it requests metadata.'],
   [producerRule.ERROR_ASKS_FOR_UPDATE, 'The error may mean stale metadata, so the producer requests an update.'],
   [
     producerRule.UPDATE_INCOMPLETE,

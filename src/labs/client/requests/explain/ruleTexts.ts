@@ -1,10 +1,11 @@
 // The text and source of each rule that only the requests lab has.
 
 import type { RuleIds, RuleTexts } from '../../../../core/trace/rules.ts'
+import type { NewProducerRuleId } from '../../trace/ruleTexts.ts'
 
 type Ids = RuleIds<typeof import('../../trace/producerRules.ts')> | RuleIds<typeof import('../../trace/callRules.ts')>
 
-export const requestRuleTexts: RuleTexts<Ids> = {
+export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   // The producer.
   'wait-linger': {
     source: 'RecordAccumulator.ready',
@@ -70,34 +71,6 @@ export const requestRuleTexts: RuleTexts<Ids> = {
     source: 'ProducerStateManager; UnifiedLog.analyzeAndValidateProducerState; KIP-98',
     says: 'The broker recognizes a retry of an idempotent producer by its sequence number. It reports success and writes nothing.',
   },
-  'producer-id-awaits-node': {
-    source: 'NetworkClientUtils.awaitReady',
-    says: 'The Sender requests its producer ID from the least loaded node. It waits until that node is ready, its connection fails, or request.timeout.ms expires. It does not switch to a node that is ready sooner.',
-  },
-  'producer-id-no-node': {
-    source: 'Sender.maybeSendAndPollTransactionalRequest',
-    says: 'If no node is available for InitProducerId, the Sender polls for retry.backoff.ms and tries again.',
-  },
-  'producer-id-node-failed': {
-    source: 'Sender.maybeSendAndPollTransactionalRequest',
-    says: 'If the node does not become ready, the Sender sleeps for retry.backoff.ms. It then requests metadata and chooses a node again.',
-  },
-  'producer-id-backoff': {
-    source: 'Sender.maybeSendAndPollTransactionalRequest',
-    says: 'The Sender sleeps for retry.backoff.ms before it repeats InitProducerId. It does not poll during that time.',
-  },
-  'producer-id-sent': {
-    source: 'Sender.maybeSendAndPollTransactionalRequest',
-    says: 'InitProducerId times out after request.timeout.ms. The Sender retries it without a limit.',
-  },
-  'producer-id-received': {
-    source: 'TransactionManager; KIP-98',
-    says: 'An idempotent producer needs a producer ID before it sends its first batch.',
-  },
-  'wait-producer-id': {
-    source: 'Sender.maybeSendAndPollTransactionalRequest',
-    says: 'The Sender polls every retry.backoff.ms while it waits for a producer ID.',
-  },
   'held-without-producer-id': {
     source: 'Sender.runOnce',
     says: 'Without a producer ID, the Sender neither sends nor expires batches. So delivery.timeout.ms does not limit this wait.',
@@ -154,10 +127,6 @@ export const requestRuleTexts: RuleTexts<Ids> = {
   'error-asks-for-update': {
     source: 'Sender.completeBatch',
     says: 'The error indicates that the metadata may be stale, so the Sender requests an update.',
-  },
-  'update-not-enough': {
-    source: 'Metadata.update',
-    says: 'Another update is due if the response lacks a leader or a newly requested topic.',
   },
   'memory-blocks': {
     source: 'BufferPool.allocate; KIP-19',

@@ -7,7 +7,6 @@ import { describeClientEvent as connectionSentence, describePoll, textByRule } f
 import * as kind from '../../trace/events.ts'
 import { WAIT_BUSY } from '../../trace/producerRules.ts'
 import { callDescribers, callWaitTexts, describeCallEnd, describeCallStart, isApiCallRow } from './callSentences.ts'
-import { producerIdDescribers } from './producerIdSentences.ts'
 import {
   describeProducerCompletion,
   producerUpdateTexts,
@@ -15,7 +14,7 @@ import {
   senderWaitTexts,
 } from './recordSentences.ts'
 
-const byKind = new Map([...recordDescribers, ...producerIdDescribers, ...callDescribers])
+const byKind = new Map([...recordDescribers, ...callDescribers])
 const waits = [...callWaitTexts, ...senderWaitTexts]
 
 export const requestSentence = (trace: Trace, row: number): string =>

@@ -2,7 +2,7 @@
 
 import { subjectOf } from '../../../../core/trace/trace.ts'
 import type { LabResults } from '../../../lab.ts'
-import { lacksProducerId } from '../results/producerId.ts'
+import { lacksProducerId } from '../../results/producerId.ts'
 import { recordIndexOf } from '../results/recordIndex.ts'
 import { compare, type Side, worseSide } from './comparison.ts'
 import { intervalsOf } from './decider.ts'

@@ -18,13 +18,13 @@ import { type Word, words } from '../../../../core/trace/words.ts'
 import type { ProducerWorld } from '../../compile/world.ts'
 import type { ProducerLanes } from '../../lanes/client.ts'
 import { apiLabel } from '../../lanes/connection.ts'
+import { producerIdLanes } from '../../lanes/producerId.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as rule from '../../trace/rules.ts'
 import { ApplicationLane, type CallGroup } from './application.ts'
 import { type AttemptEndStyle, BatchTimeline, deliveryPhrase, type SendWait, unsentPhrase } from './batch.ts'
 import { batchLaneId, partitionLane } from './partition.ts'
-import { producerIdLanes } from './producerId.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
 /** How far to follow causes back, for example from the end of an attempt to the event that closed its connection. */

@@ -1,5 +1,4 @@
 import { flushSync } from 'react-dom'
-import { Choice } from '../../../../app/controls/Choice.tsx'
 import { focusField } from '../../../../app/controls/focus.ts'
 import { NumberControl, NumberControlGroup } from '../../../../app/controls/NumberControl.tsx'
 import { OptionalField } from '../../../../app/controls/OptionalField.tsx'
@@ -8,6 +7,7 @@ import { edit } from '../../../../app/state/edits.ts'
 import { useAppState } from '../../../../app/state/state.ts'
 import { setWorld } from '../../../../scenario/edit/edit.ts'
 import { limits, type Scenario } from '../../../../scenario/scenario.ts'
+import { ProducerRow } from '../../panels/ProducerRow.tsx'
 import { workloadTexts } from '../../scenario/applicationTexts.ts'
 import { setClient } from '../../scenario/convert.ts'
 import type { ApiWorkload, ProduceWorkload } from '../../scenario/types.ts'
@@ -21,7 +21,10 @@ export default function Application() {
   if (workload.kind === 'produce')
     return (
       <Calls produce={workload} client={<ClientRow workload={workload} />}>
-        <ProducerRow produce={workload} />
+        <ProducerRow
+          newProducer={workload.newProducer}
+          onChange={(newProducer) => edit((scenario) => setProduce(scenario, { newProducer }))}
+        />
         <Topic produce={workload} />
       </Calls>
     )
@@ -101,28 +104,6 @@ function CallRows({ workload }: { readonly workload: ApiWorkload }) {
 }
 
 const PATH = 'world.workload'
-
-/** Selects whether the producer still needs its producer ID. */
-function ProducerRow({ produce: { newProducer } }: { readonly produce: ProduceWorkload }) {
-  return (
-    <>
-      <Choice
-        name="Producer"
-        value={newProducer ? 'new' : 'running'}
-        choices={[
-          ['running', 'has been running'],
-          ['new', 'is new'],
-        ]}
-        onChoose={(next) => edit((scenario) => setProduce(scenario, { newProducer: next === 'new' || undefined }))}
-      />
-      <p className="quiet kind-help">
-        {newProducer
-          ? 'With idempotence, it requests a producer ID first. Until it has one, no record is sent or expires.'
-          : 'With idempotence, it already has its producer ID.'}
-      </p>
-    </>
-  )
-}
 
 /** Edits the topic and what the client knows about it. */
 function Topic({ produce }: { readonly produce: ProduceWorkload }) {

@@ -41,7 +41,7 @@ export function takeRequestWorkload(kind: string, named: string | undefined, tak
   if (kind === 'produce') return takeProduce(take)
   if (kind === 'consumer' || kind === 'admin')
     return definedFields({ kind, known: parseYesNo(take('known') ?? 'no'), timeout: numberOrText(take('timeout')) })
-  return takeWorkload(kind, named)
+  return takeWorkload(kind, named, take)
 }
 
 function takeCall(key: string, take: TakeParam): unknown {

@@ -5,11 +5,11 @@ import { type Rule, rules } from '../../../../core/trace/rules.ts'
 import { causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
 import { wordAt } from '../../../../results/names.ts'
 import { expiryRule } from '../../results/connectionAttempts.ts'
+import { awaitedConnection, producerIdRowsOf } from '../../results/producerId.ts'
 import * as kind from '../../trace/events.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import * as producerRule from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
-import { awaitedConnection, producerIdRowsOf } from '../results/producerId.ts'
 import { type QueueHeadHistory, recordIndexOf, recordLifetimeOf } from '../results/recordIndex.ts'
 import {
   IntervalBuilder,

@@ -18,7 +18,7 @@ type QueuedRequest = { readonly request: number; readonly node: number; readonly
 export class Application {
   private nextCall = 0
   private outbox: QueuedRequest[] = []
-  private blockedRow = -1
+  protected blockedRow = -1
   private blockedAt = 0 as Instant
   private readonly awaitedNodes = new Set<number>()
 
@@ -26,7 +26,7 @@ export class Application {
     private readonly world: ClientWorld,
     private readonly engine: Engine,
     private readonly tracing: TraceContext,
-    private readonly client: PollingClient,
+    protected readonly client: PollingClient,
   ) {}
 
   /** Calls send() at the current time. It blocks until metadata arrives or it times out. */
@@ -52,9 +52,9 @@ export class Application {
 
   /**
    * One iteration before a poll: makes due calls, sends queued requests and checks the leader. Returns the poll timeout
-   * and its reason.
+   * and its reason, or undefined if the caller sleeps.
    */
-  turn(): Wait {
+  turn(): Wait | undefined {
     this.makeCalls()
     this.awaitedNodes.clear()
     this.sendQueued()

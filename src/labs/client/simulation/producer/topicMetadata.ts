@@ -33,7 +33,7 @@ export class TopicMetadata {
 
   constructor(
     private readonly client: MetadataClient,
-    private readonly producer: ProducerWorld,
+    private readonly producer: Pick<ProducerWorld, 'behavior' | 'topicKnown' | 'leaders'>,
   ) {
     this.added = producer.topicKnown
     this.current = producer.topicKnown ? producer.leaders[0] : undefined

@@ -1,12 +1,12 @@
 // The lane of a new idempotent producer's request for its ID: the nodes that it waits for, its requests and its sleeps.
 
-import { finishTracks, Labels, TrackColumns } from '../../../../core/lanes/columns.ts'
-import type { Lane, Tone } from '../../../../core/lanes/lane.ts'
-import { kindOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
-import { subjectAt, wordAt } from '../../../../results/names.ts'
-import * as kind from '../../trace/events.ts'
-import * as producerKind from '../../trace/producerEvents.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
+import type { Lane, Tone } from '../../../core/lanes/lane.ts'
+import { kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { subjectAt, wordAt } from '../../../results/names.ts'
 import { awaitedConnection, producerIdRowsOf } from '../results/producerId.ts'
+import * as kind from '../trace/events.ts'
+import * as producerKind from '../trace/producerEvents.ts'
 
 /** Empty if the producer does not request an ID. */
 export function producerIdLanes(trace: Trace): Lane[] {

@@ -1,9 +1,9 @@
 // Finds the steps in which a new idempotent producer gets its producer ID.
 
-import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
-import { wordAt } from '../../../../results/names.ts'
-import * as kind from '../../trace/events.ts'
-import * as producerKind from '../../trace/producerEvents.ts'
+import { armedByOf, fieldOf, kindOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { wordAt } from '../../../results/names.ts'
+import * as kind from '../trace/events.ts'
+import * as producerKind from '../trace/producerEvents.ts'
 
 type ProducerIdRows = {
   /** Waits for a node, sleeps, requests and their completions, in ascending order. Empty if no ID is needed. */
@@ -32,6 +32,8 @@ function readRows(trace: Trace): ProducerIdRows {
   }
   return { steps, received: -1 }
 }
+
+export const requestsProducerId = (trace: Trace): boolean => producerIdRowsOf(trace).steps.length > 0
 
 /** Whether the producer still waits for its ID at the end of the run. */
 export function lacksProducerId(trace: Trace): boolean {

@@ -1,0 +1,164 @@
+// A new idempotent producer in the Connections lab.
+
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { toPlainText } from '../../../src/core/text/richText.ts'
+import { type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
+import { lab } from '../../../src/labs/client/lab.ts'
+import { variant } from '../../../src/labs/client/presets/world.ts'
+import { connectionResult } from '../../../src/labs/client/results/connections.ts'
+import { firstMetadataRow } from '../../../src/labs/client/results/headlineEvent.ts'
+import { producerIdRowsOf } from '../../../src/labs/client/results/producerId.ts'
+import { shortResults } from '../../../src/labs/client/results/shortResults.ts'
+import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
+import { chooseCompared, headlineOf, headlineText } from '../../../src/results/answer.ts'
+import { runInputOf } from '../../../src/scenario/compile.ts'
+import { setWorld } from '../../../src/scenario/edit/edit.ts'
+import { parse } from '../../../src/scenario/parse/parse.ts'
+import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { fault } from '../../support/client/scenario.ts'
+import { causesOf, lanesOfRun, sentence } from '../../support/results.ts'
+import { presetScenario, traceOf, tracesOf } from '../../support/run.ts'
+
+const variants = [variant('Kafka 3.9', '3.9'), variant('Kafka 2.8', '2.8')]
+const running = { ...presetScenario('two-dead-of-three'), seed: 4, until: 30_000, variants }
+const twoDead = setWorld(running, { workload: { kind: 'send', newProducer: true } })
+
+const arrivals = (trace: Trace) =>
+  [firstMetadataRow(trace), producerIdRowsOf(trace).received].map((row) => row >= 0 && timeOfRow(trace, row))
+
+function texts(scenario: Scenario): string[] {
+  const traces = tracesOf(scenario)
+  const headline = headlineOf(scenario, traces, chooseCompared(scenario, traces))
+  return [
+    headlineText(headline),
+    toPlainText(headline.reason),
+    ...shortResults(scenario, traces).map(({ outcome }) => outcome),
+    toPlainText(connectionResult(traces[0], scenario).sentence),
+  ]
+}
+
+const anyFault = fc
+  .tuple(
+    fc.integer({ min: 1, max: 3 }),
+    fc.constantFrom('mute', 'black hole', 'refuse', 'stop', 'pause', 'stall'),
+    fc.nat(6),
+    fc.integer({ min: 1, max: 6000 }),
+  )
+  .map(([broker, kind, at, lasts]) => fault(broker, kind, at, at + lasts))
+
+const anyNewProducer = fc
+  .record({
+    seed: fc.nat(9999),
+    kafka: fc.constantFrom('0.11', '1.1', '2.3', '2.7', '3.0', '3.4', '3.7', '3.9.0', '3.9', '4.4'),
+    faults: fc.array(anyFault, { minLength: 2, maxLength: 6 }),
+    maxBlock: fc.constantFrom(700, 60_000),
+  })
+  .map(({ seed, kafka, faults, maxBlock }) => {
+    const settings = { 'enable.idempotence': 'true', 'request.timeout.ms': 900, 'max.block.ms': maxBlock }
+    return setWorld({ ...twoDead, seed, until: 5000, variants: [variant('A', kafka, settings)] }, { faults })
+  })
+
+function expectSameAsRequests(scenario: Scenario): void {
+  expect(arrivals(traceOf(scenario))).toEqual(arrivals(traceOf(convertToLab(scenario, 'requests'))))
+}
+
+test('metadata and ID arrive at the same times as in Requests', () => {
+  for (let seed = 1; seed <= 20; seed++) expectSameAsRequests({ ...twoDead, seed })
+  fc.assert(fc.property(anyNewProducer, expectSameAsRequests), { numRuns: 100 })
+})
+
+test('every event has a sentence and causes, and the ID has a lane', () => {
+  fc.assert(
+    fc.property(anyNewProducer, (scenario) => {
+      const trace = traceOf(scenario)
+      const causes = producerIdRowsOf(trace).steps.flatMap((row) => causesOf(trace, row))
+      const all = [
+        ...texts(scenario),
+        ...causes.map(({ says }) => toPlainText(says)),
+        ...Array.from({ length: trace.rows }, (_, row) => sentence(trace, row)),
+      ]
+      expect(all.filter((text) => /^$|undefined|NaN|Infinity/.test(text))).toEqual([])
+      expect(lanesOfRun(trace, runInputOf(scenario, 0)).lanes[1].name).toBe('Producer ID')
+    }),
+    { numRuns: 30 },
+  )
+})
+
+test('without idempotence, a new producer runs like any other', () => {
+  expect(runInputOf(twoDead, 1)).toEqual(runInputOf(running, 1))
+})
+
+test('the results say that the ID is late', () => {
+  expect(texts(twoDead)).toMatchInlineSnapshot(`
+    [
+      "Kafka 3.9 waits 6 ms for its first metadata, Kafka 2.8 10 s",
+      "The first record also needs the producer ID, which arrives after 10 s in Kafka 3.9.",
+      "producer ID after 10 s",
+      "send() succeeded",
+      "The first metadata arrives. 1 other attempt is in progress. The first record also needs the producer ID, which arrives after 10.2 s",
+    ]
+  `)
+})
+
+test('the results say that the ID never arrives', () => {
+  expect(texts(convertToLab(presetScenario('no-producer-id'), 'client'))).toMatchInlineSnapshot(`
+    [
+      "The first metadata takes 6 ms with either Kafka 3.9 or Kafka 2.8",
+      "The first record also needs the producer ID, which does not arrive within 200 s in Kafka 3.9.",
+      "no producer ID",
+      "send() succeeded",
+      "send() succeeded",
+      "The first metadata arrives from the first broker tried. The first record also needs the producer ID, which does not arrive",
+    ]
+  `)
+})
+
+test('an ID that arrives with the metadata is not the reason', () => {
+  expect(texts(setWorld(twoDead, { faults: [] }))).toMatchInlineSnapshot(`
+    [
+      "The first metadata takes 6 ms with either Kafka 3.9 or Kafka 2.8",
+      "The network or the broker decides the wait in both variants.",
+      "producer ID after 6 ms",
+      "send() succeeded",
+      "The first metadata arrives. The first record also needs the producer ID, which arrives after 6 ms",
+    ]
+  `)
+})
+
+test('causes and timers explain a late ID', () => {
+  const trace = traceOf(twoDead)
+  const { row = 0 } = lab.results.firstEvent?.(twoDead, [trace], [0]) ?? {}
+  expect(causesOf(trace, row).map(({ says }) => toPlainText(says))).toMatchInlineSnapshot(`
+    [
+      "The producer gets its producer ID from broker 3 (node 3).",
+      "INIT_PRODUCER_ID request 4 to broker 3 (node 3) gets a response.",
+      "The client sends INIT_PRODUCER_ID request 4 to broker 3 (node 3).",
+      "The Sender sleeps for 100 ms before it requests the producer ID again (retry.backoff.ms).",
+      "The Sender chooses broker 3 (node 3) to request a producer ID.",
+      "The Sender sleeps for 100 ms (retry.backoff.ms).",
+      "The attempt to reach broker 2 times out after 10,007 ms.",
+      "The client starts a poll that waits up to 10 s.",
+      "7 SYNs to broker 2 are lost.",
+      "The client opens a connection to broker 2.",
+      "Fault: broker 2 drops all packets.",
+    ]
+  `)
+  expect(lab.events.timers?.(trace, 5000, twoDead, 0).map(({ name }) => name)).toContain(
+    'request.timeout.ms, node for the producer ID',
+  )
+})
+
+test('a producer stays new in a file and in the other lab', () => {
+  expect(parse(twoDead)).toEqual({ scenario: twoDead })
+  expect(convertToLab(convertToLab(twoDead, 'requests'), 'client').world).toEqual(twoDead.world)
+})
+
+test.each([
+  { kind: 'refresh', newProducer: true },
+  { kind: 'send', newProducer: 'maybe' },
+])('the workload %j is rejected', (workload) => {
+  expect(parse({ ...twoDead, world: { ...twoDead.world, workload } })).toMatchObject({
+    problems: [{ path: 'world.workload.newProducer' }],
+  })
+})
