@@ -123,7 +123,7 @@ export class CallerLane {
   }
 
   onCall(at: number, row: number, what: Word, node: string): void {
-    this.dots.push(at, at, 'plain', node ? `${what} ${node}` : what, row)
+    this.dots.push(at, at, 'plain', node ? `${what}() for ${node}` : what, row)
   }
 
   onCompleted(at: number, row: number, request: number, outcome: Word): void {
