@@ -279,3 +279,15 @@ describe('properties', () => {
     })
   })
 })
+
+test('a bootstrap connection is drawn if it is the only one for a long time', () => {
+  const preset = presetScenario('two-dead-of-three')
+  const scenario: Scenario = {
+    ...preset,
+    seed: 4,
+    world: { ...preset.world, workload: { kind: 'send', newProducer: true } },
+    variants: [{ name: 'Kafka 3.9', kafka: '3.9', config: {} }],
+  }
+  const { tracks } = laneOf(lanesOf(traceOf(scenario)), 'broker 3')
+  expect(tracks.filter(({ mark, detail }) => mark === 'span' && !detail)).toHaveLength(2)
+})

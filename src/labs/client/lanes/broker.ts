@@ -8,6 +8,9 @@ import type { Word } from '../../../core/trace/words.ts'
 import { faultLabel } from '../../../scenario/faults.ts'
 import { ConnectionTrack } from './connection.ts'
 
+/** A healthy bootstrap connection is a detail if the connection with the broker's own id follows within this time. */
+const BRIEF_BOOTSTRAP_MS = 1000
+
 export class BrokerLane {
   readonly labels = new Labels()
   readonly setups = new TrackColumns('fuse', this.labels, undefined, { detail: true })
@@ -55,7 +58,9 @@ export class BrokerLane {
     for (const connection of tried) connection.finish(until)
     const bootstrap = tried.length > 1 ? tried.find(({ node }) => node < 0) : undefined
     bootstrap?.spans.appendToLabels(' · bootstrap')
-    if (!bootstrap?.hasFailed) bootstrap?.spans.markAsDetail()
+    const starts = tried.map(({ spans }) => spans.startOf(0))
+    const isReplacedSoon = Math.max(...starts) - Math.min(...starts) < BRIEF_BOOTSTRAP_MS
+    if (isReplacedSoon && !bootstrap?.hasFailed) bootstrap?.spans.markAsDetail()
     const { bands, setups, requests, out, back, appends, dots, labels } = this
     if (!tried.some((connection) => connection.hasRequestTimedOut)) requests.markAsDetail()
     const spans = tried.map((connection) => connection.spans)
