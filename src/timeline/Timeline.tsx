@@ -69,8 +69,6 @@ export type TimelineProps = {
    */
   readonly onWhy?: (() => void) | undefined
   readonly ref?: Ref<TimelineHandle>
-  /** The id of an element that describes the run as text. */
-  readonly describedBy?: string
 }
 
 /** The height of the bars that can cover the bottom of the window. */
@@ -101,12 +99,7 @@ export function Timeline(props: TimelineProps) {
   useImperativeHandle(props.ref, () => createHandle(root, stage, latest), [])
 
   return (
-    <section
-      className={narrow ? 'timeline narrow' : 'timeline'}
-      aria-label="Lanes"
-      aria-describedby={props.describedBy}
-      ref={root}
-    >
+    <section className={narrow ? 'timeline narrow' : 'timeline'} aria-label="Lanes" ref={root}>
       <div className="timeline-axis" aria-hidden="true" ref={axis}>
         <div className="timeline-strip" style={{ left: layout.left }} />
       </div>

@@ -1,6 +1,7 @@
 // The filter controls above the event list.
 
 import { useMemo } from 'react'
+import { capitalize } from '../../core/text/grammar.ts'
 import { labOf } from '../../labs/lab.ts'
 import { DifferencesToggle } from '../results/FirstDifference.tsx'
 import { type Run, useAppState } from '../state/state.ts'
@@ -28,7 +29,7 @@ export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
       >
         {labOf(run.scenario).events.topics.map((topic) => (
           <option key={topic} value={topic}>
-            {topic === noFilter.topic ? 'Main events' : topic[0].toUpperCase() + topic.slice(1)}
+            {topic === noFilter.topic ? 'Main events' : capitalize(topic)}
           </option>
         ))}
       </select>

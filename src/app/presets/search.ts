@@ -38,7 +38,7 @@ function presetEntries({ name, title: lab }: LabEntry): Entry[] {
   const { presets, form } = labOf({ lab: name })
   const blank = form.newScenario()
   return [
-    ...presets.map(({ problem = '', title, question, next, id, link, keywords = [], inputs = [], scenario }) => ({
+    ...presets.map(({ problem, title, question, next, id, link, keywords, inputs, scenario }) => ({
       heading: problem,
       lab,
       title,

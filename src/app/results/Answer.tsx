@@ -1,19 +1,11 @@
-import { headlineOf } from '../../results/answer.ts'
 import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { PresetPicker } from '../presets/PresetPicker.tsx'
-import { comparedIn, tracesOf } from '../state/results.ts'
-import { useAppState } from '../state/state.ts'
+import { useHeadline } from './useHeadline.ts'
 import './answer.css'
-import { useMemo } from 'react'
 
 /** The top of the page: the scenario's title, the headline of the run, and what decides. */
 export function Answer() {
-  const run = useAppState((state) => state.run)
-  const compared = useAppState((state) => state.compared)
-  const headline = useMemo(
-    () => run && headlineOf(run.scenario, tracesOf(run), comparedIn(run, compared)),
-    [run, compared],
-  )
+  const headline = useHeadline()
   return (
     <div className="answer">
       <PresetPicker />

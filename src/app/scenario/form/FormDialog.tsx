@@ -1,8 +1,7 @@
-import { type ReactNode, useMemo } from 'react'
-import { headlineOf } from '../../../results/answer.ts'
+import type { ReactNode } from 'react'
 import { Dialog } from '../../controls/Dialog.tsx'
 import { UndoButtons } from '../../frame/UndoButtons.tsx'
-import { comparedIn, tracesOf } from '../../state/results.ts'
+import { useHeadline } from '../../results/useHeadline.ts'
 import { useAppState } from '../../state/state.ts'
 import '../../styles/forms.css'
 
@@ -32,15 +31,10 @@ export function FormDialog({ title, kind, onClose, children }: Props) {
 }
 
 function CurrentResult() {
-  const run = useAppState((state) => state.run)
-  const compared = useAppState((state) => state.compared)
   const error = useAppState(({ notice }) =>
     notice?.kind === 'refused' ? notice.problems[0]?.what : notice?.kind === 'crash' ? notice.message : undefined,
   )
-  const headline = useMemo(
-    () => run && headlineOf(run.scenario, tracesOf(run), comparedIn(run, compared)),
-    [run, compared],
-  )
+  const headline = useHeadline()
   return (
     <p className="form-result" aria-live="polite" aria-atomic="true">
       {error ? (
