@@ -133,7 +133,7 @@ export default defineConfig({
   },
   build: {
     target: 'es2022',
-    sourcemap: 'hidden',
+    license: { fileName: 'licenses.txt' },
     modulePreload: { polyfill: false },
     // Sizes have their own check: npm run size.
     chunkSizeWarningLimit: 600,

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url'
 import { builtAt, lastChange, root } from './sources.mjs'
 
 /** Runs a script in this folder. Prints its output to stderr only if it fails. */
-function quietly(script, ...args) {
+export function quietly(script, ...args) {
   const done = spawnSync(process.execPath, [join(root, 'scripts', script), ...args], { cwd: root, encoding: 'utf8' })
   if (done.status === 0) return
   process.stderr.write(`${done.stdout ?? ''}${done.stderr ?? ''}${done.error?.message ?? ''}`)

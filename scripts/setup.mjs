@@ -69,7 +69,10 @@ async function alone(work) {
 function install() {
   if (installed()) return undefined
   console.log('Installing dependencies (npm ci) ...')
-  const args = ['ci', '--include=dev', '--no-audit', '--no-fund']
+  // --ignore-scripts skips `prepare`: each script builds only what it needs. A calling npm passes its options on, so
+  // those that would prevent the install are reset.
+  const reset = ['--no-global', '--no-dry-run']
+  const args = ['ci', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund', ...reset]
   // Prefer the npm that started this script. The one on the PATH may be older.
   const npm = process.env.npm_execpath
   const failed = npm?.endsWith('.js')
