@@ -4,13 +4,14 @@ import { type ReactNode, StrictMode, startTransition } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/App.tsx'
 import { LoadError } from './app/controls/ErrorBoundary.tsx'
-import { openInitialUrl, startUrlSync } from './app/state/addressBar.ts'
+import { openInitialUrl, restoreEscapedHash, startUrlSync } from './app/state/addressBar.ts'
 import { firstResult, requestFirstRun, startWorker } from './app/state/run.ts'
 import { initLetterShortcuts, initTheme } from './app/state/theme.ts'
 import { labs } from './labs/index.ts'
 import { labsInLink } from './scenario/link/link.ts'
 import { createWorker, createWorkerClient } from './worker/client.ts'
 
+restoreEscapedHash()
 const [firstLab = labs[0].name] = labsInLink(location.hash)
 startWorker((onReply) => createWorkerClient(onReply, () => createWorker(firstLab)))
 

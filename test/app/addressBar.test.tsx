@@ -1,9 +1,10 @@
-import { act } from '@testing-library/react'
+import { act, fireEvent } from '@testing-library/react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import {
   linkOf,
   navigateToScenario,
   openInitialUrl,
+  restoreEscapedHash,
   scenarioWithView,
   startUrlSync,
 } from '../../src/app/state/addressBar.ts'
@@ -206,4 +207,29 @@ test('a link that replaces a scenario selects its own row', async () => {
   await vi.waitFor(() => expect(asked()).toEqual(scenario))
   act(late)
   expect(appState().selected).toEqual({ variant: 1, row: 40 })
+})
+
+const withLatency = (latency: number): string => encode(setWorld(defaultPreset.scenario, { latency }))
+const paste = (target: Element, text: string) => fireEvent.paste(target, { clipboardData: { getData: () => text } })
+
+test('a pasted link opens, unless it is pasted into a field', async () => {
+  const field = document.body.appendChild(document.createElement('input'))
+  paste(document.body, `See <http://localhost:1234/#${withLatency(77)}>.`)
+  paste(field, withLatency(88))
+  field.remove()
+  await vi.waitFor(() => expect(appState().draft.scenario.world.latency).toBe(77))
+  expect(location.hash).toBe(`#${withLatency(77)}`)
+})
+
+test('a pasted link that was cut gets a message', async () => {
+  paste(document.body, 'See http://localhost/#c1.two-de')
+  await vi.waitFor(() => expect(appState().notice).toMatchObject({ what: expect.stringContaining('is missing') }))
+})
+
+test('an address with %23 for # opens', async () => {
+  history.replaceState(null, '', `/%23${withLatency(77)}`)
+  restoreEscapedHash()
+  await openInitialUrl()
+  expect(location.pathname).toBe('/')
+  expect(appState().draft.scenario.world.latency).toBe(77)
 })

@@ -151,10 +151,10 @@ describe('link format', () => {
   })
 
   test('2 concatenated links are rejected', () => {
-    const twice = `${encode(start)}#${encode(start)}`
-    expect(decode(twice)).toEqual({ problem: expect.stringMatching(/^This address contains more than 1 link/) })
+    const twice = `${encode(start)}#${encode(large)}`
+    expect(decode(twice)).toEqual({ problem: expect.stringMatching(/^This text contains more than 1 link/) })
     expect(decode(`https://lab.example/#${twice}`)).toEqual({
-      problem: expect.stringMatching(/^This address contains more than 1 link/),
+      problem: expect.stringMatching(/^This text contains more than 1 link/),
     })
   })
 
@@ -296,8 +296,8 @@ describe('an invalid link reports what failed, what was loaded and what to do', 
     ['a link over the length limit', `c1.z.${'A'.repeat(MAX_DECODE_LENGTH)}`, /16005 characters. The limit is 16000/, false],
     ['a readable link that was cut', edited.slice(0, -20), /end of this link is missing.*The readable part was loaded/, true],
     ['a readable link that somebody changed', edited.replace('=5000', '=6000'), /checksum does not match.*The readable part was loaded/, true],
-    ['a link with appended text', `${edited}x`, /extra text at the end.*was loaded/, true],
-    ['a compressed link with appended text', `${encode(large)}x`, /extra text at the end.*Copy/, false],
+    ['a link with an appended parameter', `${edited}&v1.linger.ms=5`, /extra text at the end.*was loaded/, true],
+    ['a compressed link with an appended parameter', `${encode(large)}&seed=5`, /extra text at the end.*Copy/, false],
     ['a truncated preset name', '#c1.two-de', /end of this link is missing.*Copy/, false],
     ['a preset name without its revision', '#c1.two-dead.', /end of this link is missing.*Copy/, false],
     ['a link that was cut to its codec', '#c1.', /end of this link is missing.*Copy/, false],

@@ -5,6 +5,7 @@ import { labs } from '../../labs/index.ts'
 import { loadAllLabPages, loadLabPage } from '../../labs/loadPage.ts'
 import { allPresets } from '../../scenario/findPreset.ts'
 import { type Decoded, decode, encode, labsInLink } from '../../scenario/link/link.ts'
+import { hasLink } from '../../scenario/link/pasted.ts'
 import { limits, type Scenario, type View } from '../../scenario/scenario.ts'
 import { expectNewScenario } from './run.ts'
 import { type AppState, appState, type Range, setAppState, useAppState } from './state.ts'
@@ -124,6 +125,11 @@ async function resolveLink(link: string): Promise<Decoded> {
 
 const firstPreset = (): Scenario => allPresets()[0]?.scenario as Scenario
 
+/** Moves a link whose # arrived as %23 from the path or the query to the fragment. */
+export function restoreEscapedHash(): void {
+  if (fragment() === '' && hasLink(location.href)) history.replaceState(null, '', location.href.replace('%23', '#'))
+}
+
 /** Opens the scenario in the URL, or the first preset. This adds no undo step. */
 export async function openInitialUrl(): Promise<void> {
   lastFragment = fragment()
@@ -143,9 +149,21 @@ async function handleUrlChange(): Promise<void> {
   clearTimeout(debounceTimer)
   lastFragment = asked
   const decoded = await resolveLink(asked).catch(reportLoadError)
-  if (decoded === undefined || asked !== lastFragment) return
+  if (decoded && asked === lastFragment) openDecoded(decoded, openScenario)
+}
+
+/** Opens a link that is pasted outside a text field. */
+async function handlePaste({ target, clipboardData }: ClipboardEvent): Promise<void> {
+  const text = clipboardData?.getData('text/plain') ?? ''
+  const isField = target instanceof Element && target.matches('textarea, input:not([type=checkbox], [type=range])')
+  if (isField || !hasLink(text)) return
+  const decoded = await resolveLink(text).catch(reportLoadError)
+  if (decoded) openDecoded(decoded, navigateToScenario)
+}
+
+function openDecoded(decoded: Decoded, open: (scenario: Scenario) => void): void {
   const scenario = 'scenario' in decoded ? decoded.scenario : decoded.kept
-  if (scenario !== undefined) openScenario(scenario)
+  if (scenario !== undefined) open(scenario)
   if ('problem' in decoded) reportLinkError(decoded.problem)
 }
 
@@ -174,7 +192,7 @@ function writeUrl(): void {
   lastFragment = fragment()
 }
 
-/** Starts syncing the URL and the app state. Returns a function that stops it. */
+/** Starts syncing the URL and the app state, and opening pasted links. Returns a function that stops it. */
 export function startUrlSync(): () => void {
   const stop = useAppState.subscribe((now, before) => {
     const edited = now.draft.scenario !== before.draft.scenario
@@ -186,11 +204,14 @@ export function startUrlSync(): () => void {
     debounceTimer = setTimeout(writeUrl, DEBOUNCE_MS)
   })
   const load = () => void handleUrlChange()
+  const paste = (event: ClipboardEvent) => void handlePaste(event)
+  document.addEventListener('paste', paste)
   window.addEventListener('popstate', load)
   window.addEventListener('hashchange', load)
   return () => {
     stop()
     clearTimeout(debounceTimer)
+    document.removeEventListener('paste', paste)
     window.removeEventListener('popstate', load)
     window.removeEventListener('hashchange', load)
   }

@@ -8,7 +8,6 @@
 // that.
 
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
-import { FNV_START, fnvText, hex32 } from '../../core/fnv.ts'
 import type { Problem } from '../../core/problem.ts'
 import { labOfPreset, labs } from '../../labs/index.ts'
 import { fromStored, KEEP_WORDING, toStored, withCurrentWording } from '../currentWording.ts'
@@ -20,8 +19,10 @@ import { describeProblem } from '../parse/reader.ts'
 import type { Preset } from '../preset.ts'
 import type { Scenario } from '../scenario.ts'
 import { fromBase64url, toBase64url } from './base64url.ts'
+import { checksum, percentDecode } from './checksum.ts'
 import { dictionaryText } from './dictionary.ts'
 import { DEFAULT_LAB, diffParams, inputFromParams, type LinkParams, linkParamsOf, mergeParams } from './params.ts'
+import { linksIn, MAX_PASTED_LENGTH } from './pasted.ts'
 
 /**
  * The decoded scenario, or a message that says what failed, what was recovered and what to do next. `kept` is the
@@ -69,7 +70,6 @@ function encodeReadable(scenario: Scenario): string {
 const rewordEdits = (scenario: Scenario, preset: Preset, change: LinkParams): Scenario =>
   withCurrentWording(scenario, { preset, inherits: (variant) => !change.has(`v${variant + 1}.name`) })
 
-const checksum = (text: string): string => hex32(fnvText(FNV_START, text))
 /** Appends the checksum that ends a link. */
 export const withChecksum = (text: string): string => `${text}.${checksum(text)}`
 
@@ -97,22 +97,12 @@ const escapeValue = (value: string): string =>
 
 const percent = (letter: string): string => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`
 
-/** Returns undefined if the percent-encoding is malformed. */
-function percentDecode(text: string): string | undefined {
-  try {
-    return decodeURIComponent(text)
-  } catch (error) {
-    if (error instanceof URIError) return undefined
-    throw error
-  }
-}
-
 // Decoding.
 
 /** The labs that must be loaded to decode a link: that of its preset, and that of its scenario. */
-export function labsInLink(fragment: string): readonly string[] {
-  const named =
-    fragment.length > MAX_DECODE_LENGTH ? [] : labNamesIn(fragment.slice(fragment.lastIndexOf('#') + 1).trim())
+export function labsInLink(pasted: string): readonly string[] {
+  const [link = ''] = linksIn(pasted)
+  const named = link.length > MAX_DECODE_LENGTH ? [] : labNamesIn(link)
   return labs.map(({ name }) => name).filter((name) => named.includes(name))
 }
 
@@ -130,11 +120,12 @@ function labNamesIn(text: string): readonly (string | undefined)[] {
   return [labOfPreset(preset), lab === '' ? DEFAULT_LAB : lab]
 }
 
-/** Decodes a full URL or just its fragment, with or without the #. Takes at most a few milliseconds for any input. */
-export function decode(fragment: string): Decoded {
-  if (fragment.length > MAX_DECODE_LENGTH) return decodeFailure(tooLong(fragment.length))
-  const text = fragment.slice(fragment.lastIndexOf('#') + 1).trim()
-  if (linkCount(fragment) > 1) return decodeFailure('This address contains more than 1 link.', OPEN_ONE_LINK)
+/** Decodes the link in a text: a URL, its fragment, or a message that contains either. Never throws. */
+export function decode(pasted: string): Decoded {
+  if (pasted.length > MAX_PASTED_LENGTH) return decodeFailure(tooLong(pasted.length))
+  const [text = pasted.trim(), another] = linksIn(pasted)
+  if (another) return decodeFailure('This text contains more than 1 link.', OPEN_ONE_LINK)
+  if (text.length > MAX_DECODE_LENGTH) return decodeFailure(tooLong(text.length))
   const [, version] = /^c(\d{1,6})\./.exec(text) ?? []
   if (version === undefined) return decodeFailure('This is not a complete Timeout Lab link.', COPY_AGAIN)
   if (version !== '1') {
@@ -145,9 +136,6 @@ export function decode(fragment: string): Decoded {
   if (form === 'z') return decodeCompressed(text, rest)
   return form === 'e' ? decodeEdits(text) : decodePreset(rest)
 }
-
-/** The number of #-separated parts that start like a link. */
-const linkCount = (text: string): number => text.split('#').filter((part) => /^\s*c\d{1,6}\./.test(part)).length
 
 const OPEN_ONE_LINK = 'Open each link separately.'
 const COPY_AGAIN = 'Copy the whole link again, or ask the sender for the scenario as a file.'
@@ -172,7 +160,9 @@ function namedPreset(name: string): Preset | undefined {
 
 function decodePreset(name: string): Decoded {
   const preset = namedPreset(name)
-  return preset ? { scenario: preset.scenario } : unknownPresetFailure(name)
+  if (preset) return { scenario: preset.scenario }
+  const atStart = namedPreset(/^[^.]*\.\d+/.exec(name)?.[0] ?? '')
+  return atStart ? partialRecovery(EXTRA_TEXT, atStart.scenario, 'The unchanged preset') : unknownPresetFailure(name)
 }
 
 /** A name without a revision means that the link was truncated. */
@@ -181,6 +171,7 @@ const unknownPresetFailure = (name: string): Decoded =>
     ? decodeFailure('This link refers to a preset that this version of Timeout Lab does not have.', RELOAD)
     : decodeFailure(TRUNCATED_LINK, COPY_AGAIN)
 
+const EXTRA_TEXT = 'This link has extra text at the end.'
 const TRUNCATED_LINK = 'The end of this link is missing.'
 
 /**
@@ -188,7 +179,7 @@ const TRUNCATED_LINK = 'The end of this link is missing.'
  * the link was truncated.
  */
 const missingChecksumMessage = (text: string): string =>
-  /\.[0-9a-f]{8}[^.]{1,40}$/.test(text) ? 'This link has extra text at the end.' : TRUNCATED_LINK
+  /\.[0-9a-f]{8}([^.]{1,40}|&[^&]*)$/.test(text) ? EXTRA_TEXT : TRUNCATED_LINK
 
 /** The text before the checksum, and whether the checksum matches. Undefined if there is no checksum. */
 function splitChecksum(text: string): { readonly body: string; readonly sound: boolean } | undefined {
