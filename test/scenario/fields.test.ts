@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { formatFieldDuration, formatFieldValue } from '../../src/app/controls/values.ts'
 import type { Config, Value } from '../../src/kafka/settings/types.ts'
-import { type FieldName, parseField, parseSetting } from '../../src/scenario/parse/fields.ts'
+import { type FieldName, fieldBounds, parseField, parseSetting } from '../../src/scenario/parse/fields.ts'
 
 describe('parsing a cluster or network field', () => {
   test.each<[string, FieldName, string, number]>([
@@ -21,10 +22,7 @@ describe('parsing a cluster or network field', () => {
     ['too little', 'until', '0', /at least 1 ms/, /from 1 to/],
     ['a huge number', 'until', '9'.repeat(60), /at most 86400000 ms/, /from 1 to/],
     ['a huge text', 'until', '9'.repeat(1_000_000), /too many characters/, /Use a whole number/],
-    ['seconds', 'latency', '2 s', /must be a number/, /Did you mean 2000/],
-    ['minutes', 'until', '1.5min', /must be a number/, /Did you mean 90000/],
-    ['a comma for thousands', 'until', '30,000', /must be a number/, /Did you mean 30000/],
-    ['a blank for thousands', 'until', '1 800 000', /must be a number/, /Did you mean 1800000/],
+    ['too many minutes', 'latency', '2 min', /at most 60000 ms/, /from 0 to 60000 ms/],
     ['an unknown unit', 'until', '5 constructor', /must be a number/, /Use a whole number/],
     ['an exponent', 'until', '3e4', /must be a number/, /Use a whole number/],
     ['twenty-one brokers', 'nodes', '21', /at most 20/, /from 1 to 20/],
@@ -37,6 +35,18 @@ describe('parsing a cluster or network field', () => {
   })
 })
 
+test.each(Object.keys(fieldBounds) as FieldName[])('%s reads what it shows, and only its own unit', (field) => {
+  const { min, max, unit } = fieldBounds[field]
+  for (const value of [min, max]) {
+    expect(parseField(field, formatFieldValue(value))).toEqual({ value })
+    expect(parseField(field, formatFieldDuration(value))).toEqual(
+      unit === 'ms' ? { value } : { problem: expect.anything() },
+    )
+  }
+  for (const text of ['1.500', '1,5'])
+    expect(parseField(field, text)).toHaveProperty('problem.what', expect.stringContaining('ambiguous'))
+})
+
 const SETUP = 'socket.connection.setup.timeout.ms'
 const of = (kafka: string, config: Config = {}) => ({ kafka, config })
 
@@ -44,6 +54,8 @@ describe('parsing a setting field', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, ReturnType<typeof of>, string, string, Value, RegExp | undefined]>([
     ['a number', of('2.7'), SETUP, '3000', 3000, undefined],
+    ['a duration', of('2.7'), SETUP, '0.5 s', 500, undefined],
+    ['a size', of('2.7'), 'buffer.memory', '32 MiB', 33_554_432, undefined],
     ['outer blanks and a plus, as Kafka reads them', of('2.7'), SETUP, ' +3000 ', 3000, undefined],
     ['a setup timeout of 0, which Kafka accepts (X8)', of('2.7'), SETUP, '0', 0, /Kafka does not validate/],
     ['a negative setup timeout, which Kafka accepts', of('4.4'), SETUP, '-1', -1, /Kafka does not validate/],

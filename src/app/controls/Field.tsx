@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useEffect, useId, useState } from 'react'
+import { parseTypedNumber } from '../../core/text/typedNumber.ts'
 import { discardInvalidInput, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
-import { typedNumber } from '../state/typedNumber.ts'
 import { focusField } from './focus.ts'
 import { steppedValue } from './values.ts'
 
@@ -26,6 +26,12 @@ type Props = {
 
 /** Values with more characters than this get a wider field. */
 const LONG_VALUE_LENGTH = 10
+
+/** The number in a text with any unit, or NaN. The field's owner checks whether the unit fits. */
+function typedNumber(text: string): number {
+  const readings = (['ms', 'bytes'] as const).map((unit) => parseTypedNumber(text, { unit, name: '' }))
+  return readings.find((reading) => 'value' in reading)?.value ?? Number.NaN
+}
 
 /** The validation problem at a path, or undefined if there is none. */
 export function useProblem(path: string) {

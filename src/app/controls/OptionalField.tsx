@@ -1,6 +1,5 @@
-import { type FieldName, fieldBounds, type Parsed } from '../../scenario/parse/fields.ts'
+import { type FieldName, fieldBounds, type Parsed, parseField } from '../../scenario/parse/fields.ts'
 import type { Change } from '../state/edits.ts'
-import { parseTypedField } from '../state/typedNumber.ts'
 import { applyInput } from '../state/typing.ts'
 import { Field } from './Field.tsx'
 import { formatFieldValue } from './values.ts'
@@ -23,7 +22,7 @@ export function OptionalField({ field, path, label, placeholder, value, change, 
   const { unit } = fieldBounds[field]
   const parsed = (text: string): Parsed<number | undefined> => {
     if (text.trim() === '') return { value: undefined }
-    const read = parseTypedField(field, text, path)
+    const read = parseField(field, text, path)
     const problem = 'problem' in read ? undefined : wrong?.(read.value)
     return problem ? { problem: { path, ...problem } } : read
   }

@@ -3,11 +3,10 @@
 import { settingPath } from '../../kafka/settings/settings.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import { componentOf } from '../../labs/lab.ts'
-import type { FieldName, Parsed } from '../../scenario/parse/fields.ts'
+import { type FieldName, type Parsed, parseField, parseSetting } from '../../scenario/parse/fields.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { applyChange, type Change, withoutInvalidInput } from './edits.ts'
 import { appState } from './state.ts'
-import { parseTypedField, parseTypedSetting } from './typedNumber.ts'
 import { commitDraft } from './undo.ts'
 
 /** Applies a parsed value to the scenario, or stores the text as invalid input. */
@@ -44,7 +43,7 @@ function applyToEarlier(before: Scenario, change: Change): Scenario {
 
 /** Handles text typed into a field of the world. */
 export function applyFieldInput(field: FieldName, path: string, text: string, change: (value: number) => Change): void {
-  applyInput(path, text, parseTypedField(field, text, path), change)
+  applyInput(path, text, parseField(field, text, path), change)
 }
 
 /** Handles text typed into a variant's setting. */
@@ -54,7 +53,7 @@ export function applySettingInput(variant: number, key: string, text: string, ch
   if (of === undefined) return
   const component = componentOf(world.workload)
   const path = settingPath(variant, key, component)
-  applyInput(path, text, parseTypedSetting(of, key, text, path, component), change)
+  applyInput(path, text, parseSetting(of, key, text, path, component), change)
 }
 
 /** The index of the first list item with invalid text, so that the list can open it. `paths` captures the index. */

@@ -2,6 +2,7 @@
 
 import type { Problem } from '../../core/problem.ts'
 import { formatList } from '../../core/text/grammar.ts'
+import { MAX_TYPED_LENGTH, parseTypedNumber, type Unit, unitOfSetting } from '../../core/text/typedNumber.ts'
 import { releaseName } from '../../kafka/releases.ts'
 import { describeAvailability, settingInAnyRelease } from '../../kafka/settings/form.ts'
 import { type ExplainedField, validateValueWithMessage, validateWithMessages } from '../../kafka/settings/messages.ts'
@@ -14,7 +15,7 @@ import { limits } from '../scenario.ts'
 export type Bounds = {
   readonly min: number
   readonly max: number
-  readonly unit: 'ms' | 'bytes' | ''
+  readonly unit: Unit
   readonly name: string
 }
 
@@ -68,9 +69,6 @@ export type FieldName = keyof typeof fieldBounds
 /** A parsed value or a problem. `note` explains how Kafka treats a value that it accepts. */
 export type Parsed<T> = { readonly value: T; readonly note?: string } | { readonly problem: Problem }
 
-/** The maximum length of a typed value. */
-const MAX_TEXT_LENGTH = 64
-
 const formatWithUnit = (bounds: Bounds, n: number): string => (bounds.unit === '' ? String(n) : `${n} ${bounds.unit}`)
 
 /** `from 0 to 60000 ms`. */
@@ -92,36 +90,12 @@ export function outOfBounds(bounds: Bounds, n: number, path: string): Problem | 
   return undefined
 }
 
-const units: { readonly [unit: string]: number } = { ms: 1, s: 1000, sec: 1000, m: 60_000, min: 60_000, h: 3_600_000 }
-
-/** The digits that the user probably means by `30 000`, `30,000` or `30 s`. Undefined if that is unclear. */
-function guessNumber(text: string): string | undefined {
-  if (/^[+-]?\d{1,3}([ ,_'\u00a0\u202f]\d{3})+$/.test(text)) return text.replace(/[^\d-]/g, '')
-  const [, digits, unit] = /^(\d+(?:\.\d+)?) *([a-z]+)$/i.exec(text) ?? []
-  const name = unit?.toLowerCase() ?? ''
-  return Object.hasOwn(units, name) ? String(Math.round(Number(digits) * units[name])) : undefined
-}
-
-/** Parses an integer, or returns the problem with the text. */
-function numberIn(text: string, path: string, name: string): number | Problem {
-  const hint = 'Use a whole number.'
-  if (text.length > MAX_TEXT_LENGTH) return { path, what: `${name} has too many characters.`, hint }
-  const trimmed = text.trim()
-  if (trimmed === '') return { path, what: `${name} is empty.`, hint }
-  if (/^[+-]?\d+$/.test(trimmed)) return Number(trimmed)
-  const guess = guessNumber(trimmed)
-  const better = guess === undefined ? hint : `Did you mean ${guess}?`
-  if (/^[+-]?\d*\.\d+$/.test(trimmed)) return { path, what: `${name} must be a whole number.`, hint: better }
-  return { path, what: `${name} must be a number.`, hint: better }
-}
-
 /** Parses the text of a numeric field that is not a Kafka setting. */
 export function parseField(field: FieldName, text: string, path: string = field): Parsed<number> {
   const bounds = fieldBounds[field]
-  const n = numberIn(text, path, bounds.name)
-  if (typeof n !== 'number') return { problem: n }
-  const problem = outOfBounds(bounds, n, path)
-  return problem ? { problem } : { value: n }
+  const parsed = parseTypedNumber(text, bounds, path)
+  const problem = 'value' in parsed && outOfBounds(bounds, parsed.value, path)
+  return problem ? { problem } : parsed
 }
 
 /** `Use a whole number of at least 0.` */
@@ -218,10 +192,13 @@ export function parseSetting(
 ): Parsed<Value> {
   const row = settingOf(variant.kafka, key, component)
   if (!row) return { problem: notInRelease(variant.kafka, key, path, component) }
-  const value = row.words ? wordIn(row, text) : numberIn(text, path, key)
+  const parsed = row.words
+    ? { value: wordIn(row, text) }
+    : parseTypedNumber(text, { name: key, unit: unitOfSetting(key) }, path)
   // Kafka also rejects text that is not a number (ConfigDef.parseType).
-  if (typeof value === 'object') return { problem: { ...value, kafka: 'refuses' } }
-  const problem = settingProblem(row, exact(row, text, value), path)
+  if ('problem' in parsed) return { problem: { ...parsed.problem, kafka: 'refuses' } }
+  const { value } = parsed
+  const problem = settingProblem(row, exact(text, value), path)
   if (problem) return { problem }
   const given = { ...propertiesOf(variant.config, component), [key]: value }
   const { fields } = validateWithMessages(variant.kafka, given, component)
@@ -242,13 +219,16 @@ export function rejectionHint({ refusal, key }: Pick<ExplainedField, 'refusal' |
 
 /** The matching allowed value as Kafka's documentation spells it, or the trimmed text if none matches. */
 function wordIn(row: SettingRow, text: string): string {
-  const trimmed = text.slice(0, MAX_TEXT_LENGTH).trim()
+  const trimmed = text.slice(0, MAX_TYPED_LENGTH).trim().replace('−', '-')
   return row.words?.find((word) => word === trimmed || (row.anyCase && word === trimmed.toLowerCase())) ?? trimmed
 }
 
 /** A number that a double cannot represent exactly is validated as text. */
-const exact = (row: SettingRow, text: string, value: Value): Value =>
-  !row.words && typeof value === 'number' && !Number.isSafeInteger(value) ? text.trim() : value
+function exact(text: string, value: Value): Value {
+  if (typeof value !== 'number' || Number.isSafeInteger(value)) return value
+  const digits = text.replace(/[^\d-]/g, '')
+  return Number(digits) === value ? digits : String(BigInt(value))
+}
 
 function withNote(key: string, value: Value, fields: readonly ExplainedField[], path: string): Parsed<Value> {
   if (typeof value === 'number' && !Number.isSafeInteger(value)) return { problem: unsafeIntegerProblem(path) }

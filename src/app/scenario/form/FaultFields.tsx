@@ -6,7 +6,7 @@ import { setFaultOverride } from '../../../scenario/edit/variantOverrides.ts'
 import { faultHasDuration, faultKindsIn } from '../../../scenario/faultFields.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { faultLabel } from '../../../scenario/faults.ts'
-import type { Parsed } from '../../../scenario/parse/fields.ts'
+import { type Parsed, parseField } from '../../../scenario/parse/fields.ts'
 import type { Node, Variant } from '../../../scenario/scenario.ts'
 import { Choice } from '../../controls/Choice.tsx'
 import { Field } from '../../controls/Field.tsx'
@@ -14,7 +14,6 @@ import { Row } from '../../controls/Row.tsx'
 import { formatFieldValue } from '../../controls/values.ts'
 import { edit } from '../../state/edits.ts'
 import { appState, useAppState } from '../../state/state.ts'
-import { parseTypedField } from '../../state/typedNumber.ts'
 import { applyInput } from '../../state/typing.ts'
 import { hostName, isFaultEnabledIn } from '../faultTexts.ts'
 
@@ -134,7 +133,7 @@ function FromField({ fault, index }: Pick<Props, 'fault' | 'index'>) {
 }
 
 function parseStart(text: string, path: string, until: number | undefined): Parsed<number> {
-  const parsed = parseTypedField('faultAt', text, path)
+  const parsed = parseField('faultAt', text, path)
   if ('problem' in parsed || until === undefined || parsed.value < until) return parsed
   const what = 'A fault must start before it ends.'
   return { problem: { path, what, hint: `Use a time before ${until} ms, or change the end first.` } }
@@ -166,7 +165,7 @@ function UntilField({ fault, index }: Pick<Props, 'fault' | 'index'>) {
 
 function parseEnd(text: string, path: string, at: number): Parsed<number | undefined> {
   if (text.trim() === '') return { value: undefined }
-  const parsed = parseTypedField('faultUntil', text, path)
+  const parsed = parseField('faultUntil', text, path)
   if ('problem' in parsed || parsed.value > at) return parsed
   const what = 'A fault must end after it starts.'
   return { problem: { path, what, hint: `Use a time after ${at} ms, or leave the field empty.` } }

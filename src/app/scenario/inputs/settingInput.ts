@@ -6,8 +6,8 @@ import type { Value } from '../../../kafka/settings/types.ts'
 import { effectiveValueOf } from '../../../kafka/settings/validation.ts'
 import { componentOf, labOf } from '../../../labs/lab.ts'
 import { setSetting } from '../../../scenario/edit/edit.ts'
+import { parseSetting } from '../../../scenario/parse/fields.ts'
 import type { Scenario, Variant } from '../../../scenario/scenario.ts'
-import { parseTypedSetting } from '../../state/typedNumber.ts'
 import { optionsFor, unlessDefault } from '../settingValues.ts'
 import type { Input, InputValue, Option } from './input.ts'
 
@@ -97,7 +97,7 @@ function valueIn(variant: Variant, index: number, row: SettingRow): InputValue {
   }
   const words = key === formerNames.acks ? ['-1', '0', '1', '2', '3', stored] : row.words && optionsFor(row, stored)
   if (!words)
-    return { ...common, value: stored, parse: (text, path) => parseTypedSetting(variant, key, text, path, component) }
+    return { ...common, value: stored, parse: (text, path) => parseSetting(variant, key, text, path, component) }
   const options = [...new Set([...words, stored].map(toShown))].map((word): Option => [word, word])
   return { ...common, value: toShown(stored), options }
 }

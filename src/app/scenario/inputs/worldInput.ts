@@ -5,11 +5,10 @@ import { type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../.
 import { labOf } from '../../../labs/lab.ts'
 import { setNodeCount, setSeed, setUntil, setWorld } from '../../../scenario/edit/edit.ts'
 import { type OverrideField, setWorldOverrides } from '../../../scenario/edit/variantOverrides.ts'
-import { type FieldName, fieldBounds } from '../../../scenario/parse/fields.ts'
+import { type FieldName, fieldBounds, parseField } from '../../../scenario/parse/fields.ts'
 import type { Scenario, World } from '../../../scenario/scenario.ts'
 import { seedOf, worldOf } from '../../../scenario/variantWorld.ts'
 import type { Change } from '../../state/edits.ts'
-import { parseTypedField } from '../../state/typedNumber.ts'
 import { kernelOf, kernelOptions, optionOf, sysctlPaths } from '../kernelOptions.ts'
 import type { Input, InputValue, Option } from './input.ts'
 
@@ -76,7 +75,7 @@ function clientInput(scenario: Scenario, name: string): Input | undefined {
 const numberValue = (field: FieldName, value: number, path: string): InputValue => ({
   value,
   path,
-  parse: (text, at) => parseTypedField(field, text, at),
+  parse: (text, at) => parseField(field, text, at),
 })
 
 /** A number that no variant can override. */
