@@ -2,6 +2,7 @@
 // random draws are omitted.
 
 import { formatMillis } from '../core/text/duration.ts'
+import { letterOf } from '../core/text/letter.ts'
 import { formatNumber } from '../core/text/number.ts'
 import { type RichTextPart, type RichTextParts, toPlainText } from '../core/text/richText.ts'
 import { type Trace, timeOfRow } from '../core/trace/trace.ts'
@@ -21,7 +22,7 @@ import { describeReleaseBasis } from './releaseBasis.ts'
 import type { ResultDifference, VariantResult } from './result.ts'
 
 /** Replaces non-breaking and thin spaces, so that the text aligns in a terminal and can be searched. */
-const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, ' ')
+export const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, ' ')
 
 /** Converts rich text to plain text and quotes variant names that contain a comma. */
 const withQuotedNames = (richText: RichTextParts): string =>
@@ -31,10 +32,30 @@ const needsQuotes = (part: RichTextPart): boolean =>
   typeof part !== 'string' && part.as === 'strong' && part.text.includes(',')
 
 /** The transcript of all variants, ending with a newline. */
-export function transcript(scenario: Scenario, traces: readonly Trace[]): string {
-  const variants = traces.flatMap((trace, i) => ['', ...variantLines(scenario, i, trace)])
+export const transcript = (scenario: Scenario, traces: readonly Trace[]): string =>
+  [...transcriptLines(scenario, traces, { events: true })].join('')
+
+/** The lines of a transcript, each with its newline. Without `events`, a variant has only a line with its settings. */
+export function* transcriptLines(
+  scenario: Scenario,
+  traces: readonly Trace[],
+  { events }: { readonly events?: boolean },
+): Iterable<string> {
+  yield* terminated(headerLines(scenario, traces))
+  for (const [index, trace] of traces.entries()) {
+    const variant = describeVariant(scenario, index)
+    yield* terminated(events ? ['', `== ${variant}`, ...rowLines(trace)] : [`Variant ${letterOf(index)}: ${variant}`])
+  }
+  yield* terminated(['', ...resultLines(scenario, traces)])
+}
+
+function* terminated(lines: readonly string[]): Iterable<string> {
+  for (const line of lines) yield `${normalizeSpaces(line)}\n`
+}
+
+function headerLines(scenario: Scenario, traces: readonly Trace[]): string[] {
   const headline = headlineOf(scenario, traces, chooseCompared(scenario, traces))
-  const lines = [
+  return [
     scenario.title,
     '',
     headlineText(headline),
@@ -43,14 +64,10 @@ export function transcript(scenario: Scenario, traces: readonly Trace[]): string
     '== Scenario',
     ...labOf(scenario).results.describe(scenario),
     ...new Set(scenario.variants.flatMap(({ kafka }) => describeReleaseBasis(labOf(scenario), kafka) || [])),
-    ...variants,
-    '',
-    ...resultLines(scenario, traces),
   ]
-  return normalizeSpaces(`${lines.join('\n')}\n`)
 }
 
-function variantLines(scenario: Scenario, index: number, trace: Trace): string[] {
+function describeVariant(scenario: Scenario, index: number): string {
   const variant = scenario.variants[index]
   const release = releaseName(variant?.kafka ?? '')
   const settings = Object.values(variant?.config ?? {})
@@ -64,10 +81,7 @@ function variantLines(scenario: Scenario, index: number, trace: Trace): string[]
     own.push(`${on ? 'with' : 'without'} fault ${fault + 1} (${faultName(scenario, fault)})`)
   const differs = [...settings, ...own].join(', ')
   const name = variant?.name ?? ''
-  return [
-    `== ${name}${name.split(/, | with /).includes(release) ? '' : ` (${release})`}${differs ? `: ${differs}` : ''}`,
-    ...rowLines(trace),
-  ]
+  return `${name}${name.split(/, | with /).includes(release) ? '' : ` (${release})`}${differs ? `: ${differs}` : ''}`
 }
 
 /** For example, `broker 1 drops all packets`. */
@@ -91,15 +105,12 @@ function rowLines(trace: Trace): string[] {
 }
 
 function resultLines(scenario: Scenario, traces: readonly Trace[]): string[] {
-  const { resultOf, card, describeMeasure } = labOf(scenario).results
-  const { paragraphs } = { ...defaultCard, ...card }
+  const { resultOf, describeMeasure } = labOf(scenario).results
   const results = traces.flatMap((trace, i) => {
     const result = resultOf(trace, scenario, i)
     return [
       [variantName(scenario, i), formatFigure(result)].filter(Boolean).join(': '),
-      ...paragraphs(result).flatMap(({ text }) =>
-        text.length > 0 ? `  ${toPlainText(text).replace(/\.?$/, '.')}` : [],
-      ),
+      ...resultParagraphs(scenario, result).map((text) => `  ${text}`),
     ]
   })
   const gaps = traces.slice(1).flatMap((_, i) => {
@@ -111,8 +122,14 @@ function resultLines(scenario: Scenario, traces: readonly Trace[]): string[] {
   return ['== Results', ...measure, ...results, ...(gaps.length > 0 ? ['', '== Differences', ...gaps] : [])]
 }
 
+/** The paragraphs of a result's card as plain text. */
+export function resultParagraphs(scenario: Scenario, result: VariantResult): string[] {
+  const { paragraphs } = { ...defaultCard, ...labOf(scenario).results.card }
+  return paragraphs(result).flatMap(({ text }) => (text.length > 0 ? toPlainText(text).replace(/\.?$/, '.') : []))
+}
+
 /** The main figure, to the millisecond: `100 ms margin`, `blocked from step 5`. Empty if it was not reached. */
-function formatFigure({ headline, unit, of = '', word }: VariantResult): string {
+export function formatFigure({ headline, unit, of = '', word }: VariantResult): string {
   if (word !== undefined) return (unit === undefined ? `${of} ${word}` : `${word} ${of}`).trim()
   return headline === undefined ? '' : `${unit ? `${headline} ${unit}` : formatMillis(headline)} ${of}`.trim()
 }

@@ -1,6 +1,6 @@
-// npm run --silent check -- --variant ID [options]: checks every history of a partition within bounds. The result goes
-// to stdout and errors to stderr. Exit codes: 0 the requirement holds, 1 it is broken, 2 invalid input, 3 undecided.
+// The command that checks every history of a partition within bounds.
 
+import { type Command, EXIT, InputError, type Terminal } from '../../../../cli/command.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { partitionReleases } from '../../../kafka/releases.ts'
@@ -14,14 +14,12 @@ import { snapshotsOf } from '../simulation/snapshots.ts'
 import { parseCheckCommand } from './check/options.ts'
 import { describeScheduleResult, describeSpec, formatErrorAt, formatReport, stepLines } from './check/report.ts'
 
-const EXIT = { holds: 0, broken: 1, unreadable: 2, undecided: 3 } as const
+const exitCodes = { holds: EXIT.fine, broken: EXIT.findings, undecided: 3 } as const
 
 /** The number of states to expand between clock checks. */
 const STATES_PER_SLICE = 20_000
 
-const help = `npm run --silent check -- --variant ID [options]
-
-Checks every schedule of one partition with the replicas A, B and C within the given bounds, breadth first.
+const help = `Checks every schedule of one partition with the replicas A, B and C within the given bounds, breadth first.
 Prints the shortest schedule that violates the requirement. Settings default to those of the release.
 Options can be written as --acks 1 or --acks=1.
 
@@ -52,71 +50,53 @@ ${historyClasses.map(({ name, requirement, bounds }) => `                       
 ${exampleSteps.map((step) => `                         ${scheduleInWords(step).padEnd(52)}${step}`).join('\n')}
   --states N           the state limit (default: 10000000). A check that exceeds it is undecided.
 
-Exit codes: 0 the requirement holds, 1 it is violated, 2 invalid input, 3 undecided.
-`
+Exit codes: 0 the requirement holds, 1 it is violated, 2 invalid input, 3 undecided.`
 
-function main(args: readonly string[]): number {
-  if (args.includes('--help') || args.includes('-h')) {
-    process.stdout.write(help)
-    return EXIT.holds
-  }
-  const asked = parseCheckCommand(args)
-  if (!('order' in asked)) return printError([...asked, 'See --help.'].join('\n'))
-  return asked.schedule === undefined ? checkAll(asked.order) : playOne(asked.order, asked.schedule)
+export const command: Command = {
+  name: 'check',
+  usage: '--variant ID [options]',
+  summary: 'searches all histories of a partition for lost records and blocked writes',
+  help,
+  run,
 }
 
-function checkAll(input: CheckInput): number {
+function run(args: readonly string[], terminal: Terminal): number {
+  const asked = parseCheckCommand(args)
+  if (!('order' in asked)) throw new InputError([...asked, 'See --help.'].join('\n'))
+  return asked.schedule === undefined ? checkAll(asked.order, terminal) : playOne(asked.order, asked.schedule, terminal)
+}
+
+function checkAll(input: CheckInput, terminal: Terminal): number {
   const megabytes = formatNumber(Math.ceil(maxCheckBytes(input.statesMax) / 1_000_000))
-  process.stdout.write(
-    `The search stores at most ${formatCount(input.statesMax, 'state')} and uses up to ${megabytes} MB.\n`,
-  )
+  terminal.write(`The search stores at most ${formatCount(input.statesMax, 'state')} and uses up to ${megabytes} MB.\n`)
   const check = new PartitionCheck(input)
-  runWithProgress(check)
+  const startedAt = performance.now()
+  while (!check.advance(STATES_PER_SLICE))
+    terminal.progress(progressLine(check.progress(), performance.now() - startedAt))
   const result = check.result()
-  process.stdout.write(formatReport(input, check.partition, result))
-  return EXIT[result.verdict]
+  terminal.write(formatReport(input, check.partition, result))
+  return exitCodes[result.verdict]
 }
 
 /** Plays one schedule, bounded only by `partitionLimits`. */
-function playOne({ question, properties }: CheckInput, text: string): number {
+function playOne({ question, properties }: CheckInput, text: string, terminal: Terminal): number {
   const schedule = readSchedule(text)
   if ('what' in schedule)
-    return printError(`${formatErrorAt(text, schedule.at, schedule.what)}\nSee --help for the steps.`)
+    throw new InputError(`${formatErrorAt(text, schedule.at, schedule.what)}\nSee --help for the steps.`)
   const moments = snapshotsOf(question, schedule.steps)
   const stop = moments.findIndex(({ skipped }) => skipped !== undefined)
   const played = stop < 0 ? moments : moments.slice(0, stop)
-  process.stdout.write([describeSpec(question), ...stepLines(played), ''].join('\n'))
+  terminal.write([describeSpec(question), ...stepLines(played), ''].join('\n'))
   if (stop >= 0) {
     const place = schedule.places[stop - 1] ?? 0
-    return printError(formatErrorAt(text, place, `Step ${stop} is not possible. ${moments[stop]?.skipped}`))
+    throw new InputError(formatErrorAt(text, place, `Step ${stop} is not possible. ${moments[stop]?.skipped}`))
   }
   const last = played.at(-1)
-  if (last === undefined) return EXIT.holds
-  process.stdout.write(`${describeScheduleResult(question, properties, last)}\n`)
-  if (last.blockedBy !== undefined) process.stdout.write(`${last.blockedBy}\n`)
-  return properties.some((property) => last.verdict[property]) ? EXIT.broken : EXIT.holds
+  if (last === undefined) return exitCodes.holds
+  terminal.write(`${describeScheduleResult(question, properties, last)}\n`)
+  if (last.blockedBy !== undefined) terminal.write(`${last.blockedBy}\n`)
+  return properties.some((property) => last.verdict[property]) ? exitCodes.broken : exitCodes.holds
 }
 
-/** Runs a check to completion. Reports progress if stderr is a terminal. */
-function runWithProgress(check: PartitionCheck): void {
-  let reportedAt = performance.now()
-  let states = 0
-  while (!check.advance(STATES_PER_SLICE)) {
-    const now = performance.now()
-    if (now - reportedAt < 1000 || !process.stderr.isTTY) continue
-    const progress = check.progress()
-    process.stderr.write(`${progressLine(progress, (progress.states - states) / ((now - reportedAt) / 1000))}\n`)
-    reportedAt = now
-    states = progress.states
-  }
-}
-
-const progressLine = ({ states, depth, frontier }: CheckProgress, rate: number): string =>
-  `${formatNumber(states)} states, depth ${depth}, ${formatNumber(frontier)} to expand, ${formatNumber(Math.round(rate))} states per second`
-
-function printError(what: string): number {
-  process.stderr.write(`${what}\n`)
-  return EXIT.unreadable
-}
-
-process.exitCode = main(process.argv.slice(2))
+const progressLine = ({ states, depth, frontier }: CheckProgress, elapsedMs: number): string =>
+  `${formatNumber(states)} states, depth ${depth}, ${formatNumber(frontier)} to expand, ${formatNumber(Math.round((1000 * states) / elapsedMs))} states per second`

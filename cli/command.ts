@@ -1,0 +1,42 @@
+// The interface of a command. `commands.ts` lists the commands.
+
+export const EXIT = { fine: 0, findings: 1, unusable: 2 } as const
+
+export type Command = {
+  readonly name: string
+  /** What follows the name in the usage line. */
+  readonly usage: string
+  /** One line for the list of commands. A command without it is not listed. */
+  readonly summary?: string
+  /** The text of --help below the usage line. */
+  readonly help: string
+  /** Returns the exit code. Throws an InputError for a user's mistake. All labs are loaded. */
+  run(args: readonly string[], terminal: Terminal): number | Promise<number>
+}
+
+/** The standard streams. */
+export type Terminal = {
+  /** Writes a result to stdout, as is. */
+  write(text: string): void
+  /** Resolves when the reader has taken the output so far: to false if it has closed the pipe. */
+  flush(): Promise<boolean>
+  /** Writes a message and a line break to stderr. */
+  warn(message: string): void
+  /** Reports progress. Call it often: it prints a line per second, and nothing in the first second. */
+  progress(message: string): void
+  /** Whether stdin is a keyboard. */
+  isInteractive(): boolean
+  stdin(): AsyncIterable<Uint8Array>
+}
+
+/** A user's mistake. Only its message is printed, and the exit code is 2. */
+export class InputError extends Error {}
+
+/** A mistake in the arguments. The usage line follows its message. */
+export class UsageError extends InputError {}
+
+/** The code of an error of the operating system, such as `ENOENT`. Rethrows any other error. */
+export function systemCodeOf(error: unknown): string {
+  if (error instanceof Error && 'code' in error) return String(error.code)
+  throw error
+}

@@ -1,0 +1,52 @@
+import { parseArguments } from '../arguments.ts'
+import { type Command, EXIT, InputError, type Terminal } from '../command.ts'
+import { layerNames, replayRecording } from '../replay/layers.ts'
+import { readRecordings } from '../replay/read.ts'
+
+const help = `Replays recorded cases and compares every event. A file has 1 case per line and can be gzipped. It can also be a
+document of search results (replication.verdicts.json).
+Layers: ${layerNames.join(', ')}.
+
+Prints a line for each case that does not pass, then the counts. A case counts as neither passed nor failed if it needs
+something that is not simulated ("not built"), if its recording is unreliable ("doubted"), or if it is unreadable.
+
+Exit status: 0 if all cases pass, 1 if a case fails, 2 if a file or case cannot be read.`
+
+export const replay: Command = {
+  name: 'replay',
+  usage: 'FILE...',
+  summary: 'compares recordings of real Kafka with the simulation',
+  help,
+  run: (args, terminal) => replayFiles(parseArguments(args, {}).positionals, terminal),
+}
+
+function replayFiles(files: readonly string[], terminal: Terminal): number {
+  const print = (line: string): void => terminal.write(`${line}\n`)
+  if (files.length === 0) throw new InputError('Specify at least 1 file of recorded cases: replay FILE...')
+  let passed = 0
+  let failed = 0
+  const aside = { doubted: 0, 'not built': 0, unreadable: 0 }
+  for (const file of files) {
+    const recordings = readRecordings(file)
+    if (typeof recordings === 'string') throw new InputError(recordings)
+    for (const [index, recording] of recordings.entries()) {
+      terminal.progress(`${file}: case ${index + 1} of ${recordings.length}`)
+      const verdict = replayRecording(recording)
+      if (verdict.passed) passed++
+      else {
+        if (verdict.aside) aside[verdict.aside]++
+        else failed++
+        if (verdict.aside === 'unreadable') terminal.warn(verdict.line)
+        else print(verdict.line)
+      }
+    }
+  }
+  if (passed + failed + sumOf(Object.values(aside)) === 0)
+    throw new InputError('These files contain no recorded cases.')
+  for (const [why, count] of Object.entries(aside)) if (count > 0) print(`${count} ${why}, in neither count`)
+  print(`${passed} passed, ${failed} failed`)
+  if (aside.unreadable > 0) return EXIT.unusable
+  return failed > 0 ? EXIT.findings : EXIT.fine
+}
+
+const sumOf = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0)

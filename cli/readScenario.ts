@@ -1,0 +1,121 @@
+// Reads what a SCENARIO argument names: a preset, a link, a file or stdin.
+
+import { createReadStream, existsSync } from 'node:fs'
+import { formatList } from '../src/core/text/grammar.ts'
+import { fromFile } from '../src/scenario/file.ts'
+import { allPresets } from '../src/scenario/findPreset.ts'
+import { decode } from '../src/scenario/link/link.ts'
+import { describeProblem } from '../src/scenario/parse/reader.ts'
+import type { Preset } from '../src/scenario/preset.ts'
+import type { Scenario } from '../src/scenario/scenario.ts'
+import { InputError, systemCodeOf, type Terminal, UsageError } from './command.ts'
+
+export const SCENARIO_HELP = "A SCENARIO is a preset's name, a link in quotes, a file, or - for standard input."
+
+/** Enough for a list of many thousand scenarios. */
+const MAX_INPUT_MB = 64
+const STDIN = 'Standard input'
+
+const readErrors: { readonly [code: string]: string } = {
+  EISDIR: 'It is a folder.',
+  EACCES: 'You have no permission to read it.',
+}
+
+function presetNamed(text: string): Preset | undefined {
+  const name = text.trim().toLowerCase()
+  return allPresets().find(({ id }) => id === name) ?? allPresets().find(({ link }) => link === name)
+}
+
+const hasLink = (text: string): boolean => /(?:^|%23|[^\w/\\.-])c\d+\.(?!json)/.test(text)
+
+/** Whether the text is a preset's name, a link or the path of a file. */
+export const namesScenario = (text: string): boolean =>
+  presetNamed(text) !== undefined || hasLink(text) || existsSync(text)
+
+/** Reads the only argument. Throws a UsageError if there is not exactly one. */
+export function readOnlyScenario(args: readonly string[], terminal: Terminal): Promise<Scenario> {
+  if (args.length === 1) return readScenario(args[0], terminal)
+  const hint =
+    args.length === 0
+      ? "'timeout-lab presets' lists the presets."
+      : `There are ${args.length}: ${formatList(args.map(quote))}. Put quotes around a value that has spaces.`
+  throw new UsageError(`Specify 1 preset, link or file. ${hint}`)
+}
+
+/** A preset comes before a file of the same name. Throws an InputError, also for a link that is readable in part. */
+export async function readScenario(argument: string, terminal: Terminal): Promise<Scenario> {
+  if (argument === '-') return parseText(await readStdin(terminal), STDIN, terminal)
+  const preset = presetNamed(argument)
+  if (preset) return preset.scenario
+  if (existsSync(argument)) {
+    const source = `The file '${argument}'`
+    return parseText(await readText(createReadStream(argument), source), source, terminal)
+  }
+  if (argument.includes('{')) return parseText(argument, 'The text', terminal)
+  if (hasLink(argument) || /#|:\/\//.test(argument)) return parseLink(argument)
+  if (/[./\\]/.test(argument)) throw new InputError(`The file '${argument}' cannot be read. It does not exist.`)
+  throw unknownPreset(argument)
+}
+
+/** All of stdin. Throws an InputError if it is empty, too large or unreadable. */
+export const readStdin = (terminal: Terminal): Promise<string> => readText(terminal.stdin(), STDIN)
+
+async function readText(stream: AsyncIterable<Uint8Array>, source: string): Promise<string> {
+  const chunks: Uint8Array[] = []
+  let size = 0
+  try {
+    for await (const chunk of stream) {
+      chunks.push(chunk)
+      size += chunk.length
+      if (size > MAX_INPUT_MB * 1_000_000) throw new InputError(`${source} is larger than ${MAX_INPUT_MB} MB.`)
+    }
+  } catch (error) {
+    const code = systemCodeOf(error)
+    throw new InputError(`${source} cannot be read. ${readErrors[code] ?? `The error is ${code}.`}`)
+  }
+  const text = new TextDecoder().decode(Buffer.concat(chunks))
+  if (text.trim() === '')
+    throw new InputError(`${source} is empty. It must contain a scenario, a link or a preset's name.`)
+  return text
+}
+
+/** Whether a text has a scenario on each line, as opposed to one file or one link that spans several lines. */
+export function isList(text: string): boolean {
+  const lines = text
+    .trim()
+    .split('\n')
+    .map((line) => line.trim())
+  if (lines.length === 1 || !(text.includes('{') || hasLink(text))) return true
+  const isObject = (line: string): boolean => /^\{.*\}$/.test(line) && line.split('{').length === line.split('}').length
+  if (!isObject(lines.find((line) => line.includes('{')) ?? '{}')) return false
+  return lines.filter((line) => !line.startsWith('//') && (isObject(line) || namesScenario(line))).length > 1
+}
+
+function parseText(text: string, source: string, terminal: Terminal): Scenario {
+  const preset = presetNamed(text)
+  if (preset) return preset.scenario
+  if (!text.includes('{') && hasLink(text)) return parseLink(text)
+  const read = fromFile(text)
+  void terminal
+  if ('scenario' in read) return read.scenario
+  throw new InputError([`${source} is not a valid scenario.`, ...read.problems.map(describeProblem)].join('\n  '))
+}
+
+function parseLink(link: string): Scenario {
+  const decoded = decode(link)
+  if ('scenario' in decoded) return decoded.scenario
+  throw new InputError(decoded.problem)
+}
+
+const quote = (text: string): string => `'${text.length > 80 ? `${text.slice(0, 80)}...` : text}'`
+
+function unknownPreset(name: string): InputError {
+  const words = name.toLowerCase().split(/[^a-z\d]+/)
+  const score = ({ id }: Preset): number => id.split('-').filter((word) => words.includes(word)).length
+  const best = Math.max(words.length / 2, ...allPresets().map(score))
+  const similar = allPresets()
+    .filter((preset) => score(preset) === best)
+    .map(({ id }) => id)
+  const hint = similar.length > 0 ? ` Did you mean ${formatList(similar.slice(0, 3), 'or')}?` : ''
+  return new InputError(`There is no preset ${quote(name)}.${hint} 'timeout-lab presets' lists the presets.`)
+}

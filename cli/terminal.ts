@@ -1,0 +1,41 @@
+// The standard streams of this process.
+
+import { isatty } from 'node:tty'
+import { EXIT, type Terminal } from './command.ts'
+
+const PROGRESS_INTERVAL_MS = 1000
+
+export function openTerminal(): Terminal {
+  const { stdout, stderr, env } = process
+  const warn = (message: string): void => void stderr.write(`${message}\n`)
+  let isOpen = true
+  // A closed pipe is not an error, and the command still ends with its own exit code.
+  stdout.on('error', ({ code, message }: NodeJS.ErrnoException) => {
+    isOpen = false
+    if (code === 'EPIPE' || code === 'ECONNRESET' || code === 'EOF') return
+    warn(`The output cannot be written (${message}).`)
+    process.exit(EXIT.unusable)
+  })
+  // There is no other stream to report this on.
+  stderr.on('error', () => undefined)
+  return {
+    write: (text) => void stdout.write(text),
+    flush: () => new Promise((resolve) => stdout.write('', (error) => resolve(isOpen && !error))),
+    warn,
+    progress: env.TIMEOUT_LAB_PROGRESS === 'off' ? () => undefined : oncePerSecond(warn),
+    isInteractive: () => isatty(0),
+    stdin: () => process.stdin,
+  }
+}
+
+/** Passes on at most 1 message per second, starting 1 s after the first call. */
+export function oncePerSecond(print: (message: string) => void): (message: string) => void {
+  let printedAt: number | undefined
+  return (message) => {
+    const now = performance.now()
+    printedAt ??= now
+    if (now - printedAt < PROGRESS_INTERVAL_MS) return
+    printedAt = now
+    print(message)
+  }
+}

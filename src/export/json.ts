@@ -1,0 +1,24 @@
+// A run as JSON: its report, indented, with each event on one line.
+
+import type { Trace } from '../core/trace/trace.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { eventReportsOf, type ReportOptions, reportOf } from './report.ts'
+
+/** Matches between the brackets of the empty event list of a variant. */
+const INSIDE_EVENT_LIST = /(?<=\n {6}"events": \[)(?=\]\n {4}\})/
+
+/** The JSON text of `reportOf`, in parts. */
+export function* toJson(scenario: Scenario, traces: readonly Trace[], { events }: ReportOptions): Iterable<string> {
+  const report = reportOf(scenario, traces)
+  const variants = report.variants.map((variant) => ({ ...variant, ...(events && { events: [] }) }))
+  const [head, ...tails] = `${JSON.stringify({ ...report, variants }, null, 2)}\n`.split(INSIDE_EVENT_LIST)
+  yield head
+  for (const [variant, tail] of tails.entries()) {
+    let separator = ''
+    for (const event of eventReportsOf(traces[variant])) {
+      yield `${separator}\n        ${JSON.stringify(event)}`
+      separator = ','
+    }
+    yield `\n      ${tail}`
+  }
+}
