@@ -8,6 +8,7 @@ import { usePrinting, useScreenSize } from './frame/screenSize.ts'
 import { listenForShortcuts } from './frame/shortcuts.ts'
 import { Answer } from './results/Answer.tsx'
 import { Sections } from './sections/Sections.tsx'
+import { listenForDroppedFiles } from './state/files.ts'
 import { openDialog } from './state/panels.ts'
 import { Timelines } from './timeline/Timelines.tsx'
 import './styles/theme.css'
@@ -24,6 +25,7 @@ export function App() {
   const size = useScreenSize()
   const printing = usePrinting()
   useEffect(() => listenForShortcuts(() => openDialog('help')), [])
+  useEffect(listenForDroppedFiles, [])
   return (
     <div className={`page ${size}`}>
       <SkipLinks />

@@ -70,7 +70,10 @@ export type LabForm = {
   settingMarks?(scenario: Scenario, variant: number): readonly SettingMark[]
   /** The n-th node (1-based) with default values. */
   freshNode(n: number): Node
-  /** These parse the nodes and the workload from untrusted input, and report problems to `reader`. */
+  /**
+   * These parse the nodes and the workload from untrusted input, and report problems to `reader`. If they access the
+   * input only through `reader`, files get defaults, any letter case and typed numbers.
+   */
   readNodes(input: unknown, path: string, reader: Reader): readonly Node[]
   readWorkload(input: unknown, path: string, nodes: readonly Node[], reader: Reader): Workload | undefined
   /** The last instant of the run in ms, if the workload determines it. */
@@ -84,7 +87,10 @@ export type LabForm = {
    */
   putWorkload(workload: Workload, put: (key: string, value: Value | undefined) => void): void
   takeWorkload(kind: string, named: string | undefined, take: (key: string) => string | undefined): object
-  /** A new scenario without faults. It has one variant: the newest release with default settings. */
+  /**
+   * A new scenario without faults. It has one variant: the newest release with default settings. Its values are also
+   * the defaults of files, so changing them changes what existing files mean.
+   */
   newScenario(): Scenario
   /** Compiles a variant into run input, which only the lab's engine reads. The scenario must have passed `parse`. */
   compile(scenario: Scenario, variant: number, rowLimit?: number): RunInput

@@ -1,34 +1,73 @@
-// Scenarios as JSON files: for editors, version control, and scenarios that are too long for a link.
+// Scenarios as files: for editors, version control, and scenarios that are too long for a link. People write files, so
+// reading is forgiving (docs/scenario.md). The page loads this module only when a file is opened.
 
 import type { Problem } from '../core/problem.ts'
-import { fromStored, toStored } from './currentWording.ts'
+import { matchWord } from '../core/text/spelling.ts'
+import { labOfInput, loadedLabs } from '../labs/lab.ts'
+import { KEEP_WORDING, withCurrentWording } from './currentWording.ts'
+import { ForgivingReader, writtenField } from './file/forgivingReader.ts'
+import { readJson } from './file/json.ts'
 import { parse } from './parse/parse.ts'
+import { formatChoices, isObject } from './parse/reader.ts'
 import { limits, type Scenario } from './scenario.ts'
 
-/** Serializes a scenario as JSON. */
-export const toFile = (scenario: Scenario): string => `${JSON.stringify(toStored(scenario), null, 2)}\n`
+export { toFile } from './file/write.ts'
 
-/** Turns versions that are written as numbers into strings, because JSON reads 3.10 as 3.1. */
-const quoteVersions = (text: string): string =>
-  text.replace(/("(?:kafka|release)"\s*:\s*)(\d+(?:\.\d+)+)(?=\s*[,}])/g, '$1"$2"')
+/** A scenario or all of its problems. `warnings` names the ignored keys, and is absent if there are none. */
+export type FileRead = ({ readonly scenario: Scenario } | { readonly problems: readonly Problem[] }) & {
+  readonly warnings?: readonly Problem[]
+}
 
-/** Parses the text of a file. Returns the scenario or all of its problems. */
-export function fromFile(text: string): { readonly scenario: Scenario } | { readonly problems: readonly Problem[] } {
+/** Without one of these, any JSON object would be read as the default scenario. */
+const mainFields = ['lab', 'world', 'variants', 'until', 'seed', 'v']
+
+const refuse = (what: string, hint: string): FileRead => ({ problems: [{ path: '', what, hint }] })
+
+/** Decodes UTF-8, UTF-16 as Windows PowerShell writes it, or else Windows-1252. */
+export function textOfFile(bytes: Uint8Array): string {
+  const [first, second] = bytes
+  if ((first === 0xff && second === 0xfe) || second === 0) return new TextDecoder('utf-16le').decode(bytes)
+  if ((first === 0xfe && second === 0xff) || first === 0) return new TextDecoder('utf-16be').decode(bytes)
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
+  } catch {
+    return new TextDecoder('windows-1252').decode(bytes)
+  }
+}
+
+/** Parses the text of a file. All labs must be loaded. */
+export function fromFile(text: string): FileRead {
   if (text.length > limits.fileBytes) {
     const what = `This file has ${text.length} characters. The limit is ${limits.fileBytes}.`
-    return { problems: [{ path: '', what, hint: 'Check that it is a scenario file.' }] }
+    return refuse(what, 'Check that it is a scenario file.')
   }
-  try {
-    // Some editors start a file with a byte order mark.
-    const { input, reword } = fromStored(JSON.parse(quoteVersions(text).replace(/^\ufeff/, '')))
-    const parsed = parse(input)
-    return 'scenario' in parsed ? { scenario: reword(parsed.scenario) } : parsed
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error
-    return {
-      problems: [
-        { path: '', what: 'This file is not valid JSON.', hint: 'Open a scenario file that Timeout Lab saved.' },
-      ],
-    }
-  }
+  const json = readJson(text)
+  return 'value' in json ? fromValue(json.value) : { problems: [json.problem] }
+}
+
+/** Parses data with the same defaults and spellings as a file. */
+export function fromValue(data: unknown): FileRead {
+  if (!isObject(data) || mainFields.every((key) => writtenField(data, key) === undefined))
+    return refuse('This is not a scenario.', `Use an object with ${formatChoices(mainFields)}.`)
+  const [wording, keep] = KEEP_WORDING
+  const keepsWording = wordIn(data, wording, [keep]) !== undefined
+  const skipped = keepsWording ? ['$schema', wording] : ['$schema']
+  const reader = readerFor(data)
+  const parsed = parse(Object.fromEntries(Object.entries(data).filter(([key]) => !matchWord(key, skipped))), reader)
+  const warnings = reader.warnings()
+  const read = 'scenario' in parsed && !keepsWording ? { scenario: withCurrentWording(parsed.scenario) } : parsed
+  return warnings.length > 0 ? { ...read, warnings } : read
+}
+
+/** The defaults depend on the lab and on the kind of workload. */
+function readerFor(data: unknown): ForgivingReader {
+  const names = loadedLabs().map(({ name }) => name)
+  const kinds = loadedLabs().flatMap(({ form }) => form.workloads)
+  const kind = wordIn(writtenField(writtenField(data, 'world'), 'workload'), 'kind', kinds)
+  return new ForgivingReader(labOfInput(wordIn(data, 'lab', names), kind), kind)
+}
+
+function wordIn(data: unknown, key: string, words: readonly string[]): string | undefined {
+  const value = writtenField(data, key)
+  return typeof value === 'string' ? matchWord(value, words) : undefined
 }

@@ -174,10 +174,7 @@ test.each([
   ['a newer version', '{"v":9}'],
 ])('a file with %s is reported', async (_, text) => {
   await act(() => openFile(new File([text], 'question.json')))
-  expect(appState().notice).toMatchObject({
-    kind: 'link',
-    what: expect.stringContaining('The file was not opened'),
-  })
+  expect(appState().notice).toMatchObject({ kind: 'file', opened: false })
 })
 
 test('a link can be made without a run', async () => {

@@ -17,11 +17,11 @@ test('a byte order mark is ignored', () => {
 })
 
 test.each([
-  ['empty', '', /not valid JSON/],
+  ['empty', '', /is empty/],
   ['a picture', '\u0089PNG', /not valid JSON/],
   ['too large', ' '.repeat(limits.fileBytes + 1), /1000001 characters. The limit is 1000000/],
-  ['deep nesting', '['.repeat(500_000) + ']'.repeat(500_000), /object, not a list/],
-  ['other JSON', '{"a":1}', /field is not known/],
+  ['deep nesting', '['.repeat(500_000) + ']'.repeat(500_000), /nested more than 100/],
+  ['other JSON', '{"a":1}', /not a scenario/],
 ])('%s', (_, text, what) => {
   const read = fromFile(text)
   expect('problems' in read && read.problems[0]?.what).toMatch(what)

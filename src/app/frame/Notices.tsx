@@ -1,4 +1,5 @@
 import { formatNumber } from '../../core/text/number.ts'
+import { describeProblem } from '../../scenario/parse/reader.ts'
 import { limits, type Variant } from '../../scenario/scenario.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { retryRun } from '../state/run.ts'
@@ -26,8 +27,9 @@ const dismiss = (): void => setAppState({ notice: undefined } satisfies Partial<
 
 function ErrorNotice({ notice }: { readonly notice: AppError }) {
   return (
-    <div className="notice fail" role="alert">
+    <div className={`notice ${notice.kind === 'file' && notice.opened ? 'warn' : 'fail'}`} role="alert">
       {notice.kind === 'link' && <p>{notice.what}</p>}
+      {notice.kind === 'file' && <FileProblems notice={notice} />}
       {notice.kind === 'crash' && <Crash notice={notice} />}
       {notice.kind === 'refused' && (
         <p>
@@ -42,6 +44,19 @@ function ErrorNotice({ notice }: { readonly notice: AppError }) {
       <button type="button" className="icon bare" aria-label="Close this notice" onClick={dismiss}>
         <Icon name="remove" />
       </button>
+    </div>
+  )
+}
+
+function FileProblems({ notice }: { readonly notice: Extract<AppError, { kind: 'file' }> }) {
+  return (
+    <div className="file-problems">
+      <strong>The file was {notice.opened ? 'opened with warnings' : 'not opened'}.</strong>
+      <ul>
+        {[...new Set(notice.problems.map(describeProblem))].map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
     </div>
   )
 }

@@ -78,7 +78,7 @@ function focusUnlessTouch(field: HTMLElement | null): void {
   if (!window.matchMedia?.('(pointer: coarse)').matches) requestAnimationFrame(() => field?.focus())
 }
 
-/** Opens a scenario that was saved as a file because it was too long for a link. */
+/** Opens a scenario file, whatever its name is. */
 function OpenFile({ onDone }: Props) {
   const [key, setKey] = useState(0)
   const read = async (file: File | undefined) => {
@@ -90,13 +90,7 @@ function OpenFile({ onDone }: Props) {
   return (
     <label className="button open-file">
       Open a scenario file…
-      <input
-        key={key}
-        type="file"
-        className="unseen"
-        accept=".json,application/json"
-        onChange={(event) => void read(event.target.files?.[0])}
-      />
+      <input key={key} type="file" className="unseen" onChange={(event) => void read(event.target.files?.[0])} />
     </label>
   )
 }

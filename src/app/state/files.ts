@@ -1,34 +1,53 @@
 // Scenario files, for scenarios that are too long for a link.
 
-import { formatCount } from '../../core/text/grammar.ts'
 import { formatNumber } from '../../core/text/number.ts'
 import { loadAllLabPages } from '../../labs/loadPage.ts'
-import { fromFile, toFile } from '../../scenario/file.ts'
-import { describeProblem } from '../../scenario/parse/reader.ts'
+import { toFile } from '../../scenario/file/write.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { navigateToScenario, reportLoadError, scenarioWithView } from './addressBar.ts'
+import { openDialog } from './panels.ts'
 import { appState, setAppState } from './state.ts'
 
-const reportFileError = (what: string): void => setAppState({ notice: { kind: 'link', what } })
+const refuse = (what: string, hint: string): void =>
+  setAppState({ notice: { kind: 'file', opened: false, problems: [{ path: '', what, hint }] } })
 
-/** Opens a scenario file, or reports why it is invalid. */
+/** Opens a scenario file. Reports all of its problems and ignored keys. */
 export async function openFile(file: File): Promise<void> {
-  if (file.size > limits.fileBytes) {
-    return reportFileError(
-      `This file has ${formatNumber(file.size)} bytes. The limit is ${formatNumber(limits.fileBytes)} bytes. It was not opened.`,
+  if (file.size > limits.fileBytes)
+    return refuse(
+      `This file has ${formatNumber(file.size)} bytes.`,
+      `The limit is ${formatNumber(limits.fileBytes)} bytes.`,
     )
-  }
   // The file's lab is not known until it is parsed.
-  try {
-    await loadAllLabPages()
-  } catch (error) {
-    return reportLoadError(error)
+  const loaded = await Promise.all([import('../../scenario/file.ts'), loadAllLabPages()]).catch(reportLoadError)
+  if (!loaded) return
+  const bytes = await file.arrayBuffer().catch(() => refuse('It cannot be read.', 'Check that it is not a folder.'))
+  if (!bytes) return
+  const [{ fromFile, textOfFile }] = loaded
+  const read = fromFile(textOfFile(new Uint8Array(bytes)))
+  const opened = 'scenario' in read
+  if (opened) navigateToScenario(read.scenario)
+  const problems = [...(opened ? [] : read.problems), ...(read.warnings ?? [])]
+  if (problems.length > 0) setAppState({ notice: { kind: 'file', opened, problems } })
+}
+
+/** Opens a file that is dropped on the page. Returns a function that stops listening. */
+export function listenForDroppedFiles(): () => void {
+  const handle = (event: DragEvent): void => {
+    if (event.defaultPrevented || !event.dataTransfer?.types.includes('Files')) return
+    event.preventDefault()
+    const [file, another] = event.dataTransfer.files
+    if (event.type !== 'drop' || !file) return
+    openDialog(undefined)
+    if (another) refuse('Several files were dropped.', 'Drop 1 file.')
+    else void openFile(file)
   }
-  const read = fromFile(await file.text())
-  if ('scenario' in read) return navigateToScenario(read.scenario)
-  const [first, ...more] = read.problems
-  const rest = more.length > 0 ? ` The file has ${formatCount(more.length, 'more problem')}.` : ''
-  reportFileError(`${describeProblem(first)}${rest} The file was not opened.`)
+  addEventListener('dragover', handle)
+  addEventListener('drop', handle)
+  return () => {
+    removeEventListener('dragover', handle)
+    removeEventListener('drop', handle)
+  }
 }
 
 /** The current scenario and view, serialized for a file. */

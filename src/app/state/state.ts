@@ -35,6 +35,7 @@ export type EventRef = { readonly variant: number; readonly row: number }
 /** An error that is shown as a page-level notice. */
 export type AppError =
   | { readonly kind: 'link'; readonly what: string }
+  | { readonly kind: 'file'; readonly opened: boolean; readonly problems: readonly Problem[] }
   | { readonly kind: 'refused'; readonly problems: readonly Problem[] }
   | { readonly kind: 'crash'; readonly message: string; readonly at: number; readonly link: string }
 

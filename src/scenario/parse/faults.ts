@@ -69,7 +69,7 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
         ...optionalField(fields, path, 'message', enumReader(reader, losableMessagesIn({ lab }))),
         ...optionalField(fields, path, 'nth', integerReader(reader, fieldBounds.nth)),
         ...optionalField(fields, path, 'toldAfter', (value, where) =>
-          readToldAfter(value, where, fields.get('message'), reader),
+          readToldAfter(value, where, reader.peek(input, path, 'message', losableMessagesIn({ lab })), reader),
         ),
         ...optionalField(fields, path, 'resumes', enumReader(reader, resumeOrders)),
         ...optionalField(fields, path, 'resets', (value, where) => reader.flag(value, where, false)),
@@ -93,10 +93,10 @@ function readUntil(input: unknown, path: string, at: number, reader: Reader): nu
 
 /** Reads the node at the other end of a link. It must differ from `node`. */
 function readPeer(input: unknown, path: string, node: number, reader: Reader): number {
-  const peer = reader.integer(input, path, fieldBounds.peer, node)
-  if (peer === node && input === node)
+  const peer = readIfValid(reader, () => reader.integer(input, path, fieldBounds.peer, node))
+  if (peer === node)
     reader.add(path, 'A node has no link to itself.', 'Use another node, or omit this field for all other nodes.')
-  return peer
+  return peer ?? node
 }
 
 /** Only the sender of a request can be notified of a loss. */

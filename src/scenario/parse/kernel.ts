@@ -20,16 +20,16 @@ const kernelFields = [
 
 /** Returns undefined if the kernel is invalid. */
 export function readKernel(input: unknown, path: string, reader: Reader): Kernel | undefined {
-  const plain = typeof input === 'object' && input !== null && Object.hasOwn(input, 'giveUpAfter')
+  const giveUpAfter = reader.peek(input, path, 'giveUpAfter')
+  const plain = giveUpAfter !== undefined
   return readIfValid(reader, () => {
     const fields = reader.fields(input, path, plain ? ['giveUpAfter'] : kernelFields)
     if (!fields) return undefined
-    return plain ? readFixedTimeoutKernel(fields, path, reader) : readLinux(fields, path, reader)
+    return plain ? readFixedTimeoutKernel(giveUpAfter, path, reader) : readLinux(fields, path, reader)
   })
 }
 
-function readFixedTimeoutKernel(fields: Fields, path: string, reader: Reader): Kernel {
-  const length = fields.get('giveUpAfter')
+function readFixedTimeoutKernel(length: unknown, path: string, reader: Reader): Kernel {
   if (length === null) return { giveUpAfter: null }
   return { giveUpAfter: reader.integer(length, childPath(path, 'giveUpAfter'), fieldBounds.giveUpAfter, 1) }
 }

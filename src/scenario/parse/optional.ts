@@ -1,7 +1,7 @@
 // Helpers for parsing optional fields.
 
 import type { Bounds } from './fields.ts'
-import { childPath, type Fields, type Reader } from './reader.ts'
+import { childPath, type Fields, fieldIn, type Reader } from './reader.ts'
 
 /** Reads one field. Undefined means that a problem was reported. */
 export type Read<T> = (input: unknown, path: string) => T | undefined
@@ -37,16 +37,8 @@ export const enumReader =
   (input, path) =>
     reader.oneOf(input, path, words)
 
-/** The workload kind of an unvalidated world, if it has one. */
-export const workloadKindIn = (world: unknown): string | undefined => stringFieldIn(fieldIn(world, 'workload'), 'kind')
-
 /** A string field of an unvalidated value, if it has one. */
 export function stringFieldIn(input: unknown, key: string): string | undefined {
   const value = fieldIn(input, key)
   return typeof value === 'string' ? value : undefined
 }
-
-const fieldIn = (input: unknown, key: string): unknown =>
-  typeof input === 'object' && input !== null && Object.hasOwn(input, key)
-    ? (input as { readonly [key: string]: unknown })[key]
-    : undefined

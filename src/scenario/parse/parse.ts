@@ -10,16 +10,17 @@ import { componentOf, labOf, labOfInput, loadedLabs } from '../../labs/lab.ts'
 import { limits, type Scenario, type Variant } from '../scenario.ts'
 import { switchNamed } from '../switches.ts'
 import type { FaultIndexMap } from './faults.ts'
-import { fieldBounds, notInRelease, rejectionHint, settingProblem } from './fields.ts'
-import { workloadKindIn } from './optional.ts'
+import { fieldBounds, notInRelease, rangeHint, rejectionHint, settingProblem } from './fields.ts'
 import { childPath, formatChoices, Reader } from './reader.ts'
 import { parseKafkaVersion } from './versions.ts'
 import { readView } from './view.ts'
 import { readVariantWorld, readWorld } from './world.ts'
 
 /** Returns the scenario or all problems of the input. The work is bounded for any input. */
-export function parse(input: unknown): { readonly scenario: Scenario } | { readonly problems: readonly Problem[] } {
-  const reader = new Reader()
+export function parse(
+  input: unknown,
+  reader = new Reader(),
+): { readonly scenario: Scenario } | { readonly problems: readonly Problem[] } {
   const scenario = readScenario(input, reader)
   return reader.problems.length === 0 ? { scenario } : { problems: reader.problems }
 }
@@ -38,11 +39,11 @@ function readScenario(input: unknown, reader: Reader): Scenario {
   const fields = reader.fields(input, '', ['v', 'lab', 'title', 'seed', 'until', 'world', 'variants', 'view'])
   if (!fields) return readScenario({}, new Reader())
   const { get } = fields
-  readVersion(get('v'), reader)
+  readVersion(reader.peek(input, '', 'v', [1]), reader)
   const title = reader.text(get('title'), 'title', limits.titleLength, '')
   const seed = reader.integer(get('seed'), 'seed', fieldBounds.seed, 1)
-  const kind = workloadKindIn(get('world'))
-  const lab = labOfInput(get('lab'), kind).name
+  const kind = workloadKindIn(get('world'), reader)
+  const lab = labOfInput(reader.peek(input, '', 'lab', labNames()), kind).name
   const { world, places } = readWorld(get('world'), 'world', lab, reader)
   const { workload } = world
   const { untilOf } = labOf({ lab }).form
@@ -55,10 +56,18 @@ function readScenario(input: unknown, reader: Reader): Scenario {
   return { v: 1, lab, title, seed, until, world, variants, ...(view && { view }) }
 }
 
+const labNames = (): readonly string[] => loadedLabs().map(({ name }) => name)
+
+/** The workload kind of an unvalidated world, if it has one. */
+function workloadKindIn(world: unknown, reader: Reader): string | undefined {
+  const kinds = loadedLabs().flatMap(({ form }) => form.workloads)
+  const kind = reader.peek(reader.peek(world, 'world', 'workload'), 'world.workload', 'kind', kinds)
+  return typeof kind === 'string' ? kind : undefined
+}
+
 /** Reports a lab that does not exist or does not support the workload. */
 function checkLab(input: unknown, lab: string, kind: string | undefined, reader: Reader): void {
-  const names = loadedLabs().map(({ name }) => name)
-  const named = reader.oneOf(input, 'lab', names)
+  const named = reader.oneOf(input, 'lab', labNames())
   if (named === undefined || named === lab) return
   const { workloads } = labOf({ lab: named }).form
   reader.add(
@@ -136,10 +145,8 @@ function readSwitchOverrides(
 
 /** Reads a component's settings as [key, value, path]. Only checks that each value is a number, string or boolean. */
 function readSettings(input: unknown, path: string, component: Component, reader: Reader): [string, Value, string][] {
-  const fields = reader.fields(input, path, [component])
-  if (!fields?.has(component)) return []
   const client = childPath(path, component)
-  return reader.pairs(fields.get(component), client, settingKeys.length).flatMap(([key, value]) => {
+  return reader.settings(input, path, component).flatMap(([key, value]) => {
     const at = childPath(client, key.slice(0, 80))
     if (typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean') return [[key, value, at]]
     reader.add(at, 'A setting must be a number, a string or a boolean.', 'Remove it to use the default.')
@@ -160,7 +167,11 @@ function readConfig(input: unknown, path: string, of: Client, reader: Reader): C
     const row = settingOf(kafka, key, component)
     if (!row) reader.problems.push(notInRelease(kafka, key, at, component))
     else if (!row.words && typeof value !== 'number')
-      reader.add(at, `${key} must be a number.`, 'Write it without quotes.')
+      reader.add(
+        at,
+        `${key} must be a number.`,
+        typeof value === 'string' ? 'Write it without quotes.' : rangeHint(row),
+      )
     else {
       const problem = settingProblem(row, value, at)
       // A number or boolean in a file may be a string in Kafka, as in acks=1.

@@ -4,6 +4,8 @@
 
 import type { Problem } from '../../core/problem.ts'
 import { formatCount, formatList } from '../../core/text/grammar.ts'
+import { settingKeys } from '../../kafka/settings/form.ts'
+import type { Component } from '../../kafka/settings/types.ts'
 import { type Bounds, outOfBounds, type Parsed } from './fields.ts'
 
 /** The own fields of an object. */
@@ -25,7 +27,7 @@ const kindOf = (value: unknown): string => {
 }
 
 /** Truncates untrusted text for use in a message. */
-const excerpt = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text)
+export const excerpt = (text: string, most = 40): string => (text.length > most ? `${text.slice(0, most)}…` : text)
 
 /** A value as it is written in a file. */
 const literal = (value: string | number | boolean): string => (typeof value === 'string' ? `"${value}"` : String(value))
@@ -46,8 +48,11 @@ export const describeProblem = ({ path, what, hint }: Problem): string => `${pat
 
 export const childPath = (path: string, key: string | number): string => (path === '' ? String(key) : `${path}.${key}`)
 
+/** The strict reader, for links and the form. Files use the subclass in `file/forgivingReader.ts`. */
 export class Reader {
   readonly problems: Problem[] = []
+  /** For labs that parse a text with its own syntax. */
+  readonly ignoresCase: boolean = false
 
   add(path: string, what: string, hint: string): void {
     this.problems.push({ path, what, hint })
@@ -58,6 +63,14 @@ export class Reader {
     const before = this.problems.length
     read()
     return this.problems.length === before
+  }
+
+  /**
+   * Looks at a field that decides how its object is read, and reports nothing. Use it instead of accessing the input,
+   * because a file may omit the field, or spell its key and its `words` in other ways.
+   */
+  peek(input: unknown, _path: string, key: string, _words?: readonly unknown[]): unknown {
+    return fieldIn(input, key)
   }
 
   /** Reads an object that may have only these keys. Undefined if the input is not an object. */
@@ -82,21 +95,28 @@ export class Reader {
     return { has, get: (key) => (has(key) ? plain[key] : undefined) }
   }
 
-  /** Reads up to `limit` entries of an object with arbitrary keys. */
-  pairs(input: unknown, path: string, limit: number): [string, unknown][] {
-    const plain = this.object(input, path)
+  /** Reads the entries of `{ [component]: { [setting]: value } }`, without checking them. */
+  settings(input: unknown, parent: string, component: Component): [string, unknown][] {
+    const fields = this.fields(input, parent, [component])
+    const path = childPath(parent, component)
+    const limit = settingKeys.length
+    const plain = fields?.has(component) && this.object(fields.get(component), path)
     if (!plain) return []
     const keys = Object.keys(plain)
     if (keys.length > limit) this.add(path, `This object has ${keys.length} entries.`, `Use at most ${limit}.`)
     return keys.slice(0, limit).map((key) => [key, plain[key]])
   }
 
-  private object(input: unknown, path: string): { readonly [key: string]: unknown } | undefined {
+  protected object(
+    input: unknown,
+    path: string,
+    hint = 'Save a scenario as a file to see the format.',
+  ): { readonly [key: string]: unknown } | undefined {
     if (isObject(input)) return input
     this.add(
       path,
       input === undefined ? 'This field is missing.' : `The value must be an object, not ${kindOf(input)}.`,
-      'Save a scenario as a file to see the format.',
+      hint,
     )
     return undefined
   }
@@ -186,6 +206,10 @@ export class Reader {
   }
 }
 
-function isObject(input: unknown): input is { readonly [key: string]: unknown } {
+/** An own field of an unvalidated value, if it has one. */
+export const fieldIn = (input: unknown, key: string): unknown =>
+  isObject(input) && Object.hasOwn(input, key) ? input[key] : undefined
+
+export function isObject(input: unknown): input is { readonly [key: string]: unknown } {
   return typeof input === 'object' && input !== null && !Array.isArray(input)
 }

@@ -8,7 +8,7 @@ import { type FaultIndexMap, readFaultOverrides, readFaults } from './faults.ts'
 import { fieldBounds } from './fields.ts'
 import { readKernel } from './kernel.ts'
 import { enumReader, optionalField, type Read } from './optional.ts'
-import { childPath, type Fields, Reader } from './reader.ts'
+import { childPath, type Fields, isObject, Reader } from './reader.ts'
 
 const worldFields = ['nodes', 'kernel', 'latency', 'service', 'jitter', 'selectOvershootMs', 'faults', 'workload']
 
@@ -36,8 +36,8 @@ export function readWorld(input: unknown, path: string, lab: string, reader: Rea
 
 /** Reports a workload whose kind the lab does not have. Input that is no object is left to the lab's parser. */
 function hasKindOf(form: LabForm, input: unknown, path: string, reader: Reader): boolean {
-  if (typeof input !== 'object' || input === null || Array.isArray(input)) return true
-  return reader.oneOf('kind' in input ? input.kind : undefined, childPath(path, 'kind'), form.workloads) !== undefined
+  if (!isObject(input)) return true
+  return reader.oneOf(reader.peek(input, path, 'kind'), childPath(path, 'kind'), form.workloads) !== undefined
 }
 
 /** Replaces a workload that cannot be parsed. */

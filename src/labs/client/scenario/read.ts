@@ -13,9 +13,9 @@ export function readWorkload(
   nodes: readonly Node[],
   reader: Reader,
 ): ClientWorkload | undefined {
-  const has = (field: string) => typeof input === 'object' && input !== null && Object.hasOwn(input, field)
-  const fields = reader.fields(input, path, ['kind', ...['node', 'newProducer'].filter(has)])
+  const fields = reader.fields(input, path, ['kind', 'node', 'newProducer'])
   if (!fields) return undefined
+  const { has } = fields
   const kind = reader.oneOf(fields.get('kind'), childPath(path, 'kind'), connectionWorkloads)
   const newPath = childPath(path, 'newProducer')
   const newProducer = has('newProducer') && reader.flag(fields.get('newProducer'), newPath, false)

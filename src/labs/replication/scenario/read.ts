@@ -50,10 +50,14 @@ export function readReplication(input: unknown, path: string, reader: Reader): R
 /** Returns the schedule in canonical form. An error gives the step and the column. */
 function readSteps(input: unknown, path: string, reader: Reader): string {
   const text = typeof input === 'string' ? input : reader.text(input, path, MAX_SCHEDULE_LENGTH, '')
-  const read = validateSchedule(text)
+  const read = validateSchedule(reader.ignoresCase ? inUsualCase(text) : text)
   if ('problem' in read) reader.add(path, read.problem, read.hint)
   return 'steps' in read ? formatSchedule(read.steps) : ''
 }
+
+/** Steps are in lower case and brokers in upper case: `C c` is `c C`. */
+const inUsualCase = (text: string): string =>
+  text.toLowerCase().replace(/[a-z][ \t]+[abc]\b/g, (found) => found[0] + found.slice(1).toUpperCase())
 
 const SCHEDULE_HINT = `Use steps such as: ${scheduleInWords(exampleSteps.join(';'))}.`
 

@@ -1,7 +1,6 @@
 // Parses producer, consumer and admin client workloads from untrusted input.
 
 import { type Bounds, type FieldName, fieldBounds } from '../../../../scenario/parse/fields.ts'
-import { stringFieldIn } from '../../../../scenario/parse/optional.ts'
 import { childPath, type Fields, type Reader } from '../../../../scenario/parse/reader.ts'
 import { limits } from '../../../../scenario/scenario.ts'
 import type { LabForm } from '../../../lab.ts'
@@ -62,7 +61,7 @@ function readApiCall(input: unknown, path: string, reader: Reader): ApiWorkload 
   const fields = reader.fields(input, path, ['kind', 'known', 'timeout'])
   if (!fields) return undefined
   return {
-    kind: fields.get('kind') === 'admin' ? 'admin' : 'consumer',
+    kind: reader.peek(input, path, 'kind', ['admin']) === 'admin' ? 'admin' : 'consumer',
     known: reader.flag(fields.get('known'), childPath(path, 'known'), false),
     ...optionalNumberReader(fields, path, reader)('timeout', fieldBounds.closeTimeout),
   }
@@ -96,4 +95,6 @@ function readCall(input: unknown, path: string, reader: Reader): ProduceCall | u
 }
 
 export const readRequestWorkload: LabForm['readWorkload'] = (input, path, _, reader) =>
-  stringFieldIn(input, 'kind') === 'produce' ? readProduce(input, path, reader) : readApiCall(input, path, reader)
+  reader.peek(input, path, 'kind', ['produce']) === 'produce'
+    ? readProduce(input, path, reader)
+    : readApiCall(input, path, reader)

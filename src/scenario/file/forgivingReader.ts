@@ -1,0 +1,142 @@
+// Reads data that a person wrote. It converts each value to what the strict reader expects, which then checks it. Every
+// lab reads through `Reader`, so every lab gets defaults, any letter case, typed numbers and warnings.
+
+import type { Problem } from '../../core/problem.ts'
+import { matchWord } from '../../core/text/spelling.ts'
+import { parseTypedNumber, unitOfSetting } from '../../core/text/typedNumber.ts'
+import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
+import type { Component } from '../../kafka/settings/types.ts'
+import { type Lab, loadedLabs } from '../../labs/lab.ts'
+import type { Bounds } from '../parse/fields.ts'
+import { childPath, type Fields, formatChoices, isObject, Reader } from '../parse/reader.ts'
+import { type Defaults, defaultsOf } from './defaults.ts'
+import { type KeysRead, warningsOf } from './unknownKeys.ts'
+
+type Entry = [key: string, value: unknown]
+
+const isScalar = (input: unknown): boolean => ['string', 'number', 'boolean'].includes(typeof input)
+
+/** The allowed value that the input spells, or else the input. */
+function asOneOf(input: unknown, values: readonly unknown[]): unknown {
+  if (!isScalar(input) || values.includes(input)) return input
+  const text = String(input).replace(/^(\d+)\.0$/, '$1')
+  const flag = text.replace(/^\s*(yes|on|1)\s*$/i, 'true').replace(/^\s*(no|off|0)\s*$/i, 'false')
+  return matchWord(text, values) ?? matchWord(flag, values) ?? input
+}
+
+export class ForgivingReader extends Reader {
+  override readonly ignoresCase = true
+  private readonly objects: KeysRead[] = []
+  private readonly lab: Lab
+  private readonly defaults: Defaults
+
+  /** `kind` is that of the file's workload, if it names one. */
+  constructor(lab: Lab, kind: string | undefined) {
+    super()
+    this.lab = lab
+    this.defaults = defaultsOf(lab, kind)
+  }
+
+  /** The keys that were ignored. */
+  warnings(): readonly Problem[] {
+    return warningsOf(this.objects)
+  }
+
+  override peek(input: unknown, path: string, key: string, words: readonly unknown[] = []): unknown {
+    const value = writtenField(input, key)
+    return asOneOf(value ?? this.defaults(path, key) ?? value, words)
+  }
+
+  /** A field that is null counts as omitted. `get` returns the default of an omitted field. */
+  override fields(input: unknown, path: string, keys: readonly string[]): Fields | undefined {
+    if (!isObject(input)) {
+      this.object(input, path, keys.length > 0 ? `Use an object with ${formatChoices(keys)}.` : 'Remove it.')
+      return undefined
+    }
+    const isKnobs = path.endsWith('.knobs')
+    const given = this.known(Object.entries(input), path, isKnobs ? Object.keys(this.lab.behavior.switches) : keys)
+    for (const key of [...given.keys()].filter((each) => !keys.includes(each)))
+      this.add(childPath(path, key), 'This release has no such switch.', 'Remove it, or choose a release that has it.')
+    return { has: (key) => given.has(key), get: (key) => given.get(key) ?? this.defaults(path, key) }
+  }
+
+  /** The entries that spell one of `keys`. The others become warnings. */
+  private known(entries: readonly Entry[], path: string, keys: readonly string[]): Map<string, unknown> {
+    const given = new Map<string, unknown>()
+    const unknown = new Set<string>()
+    for (const [written, value] of entries) {
+      const key = matchWord(written, keys)
+      if (key === undefined) unknown.add(written.trim())
+      else if (value === null || value === undefined) continue
+      else if (!given.has(key)) given.set(key, value)
+      else if (given.get(key) !== value) this.add(childPath(path, key), 'This field is given twice.', 'Keep 1 value.')
+    }
+    this.objects.push({ path, known: keys, unknown: [...unknown] })
+    return given
+  }
+
+  /** A workload has only one component, so its settings may also be written without it. */
+  override settings(input: unknown, path: string, component: Component): Entry[] {
+    const entries = Object.entries(this.object(input, path, SETTINGS_HINT) ?? {})
+    const isGroup = ([key, value]: Entry) => isObject(value) || matchWord(key, [component]) !== undefined
+    const where = childPath(path, component)
+    const group = this.known(entries.filter(isGroup), path, [component]).get(component) ?? {}
+    const grouped = Object.entries(this.object(group, where, SETTINGS_HINT) ?? {})
+    const given = this.known([...grouped, ...entries.filter((each) => !isGroup(each))], where, settingKeys)
+    const components = new Set(
+      loadedLabs().flatMap(({ form }) => form.workloads.map((kind) => form.componentOf({ kind }))),
+    )
+    return [...given].flatMap(([key, value]): Entry[] => {
+      if (typeof value !== 'string') return [[key, value]]
+      // A parked setting can belong to another component.
+      const row = [component, ...components].map((each) => settingInAnyRelease(key, each)).find(Boolean)
+      if (row === undefined) return [[key, value]]
+      if (row.words) return [[key, asOneOf(value, row.words)]]
+      const number = this.take(parseTypedNumber(value, { name: key, unit: unitOfSetting(key) }, childPath(where, key)))
+      return number === undefined ? [] : [[key, number]]
+    })
+  }
+
+  /** A number of nodes stands for that many default nodes. */
+  override list(input: unknown, path: string, least: number, most: number, of: string): readonly unknown[] {
+    if (path !== 'world.nodes' || !isScalar(input)) return super.list(input, path, least, most, of)
+    const bounds = { name: `The number of ${of}`, min: least, max: most, unit: '' } as const
+    return Array.from({ length: this.integer(input, path, bounds, least) }, (_, i) => this.lab.form.freshNode(i + 1))
+  }
+
+  override integer(input: unknown, path: string, bounds: Bounds, fallback: number): number {
+    if (typeof input !== 'string') return super.integer(input, path, bounds, fallback)
+    const number = this.take(parseTypedNumber(input, bounds, path))
+    return number === undefined ? fallback : super.integer(number, path, bounds, fallback)
+  }
+
+  /** Only the times of the view can have a fraction. */
+  override number(input: unknown, path: string, min: number, max: number): number | undefined {
+    if (typeof input !== 'string') return super.number(input, path, min, max)
+    const isDecimal = /^\d+(\.\d*[1-9])?(e-\d+)?$/.test(input)
+    const time = isDecimal ? Number(input) : this.take(parseTypedNumber(input, { name: 'The time', unit: 'ms' }, path))
+    return time === undefined ? undefined : super.number(time, path, min, max)
+  }
+
+  override flag(input: unknown, path: string, fallback: boolean): boolean {
+    return super.flag(asOneOf(input ?? fallback, [true, false]), path, fallback)
+  }
+
+  override oneOf<T extends string | number | boolean>(
+    input: unknown,
+    path: string,
+    values: readonly T[],
+  ): T | undefined {
+    return super.oneOf(asOneOf(input, values), path, values)
+  }
+
+  override text(input: unknown, path: string, longest: number, fallback: string): string {
+    return super.text(typeof input === 'number' ? String(input) : input, path, longest, fallback)
+  }
+}
+
+const SETTINGS_HINT = 'Use an object of Kafka settings and their values.'
+
+/** A field of unchecked data, in any spelling of its key. */
+export const writtenField = (input: unknown, key: string): unknown =>
+  isObject(input) ? Object.entries(input).find(([written]) => matchWord(written, [key]))?.[1] : undefined

@@ -1,0 +1,40 @@
+// Warns about the keys of a file that are ignored, so that a typo does not pass silently.
+
+import type { Problem } from '../../core/problem.ts'
+import { formatCount } from '../../core/text/grammar.ts'
+import { matchWord, similarWord } from '../../core/text/spelling.ts'
+import { settingKeys } from '../../kafka/settings/form.ts'
+import { childPath, excerpt, formatChoices, sanitizeText } from '../parse/reader.ts'
+
+const MAX_WARNINGS = 100
+
+/** An object of the file, with the keys that it may have and the others that it has. */
+export type KeysRead = { readonly path: string; readonly known: readonly string[]; readonly unknown: readonly string[] }
+
+/** One warning for each unknown key. Values are never quoted, because a pasted setting can be a secret. */
+export function warningsOf(objects: readonly KeysRead[]): readonly Problem[] {
+  const all = objects.flatMap((object) => object.unknown.map((key) => ({ object, key })))
+  const warnings = all.slice(0, MAX_WARNINGS).map(({ object, key }) => ({
+    path: childPath(object.path, sanitizeText(excerpt(key, 80))),
+    what: `This ${object.known === settingKeys ? 'setting is not simulated' : 'field is not known'} and is ignored.`,
+    hint: hintFor(key, object, objects),
+  }))
+  if (all.length === warnings.length) return warnings
+  const what = `The file has ${formatCount(all.length - warnings.length, 'more unknown field')}.`
+  return [...warnings, { path: '', what, hint: 'Remove all unknown fields.' }]
+}
+
+function hintFor(key: string, { path, known }: KeysRead, objects: readonly KeysRead[]): string {
+  const similar = similarWord(key, known)
+  if (similar) return `Did you mean "${similar}"?`
+  if (known === settingKeys) return 'Check its spelling, or remove it.'
+  if (matchWord(key, settingKeys)) return 'Move it into the "config" of a variant.'
+  const home = objects.find((other) => areAdjacent(path, other.path) && matchWord(key, other.known))
+  if (home) return `Did you mean "${matchWord(key, home.known)}" ${home.path ? `in ${home.path}` : 'at the top level'}?`
+  return known.length > 0 ? `Use ${formatChoices(known)}.` : 'Remove it.'
+}
+
+/** The object that has this one as a field or in a list. */
+const parentOf = (path: string): string => path.replace(/\.?\w+(\.\d+)?$/, '')
+
+const areAdjacent = (a: string, b: string): boolean => parentOf(a) === b || parentOf(b) === a
