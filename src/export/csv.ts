@@ -2,7 +2,8 @@
 
 import type { Trace } from '../core/trace/trace.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { eventReportsOf, type ReportOptions, type RunReport, reportOf } from './report.ts'
+import { eventReportsOf, reportOf } from './report.ts'
+import type { ReportOptions, RunReport } from './types.ts'
 
 type Cell = string | number
 

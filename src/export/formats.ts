@@ -5,7 +5,7 @@ import { transcriptLines } from '../results/transcript.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { toCsv } from './csv.ts'
 import { toJson } from './json.ts'
-import type { ReportOptions } from './report.ts'
+import type { ReportOptions } from './types.ts'
 
 /** Returns the text in parts, because the events of a long run do not fit in one string. */
 export type Format = (scenario: Scenario, traces: readonly Trace[], options: ReportOptions) => Iterable<string>

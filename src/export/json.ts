@@ -2,7 +2,8 @@
 
 import type { Trace } from '../core/trace/trace.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { eventReportsOf, type ReportOptions, reportOf } from './report.ts'
+import { eventReportsOf, reportOf } from './report.ts'
+import type { ReportOptions } from './types.ts'
 
 /** Matches between the brackets of the empty event list of a variant. */
 const INSIDE_EVENT_LIST = /(?<=\n {6}"events": \[)(?=\]\n {4}\})/

@@ -1,0 +1,51 @@
+// The report of a run. The library ships these types, so this file has no imports, and later releases only add fields.
+
+export type RunReport<Scenario = unknown> = {
+  /** The version of Timeout Lab that ran the scenario. */
+  readonly version: string
+  readonly scenario: Scenario
+  /** The answer in one sentence. */
+  readonly headline: string
+  /** The setting, kernel or behavior that decides. */
+  readonly reason: string
+  /** The unit of `at` and `until` in the variants. */
+  readonly timeUnit: 'ms' | 'step'
+  readonly variants: readonly VariantReport[]
+}
+
+export type VariantReport = {
+  readonly name: string
+  readonly kafka: string
+  readonly result: ResultReport
+  /** The last instant that the run covers. */
+  readonly until: number
+  /** `until` if the run is complete. Otherwise it reached an event limit, or the simulated client threw an exception. */
+  readonly ended: 'until' | 'rows' | 'events an instant' | 'thrown'
+  /** An unsigned 32-bit hash of all events. Equal runs have equal digests. */
+  readonly digest: number
+  /** Present on request. Routine polls, waits and random draws are left out. */
+  readonly events?: readonly EventReport[]
+}
+
+export type ResultReport = {
+  /** The lab's main figure. Absent if the measured event did not occur. */
+  readonly value?: number
+  readonly unit: 'ms' | 'count'
+  /** The main figure as text: `131,107 ms`, `100 ms margin`. May be empty. */
+  readonly figure: string
+  /** What happened, in a few words: `send() failed after 60 s`. May be empty. */
+  readonly outcome: string
+  /** What happened, in sentences. */
+  readonly details: string
+}
+
+export type EventReport = {
+  /** The position among all events of the run, from 0. */
+  readonly index: number
+  readonly at: number
+  readonly component: string
+  readonly kind: string
+  readonly text: string
+}
+
+export type ReportOptions = { readonly events?: boolean }
