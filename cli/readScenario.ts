@@ -2,9 +2,11 @@
 
 import { createReadStream, existsSync } from 'node:fs'
 import { formatList } from '../src/core/text/grammar.ts'
-import { fromFile } from '../src/scenario/file.ts'
+import { similarWord } from '../src/core/text/spelling.ts'
+import { fromFile, textOfFile } from '../src/scenario/file.ts'
 import { allPresets } from '../src/scenario/findPreset.ts'
 import { decode } from '../src/scenario/link/link.ts'
+import { hasLink } from '../src/scenario/link/pasted.ts'
 import { describeProblem } from '../src/scenario/parse/reader.ts'
 import type { Preset } from '../src/scenario/preset.ts'
 import type { Scenario } from '../src/scenario/scenario.ts'
@@ -25,8 +27,6 @@ function presetNamed(text: string): Preset | undefined {
   const name = text.trim().toLowerCase()
   return allPresets().find(({ id }) => id === name) ?? allPresets().find(({ link }) => link === name)
 }
-
-const hasLink = (text: string): boolean => /(?:^|%23|[^\w/\\.-])c\d+\.(?!json)/.test(text)
 
 /** Whether the text is a preset's name, a link or the path of a file. */
 export const namesScenario = (text: string): boolean =>
@@ -52,7 +52,7 @@ export async function readScenario(argument: string, terminal: Terminal): Promis
     return parseText(await readText(createReadStream(argument), source), source, terminal)
   }
   if (argument.includes('{')) return parseText(argument, 'The text', terminal)
-  if (hasLink(argument) || /#|:\/\//.test(argument)) return parseLink(argument)
+  if (hasLink(argument) || /#|:\/\/|^c\d+\.(?!json)/.test(argument)) return parseLink(argument)
   if (/[./\\]/.test(argument)) throw new InputError(`The file '${argument}' cannot be read. It does not exist.`)
   throw unknownPreset(argument)
 }
@@ -73,7 +73,7 @@ async function readText(stream: AsyncIterable<Uint8Array>, source: string): Prom
     const code = systemCodeOf(error)
     throw new InputError(`${source} cannot be read. ${readErrors[code] ?? `The error is ${code}.`}`)
   }
-  const text = new TextDecoder().decode(Buffer.concat(chunks))
+  const text = textOfFile(Buffer.concat(chunks))
   if (text.trim() === '')
     throw new InputError(`${source} is empty. It must contain a scenario, a link or a preset's name.`)
   return text
@@ -87,8 +87,10 @@ export function isList(text: string): boolean {
     .map((line) => line.trim())
   if (lines.length === 1 || !(text.includes('{') || hasLink(text))) return true
   const isObject = (line: string): boolean => /^\{.*\}$/.test(line) && line.split('{').length === line.split('}').length
-  if (!isObject(lines.find((line) => line.includes('{')) ?? '{}')) return false
-  return lines.filter((line) => !line.startsWith('//') && (isObject(line) || namesScenario(line))).length > 1
+  const isEntry = (line: string): boolean => isObject(line) || (!line.startsWith('//') && namesScenario(line))
+  // The lines of one file can be objects too, but a later line closes the brace before them.
+  const isOneFile = lines.some((line) => line.split('}').length > line.split('{').length)
+  return lines.filter(isEntry).length > 1 && (isObject(lines[0]) || !isOneFile)
 }
 
 function parseText(text: string, source: string, terminal: Terminal): Scenario {
@@ -96,7 +98,7 @@ function parseText(text: string, source: string, terminal: Terminal): Scenario {
   if (preset) return preset.scenario
   if (!text.includes('{') && hasLink(text)) return parseLink(text)
   const read = fromFile(text)
-  void terminal
+  for (const warning of read.warnings ?? []) terminal.warn(describeProblem(warning))
   if ('scenario' in read) return read.scenario
   throw new InputError([`${source} is not a valid scenario.`, ...read.problems.map(describeProblem)].join('\n  '))
 }
@@ -110,12 +112,8 @@ function parseLink(link: string): Scenario {
 const quote = (text: string): string => `'${text.length > 80 ? `${text.slice(0, 80)}...` : text}'`
 
 function unknownPreset(name: string): InputError {
-  const words = name.toLowerCase().split(/[^a-z\d]+/)
-  const score = ({ id }: Preset): number => id.split('-').filter((word) => words.includes(word)).length
-  const best = Math.max(words.length / 2, ...allPresets().map(score))
-  const similar = allPresets()
-    .filter((preset) => score(preset) === best)
-    .map(({ id }) => id)
-  const hint = similar.length > 0 ? ` Did you mean ${formatList(similar.slice(0, 3), 'or')}?` : ''
+  const ids = allPresets().map(({ id }) => id)
+  const similar = similarWord(name, ids) ?? ids.find((id) => id.includes(name))
+  const hint = similar ? ` Did you mean ${similar}?` : ''
   return new InputError(`There is no preset ${quote(name)}.${hint} 'timeout-lab presets' lists the presets.`)
 }

@@ -1,10 +1,17 @@
 // The options that change a scenario before a command uses it.
 
-import { describeProblem } from '../src/scenario/parse/reader.ts'
+import { labOf } from '../src/labs/lab.ts'
+import { configRejectionsOf } from '../src/scenario/configRejections.ts'
+import { setSeed, setUntil, setVariantWorld } from '../src/scenario/edit/edit.ts'
+import { renameOutdatedVariants } from '../src/scenario/edit/variantNames.ts'
+import { parseField } from '../src/scenario/parse/fields.ts'
+import type { parse } from '../src/scenario/parse/parse.ts'
+import { describeProblem, Reader } from '../src/scenario/parse/reader.ts'
 import type { Scenario } from '../src/scenario/scenario.ts'
 import type { OptionValues } from './arguments.ts'
 import { InputError, type Terminal } from './command.ts'
-import { withVersions } from './versionOptions.ts'
+import { withSetting } from './setOption.ts'
+import { withKernel, withReleases } from './versionOptions.ts'
 
 export const scenarioOptions = {
   kafka: { value: 'VERSION', multiple: true, help: 'replaces the variants. Repeat it to compare versions.' },
@@ -14,13 +21,53 @@ export const scenarioOptions = {
   set: {
     value: 'KEY=VALUE',
     multiple: true,
-    help: 'a setting for all variants, such as request.timeout.ms=5s. Repeatable.',
+    help: 'a setting of all variants, such as request.timeout.ms=5s (repeatable)',
   },
 } as const
 
-/** Applies the options. Throws an InputError that lists all problems. */
-export function applyOptions(original: Scenario, values: OptionValues<typeof scenarioOptions>, _: Terminal): Scenario {
-  const changed = withVersions(original, values.kafka ?? [], values.kernel)
-  if ('problems' in changed) throw new InputError(changed.problems.map(describeProblem).join('\n'))
-  return changed.scenario
+type Values = OptionValues<typeof scenarioOptions>
+
+/** The scenario with the options applied. Throws an InputError that lists all problems. */
+export function applyOptions(scenario: Scenario, values: Values, terminal: Terminal): Scenario {
+  const changed = withOptions(scenario, values, terminal.warn)
+  if ('scenario' in changed) return changed.scenario
+  throw new InputError([...new Set(changed.problems.map(describeProblem))].join('\n'))
+}
+
+/** Returns the changed scenario or all problems. `warn` gets a message for each setting that has no effect. */
+export function withOptions(
+  original: Scenario,
+  { kafka, kernel, seed, until, set }: Values,
+  warn: Terminal['warn'] = () => undefined,
+): ReturnType<typeof parse> {
+  const reader = new Reader()
+  const compared = kafka ? withReleases(original, kafka, reader) : original
+  let scenario = compared
+  if (kernel !== undefined) scenario = withKernel(scenario, kernel, reader)
+  if (seed !== undefined) scenario = withSeed(scenario, seed, reader)
+  if (until !== undefined) scenario = withUntil(scenario, until, reader)
+  for (const assignment of set ?? []) scenario = withSetting(scenario, assignment, reader, warn)
+  // Settings depend on each other, so only the end result is validated.
+  if (kafka || set)
+    for (const { what, hint } of configRejectionsOf(scenario)) reader.add(set ? '--set' : '--kafka', what, hint)
+  if (reader.problems.length > 0) return { problems: reader.problems }
+  return { scenario: scenario === compared ? scenario : renameOutdatedVariants(compared, scenario) }
+}
+
+function withSeed(scenario: Scenario, text: string, reader: Reader): Scenario {
+  const seed = reader.take(parseField('seed', text, '--seed')) ?? scenario.seed
+  return scenario.variants.reduce(
+    (after, _, index) => setVariantWorld(after, index, { seed: undefined }),
+    setSeed(scenario, seed),
+  )
+}
+
+function withUntil(scenario: Scenario, text: string, reader: Reader): Scenario {
+  if (labOf(scenario).form.untilOf)
+    reader.add(
+      '--until',
+      `In the ${scenario.lab} lab, the workload determines the end of the run.`,
+      'Remove this option.',
+    )
+  return setUntil(scenario, reader.take(parseField('until', text, '--until')) ?? scenario.until)
 }

@@ -46,7 +46,7 @@ async function respond(
 ): Promise<void> {
   if (method !== 'GET' && method !== 'HEAD') return void response.writeHead(405, { Allow: 'GET, HEAD' }).end()
   // Some programs write the # of a link as %23.
-  if (/^\/(?:index\.html)?%23[!-~]*$/.test(url))
+  if (/^\/(?:index\.html)?(?:\?[\w=&]*)?%23[!-~]*$/.test(url))
     return void response.writeHead(302, { Location: url.replace('%23', '#') }).end()
   const path = url.split('?')[0].replace(/\/$/, '/index.html')
   const body = FILE_PATH.test(path) ? await readFile(join(folder, path)).catch(() => undefined) : undefined

@@ -1,14 +1,9 @@
 // npm start: rebuilds the page if its sources changed, serves it locally, and opens it.
 
-import { build } from 'vite'
+import { buildPage } from './build.mjs'
 import { run } from './run.mjs'
-import { builtAt, lastChange, root } from './sources.mjs'
 
-if (builtAt('dist/index.html') <= lastChange('src', 'public', 'index.html', 'vite.config.ts', 'package-lock.json')) {
-  console.log('Building ...')
-  await build({ root, logLevel: 'warn' })
-}
-
+await buildPage()
 // npm changes to the repository root, but file arguments are relative to the user's working directory.
 if (process.env.npm_lifecycle_event === 'start' && process.env.INIT_CWD) process.chdir(process.env.INIT_CWD)
 await run('cli/main.ts', '.cli', ['open', ...process.argv.slice(2)])

@@ -12,6 +12,7 @@ import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
 /** The number of queue entries to handle between progress reports. */
 const ENTRIES_PER_SLICE = 20_000
 const CHARACTERS_PER_WRITE = 65_536
+const LONG_OUTPUT = 5_000_000
 
 const options = {
   events: { help: 'includes the events. CSV then has a row per event instead of per variant.' },
@@ -50,12 +51,16 @@ async function simulate(scenario: Scenario, terminal: Terminal): Promise<Trace[]
 /** Writes at the reader's pace, and stops when the reader closes the pipe. */
 async function writeParts(parts: Iterable<string>, terminal: Terminal): Promise<void> {
   let pending = ''
+  let written = 0
   for (const part of parts) {
     pending += part
     if (pending.length < CHARACTERS_PER_WRITE) continue
     terminal.write(pending)
+    written += pending.length
     pending = ''
     if (!(await terminal.flush())) return
+    // A reader such as less can pause a short output, and would show the message.
+    if (written > LONG_OUTPUT) terminal.progress(`${Math.floor(written / 1_000_000)} MB written`)
   }
   terminal.write(pending)
 }

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
-import { withVersions } from '../../cli/versionOptions.ts'
+import { withOptions } from '../../cli/scenarioOptions.ts'
 import { releaseById } from '../../src/kafka/releases.ts'
 import { missingClientProblem } from '../../src/kafka/settings/settings.ts'
 import { exactVersions, minorOf } from '../../src/kafka/versions.ts'
@@ -65,7 +65,7 @@ describe('Kafka versions', () => {
       const { releases } = labOf(preset).form
       const short = { ...preset, until: Math.min(preset.until, 2000), variants: [] }
       for (const kafka of new Set([...exactVersions, ...exactVersions.map(minorOf)])) {
-        const changed = withVersions(short, [kafka])
+        const changed = withOptions(short, { kafka: [kafka] })
         const isRefused =
           !releaseById(kafka, releases) || !!missingClientProblem(kafka, componentOf(preset.world.workload))
         expect('problems' in changed, kafka).toBe(isRefused)
@@ -96,7 +96,7 @@ describe('Linux versions', () => {
 })
 
 test('versions survive a link, and a file that has them as numbers', () => {
-  const changed = withVersions(labOf({ lab: 'client' }).form.newScenario(), ['0.10', '3.5.1'], '3.10')
+  const changed = withOptions(labOf({ lab: 'client' }).form.newScenario(), { kafka: ['0.10', '3.5.1'], kernel: '3.10' })
   if ('problems' in changed) throw new Error(changed.problems[0].what)
   expect(fromFile(toFile(changed.scenario).replace(/"(\d\.10)"/g, '$1'))).toEqual(changed)
   expect(decode(encode(changed.scenario))).toMatchObject(changed)

@@ -1,5 +1,6 @@
 // Parses the command-line options of `check`.
 
+import { parseTypedNumber } from '../../../../core/text/typedNumber.ts'
 import { listedRelease, partitionReleases } from '../../../../kafka/releases.ts'
 import { kafkaVersionIn } from '../../../../kafka/versions.ts'
 import { type ReplicationBehaviorId, replicationBehaviors } from '../../behavior/behavior.ts'
@@ -64,12 +65,12 @@ class Options {
   }
 
   is(option: string, value: string): boolean {
-    return this.given.get(option) === value
+    return this.given.get(option)?.toLowerCase() === value
   }
 
   oneOf<Word extends string>(option: string, words: readonly Word[]): Word | undefined {
     const value = this.given.get(option)
-    const found = words.find((word) => word === value)
+    const found = words.find((word) => word.toLowerCase() === value?.toLowerCase())
     if (value !== undefined && found === undefined) {
       this.errors.push(`--${option} must be one of ${words.join(', ')}, not '${value}'.`)
     }
@@ -79,8 +80,10 @@ class Options {
   integer(option: string): number | undefined {
     const value = this.given.get(option)
     if (value === undefined) return undefined
-    if (/^-?\d{1,9}$/.test(value)) return Number(value)
-    this.errors.push(`--${option} must be an integer, not '${value}'.`)
+    const parsed = parseTypedNumber(value, { name: `--${option}`, unit: '' })
+    if ('value' in parsed && Number.isSafeInteger(parsed.value)) return parsed.value
+    const reason = 'problem' in parsed && /\d/.test(value) ? `${parsed.problem.what} ${parsed.problem.hint}` : ''
+    this.errors.push(reason || `--${option} must be an integer, not '${value}'.`)
     return undefined
   }
 

@@ -1,0 +1,59 @@
+// Applies the option --set to a scenario.
+
+import { formatList } from '../src/core/text/grammar.ts'
+import { matchWord, similarWord } from '../src/core/text/spelling.ts'
+import { parseTypedNumber, unitOfSetting } from '../src/core/text/typedNumber.ts'
+import { settingInAnyRelease, settingKeys } from '../src/kafka/settings/form.ts'
+import { type SettingRow, settingOf } from '../src/kafka/settings/settings.ts'
+import type { Value } from '../src/kafka/settings/types.ts'
+import { componentOf, labOf } from '../src/labs/lab.ts'
+import { setSetting } from '../src/scenario/edit/edit.ts'
+import { notInRelease, type Parsed, settingProblem } from '../src/scenario/parse/fields.ts'
+import type { Reader } from '../src/scenario/parse/reader.ts'
+import type { Scenario } from '../src/scenario/scenario.ts'
+import type { Terminal } from './command.ts'
+
+const OPTION = '--set'
+
+/** Applies `key=value` to each variant whose release has the setting. It is a problem if none has it. */
+export function withSetting(scenario: Scenario, assignment: string, reader: Reader, warn: Terminal['warn']): Scenario {
+  const parsed = reader.take(parseAssignment(assignment, scenario))
+  if (!parsed) return scenario
+  const [key, text] = parsed
+  const component = componentOf(scenario.world.workload)
+  const rows = scenario.variants.map(({ kafka }) => settingOf(kafka, key, component))
+  for (const kafka of new Set(scenario.variants.flatMap(({ kafka }, index) => (rows[index] ? [] : kafka)))) {
+    const problem = notInRelease(kafka, key, OPTION, component)
+    if (rows.some(Boolean)) warn(`${OPTION}: ${problem.what} It applies only to the other variants.`)
+    else reader.problems.push(problem)
+  }
+  if (!labOf(scenario).form.settings.includes(key)) warn(`${OPTION}: The ${scenario.lab} lab does not simulate ${key}.`)
+  return rows.reduce((after, row, index) => {
+    const value = row && reader.take(parseValue(row, text))
+    return value === undefined ? after : setSetting(after, index, key, value)
+  }, scenario)
+}
+
+function parseAssignment(assignment: string, scenario: Scenario): Parsed<readonly [key: string, text: string]> {
+  const refuse = (what: string, hint: string) => ({ problem: { path: OPTION, what, hint } })
+  const [written, ...rest] = assignment.split('=').map((part) => part.trim())
+  if (rest.length === 0) return refuse(`'${written}' has no value.`, 'Use KEY=VALUE, such as request.timeout.ms=5s.')
+  const component = componentOf(scenario.world.workload)
+  const known = settingKeys.filter((key) => settingInAnyRelease(key, component))
+  const key = matchWord(written, known)
+  if (key !== undefined) return { value: [key, rest.join('=')] }
+  const similar = similarWord(written, known)
+  const simulated = labOf(scenario).form.settings.filter((each) => known.includes(each))
+  const hint = similar ? `Did you mean ${similar}?` : `Use ${formatList(simulated, 'or')}.`
+  return refuse(`'${written}' is not a supported ${component} setting.`, hint)
+}
+
+/** Unlike `parseSetting`, this ignores the other settings, which a later option may still change. */
+function parseValue(row: SettingRow, text: string): Parsed<Value> {
+  const path = `${OPTION} ${row.key}`
+  const parsed = row.words
+    ? { value: row.words.find((word) => word.toLowerCase() === text.toLowerCase()) ?? text }
+    : parseTypedNumber(text, { name: 'The value', unit: unitOfSetting(row.key) }, path)
+  const problem = 'value' in parsed && settingProblem(row, parsed.value, path)
+  return problem ? { problem } : parsed
+}

@@ -1,0 +1,181 @@
+// The commands of `timeout-lab`: their output, messages and exit codes.
+
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Readable } from 'node:stream'
+import { csvParse } from 'd3'
+import { afterAll, describe, expect, test, vi } from 'vitest'
+import { runCommandLine } from '../../cli/commands.ts'
+import { oncePerSecond } from '../../cli/terminal.ts'
+import { version } from '../../package.json'
+import { reportOf } from '../../src/export/report.ts'
+import { labs } from '../../src/labs/index.ts'
+import { labOf } from '../../src/labs/lab.ts'
+import { loadEngine } from '../../src/labs/loadEngine.ts'
+import { runScenario } from '../../src/runs/runScenario.ts'
+import { allPresets, presetOf } from '../../src/scenario/findPreset.ts'
+import { corpus } from '../support/corpus.ts'
+import { expectSameScenario } from '../support/oldScenario.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'commands-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+const twoDead = presetOf('two-dead-of-three')!.scenario
+
+async function command(line: string | string[], input = '') {
+  const [out, messages]: string[][] = [[], []]
+  const code = await runCommandLine(typeof line === 'string' ? line.split(' ') : line, {
+    write: (text) => out.push(text),
+    flush: async () => true,
+    warn: (message) => messages.push(message),
+    progress: () => undefined,
+    isInteractive: () => false,
+    stdin: () => Readable.from([Buffer.from(input)]),
+  })
+  return { code, stdout: out.join(''), stderr: messages.join('\n') }
+}
+
+async function output(line: string | string[], input?: string): Promise<string> {
+  const { stdout, ...rest } = await command(line, input)
+  expect(rest).toEqual({ code: 0, stderr: '' })
+  return stdout
+}
+
+const objectsIn = (text: string) =>
+  text
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line))
+
+test.each(['open', 'run', 'scenario', 'link', 'presets', 'check', 'replay'])(
+  '%s has help and a version',
+  async (name) => {
+    expect(await output('--help')).toContain(`\n  ${name} `)
+    expect(await output(`${name} --help`)).toContain(`Usage: timeout-lab ${name} `)
+    expect(await output(`${name} --version`)).toBe(`${version}\n`)
+  },
+)
+
+test.each([
+  ['rnu', 'Use open, run,'],
+  ['two-dead', 'Put run or open before'],
+  ['--port x', '--port must be a whole number'],
+  ['run', 'Specify 1 preset'],
+  ['run two-dead-of-tree', 'Did you mean two-dead-of-three?'],
+  ['run missing.json', 'It does not exist.'],
+  ['run .', 'It is a folder.'],
+  ['run -', 'Standard input is empty.'],
+  ['run c1.e.two-dead.1&seed=3', 'The end of this link is missing.'],
+  ['run two-dead --event', "There is no option '--event'. Use --events,"],
+  ['run two-dead --events=no', '--events takes no value.'],
+  ['run two-dead --seed --events', '--seed needs a value'],
+  ['run two-dead --format xml', "not 'xml'"],
+  ['run two-dead --until 2 min', 'Put quotes around'],
+  ['run two-dead --until 25h --seed -1', /--seed: .*\n--until: /],
+  ['run k1555-1 --until 5s', 'Remove this option.'],
+  ['run two-dead --set acks', 'Use KEY=VALUE'],
+  ['run two-dead --set request.timout.ms=1', 'Did you mean request.timeout.ms?'],
+  ['run two-dead --set request.timeout.ms=-1', '--set request.timeout.ms: '],
+  ['run two-dead --kafka 2.6 --set socket.connection.setup.timeout.ms=1s', 'is not in Kafka 2.6'],
+  ['run mute --kafka 3.9 --set delivery.timeout.ms=5s', 'lower linger.ms or request.timeout.ms'],
+])('%s is refused', async (line, message) => {
+  const { stderr, ...rest } = await command(line)
+  expect(rest).toEqual({ code: 2, stdout: '' })
+  expect(stderr).toMatch(message)
+})
+
+describe('run', () => {
+  test('prints events only on request', async () => {
+    const result = await output('run two-dead')
+    expect(result).toContain('Kafka 2.6: 131,107 ms')
+    expect(result).not.toContain('The run starts.')
+    expect(await output('run two-dead --events')).toContain('The run starts.')
+  })
+
+  test.each(labs)('JSON and CSV of the $name lab agree with its report', async ({ name }) => {
+    const [{ id, scenario }] = labOf({ lab: name }).presets
+    const report = reportOf(scenario, runScenario(scenario, await loadEngine(name)), { events: true })
+    expect(JSON.parse(await output(`run ${id} --events --format json`))).toEqual(report)
+    const rows = csvParse(await output(`run ${id} --events --format csv`))
+    expect(rows.map((row) => [Number(row.time_ms ?? row.step), row.text])).toEqual(
+      report.variants.flatMap(({ events }) => events!.map(({ at, text }) => [at, text])),
+    )
+  })
+
+  test.each(['=1+1,"x"', '+1', '-1', '@A1'])('the name %s is not a formula in CSV', async (name) => {
+    const csv = await output('run - --format csv', JSON.stringify({ ...twoDead, variants: [{ name, kafka: '2.6' }] }))
+    expect(csv.split('\r\n')).toHaveLength(3)
+    expect(csvParse(csv)[0]).toMatchObject({ variant: `'${name}`, result_ms: '131107' })
+  })
+
+  test.skipIf(process.platform === 'win32').each(['two-dead-of-three', 'enough'])(
+    '%s ends quietly on a closed pipe',
+    (id) => {
+      const line = `set -o pipefail; "$0" scripts/cli.mjs run ${id} --events | head -1`
+      const { status, stdout, stderr } = spawnSync('bash', ['-c', line, process.execPath], { encoding: 'utf8' })
+      expect({ status, stdout, stderr }).toEqual({ status: 0, stdout: expect.stringMatching(/^.+\n$/), stderr: '' })
+    },
+    120_000,
+  )
+})
+
+describe('scenario', () => {
+  test('reads all old links and files from stdin', async () => {
+    const lines = corpus.flatMap(({ link, scenario }) => [link, JSON.stringify(scenario)])
+    const read = objectsIn(await output('scenario', lines.join('\r\n')))
+    expect(read).toHaveLength(2 * corpus.length)
+    for (const [n, scenario] of read.entries()) expectSameScenario({ scenario }, corpus[n >> 1].scenario, lines[n])
+  })
+
+  test.each(['nothing', '{"lab": "cli', 'c1.z.abc'])('reports the line %s and continues', async (bad) => {
+    const { code, stdout, stderr } = await command('scenario -', `two-dead\n\n${bad}\nc1.two-dead.1\n`)
+    expect([code, objectsIn(stdout), stderr.slice(0, 7)]).toEqual([2, [twoDead, twoDead], 'Line 3:'])
+  })
+
+  test('reads its own output from stdin, and from a UTF-16 file with any name', async () => {
+    const text = await output('scenario two-dead')
+    const file = join(folder, 'case #1.txt')
+    writeFileSync(file, `\ufeff${text}`, 'utf16le')
+    expect(await output(['scenario', file])).toBe(text)
+    expect(await output('scenario', `// #c1.two-dead.1\n// #c1.enough.1\n${text}`)).toBe(text)
+  })
+
+  test('options take typed values, are validated together, and survive a wrapped link', async () => {
+    const settings = '--set delivery.timeout.ms=5s --set request.timeout.ms=2,000'
+    const link = await output(`link mute --kafka 3.9 --kernel 5.15 --seed 7 --until 2min ${settings}`)
+    expect(JSON.parse(await output('scenario', `${link.slice(0, 60)}\n${link.slice(60)}`))).toMatchObject({
+      seed: 7,
+      until: 120_000,
+      world: { kernel: { release: '5.15' } },
+      variants: [{ kafka: '3.9', config: { producer: { 'delivery.timeout.ms': 5000, 'request.timeout.ms': 2000 } } }],
+    })
+  })
+
+  test('says which release lacks a setting', async () => {
+    const { code, stderr } = await command('scenario two-dead --set socket.connection.setup.timeout.ms=2s')
+    expect([code, stderr]).toEqual([0, expect.stringContaining('is not in Kafka 2.6')])
+  })
+})
+
+test('presets starts each line with a name', async () => {
+  expect((await output('presets')).match(/^\S+/gm)).toEqual(allPresets().map(({ id }) => id))
+})
+
+test('check takes typed numbers, and exits with 1 for a violation', async () => {
+  const { code, stdout } = await command('check --variant 0.8.1 --states 100,000')
+  expect([code, stdout]).toEqual([1, expect.stringContaining('100,000 states')])
+})
+
+test('progress starts after 1 s and is printed once per second', () => {
+  const printed: string[] = []
+  const progress = oncePerSecond((message) => printed.push(message))
+  const clock = vi.spyOn(performance, 'now')
+  for (const now of [0, 999, 1000, 1999, 2000]) {
+    clock.mockReturnValue(now)
+    progress(String(now))
+  }
+  clock.mockRestore()
+  expect(printed).toEqual(['1000', '2000'])
+})
