@@ -86,11 +86,18 @@ export function isList(text: string): boolean {
     .split('\n')
     .map((line) => line.trim())
   if (lines.length === 1 || !(text.includes('{') || hasLink(text))) return true
-  const isObject = (line: string): boolean => /^\{.*\}$/.test(line) && line.split('{').length === line.split('}').length
-  const isEntry = (line: string): boolean => isObject(line) || (!line.startsWith('//') && namesScenario(line))
+  const entries = lines.filter((line) => isObject(line) || (!/^(?:\/\/|# )/.test(line) && namesScenario(line)))
+  // Next to a complete link, a single word is a misspelled name and not the rest of the link.
+  if (entries.length === 1) return !lines.some((line) => /[\s{`,]/.test(line)) && 'scenario' in decode(entries[0])
   // The lines of one file can be objects too, but a later line closes the brace before them.
-  const isOneFile = lines.some((line) => line.split('}').length > line.split('{').length)
-  return lines.filter(isEntry).length > 1 && (isObject(lines[0]) || !isOneFile)
+  return entries.length > 1 && (isObject(lines[0]) || lines.every((line) => openBraces(line) >= 0))
+}
+
+const isObject = (line: string): boolean => line.startsWith('{') && line.endsWith('}') && openBraces(line) === 0
+
+function openBraces(line: string): number {
+  const outsideStrings = line.replace(/"(?:[^"\\]|\\.){0,1000}"/g, '')
+  return outsideStrings.split('{').length - outsideStrings.split('}').length
 }
 
 function parseText(text: string, source: string, terminal: Terminal): Scenario {

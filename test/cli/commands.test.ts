@@ -79,7 +79,7 @@ test.each([
   ['run two-dead --set request.timout.ms=1', 'Did you mean request.timeout.ms?'],
   ['run two-dead --set request.timeout.ms=-1', '--set request.timeout.ms: '],
   ['run two-dead --kafka 2.6 --set socket.connection.setup.timeout.ms=1s', 'is not in Kafka 2.6'],
-  ['run mute --kafka 3.9 --set delivery.timeout.ms=5s', 'lower linger.ms or request.timeout.ms'],
+  ['run mute --kafka 3.9 --set delivery.timeout.ms=5s', 'below linger.ms + request.timeout.ms'],
 ])('%s is refused', async (line, message) => {
   const { stderr, ...rest } = await command(line)
   expect(rest).toEqual({ code: 2, stdout: '' })
