@@ -1,0 +1,58 @@
+// The requests lab's part of the JSON Schema of scenario files.
+
+import { fieldBounds } from '../../../../scenario/parse/fields.ts'
+import { limits } from '../../../../scenario/scenario.ts'
+import {
+  type Cases,
+  flag,
+  integer,
+  type LabSchema,
+  list,
+  type Schema,
+  tagged,
+} from '../../../../scenario/schema/parts.ts'
+import { schema as client, newProducer } from '../../scenario/schema.ts'
+import type { ApiWorkload, ProduceCall, ProduceWorkload, requestWorkloads } from '../../scenario/types.ts'
+
+const at = { ...integer(fieldBounds.callAt), default: 0 }
+
+const calls: Cases<ProduceCall['what']> = {
+  send: {
+    description: 'Sends records.',
+    fields: {
+      at,
+      count: { ...integer(fieldBounds.callCount), default: 1 },
+      every: { ...integer(fieldBounds.callEvery), default: 0 },
+      partition: integer(fieldBounds.callPartition, 'The partition of the records. Default: round-robin.'),
+    },
+  },
+  flush: { description: 'Waits until all records have completed.', fields: { at } },
+  partitionsFor: { description: 'Waits for the metadata of the topic.', fields: { at } },
+  close: {
+    description: 'Closes the producer.',
+    fields: { at, timeout: integer(fieldBounds.closeTimeout, 'The timeout of close(). Default: none.') },
+  },
+}
+
+const produce: { readonly [field in Exclude<keyof ProduceWorkload, 'kind'>]: Schema } = {
+  partitions: integer(fieldBounds.partitions, 'The number of partitions. Their leaders are assigned round-robin.'),
+  topicKnown: flag('Whether the producer already has the metadata of the topic.'),
+  recordsPerBatch: integer(fieldBounds.recordsPerBatch, 'The number of records that fill a batch. Default: no limit.'),
+  recordSize: integer(fieldBounds.recordSize, 'The size of a record, counted against batch.size and buffer.memory.'),
+  metadataLag: integer(fieldBounds.metadataLag, 'How stale the leaders in metadata responses are.'),
+  newProducer,
+  calls: list('The calls of the application.', tagged('A call of the producer.', 'what', calls), 0, limits.calls),
+}
+
+const apiCall: { readonly [field in Exclude<keyof ApiWorkload, 'kind'>]: Schema } = {
+  known: flag('Whether the client already knows the brokers, not only its bootstrap servers.'),
+  timeout: integer(fieldBounds.closeTimeout, 'The timeout of the call. By default, the settings apply.'),
+}
+
+const workloads: Cases<(typeof requestWorkloads)[number]> = {
+  produce: { description: 'A producer sends records to one topic.', fields: produce },
+  consumer: { description: 'A consumer calls partitionsFor() at time 0.', fields: apiCall },
+  admin: { description: 'An admin client calls listTopics() at time 0.', fields: apiCall },
+}
+
+export const schema: LabSchema = { ...client, workloads }

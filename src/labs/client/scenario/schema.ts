@@ -1,0 +1,52 @@
+// The client lab's part of the JSON Schema of scenario files.
+
+import { fieldBounds } from '../../../scenario/parse/fields.ts'
+import { limits, memberships } from '../../../scenario/scenario.ts'
+import {
+  type Cases,
+  choice,
+  flag,
+  integer,
+  type LabSchema,
+  nodeList,
+  object,
+  type Schema,
+  text,
+} from '../../../scenario/schema/parts.ts'
+import { switchTexts } from '../behavior/switchTexts.ts'
+import type { connectionWorkloads } from './types.ts'
+
+const broker = object('A broker.', {
+  name: text('A unique name.', limits.nameLength),
+  bootstrap: { ...flag('Whether the broker is in bootstrap.servers.'), default: true },
+  addresses: { ...integer(fieldBounds.addresses, 'The number of addresses that its name resolves to.'), default: 1 },
+  membership: choice(
+    '"left": the client knows the broker, but metadata no longer lists it. "joined": the reverse.',
+    memberships,
+  ),
+})
+
+export const newProducer: Schema = flag(
+  'Whether the producer starts at time 0. With idempotence, it then requests a producer ID.',
+)
+
+const withNode = {
+  fields: { node: integer(fieldBounds.faultNode, 'The index of the broker. The first is 0.') },
+  required: ['node'],
+}
+
+const workloads: Cases<(typeof connectionWorkloads)[number]> = {
+  send: {
+    description: 'send() waits for metadata. The producer knows only its bootstrap servers.',
+    fields: { newProducer },
+  },
+  refresh: { description: 'send() waits for metadata. The producer already knows the brokers.' },
+  leader: { description: 'The producer has fresh metadata and connects to the leader, "node".', ...withNode },
+  busy: { description: 'Like "send", but a connection attempt to "node" has just started.', ...withNode },
+}
+
+export const schema: LabSchema = {
+  nodes: nodeList('The brokers, or their number.', broker, 1, limits.nodes),
+  workloads,
+  switches: switchTexts,
+}

@@ -1,0 +1,62 @@
+// The schema of a lab's faults.
+
+import type { Lab } from '../../labs/lab.ts'
+import { faultHasDuration, faultKindsIn, faultKindsWith } from '../faultFields.ts'
+import {
+  DEFAULT_EXTRA_LATENCY,
+  type FaultField,
+  faultFields,
+  faultLabel,
+  linkDirections,
+  produceErrors,
+  resumeOrders,
+  stillServedRequests,
+  unreachableBy,
+} from '../faults.ts'
+import { fieldBounds } from '../parse/fields.ts'
+import { limits } from '../scenario.ts'
+import { choice, describedChoice, flag, having, integer, list, object, type Schema, when } from './parts.ts'
+
+const specificFields = ({ faults }: Lab): { readonly [field in FaultField]: Schema } => ({
+  peer: integer(fieldBounds.peer, 'The index of the node at the other end. Default: all other nodes.'),
+  way: choice(`The direction, relative to the ${faults.host}. Default: both.`, linkDirections),
+  by: choice('How the client finds that the host is unreachable. Default: ICMP host.', unreachableBy),
+  slower: { ...integer(fieldBounds.slower, 'The extra one-way latency.'), default: DEFAULT_EXTRA_LATENCY },
+  message: choice('The type of the lost message. An "answer" is a response.', faults.messages),
+  nth: integer(fieldBounds.nth, 'Which message of this type is lost, counted from "at". Default: the first.'),
+  toldAfter: integer(
+    fieldBounds.toldAfter,
+    'The time until the sender detects a lost request. Default: it gets no error.',
+  ),
+  resumes: choice('What the node handles first after the pause. Default: timers.', resumeOrders),
+  resets: flag('Whether the next segment gets an RST. By default, it is dropped.'),
+  answers: choice('The requests that still get a response. Default: none.', stillServedRequests),
+  partition: integer(fieldBounds.faultPartition, 'The partition that the broker leads. Default: all.'),
+  error: choice('The error in responses to PRODUCE. Default: NOT_ENOUGH_REPLICAS.', produceErrors),
+})
+
+const onlyFor = (field: string, kinds: readonly string[]): Schema =>
+  when(having('kind', { not: { enum: kinds } }), { properties: { [field]: false } })
+
+export function faultsSchema(lab: Lab): Schema {
+  const inLab = { lab: lab.name }
+  const kinds = faultKindsIn(inLab)
+  if (kinds.length === 0) return list('This lab has no faults.', {}, 0, 0)
+  const { host } = lab.faults
+  const used = faultFields.filter((field) => faultKindsWith(inLab, field).length > 0)
+  const labels = kinds.map((kind) => [kind, `The ${host} ${faultLabel(kind)}.`] as const)
+  const fields = {
+    kind: describedChoice('What happens.', labels),
+    node: integer(fieldBounds.faultNode, `The index of the ${host}. The first is 0.`),
+    at: { ...integer(fieldBounds.faultAt), default: 0 },
+    until: integer(fieldBounds.faultUntil, 'The end of the fault. Default: it is permanent.'),
+    on: { ...flag('Whether the fault is enabled. A variant can override this.'), default: true },
+    ...(host === 'broker' && {
+      address: integer(fieldBounds.faultAddress, 'The affected address of the broker. The first is 1. Default: all.'),
+    }),
+    ...Object.fromEntries(used.map((field) => [field, specificFields(lab)[field]])),
+  }
+  const lasting = kinds.filter((kind) => faultHasDuration(inLab, kind))
+  const allOf = [onlyFor('until', lasting), ...used.map((field) => onlyFor(field, faultKindsWith(inLab, field)))]
+  return list('What fails, and when.', { ...object('A fault.', fields, ['kind', 'node']), allOf }, 0, limits.faults)
+}

@@ -1,0 +1,48 @@
+// The schema of Kafka settings. It allows what any supported release allows.
+
+import { settingKeys } from '../../kafka/settings/form.ts'
+import { releasesWith, type SettingRow, settingOf } from '../../kafka/settings/settings.ts'
+import { settingText } from '../../kafka/settings/texts.ts'
+import type { Component } from '../../kafka/settings/types.ts'
+import { settingProblem } from '../parse/fields.ts'
+import { definition, object, type Schema, typedNumber } from './parts.ts'
+
+const rowsOf = (key: string, component: Component): SettingRow[] =>
+  releasesWith(component).flatMap(({ id }) => settingOf(id, key, component) ?? [])
+
+const keysOf = (component: Component): string[] => settingKeys.filter((key) => rowsOf(key, component).length > 0)
+
+/** Words such as "1" and "true" need no quotes. */
+const spellingsOf = (word: string): unknown[] =>
+  /^(?:-?\d+|true|false)$/.test(word) ? [JSON.parse(word), word] : [word]
+
+function valuesOf(rows: readonly SettingRow[]): Schema {
+  const words = [...new Set(rows.flatMap((row) => row.words ?? []))].flatMap(spellingsOf)
+  const takesReplicaCount = rows.some((row) => row.orInteger && !settingProblem(row, 2, ''))
+  if (words.length > 0) return takesReplicaCount ? { anyOf: [{ enum: words }, typedNumber] } : { enum: words }
+  const minimum = Math.min(...rows.map(({ min = -Infinity }) => min))
+  const maximum = Math.max(...rows.map(({ max = Number.MAX_SAFE_INTEGER }) => max))
+  return { ...typedNumber, ...(minimum > -Infinity && { minimum }), maximum }
+}
+
+/** The settings of a component. `configSchema` expects them as a definition with the component's name. */
+export function settingsSchema(component: Component): Schema {
+  const settings = keysOf(component).map((key) => [
+    key,
+    { description: settingText(key, component)?.help, ...valuesOf(rowsOf(key, component)) },
+  ])
+  return object(`The ${component} settings, by their names in Kafka.`, Object.fromEntries(settings))
+}
+
+/** Settings under the name of their component, or directly in the object. */
+export function configSchema(components: readonly Component[]): Schema {
+  const direct = settingKeys.flatMap((key) => {
+    const component = components.find((each) => rowsOf(key, each).length > 0)
+    return component ? [[key, definition(`${component}/properties/${key}`)]] : []
+  })
+  const nested = components.map((component) => [component, definition(component)])
+  return object(
+    'The settings that differ from the defaults of the release.',
+    Object.fromEntries([...nested, ...direct]),
+  )
+}
