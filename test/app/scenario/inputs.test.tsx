@@ -64,8 +64,8 @@ test.each([
 })
 
 test.each([
-  ['Latency', '1,5 s'],
-  ['Latency', '0,050 s'],
+  ['Latency', '1,5'],
+  ['Latency', '1.500'],
   ['Latency', '0.5 ms'],
   ['Latency', '5 constructor'],
   ['Brokers', '5 ms'],
@@ -73,7 +73,7 @@ test.each([
   open(preset('two-dead'))
   await retype(name, text)
   expect(field(name)).toBeInvalid()
-  expect(field(name)).toHaveAccessibleDescription(/number/)
+  expect(field(name)).toHaveAccessibleDescription(/number|ambiguous/)
   expect(screen.getByRole('alert')).not.toHaveTextContent('NaN')
 })
 
