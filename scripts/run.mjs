@@ -23,7 +23,7 @@ export async function run(entry, folder, args) {
     quietly('setup.mjs')
   }
   const bundle = join(folder, `${entry.slice(entry.lastIndexOf('/') + 1, -'.ts'.length)}.js`)
-  const changed = lastChange('src', dirname(entry), 'scripts/bundle.mjs', 'package-lock.json')
+  const changed = lastChange('src', dirname(entry), 'scripts/bundle.mjs', 'package.json', 'package-lock.json')
   if (builtAt(bundle) <= changed) quietly('bundle.mjs', entry, folder)
   process.argv = [process.execPath, join(root, bundle), ...args]
   await import(pathToFileURL(join(root, bundle)).href)

@@ -1,0 +1,114 @@
+// Installs the package outside the checkout, from a packed file and from a git URL. Neither needs the network once
+// `npm ci` has filled npm's cache.
+
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { test as base, expect, type Page } from '@playwright/test'
+import { headline } from './lab.ts'
+
+const root = join(import.meta.dirname, '../..')
+const RESULT = /waits\s131\ss for its first metadata/
+
+/** A user's environment: without what npm and git export to their scripts, but with the registry and the cache. */
+const env = {
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) => !/^(npm_(?!config)|npm_config_(local_prefix|call|package)$|GIT_|INIT_CWD|FORCE_COLOR)/.test(name),
+    ),
+  ),
+  npm_config_prefer_offline: 'true',
+  npm_config_audit: 'false',
+  npm_config_update_notifier: 'false',
+}
+
+/** The stdout of a command. Throws with its stderr if it fails. */
+const output = (cwd: string, command: string, ...args: string[]): string =>
+  execFileSync(command, args, { cwd, env, encoding: 'utf8', stdio: 'pipe', timeout: 240_000 })
+
+const test = base.extend<{ folder: string }>({
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright requires the pattern.
+  folder: async ({}, use) => {
+    const folder = mkdtempSync(join(tmpdir(), 'timeout-lab install '))
+    await use(folder)
+    rmSync(folder, { recursive: true })
+  },
+})
+test.describe.configure({ timeout: 300_000 })
+
+async function expectCommandAndPage(folder: string, command: string, page: Page): Promise<void> {
+  expect(output(folder, command, 'run', 'two-dead-of-three')).toMatch(RESULT)
+  const server = spawn(command, ['--no-browser', '--port', '0'], { cwd: folder, env })
+  try {
+    let printed = ''
+    for (const stream of [server.stdout, server.stderr]) stream.on('data', (text) => (printed += text))
+    await expect.poll(() => printed).toContain('http://')
+    await page.goto(/http:\S+/.exec(printed)![0])
+    await expect(page.locator('html')).toHaveAttribute('data-ready', '1')
+    await expect(headline(page)).toHaveText(RESULT)
+  } finally {
+    server.kill()
+  }
+}
+
+function expectLibraryExample(folder: string): void {
+  const docs = readFileSync(join(root, 'docs/library.md'), 'utf8')
+  const [, example, printed] = /```js\n(.*?)```.*?```text\n(.*?)```/s.exec(docs)!
+  writeFileSync(join(folder, 'example.mjs'), example)
+  expect(output(folder, 'node', 'example.mjs')).toBe(printed)
+  expect(output(folder, 'node', '-p', "Object.keys(require('timeout-lab')).join(' ')")).toBe(
+    'ScenarioError fromLink parse presets run toLink\n',
+  )
+
+  const mistake = '// @ts-expect-error\nrun(presets[0].scenario).variants[0].missing'
+  writeFileSync(join(folder, 'typed.mts'), example + mistake)
+  for (const [module, resolution] of Object.entries({ nodenext: 'nodenext', esnext: 'bundler' })) {
+    const args = [
+      'typed.mts',
+      '--strict',
+      '--noEmit',
+      '--skipDefaultLibCheck',
+      '--module',
+      module,
+      '--moduleResolution',
+      resolution,
+    ]
+    const { status, stdout } = spawnSync(join(root, 'node_modules/.bin/tsc'), args, { cwd: folder, encoding: 'utf8' })
+    expect({ status, stdout }, resolution).toEqual({ status: 0, stdout: '' })
+  }
+}
+
+test('the packed file has a working command, page and library, and no sources', async ({ folder, page }) => {
+  const packed = output(root, 'npm', 'pack', '--json', '--pack-destination', folder)
+  const [{ filename, size, files }] = Object.values<{ filename: string; size: number; files: { path: string }[] }>(
+    JSON.parse(packed),
+  )
+  const paths = files.map(({ path }) => path)
+  expect(size).toBeLessThan(1_500_000)
+  expect(paths).toEqual(expect.arrayContaining(['LICENSE', 'NOTICE']))
+  expect(paths.filter((path) => /^(src|test)\/|\.(map|gz)$|(?<!\.d)\.tsx?$/.test(path))).toEqual([])
+
+  // The cache is empty, so any dependency would fail the install.
+  output(folder, 'npm', 'install', '--global', '--prefix=.', '--offline', '--cache=cache', `./${filename}`)
+  const installed = join(folder, 'lib/node_modules/timeout-lab')
+  expect(readFileSync(join(installed, 'dist/licenses.txt'), 'utf8')).toMatch(/react-dom.*\s+MIT License/)
+  expect(readFileSync(join(installed, 'lib/licenses.txt'), 'utf8')).toMatch(/fflate.*\s+MIT License/)
+  await expectCommandAndPage(folder, join(folder, 'bin/timeout-lab'), page)
+  expectLibraryExample(join(folder, 'lib'))
+})
+
+test('an install from a git URL builds a working command and page', async ({ folder, page }) => {
+  // A new repository includes uncommitted changes, and works if the checkout is shallow.
+  const repository = join(folder, 'repository')
+  const git = (...args: string[]) => output(root, 'git', `--git-dir=${repository}`, `--work-tree=${root}`, ...args)
+  output(folder, 'git', 'init', '--bare', repository)
+  git('add', '.', ':!test')
+  git('-c', 'user.name=Test', '-c', 'user.email=test@example.com', 'commit', '--no-gpg-sign', '-nqm', 'Test')
+
+  // npx installs the same way, but would leave a copy in the user's cache after each test run.
+  writeFileSync(join(folder, 'package.json'), '{}')
+  output(folder, 'npm', 'install', `git+${pathToFileURL(repository)}`)
+  await expectCommandAndPage(folder, join(folder, 'node_modules/.bin/timeout-lab'), page)
+})
