@@ -23,6 +23,9 @@ const mainFields = ['lab', 'world', 'variants', 'until', 'seed', 'v']
 
 const refuse = (what: string, hint: string): FileRead => ({ problems: [{ path: '', what, hint }] })
 
+/** Browsers and Node both have it, but this folder is compiled without their types. */
+declare const TextDecoder: new (label: string, options?: { fatal: boolean }) => { decode(bytes: Uint8Array): string }
+
 /** Decodes UTF-8, UTF-16 as Windows PowerShell writes it, or else Windows-1252. */
 export function textOfFile(bytes: Uint8Array): string {
   const [first, second] = bytes
