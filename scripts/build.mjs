@@ -24,7 +24,8 @@ export async function buildPage() {
 
 /** Builds the command, the library and its types into lib/. */
 export async function buildLib() {
-  if (isCurrent('lib/types/library/index.d.ts', 'cli', 'library', 'scripts/build.mjs', 'tsconfig.library.json')) return
+  const sources = ['cli', 'library', 'test/golden/doubted.json', 'scripts/build.mjs', 'tsconfig.library.json']
+  if (isCurrent('lib/types/library/index.d.ts', ...sources)) return
   console.error('Building the command and the library ...')
   await build({
     configFile: false,

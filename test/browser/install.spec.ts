@@ -104,7 +104,7 @@ test('an install from a git URL builds a working command and page', async ({ fol
   const repository = join(folder, 'repository')
   const git = (...args: string[]) => output(root, 'git', `--git-dir=${repository}`, `--work-tree=${root}`, ...args)
   output(folder, 'git', 'init', '--bare', repository)
-  git('add', '.', ':!test')
+  git('add', '.')
   git('-c', 'user.name=Test', '-c', 'user.email=test@example.com', 'commit', '--no-gpg-sign', '-nqm', 'Test')
 
   // npx installs the same way, but would leave a copy in the user's cache after each test run.
