@@ -5,7 +5,7 @@ import type { Problem } from '../core/problem.ts'
 import { matchWord } from '../core/text/spelling.ts'
 import { labOfInput, loadedLabs } from '../labs/lab.ts'
 import { KEEP_WORDING, withCurrentWording } from './currentWording.ts'
-import { ForgivingReader, writtenField } from './file/forgivingReader.ts'
+import { asOneOf, ForgivingReader, writtenField } from './file/forgivingReader.ts'
 import { readJson } from './file/json.ts'
 import { parse } from './parse/parse.ts'
 import { formatChoices, isObject } from './parse/reader.ts'
@@ -48,8 +48,10 @@ export function fromFile(text: string): FileRead {
   return 'value' in json ? fromValue(json.value) : { problems: [json.problem] }
 }
 
-/** Parses data with the same defaults and spellings as a file. */
-export function fromValue(data: unknown): FileRead {
+/** Parses data with the same defaults and spellings as a file. Of saved results, it reads the `scenario` field. */
+export function fromValue(value: unknown): FileRead {
+  const inner = writtenField(value, 'scenario')
+  const data = isObject(inner) ? inner : value
   if (!isObject(data) || mainFields.every((key) => writtenField(data, key) === undefined))
     return refuse('This is not a scenario.', `Use an object with ${formatChoices(mainFields)}.`)
   const [wording, keep] = KEEP_WORDING
@@ -71,6 +73,6 @@ function readerFor(data: unknown): ForgivingReader {
 }
 
 function wordIn(data: unknown, key: string, words: readonly string[]): string | undefined {
-  const value = writtenField(data, key)
-  return typeof value === 'string' ? matchWord(value, words) : undefined
+  const value = asOneOf(writtenField(data, key), words)
+  return words.find((word) => word === value)
 }

@@ -68,20 +68,24 @@ test('a damaged file gives problems or a valid scenario', () => {
   )
 })
 
-test.each(labs)('the name or the workload of $name is enough', ({ name }) => {
+test.each(labs)('the name or the workload of $name is enough', ({ name, title }) => {
   const scenario = { ...labOf({ lab: name }).form.newScenario(), title: '' }
   expect(fromValue({ $schema: 'scenario.schema.json', lab: name, seed: null })).toEqual({ scenario })
+  expect(fromValue({ lab: title })).toEqual({ scenario })
   expect(fromValue({ world: { workload: { kind: scenario.world.workload.kind } } })).toEqual({ scenario })
 })
 
 test('a file has short forms, which the strict parser refuses', () => {
   const data = {
-    world: { nodes: 2, faults: [{ kind: 'black-hole', node: 1 }] },
+    world: { nodes: 2, faults: [{ kind: 'drops all packets', node: 1 }] },
     variants: [{ config: { 'max.block.ms': '2 min', acks: '-1' } }],
   }
   expect(fromValue(data)).toMatchObject({
     scenario: {
-      world: { nodes: [{ name: 'broker 1' }, { name: 'broker 2' }], faults: [{ at: 0, node: 1, on: true }] },
+      world: {
+        nodes: [{ name: 'broker 1' }, { name: 'broker 2' }],
+        faults: [{ kind: 'black hole', at: 0, node: 1, on: true }],
+      },
       variants: [{ config: { producer: { 'max.block.ms': 120_000, acks: '-1' } } }],
     },
   })
@@ -105,6 +109,10 @@ test.each([
   ['{\r\n  "seed": 1\r\n  "until": 5\r\n}', /Line 3, column 3: "until" is not expected/],
   ['Hi\n```\n{until: 30 s, lab: quorum}\n```', /Line 3, column 20: .*in quotes/],
   ['{seed: 1 until: 5, lab: "client"', /Line 1, column 10/],
+  ['{world: {faults: [{kind: "stop", node: "broker 1"}]}}', /Use 0 for the first/],
+  ['{lab: "replication", world: {workload: {schedule: ["p"]}}}', /semicolons/],
+  ['{variants: [{config: {linger.ms: 5}}]}', /key with dots/],
+  ['{title: "a,\nseed: 1}', /Line 1, column 12: .*Close the quote/],
   ['{“seed”: 1}', /Line 1, column 2: .*straight quotes/],
   ['{"seed": 1,\n', /Line 1, column 12: the text ends/],
   ['{seed: 1}\n{seed: 2}', /Line 2, column 1: .*1 scenario/],
@@ -113,12 +121,20 @@ test.each([
   expect(problemsOf(text)).toEqual([expect.stringMatching(cause)])
 })
 
+test('saved results open as their scenario', () => {
+  expect(fromValue({ lab: 'client', variants: [], scenario: presets[0] })).toEqual({ scenario: presets[0] })
+})
+
 test('all problems are listed', () => {
-  const problems = problemsOf('{seed: -1, world: {jitter: "maybe"}, variants: [{config: {"linger.ms": "5m"}}]}')
+  const problems = problemsOf(
+    '{seed: -1, world: {jitter: "maybe"}, variants: [{kafka: 9.9, config: {"linger.ms": "5m", acks: "most"}}]}',
+  )
   expect(problems.map((text) => text.split(':')[0])).toEqual([
     'seed',
     'world.jitter',
+    'variants.0.kafka',
     'variants.0.config.producer.linger.ms',
+    'variants.0.config.producer.acks',
   ])
 })
 

@@ -6,22 +6,34 @@ import { matchWord } from '../../core/text/spelling.ts'
 import { parseTypedNumber, unitOfSetting } from '../../core/text/typedNumber.ts'
 import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import type { Component } from '../../kafka/settings/types.ts'
+import { labs } from '../../labs/index.ts'
 import { type Lab, loadedLabs } from '../../labs/lab.ts'
+import { faultLabel, messageLabel } from '../faults.ts'
 import type { Bounds } from '../parse/fields.ts'
-import { childPath, type Fields, formatChoices, isObject, Reader } from '../parse/reader.ts'
+import { childPath, type Fields, fieldIn, formatChoices, isObject, Reader } from '../parse/reader.ts'
 import { type Defaults, defaultsOf } from './defaults.ts'
 import { type KeysRead, warningsOf } from './unknownKeys.ts'
+
+/** Enough for the complete configuration of a broker. */
+const MAX_ENTRIES = 1000
+
+const SETTINGS_HINT = 'Use an object of Kafka settings and their values.'
 
 type Entry = [key: string, value: unknown]
 
 const isScalar = (input: unknown): boolean => ['string', 'number', 'boolean'].includes(typeof input)
 
+/** What the page calls a lab, a fault or a message. People write what they see. */
+const labelOf = (word: string): string =>
+  labs.find(({ name }) => name === word)?.title ?? messageLabel(faultLabel(word))
+
 /** The allowed value that the input spells, or else the input. */
-function asOneOf(input: unknown, values: readonly unknown[]): unknown {
+export function asOneOf(input: unknown, values: readonly unknown[]): unknown {
   if (!isScalar(input) || values.includes(input)) return input
   const text = String(input).replace(/^(\d+)\.0$/, '$1')
   const flag = text.replace(/^\s*(yes|on|1)\s*$/i, 'true').replace(/^\s*(no|off|0)\s*$/i, 'false')
-  return matchWord(text, values) ?? matchWord(flag, values) ?? input
+  const isLabel = (value: unknown) => matchWord(text, [labelOf(String(value))])
+  return matchWord(text, values) ?? matchWord(flag, values) ?? values.find(isLabel) ?? input
 }
 
 export class ForgivingReader extends Reader {
@@ -64,7 +76,9 @@ export class ForgivingReader extends Reader {
   private known(entries: readonly Entry[], path: string, keys: readonly string[]): Map<string, unknown> {
     const given = new Map<string, unknown>()
     const unknown = new Set<string>()
-    for (const [written, value] of entries) {
+    if (entries.length > MAX_ENTRIES)
+      this.add(path, `This object has ${entries.length} entries.`, `Use at most ${MAX_ENTRIES}.`)
+    for (const [written, value] of entries.slice(0, MAX_ENTRIES)) {
       const key = matchWord(written, keys)
       if (key === undefined) unknown.add(written.trim())
       else if (value === null || value === undefined) continue
@@ -106,6 +120,10 @@ export class ForgivingReader extends Reader {
 
   override integer(input: unknown, path: string, bounds: Bounds, fallback: number): number {
     if (typeof input !== 'string') return super.integer(input, path, bounds, fallback)
+    if (/\.(node|peer|from|to)$/.test(path) && /^[a-z]/i.test(input)) {
+      this.add(path, `${bounds.name} must be an index, not a name.`, 'Use 0 for the first node and 1 for the second.')
+      return fallback
+    }
     const number = this.take(parseTypedNumber(input, bounds, path))
     return number === undefined ? fallback : super.integer(number, path, bounds, fallback)
   }
@@ -131,12 +149,10 @@ export class ForgivingReader extends Reader {
   }
 
   override text(input: unknown, path: string, longest: number, fallback: string): string {
-    return super.text(typeof input === 'number' ? String(input) : input, path, longest, fallback)
+    return super.text(isScalar(input) ? String(input).replace(/[\t\r\n]+/g, ' ') : input, path, longest, fallback)
   }
 }
 
-const SETTINGS_HINT = 'Use an object of Kafka settings and their values.'
-
 /** A field of unchecked data, in any spelling of its key. */
 export const writtenField = (input: unknown, key: string): unknown =>
-  isObject(input) ? Object.entries(input).find(([written]) => matchWord(written, [key]))?.[1] : undefined
+  isObject(input) ? fieldIn(input, matchWord(key, Object.keys(input)) ?? key) : undefined

@@ -89,6 +89,7 @@ function syntaxProblem(text: string, offset: number): { readonly problem: Proble
   const lines = before.split('\n')
   const where = `This file is not valid JSON. Line ${lines.length}, column ${lines[lines.length - 1].length + 1}`
   if (rest === '') return refuse(`${where}: the text ends too early.`, 'Close every quote, comment, [ and {.')
+  if (text[offset] === '\n') return refuse(`${where}: the line ends too early.`, 'Close the quote on the same line.')
   const [found] = /^("[^"\n]*"|[\w.-]+|.)/su.exec(rest) ?? ['']
   return refuse(`${where}: ${sanitizeText(excerpt(found)) || 'this character'} is not expected.`, fixFor(before, found))
 }
@@ -98,7 +99,7 @@ function fixFor(before: string, found: string): string {
   if (/^[“”„‘’]/.test(found)) return 'Use straight quotes (").'
   if (before.split('{').length === before.split('}').length)
     return 'The scenario ends before it. Keep 1 scenario in a file, and check the closing brackets.'
-  if (/^[.-]/.test(found)) return 'Put a key with dots or dashes in quotes.'
+  if (/[a-z][.-]$/i.test(before)) return 'Put a key with dots or dashes in quotes.'
   if (/^\w/.test(found) && before.trimEnd().endsWith(':')) return 'Put text in quotes.'
   return 'Check the commas, colons, quotes and brackets before it.'
 }

@@ -29,8 +29,10 @@ function hintFor(key: string, { path, known }: KeysRead, objects: readonly KeysR
   if (similar) return `Did you mean "${similar}"?`
   if (known === settingKeys) return 'Check its spelling, or remove it.'
   if (matchWord(key, settingKeys)) return 'Move it into the "config" of a variant.'
-  const home = objects.find((other) => areAdjacent(path, other.path) && matchWord(key, other.known))
+  const homes = objects.filter((other) => matchWord(key, other.known))
+  const home = homes.find((other) => areAdjacent(path, other.path)) ?? homes[0]
   if (home) return `Did you mean "${matchWord(key, home.known)}" ${home.path ? `in ${home.path}` : 'at the top level'}?`
+  if (path === 'world.workload') return `Use ${formatChoices(known)}, or set the "kind" that has this field.`
   return known.length > 0 ? `Use ${formatChoices(known)}.` : 'Remove it.'
 }
 

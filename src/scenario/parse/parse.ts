@@ -2,7 +2,7 @@
 
 import type { Problem } from '../../core/problem.ts'
 import { releaseName } from '../../kafka/releases.ts'
-import { settingKeys } from '../../kafka/settings/form.ts'
+import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import { validateWithMessages } from '../../kafka/settings/messages.ts'
 import { missingClientProblem, settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
@@ -81,7 +81,7 @@ function readVersion(v: unknown, reader: Reader): void {
   if (v === 1) return
   const newer = typeof v === 'number' && v > 1
   const what = newer ? 'A newer version of Timeout Lab saved this scenario.' : 'The format version must be 1.'
-  reader.add('v', what, newer ? 'Reload the page to get the newest version.' : 'Use "v": 1.')
+  reader.add('v', what, newer ? 'Reload the page, or install the newest version.' : 'Use "v": 1.')
 }
 
 function readVariant(
@@ -96,7 +96,10 @@ function readVariant(
   if (!fields) return undefined
   const part = (key: string) => childPath(path, key)
   const kafka = reader.take(parseKafkaVersion(fields.get('kafka'), part('kafka'), labOf({ lab }).form))
-  if (kafka === undefined || !checkClientExists(kafka, component, part('kafka'), reader)) return undefined
+  if (kafka === undefined || !checkClientExists(kafka, component, part('kafka'), reader)) {
+    if (fields.has('config')) checkWithoutRelease(fields.get('config'), part('config'), component, reader)
+    return undefined
+  }
   const of = { kafka, component }
   const read = <T>(key: string, of: (input: unknown, path: string) => T | undefined): T | undefined =>
     fields.has(key) ? of(fields.get(key), part(key)) : undefined
@@ -152,6 +155,15 @@ function readSettings(input: unknown, path: string, component: Component, reader
     reader.add(at, 'A setting must be a number, a string or a boolean.', 'Remove it to use the default.')
     return []
   })
+}
+
+/** Checks each setting against the newest release that has it, so that a wrong release hides no other problem. */
+function checkWithoutRelease(input: unknown, path: string, component: Component, reader: Reader): void {
+  for (const [key, value, at] of readSettings(input, path, component, reader)) {
+    const row = settingInAnyRelease(key, component)
+    const problem = row && settingProblem(row, value, at)
+    if (problem) reader.problems.push(problem)
+  }
 }
 
 const configOf = (pairs: readonly (readonly [string, Value])[], component: Component): Config =>

@@ -49,6 +49,10 @@ export function readReplication(input: unknown, path: string, reader: Reader): R
 
 /** Returns the schedule in canonical form. An error gives the step and the column. */
 function readSteps(input: unknown, path: string, reader: Reader): string {
+  if (Array.isArray(input)) {
+    reader.add(path, 'The schedule must be a string, not a list.', 'Separate its steps with semicolons.')
+    return ''
+  }
   const text = typeof input === 'string' ? input : reader.text(input, path, MAX_SCHEDULE_LENGTH, '')
   const read = validateSchedule(reader.ignoresCase ? inUsualCase(text) : text)
   if ('problem' in read) reader.add(path, read.problem, read.hint)
