@@ -4,7 +4,7 @@ import { formatList } from '../src/core/text/grammar.ts'
 import { matchWord, similarWord } from '../src/core/text/spelling.ts'
 import { parseTypedNumber, unitOfSetting } from '../src/core/text/typedNumber.ts'
 import { settingInAnyRelease, settingKeys } from '../src/kafka/settings/form.ts'
-import { type SettingRow, settingOf } from '../src/kafka/settings/settings.ts'
+import { formerNames, type SettingRow, settingOf } from '../src/kafka/settings/settings.ts'
 import type { Value } from '../src/kafka/settings/types.ts'
 import { componentOf, labOf } from '../src/labs/lab.ts'
 import { setSetting } from '../src/scenario/edit/edit.ts'
@@ -21,7 +21,9 @@ export function withSetting(scenario: Scenario, assignment: string, reader: Read
   if (!parsed) return scenario
   const [key, text] = parsed
   const component = componentOf(scenario.world.workload)
-  const rows = scenario.variants.map(({ kafka }) => settingOf(kafka, key, component))
+  const rows = scenario.variants.map(
+    ({ kafka }) => settingOf(kafka, key, component) ?? settingOf(kafka, formerNames[key] ?? key, component),
+  )
   for (const kafka of new Set(scenario.variants.flatMap(({ kafka }, index) => (rows[index] ? [] : kafka)))) {
     const problem = notInRelease(kafka, key, OPTION, component)
     if (rows.some(Boolean)) warn(`${OPTION}: ${problem.what} It applies only to the other variants.`)
@@ -29,8 +31,9 @@ export function withSetting(scenario: Scenario, assignment: string, reader: Read
   }
   if (!labOf(scenario).form.settings.includes(key)) warn(`${OPTION}: The ${scenario.lab} lab does not simulate ${key}.`)
   return rows.reduce((after, row, index) => {
-    const value = row && reader.take(parseValue(row, text))
-    return value === undefined ? after : setSetting(after, index, key, value)
+    const value =
+      row && reader.take(parseValue(row, row.key === formerNames.acks ? text.replace(/^all$/i, '-1') : text))
+    return row && value !== undefined ? setSetting(after, index, row.key, value) : after
   }, scenario)
 }
 

@@ -31,13 +31,15 @@ export function reportOf(
       name: variantName(scenario, index),
       kafka: scenario.variants[index].kafka,
       result: resultReportOf(scenario, index, trace, short[index]),
-      until: trace.until,
+      until: inTimeUnit(trace, trace.until),
       ended: trace.ended,
       digest: trace.digest,
       ...(events && { events: [...eventReportsOf(trace)] }),
     })),
   }
 }
+
+const inTimeUnit = (trace: Trace, at: number): number => labOf(trace).events.steps?.numberOf(at) ?? at
 
 function resultReportOf(scenario: Scenario, variant: number, trace: Trace, short: ShortResult): ResultReport {
   const result = labOf(scenario).results.resultOf(trace, scenario, variant)
@@ -55,7 +57,7 @@ export function* eventReportsOf(trace: Trace): Iterable<EventReport> {
   for (const index of notableRows(trace)) {
     yield {
       index,
-      at: timeOfRow(trace, index),
+      at: inTimeUnit(trace, timeOfRow(trace, index)),
       component: subjectAt(trace, index).name,
       kind: declarationOf(trace, index).name,
       text: normalizeSpaces(sentenceOf(trace, index)),

@@ -204,6 +204,8 @@ export type LabEvents = {
   /** For labs that count steps instead of time: the name of a step, and its most relevant event. */
   readonly steps?: {
     nameOf(at: number): string
+    /** The number of the step at an instant. The start is 0. */
+    numberOf(at: number): number
     /** What each step does, in a few words for the axis: `A crashes`. The first entry is step 1. */
     labels?(scenario: Scenario): readonly string[]
     eventAt(

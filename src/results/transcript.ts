@@ -35,13 +35,15 @@ const needsQuotes = (part: RichTextPart): boolean =>
 export const transcript = (scenario: Scenario, traces: readonly Trace[]): string =>
   [...transcriptLines(scenario, traces, { events: true })].join('')
 
-/** The lines of a transcript, each with its newline. Without `events`, a variant has only a line with its settings. */
+/** The lines of a transcript, each with its newline. Without `events`, each fault and variant has one line. */
 export function* transcriptLines(
   scenario: Scenario,
   traces: readonly Trace[],
   { events }: { readonly events?: boolean },
 ): Iterable<string> {
+  if (events || scenario.title) yield* terminated([scenario.title, ''])
   yield* terminated(headerLines(scenario, traces))
+  if (!events) yield* terminated(faultLines(scenario))
   for (const [index, trace] of traces.entries()) {
     const variant = describeVariant(scenario, index)
     yield* terminated(events ? ['', `== ${variant}`, ...rowLines(trace)] : [`Variant ${letterOf(index)}: ${variant}`])
@@ -56,8 +58,6 @@ function* terminated(lines: readonly string[]): Iterable<string> {
 function headerLines(scenario: Scenario, traces: readonly Trace[]): string[] {
   const headline = headlineOf(scenario, traces, chooseCompared(scenario, traces))
   return [
-    scenario.title,
-    '',
     headlineText(headline),
     toPlainText(headline.reason),
     '',
@@ -82,6 +82,22 @@ function describeVariant(scenario: Scenario, index: number): string {
   const differs = [...settings, ...own].join(', ')
   const name = variant?.name ?? ''
   return `${name}${name.split(/, | with /).includes(release) ? '' : ` (${release})`}${differs ? `: ${differs}` : ''}`
+}
+
+function faultLines(scenario: Scenario): string[] {
+  const { faults } = labOf(scenario)
+  const remarks = faults.remarks(scenario)
+  return scenario.world.faults.flatMap((fault, index) => {
+    const time =
+      fault.until === undefined
+        ? `at ${formatMillis(fault.at)}`
+        : `from ${formatMillis(fault.at)} to ${formatMillis(fault.until)}`
+    const parts = [faultName(scenario, index) + faults.details(fault), time, fault.on ? '' : 'off by default']
+    return [
+      `Fault ${index + 1}: ${parts.filter(Boolean).join(', ')}`,
+      ...remarks.filter((remark) => remark.fault === index).map(({ says }) => `  ${says}`),
+    ]
+  })
 }
 
 /** For example, `broker 1 drops all packets`. */

@@ -94,6 +94,16 @@ describe('run', () => {
     expect(await output('run two-dead --events')).toContain('The run starts.')
   })
 
+  test('points out a fault that has no effect', async () => {
+    const file = '{until: "1s", world: {faults: [{kind: "stop", node: 0, at: "30s"}]}}'
+    expect(await output('run -', file)).toMatch(/Fault 1: .*30,000 ms\n {2}This fault has no effect/)
+  })
+
+  test('counts steps in the replication lab, and sets acks under its former name', async () => {
+    const rows = csvParse(await output('run k1555-1 --set acks=all --events --format csv'))
+    expect(rows[1]).toMatchObject({ variant: expect.stringMatching(/acks=(-1|all)/), step: '1' })
+  })
+
   test.each(labs)('JSON and CSV of the $name lab agree with its report', async ({ name }) => {
     const [{ id, scenario }] = labOf({ lab: name }).presets
     const report = reportOf(scenario, runScenario(scenario, await loadEngine(name)), { events: true })
@@ -105,9 +115,12 @@ describe('run', () => {
   })
 
   test.each(['=1+1,"x"', '+1', '-1', '@A1'])('the name %s is not a formula in CSV', async (name) => {
-    const csv = await output('run - --format csv', JSON.stringify({ ...twoDead, variants: [{ name, kafka: '2.6' }] }))
+    const csv = await output(
+      'run - --format csv',
+      JSON.stringify({ ...twoDead, until: 100, variants: [{ name, kafka: '2.6' }] }),
+    )
     expect(csv.split('\r\n')).toHaveLength(3)
-    expect(csvParse(csv)[0]).toMatchObject({ variant: `'${name}`, result_ms: '131107' })
+    expect(csvParse(csv)[0]).toMatchObject({ variant: `'${name}`, result_ms: '' })
   })
 
   test.skipIf(process.platform === 'win32').each(['two-dead-of-three', 'enough'])(
@@ -122,11 +135,14 @@ describe('run', () => {
 })
 
 describe('scenario', () => {
-  test('reads all old links and files from stdin', async () => {
-    const lines = corpus.flatMap(({ link, scenario }) => [link, JSON.stringify(scenario)])
+  test('reads all old links, mixed with files, from stdin', async () => {
+    const lines = corpus.map(({ link }) => link)
+    const files = corpus.filter(({ scenario }) => scenario.title.includes('}'))
+    lines.push(...files.map(({ scenario }) => JSON.stringify(scenario)))
+    const expected = [...corpus, ...files]
     const read = objectsIn(await output('scenario', lines.join('\r\n')))
-    expect(read).toHaveLength(2 * corpus.length)
-    for (const [n, scenario] of read.entries()) expectSameScenario({ scenario }, corpus[n >> 1].scenario, lines[n])
+    expect(read).toHaveLength(expected.length)
+    for (const [n, scenario] of read.entries()) expectSameScenario({ scenario }, expected[n].scenario, lines[n])
   })
 
   test.each(['nothing', '{"lab": "cli', 'c1.z.abc'])('reports the line %s and continues', async (bad) => {

@@ -137,6 +137,7 @@ const events: LabEvents = {
   steps: {
     labels: (scenario) => stepsOf(replicationOf(scenario)?.schedule ?? '').map(stepLabel),
     nameOf: (at) => stepName(stepOfInstant(at)),
+    numberOf: stepOfInstant,
     eventAt: (traces, at, variant) => mainEventOfStep(traces, stepOfInstant(at), variant),
   },
 }
