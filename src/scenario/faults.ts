@@ -25,6 +25,11 @@ const faultLabels: { readonly [kind: string]: string } = {
   'shut down': 'shuts down',
   resign: 'resigns',
   append: 'appends a record',
+  crash: 'crashes',
+  close: 'closes',
+  start: 'starts',
+  'slow batch': 'has a slow batch',
+  'move coordinator': 'moves to another broker',
 } satisfies { readonly [kind in FaultKind]: string }
 
 /** What a fault does, as a verb phrase that follows a broker or node: `drops all packets`. */

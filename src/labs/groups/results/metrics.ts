@@ -1,0 +1,34 @@
+// The measurements of a consumer group run. Times are in ms.
+
+/** A time in which nobody reads some partitions. Those with the same start row and the same end time share a gap. */
+export type Gap = {
+  readonly partitions: readonly number[]
+  readonly from: number
+  readonly to: number
+  /** The last reader, or -1 if there was none. */
+  readonly consumer: number
+  /** The READING row that starts it, or the FAULT row that starts the first consumer. */
+  readonly startRow: number
+  /** The READING row that ends it, or -1 if it lasts to the end of the run. */
+  readonly endRow: number
+}
+
+export type GroupMetrics = {
+  /** Sorted by `from`. None has length 0. */
+  readonly gaps: readonly Gap[]
+  /** The earliest of the longest gaps. */
+  readonly longestGap: Gap | undefined
+  /** The records that were processed more than once. */
+  readonly processedTwice: number
+  /** The largest total time that one member waited without its partitions, and how often that member stopped. */
+  readonly stoodStill: number
+  readonly stops: number
+  /** The rows at which rebalances start. */
+  readonly rebalances: readonly number[]
+  /** The rows of REMOVED, POLL_TIMEOUT, LONG_BATCH, COMMIT_FAILED and REPEATED events. */
+  readonly removals: readonly number[]
+  readonly pollTimeouts: readonly number[]
+  readonly longBatches: readonly number[]
+  readonly failedCommits: readonly number[]
+  readonly repeats: readonly number[]
+}

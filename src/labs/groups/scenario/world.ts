@@ -1,0 +1,71 @@
+// The input of a consumer group run. Times are in ms, and consumers are identified by their index.
+
+import type { GroupBehavior } from '../behavior/behavior.ts'
+
+export type GroupProtocol = 'eager' | 'cooperative' | 'consumer'
+
+/** The values in force under the variant's release and protocol. */
+export type GroupConfig = {
+  readonly protocol: GroupProtocol
+  readonly sessionTimeout: number
+  readonly heartbeatInterval: number
+  /** Also the rebalance timeout. The session timeout if the heartbeat thread or the setting does not exist. */
+  readonly maxPollInterval: number
+  /** Infinity if the release has no limit. */
+  readonly maxPollRecords: number
+  readonly autoCommitInterval: number
+  /** 0 if the release has no delay. */
+  readonly initialRebalanceDelay: number
+  readonly retryBackoff: number
+}
+
+/**
+ * `crash`, `close`: the process ends, and a new one starts at `until`.
+ * `start`: the consumer does not run before its earliest such fault.
+ * `slow batch`: the next batch takes `until - at`. Without an end, the application hangs.
+ * `move coordinator`: the whole group has no coordinator until another broker has loaded it at `until`.
+ */
+export type GroupFaultKind =
+  | 'crash'
+  | 'close'
+  | 'start'
+  | 'pause'
+  | 'slow batch'
+  | 'cut link'
+  | 'slow link'
+  | 'move coordinator'
+
+export type GroupFault = {
+  /** Its index in the scenario. */
+  readonly index: number
+  readonly kind: GroupFaultKind
+  readonly consumer: number
+  readonly at: number
+  /** Infinity if it has no end. */
+  readonly until: number
+  /** The extra one-way latency of a slow link, otherwise 0. */
+  readonly slower: number
+}
+
+export type ConsumerSetup = {
+  /** Stands for group.instance.id. Absent for a dynamic member. */
+  readonly instance?: number
+  /** It calls commitSync() after each batch instead of using auto-commit. */
+  readonly commitsSync: boolean
+}
+
+export type GroupWorld = {
+  readonly seed: number
+  readonly until: number
+  readonly rowLimit: number
+  /** One way. */
+  readonly latency: number
+  readonly partitions: number
+  readonly recordEvery: number
+  readonly timePerRecord: number
+  readonly consumers: readonly ConsumerSetup[]
+  /** The enabled faults of existing consumers, sorted by `at`. */
+  readonly faults: readonly GroupFault[]
+  readonly config: GroupConfig
+  readonly behavior: GroupBehavior
+}

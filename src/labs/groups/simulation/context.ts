@@ -1,0 +1,81 @@
+// What the coordinator and the consumers of a run share, and how the run drives them. `cause` is a trace row.
+
+import type { Trace } from '../../../core/trace/trace.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+import type { GroupRequest, GroupResponse } from './messages.ts'
+
+export type Timer = {
+  /** Replaces the deadline. Infinity stops the timer, and a past instant means now. */
+  set(at: number): void
+}
+
+/** Exclusive end offsets by partition. The coordinator writes `committed`, and consumers write the others. */
+export type Offsets = {
+  readonly committed: Float64Array
+  /** Returned by a poll at least once, and at least twice. */
+  readonly delivered: Float64Array
+  readonly repeated: Float64Array
+  /** Finished by an application. */
+  readonly processed: Float64Array
+}
+
+export type GroupContext = {
+  readonly world: GroupWorld
+  /** In ms, without skipped time. It cannot be compared with the times in `world`. */
+  readonly now: number
+  readonly offsets: Offsets
+  /** By consumer: its latest FAULT or LONG_BATCH row, at first the RUN row. The cause of a session timeout. */
+  readonly troubleRows: Int32Array
+  /** Within an instant, faults come first, then messages, then timers. */
+  timer(expire: () => void): Timer
+  /** The next integer in [0, bound) of the seeded stream for this consumer and name. */
+  draw(consumer: number, name: string, bound: number): number
+  /** Writes a row and returns its index. */
+  write(
+    subject: number,
+    kind: number,
+    rule: number,
+    cause: number,
+    fields?: readonly number[],
+    armedBy?: number,
+  ): number
+  /** Writes a row that is only drawn, unless the run has too many of them. */
+  routine(subject: number, kind: number, rule: number, first: number, second: number): void
+  send(request: GroupRequest): void
+  respond(response: GroupResponse): void
+  /** Whether the consumer's requests are held, because its link is cut or the coordinator moves. */
+  isBlocked(consumer: number): boolean
+}
+
+export type Membership = { readonly member: number; readonly generation: number; readonly owned: readonly number[] }
+
+/** The run merges overlapping faults, so `start` alternates with `crash` or `close`, and each flag alternates. */
+export type Consumer = {
+  /** Starts a process, and ends one that is still closing. With `membership`, it is already in the stable group. */
+  start(cause: number, membership?: Membership): void
+  crash(cause: number): void
+  /** Takes effect after the current batch or pause. */
+  close(cause: number): void
+  /** These 2 flags outlast a restart. A pause does not extend a batch that ends after it. */
+  setPaused(paused: boolean, cause: number): void
+  setCutOff(cutOff: boolean, cause: number): void
+  /** The next batch takes this many ms, which may be Infinity. */
+  slowNextBatch(takes: number, cause: number): void
+  receive(response: GroupResponse): void
+  /**
+   * True if nothing changes before the next fault starts or ends: it is down; or paused, blocked or hung for longer
+   * than its poll timer; or a settled member whose last poll left no backlog and took no more than an earlier one.
+   */
+  isSteady(): boolean
+}
+
+export type Coordinator = {
+  /** Forms the stable group at the start. Returns a membership for each of `consumers`. */
+  start(consumers: readonly number[], cause: number): readonly Membership[]
+  receive(request: GroupRequest): void
+  setLoading(loading: boolean, cause: number): void
+  /** True if it is Stable, Empty or Loading, and no target assignment is due. */
+  isSteady(): boolean
+}
+
+export type GroupRun = { readonly trace: Trace; readonly offsets: Offsets }
