@@ -1,0 +1,83 @@
+// Measures a run from its trace. It has no texts, because the worker uses it too.
+
+import { FAULT } from '../../../core/trace/eventKinds.ts'
+import { fieldOf, kindOf, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { words } from '../../../core/trace/words.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+import * as kind from '../trace/events.ts'
+import { GapFinder } from './gaps.ts'
+import type { Gap, GroupMetrics } from './metrics.ts'
+
+const cache = new WeakMap<Trace, GroupMetrics>()
+
+/** The measurements of a run, cached by trace. */
+export function analyzeRun(trace: Trace, world: GroupWorld): GroupMetrics {
+  const metrics = cache.get(trace) ?? measure(trace, world)
+  cache.set(trace, metrics)
+  return metrics
+}
+
+function measure(trace: Trace, world: GroupWorld): GroupMetrics {
+  const rowsOf = indexRows(trace)
+  const gaps = gapsOf(trace, world, rowsOf(FAULT, kind.LONG_BATCH, kind.READING))
+  const repeats = rowsOf(kind.REPEATED)
+  return {
+    gaps,
+    longestGap: gaps.reduce((best, gap) => (best && lengthOf(best) >= lengthOf(gap) ? best : gap), gaps[0]),
+    processedTwice: repeats.reduce((sum, row) => sum + fieldOf(trace, row, 0), 0),
+    ...longestWaitOf(trace, world, rowsOf(kind.ACTIVITY)),
+    rebalances: rowsOf(kind.STATE, kind.TARGET).filter(
+      (row) => kindOf(trace, row) === kind.TARGET || words[fieldOf(trace, row, 0)] === 'PreparingRebalance',
+    ),
+    removals: rowsOf(kind.REMOVED),
+    pollTimeouts: rowsOf(kind.POLL_TIMEOUT),
+    longBatches: rowsOf(kind.LONG_BATCH),
+    failedCommits: rowsOf(kind.COMMIT_FAILED),
+    repeats,
+  }
+}
+
+const lengthOf = ({ from, to }: Gap): number => to - from
+
+/** Returns a function that lists the rows of some event kinds, in order. */
+function indexRows(trace: Trace): (...kinds: number[]) => number[] {
+  const byKind = new Map<number, number[]>()
+  for (let row = 0; row < trace.rows; row++) {
+    const rows = byKind.get(kindOf(trace, row))
+    if (rows) rows.push(row)
+    else byKind.set(kindOf(trace, row), [row])
+  }
+  return (...kinds) => kinds.flatMap((each) => byKind.get(each) ?? []).sort((a, b) => a - b)
+}
+
+function gapsOf(trace: Trace, world: GroupWorld, rows: readonly number[]): Gap[] {
+  const finder = new GapFinder(world.partitions, trace.until)
+  const batchAt: number[] = []
+  for (const row of rows) {
+    const at = timeOfRow(trace, row)
+    const consumer = subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT
+    const what = kindOf(trace, row)
+    if (what === kind.READING) finder.read(at, row, consumer, restFieldsOf(trace, row), batchAt[consumer] === at)
+    else if (what === kind.LONG_BATCH) batchAt[consumer] = at
+    else if (words[fieldOf(trace, row, 1)] === 'start') finder.begin(at, row)
+  }
+  return finder.finish()
+}
+
+type Wait = { stoodStill: number; stops: number }
+
+function longestWaitOf(trace: Trace, world: GroupWorld, activities: readonly number[]): Wait {
+  const waits = world.consumers.map((): Wait => ({ stoodStill: 0, stops: 0 }))
+  const endsAt: number[] = []
+  for (const row of [...activities].reverse()) {
+    const at = timeOfRow(trace, row)
+    const consumer = subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT
+    const length = (endsAt[consumer] ?? trace.until) - at
+    endsAt[consumer] = at
+    if (length === 0 || words[fieldOf(trace, row, 0)] !== 'waiting') continue
+    const wait = waits[consumer] as Wait
+    wait.stoodStill += length
+    wait.stops++
+  }
+  return waits.reduce((best, wait) => (wait.stoodStill > best.stoodStill ? wait : best), { stoodStill: 0, stops: 0 })
+}
