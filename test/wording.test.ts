@@ -7,7 +7,7 @@ import { kindOf, ruleOf, type Trace } from '../src/core/trace/trace.ts'
 import { settingKeys } from '../src/kafka/settings/form.ts'
 import { modeledSettings } from '../src/kafka/settings/modeled.ts'
 import { settingText } from '../src/kafka/settings/texts.ts'
-import { type Lab, labOf, loadedLabs } from '../src/labs/lab.ts'
+import { detailsOf, type Lab, labOf, loadedLabs } from '../src/labs/lab.ts'
 import { allSwitchTexts, modeledByLabs } from '../src/labs/modeled.ts'
 import { chooseCompared, headlineOf, headlineText } from '../src/results/answer.ts'
 import { transcript } from '../src/results/transcript.ts'
@@ -64,9 +64,10 @@ function findReplacedPhrases(texts: readonly Text[]): string[] {
   )
 }
 
-function labTexts({ form, behavior, faults, events }: Lab): Text[] {
+function labTexts({ name: lab, form, behavior, faults, events }: Lab): Text[] {
+  const { releaseNotes, topics, notable } = detailsOf({ lab })
   return [
-    ...Object.values(form.releaseNotes),
+    ...Object.values(releaseNotes),
     ...form.notOffered.map(({ reason }) => reason),
     behavior.example,
     ...Object.entries(behavior.switches).flatMap(([name, { label }]) => [
@@ -75,8 +76,8 @@ function labTexts({ form, behavior, faults, events }: Lab): Text[] {
     ]),
     ...Object.keys(faults.kinds).map(faultLabel),
     ...Object.values(events.deciders),
-    ...events.topics,
-    ...events.notable.flat(),
+    ...topics,
+    ...notable.flat(),
   ]
 }
 
@@ -93,7 +94,7 @@ function presetTexts({ id, question, next, problem, scenario }: Preset): Text[] 
     ...scenario.world.faults.map((fault) => faults.details(fault)),
     ...headlines.flatMap((headline) => [headlineText(headline), headline.reason]),
     ...results.shortResults(scenario, traces).flatMap(({ outcome, figure }) => [outcome, figure]),
-    ...results.answer(id, scenario, traces),
+    ...detailsOf(scenario).answer(id, scenario, traces),
     // It has the title, the variant names, the results and their differences.
     ...transcript(scenario, traces).split('\n'),
     ...traces.flatMap((trace, variant) => [
@@ -130,7 +131,7 @@ function eventTexts(trace: Trace, scenario: Scenario, variant: number, explained
       lead,
       says,
       setting?.origin,
-      events.snapText(trace, row),
+      detailsOf(scenario).snapText(trace, row),
       ...Object.values(events.ruleText(trace, row)),
       ...events.causes(trace, row, scenario, variant).flatMap((cause) => [cause.says, cause.details, cause.source]),
     ]

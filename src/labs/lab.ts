@@ -27,7 +27,7 @@ import type { Preset } from '../scenario/preset.ts'
 import type { Node, Scenario, SwitchName, Variant, Workload } from '../scenario/scenario.ts'
 import { labs } from './index.ts'
 
-/** Everything that the page and the CLI need from a lab, except its React panels and its simulation. */
+/** Everything that the page and the CLI need from a lab, except its details, its React panels and its simulation. */
 export type Lab = {
   /** Its name in scenarios and links. */
   readonly name: string
@@ -56,8 +56,6 @@ export type LabForm = {
   componentOf(workload: Pick<Workload, 'kind'>): Component
   /** Oldest first. An entry also covers its patch releases (`listedRelease`). */
   readonly releases: readonly Release[]
-  /** How each release differs from the previous one in the list. */
-  readonly releaseNotes: { readonly [id: string]: string }
   /** Releases that are listed but not supported, with the reason. A label is `2.0` or `2.8 to 3.2`. */
   readonly notOffered: readonly { readonly label: string; readonly reason: string }[]
   /**
@@ -137,7 +135,7 @@ export type LabFaults = {
   /** False if a kind is valid but has no effect in this lab. Defaults to true. */
   offered?(kind: FaultKind): boolean
   /** The lab's term for a host. */
-  readonly host: 'broker' | 'node'
+  readonly host: 'broker' | 'node' | 'consumer'
   /** The details of a fault, such as `to broker` or `by ARP`. Empty if there are none. */
   details(fault: Fault): string
   /** Remarks on things that are easy to miss in the fault list, such as a fault with no effect. */
@@ -157,13 +155,6 @@ export type LabResults = {
   headline(scenario: Scenario, traces: readonly Trace[], first: ComparedVariant, second?: ComparedVariant): Headline
   /** The difference between any two variants' runs. */
   difference(scenario: Scenario, traces: readonly Trace[], first: number, second: number): ResultDifference
-  /**
-   * The explanation of a preset's results, in paragraphs. Empty if the scenario is not a preset. `headlines` covers
-   * many seeds.
-   */
-  answer(preset: string, scenario: Scenario, traces: readonly Trace[], headlines?: Headlines): readonly RichTextParts[]
-  /** Describes the scenario in lines of text, for the header of a transcript. */
-  describe(scenario: Scenario): readonly string[]
   /** The event to show first. It belongs to one of the compared variants. */
   firstEvent(
     scenario: Scenario,
@@ -175,7 +166,7 @@ export type LabResults = {
 /** The headline figures in ms, by variant and seed. Undefined if the measured event did not occur. */
 export type Headlines = readonly (readonly (number | undefined)[])[]
 
-/** Describes, explains and classifies events. */
+/** Describes, explains and compares events. */
 export type LabEvents = {
   sentence(trace: Trace, row: number): string
   /** The chain of causes, the event itself first. */
@@ -185,22 +176,10 @@ export type LabEvents = {
   ruleText(trace: Trace, row: number): RuleText
   /** The label for each thing that can decide a wait. */
   readonly deciders: { readonly [owner in DecidedBy]: string }
-  /** The timers that are running at an instant, earliest deadline first. */
-  timers(trace: Trace, at: number, scenario: Scenario, variant: number): readonly ArmedTimer[]
-  /** The categories for filtering the event list. `topicOf` returns the category of an event kind. */
-  readonly topics: readonly string[]
-  topicOf(kind: number): string
-  /** The singular and plural names of the events that a range summary mentions. `notableOf` classifies an event. */
-  readonly notable: readonly (readonly [one: string, many: string])[]
-  notableOf(trace: Trace, row: number): string | undefined
-  /** A short label for an event that a fault's edge can snap to. Undefined if it cannot snap to this event. */
-  snapText(trace: Trace, row: number): string | undefined
   /** How to compare two runs. By default, all fields of each event are compared. */
   readonly comparison?: ComparisonRules
   /** Whether the fault that started at event `began` affected anything. By default, any event of its broker counts. */
   isMet?(trace: Trace, began: number): boolean
-  /** Writes a custom transcript. The default has one line per event. */
-  transcript?(trace: Trace, line: (at: number, who: string, says: string) => void): void
   /** For labs that count steps instead of time: the name of a step, and its most relevant event. */
   readonly steps?: {
     nameOf(at: number): string
@@ -223,6 +202,31 @@ export type ComparisonRules = {
   restOf?(trace: Trace, row: number): readonly number[] | undefined
   /** Classifies an event that comes from the run's input. Undefined if the simulation produced it. */
   given(trace: Trace, row: number): 'faults' | 'starts' | undefined
+}
+
+/** The part of a lab that the first screen does not need. The page loads it on demand. */
+export type LabDetails = {
+  /** How each release differs from the previous one in the list. */
+  readonly releaseNotes: { readonly [id: string]: string }
+  /**
+   * The explanation of a preset's results, in paragraphs. Empty if the scenario is not a preset. `headlines` covers
+   * many seeds.
+   */
+  answer(preset: string, scenario: Scenario, traces: readonly Trace[], headlines?: Headlines): readonly RichTextParts[]
+  /** Describes the scenario in lines of text, for the header of a transcript. */
+  describe(scenario: Scenario): readonly string[]
+  /** The timers that are running at an instant, earliest deadline first. */
+  timers(trace: Trace, at: number, scenario: Scenario, variant: number): readonly ArmedTimer[]
+  /** The categories for filtering the event list. `topicOf` returns the category of an event kind. */
+  readonly topics: readonly string[]
+  topicOf(kind: number): string
+  /** The singular and plural names of the events that a range summary mentions. `notableOf` classifies an event. */
+  readonly notable: readonly (readonly [one: string, many: string])[]
+  notableOf(trace: Trace, row: number): string | undefined
+  /** A short label for an event that a fault's edge can snap to. Undefined if it cannot snap to this event. */
+  snapText(trace: Trace, row: number): string | undefined
+  /** Writes a custom transcript. The default has one line per event. */
+  transcript?(trace: Trace, line: (at: number, who: string, says: string) => void): void
 }
 
 /** The part of a lab that runs in a worker. */
@@ -260,6 +264,22 @@ export const loadedLabs = (): readonly Lab[] => labs.flatMap(({ name }) => loade
 export function labOf({ lab }: { readonly lab: string }): Lab {
   const found = loaded.get(lab)
   assert(found !== undefined, `the lab ${lab} is not loaded`)
+  return found
+}
+
+const loadedDetails = new Map<string, LabDetails>()
+
+/** Makes the details of a lab available to `detailsOf`. */
+export function addDetails(lab: string, details: LabDetails): void {
+  loadedDetails.set(lab, details)
+}
+
+export const hasDetails = (lab: string): boolean => loadedDetails.has(lab)
+
+/** The details of the lab of a scenario or a trace. Throws if they have not been loaded (loadDetails.ts). */
+export function detailsOf({ lab }: { readonly lab: string }): LabDetails {
+  const found = loadedDetails.get(lab)
+  assert(found !== undefined, `the details of the lab ${lab} are not loaded`)
   return found
 }
 

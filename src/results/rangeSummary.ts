@@ -3,7 +3,7 @@
 import type { Range } from '../core/range.ts'
 import { formatCount } from '../core/text/grammar.ts'
 import type { Trace } from '../core/trace/trace.ts'
-import { labOf } from '../labs/lab.ts'
+import { detailsOf } from '../labs/lab.ts'
 import { countBefore, notableRows } from './notableEvents.ts'
 
 /** The maximum number of event kinds in a summary. */
@@ -15,7 +15,7 @@ export function summarizeRange(trace: Trace, { from, to }: Range): string {
   const first = countBefore(trace, rows, from)
   const end = countBefore(trace, rows, to + 1)
   if (first === end) return 'no events'
-  const { notable, notableOf } = labOf(trace).events
+  const { notable, notableOf } = detailsOf(trace)
   const counts = new Map<string, number>()
   for (let i = first; i < end; i++) {
     const what = notableOf(trace, rows[i] as number)

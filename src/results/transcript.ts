@@ -9,7 +9,7 @@ import { type Trace, timeOfRow } from '../core/trace/trace.ts'
 import { describeKernel } from '../kafka/kernel/text.ts'
 import { releaseName } from '../kafka/releases.ts'
 import type { Value } from '../kafka/settings/types.ts'
-import { labOf } from '../labs/lab.ts'
+import { detailsOf, labOf } from '../labs/lab.ts'
 import { faultLabel } from '../scenario/faults.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
@@ -62,7 +62,7 @@ function headerLines(scenario: Scenario, traces: readonly Trace[]): string[] {
     toPlainText(headline.reason),
     '',
     '== Scenario',
-    ...labOf(scenario).results.describe(scenario),
+    ...detailsOf(scenario).describe(scenario),
     ...new Set(scenario.variants.flatMap(({ kafka }) => describeReleaseBasis(labOf(scenario), kafka) || [])),
   ]
 }
@@ -113,7 +113,8 @@ function rowLines(trace: Trace): string[] {
   const lines: string[] = []
   const line = (at: number, who: string, says: string) =>
     lines.push(`${instant(at).padStart(width)}  ${who.padEnd(names)}  ${says}`)
-  const { transcript: own, sentence } = labOf(trace).events
+  const own = detailsOf(trace).transcript
+  const { sentence } = labOf(trace).events
   if (own) own(trace, line)
   else
     for (const row of notableRows(trace)) line(timeOfRow(trace, row), subjectAt(trace, row).name, sentence(trace, row))

@@ -2,7 +2,7 @@
 
 import { buildLanes } from '../../src/core/lanes/laneBuilder.ts'
 import type { Trace } from '../../src/core/trace/trace.ts'
-import { type Headlines, labOf } from '../../src/labs/lab.ts'
+import { detailsOf, type Headlines, labOf } from '../../src/labs/lab.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { engineFor } from './run.ts'
 
@@ -24,4 +24,4 @@ export const decidedBy = (trace: Trace, row: number, scenario: Scenario, variant
   labOf(trace).events.decided(trace, row, scenario, variant)
 
 export const answerOf = (preset: string, scenario: Scenario, traces: readonly Trace[], headlines?: Headlines) =>
-  labOf(scenario).results.answer(preset, scenario, traces, headlines)
+  detailsOf(scenario).answer(preset, scenario, traces, headlines)

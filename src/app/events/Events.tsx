@@ -1,8 +1,9 @@
+import { detailsOf } from '../../labs/lab.ts'
+import { useDetails } from '../controls/useDetails.ts'
 import './events.css'
 import { type KeyboardEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react'
 import type { Range } from '../../core/range.ts'
 import { formatNumber } from '../../core/text/number.ts'
-import { labOf } from '../../labs/lab.ts'
 import { Badge } from '../controls/Badge.tsx'
 import { useDifferingRows } from '../results/differences.ts'
 import { DifferencesBanner } from '../results/FirstDifference.tsx'
@@ -26,7 +27,8 @@ import { Search } from './Search.tsx'
 export function Events() {
   // Deferred so that the timeline renders first.
   const run = useDeferredValue(useAppState((state) => state.run))
-  return <div className="events">{run && <EventsOfRun run={run} />}</div>
+  const details = useDetails(run?.scenario.lab)
+  return <div className="events">{run && details && <EventsOfRun run={run} />}</div>
 }
 
 function EventsOfRun({ run }: { readonly run: Run }) {
@@ -38,7 +40,7 @@ function EventsOfRun({ run }: { readonly run: Run }) {
   const { lab } = run.scenario
   // Ignore a filter on a removed variant, or on a topic that this lab does not have.
   const held = useMemo(() => {
-    const topic = labOf({ lab }).events.topics.includes(filter.topic) ? filter.topic : noFilter.topic
+    const topic = detailsOf({ lab }).topics.includes(filter.topic) ? filter.topic : noFilter.topic
     const variant = filter.variant !== undefined && filter.variant >= variants ? undefined : filter.variant
     return { ...filter, topic, variant, within: marked }
   }, [filter, lab, variants, marked])

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react'
 import { capitalize } from '../../core/text/grammar.ts'
-import { labOf } from '../../labs/lab.ts'
+import { detailsOf } from '../../labs/lab.ts'
 import { DifferencesToggle } from '../results/FirstDifference.tsx'
 import { type Run, useAppState } from '../state/state.ts'
 import { type EventFilter, noFilter, subjectNames } from './eventList.ts'
@@ -27,7 +27,7 @@ export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
         value={filter.topic}
         onChange={(event) => onFilter({ ...filter, topic: event.target.value })}
       >
-        {labOf(run.scenario).events.topics.map((topic) => (
+        {detailsOf(run.scenario).topics.map((topic) => (
           <option key={topic} value={topic}>
             {topic === noFilter.topic ? 'Main events' : capitalize(topic)}
           </option>

@@ -3,7 +3,7 @@
 import type { Range } from '../../core/range.ts'
 import { isQuiet } from '../../core/trace/eventKinds.ts'
 import { firstRowFrom, kindOf, subjectOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
-import { labOf } from '../../labs/lab.ts'
+import { detailsOf, labOf } from '../../labs/lab.ts'
 import type { Run } from '../state/state.ts'
 
 export type EventFilter = {
@@ -50,7 +50,7 @@ export const onlyLines = ({ variant, row, more }: EventList, lines: readonly num
 
 function passes(trace: Trace, kind: number, topic: string): boolean {
   if (topic === 'everything') return true
-  return topic === 'events' ? !isQuiet(kind) : labOf(trace).events.topicOf(kind) === topic
+  return topic === 'events' ? !isQuiet(kind) : detailsOf(trace).topicOf(kind) === topic
 }
 
 function rowsPassing(trace: Trace, { topic, subject, within }: EventFilter, only: Uint8Array | undefined): Int32Array {

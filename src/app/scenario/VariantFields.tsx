@@ -9,6 +9,7 @@ import { sanitizeText } from '../../scenario/parse/reader.ts'
 import { parseKafkaVersion } from '../../scenario/parse/versions.ts'
 import { limits, type Variant } from '../../scenario/scenario.ts'
 import { changedSwitches, switchNamed } from '../../scenario/switches.ts'
+import { useDetails } from '../controls/useDetails.ts'
 import { edit, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { undo } from '../state/undo.ts'
@@ -39,12 +40,13 @@ const rename = (index: number, name: string): void =>
 /** Selects the Kafka release. Unsupported releases are listed as disabled, with the reason. */
 export function ReleasePicker({ variant, index }: VariantProps) {
   const lab = useAppState((state) => state.draft.scenario.lab)
-  const { releases, releaseNotes, notOffered } = labOf({ lab }).form
+  const { releases, notOffered } = labOf({ lab }).form
+  const releaseNotes = useDetails(lab)?.releaseNotes
   const listed = listedRelease(releases, variant.kafka)
   return (
     <select
       aria-label={`Kafka release of variant ${letterOf(index)}`}
-      title={listed && releaseNotes[listed.id]}
+      title={listed && releaseNotes?.[listed.id]}
       name={`variants.${index}.kafka`}
       value={variant.kafka}
       onChange={(event) => {
@@ -54,7 +56,7 @@ export function ReleasePicker({ variant, index }: VariantProps) {
     >
       {listed?.id !== variant.kafka && <option>{variant.kafka}</option>}
       {releases.map((release) => (
-        <option key={release.id} value={release.id} title={releaseNotes[release.id]}>
+        <option key={release.id} value={release.id} title={releaseNotes?.[release.id]}>
           {release.label}
         </option>
       ))}

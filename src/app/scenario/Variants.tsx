@@ -15,6 +15,7 @@ import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { Row } from '../controls/Row.tsx'
+import { useDetails } from '../controls/useDetails.ts'
 import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { DroppedSwitches, NameField, ReleasePicker, TypedRelease, type VariantProps } from './VariantFields.tsx'
@@ -49,7 +50,6 @@ export function Variants() {
 
 /** Adds a variant with the chosen release. The newest release is first. */
 function ReleaseMenu({ onAdd }: { readonly onAdd: () => void }) {
-  const form = useAppState(({ draft }) => labOf(draft.scenario).form)
   return (
     <Menu label="Compare another release" button="Compare another release" className="link">
       {(close) => {
@@ -58,23 +58,29 @@ function ReleaseMenu({ onAdd }: { readonly onAdd: () => void }) {
           onAdd()
           edit((scenario) => addComparedRelease(scenario, kafka))
         }
-        return (
-          <>
-            <VersionField
-              label="Kafka version to compare"
-              example="3.9.1"
-              parse={(text) => parseKafkaVersion(text, 'variants', form)}
-              onVersion={add}
-            />
-            {form.releases.toReversed().map(({ id, name }) => (
-              <button key={id} type="button" title={form.releaseNotes[id]} onClick={() => add(id)}>
-                {name}
-              </button>
-            ))}
-          </>
-        )
+        return <ReleaseChoices add={add} />
       }}
     </Menu>
+  )
+}
+
+function ReleaseChoices({ add }: { readonly add: (kafka: string) => void }) {
+  const { name: lab, form } = useAppState(({ draft }) => labOf(draft.scenario))
+  const details = useDetails(lab)
+  return (
+    <>
+      <VersionField
+        label="Kafka version to compare"
+        example="3.9.1"
+        parse={(text) => parseKafkaVersion(text, 'variants', form)}
+        onVersion={add}
+      />
+      {form.releases.toReversed().map(({ id, name }) => (
+        <button key={id} type="button" title={details?.releaseNotes[id]} onClick={() => add(id)}>
+          {name}
+        </button>
+      ))}
+    </>
   )
 }
 

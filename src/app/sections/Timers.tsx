@@ -1,9 +1,9 @@
 import { formatMillis } from '../../core/text/duration.ts'
 import { formatCount } from '../../core/text/grammar.ts'
 import { letterOf } from '../../core/text/letter.ts'
-import { labOf } from '../../labs/lab.ts'
 import { panelsOf } from '../../labs/loadPage.ts'
 import type { ArmedTimer } from '../../results/result.ts'
+import { useDetails } from '../controls/useDetails.ts'
 import { tracesOf } from '../state/results.ts'
 import { useAppState } from '../state/state.ts'
 import { selectEvent } from '../state/view/view.ts'
@@ -13,15 +13,12 @@ import { useCursor } from '../timeline/cursor/useCursor.ts'
 export default function Timers() {
   const run = useAppState((state) => state.run)
   const at = useCursor()
-  if (!run) return null
+  const details = useDetails(run?.scenario.lab)
+  if (!run || !details) return null
   const { scenario } = run
   const AtCursor = panelsOf(scenario)?.AtCursor
   const timers = tracesOf(run)
-    .flatMap((trace, variant) =>
-      labOf(scenario)
-        .events.timers(trace, at, scenario, variant)
-        .map((timer) => ({ timer, variant })),
-    )
+    .flatMap((trace, variant) => details.timers(trace, at, scenario, variant).map((timer) => ({ timer, variant })))
     .sort((a, b) => a.timer.deadline - b.timer.deadline)
   return (
     <>

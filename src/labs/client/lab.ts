@@ -10,24 +10,16 @@ import { connectionBehavior } from './behavior/switches.ts'
 import { compileConnections } from './compile/compile.ts'
 import { causeChainOf } from './explain/causes.ts'
 import { decidingSettingOf } from './explain/decidingSetting.ts'
-import { notable, notableOf } from './explain/notable.ts'
 import { describeClientEvent } from './explain/sentences.ts'
-import { snapText } from './explain/snapText.ts'
-import { armedTimersInVariant } from './explain/timers.ts'
-import { topicOf, topics } from './explain/topics.ts'
-import { transcript } from './explain/transcript.ts'
 import { faults } from './faults.ts'
 import { connectionPresets } from './presets/connections.ts'
 import { failurePresets } from './presets/failures.ts'
 import { releasePresets } from './presets/releases.ts'
 import { world } from './presets/world.ts'
-import { releaseNotes } from './releaseNotes.ts'
 import { connectionDifference } from './results/compareConnections.ts'
 import { connectionResult } from './results/connections.ts'
-import { describe } from './results/describe.ts'
 import { connectionHeadline } from './results/headline.ts'
 import { keyEvent } from './results/keyEvent.ts'
-import { summarizeClientPreset } from './results/presetSummaries.ts'
 import { shortResults } from './results/shortResults.ts'
 import { convertToLab, withNodesMoved } from './scenario/convert.ts'
 import { putWorkload, takeWorkload } from './scenario/link.ts'
@@ -49,7 +41,6 @@ const form: LabForm = {
   variantWorld: ['latency', 'seed', 'faults', 'kernel', 'jitter'],
   componentOf: ({ kind }) => (kind === 'consumer' || kind === 'admin' ? kind : 'producer'),
   releases: clientReleases,
-  releaseNotes,
   notOffered: [],
   settings: connectionSettings,
   freshNode: defaultBrokerNode,
@@ -67,8 +58,6 @@ const results: LabResults = {
   headline: connectionHeadline,
   resultOf: connectionResult,
   difference: connectionDifference,
-  answer: summarizeClientPreset,
-  describe,
   firstEvent: keyEvent,
 }
 
@@ -83,13 +72,6 @@ const events: LabEvents = {
     world: 'The network or the broker decides, not a timeout',
     client: 'The client continues without waiting for a timeout',
   },
-  timers: armedTimersInVariant,
-  topics: topics.filter((topic) => topic !== 'batches'),
-  topicOf,
-  notable,
-  notableOf,
-  snapText,
-  transcript,
 }
 
 /** Faults that only affect a client that sends records. */

@@ -1,31 +1,24 @@
 // The `quorum` lab: leader election in a KRaft quorum.
 
-import { FAULT } from '../../core/trace/eventKinds.ts'
 import { rules } from '../../core/trace/rules.ts'
-import { kindOf, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../core/trace/trace.ts'
+import { kindOf, restFieldsOf, ruleOf, type Trace } from '../../core/trace/trace.ts'
 import { controllerReleases, type Release } from '../../kafka/releases.ts'
 import { defaultCard } from '../../results/card.ts'
 import { formatDurationRange } from '../../results/headlineFormat.ts'
-import { subjectAt, wordAt } from '../../results/names.ts'
-import { notableRows } from '../../results/notableEvents.ts'
+import { wordAt } from '../../results/names.ts'
 import type { ResultDifference, VariantResult } from '../../results/result.ts'
 import type { Scenario, Workload } from '../../scenario/scenario.ts'
 import type { Lab, LabEvents, LabForm, LabResults } from '../lab.ts'
 import { behavior } from './behavior/switches.ts'
 import { displayedRule } from './explain/decidingTimer.ts'
 import { faultHadEffect } from './explain/faultEffect.ts'
-import { fullText, sentence } from './explain/sentences.ts'
-import { snapText } from './explain/snapText.ts'
-import { quorumTimersAt } from './explain/timers.ts'
-import { topicOf, topics } from './explain/topics.ts'
+import { sentence } from './explain/sentences.ts'
 import { causes, decided } from './explain/why.ts'
 import { faults } from './faults.ts'
 import { quorumPresets } from './presets.ts'
-import { notOffered, releaseNotes } from './releaseNotes.ts'
-import { describe } from './results/describe.ts'
+import { notOffered } from './releaseNotes.ts'
 import { firstEvent, headline } from './results/headline.ts'
 import { shortResult } from './results/outcome.ts'
-import { summarizeQuorumPreset } from './results/presetSummaries.ts'
 import { quorumResult } from './results/result.ts'
 import { quorumVariantDifference, quorumVariantRuns, quorumWorldOf } from './results/variantRuns.ts'
 import { proposedBoundMarks } from './scenario/advice.ts'
@@ -61,7 +54,6 @@ const form: LabForm = {
   variantWorld: ['latency', 'seed', 'faults'],
   componentOf: () => 'controller',
   releases: controllerReleases,
-  releaseNotes,
   notOffered,
   settings: Object.values(settingKeys),
   settingMarks: proposedBoundMarks,
@@ -88,8 +80,6 @@ const results: LabResults = {
   resultOf: (trace, scenario, variant): VariantResult =>
     quorumResult(trace, quorumWorldOf(scenario, variant) as QuorumWorld),
   difference: (...of): ResultDifference => quorumVariantDifference(...of) as ResultDifference,
-  answer: (preset, scenario, traces) => summarizeQuorumPreset(preset, quorumVariantRuns(scenario, traces)),
-  describe,
   firstEvent,
 }
 
@@ -104,15 +94,6 @@ const events: LabEvents = {
     world: 'The scenario decides, not a timeout',
     client: 'The node decides, not a timeout',
   },
-  timers(trace, at, scenario, variant) {
-    const world = quorumWorldOf(scenario, variant)
-    return world ? quorumTimersAt(trace, at, world.config.requestTimeout) : []
-  },
-  topics,
-  topicOf,
-  notable: [['fault starts', 'faults start']],
-  notableOf: (trace, row) => (kindOf(trace, row) === FAULT ? 'fault starts' : undefined),
-  snapText,
   comparison: {
     // A busy loop does not affect other nodes, so it is not a difference.
     ignores: (kind) => kind === SPIN,
@@ -123,9 +104,6 @@ const events: LabEvents = {
     },
   },
   isMet: faultHadEffect,
-  transcript(trace, line) {
-    for (const row of notableRows(trace)) line(timeOfRow(trace, row), subjectAt(trace, row).name, fullText(trace, row))
-  },
 }
 
 /**

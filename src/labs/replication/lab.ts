@@ -1,10 +1,7 @@
 // The `replication` lab shows step by step what an acknowledgment guarantees.
 
-import { RUN } from '../../core/trace/eventKinds.ts'
-import { kindOf, timeOfRow } from '../../core/trace/trace.ts'
 import { partitionReleases, type Release } from '../../kafka/releases.ts'
 import { recordParagraphs } from '../../results/card.ts'
-import { subjectAt } from '../../results/names.ts'
 import { withSetting } from '../../results/result.ts'
 import { settingValue } from '../../results/settingValue.ts'
 import { noClientDefaults, type Scenario, type Workload } from '../../scenario/scenario.ts'
@@ -13,20 +10,18 @@ import { behavior } from './behavior/switches.ts'
 import { headlineEvent, partitionHeadline } from './headline/headline.ts'
 import { shortResultOf } from './headline/measures.ts'
 import { formerPartitionPresets, partitionPresets } from './presets.ts'
-import { notOffered, releaseNotes } from './releaseNotes.ts'
+import { notOffered } from './releaseNotes.ts'
 import { decidingRule, partitionCauses } from './results/causes.ts'
 import { effectiveRule } from './results/history.ts'
 import { mainEventOfStep } from './results/mainEvent.ts'
-import { describePartitionPreset } from './results/presetSummaries.ts'
 import { stepName, stepOfInstant } from './results/recordOutcomes.ts'
 import { partitionDifference, partitionResult } from './results/result.ts'
-import { describeRow, fullText, INITIAL_STATE_TEXT, sentence } from './results/sentences.ts'
-import { topicOf, topics } from './results/topics.ts'
+import { describeRow, sentence } from './results/sentences.ts'
 import { partitionInputOf } from './scenario/compile.ts'
 import { replicationOf } from './scenario/edit.ts'
 import { decodeReplication, encodeReplication } from './scenario/link.ts'
 import { endOfSchedule, readReplicas, readReplication, replicas } from './scenario/read.ts'
-import { scheduleInWords, stepsOf } from './scenario/scheduleText.ts'
+import { stepsOf } from './scenario/scheduleText.ts'
 import { stepLabel } from './scenario/stepWords.ts'
 import { newReplica, type Replication } from './scenario/types.ts'
 import { partitionRuleText } from './trace/rules.ts'
@@ -56,7 +51,6 @@ const form: LabForm = {
   variantWorld: [],
   componentOf: () => 'topic',
   releases: partitionReleases,
-  releaseNotes,
   notOffered,
   settings: [
     'acks',
@@ -94,14 +88,6 @@ const results: LabResults = {
   card: { paragraphs: recordParagraphs },
   resultOf: (trace, scenario, variant) => partitionResult(scenario, variant, trace),
   difference: partitionDifference,
-  answer: describePartitionPreset,
-  describe(scenario) {
-    const { order = 'ABC', schedule = '' } = replicationOf(scenario) ?? {}
-    return [
-      `One partition has the replicas ${order.split('').join(', ')}. ${INITIAL_STATE_TEXT}`,
-      `Schedule: ${scheduleInWords(schedule) || 'no steps'}.`,
-    ]
-  },
   firstEvent: (_, traces, compared) => headlineEvent(traces, compared),
 }
 
@@ -122,17 +108,6 @@ const events: LabEvents = {
     setting: 'A setting decides',
     world: 'The schedule decides',
     client: 'Kafka’s built-in behavior decides',
-  },
-  // The model has no clock, so it has no timers.
-  timers: () => [],
-  topics,
-  topicOf,
-  notable: [],
-  notableOf: () => undefined,
-  snapText: () => undefined,
-  transcript(trace, line) {
-    for (let row = 0; row < trace.rows; row++)
-      if (kindOf(trace, row) !== RUN) line(timeOfRow(trace, row), subjectAt(trace, row).name, fullText(trace, row))
   },
   steps: {
     labels: (scenario) => stepsOf(replicationOf(scenario)?.schedule ?? '').map(stepLabel),

@@ -11,6 +11,7 @@ import { firstMetadataRow } from '../../../src/labs/client/results/headlineEvent
 import { producerIdRowsOf } from '../../../src/labs/client/results/producerId.ts'
 import { shortResults } from '../../../src/labs/client/results/shortResults.ts'
 import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
+import { detailsOf } from '../../../src/labs/lab.ts'
 import { chooseCompared, headlineOf, headlineText } from '../../../src/results/answer.ts'
 import { runInputOf } from '../../../src/scenario/compile.ts'
 import { setWorld } from '../../../src/scenario/edit/edit.ts'
@@ -144,9 +145,11 @@ test('causes and timers explain a late ID', () => {
       "Fault: broker 2 drops all packets.",
     ]
   `)
-  expect(lab.events.timers?.(trace, 5000, twoDead, 0).map(({ name }) => name)).toContain(
-    'request.timeout.ms, node for the producer ID',
-  )
+  expect(
+    detailsOf(trace)
+      .timers(trace, 5000, twoDead, 0)
+      .map(({ name }) => name),
+  ).toContain('request.timeout.ms, node for the producer ID')
 })
 
 test('a producer stays new in a file and in the other lab', () => {

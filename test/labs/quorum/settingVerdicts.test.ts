@@ -3,7 +3,7 @@ import { controllerReleases } from '../../../src/kafka/releases.ts'
 import { controllerSettings } from '../../../src/kafka/settings/recorded.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
 import { validateProperties } from '../../../src/kafka/settings/validation.ts'
-import { labOf } from '../../../src/labs/lab.ts'
+import { detailsOf, labOf } from '../../../src/labs/lab.ts'
 import { settingProblem } from '../../../src/scenario/parse/fields.ts'
 import { readGolden } from '../../support/golden.ts'
 
@@ -106,12 +106,12 @@ describe('what a person can pick', () => {
 
   test('each with a note, the others with a reason', () => {
     for (const { id } of controllerReleases)
-      expect(labOf({ lab: 'quorum' }).form.releaseNotes[id]).toMatch(/^[A-Z].*\.$/)
+      expect(detailsOf({ lab: 'quorum' }).releaseNotes[id]).toMatch(/^[A-Z].*\.$/)
     for (const { label, reason } of labOf({ lab: 'quorum' }).form.notOffered) {
       expect(reason).toMatch(/\.$/)
       expect(controllerReleases.map(({ id }) => id)).not.toContain(label)
     }
-    expect(labOf({ lab: 'quorum' }).form.releaseNotes['2.7']).toBeUndefined()
-    expect(labOf({ lab: 'client' }).form.releaseNotes['3.9.0']).toBeUndefined()
+    expect(detailsOf({ lab: 'quorum' }).releaseNotes['2.7']).toBeUndefined()
+    expect(detailsOf({ lab: 'client' }).releaseNotes['3.9.0']).toBeUndefined()
   })
 })

@@ -3,6 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../../src/core/text/richText.ts'
+import { detailsOf } from '../../../src/labs/lab.ts'
 import { lab } from '../../../src/labs/replication/lab.ts'
 import { lostRecords } from '../../../src/labs/replication/results/recordOutcomes.ts'
 import { setReplication } from '../../../src/labs/replication/scenario/edit.ts'
@@ -113,7 +114,7 @@ test('any two variants and any schedule have well-formed texts that report a los
       const scenario = setReplication({ ...preset.scenario, variants: [a, b] }, { schedule: schedule.join('; ') })
       const traces = tracesOf(scenario)
       const [headline, reason] = texts(scenario, [0, 1], traces)
-      const paragraphs = lab.results.answer(preset.id, scenario, traces).map(toPlainText)
+      const paragraphs = detailsOf(scenario).answer(preset.id, scenario, traces).map(toPlainText)
       for (const text of [`${headline}.`, reason, ...paragraphs]) {
         expect(text).toMatch(/[^ .]\.$/)
         expect(text).not.toMatch(/undefined|NaN| {2}|\b1 (records|writes|replicas)/)

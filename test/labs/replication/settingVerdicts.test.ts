@@ -3,7 +3,7 @@ import { partitionReleases } from '../../../src/kafka/releases.ts'
 import { topicSettings } from '../../../src/kafka/settings/recorded.ts'
 import { settingOf } from '../../../src/kafka/settings/settings.ts'
 import { validateProperties } from '../../../src/kafka/settings/validation.ts'
-import { labOf } from '../../../src/labs/lab.ts'
+import { detailsOf, labOf } from '../../../src/labs/lab.ts'
 import { replicationBehaviorOf } from '../../../src/labs/replication/behavior/ofRelease.ts'
 import { releaseSwitchValue } from '../../../src/scenario/switches.ts'
 import { readGolden } from '../../support/golden.ts'
@@ -86,7 +86,7 @@ describe('validation matches the recordings of each release', () => {
 
 test('each release has a note, the others a reason', () => {
   for (const { id } of partitionReleases)
-    expect(labOf({ lab: 'replication' }).form.releaseNotes[id]).toMatch(/^[A-Z].*\.$/)
+    expect(detailsOf({ lab: 'replication' }).releaseNotes[id]).toMatch(/^[A-Z].*\.$/)
   for (const { label, reason } of labOf({ lab: 'replication' }).form.notOffered) {
     expect(reason).toMatch(/\.$/)
     expect(partitionReleases.map(({ id }) => id)).not.toContain(label)

@@ -1,7 +1,7 @@
 // Snap targets for a dragged fault edge: events, the edges of other faults, and the start and end of the run.
 
 import { firstRowFrom, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { labOf } from '../../../labs/lab.ts'
+import { detailsOf } from '../../../labs/lab.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { FindSnapTargets, SnapTarget } from '../../../timeline/axis/snap.ts'
 import type { Run } from '../../state/state.ts'
@@ -13,7 +13,7 @@ function rowsNear(trace: Trace, from: number, to: number): SnapTarget[] {
   const first = firstRowFrom(trace, from)
   const found: SnapTarget[] = []
   for (let row = first; row < Math.min(trace.rows, first + MAX_SCANNED_ROWS) && timeOfRow(trace, row) <= to; row++) {
-    const text = labOf(trace).events.snapText(trace, row)
+    const text = detailsOf(trace).snapText(trace, row)
     if (text !== undefined) found.push({ at: timeOfRow(trace, row), text })
   }
   return found

@@ -5,7 +5,6 @@ import type { Workload } from '../../../scenario/scenario.ts'
 import type { Lab } from '../../lab.ts'
 import { behavior } from '../behavior/switches.ts'
 import { causeChainOf } from '../explain/causes.ts'
-import { topics } from '../explain/topics.ts'
 import { faults } from '../faults.ts'
 import { lab as client } from '../lab.ts'
 import { convertToLab } from '../scenario/convert.ts'
@@ -23,7 +22,6 @@ import { shortResults } from './headline/shortResults.ts'
 import { callPresets } from './presets/calls.ts'
 import { idempotencePresets } from './presets/idempotence.ts'
 import { requestPresets } from './presets/records.ts'
-import { requestAnswer } from './results/presetSummaries.ts'
 import { describeMeasure, difference, resultOf } from './results/result.ts'
 import { putRequestWorkload, takeRequestWorkload } from './scenario/link.ts'
 import { readRequestWorkload } from './scenario/read.ts'
@@ -69,11 +67,9 @@ export const lab: Lab = {
     resultOf,
     describeMeasure,
     difference,
-    answer: requestAnswer,
   },
   events: {
     ...client.events,
-    topics,
     sentence: requestSentence,
     causes: (trace, row) => causeChainOf(trace, row, recordCause),
     decided: decidedForRecords,

@@ -13,6 +13,7 @@ import { worstCaseOf } from '../../../../src/labs/client/requests/timeSpent/wors
 import { lacksProducerId, producerIdRowsOf } from '../../../../src/labs/client/results/producerId.ts'
 import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
 import { APPENDED, BATCH } from '../../../../src/labs/client/trace/producerEvents.ts'
+import { detailsOf } from '../../../../src/labs/lab.ts'
 import { chooseCompared, headlineOf, headlineText } from '../../../../src/results/answer.ts'
 import { wordAt } from '../../../../src/results/names.ts'
 import { runInputOf } from '../../../../src/scenario/compile.ts'
@@ -85,7 +86,11 @@ describe('a broker that does not respond to InitProducerId', () => {
   })
 
   test('the request timeout and the overdue delivery timeout are listed as timers', () => {
-    expect(lab.events.timers?.(trace, 130_000, scenario, 0).map(({ name }) => name)).toMatchInlineSnapshot(`
+    expect(
+      detailsOf(trace)
+        .timers(trace, 130_000, scenario, 0)
+        .map(({ name }) => name),
+    ).toMatchInlineSnapshot(`
       [
         "delivery.timeout.ms, batch 0",
         "poll timeout, retry.backoff.ms",

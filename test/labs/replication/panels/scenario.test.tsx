@@ -10,7 +10,7 @@ import { usePanels } from '../../../../src/app/state/panels.ts'
 import { appState } from '../../../../src/app/state/state.ts'
 import { selectEvent } from '../../../../src/app/state/view/view.ts'
 import { kindOf } from '../../../../src/core/trace/trace.ts'
-import { labOf } from '../../../../src/labs/lab.ts'
+import { detailsOf } from '../../../../src/labs/lab.ts'
 import { Schedule } from '../../../../src/labs/replication/panels/Schedule.tsx'
 import { ScheduleField } from '../../../../src/labs/replication/panels/ScheduleField.tsx'
 import { partitionOutcomes } from '../../../../src/labs/replication/results/recordOutcomes.ts'
@@ -91,7 +91,7 @@ test('causes link to their steps', async () => {
   expect(screen.getAllByRole('button', { name: 'Go to step 6' }).length).toBeGreaterThan(0)
 })
 
-const topicsOf = (lab: string): readonly string[] => labOf({ lab }).events.topics
+const topicsOf = (lab: string): readonly string[] => detailsOf({ lab }).topics
 
 test('the list of a partition has topics of its own, and each has its rows', () => {
   const run = shown()

@@ -3,7 +3,7 @@
 import type { RichTextParts } from '../../../../core/text/richText.ts'
 import type { Trace } from '../../../../core/trace/trace.ts'
 import type { Scenario } from '../../../../scenario/scenario.ts'
-import type { Headlines, LabResults } from '../../../lab.ts'
+import type { Headlines, LabDetails } from '../../../lab.ts'
 import {
   describeHeadlines,
   describeSeedRanges,
@@ -20,7 +20,7 @@ import {
 import { difference, resultOf } from './result.ts'
 
 /** A scenario that was converted from the client lab may still ask the question of a preset there. */
-export const requestAnswer: LabResults['answer'] = (preset, scenario, traces, over) =>
+export const requestAnswer: LabDetails['answer'] = (preset, scenario, traces, over) =>
   answers[preset]?.(scenario, traces, over) ?? summarizeClientPreset(preset, scenario, traces, over)
 
 const answers: { readonly [preset: string]: Summarizer } = {
