@@ -54,6 +54,25 @@ const partitionKeys = [
   ['replica.lag.time.max.ms', 'broker'],
 ]
 
+/** The settings of a consumer group. */
+const groupKeys = [
+  ['session.timeout.ms', 'consumer'],
+  ['heartbeat.interval.ms', 'consumer'],
+  ['max.poll.interval.ms', 'consumer'],
+  ['max.poll.records', 'consumer'],
+  ['enable.auto.commit', 'consumer'],
+  ['auto.commit.interval.ms', 'consumer'],
+  ['retry.backoff.ms', 'consumer'],
+  ['group.initial.rebalance.delay.ms', 'broker'],
+]
+
+/** The settings of the consumer protocol (KIP-848). Its previews before 4.0 are not simulated. */
+const consumerProtocolKeys = [
+  ['group.protocol', 'consumer'],
+  ['group.consumer.session.timeout.ms', 'broker'],
+  ['group.consumer.heartbeat.interval.ms', 'broker'],
+]
+
 /** Settings that only consumers and admin clients have. */
 const keysOfCallers = ['default.api.timeout.ms', 'session.timeout.ms', 'heartbeat.interval.ms', 'fetch.max.wait.ms']
 
@@ -84,16 +103,16 @@ function shown(parts) {
 const rangesOf = (key, component) =>
   golden.components[component][key].filter(({ to }) => component !== 'old-producer' || to === golden.releases[0])
 
-function setting(key, component = 'producer') {
-  const shownRanges = rangesOf(key, component).map((each) => shown(range(each)))
+function setting(key, component = 'producer', ranges = rangesOf(key, component)) {
+  const shownRanges = ranges.map((each) => shown(range(each)))
   const single = shownRanges.length === 1 && !shownRanges[0].includes('\n')
   const line = single ? `  ${quoted(key)}: [${shownRanges[0].trim().replace(/,$/, '')}],` : undefined
   return line && line.length <= 120 ? line : [`  ${quoted(key)}: [`, ...shownRanges, '  ],'].join('\n')
 }
 
-/** The ranges of a key, limited to the releases that have the component. */
-const within = (key, from) =>
-  (golden.components.producer[key] ?? [])
+/** The ranges of a key, limited to the releases since `from`. */
+const within = (key, from, component = 'producer') =>
+  (golden.components[component][key] ?? [])
     .filter(({ to }) => golden.releases.indexOf(to) >= golden.releases.indexOf(from))
     .map((each) => (golden.releases.indexOf(each.from) < golden.releases.indexOf(from) ? { ...each, from } : each))
 
@@ -154,6 +173,12 @@ ${controllerKeys.map((key) => setting(key, 'broker')).join('\n')}
 /** The same for a replicated partition. */
 export const topicSettings: { readonly [key: string]: readonly Range[] } = {
 ${partitionKeys.map(([key, component]) => setting(key, component)).join('\n')}
+}
+
+/** The same for a consumer group. */
+export const groupSettings: { readonly [key: string]: readonly Range[] } = {
+${groupKeys.map(([key, component]) => setting(key, component)).join('\n')}
+${consumerProtocolKeys.map(([key, component]) => setting(key, component, within(key, '4.0.0', component))).join('\n')}
 }
 
 /** The other clients: the first release that has them, the keys that are as the producer's since then, and their own ranges of the others. */

@@ -28,6 +28,7 @@ const IDEMPOTENCE = 'enable.idempotence'
 const API = 'default.api.timeout.ms'
 const SESSION = 'session.timeout.ms'
 const HEARTBEAT = 'heartbeat.interval.ms'
+const PROTOCOL = 'group.protocol'
 const FETCH_WAIT = 'fetch.max.wait.ms'
 const BLOCK = 'block.on.buffer.full'
 const FETCH = 'metadata.fetch.timeout.ms'
@@ -267,12 +268,14 @@ function checkConsumerRequestTimeout(context: ValidationContext): void {
   context.fields.push({ ...rejectedField(REQUEST, 'X3', 'request too short', longest), rule: 'X3' })
 }
 
-/** X4: a consumer's heartbeat.interval.ms must be less than session.timeout.ms. */
+/** X4: a consumer's heartbeat.interval.ms must be less than session.timeout.ms. The broker's pair has the same rule. */
 function checkHeartbeatInterval(context: ValidationContext): void {
-  if (context.component !== 'consumer' || effectiveNumber(context, HEARTBEAT) < effectiveNumber(context, SESSION))
-    return
-  const key = isSet(context, HEARTBEAT) ? HEARTBEAT : SESSION
-  context.fields.push({ ...rejectedField(key, 'X4', 'heartbeat too long', HEARTBEAT, SESSION), rule: 'X4' })
+  if (!releaseHasSetting(context, HEARTBEAT)) return
+  const isOnBroker = releaseHasSetting(context, PROTOCOL) && normalizedValue(context, PROTOCOL) === 'consumer'
+  const [heartbeat, session] = [HEARTBEAT, SESSION].map((key) => (isOnBroker ? `group.consumer.${key}` : key))
+  if (effectiveNumber(context, heartbeat) < effectiveNumber(context, session)) return
+  const key = isSet(context, heartbeat) ? heartbeat : session
+  context.fields.push({ ...rejectedField(key, 'X4', 'heartbeat too long', heartbeat, session), rule: 'X4' })
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Component } from './types.ts'
 
 /** How the form shows a setting, in any release. */
 export type SettingForm = {
-  readonly unit: 'ms' | 'bytes' | 'requests' | 'retries' | 'replicas' | 'messages' | 'word'
+  readonly unit: 'ms' | 'bytes' | 'requests' | 'retries' | 'replicas' | 'messages' | 'records' | 'word'
   /** The slider range. The text field also accepts values outside it. */
   readonly slider: readonly [from: number, to: number]
   /** An advanced setting, collapsed by default. */
@@ -151,6 +151,16 @@ const table = {
     slider: noSlider,
     rare: true,
   },
+  'max.poll.interval.ms': { unit: 'ms', slider: [100, 10 * MINUTE] },
+  'max.poll.records': { unit: 'records', slider: [1, 1000] },
+  'group.protocol': { unit: 'word', slider: noSlider },
+  'partition.assignment.strategy': { unit: 'word', slider: noSlider },
+  'group.instance.id': { unit: 'word', slider: noSlider },
+  'enable.auto.commit': { unit: 'word', slider: noSlider },
+  'auto.commit.interval.ms': { unit: 'ms', slider: [100, MINUTE] },
+  'group.initial.rebalance.delay.ms': { unit: 'ms', slider: [0, MINUTE] },
+  'group.consumer.session.timeout.ms': { unit: 'ms', slider: [100, 5 * MINUTE] },
+  'group.consumer.heartbeat.interval.ms': { unit: 'ms', slider: [100, MINUTE] },
 } satisfies { readonly [key: string]: SettingForm }
 
 /** The key of a supported setting. */

@@ -164,6 +164,36 @@ export const topicSettings: { readonly [key: string]: readonly Range[] } = {
   ],
 }
 
+/** The same for a consumer group. */
+export const groupSettings: { readonly [key: string]: readonly Range[] } = {
+  'session.timeout.ms': [
+    { from: '0.9.0.0', to: '0.10.0.1', type: 'int', default: 30000 },
+    { from: '0.10.1.0', to: '2.8.2', type: 'int', default: 10000 },
+    { from: '3.0.0', to: '4.4.0', type: 'int', default: 45000 },
+  ],
+  'heartbeat.interval.ms': [
+    { from: '0.9.0.0', to: '2.0.1', type: 'int', default: 3000 },
+    { from: '2.1.0', to: '4.4.0', type: 'int', default: 3000 },
+  ],
+  'max.poll.interval.ms': [{ from: '0.10.1.0', to: '4.4.0', type: 'int', default: 300000, min: 1 }],
+  'max.poll.records': [
+    { from: '0.10.0.0', to: '0.10.0.1', type: 'int', default: 2147483647, min: 1 },
+    { from: '0.10.1.0', to: '4.4.0', type: 'int', default: 500, min: 1 },
+  ],
+  'enable.auto.commit': [{ from: '0.9.0.0', to: '4.4.0', type: 'boolean', default: true }],
+  'auto.commit.interval.ms': [
+    { from: '0.9.0.0', to: '0.10.0.1', type: 'long', default: 5000, min: 0 },
+    { from: '0.10.1.0', to: '4.4.0', type: 'int', default: 5000, min: 0 },
+  ],
+  'retry.backoff.ms': [{ from: '0.9.0.0', to: '4.4.0', type: 'long', default: 100, min: 0 }],
+  'group.initial.rebalance.delay.ms': [{ from: '0.11.0.0', to: '4.4.0', type: 'int', default: 3000 }],
+  'group.protocol': [
+    { from: '4.0.0', to: '4.4.0', type: 'string', default: 'classic', words: ['classic', 'consumer'], anyCase: true },
+  ],
+  'group.consumer.session.timeout.ms': [{ from: '4.0.0', to: '4.4.0', type: 'int', default: 45000, min: 1 }],
+  'group.consumer.heartbeat.interval.ms': [{ from: '4.0.0', to: '4.4.0', type: 'int', default: 5000, min: 1 }],
+}
+
 /** The other clients: the first release that has them, the keys that are as the producer's since then, and their own ranges of the others. */
 export const otherClients: {
   readonly [component in 'consumer' | 'admin']: {

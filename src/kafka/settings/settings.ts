@@ -11,7 +11,15 @@ import {
   type Release,
   releaseById,
 } from '../releases.ts'
-import { controllerSettings, otherClients, producerSettings, type Range, topicSettings, unchecked } from './recorded.ts'
+import {
+  controllerSettings,
+  groupSettings,
+  otherClients,
+  producerSettings,
+  type Range,
+  topicSettings,
+  unchecked,
+} from './recorded.ts'
 import type { Component, Value } from './types.ts'
 
 /** The definition of a setting in one release. */
@@ -67,10 +75,31 @@ export const FETCH_WAIT_MAX = 500
 
 type Ranges = { readonly [key: string]: readonly Range[] }
 
+export const ASSIGNOR_KEY = 'partition.assignment.strategy'
+export const INSTANCE_KEY = 'group.instance.id'
+
+const choice = (from: string, to: string, ...words: string[]): Range => ({
+  from,
+  to,
+  type: 'string',
+  default: words[0],
+  words,
+})
+
+/** Kafka accepts any class and any ID here. The simulator has one value for each way in which a group can behave. */
+export const simulatedChoices: Ranges = {
+  [ASSIGNOR_KEY]: [
+    choice('0.9.0.0', '2.3.1', 'RangeAssignor'),
+    choice('2.4.0', NEWEST, 'RangeAssignor', 'CooperativeStickyAssignor'),
+  ],
+  [INSTANCE_KEY]: [choice('2.3.0', NEWEST, 'none', 'per-consumer')],
+}
+
 /** The recorded settings of a component. Clients also get the setting of the KIP-601 draft. */
 function rangesOf(component: Component): Ranges {
   if (component === 'controller') return controllerSettings
   if (component === 'topic') return { ...topicSettings, 'eligible.leader.replicas.version': elrFeature }
+  if (component === 'group') return { ...groupSettings, ...simulatedChoices }
   const draft: Ranges = { [DRAFT_KEY]: [draftRange] }
   if (component === 'producer') return { ...producerSettings, ...draft }
   const { shared, own } = otherClients[component]

@@ -5,18 +5,10 @@
 import { releaseName } from '../../kafka/releases.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
-import { componentOf, labOf } from '../../labs/lab.ts'
+import { componentOf, type LabForm, labOf } from '../../labs/lab.ts'
 import { withApplicableFields } from '../faultFields.ts'
 import type { Fault } from '../faults.ts'
-import {
-  defaultBrokerNode,
-  limits,
-  type Node,
-  type Scenario,
-  type Variant,
-  type View,
-  type World,
-} from '../scenario.ts'
+import { limits, type Node, type Scenario, type Variant, type View, type World } from '../scenario.ts'
 
 /** Fields to set. Undefined removes a field. */
 export type Change<T> = { readonly [key in keyof T]?: T[key] | undefined }
@@ -230,22 +222,22 @@ export function setNode(scenario: Scenario, index: number, change: Change<Node>)
 export function setNodeCount(scenario: Scenario, count: number): Scenario {
   const { nodes } = scenario.world
   const wanted = Math.max(1, Math.min(limits.nodes, Math.trunc(count) || 1))
-  if (wanted >= nodes.length) return setWorld(scenario, { nodes: withAddedNodes(nodes, wanted) })
+  if (wanted >= nodes.length) return setWorld(scenario, { nodes: withAddedNodes(nodes, wanted, labOf(scenario).form) })
   let edited = scenario
   for (let last = nodes.length - 1; last >= wanted; last--) edited = removeNode(edited, last)
   return edited
 }
 
-function withAddedNodes(nodes: readonly Node[], count: number): readonly Node[] {
+function withAddedNodes(nodes: readonly Node[], count: number, form: LabForm): readonly Node[] {
   const all = [...nodes]
-  while (all.length < count) all.push(defaultBrokerNode(unusedNodeNumber(all)))
+  while (all.length < count) all.push(form.freshNode(unusedNodeNumber(all, form)))
   return all
 }
 
 /** The number for a new broker's name: its position, or the next number that is not in use. */
-function unusedNodeNumber(nodes: readonly Node[]): number {
+function unusedNodeNumber(nodes: readonly Node[], form: LabForm): number {
   let n = nodes.length + 1
-  while (nodes.some(({ name }) => name === defaultBrokerNode(n).name)) n++
+  while (nodes.some(({ name }) => name === form.freshNode(n).name)) n++
   return n
 }
 

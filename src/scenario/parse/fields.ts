@@ -6,7 +6,7 @@ import { MAX_TYPED_LENGTH, parseTypedNumber, type Unit, unitOfSetting } from '..
 import { releaseName } from '../../kafka/releases.ts'
 import { describeAvailability, settingInAnyRelease } from '../../kafka/settings/form.ts'
 import { type ExplainedField, validateValueWithMessage, validateWithMessages } from '../../kafka/settings/messages.ts'
-import { FETCH_WAIT_MAX, type SettingRow, settingOf } from '../../kafka/settings/settings.ts'
+import { FETCH_WAIT_MAX, type SettingRow, settingOf, simulatedChoices } from '../../kafka/settings/settings.ts'
 import type { Component, Value } from '../../kafka/settings/types.ts'
 import { propertiesOf } from '../../kafka/settings/validation.ts'
 import type { Variant } from '../scenario.ts'
@@ -109,6 +109,8 @@ export function rangeHint(row: SettingRow): string {
 /** The problem with a setting's value, or undefined if both Kafka and the lab accept it. */
 export function settingProblem(row: SettingRow, value: Value, path: string): Problem | undefined {
   const { says, verdict } = validateValueWithMessage(row, value)
+  if (verdict === 'rejected' && row.key in simulatedChoices)
+    return { path, what: 'The simulator does not support this value in this release.', hint: rangeHint(row) }
   if (verdict === 'rejected') return { path, what: says, hint: rangeHint(row), kafka: 'refuses' }
   // Only the replication lab models replica counts. In the requests lab, all numbers would behave the same.
   if (row.orInteger && row.component !== 'topic' && !row.words?.includes(String(value).trim())) {
@@ -151,7 +153,15 @@ const partitionMinimums: { readonly [key: string]: LabMinimum } = {
   },
 }
 
+/** The lab's own minimums for the settings of a consumer group. */
+const groupMinimums: { readonly [key: string]: LabMinimum } = {
+  'session.timeout.ms': { value: 1, because: 'Each session would expire immediately' },
+  'heartbeat.interval.ms': { value: 1, because: 'A consumer would send heartbeats without a pause' },
+  'group.initial.rebalance.delay.ms': { value: 0, because: 'A delay cannot be negative' },
+}
+
 function labMinimumOf({ key, component, min }: SettingRow): LabMinimum | undefined {
+  if (component === 'group') return groupMinimums[key]
   if (min !== undefined) return undefined
   if (component === 'topic') return partitionMinimums[key]
   return component === 'controller' ? quorumMinimum : clientMinimums[key]
@@ -209,6 +219,7 @@ export function parseSetting(
 export function rejectionHint({ refusal, key }: Pick<ExplainedField, 'refusal' | 'key'>): string {
   if (refusal === 'ordering') return `Use a whole number of at least ${FETCH_WAIT_MAX}.`
   if (refusal === 'X3') return 'Choose a larger value, or lower session.timeout.ms or fetch.max.wait.ms.'
+  if (refusal === 'X4' && key.startsWith('group.')) return 'Set the heartbeat interval lower than the session timeout.'
   if (refusal === 'X4') return 'Set heartbeat.interval.ms lower than session.timeout.ms.'
   if (refusal === 'X5') return 'Choose a larger value, or lower request.timeout.ms.'
   if (refusal === 'X2') return 'Choose a larger value, or lower linger.ms or request.timeout.ms.'

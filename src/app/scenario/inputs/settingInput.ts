@@ -52,6 +52,16 @@ const labels: { readonly [key: string]: string } = {
   'buffer.memory': 'Buffer memory',
   'batch.size': 'Batch size',
   'block.on.buffer.full': 'Block on full buffer',
+  'max.poll.interval.ms': 'Max poll interval',
+  'max.poll.records': 'Max poll records',
+  'group.protocol': 'Group protocol',
+  'partition.assignment.strategy': 'Assignor',
+  'group.instance.id': 'Instance ID',
+  'enable.auto.commit': 'Auto-commit',
+  'auto.commit.interval.ms': 'Auto-commit interval',
+  'group.initial.rebalance.delay.ms': 'Initial rebalance delay',
+  'group.consumer.session.timeout.ms': 'Session timeout (broker)',
+  'group.consumer.heartbeat.interval.ms': 'Heartbeat interval (broker)',
 } satisfies { readonly [key in SettingKey]: string }
 
 /** The setting that does the same job in a release that lacks the key. */

@@ -22,7 +22,7 @@ export function convertToLab(scenario: Scenario, lab: string): Scenario {
 }
 
 /** Changes the client type in the requests lab. The call or the records are reset to their defaults. */
-export function setClient(scenario: Scenario, client: Exclude<Component, 'controller' | 'topic'>): Scenario {
+export function setClient(scenario: Scenario, client: Exclude<Component, 'controller' | 'topic' | 'group'>): Scenario {
   if (componentOf(scenario.world.workload) === client) return scenario
   const { world } = scenario
   const known = 'known' in world.workload && world.workload.known

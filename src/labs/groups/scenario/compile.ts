@@ -1,0 +1,76 @@
+// Compiles a variant into the input of a run: the settings in force, the consumers and the enabled faults.
+
+import { type EffectiveSettings, effectiveSettings } from '../../../kafka/settings/effective.ts'
+import { DEFAULT_EXTRA_LATENCY } from '../../../scenario/faults.ts'
+import { limits, type Scenario, type World } from '../../../scenario/scenario.ts'
+import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
+import type { GroupBehavior } from '../behavior/behavior.ts'
+import { behaviorOf } from '../behavior/releases.ts'
+import { groupOf } from './edit.ts'
+import { settingKeys as keys } from './settingKeys.ts'
+import type { GroupConfig, GroupFault, GroupFaultKind, GroupProtocol, GroupWorld } from './world.ts'
+
+/** The scenario must have passed `parse`. Throws if it belongs to another lab. */
+export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: number = limits.rows): GroupWorld {
+  const { partitions, recordEvery, timePerRecord } = groupOf(scenario)
+  const spec = variantOf(scenario, variant)
+  const world = worldOf(scenario, variant)
+  const setting = effectiveSettings(spec, 'group')
+  const protocol = protocolOf(setting)
+  // The consumer protocol exists only with a background thread.
+  const behavior = {
+    ...behaviorOf(spec.kafka),
+    ...spec.knobs,
+    ...(protocol === 'consumer' && { heartbeatThread: true }),
+  }
+  const isStatic = wordOf(setting, keys.instanceId) === 'per-consumer'
+  const commitsSync = wordOf(setting, keys.autoCommit) === 'false'
+  return {
+    seed: seedOf(scenario, variant),
+    until: scenario.until,
+    rowLimit,
+    latency: world.latency,
+    partitions,
+    recordEvery,
+    timePerRecord,
+    consumers: world.nodes.map((_, instance) => ({ ...(isStatic && { instance }), commitsSync })),
+    faults: faultsOf(world),
+    config: configOf(setting, protocol, behavior),
+    behavior,
+  }
+}
+
+const wordOf = (setting: EffectiveSettings, key: string): string => String(setting(key)).trim().toLowerCase()
+
+function protocolOf(setting: EffectiveSettings): GroupProtocol {
+  if (wordOf(setting, keys.protocol) === 'consumer') return 'consumer'
+  return wordOf(setting, keys.assignor).startsWith('cooperative') ? 'cooperative' : 'eager'
+}
+
+function configOf(setting: EffectiveSettings, protocol: GroupProtocol, behavior: GroupBehavior): GroupConfig {
+  const isClassic = protocol !== 'consumer'
+  const sessionTimeout = Number(setting(isClassic ? keys.sessionTimeout : keys.brokerSessionTimeout))
+  return {
+    protocol,
+    sessionTimeout,
+    heartbeatInterval: Number(setting(isClassic ? keys.heartbeatInterval : keys.brokerHeartbeatInterval)),
+    maxPollInterval: behavior.heartbeatThread
+      ? Number(setting(keys.maxPollInterval) ?? sessionTimeout)
+      : sessionTimeout,
+    maxPollRecords: Number(setting(keys.maxPollRecords) ?? Infinity),
+    autoCommitInterval: Number(setting(keys.autoCommitInterval)),
+    initialRebalanceDelay: Number(setting(keys.initialRebalanceDelay) ?? 0),
+    retryBackoff: Number(setting(keys.retryBackoff)),
+  }
+}
+
+function faultsOf({ faults, nodes }: World): readonly GroupFault[] {
+  return faults
+    .flatMap(({ kind, node, at, until = Infinity, slower = DEFAULT_EXTRA_LATENCY, on }, index): GroupFault[] => {
+      if (!on || node >= nodes.length) return []
+      return [
+        { index, kind: kind as GroupFaultKind, consumer: node, at, until, slower: kind === 'slow link' ? slower : 0 },
+      ]
+    })
+    .sort((a, b) => a.at - b.at)
+}

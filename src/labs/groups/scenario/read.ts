@@ -1,0 +1,40 @@
+// Parses the consumers and the workload of a group from untrusted input.
+
+import type { Bounds } from '../../../scenario/parse/fields.ts'
+import { enumReader, optionalField } from '../../../scenario/parse/optional.ts'
+import { childPath, type Reader } from '../../../scenario/parse/reader.ts'
+import { limits, type Node } from '../../../scenario/scenario.ts'
+import { defaultConsumerNode, defaultGroup, type Group } from './types.ts'
+
+const HOUR = 3_600_000
+
+export const groupBounds = {
+  consumers: { name: 'The number of consumers', min: 1, max: limits.nodes, unit: '' },
+  partitions: { name: 'The number of partitions', min: 1, max: 200, unit: '' },
+  recordEvery: { name: 'The time between records', min: 1, max: HOUR, unit: 'ms' },
+  timePerRecord: { name: 'The time per record', min: 0, max: HOUR, unit: 'ms' },
+} as const satisfies { readonly [field: string]: Bounds }
+
+/** The numbers of a workload, in the order in which they are written. */
+export const groupFields = ['partitions', 'recordEvery', 'timePerRecord'] as const
+
+/** Consumers differ only by their position. Other values are reported and replaced. */
+export const readConsumers = (input: unknown, path: string, reader: Reader): readonly Node[] =>
+  reader.list(input, path, 1, limits.nodes, 'consumers').map((node, i) => {
+    const fresh = defaultConsumerNode(i + 1)
+    const where = childPath(path, i)
+    const fields = reader.fields(node, where, Object.keys(fresh))
+    if (fields)
+      for (const [key, value] of Object.entries(fresh)) optionalField(fields, where, key, enumReader(reader, [value]))
+    return fresh
+  })
+
+/** Returns undefined if the input is not an object. Invalid fields are reported and get their defaults. */
+export function readGroup(input: unknown, path: string, reader: Reader): Group | undefined {
+  const fields = reader.fields(input, path, ['kind', ...groupFields])
+  if (!fields) return undefined
+  const [partitions, recordEvery, timePerRecord] = groupFields.map((key) =>
+    reader.integer(fields.get(key), childPath(path, key), groupBounds[key], defaultGroup[key]),
+  )
+  return { kind: 'group', partitions, recordEvery, timePerRecord }
+}
