@@ -35,6 +35,16 @@ const faultLabels: { readonly [kind: string]: string } = {
 /** What a fault does, as a verb phrase that follows a broker or node: `drops all packets`. */
 export const faultLabel = (kind: string): string => faultLabels[kind] ?? kind
 
+/** How a lab presents a kind that starts with an event, such as a crash. */
+export type FaultWording = {
+  /** What it affects instead of a host, which is also the id of its lane. The fault's `node` is then always 0. */
+  readonly target?: string
+  /** The label of `until` in the form. */
+  readonly end: string
+  /** What happens and when: `crashes at 6 s and restarts at 9 s`. `format` takes ms. */
+  phrase(fault: Fault, format: (time: number) => string): string
+}
+
 /** The name to show for a stored message type: `Fetch response` for `Fetch answer`. */
 export const messageLabel = (message: string): string => message.replace(/answer$/, 'response')
 
