@@ -1,0 +1,55 @@
+// The chain of causes of an event.
+
+import { FAULT } from '../../../core/trace/eventKinds.ts'
+import { causeOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { wordAt } from '../../../results/names.ts'
+import type { CauseLink } from '../../../results/result.ts'
+import * as kind from '../trace/events.ts'
+import { ASSIGNMENT_COMPLETE } from '../trace/rules.ts'
+import { textOf } from '../trace/ruleTexts.ts'
+import { hasRule, waitBefore } from './rows.ts'
+import { eventText } from './sentences.ts'
+
+/** In endless rebalances, each one causes the next. A longer chain continues with its origin. */
+const MAX_LINKS = 24
+/** A protocol step that takes at least this many ms is shown. */
+const NOTABLE_WAIT = 100
+
+/** Whether an event is a quick step that every rebalance has, and so explains nothing. */
+function isProtocolStep(trace: Trace, row: number): boolean {
+  if (waitBefore(trace, row) >= NOTABLE_WAIT) return false
+  switch (kindOf(trace, row)) {
+    case kind.REQUEST:
+      return true
+    case kind.RESPONSE:
+      return ['NONE', 'MEMBER_ID_REQUIRED'].includes(wordAt(trace, row, 1))
+    case kind.STATE:
+      return hasRule(trace, row, ASSIGNMENT_COMPLETE)
+    default:
+      return false
+  }
+}
+
+function eventLink(trace: Trace, row: number): CauseLink {
+  const rule = ruleOf(trace, row)
+  const [brief, more] = eventText(trace, row)
+  return {
+    row,
+    at: timeOfRow(trace, row),
+    says: [kindOf(trace, row) === FAULT ? `Fault: ${brief.charAt(0).toLowerCase()}${brief.slice(1)}` : brief],
+    ...(more && { details: [more] }),
+    source: textOf(rule).source || 'the scenario',
+    owner: rule.owner,
+    link: 'happened',
+  }
+}
+
+/** The event itself, then its causes back to a fault or the start of the run. */
+export function causes(trace: Trace, event: number): readonly CauseLink[] {
+  const rows = [event]
+  for (let row = event; kindOf(trace, row) !== FAULT && causeOf(trace, row) >= 0; ) {
+    row = causeOf(trace, row)
+    if (!isProtocolStep(trace, row)) rows[Math.min(rows.length, MAX_LINKS - 1)] = row
+  }
+  return rows.map((row) => eventLink(trace, row))
+}

@@ -1,0 +1,129 @@
+// Describes what a consumer does.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import { formatCount, formatList } from '../../../core/text/grammar.ts'
+import { causeOf, fieldOf, restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
+import { wordAt } from '../../../results/names.ts'
+import * as kind from '../trace/events.ts'
+import * as rule from '../trace/rules.ts'
+import { type EventDescriber, type EventText, hasKind, hasRule, nameAt, subjectDoes, waitBefore } from './rows.ts'
+
+/** A longer list of partitions is only counted. */
+const MAX_LISTED = 6
+
+/** `partition 3`, `partitions 0 and 1`, `partitions 0 to 9`, `12 partitions`, `no partitions`. */
+function partitionsAt(trace: Trace, row: number): string {
+  const partitions = restFieldsOf(trace, row)
+  const { length, 0: first } = partitions
+  const last = partitions[length - 1]
+  if (length > 2 && last - first === length - 1) return `partitions ${first} to ${last}`
+  if (length === 0 || length > MAX_LISTED) return formatCount(length, 'partition')
+  return `${length === 1 ? 'partition' : 'partitions'} ${formatList(partitions.map(String))}`
+}
+
+const hasPartitions = (trace: Trace, row: number): boolean => restFieldsOf(trace, row).length > 0
+const recordsAt = (trace: Trace, row: number): string => formatCount(fieldOf(trace, row, 0), 'record')
+
+/** Turns a text that starts with a verb into one about the consumer. */
+const withName =
+  (describer: EventDescriber): EventDescriber =>
+  (trace, row) => {
+    const [action, more] = describer(trace, row)
+    return [subjectDoes(trace, row, action), more]
+  }
+
+const activities: Record<kind.Activity, string> = {
+  polling: 'polls for records',
+  processing: 'processes a long batch and does not poll',
+  joining: 'waits to join the group',
+  waiting: 'reads nothing until the rebalance ends',
+  paused: 'is paused',
+  down: 'is not running',
+}
+
+const assigned: EventDescriber = (trace, row) => {
+  if (hasRule(trace, row, rule.AT_START)) return [`owns ${partitionsAt(trace, row)}`]
+  return [`is assigned ${hasPartitions(trace, row) ? partitionsAt(trace, row) : 'no new partitions'}`]
+}
+
+const revoked: EventDescriber = (trace, row) => {
+  if (!hasPartitions(trace, row)) return ['has no partitions to revoke']
+  const action = `revokes ${partitionsAt(trace, row)}`
+  if (hasRule(trace, row, rule.EAGER_REVOKE)) return [action, 'An eager rebalance revokes all partitions.']
+  return [hasRule(trace, row, rule.PROCESSING) ? `${action} after its batch` : action]
+}
+
+const batch: EventDescriber = (trace, row) => {
+  const takes = fieldOf(trace, row, 1)
+  const what = `a batch of ${recordsAt(trace, row)}`
+  return [Number.isFinite(takes) ? `starts ${what} that takes ${formatDuration(takes)}` : `hangs in ${what}`]
+}
+
+const pollTimeout: EventDescriber = (trace, row) => [
+  `has not polled for ${formatDuration(fieldOf(trace, row, 0))}: “consumer poll timeout has expired”`,
+]
+
+const commitFailed: EventDescriber = (trace, row) => {
+  const error = wordAt(trace, row, 0)
+  const commit = `The ${fieldOf(trace, row, 1) ? 'commitSync() call' : 'auto-commit'} of ${nameAt(trace, row)} fails`
+  if (error === 'REBALANCE_IN_PROGRESS') return [`${commit} because the group is rebalancing.`]
+  return [
+    `${commit} with CommitFailedException.`,
+    error === 'ILLEGAL_GENERATION' ? 'The group has rebalanced without it.' : 'It is no longer a member.',
+  ]
+}
+
+const repeated: EventDescriber = (trace, row) => [
+  `gets ${recordsAt(trace, row)} of ${partitionsAt(trace, row)} that ${fieldOf(trace, row, 0) === 1 ? 'was' : 'were'} already read`,
+  hasRule(trace, row, rule.PREFETCHED)
+    ? 'It does not know yet that it was removed.'
+    : 'It starts at the committed offset.',
+]
+
+const request: EventDescriber = (trace, row) => {
+  const api = wordAt(trace, row, 0)
+  if (api !== 'ConsumerGroupHeartbeat')
+    return [`sends ${api}${hasRule(trace, row, rule.PROCESSING) ? ' after its batch' : ''}`]
+  if (hasRule(trace, row, rule.ACKNOWLEDGE)) return ['acknowledges its assignment with a heartbeat']
+  const leaves = hasRule(trace, row, rule.CLOSING) || hasKind(trace, causeOf(trace, row), kind.POLL_TIMEOUT)
+  return [`sends a heartbeat to ${leaves ? 'leave' : 'join'} the group`]
+}
+
+const errorMeanings: { readonly [error: string]: string } = {
+  REBALANCE_IN_PROGRESS: 'the group is rebalancing',
+  UNKNOWN_MEMBER_ID: 'it is no longer a member',
+  ILLEGAL_GENERATION: 'the group has rebalanced without it',
+  MEMBER_ID_REQUIRED: 'it must join again with its new member ID',
+  NOT_COORDINATOR: 'the coordinator has moved',
+}
+
+function response(trace: Trace, row: number): EventText {
+  const [api, error] = [wordAt(trace, row, 0), wordAt(trace, row, 1)]
+  if (error !== 'NONE') return [`learns that ${errorMeanings[error]}`, `${api} returns ${error}.`]
+  return [
+    api === 'ConsumerGroupHeartbeat'
+      ? 'receives an assignment in a heartbeat response'
+      : `receives the ${api} response`,
+  ]
+}
+
+/** By event kind. */
+export const consumerDescribers: readonly (readonly [number, EventDescriber])[] = [
+  [kind.ACTIVITY, withName((trace, row) => [activities[wordAt(trace, row, 0) as kind.Activity]])],
+  [
+    kind.READING,
+    withName((trace, row) => [hasPartitions(trace, row) ? `reads ${partitionsAt(trace, row)}` : 'stops reading']),
+  ],
+  [kind.ASSIGNED, withName(assigned)],
+  [kind.REVOKED, withName(revoked)],
+  [kind.LOST, withName((trace, row) => [`calls onPartitionsLost for ${partitionsAt(trace, row)}`])],
+  [kind.BATCH, withName(batch)],
+  [kind.LONG_BATCH, withName(batch)],
+  [kind.BATCH_DONE, withName((trace, row) => [`finishes its batch after ${formatDuration(waitBefore(trace, row))}`])],
+  [kind.POLL_TIMEOUT, withName(pollTimeout)],
+  [kind.COMMIT_FAILED, commitFailed],
+  [kind.REPEATED, withName(repeated)],
+  [kind.CLOSED, withName(() => ['is closed'])],
+  [kind.REQUEST, withName(request)],
+  [kind.RESPONSE, withName(response)],
+]

@@ -1,0 +1,77 @@
+// Describes what the group coordinator does.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import { fieldOf, type Trace } from '../../../core/trace/trace.ts'
+import { wordAt } from '../../../results/names.ts'
+import * as kind from '../trace/events.ts'
+import * as rule from '../trace/rules.ts'
+import { type EventDescriber, type EventText, hasRule, nameAt, subjectDoes } from './rows.ts'
+
+const session: EventDescriber = (trace, row) => {
+  const timer = `session timer of ${nameAt(trace, row)}`
+  const [api, timeout] = [wordAt(trace, row, 0), fieldOf(trace, row, 1)]
+  if (!Number.isFinite(timeout)) return [`The ${timer} stops while its ${api} waits.`]
+  return [
+    hasRule(trace, row, rule.AT_START) ? `The ${timer} is running.` : `${api} restarts the ${timer}.`,
+    `It expires in ${formatDuration(timeout)}.`,
+  ]
+}
+
+const added: EventDescriber = (trace, row) => [
+  hasRule(trace, row, rule.STATIC_RETURN)
+    ? subjectDoes(trace, row, 'returns as the same static member')
+    : `The coordinator adds ${nameAt(trace, row)} as a new member.`,
+]
+
+const removed: EventDescriber = (trace, row) => {
+  if (hasRule(trace, row, rule.LEFT_GROUP)) return [subjectDoes(trace, row, 'leaves the group')]
+  const reason = hasRule(trace, row, rule.SESSION_TIMEOUT)
+    ? `after ${formatDuration(fieldOf(trace, row, 0))} without a heartbeat`
+    : 'because it missed the rebalance timeout'
+  return [`The coordinator removes ${nameAt(trace, row)} ${reason}.`]
+}
+
+function describeJoinEnd(trace: Trace, row: number): string {
+  if (hasRule(trace, row, rule.INITIAL_DELAY)) return 'The initial rebalance delay ends.'
+  return hasRule(trace, row, rule.REBALANCE_TIMEOUT) ? 'The rebalance timeout expires.' : 'All members have joined.'
+}
+
+const state: EventDescriber = (trace, row) => {
+  const members = formatCount(fieldOf(trace, row, 2), 'member')
+  const texts: Record<kind.GroupState, EventText> = {
+    Empty: ['The group is Empty.'],
+    PreparingRebalance: [
+      'A rebalance starts.',
+      'The group is in PreparingRebalance and waits for all members to join.',
+    ],
+    CompletingRebalance: [
+      describeJoinEnd(trace, row),
+      `Generation ${fieldOf(trace, row, 1)} is in CompletingRebalance with ${members}.`,
+    ],
+    Reconciling: ['The group is Reconciling until each member has its target assignment.'],
+    Stable: [`The group is Stable with ${members}.`],
+    Loading: ['Another broker starts to load the group.'],
+  }
+  return texts[wordAt(trace, row, 0) as kind.GroupState]
+}
+
+const target: EventDescriber = (trace, row) => [
+  `The coordinator computes a target assignment that moves ${formatCount(fieldOf(trace, row, 1), 'partition')}.`,
+  `Its epoch is ${fieldOf(trace, row, 0)}.`,
+]
+
+const skipped: EventDescriber = (trace, row) => [
+  `Nothing changes for ${formatDuration(fieldOf(trace, row, 0))}.`,
+  'The simulation skips this time.',
+]
+
+/** By event kind. */
+export const coordinatorDescribers: readonly (readonly [number, EventDescriber])[] = [
+  [kind.SESSION, session],
+  [kind.ADDED, added],
+  [kind.REMOVED, removed],
+  [kind.STATE, state],
+  [kind.TARGET, target],
+  [kind.SKIPPED, skipped],
+]

@@ -1,0 +1,57 @@
+// Names what decided the wait before an event, and links to what the event leads to.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import { linkedText, type RichTextParts } from '../../../core/text/richText.ts'
+import { causeOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { type DecidingFactor, withSetting } from '../../../results/result.ts'
+import { settingValue } from '../../../results/settingValue.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { analyzeRun } from '../results/analysis.ts'
+import { decidingRowOf } from '../results/decidingEvent.ts'
+import { groupWorldOf } from '../scenario/compile.ts'
+import { keyInForce } from '../scenario/settingKeys.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+import * as kind from '../trace/events.ts'
+import { SESSION_TIMEOUT } from '../trace/rules.ts'
+import { hasKind, hasRule } from './rows.ts'
+import { sentence } from './sentences.ts'
+
+/** For an event that ends a time without a reader, the result is what decided the longest part of that time. */
+export function decided(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor {
+  const world = groupWorldOf(scenario, variant)
+  const gap = analyzeRun(trace, world).gaps.find(({ endRow }) => endRow === row)
+  const deciding = gap ? decidingRowOf(trace, gap) : row
+  const general = ruleOf(trace, deciding)
+  const rule = general.setting ? { ...general, setting: keyInForce(general.setting, world) } : general
+  const says = deciding === row ? noteOn(trace, row, world) : ['The longest wait ends here: ', linkTo(trace, deciding)]
+  const factor = withSetting({ owner: rule.owner, rule, ...(says && { says }) }, (key) =>
+    settingValue(scenario, variant, key),
+  )
+  // An old release can lack the setting of a rule.
+  if (factor.owner === 'setting' && !factor.setting) return { ...factor, owner: 'client' }
+  return gap && factor.setting
+    ? { ...factor, lead: `Unread for ${formatDuration(gap.to - gap.from)}, mainly because of` }
+    : factor
+}
+
+const linkTo = (trace: Trace, row: number) => linkedText(sentence(trace, row), row)
+
+function noteOn(trace: Trace, row: number, world: GroupWorld): RichTextParts | undefined {
+  if (hasKind(trace, row, kind.POLL_TIMEOUT)) return describeFailedCommit(trace, row)
+  if (!hasKind(trace, row, kind.REMOVED) || !hasRule(trace, row, SESSION_TIMEOUT)) return undefined
+  if (!world.behavior.heartbeatThread && hasKind(trace, causeOf(trace, row), kind.LONG_BATCH))
+    return ['Without a heartbeat thread (KIP-62), a consumer sends no heartbeats while it processes a batch.']
+  const request = world.config.protocol === 'consumer' ? 'heartbeat' : 'heartbeat or commit'
+  return [`The session timer runs from the last ${request} that reached the coordinator.`]
+}
+
+/** The commit that fails after a poll timeout, before the consumer is a member again. */
+function describeFailedCommit(trace: Trace, timeout: number): RichTextParts | undefined {
+  for (let row = timeout + 1; row < trace.rows; row++) {
+    if (subjectOf(trace, row) !== subjectOf(trace, timeout)) continue
+    if (hasKind(trace, row, kind.ADDED)) break
+    if (hasKind(trace, row, kind.COMMIT_FAILED))
+      return [`At ${formatDuration(timeOfRow(trace, row))}: `, linkTo(trace, row)]
+  }
+  return undefined
+}

@@ -1,0 +1,60 @@
+// Classifies events for the event list, the summary of a range and the fault tool.
+
+import { FAULT } from '../../../core/trace/eventKinds.ts'
+import { kindOf, type Trace } from '../../../core/trace/trace.ts'
+import { wordAt } from '../../../results/names.ts'
+import type { LabDetails } from '../../lab.ts'
+import { groupWorldOf } from '../scenario/compile.ts'
+import * as kind from '../trace/events.ts'
+import { nameAt } from './rows.ts'
+import { timersAt } from './timers.ts'
+
+const kindsByTopic = {
+  membership: [kind.ADDED, kind.REMOVED, kind.POLL_TIMEOUT, kind.CLOSED, kind.STATE, kind.TARGET],
+  partitions: [kind.READING, kind.ASSIGNED, kind.REVOKED, kind.LOST],
+  processing: [kind.ACTIVITY, kind.BATCH, kind.LONG_BATCH, kind.BATCH_DONE, kind.COMMIT_FAILED, kind.REPEATED],
+  messages: [kind.REQUEST, kind.RESPONSE],
+  heartbeats: [kind.SESSION, kind.SKIPPED],
+}
+
+const topicByKind = new Map(
+  Object.entries(kindsByTopic).flatMap(([topic, kinds]) => kinds.map((each) => [each, topic] as const)),
+)
+
+const notableByKind = new Map<number, readonly [one: string, many: string]>([
+  [FAULT, ['fault starts', 'faults start']],
+  [kind.POLL_TIMEOUT, ['poll timeout', 'poll timeouts']],
+  [kind.REMOVED, ['member removed', 'members removed']],
+  [kind.TARGET, ['rebalance', 'rebalances']],
+  [kind.COMMIT_FAILED, ['failed commit', 'failed commits']],
+])
+
+function notableOf(trace: Trace, row: number): string | undefined {
+  const what = kindOf(trace, row)
+  if (what === kind.STATE && wordAt(trace, row, 0) === 'PreparingRebalance') return 'rebalance'
+  return notableByKind.get(what)?.[0]
+}
+
+const snapLabels = new Map([
+  [kind.ASSIGNED, 'assigned'],
+  [kind.REMOVED, 'removed'],
+  [kind.POLL_TIMEOUT, 'poll timeout'],
+  [kind.LONG_BATCH, 'batch starts'],
+  [kind.BATCH_DONE, 'batch ends'],
+  [kind.TARGET, 'target assignment'],
+])
+
+function snapText(trace: Trace, row: number): string | undefined {
+  const what = kindOf(trace, row)
+  const label = what === kind.STATE || what === kind.REQUEST ? wordAt(trace, row, 0) : snapLabels.get(what)
+  return label && `${nameAt(trace, row)}: ${label}`
+}
+
+export const eventDetails: Omit<LabDetails, 'answer' | 'describe' | 'releaseNotes'> = {
+  timers: (trace, at, scenario, variant) => timersAt(trace, at, groupWorldOf(scenario, variant)),
+  topics: ['events', 'faults', ...Object.keys(kindsByTopic), 'everything'],
+  topicOf: (what) => topicByKind.get(what) ?? 'faults',
+  notable: [...notableByKind.values()],
+  notableOf,
+  snapText,
+}

@@ -1,0 +1,33 @@
+// Describes the start and the end of a fault.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import { capitalize } from '../../../core/text/grammar.ts'
+import { fieldOf, timeOfRow } from '../../../core/trace/trace.ts'
+import { wordAt } from '../../../results/names.ts'
+import type { GroupFaultKind } from '../scenario/world.ts'
+import { type EventDescriber, type EventText, nameAt } from './rows.ts'
+
+export const describeFault: EventDescriber = (trace, row) => {
+  const name = nameAt(trace, row)
+  const length = fieldOf(trace, row, 2) - timeOfRow(trace, row)
+  const lasting = Number.isFinite(length) ? ` for ${formatDuration(length)}` : ''
+  const texts: Record<GroupFaultKind, EventText> = {
+    crash: [`${name} crashes.`, 'It does not commit or leave the group.'],
+    close: [`${name} is told to shut down.`],
+    start: [`${name} starts.`],
+    pause: [`${name} pauses${lasting}.`, 'Its heartbeats stop too.'],
+    'slow batch': [`The next batch of ${name} will ${lasting ? `take ${formatDuration(length)}` : 'never finish'}.`],
+    'cut link': [`The link between ${name} and the brokers is cut${lasting}.`],
+    'slow link': [`The link between ${name} and the brokers is slow${lasting}.`],
+    'move coordinator': [`The group has no coordinator${lasting}.`, 'Consumers can fetch, but cannot commit or join.'],
+  }
+  const [brief, more] = texts[wordAt(trace, row, 1) as GroupFaultKind]
+  return [capitalize(brief), more]
+}
+
+export const describeFaultEnd: EventDescriber = (trace, row) => {
+  const name = nameAt(trace, row)
+  const what = wordAt(trace, row, 1)
+  if (what === 'move coordinator') return ['Another broker has loaded the group.', 'All session timers restart.']
+  return [`The ${what === 'crash' || what === 'close' ? 'downtime' : what} of ${name} ends.`]
+}

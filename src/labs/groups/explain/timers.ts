@@ -1,0 +1,75 @@
+// The timers that run at an instant: sessions, the poll timers of long batches, and the rebalance timeout.
+
+import { fieldOf, firstRowFrom, kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { wordAt } from '../../../results/names.ts'
+import type { ArmedTimer } from '../../../results/result.ts'
+import { analyzeRun } from '../results/analysis.ts'
+import { keyInForce, settingKeys } from '../scenario/settingKeys.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+import * as kind from '../trace/events.ts'
+import { SESSION_TIMEOUT } from '../trace/rules.ts'
+import { hasRule, nameAt } from './rows.ts'
+
+/** By subject, the row that started its timer. `waits` are poll timers, and the coordinator's rebalance timeout. */
+type StartRows = { readonly sessions: Map<number, number>; readonly waits: Map<number, number> }
+
+function applyRow(trace: Trace, row: number, { sessions, waits }: StartRows, world: GroupWorld): void {
+  const subject = subjectOf(trace, row)
+  switch (kindOf(trace, row)) {
+    case kind.SESSION:
+      sessions.set(subject, row)
+      break
+    case kind.REMOVED:
+      sessions.delete(subject)
+      break
+    case kind.SKIPPED:
+      sessions.clear()
+      break
+    case kind.BATCH:
+    case kind.LONG_BATCH:
+      if (world.behavior.heartbeatThread) waits.set(subject, row)
+      break
+    case kind.ACTIVITY:
+      if (wordAt(trace, row, 0) === 'down') waits.delete(subject)
+      break
+    case kind.STATE:
+      if (wordAt(trace, row, 0) === 'Loading') sessions.clear()
+      if (wordAt(trace, row, 0).endsWith('Rebalance')) waits.set(subject, row)
+      else waits.delete(subject)
+  }
+}
+
+function timerFrom(trace: Trace, row: number, name: string, length: number): ArmedTimer {
+  const armedAt = timeOfRow(trace, row)
+  return { name: `${nameAt(trace, row)}: ${name}`, row, armedAt, deadline: armedAt + length, owner: 'setting' }
+}
+
+/** A commit restarts the session timer without a row, so a timer that expires is corrected from the removal. */
+function sessionTimer(trace: Trace, row: number, at: number, world: GroupWorld): ArmedTimer {
+  const timer = timerFrom(trace, row, keyInForce(settingKeys.sessionTimeout, world), fieldOf(trace, row, 1))
+  const removal = analyzeRun(trace, world).removals.find(
+    (each) => each > row && subjectOf(trace, each) === subjectOf(trace, row),
+  )
+  if (removal === undefined || !hasRule(trace, removal, SESSION_TIMEOUT)) return timer
+  const deadline = timeOfRow(trace, removal)
+  const armedAt = deadline - fieldOf(trace, removal, 0)
+  return armedAt >= timer.armedAt && armedAt <= at ? { ...timer, armedAt, deadline } : timer
+}
+
+/** The timers at an instant in ms, earliest deadline first. */
+export function timersAt(trace: Trace, at: number, world: GroupWorld): readonly ArmedTimer[] {
+  const { sessionTimeout, maxPollInterval } = world.config
+  const started: StartRows = { sessions: new Map(), waits: new Map() }
+  const end = firstRowFrom(trace, Math.floor(at) + 1)
+  const first = firstRowFrom(trace, at - Math.max(2 * sessionTimeout, maxPollInterval))
+  for (let row = first; row < end; row++) applyRow(trace, row, started, world)
+  const timers = [...started.sessions.values()].map((row) => sessionTimer(trace, row, at, world))
+  for (const row of started.waits.values()) {
+    if (kindOf(trace, row) === kind.STATE) timers.push(timerFrom(trace, row, 'rebalance timeout', maxPollInterval))
+    else if (at < timeOfRow(trace, row) + fieldOf(trace, row, 1))
+      timers.push(timerFrom(trace, row, settingKeys.maxPollInterval, maxPollInterval))
+  }
+  return timers
+    .filter(({ deadline }) => deadline > at && Number.isFinite(deadline))
+    .sort((a, b) => a.deadline - b.deadline)
+}
