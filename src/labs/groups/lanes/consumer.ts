@@ -1,0 +1,167 @@
+// The lane of one consumer: what it does, its faults, its session timer and its poll timer.
+
+import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
+import type { Lane, Tone } from '../../../core/lanes/lane.ts'
+import { formatDuration } from '../../../core/text/duration.ts'
+import { capitalize, formatCount } from '../../../core/text/grammar.ts'
+import { FAULT } from '../../../core/trace/eventKinds.ts'
+import { fieldOf, type Trace } from '../../../core/trace/trace.ts'
+import { words } from '../../../core/trace/words.ts'
+import type { GroupFaultKind, GroupWorld } from '../scenario/world.ts'
+import * as kind from '../trace/events.ts'
+import * as rule from '../trace/rules.ts'
+import { SESSION_TIMER, SessionTrack } from './session.ts'
+import { StateColumns } from './states.ts'
+
+const styles: { readonly [activity in kind.Activity]: readonly [Tone, string] } = {
+  polling: ['healthy', 'polling'],
+  processing: ['setting', 'processing'],
+  joining: ['plain', 'joining'],
+  waiting: ['plain', 'waiting · rebalance'],
+  paused: ['failed', 'paused'],
+  down: ['failed', 'down'],
+}
+
+export class ConsumerLane {
+  private readonly labels = new Labels()
+  readonly session: SessionTrack
+  private readonly states = new StateColumns(this.labels)
+  private readonly batches = new TrackColumns('span', this.labels, undefined, { within: true, detail: true })
+  private readonly bands = new TrackColumns('band', this.labels)
+  private readonly pollTimers = new TrackColumns('fuse', this.labels, undefined, { apart: true, refers: true })
+  private readonly pollTimeouts = new TrackColumns('dot', this.labels, undefined, { apart: true })
+  private readonly removals = new TrackColumns('dot', this.labels)
+  private readonly details = new TrackColumns('dot', this.labels, undefined, { detail: true })
+  /** The latest LONG_BATCH row. */
+  private batchRow = -1
+  private hasSessionExpired = false
+  /** Whether something happened that the session timer could detect. */
+  private wasDisturbed = false
+
+  constructor(
+    private readonly trace: Trace,
+    private readonly world: GroupWorld,
+    private readonly index: number,
+  ) {
+    this.session = new SessionTrack(this.labels, world.config)
+  }
+
+  /** How much the lane explains: 2 if a timer expired, 1 if it has a fault or a long batch, otherwise 0. */
+  get relevance(): number {
+    return this.removals.length + this.pollTimeouts.length > 0 ? 2 : Number(this.wasDisturbed || this.bands.length > 0)
+  }
+
+  row(row: number, at: number, what: number, why: number): void {
+    switch (what) {
+      case kind.SESSION:
+        this.session.restart(at, row, this.field(row, 1))
+        break
+      case kind.ACTIVITY:
+        this.activity(at, row)
+        break
+      case kind.BATCH:
+        this.batches.push(at, at + this.field(row, 1), 'setting', this.records(row), row)
+        break
+      case kind.LONG_BATCH:
+        this.longBatch(at, row)
+        break
+      case kind.BATCH_DONE:
+        shortenLast(this.pollTimers, at)
+        break
+      case kind.POLL_TIMEOUT:
+        this.pollTimeouts.push(at, at, 'failed', 'poll timeout', row)
+        break
+      case kind.REMOVED:
+        this.removed(at, row, why)
+        break
+      case kind.COMMIT_FAILED:
+        this.details.push(at, at, 'failed', 'commit failed', row)
+        break
+      case kind.REPEATED:
+        this.details.push(at, at, 'failed', `${this.records(row)} again`, row)
+        break
+      case FAULT:
+        this.fault(at, row)
+        break
+    }
+  }
+
+  finish(isMain: boolean): Lane {
+    const { until } = this.trace
+    const { bands, states, batches, pollTimers, pollTimeouts, removals, details } = this
+    const showsSession = this.hasSessionExpired || (this.wasDisturbed && pollTimeouts.length === 0)
+    const showsPoll = pollTimers.length > 0
+    const id = `consumer ${this.index + 1}`
+    return {
+      id,
+      name: capitalize(id),
+      about: subtitleOf(showsSession, showsPoll),
+      ...(!isMain && { role: 'detail' }),
+      ...(states.length === 0 && { placeholder: 'not started' }),
+      labels: this.labels.texts,
+      tracks: [
+        ...finishTracks([bands], until),
+        ...this.session.finish(until, !showsSession),
+        ...finishTracks([states, batches, pollTimers, pollTimeouts, removals, details], until),
+      ],
+    }
+  }
+
+  private activity(at: number, row: number): void {
+    const activity = words[this.field(row, 0)] as kind.Activity
+    if (activity === 'processing' && this.batchRow >= 0) this.showBatch(at)
+    else this.states.enter(at, ...styles[activity], row)
+    if (activity !== 'down') return
+    shortenLast(this.pollTimers, at)
+    shortenLast(this.batches, at)
+  }
+
+  private longBatch(at: number, row: number): void {
+    const { config, behavior } = this.world
+    this.batchRow = row
+    this.wasDisturbed = true
+    this.showBatch(at)
+    if (behavior.heartbeatThread) this.pollTimers.push(at, at + config.maxPollInterval, 'setting', 'poll timer', row)
+  }
+
+  private showBatch(at: number): void {
+    const takes = this.field(this.batchRow, 1)
+    const length = Number.isFinite(takes) ? `1 batch takes ${formatDuration(takes)}` : 'never ends'
+    this.states.enter(at, 'setting', `processing · ${length}`, this.batchRow)
+  }
+
+  private removed(at: number, row: number, why: number): void {
+    if (why === rule.SESSION_TIMEOUT) {
+      this.hasSessionExpired = true
+      this.session.expire(at, row, this.field(row, 0))
+      this.removals.push(at, at, 'failed', 'removed · session timeout', row)
+      return
+    }
+    this.session.stop(at)
+    if (why === rule.REBALANCE_TIMEOUT) this.removals.push(at, at, 'failed', 'removed · rebalance timeout', row)
+    else this.details.push(at, at, 'plain', 'left the group', row)
+  }
+
+  private fault(at: number, row: number): void {
+    const what = words[this.field(row, 1)] as GroupFaultKind
+    this.bands.push(at, what === 'start' ? at : this.field(row, 2), 'fault', what, row)
+    if (what !== 'start') this.wasDisturbed = true
+  }
+
+  private records(row: number): string {
+    return formatCount(this.field(row, 0), 'record')
+  }
+
+  private field(row: number, n: number): number {
+    return fieldOf(this.trace, row, n)
+  }
+}
+
+function subtitleOf(showsSession: boolean, showsPoll: boolean): string {
+  if (showsSession) return showsPoll ? 'session, poll timer' : SESSION_TIMER
+  return showsPoll ? 'poll timer' : ''
+}
+
+function shortenLast(track: TrackColumns, at: number): void {
+  if (track.length > 0) track.shortenTo(track.length - 1, at)
+}

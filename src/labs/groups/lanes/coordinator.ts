@@ -1,0 +1,46 @@
+// The lane of the coordinator: the state of the group.
+
+import { finishTracks, Labels, TrackColumns } from '../../../core/lanes/columns.ts'
+import type { Lane, Tone } from '../../../core/lanes/lane.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import { FAULT } from '../../../core/trace/eventKinds.ts'
+import { fieldOf, type Trace } from '../../../core/trace/trace.ts'
+import { words } from '../../../core/trace/words.ts'
+import * as kind from '../trace/events.ts'
+import { StateColumns } from './states.ts'
+
+const tones: { readonly [state in kind.GroupState]?: Tone } = { Stable: 'healthy', Loading: 'failed' }
+
+export class CoordinatorLane {
+  private readonly labels = new Labels()
+  private readonly states = new StateColumns(this.labels)
+  private readonly skips = new TrackColumns('span', this.labels, undefined, { within: true, detail: true })
+  private readonly targets = new TrackColumns('dot', this.labels, undefined, { detail: true })
+  private readonly bands = new TrackColumns('band', this.labels)
+
+  constructor(private readonly trace: Trace) {}
+
+  row(row: number, at: number, what: number): void {
+    const field = (n: number): number => fieldOf(this.trace, row, n)
+    if (what === kind.STATE) {
+      const state = words[field(0)] as kind.GroupState
+      const label = state === 'Stable' ? `Stable · ${formatCount(field(2), 'member')}` : state
+      this.states.enter(at, tones[state] ?? 'plain', label, row)
+    } else if (what === kind.TARGET) this.targets.push(at, at, 'plain', `new assignment · epoch ${field(0)}`, row)
+    else if (what === kind.SKIPPED) this.skips.push(at, at + field(0), 'plain', 'no change · heartbeats not drawn', row)
+    else if (what === FAULT) this.bands.push(at, field(2), 'fault', 'moves to another broker', row)
+  }
+
+  /** The lane is a detail unless the coordinator moves or `isMain` is set. */
+  finish(isMain: boolean): Lane {
+    const { labels, bands, states, skips, targets } = this
+    return {
+      id: 'coordinator',
+      name: 'Coordinator',
+      about: '',
+      ...(!isMain && bands.length === 0 && { role: 'detail' }),
+      labels: labels.texts,
+      tracks: finishTracks([bands, states, skips, targets], this.trace.until),
+    }
+  }
+}

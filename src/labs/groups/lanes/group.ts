@@ -1,0 +1,85 @@
+// Builds the lanes of the partitions, the consumers and the coordinator, and chooses the initial view.
+
+import type { LaneGroup } from '../../../core/lanes/lane.ts'
+import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core/lanes/laneBuilder.ts'
+import { FAULT } from '../../../core/trace/eventKinds.ts'
+import { subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import type { InitialView } from '../../lab.ts'
+import { analyzeRun } from '../results/analysis.ts'
+import { decidingRowOf } from '../results/decidingEvent.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+import * as kind from '../trace/events.ts'
+import { ConsumerLane } from './consumer.ts'
+import { CoordinatorLane } from './coordinator.ts'
+import { PartitionLanes } from './partitions.ts'
+
+/** The lanes of further consumers are details. */
+const MAX_MAIN_CONSUMERS = 2
+/** The padding on each side of the initial view, as a fraction of its length. */
+const PAD = 0.25
+/** The initial view covers all gaps and faults if the longest gap then takes at least this fraction of it. */
+const MIN_GAP_FRACTION = 0.01
+
+/** The lanes of one run. `opens` is absent if all partitions are always read. */
+export function groupLanes(trace: Trace, world: GroupWorld): { builder: LaneBuilder; opens?: InitialView } {
+  const opens = initialViewOf(trace, world)
+  const pass = new GroupLanePass(trace, world, opens && subjectOf(trace, opens.row))
+  return { builder: createLaneBuilder(pass, trace), ...(opens && { opens }) }
+}
+
+function initialViewOf(trace: Trace, world: GroupWorld): InitialView | undefined {
+  const { gaps, longestGap } = analyzeRun(trace, world)
+  if (!longestGap) return undefined
+  const edges = [
+    ...gaps.flatMap(({ from, to }) => [from, to]),
+    ...world.faults.map(({ at }) => Math.min(at, trace.until)),
+  ]
+  const all = { from: edges.reduce((a, b) => Math.min(a, b)), to: edges.reduce((a, b) => Math.max(a, b)) }
+  const length = Math.max(longestGap.to - longestGap.from, world.config.heartbeatInterval)
+  const { from, to } = length >= MIN_GAP_FRACTION * (all.to - all.from) ? all : longestGap
+  const pad = Math.max(Math.round((to - from) * PAD), world.config.heartbeatInterval)
+  const row = decidingRowOf(trace, longestGap)
+  return { rank: 0, row, at: timeOfRow(trace, row), from: Math.max(from - pad, 0), to: Math.min(to + pad, trace.until) }
+}
+
+class GroupLanePass implements RowPass {
+  private readonly partitions: PartitionLanes
+  private readonly consumers: readonly ConsumerLane[]
+  private readonly coordinator: CoordinatorLane
+
+  /** @param deciding the subject of the event that is selected at first */
+  constructor(
+    private readonly trace: Trace,
+    private readonly world: GroupWorld,
+    private readonly deciding = -1,
+  ) {
+    this.partitions = new PartitionLanes(trace, world)
+    this.consumers = world.consumers.map((_, index) => new ConsumerLane(trace, world, index))
+    this.coordinator = new CoordinatorLane(trace)
+  }
+
+  row(row: number, at: number, subject: number, what: number, why: number): void {
+    const consumer = subject - kind.FIRST_CONSUMER_SUBJECT
+    if (what === kind.READING) this.partitions.read(at, row, consumer)
+    else if (consumer >= 0) this.consumers[consumer]?.row(row, at, what, why)
+    else {
+      this.coordinator.row(row, at, what)
+      if (what === kind.SKIPPED || what === FAULT) for (const { session } of this.consumers) session.stop(at)
+    }
+  }
+
+  finish(): LaneGroup {
+    const deciding = this.consumers[this.deciding - kind.FIRST_CONSUMER_SUBJECT]
+    const main = this.consumers
+      .filter(({ relevance }) => relevance > 0)
+      .sort((a, b) => Number(b === deciding) - Number(a === deciding) || b.relevance - a.relevance)
+      .slice(0, MAX_MAIN_CONSUMERS)
+    return {
+      lanes: [
+        ...this.partitions.finish(analyzeRun(this.trace, this.world).gaps),
+        ...this.consumers.map((lane) => lane.finish(main.includes(lane))),
+        this.coordinator.finish(this.deciding === kind.COORDINATOR_SUBJECT),
+      ],
+    }
+  }
+}

@@ -1,0 +1,45 @@
+// A lane for many partitions that shows only whether any of them is unread.
+
+import { Labels, TrackColumns } from '../../../core/lanes/columns.ts'
+import type { Lane } from '../../../core/lanes/lane.ts'
+import { formatNumber } from '../../../core/text/number.ts'
+import { LIMIT } from '../../../core/trace/eventKinds.ts'
+import { fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
+import type { Gap } from '../results/metrics.ts'
+
+type Edge = { readonly at: number; readonly change: number; readonly row: number }
+
+/**
+ * One span for each number of unread partitions.
+ * @param from when the first consumer starts, in ms
+ * @param until the planned end of the run, in ms
+ */
+export function summaryOf(
+  trace: Trace,
+  gaps: readonly Gap[],
+  from: number,
+  until: number,
+): Pick<Lane, 'labels' | 'tracks'> {
+  const labels = new Labels()
+  const spans = new TrackColumns('span', labels, undefined, { refers: true })
+  const edges = [{ at: from, change: 0, row: 0 }, ...gaps.flatMap(edgesOf)].sort((a, b) => a.at - b.at || a.row - b.row)
+  let unread = 0
+  for (const [i, { at, change, row }] of edges.entries()) {
+    unread += change
+    const to = edges[i + 1]?.at ?? trace.until
+    if (to <= at) continue
+    if (unread === 0) spans.push(at, to, 'healthy', 'all read', row)
+    else spans.push(at, to, 'failed', `${unread} unread`, row)
+  }
+  const last = trace.rows - 1
+  if (kindOf(trace, last) === LIMIT) {
+    const label = `simulation stopped · limit of ${formatNumber(fieldOf(trace, last, 1))} events`
+    spans.push(trace.until, until, 'plain', label, last)
+  }
+  return { labels: labels.texts, tracks: [spans.finish(until)] }
+}
+
+const edgesOf = ({ partitions, from, to, startRow, endRow }: Gap): Edge[] => [
+  { at: from, change: partitions.length, row: startRow },
+  { at: to, change: -partitions.length, row: endRow },
+]
