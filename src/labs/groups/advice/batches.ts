@@ -1,0 +1,69 @@
+// Computes which batch size or timeout is enough, without a run. Times are in ms.
+
+import { INT_MAX } from '../../../kafka/settings/settings.ts'
+import { keyInForce, settingKeys } from '../scenario/settingKeys.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+
+export type BatchCheck = {
+  /** `tight`: the longest batch fits without the margin. `unbounded`: nothing limits the records of a poll. */
+  readonly verdict: 'enough' | 'tight' | 'too long' | 'unbounded'
+  /** The setting that limits the time between polls. */
+  readonly limitKey: string
+  /** The time for max.poll.records records. 0 if the release lacks the setting. */
+  readonly fullBatch: number
+  /** The longest `slow batch` fault that ends, or 0. */
+  readonly slowBatch: number
+  readonly longest: number
+  /** How long a consumer can take to learn of a rebalance: a heartbeat interval and a round trip. */
+  readonly heartbeat: number
+  /** The limit that is enough. */
+  readonly needed: number
+}
+
+export type Fix = { readonly key: string; readonly value: number }
+
+/**
+ * Compares the longest batch with the limit. The limit is also the rebalance timeout, so it must cover the heartbeat
+ * that reports a rebalance, and the batch that has just started by then. A second batch is the margin.
+ */
+export function checkBatches(world: GroupWorld): BatchCheck {
+  const { config, faults, timePerRecord, latency } = world
+  const isBounded = Number.isFinite(config.maxPollRecords)
+  const fullBatch = isBounded ? config.maxPollRecords * timePerRecord : 0
+  const slow = faults.filter(({ kind, at, until }) => kind === 'slow batch' && at < world.until && Number.isFinite(until))
+  const slowBatch = Math.max(0, ...slow.map(({ at, until }) => until - at))
+  const longest = Math.max(fullBatch, slowBatch)
+  const heartbeat = config.heartbeatInterval + 2 * latency
+  const needed = 2 * longest + heartbeat
+  const limitKey = keyInForce(settingKeys.maxPollInterval, world)
+  const figures = { limitKey, fullBatch, slowBatch, longest, heartbeat, needed }
+  if (longest > config.maxPollInterval) return { ...figures, verdict: 'too long' }
+  if (needed > config.maxPollInterval) return { ...figures, verdict: 'tight' }
+  return { ...figures, verdict: isBounded || timePerRecord === 0 ? 'enough' : 'unbounded' }
+}
+
+/** The largest batch that is enough under the current limit. Less than 1 if there is none. */
+export const recordsThatFit = (world: GroupWorld): number =>
+  Math.floor((world.config.maxPollInterval - checkBatches(world).heartbeat) / (2 * world.timePerRecord))
+
+/** The changes of which each is enough by itself. Empty if none is needed or possible. */
+export function fixesFor(world: GroupWorld): readonly Fix[] {
+  const { needed, slowBatch, heartbeat, limitKey } = checkBatches(world)
+  const limit = world.config.maxPollInterval
+  if (needed <= limit) return []
+  // A fault's batch takes its time regardless of its size.
+  const records = 2 * slowBatch + heartbeat <= limit ? recordsThatFit(world) : 0
+  return [
+    { key: settingKeys.maxPollRecords, value: records },
+    { key: limitKey, value: Math.ceil(needed / 1000) * 1000 },
+  ].filter(({ value }) => value >= 1 && value <= INT_MAX)
+}
+
+/**
+ * About the longest time in which a crashed consumer's partitions are unread: its session expires, the others learn
+ * of it, and they finish a full batch. Without a heartbeat thread, the heartbeat also waits for a batch.
+ */
+export function unreadAfterCrash(world: GroupWorld): number {
+  const { fullBatch, heartbeat } = checkBatches(world)
+  return world.config.sessionTimeout + heartbeat + fullBatch * (world.behavior.heartbeatThread ? 1 : 2)
+}

@@ -1,0 +1,62 @@
+// Notes in the settings table: settings without an effect, and values that a broker rejects by default.
+
+import { isAtLeastVersion, releaseById } from '../../../kafka/releases.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import type { SettingMark } from '../../lab.ts'
+import { groupWorldOf } from '../scenario/compile.ts'
+import { settingKeys as keys } from '../scenario/settingKeys.ts'
+import type { GroupConfig } from '../scenario/world.ts'
+
+const NOT_USED = 'not used'
+const OUT_OF_RANGE = 'outside broker limits'
+
+/** The notes on a variant's settings. The run uses a value even if a broker would reject it. */
+export function settingMarks(scenario: Scenario, variant: number): readonly SettingMark[] {
+  const { config, consumers } = groupWorldOf(scenario, variant)
+  const marks =
+    config.protocol === 'consumer'
+      ? consumerProtocolMarks(config)
+      : [
+          ...unused([keys.brokerSessionTimeout, keys.brokerHeartbeatInterval], 'group.protocol=consumer'),
+          ...sessionTimeoutMarks(scenario.variants[variant].kafka, config.sessionTimeout),
+        ]
+  return consumers[0].commitsSync ? [...marks, ...unused([keys.autoCommitInterval], 'enable.auto.commit=true')] : marks
+}
+
+const unused = (settings: readonly string[], needs: string): SettingMark[] =>
+  settings.map((key) => ({ key, text: NOT_USED, says: `This setting applies only with ${needs}.` }))
+
+/** A mark if a session timeout in ms is outside the release's default group.min/max.session.timeout.ms. */
+export function sessionTimeoutMarks(kafka: string, timeout: number): SettingMark[] {
+  const release = releaseById(kafka)
+  const since = (version: string): boolean => !release || isAtLeastVersion(release, version)
+  const max = since('2.3.0') ? 1_800_000 : since('0.10.0.0') ? 300_000 : 30_000
+  return exceededLimits('group.*.session.timeout.ms', timeout, 6000, max).map((limit) => ({
+    key: keys.sessionTimeout,
+    text: OUT_OF_RANGE,
+    says: `A broker with the default ${limit} rejects this value with INVALID_SESSION_TIMEOUT.`,
+  }))
+}
+
+function consumerProtocolMarks({ sessionTimeout, heartbeatInterval }: GroupConfig): SettingMark[] {
+  const bounded = (key: string, value: number, min: number, max: number): SettingMark[] =>
+    exceededLimits(key.replace('consumer.', 'consumer.*.'), value, min, max).map((limit) => ({
+      key,
+      text: OUT_OF_RANGE,
+      says: `A broker with the default ${limit} rejects this value.`,
+    }))
+  return [
+    ...unused(
+      [keys.sessionTimeout, keys.heartbeatInterval, keys.assignor, keys.initialRebalanceDelay],
+      'group.protocol=classic',
+    ),
+    ...bounded(keys.brokerSessionTimeout, sessionTimeout, 45_000, 60_000),
+    ...bounded(keys.brokerHeartbeatInterval, heartbeatInterval, 5000, 15_000),
+  ]
+}
+
+/** The limit that a value exceeds, as `key=value`. The `*` in `pattern` stands for `min` or `max`. */
+function exceededLimits(pattern: string, value: number, min: number, max: number): string[] {
+  if (value < min) return [`${pattern.replace('*', 'min')}=${min}`]
+  return value > max ? [`${pattern.replace('*', 'max')}=${max}`] : []
+}

@@ -1,0 +1,71 @@
+// The sentences of the advice for slow batches.
+
+import { formatDuration, formatPreciseDuration as time } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import { code, type RichTextParts } from '../../../core/text/richText.ts'
+import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+import { type BatchCheck, checkBatches, type Fix, recordsThatFit, unreadAfterCrash } from './batches.ts'
+import { sessionTimeoutMarks } from './marks.ts'
+
+export const verdictTexts: { readonly [verdict in BatchCheck['verdict']]: string } = {
+  enough: 'The settings are enough.',
+  tight: 'The margin is small.',
+  'too long': 'A batch can take too long.',
+  unbounded: 'A batch can have any size.',
+}
+
+/** How long a batch takes, and how long it may take. */
+export function describeBatches(world: GroupWorld): RichTextParts {
+  const { config, timePerRecord } = world
+  const { fullBatch, slowBatch, limitKey } = checkBatches(world)
+  const fit = recordsThatFit(world)
+  return [
+    Number.isFinite(config.maxPollRecords)
+      ? `A full batch takes ${formatCount(config.maxPollRecords, 'record')} × ${time(timePerRecord)} = ${time(fullBatch)}. `
+      : 'This release has no max.poll.records. ',
+    slowBatch > 0 ? `A fault makes one batch take ${time(slowBatch)}. ` : '',
+    code(limitKey),
+    ` allows ${time(config.maxPollInterval)}.`,
+    slowBatch === 0 && fit >= 1 && Number.isFinite(fit) ? ` That is enough for ${formatCount(fit, 'record')}.` : '',
+  ]
+}
+
+/** The arithmetic behind a fix, and what else it needs. */
+export function describeFix({ key, value }: Fix, world: GroupWorld, kafka: string): string {
+  const { longest, heartbeat, needed } = checkBatches(world)
+  if (key === keys.maxPollRecords)
+    return `(${time(world.config.maxPollInterval)} − ${time(heartbeat)}) ÷ (2 × ${time(world.timePerRecord)}), rounded down.`
+  const marks = key === keys.sessionTimeout ? sessionTimeoutMarks(kafka, value) : []
+  return [`2 × ${time(longest)} + ${time(heartbeat)} = ${time(needed)}, rounded up.`, ...marks.map(({ says }) => says)].join(' ')
+}
+
+/** What the settings cost when a consumer crashes or hangs. */
+export function describeCosts(world: GroupWorld): readonly (readonly [what: string, cost: string])[] {
+  const { maxPollRecords, maxPollInterval, autoCommitInterval } = world.config
+  const batch = Number.isFinite(maxPollRecords) ? formatCount(maxPollRecords, 'record') : '1 batch'
+  const uncommitted = world.consumers[0].commitsSync ? '' : ` + ${time(autoCommitInterval)} of work`
+  return [
+    ['Unread after a crash', `up to about ${formatDuration(unreadAfterCrash(world))}`],
+    ['Processed twice after a crash', `up to ${batch}${uncommitted}`],
+    ['A hang is detected after', time(maxPollInterval)],
+  ]
+}
+
+/** What the time after a crash consists of. */
+export const describeCrash = (world: GroupWorld): RichTextParts => [
+  code(keyInForce(keys.sessionTimeout, world)),
+  ` detects a crash after ${time(world.config.sessionTimeout)}. The others take over after a heartbeat and their batch.`,
+]
+
+/** A warning if records arrive faster than the busiest consumer processes them. Otherwise undefined. */
+export function describeOverload({ partitions, consumers, timePerRecord, recordEvery }: GroupWorld): string | undefined {
+  const share = Math.ceil(partitions / consumers.length)
+  if (share * timePerRecord <= recordEvery) return undefined
+  const most = Math.floor(recordEvery / timePerRecord)
+  const remedy =
+    most > 0
+      ? `The group needs ${Math.ceil(partitions / most)} consumers.`
+      : 'Process records faster, or spread them over more partitions and consumers.'
+  return `The lag grows with any timeout. A consumer with ${formatCount(share, 'partition')} gets ${time(share * timePerRecord)} of work every ${time(recordEvery)}. ${remedy}`
+}

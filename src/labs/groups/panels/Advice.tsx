@@ -1,0 +1,93 @@
+import { type ReactNode, useRef } from 'react'
+import { Badge } from '../../../app/controls/Badge.tsx'
+import { RichTextView } from '../../../app/controls/RichTextView.tsx'
+import { edit } from '../../../app/state/edits.ts'
+import { useAppState } from '../../../app/state/state.ts'
+import { letterOf } from '../../../core/text/letter.ts'
+import { setSetting } from '../../../scenario/edit/edit.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { checkBatches, fixesFor } from '../advice/batches.ts'
+import { describeBatches, describeCosts, describeCrash, describeFix, describeOverload, verdictTexts } from '../advice/texts.ts'
+import { groupWorldOf } from '../scenario/compile.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+import './advice.css'
+
+/** Shows which batch size or timeout is enough in each variant, and what it costs. */
+export default function Advice() {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const overload = describeOverload(groupWorldOf(scenario, 0))
+  return (
+    <div className="batch-advice">
+      <p className="quiet">
+        A timeout is enough if it covers 2 × the longest batch + 1 heartbeat interval with its round trip. The heartbeat
+        reports a rebalance, and the second batch is the margin.
+      </p>
+      {overload && <p className="ruling">{overload}</p>}
+      {scenario.variants.map((_, variant) => (
+        <VariantAdvice key={variant} scenario={scenario} variant={variant} />
+      ))}
+    </div>
+  )
+}
+
+function VariantAdvice({ scenario, variant }: { readonly scenario: Scenario; readonly variant: number }) {
+  const summary = useRef<HTMLParagraphElement>(null)
+  const { name, kafka } = scenario.variants[variant]
+  const world = groupWorldOf(scenario, variant)
+  const { verdict } = checkBatches(world)
+  return (
+    <>
+      <h3>
+        <Badge index={variant} /> {name}
+      </h3>
+      <p ref={summary} tabIndex={-1}>
+        <strong className={verdict === 'too long' ? 'bad' : undefined}>{verdictTexts[verdict]}</strong>{' '}
+        <RichTextView richText={describeBatches(world)} />
+      </p>
+      <ul>
+        <Option world={world}>
+          <b>Current settings</b>
+          <p className="quiet">
+            <RichTextView richText={describeCrash(world)} />
+          </p>
+        </Option>
+        {fixesFor(world).map((fix) => {
+          const change = (before: Scenario): Scenario => setSetting(before, variant, fix.key, fix.value)
+          const apply = (): void => {
+            // The button is about to disappear.
+            summary.current?.focus()
+            edit(change)
+          }
+          return (
+            <Option key={fix.key} world={groupWorldOf(change(scenario), variant)}>
+              <div>
+                <code>{`${fix.key}=${fix.value}`}</code>
+                <button type="button" aria-label={`Apply ${fix.key}=${fix.value} to ${letterOf(variant)}`} onClick={apply}>
+                  Apply
+                </button>
+              </div>
+              <p className="quiet">{describeFix(fix, world, kafka)}</p>
+            </Option>
+          )
+        })}
+      </ul>
+    </>
+  )
+}
+
+/** A choice of settings with its costs. */
+function Option({ world, children }: { readonly world: GroupWorld; readonly children: ReactNode }) {
+  return (
+    <li>
+      {children}
+      <dl>
+        {describeCosts(world).map(([what, cost]) => (
+          <div key={what}>
+            <dt>{what}</dt>
+            <dd>{cost}</dd>
+          </div>
+        ))}
+      </dl>
+    </li>
+  )
+}

@@ -1,0 +1,55 @@
+// The panels of the `groups` lab.
+
+import { lazy } from 'react'
+import type { LabPanels } from '../../panels.ts'
+import { groupFields } from './fields.ts'
+import { ADVICE_SECTION, AdviceLink, GroupInput } from './Inputs.tsx'
+
+export { lab } from '../lab.ts'
+
+const Consumers = () => <GroupInput {...groupFields.consumers} />
+
+export const panels: LabPanels = {
+  World: lazy(() => import('./World.tsx')),
+  FaultFields: lazy(() => import('./FaultFields.tsx')),
+  Advice: () => (
+    <p className="part">
+      <AdviceLink />
+    </p>
+  ),
+  inputs: {
+    nodes: Consumers,
+    consumers: Consumers,
+    partitions: () => <GroupInput {...groupFields.partitions} />,
+    recordEvery: () => <GroupInput {...groupFields.recordEvery} />,
+    timePerRecord: () => (
+      <>
+        <GroupInput {...groupFields.timePerRecord} />
+        <AdviceLink />
+      </>
+    ),
+  },
+  sections: [
+    {
+      ...ADVICE_SECTION,
+      keywords:
+        'max.poll.records max.poll.interval.ms enough fix calculator consumer poll timeout has expired CommitFailedException',
+      Contents: lazy(() => import('./Advice.tsx')),
+    },
+  ],
+  legend: [
+    ['healthy', 'reading'],
+    ['setting', 'processing'],
+    ['failed', 'not read'],
+    ['plain', 'joining'],
+  ],
+  help: {
+    subject: 'This lab simulates a consumer group whose members crash, hang or restart, millisecond by millisecond',
+    colors: [
+      ['ready', 'Green: a partition that is read, or a consumer that polls'],
+      ['config', 'Blue: a long batch, or a timer that a Kafka setting decides'],
+      ['edge', 'Gray: a consumer that joins the group or waits for its assignment'],
+      ['fail', 'Red: a fault, a removed consumer, or a partition that nobody reads'],
+    ],
+  },
+}
