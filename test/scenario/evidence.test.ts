@@ -22,6 +22,7 @@ const recordings = linesLike<Recorded>(/^client-network\./)
 const senders = linesLike<Pick<Recorded, 'id'>>(/^client-producer\./)
 const callers = linesLike(/^client-producer-caller\./)
 const realCalls = linesLike<Pick<Recorded, 'id'>>(/^client-calls\./)
+const groups = linesLike<Pick<Recorded, 'id'>>(/^groups\./)
 const verdicts = linesOf<Verdict>('config-verdicts.client.jsonl')
 const quorumVerdicts = linesOf<Verdict>('config-verdicts.quorum.jsonl')
 const quorums = linesLike<Pick<Recorded, 'id'> & { readonly source: { readonly what: string } }>(/^quorum\./)
@@ -129,6 +130,11 @@ export const callerCases = ${callers.length}
 /** Calls of real consumers and admin clients in real time, by release. */
 export const realCallCases: { readonly [release: string]: number } = {
 ${byRelease(realCalls, releaseOf).join('\n')}
+}
+
+/** Runs of real consumer groups, by the consumers' release. */
+export const groupCases: { readonly [release: string]: number } = {
+${byRelease(groups, (each) => releaseOf(each).split('-')[0]).join('\n')}
 }
 
 /** Replication schedules whose every state was recorded from two independent models. */

@@ -1,5 +1,5 @@
 import { createContext, type ReactNode, useContext, useState } from 'react'
-import { boundsHint, type FieldName, fieldBounds } from '../../scenario/parse/fields.ts'
+import { type Bounds, boundsHint, type FieldName, fieldBounds } from '../../scenario/parse/fields.ts'
 import { type Change, edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { applyFieldInput } from '../state/typing.ts'
@@ -23,7 +23,7 @@ type Props = {
   /** The visible label. Defaults to `label`, which is the accessible name. */
   readonly name?: ReactNode
   readonly label: string
-  readonly field: FieldName
+  readonly field: FieldName | Bounds
   /** The value's path in the scenario. */
   readonly path: string
   readonly value: number
@@ -57,7 +57,7 @@ export function NumberControl({
   children,
 }: Props) {
   const hand = useContext(ActiveControlContext)
-  const { unit } = fieldBounds[field]
+  const { unit } = typeof field === 'string' ? fieldBounds[field] : field
   return (
     <>
       <Row name={name ?? label}>

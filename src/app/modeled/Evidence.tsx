@@ -6,6 +6,7 @@ import {
   callerCases,
   countedSearches,
   excludedIntervals,
+  groupCases,
   measuredAttempts,
   measuredKernels,
   playedSchedules,
@@ -22,6 +23,7 @@ const cases = totalCases(recordedCases)
 const quorums = totalCases(quorumCases)
 const senders = totalCases(senderCases)
 const calls = totalCases(realCallCases)
+const groups = totalCases(groupCases)
 const brokers = totalCases(brokerCases)
 
 type Counts = { readonly [release: string]: number }
@@ -67,6 +69,10 @@ export function Evidence() {
         <ByRelease cases={brokerCases} />
       </li>
       <li>
+        <strong>{groups} runs of real consumer groups</strong>, in real time. Tests compare each member’s events and
+        their order. Each time is within 150 ms of the range over random seeds. <ByRelease cases={groupCases} />
+      </li>
+      <li>
         <strong>{formatNumber(measuredAttempts)} measured connection attempts</strong> on Linux 6.18, with{' '}
         {measuredKernels} combinations of sysctls. The nominal times match exactly. With the timer wheel, each sample
         matches within 15 ms.
@@ -94,6 +100,7 @@ export function describeEvidence(held: EvidenceKind): string {
   if (held === 'recordings of the Sender') return `${formatNumber(senders)} recorded producer runs`
   if (held === 'recordings of KafkaRaftClient') return `${formatNumber(quorums)} recorded quorum runs`
   if (held === 'real calls') return `${calls} calls of real consumers and admin clients`
+  if (held === 'real groups') return `${groups} runs of real consumer groups`
   if (held === 'schedules of two models') return `${playedSchedules} schedules, each run by 2 independent models`
   if (held === 'schedules of real brokers') return `${brokers} schedules run on real brokers`
   if (held === 'searches of two models')

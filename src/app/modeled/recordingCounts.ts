@@ -65,6 +65,16 @@ export const realCallCases: { readonly [release: string]: number } = {
   '4.4.0': 9,
 }
 
+/** Runs of real consumer groups, by the consumers' release. */
+export const groupCases: { readonly [release: string]: number } = {
+  '0.9.0.1': 6,
+  '0.10.0.1': 7,
+  '0.10.1.1': 7,
+  '2.3.1': 8,
+  '3.9.1': 16,
+  '4.4.0': 24,
+}
+
 /** Replication schedules whose every state was recorded from two independent models. */
 export const playedSchedules = 334
 

@@ -3,7 +3,7 @@
 import { settingPath } from '../../kafka/settings/settings.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import { componentOf } from '../../labs/lab.ts'
-import { type FieldName, type Parsed, parseField, parseSetting } from '../../scenario/parse/fields.ts'
+import { type Bounds, type FieldName, type Parsed, parseField, parseSetting } from '../../scenario/parse/fields.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { applyChange, type Change, withoutInvalidInput } from './edits.ts'
 import { appState } from './state.ts'
@@ -42,7 +42,12 @@ function applyToEarlier(before: Scenario, change: Change): Scenario {
 }
 
 /** Handles text typed into a field of the world. */
-export function applyFieldInput(field: FieldName, path: string, text: string, change: (value: number) => Change): void {
+export function applyFieldInput(
+  field: FieldName | Bounds,
+  path: string,
+  text: string,
+  change: (value: number) => Change,
+): void {
   applyInput(path, text, parseField(field, text, path), change)
 }
 

@@ -64,10 +64,30 @@ export const modeledSettings: { readonly [key in SettingKey]: string } = {
     'The Replication lab has no clock. The step “remove slow follower” assumes that the follower has lagged for longer than this.',
   'default.api.timeout.ms':
     'A consumer or admin client call without its own timeout fails after this time, regardless of its attempts. Consumers before 2.0 and admin clients before 2.5 use request.timeout.ms instead.',
-  'session.timeout.ms': 'It is validated against heartbeat.interval.ms and, up to 1.1, against request.timeout.ms.',
+  'session.timeout.ms':
+    'The coordinator removes a member that has sent no heartbeat or commit for this long. The value is validated against heartbeat.interval.ms and, up to 1.1, against request.timeout.ms.',
   'heartbeat.interval.ms':
-    'It is validated against session.timeout.ms. Since 2.0, a consumer’s network poll lasts at most this long, and at most 5 s.',
+    'A group member sends a heartbeat this often. The value is validated against session.timeout.ms. Since 2.0, a consumer’s network poll lasts at most this long, and at most 5 s.',
   'fetch.max.wait.ms': 'Up to 1.1, it is validated against request.timeout.ms.',
+  'max.poll.interval.ms':
+    'The poll timer runs while the application processes a batch. When it expires, a dynamic member leaves the group. The coordinator uses the value as the rebalance timeout.',
+  'max.poll.records':
+    'A poll returns the available records up to this number, partition by partition. The batch takes their number times the time per record.',
+  'group.protocol':
+    'It selects JoinGroup, SyncGroup and Heartbeat, or ConsumerGroupHeartbeat. The settings of the other protocol are ignored.',
+  'partition.assignment.strategy':
+    'RangeAssignor gives each member consecutive partitions. CooperativeStickyAssignor keeps as many partitions with their owners as an even assignment allows.',
+  'group.instance.id':
+    'A static member keeps its partitions when it closes. It gets them back if it returns before its session expires.',
+  'enable.auto.commit':
+    'With true, the consumer commits in poll(), before it joins, and when it closes. With false, it commits after each batch, and gets a CommitFailedException if it was removed.',
+  'auto.commit.interval.ms': 'The first poll after this interval commits the records that earlier polls have returned.',
+  'group.initial.rebalance.delay.ms':
+    'The wait repeats while new members arrive, up to the rebalance timeout in total. It applies only to the classic protocol.',
+  'group.consumer.session.timeout.ms':
+    'The coordinator removes a member that has sent no ConsumerGroupHeartbeat for this long.',
+  'group.consumer.heartbeat.interval.ms':
+    'Each member sends a ConsumerGroupHeartbeat this often. It acknowledges a new assignment immediately.',
   'buffer.memory':
     'If records have a size, it limits the total size of incomplete batches. A send() that lacks space for a new batch queues until other batches complete. Batches do not linger while a send() waits.',
   'batch.size':

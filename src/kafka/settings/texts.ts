@@ -172,17 +172,78 @@ const texts: { readonly [key in SettingKey]: SettingText } = {
   'session.timeout.ms': {
     help: 'How long the coordinator waits for a heartbeat. Up to 1.1, request.timeout.ms must be greater.',
     source: 'ConsumerConfig',
-    leavesOut: 'Consumer groups, the coordinator and heartbeats.',
+    leavesOut: 'Heartbeats, except in the Consumer groups lab.',
   },
   'heartbeat.interval.ms': {
     help: 'How often a group member sends a heartbeat. It must be less than session.timeout.ms. It also limits each network poll of a consumer.',
     source: 'ConsumerConfig; ConsumerNetworkClient',
-    leavesOut: 'Consumer groups, the coordinator and heartbeats.',
+    leavesOut: 'Heartbeats, except in the Consumer groups lab.',
   },
   'fetch.max.wait.ms': {
     help: 'How long a broker waits for enough data before it responds to a fetch. Up to 1.1, request.timeout.ms must be greater.',
     source: 'ConsumerConfig',
     leavesOut: 'Fetch requests.',
+  },
+  'max.poll.interval.ms': {
+    help: 'The maximum time between 2 calls of poll(). After that, the consumer gives up its partitions. It is also how long a rebalance waits for a member.',
+    source: 'ConsumerConfig; KIP-62',
+  },
+  'max.poll.records': {
+    help: 'The maximum number of records that 1 call of poll() returns.',
+    source: 'ConsumerConfig',
+    leavesOut: 'The byte limits of a fetch, which can make a batch smaller.',
+  },
+  'group.protocol': {
+    help: 'With classic, all members join each rebalance. With consumer, the broker assigns the partitions and decides the session timeout and the heartbeat interval.',
+    source: 'ConsumerConfig; KIP-848',
+    leavesOut: 'Groups that mix both protocols.',
+  },
+  'partition.assignment.strategy': {
+    help: 'With RangeAssignor, a rebalance is eager: all consumers give up all partitions. With CooperativeStickyAssignor, only the partitions that move stop.',
+    source: 'ConsumerConfig; KIP-429',
+    leavesOut: 'Other assignors, and lists of assignors. Kafka needs the full class name.',
+  },
+  'group.instance.id': {
+    help: 'Makes a consumer a static member, which can restart within the session timeout without a rebalance. Here, per-consumer stands for a unique ID for each consumer.',
+    source: 'ConsumerConfig; KIP-345',
+    leavesOut: 'Consumers that run with the same ID at the same time.',
+  },
+  'enable.auto.commit': {
+    help: 'Whether poll() commits offsets periodically. With false, the simulated application calls commitSync() after each batch.',
+    source: 'ConsumerConfig',
+  },
+  'auto.commit.interval.ms': {
+    help: 'How often poll() commits offsets. After a crash, the records since the last commit are processed again.',
+    source: 'ConsumerConfig',
+  },
+  'group.initial.rebalance.delay.ms': {
+    help: 'A broker setting. How long the first rebalance of an empty group waits for more consumers.',
+    source: 'GroupCoordinatorConfig',
+  },
+  'group.consumer.session.timeout.ms': {
+    help: 'A broker setting. It replaces session.timeout.ms with group.protocol=consumer.',
+    source: 'GroupCoordinatorConfig; KIP-848',
+  },
+  'group.consumer.heartbeat.interval.ms': {
+    help: 'A broker setting. It replaces heartbeat.interval.ms with group.protocol=consumer.',
+    source: 'GroupCoordinatorConfig; KIP-848',
+  },
+}
+
+/** Texts for client settings in the consumer group lab. */
+const groupTexts: { readonly [key: string]: SettingText } = {
+  'session.timeout.ms': {
+    help: 'How long the coordinator waits for a heartbeat before it removes a member. Up to 0.10.0, it also limits the time between polls.',
+    source: 'ConsumerConfig; KIP-62, KIP-735',
+    leavesOut: 'Up to 1.1, request.timeout.ms must be greater.',
+  },
+  'heartbeat.interval.ms': {
+    help: 'How often a member sends a heartbeat. It learns of a rebalance from the response. The interval must be less than session.timeout.ms.',
+    source: 'ConsumerConfig',
+  },
+  'retry.backoff.ms': {
+    help: 'How long a consumer waits before it retries a failed join. The heartbeat thread checks the poll timer this often.',
+    source: 'ConsumerConfig',
   },
 }
 
@@ -195,9 +256,10 @@ const topicTexts: { readonly [key: string]: SettingText } = {
 }
 
 /**
- * The texts of a setting, or undefined if the key is unknown. For the `topic` component, `topicTexts` take precedence.
+ * The texts of a setting, or undefined if the key is unknown. A component's own texts take precedence.
  */
 export function settingText(key: string, component?: Component): SettingText | undefined {
   if (component === 'topic' && Object.hasOwn(topicTexts, key)) return topicTexts[key]
+  if (component === 'group' && Object.hasOwn(groupTexts, key)) return groupTexts[key]
   return Object.hasOwn(texts, key) ? texts[key as SettingKey] : undefined
 }

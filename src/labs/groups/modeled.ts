@@ -44,7 +44,10 @@ export const modeledGroupFaults: { readonly [kind in GroupFaultKind]: Pick<Model
     models:
       'The consumer finishes its batch, commits and leaves the group. A static member keeps its partitions until its session expires. The consumer restarts when the fault ends.',
   },
-  start: { title: 'A new consumer starts', models: 'The consumer does not run before this time. Then it joins the group.' },
+  start: {
+    title: 'A new consumer starts',
+    models: 'The consumer does not run before this time. Then it joins the group.',
+  },
   pause: {
     title: 'A consumer pauses',
     models: 'The whole process pauses, as in a long garbage collection. That includes the heartbeat thread.',

@@ -39,6 +39,7 @@ export function SettingCell({ name, variant, index, onFocus }: CellProps) {
       <>
         <EnumCell row={row} label={label} value={value} index={index} changed={given !== undefined} onFocus={onFocus} />
         <EffectiveValueNote force={force} value={value} />
+        <SettingNote name={name} index={index} />
       </>
     )
   return (

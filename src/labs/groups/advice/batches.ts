@@ -30,7 +30,9 @@ export function checkBatches(world: GroupWorld): BatchCheck {
   const { config, faults, timePerRecord, latency } = world
   const isBounded = Number.isFinite(config.maxPollRecords)
   const fullBatch = isBounded ? config.maxPollRecords * timePerRecord : 0
-  const slow = faults.filter(({ kind, at, until }) => kind === 'slow batch' && at < world.until && Number.isFinite(until))
+  const slow = faults.filter(
+    ({ kind, at, until }) => kind === 'slow batch' && at < world.until && Number.isFinite(until),
+  )
   const slowBatch = Math.max(0, ...slow.map(({ at, until }) => until - at))
   const longest = Math.max(fullBatch, slowBatch)
   const heartbeat = config.heartbeatInterval + 2 * latency

@@ -37,7 +37,10 @@ export function describeFix({ key, value }: Fix, world: GroupWorld, kafka: strin
   if (key === keys.maxPollRecords)
     return `(${time(world.config.maxPollInterval)} − ${time(heartbeat)}) ÷ (2 × ${time(world.timePerRecord)}), rounded down.`
   const marks = key === keys.sessionTimeout ? sessionTimeoutMarks(kafka, value) : []
-  return [`2 × ${time(longest)} + ${time(heartbeat)} = ${time(needed)}, rounded up.`, ...marks.map(({ says }) => says)].join(' ')
+  return [
+    `2 × ${time(longest)} + ${time(heartbeat)} = ${time(needed)}, rounded up.`,
+    ...marks.map(({ says }) => says),
+  ].join(' ')
 }
 
 /** What the settings cost when a consumer crashes or hangs. */
@@ -59,7 +62,12 @@ export const describeCrash = (world: GroupWorld): RichTextParts => [
 ]
 
 /** A warning if records arrive faster than the busiest consumer processes them. Otherwise undefined. */
-export function describeOverload({ partitions, consumers, timePerRecord, recordEvery }: GroupWorld): string | undefined {
+export function describeOverload({
+  partitions,
+  consumers,
+  timePerRecord,
+  recordEvery,
+}: GroupWorld): string | undefined {
   const share = Math.ceil(partitions / consumers.length)
   if (share * timePerRecord <= recordEvery) return undefined
   const most = Math.floor(recordEvery / timePerRecord)

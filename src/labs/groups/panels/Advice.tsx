@@ -4,10 +4,18 @@ import { RichTextView } from '../../../app/controls/RichTextView.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
 import { letterOf } from '../../../core/text/letter.ts'
+import { settingOf } from '../../../kafka/settings/settings.ts'
 import { setSetting } from '../../../scenario/edit/edit.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { checkBatches, fixesFor } from '../advice/batches.ts'
-import { describeBatches, describeCosts, describeCrash, describeFix, describeOverload, verdictTexts } from '../advice/texts.ts'
+import {
+  describeBatches,
+  describeCosts,
+  describeCrash,
+  describeFix,
+  describeOverload,
+  verdictTexts,
+} from '../advice/texts.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import './advice.css'
@@ -34,6 +42,8 @@ function VariantAdvice({ scenario, variant }: { readonly scenario: Scenario; rea
   const summary = useRef<HTMLParagraphElement>(null)
   const { name, kafka } = scenario.variants[variant]
   const world = groupWorldOf(scenario, variant)
+  // A switch can give a heartbeat thread to a release that lacks its setting.
+  const fixes = fixesFor(world).filter(({ key }) => settingOf(kafka, key, 'group'))
   const { verdict } = checkBatches(world)
   return (
     <>
@@ -51,7 +61,7 @@ function VariantAdvice({ scenario, variant }: { readonly scenario: Scenario; rea
             <RichTextView richText={describeCrash(world)} />
           </p>
         </Option>
-        {fixesFor(world).map((fix) => {
+        {fixes.map((fix) => {
           const change = (before: Scenario): Scenario => setSetting(before, variant, fix.key, fix.value)
           const apply = (): void => {
             // The button is about to disappear.
@@ -62,7 +72,11 @@ function VariantAdvice({ scenario, variant }: { readonly scenario: Scenario; rea
             <Option key={fix.key} world={groupWorldOf(change(scenario), variant)}>
               <div>
                 <code>{`${fix.key}=${fix.value}`}</code>
-                <button type="button" aria-label={`Apply ${fix.key}=${fix.value} to ${letterOf(variant)}`} onClick={apply}>
+                <button
+                  type="button"
+                  aria-label={`Apply ${fix.key}=${fix.value} to ${letterOf(variant)}`}
+                  onClick={apply}
+                >
                   Apply
                 </button>
               </div>

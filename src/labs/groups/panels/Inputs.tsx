@@ -4,12 +4,12 @@ import { formatFieldDuration } from '../../../app/controls/values.ts'
 import { showSection } from '../../../app/state/panels.ts'
 import { useAppState } from '../../../app/state/state.ts'
 import { applyFieldInput } from '../../../app/state/typing.ts'
-import type { GroupField } from './fields.ts'
+import type { GroupControl } from './controls.ts'
 
 export const ADVICE_SECTION = { id: 'batch-advice', title: 'Advice for slow batches' }
 
 /** A number of the group, for the scenario panel. */
-export function GroupInput({ label, path, field, valueIn, change }: GroupField) {
+export function GroupInput({ label, path, field, valueIn, change }: GroupControl) {
   const value = valueIn(useAppState(({ draft }) => draft.scenario))
   return (
     <Row name={label}>

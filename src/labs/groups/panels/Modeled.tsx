@@ -1,7 +1,7 @@
 import { Fact, Facts } from '../../../app/modeled/Facts.tsx'
 import type { Modeled } from '../../panels.ts'
 import { switchTexts } from '../behavior/switchTexts.ts'
-import { modeledGroup, modeledGroupFaults, groupLimitations } from '../modeled.ts'
+import { groupLimitations, modeledGroup, modeledGroupFaults } from '../modeled.ts'
 
 /** What the group model covers and what it leaves out. */
 export const modeled: Modeled = {

@@ -2,7 +2,7 @@ import { NumberControl, NumberControlGroup } from '../../../app/controls/NumberC
 import { OrphanedFaultsNotice, RunLengthControl, SeedControl } from '../../../app/scenario/form/WorldFields.tsx'
 import { useAppState } from '../../../app/state/state.ts'
 import { setSeed, setWorld } from '../../../scenario/edit/edit.ts'
-import { groupFields } from './fields.ts'
+import { groupControls } from './controls.ts'
 
 /** The form for a group's consumers, records and network. */
 export default function WorldPanel() {
@@ -11,7 +11,7 @@ export default function WorldPanel() {
     <section className="part" aria-labelledby="world">
       <h3 id="world">Group and network</h3>
       <NumberControlGroup>
-        {Object.values(groupFields).map(({ valueIn, ...control }) => (
+        {Object.values(groupControls).map(({ valueIn, ...control }) => (
           <NumberControl key={control.path} {...control} value={valueIn(scenario)} />
         ))}
         <OrphanedFaultsNotice />

@@ -2,12 +2,12 @@
 
 import { lazy } from 'react'
 import type { LabPanels } from '../../panels.ts'
-import { groupFields } from './fields.ts'
+import { groupControls } from './controls.ts'
 import { ADVICE_SECTION, AdviceLink, GroupInput } from './Inputs.tsx'
 
 export { lab } from '../lab.ts'
 
-const Consumers = () => <GroupInput {...groupFields.consumers} />
+const Consumers = () => <GroupInput {...groupControls.consumers} />
 
 export const panels: LabPanels = {
   World: lazy(() => import('./World.tsx')),
@@ -20,11 +20,11 @@ export const panels: LabPanels = {
   inputs: {
     nodes: Consumers,
     consumers: Consumers,
-    partitions: () => <GroupInput {...groupFields.partitions} />,
-    recordEvery: () => <GroupInput {...groupFields.recordEvery} />,
+    partitions: () => <GroupInput {...groupControls.partitions} />,
+    recordEvery: () => <GroupInput {...groupControls.recordEvery} />,
     timePerRecord: () => (
       <>
-        <GroupInput {...groupFields.timePerRecord} />
+        <GroupInput {...groupControls.timePerRecord} />
         <AdviceLink />
       </>
     ),

@@ -8,7 +8,7 @@ import { groupOf, setGroup } from '../scenario/edit.ts'
 import { groupBounds } from '../scenario/read.ts'
 import type { Group } from '../scenario/types.ts'
 
-export type GroupField = {
+export type GroupControl = {
   readonly label: string
   readonly help: string
   readonly path: string
@@ -19,14 +19,14 @@ export type GroupField = {
   readonly change: (value: number) => Change
 }
 
-const ofWorkload = (name: Exclude<keyof Group, 'kind'>): Omit<GroupField, 'label' | 'help' | 'range'> => ({
+const ofWorkload = (name: Exclude<keyof Group, 'kind'>): Omit<GroupControl, 'label' | 'help' | 'range'> => ({
   path: `world.workload.${name}`,
   field: groupBounds[name],
   valueIn: (scenario) => groupOf(scenario)[name],
   change: (value) => (before) => setGroup(before, { [name]: value }),
 })
 
-export const groupFields = {
+export const groupControls = {
   consumers: {
     label: 'Consumers',
     help: 'The number of consumers in the group. A lower number removes the last consumers, but keeps their faults.',
@@ -54,4 +54,4 @@ export const groupFields = {
     help: 'How long the application processes 1 record. It polls again when it has processed the whole batch.',
     range: [0, 10_000],
   },
-} satisfies { readonly [name: string]: GroupField }
+} satisfies { readonly [name: string]: GroupControl }
