@@ -1,0 +1,247 @@
+// The preset scenarios of the consumer groups lab. results/measures.ts says which figure each of them is about.
+
+import type { Value } from '../../kafka/settings/types.ts'
+import type { Fault } from '../../scenario/faults.ts'
+import { type Preset, preset } from '../../scenario/preset.ts'
+import type { Variant } from '../../scenario/scenario.ts'
+import { worldWithGroup } from './scenario/presetParts.ts'
+import { settingKeys as keys } from './scenario/settingKeys.ts'
+import type { GroupFaultKind } from './scenario/world.ts'
+
+// The headings of the preset menu.
+const SLOW_PROCESSING = 'Processing takes too long'
+const CONSUMER_FAILS = 'A consumer crashes or pauses'
+const DEPLOYMENT = 'A deployment causes rebalances'
+
+// Log messages and errors that people search for.
+const pollTimeoutLogs = ['consumer poll timeout has expired', 'CommitFailedException']
+const sessionTimeoutLogs = ['has failed, removing it from the group', 'on heartbeat expiration', 'UNKNOWN_MEMBER_ID']
+const rebalanceLogs = ['Preparing to rebalance group', 'group is already rebalancing', 'REBALANCE_IN_PROGRESS']
+
+const consumerProtocol = { [keys.protocol]: 'consumer' }
+const commitSync = { [keys.autoCommit]: false }
+/** A commit also restarts the session timer, so frequent commits would hide the effect of the heartbeat interval. */
+const rareCommits = { [keys.sessionTimeout]: 10_000, [keys.autoCommitInterval]: 60_000 }
+
+const groupPreset = (about: Omit<Parameters<typeof preset>[0], 'lab'>): Preset => preset({ ...about, lab: 'groups' })
+
+const variant = (name: string, kafka: string, group?: { readonly [key: string]: Value }): Variant => ({
+  name,
+  kafka,
+  config: group ? { group } : {},
+})
+
+const fault = (kind: GroupFaultKind, node: number, at: number, lasts?: number): Fault => ({
+  at,
+  ...(lasts !== undefined && { until: at + lasts }),
+  kind,
+  node,
+  on: true,
+})
+
+export const groupPresets: readonly Preset[] = [
+  // The timeouts are those of the recordings. With the defaults, the rebalances would be too short to see.
+  groupPreset({
+    id: 'slow-batch',
+    link: 'slow-batch',
+    title: 'One batch takes longer than max.poll.interval.ms',
+    question: 'A consumer does not call poll() in time. What happens to its partitions and to its batch?',
+    next: 'Set max.poll.interval.ms=6000. The consumer stays in the group and no record is processed twice, but its partitions wait for the whole batch.',
+    problem: SLOW_PROCESSING,
+    keywords: [...pollTimeoutLogs, 'kicked out of the group', 'KIP-62', 'KIP-848'],
+    inputs: ['consumers', 'partitions', 'timePerRecord', keys.maxPollInterval, keys.sessionTimeout],
+    seed: 1,
+    until: 13_000,
+    world: worldWithGroup(3, { partitions: 4 }, [fault('slow batch', 1, 6000, 5000)]),
+    variants: [
+      variant('Kafka 3.9, eager', '3.9', {
+        [keys.sessionTimeout]: 1500,
+        [keys.heartbeatInterval]: 500,
+        [keys.maxPollInterval]: 3000,
+        ...commitSync,
+      }),
+      variant('Kafka 4.4, consumer protocol', '4.4', {
+        [keys.maxPollInterval]: 3000,
+        ...consumerProtocol,
+        ...commitSync,
+        [keys.brokerSessionTimeout]: 1500,
+        [keys.brokerHeartbeatInterval]: 500,
+      }),
+    ],
+  }),
+  groupPreset({
+    id: 'consumer-crash',
+    link: 'crash',
+    title: 'A consumer crashes',
+    question: 'A consumer crashes without leaving the group. How long does it take until others read its partitions?',
+    next: 'Set session.timeout.ms=10000 in variant B. It then recovers as fast as A. In C, the broker setting group.consumer.session.timeout.ms decides instead.',
+    problem: CONSUMER_FAILS,
+    keywords: [...sessionTimeoutLogs, 'consumer lag', 'KIP-735', 'KIP-848'],
+    inputs: ['consumers', 'partitions', keys.sessionTimeout, keys.heartbeatInterval, keys.brokerSessionTimeout],
+    compare: [0, 1],
+    seed: 1,
+    until: 75_000,
+    world: worldWithGroup(3, { partitions: 6 }, [fault('crash', 1, 10_000)]),
+    variants: [
+      variant('Kafka 2.8', '2.8'),
+      variant('Kafka 3.0', '3.0'),
+      variant('Kafka 4.4, consumer protocol', '4.4', consumerProtocol),
+    ],
+  }),
+  groupPreset({
+    id: 'slow-member',
+    link: 'slow-member',
+    title: 'One slow consumer stops the whole group',
+    question: 'A consumer joins while another one processes a long batch. Do the others have to wait?',
+    next: 'Set max.poll.interval.ms=20000. The slow consumer leaves the group and the rebalance ends sooner, but records are processed twice.',
+    problem: SLOW_PROCESSING,
+    keywords: [...rebalanceLogs, 'CooperativeStickyAssignor', 'KIP-429', 'KIP-848'],
+    inputs: ['consumers', 'partitions', keys.maxPollInterval, keys.heartbeatInterval],
+    compare: [0, 1],
+    seed: 1,
+    until: 90_000,
+    world: worldWithGroup(4, { partitions: 4 }, [fault('slow batch', 1, 10_000, 60_000), fault('start', 3, 20_000)]),
+    variants: [
+      variant('eager rebalancing', '4.4'),
+      variant('cooperative rebalancing', '4.4', { [keys.assignor]: 'CooperativeStickyAssignor' }),
+      variant('consumer protocol', '4.4', consumerProtocol),
+    ],
+  }),
+  groupPreset({
+    id: 'consumer-rolling-restart',
+    link: 'restart',
+    title: 'A rolling restart of 6 consumers',
+    question: 'Each consumer closes and returns 10 s later. What does static membership save, and what does it cost?',
+    next: 'Set session.timeout.ms=6000. The static members return too late, and their group rebalances too.',
+    problem: DEPLOYMENT,
+    keywords: [...rebalanceLogs, 'static membership', 'group.instance.id', 'Kubernetes', 'KIP-345'],
+    inputs: ['consumers', 'partitions', keys.sessionTimeout, keys.heartbeatInterval],
+    seed: 1,
+    until: 135_000,
+    world: worldWithGroup(
+      6,
+      { partitions: 6 },
+      Array.from({ length: 6 }, (_, node) => fault('close', node, 10_000 + node * 20_000, 10_000)),
+    ),
+    variants: [
+      variant('dynamic members', '4.4'),
+      variant('static members', '4.4', { [keys.instanceId]: 'per-consumer' }),
+    ],
+  }),
+  groupPreset({
+    id: 'consumer-gc-pause',
+    link: 'gc-pause',
+    title: 'Garbage collection pauses a consumer',
+    question: 'A consumer pauses twice for 15 s, and so do its heartbeats. Does it stay in the group?',
+    next: 'Set session.timeout.ms=19000 in variant A. The session timeout must be longer than the pause plus 1 heartbeat interval.',
+    problem: CONSUMER_FAILS,
+    keywords: [...sessionTimeoutLogs, 'GC pause', 'KIP-735'],
+    inputs: ['consumers', 'partitions', keys.sessionTimeout, keys.heartbeatInterval],
+    seed: 1,
+    until: 80_000,
+    world: worldWithGroup(3, { partitions: 3 }, [fault('pause', 1, 10_000, 15_000), fault('pause', 1, 50_000, 15_000)]),
+    variants: [
+      variant('10 s session timeout', '4.4', { [keys.sessionTimeout]: 10_000 }),
+      variant('45 s session timeout', '4.4'),
+    ],
+  }),
+  groupPreset({
+    id: 'kip-62',
+    link: 'kip62',
+    title: 'The same slow batch in Kafka 0.9 and 0.10.1',
+    question: 'A batch takes 40 s, which is longer than the session timeout. What does the heartbeat thread change?',
+    next: 'Set max.poll.interval.ms=30000 in variant B. The consumer is then removed in both releases.',
+    problem: SLOW_PROCESSING,
+    keywords: [
+      'CommitFailedException',
+      'Commit cannot be completed due to group rebalance',
+      'heartbeat thread',
+      'KIP-62',
+    ],
+    inputs: ['consumers', 'partitions', keys.sessionTimeout, keys.maxPollInterval],
+    seed: 1,
+    until: 65_000,
+    world: worldWithGroup(3, { partitions: 3 }, [fault('slow batch', 1, 10_000, 40_000)]),
+    variants: [variant('Kafka 0.9', '0.9', commitSync), variant('Kafka 0.10.1', '0.10.1', commitSync)],
+  }),
+  groupPreset({
+    id: 'heartbeat-interval',
+    link: 'heartbeat',
+    title: 'The heartbeat interval is too close to the session timeout',
+    question: 'The session timeout is 10 s. Can a pause of only 4 s remove a consumer from the group?',
+    next: 'Set auto.commit.interval.ms=5000. A commit also restarts the session timer, so frequent commits hide the problem.',
+    problem: CONSUMER_FAILS,
+    keywords: sessionTimeoutLogs,
+    inputs: ['consumers', keys.sessionTimeout, keys.heartbeatInterval, keys.autoCommitInterval],
+    seed: 1,
+    until: 45_000,
+    world: worldWithGroup(3, { partitions: 3 }, [fault('pause', 1, 20_000, 4000)]),
+    variants: [
+      variant('heartbeats every 9 s', '4.4', { ...rareCommits, [keys.heartbeatInterval]: 9000 }),
+      variant('heartbeats every 3 s', '4.4', rareCommits),
+    ],
+  }),
+  // The consumers are fast enough for the topic. They start late, so a backlog fills their batches.
+  groupPreset({
+    id: 'endless-rebalances',
+    link: 'endless',
+    title: 'Endless rebalances after a backlog',
+    question: 'The consumers start with a backlog, and a full batch takes 350 s. What ends the rebalances?',
+    next: 'Set max.poll.records=428 in variant A. At 700 ms per record, this is the largest batch that fits into 300 s.',
+    problem: SLOW_PROCESSING,
+    keywords: [...pollTimeoutLogs, ...rebalanceLogs, 'rebalance loop', 'rebalance storm', 'consumer lag'],
+    inputs: ['consumers', 'recordEvery', 'timePerRecord', keys.maxPollRecords, keys.maxPollInterval],
+    compare: [0, 1],
+    seed: 1,
+    until: 3_000_000,
+    world: worldWithGroup(2, { partitions: 2, recordEvery: 1000, timePerRecord: 700 }, [
+      fault('start', 0, 500_000),
+      fault('start', 1, 500_000),
+    ]),
+    variants: [
+      variant('max.poll.records=500', '4.4', commitSync),
+      variant('max.poll.records=100', '4.4', { [keys.maxPollRecords]: 100, ...commitSync }),
+      variant('max.poll.interval.ms=600000', '4.4', { [keys.maxPollInterval]: 600_000, ...commitSync }),
+    ],
+  }),
+  groupPreset({
+    id: 'consumer-deployment',
+    link: 'deploy',
+    title: 'A deployment starts 10 consumers one after another',
+    question: 'A new consumer starts every 5 s. How often does the group rebalance?',
+    next: 'Set group.protocol=consumer in variant A. Each new consumer still changes the assignment, but the others never stop.',
+    problem: DEPLOYMENT,
+    keywords: [...rebalanceLogs, 'scale out', 'Kubernetes', 'KIP-134', 'KIP-848'],
+    inputs: ['consumers', 'partitions', keys.initialRebalanceDelay, keys.heartbeatInterval],
+    seed: 1,
+    until: 70_000,
+    world: worldWithGroup(
+      10,
+      { partitions: 10 },
+      Array.from({ length: 10 }, (_, node) => fault('start', node, 1000 + node * 5000)),
+    ),
+    variants: [
+      variant('3 s initial delay', '4.4'),
+      variant('6 s initial delay', '4.4', { [keys.initialRebalanceDelay]: 6000 }),
+    ],
+  }),
+  groupPreset({
+    id: 'processed-twice',
+    link: 'duplicates',
+    title: 'Records are processed twice after a crash',
+    question: 'The next owner of a partition starts at the last committed offset. How many records does it repeat?',
+    next: 'Change the fault so that the consumer closes. It commits before it leaves, and no record is processed twice.',
+    problem: CONSUMER_FAILS,
+    keywords: ['duplicates', 'duplicate messages', 'at least once', 'enable.auto.commit', 'commitSync'],
+    inputs: ['partitions', 'recordEvery', 'timePerRecord', keys.autoCommitInterval],
+    compare: [0, 2],
+    seed: 1,
+    until: 75_000,
+    world: worldWithGroup(2, { partitions: 4, recordEvery: 40, timePerRecord: 10 }, [fault('crash', 1, 12_500)]),
+    variants: [
+      variant('auto-commit every 5 s', '4.4'),
+      variant('auto-commit every 1 s', '4.4', { [keys.autoCommitInterval]: 1000 }),
+      variant('commitSync()', '4.4', commitSync),
+    ],
+  }),
+]

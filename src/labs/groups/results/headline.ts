@@ -1,0 +1,119 @@
+// The headline about one or two variants, and the event that explains it.
+
+import { formatCount } from '../../../core/text/grammar.ts'
+import { letterOf } from '../../../core/text/letter.ts'
+import { formatNumber } from '../../../core/text/number.ts'
+import { fieldOf } from '../../../core/trace/trace.ts'
+import { subjectAt } from '../../../results/names.ts'
+import type { Headline, ResultTone } from '../../../results/result.ts'
+import type { LabResults } from '../../lab.ts'
+import {
+  amountOf,
+  formatAmount,
+  formatTime,
+  formatTimes,
+  isOpen,
+  type Measure,
+  mainMeasure,
+  toneOf,
+} from './measures.ts'
+import { describeReasons, reasonOf } from './reason.ts'
+import { type VariantRun, variantRuns } from './variantRun.ts'
+
+type Sentence = Headline['sentence']
+
+/** Unread times within this factor of each other are shown as one result. */
+const SIMILAR = 1.15
+
+export const headline: LabResults['headline'] = (scenario, traces, first, second = first) => {
+  const all = variantRuns(scenario, traces)
+  const pair = [first, second].map(({ index, name }) => ({ ...all[index], name }))
+  const stopped = pair.find(({ trace }) => trace.ended !== 'until')
+  if (stopped)
+    return {
+      sentence: [`Variant ${letterOf(stopped.variant)} has `, { text: 'too many events to simulate', tone: 'plain' }],
+      reason: [
+        `The run stops at ${formatTime(stopped.trace.until)}. Use a shorter run, fewer consumers or fewer records.`,
+      ],
+    }
+  const measure = mainMeasure(pair)
+  const reason = describeReasons(measure, pair[0], pair[1])
+  const [least, most] = pair.toSorted((a, b) => amountOf(measure, a) - amountOf(measure, b))
+  const isSimilar =
+    amountOf(measure, most) <= SIMILAR * amountOf(measure, least) && isOpen(measure, most) === isOpen(measure, least)
+  if (measure === 'unread' && isSimilar) return { sentence: sharedUnread(least, most), reason }
+
+  // "Never" and "none" only make sense after the other result.
+  const [a, b] = amountOf(measure, least) === 0 ? [most, least] : pair
+  const start = statement(measure, a, b, toneOf(measure, a, all))
+  if (shortAmount(measure, a) === shortAmount(measure, b))
+    return { sentence: first.index === second.index ? start : [...start, ' in both variants'], reason }
+  const ofB = { text: shortAmount(measure, b), tone: toneOf(measure, b, all) }
+  return { sentence: [...start, ` with ${a.name}, `, ofB, ` with ${b.name}`], reason }
+}
+
+/** States the result of `run`, with a subject that is also true of `other`. */
+function statement(measure: Measure, run: VariantRun, other: VariantRun, tone: ResultTone): Sentence {
+  const amount = { text: shortAmount(measure, run), tone }
+  switch (measure) {
+    case 'unread':
+      return [`Nobody reads ${unreadPartitions(run, other)} for `, amount]
+    case 'stopped':
+      return ['Other consumers stop for ', amount]
+    case 'rebalances':
+      return ['The group rebalances ', amount]
+    case 'removals': {
+      const names = new Set(
+        [run, other].flatMap(({ trace, timeouts }) => timeouts.map((row) => subjectAt(trace, row).name)),
+      )
+      return [`${names.size === 1 ? [...names][0] : 'A consumer'} is removed `, amount]
+    }
+    case 'duplicates':
+      return [
+        { text: formatCount(run.processedTwice, 'record'), tone },
+        ` ${run.processedTwice === 1 ? 'is' : 'are'} processed twice`,
+      ]
+  }
+}
+
+function shortAmount(measure: Measure, run: VariantRun): string {
+  const amount = amountOf(measure, run)
+  if (measure === 'duplicates') return amount === 0 ? 'none' : formatNumber(amount)
+  return measure === 'unread' || (measure === 'stopped' && amount > 0)
+    ? formatAmount(measure, run)
+    : formatTimes(amount)
+}
+
+function unreadPartitions(...runs: readonly VariantRun[]): string {
+  const counts = runs.flatMap(({ longestGap }) => longestGap?.partitions.length ?? [])
+  return `${new Set(counts).size > 1 ? 'up to ' : ''}${formatCount(Math.max(...counts), 'partition')}`
+}
+
+function sharedUnread(least: VariantRun, most: VariantRun): Sentence {
+  if (!most.longestGap) return [{ text: 'No partition', tone: 'good' }, ' waits for a consumer']
+  const [from, to] = [least, most].map((run) => formatAmount('unread', run))
+  const text = from === to || isOpen('unread', least) ? from : `${from} to ${to}`
+  return [`Nobody reads ${unreadPartitions(least, most)} for `, { text, tone: 'bad' }, consequence([least, most])]
+}
+
+/** What else is true of all runs, as the end of a sentence. */
+function consequence(runs: readonly VariantRun[]): string {
+  if (runs.every(repeatsOneBatch)) return ', and one batch is processed twice'
+  const counts = [...new Set(runs.map(({ processedTwice }) => processedTwice))]
+  if (!counts.includes(0))
+    return `, and ${counts.length > 1 ? 'up to ' : ''}${formatCount(Math.max(...counts), 'record is', 'records are')} processed twice`
+  return runs.every((run) => run.rebalances.length === 0 && !isOpen('unread', run))
+    ? ', but the group does not rebalance'
+    : ''
+}
+
+const repeatsOneBatch = ({ trace, longBatches, pollTimeouts, processedTwice }: VariantRun): boolean =>
+  longBatches.length === 1 && pollTimeouts.length === 1 && fieldOf(trace, longBatches[0], 0) === processedTwice
+
+/** The event behind the headline, in the first compared variant that has a bad result. */
+export const firstEvent: LabResults['firstEvent'] = (scenario, traces, compared) => {
+  const runs = variantRuns(scenario, traces).filter(({ variant }) => compared.includes(variant))
+  const measure = mainMeasure(runs)
+  const run = runs.find((each) => toneOf(measure, each, runs) === 'bad') ?? runs[0]
+  return { variant: run.variant, row: reasonOf(measure, run).row ?? 0 }
+}

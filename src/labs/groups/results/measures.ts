@@ -1,0 +1,65 @@
+// The figures that describe a run, and the one that a scenario is about.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import { formatNumber } from '../../../core/text/number.ts'
+import { formatResultDuration } from '../../../results/answer.ts'
+import type { ResultTone } from '../../../results/result.ts'
+import { basePresetOf } from '../../../scenario/findPreset.ts'
+import type { VariantRun } from './variantRun.ts'
+
+export type Measure = 'unread' | 'stopped' | 'rebalances' | 'removals' | 'duplicates'
+
+/** In ms for `unread` and `stopped`, otherwise a count. Less is better. */
+export const amountOf = (measure: Measure, run: VariantRun): number =>
+  ({
+    unread: run.longestGap ? run.longestGap.to - run.longestGap.from : 0,
+    stopped: run.stoodStill,
+    rebalances: run.rebalances.length,
+    removals: run.timeouts.length,
+    duplicates: run.processedTwice,
+  })[measure]
+
+/** The noun of each measure that is a count. */
+export const countedNouns: { readonly [measure in Measure]?: string } = {
+  rebalances: 'rebalance',
+  removals: 'removal',
+  duplicates: 'duplicate',
+}
+
+const presetMeasures: { readonly [id: string]: Measure | undefined } = {
+  'slow-member': 'stopped',
+  'consumer-rolling-restart': 'rebalances',
+  'consumer-gc-pause': 'rebalances',
+  'kip-62': 'removals',
+  'heartbeat-interval': 'removals',
+  'endless-rebalances': 'rebalances',
+  'consumer-deployment': 'rebalances',
+  'processed-twice': 'duplicates',
+}
+
+/** The measure of the scenario's preset. The unread time if there is no preset, or if that measure is 0 in all runs. */
+export function mainMeasure(runs: readonly VariantRun[]): Measure {
+  const measure = presetMeasures[basePresetOf(runs[0].scenario)?.id ?? '']
+  return measure && runs.some((run) => amountOf(measure, run) > 0) ? measure : 'unread'
+}
+
+/** Whether the run ends before the measured time does. */
+export const isOpen = (measure: Measure, run: VariantRun): boolean =>
+  (measure === 'unread' && run.longestGap?.endRow === -1) || (measure === 'stopped' && run.longestStop?.endRow === -1)
+
+/** `480 ms`, `3.4 s`, `45 s`. More digits would only show where the heartbeats happen to fall. */
+export const formatTime = (ms: number): string =>
+  ms < 10_000 ? formatDuration(ms < 1000 ? ms : Math.round(ms / 100) * 100) : formatResultDuration(ms)
+
+export const formatTimes = (n: number): string => ['never', 'once', 'twice'][n] ?? `${formatNumber(n)} times`
+
+/** `3.4 s`, `at least 50 s`, `12 rebalances`. */
+export function formatAmount(measure: Measure, run: VariantRun): string {
+  const [amount, noun] = [amountOf(measure, run), countedNouns[measure]]
+  return noun ? formatCount(amount, noun) : `${isOpen(measure, run) ? 'at least ' : ''}${formatTime(amount)}`
+}
+
+/** A result is good if it is 0, or at most half of the worst one. */
+export const toneOf = (measure: Measure, run: VariantRun, all: readonly VariantRun[]): ResultTone =>
+  !isOpen(measure, run) && all.some((other) => amountOf(measure, other) >= 2 * amountOf(measure, run)) ? 'good' : 'bad'

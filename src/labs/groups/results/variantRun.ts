@@ -1,0 +1,52 @@
+// A variant's trace together with its input and its measurements.
+
+import { rules } from '../../../core/trace/rules.ts'
+import { causeOf, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { groupWorldOf } from '../scenario/compile.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+import { POLL_TIMEOUT } from '../trace/events.ts'
+import { EAGER_REVOKE, LEFT_GROUP, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../trace/rules.ts'
+import { analyzeRun } from './analysis.ts'
+import type { Gap, GroupMetrics } from './metrics.ts'
+
+export type VariantRun = GroupMetrics & {
+  readonly scenario: Scenario
+  readonly variant: number
+  readonly trace: Trace
+  readonly world: GroupWorld
+  /** One row for each time that a timeout removes a member: POLL_TIMEOUT if it leaves, otherwise REMOVED. */
+  readonly timeouts: readonly number[]
+  /** The longest gap that starts when a consumer revokes its partitions for an eager rebalance. */
+  readonly longestStop: Gap | undefined
+}
+
+export function variantRun(trace: Trace, scenario: Scenario, variant: number): VariantRun {
+  const world = groupWorldOf(scenario, variant)
+  const metrics = analyzeRun(trace, world)
+  const [longestStop] = metrics.gaps
+    .filter(({ startRow }) => hasRule(trace, causeOf(trace, startRow), EAGER_REVOKE))
+    .sort((a, b) => b.to - b.from - (a.to - a.from))
+  return {
+    ...metrics,
+    longestStop,
+    scenario,
+    variant,
+    trace,
+    world,
+    timeouts: metrics.removals.flatMap((row) => timeoutOf(trace, row) ?? []),
+  }
+}
+
+export const variantRuns = (scenario: Scenario, traces: readonly Trace[]): readonly VariantRun[] =>
+  traces.map((trace, variant) => variantRun(trace, scenario, variant))
+
+function timeoutOf(trace: Trace, removal: number): number | undefined {
+  if (hasRule(trace, removal, SESSION_TIMEOUT) || hasRule(trace, removal, REBALANCE_TIMEOUT)) return removal
+  if (!hasRule(trace, removal, LEFT_GROUP)) return undefined
+  const causeOfRequest = causeOf(trace, causeOf(trace, removal))
+  return kindOf(trace, causeOfRequest) === POLL_TIMEOUT ? causeOfRequest : undefined
+}
+
+export const hasRule = (trace: Trace, row: number, rule: number): boolean =>
+  row >= 0 && ruleOf(trace, row) === rules[rule]
