@@ -1,0 +1,108 @@
+// A consumer as the run drives it: its processes start and end, and faults act on them.
+
+import { INJECTED_FAULT } from '../../../../core/trace/rules.ts'
+import { AT_START, JOIN } from '../../trace/rules.ts'
+import type { Consumer, GroupContext, Membership } from '../context.ts'
+import { becomeStable, checkPollTimer, checkSession } from './heartbeats.ts'
+import { assign } from './membership.ts'
+import { reportActivity } from './output.ts'
+import { runProcess } from './pollLoop.ts'
+import { createProcess, drawUpTo, type Host, isBusy, type Process } from './process.ts'
+import { abandonBatch } from './records.ts'
+
+/** The consumer at `index` of the world. It is down until it is started. */
+export function createConsumer(context: GroupContext, index: number): Consumer {
+  const host: Host = { index, incarnation: 0, paused: false, cutOff: false, healedRow: -1, slowBatch: undefined }
+  const timer = context.timer(run)
+  let self: Process | undefined
+
+  function run(): void {
+    if (self?.running && !host.paused) timer.set(runProcess(self))
+  }
+
+  /** Lets the other faults of this instant take effect first. */
+  const wake = (): void => timer.set(context.now)
+
+  function crash(cause: number): void {
+    if (!self?.running) return
+    if (self.batchSize > 0) abandonBatch(self)
+    self.running = false
+    reportActivity(self, INJECTED_FAULT, cause)
+  }
+
+  return {
+    crash,
+    start(cause, membership) {
+      crash(cause)
+      host.incarnation++
+      self = createProcess(context, host)
+      if (membership) startAsMember(self, membership, cause)
+      else self.join = { row: cause, at: context.now, rule: JOIN }
+      reportActivity(self, INJECTED_FAULT, cause)
+      wake()
+    },
+    close(cause) {
+      if (self) self.close = { row: cause, at: context.now }
+      wake()
+    },
+    setPaused(paused, cause) {
+      host.paused = paused
+      if (!self?.running) return
+      if (!paused) {
+        host.healedRow = cause
+        checkSession(self, cause, { prefetched: true })
+        checkPollTimer(self)
+      } else if (!isBusy(self)) self.polledAt = context.now
+      reportActivity(self, INJECTED_FAULT, cause)
+      wake()
+    },
+    setCutOff(cutOff, cause) {
+      host.cutOff = cutOff
+      if (!self?.running) return
+      if (!cutOff) {
+        host.healedRow = cause
+        checkSession(self, cause, { prefetched: false })
+      }
+      reportActivity(self, INJECTED_FAULT, cause)
+      wake()
+    },
+    slowNextBatch(takes, cause) {
+      host.slowBatch = { takes, row: cause }
+    },
+    receive(response) {
+      if (!self?.running) return
+      self.inbox.push(response)
+      run()
+    },
+    isSteady: () => !self?.running || isSteady(self),
+  }
+}
+
+/** Puts a process into the stable group, at a seeded point of its heartbeat and auto-commit intervals. */
+function startAsMember(self: Process, { member, generation, owned }: Membership, row: number): void {
+  const { now, world } = self.context
+  const { heartbeatInterval, autoCommitInterval } = world.config
+  self.member = member
+  self.generation = generation
+  becomeStable(self)
+  assign(self, owned, AT_START, { row, at: now })
+  self.heartbeatAt = now + drawUpTo(self, 'heartbeat phase', heartbeatInterval - 1)
+  const phase = drawUpTo(self, 'commit phase', Math.max(0, autoCommitInterval - 1))
+  // Both intervals began with the same join, which matters only where their requests collide.
+  self.autoCommitAt = world.behavior.missedRebalance
+    ? self.heartbeatAt + phase - (phase % heartbeatInterval)
+    : now + phase
+}
+
+function isSteady(self: Process): boolean {
+  const { context, host, owned } = self
+  const { config, recordEvery, timePerRecord } = context.world
+  const longestTimer = Math.max(config.sessionTimeout, config.maxPollInterval + config.retryBackoff)
+  const hangs = self.batchEndsAt === Infinity
+  if (hangs || host.paused)
+    return (hangs || self.batchEndsAt <= context.now) && context.now - self.polledAt > longestTimer
+  if (self.longBatchRow >= 0) return false
+  if (context.isBlocked(host.index)) return context.now - self.confirmedAt > longestTimer
+  if (self.state !== 'STABLE' || self.join || self.assignment || self.close || self.doubt) return false
+  return owned.length === 0 || (self.keepsUp && !host.slowBatch && owned.length * timePerRecord <= recordEvery)
+}

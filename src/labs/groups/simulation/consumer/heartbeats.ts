@@ -1,0 +1,104 @@
+// Models      periodic heartbeats, the poll timer, and the consumer's own view of its session.
+// Kafka       AbstractCoordinator.HeartbeatThread (HeartbeatTask before KIP-62), AbstractHeartbeatRequestManager.poll.
+// Leaves out  FindCoordinator requests; request timeouts.
+
+import { LATENCY } from '../../../../core/trace/rules.ts'
+import { POLL_TIMEOUT } from '../../trace/events.ts'
+import { HEARTBEAT_INTERVAL, JOIN, MAX_POLL_INTERVAL } from '../../trace/rules.ts'
+import type { GroupRequest, GroupResponse } from '../messages.ts'
+import { dropMembership, endsMembership, leave, without } from './membership.ts'
+import { reportActivity, requestOf, write, writeResponse } from './output.ts'
+import { drawUpTo, isClassic, type Process } from './process.ts'
+
+export function restartHeartbeatInterval(self: Process): void {
+  const { config, behavior } = self.context.world
+  const delay = behavior.lateHeartbeats ? drawUpTo(self, 'heartbeat delay', config.retryBackoff) : 0
+  self.heartbeatAt = self.context.now + config.heartbeatInterval + delay
+}
+
+/** Starts the heartbeats of a consumer that the coordinator has accepted. */
+export function becomeStable(self: Process): void {
+  self.state = 'STABLE'
+  self.confirmedAt = self.context.now
+  self.doubt = undefined
+  // The classic heartbeat thread sleeps for retry.backoff.ms between its checks.
+  if (isClassic(self)) self.pollCheckDelay = drawUpTo(self, 'poll check', self.context.world.config.retryBackoff)
+  restartHeartbeatInterval(self)
+}
+
+/** When the next heartbeat is due, or Infinity. */
+export const nextHeartbeatAt = (self: Process): number =>
+  self.state === 'STABLE' ? Math.max(self.heartbeatAt, self.lookupEndsAt) : Infinity
+
+function heartbeatOf(self: Process): GroupRequest {
+  if (isClassic(self)) return requestOf(self, 'Heartbeat')
+  const request = requestOf(self, 'ConsumerGroupHeartbeat')
+  if (!self.assignment) return request
+  // The coordinator must not pass on a partition that the next poll can still take over.
+  const owned = [...self.owned, ...without(self.assignment.partitions, self.owned)].sort((a, b) => a - b)
+  return { ...request, owned }
+}
+
+export function heartbeatIfDue(self: Process): void {
+  if (self.context.now < nextHeartbeatAt(self)) return
+  restartHeartbeatInterval(self)
+  if (self.heartbeatsInFlight > 0 && self.context.isBlocked(self.host.index)) return
+  const request = heartbeatOf(self)
+  if (self.doubt) self.doubt.probe ??= request
+  self.heartbeatsInFlight++
+  self.context.send(request)
+}
+
+/**
+ * Of a heartbeat and an auto-commit that are due together, 0.9 sends only one, because ConsumerNetworkClient.poll fails
+ * the requests that it cannot write at once. A failed heartbeat counts as sent. The loss of a commit is left out.
+ */
+export function collideWithCommit(self: Process): void {
+  if (!self.context.world.behavior.missedRebalance || self.doubt || self.context.now < nextHeartbeatAt(self)) return
+  if (drawUpTo(self, 'lost heartbeat', 1) === 1) restartHeartbeatInterval(self)
+}
+
+/** When the heartbeat thread gives up on an application that does not poll, or Infinity. */
+export function pollDeadline(self: Process): number {
+  const { config, behavior } = self.context.world
+  if (!behavior.heartbeatThread || self.state !== 'STABLE') return Infinity
+  return Math.max(self.polledAt + config.maxPollInterval + self.pollCheckDelay, self.lookupEndsAt)
+}
+
+export function checkPollTimer(self: Process): void {
+  const { now, troubleRows } = self.context
+  if (now < pollDeadline(self)) return
+  const cause = self.longBatchRow >= 0 ? self.longBatchRow : (troubleRows[self.host.index] as number)
+  const row = write(self, POLL_TIMEOUT, MAX_POLL_INTERVAL, cause, [now - self.polledAt])
+  leave(self, MAX_POLL_INTERVAL, { row, at: now })
+  dropMembership(self, 'UNKNOWN_MEMBER_ID', row)
+}
+
+/** After a silence that `row` ends: if its session has run out, the consumer asks whether it is still a member. */
+export function checkSession(self: Process, row: number, { prefetched }: { readonly prefetched: boolean }): void {
+  const { now, world } = self.context
+  if (self.state !== 'STABLE' || now - self.confirmedAt < world.config.sessionTimeout) return
+  self.doubt = { row, prefetched }
+  self.heartbeatAt = now
+  // The heartbeat thread marks the coordinator unknown, and sleeps during the lookup unless a poll wakes it.
+  if (isClassic(self) && world.behavior.heartbeatThread)
+    self.lookupEndsAt = now + 1 + drawUpTo(self, 'lookup', world.config.retryBackoff)
+}
+
+export function handleHeartbeatResponse(self: Process, response: GroupResponse): void {
+  const { error, request } = response
+  self.heartbeatsInFlight--
+  if (self.state !== 'STABLE' || (isClassic(self) && request.generation !== self.generation)) return
+  if (endsMembership(error)) {
+    dropMembership(self, error, writeResponse(self, response, HEARTBEAT_INTERVAL).row)
+    return
+  }
+  self.confirmedAt = self.context.now
+  if (self.doubt?.probe === request) {
+    const { row } = self.doubt
+    self.doubt = undefined
+    reportActivity(self, LATENCY, row)
+  }
+  if (error === 'REBALANCE_IN_PROGRESS')
+    self.join ??= { ...writeResponse(self, response, HEARTBEAT_INTERVAL), rule: JOIN }
+}

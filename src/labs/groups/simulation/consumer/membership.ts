@@ -1,0 +1,87 @@
+// Models      the calls of the rebalance listener, and the end of a membership, in both protocols.
+// Kafka       ConsumerCoordinator.onJoinPrepare, ConsumerRebalanceListener, KIP-429.
+// Leaves out  the time that the listener takes.
+
+import { word } from '../../../../core/trace/words.ts'
+import { ASSIGNED, COMMIT_FAILED, LOST, REVOKED } from '../../trace/events.ts'
+import { ASSIGNMENT_COMPLETE, INCREMENTAL_REVOKE, JOIN, NOT_A_MEMBER } from '../../trace/rules.ts'
+import { type GroupError, JOIN_EPOCH, LEAVE_EPOCH, NO_MEMBER, STATIC_LEAVE_EPOCH } from '../messages.ts'
+import { reportActivity, sendRequest, write, writeStep } from './output.ts'
+import { isClassic, NO_PARTITIONS, type Process, type Task } from './process.ts'
+
+export const without = (partitions: readonly number[], others: readonly number[]): number[] =>
+  partitions.filter((partition) => !others.includes(partition))
+
+/** Takes over `partitions`, which include those that it owns. It reads the added ones from their committed offsets. */
+export function assign(self: Process, partitions: readonly number[], rule: number, task: Task): Task {
+  const added = without(partitions, self.owned)
+  for (const partition of added) self.position[partition] = self.context.offsets.committed[partition] as number
+  const next = writeStep(self, ASSIGNED, rule, task, [self.generation, ...added])
+  self.owned = partitions
+  self.assignedRow = next.row
+  self.standing = 'polling'
+  self.largestBacklog = 0
+  reportActivity(self, rule, next.row)
+  return next
+}
+
+/** Revokes what a new assignment lacks, then takes over the rest. */
+export function changeAssignment(self: Process, partitions: readonly number[], task: Task): Task {
+  const revoked = without(self.owned, partitions)
+  if (revoked.length === 0) return assign(self, partitions, ASSIGNMENT_COMPLETE, task)
+  const next = writeStep(self, REVOKED, INCREMENTAL_REVOKE, task, revoked)
+  self.owned = without(self.owned, revoked)
+  reportActivity(self, INCREMENTAL_REVOKE, next.row)
+  assign(self, partitions, ASSIGNMENT_COMPLETE, next)
+  return next
+}
+
+/** Revokes all partitions, or reports them as lost. */
+export function releaseAll(self: Process, reason: number, task: Task): Task {
+  const { lostCallback } = self.context.world.behavior
+  const { owned, lost } = self
+  self.owned = NO_PARTITIONS
+  self.lost = false
+  if (lostCallback && owned.length === 0) return task
+  const rule = lost ? NOT_A_MEMBER : reason
+  const next = writeStep(self, lost && lostCallback ? LOST : REVOKED, rule, task, owned)
+  reportActivity(self, rule, next.row)
+  return next
+}
+
+/** Tells the coordinator that it leaves. A static member of the classic protocol says nothing (KIP-345). */
+export function leave(self: Process, rule: number, task: Task): void {
+  if (self.member === NO_MEMBER) return
+  if (!isClassic(self)) {
+    self.generation = self.isStatic ? STATIC_LEAVE_EPOCH : LEAVE_EPOCH
+    sendRequest(self, 'ConsumerGroupHeartbeat', rule, task)
+  } else if (!self.isStatic) sendRequest(self, 'LeaveGroup', rule, task)
+}
+
+export const endsMembership = (error: GroupError): boolean =>
+  error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION'
+
+/** Forgets the membership and its requests. The next poll joins again, with the same ID after ILLEGAL_GENERATION. */
+export function dropMembership(self: Process, error: GroupError, row: number): void {
+  if (self.commitsSync && self.commitsInFlight > 0) write(self, COMMIT_FAILED, NOT_A_MEMBER, row, [word(error), 1])
+  self.host.incarnation++
+  self.commitsInFlight = 0
+  self.heartbeatsInFlight = 0
+  if (error !== 'ILLEGAL_GENERATION') self.member = NO_MEMBER
+  self.generation = JOIN_EPOCH
+  self.state = 'UNJOINED'
+  self.standing = 'joining'
+  self.lost = self.owned.length > 0
+  self.unstableRow = row
+  self.doubt = undefined
+  self.sync = undefined
+  self.assignment = undefined
+  self.join = { row, at: self.context.now, rule: JOIN }
+  reportActivity(self, NOT_A_MEMBER, row)
+}
+
+/** Repeats a failed join in the first poll after `delay` ms. */
+export function retryJoin(self: Process, rule: number, row: number, delay: number): void {
+  self.state = 'UNJOINED'
+  self.join = { row, at: self.context.now + delay, rule }
+}

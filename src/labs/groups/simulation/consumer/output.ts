@@ -1,0 +1,56 @@
+// What a consumer process puts out: trace rows and requests.
+
+import { word } from '../../../../core/trace/words.ts'
+import { ACTIVITY, type Activity, FIRST_CONSUMER_SUBJECT, READING, REQUEST, RESPONSE } from '../../trace/events.ts'
+import { PROCESSING } from '../../trace/rules.ts'
+import type { Api, GroupRequest, GroupResponse } from '../messages.ts'
+import { NO_PARTITIONS, type Process, type Task } from './process.ts'
+
+/** Writes a row about this consumer and returns its index. */
+export const write = (self: Process, kind: number, rule: number, cause: number, fields?: readonly number[]): number =>
+  self.context.write(FIRST_CONSUMER_SUBJECT + self.host.index, kind, rule, cause, fields)
+
+/** Writes a step of a task, naming the batch or pause that held it up. Returns the task for the next step. */
+export function writeStep(self: Process, kind: number, rule: number, task: Task, fields?: readonly number[]): Task {
+  const { now } = self.context
+  const isLate = task.at < now
+  const cause = isLate ? Math.max(task.row, self.host.healedRow) : task.row
+  return { row: write(self, kind, isLate && self.batchEndsAt > task.at ? PROCESSING : rule, cause, fields), at: now }
+}
+
+/** Writes the RESPONSE row. News from before the end of a pause or cut link had to wait for that end. */
+export function writeResponse(self: Process, { request, error, cause }: GroupResponse, rule: number): Task {
+  const latest = Math.max(cause, request.row, self.host.healedRow)
+  const waitedForPoll = !self.context.world.behavior.heartbeatThread && latest < self.batchDoneRow
+  const row = write(self, RESPONSE, waitedForPoll ? PROCESSING : rule, latest, [word(request.api), word(error)])
+  return { row, at: self.context.now }
+}
+
+function activityOf(self: Process): Activity {
+  if (!self.running) return 'down'
+  if (self.host.paused) return 'paused'
+  return self.longBatchRow >= 0 ? 'processing' : self.standing
+}
+
+/** Writes what the consumer does and reads, if that has changed. */
+export function reportActivity(self: Process, rule: number, cause: number): void {
+  const activity = activityOf(self)
+  if (activity !== self.activity) write(self, ACTIVITY, rule, cause, [word(activity)])
+  self.activity = activity
+  const reading = activity === 'polling' && !self.host.cutOff && !self.doubt ? self.owned : NO_PARTITIONS
+  if (reading.length !== self.reading.length || reading.some((partition, n) => partition !== self.reading[n]))
+    write(self, READING, rule, cause, reading)
+  self.reading = reading
+}
+
+/** A request with the current membership. */
+export function requestOf({ host, member, generation, owned }: Process, api: Api, row = -1): GroupRequest {
+  return { api, consumer: host.index, incarnation: host.incarnation, member, generation, owned, row }
+}
+
+/** Sends a request as a step of a task, and returns its row. */
+export function sendRequest(self: Process, api: Api, rule: number, task: Task): number {
+  const { row } = writeStep(self, REQUEST, rule, task, [word(api)])
+  self.context.send(requestOf(self, api, row))
+  return row
+}

@@ -1,0 +1,132 @@
+// Models      the application's thread: poll(), process the batch, commitSync() if auto-commit is off, and close().
+// Kafka       KafkaConsumer.poll and close, ConsumerCoordinator.poll.
+// Leaves out  empty polls: an idle application stays inside poll().
+
+import { INJECTED_FAULT } from '../../../../core/trace/rules.ts'
+import { BATCH, BATCH_DONE, CLOSED, FIRST_CONSUMER_SUBJECT, LONG_BATCH } from '../../trace/events.ts'
+import { BATCH_SIZE, CLOSING, PROCESSING } from '../../trace/rules.ts'
+import { completeJoin, handleJoinResponse, joinClassic, syncIfDue } from './classic.ts'
+import { autoCommitIfDue, autoCommitNow, commit, handleCommitResponse, nextAutoCommitAt } from './commits.ts'
+import { handleGroupHeartbeatResponse, joinWithHeartbeat, reconcile } from './consumerProtocol.ts'
+import {
+  checkPollTimer,
+  checkSession,
+  collideWithCommit,
+  handleHeartbeatResponse,
+  heartbeatIfDue,
+  nextHeartbeatAt,
+  pollDeadline,
+} from './heartbeats.ts'
+import { leave, releaseAll } from './membership.ts'
+import { reportActivity, write, writeStep } from './output.ts'
+import { isBusy, isClassic, type Process, type Task } from './process.ts'
+import { markProcessed, nextRecordAt, takeRecords } from './records.ts'
+
+/** Shorter batches get no row. */
+const DRAWN_BATCH_MS = 1000
+
+/** Does all that is due in a running process that is not paused. Returns the next instant with work, or Infinity. */
+export function runProcess(self: Process): number {
+  const { now, world } = self.context
+  const { heartbeatThread } = world.behavior
+  if (self.batchSize > 0 && now >= self.batchEndsAt) finishBatch(self)
+  if (heartbeatThread || self.batchSize === 0) {
+    handleResponses(self)
+    syncIfDue(self)
+  }
+  if (isBusy(self)) checkPollTimer(self)
+  if (!isBusy(self)) {
+    if (self.close) {
+      close(self, self.close)
+      return Infinity
+    }
+    poll(self)
+  }
+  if (heartbeatThread) heartbeatIfDue(self)
+  return nextWorkAt(self)
+}
+
+function nextWorkAt(self: Process): number {
+  const networkAt = Math.min(nextHeartbeatAt(self), self.sync?.at ?? Infinity)
+  if (isBusy(self)) {
+    const threadAt = self.context.world.behavior.heartbeatThread ? Math.min(networkAt, pollDeadline(self)) : Infinity
+    return self.batchSize > 0 ? Math.min(threadAt, self.batchEndsAt) : threadAt
+  }
+  const taskAt = Math.min(self.join?.at ?? Infinity, self.assignment?.at ?? Infinity)
+  return Math.min(networkAt, taskAt, nextAutoCommitAt(self), nextRecordAt(self))
+}
+
+function handleResponses(self: Process): void {
+  for (let response = self.inbox.shift(); response; response = self.inbox.shift()) {
+    const { api, incarnation } = response.request
+    if (incarnation !== self.host.incarnation) continue
+    if (api === 'OffsetCommit') handleCommitResponse(self, response)
+    else if (api === 'Heartbeat') handleHeartbeatResponse(self, response)
+    else if (api === 'ConsumerGroupHeartbeat') handleGroupHeartbeatResponse(self, response)
+    else handleJoinResponse(self, response)
+  }
+}
+
+function poll(self: Process): void {
+  const { now, world } = self.context
+  self.polledAt = now
+  updateMembership(self)
+  if (autoCommitIfDue(self)) collideWithCommit(self)
+  heartbeatIfDue(self)
+  // Batches that take no time and wait for no commit all fall into this instant, so they are taken as one.
+  const takesTime = world.timePerRecord > 0 || self.commitsSync || self.host.slowBatch
+  const records = takeRecords(self, takesTime ? world.config.maxPollRecords : Infinity)
+  if (records > 0) startBatch(self, records)
+}
+
+function updateMembership(self: Process): void {
+  const { assignment, context } = self
+  if (assignment && assignment.at <= context.now) {
+    self.assignment = undefined
+    if (isClassic(self)) completeJoin(self, assignment.partitions, assignment)
+    else reconcile(self, assignment.partitions, assignment)
+  }
+  const { join } = self
+  if (join && join.at <= context.now) {
+    self.join = undefined
+    if (isClassic(self)) joinClassic(self, join.rule, join)
+    else joinWithHeartbeat(self, join.rule, join)
+  }
+}
+
+function startBatch(self: Process, records: number): void {
+  const { context, host } = self
+  const { slowBatch } = host
+  const takes = slowBatch?.takes ?? records * context.world.timePerRecord
+  host.slowBatch = undefined
+  self.batchSize = records
+  self.batchEndsAt = context.now + takes
+  if (slowBatch || takes > context.world.config.maxPollInterval) {
+    const cause = slowBatch?.row ?? Math.max(self.assignedRow, self.batchDoneRow, host.healedRow)
+    self.longBatchRow = write(self, LONG_BATCH, slowBatch ? INJECTED_FAULT : BATCH_SIZE, cause, [records, takes])
+    context.troubleRows[host.index] = self.longBatchRow
+    reportActivity(self, PROCESSING, self.longBatchRow)
+  } else if (takes >= DRAWN_BATCH_MS)
+    context.routine(FIRST_CONSUMER_SUBJECT + host.index, BATCH, PROCESSING, records, takes)
+  if (takes === 0) finishBatch(self)
+}
+
+function finishBatch(self: Process): void {
+  markProcessed(self)
+  if (self.longBatchRow >= 0) {
+    self.batchDoneRow = write(self, BATCH_DONE, PROCESSING, self.longBatchRow, [self.batchSize])
+    self.longBatchRow = -1
+    if (!self.context.world.behavior.heartbeatThread) checkSession(self, self.batchDoneRow, { prefetched: true })
+    reportActivity(self, PROCESSING, self.batchDoneRow)
+  }
+  self.batchSize = 0
+  if (self.commitsSync) commit(self)
+}
+
+function close(self: Process, task: Task): void {
+  autoCommitNow(self)
+  const next = self.context.world.behavior.lostCallback ? releaseAll(self, CLOSING, task) : task
+  leave(self, CLOSING, next)
+  self.running = false
+  reportActivity(self, CLOSING, writeStep(self, CLOSED, CLOSING, next).row)
+}

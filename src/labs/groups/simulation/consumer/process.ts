@@ -1,0 +1,142 @@
+// The state of one consumer process, from its start to its crash or close. Times are in ms.
+
+import type { Activity } from '../../trace/events.ts'
+import type { GroupContext } from '../context.ts'
+import { type GroupRequest, type GroupResponse, JOIN_EPOCH, NO_MEMBER } from '../messages.ts'
+
+export const NO_PARTITIONS: readonly number[] = []
+
+/** What outlasts a restart. */
+export type Host = {
+  readonly index: number
+  incarnation: number
+  paused: boolean
+  cutOff: boolean
+  /** The end of the latest pause or cut link, or -1. */
+  healedRow: number
+  slowBatch: { readonly takes: number; readonly row: number } | undefined
+}
+
+/** Work for the first poll at or after `at`, and the row that asks for it. */
+export type Task = { readonly row: number; readonly at: number }
+
+export type Process = {
+  readonly context: GroupContext
+  readonly host: Host
+  readonly commitsSync: boolean
+  readonly isStatic: boolean
+  running: boolean
+  /** Responses that no thread has handled yet. */
+  readonly inbox: GroupResponse[]
+  /** The latest ACTIVITY and READING rows show these. */
+  activity: Activity
+  reading: readonly number[]
+
+  /** MemberState of AbstractCoordinator. The consumer protocol is in PREPARING_REBALANCE until its join is answered. */
+  state: 'UNJOINED' | 'PREPARING_REBALANCE' | 'COMPLETING_REBALANCE' | 'STABLE'
+  /** The activity outside pauses and long batches. */
+  standing: 'joining' | 'waiting' | 'polling'
+  member: number
+  generation: number
+  owned: readonly number[]
+  /** It knows that `owned` is no longer its own, and has not told the application yet. */
+  lost: boolean
+  /** A repeated attempt to join does not commit or revoke again. */
+  joinPrepared: boolean
+  /** The latest ASSIGNED row, or -1. */
+  assignedRow: number
+  join: (Task & { readonly rule: number }) | undefined
+  sync: Task | undefined
+  assignment: (Task & { readonly partitions: readonly number[] }) | undefined
+  close: Task | undefined
+
+  heartbeatAt: number
+  heartbeatsInFlight: number
+  /** The latest sign that the coordinator knows this member. */
+  confirmedAt: number
+  /** Its session has expired by its own clock. The response to `probe` tells whether it is still a member. */
+  doubt: { readonly row: number; prefetched: boolean; probe?: GroupRequest } | undefined
+  /** It looks up the coordinator until then. */
+  lookupEndsAt: number
+
+  polledAt: number
+  /** How late the heartbeat thread notices that the poll timer has expired. */
+  pollCheckDelay: number
+  /** The records that the application is processing, or 0 between batches. */
+  batchSize: number
+  /** The end of the current or latest batch. */
+  batchEndsAt: number
+  /** The LONG_BATCH row of the current batch, or -1. */
+  longBatchRow: number
+  /** The latest BATCH_DONE row, or -1. */
+  batchDoneRow: number
+  /** By partition: the first offset of the current batch, and the next offset to read. */
+  readonly batchStart: Float64Array
+  readonly position: Float64Array
+  /** The index in `owned` at which the next poll starts. */
+  rotation: number
+  /** Since the latest assignment. */
+  largestBacklog: number
+  keepsUp: boolean
+
+  autoCommitAt: number
+  commitsInFlight: number
+  /** The row that explains why commits fail without a request, or -1 if that was reported for this rebalance. */
+  unstableRow: number
+}
+
+/** A process that has not joined its group yet. */
+export function createProcess(context: GroupContext, host: Host): Process {
+  const { world, now } = context
+  const setup = world.consumers[host.index]
+  return {
+    context,
+    host,
+    commitsSync: setup?.commitsSync === true,
+    isStatic: setup?.instance !== undefined,
+    running: true,
+    inbox: [],
+    activity: 'down',
+    reading: NO_PARTITIONS,
+    state: 'UNJOINED',
+    standing: 'joining',
+    member: NO_MEMBER,
+    generation: JOIN_EPOCH,
+    owned: NO_PARTITIONS,
+    lost: false,
+    joinPrepared: false,
+    assignedRow: -1,
+    join: undefined,
+    sync: undefined,
+    assignment: undefined,
+    close: undefined,
+    heartbeatAt: now,
+    heartbeatsInFlight: 0,
+    confirmedAt: now,
+    doubt: undefined,
+    lookupEndsAt: now,
+    polledAt: now,
+    pollCheckDelay: 0,
+    batchSize: 0,
+    batchEndsAt: now,
+    longBatchRow: -1,
+    batchDoneRow: -1,
+    batchStart: new Float64Array(world.partitions),
+    position: new Float64Array(world.partitions),
+    rotation: 0,
+    largestBacklog: 0,
+    keepsUp: true,
+    autoCommitAt: now + world.config.autoCommitInterval,
+    commitsInFlight: 0,
+    unstableRow: -1,
+  }
+}
+
+export const isClassic = ({ context }: Process): boolean => context.world.config.protocol !== 'consumer'
+
+/** Whether the application is outside poll(): it processes a batch or waits in commitSync(). */
+export const isBusy = (self: Process): boolean => self.batchSize > 0 || (self.commitsSync && self.commitsInFlight > 0)
+
+/** A seeded integer from 0 to `most`, inclusive. */
+export const drawUpTo = ({ context, host }: Process, name: string, most: number): number =>
+  context.draw(host.index, name, most + 1)
