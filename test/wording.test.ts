@@ -24,7 +24,7 @@ const replaced: { readonly [use: string]: string } = {
   Explanation: 'comes? about',
   'Show this in Requests': 'ask the same',
   Advanced: 'rarely turned',
-  'all components, no node': 'everyone|nobody',
+  'all components, no node': 'everyone|nobody(?! reads)',
   failed: 'in vain|(?:came|comes?) to nothing',
   'times out, stops retrying': '(?:gives?|gave|given|giving) (?:it )?up',
   unreachable: 'dead|die[sd]?',

@@ -158,7 +158,7 @@ export const groupPresets: readonly Preset[] = [
       'heartbeat thread',
       'KIP-62',
     ],
-    inputs: ['consumers', 'partitions', keys.sessionTimeout, keys.maxPollInterval],
+    inputs: ['consumers', 'partitions', 'timePerRecord', keys.sessionTimeout, keys.maxPollInterval],
     seed: 1,
     until: 65_000,
     world: worldWithGroup(3, { partitions: 3 }, [fault('slow batch', 1, 10_000, 40_000)]),

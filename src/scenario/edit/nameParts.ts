@@ -36,6 +36,12 @@ const durationPhrases: readonly (readonly [key: string, phrase: string])[] = [
   ['reconnect.backoff.max.ms', 'backoff up to #'],
 ]
 
+const classicPhrases: typeof durationPhrases = [
+  ['session.timeout.ms', '# session timeout'],
+  ['heartbeat.interval.ms', 'heartbeats every #'],
+  ['group.initial.rebalance.delay.ms', '# initial delay'],
+]
+
 /** A duration in both of its spellings: `1 s` and `1000 ms`. */
 const durationParts = (id: string, phrase: string, ms: Value | undefined): NameParts =>
   ms === undefined
@@ -73,6 +79,25 @@ function settingParts(scenario: Scenario, index: number): NameParts {
       constant.reconnect === undefined && value('reconnect.backoff.max.ms') ? 'growing backoff' : 'constant backoff',
     blocking: String(given['block.on.buffer.full']) === 'false' && 'non-blocking',
     setup: Math.min(...setupTimeouts) > scenario.until && 'no setup timeout',
+    ...(component === 'group' && groupParts(value)),
+  }
+}
+
+function groupParts(value: (key: string) => string | undefined): NameParts {
+  const consumer = value('group.protocol') === 'consumer' && 'consumer protocol'
+  const classic = value('partition.assignment.strategy') === 'CooperativeStickyAssignor' ? 'cooperative' : 'eager'
+  const interval = formatSecondsOrMillis(Number(value('auto.commit.interval.ms')))
+  // The consumer protocol ignores the classic durations, so its name replaces them.
+  const durations = classicPhrases.map(([key, phrase]) => [
+    phrase,
+    consumer || (value(key) && phrase.replace('#', formatSecondsOrMillis(Number(value(key))))),
+  ])
+  return {
+    protocol: consumer || classic,
+    rebalancing: consumer || `${classic} rebalancing`,
+    members: value('group.instance.id') === 'per-consumer' ? 'static members' : 'dynamic members',
+    commits: value('enable.auto.commit') === 'false' ? 'commitSync()' : `auto-commit every ${interval}`,
+    ...Object.fromEntries(durations),
   }
 }
 
