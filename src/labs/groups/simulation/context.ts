@@ -73,6 +73,8 @@ export type Coordinator = {
   /** Forms the stable group at the start. Returns a membership for each of `consumers`. */
   start(consumers: readonly number[], cause: number): readonly Membership[]
   receive(request: GroupRequest): void
+  /** The process of a consumer ends. */
+  disconnect?(consumer: number): void
   setLoading(loading: boolean, cause: number): void
   /** True if it is Stable, Empty or Loading, and no target assignment is due. */
   isSteady(): boolean

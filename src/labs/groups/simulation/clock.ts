@@ -1,0 +1,79 @@
+// The timers of a run. `now` leaves out skipped time, so a skip moves no deadline except those of the scenario.
+
+import { Engine, RANK_PROCESS, type Rank } from '../../../core/engine/engine.ts'
+import { instant, NEVER } from '../../../core/time.ts'
+import type { Timer } from './context.ts'
+
+/** A deadline that moves later keeps its queue entry, so restarting a session timer does not touch the queue. */
+class QueuedTimer implements Timer {
+  private deadline: number = NEVER
+  private queuedAt: number = NEVER
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly id: number,
+    private readonly rank: Rank,
+    private readonly expire: () => void,
+  ) {}
+
+  set(at: number): void {
+    const { clock } = this
+    this.deadline = Math.max(at, clock.now)
+    if (this.deadline >= this.queuedAt) return
+    this.queuedAt = this.deadline
+    clock.schedule(instant(this.deadline), this.rank, clock.timerEntry, this.id, 0, -1)
+  }
+
+  handleEntry(): void {
+    const { now } = this.clock
+    if (now !== this.queuedAt) return
+    this.queuedAt = NEVER
+    if (this.deadline > now) this.set(this.deadline)
+    else this.expire()
+  }
+}
+
+export class Clock extends Engine {
+  /** The number of queue entries handled so far. */
+  entries = 0
+  readonly timerEntry = this.on((id) => {
+    this.entries++
+    this.timers[id]?.handleEntry()
+  })
+  private skipped = 0
+  private readonly timers: QueuedTimer[] = []
+  private readonly scenarioDeadlines = new Map<Timer, number>()
+
+  /** The time in ms as the scenario and the trace count it, including skipped time. */
+  get scenarioTime(): number {
+    return this.now + this.skipped
+  }
+
+  timer(expire: () => void, rank: Rank = RANK_PROCESS): Timer {
+    const timer = new QueuedTimer(this, this.timers.length, rank, expire)
+    this.timers.push(timer)
+    return timer
+  }
+
+  /** A timer whose deadlines are in scenario time. When it expires, it must be set again or end the run. */
+  scenarioTimer(expire: () => void, rank: Rank): Timer {
+    const timer = this.timer(expire, rank)
+    return {
+      set: (at) => {
+        this.scenarioDeadlines.set(timer, at)
+        timer.set(at - this.skipped)
+      },
+    }
+  }
+
+  /** The time in ms until the next scenario timer expires. */
+  timeToScenarioEvent(): number {
+    return Math.min(...this.scenarioDeadlines.values()) - this.scenarioTime
+  }
+
+  /** Advances the scenario time by `length` ms, which must not exceed `timeToScenarioEvent()`. */
+  skip(length: number): void {
+    this.skipped += length
+    for (const [timer, at] of this.scenarioDeadlines) timer.set(at - this.skipped)
+  }
+}

@@ -1,0 +1,120 @@
+// Starts and ends the faults of a run. Overlapping faults with the same effect act as one.
+
+import { RANK_WORLD } from '../../../core/engine/engine.ts'
+import { NEVER } from '../../../core/time.ts'
+import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
+import { INJECTED_FAULT } from '../../../core/trace/rules.ts'
+import { word } from '../../../core/trace/words.ts'
+import type { GroupFault, GroupFaultKind } from '../scenario/world.ts'
+import { COORDINATOR_SUBJECT, FIRST_CONSUMER_SUBJECT } from '../trace/events.ts'
+import type { Clock } from './clock.ts'
+import type { Consumer, Coordinator, GroupContext } from './context.ts'
+import type { Connection } from './network.ts'
+
+type FaultTargets = GroupContext & {
+  readonly clock: Clock
+  readonly coordinator: Coordinator
+  readonly consumers: readonly Consumer[]
+  readonly connections: readonly Connection[]
+}
+
+/** The combined effect of the active faults on a consumer. */
+type Effect = {
+  readonly isDown: boolean
+  readonly isPaused: boolean
+  readonly isCutOff: boolean
+  readonly isLoading: boolean
+  readonly slower: number
+}
+
+const subjectOf = ({ kind, consumer }: GroupFault): number =>
+  kind === 'move coordinator' ? COORDINATOR_SUBJECT : FIRST_CONSUMER_SUBJECT + consumer
+
+/** A slow batch starts with the next poll, so the consumer decides when it ends. */
+const lasts = ({ kind }: GroupFault): boolean => kind !== 'start' && kind !== 'slow batch'
+
+export class Faults {
+  /** The FAULT row of each active fault. */
+  private readonly active = new Map<GroupFault, number>()
+  private readonly notStarted: Set<number>
+
+  constructor(
+    private readonly group: FaultTargets,
+    private readonly runRow: number,
+  ) {
+    const { faults } = group.world
+    this.notStarted = new Set(faults.filter(({ kind }) => kind === 'start').map(({ consumer }) => consumer))
+    const edges = faults
+      .flatMap((fault) => (lasts(fault) ? [fault.at, fault.until] : [fault.at]).map((at) => ({ at, fault })))
+      .filter(({ at }) => at < NEVER)
+      .sort((a, b) => a.at - b.at)
+    const timer = group.clock.scenarioTimer(() => {
+      const edge = edges.shift()
+      timer.set(edges[0]?.at ?? NEVER)
+      if (edge) this.toggle(edge.fault)
+    }, RANK_WORLD)
+    timer.set(edges[0]?.at ?? NEVER)
+  }
+
+  hasStarted(consumer: number): boolean {
+    return !this.notStarted.has(consumer)
+  }
+
+  private toggle(fault: GroupFault): void {
+    const { coordinator, consumers } = this.group
+    const consumer = consumers[fault.consumer] as Consumer
+    const before = this.effectOn(fault.consumer)
+    const faultRow = this.active.get(fault)
+    const row = faultRow === undefined ? this.begin(fault, before) : this.end(fault, faultRow)
+    const after = this.effectOn(fault.consumer)
+    this.updateConnections()
+    if (after.isLoading !== before.isLoading) coordinator.setLoading(after.isLoading, row)
+    if (after.isPaused !== before.isPaused) consumer.setPaused(after.isPaused, row)
+    if (after.isCutOff !== before.isCutOff) consumer.setCutOff(after.isCutOff, row)
+    if (before.isDown && !after.isDown) consumer.start(row)
+    if (after.isDown && !before.isDown) this.stop(consumer, fault, row)
+    if (fault.kind === 'slow batch') consumer.slowNextBatch(fault.until - fault.at, row)
+  }
+
+  private begin(fault: GroupFault, { isDown }: Effect): number {
+    const { index, kind, consumer, until } = fault
+    const row = this.group.write(subjectOf(fault), FAULT, INJECTED_FAULT, this.runRow, [index, word(kind), until])
+    if (lasts(fault)) this.active.set(fault, row)
+    if (kind === 'start') this.notStarted.delete(consumer)
+    else if (kind !== 'move coordinator' && !isDown) this.group.troubleRows[consumer] = row
+    return row
+  }
+
+  private end(fault: GroupFault, row: number): number {
+    this.active.delete(fault)
+    return this.group.write(subjectOf(fault), HEALED, INJECTED_FAULT, row, [fault.index, word(fault.kind)], row)
+  }
+
+  private stop(consumer: Consumer, fault: GroupFault, row: number): void {
+    this.group.coordinator.disconnect?.(fault.consumer)
+    if (fault.kind === 'close') return consumer.close(row)
+    this.group.connections[fault.consumer]?.requests.dropHeld()
+    consumer.crash(row)
+  }
+
+  private updateConnections(): void {
+    const { connections, world } = this.group
+    connections.forEach(({ requests, responses }, consumer) => {
+      const { slower, isCutOff, isLoading } = this.effectOn(consumer)
+      requests.setCondition(world.latency + slower, isCutOff || isLoading)
+      responses.setCondition(world.latency + slower, isCutOff)
+    })
+  }
+
+  private effectOn(consumer: number): Effect {
+    const faults = [...this.active.keys()].filter((f) => f.consumer === consumer || f.kind === 'move coordinator')
+    const has = (kind: GroupFaultKind): boolean => faults.some((fault) => fault.kind === kind)
+    return {
+      isDown: !this.hasStarted(consumer) || has('crash') || has('close'),
+      isPaused: has('pause'),
+      isCutOff: has('cut link'),
+      isLoading: has('move coordinator'),
+      slower: Math.max(0, ...faults.map(({ slower }) => slower)),
+    }
+  }
+}

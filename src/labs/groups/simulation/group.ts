@@ -1,0 +1,162 @@
+// Runs a consumer group: its coordinator, its consumers, their connections and the injected faults.
+
+import { RANK_CALLER } from '../../../core/engine/engine.ts'
+import type { Simulation } from '../../../core/engine/simulation.ts'
+import { scaleToInt, uniform } from '../../../core/random.ts'
+import { instant } from '../../../core/time.ts'
+import { LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
+import { LIMIT_REACHED, NO_RULE } from '../../../core/trace/rules.ts'
+import { RUN_SUBJECT, type Subject } from '../../../core/trace/trace.ts'
+import { word } from '../../../core/trace/words.ts'
+import { TraceWriter } from '../../../core/trace/writer.ts'
+import { MAX_EVENTS_PER_INSTANT } from '../../../scenario/scenario.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+import { Clock } from './clock.ts'
+import { createConsumer } from './consumer/consumer.ts'
+import type { Consumer, Coordinator, GroupContext, GroupRun, Offsets, Timer } from './context.ts'
+import { ClassicCoordinator } from './coordinator/classic.ts'
+import { ConsumerProtocolCoordinator } from './coordinator/consumerProtocol.ts'
+import { Faults } from './faults.ts'
+import type { GroupRequest, GroupResponse } from './messages.ts'
+import { Channel, type Connection } from './network.ts'
+import { skipSteadyTime } from './skip.ts'
+
+const RUN_ROW = 0
+/** The share of the row limit that routine rows may use. */
+const ROUTINE_SHARE = 0.2
+/** Polls and commits write no rows, so the row limit also bounds the queue entries, at this many for each row. */
+const ENTRIES_PER_ROW = 50
+
+const subjectsOf = ({ consumers }: GroupWorld): Subject[] => [
+  { kind: 'run', name: 'run' },
+  { kind: 'broker', name: 'coordinator' },
+  ...consumers.map((_, host): Subject => ({ kind: 'client', name: `consumer ${host + 1}`, host })),
+]
+
+class Group implements GroupContext {
+  readonly clock: Clock
+  readonly offsets: Offsets
+  readonly troubleRows: Int32Array
+  readonly connections: readonly Connection[]
+  readonly coordinator: Coordinator
+  readonly consumers: readonly Consumer[]
+  changedAt = 0
+  private readonly writer: TraceWriter
+  private readonly drawCounts: readonly Map<string, number>[]
+  private routineRows = 0
+  private ended: 'until' | 'rows' | 'events an instant' | undefined
+
+  constructor(readonly world: GroupWorld) {
+    const byPartition = (): Float64Array => new Float64Array(world.partitions)
+    this.clock = new Clock(instant(world.until), MAX_EVENTS_PER_INSTANT)
+    this.writer = new TraceWriter('groups', subjectsOf(world), world.rowLimit, () => this.end('rows'))
+    this.offsets = {
+      committed: byPartition(),
+      delivered: byPartition(),
+      repeated: byPartition(),
+      processed: byPartition(),
+    }
+    this.troubleRows = new Int32Array(world.consumers.length).fill(RUN_ROW)
+    this.drawCounts = world.consumers.map(() => new Map())
+    this.connections = world.consumers.map((_, index) => ({
+      requests: new Channel(this.clock, world.latency, (request) => this.coordinator.receive(request)),
+      responses: new Channel(this.clock, world.latency, (response) => this.consumers[index]?.receive(response)),
+    }))
+    this.coordinator =
+      world.config.protocol === 'consumer' ? new ConsumerProtocolCoordinator(this) : new ClassicCoordinator(this)
+    this.consumers = world.consumers.map((_, index) => createConsumer(this, index))
+    this.begin()
+  }
+
+  private begin(): void {
+    this.write(RUN_SUBJECT, RUN, NO_RULE, -1)
+    this.clock.scenarioTimer(() => this.end('until'), RANK_CALLER).set(this.world.until)
+    const faults = new Faults(this, RUN_ROW)
+    const running = [...this.consumers.keys()].filter((index) => faults.hasStarted(index))
+    const memberships = this.coordinator.start(running, RUN_ROW)
+    for (const [n, index] of running.entries()) this.consumers[index]?.start(RUN_ROW, memberships[n])
+    skipSteadyTime(this, RUN_ROW)
+  }
+
+  get now(): number {
+    return this.clock.now
+  }
+
+  timer(expire: () => void): Timer {
+    return this.clock.timer(expire)
+  }
+
+  draw(consumer: number, name: string, bound: number): number {
+    const counts = this.drawCounts[consumer] as Map<string, number>
+    const nth = counts.get(name) ?? 0
+    counts.set(name, nth + 1)
+    return scaleToInt(uniform(this.world.seed, String(consumer), name, nth), bound)
+  }
+
+  write(
+    subject: number,
+    kind: number,
+    rule: number,
+    cause: number,
+    fields: readonly number[] = [],
+    armedBy = -1,
+  ): number {
+    const row = this.writer.row(this.clock.scenarioTime, subject, kind, rule, cause, armedBy)
+    for (const field of fields) this.writer.field(field)
+    this.changedAt = this.now
+    return row
+  }
+
+  routine(subject: number, kind: number, rule: number, first: number, second: number): void {
+    if (this.routineRows++ >= ROUTINE_SHARE * this.world.rowLimit) return
+    this.writer.row(this.clock.scenarioTime, subject, kind, rule, RUN_ROW, -1)
+    this.writer.twoFields(first, second)
+  }
+
+  send(request: GroupRequest): void {
+    this.connections[request.consumer]?.requests.send(request)
+  }
+
+  respond(response: GroupResponse): void {
+    this.connections[response.request.consumer]?.responses.send(response)
+  }
+
+  isBlocked(consumer: number): boolean {
+    return (this.connections[consumer] as Connection).requests.isBlocked
+  }
+
+  isSteady(): boolean {
+    return this.coordinator.isSteady() && this.consumers.every((consumer) => consumer.isSteady())
+  }
+
+  advance(entries: number): boolean {
+    const { clock } = this
+    const entryLimit = ENTRIES_PER_ROW * this.world.rowLimit
+    if (clock.advance(Math.min(entries, entryLimit - clock.entries)) === 'jammed') this.end('events an instant')
+    if (clock.entries >= entryLimit) this.end('rows')
+    return this.ended !== undefined
+  }
+
+  private end(reason: NonNullable<Group['ended']>): void {
+    this.ended ??= reason
+    this.clock.stop()
+  }
+
+  finish(): GroupRun {
+    const reason = this.ended ?? 'rows'
+    const limit = reason === 'rows' ? this.world.rowLimit : MAX_EVENTS_PER_INSTANT
+    if (reason !== 'until') this.write(RUN_SUBJECT, LIMIT, LIMIT_REACHED, -1, [word(reason), limit])
+    return { trace: this.writer.finish(this.clock.scenarioTime, reason), offsets: this.offsets }
+  }
+}
+
+/** Creates a simulation that the caller advances in steps. `offsets` shows the offsets between the steps. */
+export function simulateGroup(world: GroupWorld): Simulation<GroupRun> & { readonly offsets: Offsets } {
+  const group = new Group(world)
+  return {
+    offsets: group.offsets,
+    advance: (entries) => group.advance(entries),
+    now: () => group.clock.scenarioTime,
+    finish: () => group.finish(),
+  }
+}

@@ -1,0 +1,48 @@
+// Models      the connection between a consumer and its coordinator. Like TCP, it keeps the order of messages and
+//             delivers them after an outage.
+// Leaves out  FindCoordinator, request timeouts, and the backoff of retransmissions.
+
+import { RANK_NETWORK } from '../../../core/engine/engine.ts'
+import { NEVER } from '../../../core/time.ts'
+import type { Clock } from './clock.ts'
+import type { Timer } from './context.ts'
+import type { GroupRequest, GroupResponse } from './messages.ts'
+
+/** One direction of a connection. */
+export class Channel<Message> {
+  isBlocked = false
+  private readonly inFlight: { readonly arrivesAt: number; readonly message: Message }[] = []
+  private readonly arrival: Timer
+
+  /** @param latency one way, in ms */
+  constructor(
+    private readonly clock: Clock,
+    private latency: number,
+    deliver: (message: Message) => void,
+  ) {
+    this.arrival = clock.timer(() => {
+      const first = this.inFlight.shift()
+      this.arrival.set(this.inFlight[0]?.arrivesAt ?? NEVER)
+      if (first) deliver(first.message)
+    }, RANK_NETWORK)
+  }
+
+  send(message: Message): void {
+    const arrivesAt = this.clock.now + this.latency
+    if (this.inFlight.push({ arrivesAt, message }) === 1 && !this.isBlocked) this.arrival.set(arrivesAt)
+  }
+
+  /** The latency in ms applies to new messages, and to the held ones if this call releases them. */
+  setCondition(latency: number, isBlocked: boolean): void {
+    this.latency = latency
+    if (isBlocked === this.isBlocked) return
+    this.isBlocked = isBlocked
+    this.arrival.set(isBlocked || this.inFlight.length === 0 ? NEVER : this.clock.now + latency)
+  }
+
+  dropHeld(): void {
+    if (this.isBlocked) this.inFlight.length = 0
+  }
+}
+
+export type Connection = { readonly requests: Channel<GroupRequest>; readonly responses: Channel<GroupResponse> }

@@ -1,0 +1,40 @@
+// Skips the time in which a group only repeats its polls, heartbeats and commits, so that a day runs as fast as its
+// faults. The phases of the timers after a skip are as valid as those of another seed.
+
+import { COORDINATOR_SUBJECT, SKIPPED } from '../trace/events.ts'
+import { STEADY } from '../trace/rules.ts'
+import type { Clock } from './clock.ts'
+import type { GroupContext } from './context.ts'
+
+/** In ms. A run up to this length is simulated in full. */
+const LONGEST_FULL_RUN = 30 * 60_000
+const SHORTEST_SKIP = 60_000
+
+type SkippableGroup = GroupContext & {
+  readonly clock: Clock
+  /** When the last row other than a routine one was written. */
+  readonly changedAt: number
+  isSteady(): boolean
+}
+
+/** Checks periodically whether the group is steady, and then skips to shortly before the next fault or the end. */
+export function skipSteadyTime(group: SkippableGroup, runRow: number): void {
+  const { clock, world } = group
+  const { heartbeatInterval, autoCommitInterval, sessionTimeout, retryBackoff } = world.config
+  // If the jitter of a heartbeat can exceed the session timeout, a member can be removed at any time.
+  const dependsOnJitter =
+    world.behavior.lateHeartbeats && heartbeatInterval + retryBackoff + 2 * world.latency >= sessionTimeout
+  if (world.until <= LONGEST_FULL_RUN || dependsOnJitter) return
+  const autoCommits = world.consumers.some(({ commitsSync }) => !commitsSync)
+  const margin = 2 * Math.max(heartbeatInterval, autoCommits ? autoCommitInterval : 0)
+  const longestRoundTrip = 2 * (world.latency + Math.max(0, ...world.faults.map(({ slower }) => slower)))
+  const check = clock.timer(() => {
+    check.set(clock.now + margin)
+    if (clock.now - group.changedAt < sessionTimeout + longestRoundTrip + margin || !group.isSteady()) return
+    const length = Math.floor((clock.timeToScenarioEvent() - margin) / heartbeatInterval) * heartbeatInterval
+    if (length < SHORTEST_SKIP) return
+    group.write(COORDINATOR_SUBJECT, SKIPPED, STEADY, runRow, [length])
+    clock.skip(length)
+  })
+  check.set(margin)
+}
