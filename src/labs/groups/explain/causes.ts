@@ -1,11 +1,11 @@
 // The chain of causes of an event.
 
 import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { causeOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { causeOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import type { CauseLink } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
-import { ASSIGNMENT_COMPLETE } from '../trace/rules.ts'
+import { ASSIGNMENT_COMPLETE, PROCESSING } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { hasRule, waitBefore } from './rows.ts'
 import { eventText } from './sentences.ts'
@@ -44,12 +44,23 @@ function eventLink(trace: Trace, row: number): CauseLink {
   }
 }
 
-/** The event itself, then its causes back to a fault or the start of the run. */
+/** The start of the long batch that an event had to wait for, or -1. */
+function batchBefore(trace: Trace, event: number): number {
+  const cause = causeOf(trace, event)
+  if (!hasRule(trace, event, PROCESSING)) return -1
+  for (let row = event - 1; row > cause; row--)
+    if (kindOf(trace, row) === kind.BATCH_DONE && subjectOf(trace, row) === subjectOf(trace, event))
+      return causeOf(trace, row)
+  return -1
+}
+
+/** The event itself, then its causes back to a fault or the start of the run, newest first. */
 export function causes(trace: Trace, event: number): readonly CauseLink[] {
-  const rows = [event]
+  const chain = [event]
   for (let row = event; kindOf(trace, row) !== FAULT && causeOf(trace, row) >= 0; ) {
     row = causeOf(trace, row)
-    if (!isProtocolStep(trace, row)) rows[Math.min(rows.length, MAX_LINKS - 1)] = row
+    if (!isProtocolStep(trace, row)) chain[Math.min(chain.length, MAX_LINKS - 1)] = row
   }
-  return rows.map((row) => eventLink(trace, row))
+  const batches = chain.map((row) => batchBefore(trace, row)).filter((row) => row >= 0)
+  return [...new Set([...chain, ...batches])].sort((a, b) => b - a).map((row) => eventLink(trace, row))
 }

@@ -2,11 +2,11 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../core/text/grammar.ts'
-import { causeOf, fieldOf, restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
+import { fieldOf, restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
-import { type EventDescriber, type EventText, hasKind, hasRule, nameAt, subjectDoes, waitBefore } from './rows.ts'
+import { type EventDescriber, type EventText, hasRule, nameAt, subjectDoes, waitBefore } from './rows.ts'
 
 /** A longer list of partitions is only counted. */
 const MAX_LISTED = 6
@@ -85,7 +85,7 @@ const request: EventDescriber = (trace, row) => {
   if (api !== 'ConsumerGroupHeartbeat')
     return [`sends ${api}${hasRule(trace, row, rule.PROCESSING) ? ' after its batch' : ''}`]
   if (hasRule(trace, row, rule.ACKNOWLEDGE)) return ['acknowledges its assignment with a heartbeat']
-  const leaves = hasRule(trace, row, rule.CLOSING) || hasKind(trace, causeOf(trace, row), kind.POLL_TIMEOUT)
+  const leaves = hasRule(trace, row, rule.CLOSING) || hasRule(trace, row, rule.MAX_POLL_INTERVAL)
   return [`sends a heartbeat to ${leaves ? 'leave' : 'join'} the group`]
 }
 

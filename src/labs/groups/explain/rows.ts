@@ -6,7 +6,7 @@ import { causeOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../core/tr
 import { subjectAt } from '../../../results/names.ts'
 
 /** The text of an event. A chain of causes shows `brief`, and the event list adds `more`. */
-export type EventText = readonly [brief: string, more?: string]
+export type EventText = readonly [brief: string, more?: string | undefined]
 export type EventDescriber = (trace: Trace, row: number) => EventText
 
 export const hasRule = (trace: Trace, row: number, rule: number): boolean => ruleOf(trace, row) === rules[rule]
