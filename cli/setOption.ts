@@ -4,10 +4,12 @@ import { formatList } from '../src/core/text/grammar.ts'
 import { matchWord, similarWord } from '../src/core/text/spelling.ts'
 import { parseTypedNumber, unitOfSetting } from '../src/core/text/typedNumber.ts'
 import { settingInAnyRelease, settingKeys } from '../src/kafka/settings/form.ts'
+import { keyUnderProtocol } from '../src/kafka/settings/groupProtocol.ts'
 import { formerNames, type SettingRow, settingOf } from '../src/kafka/settings/settings.ts'
 import type { Value } from '../src/kafka/settings/types.ts'
 import { componentOf, labOf } from '../src/labs/lab.ts'
 import { setSetting } from '../src/scenario/edit/edit.ts'
+import { asSimulatedChoice } from '../src/scenario/file/groupSettings.ts'
 import { notInRelease, type Parsed, settingProblem } from '../src/scenario/parse/fields.ts'
 import type { Reader } from '../src/scenario/parse/reader.ts'
 import type { Scenario } from '../src/scenario/scenario.ts'
@@ -30,6 +32,8 @@ export function withSetting(scenario: Scenario, assignment: string, reader: Read
     else reader.problems.push(problem)
   }
   if (!labOf(scenario).form.settings.includes(key)) warn(`${OPTION}: The ${scenario.lab} lab does not simulate ${key}.`)
+  for (const used of new Set(scenario.variants.map(({ config }) => keyUnderProtocol(key, config.group))))
+    if (used !== key) warn(`${OPTION}: Variants with group.protocol=consumer use ${used} instead of ${key}.`)
   return rows.reduce((after, row, index) => {
     const value =
       row && reader.take(parseValue(row, row.key === formerNames.acks ? text.replace(/^all$/i, '-1') : text))
@@ -44,7 +48,7 @@ function parseAssignment(assignment: string, scenario: Scenario): Parsed<readonl
   const component = componentOf(scenario.world.workload)
   const known = settingKeys.filter((key) => settingInAnyRelease(key, component))
   const key = matchWord(written, known)
-  if (key !== undefined) return { value: [key, rest.join('=')] }
+  if (key !== undefined) return { value: [key, asSimulatedChoice(key, rest.join('='))] }
   const similar = similarWord(written, known)
   const simulated = labOf(scenario).form.settings.filter((each) => known.includes(each))
   const hint = similar ? `Did you mean ${similar}?` : `Use ${formatList(simulated, 'or')}.`

@@ -10,6 +10,7 @@ import { describeKernel } from '../kafka/kernel/text.ts'
 import { releaseName } from '../kafka/releases.ts'
 import type { Value } from '../kafka/settings/types.ts'
 import { detailsOf, labOf } from '../labs/lab.ts'
+import { faultSubject, faultWordingOf } from '../scenario/faultFields.ts'
 import { faultLabel } from '../scenario/faults.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { worldOf } from '../scenario/variantWorld.ts'
@@ -92,7 +93,11 @@ function faultLines(scenario: Scenario): string[] {
       fault.until === undefined
         ? `at ${formatMillis(fault.at)}`
         : `from ${formatMillis(fault.at)} to ${formatMillis(fault.until)}`
-    const parts = [faultName(scenario, index) + faults.details(fault), time, fault.on ? '' : 'off by default']
+    const parts = [
+      faultName(scenario, index) + faults.details(fault),
+      faultWordingOf(scenario, fault.kind) ? '' : time,
+      fault.on ? '' : 'off by default',
+    ]
     return [
       `Fault ${index + 1}: ${parts.filter(Boolean).join(', ')}`,
       ...remarks.filter((remark) => remark.fault === index).map(({ says }) => `  ${says}`),
@@ -101,9 +106,11 @@ function faultLines(scenario: Scenario): string[] {
 }
 
 /** For example, `broker 1 drops all packets`. */
-function faultName({ world }: Scenario, index: number): string {
+function faultName({ lab, world }: Scenario, index: number): string {
   const fault = world.faults[index]
-  return fault ? `${world.nodes[fault.node]?.name ?? `broker ${fault.node + 1}`} ${faultLabel(fault.kind)}` : ''
+  if (!fault) return ''
+  const what = faultWordingOf({ lab }, fault.kind)?.phrase(fault, formatMillis) ?? faultLabel(fault.kind)
+  return `${faultSubject(fault, world.nodes, lab)} ${what}`
 }
 
 function rowLines(trace: Trace): string[] {

@@ -1,8 +1,9 @@
 // The kind-specific fields of faults, as each lab declares them. Used by the parser, edits, links and forms.
 
 import { labOf } from '../labs/lab.ts'
-import type { Fault, FaultField, FaultKind, LosableMessage } from './faults.ts'
+import type { Fault, FaultField, FaultKind, FaultWording, LosableMessage } from './faults.ts'
 import { faultFields } from './faults.ts'
+import type { Node } from './scenario.ts'
 
 type InLab = { readonly lab: string }
 
@@ -25,6 +26,20 @@ export const hasField = (asked: InLab, kind: FaultKind, field: FaultField): bool
 export const faultHasDuration = (asked: InLab, kind: FaultKind): boolean =>
   !labOf(asked).faults.momentary.includes(kind)
 
+/** How the lab presents a kind, if it has its own wording for it. */
+export const faultWordingOf = (asked: InLab, kind: FaultKind): FaultWording | undefined =>
+  labOf(asked).faults.wording?.[kind]
+
+/** The name of a host. One that was removed is identified by its number. */
+export const hostName = (node: number, nodes: readonly Node[], lab: string): string =>
+  nodes[node]?.name ?? `missing ${labOf({ lab }).faults.host} ${node + 1}`
+
+/** What a fault affects: `broker 1`, `the coordinator`. */
+export function faultSubject({ kind, node }: Fault, nodes: readonly Node[], lab: string): string {
+  const target = faultWordingOf({ lab }, kind)?.target
+  return target ? `the ${target}` : hostName(node, nodes, lab)
+}
+
 /** The fault with only the fields of its kind, in canonical order. */
 export function withApplicableFields(asked: InLab, fault: Fault): Fault {
   const { at, until, kind, node, address, on, ...own } = fault
@@ -35,7 +50,7 @@ export function withApplicableFields(asked: InLab, fault: Fault): Fault {
     at,
     ...(until !== undefined && faultHasDuration(asked, kind) && { until }),
     kind,
-    node,
+    node: faultWordingOf(asked, kind)?.target ? 0 : node,
     ...(address !== undefined && { address }),
     ...(Object.fromEntries(kept) as Pick<Fault, FaultField>),
     on,

@@ -29,10 +29,10 @@ const faultLabels: { readonly [kind: string]: string } = {
   close: 'closes',
   start: 'starts',
   'slow batch': 'has a slow batch',
-  'move coordinator': 'moves to another broker',
+  'move coordinator': 'coordinator moves',
 } satisfies { readonly [kind in FaultKind]: string }
 
-/** What a fault does, as a verb phrase that follows a broker or node: `drops all packets`. */
+/** What a fault does, as a verb phrase that follows its host: `drops all packets`. Other targets are named. */
 export const faultLabel = (kind: string): string => faultLabels[kind] ?? kind
 
 /** How a lab presents a kind that starts with an event, such as a crash. */

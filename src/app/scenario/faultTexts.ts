@@ -3,7 +3,7 @@
 import { formatPreciseDuration } from '../../core/text/duration.ts'
 import { formatOrdinal, withArticle } from '../../core/text/grammar.ts'
 import { labOf } from '../../labs/lab.ts'
-import { faultHasDuration } from '../../scenario/faultFields.ts'
+import { faultHasDuration, faultSubject, faultWordingOf, hostName } from '../../scenario/faultFields.ts'
 import type { Fault } from '../../scenario/faults.ts'
 import { faultLabel, messageLabel } from '../../scenario/faults.ts'
 import type { Node, Scenario, Variant } from '../../scenario/scenario.ts'
@@ -16,10 +16,6 @@ function formatFaultInterval({ at, until, kind }: Fault, lab: string): string {
   if (until !== undefined) return ` from ${formatFaultTime(at)} to ${formatFaultTime(until)}`
   return at === 0 ? '' : ` ${kind === 'lose message' ? 'after' : 'from'} ${formatFaultTime(at)}`
 }
-
-/** The name of a broker or node. One that was removed is identified by its number. */
-export const hostName = (node: number, nodes: readonly Node[], lab: string): string =>
-  nodes[node]?.name ?? `missing ${labOf({ lab }).faults.host} ${node + 1}`
 
 /** For example, `the 2nd Fetch response from n1 to n2 is lost`. */
 function describeLoss(
@@ -44,6 +40,8 @@ function describeLoss(
 
 /** For example, `broker 1 drops all packets` or `broker 2 pauses from 3 s to 9 s`. */
 export function describeFault(fault: Fault, nodes: readonly Node[], lab: string): string {
+  const wording = faultWordingOf({ lab }, fault.kind)
+  if (wording) return `${faultSubject(fault, nodes, lab)} ${wording.phrase(fault, formatFaultTime)}`
   const what =
     fault.kind === 'lose message'
       ? describeLoss(fault, nodes, lab)
@@ -53,7 +51,8 @@ export function describeFault(fault: Fault, nodes: readonly Node[], lab: string)
 
 /** A label for screen readers. It always says when the fault starts, because the arrow keys change that. */
 export const accessibleFaultLabel = (fault: Fault, nodes: readonly Node[], lab: string): string =>
-  describeFault(fault, nodes, lab) + (formatFaultInterval(fault, lab) === '' ? ' from 0 s' : '')
+  describeFault(fault, nodes, lab) +
+  (formatFaultInterval(fault, lab) === '' && !faultWordingOf({ lab }, fault.kind) ? ' from 0 s' : '')
 
 /** Whether a fault is enabled in a variant. */
 export const isFaultEnabledIn = ({ world }: Variant, index: number, { on }: Fault): boolean =>

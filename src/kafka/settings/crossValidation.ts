@@ -1,6 +1,7 @@
 // The rules that involve several settings: Kafka rejects the combination, adjusts a value or logs a warning.
 
 import { isAtLeastVersion, releaseById } from '../releases.ts'
+import { keyUnderProtocol, PROTOCOL_KEY } from './groupProtocol.ts'
 import { FETCH_WAIT_MAX, INT_MAX, settingOf, successorKeys } from './settings.ts'
 import type { Component, Value } from './types.ts'
 import { type FieldValidation, LONG_MAX, type Note, type NoteId, rejectedField } from './valueValidation.ts'
@@ -28,7 +29,6 @@ const IDEMPOTENCE = 'enable.idempotence'
 const API = 'default.api.timeout.ms'
 const SESSION = 'session.timeout.ms'
 const HEARTBEAT = 'heartbeat.interval.ms'
-const PROTOCOL = 'group.protocol'
 const FETCH_WAIT = 'fetch.max.wait.ms'
 const BLOCK = 'block.on.buffer.full'
 const FETCH = 'metadata.fetch.timeout.ms'
@@ -271,8 +271,8 @@ function checkConsumerRequestTimeout(context: ValidationContext): void {
 /** X4: a consumer's heartbeat.interval.ms must be less than session.timeout.ms. The broker's pair has the same rule. */
 function checkHeartbeatInterval(context: ValidationContext): void {
   if (!releaseHasSetting(context, HEARTBEAT)) return
-  const isOnBroker = releaseHasSetting(context, PROTOCOL) && normalizedValue(context, PROTOCOL) === 'consumer'
-  const [heartbeat, session] = [HEARTBEAT, SESSION].map((key) => (isOnBroker ? `group.consumer.${key}` : key))
+  const group = releaseHasSetting(context, PROTOCOL_KEY) ? context.given : {}
+  const [heartbeat, session] = [HEARTBEAT, SESSION].map((key) => keyUnderProtocol(key, group))
   if (effectiveNumber(context, heartbeat) < effectiveNumber(context, session)) return
   const key = isSet(context, heartbeat) ? heartbeat : session
   context.fields.push({ ...rejectedField(key, 'X4', 'heartbeat too long', heartbeat, session), rule: 'X4' })

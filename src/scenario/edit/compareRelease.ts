@@ -1,3 +1,4 @@
+import { keyUnderProtocol, PROTOCOL_KEY } from '../../kafka/settings/groupProtocol.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import { componentOf } from '../../labs/lab.ts'
 import { limits, type Scenario, type Variant } from '../scenario.ts'
@@ -7,10 +8,13 @@ import { addVariant, setSetting } from './edit.ts'
 export function comparedVariant(scenario: Scenario, kafka: string): Variant {
   const { variants, world } = scenario
   const component = componentOf(world.workload)
+  // A release without group.protocol uses the classic protocol, so it does not agree on another.
+  const appliesTo = (each: Variant, key: string): boolean =>
+    key === PROTOCOL_KEY || settingOf(each.kafka, keyUnderProtocol(key, each.config.group), component)?.key === key
   return variants
     .flatMap(({ config }) => Object.entries(config[component] ?? {}))
     .filter(([key, value]) =>
-      variants.every((each) => !settingOf(each.kafka, key, component) || each.config[component]?.[key] === value),
+      variants.every((each) => !appliesTo(each, key) || each.config[component]?.[key] === value),
     )
     .reduce((after, [key, value]) => setSetting(after, 0, key, value), addVariant({ ...scenario, variants: [] }, kafka))
     .variants[0]

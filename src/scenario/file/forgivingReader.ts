@@ -12,6 +12,7 @@ import { faultLabel, messageLabel } from '../faults.ts'
 import type { Bounds } from '../parse/fields.ts'
 import { childPath, type Fields, fieldIn, formatChoices, isObject, Reader } from '../parse/reader.ts'
 import { type Defaults, defaultsOf } from './defaults.ts'
+import { asSimulatedChoice, isIgnoredIn, sectionsOf } from './groupSettings.ts'
 import { type KeysRead, warningsOf } from './unknownKeys.ts'
 
 /** Enough for the complete configuration of a broker. */
@@ -92,15 +93,21 @@ export class ForgivingReader extends Reader {
   /** A workload has only one component, so its settings may also be written without it. */
   override settings(input: unknown, path: string, component: Component): Entry[] {
     const entries = Object.entries(this.object(input, path, SETTINGS_HINT) ?? {})
-    const isGroup = ([key, value]: Entry) => isObject(value) || matchWord(key, [component]) !== undefined
+    const sections = sectionsOf(component)
+    const isGroup = ([key, value]: Entry) => isObject(value) || matchWord(key, sections) !== undefined
     const where = childPath(path, component)
-    const group = this.known(entries.filter(isGroup), path, [component]).get(component) ?? {}
-    const grouped = Object.entries(this.object(group, where, SETTINGS_HINT) ?? {})
+    const grouped = [...this.known(entries.filter(isGroup), path, sections)].flatMap(([section, values]) =>
+      Object.entries(this.object(values, childPath(path, section), SETTINGS_HINT) ?? {}),
+    )
     const given = this.known([...grouped, ...entries.filter((each) => !isGroup(each))], where, settingKeys)
+    const ignored = [...given.keys()].filter((key) => isIgnoredIn(component, key))
+    this.objects.push({ path: where, known: settingKeys, unknown: ignored })
     const components = new Set(
       loadedLabs().flatMap(({ form }) => form.workloads.map((kind) => form.componentOf({ kind }))),
     )
-    return [...given].flatMap(([key, value]): Entry[] => {
+    return [...given].flatMap(([key, written]): Entry[] => {
+      if (ignored.includes(key)) return []
+      const value = asSimulatedChoice(key, written)
       if (typeof value !== 'string') return [[key, value]]
       // A parked setting can belong to another component.
       const row = [component, ...components].map((each) => settingInAnyRelease(key, each)).find(Boolean)

@@ -25,6 +25,7 @@ export function warningsOf(objects: readonly KeysRead[]): readonly Problem[] {
 }
 
 function hintFor(key: string, { path, known }: KeysRead, objects: readonly KeysRead[]): string {
+  if (known.includes(key)) return 'It applies only in another lab.'
   const similar = similarWord(key, known)
   if (similar) return `Did you mean "${similar}"?`
   if (known === settingKeys) return 'Check its spelling, or remove it.'

@@ -5,6 +5,7 @@ import {
   faultHasDuration,
   faultKindsIn,
   faultKindsWith,
+  faultWordingOf,
   hasField,
   losableMessagesIn,
   withApplicableFields,
@@ -53,7 +54,8 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
     const until = optionalField(fields, path, 'until', (value, where) => readUntil(value, where, at, reader))
     const kind = reader.oneOf<FaultKind>(fields.get('kind'), field('kind'), faultKindsIn({ lab }))
     if (kind) reportInapplicableFields(fields, path, kind, lab, reader)
-    const node = reader.integer(fields.get('node'), field('node'), fieldBounds.faultNode, 0)
+    const hasNode = !(kind && faultWordingOf({ lab }, kind)?.target)
+    const node = hasNode ? reader.integer(fields.get('node'), field('node'), fieldBounds.faultNode, 0) : 0
     return withApplicableFields(
       { lab },
       {
@@ -114,8 +116,9 @@ function readToldAfter(input: unknown, path: string, message: unknown, reader: R
 function reportInapplicableFields(fields: Fields, path: string, kind: FaultKind, lab: Lab, reader: Reader): void {
   if (!faultHasDuration({ lab }, kind) && fields.has('until'))
     reader.add(childPath(path, 'until'), `A fault of kind "${kind}" has no duration.`, 'Remove this field.')
-  if (labOf({ lab }).faults.host === 'node' && fields.has('address'))
-    reader.add(childPath(path, 'address'), 'A node has only 1 address.', 'Remove this field.')
+  const { host } = labOf({ lab }).faults
+  if (host !== 'broker' && fields.has('address'))
+    reader.add(childPath(path, 'address'), `A ${host} has only 1 address.`, 'Remove this field.')
   for (const field of faultFields.filter((each) => fields.has(each) && !hasField({ lab }, kind, each))) {
     const kinds = faultKindsWith({ lab }, field)
     const what =

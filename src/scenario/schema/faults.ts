@@ -1,7 +1,7 @@
 // The schema of a lab's faults.
 
 import type { Lab } from '../../labs/lab.ts'
-import { faultHasDuration, faultKindsIn, faultKindsWith } from '../faultFields.ts'
+import { faultHasDuration, faultKindsIn, faultKindsWith, faultWordingOf } from '../faultFields.ts'
 import {
   DEFAULT_EXTRA_LATENCY,
   type FaultField,
@@ -44,7 +44,10 @@ export function faultsSchema(lab: Lab): Schema {
   if (kinds.length === 0) return list('This lab has no faults.', {}, 0, 0)
   const { host } = lab.faults
   const used = faultFields.filter((field) => faultKindsWith(inLab, field).length > 0)
-  const labels = kinds.map((kind) => [kind, `The ${host} ${faultLabel(kind)}.`] as const)
+  const onHost = kinds.filter((kind) => !faultWordingOf(inLab, kind)?.target)
+  const labels = kinds.map(
+    (kind) => [kind, `The ${onHost.includes(kind) ? `${host} ` : ''}${faultLabel(kind)}.`] as const,
+  )
   const fields = {
     kind: describedChoice('What happens.', labels),
     node: integer(fieldBounds.faultNode, `The index of the ${host}. The first is 0.`),
@@ -57,6 +60,10 @@ export function faultsSchema(lab: Lab): Schema {
     ...Object.fromEntries(used.map((field) => [field, specificFields(lab)[field]])),
   }
   const lasting = kinds.filter((kind) => faultHasDuration(inLab, kind))
-  const allOf = [onlyFor('until', lasting), ...used.map((field) => onlyFor(field, faultKindsWith(inLab, field)))]
-  return list('What fails, and when.', { ...object('A fault.', fields, ['kind', 'node']), allOf }, 0, limits.faults)
+  const allOf = [
+    when(having('kind', { enum: onHost }), having('node', {})),
+    onlyFor('until', lasting),
+    ...used.map((field) => onlyFor(field, faultKindsWith(inLab, field))),
+  ]
+  return list('What fails, and when.', { ...object('A fault.', fields, ['kind']), allOf }, 0, limits.faults)
 }

@@ -1,9 +1,10 @@
 // The schema of Kafka settings. It allows what any supported release allows.
 
 import { settingKeys } from '../../kafka/settings/form.ts'
-import { releasesWith, type SettingRow, settingOf } from '../../kafka/settings/settings.ts'
+import { releasesWith, type SettingRow, settingOf, simulatedChoices } from '../../kafka/settings/settings.ts'
 import { settingText } from '../../kafka/settings/texts.ts'
 import type { Component } from '../../kafka/settings/types.ts'
+import { sectionsOf } from '../file/groupSettings.ts'
 import { settingProblem } from '../parse/fields.ts'
 import { definition, object, type Schema, typedNumber } from './parts.ts'
 
@@ -18,6 +19,7 @@ const spellingsOf = (word: string): unknown[] =>
 
 function valuesOf(rows: readonly SettingRow[]): Schema {
   const words = [...new Set(rows.flatMap((row) => row.words ?? []))].flatMap(spellingsOf)
+  if (rows[0].key in simulatedChoices) return { type: 'string', examples: words }
   const takesReplicaCount = rows.some((row) => row.orInteger && !settingProblem(row, 2, ''))
   if (words.length > 0) return takesReplicaCount ? { anyOf: [{ enum: words }, typedNumber] } : { enum: words }
   const minimum = Math.min(...rows.map(({ min = -Infinity }) => min))
@@ -40,7 +42,7 @@ export function configSchema(components: readonly Component[]): Schema {
     const component = components.find((each) => rowsOf(key, each).length > 0)
     return component ? [[key, definition(`${component}/properties/${key}`)]] : []
   })
-  const nested = components.map((component) => [component, definition(component)])
+  const nested = components.flatMap((component) => sectionsOf(component).map((name) => [name, definition(component)]))
   return object(
     'The settings that differ from the defaults of the release.',
     Object.fromEntries([...nested, ...direct]),

@@ -1,9 +1,10 @@
+import { capitalize } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { labOf } from '../../../labs/lab.ts'
 import { panelsOf } from '../../../labs/loadPage.ts'
 import { updateFault } from '../../../scenario/edit/edit.ts'
 import { setFaultOverride } from '../../../scenario/edit/variantOverrides.ts'
-import { faultHasDuration, faultKindsIn } from '../../../scenario/faultFields.ts'
+import { faultHasDuration, faultKindsIn, faultWordingOf, hostName } from '../../../scenario/faultFields.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { faultLabel } from '../../../scenario/faults.ts'
 import { type Parsed, parseField } from '../../../scenario/parse/fields.ts'
@@ -15,7 +16,7 @@ import { formatFieldValue } from '../../controls/values.ts'
 import { edit } from '../../state/edits.ts'
 import { appState, useAppState } from '../../state/state.ts'
 import { applyInput } from '../../state/typing.ts'
-import { hostName, isFaultEnabledIn } from '../faultTexts.ts'
+import { isFaultEnabledIn } from '../faultTexts.ts'
 
 type Props = {
   readonly fault: Fault
@@ -35,18 +36,18 @@ export default function FaultFields({
 }: Props & { readonly onCopy: () => void }) {
   const { kind } = fault
   const lab = useAppState((state) => state.draft.scenario.lab)
-  const { offered } = labOf({ lab }).faults
+  const { offered, host } = labOf({ lab }).faults
+  const wording = faultWordingOf({ lab }, kind)
+  const start = faultHasDuration({ lab }, kind) && !wording ? 'From' : 'At'
+  const end = wording?.end ?? 'Until'
   const kinds = faultKindsIn({ lab }).filter((each) => each === kind || (offered?.(each) ?? true))
   const Own = panelsOf({ lab })?.FaultFields
   const change = (part: FaultUpdate) => edit((scenario) => updateFault(scenario, index, part))
   return (
     <div className="fault-parts">
-      <BrokerRow
-        name={labOf({ lab }).faults.host === 'node' ? 'Node' : 'Broker'}
-        fault={fault}
-        nodes={nodes}
-        onChoose={(node) => change({ node })}
-      />
+      {!wording?.target && (
+        <BrokerRow name={capitalize(host)} fault={fault} nodes={nodes} onChoose={(node) => change({ node })} />
+      )}
       <Choice
         name="Fault"
         value={kind}
@@ -54,12 +55,12 @@ export default function FaultFields({
         onChoose={(next) => change({ kind: next })}
       />
       {Own && <Own fault={fault} index={index} nodes={nodes} onChange={change} />}
-      <Row name={faultHasDuration({ lab }, kind) ? 'From' : 'At'}>
-        <FromField fault={fault} index={index} />
+      <Row name={start}>
+        <FromField label={start} fault={fault} index={index} />
       </Row>
       {faultHasDuration({ lab }, kind) && (
-        <Row name="Until">
-          <UntilField fault={fault} index={index} />
+        <Row name={end}>
+          <UntilField label={end} fault={fault} index={index} />
         </Row>
       )}
       <VariantsRow fault={fault} index={index} variants={variants} />
@@ -111,11 +112,13 @@ function VariantsRow({ fault, index, variants }: Omit<Props, 'nodes'>) {
   )
 }
 
-function FromField({ fault, index }: Pick<Props, 'fault' | 'index'>) {
+type TimeProps = Pick<Props, 'fault' | 'index'> & { readonly label: string }
+
+function FromField({ fault, index, label }: TimeProps) {
   const path = `world.faults.${index}.at`
   return (
     <Field
-      label={fault.until === undefined && !faultHasDuration(appState().draft.scenario, fault.kind) ? 'At' : 'From'}
+      label={label}
       path={path}
       unit="ms"
       shown={formatFieldValue(fault.at)}
@@ -140,15 +143,15 @@ function parseStart(text: string, path: string, until: number | undefined): Pars
 }
 
 /** An empty field means that the fault never ends. */
-function UntilField({ fault, index }: Pick<Props, 'fault' | 'index'>) {
+function UntilField({ fault, index, label }: TimeProps) {
   const path = `world.faults.${index}.until`
   const { until } = fault
   return (
     <Field
-      label="Until"
+      label={label}
       path={path}
       unit="ms"
-      placeholder="no end"
+      placeholder={label === 'Until' ? 'no end' : 'never'}
       shown={until === undefined ? '' : formatFieldValue(until)}
       plain={until === undefined ? '' : String(until)}
       onText={(text) =>

@@ -85,7 +85,7 @@ function splitAdvanced(keys: readonly string[], scenario: Scenario): [string[], 
   const { variants, world } = scenario
   const component = componentOf(world.workload)
   const isRare = (key: string) =>
-    (settingFormOf(key).rare || !(labOf(scenario).form.mainSettings?.includes(key) ?? true)) &&
+    !(labOf(scenario).form.mainSettings?.includes(key) ?? !settingFormOf(key).rare) &&
     !variants.some((variant) => variant.config[component]?.[key] !== undefined)
   return [keys.filter((key) => !isRare(key)), keys.filter(isRare)]
 }

@@ -1,6 +1,7 @@
 // Inputs for Kafka settings.
 
 import { type SettingKey, settingFormOf } from '../../../kafka/settings/form.ts'
+import { keyUnderProtocol } from '../../../kafka/settings/groupProtocol.ts'
 import { DRAFT_KEY, formerNames, type SettingRow, settingOf, settingPath } from '../../../kafka/settings/settings.ts'
 import type { Value } from '../../../kafka/settings/types.ts'
 import { effectiveValueOf } from '../../../kafka/settings/validation.ts'
@@ -78,8 +79,8 @@ export function settingInput(scenario: Scenario, key: string, listed: readonly s
   const component = componentOf(scenario.world.workload)
   const other = counterparts[key]
   const rows = scenario.variants.map(
-    ({ kafka }) =>
-      settingOf(kafka, key, component) ??
+    ({ kafka, config }) =>
+      settingOf(kafka, keyUnderProtocol(key, config.group), component) ??
       (other && !listed.includes(other) ? settingOf(kafka, other, component) : undefined),
   )
   const { unit } = settingFormOf(key)

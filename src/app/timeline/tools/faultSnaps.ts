@@ -2,6 +2,7 @@
 
 import { firstRowFrom, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { detailsOf } from '../../../labs/lab.ts'
+import { faultSubject } from '../../../scenario/faultFields.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { FindSnapTargets, SnapTarget } from '../../../timeline/axis/snap.ts'
 import type { Run } from '../../state/state.ts'
@@ -20,10 +21,10 @@ function rowsNear(trace: Trace, from: number, to: number): SnapTarget[] {
 }
 
 /** The start and end of the run and of every fault except `besides`. */
-function endsOf({ world, until }: Scenario, besides: number | undefined): SnapTarget[] {
+function endsOf({ lab, world, until }: Scenario, besides: number | undefined): SnapTarget[] {
   const ends = world.faults.flatMap((fault, index) => {
     if (index === besides) return []
-    const text = (what: string) => `Fault on ${world.nodes[fault.node]?.name ?? 'a removed node'} ${what}`
+    const text = (what: string) => `Fault on ${faultSubject(fault, world.nodes, lab)} ${what}`
     const start = { at: fault.at, text: text('starts') }
     return fault.until === undefined ? [start] : [start, { at: fault.until, text: text('ends') }]
   })

@@ -3,7 +3,7 @@
 import { subjectOf } from '../../../core/trace/trace.ts'
 import { labOf } from '../../../labs/lab.ts'
 import { addFault, copyFault, removeFault, setVariantFault, updateFault } from '../../../scenario/edit/edit.ts'
-import { faultHasDuration, faultKindsIn } from '../../../scenario/faultFields.ts'
+import { faultHasDuration, faultKindsIn, faultWordingOf } from '../../../scenario/faultFields.ts'
 import { type Fault, type FaultKind, faultLabel } from '../../../scenario/faults.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { panToCenter } from '../../../timeline/axis/view.ts'
@@ -26,13 +26,18 @@ const nodeOf = (lane: string): number => Number(lane.slice(lane.lastIndexOf(' ')
 
 const faultsOf = (scenario: Scenario): readonly Fault[] => scenario.world.faults
 
+function lanesOf(scenario: Scenario, { kind, node, peer }: Fault): string[] {
+  const target = faultWordingOf(scenario, kind)?.target
+  return target ? [target] : [node, ...(peer === undefined ? [] : [peer])].map((each) => laneOf(scenario, each))
+}
+
 function timelineFaultsOf(scenario: Scenario): TimelineFault[] {
   const { world, variants } = scenario
   return world.faults.map((fault, index) => ({
     fault: index,
     at: fault.at,
     until: fault.until,
-    lanes: [fault.node, ...(fault.peer === undefined ? [] : [fault.peer])].map((node) => laneOf(scenario, node)),
+    lanes: lanesOf(scenario, fault),
     kind: fault.kind,
     lasts: faultHasDuration(scenario, fault.kind),
     on: variants.map((variant) => isFaultEnabledIn(variant, index, fault)),

@@ -1,0 +1,30 @@
+// The settings of a consumer group as people write them in the configuration of a real consumer or broker.
+
+import { matchWord } from '../../core/text/spelling.ts'
+import { settingInAnyRelease } from '../../kafka/settings/form.ts'
+import { ASSIGNOR_KEY, INSTANCE_KEY } from '../../kafka/settings/settings.ts'
+import { type Component, components } from '../../kafka/settings/types.ts'
+
+/** The keys of `config` that can hold the settings of a component. */
+export const sectionsOf = (component: Component): readonly string[] =>
+  component === 'group' ? [component, 'consumer', 'broker'] : [component]
+
+/**
+ * Whether a file's setting only gets a warning. A real consumer has settings of both the group and the network client,
+ * and a lab simulates only one of them.
+ */
+export const isIgnoredIn = (component: Component, key: string): boolean =>
+  !components.some((each) => (each === 'group') === (component === 'group') && settingInAnyRelease(key, each))
+
+/**
+ * The simulator's word for assignor classes or an instance ID. Other values are returned as they are. A list with
+ * RangeAssignor rebalances eagerly, because a consumer uses a protocol that all its assignors support (KIP-429).
+ */
+export function asSimulatedChoice<Written>(key: string, value: Written): Written | string {
+  if ([value].flat().some((each) => typeof each === 'object')) return value
+  if (key === INSTANCE_KEY)
+    return matchWord(String(value), ['', 'none', 'null', 'false', 'no', 'off']) === undefined ? 'per-consumer' : 'none'
+  if (key !== ASSIGNOR_KEY) return value
+  const names = String(value).replace(/org\.apache\.kafka\.clients\.consumer\.|\bclass |[[\]\s]/gi, '')
+  return matchWord('RangeAssignor', names.split(',')) ?? names
+}
