@@ -74,8 +74,11 @@ const formatWithUnit = (bounds: Bounds, n: number): string => (bounds.unit === '
 /** `from 0 to 60000 ms`. */
 const rangeOf = (bounds: Bounds): string => `from ${bounds.min} to ${formatWithUnit(bounds, bounds.max)}`
 
+/** A field of a lab brings its own bounds. */
+const boundsOf = (field: FieldName | Bounds): Bounds => (typeof field === 'string' ? fieldBounds[field] : field)
+
 /** `Use a whole number from 0 to 60000 ms.` */
-export const boundsHint = (field: FieldName): string => `Use a whole number ${rangeOf(fieldBounds[field])}.`
+export const boundsHint = (field: FieldName | Bounds): string => `Use a whole number ${rangeOf(boundsOf(field))}.`
 
 /** The problem with a number in a field, or undefined if it is valid. */
 export function outOfBounds(bounds: Bounds, n: number, path: string): Problem | undefined {
@@ -91,8 +94,12 @@ export function outOfBounds(bounds: Bounds, n: number, path: string): Problem | 
 }
 
 /** Parses the text of a numeric field that is not a Kafka setting. */
-export function parseField(field: FieldName, text: string, path: string = field): Parsed<number> {
-  const bounds = fieldBounds[field]
+export function parseField(
+  field: FieldName | Bounds,
+  text: string,
+  path: string = typeof field === 'string' ? field : '',
+): Parsed<number> {
+  const bounds = boundsOf(field)
   const parsed = parseTypedNumber(text, bounds, path)
   const problem = 'value' in parsed && outOfBounds(bounds, parsed.value, path)
   return problem ? { problem } : parsed

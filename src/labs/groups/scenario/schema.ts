@@ -1,0 +1,21 @@
+// The consumer group lab's part of the JSON Schema of scenario files.
+
+import { limits } from '../../../scenario/scenario.ts'
+import { fixedNodeFields, integer, type LabSchema, nodeList, object } from '../../../scenario/schema/parts.ts'
+import { switchTexts } from '../behavior/switchTexts.ts'
+import { groupBounds } from './read.ts'
+import { defaultConsumerNode } from './types.ts'
+
+const names = Array.from({ length: limits.nodes }, (_, i) => defaultConsumerNode(i + 1).name)
+
+const fields = {
+  partitions: integer(groupBounds.partitions),
+  recordEvery: integer(groupBounds.recordEvery, 'The time between 2 records of a partition.'),
+  timePerRecord: integer(groupBounds.timePerRecord, 'How long the application processes a record.'),
+}
+
+export const schema: LabSchema = {
+  nodes: nodeList('The consumers, or their number.', object('A consumer.', fixedNodeFields(names)), 1, limits.nodes),
+  workloads: { group: { description: 'A consumer group that reads one topic.', fields } },
+  switches: switchTexts,
+}
