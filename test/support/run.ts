@@ -4,13 +4,15 @@ import { runToEnd } from '../../src/core/engine/simulation.ts'
 import { declarationOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../src/core/trace/trace.ts'
 import { words } from '../../src/core/trace/words.ts'
 import { engine as client } from '../../src/labs/client/requests/engine.ts'
+import { engine as groups } from '../../src/labs/groups/engine.ts'
 import { engine as quorum } from '../../src/labs/quorum/engine.ts'
 import { engine as replication } from '../../src/labs/replication/engine.ts'
 import { runInputOf } from '../../src/scenario/compile.ts'
 import { presetOf } from '../../src/scenario/findPreset.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 
-export const engineFor = (input: object) => ('quorum' in input ? quorum : 'partition' in input ? replication : client)
+export const engineFor = (input: object) =>
+  'quorum' in input ? quorum : 'partition' in input ? replication : 'consumers' in input ? groups : client
 
 export const beginRun = (input: object) => engineFor(input).begin(input)
 
