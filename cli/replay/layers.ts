@@ -7,6 +7,8 @@ import { validateCallerCase, validateNetworkCase, validateProducerCase } from '.
 import { replayClientNetwork } from './clientNetwork.ts'
 import { replayClientProducer } from './clientProducer.ts'
 import { replayClientProducerCaller } from './clientProducerCaller.ts'
+import { replayGroup } from './group.ts'
+import { validateGroupCase } from './groupInput.ts'
 import { replayPartition } from './partition.ts'
 import { validateCellCase, validateCountCase, validatePartitionCase } from './partitionInput.ts'
 import { replayQuorum } from './quorum.ts'
@@ -19,6 +21,7 @@ const layers: { readonly [layer: string]: Layer } = {
   'client-network': { unreadable: validateNetworkCase, replay: replayClientNetwork },
   'client-producer': { unreadable: validateProducerCase, replay: replayClientProducer },
   'client-producer-caller': { unreadable: validateCallerCase, replay: replayClientProducerCaller },
+  'group-real': { unreadable: validateGroupCase, replay: replayGroup },
   partition: { unreadable: validatePartitionCase, replay: replayPartition },
   'partition-count': { unreadable: validateCountCase, replay: replayCount },
   'partition-cell': { unreadable: validateCellCase, replay: replayCell },

@@ -14,7 +14,7 @@ const mismatch = (what: string): Shape => {
 }
 
 /** Accepts a value that satisfies a predicate. */
-const satisfying =
+export const satisfying =
   (holds: (value: unknown) => boolean, what: string): Shape =>
   (value, path) =>
     holds(value) ? undefined : mismatch(what)(value, path)

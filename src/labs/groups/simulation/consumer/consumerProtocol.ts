@@ -1,5 +1,5 @@
 // Models      a member of the consumer protocol: it joins, reconciles and acknowledges with heartbeats.
-// Kafka       AbstractMembershipManager, KIP-848.
+// Kafka       KIP-848; KAFKA-20332 (only a poll starts a revocation).
 // Leaves out  topic IDs and metadata; commits with a stale member epoch.
 
 import { LATENCY } from '../../../../core/trace/rules.ts'

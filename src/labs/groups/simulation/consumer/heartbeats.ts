@@ -70,6 +70,7 @@ export function checkPollTimer(self: Process): void {
   if (now < pollDeadline(self)) return
   const cause = self.longBatchRow >= 0 ? self.longBatchRow : (troubleRows[self.host.index] as number)
   const row = write(self, POLL_TIMEOUT, MAX_POLL_INTERVAL, cause, [now - self.polledAt])
+  troubleRows[self.host.index] = row
   leave(self, MAX_POLL_INTERVAL, { row, at: now })
   dropMembership(self, 'UNKNOWN_MEMBER_ID', row)
 }

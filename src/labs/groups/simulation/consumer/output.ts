@@ -21,7 +21,7 @@ export function writeStep(self: Process, kind: number, rule: number, task: Task,
 /** Writes the RESPONSE row. News from before the end of a pause or cut link had to wait for that end. */
 export function writeResponse(self: Process, { request, error, cause }: GroupResponse, rule: number): Task {
   const latest = Math.max(cause, request.row, self.host.healedRow)
-  const waitedForPoll = !self.context.world.behavior.heartbeatThread && latest < self.batchDoneRow
+  const waitedForPoll = self.inboxWaited || (!self.context.world.behavior.heartbeatThread && latest < self.batchDoneRow)
   const row = write(self, RESPONSE, waitedForPoll ? PROCESSING : rule, latest, [word(request.api), word(error)])
   return { row, at: self.context.now }
 }

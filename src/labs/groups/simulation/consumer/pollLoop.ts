@@ -30,10 +30,12 @@ export function runProcess(self: Process): number {
   const { now, world } = self.context
   const { heartbeatThread } = world.behavior
   if (self.batchSize > 0 && now >= self.batchEndsAt) finishBatch(self)
-  if (heartbeatThread || self.batchSize === 0) {
+  // The heartbeat thread is disabled while a JoinGroup is pending (AbstractCoordinator.MemberState.hasNotJoinedGroup).
+  if (self.batchSize === 0 || (heartbeatThread && self.state !== 'PREPARING_REBALANCE')) {
     handleResponses(self)
     syncIfDue(self)
   }
+  self.inboxWaited = self.inbox.length > 0
   if (isBusy(self)) checkPollTimer(self)
   if (!isBusy(self)) {
     if (self.close) {
@@ -128,5 +130,7 @@ function close(self: Process, task: Task): void {
   const next = self.context.world.behavior.lostCallback ? releaseAll(self, CLOSING, task) : task
   leave(self, CLOSING, next)
   self.running = false
-  reportActivity(self, CLOSING, writeStep(self, CLOSED, CLOSING, next).row)
+  const { row } = writeStep(self, CLOSED, CLOSING, next)
+  self.context.troubleRows[self.host.index] = row
+  reportActivity(self, CLOSING, row)
 }

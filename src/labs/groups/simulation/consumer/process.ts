@@ -28,6 +28,8 @@ export type Process = {
   running: boolean
   /** Responses that no thread has handled yet. */
   readonly inbox: GroupResponse[]
+  /** They had to wait for the end of a batch. */
+  inboxWaited: boolean
   /** The latest ACTIVITY and READING rows show these. */
   activity: Activity
   reading: readonly number[]
@@ -96,6 +98,7 @@ export function createProcess(context: GroupContext, host: Host): Process {
     isStatic: setup?.instance !== undefined,
     running: true,
     inbox: [],
+    inboxWaited: false,
     activity: 'down',
     reading: NO_PARTITIONS,
     state: 'UNJOINED',
