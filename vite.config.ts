@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import react from '@vitejs/plugin-react'
-import type { Plugin, Rolldown } from 'vite'
+import { normalizePath, type Plugin, type Rolldown } from 'vite'
 import { defineConfig } from 'vitest/config'
 import { labs } from './src/labs/index.ts'
 
@@ -57,6 +57,14 @@ const inSource = (id: string): string => id.replaceAll('\\', '/').split('/src/')
 const isShared = (id: string): boolean =>
   !/^labs\/\w+\/|modeled|^app\/(scenario\/form|sections)\/|settings\/texts|forms\.css/.test(inSource(id))
 
+/** Whether the first lab imports a module statically, directly or not. */
+function isInFirstLab(id: string, graph: Rolldown.ChunkingContext): boolean {
+  const importers = new Set([id])
+  for (const each of importers)
+    for (const importer of graph.getModuleInfo(each)?.importers ?? []) importers.add(importer)
+  return [...importers].map(inSource).includes(`labs/${labs[0].folder}/panels/index.tsx`)
+}
+
 /** The lab whose entry file is in a chunk, by the last part of its folder. */
 const labIn = (moduleIds: readonly string[]): string | undefined =>
   moduleIds.map((id) => /^labs\/(?:\w+\/)?(\w+)\/(?:lab|engine)\.ts$/.exec(inSource(id))?.[1]).find(Boolean)
@@ -109,10 +117,28 @@ const compileHintFirst = (): Plugin => ({
   },
 })
 
+/**
+ * Vitest turns each use of an imported name into a call of a getter, which makes a simulation several times slower.
+ * This reads each name once. That is safe without import cycles and `export let`. It leaves out src/app, where tests
+ * replace imports with spies.
+ */
+const bindImportsOnce = (): Plugin => ({
+  name: 'bind-imports-once',
+  apply: (_, { mode }) => mode === 'test',
+  enforce: 'post',
+  transform(code, id) {
+    if (!/^(src|cli)\/(?!app\/).*\.ts$/.test(normalizePath(relative(import.meta.dirname, id)))) return undefined
+    const bind = (_: string, names: string, from: string, offset: number): string =>
+      `import * as module$${offset} from ${from}; const ${names.replaceAll(' as ', ': ')} = module$${offset}`
+    // No line moves, so the source map stays valid.
+    return { code: code.replace(/^import (\{.+\}) from ("\..+")/gm, bind), map: null }
+  },
+})
+
 export default defineConfig({
   // Relative, so that the built folder runs from any path of any static host.
   base: './',
-  plugins: [react(), policy(), engine(), preloadLab(), compileHintFirst()],
+  plugins: [react(), policy(), engine(), preloadLab(), compileHintFirst(), bindImportsOnce()],
   server: { host: '127.0.0.1' },
   preview: { host: '127.0.0.1' },
   worker: {
@@ -148,7 +174,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'page', tags: ['$initial'] },
-            { name: 'page', minShareCount: 2, test: isShared },
+            { name: (id, graph) => (isInFirstLab(id, graph) ? 'page' : null), minShareCount: 2, test: isShared },
           ],
         },
       },

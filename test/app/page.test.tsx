@@ -80,7 +80,7 @@ test('the cursor is described by its time and the last event', () => {
 test('the View menu sets the playback speed', async () => {
   render(<Toolbar run={shown()} />)
   await userEvent.click(screen.getByRole('button', { name: 'View' }))
-  const pace = screen.getByRole('combobox', { name: 'Play 1 s in' })
+  const pace = await screen.findByRole('combobox', { name: 'Play 1 s in' })
   await userEvent.selectOptions(pace, '10 s')
   expect(appState().pace).toBe(10_000)
 })

@@ -53,7 +53,7 @@ export async function openSection(page: Page, title: string): Promise<Locator> {
   const section = page.locator('.sections > section').and(page.getByRole('region', { name: title }))
   const button = section.locator('> h2 > button')
   if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click()
-  await section.locator('.section-body:not(:has(.section-loading))').waitFor()
+  await section.locator('.section-body:not(:empty, :has(.section-loading))').waitFor()
   return section
 }
 
@@ -61,6 +61,7 @@ export async function openSection(page: Page, title: string): Promise<Locator> {
 export async function openViewMenu(page: Page): Promise<Locator> {
   const menu = page.getByRole('group', { name: 'View', exact: true })
   if (!(await menu.isVisible())) await page.getByRole('button', { name: 'View', exact: true }).click()
+  await menu.waitFor()
   return menu
 }
 

@@ -1,4 +1,12 @@
-import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  startTransition,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
 import './menu.css'
 
 type MenuProps = {
@@ -6,6 +14,8 @@ type MenuProps = {
   readonly label: string
   readonly button: ReactNode
   readonly className?: string
+  /** The contents are loaded on demand, and the menu opens when they arrive. Put such a menu inside `Lazy`. */
+  readonly isLazy?: boolean
   /** Buttons and fields. They are mounted while the menu is open. */
   readonly children: (close: () => void) => ReactNode
 }
@@ -14,7 +24,7 @@ type MenuProps = {
 const MARGIN = 8
 
 /** A button that opens a panel of controls. Escape, or a click or focus elsewhere, closes the panel. */
-export function Menu({ label, button, className, children }: MenuProps) {
+export function Menu({ label, button, className, isLazy, children }: MenuProps) {
   const [open, setOpen] = useState(false)
   const root = useRef<HTMLDivElement>(null)
   const opener = useRef<HTMLButtonElement>(null)
@@ -51,7 +61,7 @@ export function Menu({ label, button, className, children }: MenuProps) {
         className={className}
         aria-label={label}
         aria-expanded={open}
-        onClick={() => setOpen(!open)}
+        onClick={() => (isLazy && !open ? startTransition(() => setOpen(true)) : setOpen(!open))}
         onKeyDown={onKeyDown}
       >
         {button}

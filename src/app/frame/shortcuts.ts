@@ -1,7 +1,7 @@
 // Global keyboard shortcuts. Fields, buttons and lists keep their own keys. Letter shortcuts can be turned off.
 
 import { focusSearch } from '../events/focusSearch.ts'
-import { goToFirstDifference } from '../results/differences.ts'
+import { reportLoadError } from '../state/addressBar.ts'
 import { appState } from '../state/state.ts'
 import { redo, undo } from '../state/undo.ts'
 import { playOrPause } from '../state/view/playback.ts'
@@ -45,7 +45,8 @@ const letterShortcuts: { readonly [key: string]: KeyAction } = {
   d: panLater,
   l: toggleAxis,
   f: centerSelection,
-  x: goToFirstDifference,
+  x: () =>
+    import('../results/differences.ts').then(({ goToFirstDifference }) => goToFirstDifference(), reportLoadError),
   n: addFaultAtCursor,
 }
 

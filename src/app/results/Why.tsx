@@ -1,15 +1,19 @@
 import { formatCount } from '../../core/text/grammar.ts'
 import { letterOf } from '../../core/text/letter.ts'
 import './why.css'
-import { useDeferredValue, useState } from 'react'
+import { lazy, useDeferredValue, useState } from 'react'
 import { timeOfRow } from '../../core/trace/trace.ts'
 import { labOf } from '../../labs/lab.ts'
 import type { CauseLink, DecidingFactor } from '../../results/result.ts'
+import { Lazy } from '../controls/Lazy.tsx'
 import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useAppState } from '../state/state.ts'
 import { selectEvent, selectedEvent } from '../state/view/view.ts'
 import { formatExactInstant } from '../timeline/cursor/instantText.ts'
-import { FirstDifferenceNote } from './FirstDifference.tsx'
+
+const FirstDifferenceNote = lazy(() =>
+  import('./FirstDifference.tsx').then((module) => ({ default: module.FirstDifferenceNote })),
+)
 
 /** Without details, a longer chain shows its first causes and its origin. */
 const MAX_CAUSES = 4
@@ -61,7 +65,11 @@ export function Why() {
       <button type="button" className="link" aria-expanded={detailed} onClick={() => setDetailed(!detailed)}>
         {detailed ? 'Hide details' : `${hidden > 0 ? formatCount(hidden, 'more cause') : 'Details'} and source`}
       </button>
-      {isChosen && <FirstDifferenceNote run={run} place={place} />}
+      {isChosen && (
+        <Lazy>
+          <FirstDifferenceNote run={run} place={place} />
+        </Lazy>
+      )}
     </div>
   )
 }

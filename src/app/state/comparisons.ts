@@ -1,7 +1,6 @@
 // Compares the events of two variants on demand. Typical runs are compared at once. Long runs continue in slices, so
 // that the page stays responsive.
 
-import { create } from 'zustand'
 import { Comparison } from '../../results/firstDifference.ts'
 import type { Compared } from '../../results/result.ts'
 import { memoizePerRun } from './perRun.ts'
@@ -20,9 +19,6 @@ export class PairComparison extends Comparison {
     this.advance(EVENTS_PER_SLICE)
   }
 }
-
-/** Describes the first difference that the user went to, for screen readers. */
-export const useFoundDifference = create<string>()(() => '')
 
 const cacheOf = memoizePerRun(() => new Map<string, PairComparison>())
 

@@ -21,6 +21,9 @@ export const usePanels = create<OpenPanels>()(() => ({
   allSettings: false,
 }))
 
+/** Describes the first difference that the user went to, for screen readers. */
+export const useFoundDifference = create<string>()(() => '')
+
 export const openDialog = (dialog: OpenPanels['dialog']): void => usePanels.setState({ dialog })
 
 /** A dialog reports late that it has closed. Another one may be open by then. */

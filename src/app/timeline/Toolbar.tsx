@@ -1,16 +1,19 @@
+import { lazy } from 'react'
 import { type Tone, tones } from '../../core/lanes/lane.ts'
 import { formatPreciseDuration } from '../../core/text/duration.ts'
 import { panelsOf } from '../../labs/loadPage.ts'
 import { Icon, type IconName } from '../controls/Icon.tsx'
+import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
-import { useFoundDifference } from '../state/comparisons.ts'
+import { useFoundDifference } from '../state/panels.ts'
 import { type Run, useAppState } from '../state/state.ts'
 import { playOrPause } from '../state/view/playback.ts'
 import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
 import { formatClockInstant, isStepBased } from './cursor/instantText.ts'
 import { useCursor } from './cursor/useCursor.ts'
-import { ViewOptions } from './ViewOptions.tsx'
 import { zoomIn, zoomOut } from './zoom.ts'
+
+const ViewOptions = lazy(() => import('./ViewOptions.tsx').then((module) => ({ default: module.ViewOptions })))
 
 /** The row above the axis: playback, the legend, zoom and the View menu. */
 export function Toolbar({ run }: { readonly run: Run }) {
@@ -31,18 +34,21 @@ export function Toolbar({ run }: { readonly run: Run }) {
         <IconButton icon="zoomOut" label="Zoom out" shortcut="-" onClick={zoomOut} />
         <IconButton icon="zoomIn" label="Zoom in" shortcut="+" onClick={zoomIn} />
       </span>
-      <Menu
-        label="View"
-        className="bare"
-        button={
-          <>
-            View
-            <Icon name="down" />
-          </>
-        }
-      >
-        {(close) => <ViewOptions run={run} close={close} />}
-      </Menu>
+      <Lazy>
+        <Menu
+          isLazy
+          label="View"
+          className="bare"
+          button={
+            <>
+              View
+              <Icon name="down" />
+            </>
+          }
+        >
+          {(close) => <ViewOptions run={run} close={close} />}
+        </Menu>
+      </Lazy>
       <output className="unseen">{foundDifference}</output>
     </div>
   )

@@ -80,7 +80,7 @@ test('clicks on 2 closed bands compare these variants', () => {
   expect([2, 3]).toContain(selectedEvent(appState())?.variant)
 })
 
-test('a selected event becomes visible in any lane of a closed variant', () => {
+test('a selected event becomes visible in any lane of a closed variant', async () => {
   const rows = shown().answers[2].group.lanes.flatMap(({ tracks }) => tracks.flatMap(({ row }) => row[0] ?? []))
   for (const row of rows.filter((each) => each >= 0)) {
     act(() => selectEvent(2, row))
@@ -88,7 +88,7 @@ test('a selected event becomes visible in any lane of a closed variant', () => {
   }
   expect(appState().compared).toEqual([0, 1])
   fireEvent.click(screen.getByRole('button', { name: 'View' }))
-  fireEvent.click(screen.getByRole('button', { name: 'Hide the extra lanes' }))
+  fireEvent.click(await screen.findByRole('button', { name: 'Hide the extra lanes' }))
   expect(openVariants()).toEqual([0, 1])
 })
 
