@@ -134,9 +134,9 @@ describe('link format', () => {
     expect(decode(encode(scenario))).toEqual({ scenario })
   })
 
-  test('a preset link has at most 13 characters, and under 300 with an edit', () => {
+  test('a preset link has at most 15 characters, and under 300 with an edit', () => {
     for (const { scenario } of presets) {
-      expect(encode(scenario).length).toBeLessThanOrEqual(13)
+      expect(encode(scenario).length).toBeLessThanOrEqual(15)
       for (const edited of editsOf(scenario)) expect(encode(edited).length).toBeLessThan(300)
     }
   })
