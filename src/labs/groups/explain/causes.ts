@@ -1,13 +1,15 @@
 // The chain of causes of an event.
 
 import { FAULT } from '../../../core/trace/eventKinds.ts'
+import { INJECTED_FAULT } from '../../../core/trace/rules.ts'
 import { causeOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import type { CauseLink } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
-import { ASSIGNMENT_COMPLETE, PROCESSING } from '../trace/rules.ts'
+import { ALL_JOINED, ASSIGNMENT_COMPLETE, EAGER_REVOKE, PROCESSING, SESSION_TIMEOUT } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
-import { hasRule, waitBefore } from './rows.ts'
+import { timeoutBehind } from './membershipEnd.ts'
+import { hasKind, hasRule, waitBefore } from './rows.ts'
 import { eventText } from './sentences.ts'
 
 /** In endless rebalances, each one causes the next. A longer chain continues with its origin. */
@@ -24,7 +26,10 @@ function isProtocolStep(trace: Trace, row: number): boolean {
     case kind.RESPONSE:
       return ['NONE', 'MEMBER_ID_REQUIRED'].includes(wordAt(trace, row, 1))
     case kind.STATE:
-      return hasRule(trace, row, ASSIGNMENT_COMPLETE)
+      if (hasRule(trace, row, ALL_JOINED)) return !hasKind(trace, causeOf(trace, row), kind.REMOVED)
+      return hasRule(trace, row, ASSIGNMENT_COMPLETE) || hasRule(trace, row, INJECTED_FAULT)
+    case kind.REVOKED:
+      return hasRule(trace, row, EAGER_REVOKE)
     default:
       return false
   }
@@ -44,14 +49,24 @@ function eventLink(trace: Trace, row: number): CauseLink {
   }
 }
 
+/** The last row of a kind between the row `after` and an event, with the same subject, or -1. */
+function lastOwnRow(trace: Trace, event: number, what: number, after: number): number {
+  for (let row = event - 1; row > after; row--)
+    if (kindOf(trace, row) === what && subjectOf(trace, row) === subjectOf(trace, event)) return row
+  return -1
+}
+
 /** The start of the long batch that an event had to wait for, or -1. */
 function batchBefore(trace: Trace, event: number): number {
-  const cause = causeOf(trace, event)
   if (!hasRule(trace, event, PROCESSING)) return -1
-  for (let row = event - 1; row > cause; row--)
-    if (kindOf(trace, row) === kind.BATCH_DONE && subjectOf(trace, row) === subjectOf(trace, event))
-      return causeOf(trace, row)
-  return -1
+  const done = lastOwnRow(trace, event, kind.BATCH_DONE, causeOf(trace, event))
+  return done < 0 ? -1 : causeOf(trace, done)
+}
+
+/** For a session that expires after a new coordinator has restarted it, the consumer's latest fault. Otherwise -1. */
+function faultBeforeMove(trace: Trace, event: number): number {
+  if (!hasRule(trace, event, SESSION_TIMEOUT) || !hasKind(trace, causeOf(trace, event), kind.STATE)) return -1
+  return lastOwnRow(trace, event, FAULT, 0)
 }
 
 /** The event itself, then its causes back to a fault or the start of the run, newest first. */
@@ -61,6 +76,8 @@ export function causes(trace: Trace, event: number): readonly CauseLink[] {
     row = causeOf(trace, row)
     if (!isProtocolStep(trace, row)) chain[Math.min(chain.length, MAX_LINKS - 1)] = row
   }
-  const batches = chain.map((row) => batchBefore(trace, row)).filter((row) => row >= 0)
-  return [...new Set([...chain, ...batches])].sort((a, b) => b - a).map((row) => eventLink(trace, row))
+  const earlier = chain
+    .flatMap((row) => [batchBefore(trace, row), timeoutBehind(trace, row), faultBeforeMove(trace, row)])
+    .filter((row) => row >= 0)
+  return [...new Set([...chain, ...earlier])].sort((a, b) => b - a).map((row) => eventLink(trace, row))
 }

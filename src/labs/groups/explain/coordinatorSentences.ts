@@ -2,11 +2,11 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
-import { fieldOf, type Trace } from '../../../core/trace/trace.ts'
+import { causeOf, fieldOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
-import { type EventDescriber, type EventText, hasRule, nameAt, subjectDoes } from './rows.ts'
+import { type EventDescriber, type EventText, hasKind, hasRule, nameAt, subjectDoes } from './rows.ts'
 
 const session: EventDescriber = (trace, row) => {
   const timer = `session timer of ${nameAt(trace, row)}`
@@ -33,6 +33,8 @@ const removed: EventDescriber = (trace, row) => {
 }
 
 function describeJoinEnd(trace: Trace, row: number): string {
+  const cause = causeOf(trace, row)
+  if (hasKind(trace, cause, kind.REMOVED)) return 'The rebalance no longer waits for the removed member.'
   if (hasRule(trace, row, rule.INITIAL_DELAY)) return 'The initial rebalance delay ends.'
   return hasRule(trace, row, rule.REBALANCE_TIMEOUT) ? 'The rebalance timeout expires.' : 'All members have joined.'
 }

@@ -13,17 +13,23 @@ import { keyInForce } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { SESSION_TIMEOUT } from '../trace/rules.ts'
+import { timeoutBehind } from './membershipEnd.ts'
 import { hasKind, hasRule } from './rows.ts'
 import { sentence } from './sentences.ts'
 
-/** For an event that ends a time without a reader, the result is what decided the longest part of that time. */
+/**
+ * For an event that ends a time without a reader, the result is what decided the longest part of that time. For the
+ * errors of a former member, it is the timeout that ended the membership.
+ */
 export function decided(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor {
   const world = groupWorldOf(scenario, variant)
   const gap = analyzeRun(trace, world).gaps.find(({ endRow }) => endRow === row)
-  const deciding = gap ? decidingRowOf(trace, gap) : row
+  const timeout = timeoutBehind(trace, row)
+  const own = timeout < 0 ? row : timeout
+  const deciding = gap ? decidingRowOf(trace, gap) : own
   const general = ruleOf(trace, deciding)
   const rule = general.setting ? { ...general, setting: keyInForce(general.setting, world) } : general
-  const says = deciding === row ? noteOn(trace, row, world) : ['The longest wait ends here: ', linkTo(trace, deciding)]
+  const says = deciding === row ? noteOn(trace, row, world) : ['The deciding event: ', linkTo(trace, deciding)]
   const factor = withSetting({ owner: rule.owner, rule, ...(says && { says }) }, (key) =>
     settingValue(scenario, variant, key),
   )

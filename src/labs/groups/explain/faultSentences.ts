@@ -13,7 +13,7 @@ export const describeFault: EventDescriber = (trace, row) => {
   const lasting = Number.isFinite(length) ? ` for ${formatDuration(length)}` : ''
   const texts: Record<GroupFaultKind, EventText> = {
     crash: [`${name} crashes.`, 'It does not commit or leave the group.'],
-    close: [`${name} is told to shut down.`],
+    close: [`${name} starts a clean shutdown.`],
     start: [`${name} starts.`],
     pause: [`${name} pauses${lasting}.`, 'Its heartbeats stop too.'],
     'slow batch': [`The next batch of ${name} will ${lasting ? `take ${formatDuration(length)}` : 'never finish'}.`],

@@ -1,0 +1,123 @@
+import { describe, expect, test } from 'vitest'
+import { toPlainText } from '../../../src/core/text/richText.ts'
+import { FAULT, RUN } from '../../../src/core/trace/eventKinds.ts'
+import { kindOf, type Trace, timeOfRow } from '../../../src/core/trace/trace.ts'
+import type { Value } from '../../../src/kafka/settings/types.ts'
+import { eventDetails } from '../../../src/labs/groups/explain/details.ts'
+import { events } from '../../../src/labs/groups/explain/events.ts'
+import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
+import type { GroupFaultKind } from '../../../src/labs/groups/scenario/world.ts'
+import { notableRows } from '../../../src/results/notableEvents.ts'
+import type { Fault } from '../../../src/scenario/faults.ts'
+import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { traceOf } from '../../support/run.ts'
+
+type Settings = { readonly [key: string]: Value }
+
+const consumerProtocol = { 'group.protocol': 'consumer' }
+const shortPolls = { 'max.poll.interval.ms': 20_000 }
+
+/** A fault of consumer 2 from 10 s to 100 s. */
+const fault = (kind: GroupFaultKind): Fault => ({ kind, node: 1, at: 10_000, until: 100_000, on: true })
+const newConsumer: Fault = { kind: 'start', node: 2, at: 20_000, on: true }
+const rowsOf = (trace: Trace): number[] => [...Array(trace.rows).keys()]
+
+function explain(kafka: string, group: Settings, ...faults: Fault[]) {
+  const world = worldWithGroup(3, { partitions: 6, recordEvery: 1000 }, faults)
+  const variants = [{ name: kafka, kafka, config: { group } }]
+  const scenario: Scenario = { v: 1, lab: 'groups', title: '', seed: 1, until: 120_000, world, variants }
+  const trace = traceOf(scenario)
+  function find(text: string): number {
+    const row = rowsOf(trace).findIndex((n) => timeOfRow(trace, n) > 0 && events.sentence(trace, n).includes(text))
+    expect(row, text).toBeGreaterThan(0)
+    return row
+  }
+  return {
+    scenario,
+    trace,
+    find,
+    decided: (text: string) => events.decided(trace, find(text), scenario, 0),
+    causes: (text: string) => events.causes(trace, find(text), scenario, 0).map(({ says }) => toPlainText(says)),
+    timers: (at: number) => eventDetails.timers(trace, at, scenario, 0),
+  }
+}
+
+test.each<[string, Settings]>([
+  ['0.9', {}],
+  ['2.3', { ...shortPolls, 'group.instance.id': 'per-consumer' }],
+  ['3.9', { 'partition.assignment.strategy': 'CooperativeStickyAssignor', 'enable.auto.commit': false }],
+  ['4.4', { ...shortPolls, ...consumerProtocol }],
+])('every event of Kafka %s has a sentence and an origin', (kafka, settings) => {
+  for (const kind of ['crash', 'close', 'pause', 'slow batch', 'cut link', 'slow link', 'move coordinator'] as const) {
+    const { trace, scenario } = explain(kafka, settings, fault(kind), newConsumer)
+    for (const sentence of new Set(rowsOf(trace).map((row) => events.sentence(trace, row)))) {
+      expect(sentence).toMatch(/^(?!.*(undefined|NaN|Infinity|\bever))[A-Z].*\.$/)
+    }
+    for (const row of notableRows(trace)) {
+      const chain = events.causes(trace, row, scenario, 0).map((link) => kindOf(trace, link.row))
+      expect(chain.includes(FAULT) || chain.includes(RUN), events.sentence(trace, row)).toBe(true)
+    }
+  }
+})
+
+test.each<[string, GroupFaultKind, string, string, Settings]>([
+  ['2.8', 'crash', 'removes consumer 2', 'session.timeout.ms=10000', {}],
+  ['4.4', 'crash', 'removes consumer 2', 'group.consumer.session.timeout.ms=45000', consumerProtocol],
+  ['3.9', 'crash', 'learns that the group is rebalancing', 'heartbeat.interval.ms=3000', {}],
+  ['0.9', 'slow batch', 'removes consumer 2', 'session.timeout.ms=30000', {}],
+  ['3.9', 'slow batch', 'consumer poll timeout has expired', 'max.poll.interval.ms=20000', shortPolls],
+  ['3.9', 'slow batch', 'leaves the group', 'max.poll.interval.ms=20000', shortPolls],
+  ['3.9', 'slow batch', 'CommitFailedException', 'max.poll.interval.ms=20000', shortPolls],
+  ['3.9', 'pause', 'CommitFailedException', 'session.timeout.ms=45000', {}],
+  ['4.4', 'slow batch', 'reads partitions', 'max.poll.interval.ms=20000', { ...shortPolls, ...consumerProtocol }],
+])('in Kafka %s after a %s, "%s" is decided by %s', (kafka, kind, text, expected, settings) => {
+  const { setting } = explain(kafka, settings, fault(kind)).decided(text)
+  expect(`${setting?.key}=${setting?.value}`).toBe(expected)
+})
+
+describe('the chain of causes', () => {
+  test('leads from a new owner to the crash, without the steps that every rebalance has', () => {
+    expect(explain('3.9', {}, fault('crash')).causes('is assigned')).toEqual([
+      expect.stringContaining('is assigned partitions'),
+      expect.stringContaining('learns that the group is rebalancing'),
+      'A rebalance starts.',
+      'The coordinator removes consumer 2 after 45 s without a heartbeat.',
+      'Fault: consumer 2 crashes.',
+    ])
+  })
+
+  test('includes the batch that a rebalance waits for', () => {
+    expect(explain('3.9', {}, fault('slow batch'), newConsumer).causes('All members have joined')).toContain(
+      'Consumer 2 starts a batch of 3 records that takes 90 s.',
+    )
+  })
+
+  test('includes a crash from before the coordinator moved', () => {
+    const move = { ...fault('move coordinator'), at: 20_000, until: 25_000 }
+    const { causes } = explain('3.9', {}, fault('crash'), move)
+    expect(causes('removes consumer 2').at(-1)).toBe('Fault: consumer 2 crashes.')
+  })
+
+  test('of a failed commit includes the removal during a pause', () => {
+    expect(explain('3.9', {}, fault('pause')).causes('CommitFailedException').join()).toContain('removes consumer 2')
+  })
+})
+
+describe('the timers', () => {
+  test('the session of a crashed consumer expires at its removal', () => {
+    const { trace, find, timers } = explain('3.9', { 'auto.commit.interval.ms': 100 }, fault('crash'))
+    const deadline = timeOfRow(trace, find('removes consumer 2'))
+    expect(timers(deadline - 1)[0]).toMatchObject({ name: 'consumer 2: session.timeout.ms', deadline })
+    expect(timers(deadline).filter(({ name }) => name.startsWith('consumer 2'))).toEqual([])
+  })
+
+  test('a member that waits for a rebalance has no session timer', () => {
+    const { timers } = explain('3.9', {}, fault('slow batch'), newConsumer)
+    expect(timers(50_000).map(({ name }) => name)).toEqual([
+      'consumer 2: session.timeout.ms',
+      'consumer 2: max.poll.interval.ms',
+      'coordinator: rebalance timeout',
+    ])
+    expect(timers(110_000)).toHaveLength(3)
+  })
+})
