@@ -21,7 +21,7 @@ import type {
   ShortResult,
   VariantResult,
 } from '../results/result.ts'
-import type { Fault, FaultField, FaultKind, LosableMessage } from '../scenario/faults.ts'
+import type { Fault, FaultField, FaultKind, FaultWording, LosableMessage } from '../scenario/faults.ts'
 import type { Reader } from '../scenario/parse/reader.ts'
 import type { Preset } from '../scenario/preset.ts'
 import type { Node, Scenario, SwitchName, Variant, Workload } from '../scenario/scenario.ts'
@@ -60,7 +60,7 @@ export type LabForm = {
   readonly notOffered: readonly { readonly label: string; readonly reason: string }[]
   /**
    * The settings that affect its runs, in form order. `mainSettings` are those that its scenarios focus on (default:
-   * all).
+   * those that are not rare).
    */
   readonly settings: readonly string[]
   readonly mainSettings?: readonly string[]
@@ -134,6 +134,8 @@ export type LabFaults = {
   readonly usual: FaultKind
   /** False if a kind is valid but has no effect in this lab. Defaults to true. */
   offered?(kind: FaultKind): boolean
+  /** The kinds that do not read as something that a host does from one time to another. */
+  readonly wording?: { readonly [kind in FaultKind]?: FaultWording }
   /** The lab's term for a host. */
   readonly host: 'broker' | 'node' | 'consumer'
   /** The details of a fault, such as `to broker` or `by ARP`. Empty if there are none. */
