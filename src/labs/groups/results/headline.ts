@@ -4,7 +4,7 @@ import { formatCount } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { formatNumber } from '../../../core/text/number.ts'
 import { fieldOf } from '../../../core/trace/trace.ts'
-import { subjectAt } from '../../../results/names.ts'
+import { nameAt } from '../explain/rows.ts'
 import type { Headline, ResultTone } from '../../../results/result.ts'
 import type { LabResults } from '../../lab.ts'
 import {
@@ -64,7 +64,7 @@ function statement(measure: Measure, run: VariantRun, other: VariantRun, tone: R
       return ['The group rebalances ', amount]
     case 'removals': {
       const names = new Set(
-        [run, other].flatMap(({ trace, timeouts }) => timeouts.map((row) => subjectAt(trace, row).name)),
+        [run, other].flatMap(({ trace, timeouts }) => timeouts.map((row) => nameAt(trace, row))),
       )
       return [`${names.size === 1 ? [...names][0] : 'A consumer'} is removed `, amount]
     }

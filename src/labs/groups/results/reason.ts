@@ -6,7 +6,7 @@ import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import { FAULT, HEALED } from '../../../core/trace/eventKinds.ts'
 import { LATENCY } from '../../../core/trace/rules.ts'
 import { causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { subjectAt, wordAt } from '../../../results/names.ts'
+import { wordAt } from '../../../results/names.ts'
 import { settingValue } from '../../../results/settingValue.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
 import { POLL_TIMEOUT, STATE } from '../trace/events.ts'
@@ -14,7 +14,8 @@ import * as rule from '../trace/rules.ts'
 import { decidingRowOf } from './decidingEvent.ts'
 import { formatTime, type Measure } from './measures.ts'
 import type { Gap } from './metrics.ts'
-import { hasRule, type VariantRun } from './variantRun.ts'
+import { hasRule, nameAt } from '../explain/rows.ts'
+import type { VariantRun } from './variantRun.ts'
 
 export type Reason = {
   /** Absent if the reason is that something does not happen. */
@@ -55,7 +56,7 @@ const faultEnds: { readonly [kind: string]: string | undefined } = {
 /** Describes the wait that ends at `row`. */
 function waitReason(run: VariantRun, row: number): Reason {
   const { trace } = run
-  const who = subjectAt(trace, row).name
+  const who = nameAt(trace, row)
   const { setting } = ruleOf(trace, row)
   const reason = (says: string, settings = setting ? [setting] : []): Reason => ({
     row,
@@ -104,7 +105,7 @@ function stopReason(run: VariantRun): Reason {
   if (!hasRule(run.trace, row, rule.PROCESSING)) return reason
   return {
     row: causeOf(run.trace, run.longestStop.startRow),
-    says: `Consumers revoke all partitions and wait for ${subjectAt(run.trace, row).name} to finish its batch`,
+    says: `Consumers revoke all partitions and wait for ${nameAt(run.trace, row)} to finish its batch`,
   }
 }
 

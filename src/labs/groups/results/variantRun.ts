@@ -1,11 +1,11 @@
 // A variant's trace together with its input and its measurements.
 
-import { rules } from '../../../core/trace/rules.ts'
-import { causeOf, kindOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
+import { hasKind, hasRule } from '../explain/rows.ts'
+import { causeOf, type Trace } from '../../../core/trace/trace.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import type { GroupWorld } from '../scenario/world.ts'
-import { POLL_TIMEOUT } from '../trace/events.ts'
+import { POLL_TIMEOUT, REVOKED } from '../trace/events.ts'
 import { EAGER_REVOKE, LEFT_GROUP, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../trace/rules.ts'
 import { analyzeRun } from './analysis.ts'
 import type { Gap, GroupMetrics } from './metrics.ts'
@@ -25,7 +25,7 @@ export function variantRun(trace: Trace, scenario: Scenario, variant: number): V
   const world = groupWorldOf(scenario, variant)
   const metrics = analyzeRun(trace, world)
   const [longestStop] = metrics.gaps
-    .filter(({ startRow }) => hasRule(trace, causeOf(trace, startRow), EAGER_REVOKE))
+    .filter(({ startRow }) => isEagerRevocation(trace, causeOf(trace, startRow)))
     .sort((a, b) => b.to - b.from - (a.to - a.from))
   return {
     ...metrics,
@@ -45,8 +45,7 @@ function timeoutOf(trace: Trace, removal: number): number | undefined {
   if (hasRule(trace, removal, SESSION_TIMEOUT) || hasRule(trace, removal, REBALANCE_TIMEOUT)) return removal
   if (!hasRule(trace, removal, LEFT_GROUP)) return undefined
   const causeOfRequest = causeOf(trace, causeOf(trace, removal))
-  return kindOf(trace, causeOfRequest) === POLL_TIMEOUT ? causeOfRequest : undefined
+  return hasKind(trace, causeOfRequest, POLL_TIMEOUT) ? causeOfRequest : undefined
 }
 
-export const hasRule = (trace: Trace, row: number, rule: number): boolean =>
-  row >= 0 && ruleOf(trace, row) === rules[rule]
+const isEagerRevocation = (trace: Trace, row: number): boolean => hasKind(trace, row, REVOKED) && hasRule(trace, row, EAGER_REVOKE)
