@@ -21,7 +21,7 @@ export const labs: readonly LabEntry[] = [
   { name: 'replication', folder: 'replication', title: 'Replication',
     presets: 'k1555-1 k1555-2 k1555-31 k1555-32 lag-one k1555-r2 acks3 min-isr min-only appended unclean kip101 prefer rejoin kip279 k7128 last-one elr crashes elr-max unclean2 zombie' },
   { name: 'groups', folder: 'groups', title: 'Consumer groups',
-    presets: 'slow-batch crash slow-member restart gc-pause kip62 heartbeat endless deploy duplicates' },
+    presets: 'slow-batch crash slow-member restart gc-pause kip62 heartbeat endless deploy reread' },
 ]
 
 /**

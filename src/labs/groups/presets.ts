@@ -19,9 +19,10 @@ const sessionTimeoutLogs = ['has failed, removing it from the group', 'on heartb
 const rebalanceLogs = ['Preparing to rebalance group', 'group is already rebalancing', 'REBALANCE_IN_PROGRESS']
 
 const consumerProtocol = { [keys.protocol]: 'consumer' }
-const commitSync = { [keys.autoCommit]: false }
+const shortSession = { [keys.sessionTimeout]: 10_000 }
+const commitSync = { [keys.autoCommit]: 'false' }
 /** A commit also restarts the session timer, so frequent commits would hide the effect of the heartbeat interval. */
-const rareCommits = { [keys.sessionTimeout]: 10_000, [keys.autoCommitInterval]: 60_000 }
+const rareCommits = { [keys.autoCommitInterval]: 60_000 }
 
 const groupPreset = (about: Omit<Parameters<typeof preset>[0], 'lab'>): Preset => preset({ ...about, lab: 'groups' })
 
@@ -50,7 +51,7 @@ export const groupPresets: readonly Preset[] = [
     problem: SLOW_PROCESSING,
     keywords: [...pollTimeoutLogs, 'kicked out of the group', 'KIP-62', 'KIP-848'],
     inputs: ['consumers', 'partitions', 'timePerRecord', keys.maxPollInterval, keys.sessionTimeout],
-    seed: 1,
+    seed: 5,
     until: 13_000,
     world: worldWithGroup(3, { partitions: 4 }, [fault('slow batch', 1, 6000, 5000)]),
     variants: [
@@ -77,9 +78,9 @@ export const groupPresets: readonly Preset[] = [
     next: 'Set session.timeout.ms=10000 in variant B. It then recovers as fast as A. In C, the broker setting group.consumer.session.timeout.ms decides instead.',
     problem: CONSUMER_FAILS,
     keywords: [...sessionTimeoutLogs, 'consumer lag', 'KIP-735', 'KIP-848'],
-    inputs: ['consumers', 'partitions', keys.sessionTimeout, keys.heartbeatInterval, keys.brokerSessionTimeout],
+    inputs: ['consumers', 'partitions', keys.sessionTimeout, keys.heartbeatInterval],
     compare: [0, 1],
-    seed: 1,
+    seed: 24,
     until: 75_000,
     world: worldWithGroup(3, { partitions: 6 }, [fault('crash', 1, 10_000)]),
     variants: [
@@ -137,13 +138,10 @@ export const groupPresets: readonly Preset[] = [
     problem: CONSUMER_FAILS,
     keywords: [...sessionTimeoutLogs, 'GC pause', 'KIP-735'],
     inputs: ['consumers', 'partitions', keys.sessionTimeout, keys.heartbeatInterval],
-    seed: 1,
+    seed: 2,
     until: 80_000,
     world: worldWithGroup(3, { partitions: 3 }, [fault('pause', 1, 10_000, 15_000), fault('pause', 1, 50_000, 15_000)]),
-    variants: [
-      variant('10 s session timeout', '4.4', { [keys.sessionTimeout]: 10_000 }),
-      variant('45 s session timeout', '4.4'),
-    ],
+    variants: [variant('10 s session timeout', '4.4', shortSession), variant('45 s session timeout', '4.4')],
   }),
   groupPreset({
     id: 'kip-62',
@@ -159,9 +157,9 @@ export const groupPresets: readonly Preset[] = [
       'KIP-62',
     ],
     inputs: ['consumers', 'partitions', 'timePerRecord', keys.sessionTimeout, keys.maxPollInterval],
-    seed: 1,
+    seed: 2,
     until: 65_000,
-    world: worldWithGroup(3, { partitions: 3 }, [fault('slow batch', 1, 10_000, 40_000)]),
+    world: worldWithGroup(3, { partitions: 6 }, [fault('slow batch', 1, 10_000, 40_000)]),
     variants: [variant('Kafka 0.9', '0.9', commitSync), variant('Kafka 0.10.1', '0.10.1', commitSync)],
   }),
   groupPreset({
@@ -177,8 +175,8 @@ export const groupPresets: readonly Preset[] = [
     until: 45_000,
     world: worldWithGroup(3, { partitions: 3 }, [fault('pause', 1, 20_000, 4000)]),
     variants: [
-      variant('heartbeats every 9 s', '4.4', { ...rareCommits, [keys.heartbeatInterval]: 9000 }),
-      variant('heartbeats every 3 s', '4.4', rareCommits),
+      variant('heartbeats every 9 s', '4.4', { ...shortSession, [keys.heartbeatInterval]: 9000, ...rareCommits }),
+      variant('heartbeats every 3 s', '4.4', { ...shortSession, ...rareCommits }),
     ],
   }),
   // The consumers are fast enough for the topic. They start late, so a backlog fills their batches.
@@ -193,10 +191,10 @@ export const groupPresets: readonly Preset[] = [
     inputs: ['consumers', 'recordEvery', 'timePerRecord', keys.maxPollRecords, keys.maxPollInterval],
     compare: [0, 1],
     seed: 1,
-    until: 3_000_000,
-    world: worldWithGroup(2, { partitions: 2, recordEvery: 1000, timePerRecord: 700 }, [
-      fault('start', 0, 500_000),
-      fault('start', 1, 500_000),
+    until: 1_800_000,
+    world: worldWithGroup(2, { partitions: 2, recordEvery: 800, timePerRecord: 700 }, [
+      fault('start', 0, 400_000),
+      fault('start', 1, 400_000),
     ]),
     variants: [
       variant('max.poll.records=500', '4.4', commitSync),
@@ -227,7 +225,7 @@ export const groupPresets: readonly Preset[] = [
   }),
   groupPreset({
     id: 'processed-twice',
-    link: 'duplicates',
+    link: 'reread',
     title: 'Records are processed twice after a crash',
     question: 'The next owner of a partition starts at the last committed offset. How many records does it repeat?',
     next: 'Change the fault so that the consumer closes. It commits before it leaves, and no record is processed twice.',
@@ -235,7 +233,7 @@ export const groupPresets: readonly Preset[] = [
     keywords: ['duplicates', 'duplicate messages', 'at least once', 'enable.auto.commit', 'commitSync'],
     inputs: ['partitions', 'recordEvery', 'timePerRecord', keys.autoCommitInterval],
     compare: [0, 2],
-    seed: 1,
+    seed: 2,
     until: 75_000,
     world: worldWithGroup(2, { partitions: 4, recordEvery: 40, timePerRecord: 10 }, [fault('crash', 1, 12_500)]),
     variants: [

@@ -3,10 +3,11 @@
 import { formatCount } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { formatNumber } from '../../../core/text/number.ts'
-import { fieldOf } from '../../../core/trace/trace.ts'
-import { nameAt } from '../explain/rows.ts'
+import { fieldOf, timeOfRow } from '../../../core/trace/trace.ts'
 import type { Headline, ResultTone } from '../../../results/result.ts'
 import type { LabResults } from '../../lab.ts'
+import { hasRule, nameAt } from '../explain/rows.ts'
+import { BATCH_SIZE } from '../trace/rules.ts'
 import {
   amountOf,
   formatAmount,
@@ -15,6 +16,7 @@ import {
   isOpen,
   type Measure,
   mainMeasure,
+  nobodyReads,
   toneOf,
 } from './measures.ts'
 import { describeReasons, reasonOf } from './reason.ts'
@@ -49,7 +51,7 @@ export const headline: LabResults['headline'] = (scenario, traces, first, second
   if (shortAmount(measure, a) === shortAmount(measure, b))
     return { sentence: first.index === second.index ? start : [...start, ' in both variants'], reason }
   const ofB = { text: shortAmount(measure, b), tone: toneOf(measure, b, all) }
-  return { sentence: [...start, ` with ${a.name}, `, ofB, ` with ${b.name}`], reason }
+  return { sentence: [...start, ` ${withVariant(a.name)}, `, ofB, ` ${withVariant(b.name)}`], reason }
 }
 
 /** States the result of `run`, with a subject that is also true of `other`. */
@@ -57,15 +59,13 @@ function statement(measure: Measure, run: VariantRun, other: VariantRun, tone: R
   const amount = { text: shortAmount(measure, run), tone }
   switch (measure) {
     case 'unread':
-      return [`Nobody reads ${unreadPartitions(run, other)} for `, amount]
+      return [nobodyReads(run, other), amount]
     case 'stopped':
       return ['Other consumers stop for ', amount]
     case 'rebalances':
       return ['The group rebalances ', amount]
     case 'removals': {
-      const names = new Set(
-        [run, other].flatMap(({ trace, timeouts }) => timeouts.map((row) => nameAt(trace, row))),
-      )
+      const names = new Set([run, other].flatMap(({ trace, timeouts }) => timeouts.map((row) => nameAt(trace, row))))
       return [`${names.size === 1 ? [...names][0] : 'A consumer'} is removed `, amount]
     }
     case 'duplicates':
@@ -78,22 +78,33 @@ function statement(measure: Measure, run: VariantRun, other: VariantRun, tone: R
 
 function shortAmount(measure: Measure, run: VariantRun): string {
   const amount = amountOf(measure, run)
+  if (measure === 'rebalances' && keepsRebalancing(run)) return 'again and again'
   if (measure === 'duplicates') return amount === 0 ? 'none' : formatNumber(amount)
   return measure === 'unread' || (measure === 'stopped' && amount > 0)
     ? formatAmount(measure, run)
     : formatTimes(amount)
 }
 
-function unreadPartitions(...runs: readonly VariantRun[]): string {
-  const counts = runs.flatMap(({ longestGap }) => longestGap?.partitions.length ?? [])
-  return `${new Set(counts).size > 1 ? 'up to ' : ''}${formatCount(Math.max(...counts), 'partition')}`
+/** Timeouts have removed consumers repeatedly, and ordinary batches are still too long when the run ends. */
+function keepsRebalancing({ trace, world, timeouts, longBatches }: VariantRun): boolean {
+  const last = longBatches.at(-1)
+  if (last === undefined || timeouts.length <= world.consumers.length) return false
+  return hasRule(trace, last, BATCH_SIZE) && timeOfRow(trace, last) + fieldOf(trace, last, 1) >= trace.until
+}
+
+/** `with Kafka 3.0`, `with a 10 s session timeout`, `with the consumer protocol`. */
+function withVariant(name: string): string {
+  if (name === 'consumer protocol') return `with the ${name}`
+  if (!/^\d.* (timeout|delay)$/.test(name)) return `with ${name}`
+  return `with ${/^(8|1[18]\b)/.test(name) ? 'an' : 'a'} ${name}`
 }
 
 function sharedUnread(least: VariantRun, most: VariantRun): Sentence {
   if (!most.longestGap) return [{ text: 'No partition', tone: 'good' }, ' waits for a consumer']
-  const [from, to] = [least, most].map((run) => formatAmount('unread', run))
-  const text = from === to || isOpen('unread', least) ? from : `${from} to ${to}`
-  return [`Nobody reads ${unreadPartitions(least, most)} for `, { text, tone: 'bad' }, consequence([least, most])]
+  const text = formatAmount('unread', isOpen('unread', least) ? least : most)
+  const start = nobodyReads(least, most)
+  const bound = text === formatAmount('unread', least) || start.endsWith('up to ') ? '' : 'up to '
+  return [start + bound, { text, tone: 'bad' }, consequence([least, most])]
 }
 
 /** What else is true of all runs, as the end of a sentence. */
@@ -102,6 +113,8 @@ function consequence(runs: readonly VariantRun[]): string {
   const counts = [...new Set(runs.map(({ processedTwice }) => processedTwice))]
   if (!counts.includes(0))
     return `, and ${counts.length > 1 ? 'up to ' : ''}${formatCount(Math.max(...counts), 'record is', 'records are')} processed twice`
+  if (counts.length === 1 && runs.every((run) => run.removals.length > 0 && !isOpen('unread', run)))
+    return ', but no record is processed twice'
   return runs.every((run) => run.rebalances.length === 0 && !isOpen('unread', run))
     ? ', but the group does not rebalance'
     : ''

@@ -60,6 +60,29 @@ export function formatAmount(measure: Measure, run: VariantRun): string {
   return noun ? formatCount(amount, noun) : `${isOpen(measure, run) ? 'at least ' : ''}${formatTime(amount)}`
 }
 
+/**
+ * The partitions that stop together with those of the longest gap and stay unread for at least half as long. Their new
+ * owners can start at different times. `isExact` is false if that shows in the formatted time.
+ */
+function unreadPartitions({ gaps, longestGap }: VariantRun): { count: number; isExact: boolean } {
+  const together = gaps.filter(
+    ({ startRow, from, to }) => startRow === longestGap?.startRow && 2 * (to - from) >= longestGap.to - from,
+  )
+  return {
+    count: together.reduce((sum, { partitions }) => sum + partitions.length, 0),
+    isExact: new Set(together.map(({ from, to }) => formatTime(to - from))).size === 1,
+  }
+}
+
+/** The start of a sentence that is true of all `runs`, up to the unread time: `Nobody reads 2 partitions for `. */
+export function nobodyReads(...runs: readonly VariantRun[]): string {
+  const unread = runs.filter(({ longestGap }) => longestGap).map(unreadPartitions)
+  const isSame = unread.every(({ count }) => count === unread[0].count)
+  const isExact = unread.every((each) => each.isExact)
+  if (!isSame || (!isExact && runs.some((run) => isOpen('unread', run)))) return 'A partition is not read for '
+  return `Nobody reads ${formatCount(unread[0].count, 'partition')} for ${isExact ? '' : 'up to '}`
+}
+
 /** A result is good if it is 0, or at most half of the worst one. */
 export const toneOf = (measure: Measure, run: VariantRun, all: readonly VariantRun[]): ResultTone =>
   !isOpen(measure, run) && all.some((other) => amountOf(measure, other) >= 2 * amountOf(measure, run)) ? 'good' : 'bad'

@@ -22,7 +22,7 @@ const backgrounds: { readonly [id: string]: RichTextParts | undefined } = {
   'slow-member': [
     'A classic rebalance waits until every member calls poll(), for up to ',
     code(keys.maxPollInterval),
-    '. Eager consumers revoke all their partitions before this wait. Cooperative consumers keep reading during it (KIP-429). In the consumer protocol, a partition that moves waits only for its old and new owner (KIP-848).',
+    '. Eager consumers revoke all their partitions before this wait. Cooperative consumers keep reading during it (KIP-429). They cannot commit meanwhile, so a partition that moves repeats those records unless onPartitionsRevoked commits. In the consumer protocol, a partition that moves waits only for its old and new owner (KIP-848).',
   ],
   'consumer-rolling-restart': [
     'A dynamic member causes a rebalance when it closes and another when it returns. A member with a ',

@@ -1,5 +1,6 @@
 // Why a run has its figure: one sentence, the event that shows it, and the setting that decides.
 
+import { formatDuration } from '../../../core/text/duration.ts'
 import { capitalize, formatCount } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
@@ -8,13 +9,13 @@ import { LATENCY } from '../../../core/trace/rules.ts'
 import { causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import { settingValue } from '../../../results/settingValue.ts'
+import { hasRule, nameAt } from '../explain/rows.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
 import { POLL_TIMEOUT, STATE } from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { decidingRowOf } from './decidingEvent.ts'
 import { formatTime, type Measure } from './measures.ts'
 import type { Gap } from './metrics.ts'
-import { hasRule, nameAt } from '../explain/rows.ts'
 import type { VariantRun } from './variantRun.ts'
 
 export type Reason = {
@@ -44,7 +45,9 @@ export function reasonOf(measure: Measure, run: VariantRun, other = run): Reason
 
 function gapReason(run: VariantRun, gap: Gap): Reason {
   const row = decidingRowOf(run.trace, gap)
-  return gap.endRow < 0 ? { row, says: 'The run ends before a consumer reads these partitions' } : waitReason(run, row)
+  return gap.endRow < 0
+    ? { row, says: 'The run ends before a consumer reads the partitions again' }
+    : waitReason(run, row)
 }
 
 const faultEnds: { readonly [kind: string]: string | undefined } = {
@@ -65,12 +68,16 @@ function waitReason(run: VariantRun, row: number): Reason {
   })
   const is = (number: number): boolean => hasRule(trace, row, number)
   const batch = describeBatchAt(run, row)
+  const isStatic = run.world.consumers.some(({ instance }) => instance !== undefined)
   if (kindOf(trace, row) === POLL_TIMEOUT)
-    return reason(`${who} ${batch ?? 'does not poll in time'} and leaves the group`, pollKeys)
+    return reason(
+      `${who} ${batch ?? 'does not poll in time'} and ${isStatic ? 'stops its heartbeats' : 'leaves the group'}`,
+      pollKeys,
+    )
   if (is(rule.SESSION_TIMEOUT))
     return batch && !run.world.behavior.heartbeatThread
       ? reason(`${who} sends no heartbeats during a batch`)
-      : reason(`The session of ${who} times out`, sessionKeys)
+      : reason(`${who} is removed for missing heartbeats`, sessionKeys)
   if (is(rule.REBALANCE_TIMEOUT)) return reason('A member does not respond to a rebalance in time')
   if (is(rule.PROCESSING) || is(rule.BATCH_SIZE)) return reason(`${who} ${batch ?? 'has to finish its batch first'}`)
   if (is(rule.HEARTBEAT_INTERVAL)) return reason('Consumers learn of a rebalance only with their next heartbeat')
@@ -94,7 +101,7 @@ function describeBatchAt({ trace, longBatches }: VariantRun, row: number): strin
   if (batch === undefined) return undefined
   const takes = fieldOf(trace, batch, 1)
   if (timeOfRow(trace, batch) + takes < timeOfRow(trace, row)) return undefined
-  return Number.isFinite(takes) ? `needs ${formatTime(takes)} for one batch` : 'never finishes its batch'
+  return Number.isFinite(takes) ? `needs ${formatDuration(takes)} for one batch` : 'never finishes its batch'
 }
 
 function stopReason(run: VariantRun): Reason {
@@ -137,15 +144,18 @@ function membershipReason({ trace, rebalances, removals }: VariantRun): Reason {
     const [row] = rowsWithRule(trace, rule.STATIC_RETURN)
     return row === undefined
       ? { says: 'The members of the group do not change' }
-      : { row, says: 'Static members keep their partitions if they return in time', settings: [keys.sessionTimeout] }
+      : { row, says: 'The partitions of a static member wait for its return', settings: [keys.sessionTimeout] }
   }
-  if (removals.length > 0) return { row: rebalances[0], says: 'The group rebalances when a consumer leaves or joins' }
+  if (removals.length > 0) return { row: rebalances[0], says: 'Leaving and joining each start a rebalance' }
   const [delayed] = rowsWithRule(trace, rule.INITIAL_DELAY).filter(
     (row) => kindOf(trace, row) === STATE && wordAt(trace, row, 0) === 'CompletingRebalance',
   )
   if (delayed === undefined) return { row: rebalances[0], says: 'The group rebalances when a consumer joins' }
+  if (rebalances.length > 1)
+    return { row: rebalances[1], says: 'Late consumers start new rebalances', settings: [keys.initialRebalanceDelay] }
+  const wait = formatTime(timeOfRow(trace, delayed) - timeOfRow(trace, rebalances[0]))
   const members = formatCount(fieldOf(trace, delayed, 2), 'consumer')
-  return { row: delayed, says: `The first rebalance includes ${members}`, settings: [keys.initialRebalanceDelay] }
+  return { row: delayed, says: `Nobody reads for ${wait} while the group waits for ${members}` }
 }
 
 function rowsWithRule(trace: Trace, number: number): readonly number[] {

@@ -1,5 +1,6 @@
 // The result of each variant, in a few words and in full, and the difference between two variants.
 
+import { formatDuration } from '../../../core/text/duration.ts'
 import { capitalize, formatCount } from '../../../core/text/grammar.ts'
 import { linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
 import { formatDurationRange } from '../../../results/headlineFormat.ts'
@@ -16,6 +17,7 @@ import {
   isOpen,
   type Measure,
   mainMeasure,
+  nobodyReads,
   toneOf,
 } from './measures.ts'
 import { describeReasons } from './reason.ts'
@@ -70,10 +72,10 @@ export function fullResult(run: VariantRun): VariantResult {
   const limit = trace.ended === 'until' ? [] : [`The run reaches its event limit at ${formatTime(trace.until)}. `]
   const unread = gap
     ? [
-        `Nobody reads ${formatCount(gap.partitions.length, 'partition')} for `,
+        nobodyReads(run),
         linkedNumber(formatAmount('unread', run), row),
         ', starting at ',
-        linkedNumber(formatTime(gap.from), gap.startRow),
+        linkedNumber(formatDuration(gap.from), gap.startRow),
         '. ',
         ...describeReasons('unread', run),
       ]
@@ -95,11 +97,11 @@ function describeEffects(run: VariantRun): RichTextParts {
   const stops =
     run.stoodStill > 0
       ? [
-          'A consumer waits for rebalances for ',
+          'That stops a consumer for ',
           linkedNumber(formatAmount('stopped', run), longestStop?.startRow ?? -1),
           ' in total. ',
         ]
-      : ['No consumer has to stop for that. ']
+      : ['That stops no other consumer. ']
   return [
     ...times('A timeout removes a consumer ', timeouts),
     ...(rebalances.length > 0

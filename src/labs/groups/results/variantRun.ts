@@ -1,8 +1,8 @@
 // A variant's trace together with its input and its measurements.
 
-import { hasKind, hasRule } from '../explain/rows.ts'
 import { causeOf, type Trace } from '../../../core/trace/trace.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
+import { hasKind, hasRule } from '../explain/rows.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import { POLL_TIMEOUT, REVOKED } from '../trace/events.ts'
@@ -48,4 +48,5 @@ function timeoutOf(trace: Trace, removal: number): number | undefined {
   return hasKind(trace, causeOfRequest, POLL_TIMEOUT) ? causeOfRequest : undefined
 }
 
-const isEagerRevocation = (trace: Trace, row: number): boolean => hasKind(trace, row, REVOKED) && hasRule(trace, row, EAGER_REVOKE)
+const isEagerRevocation = (trace: Trace, row: number): boolean =>
+  hasKind(trace, row, REVOKED) && hasRule(trace, row, EAGER_REVOKE)

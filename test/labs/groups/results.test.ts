@@ -1,0 +1,97 @@
+// Checks the point of each preset, its suggestion of what to try, and that headlines stay true after edits.
+
+import { expect, test } from 'vitest'
+import { toPlainText } from '../../../src/core/text/richText.ts'
+import type { Value } from '../../../src/kafka/settings/types.ts'
+import { groupPresets } from '../../../src/labs/groups/presets.ts'
+import { resultDetails } from '../../../src/labs/groups/results/details.ts'
+import { results } from '../../../src/labs/groups/results/results.ts'
+import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
+import { chooseCompared, headlineOf, headlineText } from '../../../src/results/answer.ts'
+import { sentenceOf } from '../../../src/results/names.ts'
+import * as edit from '../../../src/scenario/edit/edit.ts'
+import { renameOutdatedVariants } from '../../../src/scenario/edit/variantNames.ts'
+import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { presetScenario, run, tracesOf } from '../../support/run.ts'
+
+type Edit = (scenario: Scenario) => Scenario
+
+/** Changes a setting in one variant, or else in all. */
+const set =
+  (key: string, value: Value, only?: number): Edit =>
+  (scenario) =>
+    scenario.variants.reduce((edited, _, variant) => edit.setSetting(edited, only ?? variant, key, value), scenario)
+const changeFault =
+  (change: Parameters<typeof edit.updateFault>[2]): Edit =>
+  (scenario) =>
+    edit.updateFault(scenario, 0, change)
+
+/** The headline, its reason, the bands and the event that is selected first. */
+function firstScreen(scenario: Scenario, traces = tracesOf(scenario)): string {
+  const compared = chooseCompared(scenario, traces)
+  const headline = headlineOf(scenario, traces, compared)
+  const first = results.firstEvent(scenario, traces, compared)
+  const bands = results.shortResults(scenario, traces).map(({ figure, outcome }) => `${figure}, ${outcome}`)
+  return [
+    headlineText(headline),
+    toPlainText(headline.reason),
+    bands.join(' | '),
+    first && sentenceOf(traces[first.variant], first.row),
+  ].join('\n')
+}
+
+const points: { readonly [id: string]: RegExp } = {
+  'slow-batch': /^Nobody reads 2 partitions for 3\.\d s, and one batch is processed twice\n.*max.poll.interval.ms=3000/,
+  'consumer-crash':
+    /^Nobody reads 2 partitions for 1\d s with Kafka 2.8, 4\d s with Kafka 3.0\n.*=10000 in A.*=45000 in B/,
+  'slow-member':
+    /^Other consumers stop for 48 s with eager rebalancing, never with cooperative.*\n.*wait for consumer 2/,
+  'consumer-rolling-restart': /^The group rebalances 12 times with dynamic members, never with static members/,
+  'consumer-gc-pause': /^The group rebalances 4 times with a 10 s session timeout, never with a 45 s/,
+  'kip-62': /^Consumer 2 is removed once with Kafka 0.9, never with Kafka 0.10.1\n.*no heartbeats during a batch/,
+  'heartbeat-interval': /^Consumer 2 is removed once with heartbeats every 9 s, never.*\n.*heartbeat.interval.ms=9000/,
+  'endless-rebalances':
+    /^The group rebalances again and again with max.poll.records=500, once with max.poll.records=100/,
+  'consumer-deployment': /^The group rebalances 10 times with a 3 s initial delay, once.*\n.*Nobody reads for 54 s/,
+  'processed-twice': /^240 records are processed twice with auto-commit every 5 s, 2 with commitSync/,
+}
+
+test.each(groupPresets)('$id makes its point and has an explanation', ({ id, scenario }) => {
+  const traces = tracesOf(scenario)
+  expect(firstScreen(scenario, traces)).toMatch(points[id])
+  expect(resultDetails.answer(id, scenario, traces).length).toBeGreaterThan(1)
+})
+
+// biome-ignore format: a case is one line.
+const edits: readonly (readonly [id: string, what: string, change: Edit, says: RegExp])[] = [
+  ['slow-batch', 'a longer poll interval', set('max.poll.interval.ms', 6000), /for 5 s, but the group does not rebalance/],
+  ['consumer-crash', 'the old default', set('session.timeout.ms', 10_000, 1), /^(1\d s unread).* \| \1/m],
+  ['slow-member', 'a shorter poll interval', set('max.poll.interval.ms', 20_000), /stop for 8\.\d s.*\n.*leaves the group/],
+  ['consumer-rolling-restart', 'a short session', set('session.timeout.ms', 6000), /rebalances 12 times in both variants/],
+  ['consumer-gc-pause', 'a sufficient session', set('session.timeout.ms', 19_000, 0), /for 15 s, but the group does not rebalance/],
+  ['kip-62', 'a shorter poll interval', set('max.poll.interval.ms', 30_000, 1), /removed once in both variants/],
+  ['heartbeat-interval', 'frequent commits', set('auto.commit.interval.ms', 5000), /for 4 s, but the group does not rebalance/],
+  ['endless-rebalances', 'the largest batch that fits', set('max.poll.records', 428, 0), /rebalances once in both variants/],
+  ['endless-rebalances', '1 record too many', set('max.poll.records', 429, 0), /again and again with max.poll.records=429/],
+  ['consumer-deployment', 'the consumer protocol', set('group.protocol', 'consumer', 0), /10 times with the consumer protocol/],
+  ['processed-twice', 'a clean close', changeFault({ kind: 'close' }), /but no record is processed twice\n.*next heartbeat/],
+  ['processed-twice', 'another commit interval', set('auto.commit.interval.ms', 2000, 0), /with auto-commit every 2 s/],
+  ['slow-batch', 'no fault', changeFault({ on: false }), /^No partition waits for a consumer/],
+  ['slow-batch', 'a batch without an end', changeFault({ until: undefined }), /Consumer 2 never finishes its batch and leaves/],
+  ['slow-batch', 'static members', set('group.instance.id', 'per-consumer'), /stops its heartbeats .max.poll.interval.ms=3000/],
+  ['slow-batch', 'a cut link', changeFault({ kind: 'cut link' }), /session.timeout.ms=1500 in A, group.consumer.session.timeout.ms=1500 in B/],
+  ['consumer-crash', 'a short run', (scenario) => edit.setUntil(scenario, 30_000), /at least 20 s with Kafka 3.0\n.*B: The run ends/],
+  ['slow-member', 'a short run', (scenario) => edit.setUntil(scenario, 50_000), /stop for at least 28 s/],
+  ['kip-62', 'one variant', (scenario) => edit.removeVariant(scenario, 1), /^Consumer 2 is removed once\n/],
+]
+
+test.each(edits)('%s with %s', (id, _, change, says) => {
+  const before = presetScenario(id)
+  expect(firstScreen(renameOutdatedVariants(before, change(before)))).toMatch(says)
+})
+
+test('a run that reaches its event limit has no figure', () => {
+  const scenario = presetScenario('consumer-rolling-restart')
+  const traces = scenario.variants.map((_, variant) => run(groupWorldOf(scenario, variant, 100)).trace)
+  expect(firstScreen(scenario, traces)).toMatch(/^Variant A has too many events to simulate/)
+})
