@@ -90,7 +90,7 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
   },
   'not-a-member': {
     source: 'ConsumerCoordinator',
-    says: 'Only a member of the current generation can commit offsets. A removed consumer must give up its partitions and join again.',
+    says: 'Only a member of the current generation can commit offsets. A removed consumer loses its partitions and must join again.',
   },
   'consumer-closing': {
     source: 'KafkaConsumer.close; KIP-345',
