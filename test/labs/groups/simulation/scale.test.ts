@@ -1,0 +1,42 @@
+// The largest group runs for a day within a bounded amount of work.
+
+import { expect, test } from 'vitest'
+import { LIMIT } from '../../../../src/core/trace/eventKinds.ts'
+import { kindOf, timeOfRow } from '../../../../src/core/trace/trace.ts'
+import { simulateGroup } from '../../../../src/labs/groups/simulation/group.ts'
+import { ADDED, REMOVED, SKIPPED } from '../../../../src/labs/groups/trace/events.ts'
+import { groupWorld, protocols, rowsOf, type Setup, traceOf } from './worlds.ts'
+
+const HOUR = 3_600_000
+const largest: Setup = { consumers: 20, partitions: 200, until: 24 * HOUR }
+
+test.each(protocols)('a day of 20 consumers and 200 partitions takes few steps: %s', (protocol) => {
+  const simulation = simulateGroup(groupWorld({ ...largest, config: { protocol }, faults: [['crash', 1, 12 * HOUR, 13 * HOUR]] }))
+  expect(simulation.advance(200_000)).toBe(true)
+  const { trace } = simulation.finish()
+  expect(trace).toMatchObject({ ended: 'until', until: 24 * HOUR })
+  expect(trace.rows).toBeLessThan(5000)
+  const [removedAt = 0, addedAt = 0] = rowsOf(trace, REMOVED, ADDED).map((row) => timeOfRow(trace, row))
+  expect(removedAt - 12 * HOUR).toBeGreaterThanOrEqual(42_000)
+  expect(removedAt - 12 * HOUR).toBeLessThanOrEqual(45_001)
+  expect(addedAt).toBeCloseTo(13 * HOUR, -1)
+})
+
+test.each(protocols)('no time is skipped while a poll timer runs out: %s', (protocol) => {
+  const trace = traceOf({ until: 24 * HOUR, config: { protocol }, faults: [['slow batch', 1, HOUR]] })
+  expect(rowsOf(trace, REMOVED).map((row) => timeOfRow(trace, row))).toEqual([expect.closeTo(HOUR + 300_000, -3)])
+  expect(rowsOf(trace, SKIPPED)).toHaveLength(2)
+})
+
+test('a run of 30 minutes is simulated in full', () => {
+  expect(rowsOf(traceOf({ until: HOUR / 2, recordEvery: 10_000 }), SKIPPED)).toEqual([])
+})
+
+test.each<[string, Setup]>([
+  ['endless rebalances', { config: { maxPollInterval: 1 }, timePerRecord: 100 }],
+  ['polls that write no rows', { config: { maxPollRecords: 1 }, recordEvery: 1 }],
+])('%s end at the row limit, with an event that says so', (_, setup) => {
+  const trace = traceOf({ ...largest, ...setup, rowLimit: 1000 })
+  expect(trace.ended).toBe('rows')
+  expect(kindOf(trace, trace.rows - 1)).toBe(LIMIT)
+})
