@@ -76,8 +76,10 @@ export type Coordinator = {
   /** The process of a consumer ends. */
   disconnect?(consumer: number): void
   setLoading(loading: boolean, cause: number): void
-  /** True if it is Stable, Empty or Loading, and no target assignment is due. */
+  /** True if it is Stable and waits for nobody. */
   isSteady(): boolean
+  /** True if it is Empty or Loading, so that no offsets are committed. */
+  isIdle(): boolean
 }
 
 export type GroupRun = { readonly trace: Trace; readonly offsets: Offsets }

@@ -25,7 +25,7 @@ const RUN_ROW = 0
 /** The share of the row limit that routine rows may use. */
 const ROUTINE_SHARE = 0.2
 /** Polls and commits write no rows, so the row limit also bounds the queue entries, at this many for each row. */
-const ENTRIES_PER_ROW = 50
+const ENTRIES_PER_ROW = 25
 
 const subjectsOf = ({ consumers }: GroupWorld): Subject[] => [
   { kind: 'run', name: 'run' },
@@ -90,7 +90,7 @@ class Group implements GroupContext {
     const counts = this.drawCounts[consumer] as Map<string, number>
     const nth = counts.get(name) ?? 0
     counts.set(name, nth + 1)
-    return scaleToInt(uniform(this.world.seed, String(consumer), name, nth), bound)
+    return scaleToInt(uniform(this.world.seed, `consumer ${consumer}`, name, nth), bound)
   }
 
   write(
@@ -123,10 +123,6 @@ class Group implements GroupContext {
 
   isBlocked(consumer: number): boolean {
     return (this.connections[consumer] as Connection).requests.isBlocked
-  }
-
-  isSteady(): boolean {
-    return this.coordinator.isSteady() && this.consumers.every((consumer) => consumer.isSteady())
   }
 
   advance(entries: number): boolean {

@@ -4,7 +4,7 @@
 import { COORDINATOR_SUBJECT, SKIPPED } from '../trace/events.ts'
 import { STEADY } from '../trace/rules.ts'
 import type { Clock } from './clock.ts'
-import type { GroupContext } from './context.ts'
+import type { Consumer, Coordinator, GroupContext } from './context.ts'
 
 /** In ms. A run up to this length is simulated in full. */
 const LONGEST_FULL_RUN = 30 * 60_000
@@ -14,7 +14,14 @@ type SkippableGroup = GroupContext & {
   readonly clock: Clock
   /** When the last row other than a routine one was written. */
   readonly changedAt: number
-  isSteady(): boolean
+  readonly coordinator: Coordinator
+  readonly consumers: readonly Consumer[]
+}
+
+/** No records arrive in skipped time. A time in which a backlog grows is skipped only if nobody reads it later. */
+function isSteady({ clock, world, coordinator, consumers }: SkippableGroup): boolean {
+  const isFinal = clock.scenarioTime + clock.timeToScenarioEvent() === world.until
+  return (coordinator.isSteady() || (isFinal && coordinator.isIdle())) && consumers.every((each) => each.isSteady())
 }
 
 /** Checks periodically whether the group is steady, and then skips to shortly before the next fault or the end. */
@@ -28,9 +35,10 @@ export function skipSteadyTime(group: SkippableGroup, runRow: number): void {
   const autoCommits = world.consumers.some(({ commitsSync }) => !commitsSync)
   const margin = 2 * Math.max(heartbeatInterval, autoCommits ? autoCommitInterval : 0)
   const longestRoundTrip = 2 * (world.latency + Math.max(0, ...world.faults.map(({ slower }) => slower)))
+  const quietTime = sessionTimeout + longestRoundTrip + world.recordEvery + margin
   const check = clock.timer(() => {
     check.set(clock.now + margin)
-    if (clock.now - group.changedAt < sessionTimeout + longestRoundTrip + margin || !group.isSteady()) return
+    if (clock.now - group.changedAt < quietTime || !isSteady(group)) return
     const length = Math.floor((clock.timeToScenarioEvent() - margin) / heartbeatInterval) * heartbeatInterval
     if (length < SHORTEST_SKIP) return
     group.write(COORDINATOR_SUBJECT, SKIPPED, STEADY, runRow, [length])

@@ -13,7 +13,10 @@ const UNTIL = 60_000
 
 const between = (min: number, max: number) => fc.integer({ min, max })
 /** Round values make events coincide. */
-const time = fc.oneof(between(0, 6000), between(0, 12).map((n) => 500 * n))
+const time = fc.oneof(
+  between(0, 6000),
+  between(0, 12).map((n) => 500 * n),
+)
 
 /** The faults of the first consumer always end, so that one consumer lives. */
 const faultIn = (consumers: number): fc.Arbitrary<FaultRow> =>
@@ -31,7 +34,14 @@ const faultIn = (consumers: number): fc.Arbitrary<FaultRow> =>
     })
 
 const releases = fc.constantFrom(
-  ['0.9', 'eager'], ['0.10.1', 'eager'], ['2.3', 'eager'], ['3.9', 'eager'], ['2.4', 'cooperative'], ['4.0', 'cooperative'], ['4.0', 'consumer'], ['4.3', 'consumer'],
+  ['0.9', 'eager'],
+  ['0.10.1', 'eager'],
+  ['2.3', 'eager'],
+  ['3.9', 'eager'],
+  ['2.4', 'cooperative'],
+  ['4.0', 'cooperative'],
+  ['4.0', 'consumer'],
+  ['4.3', 'consumer'],
 )
 
 const setups: fc.Arbitrary<Setup> = fc.tuple(between(1, 5), releases).chain(([consumers, [kafka, protocol]]) =>

@@ -2,16 +2,18 @@
 
 import { expect, test } from 'vitest'
 import { LIMIT } from '../../../../src/core/trace/eventKinds.ts'
-import { kindOf, timeOfRow } from '../../../../src/core/trace/trace.ts'
+import { fieldOf, kindOf, timeOfRow } from '../../../../src/core/trace/trace.ts'
 import { simulateGroup } from '../../../../src/labs/groups/simulation/group.ts'
-import { ADDED, REMOVED, SKIPPED } from '../../../../src/labs/groups/trace/events.ts'
+import { ADDED, BATCH, REMOVED, SKIPPED } from '../../../../src/labs/groups/trace/events.ts'
 import { groupWorld, protocols, rowsOf, type Setup, traceOf } from './worlds.ts'
 
 const HOUR = 3_600_000
 const largest: Setup = { consumers: 20, partitions: 200, until: 24 * HOUR }
 
 test.each(protocols)('a day of 20 consumers and 200 partitions takes few steps: %s', (protocol) => {
-  const simulation = simulateGroup(groupWorld({ ...largest, config: { protocol }, faults: [['crash', 1, 12 * HOUR, 13 * HOUR]] }))
+  const simulation = simulateGroup(
+    groupWorld({ ...largest, config: { protocol }, faults: [['crash', 1, 12 * HOUR, 13 * HOUR]] }),
+  )
   expect(simulation.advance(200_000)).toBe(true)
   const { trace } = simulation.finish()
   expect(trace).toMatchObject({ ended: 'until', until: 24 * HOUR })
@@ -26,6 +28,18 @@ test.each(protocols)('no time is skipped while a poll timer runs out: %s', (prot
   const trace = traceOf({ until: 24 * HOUR, config: { protocol }, faults: [['slow batch', 1, HOUR]] })
   expect(rowsOf(trace, REMOVED).map((row) => timeOfRow(trace, row))).toEqual([expect.closeTo(HOUR + 300_000, -3)])
   expect(rowsOf(trace, SKIPPED)).toHaveLength(2)
+})
+
+test.each(protocols)('the backlog of a long outage is complete: %s', (protocol) => {
+  const config = { protocol, maxPollRecords: Infinity, initialRebalanceDelay: 0 }
+  const trace = traceOf({
+    until: 24 * HOUR,
+    consumers: 1,
+    partitions: 1,
+    config,
+    faults: [['close', 0, HOUR, 2 * HOUR]],
+  })
+  expect(fieldOf(trace, rowsOf(trace, BATCH)[0] ?? 0, 0)).toBeCloseTo(36_000, -1)
 })
 
 test('a run of 30 minutes is simulated in full', () => {

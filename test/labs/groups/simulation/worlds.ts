@@ -20,7 +20,14 @@ export type Setup = Partial<Omit<GroupWorld, 'consumers' | 'faults' | 'config'>>
 
 export const protocols = ['eager', 'cooperative', 'consumer'] as const
 
-const faultOf = ([kind, consumer, at, until = Infinity, slower = 0]: FaultRow, index: number): GroupFault => ({ index, kind, consumer, at, until, slower: kind === 'slow link' ? slower : 0 })
+const faultOf = ([kind, consumer, at, until = Infinity, slower = 0]: FaultRow, index: number): GroupFault => ({
+  index,
+  kind,
+  consumer,
+  at,
+  until,
+  slower: kind === 'slow link' ? slower : 0,
+})
 
 /** 3 consumers and 6 partitions with the defaults of Kafka 4.0, unless `setup` differs. */
 export function groupWorld(setup: Setup): GroupWorld {

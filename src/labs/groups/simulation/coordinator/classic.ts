@@ -97,7 +97,11 @@ export class ClassicCoordinator implements Coordinator {
   }
 
   isSteady(): boolean {
-    return this.isLoading || !(this.isRebalancing() || this.members.all.some(({ owesSync }) => owesSync))
+    return !this.isLoading && this.state === 'Stable' && !this.members.all.some(({ owesSync }) => owesSync)
+  }
+
+  isIdle(): boolean {
+    return this.isLoading || this.state === 'Empty'
   }
 
   // Requests.
@@ -255,11 +259,11 @@ export class ClassicCoordinator implements Coordinator {
     this.rebalanceTimer.set(this.context.now + this.config.maxPollInterval)
   }
 
-  /** RangeAssignor orders static members by their group.instance.id. */
+  /** RangeAssignor orders static members by their group.instance.id. All protocols start with the same order. */
   private assign(): void {
     const { partitions } = this.context.world
-    const members = [...this.members.all]
     const isEager = this.config.protocol === 'eager'
+    const members = isEager || this.generation === 1 ? [...this.members.all] : this.members.shuffled()
     if (isEager) members.sort((a, b) => (a.instance ?? 0) - (b.instance ?? 0))
     const owned = members.map((member) => member.owned)
     const assignments = isEager ? assignRanges(partitions, members.length) : assignCooperatively(partitions, owned)

@@ -109,7 +109,11 @@ export class ConsumerProtocolCoordinator implements Coordinator {
   }
 
   isSteady(): boolean {
-    return this.state !== 'Reconciling'
+    return this.state === 'Stable'
+  }
+
+  isIdle(): boolean {
+    return this.state === 'Loading' || this.state === 'Empty'
   }
 
   // Requests.
@@ -187,7 +191,7 @@ export class ConsumerProtocolCoordinator implements Coordinator {
 
   /** Returns the number of partitions that change their owner. */
   private computeTarget(): number {
-    const { all } = this.members
+    const all = this.epoch === 0 ? this.members.all : this.members.shuffled()
     const previous = all.map(({ target }) => target)
     const targets = assignSticky(this.context.world.partitions, previous)
     let moved = 0

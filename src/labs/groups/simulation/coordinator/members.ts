@@ -61,6 +61,14 @@ export class Members<M extends Member> {
     return instance === undefined ? undefined : this.all.find((member) => member.instance === instance)
   }
 
+  /** The members in a new random order. Recorded: sticky assignors do not favor the same member every time. */
+  shuffled(): M[] {
+    return this.all
+      .map((member) => ({ member, rank: this.context.draw(member.consumer, 'tie', RANKS) }))
+      .sort((a, b) => a.rank - b.rank)
+      .map(({ member }) => member)
+  }
+
   nextId(): number {
     return ++this.lastId
   }
