@@ -132,6 +132,9 @@ export function worldOfCase(recording: GroupCase, seed: number): GroupWorld {
   const { until, partitions, recordsEveryMs, settings, members } = recording.input
   const behavior = behaviorOf(releaseOf(recording) as string)
   const sessionTimeout = settings[settingKeys.sessionTimeout] as number
+  // The real poll timer starts before poll() waits for the next record, and the simulated one after that wait.
+  const waitInPoll = scaleToInt(uniform(seed, 'group', 'wait in poll', 0), recordsEveryMs)
+  const pollTimeLeft = Math.max(1, (settings[settingKeys.maxPollInterval] ?? 300_000) - waitInPoll)
   return {
     seed,
     until,
@@ -154,7 +157,7 @@ export function worldOfCase(recording: GroupCase, seed: number): GroupWorld {
       protocol: recording.protocol,
       sessionTimeout,
       heartbeatInterval: settings[settingKeys.heartbeatInterval] as number,
-      maxPollInterval: behavior.heartbeatThread ? (settings[settingKeys.maxPollInterval] ?? 300_000) : sessionTimeout,
+      maxPollInterval: behavior.heartbeatThread ? pollTimeLeft : sessionTimeout,
       maxPollRecords: behavior.heartbeatThread ? 500 : Infinity,
       autoCommitInterval: 1000,
       initialRebalanceDelay: settings[settingKeys.initialRebalanceDelay] ?? 3000,

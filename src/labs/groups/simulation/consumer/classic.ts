@@ -11,7 +11,7 @@ import { changeAssignment, dropMembership, endsMembership, releaseAll, retryJoin
 import { sendRequest, writeResponse } from './output.ts'
 import { drawUpTo, NO_PARTITIONS, type Process, type Task } from './process.ts'
 
-/** Recorded: the first SyncGroup of a process is sometimes so late that the next rebalance has already begun. */
+/** Recorded: the first SyncGroup of a member is sometimes so late that the next rebalance has already begun. */
 const LATE_SYNC_MS = 10
 const LATE_SYNC_ONE_IN = 4
 
@@ -46,7 +46,7 @@ export function handleJoinResponse(self: Process, response: GroupResponse): void
   else if (error === 'NOT_COORDINATOR') retryJoin(self, JOIN_BACKOFF, row, self.context.world.config.retryBackoff)
   else if (error !== 'NONE') retryJoin(self, JOIN, row, 0)
   else if (response.request.api === 'JoinGroup') {
-    const isLate = self.assignedRow < 0 && drawUpTo(self, 'late sync', LATE_SYNC_ONE_IN - 1) === 0
+    const isLate = self.standing === 'joining' && drawUpTo(self, 'late sync', LATE_SYNC_ONE_IN - 1) === 0
     self.generation = response.generation
     self.state = 'COMPLETING_REBALANCE'
     self.sync = { row, at: isLate ? at + LATE_SYNC_MS : at }

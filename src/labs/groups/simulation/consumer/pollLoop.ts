@@ -1,6 +1,6 @@
 // Models      the application's thread: poll(), process the batch, commitSync() if auto-commit is off, and close().
 // Kafka       KafkaConsumer.poll and close, ConsumerCoordinator.poll.
-// Leaves out  empty polls: an idle application stays inside poll().
+// Leaves out  empty polls: an idle application stays inside poll(), and its poll timer starts with the batch.
 
 import { INJECTED_FAULT } from '../../../../core/trace/rules.ts'
 import { BATCH, BATCH_DONE, CLOSED, FIRST_CONSUMER_SUBJECT, LONG_BATCH } from '../../trace/events.ts'

@@ -1,0 +1,88 @@
+// Replays the recordings of real consumer groups, and checks that the seeds and the tolerance do not hide a difference.
+
+import { expect, test } from 'vitest'
+import { replayGroup } from '../../cli/replay/group.ts'
+import type { GroupCase } from '../../cli/replay/groupInput.ts'
+import { replayRecording } from '../../cli/replay/layers.ts'
+import { readRecordings } from '../../cli/replay/read.ts'
+import type { Event } from '../../cli/replay/recording.ts'
+
+const recordings = readRecordings(new URL('groups.real.jsonl.gz', import.meta.url).pathname)
+if (typeof recordings === 'string') throw new Error(recordings)
+
+/** A case that fails uses all of its seeds. The unchanged cases below pass with this many. */
+const FEW_SEEDS = 40
+
+const caseOf = (name: string) => recordings.find(({ id }) => id === `group/${name}`) as GroupCase
+
+function expectFailure(recording: GroupCase, change: Partial<GroupCase>): void {
+  expect(replayGroup(recording, FEW_SEEDS)).toBeUndefined()
+  expect(replayGroup({ ...recording, ...change }, FEW_SEEDS)).toMatchObject({ what: 'events' })
+}
+
+test.each(recordings)('$id matches', (recording) => {
+  expect(replayRecording(recording)).toEqual({ passed: true })
+})
+
+test.each([
+  ['3.9.1-cooperative/crash', 'session.timeout.ms', 1200],
+  ['4.4.0-eager/crash', 'session.timeout.ms', 1900],
+  ['4.4.0-consumer/crash', 'session.timeout.ms', 2500],
+  ['0.10.1.1-eager/join-drops-too-slow', 'max.poll.interval.ms', 2700],
+  ['0.10.1.1-eager/join-drops-too-slow', 'max.poll.interval.ms', 3300],
+  ['4.4.0-eager/close', 'heartbeat.interval.ms', 300],
+])('%s fails with %s=%i', (name, key, value) => {
+  const recording = caseOf(name)
+  expectFailure(recording, { input: { ...recording.input, settings: { ...recording.input.settings, [key]: value } } })
+})
+
+test.each<[string, Partial<GroupCase>]>([
+  ['0.10.1.1-eager/slow-in-time', { variant: 'client-0.10.0.1' }],
+  ['2.3.1-eager/close', { variant: 'client-2.4.0' }],
+  ['3.9.1-eager/close', { protocol: 'cooperative' }],
+])('%s fails with %j', (name, change) => expectFailure(caseOf(name), change))
+
+type Edit = (events: readonly Event[]) => Event[]
+
+const replace =
+  (kind: string, by: (event: Event) => Event[]): Edit =>
+  (events) =>
+    events.flatMap((event) => (event[1] === kind ? by(event) : [event]))
+const move = (kind: string, to: number): Edit => replace(kind, ([, ...rest]) => [[to, ...rest]])
+
+const edited = ({ seen }: GroupCase, member: string, edit: Edit) => ({
+  seen: { ...seen, [member]: { events: edit(seen[member]?.events ?? []) } },
+})
+
+test.each<[string, string, Edit]>([
+  ['an event 151 ms late', 'm2', move('closed', 6151)],
+  ['an event 151 ms early', 'm2', move('closing', 5849)],
+  ['an early first handover', 'm1', move('revoked', 785)],
+  ['a missing event', 'm2', replace('closed', () => [])],
+  ['an extra event', 'm2', replace('closed', (event) => [event, event])],
+  ['another order', 'm2', (events) => [...events.slice(0, -2), ...events.slice(-2).reverse()]],
+  ['another callback', 'm2', replace('revoked', ([at]) => [[at, 'lost', [2]]])],
+  ['another number of partitions', 'm2', replace('revoked', ([at]) => [[at, 'revoked', [2, 3]]])],
+])('a recording with %s fails', (_, member, edit) => {
+  const recording = caseOf('4.4.0-consumer/close')
+  expectFailure(recording, edited(recording, member, edit))
+})
+
+test('a difference names the member, the event and the simulated range', () => {
+  const recording = caseOf('3.9.1-eager/close')
+  expect(replayGroup({ ...recording, ...edited(recording, 'm2', move('closed', 7000)) }, FEW_SEEDS)).toMatchObject({
+    expected: 'm2: closed at 7000 ms',
+    got: '6000 to 6000 ms',
+  })
+})
+
+test.each([
+  [{ variant: 'client-0.8.2.2' }, 'variant: expected a client release from 0.9 on'],
+  [{ protocol: 'share' }, 'protocol: expected one of eager, cooperative, consumer'],
+  [{ seen: { m9: { events: [] } } }, 'expected one of m1, m2, m3, got "m9"'],
+])('a case with %j is unreadable', (change, message) => {
+  expect(replayRecording({ ...caseOf('3.9.1-eager/close'), ...change })).toMatchObject({
+    aside: 'unreadable',
+    line: expect.stringContaining(message),
+  })
+})
