@@ -44,6 +44,7 @@ const rows: readonly (readonly string[])[] = [
   'call awzx',
   'admin r9g4 7q9v - gi65 mtvf',
   'enough pj0g q0c1 ua0e rtro igob',
+  'enough jfrz',
   'kip1236 n9po njug f3pg kjjt lnzt',
   'kip1236p 62ot njug f3pg kjjt lnzt',
   'answer pjj0 bqnq vbjy j31y zjh6',

@@ -155,8 +155,13 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
   test('no preset cuts off a result or scrolls sideways', async ({ page }) => {
-    for (const { link, revision } of partitionPresets) {
-      await open(page, `c1.${link}.${revision}`)
+    await open(page, ELR)
+    for (const { link, revision, scenario } of partitionPresets) {
+      // Only the fragment changes, so the page is not loaded again.
+      await page.goto(`/#c1.${link}.${revision}`)
+      await expect(page.locator('.answer')).toContainText(scenario.title)
+      await pictured(page)
+      await openSection(page, 'Partition')
       const bands = page.locator('.band > button')
       await expect(bands.first()).toBeVisible()
       const cut = await bands.evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth).length)

@@ -27,7 +27,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'thousand-at-200',
     link: 'enough',
-    title: 'One lost response at 200 ms latency',
+    title: 'One lost response',
     question: 'Is a 1000 ms fetch timeout enough?',
     next: 'Set controller.quorum.fetch.timeout.ms=2000. The election still happens, because the request timeout is just as long. This response is lost permanently, as when a connection fails without a reset. A lost packet only delays the response, because TCP retransmits it. Use a slow link to simulate that.',
     problem: TOO_MANY_ELECTIONS,

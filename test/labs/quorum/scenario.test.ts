@@ -265,5 +265,4 @@ test('a number typed for a setting is taken as Kafka takes it', () => {
   expect(parseSetting(of('4.1'), FETCH, 'soon', FETCH, 'controller')).toMatchObject({ problem: { kafka: 'refuses' } })
 })
 
-test('the lab opens with the lost response', () =>
-  expect(presetOf('thousand-at-200')?.title).toBe('One lost response at 200 ms latency'))
+test('the lab opens with the lost response', () => expect(presetOf('thousand-at-200')?.title).toBe('One lost response'))

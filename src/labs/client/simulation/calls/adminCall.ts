@@ -168,11 +168,16 @@ export class AdminCall implements Caller {
   /** maybeDrainPendingCalls: assigns a node to each pending call that is not backing off. */
   private drainPending(): Wait {
     let wait: Wait = { wait: FOREVER, rule: callRule.WAIT_ATTEMPT, armedBy: this.caller.row }
+    // Thousands of metadata calls can be pending. If one finds no node and leaves the node list as it is, so does the next.
+    let isBlocked = false
     for (const call of this.calls) {
       if (call.place !== 'pending') continue
       const left = remaining(call.nextTryAt, this.engine.now)
-      if (left === 0) this.assign(call)
-      else if (left < wait.wait) wait = { wait: left, rule: callRule.WAIT_ATTEMPT, armedBy: call.row }
+      if (left > 0 && left < wait.wait) wait = { wait: left, rule: callRule.WAIT_ATTEMPT, armedBy: call.row }
+      if (left > 0 || (isBlocked && call.what === 'metadata')) continue
+      const wasReady = this.ready
+      this.assign(call)
+      isBlocked = call.what === 'metadata' && call.place === 'pending' && this.ready === wasReady
     }
     return wait
   }
@@ -195,7 +200,7 @@ export class AdminCall implements Caller {
   private sendEligible(): Wait {
     const { client } = this
     let least: Wait = { wait: FOREVER, rule: rule.WAIT_CALLER, armedBy: -1 }
-    for (const node of new Set(this.calls.flatMap((call) => (call.place === 'to send' ? [call.node] : [])))) {
+    for (const node of new Set(this.calls.filter(({ place }) => place === 'to send').map((call) => call.node))) {
       if (this.calls.some((call) => call.place === 'in flight' && call.node === node)) {
         this.readyDeadlines.delete(node)
         continue
