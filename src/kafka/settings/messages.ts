@@ -31,6 +31,7 @@ const attempt = 'linger.ms + request.timeout.ms'
 
 /** The type ensures that every note has a message. */
 const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly Value[]) => string } = {
+  'not simulated': (words) => `In this release, the simulator supports only ${words}.`,
   'not in list': (words) => `Kafka accepts only these values: ${words}.`,
   'not a number': () => 'Kafka cannot parse this value as a number.',
   'too large': (type, end) => `This value is out of range for Kafka’s type ${type}. The maximum is ${end}.`,

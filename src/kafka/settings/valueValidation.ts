@@ -1,6 +1,6 @@
 // Validates one value against the type and range of its setting.
 
-import { INT_MAX, type SettingRow, SHORT_MAX } from './settings.ts'
+import { INT_MAX, type SettingRow, SHORT_MAX, simulatedChoices } from './settings.ts'
 import type { Value } from './types.ts'
 
 /** Why Kafka rejects a value. These codes are ours, not Kafka's. */
@@ -21,6 +21,7 @@ export type Note = readonly [id: NoteId, ...of: readonly Value[]]
 
 export type NoteId =
   | 'not in list'
+  | 'not simulated'
   | 'not a number'
   | 'too large'
   | 'below minimum'
@@ -104,6 +105,7 @@ export function validateValue(row: SettingRow, value: Value): FieldValidation {
   if (row.words) {
     const known = parsedWord(row, value) !== undefined || (row.orInteger && parsedNumber('int', value) !== undefined)
     if (known) return { key, verdict: 'accepted' }
+    if (key in simulatedChoices) return rejectedField(key, 'not-in-list', 'not simulated', row.words.join(' and '))
     const refusal = row.type === 'boolean' ? 'not-a-boolean' : 'not-in-list'
     return rejectedField(key, refusal, 'not in list', row.words.join(', '))
   }

@@ -6,7 +6,13 @@ import { MAX_TYPED_LENGTH, parseTypedNumber, type Unit, unitOfSetting } from '..
 import { releaseName } from '../../kafka/releases.ts'
 import { describeAvailability, settingInAnyRelease } from '../../kafka/settings/form.ts'
 import { type ExplainedField, validateValueWithMessage, validateWithMessages } from '../../kafka/settings/messages.ts'
-import { FETCH_WAIT_MAX, type SettingRow, settingOf, simulatedChoices } from '../../kafka/settings/settings.ts'
+import {
+  ASSIGNOR_KEY,
+  FETCH_WAIT_MAX,
+  type SettingRow,
+  settingOf,
+  simulatedChoices,
+} from '../../kafka/settings/settings.ts'
 import type { Component, Value } from '../../kafka/settings/types.ts'
 import { propertiesOf } from '../../kafka/settings/validation.ts'
 import type { Variant } from '../scenario.ts'
@@ -117,7 +123,11 @@ export function rangeHint(row: SettingRow): string {
 export function settingProblem(row: SettingRow, value: Value, path: string): Problem | undefined {
   const { says, verdict } = validateValueWithMessage(row, value)
   if (verdict === 'rejected' && row.key in simulatedChoices)
-    return { path, what: 'The simulator does not support this value in this release.', hint: rangeHint(row) }
+    return {
+      path,
+      what: says,
+      hint: row.key === ASSIGNOR_KEY ? 'Use RangeAssignor for any eager assignor.' : rangeHint(row),
+    }
   if (verdict === 'rejected') return { path, what: says, hint: rangeHint(row), kafka: 'refuses' }
   // Only the replication lab models replica counts. In the requests lab, all numbers would behave the same.
   if (row.orInteger && row.component !== 'topic' && !row.words?.includes(String(value).trim())) {

@@ -32,7 +32,9 @@ export class FaultHitTester {
     for (const [group, { lanes }] of timeline.layout().groups.entries()) {
       const lane = lanes.findIndex(({ top, height }) => y >= top && y < top + height)
       const name = timeline.groups()[group]?.lanes[lane]?.id
-      if (name) return name.startsWith(`${this.host()} `) ? { group, lane, name } : undefined
+      if (!name) continue
+      const place = { group, lane, name }
+      return name.startsWith(`${this.host()} `) || this.bandsIn(place).length > 0 ? place : undefined
     }
     return undefined
   }

@@ -46,7 +46,7 @@ export function VariantWorld({ variant, index }: Props) {
             value={own.latency ?? common.latency}
             range={[0, 1000]}
             help={
-              ofClient
+              labOf(scenario).faults.host !== 'node'
                 ? `The time that a packet takes between the client and a broker in variant ${letter}.`
                 : `The time that a message takes between two nodes in variant ${letter}, unless that direction has its own latency.`
             }

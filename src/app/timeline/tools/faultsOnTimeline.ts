@@ -95,7 +95,7 @@ const faultActionsFor = (timeline: TimelineHandle, onDrawing: (drawing: boolean)
   settle: endGesture,
   takeBack: cancelGesture,
   add: (lane, { at, until }, gesture) =>
-    applyAddition((scenario) => addFault(scenario, newFault(scenario, nodeOf(lane), at, until)), gesture),
+    applyAddition((scenario) => addFault(scenario, newFault(scenario, lane, at, until)), gesture),
   copy: (fault, shape, gesture) => applyAddition((scenario) => withFaultCopy(scenario, fault, shape), gesture),
   remove: (fault) => editFaults((scenario) => removeFault(scenario, fault)),
   turn: (fault, on) => editFaults((scenario) => withFaultEnabled(scenario, fault, on)),
@@ -109,11 +109,14 @@ const faultActionsFor = (timeline: TimelineHandle, onDrawing: (drawing: boolean)
   onDrawing,
 })
 
-const newFault = (scenario: Scenario, node: number, at: number, until: number | undefined): Fault => ({
+/** On the lane of a target that is not a host, the fault has that target's kind. */
+const newFault = (scenario: Scenario, lane: string, at: number, until: number | undefined): Fault => ({
   at,
   ...(until !== undefined && { until }),
-  kind: labOf(scenario).faults.usual,
-  node,
+  kind:
+    faultKindsIn(scenario).find((kind) => faultWordingOf(scenario, kind)?.target === lane) ??
+    labOf(scenario).faults.usual,
+  node: nodeOf(lane) || 0,
   on: true,
 })
 
