@@ -149,3 +149,8 @@ test('the records that a crashed consumer has not reached are not processed twic
 test('after a long pause, poll() returns 1 prefetched record per partition', () => {
   expect(simulate('3.9', 'eager', [['pause', 6010, 8500]], { commitsSync: true }).processedTwice).toBe(4)
 })
+
+test('while the coordinator moves, only a consumer that calls commitSync() stops reading', () => {
+  const { gaps } = simulate('3.9', 'eager', [['move coordinator', 6000, 8000]], { commitsSync: true })
+  expect(gaps).toMatchObject([{ consumer: 0, from: 6000, to: expect.toSatisfy(between(8000, 8010)) }])
+})

@@ -2,12 +2,13 @@
 // Kafka       ConsumerCoordinator.sendOffsetCommitRequest, OffsetCommitResponseHandler.
 // Leaves out  the timeout of commitSync(); the wait for the commit before a join, which arrives first in any case.
 
+import { INJECTED_FAULT, LATENCY } from '../../../../core/trace/rules.ts'
 import { word } from '../../../../core/trace/words.ts'
 import { COMMIT_FAILED } from '../../trace/events.ts'
 import { JOIN, NOT_A_MEMBER } from '../../trace/rules.ts'
 import type { GroupResponse } from '../messages.ts'
 import { dropMembership, endsMembership } from './membership.ts'
-import { requestOf, write } from './output.ts'
+import { reportActivity, requestOf, write } from './output.ts'
 import { isClassic, type Process } from './process.ts'
 
 /** Commits all that earlier polls returned. Outside a stable membership, it fails without a request. */
@@ -47,6 +48,17 @@ export function autoCommitIfDue(self: Process): boolean {
   return true
 }
 
+/** Reports the start and the end of a commitSync() that waits for a moving coordinator. */
+export function reportStall(self: Process): void {
+  const { context, host } = self
+  const commits = self.commitsSync && self.commitsInFlight > 0
+  const stalled = commits && (self.stalled || (context.isBlocked(host.index) && !host.cutOff))
+  if (stalled === self.stalled) return
+  self.stalled = stalled
+  if (stalled) context.troubleRows[host.index] = host.moveRow
+  reportActivity(self, stalled ? INJECTED_FAULT : LATENCY, Math.max(host.moveRow, host.healedRow))
+}
+
 export function handleCommitResponse(self: Process, { request, error, cause }: GroupResponse): void {
   self.commitsInFlight--
   if (error === 'NONE') return
@@ -55,6 +67,8 @@ export function handleCommitResponse(self: Process, { request, error, cause }: G
   const row = write(self, COMMIT_FAILED, rule, latest, [word(error), Number(self.commitsSync)])
   // In the consumer protocol, only heartbeats change the membership.
   if (!isClassic(self) || self.state !== 'STABLE' || request.generation !== self.generation) return
-  if (endsMembership(error)) dropMembership(self, error, row)
-  else if (error === 'REBALANCE_IN_PROGRESS') self.join ??= { row, at: self.context.now, rule: JOIN }
+  if (endsMembership(error)) {
+    dropMembership(self, error, row)
+    self.unstableRow = -1
+  } else if (error === 'REBALANCE_IN_PROGRESS') self.join ??= { row, at: self.context.now, rule: JOIN }
 }

@@ -66,6 +66,7 @@ export function dropMembership(self: Process, error: GroupError, row: number): v
   if (self.commitsSync && self.commitsInFlight > 0) write(self, COMMIT_FAILED, NOT_A_MEMBER, row, [word(error), 1])
   self.host.incarnation++
   self.commitsInFlight = 0
+  self.stalled = false
   self.heartbeatsInFlight = 0
   if (error !== 'ILLEGAL_GENERATION') self.member = NO_MEMBER
   self.generation = JOIN_EPOCH

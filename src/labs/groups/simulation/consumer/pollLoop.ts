@@ -6,7 +6,7 @@ import { INJECTED_FAULT } from '../../../../core/trace/rules.ts'
 import { BATCH, BATCH_DONE, CLOSED, FIRST_CONSUMER_SUBJECT, LONG_BATCH } from '../../trace/events.ts'
 import { BATCH_SIZE, CLOSING, PROCESSING } from '../../trace/rules.ts'
 import { completeJoin, handleJoinResponse, joinClassic, syncIfDue } from './classic.ts'
-import { autoCommitIfDue, autoCommitNow, commit, handleCommitResponse, nextAutoCommitAt } from './commits.ts'
+import { autoCommitIfDue, autoCommitNow, commit, handleCommitResponse, nextAutoCommitAt, reportStall } from './commits.ts'
 import { handleGroupHeartbeatResponse, joinWithHeartbeat, reconcile } from './consumerProtocol.ts'
 import {
   checkPollTimer,
@@ -36,6 +36,7 @@ export function runProcess(self: Process): number {
     syncIfDue(self)
   }
   self.inboxWaited = self.inbox.length > 0
+  reportStall(self)
   if (isBusy(self)) checkPollTimer(self)
   if (!isBusy(self)) {
     if (self.close) {
@@ -43,6 +44,7 @@ export function runProcess(self: Process): number {
       return Infinity
     }
     poll(self)
+    reportStall(self)
   }
   if (heartbeatThread) heartbeatIfDue(self)
   return nextWorkAt(self)

@@ -14,6 +14,8 @@ export type Host = {
   cutOff: boolean
   /** The end of the latest pause or cut link, or -1. */
   healedRow: number
+  /** The start or end of the coordinator's latest move, or -1. */
+  moveRow: number
   slowBatch: { readonly takes: number; readonly row: number } | undefined
 }
 
@@ -83,6 +85,8 @@ export type Process = {
 
   autoCommitAt: number
   commitsInFlight: number
+  /** commitSync() waits for a coordinator that is moving, so the application reads nothing. */
+  stalled: boolean
   /** The row that explains why commits fail without a request, or -1 if that was reported for this rebalance. */
   unstableRow: number
 }
@@ -131,6 +135,7 @@ export function createProcess(context: GroupContext, host: Host): Process {
     keepsUp: true,
     autoCommitAt: now + world.config.autoCommitInterval,
     commitsInFlight: 0,
+    stalled: false,
     unstableRow: -1,
   }
 }
