@@ -67,6 +67,10 @@ export type Consumer = {
    * than its poll timer; or a settled member whose last poll left no backlog and took no more than an earlier one.
    */
   isSteady(): boolean
+  /** The time in ms until its long batch ends, or Infinity if it has none. */
+  longBatchLeft(): number
+  /** Counts this many ms of skipped time toward its long batch. */
+  skip(length: number): void
 }
 
 export type Coordinator = {

@@ -18,9 +18,13 @@ type SkippableGroup = GroupContext & {
   readonly consumers: readonly Consumer[]
 }
 
+const timeToNextChange = ({ clock, consumers }: SkippableGroup): number =>
+  Math.min(clock.timeToScenarioEvent(), ...consumers.map((consumer) => consumer.longBatchLeft()))
+
 /** No records arrive in skipped time. A time in which a backlog grows is skipped only if nobody reads it later. */
-function isSteady({ clock, world, coordinator, consumers }: SkippableGroup): boolean {
-  const isFinal = clock.scenarioTime + clock.timeToScenarioEvent() === world.until
+function isSteady(group: SkippableGroup): boolean {
+  const { clock, world, coordinator, consumers } = group
+  const isFinal = clock.scenarioTime + timeToNextChange(group) === world.until
   return (coordinator.isSteady() || (isFinal && coordinator.isIdle())) && consumers.every((each) => each.isSteady())
 }
 
@@ -39,10 +43,11 @@ export function skipSteadyTime(group: SkippableGroup, runRow: number): void {
   const check = clock.timer(() => {
     check.set(clock.now + margin)
     if (clock.now - group.changedAt < quietTime || !isSteady(group)) return
-    const length = Math.floor((clock.timeToScenarioEvent() - margin) / heartbeatInterval) * heartbeatInterval
+    const length = Math.floor((timeToNextChange(group) - margin) / heartbeatInterval) * heartbeatInterval
     if (length < SHORTEST_SKIP) return
     group.write(COORDINATOR_SUBJECT, SKIPPED, STEADY, runRow, [length])
     clock.skip(length)
+    for (const consumer of group.consumers) consumer.skip(length)
   })
   check.set(margin)
 }

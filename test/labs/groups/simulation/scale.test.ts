@@ -24,10 +24,11 @@ test.each(protocols)('a day of 20 consumers and 200 partitions takes few steps: 
   expect(addedAt).toBeCloseTo(13 * HOUR, -1)
 })
 
-test.each(protocols)('no time is skipped while a poll timer runs out: %s', (protocol) => {
-  const trace = traceOf({ until: 24 * HOUR, config: { protocol }, faults: [['slow batch', 1, HOUR]] })
+test.each(protocols)('the poll timer and a batch of hours end on time: %s', (protocol) => {
+  const trace = traceOf({ until: 24 * HOUR, config: { protocol }, faults: [['slow batch', 1, HOUR, 20 * HOUR]] })
   expect(rowsOf(trace, REMOVED).map((row) => timeOfRow(trace, row))).toEqual([expect.closeTo(HOUR + 300_000, -3)])
-  expect(rowsOf(trace, SKIPPED)).toHaveLength(2)
+  expect(rowsOf(trace, ADDED).map((row) => timeOfRow(trace, row))).toEqual([expect.closeTo(20 * HOUR, -3)])
+  expect(rowsOf(trace, SKIPPED)).toHaveLength(3)
 })
 
 test.each(protocols)('the backlog of a long outage is complete: %s', (protocol) => {

@@ -79,6 +79,13 @@ export function createConsumer(context: GroupContext, index: number): Consumer {
       run()
     },
     isSteady: () => !self?.running || isSteady(self),
+    longBatchLeft: () => (self && isInLongBatch(self) ? self.batchEndsAt - context.now : Infinity),
+    skip(length) {
+      if (!self || !isInLongBatch(self)) return
+      self.polledAt -= length
+      self.batchEndsAt -= length
+      wake()
+    },
   }
 }
 
@@ -98,11 +105,14 @@ function startAsMember(self: Process, { member, generation, owned }: Membership,
     : now + phase
 }
 
+const isInLongBatch = (self: Process): boolean =>
+  self.running && self.longBatchRow >= 0 && self.batchEndsAt > self.context.now
+
 function isSteady(self: Process): boolean {
   const { context, host, owned } = self
   const { config, recordEvery, timePerRecord } = context.world
   const longestTimer = Math.max(config.sessionTimeout, config.maxPollInterval + config.retryBackoff)
-  const hangs = self.batchEndsAt === Infinity
+  const hangs = isInLongBatch(self)
   if (hangs || host.paused)
     return (hangs || self.batchEndsAt <= context.now) && context.now - self.polledAt > longestTimer
   if (self.longBatchRow >= 0) return false
