@@ -59,6 +59,8 @@ export type Consumer = {
   /** These 2 flags outlast a restart. A pause does not extend a batch that ends after it. */
   setPaused(paused: boolean, cause: number): void
   setCutOff(cutOff: boolean, cause: number): void
+  /** The coordinator starts or ends a move. */
+  noteCoordinatorMove(cause: number): void
   /** The next batch takes this many ms, which may be Infinity. */
   slowNextBatch(takes: number, cause: number): void
   receive(response: GroupResponse): void

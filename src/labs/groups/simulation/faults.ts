@@ -68,7 +68,10 @@ export class Faults {
     const row = faultRow === undefined ? this.begin(fault, before) : this.end(fault, faultRow)
     const after = this.effectOn(fault.consumer)
     this.updateConnections()
-    if (after.isLoading !== before.isLoading) coordinator.setLoading(after.isLoading, row)
+    if (after.isLoading !== before.isLoading) {
+      coordinator.setLoading(after.isLoading, row)
+      for (const each of consumers) each.noteCoordinatorMove(row)
+    }
     if (after.isPaused !== before.isPaused) consumer.setPaused(after.isPaused, row)
     if (after.isCutOff !== before.isCutOff) consumer.setCutOff(after.isCutOff, row)
     if (before.isDown && !after.isDown) consumer.start(row)

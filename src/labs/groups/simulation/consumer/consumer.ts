@@ -12,7 +12,15 @@ import { abandonBatch } from './records.ts'
 
 /** The consumer at `index` of the world. It is down until it is started. */
 export function createConsumer(context: GroupContext, index: number): Consumer {
-  const host: Host = { index, incarnation: 0, paused: false, cutOff: false, healedRow: -1, moveRow: -1, slowBatch: undefined }
+  const host: Host = {
+    index,
+    incarnation: 0,
+    paused: false,
+    cutOff: false,
+    healedRow: -1,
+    moveRow: -1,
+    slowBatch: undefined,
+  }
   const timer = context.timer(run)
   let self: Process | undefined
 

@@ -6,7 +6,14 @@ import { INJECTED_FAULT } from '../../../../core/trace/rules.ts'
 import { BATCH, BATCH_DONE, CLOSED, FIRST_CONSUMER_SUBJECT, LONG_BATCH } from '../../trace/events.ts'
 import { BATCH_SIZE, CLOSING, PROCESSING } from '../../trace/rules.ts'
 import { completeJoin, handleJoinResponse, joinClassic, syncIfDue } from './classic.ts'
-import { autoCommitIfDue, autoCommitNow, commit, handleCommitResponse, nextAutoCommitAt, reportStall } from './commits.ts'
+import {
+  autoCommitIfDue,
+  autoCommitNow,
+  commit,
+  handleCommitResponse,
+  nextAutoCommitAt,
+  reportStall,
+} from './commits.ts'
 import { handleGroupHeartbeatResponse, joinWithHeartbeat, reconcile } from './consumerProtocol.ts'
 import {
   checkPollTimer,
