@@ -98,6 +98,12 @@ describe('the chain of causes', () => {
     expect(causes('removes consumer 2').at(-1)).toBe('Fault: consumer 2 crashes.')
   })
 
+  test('of a poll timeout ends with the commit that fails', () => {
+    expect(explain('3.9', shortPolls, fault('slow batch')).causes('poll timeout').at(-1)).toBe(
+      'Later: the auto-commit of consumer 2 fails with CommitFailedException.',
+    )
+  })
+
   test('of a failed commit includes the removal during a pause', () => {
     expect(explain('3.9', {}, fault('pause')).causes('CommitFailedException').join()).toContain('removes consumer 2')
   })

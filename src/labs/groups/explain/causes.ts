@@ -8,7 +8,7 @@ import type { CauseLink } from '../../../results/result.ts'
 import * as kind from '../trace/events.ts'
 import { ALL_JOINED, ASSIGNMENT_COMPLETE, EAGER_REVOKE, PROCESSING, SESSION_TIMEOUT } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
-import { timeoutBehind } from './membershipEnd.ts'
+import { failedCommitAfter, timeoutBehind } from './membershipEnd.ts'
 import { hasKind, hasRule, waitBefore } from './rows.ts'
 import { eventText } from './sentences.ts'
 
@@ -35,13 +35,13 @@ function isProtocolStep(trace: Trace, row: number): boolean {
   }
 }
 
-function eventLink(trace: Trace, row: number): CauseLink {
+function eventLink(trace: Trace, row: number, label = kindOf(trace, row) === FAULT ? 'Fault' : ''): CauseLink {
   const rule = ruleOf(trace, row)
   const [brief, more] = eventText(trace, row)
   return {
     row,
     at: timeOfRow(trace, row),
-    says: [kindOf(trace, row) === FAULT ? `Fault: ${brief.charAt(0).toLowerCase()}${brief.slice(1)}` : brief],
+    says: [label ? `${label}: ${brief.charAt(0).toLowerCase()}${brief.slice(1)}` : brief],
     ...(more && { details: [more] }),
     source: textOf(rule).source || 'the scenario',
     owner: rule.owner,
@@ -69,7 +69,10 @@ function faultBeforeMove(trace: Trace, event: number): number {
   return lastOwnRow(trace, event, FAULT, 0)
 }
 
-/** The event itself, then its causes back to a fault or the start of the run, newest first. */
+/**
+ * The event itself, then its causes back to a fault or the start of the run, newest first. The chain of a timeout ends
+ * with the commit that fails later, because that is the error which the application sees.
+ */
 export function causes(trace: Trace, event: number): readonly CauseLink[] {
   const chain = [event]
   for (let row = event; kindOf(trace, row) !== FAULT && causeOf(trace, row) >= 0; ) {
@@ -79,5 +82,7 @@ export function causes(trace: Trace, event: number): readonly CauseLink[] {
   const earlier = chain
     .flatMap((row) => [batchBefore(trace, row), timeoutBehind(trace, row), faultBeforeMove(trace, row)])
     .filter((row) => row >= 0)
-  return [...new Set([...chain, ...earlier])].sort((a, b) => b - a).map((row) => eventLink(trace, row))
+  const links = [...new Set([...chain, ...earlier])].sort((a, b) => b - a).map((row) => eventLink(trace, row))
+  const failed = failedCommitAfter(trace, event)
+  return failed < 0 ? links : [...links, eventLink(trace, failed, 'Later')]
 }

@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../core/text/duration.ts'
 import { linkedText, type RichTextParts } from '../../../core/text/richText.ts'
-import { causeOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { causeOf, ruleOf, type Trace } from '../../../core/trace/trace.ts'
 import { type DecidingFactor, withSetting } from '../../../results/result.ts'
 import { settingValue } from '../../../results/settingValue.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
@@ -43,21 +43,9 @@ export function decided(trace: Trace, row: number, scenario: Scenario, variant: 
 const linkTo = (trace: Trace, row: number) => linkedText(sentence(trace, row), row)
 
 function noteOn(trace: Trace, row: number, world: GroupWorld): RichTextParts | undefined {
-  if (hasKind(trace, row, kind.POLL_TIMEOUT)) return describeFailedCommit(trace, row)
   if (!hasKind(trace, row, kind.REMOVED) || !hasRule(trace, row, SESSION_TIMEOUT)) return undefined
   if (!world.behavior.heartbeatThread && hasKind(trace, causeOf(trace, row), kind.LONG_BATCH))
     return ['Without a heartbeat thread (KIP-62), a consumer sends no heartbeats while it processes a batch.']
   const request = world.config.protocol === 'consumer' ? 'heartbeat' : 'heartbeat or commit'
   return [`The session timer runs from the last ${request} that reached the coordinator.`]
-}
-
-/** The commit that fails after a poll timeout, before the consumer is a member again. */
-function describeFailedCommit(trace: Trace, timeout: number): RichTextParts | undefined {
-  for (let row = timeout + 1; row < trace.rows; row++) {
-    if (subjectOf(trace, row) !== subjectOf(trace, timeout)) continue
-    if (hasKind(trace, row, kind.ADDED)) break
-    if (hasKind(trace, row, kind.COMMIT_FAILED))
-      return [`At ${formatDuration(timeOfRow(trace, row))}: `, linkTo(trace, row)]
-  }
-  return undefined
 }

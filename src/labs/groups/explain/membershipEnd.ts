@@ -1,4 +1,4 @@
-// Finds the timeout behind the errors of a consumer that is no longer a member.
+// Connects the timeout that ends a membership with the errors that the consumer sees.
 
 import { kindOf, subjectOf, type Trace } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
@@ -23,4 +23,16 @@ export function timeoutBehind(trace: Trace, event: number): number {
     if (what === kind.POLL_TIMEOUT || (what === kind.REMOVED && !hasRule(trace, row, LEFT_GROUP))) first = row
   }
   return first
+}
+
+/** For a POLL_TIMEOUT or REMOVED row, the first commit that fails because of it. Otherwise -1. */
+export function failedCommitAfter(trace: Trace, event: number): number {
+  if (!hasKind(trace, event, kind.POLL_TIMEOUT) && !hasKind(trace, event, kind.REMOVED)) return -1
+  for (let row = event + 1; row < trace.rows; row++) {
+    if (subjectOf(trace, row) !== subjectOf(trace, event)) continue
+    const what = kindOf(trace, row)
+    if (what === kind.ADDED || what === kind.ASSIGNED) break
+    if (what === kind.COMMIT_FAILED && hasRule(trace, row, NOT_A_MEMBER)) return row
+  }
+  return -1
 }
