@@ -161,8 +161,8 @@ function addObstacle(list: Obstacle[], y: number, from: number, to: number): voi
   } else list.push({ y, from, to })
 }
 
-/** A word that can stand for its label: `follower of n1`, `waits for metadata`, `m0 lost`. */
-const KEY_WORD = /^follower(?= of )|^waits(?= for )|(?<=^m\d+ )lost$/
+/** A word that can stand for its label: `follower of n1`, `waits for metadata`, `m0 lost`, `consumer 2`. */
+const KEY_WORD = /^follower(?= of )|^waits(?= for )|(?<=^m\d+ )lost$|(?<=^consumer )\d+$/
 
 const formsCache = new Map<string, readonly string[]>()
 

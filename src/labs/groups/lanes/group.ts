@@ -39,7 +39,7 @@ function initialViewOf(trace: Trace, world: GroupWorld): InitialView | undefined
   const { from, to } = length >= MIN_GAP_FRACTION * (all.to - all.from) ? all : longestGap
   const pad = Math.max(Math.round((to - from) * PAD), world.config.heartbeatInterval)
   const row = decidingRowOf(trace, longestGap)
-  return { rank: 0, row, at: timeOfRow(trace, row), from: Math.max(from - pad, 0), to: Math.min(to + pad, trace.until) }
+  return { rank: length, row, at: timeOfRow(trace, row), from: Math.max(from - pad, 0), to: Math.min(to + pad, trace.until) }
 }
 
 class GroupLanePass implements RowPass {
