@@ -245,7 +245,8 @@ export type LabEngine = {
 
 /** What to show first: an event and the time range around it. The variant with the highest `rank` is shown. */
 export type InitialView = {
-  readonly row: number
+  /** If absent, `results.firstEvent` chooses the event. */
+  readonly row?: number
   readonly at: number
   readonly from: number
   readonly to: number

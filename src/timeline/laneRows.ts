@@ -41,9 +41,10 @@ export function laneRowsOf({ tracks }: Lane, top: number, scale: number, isLast:
   const spans = new Map(further.map((track) => [track, addRow(HEIGHT.smallSpan)]))
   const timers = sawtooth ?? addWedgeRow()
   const longTimers = addWedgeRow(true)
+  const hasFaultLabel = tracks.some(({ mark, refers }) => mark === 'band' && !refers)
   // Arrows are labeled between lanes, so they need no row below the last.
   const words =
-    has('message', 'saw', 'dot') || (has('arrow') && !isLast) || (has('band') && has('span'))
+    has('message', 'saw', 'dot') || (has('arrow') && !isLast) || (hasFaultLabel && has('span'))
       ? addRow(HEIGHT.words)
       : undefined
   // With several rows of spans, a dot on the first would seem to belong to that row.

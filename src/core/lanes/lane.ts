@@ -89,10 +89,12 @@ export type Lane = {
   /** Explains why the lane has no spans, such as `not tried`. */
   readonly placeholder?: string
   /**
-   * When the lane is drawn. A `summary` lane is always drawn, also in a closed variant, and each group has one. A
+   * When the lane is drawn. A `summary` lane is also drawn in a closed variant, and each group has one. A
    * `detail` lane is drawn on demand. Other lanes are drawn in open variants.
    */
   readonly role?: 'summary' | 'detail'
+  /** A summary that only repeats the main lanes, and is left out among them. */
+  readonly redundant?: boolean
   /** A label can be shortened at each ` · `, which is drawn as a comma. */
   readonly labels: readonly string[]
   readonly tracks: readonly Track[]
@@ -110,9 +112,9 @@ export type InnerLaneColumns = {
 
 /**
  * The lanes of one variant, from top to bottom. If `step` is set, the axis counts steps instead of time, and `step` is
- * the distance between two of them.
+ * the distance between two of them. `toScale` keeps the axis from folding idle time.
  */
-export type LaneGroup = { readonly lanes: readonly Lane[]; readonly step?: number }
+export type LaneGroup = { readonly lanes: readonly Lane[]; readonly step?: number; readonly toScale?: true }
 
 /** All buffers of a lane group, for a postMessage transfer list. */
 export function laneBuffers(group: LaneGroup): ArrayBuffer[] {

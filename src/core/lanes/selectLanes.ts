@@ -13,7 +13,8 @@ export function selectLanes(group: LaneGroup, level: LaneLevel, keepLaneIds: Ite
   if (level === 'all') return group
   const kept = new Set(keepLaneIds)
   const lanes = group.lanes.filter(
-    ({ id, role }) => role === 'summary' || kept.has(id) || (level === 'main' && role !== 'detail'),
+    ({ id, role, redundant }) =>
+      kept.has(id) || (level === 'main' ? role !== 'detail' && !redundant : role === 'summary'),
   )
   const tracksOf = (lane: Lane): Track[] =>
     lane.tracks.flatMap((track) => {

@@ -21,10 +21,10 @@ const MARGIN_OF_RUN = 0.0005
 
 /**
  * The folds of a run, in time order. Idle intervals are folded longest first, while each is long compared to the rest
- * of the run. A run that counts steps has no folds.
+ * of the run. A run that counts steps or is drawn to scale has no folds.
  */
 export function foldsOf(groups: readonly LaneGroup[], until: number): Fold[] {
-  if (groups.some(({ step }) => step !== undefined)) return []
+  if (groups.some(({ step, toScale }) => toScale || step !== undefined)) return []
   const burnt = Math.max(...groups.map(lastSawtoothEnd))
   if (burnt >= until) return []
   const silences = idleIntervalsOf(markBoundariesOf(groups, burnt, until)).sort(

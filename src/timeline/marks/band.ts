@@ -24,7 +24,7 @@ export const drawBands: DrawMark = (paint, lane, track, _box, { words, rows, sta
       canvas.globalAlpha = 1
       if ((track.from[i] as number) >= axis.view.from) drawTick(left)
       if ((track.to[i] as number) < axis.view.to) drawTick(right - TICK_WIDTH)
-      // A fault between two nodes is named in the lane of the first.
+      // The fault is named elsewhere: in its peer's lane, or by the state below it.
       if (track.refers) return
       const texts = labelFormsOf(labelOf(lane, track, i))
       const style = { rank: LABEL_RANK.standing, ink: theme.fail, texts, onGround: true }

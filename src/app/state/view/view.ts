@@ -17,12 +17,13 @@ function defaultSelection(run: Run, compared: Compared): EventRef {
   const known = defaultSelectionsOf(run).get(compared)
   if (known !== undefined) return known
   const [top] = topRankedVariants(run, compared)
-  const event = top
-    ? { variant: top.variant, row: top.opens.row }
-    : (labOf(run.scenario).results.firstEvent(run.scenario, tracesOf(run), compared) ?? {
-        variant: compared[0],
-        row: 0,
-      })
+  const event =
+    top?.opens.row !== undefined
+      ? { variant: top.variant, row: top.opens.row }
+      : (labOf(run.scenario).results.firstEvent(run.scenario, tracesOf(run), compared) ?? {
+          variant: compared[0],
+          row: 0,
+        })
   defaultSelectionsOf(run).set(compared, event)
   return event
 }

@@ -27,16 +27,17 @@ export class ConsumerLane {
   readonly session: SessionTrack
   private readonly states = new StateColumns(this.labels)
   private readonly batches = new TrackColumns('span', this.labels, undefined, { within: true, detail: true })
-  private readonly bands = new TrackColumns('band', this.labels)
+  /** The faults that the states already name. They are drawn without a label. */
+  private readonly bands = new TrackColumns('band', this.labels, undefined, { refers: true })
+  private readonly linkBands = new TrackColumns('band', this.labels)
   private readonly pollTimers = new TrackColumns('fuse', this.labels, undefined, { apart: true, refers: true })
   private readonly pollTimeouts = new TrackColumns('dot', this.labels, undefined, { apart: true })
   private readonly removals = new TrackColumns('dot', this.labels)
   private readonly details = new TrackColumns('dot', this.labels, undefined, { detail: true })
   /** The latest LONG_BATCH row. */
   private batchRow = -1
+  private crashedAt = -1
   private hasSessionExpired = false
-  /** Whether something happened that the session timer could detect. */
-  private wasDisturbed = false
 
   constructor(
     private readonly trace: Trace,
@@ -48,7 +49,9 @@ export class ConsumerLane {
 
   /** How much the lane explains: 2 if a timer expired, 1 if it has a fault or a long batch, otherwise 0. */
   get relevance(): number {
-    return this.removals.length + this.pollTimeouts.length > 0 ? 2 : Number(this.wasDisturbed || this.bands.length > 0)
+    return this.removals.length + this.pollTimeouts.length > 0
+      ? 2
+      : Number(this.batchRow >= 0 || this.bands.length + this.linkBands.length > 0)
   }
 
   row(row: number, at: number, what: number, why: number): void {
@@ -60,7 +63,7 @@ export class ConsumerLane {
         this.activity(at, row)
         break
       case kind.BATCH:
-        this.batches.push(at, at + this.field(row, 1), 'setting', this.records(row), row)
+        this.batches.push(at, at + this.field(row, 1), 'setting', formatCount(this.field(row, 0), 'record'), row)
         break
       case kind.LONG_BATCH:
         this.longBatch(at, row)
@@ -77,9 +80,6 @@ export class ConsumerLane {
       case kind.COMMIT_FAILED:
         this.details.push(at, at, 'failed', 'commit failed', row)
         break
-      case kind.REPEATED:
-        this.details.push(at, at, 'failed', `${this.records(row)} again`, row)
-        break
       case FAULT:
         this.fault(at, row)
         break
@@ -89,7 +89,7 @@ export class ConsumerLane {
   finish(isMain: boolean): Lane {
     const { until } = this.trace
     const { bands, states, batches, pollTimers, pollTimeouts, removals, details } = this
-    const showsSession = this.hasSessionExpired || (this.wasDisturbed && pollTimeouts.length === 0)
+    const showsSession = this.hasSessionExpired || (isMain && pollTimeouts.length === 0)
     const showsPoll = pollTimers.length > 0
     const id = `consumer ${this.index + 1}`
     return {
@@ -100,7 +100,7 @@ export class ConsumerLane {
       ...(states.length === 0 && { placeholder: 'not started' }),
       labels: this.labels.texts,
       tracks: [
-        ...finishTracks([bands], until),
+        ...finishTracks([bands, this.linkBands], until),
         ...this.session.finish(until, !showsSession),
         ...finishTracks([states, batches, pollTimers, pollTimeouts, removals, details], until),
       ],
@@ -110,6 +110,7 @@ export class ConsumerLane {
   private activity(at: number, row: number): void {
     const activity = words[this.field(row, 0)] as kind.Activity
     if (activity === 'processing' && this.batchRow >= 0) this.showBatch(at)
+    else if (activity === 'down' && this.crashedAt === at) this.states.enter(at, 'failed', 'crashed', row)
     else this.states.enter(at, ...styles[activity], row)
     if (activity !== 'down') return
     shortenLast(this.pollTimers, at)
@@ -119,7 +120,6 @@ export class ConsumerLane {
   private longBatch(at: number, row: number): void {
     const { config, behavior } = this.world
     this.batchRow = row
-    this.wasDisturbed = true
     this.showBatch(at)
     if (behavior.heartbeatThread) this.pollTimers.push(at, at + config.maxPollInterval, 'setting', 'poll timer', row)
   }
@@ -144,12 +144,9 @@ export class ConsumerLane {
 
   private fault(at: number, row: number): void {
     const what = words[this.field(row, 1)] as GroupFaultKind
-    this.bands.push(at, what === 'start' ? at : this.field(row, 2), 'fault', what, row)
-    if (what !== 'start') this.wasDisturbed = true
-  }
-
-  private records(row: number): string {
-    return formatCount(this.field(row, 0), 'record')
+    const bands = what === 'cut link' || what === 'slow link' ? this.linkBands : this.bands
+    bands.push(at, what === 'start' ? at : this.field(row, 2), 'fault', what, row)
+    if (what === 'crash') this.crashedAt = at
   }
 
   private field(row: number, n: number): number {

@@ -3,27 +3,26 @@
 import type { LaneGroup } from '../../../core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../core/lanes/laneBuilder.ts'
 import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
 import type { InitialView } from '../../lab.ts'
 import { analyzeRun } from '../results/analysis.ts'
-import { decidingRowOf } from '../results/decidingEvent.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { ConsumerLane } from './consumer.ts'
 import { CoordinatorLane } from './coordinator.ts'
 import { PartitionLanes } from './partitions.ts'
 
-/** The lanes of further consumers are details. */
-const MAX_MAIN_CONSUMERS = 2
+/** If more consumers than this are involved, only one is shown at first, together with the coordinator. */
+const MAX_MAIN_CONSUMERS = 3
 /** The padding on each side of the initial view, as a fraction of its length. */
-const PAD = 0.25
+const PAD = 0.3
 /** The initial view covers all gaps and faults if the longest gap then takes at least this fraction of it. */
 const MIN_GAP_FRACTION = 0.01
 
 /** The lanes of one run. `opens` is absent if all partitions are always read. */
 export function groupLanes(trace: Trace, world: GroupWorld): { builder: LaneBuilder; opens?: InitialView } {
   const opens = initialViewOf(trace, world)
-  const pass = new GroupLanePass(trace, world, opens && subjectOf(trace, opens.row))
+  const pass = new GroupLanePass(trace, world)
   return { builder: createLaneBuilder(pass, trace), ...(opens && { opens }) }
 }
 
@@ -38,8 +37,7 @@ function initialViewOf(trace: Trace, world: GroupWorld): InitialView | undefined
   const length = Math.max(longestGap.to - longestGap.from, world.config.heartbeatInterval)
   const { from, to } = length >= MIN_GAP_FRACTION * (all.to - all.from) ? all : longestGap
   const pad = Math.max(Math.round((to - from) * PAD), world.config.heartbeatInterval)
-  const row = decidingRowOf(trace, longestGap)
-  return { rank: length, row, at: timeOfRow(trace, row), from: Math.max(from - pad, 0), to: Math.min(to + pad, trace.until) }
+  return { rank: length, at: longestGap.from, from: Math.max(from - pad, 0), to: Math.min(to + pad, trace.until) }
 }
 
 class GroupLanePass implements RowPass {
@@ -47,11 +45,9 @@ class GroupLanePass implements RowPass {
   private readonly consumers: readonly ConsumerLane[]
   private readonly coordinator: CoordinatorLane
 
-  /** @param deciding the subject of the event that is selected at first */
   constructor(
     private readonly trace: Trace,
     private readonly world: GroupWorld,
-    private readonly deciding = -1,
   ) {
     this.partitions = new PartitionLanes(trace, world)
     this.consumers = world.consumers.map((_, index) => new ConsumerLane(trace, world, index))
@@ -61,6 +57,7 @@ class GroupLanePass implements RowPass {
   row(row: number, at: number, subject: number, what: number, why: number): void {
     const consumer = subject - kind.FIRST_CONSUMER_SUBJECT
     if (what === kind.READING) this.partitions.read(at, row, consumer)
+    else if (what === kind.REPEATED) this.partitions.repeat(row)
     else if (consumer >= 0) this.consumers[consumer]?.row(row, at, what, why)
     else {
       this.coordinator.row(row, at, what)
@@ -69,16 +66,17 @@ class GroupLanePass implements RowPass {
   }
 
   finish(): LaneGroup {
-    const deciding = this.consumers[this.deciding - kind.FIRST_CONSUMER_SUBJECT]
-    const main = this.consumers
-      .filter(({ relevance }) => relevance > 0)
-      .sort((a, b) => Number(b === deciding) - Number(a === deciding) || b.relevance - a.relevance)
-      .slice(0, MAX_MAIN_CONSUMERS)
+    const ranked = [...this.consumers].sort((a, b) => b.relevance - a.relevance)
+    const involved = ranked.filter(({ relevance }) => relevance > 0).length
+    const isCrowded = involved > MAX_MAIN_CONSUMERS
+    const main = ranked.slice(0, isCrowded ? 1 : Math.max(involved, 1))
     return {
+      // The lengths of gaps are the result, and folds would shrink the longest ones.
+      toScale: true,
       lanes: [
         ...this.partitions.finish(analyzeRun(this.trace, this.world).gaps),
         ...this.consumers.map((lane) => lane.finish(main.includes(lane))),
-        this.coordinator.finish(this.deciding === kind.COORDINATOR_SUBJECT),
+        this.coordinator.finish(isCrowded),
       ],
     }
   }

@@ -4,15 +4,16 @@ import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../core
 import type { Lane } from '../../../core/lanes/lane.ts'
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../core/text/grammar.ts'
-import { restFieldsOf, type Trace } from '../../../core/trace/trace.ts'
+import { restFieldsOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { Gap } from '../results/metrics.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import { summaryOf } from './summary.ts'
 
-/** Only the lanes with the longest gaps are shown at first. */
-const MAX_MAIN_LANES = 4
-/** Further partitions share one summary, which bounds the height of the canvas. */
-const MAX_LANES = 40
+/** Above this number of lanes, those with the longest gaps are shown at first, followed by a summary of the others. */
+const MAX_MAIN_LANES = 5
+const LONGEST_LANES = 3
+/** Bounds the height of the canvas. Further partitions appear only in the summaries. */
+const MAX_LANES = 50
 /** A longer list of consumers is replaced by its count. */
 const MAX_LISTED = 3
 /** The number of characters in a list of partitions that fits in the column of names. */
@@ -20,7 +21,7 @@ const MAX_LIST_LENGTH = 8
 
 /** `readers` has one bit for each consumer that reads the partition from `at` on. */
 type Change = { readonly at: number; readonly row: number; readonly readers: number }
-type History = { readonly changes: Change[]; readonly gaps: Gap[] }
+type History = { readonly changes: Change[]; readonly gaps: Gap[]; readonly repeats: Set<number> }
 type SharedHistory = History & { readonly partitions: number[]; readonly longest: number }
 
 export class PartitionLanes {
@@ -32,7 +33,7 @@ export class PartitionLanes {
     private readonly trace: Trace,
     private readonly world: GroupWorld,
   ) {
-    this.histories = Array.from({ length: world.partitions }, () => ({ changes: [], gaps: [] }))
+    this.histories = Array.from({ length: world.partitions }, () => ({ changes: [], gaps: [], repeats: new Set() }))
   }
 
   /** Handles a READING row. */
@@ -48,30 +49,35 @@ export class PartitionLanes {
     this.reading[consumer] = partitions
   }
 
+  /** Handles a REPEATED row. */
+  repeat(row: number): void {
+    for (const partition of restFieldsOf(this.trace, row)) this.histories[partition]?.repeats.add(row)
+  }
+
   /** The summary of all partitions, followed by their lanes. */
   finish(gaps: readonly Gap[]): Lane[] {
     const { trace, world, histories } = this
     for (const gap of gaps) for (const partition of gap.partitions) histories[partition]?.gaps.push(gap)
     const from = Math.min(gaps[0]?.from ?? trace.until, histories[0]?.changes[0]?.at ?? trace.until)
     const ranked = mergeEqual(histories).sort((a, b) => b.longest - a.longest)
-    const main = ranked.slice(0, MAX_MAIN_LANES)
-    const lanes = ranked
-      .slice(0, MAX_LANES)
-      .sort((a, b) => (a.partitions[0] as number) - (b.partitions[0] as number))
-      .map((history): Lane => ({ ...laneOf(history, trace.until), ...(!main.includes(history) && { role: 'detail' }) }))
-    const others = new Set(ranked.slice(MAX_LANES).flatMap(({ partitions }) => partitions))
-    if (others.size > 0) {
-      const summary = summaryOf(trace, gapsAmong(gaps, others), from, world.until)
-      lanes.push({
-        id: 'others',
-        name: 'Others',
-        about: formatCount(others.size, 'partition'),
-        role: 'detail',
-        ...summary,
-      })
-    }
-    const name = formatCount(world.partitions, 'partition')
-    return [{ id: 'group', name, about: '', role: 'summary', ...summaryOf(trace, gaps, from, world.until) }, ...lanes]
+    const shown = ranked.length > MAX_MAIN_LANES ? LONGEST_LANES : ranked.length
+    const others = new Set(ranked.slice(shown).flatMap(({ partitions }) => partitions))
+    const summary = (id: string, name: string, own: readonly Gap[]): Lane => ({
+      id,
+      name,
+      about: '',
+      ...summaryOf(trace, own, from, world.until),
+    })
+    return [
+      {
+        ...summary('group', formatCount(world.partitions, 'partition'), gaps),
+        role: 'summary',
+        redundant: trace.ended === 'until',
+      },
+      ...lanesOf(trace, ranked.slice(0, shown)),
+      ...(others.size > 0 ? [summary('others', `${others.size} others`, gapsAmong(gaps, others))] : []),
+      ...lanesOf(trace, ranked.slice(shown, MAX_LANES)).map((lane): Lane => ({ ...lane, role: 'detail' })),
+    ]
   }
 }
 
@@ -83,20 +89,25 @@ const gapsAmong = (gaps: readonly Gap[], among: ReadonlySet<number>): Gap[] =>
 /** Partitions to which nothing happens count as equal, whoever reads them. */
 function mergeEqual(histories: readonly History[]): SharedHistory[] {
   const merged = new Map<string, SharedHistory>()
-  for (const [partition, { changes, gaps }] of histories.entries()) {
+  for (const [partition, { changes, gaps, repeats }] of histories.entries()) {
     const isUntouched = changes.length === 1 && gaps.length === 0
     const key = isUntouched ? '' : `${changes.map(({ at, readers }) => `${at} ${readers}`)}/${gaps.map(({ to }) => to)}`
     const longest = gaps.reduce((most, { from, to }) => Math.max(most, to - from), 0)
-    const shared = merged.get(key) ?? { changes, gaps, longest, partitions: [] }
+    const shared = merged.get(key) ?? { changes, gaps, repeats, longest, partitions: [] }
     merged.set(key, shared)
     shared.partitions.push(partition)
+    for (const row of repeats) shared.repeats.add(row)
     const [first] = shared.changes
     if (isUntouched && first) shared.changes[0] = { ...first, readers: first.readers | (changes[0] as Change).readers }
   }
   return [...merged.values()]
 }
 
-function laneOf({ partitions, changes, gaps }: SharedHistory, until: number): Lane {
+const lanesOf = (trace: Trace, histories: SharedHistory[]): Lane[] =>
+  histories.sort((a, b) => (a.partitions[0] as number) - (b.partitions[0] as number)).map((each) => laneOf(trace, each))
+
+function laneOf(trace: Trace, { partitions, changes, gaps, repeats }: SharedHistory): Lane {
+  const { until } = trace
   const labels = new Labels()
   const spans = new TrackColumns('span', labels)
   const readerLabels = new NumberedLabel(labels, formatReaders)
@@ -105,11 +116,13 @@ function laneOf({ partitions, changes, gaps }: SharedHistory, until: number): La
     if (readers !== 0) spans.push(at, changes[i + 1]?.at ?? until, 'healthy', readerLabels.of(readers), row)
   for (const { from, to, startRow, endRow } of gaps)
     spans.push(from, to, 'failed', endRow < 0 ? 'nobody reads' : gapLabels.of(to - from), startRow)
+  const dots = new TrackColumns('dot', labels)
+  for (const row of repeats) dots.push(timeOfRow(trace, row), timeOfRow(trace, row), 'failed', 'processed twice', row)
   return {
     id: `partition ${partitions[0]}`,
     ...nameOf(partitions),
     labels: labels.texts,
-    tracks: finishTracks([spans], until),
+    tracks: finishTracks([spans, dots], until),
   }
 }
 

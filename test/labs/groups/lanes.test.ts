@@ -1,0 +1,131 @@
+import { describe, expect, test } from 'vitest'
+import type { LaneGroup, Mark } from '../../../src/core/lanes/lane.ts'
+import { buildLanes } from '../../../src/core/lanes/laneBuilder.ts'
+import { selectLanes } from '../../../src/core/lanes/selectLanes.ts'
+import { groupLanes } from '../../../src/labs/groups/lanes/group.ts'
+import { groupPresets } from '../../../src/labs/groups/presets.ts'
+import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'
+import { GapFinder } from '../../../src/labs/groups/results/gaps.ts'
+import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
+import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
+import type { GroupWorld } from '../../../src/labs/groups/scenario/world.ts'
+import { labOf } from '../../../src/labs/lab.ts'
+import type { Fault } from '../../../src/scenario/faults.ts'
+import { foldsOf } from '../../../src/timeline/axis/folds.ts'
+import { run } from '../../support/run.ts'
+
+const DAY = 86_400_000
+
+const fault = (kind: Fault['kind'], at: number, until?: number, node = 1): Fault => ({
+  kind,
+  at,
+  node,
+  on: true,
+  ...(until && { until }),
+})
+
+/** The newest release with default settings. */
+function worldOf(faults: readonly Fault[], { consumers = 3, partitions = 3, until = 500_000 } = {}): GroupWorld {
+  const world = worldWithGroup(consumers, { partitions, recordEvery: 1000 }, faults)
+  return groupWorldOf({ ...labOf({ lab: 'groups' }).form.newScenario(), until, world }, 0)
+}
+
+function draw(world: GroupWorld) {
+  const { trace } = run(world)
+  const { builder, opens } = groupLanes(trace, world)
+  return { group: buildLanes(builder), opens, metrics: analyzeRun(trace, world) }
+}
+
+const marksOf = ({ lanes }: LaneGroup, id: string, mark: Mark) =>
+  lanes
+    .filter((lane) => lane.id === id)
+    .flatMap(({ tracks, labels }) =>
+      tracks
+        .filter((track) => track.mark === mark)
+        .flatMap((track) =>
+          Array.from(track.from, (from, i) => ({
+            from,
+            to: track.to[i],
+            deadline: track.deadline?.[i],
+            label: labels[track.label[i]],
+          })),
+        ),
+    )
+
+const mainNames = (group: LaneGroup) => selectLanes(group, 'main').lanes.map(({ name }) => name)
+const expiriesOf = (group: LaneGroup) =>
+  marksOf(group, 'consumer 2', 'saw').filter(({ to, deadline = 0 }) => to >= deadline)
+
+describe('gaps', () => {
+  // `+` starts reading, `-` stops, and `*` stops for a long batch. The letter is the consumer.
+  test.each([
+    ['a handover within an instant is no gap', 'a+0 a-5 b+5', []],
+    ['a gap lasts until the next reader', 'a+0 a-5 b+8', ['5-8']],
+    ['a second reader covers for the first', 'a+0 b+3 a-5', []],
+    ['a gap without a next reader lasts to the end', 'a+0 a-5', ['5-100']],
+    ['reading for no time does not interrupt a gap', 'a+0 a-5 a+7 a-7 b+9', ['5-9']],
+    ['each long batch is its own gap', 'a+0 a*5 a+7 a*7 a+9', ['5-7', '7-9']],
+  ])('%s', (_, steps, expected) => {
+    const finder = new GapFinder(1, 100)
+    for (const [row, [consumer, action, at]] of steps.split(' ').entries())
+      finder.read(Number(at), row, 'ab'.indexOf(consumer), action === '+' ? [0] : [], action === '*')
+    expect(finder.finish().map(({ from, to }) => `${from}-${to}`)).toEqual(expected)
+  })
+})
+
+describe('partition lanes', () => {
+  test('partitions to which nothing happens share a lane', () => {
+    const { group, opens } = draw(worldOf([]))
+    expect(mainNames(group)).toEqual(['Partition 0-2', 'Consumer 1'])
+    expect(marksOf(group, 'partition 0', 'span')).toMatchObject([{ from: 0, label: 'consumers 1, 2 and 3' }])
+    expect(opens).toBeUndefined()
+  })
+
+  test.each(groupPresets)('$id: spans follow each other, and show the longest gap to scale', ({ scenario }) => {
+    const { group, metrics } = draw(groupWorldOf(scenario, 0))
+    const main = selectLanes(group, 'main')
+    const lanes = main.lanes.filter(({ id }) => id.startsWith('partition')).map(({ id }) => marksOf(main, id, 'span'))
+    for (const spans of lanes)
+      expect(spans.map(({ to }) => to)).toEqual([...spans.slice(1).map(({ from }) => from), scenario.until])
+    const lengths = lanes.flat().map(({ from, to, label }) => (label.startsWith('nobody') ? to - from : 0))
+    const { from = 0, to = 0 } = metrics.longestGap ?? {}
+    expect(Math.max(...lengths)).toBe(to - from)
+    expect(foldsOf([main], scenario.until)).toEqual([])
+  })
+
+  test('a day with 20 consumers and 200 partitions opens at the crash, with 5 lanes', () => {
+    const { group, opens } = draw(worldOf([fault('crash', DAY / 2)], { consumers: 20, partitions: 200, until: DAY }))
+    expect(mainNames(group).slice(3)).toEqual([expect.stringMatching(/^1\d\d others$/), 'Consumer 2'])
+    expect(marksOf(group, 'group', 'span')[1]).toMatchObject({ from: DAY / 2, label: '10 unread' })
+    expect(opens?.from).toBeGreaterThan(DAY / 2 - 30_000)
+    expect(opens?.to).toBeLessThan(DAY / 2 + 90_000)
+  })
+})
+
+describe('consumer lanes', () => {
+  test.each([undefined, 20_000])('the session runs down to the removal after a crash until %s', (until) => {
+    const { group } = draw(worldOf([fault('crash', 10_000, until)]))
+    const [removal] = marksOf(group, 'consumer 2', 'dot')
+    expect(removal.label).toBe('removed · session timeout')
+    expect(expiriesOf(group).map(({ to }) => to)).toEqual([removal.from])
+    expect(marksOf(group, 'consumer 2', 'span')[1]).toMatchObject({ from: 10_000, label: 'crashed' })
+  })
+
+  test.each([
+    ['steady time is skipped', worldOf([], { until: DAY })],
+    ['heartbeats are no longer recorded', { ...worldOf([]), rowLimit: 1000 }],
+    ['the coordinator moves', worldOf([fault('move coordinator', 10_000, 90_000, 0)])],
+  ])('no session seems to expire while %s', (_, world) => {
+    const { group } = draw(world)
+    expect(marksOf(group, 'consumer 2', 'saw').length).toBeGreaterThan(3)
+    expect(expiriesOf(group)).toEqual([])
+  })
+
+  test.each([
+    [100_000, 100_000],
+    [400_000, 300_000],
+  ])('in a batch of %i ms the poll timer runs for %i ms', (takes, runs) => {
+    const { group } = draw(worldOf([fault('slow batch', 10_000, 10_000 + takes)]))
+    expect(marksOf(group, 'consumer 2', 'fuse').map(({ from, to }) => to - from)).toEqual([runs])
+  })
+})
