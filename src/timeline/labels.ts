@@ -162,7 +162,7 @@ function addObstacle(list: Obstacle[], y: number, from: number, to: number): voi
 }
 
 /** A word that can stand for its label: `follower of n1`, `waits for metadata`, `m0 lost`, `consumer 2`. */
-const KEY_WORD = /^follower(?= of )|^waits(?= for )|(?<=^m\d+ )lost$|(?<=^consumer )\d+$/
+const KEY_WORD = /^follower(?= of )|^nobody(?= reads)|^waits(?= for )|(?<=^m\d+ )lost$|(?<=^consumer )\d+$/
 
 const formsCache = new Map<string, readonly string[]>()
 

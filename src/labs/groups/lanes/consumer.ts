@@ -26,7 +26,7 @@ export class ConsumerLane {
   private readonly labels = new Labels()
   readonly session: SessionTrack
   private readonly states = new StateColumns(this.labels)
-  private readonly batches = new TrackColumns('span', this.labels, undefined, { within: true, detail: true })
+  private readonly batches = new TrackColumns('span', this.labels, undefined, { within: true })
   /** The faults that the states already name. They are drawn without a label. */
   private readonly bands = new TrackColumns('band', this.labels, undefined, { refers: true })
   private readonly linkBands = new TrackColumns('band', this.labels)
@@ -45,6 +45,7 @@ export class ConsumerLane {
     private readonly index: number,
   ) {
     this.session = new SessionTrack(this.labels, world.config)
+    this.states.enter(0, 'plain', 'not started', 0)
   }
 
   /** How much the lane explains: 2 if a timer expired, 1 if it has a fault or a long batch, otherwise 0. */
@@ -97,7 +98,6 @@ export class ConsumerLane {
       name: capitalize(id),
       about: subtitleOf(showsSession, showsPoll),
       ...(!isMain && { role: 'detail' }),
-      ...(states.length === 0 && { placeholder: 'not started' }),
       labels: this.labels.texts,
       tracks: [
         ...finishTracks([bands, this.linkBands], until),

@@ -15,7 +15,7 @@ import { PartitionLanes } from './partitions.ts'
 /** If more consumers than this are involved, only one is shown at first, together with the coordinator. */
 const MAX_MAIN_CONSUMERS = 3
 /** The padding on each side of the initial view, as a fraction of its length. */
-const PAD = 0.3
+const PAD = 0.15
 /** The initial view covers all gaps and faults if the longest gap then takes at least this fraction of it. */
 const MIN_GAP_FRACTION = 0.01
 
