@@ -9,7 +9,7 @@ export type BatchCheck = {
   readonly verdict: 'enough' | 'tight' | 'too long' | 'unbounded'
   /** The setting that limits the time between polls. */
   readonly limitKey: string
-  /** The time for max.poll.records records. 0 if the release lacks the setting. */
+  /** The time for max.poll.records records. 0 without a limit. */
   readonly fullBatch: number
   /** The longest `slow batch` fault that ends, or 0. */
   readonly slowBatch: number
@@ -20,6 +20,9 @@ export type BatchCheck = {
   readonly needed: number
 }
 
+/** False in 0.9, and with the default of 0.10.0, which is the largest int. */
+export const hasRecordLimit = ({ config }: GroupWorld): boolean => config.maxPollRecords < INT_MAX
+
 export type Fix = { readonly key: string; readonly value: number }
 
 /**
@@ -28,7 +31,7 @@ export type Fix = { readonly key: string; readonly value: number }
  */
 export function checkBatches(world: GroupWorld): BatchCheck {
   const { config, faults, timePerRecord, latency } = world
-  const isBounded = Number.isFinite(config.maxPollRecords)
+  const isBounded = hasRecordLimit(world)
   const fullBatch = isBounded ? config.maxPollRecords * timePerRecord : 0
   const slow = faults.filter(
     ({ kind, at, until }) => kind === 'slow batch' && at < world.until && Number.isFinite(until),
@@ -50,14 +53,14 @@ export const recordsThatFit = (world: GroupWorld): number =>
 
 /** The changes of which each is enough by itself. Empty if none is needed or possible. */
 export function fixesFor(world: GroupWorld): readonly Fix[] {
-  const { needed, slowBatch, heartbeat, limitKey } = checkBatches(world)
+  const { verdict, needed, slowBatch, heartbeat, limitKey } = checkBatches(world)
   const limit = world.config.maxPollInterval
-  if (needed <= limit) return []
+  if (verdict === 'enough') return []
   // A fault's batch takes its time regardless of its size.
-  const records = 2 * slowBatch + heartbeat <= limit ? recordsThatFit(world) : 0
+  const canShrink = Number.isFinite(world.config.maxPollRecords) && 2 * slowBatch + heartbeat <= limit
   return [
-    { key: settingKeys.maxPollRecords, value: records },
-    { key: limitKey, value: Math.ceil(needed / 1000) * 1000 },
+    ...(canShrink ? [{ key: settingKeys.maxPollRecords, value: recordsThatFit(world) }] : []),
+    ...(needed > limit ? [{ key: limitKey, value: Math.ceil(needed / 1000) * 1000 }] : []),
   ].filter(({ value }) => value >= 1 && value <= INT_MAX)
 }
 

@@ -5,7 +5,7 @@ import { formatCount } from '../../../core/text/grammar.ts'
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
-import { type BatchCheck, checkBatches, type Fix, recordsThatFit, unreadAfterCrash } from './batches.ts'
+import { type BatchCheck, checkBatches, type Fix, hasRecordLimit, recordsThatFit, unreadAfterCrash } from './batches.ts'
 import { sessionTimeoutMarks } from './marks.ts'
 
 export const verdictTexts: { readonly [verdict in BatchCheck['verdict']]: string } = {
@@ -21,9 +21,9 @@ export function describeBatches(world: GroupWorld): RichTextParts {
   const { fullBatch, slowBatch, limitKey } = checkBatches(world)
   const fit = recordsThatFit(world)
   return [
-    Number.isFinite(config.maxPollRecords)
+    hasRecordLimit(world)
       ? `A full batch takes ${formatCount(config.maxPollRecords, 'record')} × ${time(timePerRecord)} = ${time(fullBatch)}. `
-      : 'This release has no max.poll.records. ',
+      : 'A poll returns all available records. ',
     slowBatch > 0 ? `A fault makes one batch take ${time(slowBatch)}. ` : '',
     code(limitKey),
     ` allows ${time(config.maxPollInterval)}.`,
@@ -46,10 +46,13 @@ export function describeFix({ key, value }: Fix, world: GroupWorld, kafka: strin
 /** What the settings cost when a consumer crashes or hangs. */
 export function describeCosts(world: GroupWorld): readonly (readonly [what: string, cost: string])[] {
   const { maxPollRecords, maxPollInterval, autoCommitInterval } = world.config
-  const batch = Number.isFinite(maxPollRecords) ? formatCount(maxPollRecords, 'record') : '1 batch'
+  const batch = hasRecordLimit(world) ? formatCount(maxPollRecords, 'record') : '1 batch'
   const uncommitted = world.consumers[0].commitsSync ? '' : ` + ${time(autoCommitInterval)} of work`
   return [
-    ['Unread after a crash', `up to about ${formatDuration(unreadAfterCrash(world))}`],
+    [
+      'Unread after a crash',
+      `up to about ${formatDuration(unreadAfterCrash(world))}${hasRecordLimit(world) ? '' : ' + 2 batches'}`,
+    ],
     ['Processed twice after a crash', `up to ${batch}${uncommitted}`],
     ['A hang is detected after', time(maxPollInterval)],
   ]

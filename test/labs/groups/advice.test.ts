@@ -1,0 +1,138 @@
+import { describe, expect, test } from 'vitest'
+import { runToEnd } from '../../../src/core/engine/simulation.ts'
+import type { Value } from '../../../src/kafka/settings/types.ts'
+import { checkBatches, fixesFor, unreadAfterCrash } from '../../../src/labs/groups/advice/batches.ts'
+import { faultRemarks } from '../../../src/labs/groups/advice/faultRemarks.ts'
+import { settingMarks } from '../../../src/labs/groups/advice/marks.ts'
+import { describeOverload } from '../../../src/labs/groups/advice/texts.ts'
+import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'
+import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
+import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
+import { simulateGroup } from '../../../src/labs/groups/simulation/group.ts'
+import { setSetting, setWorld } from '../../../src/scenario/edit/edit.ts'
+import type { Fault } from '../../../src/scenario/faults.ts'
+import type { Scenario } from '../../../src/scenario/scenario.ts'
+
+type Settings = { readonly [key: string]: Value }
+
+/** 3 consumers with 2 partitions each. Above 50 ms per record, they fall behind, and their batches become full. */
+function scenarioOf(kafka: string, group: Settings, timePerRecord: number, faults: Fault[] = []): Scenario {
+  const world = worldWithGroup(3, { partitions: 6, recordEvery: 100, timePerRecord }, faults)
+  return {
+    v: 1,
+    lab: 'groups',
+    title: '',
+    seed: 1,
+    until: 400_000,
+    world,
+    variants: [{ name: 'A', kafka, config: { group } }],
+  }
+}
+
+const fault = (kind: Fault['kind'], at: number, until?: number): Fault => ({
+  kind,
+  node: 1,
+  at,
+  ...(until && { until }),
+  on: true,
+})
+const worldOf = (scenario: Scenario) => groupWorldOf(scenario, 0)
+const fixed = (scenario: Scenario): Scenario[] =>
+  fixesFor(worldOf(scenario)).map(({ key, value }) => setSetting(scenario, 0, key, value))
+
+const runsOf = (scenario: Scenario) =>
+  [1, 2, 3].map((seed) => {
+    const world = worldOf({ ...scenario, seed })
+    return analyzeRun(runToEnd(simulateGroup(world)).trace, world)
+  })
+
+function expectFixesToWork(scenario: Scenario, count: number): void {
+  expect(checkBatches(worldOf(scenario)).verdict).toBe('too long')
+  for (const { removals } of runsOf(scenario)) expect(removals).not.toEqual([])
+  expect(fixed(scenario)).toHaveLength(count)
+  for (const after of fixed(scenario)) {
+    expect(checkBatches(worldOf(after)).verdict).toBe('enough')
+    for (const run of runsOf(after)) expect(run).toMatchObject({ removals: [], pollTimeouts: [] })
+  }
+}
+
+const interval = { 'max.poll.interval.ms': 15_000 }
+
+describe.each<[string, string, Settings]>([
+  ['0.10.0', 'eager', { 'session.timeout.ms': 15_000 }],
+  ['0.10.1', 'eager', interval],
+  ['3.9', 'eager', interval],
+  ['3.9', 'cooperative', { ...interval, 'partition.assignment.strategy': 'CooperativeStickyAssignor' }],
+  ['4.4', 'consumer protocol', { ...interval, 'group.protocol': 'consumer' }],
+])('Kafka %s, %s', (kafka, _, own) => {
+  const overloaded = (autoCommit: string, faults: Fault[] = []): Scenario =>
+    scenarioOf(kafka, { ...own, 'max.poll.records': 100, 'enable.auto.commit': autoCommit }, 200, faults)
+
+  test.each(['true', 'false'])(
+    'each fix keeps all members through a rebalance with enable.auto.commit=%s',
+    (autoCommit) => expectFixesToWork(overloaded(autoCommit, [fault('start', 100_000)]), 2),
+  )
+
+  test('only a longer timeout is offered for a batch that a fault slows down', () =>
+    expectFixesToWork({ ...scenarioOf(kafka, own, 0, [fault('slow batch', 5000, 25_000)]), until: 40_000 }, 1))
+
+  test.each(['true', 'false'])('a crash costs no more than stated with enable.auto.commit=%s', (autoCommit) => {
+    for (const after of fixed(overloaded(autoCommit))) {
+      const world = worldOf(after)
+      const uncommitted = autoCommit === 'true' ? world.config.autoCommitInterval / world.timePerRecord : 0
+      for (const { longestGap, processedTwice } of runsOf(setWorld(after, { faults: [fault('crash', 100_000)] }))) {
+        expect(longestGap && longestGap.to - longestGap.from).toBeLessThanOrEqual(unreadAfterCrash(world))
+        expect(processedTwice).toBeLessThanOrEqual(world.config.maxPollRecords + uncommitted)
+      }
+    }
+  })
+})
+
+test.each([
+  ['4.4', 1, 'enough', []],
+  ['4.4', 500, 'tight', ['max.poll.records=296', 'max.poll.interval.ms=504000']],
+  ['4.4', 1000, 'too long', ['max.poll.records=148', 'max.poll.interval.ms=1004000']],
+  ['4.4', 200_000, 'too long', ['max.poll.interval.ms=200004000']],
+  ['0.10.0', 1000, 'unbounded', ['max.poll.records=13']],
+  ['0.9', 1000, 'unbounded', []],
+])('the defaults of %s at %i ms per record are %s', (kafka, timePerRecord, verdict, fixes) => {
+  const world = worldOf(scenarioOf(kafka, {}, timePerRecord))
+  expect(checkBatches(world).verdict).toBe(verdict)
+  expect(fixesFor(world).map(({ key, value }) => `${key}=${value}`)).toEqual(fixes)
+})
+
+test('a group that falls behind is told how many consumers it needs', () => {
+  const overload = (timePerRecord: number) => describeOverload(worldOf(scenarioOf('4.4', {}, timePerRecord)))
+  expect(overload(50)).toBeUndefined()
+  expect(overload(51)).toContain('needs 6 consumers')
+  expect(overload(101)).toContain('Process records faster')
+})
+
+test.each<[string, Settings, string]>([
+  ['4.4', { 'session.timeout.ms': 5999 }, 'group.min.session.timeout.ms=6000'],
+  ['0.9', { 'session.timeout.ms': 30_001 }, 'group.max.session.timeout.ms=30000'],
+  ['2.2', { 'session.timeout.ms': 300_001 }, 'group.max.session.timeout.ms=300000'],
+  ['4.4', { 'session.timeout.ms': 5999, 'group.protocol': 'consumer' }, 'only with group.protocol=classic'],
+  [
+    '4.4',
+    { 'group.consumer.session.timeout.ms': 10_000, 'group.protocol': 'consumer' },
+    'min.session.timeout.ms=45000',
+  ],
+])('Kafka %s with %o has a note on the first setting', (kafka, settings, says) => {
+  const marks = settingMarks(scenarioOf(kafka, settings, 1), 0)
+  expect(marks.find(({ key }) => key === Object.keys(settings)[0])?.says).toContain(says)
+})
+
+test('faults without an effect have a remark', () => {
+  const faults = [
+    fault('start', 1000),
+    fault('start', 2000),
+    fault('crash', 500_000),
+    { ...fault('pause', 0), node: 5 },
+  ]
+  expect(faultRemarks(scenarioOf('4.4', {}, 1, faults))).toEqual([
+    { fault: 1, says: expect.stringContaining('Only the first start') },
+    { fault: 2, says: expect.stringContaining('no effect') },
+    { fault: 3, says: expect.stringContaining('no consumer 6') },
+  ])
+})
