@@ -22,7 +22,7 @@ export const modeledGroup: readonly ModeledFact[] = [
     title: 'Polls and commits',
     models:
       'Each partition gets records at a constant rate. The application processes a batch and polls again. A new owner starts at the committed offset, so it processes the records after that offset again.',
-    leavesOut: 'The duration and the byte limits of a fetch, commitAsync(), and pause().',
+    leavesOut: 'The duration and the byte limits of a fetch, the timeout of commitSync(), commitAsync(), and pause().',
     held: 'real groups',
   },
   {
@@ -63,7 +63,7 @@ export const modeledGroupFaults: { readonly [kind in GroupFaultKind]: Pick<Model
   },
   'slow link': {
     title: 'A consumer’s link is slow',
-    models: 'Messages to and from the coordinator have extra latency. They stay in order.',
+    models: 'Messages to and from the coordinator have extra latency. Of overlapping faults, the slowest counts.',
   },
   'move coordinator': {
     title: 'The coordinator moves',
@@ -75,6 +75,7 @@ export const modeledGroupFaults: { readonly [kind in GroupFaultKind]: Pick<Model
 export const groupLimitations: readonly string[] = [
   'Consumer groups have no FindCoordinator requests, request timeouts or TCP backoff. A real consumer can take longer to recover from a cut link or a coordinator move. No recording covers these faults or slow links.',
   'A group reads 1 topic, and its consumers and its broker have the same release. The old consumers were recorded with a 3.9.1 broker.',
+  'With the consumer protocol, a static member that restarts after a crash waits until its old session expires. A real one fails with UNRELEASED_INSTANCE_ID until then.',
   'Share groups, regular-expression subscriptions, group.max.size, rack-aware assignment, Kafka Streams and Kafka Connect are not modeled.',
   'A group’s run of more than 30 minutes skips the time in which nothing changes. Later heartbeats and commits can shift, as with another random seed.',
 ]

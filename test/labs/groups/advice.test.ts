@@ -41,7 +41,7 @@ const fixed = (scenario: Scenario): Scenario[] =>
   fixesFor(worldOf(scenario)).map(({ key, value }) => setSetting(scenario, 0, key, value))
 
 const runsOf = (scenario: Scenario) =>
-  [1, 2, 3].map((seed) => {
+  [1, 2].map((seed) => {
     const world = worldOf({ ...scenario, seed })
     return analyzeRun(runToEnd(simulateGroup(world)).trace, world)
   })

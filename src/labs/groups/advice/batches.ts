@@ -67,8 +67,10 @@ export function fixesFor(world: GroupWorld): readonly Fix[] {
 /**
  * About the longest time in which a crashed consumer's partitions are unread: its session expires, the others learn
  * of it, and they finish a full batch. Without a heartbeat thread, the heartbeat also waits for a batch.
+ * A cooperative consumer starts another batch while it joins.
  */
 export function unreadAfterCrash(world: GroupWorld): number {
   const { fullBatch, heartbeat } = checkBatches(world)
-  return world.config.sessionTimeout + heartbeat + fullBatch * (world.behavior.heartbeatThread ? 1 : 2)
+  const batches = world.behavior.heartbeatThread && world.config.protocol !== 'cooperative' ? 1 : 2
+  return world.config.sessionTimeout + heartbeat + batches * fullBatch
 }

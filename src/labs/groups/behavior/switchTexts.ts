@@ -13,8 +13,8 @@ export const switchTexts: { readonly [name in keyof GroupBehavior]: SwitchTexts 
     source: 'Observed in recordings of 0.10.1, and assumed up to 1.1',
   },
   missedRebalance: {
-    help: 'If a heartbeat coincides with an auto-commit, the consumer sometimes detects a rebalance 1 heartbeat later.',
-    source: 'Observed in recordings of 0.9. The cause is not known',
+    help: 'A heartbeat that coincides with an auto-commit is sometimes lost. The consumer then detects a rebalance 1 heartbeat later.',
+    source: 'ConsumerNetworkClient.poll; observed in recordings of 0.9',
   },
   memberIdRequired: {
     help: 'A new dynamic member first gets its ID with MEMBER_ID_REQUIRED and joins again. That takes 1 more round trip.',
