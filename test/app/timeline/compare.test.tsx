@@ -92,7 +92,7 @@ test('equal runs have no differences', () => {
 
 const tools = () => render(<ViewOptions run={shown()} close={() => undefined} />)
 
-test('X selects and describes the first difference', () => {
+test('X selects and describes the first difference', async () => {
   const end = listenForShortcuts(() => undefined)
   render(<Toolbar run={shown()} />)
   render(<Why />)
@@ -100,9 +100,9 @@ test('X selects and describes the first difference', () => {
     document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'x', bubbles: true }))
   })
   end()
+  expect(await screen.findByText('A and B:')).toBeVisible()
   expect(appState().selected).toEqual({ variant: 1, row: comparisonOf(shown(), [0, 1])?.firstDifference?.rows[1] })
   expect(screen.getByRole('status').textContent).toMatch(/^The first difference is at 10,047 ms\. 2\.7: /)
-  expect(screen.getByText('A and B:')).toBeVisible()
 })
 
 test('the first difference belongs to the compared pair', async () => {

@@ -38,6 +38,8 @@ beforeEach(() => {
     Object.assign(new EventTarget(), { matches: query.includes('min-width') }),
   )
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null)
+  // jsdom does not scroll.
+  document.documentElement.scrollBy = () => undefined
   openLab(four)
   compareVariants(0, 1)
   render(<Timelines />, { wrapper: StrictMode })
