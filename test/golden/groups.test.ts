@@ -11,7 +11,7 @@ const recordings = readRecordings(new URL('groups.real.jsonl.gz', import.meta.ur
 if (typeof recordings === 'string') throw new Error(recordings)
 
 /** A case that fails uses all of its seeds. The unchanged cases below pass with this many. */
-const FEW_SEEDS = 40
+const FEW_SEEDS = 100
 
 const caseOf = (name: string) => recordings.find(({ id }) => id === `group/${name}`) as GroupCase
 
