@@ -34,6 +34,7 @@ const durationPhrases: readonly (readonly [key: string, phrase: string])[] = [
   ['reconnect.backoff.ms', '# backoff'],
   ['retry.backoff.ms', '# backoff'],
   ['reconnect.backoff.max.ms', 'backoff up to #'],
+  ['max.poll.interval.ms', '# poll interval'],
 ]
 
 const classicPhrases: typeof durationPhrases = [

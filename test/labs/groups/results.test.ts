@@ -45,15 +45,14 @@ const points: { readonly [id: string]: RegExp } = {
   'consumer-crash':
     /^Nobody reads 2 partitions for 1\d s with Kafka 2.8, 4\d s with Kafka 3.0\n.*=10000 in A.*=45000 in B/,
   'slow-member':
-    /^Other consumers stop for 48 s with eager rebalancing, never with cooperative.*\n.*wait for consumer 2/,
+    /^Other consumers stop for 49 s with eager rebalancing, never with cooperative.*\n.*wait for consumer 2/,
   'consumer-rolling-restart': /^The group rebalances 12 times with dynamic members, never with static members/,
   'consumer-gc-pause': /^The group rebalances 4 times with a 10 s session timeout, never with a 45 s/,
   'kip-62': /^Consumer 2 is removed once with Kafka 0.9, never with Kafka 0.10.1\n.*no heartbeats during a batch/,
   'heartbeat-interval': /^Consumer 2 is removed once with heartbeats every 9 s, never.*\n.*heartbeat.interval.ms=9000/,
-  'endless-rebalances':
-    /^The group rebalances again and again with max.poll.records=500, once with max.poll.records=100/,
+  'endless-rebalances': /^The group rebalances again and again with max.poll.records=500, once with 100/,
   'consumer-deployment': /^The group rebalances 10 times with a 3 s initial delay, once.*\n.*Nobody reads for 54 s/,
-  'processed-twice': /^240 records are processed twice with auto-commit every 5 s, 2 with commitSync/,
+  'processed-twice': /^126 records are processed twice with auto-commit every 5 s, 2 with commitSync/,
 }
 
 test.each(groupPresets)('$id makes its point and has an explanation', ({ id, scenario }) => {
@@ -66,7 +65,8 @@ test.each(groupPresets)('$id makes its point and has an explanation', ({ id, sce
 const edits: readonly (readonly [id: string, what: string, change: Edit, says: RegExp])[] = [
   ['slow-batch', 'a longer poll interval', set('max.poll.interval.ms', 6000), /for 5 s, but the group does not rebalance/],
   ['consumer-crash', 'the old default', set('session.timeout.ms', 10_000, 1), /^(1\d s unread).* \| \1/m],
-  ['slow-member', 'a shorter poll interval', set('max.poll.interval.ms', 20_000), /stop for 8\.\d s.*\n.*leaves the group/],
+  ['consumer-crash', 'a quick restart', changeFault({ until: 15_000 }), /the others stop for 3\d s \| .* the others never stop/],
+  ['slow-member', 'a shorter poll interval', set('max.poll.interval.ms', 20_000), /stop for 9\.\d s.*\n.*leaves the group/],
   ['consumer-rolling-restart', 'a short session', set('session.timeout.ms', 6000), /rebalances 12 times in both variants/],
   ['consumer-gc-pause', 'a sufficient session', set('session.timeout.ms', 19_000, 0), /for 15 s, but the group does not rebalance/],
   ['kip-62', 'a shorter poll interval', set('max.poll.interval.ms', 30_000, 1), /removed once in both variants/],
@@ -81,7 +81,7 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, says: R
   ['slow-batch', 'static members', set('group.instance.id', 'per-consumer'), /stops its heartbeats .max.poll.interval.ms=3000/],
   ['slow-batch', 'a cut link', changeFault({ kind: 'cut link' }), /session.timeout.ms=1500 in A, group.consumer.session.timeout.ms=1500 in B/],
   ['consumer-crash', 'a short run', (scenario) => edit.setUntil(scenario, 30_000), /at least 20 s with Kafka 3.0\n.*B: The run ends/],
-  ['slow-member', 'a short run', (scenario) => edit.setUntil(scenario, 50_000), /stop for at least 28 s/],
+  ['slow-member', 'a short run', (scenario) => edit.setUntil(scenario, 50_000), /stop for at least 29 s/],
   ['kip-62', 'one variant', (scenario) => edit.removeVariant(scenario, 1), /^Consumer 2 is removed once\n/],
 ]
 

@@ -51,7 +51,10 @@ export const headline: LabResults['headline'] = (scenario, traces, first, second
   if (shortAmount(measure, a) === shortAmount(measure, b))
     return { sentence: first.index === second.index ? start : [...start, ' in both variants'], reason }
   const ofB = { text: shortAmount(measure, b), tone: toneOf(measure, b, all) }
-  return { sentence: [...start, ` ${withVariant(a.name)}, `, ofB, ` ${withVariant(b.name)}`], reason }
+  return {
+    sentence: [...start, ` ${withVariant(a.name)}, `, ofB, ` ${withVariant(withoutSharedKey(b.name, a.name))}`],
+    reason,
+  }
 }
 
 /** States the result of `run`, with a subject that is also true of `other`. */
@@ -92,10 +95,16 @@ function keepsRebalancing({ trace, world, timeouts, longBatches }: VariantRun): 
   return hasRule(trace, last, BATCH_SIZE) && timeOfRow(trace, last) + fieldOf(trace, last, 1) >= trace.until
 }
 
+/** `100` for `max.poll.records=100` after `max.poll.records=500`. */
+function withoutSharedKey(name: string, previous: string): string {
+  const key = previous.slice(0, previous.indexOf('=') + 1)
+  return name.startsWith(key) ? name.slice(key.length) : name
+}
+
 /** `with Kafka 3.0`, `with a 10 s session timeout`, `with the consumer protocol`. */
 function withVariant(name: string): string {
   if (name === 'consumer protocol') return `with the ${name}`
-  if (!/^\d.* (timeout|delay)$/.test(name)) return `with ${name}`
+  if (!/^\d.* (timeout|delay|interval)$/.test(name)) return `with ${name}`
   return `with ${/^(8|1[18]\b)/.test(name) ? 'an' : 'a'} ${name}`
 }
 

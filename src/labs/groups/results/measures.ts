@@ -61,12 +61,13 @@ export function formatAmount(measure: Measure, run: VariantRun): string {
 }
 
 /**
- * The partitions that stop together with those of the longest gap and stay unread for at least half as long. Their new
- * owners can start at different times. `isExact` is false if that shows in the formatted time.
+ * The partitions that are unread for more than half of the longest gap. Their gaps can differ in length. `isExact` is
+ * false if that shows in the formatted time.
  */
-function unreadPartitions({ gaps, longestGap }: VariantRun): { count: number; isExact: boolean } {
+function unreadPartitions({ gaps, longestGap: longest }: VariantRun): { count: number; isExact: boolean } {
   const together = gaps.filter(
-    ({ startRow, from, to }) => startRow === longestGap?.startRow && 2 * (to - from) >= longestGap.to - from,
+    ({ from, to }) =>
+      longest && 2 * (Math.min(to, longest.to) - Math.max(from, longest.from)) > longest.to - longest.from,
   )
   return {
     count: together.reduce((sum, { partitions }) => sum + partitions.length, 0),

@@ -63,6 +63,7 @@ function figureOf(measure: Measure, run: VariantRun): string {
 
 function effectOnOthers(run: VariantRun): string {
   if (run.rebalances.length === 0 || run.world.consumers.length === 1) return formatAmount('rebalances', run)
+  if (run.stoodStill >= 1000) return `the ${figureOf('stopped', run)}`
   return run.stops > 0 ? `the others stop ${formatTimes(run.stops)}` : 'the others never stop'
 }
 
