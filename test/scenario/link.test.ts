@@ -89,7 +89,18 @@ const quorumEdits = (scenario: Scenario): Scenario[] => [
   edit.addFault(scenario, { at: 500, kind: 'lose message', node: 0, peer: 1, message: 'Fetch answer', on: true }),
 ]
 
+const groupEdits = (scenario: Scenario): Scenario[] => [
+  edit.setSetting(scenario, 0, 'auto.commit.interval.ms', 2_000_000_000),
+  edit.setNodeCount(scenario, 20),
+  edit.removeVariant(scenario, 0),
+  edit.addVariant(scenario, '2.3'),
+  edit.setKafkaRelease(scenario, 1, '4.0'),
+  edit.removeFault(scenario, 0),
+  edit.addFault(scenario, { at: 500, until: 900, kind: 'move coordinator', node: 0, on: true }),
+]
+
 const editsOf = (scenario: Scenario): Scenario[] => {
+  if (scenario.lab === 'groups') return groupEdits(scenario)
   if (scenario.lab === 'replication') return partitionEdits(scenario)
   return scenario.lab === 'quorum' ? quorumEdits(scenario) : clientEdits(scenario)
 }
@@ -134,9 +145,9 @@ describe('link format', () => {
     expect(decode(encode(scenario))).toEqual({ scenario })
   })
 
-  test('a preset link has at most 15 characters, and under 300 with an edit', () => {
+  test('a preset link has at most 16 characters, and under 300 with an edit', () => {
     for (const { scenario } of presets) {
-      expect(encode(scenario).length).toBeLessThanOrEqual(15)
+      expect(encode(scenario).length).toBeLessThanOrEqual(16)
       for (const edited of editsOf(scenario)) expect(encode(edited).length).toBeLessThan(300)
     }
   })
