@@ -185,7 +185,7 @@ const texts: { readonly [key in SettingKey]: SettingText } = {
     leavesOut: 'Fetch requests.',
   },
   'max.poll.interval.ms': {
-    help: 'The maximum time between 2 calls of poll(). After that, the consumer gives up its partitions. It is also how long a rebalance waits for a member.',
+    help: 'The maximum time between 2 calls of poll(). After that, the consumer releases its partitions. It is also how long a rebalance waits for a member.',
     source: 'ConsumerConfig; KIP-62',
   },
   'max.poll.records': {
@@ -199,12 +199,12 @@ const texts: { readonly [key in SettingKey]: SettingText } = {
     leavesOut: 'Groups that mix both protocols.',
   },
   'partition.assignment.strategy': {
-    help: 'With RangeAssignor, a rebalance is eager: all consumers give up all partitions. With CooperativeStickyAssignor, only the partitions that move stop.',
+    help: 'With RangeAssignor, a rebalance is eager: all consumers revoke all partitions. With CooperativeStickyAssignor, only the partitions that move stop.',
     source: 'ConsumerConfig; KIP-429',
     leavesOut: 'Other assignors, and lists of assignors. Kafka needs the full class name.',
   },
   'group.instance.id': {
-    help: 'Makes a consumer a static member, which can restart within the session timeout without a rebalance. Here, per-consumer stands for a unique ID for each consumer.',
+    help: 'Makes a consumer a static member, which can restart within the session timeout without a rebalance. Here, per-consumer means a unique ID for each consumer.',
     source: 'ConsumerConfig; KIP-345',
     leavesOut: 'Consumers that run with the same ID at the same time.',
   },

@@ -7,7 +7,7 @@ export const modeledGroup: readonly ModeledFact[] = [
   {
     title: 'Classic protocol',
     models:
-      'The coordinator has a session timer for each member. A rebalance waits until all members have joined, or until the rebalance timeout. Eager consumers give up all partitions first. Cooperative consumers give up only those that move, which takes a second rebalance.',
+      'The coordinator has a session timer for each member. A rebalance waits until all members have joined, or until the rebalance timeout. Eager consumers revoke all partitions first. Cooperative consumers revoke only those that move, which takes a second rebalance.',
     leavesOut: 'Other assignors than RangeAssignor and CooperativeStickyAssignor, and the time that callbacks take.',
     held: 'real groups',
   },
