@@ -5,10 +5,10 @@ import { causeOf, ruleOf, type Trace, timeOfRow } from '../../../core/trace/trac
 import type { Gap } from './metrics.ts'
 
 /** The time in ms that one rule adds to a gap. `row` ends the longest of its waits. */
-export type Wait = { readonly row: number; readonly ms: number }
+type Wait = { readonly row: number; readonly ms: number }
 
 /** Splits a gap by the rules in the chain of causes that ends it, largest part first. Empty if the gap does not end. */
-export function waitsOf(trace: Trace, gap: Gap): readonly Wait[] {
+function waitsOf(trace: Trace, gap: Gap): readonly Wait[] {
   const waits: Wait[] = []
   for (let row = gap.endRow; row >= 0 && timeOfRow(trace, row) > gap.from; row = causeOf(trace, row)) {
     const cause = causeOf(trace, row)
