@@ -2,7 +2,6 @@
 
 import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../core/lanes/columns.ts'
 import type { Lane } from '../../../core/lanes/lane.ts'
-import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount, formatList } from '../../../core/text/grammar.ts'
 import { restFieldsOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import type { Gap } from '../results/metrics.ts'
@@ -111,11 +110,9 @@ function laneOf(trace: Trace, { partitions, changes, gaps, repeats }: SharedHist
   const labels = new Labels()
   const spans = new TrackColumns('span', labels)
   const readerLabels = new NumberedLabel(labels, formatReaders)
-  const gapLabels = new NumberedLabel(labels, (ms) => `nobody reads · ${formatDuration(ms)}`)
   for (const [i, { at, row, readers }] of changes.entries())
     if (readers !== 0) spans.push(at, changes[i + 1]?.at ?? until, 'healthy', readerLabels.of(readers), row)
-  for (const { from, to, startRow, endRow } of gaps)
-    spans.push(from, to, 'failed', endRow < 0 ? 'nobody reads' : gapLabels.of(to - from), startRow)
+  for (const { from, to, startRow } of gaps) spans.push(from, to, 'failed', 'nobody reads', startRow)
   const dots = new TrackColumns('dot', labels)
   for (const row of repeats) dots.push(timeOfRow(trace, row), timeOfRow(trace, row), 'failed', 'processed twice', row)
   return {
