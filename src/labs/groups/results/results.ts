@@ -75,7 +75,7 @@ export function fullResult(run: VariantRun): VariantResult {
     ? [
         nobodyReads(run),
         linkedNumber(formatAmount('unread', run), row),
-        ', starting at ',
+        '. The longest gap starts at ',
         linkedNumber(formatDuration(gap.from), gap.startRow),
         '. ',
         ...describeReasons('unread', run),
