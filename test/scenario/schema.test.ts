@@ -120,7 +120,7 @@ describe('docs/scenario.md', () => {
         "Defaults delivers all 5 records, Fail fast loses 4 of 5 records",
         "2 elections with Defaults, no election with Long timeout",
         "acks=1 loses 1 acknowledged record, acks=all does not",
-        "Nobody reads 2 partitions for 48 s with Defaults, 12 s with Short session",
+        "Nobody reads 2 partitions for 47 s with Defaults, 11 s with Short session",
       ]
     `)
   })
