@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { runToEnd } from '../../../src/core/engine/simulation.ts'
 import type { Value } from '../../../src/kafka/settings/types.ts'
-import { checkBatches, fixesFor, unreadAfterCrash } from '../../../src/labs/groups/advice/batches.ts'
+import { applyFix, checkBatches, fixesFor, unreadAfterCrash } from '../../../src/labs/groups/advice/batches.ts'
 import { faultRemarks } from '../../../src/labs/groups/advice/faultRemarks.ts'
 import { settingMarks } from '../../../src/labs/groups/advice/marks.ts'
-import { describeOverload } from '../../../src/labs/groups/advice/texts.ts'
+import { describeOverload, formatFix } from '../../../src/labs/groups/advice/texts.ts'
 import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
 import { simulateGroup } from '../../../src/labs/groups/simulation/group.ts'
-import { setSetting, setWorld } from '../../../src/scenario/edit/edit.ts'
+import { setWorld } from '../../../src/scenario/edit/edit.ts'
 import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 
@@ -37,8 +37,7 @@ const fault = (kind: Fault['kind'], at: number, until?: number): Fault => ({
   on: true,
 })
 const worldOf = (scenario: Scenario) => groupWorldOf(scenario, 0)
-const fixed = (scenario: Scenario): Scenario[] =>
-  fixesFor(worldOf(scenario)).map(({ key, value }) => setSetting(scenario, 0, key, value))
+const fixed = (scenario: Scenario): Scenario[] => fixesFor(worldOf(scenario)).map((fix) => applyFix(scenario, 0, fix))
 
 const runsOf = (scenario: Scenario) =>
   [1, 2].map((seed) => {
@@ -62,7 +61,11 @@ describe.each<[string, string, Settings]>([
   ['0.10.0', 'eager', { 'session.timeout.ms': 15_000 }],
   ['0.10.1', 'eager', interval],
   ['3.9', 'eager', interval],
-  ['3.9', 'cooperative', { ...interval, 'partition.assignment.strategy': 'CooperativeStickyAssignor' }],
+  [
+    '3.9',
+    'cooperative',
+    { ...interval, 'session.timeout.ms': 8000, 'partition.assignment.strategy': 'CooperativeStickyAssignor' },
+  ],
   ['4.4', 'consumer protocol', { ...interval, 'group.protocol': 'consumer' }],
 ])('Kafka %s, %s', (kafka, _, own) => {
   const overloaded = (autoCommit: string, faults: Fault[] = []): Scenario =>
@@ -98,7 +101,7 @@ test.each([
 ])('the defaults of %s at %i ms per record are %s', (kafka, timePerRecord, verdict, fixes) => {
   const world = worldOf(scenarioOf(kafka, {}, timePerRecord))
   expect(checkBatches(world).verdict).toBe(verdict)
-  expect(fixesFor(world).map(({ key, value }) => `${key}=${value}`)).toEqual(fixes)
+  expect(fixesFor(world).map(formatFix)).toEqual(fixes)
 })
 
 test('a group that falls behind is told how many consumers it needs', () => {

@@ -1,6 +1,8 @@
 // Computes which batch size or timeout is enough, without a run. Times are in ms.
 
 import { INT_MAX } from '../../../kafka/settings/settings.ts'
+import { setSetting } from '../../../scenario/edit/edit.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
 import { keyInForce, settingKeys } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 
@@ -18,12 +20,15 @@ export type BatchCheck = {
   readonly heartbeat: number
   /** The limit that is enough. */
   readonly needed: number
+  /** The session timeout that is enough. A cooperative consumer processes a batch without heartbeats while it joins. */
+  readonly neededSession: number
 }
 
 /** False in 0.9, and with the default of 0.10.0, which is the largest int. */
 export const hasRecordLimit = ({ config }: GroupWorld): boolean => config.maxPollRecords < INT_MAX
 
-export type Fix = { readonly key: string; readonly value: number }
+/** Settings to change together. */
+export type Fix = readonly { readonly key: string; readonly value: number }[]
 
 /**
  * Compares the longest batch with the limit. The limit is also the rebalance timeout, so it must cover the heartbeat
@@ -40,37 +45,49 @@ export function checkBatches(world: GroupWorld): BatchCheck {
   const longest = Math.max(fullBatch, slowBatch)
   const heartbeat = config.heartbeatInterval + 2 * latency
   const needed = 2 * longest + heartbeat
+  const neededSession = config.protocol === 'cooperative' ? longest + heartbeat : 0
   const limitKey = keyInForce(settingKeys.maxPollInterval, world)
-  const figures = { limitKey, fullBatch, slowBatch, longest, heartbeat, needed }
+  const figures = { limitKey, fullBatch, slowBatch, longest, heartbeat, needed, neededSession }
   if (longest > config.maxPollInterval) return { ...figures, verdict: 'too long' }
-  if (needed > config.maxPollInterval) return { ...figures, verdict: 'tight' }
+  if (needed > config.maxPollInterval || neededSession > config.sessionTimeout) return { ...figures, verdict: 'tight' }
   return { ...figures, verdict: isBounded || timePerRecord === 0 ? 'enough' : 'unbounded' }
 }
 
-/** The largest batch that is enough under the current limit. Less than 1 if there is none. */
-export const recordsThatFit = (world: GroupWorld): number =>
-  Math.floor((world.config.maxPollInterval - checkBatches(world).heartbeat) / (2 * world.timePerRecord))
+/** The longest batch for which the current timeouts are enough. */
+export function timeThatFits(world: GroupWorld): number {
+  const { maxPollInterval, sessionTimeout, protocol } = world.config
+  const { heartbeat } = checkBatches(world)
+  return Math.min((maxPollInterval - heartbeat) / 2, protocol === 'cooperative' ? sessionTimeout - heartbeat : Infinity)
+}
 
-/** The changes of which each is enough by itself. Empty if none is needed or possible. */
+/** The same in records. Less than 1 if no batch fits. */
+export const recordsThatFit = (world: GroupWorld): number => Math.floor(timeThatFits(world) / world.timePerRecord)
+
+/** Smaller batches and longer timeouts, of which each is enough by itself. Empty if none is needed or possible. */
 export function fixesFor(world: GroupWorld): readonly Fix[] {
-  const { verdict, needed, slowBatch, heartbeat, limitKey } = checkBatches(world)
-  const limit = world.config.maxPollInterval
+  const { verdict, needed, neededSession, slowBatch, limitKey } = checkBatches(world)
+  const { maxPollRecords, maxPollInterval, sessionTimeout } = world.config
   if (verdict === 'enough') return []
   // A fault's batch takes its time regardless of its size.
-  const canShrink = Number.isFinite(world.config.maxPollRecords) && 2 * slowBatch + heartbeat <= limit
+  const canShrink = Number.isFinite(maxPollRecords) && slowBatch <= timeThatFits(world)
+  const raise = (key: string, from: number, to: number): Fix =>
+    to > from ? [{ key, value: Math.ceil(to / 1000) * 1000 }] : []
   return [
-    ...(canShrink ? [{ key: settingKeys.maxPollRecords, value: recordsThatFit(world) }] : []),
-    ...(needed > limit ? [{ key: limitKey, value: Math.ceil(needed / 1000) * 1000 }] : []),
-  ].filter(({ value }) => value >= 1 && value <= INT_MAX)
+    canShrink ? [{ key: settingKeys.maxPollRecords, value: recordsThatFit(world) }] : [],
+    [...raise(limitKey, maxPollInterval, needed), ...raise(settingKeys.sessionTimeout, sessionTimeout, neededSession)],
+  ].filter((fix) => fix.length > 0 && fix.every(({ value }) => value >= 1 && value <= INT_MAX))
 }
+
+export const applyFix = (scenario: Scenario, variant: number, fix: Fix): Scenario =>
+  fix.reduce((before, { key, value }) => setSetting(before, variant, key, value), scenario)
 
 /**
  * About the longest time in which a crashed consumer's partitions are unread: its session expires, the others learn
  * of it, and they finish a full batch. Without a heartbeat thread, the heartbeat also waits for a batch.
- * A cooperative consumer starts another batch while it joins.
+ * A cooperative consumer starts another batch after its JoinGroup and after its SyncGroup.
  */
 export function unreadAfterCrash(world: GroupWorld): number {
   const { fullBatch, heartbeat } = checkBatches(world)
-  const batches = world.behavior.heartbeatThread && world.config.protocol !== 'cooperative' ? 1 : 2
+  const batches = world.config.protocol === 'cooperative' ? 3 : world.behavior.heartbeatThread ? 1 : 2
   return world.config.sessionTimeout + heartbeat + batches * fullBatch
 }

@@ -5,7 +5,15 @@ import { formatCount } from '../../../core/text/grammar.ts'
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
-import { type BatchCheck, checkBatches, type Fix, hasRecordLimit, recordsThatFit, unreadAfterCrash } from './batches.ts'
+import {
+  type BatchCheck,
+  checkBatches,
+  type Fix,
+  hasRecordLimit,
+  recordsThatFit,
+  timeThatFits,
+  unreadAfterCrash,
+} from './batches.ts'
 import { sessionTimeoutMarks } from './marks.ts'
 
 export const verdictTexts: { readonly [verdict in BatchCheck['verdict']]: string } = {
@@ -27,21 +35,30 @@ export function describeBatches(world: GroupWorld): RichTextParts {
     slowBatch > 0 ? `A fault makes one batch take ${time(slowBatch)}. ` : '',
     code(limitKey),
     ` allows ${time(config.maxPollInterval)}.`,
+    config.protocol === 'cooperative'
+      ? ` A cooperative consumer sends no heartbeats while it joins, so a batch must also fit into the session timeout of ${time(config.sessionTimeout)}.`
+      : '',
     slowBatch === 0 && fit >= 1 && Number.isFinite(fit) ? ` That is enough for ${formatCount(fit, 'record')}.` : '',
   ]
 }
 
 /** The arithmetic behind a fix, and what else it needs. */
-export function describeFix({ key, value }: Fix, world: GroupWorld, kafka: string): string {
-  const { longest, heartbeat, needed } = checkBatches(world)
-  if (key === keys.maxPollRecords)
-    return `(${time(world.config.maxPollInterval)} − ${time(heartbeat)}) ÷ (2 × ${time(world.timePerRecord)}), rounded down.`
-  const marks = key === keys.sessionTimeout ? sessionTimeoutMarks(kafka, value) : []
-  return [
-    `2 × ${time(longest)} + ${time(heartbeat)} = ${time(needed)}, rounded up.`,
-    ...marks.map(({ says }) => says),
-  ].join(' ')
+export function describeFix(fix: Fix, world: GroupWorld, kafka: string): string {
+  const { longest, slowBatch, heartbeat, needed, neededSession, limitKey } = checkBatches(world)
+  const fits = time(Math.floor(timeThatFits(world)))
+  if (fix[0].key === keys.maxPollRecords)
+    return `The timeouts are enough for a batch of ${fits}. That is ${fits} ÷ ${time(world.timePerRecord)} per record, rounded down.`
+  const sentences = fix.flatMap(({ key, value }) => [
+    key === limitKey
+      ? `2 × ${time(longest)} + ${time(heartbeat)} = ${time(needed)}, rounded up.`
+      : `The session needs ${time(longest)} + ${time(heartbeat)} = ${time(neededSession)}.`,
+    ...(key === keys.sessionTimeout ? sessionTimeoutMarks(kafka, value).map(({ says }) => says) : []),
+  ])
+  if (slowBatch > 0) sentences.push('The slow consumer keeps its partitions, so they are unread until its batch ends.')
+  return sentences.join(' ')
 }
+
+export const formatFix = (fix: Fix): string => fix.map(({ key, value }) => `${key}=${value}`).join(' ')
 
 /** What the settings cost when a consumer crashes or hangs. */
 export function describeCosts(world: GroupWorld): readonly (readonly [what: string, cost: string])[] {
@@ -51,9 +68,9 @@ export function describeCosts(world: GroupWorld): readonly (readonly [what: stri
   return [
     [
       'Unread after a crash',
-      `up to about ${formatDuration(unreadAfterCrash(world))}${hasRecordLimit(world) ? '' : ' + 2 batches'}`,
+      `up to about ${formatDuration(Math.ceil(unreadAfterCrash(world) / 100) * 100)}${hasRecordLimit(world) ? '' : ' + 2 batches'}`,
     ],
-    ['Processed twice after a crash', `up to ${batch}${uncommitted}`],
+    ['Repeated after a crash', `up to ${batch}${uncommitted}`],
     ['A hang is detected after', time(maxPollInterval)],
   ]
 }

@@ -5,15 +5,15 @@ import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
 import { letterOf } from '../../../core/text/letter.ts'
 import { settingOf } from '../../../kafka/settings/settings.ts'
-import { setSetting } from '../../../scenario/edit/edit.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { checkBatches, fixesFor } from '../advice/batches.ts'
+import { applyFix, checkBatches, fixesFor } from '../advice/batches.ts'
 import {
   describeBatches,
   describeCosts,
   describeCrash,
   describeFix,
   describeOverload,
+  formatFix,
   verdictTexts,
 } from '../advice/texts.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
@@ -43,7 +43,7 @@ function VariantAdvice({ scenario, variant }: { readonly scenario: Scenario; rea
   const { name, kafka } = scenario.variants[variant]
   const world = groupWorldOf(scenario, variant)
   // A switch can give a heartbeat thread to a release that lacks its setting.
-  const fixes = fixesFor(world).filter(({ key }) => settingOf(kafka, key, 'group'))
+  const fixes = fixesFor(world).filter((fix) => fix.every(({ key }) => settingOf(kafka, key, 'group')))
   const { verdict } = checkBatches(world)
   return (
     <>
@@ -62,21 +62,17 @@ function VariantAdvice({ scenario, variant }: { readonly scenario: Scenario; rea
           </p>
         </Option>
         {fixes.map((fix) => {
-          const change = (before: Scenario): Scenario => setSetting(before, variant, fix.key, fix.value)
+          const change = (before: Scenario): Scenario => applyFix(before, variant, fix)
           const apply = (): void => {
             // The button is about to disappear.
             summary.current?.focus()
             edit(change)
           }
           return (
-            <Option key={fix.key} world={groupWorldOf(change(scenario), variant)}>
+            <Option key={fix[0].key} world={groupWorldOf(change(scenario), variant)}>
               <div>
-                <code>{`${fix.key}=${fix.value}`}</code>
-                <button
-                  type="button"
-                  aria-label={`Apply ${fix.key}=${fix.value} to ${letterOf(variant)}`}
-                  onClick={apply}
-                >
+                <code>{formatFix(fix)}</code>
+                <button type="button" aria-label={`Apply ${formatFix(fix)} to ${letterOf(variant)}`} onClick={apply}>
                   Apply
                 </button>
               </div>

@@ -5,6 +5,7 @@ import { showSection } from '../../../app/state/panels.ts'
 import { useAppState } from '../../../app/state/state.ts'
 import { applyFieldInput } from '../../../app/state/typing.ts'
 import type { GroupControl } from './controls.ts'
+import './advice.css'
 
 export const ADVICE_SECTION = { id: 'batch-advice', title: 'Advice for slow batches' }
 
@@ -31,7 +32,7 @@ export function AdviceLink() {
     showSection(ADVICE_SECTION.id)
   }
   return (
-    <button type="button" className="link" onClick={open}>
+    <button type="button" className="link advice-link" onClick={open}>
       {ADVICE_SECTION.title}
     </button>
   )

@@ -32,8 +32,7 @@ export const panels: LabPanels = {
   sections: [
     {
       ...ADVICE_SECTION,
-      keywords:
-        'max.poll.records max.poll.interval.ms enough fix calculator consumer poll timeout has expired CommitFailedException',
+      keywords: 'max.poll.records max.poll.interval.ms enough fix calculator consumer poll timeout has expired',
       Contents: lazy(() => import('./Advice.tsx')),
     },
   ],
