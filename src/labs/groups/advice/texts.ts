@@ -63,6 +63,9 @@ export const formatFix = (fix: Fix): string => fix.map(({ key, value }) => `${ke
 /** What the settings cost when a consumer crashes or hangs. */
 export function describeCosts(world: GroupWorld): readonly (readonly [what: string, cost: string])[] {
   const { maxPollRecords, maxPollInterval, autoCommitInterval } = world.config
+  const hang = ['A hang is detected after', time(maxPollInterval)] as const
+  // The backlog of a crash fills the batches of the others, which are then removed too.
+  if (checkBatches(world).fullBatch > maxPollInterval) return [['After a crash', 'more consumers can time out'], hang]
   const batch = hasRecordLimit(world) ? formatCount(maxPollRecords, 'record') : '1 batch'
   const uncommitted = world.consumers[0].commitsSync ? '' : ` + ${time(autoCommitInterval)} of work`
   return [
@@ -71,7 +74,7 @@ export function describeCosts(world: GroupWorld): readonly (readonly [what: stri
       `up to about ${formatDuration(Math.ceil(unreadAfterCrash(world) / 100) * 100)}${hasRecordLimit(world) ? '' : ' + 2 batches'}`,
     ],
     ['Repeated after a crash', `up to ${batch}${uncommitted}`],
-    ['A hang is detected after', time(maxPollInterval)],
+    hang,
   ]
 }
 
