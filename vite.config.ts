@@ -131,7 +131,7 @@ const bindImportsOnce = (): Plugin => ({
     const bind = (_: string, names: string, from: string, offset: number): string =>
       `import * as module$${offset} from ${from}; const ${names.replaceAll(' as ', ': ')} = module$${offset}`
     // No line moves, so the source map stays valid.
-    return { code: code.replace(/^import (\{.+\}) from ("\..+")/gm, bind), map: null }
+    return { code: code.replace(/^import (\{[^}\n]+\}) from ("\.[^"]+")/gm, bind), map: null }
   },
 })
 
