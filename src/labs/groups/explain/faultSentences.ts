@@ -19,7 +19,10 @@ export const describeFault: EventDescriber = (trace, row) => {
     'slow batch': [`The next batch of ${name} will ${lasting ? `take ${formatDuration(length)}` : 'never finish'}.`],
     'cut link': [`The link between ${name} and the brokers is cut${lasting}.`],
     'slow link': [`The link between ${name} and the brokers is slow${lasting}.`],
-    'move coordinator': [`The group has no coordinator${lasting}.`, 'Consumers can fetch, but cannot commit or join.'],
+    'move coordinator': [
+      'The coordinator moves to another broker.',
+      `Consumers can fetch, but cannot commit or join${lasting}.`,
+    ],
   }
   const [brief, more] = texts[wordAt(trace, row, 1) as GroupFaultKind]
   return [capitalize(brief), more]
