@@ -84,6 +84,10 @@ export function nobodyReads(...runs: readonly VariantRun[]): string {
   return `Nobody reads ${formatCount(unread[0].count, 'partition')} for ${isExact ? '' : 'up to '}`
 }
 
-/** A result is good if it is 0, or at most half of the worst one. */
-export const toneOf = (measure: Measure, run: VariantRun, all: readonly VariantRun[]): ResultTone =>
-  !isOpen(measure, run) && all.some((other) => amountOf(measure, other) >= 2 * amountOf(measure, run)) ? 'good' : 'bad'
+/** A result is good if it is 0, or at most half of the worst one. So is a single rebalance without a removal. */
+export function toneOf(measure: Measure, run: VariantRun, all: readonly VariantRun[]): ResultTone {
+  if (measure === 'rebalances' && run.rebalances.length === 1 && run.removals.length === 0) return 'good'
+  return !isOpen(measure, run) && all.some((other) => amountOf(measure, other) >= 2 * amountOf(measure, run))
+    ? 'good'
+    : 'bad'
+}
