@@ -1,0 +1,86 @@
+// The interface of a check, and of a lab's part in the configuration check. Times are in ms.
+
+import type { RichTextParts } from '../core/text/richText.ts'
+import type { Trace } from '../core/trace/trace.ts'
+import type { ConfigComponent, GivenConfig, Settings } from '../kafka/verdicts/types.ts'
+import type { Scenario, Variant } from '../scenario/scenario.ts'
+
+/** What a file does not tell. A sentence that depends on one of these names it. */
+export type Assumptions = {
+  /** One way. */
+  readonly latency: number
+  /** TCP, TLS and SASL together. */
+  readonly handshake: number
+  /** When a load balancer or NAT forgets an idle connection. */
+  readonly idleLimit: number
+  readonly timePerRecord: number
+  /** When the application itself sends a record again. */
+  readonly resendAfter?: number
+}
+
+export const defaultAssumptions: Assumptions = { latency: 5, handshake: 300, idleLimit: 240_000, timePerRecord: 100 }
+
+export type Configuration = GivenConfig & {
+  readonly assumed: Assumptions
+  /** The other components in the same file. */
+  readonly others: readonly GivenConfig[]
+}
+
+/** Returns a trace per variant. Rejects if the simulation fails. */
+export type Runner = (scenario: Scenario) => Promise<readonly Trace[]>
+
+export const severities = ['broken', 'risky', 'notable', 'fine'] as const
+export type Severity = (typeof severities)[number]
+
+/** Without a value, the key is removed. */
+export type Change = { readonly key: string; readonly value?: string }
+
+export type Fix = {
+  readonly changes: readonly Change[]
+  /** `verdict`: Kafka no longer objects. `rule`: no lab simulates it, and the reader is told so. */
+  readonly verifiedBy: 'run' | 'verdict' | 'rule'
+}
+
+export type Outcome = {
+  readonly severity: Severity
+  /** The settings concerned. The first that the file sets gives the line. */
+  readonly keys: readonly string[]
+  readonly sentence: RichTextParts
+  readonly scenario?: Scenario | undefined
+  /** Why no run shows it. */
+  readonly noRun?: string
+  readonly fix?: Fix | undefined
+  /** What happens with the fix. */
+  readonly withFix?: RichTextParts | undefined
+}
+
+export type CheckTexts = {
+  readonly id: string
+  /** Fits every severity: `Retries and the delivery timeout`. */
+  readonly title: string
+  readonly rule: string
+  /** Kafka's class and method, or the KIP. */
+  readonly source: string
+}
+
+export type Finding = CheckTexts & Outcome
+
+export type Check = CheckTexts & {
+  readonly components: readonly ConfigComponent[]
+  /** Kafka accepts `config`. Resolves to undefined if the check does not apply. */
+  examine(config: Configuration, run: Runner): Promise<Outcome | undefined>
+}
+
+/** A world with its faults, in which configurations are compared. */
+export type Setup = Pick<Scenario, 'lab' | 'title' | 'seed' | 'until' | 'world'> & {
+  /** The settings to simulate, if not the given ones. Those that the lab lacks are left out. */
+  settings?(config: Configuration): Settings
+  /** For settings that change the world, such as by enabling another fault. */
+  adapt?(config: Configuration): Pick<Variant, 'world'>
+}
+
+export type LabDoctor = {
+  readonly checks: readonly Check[]
+  /** The fault that hurts this component most. Undefined if the lab is not about the component. */
+  baseline(config: Configuration): Setup | undefined
+}

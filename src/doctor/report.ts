@@ -1,0 +1,73 @@
+// The result of a configuration check: plain data for the page and the output formats.
+
+import type { RichTextParts } from '../core/text/richText.ts'
+import type { Verdict } from '../kafka/verdicts/types.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import type { Assumptions, Finding, Severity } from './check.ts'
+import type { InputNote, Section } from './input/types.ts'
+
+export type Options = {
+  /** Default: the guessed release. */
+  readonly kafka?: string | undefined
+  /** The release to upgrade to. */
+  readonly to?: string | undefined
+  readonly assumed?: Partial<Assumptions>
+}
+
+export type Bar = {
+  readonly label: string
+  readonly key?: string
+  /** Undefined if nothing limits it. */
+  readonly ms: number | undefined
+  readonly origin: 'file' | 'default' | 'adjusted' | 'derived'
+  /** How it conflicts with the bar that bounds it, in a few words. */
+  readonly conflict?: string
+  /** The bars that it bounds. */
+  readonly inside: readonly Bar[]
+}
+
+/** One call or timer, such as `send()`. */
+export type BarGroup = { readonly title: string; readonly worstCase: string; readonly bars: readonly Bar[] }
+
+/** A setting that the file has or that Kafka adjusts. */
+export type SettingLine = {
+  readonly key: string
+  readonly status: 'accepted' | 'adjusted' | 'rejected' | 'unknown' | 'not checked'
+  readonly line?: number
+  readonly given?: string
+  readonly used?: string
+  readonly says?: string
+}
+
+export type ReportedFinding = Finding & { readonly line?: number; readonly diff?: string }
+
+export type UpgradeChange = {
+  readonly kind: 'verdict' | 'default' | 'range' | 'behavior'
+  readonly severity: Severity
+  readonly sentence: RichTextParts
+  readonly line?: number
+  readonly scenario?: Scenario
+}
+
+export type SectionReport = {
+  readonly section: Section
+  readonly headline: string
+  readonly severity: Severity
+  readonly verdict: Verdict
+  readonly settings: readonly SettingLine[]
+  readonly bars: readonly BarGroup[]
+  /** The most severe first, including those that are fine. */
+  readonly findings: readonly ReportedFinding[]
+  readonly upgrade: readonly UpgradeChange[]
+}
+
+export type Report = {
+  readonly kafka: string
+  readonly to?: string
+  /** False before the runs. */
+  readonly complete: boolean
+  readonly sections: readonly SectionReport[]
+  readonly notes: readonly InputNote[]
+  /** What could not be checked: a component that the release lacks, or a run that failed. */
+  readonly failures: readonly string[]
+}
