@@ -1,5 +1,8 @@
 // Loads the simulation of a lab, for a worker or a command.
 
+import type { Trace } from '../core/trace/trace.ts'
+import { runScenario } from '../runs/runScenario.ts'
+import type { Scenario } from '../scenario/scenario.ts'
 import { importLabFile } from './index.ts'
 import type { LabEngine } from './lab.ts'
 
@@ -7,3 +10,7 @@ const files = import.meta.glob<{ readonly engine: LabEngine }>('./*/**/engine.ts
 
 export const loadEngine = async (name: string): Promise<LabEngine> =>
   (await importLabFile(files, name, 'engine.ts')).engine
+
+/** Runs a scenario in this thread, and resolves to a trace per variant. Its lab must be loaded. */
+export const runDirectly = async (scenario: Scenario): Promise<readonly Trace[]> =>
+  runScenario(scenario, await loadEngine(scenario.lab))
