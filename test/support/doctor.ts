@@ -1,0 +1,27 @@
+// Runs a single check of the configuration check.
+
+import { type Assumptions, type Configuration, defaultAssumptions, type Outcome } from '../../src/doctor/check.ts'
+import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
+import { loadDoctors } from '../../src/labs/loadDoctors.ts'
+import { tracesOf } from './run.ts'
+
+export const configOf = (
+  component: ConfigComponent,
+  kafka: string,
+  given: { readonly [key: string]: string | number | boolean },
+  assumed: Partial<Assumptions> = {},
+): Configuration => ({
+  component,
+  kafka,
+  given: Object.fromEntries(Object.entries(given).map(([key, value]) => [key, String(value)])),
+  assumed: { ...defaultAssumptions, ...assumed },
+  others: [],
+})
+
+/** The outcome of a lab's check. Undefined if it does not apply. */
+export async function examine(id: string, config: Configuration): Promise<Outcome | undefined> {
+  const checks = (await loadDoctors()).flatMap((doctor) => doctor.checks).filter((check) => check.id === id)
+  if (checks.length === 0) throw new Error(`no check ${id}`)
+  const check = checks.find(({ components }) => components.includes(config.component))
+  return check?.examine(config, async (scenario) => tracesOf(scenario))
+}
