@@ -31,6 +31,10 @@ export type Definition = {
   readonly min?: number
   readonly max?: number
   readonly words?: readonly string[]
+  readonly anyCase?: boolean
+  readonly required?: boolean
+  /** The name of a validator that checks more than a range. */
+  readonly rule?: string
   readonly deprecated?: boolean
 }
 
