@@ -75,8 +75,8 @@ export type Check = CheckTexts & {
 export type Setup = Pick<Scenario, 'lab' | 'title' | 'seed' | 'until' | 'world'> & {
   /** The settings to simulate, if not the given ones. Those that the lab lacks are left out. */
   settings?(config: Configuration): Settings
-  /** For settings that change the world, such as by enabling another fault. */
-  adapt?(config: Configuration): Pick<Variant, 'world'>
+  /** For settings that the lab expresses otherwise, such as by another fault or a behavior switch. */
+  adapt?(config: Configuration): Partial<Pick<Variant, 'world' | 'knobs' | 'name' | 'kafka'>>
 }
 
 export type LabDoctor = {
