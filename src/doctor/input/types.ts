@@ -2,7 +2,15 @@
 
 import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
 
-export type Format = 'properties' | 'environment' | 'spring-properties' | 'spring-yaml' | 'yaml' | 'json' | 'code'
+export type Format =
+  | 'properties'
+  | 'environment'
+  | 'spring-properties'
+  | 'spring-yaml'
+  | 'yaml'
+  | 'json'
+  | 'code'
+  | 'log'
 
 export type Entry = {
   readonly key: string
@@ -12,6 +20,10 @@ export type Entry = {
   readonly written: string
   /** The value is a stand-in. */
   readonly hidden?: true
+  /** The value as the file spells it, if that differs: `3s` for 3000. */
+  readonly writtenValue?: string
+  /** The form of the line, with `%k` for the key and `%v` for the value. Default: `%k=%v`. */
+  readonly template?: string
 }
 
 /** The settings of one component, each key once. */

@@ -1,0 +1,56 @@
+// Tells the names of settings from other text.
+
+import { similarWord } from '../../core/text/spelling.ts'
+import { keysOf } from '../../kafka/verdicts/definitions.ts'
+import { isOtherKafkaKey } from '../../kafka/verdicts/names.ts'
+import { type ConfigComponent, configComponents } from '../../kafka/verdicts/types.ts'
+
+/** Settings that have no definition here, but that a check reads. */
+const EXTRA: { readonly [component in ConfigComponent]?: readonly string[] } = {
+  broker: ['process.roles', 'node.id', 'broker.id', 'zookeeper.connect'],
+  consumer: ['partition.assignment.strategy'],
+  topic: ['replication.factor'],
+  'old-consumer': ['zookeeper.connect'],
+}
+
+export const MAX_KEY_LENGTH = 200
+
+/** A name without letter case and separators. */
+export const squash = (name: string): string => name.toLowerCase().replace(/[._-]/g, '')
+
+const byComponent = new Map(configComponents.map((each) => [each, new Set([...keysOf(each), ...(EXTRA[each] ?? [])])]))
+const checked = new Set([...byComponent.values()].flatMap((keys) => [...keys]))
+const bySquashed = new Map([...checked].map((key) => [squash(key), key]))
+const vocabulary = new Set([
+  ...[...checked].flatMap((key) => key.split('.')),
+  ...'schema registry url keepalive username password basic auth user info credentials source kbytes sec'.split(' '),
+])
+
+/** Whether the check reads the value of this setting. */
+export const isChecked = (key: string): boolean => checked.has(key)
+
+export const hasKey = (component: ConfigComponent, key: string): boolean =>
+  byComponent.get(component)?.has(key) || isOtherKafkaKey(component, key)
+
+export const isKafkaKey = (key: string): boolean => configComponents.some((component) => hasKey(component, key))
+
+/** The checked setting for a name such as `lingerMs`, or `METADATA_MAX_AGE` without its unit. */
+export const keyNamed = (name: string): string | undefined =>
+  bySquashed.get(squash(name)) ?? bySquashed.get(`${squash(name)}ms`)
+
+/** The key itself if Kafka has it, or else the checked setting that it is a typo of. */
+export const intendedKey = (key: string): string | undefined => (isKafkaKey(key) ? key : similarWord(key, [...checked]))
+
+/** Java also reads a stray host name or a line of a password as a key. Those fail this test. */
+export function looksLikeSetting(key: string): boolean {
+  if (!/^[a-z][\w.-]*$/i.test(key)) return false
+  const known = key.split(/[._-]/).map((word) => vocabulary.has(word.toLowerCase()))
+  const hasKafkaWords = known.length > 1 && known.at(-1) && known.filter(Boolean).length * 2 >= known.length
+  return hasKafkaWords || intendedKey(key) !== undefined
+}
+
+/** The last component that a name such as `orders.producer.config` mentions. */
+export function componentIn(name: string): ConfigComponent | undefined {
+  const words = name.toLowerCase().match(/producer|consumer|admin|broker|topic|controller|server\.properties/g)
+  return words ? (configComponents.find((component) => component === words.at(-1)) ?? 'broker') : undefined
+}

@@ -1,0 +1,30 @@
+// What the readers of all formats produce. Pairs still hold secrets, so they never leave this folder.
+
+import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
+import type { Format } from './types.ts'
+
+export type Pair = {
+  readonly key: string
+  readonly written: string
+  /** Undefined if it is known only when the application runs. */
+  readonly value: string | undefined
+  readonly writtenValue?: string | undefined
+  readonly line: number
+  readonly format: Format
+  readonly template?: string
+  /** The same for pairs that belong together, such as those of one map. */
+  readonly scope: string
+  /** The scope whose settings this one overrides. */
+  readonly inherits?: string | undefined
+  /** The component, if the file names it. `clients` stands for every client that knows the key. */
+  readonly component?: ConfigComponent | 'clients' | undefined
+  /** The component to prefer if the keys fit several. */
+  readonly hint?: ConfigComponent | undefined
+  /** A higher priority wins over a later line. Default: 0. */
+  readonly priority?: number
+  /** The value is listed whether or not someone has set it. */
+  readonly mayBeDefault?: true
+}
+
+/** Reports a line. `says` never quotes the file. */
+export type AddNote = (line: number, says: string) => void
