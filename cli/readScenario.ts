@@ -3,25 +3,19 @@
 import { createReadStream, existsSync } from 'node:fs'
 import { formatList } from '../src/core/text/grammar.ts'
 import { similarWord } from '../src/core/text/spelling.ts'
-import { fromFile, textOfFile } from '../src/scenario/file.ts'
+import { fromFile } from '../src/scenario/file.ts'
 import { allPresets } from '../src/scenario/findPreset.ts'
 import { decode } from '../src/scenario/link/link.ts'
 import { hasLink } from '../src/scenario/link/pasted.ts'
 import { describeProblem } from '../src/scenario/parse/reader.ts'
 import type { Preset } from '../src/scenario/preset.ts'
 import type { Scenario } from '../src/scenario/scenario.ts'
-import { InputError, systemCodeOf, type Terminal, UsageError } from './command.ts'
+import { InputError, type Terminal, UsageError } from './command.ts'
+import { readText, STDIN } from './readText.ts'
 
 export const SCENARIO_HELP = "A SCENARIO is a preset's name, a link in quotes, a file, or - for standard input."
 
-/** Enough for a list of many thousand scenarios. */
-const MAX_INPUT_MB = 64
-const STDIN = 'Standard input'
-
-const readErrors: { readonly [code: string]: string } = {
-  EISDIR: 'It is a folder.',
-  EACCES: 'You have no permission to read it.',
-}
+const EXPECTED = "a scenario, a link or a preset's name"
 
 function presetNamed(text: string): Preset | undefined {
   const name = text.trim().toLowerCase()
@@ -49,7 +43,7 @@ export async function readScenario(argument: string, terminal: Terminal): Promis
   if (preset) return preset.scenario
   if (existsSync(argument)) {
     const source = `The file '${argument}'`
-    return parseText(await readText(createReadStream(argument), source), source, terminal)
+    return parseText(await readText(createReadStream(argument), source, EXPECTED), source, terminal)
   }
   if (argument.includes('{')) return parseText(argument, 'The text', terminal)
   if (hasLink(argument) || /#|:\/\/|^c\d+\.(?!json)/.test(argument)) return parseLink(argument)
@@ -58,26 +52,7 @@ export async function readScenario(argument: string, terminal: Terminal): Promis
 }
 
 /** All of stdin. Throws an InputError if it is empty, too large or unreadable. */
-export const readStdin = (terminal: Terminal): Promise<string> => readText(terminal.stdin(), STDIN)
-
-async function readText(stream: AsyncIterable<Uint8Array>, source: string): Promise<string> {
-  const chunks: Uint8Array[] = []
-  let size = 0
-  try {
-    for await (const chunk of stream) {
-      chunks.push(chunk)
-      size += chunk.length
-      if (size > MAX_INPUT_MB * 1_000_000) throw new InputError(`${source} is larger than ${MAX_INPUT_MB} MB.`)
-    }
-  } catch (error) {
-    const code = systemCodeOf(error)
-    throw new InputError(`${source} cannot be read. ${readErrors[code] ?? `The error is ${code}.`}`)
-  }
-  const text = textOfFile(Buffer.concat(chunks))
-  if (text.trim() === '')
-    throw new InputError(`${source} is empty. It must contain a scenario, a link or a preset's name.`)
-  return text
-}
+export const readStdin = (terminal: Terminal): Promise<string> => readText(terminal.stdin(), STDIN, EXPECTED)
 
 /** Whether a text has a scenario on each line, as opposed to one file or one link that spans several lines. */
 export function isList(text: string): boolean {

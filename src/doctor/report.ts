@@ -43,6 +43,8 @@ export type ReportedFinding = Finding & { readonly line?: number; readonly diff?
 
 export type UpgradeChange = {
   readonly kind: 'verdict' | 'default' | 'range' | 'behavior'
+  /** The settings concerned. The first that the file sets gives the line. */
+  readonly keys?: readonly string[]
   readonly severity: Severity
   readonly sentence: RichTextParts
   readonly line?: number

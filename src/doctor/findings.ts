@@ -1,0 +1,57 @@
+// Runs the checks on a configuration, and ranks their findings.
+
+import { valueIn } from '../kafka/verdicts/verdict.ts'
+import {
+  type Configuration,
+  type Finding,
+  type LabDoctor,
+  type Runner,
+  type Setup,
+  type Severity,
+  severities,
+} from './check.ts'
+import { unitCheck } from './units.ts'
+
+/** What the runs of one report share. */
+export type RunContext = {
+  readonly doctors: readonly LabDoctor[]
+  readonly run: Runner
+  /** Records a step that has thrown. The rest of the report is still useful. */
+  fail(title: string, error: unknown): undefined
+}
+
+/** The most severe first, otherwise in the same order. */
+export const bySeverity = <Item extends { readonly severity: Severity }>(items: readonly Item[]): Item[] =>
+  severities.flatMap((severity) => items.filter((item) => item.severity === severity))
+
+export const baselinesOf = (config: Configuration, { doctors }: RunContext): readonly Setup[] =>
+  doctors.flatMap((doctor) => doctor.baseline(config) ?? [])
+
+/** A risk that comes with Kafka's defaults is not a mistake of the file. */
+function severityOf({ severity, keys }: Finding, config: Configuration): Severity {
+  const isDefault = (key: string): boolean =>
+    !Object.hasOwn(config.given, key) || valueIn(config, key) === valueIn({ ...config, given: {} }, key)
+  return severity === 'risky' && keys.every(isDefault) ? 'notable' : severity
+}
+
+/** The findings of all checks that apply. Kafka must accept the configuration. */
+export async function runChecks(
+  config: Configuration,
+  { doctors, run, fail }: RunContext,
+): Promise<readonly Finding[]> {
+  const findings: Finding[] = []
+  for (const check of [unitCheck, ...doctors.flatMap(({ checks }) => checks)]) {
+    if (!check.components.includes(config.component)) continue
+    const { id, title, rule, source } = check
+    const outcome = await check.examine(config, run).catch((error) => fail(title, error))
+    if (outcome) findings.push({ id, title, rule, source, ...outcome })
+  }
+  return findings.map((finding) => ({ ...finding, severity: severityOf(finding, config) }))
+}
+
+/** The most severe first. A finding is left out if a more severe one has the same fix. */
+export function rankFindings(findings: readonly Finding[]): readonly Finding[] {
+  const sorted = bySeverity(findings)
+  const fixes = sorted.map(({ fix }) => fix && JSON.stringify(fix.changes))
+  return sorted.filter(({ fix, severity }, index) => !fix || sorted[fixes.indexOf(fixes[index])].severity === severity)
+}

@@ -1,0 +1,46 @@
+// The table of what Kafka makes of each setting of a file.
+
+import { definitionOf } from '../kafka/verdicts/definitions.ts'
+import type { Verdict } from '../kafka/verdicts/types.ts'
+import { valueIn } from '../kafka/verdicts/verdict.ts'
+import type { Configuration } from './check.ts'
+import type { Section } from './input/types.ts'
+import type { SettingLine } from './report.ts'
+import { suggestedKey } from './unknownKeys.ts'
+
+type Status = Pick<SettingLine, 'status' | 'used' | 'says'>
+
+function statusOf(key: string, config: Configuration, verdict: Verdict): Status {
+  const rejections = verdict.rejections.filter(
+    ({ involved }) => involved.find((each) => Object.hasOwn(config.given, each)) === key,
+  )
+  if (rejections.length > 0) return { status: 'rejected', says: rejections.map(({ says }) => says).join(' ') }
+  if (verdict.unknown.includes(key)) {
+    const similar = suggestedKey(config, key)
+    return { status: 'unknown', says: `Kafka ignores it.${similar ? ` Did you mean ${similar}?` : ''}` }
+  }
+  const definition = definitionOf(config.component, config.kafka, key)
+  if (!definition) return { status: 'not checked' }
+  const used = valueIn(config, key)
+  const says = [
+    ...verdict.notes.flatMap((note) => (note.key === key ? note.says : [])),
+    ...(verdict.later?.involved[0] === key ? [verdict.later.says] : []),
+    ...(definition.deprecated ? ['It is deprecated.'] : []),
+  ].join(' ')
+  return {
+    status: Object.hasOwn(verdict.effective, key) ? 'adjusted' : 'accepted',
+    ...(used !== undefined && { used }),
+    ...(says !== '' && { says }),
+  }
+}
+
+/** The settings of the file, then the others that Kafka adjusts. Stand-ins for dropped values are left out. */
+export function settingLinesOf(section: Section, config: Configuration, verdict: Verdict): readonly SettingLine[] {
+  const inFile = section.entries.map(({ key, value, line, hidden }): SettingLine => {
+    const result = statusOf(key, config, verdict)
+    if (!hidden) return { key, line, given: value, ...result }
+    return { key, line, status: result.status, says: result.says ?? 'Its value is left out of this report.' }
+  })
+  const adjusted = Object.keys(verdict.effective).filter((key) => !Object.hasOwn(config.given, key))
+  return [...inFile, ...adjusted.map((key) => ({ key, ...statusOf(key, config, verdict) }))]
+}

@@ -1,0 +1,115 @@
+// The verdicts, defaults and ranges that an upgrade changes for a configuration.
+
+import { formatList } from '../../core/text/grammar.ts'
+import { code, type RichTextParts } from '../../core/text/richText.ts'
+import { definitionOf, keysOf } from '../../kafka/verdicts/definitions.ts'
+import type { Definition, GivenConfig, Rejection } from '../../kafka/verdicts/types.ts'
+import { valueIn, verdictOf } from '../../kafka/verdicts/verdict.ts'
+import type { Severity } from '../check.ts'
+import { componentNames } from '../headline.ts'
+import type { UpgradeChange } from '../report.ts'
+import { changePoint, hasComponent } from './releases.ts'
+
+function errorsIn(config: GivenConfig, kafka: string): readonly Rejection[] {
+  const { rejections, later } = verdictOf({ ...config, kafka })
+  return later ? [...rejections, later] : rejections
+}
+
+function verdictChanges(config: GivenConfig, to: string): UpgradeChange[] {
+  // Kafka can report the same mistake in another way after the upgrade.
+  const has = (kafka: string, { involved }: Rejection): boolean =>
+    errorsIn(config, kafka).some((error) => error.involved[0] === involved[0])
+  const changeFor = (error: Rejection, isNew: boolean): UpgradeChange => {
+    const { before, since } = changePoint(config.kafka, to, (kafka) => has(kafka, error) === isNew)
+    const key = error.involved.find((each) => Object.hasOwn(config.given, each))
+    const invalid = error.stage === 'timer' ? 'fails later' : 'is rejected'
+    const change = isNew
+      ? ` is valid up to Kafka ${before} and ${invalid} from ${since}. ${error.says}`
+      : ` ${invalid} up to Kafka ${before}, but not from ${since}.`
+    const sentence = [...(key ? ['Your value of ', code(key)] : ['This configuration']), change]
+    return { kind: 'verdict', severity: isNew ? 'broken' : 'fine', keys: error.involved, sentence }
+  }
+  return [
+    ...errorsIn(config, to).flatMap((error) => (has(config.kafka, error) ? [] : changeFor(error, true))),
+    ...errorsIn(config, config.kafka).flatMap((error) => (has(to, error) ? [] : changeFor(error, false))),
+  ]
+}
+
+function describeRange({ min, max, words }: Partial<Definition> = {}): string {
+  if (words) return formatList(words.toSorted(), 'or')
+  if (min === undefined) return max === undefined ? 'any value' : `at most ${max}`
+  return max === undefined ? `at least ${min}` : `${min} to ${max}`
+}
+
+function changesOfKey(config: GivenConfig, to: string, key: string, isAccepted: boolean): UpgradeChange[] {
+  const changes: UpgradeChange[] = []
+  function compare(
+    kind: UpgradeChange['kind'],
+    severity: Severity,
+    factIn: (kafka: string) => string | undefined,
+    sentenceOf: (now: string, formerly: string) => RichTextParts,
+  ): void {
+    const [formerly, now] = [config.kafka, to].map(factIn)
+    if (now === formerly) return
+    const { since } = changePoint(config.kafka, to, (kafka) => factIn(kafka) === now)
+    const sentence = [`From Kafka ${since}, `, ...sentenceOf(now || 'none', formerly || 'none')]
+    changes.push({ kind, severity, keys: [key], sentence })
+  }
+  const definitionIn = (kafka: string) => definitionOf(config.component, kafka, key)
+  const stateIn = (kafka: string): string => {
+    const definition = definitionIn(kafka)
+    return definition ? (definition.deprecated ? 'deprecated' : 'in effect') : 'unknown'
+  }
+  const usedIn = (kafka: string) => valueIn({ ...config, kafka }, key)?.replaceAll(/org\.apache\.[a-z.]+/g, '')
+  const isGiven = Object.hasOwn(config.given, key)
+  if (isGiven) compare('verdict', 'notable', stateIn, (now) => [code(key), ` is ${now}.`])
+  if (!definitionIn(config.kafka) || !definitionIn(to)) return changes
+  const hasNewDefault = !isGiven && definitionIn(to)?.default !== definitionIn(config.kafka)?.default
+  // A rejected configuration has no adjusted values to compare.
+  if (hasNewDefault || isAccepted)
+    compare(hasNewDefault ? 'default' : 'verdict', 'notable', usedIn, (now, formerly) => [
+      hasNewDefault ? 'the default of ' : 'the effective value of ',
+      code(key),
+      ` is ${now} instead of ${formerly}.`,
+    ])
+  const rangeIn = (kafka: string) => describeRange(definitionIn(kafka))
+  if (isGiven)
+    compare('range', 'fine', rangeIn, (now, formerly) => [code(key), ` must be ${now} (before: ${formerly}).`])
+  return changes
+}
+
+const waits = {
+  reconnect: ['reconnect.backoff.ms', 'reconnect backoff'],
+  setup: ['socket.connection.setup.timeout.ms', 'connection setup timeout'],
+  retry: ['retry.backoff.ms', 'retry backoff'],
+} as const
+
+/** If a base exceeds its maximum, the release decides which of them counts. */
+const constantWaitChanges = (config: GivenConfig, to: string): UpgradeChange[] =>
+  (['reconnect', 'setup', 'retry'] as const).flatMap((wait): UpgradeChange[] => {
+    const [key, name] = waits[wait]
+    const waitIn = (kafka: string) => verdictOf({ ...config, kafka }).constant[wait]
+    const [formerly = valueIn(config, key), now] = [config.kafka, to].map(waitIn)
+    if (now === undefined || formerly === undefined || Number(now) === Number(formerly)) return []
+    const { since } = changePoint(config.kafka, to, (kafka) => waitIn(kafka) === now)
+    const sentence = [`From Kafka ${since}, the ${name} is always ${now} ms instead of ${formerly} ms.`]
+    return [{ kind: 'verdict', severity: 'notable', keys: [key], sentence }]
+  })
+
+/** `to` must be newer than the release of the configuration. */
+export function settingChanges(config: GivenConfig, to: string): readonly UpgradeChange[] {
+  const isMissingIn = (kafka: string): boolean => !hasComponent({ ...config, kafka })
+  if (isMissingIn(to)) {
+    const { since } = changePoint(config.kafka, to, isMissingIn)
+    const sentence = [`Kafka ${since} removes the ${componentNames[config.component]}. Use the Java client.`]
+    return [{ kind: 'verdict', severity: 'broken', sentence }]
+  }
+  const isAccepted = [config.kafka, to].every((kafka) => verdictOf({ ...config, kafka }).verdict !== 'rejected')
+  const verdicts = verdictChanges(config, to)
+  const otherKeys = keysOf(config.component).filter((key) => verdicts.every(({ keys }) => keys?.[0] !== key))
+  return [
+    ...verdicts,
+    ...otherKeys.flatMap((key) => changesOfKey(config, to, key, isAccepted)),
+    ...(isAccepted ? constantWaitChanges(config, to) : []),
+  ]
+}
