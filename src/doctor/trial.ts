@@ -28,6 +28,8 @@ export type TrialResult<Measure> = {
 const GIVEN = 'Your configuration'
 const FIXED = 'The fix'
 
+export const changeTo = (key: string, value: string | number): Change => ({ key, value: String(value) })
+
 export function withChanges(config: Configuration, changes: readonly Change[]): Configuration {
   const given = { ...config.given }
   for (const { key, value } of changes) {

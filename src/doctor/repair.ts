@@ -1,0 +1,85 @@
+// Turns Kafka's rejections into findings, and changes the configuration until Kafka accepts it.
+
+import { code, type RichTextParts } from '../core/text/richText.ts'
+import { releasesOf } from '../kafka/verdicts/definitions.ts'
+import type { Rejection } from '../kafka/verdicts/types.ts'
+import { verdictOf } from '../kafka/verdicts/verdict.ts'
+import { compareVersions } from '../kafka/versions.ts'
+import type { Change, Configuration, Finding } from './check.ts'
+import { isAboutOneValue, rejectionTexts } from './rejectionTexts.ts'
+import { repairCandidates } from './repairCandidates.ts'
+import { withChanges } from './trial.ts'
+
+/** `config` has the changes of the earlier steps. */
+type Step = { readonly config: Configuration; readonly rejection: Rejection; readonly changes: readonly Change[] }
+
+function rejectionsOf(config: Configuration): readonly Rejection[] {
+  const { rejections, later } = verdictOf(config)
+  return later ? [...rejections, later] : rejections
+}
+
+const identityOf = ({ shape, involved }: Rejection): string => `${shape} ${involved.join()}`
+
+/** Only the author knows the right address, ID or role. */
+const needsAuthor = ({ shape, involved }: Rejection): boolean =>
+  ['address', 'roles', 'missing', 'form'].includes(shape) || /\.(id|servers|roles|voters)$/.test(involved[0] ?? '')
+
+/** A change may uncover a conflict, which a later step repairs. It must not be invalid itself, or move a conflict. */
+function changesFor(config: Configuration, rejection: Rejection): readonly Change[] {
+  const known = new Set(rejectionsOf(config).map(identityOf))
+  const isHarmless = (other: Rejection): boolean =>
+    identityOf(other) !== identityOf(rejection) &&
+    (known.has(identityOf(other)) || !(isAboutOneValue(other) || rejection.shape === 'ordering'))
+  const helps = (changes: readonly Change[]): boolean => rejectionsOf(withChanges(config, changes)).every(isHarmless)
+  return repairCandidates(config, rejection).find(helps) ?? []
+}
+
+/** Names the release from which a change of defaults causes the conflict, if there is one. */
+function describeFirstRelease({ config, rejection }: Step): string {
+  if (!['X2', 'X6'].includes(rejection.shape)) return ''
+  const [key] = rejection.involved
+  const releases = releasesOf(config.component).filter((kafka) => compareVersions(kafka, config.kafka) < 0)
+  const last = releases.findLast((kafka) => !rejectionsOf({ ...config, kafka }).some((r) => r.involved[0] === key))
+  if (last === undefined) return ''
+  const { unknown } = verdictOf({ ...config, kafka: last })
+  return rejection.involved.some((each) => unknown.includes(each)) ? '' : ` Kafka ${last} still accepts this value.`
+}
+
+function describeRejection(step: Step): RichTextParts {
+  const { config, rejection } = step
+  const key = rejection.involved.find((each) => each in config.given)
+  const showsValue = !needsAuthor(rejection) && rejection.shape !== 'name-unknown'
+  const what = key === undefined ? 'This configuration' : code(showsValue ? `${key}=${config.given[key]}` : key)
+  const when = rejection.stage === 'timer' ? 'is accepted, but fails later' : 'fails'
+  return [what, ` ${when} with ${rejection.exception.at(-1)}. ${rejection.says}${describeFirstRelease(step)}`]
+}
+
+function findingOf(step: Step, repaired: Configuration, isOnly: boolean): Finding {
+  const { rejection } = step
+  // A later step may change the same setting again.
+  const changes = step.changes.map(({ key }) => (key in repaired.given ? { key, value: repaired.given[key] } : { key }))
+  const hasFix = changes.length > 0 && !needsAuthor(rejection)
+  return {
+    ...rejectionTexts(rejection),
+    severity: 'broken',
+    keys: rejection.involved,
+    sentence: describeRejection(step),
+    ...(hasFix && {
+      fix: { changes, verifiedBy: 'verdict' },
+      withFix: [`Kafka ${repaired.kafka} ${isOnly ? 'accepts the configuration' : 'no longer reports this error'}.`],
+    }),
+  }
+}
+
+/** Returns a finding for each rejection, in Kafka's order, and the configuration with all their fixes. */
+export function repair(given: Configuration): { config: Configuration; findings: readonly Finding[] } {
+  const steps = new Map<string, Step>()
+  let config = given
+  const next = (): Rejection | undefined => rejectionsOf(config).find((each) => !steps.has(identityOf(each)))
+  for (let rejection = next(); rejection; rejection = next()) {
+    const changes = changesFor(config, rejection)
+    steps.set(identityOf(rejection), { config, rejection, changes })
+    config = withChanges(config, changes)
+  }
+  return { config, findings: [...steps.values()].map((step) => findingOf(step, config, steps.size === 1)) }
+}

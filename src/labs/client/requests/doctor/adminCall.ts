@@ -1,0 +1,50 @@
+// Checks how long a call of the admin client can block.
+
+import { formatDuration } from '../../../../core/text/duration.ts'
+import type { Check, Configuration, Setup } from '../../../../doctor/check.ts'
+import { apiTimeoutTexts } from '../../../../doctor/rejectionTexts.ts'
+import { runTrial } from '../../../../doctor/trial.ts'
+import { settingOf } from '../../../../kafka/settings/settings.ts'
+import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
+import { world } from '../../presets/world.ts'
+import { REQUEST } from '../presets/parts.ts'
+import { apiCallResult } from '../results/apiCall.ts'
+import { LONGEST_RUN, settingIn } from './recordTrial.ts'
+
+const API = 'default.api.timeout.ms'
+
+const limitKey = ({ kafka }: Configuration): string => (settingOf(kafka, API, 'admin') ? API : REQUEST)
+
+export const adminSetup = (config: Configuration): Setup => ({
+  lab: 'requests',
+  title: 'An admin call gets no response',
+  seed: 1,
+  until: Math.min(2 * numberIn(config, limitKey(config)) + 5000, LONGEST_RUN),
+  world: world(1, 0, {
+    latency: config.assumed.latency,
+    faults: [{ at: 0, kind: 'mute', node: 0, answers: 'API versions', on: true }],
+    workload: { kind: 'admin', known: true },
+  }),
+})
+
+export const adminCallCheck: Check = {
+  ...apiTimeoutTexts,
+  components: ['admin'],
+  async examine(config, run) {
+    const trial = await runTrial(config, run, {
+      ...adminSetup(config),
+      measure: (trace) => apiCallResult(trace).headline,
+      isGood: (endedAt) => endedAt !== undefined,
+      candidates: [],
+    })
+    if (!trial) return undefined
+    const { before, scenario } = trial
+    const ends = `${before === undefined ? 'still blocks' : 'times out'} after ${formatDuration(before ?? scenario.until)}`
+    return {
+      severity: before === undefined ? 'notable' : 'fine',
+      keys: [API, REQUEST],
+      sentence: ['With ', settingIn(config, limitKey(config)), `, a call that gets no response ${ends}.`],
+      scenario,
+    }
+  },
+}

@@ -1,0 +1,195 @@
+// Checks whether a record has the time and the retries to outlast a change of leader.
+
+import { formatDuration } from '../../../../core/text/duration.ts'
+import { formatCount } from '../../../../core/text/grammar.ts'
+import type { Change, Check, Configuration, Setup } from '../../../../doctor/check.ts'
+import { deliveryTimeoutTexts } from '../../../../doctor/rejectionTexts.ts'
+import { changeTo, runTrial, scenarioOf, withChanges } from '../../../../doctor/trial.ts'
+import { INT_MAX, settingOf } from '../../../../kafka/settings/settings.ts'
+import { releasesOf } from '../../../../kafka/verdicts/definitions.ts'
+import { numberIn, valueIn, verdictOf } from '../../../../kafka/verdicts/verdict.ts'
+import { compareVersions, minorOf } from '../../../../kafka/versions.ts'
+import { DELIVERY, LINGER, REQUEST } from '../presets/parts.ts'
+import { describeFate, evidenceOf, fateOf, isDelivered, recordSetup, settingIn } from './recordTrial.ts'
+
+const RETRIES = 'retries'
+
+/** The assumed time until a partition has a new leader, in ms. */
+const FAILOVER = 15_000
+
+/** The leader drops all packets, and another broker takes over `lasts` ms later. */
+export const failoverSetup = (config: Configuration, lasts = FAILOVER): Setup =>
+  recordSetup(config, {
+    title: 'The leader becomes unreachable, and another broker takes over',
+    lasts,
+    faults: (at) => [
+      { at, kind: 'black hole', node: 0, on: true },
+      { at: at + lasts, kind: 'take over', node: 1, on: true },
+    ],
+  })
+
+const attemptTime = (config: Configuration): number => numberIn(config, LINGER) + numberIn(config, REQUEST)
+
+const hasDeliveryTimeout = (config: Configuration): boolean => settingOf(config.kafka, DELIVERY) !== undefined
+
+/** Without a delivery timeout, the number of retries is the only limit, so it stays finite. */
+const moreRetries = (config: Configuration): Change =>
+  hasDeliveryTimeout(config) ? { key: RETRIES } : changeTo(RETRIES, 200)
+
+/** Delivery timeouts above `time` ms, in round numbers. */
+const longerDeliveries = (config: Configuration, time: number): Change[] =>
+  [5000, 15_000, 45_000]
+    .map((margin) => Math.round((time + margin) / 5000) * 5000)
+    .filter((delivery) => delivery > numberIn(config, DELIVERY))
+    .map((delivery) => changeTo(DELIVERY, delivery))
+
+export const upgradeCheck: Check = {
+  ...deliveryTimeoutTexts,
+  id: 'M1-upgrade',
+  components: ['producer'],
+  async examine(config) {
+    if (!(DELIVERY in config.given) || !hasDeliveryTimeout(config)) return undefined
+    const keys = [DELIVERY, REQUEST, LINGER]
+    const delivery = settingIn(config, DELIVERY)
+    const kafka = releasesOf('producer')
+      .filter((release) => compareVersions(release, config.kafka) > 0)
+      .find((release) => verdictOf({ ...config, kafka: release }).rejections.some(({ shape }) => shape === 'X2'))
+    if (kafka === undefined) {
+      const sentence = [delivery, ` is at least linger.ms + request.timeout.ms (${attemptTime(config)}).`]
+      return { severity: 'fine', keys, sentence }
+    }
+    const sum = Math.min(attemptTime({ ...config, kafka }), INT_MAX)
+    const changes = [changeTo(DELIVERY, sum)]
+    const fixed = withChanges({ ...config, kafka }, changes)
+    const name = `Kafka ${minorOf(kafka)}`
+    return {
+      severity: 'notable',
+      keys,
+      sentence: [
+        delivery,
+        ` is valid now, but is rejected from ${name}. There, linger.ms + request.timeout.ms is ${sum}.`,
+      ],
+      scenario: scenarioOf(failoverSetup(config), { 'Your configuration': config, [`The fix on ${name}`]: fixed }),
+      fix: { changes, verifiedBy: 'verdict' },
+      withFix: [`${name} accepts the value.`],
+    }
+  },
+}
+
+export const retryTimeCheck: Check = {
+  id: 'M2',
+  title: 'Time for a retry',
+  rule: 'A request without a response is retried only after request.timeout.ms, and only within delivery.timeout.ms. If that is not set, Kafka raises it to at least linger.ms + request.timeout.ms, which allows 1 attempt.',
+  source: 'KafkaProducer.configureDeliveryTimeout, KIP-91',
+  components: ['producer'],
+  async examine(config, run) {
+    if (!hasDeliveryTimeout(config) || numberIn(config, RETRIES) === 0 || valueIn(config, 'acks') === '0')
+      return undefined
+    const trial = await runTrial(config, run, {
+      ...failoverSetup(config, 0),
+      measure: fateOf,
+      isGood: isDelivered,
+      candidates: longerDeliveries(config, attemptTime(config)).map((change) => [change]),
+    })
+    if (!trial) return undefined
+    const isFine = isDelivered(trial.before)
+    if (!isFine && trial.before.endedBy === RETRIES) return undefined
+    const delivery = settingIn(config, DELIVERY)
+    return {
+      severity: isFine ? 'fine' : 'notable',
+      keys: [DELIVERY, REQUEST, LINGER],
+      sentence: [
+        ...(DELIVERY in verdictOf(config).effective
+          ? ['Kafka raises the default to ', delivery, ', which']
+          : [delivery]),
+        ` leaves ${isFine ? 'enough' : 'too little'} time for a retry after `,
+        settingIn(config, REQUEST),
+        `. If the leader is unreachable and is replaced immediately, a record ${describeFate(trial.before)}.`,
+      ],
+      ...evidenceOf(trial),
+    }
+  },
+}
+
+export const retriesCheck: Check = {
+  id: 'M3',
+  title: 'Number of retries',
+  rule: 'A record fails when no retry is left or delivery.timeout.ms expires, whichever comes first. An error response uses up a retry after only a backoff.',
+  source: 'Sender.canRetry, KIP-91',
+  components: ['producer'],
+  async examine(config, run) {
+    if (valueIn(config, 'acks') === '0') return undefined
+    const keys = [RETRIES]
+    if (numberIn(config, RETRIES) === INT_MAX)
+      return { severity: 'fine', keys, sentence: ['The number of retries is practically unlimited.'] }
+    const isBounded = hasDeliveryTimeout(config)
+    const lasts = isBounded ? Math.min(FAILOVER, Math.ceil(numberIn(config, DELIVERY) / 2)) : FAILOVER
+    const trial = await runTrial(config, run, {
+      ...recordSetup(config, {
+        title: 'The broker returns errors during a change of leader',
+        lasts,
+        faults: (at) => [
+          { at, until: at + lasts, kind: 'answer error', error: 'NOT_LEADER_OR_FOLLOWER', node: 0, on: true },
+        ],
+      }),
+      measure: fateOf,
+      isGood: isDelivered,
+      candidates: [[moreRetries(config)], [changeTo(RETRIES, 2000)]],
+    })
+    if (!trial) return undefined
+    const { before } = trial
+    const isExhausted = before.endedBy === RETRIES
+    if (!isExhausted && !isDelivered(before)) return undefined
+    return {
+      severity: isExhausted ? 'risky' : 'fine',
+      keys,
+      sentence: [
+        settingIn(config, RETRIES),
+        ` ${isExhausted ? 'does not outlast' : 'outlasts'} a leader change of ${formatDuration(lasts)}. `,
+        `A record ${describeFate(before)} and ${formatCount(before.attempts, 'attempt')}`,
+        ...(isExhausted && isBounded ? [', before ', settingIn(config, DELIVERY), ' expires.'] : ['.']),
+      ],
+      ...evidenceOf(trial),
+    }
+  },
+}
+
+function failoverCandidates(config: Configuration): Change[][] {
+  const acks = valueIn(config, 'acks') === '0' ? [changeTo('acks', 'all')] : []
+  const retries = numberIn(config, RETRIES) === 0 ? [moreRetries(config)] : []
+  const needed = [...acks, ...retries]
+  const longer = longerDeliveries(config, Math.max(FAILOVER, attemptTime(config))).map((change) => [...needed, change])
+  return needed.length > 0 ? [needed, ...longer] : longer
+}
+
+export const failoverCheck: Check = {
+  id: 'failover',
+  title: 'Leader failover',
+  rule: 'The producer detects an unreachable leader when a request or a connection attempt times out. It then updates its metadata. The record reaches the new leader only if it has time and a retry left.',
+  source: 'NetworkClient.handleTimedOutRequests, KIP-91',
+  components: ['producer'],
+  async examine(config, run) {
+    const candidates = failoverCandidates(config)
+    const trial = await runTrial(config, run, {
+      ...failoverSetup(config),
+      measure: fateOf,
+      isGood: isDelivered,
+      candidates,
+    })
+    if (!trial) return undefined
+    const { before } = trial
+    const isFine = isDelivered(before)
+    const key = before.outcome === 'ok' ? 'acks' : before.endedBy
+    const blamed = isFine || key === undefined ? [] : [key]
+    return {
+      severity: isFine ? 'fine' : 'notable',
+      keys: [...new Set([...blamed, DELIVERY, REQUEST])],
+      sentence: [
+        `If the leader is unreachable and is replaced after ${formatDuration(FAILOVER)}, a record ${describeFate(before)}`,
+        ...blamed.flatMap((each) => [', because of ', settingIn(config, each)]),
+        '.',
+      ],
+      ...evidenceOf(trial),
+    }
+  },
+}

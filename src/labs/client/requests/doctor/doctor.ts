@@ -1,0 +1,24 @@
+// The part of the `requests` lab in the configuration check.
+
+import type { LabDoctor } from '../../../../doctor/check.ts'
+import { adminCallCheck, adminSetup } from './adminCall.ts'
+import { failoverCheck, failoverSetup, retriesCheck, retryTimeCheck, upgradeCheck } from './delivery.ts'
+import { idempotenceCheck, resendCheck } from './duplicates.ts'
+import { replicaLagCheck } from './replicaLag.ts'
+
+export const doctor: LabDoctor = {
+  checks: [
+    upgradeCheck,
+    retryTimeCheck,
+    retriesCheck,
+    resendCheck,
+    idempotenceCheck,
+    failoverCheck,
+    adminCallCheck,
+    replicaLagCheck,
+  ],
+  baseline(config) {
+    if (config.component === 'producer') return failoverSetup(config)
+    return config.component === 'admin' ? adminSetup(config) : undefined
+  },
+}

@@ -1,0 +1,137 @@
+// Checks whether a record can be written more than once.
+
+import { formatDuration } from '../../../../core/text/duration.ts'
+import { formatCount } from '../../../../core/text/grammar.ts'
+import type { RichTextParts } from '../../../../core/text/richText.ts'
+import type { Change, Check, Configuration, Setup } from '../../../../doctor/check.ts'
+import { changeTo, runTrial } from '../../../../doctor/trial.ts'
+import { settingOf } from '../../../../kafka/settings/settings.ts'
+import { numberIn, valueIn } from '../../../../kafka/verdicts/verdict.ts'
+import { isTrue } from '../../scenario/settings.ts'
+import { DELIVERY, LINGER, produceWorkload, produceWorld, REQUEST } from '../presets/parts.ts'
+import { joinWithAnd } from '../results/phrases.ts'
+import { recordIndexOf } from '../results/recordIndex.ts'
+import { describeFate, evidenceOf, fateOf, isDelivered, LONGEST_RUN, recordSetup, settingIn } from './recordTrial.ts'
+
+const IDEMPOTENCE = 'enable.idempotence'
+const IN_FLIGHT = 'max.in.flight.requests.per.connection'
+const MOST_SENDS = 200
+
+/** The partition gets a leader just after the last of `count` sends. */
+function resendSetup(config: Configuration, count: number, every: number): Setup {
+  const until = (count - 1) * every + 1
+  const workload = produceWorkload([{ at: 0, what: 'send', count, every }], { recordsPerBatch: 1 })
+  return {
+    lab: 'requests',
+    title: 'The application resends a record while its partition has no leader',
+    seed: 1,
+    until: until + 10_000,
+    world: produceWorld(3, workload, [{ at: 0, until, kind: 'no leader', node: 0, on: true }], {
+      latency: config.assumed.latency,
+    }),
+  }
+}
+
+export const resendCheck: Check = {
+  id: 'M4',
+  title: 'Resends by the application',
+  rule: 'The producer keeps a record for delivery.timeout.ms, even if the application stops waiting. Each further send() is a new record, which idempotence does not remove. A record that expires in flight can still be written.',
+  source: 'KIP-91, KIP-98',
+  components: ['producer'],
+  async examine(config, run) {
+    const every = config.assumed.resendAfter
+    if (!every || !settingOf(config.kafka, DELIVERY)) return undefined
+    const keys = [DELIVERY]
+    const delivery = numberIn(config, DELIVERY)
+    const resends = `the application resends it after ${formatDuration(every)}`
+    if (delivery <= every)
+      return { severity: 'fine', keys, sentence: [settingIn(config, DELIVERY), ` ends a record before ${resends}.`] }
+    const count = Math.min(Math.ceil(Math.min(delivery, LONGEST_RUN) / every), MOST_SENDS)
+    const shorter = changeTo(DELIVERY, every)
+    const request = changeTo(REQUEST, Math.ceil(every / 2))
+    const trial = await runTrial(config, run, {
+      ...resendSetup(config, count, every),
+      measure: (trace) => recordIndexOf(trace).copies.reduce((sum, copies) => sum + copies, 0),
+      isGood: (copies) => copies <= 1,
+      candidates: [[shorter], [shorter, request], [shorter, request, { key: LINGER }]],
+    })
+    if (!trial) return undefined
+    const inLog = (copies: number): string => `log has ${formatCount(copies, 'copy', 'copies')} of the record.`
+    return {
+      severity: trial.before > 1 ? 'risky' : 'fine',
+      keys,
+      sentence: [
+        settingIn(config, DELIVERY),
+        ` still keeps a record when ${resends}. `,
+        `After ${formatDuration((count - 1) * every)} without a leader, the ${inLog(trial.before)}`,
+      ],
+      scenario: trial.scenario,
+      fix: trial.fix,
+      withFix: trial.after === undefined ? undefined : [`The ${inLog(trial.after)}`],
+    }
+  },
+}
+
+/** The changes to those settings of the file that conflict with idempotence. */
+const conflictChanges = (config: Configuration): Change[] =>
+  [
+    ...(valueIn(config, 'acks') === 'all' ? [] : [changeTo('acks', 'all')]),
+    ...(numberIn(config, 'retries') > 0 ? [] : [{ key: 'retries' }]),
+    ...(numberIn(config, IN_FLIGHT) > 5 ? [changeTo(IN_FLIGHT, 5)] : []),
+  ].filter(({ key }) => key in config.given)
+
+function describeWhyOff(config: Configuration, isDefault: boolean, conflicts: readonly Change[]): RichTextParts {
+  if (!isDefault) return [`by default in Kafka ${config.kafka}`]
+  if (conflicts.length === 0) return [`because Kafka ${config.kafka} ignores its default (KAFKA-13598)`]
+  return ['because of ', ...joinWithAnd(conflicts.map(({ key }) => [settingIn(config, key)]))]
+}
+
+export const idempotenceCheck: Check = {
+  id: 'M5',
+  title: 'Idempotence',
+  rule: 'Idempotence lets the broker discard a retry that it has already written. It is the default from Kafka 3.0. Unless enable.idempotence is set, acks=0, acks=1 or retries=0 disables it without a warning.',
+  source: 'ProducerConfig, KIP-98, KIP-679',
+  components: ['producer'],
+  async examine(config, run) {
+    const row = settingOf(config.kafka, IDEMPOTENCE)
+    if (!row) return undefined
+    const conflicts = conflictChanges(config)
+    const keys = [IDEMPOTENCE, ...conflicts.map(({ key }) => key)]
+    if (isTrue(valueIn(config, IDEMPOTENCE) ?? false))
+      return { severity: 'fine', keys, sentence: ['Idempotence is on, so a retry does not write a record twice.'] }
+    if (IDEMPOTENCE in config.given)
+      return {
+        severity: 'fine',
+        keys,
+        sentence: ['Idempotence is explicitly off, so a retry can write a record twice.'],
+      }
+    const request = numberIn(config, REQUEST)
+    const lasts = Math.min(numberIn(config, LINGER) + request + Math.min(request, 1000), LONGEST_RUN)
+    const isDefault = isTrue(row.default)
+    const trial = await runTrial(config, run, {
+      ...recordSetup(config, {
+        title: 'The leader pauses for longer than the request timeout',
+        lasts,
+        faults: (at) => [{ at, until: at + lasts, kind: 'pause', node: 0, on: true }],
+      }),
+      measure: fateOf,
+      isGood: (fate) => isDelivered(fate) && fate.copies === 1,
+      candidates: [conflicts, [...conflicts, changeTo(IDEMPOTENCE, 'true')]],
+    })
+    const off = ['Idempotence is off ', ...describeWhyOff(config, isDefault, conflicts), '.']
+    if (!trial?.fix)
+      return {
+        severity: 'notable',
+        keys,
+        sentence: off,
+        noRun: 'Idempotence alone does not change the result of a run with these settings.',
+      }
+    return {
+      severity: isDefault && trial.before.copies > 1 ? 'risky' : 'notable',
+      keys,
+      sentence: [...off, ` If the leader pauses for ${formatDuration(lasts)}, a record ${describeFate(trial.before)}.`],
+      ...evidenceOf(trial),
+      withFix: ['The record succeeds and is written once.'],
+    }
+  },
+}

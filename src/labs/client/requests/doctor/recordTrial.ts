@@ -1,0 +1,96 @@
+// What the producer's checks share: a world in which a record meets a fault, and what becomes of that record.
+
+import { formatDuration } from '../../../../core/text/duration.ts'
+import { code, type RichTextPart } from '../../../../core/text/richText.ts'
+import { type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
+import type { Configuration, Outcome, Setup } from '../../../../doctor/check.ts'
+import type { TrialResult } from '../../../../doctor/trial.ts'
+import type { GivenConfig } from '../../../../kafka/verdicts/types.ts'
+import { numberIn, valueIn } from '../../../../kafka/verdicts/verdict.ts'
+import type { Fault } from '../../../../scenario/faults.ts'
+import { LINGER, produceWorkload, produceWorld, REQUEST, sendAt } from '../presets/parts.ts'
+import { attemptCountOf, endRule } from '../results/recordEnds.ts'
+import { recordIndexOf, recordOutcomeOf } from '../results/recordIndex.ts'
+
+export const LONGEST_RUN = 3_600_000
+
+/** Time for backoffs and a connection setup timeout after a fault has ended, in ms. */
+const RECOVERY = 45_000
+
+export const NOT_SIMULATED = 'The Requests lab does not simulate this release or these values.'
+
+export type RecordFate = {
+  /** `ok` or the exception. Undefined if the record is pending at the end of the run. */
+  readonly outcome: string | undefined
+  /** In ms since send(). */
+  readonly took: number
+  readonly attempts: number
+  /** How many times it is in the log. */
+  readonly copies: number
+  /** The setting that made it fail. */
+  readonly endedBy: string | undefined
+}
+
+type Incident = {
+  readonly title: string
+  /** How long the fault delays a record at most, in ms. */
+  readonly lasts: number
+  /** How long the connection is unused before the fault, in ms. */
+  readonly idle?: number
+  faults(at: number): readonly Fault[]
+}
+
+/** A first record opens the connection to the leader. A second one is sent when the faults start. */
+export function recordSetup(config: Configuration, { title, lasts, idle = 0, faults }: Incident): Setup {
+  const { latency } = config.assumed
+  const linger = numberIn(config, LINGER)
+  const at = Math.min(Math.ceil((linger + 10 * latency + 1) / 1000) * 1000, LONGEST_RUN / 2) + idle
+  // Kafka 0.8.2 has no request timeout.
+  const request = numberIn(config, REQUEST) || 0
+  return {
+    lab: 'requests',
+    title,
+    seed: 1,
+    until: at + Math.min(Math.ceil((linger + lasts + request + RECOVERY) / 1000) * 1000, LONGEST_RUN),
+    world: produceWorld(3, produceWorkload([sendAt(), sendAt(at)]), faults(at), { latency }),
+  }
+}
+
+/** What becomes of the last record of a run. */
+export function fateOf(trace: Trace): RecordFate {
+  const { count, asked, ended, batch, copies } = recordIndexOf(trace)
+  const record = count - 1
+  const row = ended[record]
+  return {
+    outcome: recordOutcomeOf(trace, record),
+    took: (row < 0 ? trace.until : timeOfRow(trace, row)) - timeOfRow(trace, asked[record]),
+    attempts: attemptCountOf(trace, record),
+    copies: copies[batch[record]] ?? 0,
+    endedBy: row < 0 ? undefined : endRule(trace, row).setting,
+  }
+}
+
+export const isDelivered = ({ outcome, copies }: RecordFate): boolean => outcome === 'ok' && copies > 0
+
+/** A verb phrase about a record: `is delivered after 30 s`. */
+export function describeFate({ outcome, took, copies }: RecordFate): string {
+  const after = `after ${formatDuration(took)}`
+  if (outcome === undefined) return `is still pending ${after}`
+  if (outcome !== 'ok') return `fails with ${outcome} ${after}${copies > 0 ? ', although the broker writes it' : ''}`
+  if (copies === 0) return 'is lost without an error'
+  return copies === 1 ? `is delivered ${after}` : `is written ${copies} times`
+}
+
+/** The run and the fix of a trial, as parts of an outcome. */
+export const evidenceOf = ({
+  scenario,
+  fix,
+  after,
+}: TrialResult<RecordFate>): Pick<Outcome, 'scenario' | 'fix' | 'withFix'> => ({
+  scenario,
+  fix,
+  withFix: after && [`The record ${describeFate(after)}.`],
+})
+
+/** `retries=3`, with the value that Kafka uses. */
+export const settingIn = (config: GivenConfig, key: string): RichTextPart => code(`${key}=${valueIn(config, key)}`)
