@@ -5,6 +5,7 @@ import { version } from '../src/export/version.ts'
 import { loadAllLabs } from '../src/labs/loadLabs.ts'
 import { formatColumns } from './arguments.ts'
 import { type Command, EXIT, InputError, type Terminal, UsageError } from './command.ts'
+import { doctor } from './commands/doctor.ts'
 import { link } from './commands/link.ts'
 import { open } from './commands/open.ts'
 import { presets } from './commands/presets.ts'
@@ -19,6 +20,7 @@ const labCommands = import.meta.glob<Command>('../src/labs/*/cli/*.ts', { eager:
 const commands: readonly Command[] = [
   open,
   run,
+  doctor,
   scenario,
   link,
   presets,
@@ -43,6 +45,7 @@ Examples:
   timeout-lab run two-dead-of-three
   timeout-lab run two-dead-of-three --kafka 3.9 --set socket.connection.setup.timeout.ms=2s
   timeout-lab open scenario.json
+  timeout-lab doctor producer.properties --kafka 3.9 --to 4.4
 
 Exit codes: 0 fine, 1 findings, 2 wrong usage or unreadable input.`
 

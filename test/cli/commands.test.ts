@@ -4,10 +4,8 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { Readable } from 'node:stream'
 import { csvParse } from 'd3'
 import { afterAll, describe, expect, test, vi } from 'vitest'
-import { runCommandLine } from '../../cli/commands.ts'
 import { oncePerSecond } from '../../cli/terminal.ts'
 import { version } from '../../package.json'
 import { reportOf } from '../../src/export/report.ts'
@@ -16,6 +14,7 @@ import { labOf } from '../../src/labs/lab.ts'
 import { loadEngine } from '../../src/labs/loadEngine.ts'
 import { runScenario } from '../../src/runs/runScenario.ts'
 import { allPresets, presetOf } from '../../src/scenario/findPreset.ts'
+import { command } from '../support/command.ts'
 import { corpus } from '../support/corpus.ts'
 import { expectSameScenario } from '../support/oldScenario.ts'
 
@@ -23,19 +22,6 @@ const folder = mkdtempSync(join(tmpdir(), 'commands-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
 const twoDead = presetOf('two-dead-of-three')!.scenario
-
-async function command(line: string | string[], input = '') {
-  const [out, messages]: string[][] = [[], []]
-  const code = await runCommandLine(typeof line === 'string' ? line.split(' ') : line, {
-    write: (text) => out.push(text),
-    flush: async () => true,
-    warn: (message) => messages.push(message),
-    progress: () => undefined,
-    isInteractive: () => false,
-    stdin: () => Readable.from([Buffer.from(input)]),
-  })
-  return { code, stdout: out.join(''), stderr: messages.join('\n') }
-}
 
 async function output(line: string | string[], input?: string): Promise<string> {
   const { stdout, ...rest } = await command(line, input)
@@ -49,7 +35,7 @@ const objectsIn = (text: string) =>
     .split('\n')
     .map((line) => JSON.parse(line))
 
-test.each(['open', 'run', 'scenario', 'link', 'presets', 'check', 'replay'])(
+test.each(['open', 'run', 'doctor', 'scenario', 'link', 'presets', 'check', 'replay'])(
   '%s has help and a version',
   async (name) => {
     expect(await output('--help')).toContain(`\n  ${name} `)

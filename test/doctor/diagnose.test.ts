@@ -1,0 +1,94 @@
+// Whole reports: the examples, default files and upgrades.
+
+import { expect, test } from 'vitest'
+import { toPlainText } from '../../src/core/text/richText.ts'
+import { fullReport, quickReport } from '../../src/doctor/diagnose.ts'
+import { examples } from '../../src/doctor/examples.ts'
+import { readInput } from '../../src/doctor/input/read.ts'
+import type { Options } from '../../src/doctor/report.ts'
+import { definitionOf, keysOf } from '../../src/kafka/verdicts/definitions.ts'
+import type { ConfigComponent } from '../../src/kafka/verdicts/types.ts'
+import { runDirectly } from '../../src/labs/loadEngine.ts'
+
+async function check(text: string, options: Options = {}, component?: ConfigComponent) {
+  const report = await fullReport(readInput(text, component), options, runDirectly)
+  expect(report).toMatchObject({ failures: [], notes: [], sections: { length: 1 } })
+  return report.sections[0]
+}
+
+const expected: { readonly [id: string]: readonly [component: string, severity: string, finding: string] } = {
+  'fail-fast': ['producer', 'broken', 'M1'],
+  failover: ['producer', 'fine', 'failover'],
+  cloud: ['producer', 'risky', 'M5'],
+  consumer: ['consumer', 'fine', 'crash'],
+  'slow-vm': ['broker', 'risky', 'M9'],
+  wan: ['broker', 'risky', 'M8'],
+  'durable-topic': ['topic', 'risky', 'M13'],
+  units: ['producer', 'broken', 'M21'],
+}
+
+test.each(examples)('the example $title has its finding, with a run', async (example) => {
+  const [component, severity, id] = expected[example.id]
+  const report = await check(example.text)
+  expect(report).toMatchObject({ section: { component }, severity })
+  expect(report.findings).toContainEqual(expect.objectContaining({ id, severity, scenario: expect.anything() }))
+})
+
+test.each(['producer', 'consumer', 'admin', 'broker', 'topic'] as const)(
+  'the defaults of the %s are neither broken nor risky',
+  async (component) => {
+    const lines = keysOf(component).flatMap((key) => {
+      const value = definitionOf(component, '4.4', key)?.default
+      return value && !key.endsWith('.id') ? `${key}=${value}` : []
+    })
+    const { findings } = await check(lines.join('\n'), { kafka: '4.4' }, component)
+    expect(findings.filter(({ severity }) => severity === 'broken' || severity === 'risky')).toEqual([])
+    expect(findings.filter(({ severity }) => severity === 'notable').length).toBeLessThanOrEqual(2)
+  },
+)
+
+test('each setting has its status, also one that the file does not set', () => {
+  const input = readInput('request.timeout.ms=200000\nlingr.ms=1\nclient.id=a\nacks=all')
+  expect(quickReport(input, { kafka: '4.4' }).sections[0].settings).toMatchObject([
+    { line: 1, status: 'accepted', used: '200000' },
+    { line: 2, status: 'unknown', says: 'Kafka ignores it. Did you mean linger.ms?' },
+    { line: 3, status: 'not checked' },
+    { line: 4, status: 'accepted', used: 'all' },
+    { key: 'delivery.timeout.ms', status: 'adjusted', used: '200005' },
+  ])
+})
+
+test('a failed run is listed, and the headline claims no result', async () => {
+  const { failures, sections } = await fullReport(readInput('acks=all'), {}, () =>
+    Promise.reject(new Error('no worker')),
+  )
+  expect(failures[0]).toContain('no worker')
+  expect(sections[0].headline).toBe('Kafka 4.4 accepts this producer configuration')
+})
+
+// biome-ignore format: one case per line.
+test.each([
+  ['producer', 'delivery.timeout.ms=30000', '2.8', 'is valid up to Kafka 3.9 and is rejected from 4.0.'],
+  ['producer', 'acks=all', '3.9', 'From Kafka 4.0, the default of linger.ms is 5 instead of 0.'],
+  ['producer', 'retry.backoff.ms=5000', '3.6', 'From Kafka 3.7, the retry backoff is always 1000 ms instead of 5000 ms.'],
+  ['producer', 'delivery.timeout.ms=60000', '2.0', 'From Kafka 2.1, delivery.timeout.ms is in effect.'],
+  ['consumer', 'max.poll.records=1', '2.8', 'From Kafka 3.0, the default of session.timeout.ms is 45000 instead of 10000.'],
+  ['old-producer', 'request.required.acks=1', '0.8.2', 'Kafka 2.0 removes the Scala producer.'],
+] as const)('the upgrade of a %s with %s from %s', (component, text, kafka, sentence) => {
+  const [{ upgrade }] = quickReport(readInput(text, component), { kafka, to: '4.4' }).sections
+  expect(upgrade.map((change) => toPlainText(change.sentence))).toContainEqual(expect.stringContaining(sentence))
+})
+
+test('an upgrade runs both releases, and lists only the changes between them', async () => {
+  const { upgrade } = await check('max.poll.records=100', { kafka: '2.8', to: '3.9' })
+  const text = upgrade.map(({ sentence }) => toPlainText(sentence)).join('\n')
+  expect(upgrade.map(({ scenario }) => scenario?.variants.map(({ kafka }) => kafka))).toContainEqual(['2.8', '3.9'])
+  expect(text).toContain('KIP-735')
+  expect(text).not.toMatch(/KIP-429|KIP-848|behaves as in/)
+})
+
+test('an older release is not an upgrade', () => {
+  expect(quickReport(readInput('acks=1'), { kafka: '3.9', to: '3.9.1' }).failures).toEqual([
+    'The upgrade is not checked, because Kafka 3.9.1 is not newer than Kafka 3.9.',
+  ])
+})
