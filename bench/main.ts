@@ -163,8 +163,11 @@ benchRuns()
 benchReplays()
 benchLinks()
 benchBadLinks()
-const reports = import.meta.glob<(print: (line: string) => void) => void>('../src/labs/*/bench/report.ts', {
-  eager: true,
-  import: 'report',
-})
-for (const report of Object.values(reports)) report(print)
+const reports = import.meta.glob<(print: (line: string) => void, time: typeof median) => void>(
+  '../src/labs/*/bench/report.ts',
+  {
+    eager: true,
+    import: 'report',
+  },
+)
+for (const report of Object.values(reports)) report(print, median)

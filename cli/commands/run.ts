@@ -44,6 +44,10 @@ async function simulate(scenario: Scenario, terminal: Terminal): Promise<Trace[]
     const { trace } = simulation.finish()
     if (trace.ended === 'rows' || trace.ended === 'events an instant')
       terminal.warn(`${name}: The run reaches an event limit and stops at ${formatTraceInstant(trace, trace.until)}.`)
+    if (trace.ended === 'steps')
+      terminal.warn(
+        `${name}: The run has too many polls and requests, and stops at ${formatTraceInstant(trace, trace.until)}.`,
+      )
     return trace
   })
 }

@@ -19,8 +19,8 @@ export type VariantReport = {
   readonly result: ResultReport
   /** The last instant that the run covers. */
   readonly until: number
-  /** `until` if the run is complete. Otherwise it reached an event limit, or the simulated client threw an exception. */
-  readonly ended: 'until' | 'rows' | 'events an instant' | 'thrown'
+  /** `until` if the run is complete. Otherwise it reached a limit, or the simulated client threw an exception. */
+  readonly ended: 'until' | 'rows' | 'steps' | 'events an instant' | 'thrown'
   /** An unsigned 32-bit hash of all events. Equal runs have equal digests. */
   readonly digest: number
   /** Present on request. Routine polls, waits and random draws are left out. */

@@ -56,7 +56,7 @@ export type ResultDifference = {
 
 /**
  * One link in a chain of causes. The chain is ordered newest first and ends at an injected fault or the start of the
- * run.
+ * run. One more link may follow that origin: a consequence of the event, whose sentence starts with "Later:".
  */
 export type CauseLink = {
   readonly row: number

@@ -89,6 +89,7 @@ function earlyEndMessages({ answers, scenario }: Run): string[] {
     const at = `${formatNumber(trace.until)} ms`
     if (trace.ended === 'rows')
       return [`${name}: the run was stopped at ${at}, at its limit of ${formatNumber(limits.rows)} events.`]
+    if (trace.ended === 'steps') return [`${name}: the run was stopped at ${at} after too many polls and requests.`]
     if (trace.ended === 'events an instant')
       return [
         `${name}: the run was stopped at ${at} after more than ${formatNumber(limits.eventsAnInstant)} events in one millisecond.`,

@@ -53,7 +53,7 @@ export type Subject = {
 }
 
 /** Why a run ended: it reached its end time, it reached a limit, or the simulated poll threw an exception. */
-export type RunEndReason = 'until' | 'rows' | 'events an instant' | 'thrown'
+export type RunEndReason = 'until' | 'rows' | 'steps' | 'events an instant' | 'thrown'
 
 /** Plain data, so that its buffers can be transferred between threads. */
 export type Trace = {

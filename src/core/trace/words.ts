@@ -178,6 +178,8 @@ const list = [
   'waiting',
   'paused',
   'down',
+  'steps',
+  'INVALID_SESSION_TIMEOUT',
 ] as const
 
 /** A string that a trace can contain. */

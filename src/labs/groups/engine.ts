@@ -4,6 +4,7 @@ import type { Trace } from '../../core/trace/trace.ts'
 import type { LabEngine } from '../lab.ts'
 import { groupLanes } from './lanes/group.ts'
 import { analyzeRun } from './results/analysis.ts'
+import { lengthOf } from './results/gaps.ts'
 import type { GroupWorld } from './scenario/world.ts'
 import { simulateGroup } from './simulation/group.ts'
 
@@ -13,6 +14,6 @@ export const engine: LabEngine = {
   // The longest time in which nobody reads a partition.
   headline(trace: Trace, world: GroupWorld) {
     const gap = analyzeRun(trace, world).longestGap
-    return gap ? gap.to - gap.from : 0
+    return gap ? lengthOf(gap) : 0
   },
 }

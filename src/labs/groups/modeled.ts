@@ -28,7 +28,7 @@ export const modeledGroup: readonly ModeledFact[] = [
   {
     title: 'Unread partitions',
     models:
-      'A partition is unread if it has no owner, or if its owner is down, paused, cut off or in a long batch. A batch is long if a fault slows it down, or if it exceeds the time allowed between polls.',
+      'A partition is unread if it has no owner, or if its owner is down, paused, cut off or in a long batch. A batch is long if a fault slows it down, or if it exceeds the time allowed between polls. A commitSync() also counts if it waits for a moving coordinator, or for 1 s or more on a slow link.',
     leavesOut: 'Consumer lag. A consumer that falls behind still counts as reading.',
     held: 'tables',
   },
@@ -77,5 +77,5 @@ export const groupLimitations: readonly string[] = [
   'A group reads 1 topic, and its consumers and its broker have the same release. The old consumers were recorded with a 3.9.1 broker.',
   'With the consumer protocol, a static member that restarts after a crash waits until its old session expires. A real one fails with UNRELEASED_INSTANCE_ID until then.',
   'Share groups, regular-expression subscriptions, group.max.size, rack-aware assignment, Kafka Streams and Kafka Connect are not modeled.',
-  'A group’s run of more than 30 minutes skips the time in which nothing changes. Later heartbeats and commits can shift, as with another random seed.',
+  'A group’s run of more than 30 minutes skips the time in which nothing changes. The Skipped time lane shows where. Later heartbeats and commits can shift, as with another random seed.',
 ]

@@ -93,9 +93,9 @@ describe('partition lanes', () => {
     expect(foldsOf([main], scenario.until)).toEqual([])
   })
 
-  test('a day with 20 consumers and 200 partitions opens at the crash, with 5 lanes', () => {
+  test('a day with 20 consumers and 200 partitions opens at the crash, with 6 lanes', () => {
     const { group, opens } = draw(worldOf([fault('crash', DAY / 2)], { consumers: 20, partitions: 200, until: DAY }))
-    expect(mainNames(group).slice(3)).toEqual([expect.stringMatching(/^1\d\d others$/), 'Consumer 2'])
+    expect(mainNames(group).slice(3)).toEqual([expect.stringMatching(/^1\d\d others$/), 'Consumer 2', 'Skipped time'])
     expect(marksOf(group, 'group', 'span')[1]).toMatchObject({ from: DAY / 2, label: '10 unread' })
     expect(opens?.from).toBeGreaterThan(DAY / 2 - 30_000)
     expect(opens?.to).toBeLessThan(DAY / 2 + 90_000)

@@ -11,6 +11,7 @@ import { chooseCompared, headlineOf, headlineText } from '../../../src/results/a
 import { sentenceOf } from '../../../src/results/names.ts'
 import * as edit from '../../../src/scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../../../src/scenario/edit/variantNames.ts'
+import type { Fault } from '../../../src/scenario/faults.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { presetScenario, run, tracesOf } from '../../support/run.ts'
 
@@ -25,6 +26,15 @@ const changeFault =
   (change: Parameters<typeof edit.updateFault>[2]): Edit =>
   (scenario) =>
     edit.updateFault(scenario, 0, change)
+
+const withFault = (scenario: Scenario, fault: Fault): Scenario => ({
+  ...scenario,
+  world: { ...scenario.world, faults: [...scenario.world.faults, fault] },
+})
+const withSessionLimits: Edit = (scenario) => ({
+  ...scenario,
+  variants: scenario.variants.map((variant) => ({ ...variant, knobs: { sessionLimits: true } })),
+})
 
 /** The headline, its reason, the bands and the event that is selected first. */
 function firstScreen(scenario: Scenario, traces = tracesOf(scenario)): string {
@@ -82,6 +92,10 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, says: R
   ['slow-batch', 'a cut link', changeFault({ kind: 'cut link' }), /session.timeout.ms=1500 in A, group.consumer.session.timeout.ms=1500 in B/],
   ['consumer-crash', 'a short run', (scenario) => edit.setUntil(scenario, 30_000), /at least 20 s with Kafka 3.0\n.*B: The run ends/],
   ['slow-member', 'a short run', (scenario) => edit.setUntil(scenario, 50_000), /stop for at least 29 s/],
+  ['slow-batch', 'a crash during the gap', (scenario) => withFault(scenario, { kind: 'crash', node: 1, at: 8500, on: true }), /Consumer 2 needs 5 s for one batch, and then consumer 2 crashes/],
+  ['slow-batch', 'a very slow link', changeFault({ kind: 'slow link', slower: 600 }), /for 1\.2 s.*\nConsumer 2 waits in commitSync\(\) on a slow link/],
+  ['slow-batch', 'a slightly slow link', changeFault({ kind: 'slow link', slower: 100 }), /^No partition waits/],
+  ['slow-batch', 'the limits of a broker', withSessionLimits, /at least 13 s.*\nA: Every join fails with INVALID_SESSION_TIMEOUT .session.timeout.ms=1500/],
   ['kip-62', 'one variant', (scenario) => edit.removeVariant(scenario, 1), /^Consumer 2 is removed once\n/],
 ]
 
@@ -94,4 +108,18 @@ test('a run that reaches its event limit has no figure', () => {
   const scenario = presetScenario('consumer-rolling-restart')
   const traces = scenario.variants.map((_, variant) => run(groupWorldOf(scenario, variant, 100)).trace)
   expect(firstScreen(scenario, traces)).toMatch(/^Variant A has too many events to simulate/)
+})
+
+test('a run that reaches its step limit blames the polls', () => {
+  const scenario = set('max.poll.records', 1)(presetScenario('consumer-crash'))
+  const traces = scenario.variants.map(
+    (_, variant) => run({ ...groupWorldOf(scenario, variant, 200), recordEvery: 1 }).trace,
+  )
+  expect(firstScreen(scenario, traces)).toMatch(/too many polls and requests.*\n.*more records per poll.\n.*step limit/)
+})
+
+test('the result of a long run says how much time is skipped', () => {
+  const scenario = edit.setUntil(presetScenario('consumer-crash'), 3_600_000)
+  const { caller = [] } = results.resultOf(tracesOf(scenario)[0], scenario, 0)
+  expect(toPlainText(caller)).toMatch(/The simulation skips .+ in which nothing changes/)
 })

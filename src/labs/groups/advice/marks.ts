@@ -1,8 +1,8 @@
 // Notes in the settings table: settings without an effect, and values that a broker rejects by default.
 
-import { isAtLeastVersion, releaseById } from '../../../kafka/releases.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { SettingMark } from '../../lab.ts'
+import { sessionLimitsOf } from '../behavior/releases.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import type { GroupConfig } from '../scenario/world.ts'
@@ -10,7 +10,7 @@ import type { GroupConfig } from '../scenario/world.ts'
 const NOT_USED = 'not used'
 const OUT_OF_RANGE = 'outside broker limits'
 
-/** The notes on a variant's settings. The run uses a value even if a broker would reject it. */
+/** The notes on a variant's settings. By default, the run uses a value even if a broker would reject it. */
 export function settingMarks(scenario: Scenario, variant: number): readonly SettingMark[] {
   const { config, consumers } = groupWorldOf(scenario, variant)
   const marks =
@@ -28,10 +28,8 @@ const unused = (settings: readonly string[], needs: string): SettingMark[] =>
 
 /** A mark if a session timeout in ms is outside the release's default group.min/max.session.timeout.ms. */
 export function sessionTimeoutMarks(kafka: string, timeout: number): SettingMark[] {
-  const release = releaseById(kafka)
-  const since = (version: string): boolean => !release || isAtLeastVersion(release, version)
-  const max = since('2.3.0') ? 1_800_000 : since('0.10.0.0') ? 300_000 : 30_000
-  return exceededLimits('group.*.session.timeout.ms', timeout, 6000, max).map((limit) => ({
+  const { min, max } = sessionLimitsOf(kafka)
+  return exceededLimits('group.*.session.timeout.ms', timeout, min, max).map((limit) => ({
     key: keys.sessionTimeout,
     text: OUT_OF_RANGE,
     says: `A broker with the default ${limit} rejects this value with INVALID_SESSION_TIMEOUT.`,

@@ -13,4 +13,6 @@ export type GroupBehavior = {
   readonly lostCallback: boolean
   /** The consumer protocol computes at most 1 target assignment per second. Since 4.3 (KIP-1263). */
   readonly batchedAssignment: boolean
+  /** The classic coordinator applies its default limits for session timeouts. Off, so that any value can be tried. */
+  readonly sessionLimits: boolean
 }

@@ -28,4 +28,8 @@ export const switchTexts: { readonly [name in keyof GroupBehavior]: SwitchTexts 
     help: 'With the consumer protocol, the coordinator computes at most 1 target assignment per second. Older releases compute it after each change.',
     source: 'KIP-1263; observed in recordings of 4.4',
   },
+  sessionLimits: {
+    help: 'With the classic protocol, a JoinGroup fails if session.timeout.ms is outside the broker’s default limits, and the consumer stops. Every real broker checks its limits. Without this switch, they are wide enough for any value.',
+    source: 'group.min.session.timeout.ms, group.max.session.timeout.ms',
+  },
 }

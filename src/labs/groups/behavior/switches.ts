@@ -14,6 +14,7 @@ const switches: { readonly [name in keyof GroupBehavior]: BehaviorSwitch<boolean
   memberIdRequired: { label: 'A new member gets its ID first', values },
   lostCallback: { label: 'onPartitionsLost callback', values },
   batchedAssignment: { label: 'At most 1 target assignment per second', values },
+  sessionLimits: { label: 'The broker limits session timeouts', values },
 }
 
 const switchNames = Object.keys(switches) as readonly (keyof GroupBehavior)[]

@@ -9,7 +9,7 @@ import * as kind from '../trace/events.ts'
 import { ALL_JOINED, ASSIGNMENT_COMPLETE, EAGER_REVOKE, PROCESSING, SESSION_TIMEOUT } from '../trace/rules.ts'
 import { textOf } from '../trace/ruleTexts.ts'
 import { failedCommitAfter, timeoutBehind } from './membershipEnd.ts'
-import { hasKind, hasRule, waitBefore } from './rows.ts'
+import { hasKind, hasRule, lowerFirst, waitBefore } from './rows.ts'
 import { eventText } from './sentences.ts'
 
 /** In endless rebalances, each one causes the next. A longer chain continues with its origin. */
@@ -41,7 +41,7 @@ function eventLink(trace: Trace, row: number, label = kindOf(trace, row) === FAU
   return {
     row,
     at: timeOfRow(trace, row),
-    says: [label ? `${label}: ${brief.charAt(0).toLowerCase()}${brief.slice(1)}` : brief],
+    says: [label ? `${label}: ${lowerFirst(brief)}` : brief],
     ...(more && { details: [more] }),
     source: textOf(rule).source || 'the scenario',
     owner: rule.owner,

@@ -95,6 +95,7 @@ const errorMeanings: { readonly [error: string]: string } = {
   ILLEGAL_GENERATION: 'the group has rebalanced without it',
   MEMBER_ID_REQUIRED: 'it must join again with its new member ID',
   NOT_COORDINATOR: 'the coordinator has moved',
+  INVALID_SESSION_TIMEOUT: 'its session timeout is outside the broker’s limits',
 }
 
 function response(trace: Trace, row: number): EventText {

@@ -8,6 +8,7 @@ import { settingValue } from '../../../results/settingValue.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { analyzeRun } from '../results/analysis.ts'
 import { decidingRowOf } from '../results/decidingEvent.ts'
+import { lengthOf } from '../results/gaps.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import { keyInForce } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
@@ -36,7 +37,7 @@ export function decided(trace: Trace, row: number, scenario: Scenario, variant: 
   // An old release can lack the setting of a rule.
   if (factor.owner === 'setting' && !factor.setting) return { ...factor, owner: 'client' }
   return gap && factor.setting
-    ? { ...factor, lead: `Unread for ${formatDuration(gap.to - gap.from)}, mainly because of` }
+    ? { ...factor, lead: `Unread for ${formatDuration(lengthOf(gap))}, mainly because of` }
     : factor
 }
 

@@ -1,16 +1,25 @@
 // Describes any event of a consumer group run.
 
+import { formatNumber } from '../../../core/text/number.ts'
 import { FAULT, HEALED, LIMIT, RUN } from '../../../core/trace/eventKinds.ts'
-import { kindOf, type Trace } from '../../../core/trace/trace.ts'
+import { fieldOf, kindOf, type Trace } from '../../../core/trace/trace.ts'
 import { describeLimitReached } from '../../../results/names.ts'
 import { consumerDescribers } from './consumerSentences.ts'
 import { coordinatorDescribers } from './coordinatorSentences.ts'
 import { describeFault, describeFaultEnd } from './faultSentences.ts'
 import type { EventDescriber } from './rows.ts'
 
+const describeLimit: EventDescriber = (trace, row) =>
+  trace.ended === 'steps'
+    ? [
+        `The run stops at its limit of ${formatNumber(fieldOf(trace, row, 1))} steps.`,
+        'Each poll, request and response is a step, even if it is not listed as an event.',
+      ]
+    : [describeLimitReached(trace, row)]
+
 const describers = new Map<number, EventDescriber>([
   [RUN, () => ['The run starts.']],
-  [LIMIT, (trace, row) => [describeLimitReached(trace, row)]],
+  [LIMIT, describeLimit],
   [FAULT, describeFault],
   [HEALED, describeFaultEnd],
   ...consumerDescribers,

@@ -14,7 +14,6 @@ const tones: { readonly [state in kind.GroupState]?: Tone } = { Stable: 'healthy
 export class CoordinatorLane {
   private readonly labels = new Labels()
   private readonly states = new StateColumns(this.labels)
-  private readonly skips = new TrackColumns('span', this.labels, undefined, { within: true, detail: true })
   private readonly targets = new TrackColumns('dot', this.labels, undefined, { detail: true })
   private readonly bands = new TrackColumns('band', this.labels)
 
@@ -27,20 +26,19 @@ export class CoordinatorLane {
       const label = state === 'Stable' ? `Stable · ${formatCount(field(2), 'member')}` : state
       this.states.enter(at, tones[state] ?? 'plain', label, row)
     } else if (what === kind.TARGET) this.targets.push(at, at, 'plain', `new assignment · epoch ${field(0)}`, row)
-    else if (what === kind.SKIPPED) this.skips.push(at, at + field(0), 'plain', 'no change · heartbeats not drawn', row)
     else if (what === FAULT) this.bands.push(at, field(2), 'fault', 'moves to another broker', row)
   }
 
   /** The lane is a detail unless the coordinator moves or `isMain` is set. */
   finish(isMain: boolean): Lane {
-    const { labels, bands, states, skips, targets } = this
+    const { labels, bands, states, targets } = this
     return {
       id: 'coordinator',
       name: 'Coordinator',
       about: '',
       ...(!isMain && bands.length === 0 && { role: 'detail' }),
       labels: labels.texts,
-      tracks: finishTracks([bands, states, skips, targets], this.trace.until),
+      tracks: finishTracks([bands, states, targets], this.trace.until),
     }
   }
 }

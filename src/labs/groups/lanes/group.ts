@@ -6,11 +6,13 @@ import { FAULT } from '../../../core/trace/eventKinds.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import type { InitialView } from '../../lab.ts'
 import { analyzeRun } from '../results/analysis.ts'
+import { lengthOf } from '../results/gaps.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { ConsumerLane } from './consumer.ts'
 import { CoordinatorLane } from './coordinator.ts'
 import { PartitionLanes } from './partitions.ts'
+import { skipLane } from './skips.ts'
 
 /** If more consumers than this are involved, only one is shown at first, together with the coordinator. */
 const MAX_MAIN_CONSUMERS = 3
@@ -34,7 +36,7 @@ function initialViewOf(trace: Trace, world: GroupWorld): InitialView | undefined
     ...world.faults.map(({ at }) => Math.min(at, trace.until)),
   ]
   const all = { from: edges.reduce((a, b) => Math.min(a, b)), to: edges.reduce((a, b) => Math.max(a, b)) }
-  const length = Math.max(longestGap.to - longestGap.from, world.config.heartbeatInterval)
+  const length = Math.max(lengthOf(longestGap), world.config.heartbeatInterval)
   const { from, to } = length >= MIN_GAP_FRACTION * (all.to - all.from) ? all : longestGap
   const pad = Math.max(Math.round((to - from) * PAD), world.config.heartbeatInterval)
   return { rank: length, at: longestGap.from, from: Math.max(from - pad, 0), to: Math.min(to + pad, trace.until) }
@@ -66,6 +68,7 @@ class GroupLanePass implements RowPass {
   }
 
   finish(): LaneGroup {
+    const { gaps, skips } = analyzeRun(this.trace, this.world)
     const ranked = [...this.consumers].sort((a, b) => b.relevance - a.relevance)
     const involved = ranked.filter(({ relevance }) => relevance > 0).length
     const isCrowded = involved > MAX_MAIN_CONSUMERS
@@ -74,9 +77,10 @@ class GroupLanePass implements RowPass {
       // The lengths of gaps are the result, and folds would shrink the longest ones.
       toScale: true,
       lanes: [
-        ...this.partitions.finish(analyzeRun(this.trace, this.world).gaps),
+        ...this.partitions.finish(gaps),
         ...this.consumers.map((lane) => lane.finish(main.includes(lane))),
         this.coordinator.finish(isCrowded),
+        ...(skips.length > 0 ? [skipLane(this.trace, skips)] : []),
       ],
     }
   }

@@ -1,11 +1,13 @@
 // Measures a run from its trace. It has no texts, because the worker uses it too.
 
 import { FAULT } from '../../../core/trace/eventKinds.ts'
-import { fieldOf, kindOf, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { rules } from '../../../core/trace/rules.ts'
+import { fieldOf, kindOf, restFieldsOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { words } from '../../../core/trace/words.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { GapFinder } from './gaps.ts'
+import { SLOW_COMMIT } from '../trace/rules.ts'
+import { GapFinder, lengthOf } from './gaps.ts'
 import type { Gap, GroupMetrics } from './metrics.ts'
 
 const cache = new WeakMap<Trace, GroupMetrics>()
@@ -34,10 +36,9 @@ function measure(trace: Trace, world: GroupWorld): GroupMetrics {
     longBatches: rowsOf(kind.LONG_BATCH),
     failedCommits: rowsOf(kind.COMMIT_FAILED),
     repeats,
+    skips: rowsOf(kind.SKIPPED),
   }
 }
-
-const lengthOf = ({ from, to }: Gap): number => to - from
 
 /** Returns a function that lists the rows of some event kinds, in order. */
 function indexRows(trace: Trace): (...kinds: number[]) => number[] {
@@ -52,11 +53,14 @@ function indexRows(trace: Trace): (...kinds: number[]) => number[] {
 
 function gapsOf(trace: Trace, world: GroupWorld, rows: readonly number[]): Gap[] {
   const finder = new GapFinder(world.partitions, trace.until)
+  const startLater = new Set(world.faults.filter(({ kind }) => kind === 'start').map(({ consumer }) => consumer))
+  if (world.rejectsSession && startLater.size < world.consumers.length) finder.begin(0, 0)
   const batchAt: number[] = []
   for (const row of rows) {
     const at = timeOfRow(trace, row)
     const consumer = subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT
     const what = kindOf(trace, row)
+    if (ruleOf(trace, row) === rules[SLOW_COMMIT]) batchAt[consumer] = at
     if (what === kind.READING) finder.read(at, row, consumer, restFieldsOf(trace, row), batchAt[consumer] === at)
     else if (what === kind.LONG_BATCH) batchAt[consumer] = at
     else if (words[fieldOf(trace, row, 1)] === 'start') finder.begin(at, row)

@@ -31,13 +31,7 @@ export const headline: LabResults['headline'] = (scenario, traces, first, second
   const all = variantRuns(scenario, traces)
   const pair = [first, second].map(({ index, name }) => ({ ...all[index], name }))
   const stopped = pair.find(({ trace }) => trace.ended !== 'until')
-  if (stopped)
-    return {
-      sentence: [`Variant ${letterOf(stopped.variant)} has `, { text: 'too many events to simulate', tone: 'plain' }],
-      reason: [
-        `The run stops at ${formatTime(stopped.trace.until)}. Use a shorter run, fewer consumers or fewer records.`,
-      ],
-    }
+  if (stopped) return limitHeadline(stopped)
   const measure = mainMeasure(pair)
   const reason = describeReasons(measure, pair[0], pair[1])
   const [least, most] = pair.toSorted((a, b) => amountOf(measure, a) - amountOf(measure, b))
@@ -54,6 +48,20 @@ export const headline: LabResults['headline'] = (scenario, traces, first, second
   return {
     sentence: [...start, ` ${withVariant(a.name)}, `, ofB, ` ${withVariant(withoutSharedKey(b.name, a.name))}`],
     reason,
+  }
+}
+
+function limitHeadline({ trace, variant, world }: VariantRun): Headline {
+  const isSteps = trace.ended === 'steps'
+  const hasSmallBatches = isSteps && world.config.maxPollRecords < world.partitions / world.consumers.length
+  return {
+    sentence: [
+      `Variant ${letterOf(variant)} has `,
+      { text: `too many ${isSteps ? 'polls and requests' : 'events'} to simulate`, tone: 'plain' },
+    ],
+    reason: [
+      `The run stops at ${formatTime(trace.until)}. Use a shorter run, fewer consumers or ${hasSmallBatches ? 'more records per poll' : 'fewer records'}.`,
+    ],
   }
 }
 

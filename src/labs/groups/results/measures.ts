@@ -6,6 +6,7 @@ import { formatNumber } from '../../../core/text/number.ts'
 import { formatResultDuration } from '../../../results/answer.ts'
 import type { ResultTone } from '../../../results/result.ts'
 import { basePresetOf } from '../../../scenario/findPreset.ts'
+import { lengthOf } from './gaps.ts'
 import type { VariantRun } from './variantRun.ts'
 
 export type Measure = 'unread' | 'stopped' | 'rebalances' | 'removals' | 'duplicates'
@@ -13,7 +14,7 @@ export type Measure = 'unread' | 'stopped' | 'rebalances' | 'removals' | 'duplic
 /** In ms for `unread` and `stopped`, otherwise a count. Less is better. */
 export const amountOf = (measure: Measure, run: VariantRun): number =>
   ({
-    unread: run.longestGap ? run.longestGap.to - run.longestGap.from : 0,
+    unread: run.longestGap ? lengthOf(run.longestGap) : 0,
     stopped: run.stoodStill,
     rebalances: run.rebalances.length,
     removals: run.timeouts.length,
@@ -66,8 +67,7 @@ export function formatAmount(measure: Measure, run: VariantRun): string {
  */
 function unreadPartitions({ gaps, longestGap: longest }: VariantRun): { count: number; isExact: boolean } {
   const together = gaps.filter(
-    ({ from, to }) =>
-      longest && 2 * (Math.min(to, longest.to) - Math.max(from, longest.from)) > longest.to - longest.from,
+    ({ from, to }) => longest && 2 * (Math.min(to, longest.to) - Math.max(from, longest.from)) > lengthOf(longest),
   )
   return {
     count: together.reduce((sum, { partitions }) => sum + partitions.length, 0),

@@ -25,10 +25,11 @@ export type GroupMetrics = {
   readonly stops: number
   /** The rows at which rebalances start. */
   readonly rebalances: readonly number[]
-  /** The rows of REMOVED, POLL_TIMEOUT, LONG_BATCH, COMMIT_FAILED and REPEATED events. */
+  /** The rows of REMOVED, POLL_TIMEOUT, LONG_BATCH, COMMIT_FAILED, REPEATED and SKIPPED events. */
   readonly removals: readonly number[]
   readonly pollTimeouts: readonly number[]
   readonly longBatches: readonly number[]
   readonly failedCommits: readonly number[]
   readonly repeats: readonly number[]
+  readonly skips: readonly number[]
 }

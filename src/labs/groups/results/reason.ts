@@ -9,7 +9,8 @@ import { LATENCY } from '../../../core/trace/rules.ts'
 import { causeOf, fieldOf, kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
 import { wordAt } from '../../../results/names.ts'
 import { settingValue } from '../../../results/settingValue.ts'
-import { hasRule, nameAt } from '../explain/rows.ts'
+import { hasRule, lowerFirst, nameAt } from '../explain/rows.ts'
+import { eventText } from '../explain/sentences.ts'
 import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
 import { POLL_TIMEOUT, STATE } from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
@@ -44,11 +45,22 @@ export function reasonOf(measure: Measure, run: VariantRun, other = run): Reason
 }
 
 function gapReason(run: VariantRun, gap: Gap): Reason {
+  const [rejected] = run.world.rejectsSession ? rowsWithRule(run.trace, rule.SESSION_LIMITS) : []
+  if (rejected !== undefined)
+    return { row: rejected, says: 'Every join fails with INVALID_SESSION_TIMEOUT', settings: [keys.sessionTimeout] }
   const row = decidingRowOf(run.trace, gap)
-  return gap.endRow < 0
-    ? { row, says: 'The run ends before a consumer reads the partitions again' }
-    : waitReason(run, row)
+  if (gap.endRow < 0) return { row, says: 'The run ends before a consumer reads the partitions again' }
+  if (kindOf(run.trace, row) !== FAULT) return waitReason(run, row)
+  // The chain of causes ends at a fault within the gap, so it does not tell why the gap started.
+  const start = causeOf(run.trace, gap.startRow)
+  const batch = describeBatchAt(run, gap.startRow)
+  const first = batch
+    ? `${nameAt(run.trace, gap.startRow)} ${batch}`
+    : clauseOf(run.trace, start > 0 ? start : gap.startRow)
+  return { row, says: capitalize(`${first}, and then ${clauseOf(run.trace, row)}`) }
 }
+
+const clauseOf = (trace: Trace, row: number): string => lowerFirst(eventText(trace, row)[0]).slice(0, -1)
 
 const faultEnds: { readonly [kind: string]: string | undefined } = {
   pause: 'resumes',
@@ -83,14 +95,10 @@ function waitReason(run: VariantRun, row: number): Reason {
   if (is(rule.HEARTBEAT_INTERVAL)) return reason('Consumers learn of a rebalance only with their next heartbeat')
   if (is(rule.INITIAL_DELAY)) return reason('The first rebalance waits for more consumers')
   if (is(rule.ASSIGNMENT_INTERVAL)) return reason('The coordinator computes at most 1 assignment per second')
+  if (is(rule.SLOW_COMMIT)) return reason(`${who} waits in commitSync() on a slow link`)
   if (is(LATENCY)) return reason('The rebalance waits for messages on the network')
-  if (kindOf(trace, row) !== HEALED && kindOf(trace, row) !== FAULT)
-    return reason('The partitions wait for the rebalance')
+  if (kindOf(trace, row) !== HEALED) return reason('The partitions wait for the rebalance')
   const fault = wordAt(trace, row, 1)
-  if (kindOf(trace, row) === FAULT)
-    return reason(
-      `The partitions wait until ${fault === 'start' ? `${who} starts` : 'the next fault changes the group'}`,
-    )
   if (fault === 'move coordinator') return reason('The group waits for its new coordinator')
   return reason(`The partitions wait until ${who} ${faultEnds[fault] ?? 'has restarted'}`)
 }

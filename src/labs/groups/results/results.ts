@@ -3,6 +3,7 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import { capitalize, formatCount } from '../../../core/text/grammar.ts'
 import { linkedNumber, type RichTextParts } from '../../../core/text/richText.ts'
+import { fieldOf } from '../../../core/trace/trace.ts'
 import { formatDurationRange } from '../../../results/headlineFormat.ts'
 import type { ResultDifference, ShortResult, VariantResult } from '../../../results/result.ts'
 import type { LabResults } from '../../lab.ts'
@@ -37,11 +38,13 @@ export const results: LabResults = {
   firstEvent,
 }
 
+const limitOf = ({ trace }: VariantRun): string => (trace.ended === 'steps' ? 'step limit' : 'event limit')
+
 function shortResult(run: VariantRun, all: readonly VariantRun[]): ShortResult {
   if (run.trace.ended !== 'until')
     return {
       kind: 'limit',
-      outcome: 'event limit reached',
+      outcome: `${limitOf(run)} reached`,
       figure: `stopped at ${formatTime(run.trace.until)}`,
       tone: 'plain',
     }
@@ -70,7 +73,7 @@ function effectOnOthers(run: VariantRun): string {
 export function fullResult(run: VariantRun): VariantResult {
   const { trace, longestGap: gap } = run
   const row = gap ? decidingRowOf(trace, gap) : -1
-  const limit = trace.ended === 'until' ? [] : [`The run reaches its event limit at ${formatTime(trace.until)}. `]
+  const limit = trace.ended === 'until' ? [] : [`The run reaches its ${limitOf(run)} at ${formatTime(trace.until)}. `]
   const unread = gap
     ? [
         nobodyReads(run),
@@ -86,7 +89,7 @@ export function fullResult(run: VariantRun): VariantResult {
     of: isOpen('unread', run) ? 'unread when the run ends' : 'unread',
     row,
     sentence: [...limit, ...unread],
-    caller: describeEffects(run),
+    caller: [...describeEffects(run), ...describeSkips(run)],
     tone: run.processedTwice > 0 ? 'bad' : undefined,
   }
 }
@@ -112,6 +115,12 @@ function describeEffects(run: VariantRun): RichTextParts {
     linkedNumber(capitalize(formatCount(processedTwice, 'record')), repeats[0] ?? -1),
     ` ${processedTwice === 1 ? 'is' : 'are'} processed twice.`,
   ]
+}
+
+function describeSkips({ trace, skips }: VariantRun): RichTextParts {
+  if (skips.length === 0) return []
+  const total = skips.reduce((sum, row) => sum + fieldOf(trace, row, 0), 0)
+  return [' The simulation skips ', linkedNumber(formatTime(total), skips[0]), ' in which nothing changes.']
 }
 
 function difference(a: VariantRun, b: VariantRun): ResultDifference {

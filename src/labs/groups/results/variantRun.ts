@@ -8,6 +8,7 @@ import type { GroupWorld } from '../scenario/world.ts'
 import { POLL_TIMEOUT, REVOKED } from '../trace/events.ts'
 import { EAGER_REVOKE, LEFT_GROUP, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../trace/rules.ts'
 import { analyzeRun } from './analysis.ts'
+import { lengthOf } from './gaps.ts'
 import type { Gap, GroupMetrics } from './metrics.ts'
 
 export type VariantRun = GroupMetrics & {
@@ -26,7 +27,7 @@ export function variantRun(trace: Trace, scenario: Scenario, variant: number): V
   const metrics = analyzeRun(trace, world)
   const [longestStop] = metrics.gaps
     .filter(({ startRow }) => isEagerRevocation(trace, causeOf(trace, startRow)))
-    .sort((a, b) => b.to - b.from - (a.to - a.from))
+    .sort((a, b) => lengthOf(b) - lengthOf(a))
   return {
     ...metrics,
     longestStop,

@@ -5,7 +5,7 @@ import { DEFAULT_EXTRA_LATENCY } from '../../../scenario/faults.ts'
 import { limits, type Scenario, type World } from '../../../scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import type { GroupBehavior } from '../behavior/behavior.ts'
-import { behaviorOf } from '../behavior/releases.ts'
+import { behaviorOf, sessionLimitsOf } from '../behavior/releases.ts'
 import { groupOf } from './edit.ts'
 import { settingKeys as keys } from './settingKeys.ts'
 import type { GroupConfig, GroupFault, GroupFaultKind, GroupProtocol, GroupWorld } from './world.ts'
@@ -25,6 +25,9 @@ export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: numb
   }
   const isStatic = wordOf(setting, keys.instanceId) === 'per-consumer'
   const commitsSync = wordOf(setting, keys.autoCommit) === 'false'
+  const config = configOf(setting, protocol, behavior)
+  const { min, max } = sessionLimitsOf(spec.kafka)
+  const isOutsideLimits = config.sessionTimeout < min || config.sessionTimeout > max
   return {
     seed: seedOf(scenario, variant),
     until: scenario.until,
@@ -35,7 +38,8 @@ export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: numb
     timePerRecord,
     consumers: world.nodes.map((_, instance) => ({ ...(isStatic && { instance }), commitsSync })),
     faults: faultsOf(world),
-    config: configOf(setting, protocol, behavior),
+    config,
+    rejectsSession: behavior.sessionLimits && protocol !== 'consumer' && isOutsideLimits,
     behavior,
   }
 }

@@ -67,5 +67,7 @@ export type GroupWorld = {
   /** The enabled faults of existing consumers, sorted by `at`. */
   readonly faults: readonly GroupFault[]
   readonly config: GroupConfig
+  /** The coordinator rejects every JoinGroup because of its session timeout. */
+  readonly rejectsSession?: boolean
   readonly behavior: GroupBehavior
 }

@@ -4,6 +4,9 @@ import { Engine, RANK_PROCESS, type Rank } from '../../../core/engine/engine.ts'
 import { instant, NEVER } from '../../../core/time.ts'
 import type { Timer } from './context.ts'
 
+/** The limit of the event queue. */
+const LARGEST_KEY = 131_071
+
 /** A deadline that moves later keeps its queue entry, so restarting a session timer does not touch the queue. */
 class QueuedTimer implements Timer {
   private deadline: number = NEVER
@@ -21,7 +24,9 @@ class QueuedTimer implements Timer {
     this.deadline = Math.max(at, clock.now)
     if (this.deadline >= this.queuedAt) return
     this.queuedAt = this.deadline
-    clock.schedule(instant(this.deadline), this.rank, clock.timerEntry, this.id, 0, -1)
+    // The order of processes does not depend on when they set their timers, which fast-forwarding changes.
+    const key = this.rank === RANK_PROCESS ? Math.min(this.id, LARGEST_KEY) : 0
+    clock.schedule(instant(this.deadline), this.rank, clock.timerEntry, this.id, 0, -1, key)
   }
 
   handleEntry(): void {
@@ -41,6 +46,7 @@ export class Clock extends Engine {
     this.timers[id]?.handleEntry()
   })
   private skipped = 0
+  private nextScenarioEvent: number = NEVER
   private readonly timers: QueuedTimer[] = []
   private readonly scenarioDeadlines = new Map<Timer, number>()
 
@@ -61,6 +67,7 @@ export class Clock extends Engine {
     return {
       set: (at) => {
         this.scenarioDeadlines.set(timer, at)
+        this.nextScenarioEvent = Math.min(...this.scenarioDeadlines.values())
         timer.set(at - this.skipped)
       },
     }
@@ -68,7 +75,7 @@ export class Clock extends Engine {
 
   /** The time in ms until the next scenario timer expires. */
   timeToScenarioEvent(): number {
-    return Math.min(...this.scenarioDeadlines.values()) - this.scenarioTime
+    return this.nextScenarioEvent - this.scenarioTime
   }
 
   /** Advances the scenario time by `length` ms, which must not exceed `timeToScenarioEvent()`. */

@@ -26,7 +26,7 @@ export type GroupContext = {
   readonly offsets: Offsets
   /** By consumer: its latest FAULT or LONG_BATCH row, at first the RUN row. The cause of a session timeout. */
   readonly troubleRows: Int32Array
-  /** Within an instant, faults come first, then messages, then timers. */
+  /** Within an instant, faults come first, then messages, then timers in the order of their creation. */
   timer(expire: () => void): Timer
   /** The next integer in [0, bound) of the seeded stream for this consumer and name. */
   draw(consumer: number, name: string, bound: number): number
@@ -45,6 +45,13 @@ export type GroupContext = {
   respond(response: GroupResponse): void
   /** Whether the consumer's requests are held, because its link is cut or the coordinator moves. */
   isBlocked(consumer: number): boolean
+  /** The time in ms from a request of the consumer to its response, if neither is held. */
+  roundTrip(consumer: number): number
+  /**
+   * Before this instant, no fault starts or ends, the coordinator accepts the commits of this member, and nobody else
+   * reads its partitions, provided that it sends nothing but commits.
+   */
+  undisturbedUntil(membership: Membership): number
 }
 
 export type Membership = { readonly member: number; readonly generation: number; readonly owned: readonly number[] }
@@ -61,6 +68,8 @@ export type Consumer = {
   setCutOff(cutOff: boolean, cause: number): void
   /** The coordinator starts or ends a move. */
   noteCoordinatorMove(cause: number): void
+  /** Its link is slow since the row `cause`, or is no longer slow if that is -1. */
+  noteSlowLink(cause: number): void
   /** The next batch takes this many ms, which may be Infinity. */
   slowNextBatch(takes: number, cause: number): void
   receive(response: GroupResponse): void
@@ -69,6 +78,8 @@ export type Consumer = {
    * than its poll timer; or a settled member whose last poll left no backlog and took no more than an earlier one.
    */
   isSteady(): boolean
+  /** Without a new fault, the earliest instant at which it can read partitions that a stable group gave to others. */
+  staleReadAt(coordinator: Coordinator): number
   /** The time in ms until its long batch ends, or Infinity if it has none. */
   longBatchLeft(): number
   /** Counts this many ms of skipped time toward its long batch. */
@@ -84,6 +95,8 @@ export type Coordinator = {
   setLoading(loading: boolean, cause: number): void
   /** True if it is Stable and waits for nobody. */
   isSteady(): boolean
+  /** When the session timer of a member last restarted. Undefined unless it is in the current generation. */
+  sessionStartOf(membership: Membership): number | undefined
   /** True if it is Empty or Loading, so that no offsets are committed. */
   isIdle(): boolean
 }

@@ -72,6 +72,7 @@ export class Faults {
       coordinator.setLoading(after.isLoading, row)
       for (const each of consumers) each.noteCoordinatorMove(row)
     }
+    if (after.slower !== before.slower) consumer.noteSlowLink(after.slower > 0 ? row : -1)
     if (after.isPaused !== before.isPaused) consumer.setPaused(after.isPaused, row)
     if (after.isCutOff !== before.isCutOff) consumer.setCutOff(after.isCutOff, row)
     if (before.isDown && !after.isDown) consumer.start(row)

@@ -13,7 +13,7 @@ import { MAX_EVENTS_PER_INSTANT } from '../../../scenario/scenario.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import { Clock } from './clock.ts'
 import { createConsumer } from './consumer/consumer.ts'
-import type { Consumer, Coordinator, GroupContext, GroupRun, Offsets, Timer } from './context.ts'
+import type { Consumer, Coordinator, GroupContext, GroupRun, Membership, Offsets, Timer } from './context.ts'
 import { ClassicCoordinator } from './coordinator/classic.ts'
 import { ConsumerProtocolCoordinator } from './coordinator/consumerProtocol.ts'
 import { Faults } from './faults.ts'
@@ -24,7 +24,7 @@ import { skipSteadyTime } from './skip.ts'
 const RUN_ROW = 0
 /** The share of the row limit that routine rows may use. */
 const ROUTINE_SHARE = 0.2
-/** Polls and commits write no rows, so the row limit also bounds the queue entries, at this many for each row. */
+/** Polls and commits write no rows, so a run also has a limit of steps: this many queue entries per allowed row. */
 const ENTRIES_PER_ROW = 25
 
 const subjectsOf = ({ consumers }: GroupWorld): Subject[] => [
@@ -44,7 +44,7 @@ class Group implements GroupContext {
   private readonly writer: TraceWriter
   private readonly drawCounts: readonly Map<string, number>[]
   private routineRows = 0
-  private ended: 'until' | 'rows' | 'events an instant' | undefined
+  private ended: 'until' | 'rows' | 'steps' | 'events an instant' | undefined
 
   constructor(readonly world: GroupWorld) {
     const byPartition = (): Float64Array => new Float64Array(world.partitions)
@@ -73,7 +73,7 @@ class Group implements GroupContext {
     this.clock.scenarioTimer(() => this.end('until'), RANK_CALLER).set(this.world.until)
     const faults = new Faults(this, RUN_ROW)
     const running = [...this.consumers.keys()].filter((index) => faults.hasStarted(index))
-    const memberships = this.coordinator.start(running, RUN_ROW)
+    const memberships = this.coordinator.start(this.world.rejectsSession ? [] : running, RUN_ROW)
     for (const [n, index] of running.entries()) this.consumers[index]?.start(RUN_ROW, memberships[n])
     skipSteadyTime(this, RUN_ROW)
   }
@@ -125,11 +125,26 @@ class Group implements GroupContext {
     return (this.connections[consumer] as Connection).requests.isBlocked
   }
 
+  roundTrip(consumer: number): number {
+    return 2 * (this.connections[consumer] as Connection).requests.latency
+  }
+
+  undisturbedUntil(membership: Membership): number {
+    const { coordinator, clock, now } = this
+    const { sessionTimeout, maxPollInterval } = this.world.config
+    const sessionStart = coordinator.sessionStartOf(membership)
+    if (sessionStart === undefined || !coordinator.isSteady()) return now
+    // A rebalance that starts now waits max.poll.interval.ms for this member.
+    let until = Math.min(sessionStart + sessionTimeout, now + maxPollInterval, now + clock.timeToScenarioEvent())
+    for (const consumer of this.consumers) until = Math.min(until, consumer.staleReadAt(coordinator))
+    return until
+  }
+
   advance(entries: number): boolean {
     const { clock } = this
     const entryLimit = ENTRIES_PER_ROW * this.world.rowLimit
     if (clock.advance(Math.min(entries, entryLimit - clock.entries)) === 'jammed') this.end('events an instant')
-    if (clock.entries >= entryLimit) this.end('rows')
+    if (clock.entries >= entryLimit) this.end('steps')
     return this.ended !== undefined
   }
 
@@ -140,8 +155,8 @@ class Group implements GroupContext {
 
   finish(): GroupRun {
     const reason = this.ended ?? 'rows'
-    const limit = reason === 'rows' ? this.world.rowLimit : MAX_EVENTS_PER_INSTANT
-    if (reason !== 'until') this.write(RUN_SUBJECT, LIMIT, LIMIT_REACHED, -1, [word(reason), limit])
+    const limits = { rows: this.world.rowLimit, steps: this.clock.entries, 'events an instant': MAX_EVENTS_PER_INSTANT }
+    if (reason !== 'until') this.write(RUN_SUBJECT, LIMIT, LIMIT_REACHED, -1, [word(reason), limits[reason]])
     return { trace: this.writer.finish(this.clock.scenarioTime, reason), offsets: this.offsets }
   }
 }

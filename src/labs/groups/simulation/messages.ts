@@ -9,6 +9,7 @@ export type GroupError =
   | 'ILLEGAL_GENERATION'
   | 'MEMBER_ID_REQUIRED'
   | 'NOT_COORDINATOR'
+  | 'INVALID_SESSION_TIMEOUT'
 
 /** The coordinator numbers members from 1. A restarted consumer and its former member can be in the group together. */
 export const NO_MEMBER = 0
@@ -29,7 +30,7 @@ export type GroupRequest = {
   /** The partitions that the consumer holds, in ascending order. The array is never changed. */
   readonly owned: readonly number[]
   /** OffsetCommit: the next offset to read, for each of `owned`. */
-  readonly offsets?: readonly number[]
+  readonly offsets?: readonly number[] | undefined
   /** Its REQUEST row, or -1. */
   readonly row: number
 }

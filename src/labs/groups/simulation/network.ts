@@ -17,7 +17,7 @@ export class Channel<Message> {
   /** @param latency one way, in ms */
   constructor(
     private readonly clock: Clock,
-    private latency: number,
+    public latency: number,
     deliver: (message: Message) => void,
   ) {
     this.arrival = clock.timer(() => {

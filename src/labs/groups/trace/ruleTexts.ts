@@ -104,6 +104,14 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
     source: 'KafkaConsumer.commitSync',
     says: 'A new owner starts at the committed offset, so it repeats a batch that was not committed.',
   },
+  'slow-commit': {
+    source: 'KafkaConsumer.commitSync',
+    says: 'commitSync() blocks until the coordinator responds. The application does not poll in that time.',
+  },
+  'session-limits': {
+    source: 'group.min.session.timeout.ms, group.max.session.timeout.ms',
+    says: 'The coordinator rejects a session timeout outside its limits. poll() throws InvalidSessionTimeoutException, and the application closes the consumer.',
+  },
   prefetched: {
     source: 'recordings of real consumers',
     says: 'A removed consumer can still get records from poll() until it learns of its removal.',

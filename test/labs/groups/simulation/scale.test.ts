@@ -14,7 +14,7 @@ test.each(protocols)('a day of 20 consumers and 200 partitions takes few steps: 
   const simulation = simulateGroup(
     groupWorld({ ...largest, config: { protocol }, faults: [['crash', 1, 12 * HOUR, 13 * HOUR]] }),
   )
-  expect(simulation.advance(200_000)).toBe(true)
+  expect(simulation.advance(20_000)).toBe(true)
   const { trace } = simulation.finish()
   expect(trace).toMatchObject({ ended: 'until', until: 24 * HOUR })
   expect(trace.rows).toBeLessThan(5000)
@@ -47,11 +47,11 @@ test('a run of 30 minutes is simulated in full', () => {
   expect(rowsOf(traceOf({ until: HOUR / 2, recordEvery: 10_000 }), SKIPPED)).toEqual([])
 })
 
-test.each<[string, Setup]>([
-  ['endless rebalances', { config: { maxPollInterval: 1 }, timePerRecord: 100 }],
-  ['polls that write no rows', { config: { maxPollRecords: 1 }, recordEvery: 1 }],
-])('%s end at the row limit, with an event that says so', (_, setup) => {
+test.each<[string, string, Setup]>([
+  ['endless rebalances', 'rows', { config: { maxPollInterval: 1 }, timePerRecord: 100 }],
+  ['polls that write no rows', 'steps', { config: { maxPollRecords: 1 }, recordEvery: 1 }],
+])('%s end at the limit of %s, with an event that says so', (_, limit, setup) => {
   const trace = traceOf({ ...largest, ...setup, rowLimit: 1000 })
-  expect(trace.ended).toBe('rows')
+  expect(trace.ended).toBe(limit)
   expect(kindOf(trace, trace.rows - 1)).toBe(LIMIT)
 })

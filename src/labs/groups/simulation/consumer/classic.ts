@@ -3,11 +3,12 @@
 // Leaves out  the leader's work, which the coordinator does here; changes of the subscription.
 
 import { LATENCY } from '../../../../core/trace/rules.ts'
-import { EAGER_REVOKE, INCREMENTAL_REVOKE, JOIN, JOIN_BACKOFF } from '../../trace/rules.ts'
+import { EAGER_REVOKE, INCREMENTAL_REVOKE, JOIN, JOIN_BACKOFF, SESSION_LIMITS } from '../../trace/rules.ts'
 import type { GroupResponse } from '../messages.ts'
+import { without } from '../partitions.ts'
 import { autoCommitNow, restartAutoCommit } from './commits.ts'
 import { becomeStable } from './heartbeats.ts'
-import { changeAssignment, dropMembership, endsMembership, releaseAll, retryJoin, without } from './membership.ts'
+import { changeAssignment, dropMembership, endsMembership, releaseAll, retryJoin } from './membership.ts'
 import { sendRequest, writeResponse } from './output.ts'
 import { drawUpTo, NO_PARTITIONS, type Process, type Task } from './process.ts'
 
@@ -40,9 +41,10 @@ export function syncIfDue(self: Process): void {
 /** Handles the response to a JoinGroup or SyncGroup. */
 export function handleJoinResponse(self: Process, response: GroupResponse): void {
   const { error } = response
-  const { row, at } = writeResponse(self, response, LATENCY)
+  const { row, at } = writeResponse(self, response, error === 'INVALID_SESSION_TIMEOUT' ? SESSION_LIMITS : LATENCY)
   if (error === 'NONE' || error === 'MEMBER_ID_REQUIRED') self.member = response.member
   if (endsMembership(error)) dropMembership(self, error, row)
+  else if (error === 'INVALID_SESSION_TIMEOUT') self.close = { row, at }
   else if (error === 'NOT_COORDINATOR') retryJoin(self, JOIN_BACKOFF, row, self.context.world.config.retryBackoff)
   else if (error !== 'NONE') retryJoin(self, JOIN, row, 0)
   else if (response.request.api === 'JoinGroup') {

@@ -5,11 +5,11 @@
 import { INJECTED_FAULT, LATENCY } from '../../../../core/trace/rules.ts'
 import { word } from '../../../../core/trace/words.ts'
 import { COMMIT_FAILED } from '../../trace/events.ts'
-import { JOIN, NOT_A_MEMBER } from '../../trace/rules.ts'
+import { JOIN, NOT_A_MEMBER, SLOW_COMMIT } from '../../trace/rules.ts'
 import type { GroupResponse } from '../messages.ts'
 import { dropMembership, endsMembership } from './membership.ts'
 import { reportActivity, requestOf, write } from './output.ts'
-import { isClassic, type Process } from './process.ts'
+import { isClassic, NOTABLE_MS, type Process } from './process.ts'
 
 /** Commits all that earlier polls returned. Outside a stable membership, it fails without a request. */
 export function commit(self: Process): void {
@@ -17,7 +17,7 @@ export function commit(self: Process): void {
   if (self.state === 'STABLE') {
     const offsets = self.owned.map((partition) => self.position[partition] as number)
     self.commitsInFlight++
-    self.context.send({ ...requestOf(self, 'OffsetCommit'), offsets })
+    self.context.send(requestOf(self, 'OffsetCommit', -1, offsets))
   } else if (self.unstableRow >= 0) {
     const error = word(self.lost ? 'UNKNOWN_MEMBER_ID' : 'REBALANCE_IN_PROGRESS')
     write(self, COMMIT_FAILED, self.lost ? NOT_A_MEMBER : JOIN, self.unstableRow, [error, Number(self.commitsSync)])
@@ -48,15 +48,25 @@ export function autoCommitIfDue(self: Process): boolean {
   return true
 }
 
-/** Reports the start and the end of a commitSync() that waits for a moving coordinator. */
+/** Reports the start and the end of a commitSync() that waits for a moving coordinator or a slow link. */
 export function reportStall(self: Process): void {
-  const { context, host } = self
-  const commits = self.commitsSync && self.commitsInFlight > 0
-  const stalled = commits && (self.stalled || (context.isBlocked(host.index) && !host.cutOff))
-  if (stalled === self.stalled) return
-  self.stalled = stalled
-  if (stalled) context.troubleRows[host.index] = host.moveRow
-  reportActivity(self, stalled ? INJECTED_FAULT : LATENCY, Math.max(host.moveRow, host.healedRow))
+  const { context, host, stalledBy } = self
+  if (!self.commitsSync || self.commitsInFlight === 0) {
+    if (!stalledBy) return
+    self.stalledBy = undefined
+    const rule = stalledBy.fault === 'slow link' ? SLOW_COMMIT : LATENCY
+    reportActivity(self, rule, Math.max(stalledBy.row, host.moveRow, host.healedRow))
+  } else if (!stalledBy && !host.cutOff) {
+    if (context.isBlocked(host.index)) stall(self, { fault: 'move coordinator', row: host.moveRow }, INJECTED_FAULT)
+    else if (host.slowLinkRow >= 0 && context.roundTrip(host.index) >= NOTABLE_MS)
+      stall(self, { fault: 'slow link', row: host.slowLinkRow }, SLOW_COMMIT)
+  }
+}
+
+function stall(self: Process, by: NonNullable<Process['stalledBy']>, rule: number): void {
+  self.stalledBy = by
+  self.context.troubleRows[self.host.index] = by.row
+  reportActivity(self, rule, Math.max(by.row, self.host.healedRow))
 }
 
 export function handleCommitResponse(self: Process, { request, error, cause }: GroupResponse): void {

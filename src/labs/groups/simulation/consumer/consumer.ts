@@ -7,7 +7,7 @@ import { becomeStable, checkPollTimer, checkSession } from './heartbeats.ts'
 import { assign } from './membership.ts'
 import { reportActivity } from './output.ts'
 import { runProcess } from './pollLoop.ts'
-import { createProcess, drawUpTo, type Host, isBusy, type Process } from './process.ts'
+import { createProcess, drawUpTo, type Host, isBusy, isSettled, type Process } from './process.ts'
 import { abandonBatch } from './records.ts'
 
 /** The consumer at `index` of the world. It is down until it is started. */
@@ -19,6 +19,7 @@ export function createConsumer(context: GroupContext, index: number): Consumer {
     cutOff: false,
     healedRow: -1,
     moveRow: -1,
+    slowLinkRow: -1,
     slowBatch: undefined,
   }
   const timer = context.timer(run)
@@ -78,6 +79,10 @@ export function createConsumer(context: GroupContext, index: number): Consumer {
       host.moveRow = row
       wake()
     },
+    noteSlowLink(row) {
+      host.slowLinkRow = row
+      wake()
+    },
     slowNextBatch(takes, cause) {
       host.slowBatch = { takes, row: cause }
     },
@@ -87,6 +92,10 @@ export function createConsumer(context: GroupContext, index: number): Consumer {
       run()
     },
     isSteady: () => !self?.running || isSteady(self),
+    staleReadAt(coordinator) {
+      if (!self?.running || host.paused || coordinator.sessionStartOf(self) !== undefined) return Infinity
+      return host.cutOff && !self.assignment && self.inbox.length === 0 ? Infinity : self.batchEndsAt
+    },
     longBatchLeft: () => (self && isInLongBatch(self) ? self.batchEndsAt - context.now : Infinity),
     skip(length) {
       if (!self || !isInLongBatch(self)) return
@@ -125,6 +134,6 @@ function isSteady(self: Process): boolean {
     return (hangs || self.batchEndsAt <= context.now) && context.now - self.polledAt > longestTimer
   if (self.longBatchRow >= 0) return false
   if (context.isBlocked(host.index)) return context.now - self.confirmedAt > longestTimer
-  if (self.state !== 'STABLE' || self.join || self.assignment || self.close || self.doubt) return false
+  if (!isSettled(self)) return false
   return owned.length === 0 || (self.keepsUp && !host.slowBatch && owned.length * timePerRecord <= recordEvery)
 }

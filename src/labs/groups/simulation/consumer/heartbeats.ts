@@ -6,7 +6,8 @@ import { LATENCY } from '../../../../core/trace/rules.ts'
 import { POLL_TIMEOUT } from '../../trace/events.ts'
 import { HEARTBEAT_INTERVAL, JOIN, MAX_POLL_INTERVAL } from '../../trace/rules.ts'
 import type { GroupRequest, GroupResponse } from '../messages.ts'
-import { dropMembership, endsMembership, leave, without } from './membership.ts'
+import { union } from '../partitions.ts'
+import { dropMembership, endsMembership, leave } from './membership.ts'
 import { reportActivity, requestOf, write, writeResponse } from './output.ts'
 import { drawUpTo, isClassic, type Process } from './process.ts'
 
@@ -35,8 +36,7 @@ function heartbeatOf(self: Process): GroupRequest {
   const request = requestOf(self, 'ConsumerGroupHeartbeat')
   if (!self.assignment) return request
   // The coordinator must not pass on a partition that the next poll can still take over.
-  const owned = [...self.owned, ...without(self.assignment.partitions, self.owned)].sort((a, b) => a - b)
-  return { ...request, owned }
+  return { ...request, owned: union(self.owned, self.assignment.partitions) }
 }
 
 export function heartbeatIfDue(self: Process): void {

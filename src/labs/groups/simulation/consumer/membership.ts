@@ -6,11 +6,9 @@ import { word } from '../../../../core/trace/words.ts'
 import { ASSIGNED, COMMIT_FAILED, LOST, REVOKED } from '../../trace/events.ts'
 import { ASSIGNMENT_COMPLETE, INCREMENTAL_REVOKE, JOIN, NOT_A_MEMBER } from '../../trace/rules.ts'
 import { type GroupError, JOIN_EPOCH, LEAVE_EPOCH, NO_MEMBER, STATIC_LEAVE_EPOCH } from '../messages.ts'
+import { without } from '../partitions.ts'
 import { reportActivity, sendRequest, write, writeStep } from './output.ts'
 import { isClassic, NO_PARTITIONS, type Process, type Task } from './process.ts'
-
-export const without = (partitions: readonly number[], others: readonly number[]): number[] =>
-  partitions.filter((partition) => !others.includes(partition))
 
 /** Takes over `partitions`, which include those that it owns. It reads the added ones from their committed offsets. */
 export function assign(self: Process, partitions: readonly number[], rule: number, task: Task): Task {
@@ -66,7 +64,7 @@ export function dropMembership(self: Process, error: GroupError, row: number): v
   if (self.commitsSync && self.commitsInFlight > 0) write(self, COMMIT_FAILED, NOT_A_MEMBER, row, [word(error), 1])
   self.host.incarnation++
   self.commitsInFlight = 0
-  self.stalled = false
+  self.stalledBy = undefined
   self.heartbeatsInFlight = 0
   if (error !== 'ILLEGAL_GENERATION') self.member = NO_MEMBER
   self.generation = JOIN_EPOCH

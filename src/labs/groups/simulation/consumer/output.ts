@@ -38,15 +38,20 @@ export function reportActivity(self: Process, rule: number, cause: number): void
   if (activity !== self.activity) write(self, ACTIVITY, rule, cause, [word(activity)])
   self.activity = activity
   const reading =
-    activity === 'polling' && !self.host.cutOff && !self.doubt && !self.stalled ? self.owned : NO_PARTITIONS
+    activity === 'polling' && !self.host.cutOff && !self.doubt && !self.stalledBy ? self.owned : NO_PARTITIONS
   if (reading.length !== self.reading.length || reading.some((partition, n) => partition !== self.reading[n]))
     write(self, READING, rule, cause, reading)
   self.reading = reading
 }
 
 /** A request with the current membership. */
-export function requestOf({ host, member, generation, owned }: Process, api: Api, row = -1): GroupRequest {
-  return { api, consumer: host.index, incarnation: host.incarnation, member, generation, owned, row }
+export function requestOf(
+  { host, member, generation, owned }: Process,
+  api: Api,
+  row = -1,
+  offsets?: readonly number[],
+): GroupRequest {
+  return { api, consumer: host.index, incarnation: host.incarnation, member, generation, owned, row, offsets }
 }
 
 /** Sends a request as a step of a task, and returns its row. */

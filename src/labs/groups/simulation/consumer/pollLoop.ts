@@ -15,6 +15,7 @@ import {
   reportStall,
 } from './commits.ts'
 import { handleGroupHeartbeatResponse, joinWithHeartbeat, reconcile } from './consumerProtocol.ts'
+import { fastForward } from './fastForward.ts'
 import {
   checkPollTimer,
   checkSession,
@@ -26,11 +27,8 @@ import {
 } from './heartbeats.ts'
 import { leave, releaseAll } from './membership.ts'
 import { reportActivity, write, writeStep } from './output.ts'
-import { isBusy, isClassic, type Process, type Task } from './process.ts'
+import { isBusy, isClassic, NOTABLE_MS, type Process, type Task } from './process.ts'
 import { markProcessed, nextRecordAt, takeRecords } from './records.ts'
-
-/** Shorter batches get no row. */
-const DRAWN_BATCH_MS = 1000
 
 /** Does all that is due in a running process that is not paused. Returns the next instant with work, or Infinity. */
 export function runProcess(self: Process): number {
@@ -54,6 +52,7 @@ export function runProcess(self: Process): number {
     reportStall(self)
   }
   if (heartbeatThread) heartbeatIfDue(self)
+  fastForward(self)
   return nextWorkAt(self)
 }
 
@@ -117,7 +116,7 @@ function startBatch(self: Process, records: number): void {
     self.longBatchRow = write(self, LONG_BATCH, slowBatch ? INJECTED_FAULT : BATCH_SIZE, cause, [records, takes])
     context.troubleRows[host.index] = self.longBatchRow
     reportActivity(self, PROCESSING, self.longBatchRow)
-  } else if (takes >= DRAWN_BATCH_MS)
+  } else if (takes >= NOTABLE_MS)
     context.routine(FIRST_CONSUMER_SUBJECT + host.index, BATCH, PROCESSING, records, takes)
   if (takes === 0) finishBatch(self)
 }

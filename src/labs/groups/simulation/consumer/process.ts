@@ -6,6 +6,9 @@ import { type GroupRequest, type GroupResponse, JOIN_EPOCH, NO_MEMBER } from '..
 
 export const NO_PARTITIONS: readonly number[] = []
 
+/** A shorter batch, or a shorter commitSync() on a slow link, gets no row. */
+export const NOTABLE_MS = 1000
+
 /** What outlasts a restart. */
 export type Host = {
   readonly index: number
@@ -16,6 +19,8 @@ export type Host = {
   healedRow: number
   /** The start or end of the coordinator's latest move, or -1. */
   moveRow: number
+  /** The latest change of its link while that is slow, otherwise -1. */
+  slowLinkRow: number
   slowBatch: { readonly takes: number; readonly row: number } | undefined
 }
 
@@ -82,11 +87,13 @@ export type Process = {
   /** Since the latest assignment. */
   largestBacklog: number
   keepsUp: boolean
+  /** The log end offset up to which its polls are done in advance. */
+  forwardedTo: number
 
   autoCommitAt: number
   commitsInFlight: number
-  /** commitSync() waits for a coordinator that is moving, so the application reads nothing. */
-  stalled: boolean
+  /** Why commitSync() takes long. The application reads nothing meanwhile. */
+  stalledBy: { readonly fault: 'move coordinator' | 'slow link'; readonly row: number } | undefined
   /** The row that explains why commits fail without a request, or -1 if that was reported for this rebalance. */
   unstableRow: number
 }
@@ -133,9 +140,10 @@ export function createProcess(context: GroupContext, host: Host): Process {
     rotation: 0,
     largestBacklog: 0,
     keepsUp: true,
+    forwardedTo: 0,
     autoCommitAt: now + world.config.autoCommitInterval,
     commitsInFlight: 0,
-    stalled: false,
+    stalledBy: undefined,
     unstableRow: -1,
   }
 }
@@ -144,6 +152,10 @@ export const isClassic = ({ context }: Process): boolean => context.world.config
 
 /** Whether the application is outside poll(): it processes a batch or waits in commitSync(). */
 export const isBusy = (self: Process): boolean => self.batchSize > 0 || (self.commitsSync && self.commitsInFlight > 0)
+
+/** Whether it is a member with no change of its membership pending. */
+export const isSettled = (self: Process): boolean =>
+  self.state === 'STABLE' && !self.join && !self.assignment && !self.close && !self.doubt
 
 /** A seeded integer from 0 to `most`, inclusive. */
 export const drawUpTo = ({ context, host }: Process, name: string, most: number): number =>

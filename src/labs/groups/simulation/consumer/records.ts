@@ -7,14 +7,14 @@ import { PREFETCHED, SINCE_AUTO_COMMIT, SINCE_SYNC_COMMIT } from '../../trace/ru
 import { write } from './output.ts'
 import type { Process } from './process.ts'
 
-const logEndOffset = ({ context }: Process): number => Math.floor(context.now / context.world.recordEvery)
+export const logEndOffset = ({ context }: Process): number => Math.floor(context.now / context.world.recordEvery)
 
 const canFetch = ({ owned, host, doubt }: Process): boolean =>
   owned.length > 0 && !host.cutOff && (!doubt || doubt.prefetched)
 
 /** When a consumer that has read everything gets its next record, or Infinity. */
 export const nextRecordAt = (self: Process): number =>
-  canFetch(self) ? (logEndOffset(self) + 1) * self.context.world.recordEvery : Infinity
+  canFetch(self) ? (Math.max(logEndOffset(self), self.forwardedTo) + 1) * self.context.world.recordEvery : Infinity
 
 /**
  * Takes up to `limit` records, one partition after another, and returns their number. A consumer whose session has run

@@ -3,6 +3,8 @@
 // Kafka       RangeAssignor, CooperativeStickyAssignor, and the broker's UniformAssignor.
 // Leaves out  racks, and which particular partitions a sticky assignor moves.
 
+import { union } from '../partitions.ts'
+
 type Assignment = readonly (readonly number[])[]
 
 /** Gives each member consecutive partitions, whatever it had before. */
@@ -28,7 +30,7 @@ export function assignSticky(partitions: number, previous: Assignment): Assignme
   return kept.map((own) => {
     if (own.length > quota) return own
     const size = extra-- > 0 ? quota + 1 : quota
-    return [...own, ...unassigned.splice(0, size - own.length)].sort((a, b) => a - b)
+    return union(own, unassigned.splice(0, size - own.length))
   })
 }
 

@@ -100,6 +100,10 @@ export class ClassicCoordinator implements Coordinator {
     return !this.isLoading && this.state === 'Stable' && !this.members.all.some(({ owesSync }) => owesSync)
   }
 
+  sessionStartOf({ member, generation }: Membership): number | undefined {
+    return generation === this.generation ? this.members.get(member)?.sessionStartedAt : undefined
+  }
+
   isIdle(): boolean {
     return this.isLoading || this.state === 'Empty'
   }
@@ -107,7 +111,8 @@ export class ClassicCoordinator implements Coordinator {
   // Requests.
 
   private join(known: ClassicMember | undefined, request: GroupRequest): void {
-    const { consumers, behavior } = this.context.world
+    const { consumers, behavior, rejectsSession } = this.context.world
+    if (rejectsSession) return this.respond(NO_MEMBER, request, 'INVALID_SESSION_TIMEOUT', request.row)
     if (known) return this.rejoin(known, request)
     if (this.pendingIds.delete(request.member)) return this.addMember(request, request.member)
     if (request.member !== NO_MEMBER) return this.members.rejectUnknown(request)

@@ -18,6 +18,7 @@ import {
 } from '../../trace/rules.ts'
 import type { Coordinator, GroupContext, Membership, Timer } from '../context.ts'
 import { type GroupRequest, JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH } from '../messages.ts'
+import { union, without } from '../partitions.ts'
 import { assignSticky } from './assignors.ts'
 import { type Member, Members } from './members.ts'
 
@@ -37,9 +38,6 @@ type ReconcilingMember = Member & {
   /** The join of a new process with the same group.instance.id. */
   successor: GroupRequest | undefined
 }
-
-const without = (partitions: readonly number[], others: readonly number[]): number[] =>
-  partitions.filter((partition) => !others.includes(partition))
 
 export class ConsumerProtocolCoordinator implements Coordinator {
   private state: GroupState = 'Empty'
@@ -110,6 +108,10 @@ export class ConsumerProtocolCoordinator implements Coordinator {
 
   isSteady(): boolean {
     return this.state === 'Stable'
+  }
+
+  sessionStartOf({ member, generation }: Membership): number | undefined {
+    return generation === this.epoch ? this.members.get(member)?.sessionStartedAt : undefined
   }
 
   isIdle(): boolean {
@@ -218,7 +220,7 @@ export class ConsumerProtocolCoordinator implements Coordinator {
     const added = member.target.filter((partition) => free.has(partition))
     const cause = Math.max(targetRow, ...added.map((partition) => free.get(partition) as number))
     for (const partition of added) free.delete(partition)
-    if (added.length > 0) member.assignment = [...member.assignment, ...added].sort((a, b) => a - b)
+    if (added.length > 0) member.assignment = union(member.assignment, added)
     return cause
   }
 

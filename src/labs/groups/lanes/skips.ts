@@ -1,0 +1,16 @@
+// The lane that shows which parts of a long run are not simulated.
+
+import { Labels, TrackColumns } from '../../../core/lanes/columns.ts'
+import type { Lane } from '../../../core/lanes/lane.ts'
+import { fieldOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+
+/** One span for each SKIPPED row in `rows`. */
+export function skipLane(trace: Trace, rows: readonly number[]): Lane {
+  const labels = new Labels()
+  const spans = new TrackColumns('span', labels)
+  for (const row of rows) {
+    const at = timeOfRow(trace, row)
+    spans.push(at, at + fieldOf(trace, row, 0), 'plain', 'skipped · nothing changes', row)
+  }
+  return { id: 'skipped', name: 'Skipped time', about: '', labels: labels.texts, tracks: [spans.finish(trace.until)] }
+}

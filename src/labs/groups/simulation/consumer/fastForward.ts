@@ -1,0 +1,51 @@
+// Does the routine polls of a consumer in one step, up to the first instant at which anything else can affect it. A
+// routine poll returns 1 record per partition and writes no row, so the trace is the same as with single polls.
+
+import { nextAutoCommitAt } from './commits.ts'
+import { nextHeartbeatAt } from './heartbeats.ts'
+import { isBusy, isSettled, NOTABLE_MS, type Process } from './process.ts'
+import { logEndOffset } from './records.ts'
+
+/** Whether it has read all records, and waits for nothing but the next ones. */
+const isIdle = (self: Process): boolean =>
+  !isBusy(self) &&
+  self.heartbeatsInFlight + self.commitsInFlight === 0 &&
+  isSettled(self) &&
+  self.keepsUp &&
+  !self.host.slowBatch &&
+  !self.context.isBlocked(self.host.index)
+
+/** The last log end offset whose poll needs no step of its own. A poll with its batch and commit takes `cycle` ms. */
+function lastRoutineOffset(self: Process, cycle: number, until: number): number {
+  const last = Math.ceil((until - cycle) / self.context.world.recordEvery) - 1
+  // The last commit is really sent. It replaces the offsets and the session timer of all earlier ones.
+  return self.commitsSync ? last - 1 : last
+}
+
+/** Advances the offsets of an idle consumer past its next routine polls, if it has any. */
+export function fastForward(self: Process): void {
+  if (!isIdle(self)) return
+  const { context, owned, position } = self
+  const { config, recordEvery, timePerRecord } = context.world
+  if (owned.length === 0 || owned.length > Math.min(config.maxPollRecords, self.largestBacklog)) return
+  const takes = owned.length * timePerRecord
+  const cycle = takes + (self.commitsSync ? context.roundTrip(self.host.index) : 0)
+  if (cycle >= Math.min(recordEvery, NOTABLE_MS)) return
+
+  const end = logEndOffset(self)
+  const ownWorkAt = Math.min(nextHeartbeatAt(self), nextAutoCommitAt(self))
+  if (lastRoutineOffset(self, cycle, ownWorkAt) <= end) return
+  const last = lastRoutineOffset(self, cycle, Math.min(ownWorkAt, context.undisturbedUntil(self)))
+  if (last <= end) return
+
+  const { delivered, processed } = context.offsets
+  for (const partition of owned) {
+    position[partition] = last
+    delivered[partition] = last
+    processed[partition] = last
+  }
+  self.forwardedTo = last
+  self.rotation = ((self.rotation + owned.length - 1) % owned.length) + 1
+  self.batchEndsAt = last * recordEvery + takes
+  self.polledAt = self.batchEndsAt
+}
