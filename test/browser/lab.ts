@@ -85,3 +85,16 @@ export async function expectAccessible(page: Page, ...parts: string[]): Promise<
   const { violations } = await axe.analyze()
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([])
 }
+
+/** Drops a text file on the element that a selector finds. */
+export async function dropFile(page: Page, selector: string, name: string, text: string): Promise<void> {
+  const dataTransfer = await page.evaluateHandle(
+    (file) => {
+      const data = new DataTransfer()
+      data.items.add(new File([file.text], file.name))
+      return data
+    },
+    { name, text },
+  )
+  await page.dispatchEvent(selector, 'drop', { dataTransfer })
+}

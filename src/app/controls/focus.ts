@@ -40,6 +40,11 @@ export function useFocusAfterRemoval(
   }
 }
 
+/** On a touch device, the keyboard would cover a dialog. Waits for the dialog, which moves the focus when it opens. */
+export function focusUnlessTouch(field: HTMLElement | null): void {
+  if (!window.matchMedia?.('(pointer: coarse)').matches) requestAnimationFrame(() => field?.focus())
+}
+
 let requestedPath: string | undefined
 
 /** Focuses the field for a scenario path. Opens "All settings" if the field is not on screen. */
@@ -53,6 +58,11 @@ export function focusField(path: string): void {
     requestedPath = path
     usePanels.setState({ allSettings: true })
   }
+  revealAndFocus(field)
+}
+
+/** Opens the details elements around a control and focuses it. */
+export function revealAndFocus(field: HTMLElement | undefined): void {
   for (let fold = field?.closest('details') ?? null; fold; fold = fold.parentElement?.closest('details') ?? null)
     fold.open = true
   field?.focus()

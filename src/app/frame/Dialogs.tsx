@@ -4,14 +4,16 @@ import { Dialog } from '../controls/Dialog.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { AllSettingsHost } from '../scenario/AllSettingsHost.tsx'
 import ScenarioPanel from '../scenario/ScenarioPanel.tsx'
+import { closeCheck } from '../state/addressBar.ts'
 import { useModeledDialog } from '../state/modeledDialog.ts'
 import { closeDialog, usePanels } from '../state/panels.ts'
 import { useScreenSize } from './screenSize.ts'
 import { UndoButtons } from './UndoButtons.tsx'
 
 const Help = lazy(() => import('./Help.tsx'))
-// These two cover all labs, so the labs are loaded first.
+// These cover all labs, so the labs are loaded first.
 const PresetMenu = lazy(() => loadAllLabPages().then(() => import('../presets/PresetMenu.tsx')))
+const Doctor = lazy(() => loadAllLabPages().then(() => import('../doctor/Doctor.tsx')))
 const ModeledDialog = lazy(() => loadAllLabPages().then(() => import('../modeled/ModeledDialog.tsx')))
 
 /** Renders the dialogs that are open. */
@@ -34,6 +36,13 @@ export function Dialogs() {
               <PresetMenu onDone={close} />
             </Lazy>
           )}
+        </Dialog>
+      )}
+      {dialog === 'doctor' && (
+        <Dialog title="Check my configuration" kind="doctor" onClose={closeCheck}>
+          <Lazy fallback={<p className="quiet">Loading…</p>}>
+            <Doctor />
+          </Lazy>
         </Dialog>
       )}
       <AllSettingsHost />

@@ -16,6 +16,9 @@ export function Header() {
       <LabTabs />
       <div className="actions">
         {hasHistory && <UndoButtons />}
+        <button type="button" className="open-check" aria-haspopup="dialog" onClick={() => openDialog('doctor')}>
+          Check my configuration
+        </button>
         <Share />
         <Menu label="Menu" button="⋯">
           {(close) => <MainMenu close={close} />}
@@ -42,6 +45,7 @@ function MainMenu({ close }: { readonly close: () => void }) {
   )
   return (
     <>
+      {item('Check my configuration', () => openDialog('doctor'))}
       {item('Search scenarios and sections', () => openDialog('presets'))}
       <hr />
       {destinationsOf(lab).map(({ title, open }) => item(title, open))}

@@ -1,6 +1,7 @@
 import { useEffect, useId, useState } from 'react'
 import { formatNumber } from '../../core/text/number.ts'
 import { limits } from '../../scenario/scenario.ts'
+import { copyToClipboard } from '../controls/clipboard.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { fitsLink, linkOf } from '../state/addressBar.ts'
 import { fileText } from '../state/files.ts'
@@ -68,15 +69,6 @@ function noteFor(shared: Shared | undefined): string {
   ]
     .filter(Boolean)
     .join(' ')
-}
-
-async function copyToClipboard(text: string): Promise<'copied' | 'refused'> {
-  try {
-    await navigator.clipboard.writeText(text)
-    return 'copied'
-  } catch {
-    return 'refused'
-  }
 }
 
 function saveFile(): void {

@@ -2,6 +2,7 @@
 
 import { focusSearch } from '../events/focusSearch.ts'
 import { reportLoadError } from '../state/addressBar.ts'
+import { usePanels } from '../state/panels.ts'
 import { appState } from '../state/state.ts'
 import { redo, undo } from '../state/undo.ts'
 import { playOrPause } from '../state/view/playback.ts'
@@ -108,13 +109,14 @@ function actionFor(event: KeyboardEvent, help: () => void): KeyAction | undefine
 }
 
 /**
- * Ctrl+Z, Ctrl+Shift+Z and Ctrl+Y use the page's undo history even inside a field. Search fields keep the browser's
- * undo.
+ * Ctrl+Z, Ctrl+Shift+Z and Ctrl+Y use the page's undo history even inside a field. Search fields and the
+ * configuration check keep the browser's undo.
  */
 function undoOrRedo(event: KeyboardEvent): KeyAction | undefined {
   const key = event.key.toLowerCase()
   const target = event.target
   if (target instanceof HTMLInputElement && target.type === 'search') return undefined
+  if (usePanels.getState().dialog === 'doctor') return undefined
   if (key === 'z') return event.shiftKey ? redo : undo
   return key === 'y' ? redo : undefined
 }

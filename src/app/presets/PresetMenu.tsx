@@ -1,6 +1,7 @@
 import { searchGroups } from './search.ts'
 import './presetMenu.css'
 import { type KeyboardEvent, useState } from 'react'
+import { focusUnlessTouch } from '../controls/focus.ts'
 import { openFile } from '../state/files.ts'
 import { useAppState } from '../state/state.ts'
 
@@ -71,11 +72,6 @@ function handleKey(event: KeyboardEvent<HTMLElement>): void {
   else if (key === 'ArrowUp') stops[index - 1]?.focus()
   else return
   event.preventDefault()
-}
-
-/** On a touch device, the keyboard would cover the list. Waits for the dialog, which moves the focus when it opens. */
-function focusUnlessTouch(field: HTMLElement | null): void {
-  if (!window.matchMedia?.('(pointer: coarse)').matches) requestAnimationFrame(() => field?.focus())
 }
 
 /** Opens a scenario file, whatever its name is. */

@@ -7,12 +7,15 @@ import { allPresets } from '../../scenario/findPreset.ts'
 import { type Decoded, decode, encode, labsInLink } from '../../scenario/link/link.ts'
 import { hasLink } from '../../scenario/link/pasted.ts'
 import { limits, type Scenario, type View } from '../../scenario/scenario.ts'
+import { closeDialog, openDialog, usePanels } from './panels.ts'
 import { expectNewScenario } from './run.ts'
 import { type AppState, appState, type Range, setAppState, useAppState } from './state.ts'
 import { replaceScenario } from './undo.ts'
 
 /** Avoids updating the URL at every step of a drag. */
 const DEBOUNCE_MS = 300
+/** The fragment that opens the configuration check. It never holds a configuration. */
+const CHECK = 'check'
 
 let debounceTimer: ReturnType<typeof setTimeout> | undefined
 /** The URL fragment that this module last wrote or loaded. */
@@ -133,7 +136,8 @@ export function restoreEscapedHash(): void {
 /** Opens the scenario in the URL, or the first preset. This adds no undo step. */
 export async function openInitialUrl(): Promise<void> {
   lastFragment = fragment()
-  const decoded = await resolveLink(lastFragment)
+  if (lastFragment === CHECK) openDialog('doctor')
+  const decoded = await resolveLink(lastFragment === CHECK ? '' : lastFragment)
   const scenario = 'scenario' in decoded ? decoded.scenario : (decoded.kept ?? firstPreset())
   setAppState({ draft: { scenario: applyView(scenario), invalidInputs: {} } })
   if ('problem' in decoded) reportLinkError(decoded.problem)
@@ -148,6 +152,8 @@ async function handleUrlChange(): Promise<void> {
   if (asked === lastFragment) return
   clearTimeout(debounceTimer)
   lastFragment = asked
+  if (asked === CHECK) return openDialog('doctor')
+  closeDialog('doctor')
   const decoded = await resolveLink(asked).catch(reportLoadError)
   if (decoded && asked === lastFragment) openDecoded(decoded, openScenario)
 }
@@ -182,8 +188,22 @@ export function navigateToScenario(scenario: Scenario): void {
   openScenario(scenario)
 }
 
+/** Opens a run of the configuration check, so that Back returns to the check. */
+export function navigateFromCheck(scenario: Scenario): void {
+  writeUrl()
+  if (fragment() !== CHECK) history.pushState(null, '', `#${CHECK}`)
+  navigateToScenario(scenario)
+}
+
+/** Closes the configuration check. The URL names the scenario again. */
+export function closeCheck(): void {
+  closeDialog('doctor')
+  if (fragment() === CHECK) writeUrl()
+}
+
 function writeUrl(): void {
   clearTimeout(debounceTimer)
+  if (fragment() === CHECK && usePanels.getState().dialog === 'doctor') return
   const link = linkOf(appState())
   if (!fitsLink(link) || link === lastFragment) return
   // The URL has just changed and its event has not been handled yet. Do not overwrite it.

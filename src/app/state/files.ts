@@ -5,8 +5,10 @@ import { loadAllLabPages } from '../../labs/loadPage.ts'
 import { toFile } from '../../scenario/file/write.ts'
 import { limits } from '../../scenario/scenario.ts'
 import { navigateToScenario, reportLoadError, scenarioWithView } from './addressBar.ts'
-import { openDialog } from './panels.ts'
+import { openDialog, usePanels } from './panels.ts'
 import { appState, setAppState } from './state.ts'
+
+const CONFIGURATION_FILE = /\.(properties|env|ya?ml|conf|config|cfg)$|^\.env\./i
 
 const refuse = (what: string, hint: string): void =>
   setAppState({ notice: { kind: 'file', opened: false, problems: [{ path: '', what, hint }] } })
@@ -31,13 +33,17 @@ export async function openFile(file: File): Promise<void> {
   if (problems.length > 0) setAppState({ notice: { kind: 'file', opened, problems } })
 }
 
-/** Opens a file that is dropped on the page. Returns a function that stops listening. */
+/** Opens a dropped file as a scenario or in the configuration check. Returns a function that stops listening. */
 export function listenForDroppedFiles(): () => void {
   const handle = (event: DragEvent): void => {
     if (event.defaultPrevented || !event.dataTransfer?.types.includes('Files')) return
     event.preventDefault()
     const [file, another] = event.dataTransfer.files
     if (event.type !== 'drop' || !file) return
+    if (!another && (usePanels.getState().dialog === 'doctor' || CONFIGURATION_FILE.test(file.name))) {
+      usePanels.setState({ dialog: 'doctor', allSettings: false, fileToCheck: file })
+      return
+    }
     openDialog(undefined)
     if (another) refuse('Several files were dropped.', 'Drop 1 file.')
     else void openFile(file)

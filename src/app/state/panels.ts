@@ -9,7 +9,9 @@ type OpenPanels = {
   readonly tab: SideTab | undefined
   /** The ids of the open sections below the timeline. */
   readonly sections: readonly string[]
-  readonly dialog: 'help' | 'presets' | 'scenario' | undefined
+  readonly dialog: 'doctor' | 'help' | 'presets' | 'scenario' | undefined
+  /** A dropped file that waits for the configuration check to load. */
+  readonly fileToCheck?: File | undefined
   /** Separate from `dialog`, because it opens on top of the scenario sheet. */
   readonly allSettings: boolean
 }

@@ -1,0 +1,118 @@
+import { type DragEvent, useEffect, useState } from 'react'
+import { examples } from '../../doctor/examples.ts'
+import { Menu } from '../controls/Menu.tsx'
+import { checkFiles, checkText, useDoctor } from '../state/doctor.ts'
+import { goToElement, usePanels } from '../state/panels.ts'
+import { CheckOptions } from './CheckOptions.tsx'
+import { ReportView } from './ReportView.tsx'
+import { TextBox } from './TextBox.tsx'
+import './doctor.css'
+
+const RESULT_ID = 'doctor-result'
+
+/** The configuration check: the text beside its report. A file can be dropped anywhere on it. */
+export default function Doctor() {
+  const report = useDoctor((state) => state.report)
+  const busy = useDoctor((state) => state.busy)
+  const error = useDoctor((state) => state.error)
+  const fileToCheck = usePanels((state) => state.fileToCheck)
+  const [dragging, setDragging] = useState(false)
+  useEffect(() => {
+    if (!fileToCheck) return
+    usePanels.setState({ fileToCheck: undefined })
+    void checkFiles([fileToCheck])
+  }, [fileToCheck])
+  const onDrag = (event: DragEvent): void => {
+    if (!event.dataTransfer.types.includes('Files')) return
+    event.preventDefault()
+    setDragging(event.type === 'dragover')
+    if (event.type === 'drop') void checkFiles([...event.dataTransfer.files])
+  }
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: "Open a file" does the same with the keyboard.
+    <div className="doctor-columns" data-dragging={dragging} onDragOver={onDrag} onDragLeave={onDrag} onDrop={onDrag}>
+      <div className="card doctor-input">
+        <div className="part doctor-source">
+          <TextBox />
+          <SourceButtons />
+          {error && (
+            <p className="complaint" role="alert">
+              {error}
+            </p>
+          )}
+          <p className="doctor-note">
+            Nothing leaves your browser. Passwords, JAAS settings and host names are left out of reports and links.
+          </p>
+        </div>
+        <CheckOptions />
+      </div>
+      <div id={RESULT_ID} className="doctor-result" aria-busy={busy}>
+        {report ? <ReportView report={report} /> : <Introduction />}
+      </div>
+      <p className="unseen" role="status">
+        {!busy && report && (report.sections.map(({ headline }) => headline).join('. ') || 'Nothing was checked.')}
+      </p>
+    </div>
+  )
+}
+
+function SourceButtons() {
+  const hasText = useDoctor((state) => state.text !== '')
+  return (
+    <div className="doctor-buttons">
+      <label className="button">
+        Open a file…
+        <input
+          type="file"
+          className="unseen"
+          onChange={({ target }) => {
+            void checkFiles([...(target.files ?? [])])
+            // The same file can then be chosen again.
+            target.value = ''
+          }}
+        />
+      </label>
+      <Menu label="Examples" button="Examples">
+        {(close) => <Examples onChosen={close} />}
+      </Menu>
+      <button type="button" disabled={!hasText} onClick={() => checkText('')}>
+        Clear
+      </button>
+    </div>
+  )
+}
+
+function Examples({ onChosen }: { readonly onChosen: () => void }) {
+  return examples.map(({ id, title, text }) => (
+    <button
+      key={id}
+      type="button"
+      onClick={() => {
+        checkText(text)
+        onChosen()
+      }}
+    >
+      {title}
+    </button>
+  ))
+}
+
+function Introduction() {
+  return (
+    <>
+      <div className="doctor-answer">
+        <h3>See what your settings do when something fails</h3>
+        <p>
+          Paste the configuration of a producer, consumer, admin client, broker or topic. You get the values that Kafka
+          uses, the settings that conflict, and the smallest fix.
+        </p>
+      </div>
+      <section className="card part">
+        <h4>Examples</h4>
+        <div className="doctor-examples">
+          <Examples onChosen={() => goToElement(RESULT_ID)} />
+        </div>
+      </section>
+    </>
+  )
+}

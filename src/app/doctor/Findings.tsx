@@ -1,0 +1,133 @@
+// Findings and upgrade changes, each with its severity and its run.
+
+import { useEffect, useRef } from 'react'
+import { formatCount } from '../../core/text/grammar.ts'
+import type { Fix, Severity } from '../../doctor/check.ts'
+import type { ReportedFinding, UpgradeChange } from '../../doctor/report.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import { revealAndFocus } from '../controls/focus.ts'
+import { RichTextView } from '../controls/RichTextView.tsx'
+import { navigateFromCheck } from '../state/addressBar.ts'
+import { useDoctor } from '../state/doctor.ts'
+import { CopyButton } from './CopyButton.tsx'
+import { LineLink } from './TextBox.tsx'
+
+const tones: Record<Severity, string> = { broken: 'bad', risky: 'kernel', notable: 'setting', fine: 'good' }
+
+const verifications: Record<Fix['verifiedBy'], string> = {
+  run: 'Fix, verified by a run',
+  verdict: "Fix, verified by Kafka's validation rules",
+  rule: 'Fix, calculated but not simulated',
+}
+
+export function SeverityLabel({ severity }: { readonly severity: Severity }) {
+  return <span className={`doctor-severity tone-${tones[severity]}`}>{severity}</span>
+}
+
+/** A line for each finding. The first one and the broken ones are open, unless they are fine. */
+export function Findings({ findings }: { readonly findings: readonly ReportedFinding[] }) {
+  return findings.map((finding, index) => (
+    <details
+      key={`${finding.id} ${index}`}
+      className="doctor-fold doctor-finding"
+      open={finding.severity === 'broken' || (index === 0 && finding.severity !== 'fine')}
+    >
+      <summary>
+        <SeverityLabel severity={finding.severity} /> {finding.title}
+      </summary>
+      <FindingBody finding={finding} />
+    </details>
+  ))
+}
+
+function FindingBody({ finding }: { readonly finding: ReportedFinding }) {
+  const { sentence, line, fix, diff, withFix, scenario, noRun, rule, source } = finding
+  return (
+    <div className="doctor-prose">
+      <p>
+        <RichTextView richText={sentence} /> <LineLink line={line} />
+      </p>
+      {fix && diff && (
+        <div className="doctor-fix">
+          <p className="doctor-note">
+            {verifications[fix.verifiedBy]} <CopyButton label="Copy the fix" text={() => diff} />
+          </p>
+          <pre>
+            {diff
+              .trimEnd()
+              .split('\n')
+              .map((text, index) => (
+                <span key={index} data-sign={text[0]}>{`${text}\n`}</span>
+              ))}
+          </pre>
+          {withFix && (
+            <p>
+              <RichTextView richText={withFix} />
+            </p>
+          )}
+        </div>
+      )}
+      {noRun && <p className="doctor-note">{noRun}</p>}
+      <div className="doctor-buttons">
+        {scenario && <RunButton scenario={scenario} />}
+        <details className="more">
+          <summary>Rule and source</summary>
+          <p>{rule}</p>
+          <p className="doctor-note">{source}</p>
+        </details>
+      </div>
+    </div>
+  )
+}
+
+/** The changes that need no action are collapsed. */
+export function UpgradeChanges({ changes }: { readonly changes: readonly UpgradeChange[] }) {
+  const harmless = changes.filter(({ severity }) => severity === 'fine')
+  return (
+    <>
+      <ChangeList changes={changes.filter((change) => !harmless.includes(change))} />
+      {harmless.length > 0 && (
+        <details className="more">
+          <summary>{formatCount(harmless.length, 'change')} for your information</summary>
+          <ChangeList changes={harmless} />
+        </details>
+      )}
+    </>
+  )
+}
+
+function ChangeList({ changes }: { readonly changes: readonly UpgradeChange[] }) {
+  return (
+    <ul className="doctor-list">
+      {changes.map(({ severity, sentence, line, scenario }, index) => (
+        <li key={index}>
+          {severity !== 'fine' && <SeverityLabel severity={severity} />}
+          <p>
+            <RichTextView richText={sentence} /> <LineLink line={line} />{' '}
+            {scenario && <RunButton scenario={scenario} className="link" />}
+          </p>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** Leaves the check for a lab. When the user returns, the check continues at this button. */
+function RunButton({ scenario, className }: { readonly scenario: Scenario; readonly className?: string }) {
+  const button = useRef<HTMLButtonElement>(null)
+  useEffect(() => {
+    if (useDoctor.getState().openedRun === scenario)
+      requestAnimationFrame(() => revealAndFocus(button.current ?? undefined))
+  }, [scenario])
+  const open = (): void => {
+    useDoctor.setState({ openedRun: scenario })
+    navigateFromCheck(scenario)
+    button.current?.closest('dialog')?.close()
+    scrollTo(0, 0)
+  }
+  return (
+    <button type="button" ref={button} className={className} onClick={open}>
+      Show the run
+    </button>
+  )
+}

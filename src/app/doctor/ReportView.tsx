@@ -1,0 +1,116 @@
+import { formatCount } from '../../core/text/grammar.ts'
+import { toMarkdown } from '../../doctor/formats/markdown.ts'
+import type { Report, SectionReport } from '../../doctor/report.ts'
+import { useDoctor } from '../state/doctor.ts'
+import { Bars } from './Bars.tsx'
+import { CopyButton } from './CopyButton.tsx'
+import { Findings, SeverityLabel, UpgradeChanges } from './Findings.tsx'
+import { SettingsTable } from './SettingsTable.tsx'
+import { LineLink } from './TextBox.tsx'
+
+/** The report of one component at a time, and the notes about the whole text. */
+export function ReportView({ report }: { readonly report: Report }) {
+  const title = useDoctor((state) => state.section)
+  const { sections, notes, failures, complete } = report
+  const shown =
+    sections.find(({ section }) => section.title === title) ??
+    sections.find(({ severity }) => severity === 'broken') ??
+    sections.at(0)
+  return (
+    <>
+      {sections.length > 1 && (
+        <nav className="tabs" aria-label="Components">
+          {sections.map(({ section, severity }) => (
+            <button
+              key={section.title}
+              type="button"
+              aria-current={section === shown?.section || undefined}
+              onClick={() => useDoctor.setState({ section: section.title })}
+            >
+              {section.title} {complete && <SeverityLabel severity={severity} />}
+            </button>
+          ))}
+        </nav>
+      )}
+      <div className="doctor-answer">
+        <h3>{shown?.headline ?? 'Nothing was checked'}</h3>
+        {shown && (
+          <p>
+            {complete ? summaryOf(shown) : 'Running the simulations…'}
+            <CopyButton
+              label="Copy as Markdown"
+              disabled={!complete}
+              text={() => toMarkdown(report, location.href.split('#')[0])}
+            />
+          </p>
+        )}
+      </div>
+      {failures.map((failure, index) => (
+        <p key={index} className="notice warn">
+          {failure}
+        </p>
+      ))}
+      {notes.length > 0 && (
+        <details className="card doctor-fold" open={!shown}>
+          <summary>{formatCount(notes.length, 'note')} on lines that were skipped or changed</summary>
+          <ul className="doctor-list">
+            {notes.map(({ line, says }, index) => (
+              <li key={index}>
+                <LineLink line={line} /> {says}
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+      {shown && <SectionView key={shown.section.title} shown={shown} report={report} />}
+    </>
+  )
+}
+
+function summaryOf({ section, verdict }: SectionReport): string {
+  const read = `${formatCount(section.entries.length, 'setting')} read.`
+  return verdict.verdict === 'rejected' ? `${read} The runs assume that the rejected values are fixed.` : read
+}
+
+function SectionView({ shown, report }: { readonly shown: SectionReport; readonly report: Report }) {
+  const { findings, bars, upgrade } = shown
+  const problems = findings.filter(({ severity }) => severity !== 'fine')
+  const fine = findings.filter(({ severity }) => severity === 'fine')
+  return (
+    <>
+      {report.to && (
+        <section className="card part">
+          <h4>
+            From Kafka {report.kafka} to {report.to}
+          </h4>
+          <UpgradeChanges changes={upgrade} />
+          {upgrade.length === 0 && report.complete && <p>Nothing changes for the checked settings.</p>}
+        </section>
+      )}
+      {bars.length > 0 && (
+        <section className="card part">
+          <h4>Timeouts at a glance</h4>
+          <Bars groups={bars} />
+        </section>
+      )}
+      {problems.length > 0 && (
+        <section className="card">
+          <h4 className="unseen">Findings</h4>
+          <Findings findings={problems} />
+        </section>
+      )}
+      <div className="card">
+        <details className="doctor-fold">
+          <summary>What Kafka uses</summary>
+          <SettingsTable report={shown} />
+        </details>
+        {fine.length > 0 && (
+          <details className="doctor-fold">
+            <summary>{formatCount(fine.length, 'check is', 'checks are')} fine</summary>
+            <Findings findings={fine} />
+          </details>
+        )}
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,87 @@
+// The state of the configuration check. The text may hold secrets, so it stays in memory: never in the URL or in storage.
+
+import { create } from 'zustand'
+import type { Runner } from '../../doctor/check.ts'
+import { fullReport, quickReport } from '../../doctor/diagnose.ts'
+import { readInput } from '../../doctor/input/read.ts'
+import type { Input } from '../../doctor/input/types.ts'
+import type { Options, Report } from '../../doctor/report.ts'
+import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
+import { textOfFile } from '../../scenario/file.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import { createWorkerRunner } from '../../worker/runner.ts'
+
+const TYPING_PAUSE_MS = 150
+/** After an edit, the previous report stays this long, so that findings do not disappear during short runs. */
+const KEEP_REPORT_MS = 400
+const MAX_FILE_MB = 20
+
+type Question = Options & { readonly text: string; readonly component?: ConfigComponent | undefined }
+
+type DoctorState = Question & {
+  readonly input?: Input | undefined
+  readonly report?: Report | undefined
+  /** The report is outdated, or lacks its runs. */
+  readonly busy: boolean
+  readonly error?: string | undefined
+  /** The title of the chosen section. */
+  readonly section?: string | undefined
+  /** The run that the user left the check for. */
+  readonly openedRun?: Scenario | undefined
+}
+
+export const useDoctor = create<DoctorState>()(() => ({ text: '', busy: false }))
+
+let edits = 0
+let timer: ReturnType<typeof setTimeout> | undefined
+let runner: Runner | undefined
+
+/** Changes the text or an option, and checks again. */
+export function editCheck(change: Partial<Question>, delayMs = TYPING_PAUSE_MS): void {
+  const edit = ++edits
+  useDoctor.setState({ ...change, busy: true, error: undefined, openedRun: undefined })
+  clearTimeout(timer)
+  timer = setTimeout(() => void check(() => edit === edits), delayMs)
+}
+
+/** Checks another configuration. Its component and release are guessed again. */
+export function checkText(text: string): void {
+  useDoctor.setState({ section: undefined })
+  editCheck({ text, component: undefined, kafka: undefined }, 0)
+}
+
+/** Checks a chosen or dropped file. If it cannot be read, the text stays and an error says why. */
+export async function checkFiles([file, another]: readonly File[]): Promise<void> {
+  const refuse = (error: string): void => useDoctor.setState({ error })
+  if (!file) return
+  if (another) return refuse('Several files were dropped. Drop 1 file.')
+  if (file.size > MAX_FILE_MB * 1e6) return refuse(`${file.name} is too large. The limit is ${MAX_FILE_MB} MB.`)
+  const bytes = await file
+    .arrayBuffer()
+    .catch(() => refuse(`${file.name} cannot be read. Check that it is not a folder.`))
+  if (bytes) checkText(textOfFile(new Uint8Array(bytes)))
+}
+
+async function check(isCurrent: () => boolean): Promise<void> {
+  const { text, component, kafka, to, assumed = {}, report: previous } = useDoctor.getState()
+  const finish = (input?: Input, report?: Report, error?: string): void => {
+    if (!isCurrent()) return
+    clearTimeout(timer)
+    useDoctor.setState({ input, report, error, busy: false })
+  }
+  const run: Runner = (scenario) => {
+    runner ??= createWorkerRunner()
+    return isCurrent() ? runner(scenario) : Promise.reject(new Error('The configuration has changed.'))
+  }
+  if (text.trim() === '') return finish()
+  try {
+    const input = readInput(text, component)
+    const options = { kafka, to, assumed }
+    const report = quickReport(input, options)
+    timer = setTimeout(() => useDoctor.setState({ input, report }), previous ? KEEP_REPORT_MS : 0)
+    finish(input, await fullReport(input, options, run))
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error)
+    finish(undefined, undefined, `The check failed: ${reason}. Copy your text and reload the page.`)
+  }
+}

@@ -1,0 +1,114 @@
+import { expect, type Page, test } from '@playwright/test'
+import { band, chooseFromMenu, dropFile, expectAccessible, openLab } from './lab.ts'
+import { contentsOf } from './link.ts'
+import { boxOf } from './measure.ts'
+
+const TITLE = 'Check my configuration'
+const SECRET = 'hunter2'
+const PRODUCER = `bootstrap.servers=${SECRET}.example.com:9092
+sasl.jaas.config=PlainLoginModule required \\
+  username="app" password="${SECRET}";
+ssl.key.password=${SECRET}
+acks=all
+retries=3`
+const SPRING = `spring:
+  kafka:
+    consumer:
+      max-poll-records: 100
+    producer:
+      properties:
+        delivery.timeout.ms: 30000`
+
+const check = (page: Page) => page.getByRole('dialog', { name: TITLE })
+const textBox = (page: Page) => page.getByRole('textbox', { name: 'Configuration' })
+const answer = (page: Page) => page.locator('.doctor-result[aria-busy=false] h3')
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+
+async function copied(page: Page, name: string): Promise<string> {
+  await button(page, name).first().click()
+  return page.evaluate(() => navigator.clipboard.readText())
+}
+
+async function expandAll(page: Page): Promise<void> {
+  await check(page)
+    .locator('details')
+    .evaluateAll((all) => all.map((each) => each.toggleAttribute('open', true)))
+}
+
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
+
+test('a finding leads to its run and back, and no secret leaves the text box', async ({ page }) => {
+  const sent: string[] = []
+  page.on('request', (request) => sent.push(request.url(), request.postData() ?? ''))
+  await openLab(page)
+  await button(page, TITLE).click()
+  await textBox(page).fill(PRODUCER)
+  await expect(answer(page)).toContainText('producer')
+  expect(await copied(page, 'Copy the fix')).toMatch(/^- ?retries=3/)
+  const markdown = await copied(page, 'Copy as Markdown')
+  expect(markdown).toContain('#c1.')
+  const report = await page.locator('.doctor-result').innerHTML()
+  await expectAccessible(page, '.doctor')
+
+  await button(page, 'Show the run').first().click()
+  await expect(band(page, 'The fix')).toBeVisible()
+  const stored = await page.evaluate(async () =>
+    JSON.stringify([localStorage, sessionStorage, history.state, document.cookie, await indexedDB.databases()]),
+  )
+  const texts = [markdown, report, stored, page.url(), await copied(page, 'Share'), await page.content(), ...sent].join(
+    '\n',
+  )
+  const unpacked = [...texts.matchAll(/#(c1\.[^\s)]+)/g)].map(([, link]) => contentsOf(link))
+  expect(unpacked.join()).toContain('retries')
+  expect(texts + unpacked.join()).not.toContain(SECRET)
+
+  await page.goBack()
+  await expect(button(page, 'Show the run').first()).toBeFocused()
+  await expect(textBox(page)).toHaveValue(PRODUCER)
+  await page.reload()
+  await expect(textBox(page)).toHaveValue('')
+  await button(page, 'Close').click()
+  await expect(page).toHaveURL(/#c1\./)
+})
+
+test('a file that is dropped on the page or on the check is checked', async ({ page }) => {
+  await openLab(page)
+  await dropFile(page, 'main', 'application.yml', SPRING)
+  await expect(answer(page)).toContainText('rejects')
+  await button(page, 'Line 7').first().click()
+  await page.keyboard.insertText('        delivery.timeout.ms: 120000')
+  await expect(answer(page)).toContainText('accepts')
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(textBox(page)).toHaveValue(SPRING)
+  await check(page)
+    .getByRole('button', { name: /^Consumer/ })
+    .click()
+  await expect(answer(page)).toContainText('consumer')
+  await dropFile(page, '.doctor textarea', 'long.txt', `${'# comment\n'.repeat(30_000)}linger.ms=-1`)
+  await expect(check(page)).toContainText(/too long to edit.*rejects.*Line 30001/)
+  await expect(page.locator('main .notice')).toHaveCount(0)
+})
+
+test('the header has one row, and an upgrade check fits a phone in the dark theme', async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' })
+  await openLab(page)
+  for (const edited of [false, true]) {
+    if (edited) await page.getByRole('textbox', { name: 'Latency' }).fill('2')
+    for (const width of [820, 1024, 1121, 1200]) {
+      await page.setViewportSize({ width, height: 768 })
+      await expect.poll(async () => (await boxOf(page.locator('.header'))).height, `${width} px`).toBe(56)
+    }
+  }
+  await page.setViewportSize({ width: 360, height: 768 })
+  await chooseFromMenu(page, TITLE)
+  await textBox(page).fill('delivery.timeout.ms=30000')
+  await check(page).getByLabel('Kafka release').selectOption('3.9')
+  await check(page).getByLabel('Upgrade to').selectOption('4.0')
+  await expect(answer(page)).toContainText('3.9')
+  await expect(page.locator('.doctor-list > li').first()).toContainText(/broken.*4\.0/)
+  await expandAll(page)
+  await check(page).getByLabel('Latency').fill('soon')
+  await expect(check(page).getByRole('alert')).toContainText('The time')
+  expect(await check(page).evaluate((dialog) => dialog.scrollWidth)).toBe(360)
+  await expectAccessible(page, '.doctor')
+})
