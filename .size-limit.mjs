@@ -12,6 +12,7 @@ export default [
   ...[...parts].map((name) => ({
     name,
     path: `dist/assets/${name}-*.js`,
-    limit: name.startsWith('lab') ? '90 kB' : '40 kB',
+    // The configuration check includes a YAML parser.
+    limit: name.startsWith('lab') || name === 'dialog-Doctor' ? '90 kB' : '40 kB',
   })),
 ].map((budget) => ({ ...budget, gzip: true }))

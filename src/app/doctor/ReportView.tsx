@@ -67,9 +67,13 @@ export function ReportView({ report }: { readonly report: Report }) {
   )
 }
 
-function summaryOf({ section, verdict }: SectionReport): string {
-  const read = `${formatCount(section.entries.length, 'setting')} read.`
-  return verdict.verdict === 'rejected' ? `${read} The runs assume that the rejected values are fixed.` : read
+function summaryOf({ settings, verdict }: SectionReport): string {
+  const counts = ['accepted', 'adjusted', 'rejected', 'unknown', 'not checked'].flatMap((status) => {
+    const { length } = settings.filter((setting) => setting.status === status)
+    return length > 0 ? `${length} ${status}` : []
+  })
+  const read = `Settings: ${counts.join(', ') || 'none'}.`
+  return verdict.verdict === 'rejected' ? `${read} The runs assume that the errors are fixed.` : read
 }
 
 function SectionView({ shown, report }: { readonly shown: SectionReport; readonly report: Report }) {

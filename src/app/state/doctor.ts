@@ -12,8 +12,8 @@ import type { Scenario } from '../../scenario/scenario.ts'
 import { createWorkerRunner } from '../../worker/runner.ts'
 
 const TYPING_PAUSE_MS = 150
-/** After an edit, the previous report stays this long, so that findings do not disappear during short runs. */
-const KEEP_REPORT_MS = 400
+/** If the runs finish within this time, the report appears in one step. Otherwise it first appears without them. */
+const WAIT_FOR_RUNS_MS = 300
 const MAX_FILE_MB = 20
 
 type Question = Options & { readonly text: string; readonly component?: ConfigComponent | undefined }
@@ -47,7 +47,7 @@ export function editCheck(change: Partial<Question>, delayMs = TYPING_PAUSE_MS):
 /** Checks another configuration. Its component and release are guessed again. */
 export function checkText(text: string): void {
   useDoctor.setState({ section: undefined })
-  editCheck({ text, component: undefined, kafka: undefined }, 0)
+  editCheck({ text, component: undefined, kafka: undefined, to: undefined }, 0)
 }
 
 /** Checks a chosen or dropped file. If it cannot be read, the text stays and an error says why. */
@@ -63,7 +63,7 @@ export async function checkFiles([file, another]: readonly File[]): Promise<void
 }
 
 async function check(isCurrent: () => boolean): Promise<void> {
-  const { text, component, kafka, to, assumed = {}, report: previous } = useDoctor.getState()
+  const { text, component, kafka, to, assumed = {} } = useDoctor.getState()
   const finish = (input?: Input, report?: Report, error?: string): void => {
     if (!isCurrent()) return
     clearTimeout(timer)
@@ -78,7 +78,7 @@ async function check(isCurrent: () => boolean): Promise<void> {
     const input = readInput(text, component)
     const options = { kafka, to, assumed }
     const report = quickReport(input, options)
-    timer = setTimeout(() => useDoctor.setState({ input, report }), previous ? KEEP_REPORT_MS : 0)
+    timer = setTimeout(() => useDoctor.setState({ input, report }), WAIT_FOR_RUNS_MS)
     finish(input, await fullReport(input, options, run))
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error)
