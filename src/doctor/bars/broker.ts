@@ -1,5 +1,6 @@
 // The bars of brokers and controllers.
 
+import { compareVersions, patchesOf } from '../../kafka/versions.ts'
 import type { Configuration } from '../check.ts'
 import type { BarGroup } from '../report.ts'
 import { derivedBar, formatLimit, group, hasSetting, settingBar, usedNumber } from './parts.ts'
@@ -47,11 +48,12 @@ function replicationGroup(config: Configuration): readonly BarGroup[] {
   const [lag, wait, socket] = [LAG, REPLICA_WAIT, 'replica.socket.timeout.ms'].map((key) => usedNumber(config, key))
   const conflict = wait > lag ? 'Longer than the allowed lag' : wait > socket && 'Longer than replica.socket.timeout.ms'
   const inside = settingBar(config, 'Wait for records', REPLICA_WAIT, { conflict })
-  // The leader checks the ISR every half of the lag time (ReplicaManager.startup).
+  // The leader checks the ISR twice per lag time, and before 0.10.2 once (ReplicaManager.startup).
+  const checkInterval = compareVersions(patchesOf(config.kafka).at(-1) ?? config.kafka, '0.10.2') < 0 ? lag : lag / 2
   return group(
     'Replication',
     'A stalled follower stays in the ISR for',
-    1.5 * lag,
+    lag + checkInterval,
     settingBar(config, 'Lag', LAG, { inside }),
   )
 }

@@ -1,0 +1,78 @@
+// Checks that the first send() survives an unreachable bootstrap server.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import { code, type RichTextParts } from '../../../core/text/richText.ts'
+import { hasSetting } from '../../../doctor/bars/parts.ts'
+import type { Change, Check, Configuration, Setup } from '../../../doctor/check.ts'
+import { runTrial } from '../../../doctor/trial.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import { SETUP, world } from '../presets/world.ts'
+import { connectionResult, sendOutcomeOf } from '../results/connections.ts'
+import { setTo, settingText, wholeSecondsAbove } from './parts.ts'
+
+/** With this seed, every release tries the unreachable server first, and jitter adds almost its full 20%. */
+const SEED = 1
+/** Long enough for the kernel to time out an attempt, in ms. */
+const AFTER_KERNEL_TIMEOUT = 150_000
+
+export const unreachableBootstrapServer = ({ assumed }: Configuration): Setup => ({
+  lab: 'client',
+  title: '1 of 3 bootstrap servers drops all packets',
+  seed: SEED,
+  until: AFTER_KERNEL_TIMEOUT,
+  world: world(3, 1, { latency: assumed.latency, jitter: true }),
+})
+
+/** A shorter setup timeout comes first, because it keeps the limit that the application chose. */
+function candidatesFor(config: Configuration, blockKey: string): readonly (readonly Change[])[] {
+  const longest = [setTo(blockKey, AFTER_KERNEL_TIMEOUT)]
+  if (!hasSetting(config, SETUP)) return [longest]
+  const setup = numberIn(config, SETUP)
+  const half = Math.floor(numberIn(config, blockKey) / 2000) * 1000
+  const canShorten = half < setup && half > 3 * config.assumed.handshake
+  // The client detects the timeout at its next poll, and then backs off.
+  const delay = numberIn(config, 'reconnect.backoff.ms') + numberIn(config, 'retry.backoff.ms')
+  const enough = wholeSecondsAbove(1.2 * (setup + delay) + config.assumed.handshake + 6 * config.assumed.latency)
+  return [...(canShorten ? [[setTo(SETUP, half)]] : []), [setTo(blockKey, Math.min(enough, AFTER_KERNEL_TIMEOUT))], longest]
+}
+
+export const bootstrapCheck: Check = {
+  id: 'M18',
+  title: 'send() and an unreachable bootstrap server',
+  rule: 'The first send() waits up to max.block.ms for metadata. From Kafka 0.10.2, the producer tries 1 bootstrap server at a time. It moves on after the setup timeout (10 s by default, with 20% jitter). Before 2.7, it waits for the kernel.',
+  source: 'KafkaProducer.waitOnMetadata; NetworkClient.leastLoadedNode; KIP-601',
+  components: ['producer'],
+  async examine(config, run) {
+    const fetchKey = 'metadata.fetch.timeout.ms'
+    const usesFetchKey = !hasSetting(config, 'max.block.ms') || (hasSetting(config, fetchKey) && fetchKey in config.given)
+    const blockKey = usesFetchKey ? fetchKey : 'max.block.ms'
+    const trial = await runTrial(config, run, {
+      ...unreachableBootstrapServer(config),
+      measure: (trace, scenario) => ({ ...connectionResult(trace, scenario), send: sendOutcomeOf(trace) }),
+      isGood: ({ send }) => send?.state === 'continued',
+      candidates: candidatesFor(config, blockKey),
+    })
+    if (!trial?.before.send) return undefined
+    const { scenario, before, after, fix } = trial
+    const { state } = trial.before.send
+    const sentence: RichTextParts = [
+      'If the first bootstrap server that the producer tries drops all packets, ',
+      ...(before.headline === undefined
+        ? [`no metadata arrives within ${formatDuration(scenario.until)}. `]
+        : [`metadata arrives after ${formatDuration(before.headline)}. `]),
+      'With ',
+      settingText(config, blockKey),
+      ', ',
+      code('send()'),
+      { continued: ' waits long enough.', failed: ' fails with a TimeoutException.', blocked: ' is still blocked.' }[state],
+    ]
+    return {
+      severity: state === 'continued' ? 'fine' : 'risky',
+      keys: [blockKey, SETUP].filter((key) => hasSetting(config, key)),
+      sentence,
+      scenario,
+      fix,
+      withFix: after && [...after.caller, '.'],
+    }
+  },
+}

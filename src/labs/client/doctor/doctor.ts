@@ -1,0 +1,12 @@
+// The checks of a client's connection settings.
+
+import type { LabDoctor } from '../../../doctor/check.ts'
+import { bootstrapCheck, unreachableBootstrapServer } from './bootstrap.ts'
+import { growthChecks } from './growth.ts'
+import { handshakeCheck } from './handshake.ts'
+import { clientUnitCheck } from './units.ts'
+
+export const doctor: LabDoctor = {
+  checks: [clientUnitCheck, handshakeCheck, bootstrapCheck, ...growthChecks],
+  baseline: (config) => (config.component === 'producer' ? unreachableBootstrapServer(config) : undefined),
+}

@@ -1,0 +1,179 @@
+// Checks of the waits that double after each failure, from a base to a maximum.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import type { RichTextParts } from '../../../core/text/richText.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import { hasSetting } from '../../../doctor/bars/parts.ts'
+import type { Check, Configuration, Outcome, Runner } from '../../../doctor/check.ts'
+import { runTrial, type TrialResult } from '../../../doctor/trial.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import type { Fault } from '../../../scenario/faults.ts'
+import { SETUP, SETUP_MAX, world } from '../presets/world.ts'
+import { type ConnectionAttempt, connectionAttemptsIn } from '../results/connectionAttempts.ts'
+import { clients, connectionsOfAnyClient, fine, NOT_SIMULATED, setTo, settingText } from './parts.ts'
+
+type Pair = readonly [base: string, max: string]
+
+const reconnect: Pair = ['reconnect.backoff.ms', 'reconnect.backoff.max.ms']
+const retry: Pair = ['retry.backoff.ms', 'retry.backoff.max.ms']
+const setup: Pair = [SETUP, SETUP_MAX]
+
+const RULE =
+  'It doubles after each failure, with 20% jitter, up to its maximum. If the maximum is not above the base, it is constant and has no jitter.'
+const WHICH_WINS = 'Kafka then uses the base up to 3.6, and the maximum from 3.7.'
+
+const refuses: Fault = { at: 0, kind: 'refuse', node: 0, on: true }
+const toLeader = { kind: 'leader', node: 0 } as const
+
+const valuesOf = (config: Configuration, pair: Pair): number[] => pair.map((key) => numberIn(config, key))
+
+const describePair = (config: Configuration, [base, max]: Pair): RichTextParts => [
+  settingText(config, base),
+  numberIn(config, base) > numberIn(config, max) ? ' is above ' : ' equals ',
+  settingText(config, max),
+]
+
+/** The attempts to connect to the broker that is tried first. */
+const attemptsOf = (trace: Trace): readonly ConnectionAttempt[] =>
+  connectionAttemptsIn(trace, trace.rows).filter(({ host }, _, all) => host === all[0].host)
+
+/** The time between a failure and the next attempt, in ms. */
+function pausesOf(trace: Trace): readonly number[] {
+  const attempts = attemptsOf(trace)
+  return attempts.slice(1).map(({ at }, i) => at - attempts[i].endAt)
+}
+
+const lastOf = (waits: readonly number[]): number => waits[waits.length - 1]
+const grows = (waits: readonly number[]): boolean => lastOf(waits) > 1.5 * waits[0]
+const rangeOf = (waits: readonly number[]): string => `from ${formatDuration(waits[0])} to ${formatDuration(lastOf(waits))}`
+
+/** A run that is long enough for `ms`, within 5 s and 1 h. */
+const runLengthFor = (ms: number): number => Math.min(3_600_000, Math.max(5000, ms))
+
+type Wording = {
+  readonly cause: RichTextParts
+  before(waits: readonly number[]): string
+  after(waits: readonly number[]): string
+}
+
+function notable(keys: Pair, trial: TrialResult<readonly number[]> | undefined, words: Wording): Outcome {
+  if (!trial?.before.length) return { severity: 'notable', keys, sentence: words.cause, noRun: NOT_SIMULATED }
+  const { scenario, before, after, fix } = trial
+  const sentence = [...words.cause, ` ${words.before(before)}`]
+  return { severity: 'notable', keys, sentence, scenario, fix, withFix: after && [words.after(after)] }
+}
+
+async function constantReconnect(config: Configuration, run: Runner, cause: RichTextParts): Promise<Outcome> {
+  const [base, max] = valuesOf(config, reconnect)
+  const until = runLengthFor((base > 10 * max ? 4 : 12) * base)
+  const trial = await runTrial(config, run, {
+    ...connectionsOfAnyClient,
+    title: 'A broker refuses connections',
+    until,
+    world: world(2, 0, { faults: [refuses], workload: toLeader, latency: 5, selectOvershootMs: 0 }),
+    measure: pausesOf,
+    isGood: grows,
+    candidates: [base > 0 ? [setTo(reconnect[1], Math.max(1000, 2 * base))] : reconnect.filter((key) => key in config.given).map((key) => ({ key }))],
+  })
+  const attempts = (pauses: readonly number[]) => `${formatCount(pauses.length + 1, 'attempt')} in ${formatDuration(until)}`
+  return notable(reconnect, trial, {
+    cause: [...cause, ', so the backoff does not grow and has no jitter.'],
+    before: (pauses) =>
+      `While a broker is down, a client waits ${formatDuration(pauses[0])} after each failure and makes ${attempts(pauses)}.`,
+    after: (pauses) => `The backoff grows ${rangeOf(pauses)}, and a client makes ${attempts(pauses)}.`,
+  })
+}
+
+const isBaseAlone = ({ given }: Configuration): boolean => reconnect[0] in given && !(reconnect[1] in given)
+
+const reconnectCheck: Check = {
+  id: 'M6',
+  title: 'Reconnect backoff and its maximum',
+  rule: `The reconnect backoff is the wait before the next connection attempt to a broker. ${RULE} ${WHICH_WINS}`,
+  source: 'ClusterConnectionStates.updateReconnectBackoff; KIP-144',
+  components: clients,
+  async examine(config, run) {
+    if (!hasSetting(config, reconnect[1]) || isBaseAlone(config)) return undefined
+    const [base, max] = valuesOf(config, reconnect)
+    if (base === 0) return constantReconnect(config, run, [settingText(config, reconnect[0]), ' cannot be doubled'])
+    if (base >= max) return constantReconnect(config, run, describePair(config, reconnect))
+    return fine(reconnect, `The reconnect backoff may grow ${rangeOf([base, max])}.`)
+  },
+}
+
+const baseAloneCheck: Check = {
+  id: 'M7',
+  title: 'Reconnect backoff without a maximum',
+  rule: 'If reconnect.backoff.ms is set and reconnect.backoff.max.ms is not, Kafka sets the maximum to the same value. All clients then reconnect at the same constant interval.',
+  source: 'CommonClientConfigs.postProcessReconnectBackoffConfigs; KIP-144',
+  components: clients,
+  async examine(config, run) {
+    if (!hasSetting(config, reconnect[1]) || !isBaseAlone(config)) return undefined
+    const [base, max] = reconnect.map((key) => settingText(config, key))
+    return constantReconnect(config, run, [base, ' alone also sets ', max])
+  },
+}
+
+const setupCheck: Check = {
+  id: 'M6-setup',
+  title: 'Connection setup timeout and its maximum',
+  rule: `The setup timeout limits a connection attempt. ${RULE} ${WHICH_WINS}`,
+  source: 'ClusterConnectionStates.updateConnectionSetupTimeout; KIP-601',
+  components: clients,
+  async examine(config, run) {
+    const [base, max] = valuesOf(config, setup)
+    // The check of the handshake covers a timeout of 0 or less.
+    if (!hasSetting(config, SETUP) || Math.min(base, max) <= 0) return undefined
+    if (base < max) return fine(setup, `The setup timeout may grow ${rangeOf([base, max])}.`)
+    // Someone who lowers only the maximum wants a shorter timeout.
+    const change = SETUP in config.given ? setTo(SETUP_MAX, 2 * base) : setTo(SETUP, Math.ceil(max / 2))
+    const trial = await runTrial(config, run, {
+      ...connectionsOfAnyClient,
+      title: 'A broker drops all packets',
+      until: Math.min(300_000, 3 * base + 40_000),
+      world: world(2, 1, { workload: toLeader }),
+      measure: (trace) => attemptsOf(trace).map(({ setupTimeout }) => setupTimeout),
+      isGood: grows,
+      candidates: [[change]],
+    })
+    return notable(setup, trial, {
+      cause: [...describePair(config, setup), ', so the timeout does not grow and has no jitter.'],
+      before: ([first]) => `Every connection attempt gets ${formatDuration(first)}.`,
+      after: (timeouts) => `The timeout grows ${rangeOf(timeouts)}.`,
+    })
+  },
+}
+
+const retryCheck: Check = {
+  id: 'M6-retry',
+  title: 'Retry backoff and its maximum',
+  rule: 'From Kafka 3.7, retry.backoff.max.ms limits the wait before a retry, even if retry.backoff.ms is longer. Its default is 1000.',
+  source: 'ExponentialBackoff.backoff; KIP-580',
+  components: clients,
+  async examine(config, run) {
+    if (!hasSetting(config, retry[1])) return undefined
+    const [base, max] = valuesOf(config, retry)
+    if (base === max || base === 0) return fine(retry, `The retry backoff is always ${formatDuration(base)}.`)
+    if (base < max) return fine(retry, `The retry backoff may grow ${rangeOf([base, max])}.`)
+    const trial = await runTrial(config, run, {
+      ...connectionsOfAnyClient,
+      // A long reconnect backoff would hide the retry backoff.
+      settings: ({ given }) => Object.fromEntries(Object.entries(given).filter(([key]) => retry.includes(key))),
+      title: 'A metadata update fails and is retried',
+      until: runLengthFor(3 * base),
+      world: world(1, 0, { faults: [refuses], selectOvershootMs: 0 }),
+      measure: pausesOf,
+      isGood: ([first]) => first >= base,
+      candidates: [[setTo(retry[1], base)]],
+    })
+    const describe = ([first]: readonly number[]) => `A client retries a failed metadata update after ${formatDuration(first)}.`
+    return notable(retry, trial, {
+      cause: [...describePair(config, retry), ', so Kafka uses the maximum.'],
+      before: describe,
+      after: describe,
+    })
+  },
+}
+
+export const growthChecks: readonly Check[] = [reconnectCheck, baseAloneCheck, setupCheck, retryCheck]

@@ -1,0 +1,84 @@
+// Checks that the connection setup timeout leaves time for the handshakes with a healthy broker.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import { hasSetting } from '../../../doctor/bars/parts.ts'
+import type { Check, Configuration } from '../../../doctor/check.ts'
+import { runTrial } from '../../../doctor/trial.ts'
+import { numberIn, verdictOf } from '../../../kafka/verdicts/verdict.ts'
+import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
+import { SETUP, SETUP_MAX, world } from '../presets/world.ts'
+import { connectionAttemptsIn } from '../results/connectionAttempts.ts'
+import { clients, connectionsOfAnyClient, fine, NOT_SIMULATED, setTo, settingText, wholeSecondsAbove } from './parts.ts'
+
+/** What the setup timeout covers in this release, and how many ms that takes. */
+function coveredBy({ kafka, assumed }: Configuration): { readonly what: string; readonly ms: number } {
+  const behavior = clientBehaviorOf({ kafka })
+  return 'checkingFrom' in behavior && behavior.checkingFrom === 'request queued'
+    ? { what: 'TCP, TLS and SASL', ms: assumed.handshake }
+    : { what: 'the TCP handshake', ms: 2 * assumed.latency }
+}
+
+type Connecting = { readonly timedOut: number; readonly readyAt: number | undefined }
+
+function measure(trace: Trace): Connecting {
+  const attempts = connectionAttemptsIn(trace, trace.rows)
+  return {
+    timedOut: attempts.filter(({ end }) => end === 'setup timeout').length,
+    readyAt: attempts.find(({ readyAt }) => readyAt !== undefined)?.readyAt,
+  }
+}
+
+function describe({ timedOut, readyAt }: Connecting, until: number): string {
+  const failures = formatCount(timedOut, 'attempt times out', 'attempts time out')
+  if (readyAt === undefined) return `A client does not connect within ${formatDuration(until)}: ${failures}.`
+  const ready = `the connection is ready after ${formatDuration(readyAt)}`
+  return timedOut === 0 ? `The first attempt succeeds, and ${ready}.` : `${failures}, and ${ready}.`
+}
+
+export const handshakeCheck: Check = {
+  id: 'M11',
+  title: 'Connection setup timeout and handshakes',
+  rule: 'A client closes a connection that is not set up within the setup timeout, and starts over. From Kafka 3.0.1 (except 3.1.0), that includes TLS and SASL. In the run, 1 slow round trip stands for all handshakes.',
+  source: 'NetworkClient.handleTimedOutConnections; KIP-601; KAFKA-13388',
+  components: clients,
+  async examine(config, run) {
+    if (!hasSetting(config, SETUP)) return undefined
+    const { what, ms } = coveredBy(config)
+    const base = numberIn(config, SETUP)
+    const first = Number(verdictOf(config).constant.setup ?? base)
+    const keys = first === base ? [SETUP, SETUP_MAX] : [SETUP_MAX, SETUP]
+    const assumption = `the assumed ${formatDuration(ms)} for ${what}`
+    if (first >= ms) return fine(keys, `The setup timeout of ${formatDuration(first)} covers ${assumption}.`)
+    // Jitter shortens a timeout by up to 20%.
+    const enough = wholeSecondsAbove(ms / 0.8)
+    const until = Math.min(300_000, 20 * enough)
+    const targets = [
+      [SETUP, enough],
+      [SETUP_MAX, 2 * Math.max(base, enough)],
+    ] as const
+    const trial = await runTrial(config, run, {
+      ...connectionsOfAnyClient,
+      title: `Setting up a connection takes ${formatDuration(ms)}`,
+      until,
+      world: world(1, 0, { latency: Math.ceil(ms / 2) }),
+      measure,
+      isGood: ({ timedOut, readyAt }) => timedOut === 0 && readyAt !== undefined,
+      candidates: [targets.filter(([key, target]) => numberIn(config, key) < target).map(([key, target]) => setTo(key, target))],
+    })
+    const cause = [settingText(config, keys[0]), ` is shorter than ${assumption}.`]
+    if (!trial) return { severity: 'risky', keys, sentence: cause, noRun: NOT_SIMULATED }
+    const { scenario, before, after, fix } = trial
+    const isLucky = before.timedOut === 0 && before.readyAt !== undefined
+    const effect = isLucky ? 'A client connects only because it detects the timeout late.' : describe(before, until)
+    return {
+      severity: before.readyAt === undefined ? 'risky' : 'notable',
+      keys,
+      sentence: [...cause, ` ${effect}`],
+      scenario,
+      fix,
+      withFix: after && [describe(after, until)],
+    }
+  },
+}
