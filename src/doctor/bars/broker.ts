@@ -1,9 +1,8 @@
 // The bars of brokers and controllers.
 
-import { compareVersions, patchesOf } from '../../kafka/versions.ts'
 import type { Configuration } from '../check.ts'
 import type { BarGroup } from '../report.ts'
-import { derivedBar, formatLimit, group, hasSetting, settingBar, usedNumber } from './parts.ts'
+import { derivedBar, formatLimit, group, hasSetting, isBefore, settingBar, usedNumber } from './parts.ts'
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 const QUORUM_REQUEST = 'controller.quorum.request.timeout.ms'
@@ -49,7 +48,7 @@ function replicationGroup(config: Configuration): readonly BarGroup[] {
   const conflict = wait > lag ? 'Longer than the allowed lag' : wait > socket && 'Longer than replica.socket.timeout.ms'
   const inside = settingBar(config, 'Wait for records', REPLICA_WAIT, { conflict })
   // The leader checks the ISR twice per lag time, and before 0.10.2 once (ReplicaManager.startup).
-  const checkInterval = compareVersions(patchesOf(config.kafka).at(-1) ?? config.kafka, '0.10.2') < 0 ? lag : lag / 2
+  const checkInterval = isBefore(config, '0.10.2') ? lag : lag / 2
   return group(
     'Replication',
     'A stalled follower stays in the ISR for',

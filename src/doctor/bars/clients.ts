@@ -5,7 +5,7 @@ import type { GivenConfig } from '../../kafka/verdicts/types.ts'
 import { valueIn, verdictOf } from '../../kafka/verdicts/verdict.ts'
 import type { Configuration } from '../check.ts'
 import type { Bar, BarGroup } from '../report.ts'
-import { derivedBar, formatLimit, group, hasSetting, settingBar, usedNumber } from './parts.ts'
+import { derivedBar, formatLimit, group, hasSetting, isBefore, settingBar, usedNumber } from './parts.ts'
 
 const REQUEST = 'request.timeout.ms'
 const DELIVERY = 'delivery.timeout.ms'
@@ -20,8 +20,11 @@ const MAX_JITTER = 1.2
 
 /** The first connection attempt within a call of `limit` ms. */
 function connectBar(config: Configuration, limit: number): readonly Bar[] {
-  const conflictAt = (ms: number) => ms > limit && '1 unreachable server can use up the whole time'
-  if (!hasSetting(config, SETUP)) return derivedBar('Connect (only Linux limits it)', KERNEL_TIMEOUT)
+  // Until KAFKA-4024, clients since 0.9 connect to other servers in the meantime.
+  const triesOthers = !isBefore(config, '0.9') && isBefore(config, '0.10.2')
+  const conflictAt = (ms: number) => !triesOthers && ms > limit && '1 unreachable server can use up the whole time'
+  if (!hasSetting(config, SETUP))
+    return derivedBar('Connect (only Linux limits it)', KERNEL_TIMEOUT, { conflict: conflictAt(KERNEL_TIMEOUT) })
   const constant = verdictOf(config).constant.setup
   const ms = Number(constant ?? usedNumber(config, SETUP))
   return settingBar(config, 'Connect', SETUP, { ms, conflict: conflictAt(constant ? ms : ms * MAX_JITTER) })

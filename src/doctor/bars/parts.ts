@@ -5,6 +5,7 @@ import { formatNumber } from '../../core/text/number.ts'
 import { definitionOf } from '../../kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../../kafka/verdicts/types.ts'
 import { numberIn } from '../../kafka/verdicts/verdict.ts'
+import { compareVersions, patchesOf } from '../../kafka/versions.ts'
 import type { Bar, BarGroup } from '../report.ts'
 
 type Details = { readonly conflict?: string | false; readonly inside?: readonly Bar[] }
@@ -20,9 +21,13 @@ export const formatLimit = (ms: number): string =>
 export const hasSetting = ({ component, kafka }: GivenConfig, key: string): boolean =>
   definitionOf(component, kafka, key) !== undefined
 
-/** NaN if the release ignores the key. */
+/** Whether the release is older than `version`. */
+export const isBefore = ({ kafka }: GivenConfig, version: string): boolean =>
+  compareVersions(patchesOf(kafka).at(-1) ?? kafka, version) < 0
+
+/** NaN if the release ignores the key, or if the value is no whole number. */
 export const usedNumber = (config: GivenConfig, key: string): number =>
-  hasSetting(config, key) ? numberIn(config, key) : Number.NaN
+  hasSetting(config, key) && /^[+-]?\d+$/.test(config.given[key]?.trim() ?? '0') ? numberIn(config, key) : Number.NaN
 
 function bar(head: Omit<Bar, 'ms' | 'inside'>, ms: number, { conflict, inside = [] }: Details): readonly Bar[] {
   if (Number.isNaN(ms)) return inside

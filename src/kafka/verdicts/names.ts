@@ -30,7 +30,8 @@ group.consumer.assignors group.consumer.max.size group.consumer.migration.policy
 group.coordinator.rebalance.protocols group.coordinator.threads group.max.size group.share. group.streams. host.name
 inter.broker. kafka.metrics. listener. listeners log.cleaner. log.cleanup.policy log.dir log.dirs
 log.flush.start.offset.checkpoint.interval.ms log.index. log.initial.task.delay.ms log.local. log.message.
-log.preallocate log.retention. log.roll. log.segment. max.connection.creation.rate max.connections max.connections.
+log.preallocate log.retention. log.roll. log.segment. max.connection.creation.rate max.connections
+max.connections.per.ip max.connections.per.ip.overrides
 max.incremental.fetch.session.cache.slots max.request.partition.size.limit message.max.bytes metadata.log.dir
 metadata.log.max.record.bytes.between.snapshots metadata.log.segment. metadata.max.retention. node.id num.io.threads
 num.network.threads num.partitions num.recovery.threads.per.data.dir num.replica.alter.log.dirs.threads

@@ -7,11 +7,11 @@ import type { Change, Check, Configuration, Setup } from '../../../doctor/check.
 import { runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import { SETUP, world } from '../presets/world.ts'
-import { connectionResult, sendOutcomeOf } from '../results/connections.ts'
+import { analyzeRun } from '../results/analysis.ts'
 import { setTo, settingText, wholeSecondsAbove } from './parts.ts'
 
-/** With this seed, every release tries the unreachable server first, and jitter adds almost its full 20%. */
-const SEED = 1
+/** With this seed, jitter adds almost its full 20%, and only Kafka 0.8.2 picks the unreachable server again. */
+const SEED = 427
 /** Long enough for the kernel to time out an attempt, in ms. */
 const AFTER_KERNEL_TIMEOUT = 150_000
 
@@ -20,20 +20,24 @@ export const unreachableBootstrapServer = ({ assumed }: Configuration): Setup =>
   title: '1 of 3 bootstrap servers drops all packets',
   seed: SEED,
   until: AFTER_KERNEL_TIMEOUT,
-  world: world(3, 1, { latency: assumed.latency, jitter: true }),
+  world: world(3, 1, { latency: assumed.latency, jitter: true, workload: { kind: 'busy', node: 0 } }),
 })
 
-/** A shorter setup timeout comes first, because it keeps the limit that the application chose. */
-function candidatesFor(config: Configuration, blockKey: string): readonly (readonly Change[])[] {
-  const longest = [setTo(blockKey, AFTER_KERNEL_TIMEOUT)]
-  if (!hasSetting(config, SETUP)) return [longest]
-  const setup = numberIn(config, SETUP)
-  const half = Math.floor(numberIn(config, blockKey) / 2000) * 1000
-  const canShorten = half < setup && half > 3 * config.assumed.handshake
+/** Enough ms to time out 1 attempt and get metadata from another server. */
+function timeToMoveOn(config: Configuration): number {
+  if (!hasSetting(config, SETUP)) return AFTER_KERNEL_TIMEOUT
+  const setup = Math.max(0, numberIn(config, SETUP))
   // The client detects the timeout at its next poll, and then backs off.
   const delay = numberIn(config, 'reconnect.backoff.ms') + numberIn(config, 'retry.backoff.ms')
   const enough = wholeSecondsAbove(1.2 * (setup + delay) + config.assumed.handshake + 6 * config.assumed.latency)
-  return [...(canShorten ? [[setTo(SETUP, half)]] : []), [setTo(blockKey, Math.min(enough, AFTER_KERNEL_TIMEOUT))], longest]
+  return Math.min(enough, AFTER_KERNEL_TIMEOUT)
+}
+
+/** A shorter setup timeout comes first, because it keeps the limit that the application chose. */
+function candidatesFor(config: Configuration, blockKey: string): readonly (readonly Change[])[] {
+  const half = Math.floor(numberIn(config, blockKey) / 2000) * 1000
+  const canShorten = hasSetting(config, SETUP) && half < numberIn(config, SETUP) && half > 3 * config.assumed.handshake
+  return [...(canShorten ? [[setTo(SETUP, half)]] : []), [setTo(blockKey, timeToMoveOn(config))]]
 }
 
 export const bootstrapCheck: Check = {
@@ -44,27 +48,35 @@ export const bootstrapCheck: Check = {
   components: ['producer'],
   async examine(config, run) {
     const fetchKey = 'metadata.fetch.timeout.ms'
-    const usesFetchKey = !hasSetting(config, 'max.block.ms') || (hasSetting(config, fetchKey) && fetchKey in config.given)
+    const usesFetchKey =
+      !hasSetting(config, 'max.block.ms') || (hasSetting(config, fetchKey) && fetchKey in config.given)
     const blockKey = usesFetchKey ? fetchKey : 'max.block.ms'
     const trial = await runTrial(config, run, {
       ...unreachableBootstrapServer(config),
-      measure: (trace, scenario) => ({ ...connectionResult(trace, scenario), send: sendOutcomeOf(trace) }),
+      until: Math.min(2 * timeToMoveOn(config), AFTER_KERNEL_TIMEOUT),
+      measure: (trace, scenario) => analyzeRun(scenario, [trace], 0),
       isGood: ({ send }) => send?.state === 'continued',
       candidates: candidatesFor(config, blockKey),
     })
     if (!trial?.before.send) return undefined
     const { scenario, before, after, fix } = trial
+    // If the healthy servers fail too, the cause is another setting.
+    if (before.at === undefined && before.attempts.some(({ host }) => host !== before.attempts[0].host))
+      return undefined
     const { state } = trial.before.send
     const sentence: RichTextParts = [
       'If the first bootstrap server that the producer tries drops all packets, ',
-      ...(before.headline === undefined
+      ...(before.at === undefined
         ? [`no metadata arrives within ${formatDuration(scenario.until)}. `]
-        : [`metadata arrives after ${formatDuration(before.headline)}. `]),
+        : [`metadata arrives after ${formatDuration(before.at)}. `]),
       'With ',
       settingText(config, blockKey),
       ', ',
       code('send()'),
-      { continued: ' waits long enough.', failed: ' fails with a TimeoutException.', blocked: ' is still blocked.' }[state],
+      { continued: ' waits long enough.', failed: ' fails with a TimeoutException.', blocked: ' is still blocked.' }[
+        state
+      ],
+      ...(numberIn(config, blockKey) === 0 ? [' The first call also fails if all servers are healthy.'] : []),
     ]
     return {
       severity: state === 'continued' ? 'fine' : 'risky',
@@ -72,7 +84,7 @@ export const bootstrapCheck: Check = {
       sentence,
       scenario,
       fix,
-      withFix: after && [...after.caller, '.'],
+      withFix: after?.send && [code('send()'), ` continues after ${formatDuration(after.send.waited)}.`],
     }
   },
 }

@@ -9,6 +9,7 @@ import type { Check, Configuration, Outcome, Runner } from '../../../doctor/chec
 import { runTrial, type TrialResult } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
+import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
 import { SETUP, SETUP_MAX, world } from '../presets/world.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../results/connectionAttempts.ts'
 import { clients, connectionsOfAnyClient, fine, NOT_SIMULATED, setTo, settingText } from './parts.ts'
@@ -22,6 +23,10 @@ const setup: Pair = [SETUP, SETUP_MAX]
 const RULE =
   'It doubles after each failure, with 20% jitter, up to its maximum. If the maximum is not above the base, it is constant and has no jitter.'
 const WHICH_WINS = 'Kafka then uses the base up to 3.6, and the maximum from 3.7.'
+
+const LATENCY = 5
+/** Keeps a run short if the backoff is close to 0. */
+const MAX_ATTEMPTS = 500
 
 const refuses: Fault = { at: 0, kind: 'refuse', node: 0, on: true }
 const toLeader = { kind: 'leader', node: 0 } as const
@@ -46,7 +51,8 @@ function pausesOf(trace: Trace): readonly number[] {
 
 const lastOf = (waits: readonly number[]): number => waits[waits.length - 1]
 const grows = (waits: readonly number[]): boolean => lastOf(waits) > 1.5 * waits[0]
-const rangeOf = (waits: readonly number[]): string => `from ${formatDuration(waits[0])} to ${formatDuration(lastOf(waits))}`
+const rangeOf = (waits: readonly number[]): string =>
+  `from ${formatDuration(waits[0])} to ${formatDuration(lastOf(waits))}`
 
 /** A run that is long enough for `ms`, within 5 s and 1 h. */
 const runLengthFor = (ms: number): number => Math.min(3_600_000, Math.max(5000, ms))
@@ -66,23 +72,34 @@ function notable(keys: Pair, trial: TrialResult<readonly number[]> | undefined, 
 
 async function constantReconnect(config: Configuration, run: Runner, cause: RichTextParts): Promise<Outcome> {
   const [base, max] = valuesOf(config, reconnect)
-  const until = runLengthFor((base > 10 * max ? 4 : 12) * base)
+  const removals = reconnect.filter((key) => key in config.given).map((key) => ({ key }))
+  const until = runLengthFor(Math.min(12 * base, MAX_ATTEMPTS * (max + 2 * LATENCY)))
   const trial = await runTrial(config, run, {
     ...connectionsOfAnyClient,
     title: 'A broker refuses connections',
     until,
-    world: world(2, 0, { faults: [refuses], workload: toLeader, latency: 5, selectOvershootMs: 0 }),
+    world: world(2, 0, { faults: [refuses], workload: toLeader, latency: LATENCY, selectOvershootMs: 0 }),
     measure: pausesOf,
     isGood: grows,
-    candidates: [base > 0 ? [setTo(reconnect[1], Math.max(1000, 2 * base))] : reconnect.filter((key) => key in config.given).map((key) => ({ key }))],
+    candidates: [
+      ...(base > 0 ? [[setTo(reconnect[1], Math.max(1000, 2 * base))]] : []),
+      removals.slice(0, 1),
+      removals,
+    ],
   })
-  const attempts = (pauses: readonly number[]) => `${formatCount(pauses.length + 1, 'attempt')} in ${formatDuration(until)}`
+  const attempts = (pauses: readonly number[]) =>
+    `${formatCount(pauses.length + 1, 'attempt')} in ${formatDuration(until)}`
   return notable(reconnect, trial, {
     cause: [...cause, ', so the backoff does not grow and has no jitter.'],
     before: (pauses) =>
       `While a broker is down, a client waits ${formatDuration(pauses[0])} after each failure and makes ${attempts(pauses)}.`,
     after: (pauses) => `The backoff grows ${rangeOf(pauses)}, and a client makes ${attempts(pauses)}.`,
   })
+}
+
+function canReconnectBackoffGrow({ kafka }: Configuration): boolean {
+  const behavior = clientBehaviorOf({ kafka })
+  return 'reconnectBackoff' in behavior && behavior.reconnectBackoff === 'exponential'
 }
 
 const isBaseAlone = ({ given }: Configuration): boolean => reconnect[0] in given && !(reconnect[1] in given)
@@ -94,7 +111,7 @@ const reconnectCheck: Check = {
   source: 'ClusterConnectionStates.updateReconnectBackoff; KIP-144',
   components: clients,
   async examine(config, run) {
-    if (!hasSetting(config, reconnect[1]) || isBaseAlone(config)) return undefined
+    if (!canReconnectBackoffGrow(config) || isBaseAlone(config)) return undefined
     const [base, max] = valuesOf(config, reconnect)
     if (base === 0) return constantReconnect(config, run, [settingText(config, reconnect[0]), ' cannot be doubled'])
     if (base >= max) return constantReconnect(config, run, describePair(config, reconnect))
@@ -109,7 +126,7 @@ const baseAloneCheck: Check = {
   source: 'CommonClientConfigs.postProcessReconnectBackoffConfigs; KIP-144',
   components: clients,
   async examine(config, run) {
-    if (!hasSetting(config, reconnect[1]) || !isBaseAlone(config)) return undefined
+    if (!canReconnectBackoffGrow(config) || !isBaseAlone(config)) return undefined
     const [base, max] = reconnect.map((key) => settingText(config, key))
     return constantReconnect(config, run, [base, ' alone also sets ', max])
   },
@@ -167,7 +184,8 @@ const retryCheck: Check = {
       isGood: ([first]) => first >= base,
       candidates: [[setTo(retry[1], base)]],
     })
-    const describe = ([first]: readonly number[]) => `A client retries a failed metadata update after ${formatDuration(first)}.`
+    const describe = ([first]: readonly number[]) =>
+      `A client retries a failed metadata update after ${formatDuration(first)}.`
     return notable(retry, trial, {
       cause: [...describePair(config, retry), ', so Kafka uses the maximum.'],
       before: describe,

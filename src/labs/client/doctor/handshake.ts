@@ -20,21 +20,23 @@ function coveredBy({ kafka, assumed }: Configuration): { readonly what: string; 
     : { what: 'the TCP handshake', ms: 2 * assumed.latency }
 }
 
-type Connecting = { readonly timedOut: number; readonly readyAt: number | undefined }
+/** `successAt` is when the first successful attempt starts, in ms. */
+type Connecting = { readonly timedOut: number; readonly successAt: number | undefined }
 
 function measure(trace: Trace): Connecting {
   const attempts = connectionAttemptsIn(trace, trace.rows)
   return {
     timedOut: attempts.filter(({ end }) => end === 'setup timeout').length,
-    readyAt: attempts.find(({ readyAt }) => readyAt !== undefined)?.readyAt,
+    successAt: attempts.find(({ tcpUp }) => tcpUp)?.at,
   }
 }
 
-function describe({ timedOut, readyAt }: Connecting, until: number): string {
+function describe({ timedOut, successAt }: Connecting, until: number): string {
   const failures = formatCount(timedOut, 'attempt times out', 'attempts time out')
-  if (readyAt === undefined) return `A client does not connect within ${formatDuration(until)}: ${failures}.`
-  const ready = `the connection is ready after ${formatDuration(readyAt)}`
-  return timedOut === 0 ? `The first attempt succeeds, and ${ready}.` : `${failures}, and ${ready}.`
+  if (successAt === undefined) return `A client does not connect within ${formatDuration(until)}: ${failures}.`
+  return timedOut === 0
+    ? 'The first attempt succeeds.'
+    : `${failures}, which delays the connection by ${formatDuration(successAt)}.`
 }
 
 export const handshakeCheck: Check = {
@@ -64,16 +66,18 @@ export const handshakeCheck: Check = {
       until,
       world: world(1, 0, { latency: Math.ceil(ms / 2) }),
       measure,
-      isGood: ({ timedOut, readyAt }) => timedOut === 0 && readyAt !== undefined,
-      candidates: [targets.filter(([key, target]) => numberIn(config, key) < target).map(([key, target]) => setTo(key, target))],
+      isGood: ({ timedOut, successAt }) => timedOut === 0 && successAt !== undefined,
+      candidates: [
+        targets.filter(([key, target]) => numberIn(config, key) < target).map(([key, target]) => setTo(key, target)),
+      ],
     })
     const cause = [settingText(config, keys[0]), ` is shorter than ${assumption}.`]
     if (!trial) return { severity: 'risky', keys, sentence: cause, noRun: NOT_SIMULATED }
     const { scenario, before, after, fix } = trial
-    const isLucky = before.timedOut === 0 && before.readyAt !== undefined
+    const isLucky = before.timedOut === 0 && before.successAt !== undefined
     const effect = isLucky ? 'A client connects only because it detects the timeout late.' : describe(before, until)
     return {
-      severity: before.readyAt === undefined ? 'risky' : 'notable',
+      severity: before.successAt === undefined ? 'risky' : 'notable',
       keys,
       sentence: [...cause, ` ${effect}`],
       scenario,

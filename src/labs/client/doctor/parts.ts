@@ -2,18 +2,22 @@
 
 import { code, type RichTextPart } from '../../../core/text/richText.ts'
 import type { Change, Configuration, Outcome, Setup } from '../../../doctor/check.ts'
-import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import { valueIn } from '../../../kafka/verdicts/verdict.ts'
 
 export const clients = ['producer', 'consumer', 'admin'] as const
 
 export const setTo = (key: string, ms: number): Change => ({ key, value: String(ms) })
 
 export const settingText = (config: Configuration, key: string): RichTextPart =>
-  code(`${key}=${config.given[key]?.trim() ?? numberIn(config, key)}`)
+  code(`${key}=${config.given[key]?.trim() ?? valueIn(config, key)}`)
 
 export const wholeSecondsAbove = (ms: number): number => (Math.floor(ms / 1000) + 1) * 1000
 
-export const fine = (keys: readonly string[], ...sentence: RichTextPart[]): Outcome => ({ severity: 'fine', keys, sentence })
+export const fine = (keys: readonly string[], ...sentence: RichTextPart[]): Outcome => ({
+  severity: 'fine',
+  keys,
+  sentence,
+})
 
 /** The lab simulates a producer. These settings mean the same in every client. */
 export const connectionsOfAnyClient: Pick<Setup, 'lab' | 'seed' | 'settings'> = {

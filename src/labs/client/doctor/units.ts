@@ -1,13 +1,14 @@
 // Shows what a timeout that was meant in seconds does to a client of a healthy cluster.
 
-import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import { formatDuration } from '../../../core/text/duration.ts'
+import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import type { Check } from '../../../doctor/check.ts'
 import { runTrial } from '../../../doctor/trial.ts'
 import { unitCheck, unitFixesOf, unitOutcomeOf } from '../../../doctor/units.ts'
 import { world } from '../presets/world.ts'
 import { produceWorkload, sendAt } from '../requests/presets/parts.ts'
 import { resultOf } from '../requests/results/result.ts'
+import { connectionAttemptsIn } from '../results/connectionAttempts.ts'
 import { clients } from './parts.ts'
 
 /** A round trip is then longer than any suspect timeout. */
@@ -29,8 +30,11 @@ export const clientUnitCheck: Check = {
       seed: 1,
       until: UNTIL,
       world: world(1, 0, { latency: LATENCY, workload }),
-      measure: resultOf,
-      isGood: ({ tone }) => tone === 'good',
+      measure: (trace, scenario) => ({
+        ...resultOf(trace, scenario),
+        hasLostConnection: connectionAttemptsIn(trace, trace.rows).some(({ end }) => end.endsWith('timeout')),
+      }),
+      isGood: ({ tone, hasLostConnection }) => tone === 'good' && !hasLostConnection,
       candidates: unitFixesOf(config),
     })
     if (!trial?.after) return outcome
@@ -38,10 +42,22 @@ export const clientUnitCheck: Check = {
     const subject = code(kind === 'producer' ? 'send()' : kind === 'admin' ? 'listTopics()' : 'partitionsFor()')
     const describe = (verb: string, ms: number | undefined): RichTextParts => [
       subject,
-      ms === undefined ? ` does not complete within ${formatDuration(UNTIL)}.` : ` ${verb} after ${formatDuration(ms)}.`,
+      ms === undefined
+        ? ` does not complete within ${formatDuration(UNTIL)}.`
+        : ` ${verb} after ${formatDuration(ms)}.`,
     ]
-    const effect = [` With a healthy broker and ${LATENCY} ms latency, `, ...describe('fails', before.headline)]
+    const effect = [
+      ` With a healthy broker and ${LATENCY} ms latency, `,
+      ...describe(before.tone === 'good' ? 'succeeds only' : 'fails', before.headline),
+    ]
     const { severity, keys, sentence } = outcome
-    return { severity, keys, sentence: [...sentence, ...effect], scenario, fix, withFix: describe('succeeds', after.headline) }
+    return {
+      severity,
+      keys,
+      sentence: [...sentence, ...effect],
+      scenario,
+      fix,
+      withFix: describe('succeeds', after.headline),
+    }
   },
 }

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest'
+import { toPlainText } from '../../src/core/text/richText.ts'
+import { withChanges } from '../../src/doctor/trial.ts'
+import { unknownKeyFindings } from '../../src/doctor/unknownKeys.ts'
+import { configOf } from '../support/doctor.ts'
+
+test.each([
+  ['producer', '4.4', 'request.timeout', 'risky', 'mean request.timeout.ms? Its default of 30000 applies'],
+  ['producer', '4.4', 'delivery.timout.ms', 'risky', 'mean delivery.timeout.ms?'],
+  ['producer', '4.4', 'max.connections.idle.ms', 'risky', 'mean connections.max.idle.ms?'],
+  ['admin', '2.7', 'connections.setup.timeout.ms', 'risky', 'mean socket.connection.setup.timeout.ms?'],
+  ['broker', '4.4', 'quorum.fetch.timeout.ms', 'risky', 'mean controller.quorum.fetch.timeout.ms?'],
+  ['broker', '4.4', 'retention.ms', 'notable', 'of topics'],
+  ['producer', '4.4', 'message.timeout.ms', 'notable', 'librdkafka. Did you mean delivery.timeout.ms?'],
+  ['producer', '4.4', 'min.insync.replicas', 'notable', 'of brokers and topics'],
+  ['producer', '3.6', 'retry.backoff.max.ms', 'notable', 'exists from Kafka 3.7.0'],
+  ['producer', '3.7', 'retry.backoff.max.ms', 'fine', 'No setting'],
+  ['producer', '4.4', 'timeout.ms', 'notable', 'removed after Kafka 0.10.2.2'],
+  ['topic', '4.4', 'segment.jitter.ms', 'fine', 'No setting'],
+] as const)('%s %s with %s is %s', (component, kafka, key, severity, words) => {
+  const config = configOf(component, kafka, { [key]: 45_000 })
+  const [finding] = unknownKeyFindings(config)
+  expect(toPlainText(finding.sentence)).toContain(words)
+  expect(finding.severity).toBe(severity)
+  expect(unknownKeyFindings(withChanges(config, finding.fix?.changes ?? []))).toMatchObject([{ severity: 'fine' }])
+})
+
+test('a setting of a plugin is no finding', () => {
+  expect(unknownKeyFindings(configOf('producer', '4.4', { 'schema.registry.url': '' }))).toEqual([])
+})
+
+test('a new name is not offered as a fix if Kafka would reject its value', () => {
+  const findings = unknownKeyFindings(configOf('producer', '4.4', { 'delivery.timeout': 5000 }))
+  expect(findings).toMatchObject([{ severity: 'risky', fix: undefined }])
+})
