@@ -1,0 +1,80 @@
+// Checks whether a consumer call can block for longer than the time allowed between polls. Times are in ms.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import type { Check } from '../../../doctor/check.ts'
+import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
+import { changeTo, runTrial } from '../../../doctor/trial.ts'
+import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import { formatAmount } from '../results/measures.ts'
+import { settingKeys as keys } from '../scenario/settingKeys.ts'
+import { FAULT_AT, faultAt, groupSetup, keepsMembers, membershipTrial, NOT_SIMULATED, roundedDown } from './setup.ts'
+
+const API_TIMEOUT = 'default.api.timeout.ms'
+
+export const blockingCallCheck: Check = {
+  id: 'M16-call',
+  title: 'Blocking calls between polls',
+  rule: 'Calls such as position() and endOffsets() block for up to default.api.timeout.ms. That time counts toward max.poll.interval.ms.',
+  source: 'KafkaConsumer; KIP-62',
+  components: ['consumer'],
+  async examine(config, run) {
+    const definition = definitionOf('consumer', config.kafka, API_TIMEOUT)
+    if (!definition) return undefined
+    const pair = [API_TIMEOUT, keys.maxPollInterval]
+    const [call, limit] = pair.map((key) => numberIn(config, key))
+    const start = [
+      settingIn(config, API_TIMEOUT),
+      call > limit ? ' exceeds ' : ' does not exceed ',
+      settingIn(config, keys.maxPollInterval),
+      '.',
+    ]
+    if (call <= limit) return { severity: 'fine', keys: pair, sentence: start }
+
+    const isRaised = call > Number(definition.default)
+    const shorter = roundedDown(0.8 * limit)
+    const change = isRaised ? changeTo(API_TIMEOUT, shorter) : changeTo(keys.maxPollInterval, roundedDown(1.25 * call))
+    const faults = [
+      faultAt('slow batch', FAULT_AT, call),
+      ...(isRaised ? [{ ...faultAt('slow batch', FAULT_AT, shorter), on: false }] : []),
+    ]
+    const result = await runTrial(config, run, {
+      ...membershipTrial(
+        groupSetup('A call blocks until its timeout (shown as a slow batch)', call + 3 * FAULT_AT, faults),
+        [[change]],
+      ),
+      adapt: (each) =>
+        isRaised && each !== config
+          ? {
+              world: {
+                faults: [
+                  [0, false],
+                  [1, true],
+                ],
+              },
+            }
+          : {},
+    })
+    if (result && keepsMembers(result.before))
+      return {
+        severity: 'fine',
+        keys: pair,
+        sentence: [...start, ' The difference is too small to remove the consumer in the run.'],
+        scenario: result.scenario,
+      }
+    const rebalances = result ? ` and causes ${formatAmount('rebalances', result.before)}` : ''
+    return {
+      severity: isRaised ? 'risky' : 'notable',
+      keys: pair,
+      sentence: [
+        ...start,
+        ` A consumer that blocks in a call for ${formatDuration(call)} loses its partitions${rebalances}.`,
+      ],
+      ...evidenceOf(
+        result,
+        NOT_SIMULATED,
+        (after) => `The call times out first and causes ${formatAmount('rebalances', after)}.`,
+      ),
+    }
+  },
+}

@@ -1,0 +1,74 @@
+// Checks how long the partitions of a crashed consumer are unread. Times are in ms.
+
+import { code } from '../../../core/text/richText.ts'
+import type { Check, Configuration, Setup } from '../../../doctor/check.ts'
+import { evidenceOf } from '../../../doctor/sentences.ts'
+import { runTrial, withChanges } from '../../../doctor/trial.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import { amountOf, formatAmount } from '../results/measures.ts'
+import type { VariantRun } from '../results/variantRun.ts'
+import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
+import { exceededLimit } from './sessionLimits.ts'
+import {
+  FAULT_AT,
+  faultAt,
+  groupSetup,
+  isClassic,
+  measureGroup,
+  NOT_SIMULATED,
+  withSessionTimeout,
+  worldFor,
+} from './setup.ts'
+
+const NOTABLE_ABOVE = 60_000
+
+export function consumerCrashes(config: Configuration): Setup {
+  const { sessionTimeout = 0, heartbeatInterval = 0 } = worldFor(config)?.config ?? {}
+  return groupSetup('A consumer crashes', sessionTimeout + 2 * heartbeatInterval + 2 * FAULT_AT, [
+    faultAt('crash', FAULT_AT),
+  ])
+}
+
+const recoversSoon = (run: VariantRun): boolean => amountOf('unread', run) <= NOTABLE_ABOVE
+
+export const crashCheck: Check = {
+  id: 'crash',
+  title: 'Recovery from a consumer crash',
+  rule: 'The coordinator removes a crashed consumer when its session expires. The other consumers learn of that from their next heartbeat.',
+  source: 'GroupMetadataManager (GroupCoordinator before 4.0); KIP-735',
+  components: ['consumer'],
+  async examine(config, run) {
+    if (exceededLimit(config)) return undefined
+    const timeouts = [45_000, 30_000].filter((ms) => ms < numberIn(config, keys.sessionTimeout))
+    const result = await runTrial(config, run, {
+      ...consumerCrashes(config),
+      measure: measureGroup,
+      isGood: recoversSoon,
+      candidates: timeouts
+        .map((ms) => withSessionTimeout(config, ms))
+        .filter((changes) => !exceededLimit(withChanges(config, changes))),
+    })
+    if (!result) return undefined
+    const { world } = result.before
+    const limited = world.behavior.heartbeatThread
+      ? config.given[keys.instanceId]
+        ? 'pause or restart'
+        : 'pause'
+      : 'pause or batch'
+    return {
+      severity: recoversSoon(result.before) ? 'fine' : 'notable',
+      keys: [keys.sessionTimeout, keys.heartbeatInterval],
+      sentence: [
+        isClassic(config) ? 'With ' : 'With the broker’s ',
+        code(`${keyInForce(keys.sessionTimeout, world)}=${world.config.sessionTimeout}`),
+        `, the partitions of a crashed consumer are unread for ${formatAmount('unread', result.before)}.`,
+      ],
+      ...evidenceOf(
+        result,
+        NOT_SIMULATED,
+        (after) =>
+          `They are unread for ${formatAmount('unread', after)}. A ${limited} must fit into the shorter session.`,
+      ),
+    }
+  },
+}

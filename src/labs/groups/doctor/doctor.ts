@@ -1,0 +1,14 @@
+// The checks of the consumer group lab: what removes a member, and how long its partitions are unread.
+
+import type { LabDoctor } from '../../../doctor/check.ts'
+import { blockingCallCheck } from './blockingCall.ts'
+import { brokerHeartbeatCheck } from './brokerHeartbeat.ts'
+import { consumerCrashes, crashCheck } from './crash.ts'
+import { heartbeatCheck } from './heartbeat.ts'
+import { processingCheck } from './processing.ts'
+import { sessionLimitsCheck } from './sessionLimits.ts'
+
+export const doctor: LabDoctor = {
+  checks: [sessionLimitsCheck, heartbeatCheck, processingCheck, blockingCallCheck, crashCheck, brokerHeartbeatCheck],
+  baseline: (config) => (config.component === 'consumer' ? consumerCrashes(config) : undefined),
+}

@@ -1,0 +1,94 @@
+// Compares a consumer's heartbeat interval with its session timeout. Times are in ms.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import type { Check, Configuration, Outcome, Runner, Setup } from '../../../doctor/check.ts'
+import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
+import { changeTo, runTrial, withChanges } from '../../../doctor/trial.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import type { Fault } from '../../../scenario/faults.ts'
+import { amountOf, formatAmount } from '../results/measures.ts'
+import { settingKeys as keys } from '../scenario/settingKeys.ts'
+import {
+  BEFORE_SENDING,
+  faultAt,
+  groupSetup,
+  heartbeatTime,
+  idleTopic,
+  isClassic,
+  keepsMembers,
+  measureGroup,
+  membershipTrial,
+  NOT_SIMULATED,
+  roundedDown,
+} from './setup.ts'
+
+const DEFAULT_INTERVAL = 3000
+
+export const heartbeatCheck: Check = {
+  id: 'M15',
+  title: 'Heartbeat interval and session timeout',
+  rule: 'The heartbeat interval should be at most a third of the session timeout. A consumer tolerates a pause of their difference, and learns of a rebalance from its next heartbeat. A commit also restarts the session timer.',
+  source: 'AbstractCoordinator.HeartbeatThread; the documentation of heartbeat.interval.ms',
+  components: ['consumer'],
+  async examine(config, run) {
+    if (!isClassic(config)) return undefined
+    const pair = [keys.heartbeatInterval, keys.sessionTimeout]
+    const [interval, session] = pair.map((key) => numberIn(config, key))
+    const fits = 3 * interval <= session
+    const outcome: Effect = fits
+      ? {
+          severity: 'fine',
+          sentence: [`The session outlasts a pause shorter than ${formatDuration(session - interval)}.`],
+        }
+      : await longInterval(config, run, interval, session)
+    const relation = ` is ${fits ? 'at most' : 'more than'} a third of `
+    return {
+      ...outcome,
+      keys: pair,
+      sentence: [settingIn(config, pair[0]), relation, settingIn(config, pair[1]), '. ', ...outcome.sentence],
+    }
+  },
+}
+
+type Effect = Omit<Outcome, 'keys'>
+
+async function longInterval(config: Configuration, run: Runner, interval: number, session: number): Promise<Effect> {
+  const setup = (title: string, ...faults: Fault[]): Setup =>
+    groupSetup(title, 4 * interval + 2 * session, faults, idleTopic)
+  const candidates = [[changeTo(keys.heartbeatInterval, Math.min(DEFAULT_INTERVAL, roundedDown(session / 3)))]]
+  const heartbeatAt = await heartbeatTime(config, run, setup('No faults'), 1)
+
+  const pause = roundedDown(0.6 * session)
+  const pauses = setup(
+    'An idle consumer pauses just before a heartbeat',
+    faultAt('pause', heartbeatAt - BEFORE_SENDING, pause),
+  )
+  const paused = await runTrial(config, run, membershipTrial(pauses, candidates))
+  if (paused && !keepsMembers(paused.before))
+    return {
+      severity: 'risky',
+      sentence: [
+        `A pause of ${formatDuration(pause)} removes an idle consumer and causes ${formatAmount('rebalances', paused.before)}.`,
+      ],
+      ...evidenceOf(paused, NOT_SIMULATED, (after) => `The same pause causes ${formatAmount('rebalances', after)}.`),
+    }
+
+  // A static member does not leave when it closes.
+  const closed = await runTrial(withChanges(config, [{ key: keys.instanceId }]), run, {
+    ...setup('A consumer closes just after the other one’s heartbeat', {
+      ...faultAt('close', heartbeatAt + 1),
+      node: 0,
+    }),
+    measure: measureGroup,
+    isGood: (each) => amountOf('unread', each) < interval,
+    candidates,
+  })
+  return {
+    severity: 'notable',
+    sentence: [
+      `After a consumer has left the group, its partitions are unread for ${closed ? formatAmount('unread', closed.before) : 'up to 1 interval'}.`,
+      closed && config.given[keys.instanceId] ? ' The run uses dynamic members.' : '',
+    ],
+    ...evidenceOf(closed, NOT_SIMULATED, (after) => `They are unread for ${formatAmount('unread', after)}.`),
+  }
+}

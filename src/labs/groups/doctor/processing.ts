@@ -1,0 +1,88 @@
+// Checks whether a full batch is processed before the next poll is due. Times are in ms.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import { formatCount } from '../../../core/text/grammar.ts'
+import type { Check, Outcome, Setup } from '../../../doctor/check.ts'
+import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
+import { changeTo, runTrial } from '../../../doctor/trial.ts'
+import { checkBatches, fixesFor, hasRecordLimit } from '../advice/batches.ts'
+import { formatAmount } from '../results/measures.ts'
+import { settingKeys as keys } from '../scenario/settingKeys.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+import { groupSetup, keepsMembers, membershipTrial, NOT_SIMULATED, roundedDown, startsAt, worldFor } from './setup.ts'
+
+export const processingCheck: Check = {
+  id: 'processing',
+  title: 'Processing time of a batch',
+  rule: 'A consumer that does not call poll() within max.poll.interval.ms loses its partitions. Before 0.10.1, the limit is session.timeout.ms. A backlog fills each batch up to max.poll.records.',
+  source: 'AbstractCoordinator.HeartbeatThread; KIP-62',
+  components: ['consumer'],
+  async examine(config, run) {
+    const world = worldFor(config)
+    if (!world) return undefined
+    const { verdict, limitKey } = checkBatches(world)
+    const { maxPollRecords, maxPollInterval } = world.config
+    const isBounded = hasRecordLimit(world)
+    // This keeps the run short. A larger batch would show nothing new.
+    const records = Math.min(
+      maxPollRecords,
+      Math.ceil(((isBounded ? 10 : 2) * maxPollInterval) / Math.max(1, world.timePerRecord)),
+    )
+    const batch = `At an assumed ${formatDuration(world.timePerRecord)} per record, a batch of ${formatCount(records, 'record')} takes ${formatDuration(records * world.timePerRecord)}. `
+    const wording = (effect: string): Pick<Outcome, 'keys' | 'sentence'> => ({
+      keys: [keys.maxPollRecords, limitKey],
+      sentence: [
+        isBounded ? '' : 'A poll can return any number of records. ',
+        batch,
+        settingIn(config, limitKey),
+        ` allows ${formatDuration(Math.floor(maxPollInterval / records))} per record.${effect}`,
+      ],
+    })
+    if (verdict === 'enough') return { severity: 'fine', ...wording('') }
+
+    const candidates = fixesFor(world).map((fix) =>
+      fix.map(({ key, value }) => changeTo(key, key === keys.maxPollRecords ? roundedDown(value) : value)),
+    )
+    const result = await runTrial(
+      config,
+      run,
+      membershipTrial(backlog(world, records, verdict === 'tight'), candidates),
+    )
+    if (result ? keepsMembers(result.before) : verdict === 'tight')
+      return {
+        severity: 'fine',
+        ...wording(' The margin for a rebalance during a batch is small.'),
+        scenario: result?.scenario,
+      }
+    const repeated = result?.before.processedTwice
+    const repeats = repeated ? `, and the group processes ${formatCount(repeated, 'record')} twice` : ''
+    return {
+      severity: 'risky',
+      ...wording(
+        ` ${verdict === 'tight' ? describeRebalance(world) : 'With a backlog, the consumers lose their partitions'}${repeats}.`,
+      ),
+      ...evidenceOf(
+        result,
+        NOT_SIMULATED,
+        (after) => `The consumers keep their partitions, and the run has ${formatAmount('duplicates', after)}.`,
+      ),
+    }
+  },
+}
+
+const describeRebalance = ({ config }: GroupWorld): string =>
+  config.protocol === 'cooperative'
+    ? `However, a cooperative consumer sends no heartbeats while it rejoins, and its session lasts ${formatDuration(config.sessionTimeout)}. A rebalance during a backlog removes it`
+    : 'However, a rebalance during a backlog removes a consumer'
+
+/** The consumers are twice as fast as the topic, but start when `records` are waiting. */
+function backlog({ timePerRecord }: GroupWorld, records: number, withRebalance: boolean): Setup {
+  const batch = records * timePerRecord
+  const group = { recordEvery: 2 * timePerRecord, timePerRecord }
+  return groupSetup(
+    'A backlog fills the batches',
+    4.5 * batch + 15_000,
+    startsAt(2 * batch, Math.round((withRebalance ? 2.5 : 2) * batch)),
+    group,
+  )
+}

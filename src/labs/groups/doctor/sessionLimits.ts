@@ -1,0 +1,83 @@
+// Checks that the broker accepts a consumer's session timeout.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import type { Check, Configuration } from '../../../doctor/check.ts'
+import { brokerFor } from '../../../doctor/cluster.ts'
+import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
+import { runTrial } from '../../../doctor/trial.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import { formatAmount } from '../results/measures.ts'
+import { settingKeys as keys } from '../scenario/settingKeys.ts'
+import { ASSIGNED } from '../trace/events.ts'
+import {
+  groupSetup,
+  isClassic,
+  measureGroup,
+  NOT_SIMULATED,
+  rowsOfKind,
+  startsAt,
+  withSessionTimeout,
+} from './setup.ts'
+
+const MIN = 'group.min.session.timeout.ms'
+const MAX = 'group.max.session.timeout.ms'
+
+/** The broker's setting that rejects the session timeout, if any. */
+export function exceededLimit(config: Configuration): string | undefined {
+  if (!isClassic(config)) return undefined
+  const session = numberIn(config, keys.sessionTimeout)
+  if (session < numberIn(brokerFor(config), MIN)) return MIN
+  return session > numberIn(brokerFor(config), MAX) ? MAX : undefined
+}
+
+export const sessionLimitsCheck: Check = {
+  id: 'M16',
+  title: 'Session timeout and the broker’s limits',
+  rule: `The consumer does not know the broker’s limits. The coordinator rejects a JoinGroup request unless its session timeout is between ${MIN} and ${MAX}.`,
+  source: 'GroupCoordinator (GroupCoordinatorService since 4.0)',
+  components: ['consumer'],
+  async examine(config, run) {
+    if (!isClassic(config)) return undefined
+    const broker = brokerFor(config)
+    const isKnown = config.others.includes(broker)
+    const whose = isKnown ? 'the broker’s' : 'the broker’s default'
+    const setting = settingIn(config, keys.sessionTimeout)
+    const limit = exceededLimit(config)
+    if (limit === undefined) {
+      const range = [MIN, MAX].map((key) => formatDuration(numberIn(broker, key))).join(' and ')
+      return {
+        severity: 'fine',
+        keys: [keys.sessionTimeout],
+        sentence: [setting, ` is within ${whose} limits of ${range}.`],
+      }
+    }
+    const changes = withSessionTimeout(config, numberIn(broker, limit))
+    const result = await runTrial(config, run, {
+      ...groupSetup('The broker rejects the session timeout', 15_000, startsAt(1000, 1000)),
+      adapt: () => ({ knobs: { sessionLimits: true } }),
+      measure: measureGroup,
+      isGood: ({ trace }) => rowsOfKind(trace, ASSIGNED).length > 0,
+      candidates: [changes],
+    })
+    return {
+      severity: isKnown ? 'broken' : 'risky',
+      keys: [keys.sessionTimeout],
+      sentence: [
+        setting,
+        ` is ${limit === MIN ? 'below' : 'above'} ${whose} `,
+        settingIn(broker, limit),
+        '. The consumer never joins its group, and poll() throws an InvalidSessionTimeoutException.',
+      ],
+      ...(result?.fix
+        ? evidenceOf(
+            result,
+            NOT_SIMULATED,
+            (after) => `The consumers get their partitions after ${formatAmount('unread', after)}.`,
+          )
+        : {
+            noRun: 'The consumer group lab has only the default limits of a broker.',
+            fix: { changes, verifiedBy: 'rule' },
+          }),
+    }
+  },
+}

@@ -1,0 +1,124 @@
+// The group in which configurations are tried: 2 consumers with 1 partition each. Times are in ms.
+
+import { kindOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import type { Change, Configuration, Runner, Setup } from '../../../doctor/check.ts'
+import { brokerFor } from '../../../doctor/cluster.ts'
+import { changeTo, scenarioOf, type Trial } from '../../../doctor/trial.ts'
+import type { Settings } from '../../../kafka/verdicts/types.ts'
+import { numberIn, valueIn } from '../../../kafka/verdicts/verdict.ts'
+import { wordAt } from '../../../results/names.ts'
+import type { Fault } from '../../../scenario/faults.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { type VariantRun, variantRun } from '../results/variantRun.ts'
+import { groupWorldOf } from '../scenario/compile.ts'
+import { worldWithGroup } from '../scenario/presetParts.ts'
+import { settingKeys as keys } from '../scenario/settingKeys.ts'
+import type { Group } from '../scenario/types.ts'
+import type { GroupFaultKind, GroupWorld } from '../scenario/world.ts'
+import { FIRST_CONSUMER_SUBJECT, SESSION } from '../trace/events.ts'
+
+export const NOT_SIMULATED = 'These values are outside the limits of the consumer group lab.'
+
+export const FAULT_AT = 10_000
+
+/** A fault of the second consumer. */
+export const faultAt = (kind: GroupFaultKind, at: number, lasts?: number): Fault => ({
+  kind,
+  node: 1,
+  at,
+  ...(lasts !== undefined && { until: at + lasts }),
+  on: true,
+})
+
+/** Takes the start time of each consumer. */
+export const startsAt = (...times: number[]): Fault[] => times.map((at, node) => ({ ...faultAt('start', at), node }))
+
+export const isClassic = (config: Configuration): boolean =>
+  valueIn(config, keys.protocol)?.toLowerCase() !== 'consumer'
+
+/** The consumer's settings in the lab's words, and the broker's settings for groups. */
+function groupSettings(config: Configuration): Settings {
+  const { [keys.assignor]: assignors = '', [keys.instanceId]: instance, ...others } = config.given
+  // A consumer rebalances cooperatively only if all its assignors can.
+  const isCooperative = assignors.split(',').every((name) => name.includes('CooperativeSticky'))
+  return {
+    ...Object.fromEntries(Object.entries(brokerFor(config).given).filter(([key]) => key.startsWith('group.'))),
+    ...others,
+    ...(isCooperative && { [keys.assignor]: 'CooperativeStickyAssignor' }),
+    ...(instance && { [keys.instanceId]: 'per-consumer' }),
+  }
+}
+
+export const groupSetup = (
+  title: string,
+  until: number,
+  faults: readonly Fault[],
+  group: Partial<Group> = {},
+): Setup => ({
+  lab: 'groups',
+  title,
+  seed: 1,
+  until: Math.ceil(until / 1000) * 1000,
+  world: worldWithGroup(2, { partitions: 2, recordEvery: 1000, ...group }, faults),
+  settings: groupSettings,
+})
+
+/** The settings in force and the assumed time per record. Undefined if the lab cannot simulate them. */
+export function worldFor(config: Configuration): GroupWorld | undefined {
+  const scenario = scenarioOf(groupSetup('No faults', FAULT_AT, []), { given: config })
+  return scenario && { ...groupWorldOf(scenario, 0), timePerRecord: config.assumed.timePerRecord }
+}
+
+export const measureGroup = (trace: Trace, scenario: Scenario): VariantRun => variantRun(trace, scenario, 0)
+
+/** A static member gives up its partitions at a poll timeout, although the coordinator removes it only later. */
+export const keepsMembers = (run: VariantRun): boolean => run.timeouts.length + run.pollTimeouts.length === 0
+
+/** A trial that is good if no timeout ends a membership. */
+export const membershipTrial = (setup: Setup, candidates: Trial<VariantRun>['candidates']): Trial<VariantRun> => ({
+  ...setup,
+  measure: measureGroup,
+  isGood: keepsMembers,
+  candidates,
+})
+
+/** Keeps 2 significant digits. The result is at least 1. */
+export const roundedDown = (n: number): number => (n < 100 ? Math.max(1, Math.floor(n)) : 10 * roundedDown(n / 10))
+
+/** Sets the session timeout, and keeps the heartbeat interval within a third of it. */
+export const withSessionTimeout = (config: Configuration, timeout: number): Change[] => [
+  changeTo(keys.sessionTimeout, timeout),
+  ...(3 * numberIn(config, keys.heartbeatInterval) > timeout
+    ? [changeTo(keys.heartbeatInterval, roundedDown(timeout / 3))]
+    : []),
+]
+
+export const rowsOfKind = (trace: Trace, kind: number): number[] =>
+  Array.from({ length: trace.rows }, (_, row) => row).filter((row) => kindOf(trace, row) === kind)
+
+/** A topic without new records, so that commitSync() does not restart the session timer. */
+export const idleTopic: Partial<Group> = { recordEvery: 3_600_000 }
+
+/** When a consumer's second heartbeat reaches the coordinator, from a run of `setup` without faults. */
+export async function heartbeatTime(
+  config: Configuration,
+  run: Runner,
+  setup: Setup,
+  consumer: number,
+): Promise<number> {
+  const scenario = scenarioOf(setup, { given: config })
+  if (!scenario) return FAULT_AT
+  const [trace] = await run(scenario)
+  const row = rowsOfKind(trace, SESSION)
+    .filter(
+      (each) =>
+        subjectOf(trace, each) === FIRST_CONSUMER_SUBJECT + consumer &&
+        timeOfRow(trace, each) > 0 &&
+        wordAt(trace, each, 0) === 'Heartbeat',
+    )
+    .at(1)
+  return row === undefined ? FAULT_AT : timeOfRow(trace, row)
+}
+
+/** A pause that starts this long before a heartbeat's arrival keeps it from being sent. */
+export const BEFORE_SENDING = 2

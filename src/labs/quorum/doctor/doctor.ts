@@ -1,0 +1,16 @@
+// The checks of the quorum lab: whether the controllers keep their leader, and how soon they replace it.
+
+import type { LabDoctor } from '../../../doctor/check.ts'
+import { withNearestRelease } from '../../../doctor/nearestRelease.ts'
+import { controllerReleases } from '../../../kafka/releases.ts'
+import { failoverCheck, leaderStops } from './failover.ts'
+import { idleFetchCheck } from './idleFetch.ts'
+import { lostResponseCheck } from './lostResponse.ts'
+import { isQuorumVoter } from './setup.ts'
+
+export const doctor: LabDoctor = {
+  checks: [idleFetchCheck, failoverCheck, lostResponseCheck].map((check) =>
+    withNearestRelease(check, controllerReleases, '2.8'),
+  ),
+  baseline: (config) => (isQuorumVoter(config) ? leaderStops(config) : undefined),
+}

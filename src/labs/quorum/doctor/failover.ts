@@ -1,0 +1,86 @@
+// Checks how long the cluster has no active controller after the leader stops. Times are in ms.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import type { Change, Check, Configuration, Setup, Severity } from '../../../doctor/check.ts'
+import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
+import { changeTo, runTrial } from '../../../doctor/trial.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import { formatResultDuration } from '../../../results/answer.ts'
+import { ELECTION, FETCH } from '../scenario/settingKeys.ts'
+import {
+  ceilToSeconds,
+  idleFetchFits,
+  idleFetchTime,
+  isQuorumVoter,
+  measureQuorum,
+  NOT_SIMULATED,
+  type QuorumMeasure,
+  quorumSetup,
+} from './setup.ts'
+
+const NOTABLE_ABOVE = 10_000
+const RISKY_FROM = 60_000
+/** The default of delivery.timeout.ms. */
+const PRODUCER_LIMIT = 120_000
+
+/** The run has time for several split votes. */
+export const leaderStops = (config: Configuration): Setup =>
+  quorumSetup(
+    config,
+    'The active controller crashes',
+    numberIn(config, FETCH) + 6 * numberIn(config, ELECTION) + 12_000,
+    [{ kind: 'stop', node: 0, at: 2 * idleFetchTime(config), on: true }],
+  )
+
+export const failoverCheck: Check = {
+  id: 'M9',
+  title: 'Controller failover',
+  rule: 'The voters start an election only when their fetch timeout expires. A split vote adds at least an election timeout. Without an active controller, no partition gets a new leader.',
+  source: 'KafkaRaftClient; KIP-595',
+  components: ['broker'],
+  async examine(config, run) {
+    if (!isQuorumVoter(config) || !idleFetchFits(config)) return undefined
+    const result = await runTrial(config, run, {
+      ...leaderStops(config),
+      measure: measureQuorum,
+      isGood: (outage) => severityOf(outage) === 'fine',
+      candidates: shorterTimeouts(config),
+    })
+    const outage = result?.before ?? { leaderless: numberIn(config, FETCH), isOngoing: false }
+    return {
+      severity: severityOf(outage),
+      keys: [FETCH, ELECTION],
+      sentence: [
+        'With ',
+        settingIn(config, FETCH),
+        ...(ELECTION in config.given ? [' and ', settingIn(config, ELECTION)] : []),
+        `, a crash of the active controller leaves the cluster without one for ${formatResultDuration(outage.leaderless)}${!result || outage.isOngoing ? ' or more' : ''}.`,
+        outage.leaderless > PRODUCER_LIMIT
+          ? ` If a partition leader fails with it, default producers time out first, after ${formatDuration(PRODUCER_LIMIT)}.`
+          : '',
+      ],
+      ...evidenceOf(
+        result,
+        NOT_SIMULATED,
+        (after) =>
+          `The failover takes ${formatResultDuration(after.leaderless)}. Pauses of the leader must fit into the fetch timeout.`,
+      ),
+    }
+  },
+}
+
+function severityOf({ leaderless, isOngoing }: Pick<QuorumMeasure, 'leaderless' | 'isOngoing'>): Severity {
+  if (isOngoing || leaderless >= RISKY_FROM) return 'risky'
+  return leaderless > NOTABLE_ABOVE ? 'notable' : 'fine'
+}
+
+/** The election timeout can also be too short for the latency. */
+function shorterTimeouts(config: Configuration): Change[][] {
+  const needed = ceilToSeconds(5 * config.assumed.latency + 1)
+  const election = numberIn(config, ELECTION) === needed ? [] : [changeTo(ELECTION, needed)]
+  return [5000, 3000]
+    .filter((ms) => ms > 2 * idleFetchTime(config))
+    .map((ms) => (numberIn(config, FETCH) > ms ? [changeTo(FETCH, ms)] : []))
+    .flatMap((lower) => (election.length > 0 ? [lower, [...lower, ...election]] : [lower]))
+    .filter((changes) => changes.length > 0)
+}

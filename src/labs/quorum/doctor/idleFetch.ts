@@ -1,0 +1,96 @@
+// Checks that the timeouts leave enough time for a Fetch that waits at the leader. Times are in ms.
+
+import { formatDuration } from '../../../core/text/duration.ts'
+import type { Change, Check, Configuration, Outcome, Runner } from '../../../doctor/check.ts'
+import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
+import { changeTo, runTrial, type Trial } from '../../../doctor/trial.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import type { Fault } from '../../../scenario/faults.ts'
+import { MAX_FETCH_WAIT } from '../scenario/compile.ts'
+import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
+import {
+  ceilToSeconds,
+  formatDisruptions,
+  idleFetchFits,
+  idleFetchTime,
+  isQuorumVoter,
+  isStable,
+  measureQuorum,
+  NOT_SIMULATED,
+  type QuorumMeasure,
+  quorumSetup,
+} from './setup.ts'
+
+/** A pause of the leader that the quorum should tolerate. Without latency, this gives the minimum of KIP-1236. */
+const PAUSE = 500
+
+export const idleFetchCheck: Check = {
+  id: 'M8',
+  title: 'Quorum timeouts and an idle Fetch',
+  rule: 'The leader holds a Fetch for 500 ms if it has no new records. The fetch timeout and the request timeout must be longer than that plus a round trip.',
+  source: 'KafkaRaftClient; KIP-1236',
+  components: ['broker'],
+  async examine(config, run) {
+    if (!isQuorumVoter(config)) return undefined
+    const broken = idleFetchFits(config) ? undefined : await withoutFault(config, run)
+    return broken ?? withPause(config, run)
+  },
+}
+
+const describeIdleFetch = (config: Configuration): string =>
+  `an idle Fetch, which takes ${formatDuration(idleFetchTime(config))} at a latency of ${formatDuration(config.assumed.latency)}`
+
+function stabilityTrial(config: Configuration, title: string, faults: readonly Fault[] = []): Trial<QuorumMeasure> {
+  const idle = idleFetchTime(config)
+  const raise = (key: string, needed: number): Change[] =>
+    numberIn(config, key) > needed ? [] : [changeTo(key, ceilToSeconds(needed + 1))]
+  return {
+    ...quorumSetup(config, title, Math.max(numberIn(config, FETCH), idle) + 8 * idle, faults),
+    measure: measureQuorum,
+    isGood: isStable,
+    candidates: [[...raise(FETCH, idle + PAUSE), ...raise(REQUEST, idle)]],
+  }
+}
+
+const describeFixed = (after: QuorumMeasure): string => `The run has ${formatDisruptions(after)}.`
+
+/** Undefined if the quorum is stable. A short request timeout does no harm before 3.8. */
+async function withoutFault(config: Configuration, run: Runner): Promise<Outcome | undefined> {
+  const key = numberIn(config, FETCH) > idleFetchTime(config) ? REQUEST : FETCH
+  const result = await runTrial(config, run, stabilityTrial(config, 'A quorum without faults'))
+  if (result ? isStable(result.before) : key === REQUEST) return undefined
+  return {
+    severity: 'broken',
+    keys: [key],
+    sentence: [
+      settingIn(config, key),
+      ` is too short for ${describeIdleFetch(config)}.`,
+      result
+        ? ` Without any fault, the quorum has ${formatDisruptions(result.before)} in ${formatDuration(result.scenario.until)}.`
+        : '',
+    ],
+    ...evidenceOf(result, NOT_SIMULATED, describeFixed),
+  }
+}
+
+async function withPause(config: Configuration, run: Runner): Promise<Outcome> {
+  const margin = numberIn(config, FETCH) - idleFetchTime(config)
+  const sentence = [
+    settingIn(config, FETCH),
+    ` leaves a margin of ${formatDuration(margin)} after ${describeIdleFetch(config)}.`,
+  ]
+  const fine: Outcome = { severity: 'fine', keys: [FETCH], sentence }
+  if (margin >= PAUSE) return fine
+  // The pause starts just before the leader responds to the second Fetch.
+  const at = 2 * idleFetchTime(config) - config.assumed.latency - 1
+  const pause: Fault = { kind: 'pause', node: 0, at, until: at + PAUSE, on: true }
+  const result = await runTrial(config, run, stabilityTrial(config, 'The quorum leader pauses briefly', [pause]))
+  if (result && isStable(result.before)) return fine
+  const effect = result ? `causes ${formatDisruptions(result.before)}` : 'can cause an election'
+  return {
+    severity: numberIn(config, FETCH) < MAX_FETCH_WAIT + PAUSE ? 'risky' : 'notable',
+    keys: [FETCH],
+    sentence: [...sentence, ` A leader pause of ${formatDuration(PAUSE)} ${effect}.`],
+    ...evidenceOf(result, NOT_SIMULATED, describeFixed),
+  }
+}

@@ -1,0 +1,71 @@
+// Checks whether a follower retries a lost Fetch before its fetch timeout expires.
+
+import type { Change, Check, Configuration, Setup } from '../../../doctor/check.ts'
+import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
+import { changeTo, runTrial, scenarioOf } from '../../../doctor/trial.ts'
+import { numberIn, valueIn } from '../../../kafka/verdicts/verdict.ts'
+import { suggestedTimeoutsFor } from '../scenario/advice.ts'
+import { loseMessage } from '../scenario/presetParts.ts'
+import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
+import {
+  ceilToSeconds,
+  formatDisruptions,
+  idleFetchFits,
+  idleFetchTime,
+  isQuorumVoter,
+  measureQuorum,
+  NOT_SIMULATED,
+  quorumSetup,
+} from './setup.ts'
+
+const keys = [REQUEST, FETCH]
+
+export const lostResponseCheck: Check = {
+  id: 'M10',
+  title: 'A lost Fetch response in the quorum',
+  rule: 'A follower retries a Fetch after the request timeout. If its fetch timeout expires first, it starts an election. Since 4.0, it first asks for pre-votes, which a healthy quorum rejects.',
+  source: 'KafkaRaftClient; KIP-996',
+  components: ['broker'],
+  async examine(config, run) {
+    if (!isQuorumVoter(config) || !idleFetchFits(config)) return undefined
+    const until = numberIn(config, FETCH) + 8 * idleFetchTime(config)
+    const setup = quorumSetup(config, 'One Fetch response is lost', until, [loseMessage('Fetch answer', 0, 1)])
+    const candidates = earlierRetries(config, setup)
+    const result = await runTrial(config, run, {
+      ...setup,
+      measure: measureQuorum,
+      isGood: ({ elections }) => elections === 0,
+      candidates,
+    })
+    const start = ['With ', settingIn(config, REQUEST), ' and ', settingIn(config, FETCH), ', 1 lost Fetch response ']
+    if (!result || result.scenario.until < until) return undefined
+    const { before } = result
+    return {
+      severity: before.elections === 0 ? 'fine' : 'notable',
+      keys,
+      sentence: [
+        ...start,
+        `causes ${formatDisruptions(before)}.`,
+        before.timeouts > 0 && before.elections === 0 ? ' Pre-vote keeps the leader.' : '',
+        candidates.length === 0 ? ' Before 3.8, no request timeout makes the follower retry in time.' : '',
+      ],
+      ...evidenceOf(
+        result,
+        NOT_SIMULATED,
+        (after) => `The follower retries in time. The run has ${formatDisruptions(after)}.`,
+      ),
+    }
+  },
+}
+
+/** A request timeout of half the fetch timeout, which is raised if it is too short for 2 attempts. */
+function earlierRetries(config: Configuration, setup: Setup): Change[][] {
+  const scenario = scenarioOf(setup, { given: config })
+  const least = scenario && suggestedTimeoutsFor(scenario, 0)
+  if (!least) return []
+  const given = numberIn(config, FETCH)
+  const needed = 2 * Math.max(least.requestTimeout, least.fetchTimeout - least.requestTimeout)
+  const fetchTimeout = given >= needed ? given : ceilToSeconds(needed)
+  const changes = [changeTo(REQUEST, Math.floor(fetchTimeout / 2)), changeTo(FETCH, fetchTimeout)]
+  return [changes.filter(({ key, value }) => valueIn(config, key) !== value)]
+}

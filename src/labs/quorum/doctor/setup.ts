@@ -1,0 +1,74 @@
+// The quorum on which configurations are tried: 3 voters at the assumed latency. Times are in ms.
+
+import { formatCount } from '../../../core/text/grammar.ts'
+import type { Trace } from '../../../core/trace/trace.ts'
+import type { Configuration, Setup } from '../../../doctor/check.ts'
+import { mayHaveRole, usesZooKeeper } from '../../../doctor/cluster.ts'
+import { definitionOf } from '../../../kafka/verdicts/definitions.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
+import type { Fault } from '../../../scenario/faults.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { electionsOf, fetchTimeouts } from '../results/elections.ts'
+import { outcomeOf } from '../results/outcome.ts'
+import { quorumVariantRuns } from '../results/variantRuns.ts'
+import { leaderlessTime } from '../results/workingLeader.ts'
+import { MAX_FETCH_WAIT } from '../scenario/compile.ts'
+import { worldWithQuorum } from '../scenario/presetParts.ts'
+import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
+
+export const NOT_SIMULATED = 'These values are outside the limits of the quorum lab.'
+
+const LONGEST_RUN = 3_600_000
+
+/** False for a single controller, which neither fetches nor can be replaced. */
+export const isQuorumVoter = (config: Configuration): boolean =>
+  config.component === 'broker' &&
+  definitionOf('broker', config.kafka, FETCH) !== undefined &&
+  mayHaveRole(config, 'controller') &&
+  !usesZooKeeper(config) &&
+  config.given['controller.quorum.voters']?.match(/@/g)?.length !== 1
+
+/** How long a Fetch takes when there are no new records. */
+export const idleFetchTime = ({ assumed }: Configuration): number => MAX_FETCH_WAIT + 2 * assumed.latency
+
+export const idleFetchFits = (config: Configuration): boolean =>
+  Math.min(numberIn(config, FETCH), numberIn(config, REQUEST)) > idleFetchTime(config)
+
+export const ceilToSeconds = (ms: number): number => Math.ceil(ms / 1000) * 1000
+
+export const quorumSetup = (
+  config: Configuration,
+  title: string,
+  until: number,
+  faults: readonly Fault[] = [],
+): Setup => ({
+  lab: 'quorum',
+  title,
+  seed: 1,
+  until: Math.min(ceilToSeconds(until), LONGEST_RUN),
+  world: worldWithQuorum(3, config.assumed.latency, { faults }),
+})
+
+export type QuorumMeasure = {
+  readonly timeouts: number
+  readonly elections: number
+  readonly leaderless: number
+  /** The run ends without a working leader. */
+  readonly isOngoing: boolean
+}
+
+export function measureQuorum(trace: Trace, scenario: Scenario): QuorumMeasure {
+  const [run] = quorumVariantRuns(scenario, [trace])
+  return {
+    timeouts: fetchTimeouts(trace).length,
+    elections: electionsOf(trace, run.world).length,
+    leaderless: leaderlessTime(trace, run.world),
+    isOngoing: outcomeOf(run).isOngoing,
+  }
+}
+
+export const isStable = ({ timeouts, elections }: QuorumMeasure): boolean => timeouts + elections === 0
+
+/** `2 fetch timeouts and 1 election`. */
+export const formatDisruptions = ({ timeouts, elections }: QuorumMeasure): string =>
+  `${formatCount(timeouts, 'fetch timeout')} and ${formatCount(elections, 'election')}`

@@ -1,0 +1,53 @@
+// Checks whether a producer waits for the followers.
+
+import { code } from '../../../core/text/richText.ts'
+import type { Check, Setup } from '../../../doctor/check.ts'
+import { evidenceOf } from '../../../doctor/sentences.ts'
+import { changeTo, runTrial } from '../../../doctor/trial.ts'
+import { valueIn } from '../../../kafka/verdicts/verdict.ts'
+import { replicas } from '../scenario/read.ts'
+import { formatLost, lossTrial, MIN_ISR, NOT_SIMULATED, partitionSetup } from './setup.ts'
+
+const ACKS = 'acks'
+
+export const acksCheck: Check = {
+  id: 'M14',
+  title: 'acks and a leader crash',
+  rule: 'The leader checks min.insync.replicas and waits for its followers only if the producer uses acks=all.',
+  source: 'Partition.appendRecordsToLeader; KAFKA-1555',
+  components: ['producer'],
+  async examine(config, run) {
+    const acks = valueIn(config, ACKS)
+    const start = ['With ', code(`${ACKS}=${acks}`)]
+    if (acks === 'all')
+      return {
+        severity: 'fine',
+        keys: [ACKS],
+        sentence: [...start, ', all in-sync replicas have a record before it is acknowledged.'],
+      }
+    if (acks !== '0' && acks !== '1') return undefined
+    const minIsr = Math.max(1, ...[config, ...config.others].map(({ given }) => Number(given[MIN_ISR]) || 1))
+    const setup: Setup = {
+      ...partitionSetup('The leader crashes before its followers fetch', 'p; c A; d A'),
+      settings: (each) => ({
+        [ACKS]: valueIn(each, ACKS) ?? acks,
+        [MIN_ISR]: String(Math.min(minIsr, replicas.length)),
+      }),
+    }
+    const result = await runTrial(config, run, lossTrial(setup, [changeTo(ACKS, 'all')]))
+    return {
+      severity: minIsr > 1 ? 'risky' : 'notable',
+      keys: [ACKS, MIN_ISR],
+      sentence: [
+        ...start,
+        `, a leader that crashes before its followers fetch loses ${result ? formatLost(result.before) : 'its newest records'}.`,
+        ...(minIsr > 1 ? [' ', code(`${MIN_ISR}=${minIsr}`), ' does not protect this producer.'] : []),
+      ],
+      ...evidenceOf(
+        result,
+        NOT_SIMULATED,
+        () => 'The record is not acknowledged before the crash, so the producer can retry it.',
+      ),
+    }
+  },
+}

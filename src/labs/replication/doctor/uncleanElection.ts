@@ -1,0 +1,61 @@
+// Checks whether a replica outside the ISR can become the leader.
+
+import { code } from '../../../core/text/richText.ts'
+import type { Check } from '../../../doctor/check.ts'
+import { evidenceOf } from '../../../doctor/sentences.ts'
+import { changeTo, runTrial } from '../../../doctor/trial.ts'
+import { valueIn } from '../../../kafka/verdicts/verdict.ts'
+import { replicationBehaviorOf } from '../behavior/ofRelease.ts'
+import { replicas } from '../scenario/read.ts'
+import {
+  factorOf,
+  formatLost,
+  lossTrial,
+  MIN_ISR,
+  minIsrOf,
+  NOT_SIMULATED,
+  partitionSetup,
+  storesPartitions,
+  topicSettings,
+} from './setup.ts'
+
+const UNCLEAN = 'unclean.leader.election.enable'
+
+export const uncleanElectionCheck: Check = {
+  id: 'unclean',
+  title: 'Unclean leader election',
+  rule: 'If no in-sync replica is running, an unclean election makes another replica the leader. The records that it lacks are lost.',
+  source: 'KAFKA-1028',
+  components: ['broker', 'topic'],
+  async examine(config, run) {
+    const value = valueIn({ ...config, given: topicSettings(config) }, UNCLEAN)?.toLowerCase()
+    if (!storesPartitions(config) || !replicationBehaviorOf(config.kafka).uncleanSetting) return undefined
+    const start = ['With ', code(`${UNCLEAN}=${value}`)]
+    if (value !== 'true')
+      return {
+        severity: 'fine',
+        keys: [UNCLEAN],
+        sentence: [...start, ', a replica that has fallen behind does not become the leader.'],
+      }
+    // No replica can miss an acknowledged record if every write needs them all.
+    if (minIsrOf(config) >= factorOf(config)) return undefined
+    const minIsr = Math.min(minIsrOf(config), 2)
+    const schedule = minIsr === 1 ? 'p; s B; s C; c A; d A' : 'c C; d C; p; f B; f B; c B; d B; r C; c A; d A'
+    const setup = partitionSetup('No in-sync replica is running', schedule, () => minIsr)
+    const result = await runTrial(config, run, lossTrial(setup, [changeTo(UNCLEAN, 'false')]))
+    return {
+      severity: 'risky',
+      keys: [UNCLEAN],
+      sentence: [
+        ...start,
+        `, a lagging replica becomes the leader when the last in-sync replica crashes. The partition loses ${result ? formatLost(result.before) : 'acknowledged records'}.`,
+        result && factorOf(config) !== replicas.length ? ` The run has 3 replicas and ${MIN_ISR}=${minIsr}.` : '',
+      ],
+      ...evidenceOf(
+        result,
+        NOT_SIMULATED,
+        (after) => `The partition loses ${formatLost(after)}. It is offline until an in-sync replica returns.`,
+      ),
+    }
+  },
+}

@@ -1,0 +1,122 @@
+import { expect, test } from 'vitest'
+import { testCheck } from '../../support/checkCases.ts'
+import { configOf, examine } from '../../support/doctor.ts'
+
+const SESSION = 'session.timeout.ms'
+const HEARTBEAT = 'heartbeat.interval.ms'
+const POLL = 'max.poll.interval.ms'
+const RECORDS = 'max.poll.records'
+const API = 'default.api.timeout.ms'
+const manual = { 'enable.auto.commit': false }
+const newProtocol = { 'group.protocol': 'consumer' }
+const staticMember = { 'group.instance.id': 'id' }
+const cooperative = { 'partition.assignment.strategy': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor' }
+
+type Given = Parameters<typeof configOf>[2]
+const consumer = (given: Given, kafka = '4.4', timePerRecord = 100) =>
+  configOf('consumer', kafka, given, { timePerRecord })
+const broker = (given: Given, kafka = '4.4') => configOf('broker', kafka, given)
+const withBroker = (given: Given, ofBroker: Given) => ({ ...consumer(given), others: [broker(ofBroker)] })
+
+testCheck('M15', [
+  ['exactly a third', consumer({ [HEARTBEAT]: 15_000 }), 'fine'],
+  [
+    'just over a third',
+    consumer({ [HEARTBEAT]: 16_000, ...manual }),
+    'notable',
+    'unread for 16 s',
+    `${HEARTBEAT}=3000`,
+  ],
+  [
+    'a pause removes the consumer',
+    consumer({ [HEARTBEAT]: 30_000, ...manual }),
+    'risky',
+    'pause of 27 s',
+    `${HEARTBEAT}=3000`,
+  ],
+  [
+    'auto-commit keeps the session',
+    consumer({ [HEARTBEAT]: 30_000 }),
+    'notable',
+    'unread for 30 s',
+    `${HEARTBEAT}=3000`,
+  ],
+  [
+    'a static member',
+    consumer({ [HEARTBEAT]: 30_000, ...staticMember }),
+    'notable',
+    'unread for 30 s',
+    `${HEARTBEAT}=3000`,
+  ],
+  ['9 s in 2.8', consumer({ [HEARTBEAT]: 9000, ...manual }, '2.8'), 'risky', 'pause of 6 s', `${HEARTBEAT}=3000`],
+  ['9 s in 3.0', consumer({ [HEARTBEAT]: 9000, ...manual }, '3.0'), 'fine'],
+  ['the consumer protocol', consumer(newProtocol)],
+])
+
+testCheck('M16', [
+  ['the minimum', consumer({ [SESSION]: 6000 }), 'fine'],
+  ['below the minimum', consumer({ [SESSION]: 5999 }), 'risky', 'never joins', `${SESSION}=6000 ${HEARTBEAT}=2000`],
+  ['600 s in 2.3', consumer({ [SESSION]: 600_000 }, '2.3'), 'fine'],
+  ['600 s in 2.2', consumer({ [SESSION]: 600_000 }, '2.2'), 'risky', 'above', `${SESSION}=300000`],
+  ['the broker allows it', withBroker({ [SESSION]: 5000 }, { [`group.min.${SESSION}`]: 1000 }), 'fine'],
+  ['the broker is in the file', withBroker({ [SESSION]: 2_000_000 }, {}), 'broken', 'above', `${SESSION}=1800000`],
+  ['the consumer protocol', consumer(newProtocol)],
+])
+
+test('M16: a changed limit of the broker has no run', async () => {
+  expect(await examine('M16', withBroker({}, { [`group.max.${SESSION}`]: 30_000 }))).toMatchObject({
+    severity: 'broken',
+    noRun: expect.stringContaining('default limits'),
+    fix: { changes: [{ key: SESSION, value: '30000' }], verifiedBy: 'rule' },
+  })
+})
+
+testCheck('M16-call', [
+  ['equal timeouts', consumer({ [API]: 300_000 }), 'fine'],
+  ['a longer call', consumer({ [API]: 480_000 }), 'risky', '2 rebalances', `${API}=240000`],
+  ['a shorter poll interval', consumer({ [POLL]: 30_000 }, '2.0'), 'notable', 'for 60 s', `${POLL}=75000`],
+  ['1.1 lacks the setting', consumer({ [POLL]: 30_000 }, '1.1')],
+])
+
+testCheck('processing', [
+  ['the defaults', consumer({}), 'fine', 'allows 600 ms per record'],
+  ['a batch that just fits', consumer({}, '4.4', 599), 'fine', 'margin'],
+  ['a batch that is just too long', consumer({}, '4.4', 601), 'risky', 'twice', `${RECORDS}=240`],
+  ['large batches', consumer({ [RECORDS]: 5000, ...newProtocol }), 'risky', 'takes 500 s', `${RECORDS}=1400`],
+  ['a static member', consumer({ [POLL]: 30_000, ...staticMember }), 'risky', 'takes 50 s', `${RECORDS}=130`],
+  ['a cooperative consumer', consumer(cooperative), 'risky', 'no heartbeats', `${RECORDS}=410`],
+  ['1 record is too slow', consumer({ [RECORDS]: 1 }, '4.4', 400_000), 'risky', '1 record', `${POLL}=804000`],
+  ['0.10.0 does not limit a batch', consumer({}, '0.10.0'), 'risky', `${SESSION}=30000`, `${RECORDS}=130`],
+  ['0.9 cannot limit a batch', consumer({}, '0.9'), 'risky', `${SESSION}=30000`],
+])
+
+testCheck('crash', [
+  ['the default of 2.8', consumer({}, '2.8'), 'fine', `${SESSION}=10000`],
+  ['a session just under a minute', consumer({ [SESSION]: 57_000 }), 'fine'],
+  ['a long session', consumer({ [SESSION]: 300_000 }), 'notable', '', `${SESSION}=45000`],
+  ['the consumer protocol', consumer(newProtocol), 'fine', `group.consumer.${SESSION}=45000`],
+  ['a consumer that never joins', consumer({ [SESSION]: 5000 })],
+])
+
+const INTERVAL = `broker.${HEARTBEAT}`
+testCheck('M19', [
+  ['exactly half', broker({ [INTERVAL]: 4500 }), 'fine'],
+  ['just over half', broker({ [INTERVAL]: 4501 }), 'risky', 'stands for the broker', `${INTERVAL}=3000`],
+  ['2.7 lacks the settings', broker({ [INTERVAL]: 4501 }, '2.7')],
+  [
+    'a short session',
+    broker({ [`broker.${SESSION}`]: 3000 }, '3.9'),
+    'risky',
+    'pauses for 1.8 s',
+    `broker.${SESSION}=6000`,
+  ],
+  ['the whole session', broker({ [INTERVAL]: 9000 }), 'broken', 'A healthy broker', `${INTERVAL}=3000`],
+  [
+    'the controllers may differ',
+    broker({ [INTERVAL]: 20_000, 'process.roles': 'broker' }),
+    'risky',
+    'same values',
+    `${INTERVAL}=3000`,
+  ],
+  ['ZooKeeper', broker({ [INTERVAL]: 9000, 'zookeeper.connect': 'host:2181' }, '3.9')],
+])
