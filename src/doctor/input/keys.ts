@@ -14,6 +14,7 @@ const EXTRA: { readonly [component in ConfigComponent]?: readonly string[] } = {
 }
 
 export const MAX_KEY_LENGTH = 200
+const DOMAIN = /\.(com|net|org|local|internal|cloud|corp|lan|svc|dev|(?!ms|id|ip)[a-z]{2})$/
 
 /** A name without letter case and separators. */
 export const squash = (name: string): string => name.toLowerCase().replace(/[._-]/g, '')
@@ -43,7 +44,7 @@ export const intendedKey = (key: string): string | undefined => (isKafkaKey(key)
 
 /** Java also reads a stray host name or a line of a password as a key. Those fail this test. */
 export function looksLikeSetting(key: string): boolean {
-  if (!/^[a-z][\w.-]*$/i.test(key)) return false
+  if (!/^[a-z][\w.-]*$/i.test(key) || DOMAIN.test(key)) return false
   const known = key.split(/[._-]/).map((word) => vocabulary.has(word.toLowerCase()))
   const hasKafkaWords = known.length > 1 && known.at(-1) && known.filter(Boolean).length * 2 >= known.length
   return hasKafkaWords || intendedKey(key) !== undefined

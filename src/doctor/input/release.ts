@@ -31,7 +31,11 @@ function namedRelease(text: string): Input['guess'] | undefined {
       const kafka = (isConfluent ? [fromConfluent(version)] : [version, minorOf(version)]).find(
         (each) => patchesOf(each).length > 0,
       )
-      if (kafka) return { kafka: shortened(kafka), reason: `from line ${text.slice(0, end).split('\n').length}` }
+      if (kafka)
+        return {
+          kafka: shortened(kafka),
+          reason: `The release is taken from line ${text.slice(0, end).split('\n').length}.`,
+        }
     }
   }
   return undefined
@@ -59,14 +63,14 @@ export function guessRelease(text: string, groups: readonly Group[]): Input['gue
   const named = namedRelease(text)
   if (named) return named
   const log = groups.find(({ pairs }) => pairs[0].mayBeDefault && pairs.length >= MIN_LOGGED)
-  if (log) return { kafka: shortened(releaseOfLog(log)), reason: 'from the settings in the log' }
+  if (log) return { kafka: shortened(releaseOfLog(log)), reason: 'This release fits the logged settings best.' }
   if (groups.some(({ component }) => component.startsWith('old-')))
-    return { kafka: '1.1', reason: 'the last release with the Scala clients' }
+    return { kafka: '1.1', reason: 'This is the last release with the Scala clients.' }
   if (
     groups.some(
       ({ component, pairs }) => component === 'broker' && pairs.some(({ key }) => key.startsWith('zookeeper.')),
     )
   )
-    return { kafka: '3.9', reason: 'the last release with ZooKeeper' }
-  return { kafka: shortened(exactVersions[exactVersions.length - 1]), reason: 'the newest release' }
+    return { kafka: '3.9', reason: 'This is the last release with ZooKeeper.' }
+  return { kafka: shortened(exactVersions[exactVersions.length - 1]), reason: 'The file names no release.' }
 }

@@ -77,7 +77,8 @@ function flatten(root: unknown, lines: LineCounter, budget: { nodes: number }, n
       const node = resolve(written)
       const name = isScalar(key) ? textOf(key) : ''
       const items = isSeq(node) ? node.items.map(resolve) : [node]
-      if ((budget.nodes -= items.length + 1) < 0) return
+      budget.nodes -= items.length + 1
+      if (budget.nodes < 0) return
       const isList = isSeq(node) && items.every((item) => isScalar(item) && !ASSIGNMENT.test(textOf(item)))
       if (name === '<<') for (const item of items) visit(item, { ...place, isMerged: true })
       else if (isScalar(node) || isList || !node) {
