@@ -75,6 +75,7 @@ testCheck('M16-call', [
   ['equal timeouts', consumer({ [API]: 300_000 }), 'fine'],
   ['a longer call', consumer({ [API]: 480_000 }), 'risky', '2 rebalances', `${API}=240000`],
   ['a shorter poll interval', consumer({ [POLL]: 30_000 }, '2.0'), 'notable', 'for 60 s', `${POLL}=75000`],
+  ['a call without a limit', consumer({ [API]: 2_147_483_647 }), 'risky', 'for 900 s', `${API}=240000`],
   ['1.1 lacks the setting', consumer({ [POLL]: 30_000 }, '1.1')],
 ])
 

@@ -11,6 +11,8 @@ import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import { FAULT_AT, faultAt, groupSetup, keepsMembers, membershipTrial, NOT_SIMULATED, roundedDown } from './setup.ts'
 
 const API_TIMEOUT = 'default.api.timeout.ms'
+/** Keeps the run short if the timeout is practically infinite. */
+const LONGEST_EXCESS = 600_000
 
 export const blockingCallCheck: Check = {
   id: 'M16-call',
@@ -32,15 +34,16 @@ export const blockingCallCheck: Check = {
     if (call <= limit) return { severity: 'fine', keys: pair, sentence: start }
 
     const isRaised = call > Number(definition.default)
+    const blocked = Math.min(call, limit + LONGEST_EXCESS)
     const shorter = roundedDown(0.8 * limit)
     const change = isRaised ? changeTo(API_TIMEOUT, shorter) : changeTo(keys.maxPollInterval, roundedDown(1.25 * call))
     const faults = [
-      faultAt('slow batch', FAULT_AT, call),
+      faultAt('slow batch', FAULT_AT, blocked),
       ...(isRaised ? [{ ...faultAt('slow batch', FAULT_AT, shorter), on: false }] : []),
     ]
     const result = await runTrial(config, run, {
       ...membershipTrial(
-        groupSetup('A call blocks until its timeout (shown as a slow batch)', call + 3 * FAULT_AT, faults),
+        groupSetup('A call blocks between polls (shown as a slow batch)', blocked + 3 * FAULT_AT, faults),
         [[change]],
       ),
       adapt: (each) =>
@@ -68,7 +71,7 @@ export const blockingCallCheck: Check = {
       keys: pair,
       sentence: [
         ...start,
-        ` A consumer that blocks in a call for ${formatDuration(call)} loses its partitions${rebalances}.`,
+        ` A consumer that blocks in a call for ${formatDuration(blocked)} loses its partitions${rebalances}.`,
       ],
       ...evidenceOf(
         result,

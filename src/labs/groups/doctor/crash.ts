@@ -48,7 +48,8 @@ export const crashCheck: Check = {
         .map((ms) => withSessionTimeout(config, ms))
         .filter((changes) => !exceededLimit(withChanges(config, changes))),
     })
-    if (!result) return undefined
+    // With poll timeouts, the partitions would be unread without the crash too.
+    if (!result || result.before.pollTimeouts.length > 0) return undefined
     const { world } = result.before
     const limited = world.behavior.heartbeatThread
       ? config.given[keys.instanceId]

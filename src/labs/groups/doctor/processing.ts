@@ -48,6 +48,8 @@ export const processingCheck: Check = {
       run,
       membershipTrial(backlog(world, records, verdict === 'tight'), candidates),
     )
+    // The batch that exceeds the limit would take many hours.
+    if (!result && !isBounded) return undefined
     if (result ? keepsMembers(result.before) : verdict === 'tight')
       return {
         severity: 'fine',

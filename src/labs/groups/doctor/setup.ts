@@ -78,7 +78,7 @@ export const keepsMembers = (run: VariantRun): boolean => run.timeouts.length + 
 export const membershipTrial = (setup: Setup, candidates: Trial<VariantRun>['candidates']): Trial<VariantRun> => ({
   ...setup,
   measure: measureGroup,
-  isGood: keepsMembers,
+  isGood: (run) => keepsMembers(run) && run.trace.ended === 'until',
   candidates,
 })
 
