@@ -16,6 +16,7 @@ test.each([
   ['producer', '4.0', { 'delivery.timeout.ms': 30_000 }, [30_000]],
   ['producer', '4.4', { 'max.block.ms': 11_999 }, [10_000]],
   ['producer', '2.6', {}, [131_000]],
+  ['producer', '4.4', { retries: 3 }, [700]],
   ['producer', '0.9', {}, []],
   ['consumer', '4.4', { 'session.timeout.ms': 8999 }, [3000]],
   ['consumer', '4.4', { 'max.poll.interval.ms': 40_000 }, [50_000, 60_000]],

@@ -68,7 +68,7 @@ export function Bars({ groups }: { readonly groups: readonly BarGroup[] }): Reac
         </div>
       ))}
       <div className="timeout-row" aria-hidden="true">
-        <small className="timeout-legend">Logarithmic scale. A line marks the timeout that bounds a bar.</small>
+        <small className="timeout-legend">Logarithmic scale. Lines mark the outer timeout.</small>
         <span className="timeout-axis">
           {ticks.map(({ ms, label }) => (
             <small key={ms} style={{ left: positionOf(ms) }}>

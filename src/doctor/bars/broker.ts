@@ -1,6 +1,7 @@
 // The bars of brokers and controllers.
 
 import type { Configuration } from '../check.ts'
+import { mayHaveRole, usesZooKeeper } from '../cluster.ts'
 import type { BarGroup } from '../report.ts'
 import { derivedBar, formatLimit, group, hasSetting, isBefore, settingBar, usedNumber } from './parts.ts'
 
@@ -40,7 +41,12 @@ function sessionGroup(config: Configuration, key: string): readonly BarGroup[] {
   const session = usedNumber(config, key)
   const conflict = 2 * usedNumber(config, HEARTBEAT) > session && 'More than half of the session'
   const inside = key === SESSION ? settingBar(config, 'Heartbeat', HEARTBEAT, { conflict }) : []
-  return group('Broker session', 'It expires after', session, settingBar(config, 'Session', key, { inside }))
+  return group(
+    'Broker session',
+    'Without heartbeats, it lasts',
+    session,
+    settingBar(config, 'Session', key, { inside }),
+  )
 }
 
 function replicationGroup(config: Configuration): readonly BarGroup[] {
@@ -58,12 +64,10 @@ function replicationGroup(config: Configuration): readonly BarGroup[] {
 }
 
 export function brokerGroups(config: Configuration): readonly BarGroup[] {
-  const roles = config.given['process.roles']?.trim()
-  const namesZooKeeper = Object.keys(config.given).some((key) => key.startsWith('zookeeper.'))
-  const usesZooKeeper = !hasSetting(config, FETCH) || (!roles && namesZooKeeper && hasSetting(config, ZOOKEEPER))
+  const isKRaft = hasSetting(config, FETCH) && !(usesZooKeeper(config) && hasSetting(config, ZOOKEEPER))
   return [
-    ...(usesZooKeeper || roles === 'broker' ? [] : quorumGroup(config)),
-    ...sessionGroup(config, usesZooKeeper ? ZOOKEEPER : SESSION),
-    ...(roles === 'controller' ? [] : replicationGroup(config)),
+    ...(isKRaft && mayHaveRole(config, 'controller') ? quorumGroup(config) : []),
+    ...sessionGroup(config, isKRaft ? SESSION : ZOOKEEPER),
+    ...(mayHaveRole(config, 'broker') ? replicationGroup(config) : []),
   ]
 }

@@ -1,9 +1,9 @@
 // The bars of producers, consumers and admin clients.
 
 import { formatCount } from '../../core/text/grammar.ts'
-import type { GivenConfig } from '../../kafka/verdicts/types.ts'
 import { valueIn, verdictOf } from '../../kafka/verdicts/verdict.ts'
 import type { Configuration } from '../check.ts'
+import { brokerFor } from '../cluster.ts'
 import type { Bar, BarGroup } from '../report.ts'
 import { derivedBar, formatLimit, group, hasSetting, isBefore, settingBar, usedNumber } from './parts.ts'
 
@@ -15,6 +15,8 @@ const POLL = 'max.poll.interval.ms'
 
 /** When Linux 6.5 and later stop sending SYNs by default, in ms. */
 const KERNEL_TIMEOUT = 131_000
+/** A typical time until a partition has a new leader, in ms. */
+const FAILOVER = 15_000
 /** Jitter adds up to 20% (ClusterConnectionStates). */
 const MAX_JITTER = 1.2
 
@@ -22,7 +24,7 @@ const MAX_JITTER = 1.2
 function connectBar(config: Configuration, limit: number): readonly Bar[] {
   // Until KAFKA-4024, clients since 0.9 connect to other servers in the meantime.
   const triesOthers = !isBefore(config, '0.9') && isBefore(config, '0.10.2')
-  const conflictAt = (ms: number) => !triesOthers && ms > limit && '1 unreachable server can use up the whole time'
+  const conflictAt = (ms: number) => !triesOthers && ms > limit && '1 unreachable server can fail the call'
   if (!hasSetting(config, SETUP))
     return derivedBar('Connect (only Linux limits it)', KERNEL_TIMEOUT, { conflict: conflictAt(KERNEL_TIMEOUT) })
   const constant = verdictOf(config).constant.setup
@@ -44,7 +46,10 @@ function totalBackoff(config: Configuration, retries: number): number {
 function retriesBar(config: Configuration, limit: number): readonly Bar[] {
   const retries = usedNumber(config, 'retries')
   const ms = totalBackoff(config, retries)
-  return ms > 0 && ms < limit ? derivedBar(`Backoff of ${formatCount(retries, 'retry', 'retries')}`, ms) : []
+  const conflict = hasSetting(config, DELIVERY) && ms < FAILOVER && 'Retries can run out during a failover'
+  return ms > 0 && ms < limit
+    ? derivedBar(`Backoff of ${formatCount(retries, 'retry', 'retries')}`, ms, { conflict })
+    : []
 }
 
 function deliveryGroup(config: Configuration): readonly BarGroup[] {
@@ -102,8 +107,7 @@ function processingBar(config: Configuration, limit: number): readonly Bar[] {
 function sessionGroup(config: Configuration): readonly BarGroup[] {
   // With KIP-848, the broker's settings apply.
   const isOnBroker = hasSetting(config, 'group.protocol') && /consumer/i.test(valueIn(config, 'group.protocol') ?? '')
-  const defaultBroker: GivenConfig = { component: 'broker', kafka: config.kafka, given: {} }
-  const owner = isOnBroker ? (config.others.find(({ component }) => component === 'broker') ?? defaultBroker) : config
+  const owner = isOnBroker ? brokerFor(config) : config
   const keys = ['session.timeout.ms', 'heartbeat.interval.ms'].map((key) =>
     isOnBroker ? `group.consumer.${key}` : key,
   )
@@ -126,7 +130,7 @@ function pollGroup(config: Configuration): readonly BarGroup[] {
   const poll = usedNumber(config, POLL)
   const call = settingBar(config, 'Call', API, { conflict: '1 blocked call makes the next poll() late' })
   const inside = [...processingBar(config, poll), ...(usedNumber(config, API) > poll ? call : [])]
-  return group('poll()', 'Processing its records may take', poll, settingBar(config, 'Interval', POLL, { inside }))
+  return group('poll()', 'Processing may take', poll, settingBar(config, 'Interval', POLL, { inside }))
 }
 
 /** A request of `timeoutKey`, which the broker holds for `waitKey` if it has no records. */

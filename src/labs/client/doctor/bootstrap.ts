@@ -4,11 +4,12 @@ import { formatDuration } from '../../../core/text/duration.ts'
 import { code, type RichTextParts } from '../../../core/text/richText.ts'
 import { hasSetting } from '../../../doctor/bars/parts.ts'
 import type { Change, Check, Configuration, Setup } from '../../../doctor/check.ts'
+import { settingIn } from '../../../doctor/sentences.ts'
 import { runTrial } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import { SETUP, world } from '../presets/world.ts'
 import { analyzeRun } from '../results/analysis.ts'
-import { setTo, settingText, wholeSecondsAbove } from './parts.ts'
+import { setTo, wholeSecondsAbove } from './parts.ts'
 
 /** With this seed, jitter adds almost its full 20%, and only Kafka 0.8.2 picks the unreachable server again. */
 const SEED = 427
@@ -70,7 +71,7 @@ export const bootstrapCheck: Check = {
         ? [`no metadata arrives within ${formatDuration(scenario.until)}. `]
         : [`metadata arrives after ${formatDuration(before.at)}. `]),
       'With ',
-      settingText(config, blockKey),
+      settingIn(config, blockKey),
       ', ',
       code('send()'),
       { continued: ' waits long enough.', failed: ' fails with a TimeoutException.', blocked: ' is still blocked.' }[

@@ -6,13 +6,14 @@ import type { RichTextParts } from '../../../core/text/richText.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { hasSetting } from '../../../doctor/bars/parts.ts'
 import type { Check, Configuration, Outcome, Runner } from '../../../doctor/check.ts'
+import { settingIn } from '../../../doctor/sentences.ts'
 import { runTrial, type TrialResult } from '../../../doctor/trial.ts'
 import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
 import { SETUP, SETUP_MAX, world } from '../presets/world.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../results/connectionAttempts.ts'
-import { clients, connectionsOfAnyClient, fine, NOT_SIMULATED, setTo, settingText } from './parts.ts'
+import { clients, connectionsOfAnyClient, fine, NOT_SIMULATED, setTo } from './parts.ts'
 
 type Pair = readonly [base: string, max: string]
 
@@ -34,9 +35,9 @@ const toLeader = { kind: 'leader', node: 0 } as const
 const valuesOf = (config: Configuration, pair: Pair): number[] => pair.map((key) => numberIn(config, key))
 
 const describePair = (config: Configuration, [base, max]: Pair): RichTextParts => [
-  settingText(config, base),
+  settingIn(config, base),
   numberIn(config, base) > numberIn(config, max) ? ' is above ' : ' equals ',
-  settingText(config, max),
+  settingIn(config, max),
 ]
 
 /** The attempts to connect to the broker that is tried first. */
@@ -113,7 +114,7 @@ const reconnectCheck: Check = {
   async examine(config, run) {
     if (!canReconnectBackoffGrow(config) || isBaseAlone(config)) return undefined
     const [base, max] = valuesOf(config, reconnect)
-    if (base === 0) return constantReconnect(config, run, [settingText(config, reconnect[0]), ' cannot be doubled'])
+    if (base === 0) return constantReconnect(config, run, [settingIn(config, reconnect[0]), ' cannot be doubled'])
     if (base >= max) return constantReconnect(config, run, describePair(config, reconnect))
     return fine(reconnect, `The reconnect backoff may grow ${rangeOf([base, max])}.`)
   },
@@ -127,7 +128,7 @@ const baseAloneCheck: Check = {
   components: clients,
   async examine(config, run) {
     if (!canReconnectBackoffGrow(config) || !isBaseAlone(config)) return undefined
-    const [base, max] = reconnect.map((key) => settingText(config, key))
+    const [base, max] = reconnect.map((key) => settingIn(config, key))
     return constantReconnect(config, run, [base, ' alone also sets ', max])
   },
 }
@@ -184,12 +185,12 @@ const retryCheck: Check = {
       isGood: ([first]) => first >= base,
       candidates: [[setTo(retry[1], base)]],
     })
-    const describe = ([first]: readonly number[]) =>
+    const describeRun = ([first]: readonly number[]) =>
       `A client retries a failed metadata update after ${formatDuration(first)}.`
     return notable(retry, trial, {
       cause: [...describePair(config, retry), ', so Kafka uses the maximum.'],
-      before: describe,
-      after: describe,
+      before: describeRun,
+      after: describeRun,
     })
   },
 }

@@ -5,12 +5,13 @@ import { formatCount } from '../../../core/text/grammar.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
 import { hasSetting } from '../../../doctor/bars/parts.ts'
 import type { Check, Configuration } from '../../../doctor/check.ts'
+import { settingIn } from '../../../doctor/sentences.ts'
 import { runTrial } from '../../../doctor/trial.ts'
 import { numberIn, verdictOf } from '../../../kafka/verdicts/verdict.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
 import { SETUP, SETUP_MAX, world } from '../presets/world.ts'
 import { connectionAttemptsIn } from '../results/connectionAttempts.ts'
-import { clients, connectionsOfAnyClient, fine, NOT_SIMULATED, setTo, settingText, wholeSecondsAbove } from './parts.ts'
+import { clients, connectionsOfAnyClient, fine, NOT_SIMULATED, setTo, wholeSecondsAbove } from './parts.ts'
 
 /** What the setup timeout covers in this release, and how many ms that takes. */
 function coveredBy({ kafka, assumed }: Configuration): { readonly what: string; readonly ms: number } {
@@ -31,7 +32,7 @@ function measure(trace: Trace): Connecting {
   }
 }
 
-function describe({ timedOut, successAt }: Connecting, until: number): string {
+function describeRun({ timedOut, successAt }: Connecting, until: number): string {
   const failures = formatCount(timedOut, 'attempt times out', 'attempts time out')
   if (successAt === undefined) return `A client does not connect within ${formatDuration(until)}: ${failures}.`
   return timedOut === 0
@@ -71,18 +72,18 @@ export const handshakeCheck: Check = {
         targets.filter(([key, target]) => numberIn(config, key) < target).map(([key, target]) => setTo(key, target)),
       ],
     })
-    const cause = [settingText(config, keys[0]), ` is shorter than ${assumption}.`]
+    const cause = [settingIn(config, keys[0]), ` is shorter than ${assumption}.`]
     if (!trial) return { severity: 'risky', keys, sentence: cause, noRun: NOT_SIMULATED }
     const { scenario, before, after, fix } = trial
     const isLucky = before.timedOut === 0 && before.successAt !== undefined
-    const effect = isLucky ? 'A client connects only because it detects the timeout late.' : describe(before, until)
+    const effect = isLucky ? 'A client connects only because it detects the timeout late.' : describeRun(before, until)
     return {
       severity: before.successAt === undefined ? 'risky' : 'notable',
       keys,
       sentence: [...cause, ` ${effect}`],
       scenario,
       fix,
-      withFix: after && [describe(after, until)],
+      withFix: after && [describeRun(after, until)],
     }
   },
 }

@@ -1,15 +1,11 @@
 // What the checks of connection settings share.
 
-import { code, type RichTextPart } from '../../../core/text/richText.ts'
-import type { Change, Configuration, Outcome, Setup } from '../../../doctor/check.ts'
-import { valueIn } from '../../../kafka/verdicts/verdict.ts'
+import type { RichTextPart } from '../../../core/text/richText.ts'
+import type { Change, Outcome, Setup } from '../../../doctor/check.ts'
 
 export const clients = ['producer', 'consumer', 'admin'] as const
 
 export const setTo = (key: string, ms: number): Change => ({ key, value: String(ms) })
-
-export const settingText = (config: Configuration, key: string): RichTextPart =>
-  code(`${key}=${config.given[key]?.trim() ?? valueIn(config, key)}`)
 
 export const wholeSecondsAbove = (ms: number): number => (Math.floor(ms / 1000) + 1) * 1000
 

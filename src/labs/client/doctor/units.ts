@@ -40,7 +40,7 @@ export const clientUnitCheck: Check = {
     if (!trial?.after) return outcome
     const { scenario, before, after, fix } = trial
     const subject = code(kind === 'producer' ? 'send()' : kind === 'admin' ? 'listTopics()' : 'partitionsFor()')
-    const describe = (verb: string, ms: number | undefined): RichTextParts => [
+    const describeRun = (verb: string, ms: number | undefined): RichTextParts => [
       subject,
       ms === undefined
         ? ` does not complete within ${formatDuration(UNTIL)}.`
@@ -48,7 +48,7 @@ export const clientUnitCheck: Check = {
     ]
     const effect = [
       ` With a healthy broker and ${LATENCY} ms latency, `,
-      ...describe(before.tone === 'good' ? 'succeeds only' : 'fails', before.headline),
+      ...describeRun(before.tone === 'good' ? 'succeeds only' : 'fails', before.headline),
     ]
     const { severity, keys, sentence } = outcome
     return {
@@ -57,7 +57,7 @@ export const clientUnitCheck: Check = {
       sentence: [...sentence, ...effect],
       scenario,
       fix,
-      withFix: describe('succeeds', after.headline),
+      withFix: describeRun('succeeds', after.headline),
     }
   },
 }
