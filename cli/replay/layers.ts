@@ -7,6 +7,7 @@ import { validateCallerCase, validateNetworkCase, validateProducerCase } from '.
 import { replayClientNetwork } from './clientNetwork.ts'
 import { replayClientProducer } from './clientProducer.ts'
 import { replayClientProducerCaller } from './clientProducerCaller.ts'
+import { replayConfig, validateConfigCase } from './config.ts'
 import { replayGroup } from './group.ts'
 import { validateGroupCase } from './groupInput.ts'
 import { replayPartition } from './partition.ts'
@@ -21,6 +22,7 @@ const layers: { readonly [layer: string]: Layer } = {
   'client-network': { unreadable: validateNetworkCase, replay: replayClientNetwork },
   'client-producer': { unreadable: validateProducerCase, replay: replayClientProducer },
   'client-producer-caller': { unreadable: validateCallerCase, replay: replayClientProducerCaller },
+  config: { unreadable: validateConfigCase, replay: replayConfig },
   'group-real': { unreadable: validateGroupCase, replay: replayGroup },
   partition: { unreadable: validatePartitionCase, replay: replayPartition },
   'partition-count': { unreadable: validateCountCase, replay: replayCount },

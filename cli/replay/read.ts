@@ -47,9 +47,12 @@ function parseCase(line: string, nth: number): unknown {
   }
 }
 
-/** A case that was recorded in real time has `seen` in place of draws and events. */
-const withEmptyLists = (entry: unknown): unknown =>
-  isObject(entry) && 'seen' in entry ? { draws: [], events: [], ...entry } : entry
+/** A real-time case has `seen` in place of draws and events. A configuration has `verdicts`, for all releases. */
+function withEmptyLists(entry: unknown): unknown {
+  if (!isObject(entry)) return entry
+  if ('verdicts' in entry) return { variant: 'all', draws: [], events: [], ...entry }
+  return 'seen' in entry ? { draws: [], events: [], ...entry } : entry
+}
 
 const requiredKeys = ['id', 'layer', 'variant', 'input', 'draws', 'events']
 

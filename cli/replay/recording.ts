@@ -13,11 +13,13 @@ export type Recording = {
   readonly end?: unknown
   /** The observations of a case that was recorded in real time. */
   readonly seen?: unknown
+  /** What each release does with a configuration. */
+  readonly verdicts?: unknown
 }
 
 /** The first mismatch between a replay and its recording, at `index` in the part named by `what`. */
 export type Difference = {
-  readonly what: 'events' | 'draws' | 'end' | 'run'
+  readonly what: 'events' | 'draws' | 'end' | 'run' | 'verdicts'
   readonly index: number
   readonly expected: unknown
   readonly got: unknown

@@ -1,8 +1,8 @@
 // The rules that involve several settings: Kafka rejects the combination, adjusts a value or logs a warning.
 
-import { isAtLeastVersion, releaseById } from '../releases.ts'
+import { compareVersions } from '../versions.ts'
 import { keyUnderProtocol, PROTOCOL_KEY } from './groupProtocol.ts'
-import { FETCH_WAIT_MAX, INT_MAX, settingOf, successorKeys } from './settings.ts'
+import { FETCH_WAIT_MAX, INT_MAX, successorKeys } from './settings.ts'
 import type { Component, Value } from './types.ts'
 import { type FieldValidation, LONG_MAX, type Note, type NoteId, rejectedField } from './valueValidation.ts'
 
@@ -33,12 +33,15 @@ const FETCH_WAIT = 'fetch.max.wait.ms'
 const BLOCK = 'block.on.buffer.full'
 const FETCH = 'metadata.fetch.timeout.ms'
 const LAG_TIME = 'replica.lag.time.max.ms'
+const REPLICA_WAIT = 'replica.fetch.wait.max.ms'
 const MIN_ISR = 'min.insync.replicas'
 const UNCLEAN = 'unclean.leader.election.enable'
 
 /** The input and the accumulated output of the cross-setting rules. */
 export type ValidationContext = {
-  readonly kafka: string
+  /** The exact release. */
+  readonly version: string
+  readonly definitionOf: (key: string) => { readonly default?: Value; readonly deprecated?: boolean } | undefined
   readonly component: Component
   readonly given: Properties
   readonly fields: FieldValidation[]
@@ -48,17 +51,14 @@ export type ValidationContext = {
 }
 
 const isSet = (context: ValidationContext, key: string): boolean => Object.hasOwn(context.given, key)
-const releaseHasSetting = (context: ValidationContext, key: string): boolean =>
-  settingOf(context.kafka, key, context.component) !== undefined
-const isReleaseAtLeast = (context: ValidationContext, first: string): boolean => {
-  const release = releaseById(context.kafka)
-  return release !== undefined && isAtLeastVersion(release, first)
-}
+const releaseHasSetting = (context: ValidationContext, key: string): boolean => context.definitionOf(key) !== undefined
+const isReleaseAtLeast = (context: ValidationContext, first: string): boolean =>
+  compareVersions(context.version, first) >= 0
 
 /** The effective value so far: adjusted, configured or default. */
 function effectiveNumber(context: ValidationContext, key: string): number {
   if (Object.hasOwn(context.effective, key)) return Number(context.effective[key])
-  return Number(isSet(context, key) ? context.given[key] : settingOf(context.kafka, key, context.component)?.default)
+  return Number(isSet(context, key) ? context.given[key] : context.definitionOf(key)?.default)
 }
 
 /** X1: if only reconnect.backoff.ms is set, reconnect.backoff.max.ms gets the same value. */
@@ -73,9 +73,7 @@ function adjustReconnectBackoffMax(context: ValidationContext): void {
 
 /** KIP-19: in 0.9, deprecated settings that are set override their successors. */
 function applyDeprecatedSettings(context: ValidationContext): void {
-  const set = Object.keys(successorKeys).filter(
-    (key) => isSet(context, key) && settingOf(context.kafka, key, context.component)?.deprecated,
-  )
+  const set = Object.keys(successorKeys).filter((key) => isSet(context, key) && context.definitionOf(key)?.deprecated)
   for (const key of set) {
     if (!overridesSuccessor(context, key)) continue
     const successor = successorKeys[key] ?? key
@@ -139,7 +137,7 @@ function minDeliveryTimeout(context: ValidationContext): number {
 
 /** The configured or default value as trimmed, lowercase text. */
 const normalizedValue = (context: ValidationContext, key: string): string =>
-  String(context.given[key] ?? settingOf(context.kafka, key, context.component)?.default)
+  String(context.given[key] ?? context.definitionOf(key)?.default)
     .trim()
     .toLowerCase()
 
@@ -156,8 +154,8 @@ const isAcksAllOrUnset = (context: ValidationContext): boolean =>
 function checkIdempotence(context: ValidationContext): void {
   if (!releaseHasSetting(context, IDEMPOTENCE) || !isIdempotent(context)) return
   const broken = idempotenceConflicts(context)
-  if (isSet(context, IDEMPOTENCE)) checkExplicitIdempotence(context, broken[0])
-  else if (IGNORE_IDEMPOTENCE_DEFAULT.includes(context.kafka)) disableIdempotence(context, ['default ignored'])
+  if (isSet(context, IDEMPOTENCE)) checkExplicitIdempotence(context, broken)
+  else if (IGNORE_IDEMPOTENCE_DEFAULT.includes(context.version)) disableIdempotence(context, ['default ignored'])
   else checkDefaultIdempotence(context, broken)
 }
 
@@ -188,21 +186,14 @@ function idempotenceConflicts(context: ValidationContext): readonly string[] {
 }
 
 /** With explicit idempotence, Kafka rejects a conflicting setting and adjusts those that are not set. */
-function checkExplicitIdempotence(context: ValidationContext, broken: string | undefined): void {
-  if (broken !== undefined) {
-    context.fields.push({
-      ...rejectedField(
-        broken,
-        'X6',
-        broken === IN_FLIGHT && inFlightLimit(context) === 1 ? 'idempotence needs 1' : 'idempotence needs',
-        broken,
-      ),
-      rule: 'X6',
-    })
-    return
+function checkExplicitIdempotence(context: ValidationContext, broken: readonly string[]): void {
+  for (const key of broken) {
+    const note = key === IN_FLIGHT && inFlightLimit(context) === 1 ? 'idempotence needs 1' : 'idempotence needs'
+    context.fields.push({ ...rejectedField(key, 'X6', note, key), rule: 'X6' })
   }
+  if (broken.length > 0) return
   const follows = (key: string, value: Value) => {
-    if (isSet(context, key) || settingOf(context.kafka, key, context.component)?.default === value) return
+    if (isSet(context, key) || normalizedValue(context, key) === String(value)) return
     context.effective[key] = value
     context.fields.push({ key, verdict: 'adjusted', value, note: ['follows idempotence', value], rule: 'X6' })
   }
@@ -271,7 +262,7 @@ function checkConsumerRequestTimeout(context: ValidationContext): void {
 /** X4: a consumer's heartbeat.interval.ms must be less than session.timeout.ms. The broker's pair has the same rule. */
 function checkHeartbeatInterval(context: ValidationContext): void {
   if (!releaseHasSetting(context, HEARTBEAT)) return
-  const group = releaseHasSetting(context, PROTOCOL_KEY) ? context.given : {}
+  const group = context.component === 'group' && releaseHasSetting(context, PROTOCOL_KEY) ? context.given : {}
   const [heartbeat, session] = [HEARTBEAT, SESSION].map((key) => keyUnderProtocol(key, group))
   if (effectiveNumber(context, heartbeat) < effectiveNumber(context, session)) return
   const key = isSet(context, heartbeat) ? heartbeat : session
@@ -301,8 +292,9 @@ function checkAdminApiTimeout(context: ValidationContext): void {
  * (KafkaConfig.validateValues).
  */
 function checkReplicaLagTime(context: ValidationContext): void {
-  if (!isSet(context, LAG_TIME) || effectiveNumber(context, LAG_TIME) >= FETCH_WAIT_MAX) return
-  context.fields.push(rejectedField(LAG_TIME, 'ordering', 'lag below wait', FETCH_WAIT_MAX))
+  const wait = releaseHasSetting(context, REPLICA_WAIT) ? effectiveNumber(context, REPLICA_WAIT) : FETCH_WAIT_MAX
+  if (effectiveNumber(context, LAG_TIME) < wait)
+    context.fields.push(rejectedField(LAG_TIME, 'ordering', 'lag below wait', wait))
 }
 
 const REPLICAS = 3

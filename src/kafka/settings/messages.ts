@@ -3,10 +3,9 @@
 import { releaseName } from '../releases.ts'
 import type { Properties } from './crossValidation.ts'
 import { describeAvailability, settingInAnyRelease } from './form.ts'
-import type { SettingRow } from './settings.ts'
 import type { Component, Value } from './types.ts'
 import { type ConfigValidation, validateProperties } from './validation.ts'
-import { type FieldValidation, type NoteId, validateValue } from './valueValidation.ts'
+import { type FieldValidation, type NoteId, type ValueRule, validateValue } from './valueValidation.ts'
 
 export type ExplainedField = FieldValidation & {
   /** The message for the user. Empty if there is none. */
@@ -88,13 +87,13 @@ function fieldMessage(kafka: string, { note, key }: FieldValidation, component: 
   return id === 'unknown' ? unknownSettingMessage(kafka, key, component) : sentences[id](...of)
 }
 
-const withMessage = (kafka: string, field: FieldValidation, component?: Component): ExplainedField => ({
+export const withMessage = (kafka: string, field: FieldValidation, component?: Component): ExplainedField => ({
   ...field,
   says: fieldMessage(kafka, field, component),
 })
 
 /** Validates a single value, ignoring other settings, and adds the message. */
-export const validateValueWithMessage = (row: SettingRow, value: Value): ExplainedField =>
+export const validateValueWithMessage = (row: ValueRule, value: Value): ExplainedField =>
   withMessage('', validateValue(row, value))
 
 /**

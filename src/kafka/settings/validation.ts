@@ -2,6 +2,7 @@
 // cross-setting rules, which this project numbers X1 to X8. Tested against recordings of real releases. The user-facing
 // texts are in messages.ts.
 
+import { releaseById } from '../releases.ts'
 import {
   applyRules,
   overridingSetting,
@@ -36,7 +37,8 @@ export function validateProperties(
     return row ? validateValue(row, value) : { key, verdict: 'unknown' as const, note: ['unknown'] as const }
   })
   const context: ValidationContext = {
-    kafka,
+    version: releaseById(kafka)?.settingsRelease ?? '0',
+    definitionOf: (key) => settingOf(kafka, key, component),
     component,
     given: properties,
     fields,

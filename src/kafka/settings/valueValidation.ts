@@ -16,6 +16,9 @@ export type RejectionReason =
   | 'X6'
   | 'ordering'
 
+/** The part of a definition that limits a value. */
+export type ValueRule = Pick<SettingRow, 'key' | 'type' | 'min' | 'words' | 'anyCase' | 'orInteger'>
+
 /** A message id and its arguments. */
 export type Note = readonly [id: NoteId, ...of: readonly Value[]]
 
@@ -87,7 +90,7 @@ function parsedNumber(type: SettingRow['type'], value: Value): bigint | undefine
 }
 
 /** The allowed value that matches the text, or undefined if none does. */
-function parsedWord(row: SettingRow, value: Value): string | undefined {
+function parsedWord(row: ValueRule, value: Value): string | undefined {
   const text = String(value).trim()
   return row.words?.find((word) => word === text || (row.anyCase && word.toLowerCase() === text.toLowerCase()))
 }
@@ -100,7 +103,7 @@ export const rejectedField = (key: string, refusal: RejectionReason, ...note: No
 })
 
 /** Validates a single value, ignoring other settings. */
-export function validateValue(row: SettingRow, value: Value): FieldValidation {
+export function validateValue(row: ValueRule, value: Value): FieldValidation {
   const { key } = row
   if (row.words) {
     const known = parsedWord(row, value) !== undefined || (row.orInteger && parsedNumber('int', value) !== undefined)

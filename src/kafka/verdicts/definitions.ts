@@ -43,7 +43,7 @@ function undeclaredTopicSettings(release: string): Definitions {
     const { min: _min, words: _words, ...unchecked } = definition
     if (!absent.includes(key)) definitions.set(key, key === MIN_ISR ? definition : unchecked)
   }
-  return definitions
+  return definitions.set('file.delete.delay.ms', { type: 'int', default: '60000' })
 }
 
 const cache = new Map<string, Definitions>()

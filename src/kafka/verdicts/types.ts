@@ -26,7 +26,7 @@ export type GivenConfig = {
 }
 
 export type Definition = {
-  readonly type: string
+  readonly type: 'long' | 'int' | 'short' | 'string' | 'boolean' | 'list'
   readonly default?: string
   readonly min?: number
   readonly max?: number

@@ -1,31 +1,90 @@
-// What a release does with a complete configuration.
+// What a release does with a complete configuration: it parses each value, then applies the rules of the component.
 
-import { validateWithMessages } from '../settings/messages.ts'
-import { definitionOf } from './definitions.ts'
-import type { GivenConfig, Settings, Verdict } from './types.ts'
+import { withBase } from './base.ts'
+import { definitionsOf, keysOf, recordedReleaseOf } from './definitions.ts'
+import type { Judgment } from './judgment.ts'
+import { isOtherKafkaKey } from './names.ts'
+import { checkAdmin } from './rules/admin.ts'
+import { checkBroker } from './rules/broker.ts'
+import { checkConsumer } from './rules/consumer.ts'
+import { checkProducer } from './rules/producer.ts'
+import { checkOldConsumer, checkOldProducer } from './rules/scalaClients.ts'
+import { checkTopic, rejectUnknownNames } from './rules/topic.ts'
+import type { ConfigComponent, GivenConfig, Verdict } from './types.ts'
+import { allDefinitionsOf, isUnrecordedKey } from './unrecorded.ts'
+import { parseValues } from './values.ts'
 
-const asText = (values: object): Settings => Object.fromEntries(Object.entries(values).map(([k, v]) => [k, String(v)]))
-
-export function verdictOf({ component, kafka, given }: GivenConfig): Verdict {
-  const isClient = component === 'producer' || component === 'consumer' || component === 'admin'
-  const { verdict, fields, effective, constant } = validateWithMessages(kafka, given, isClient ? component : 'topic')
-  return {
-    verdict,
-    rejections: fields.flatMap(({ key, refusal: shape, says }) =>
-      shape ? [{ shape, stage: 'config' as const, exception: ['ConfigException'], keys: [key], involved: [key], says }] : [],
-    ),
-    effective: asText(effective),
-    constant: asText(constant),
-    unknown: Object.keys(given).filter((key) => !definitionOf(component, kafka, key)),
-    warns: [],
-    notes: fields.filter((field) => field.verdict === 'adjusted'),
-  }
+const rules: { readonly [component in ConfigComponent]: (judgment: Judgment) => void } = {
+  producer: checkProducer,
+  consumer: checkConsumer,
+  admin: checkAdmin,
+  broker: checkBroker,
+  topic: checkTopic,
+  'old-producer': checkOldProducer,
+  'old-consumer': checkOldConsumer,
 }
 
+/** Whether only other releases have the setting. */
+const isOfOtherRelease = ({ component, definitions }: Judgment, key: string): boolean =>
+  !definitions.has(key) && (keysOf(component).includes(key) || isUnrecordedKey(component, key))
+
+function unknownKeys({ component, given, base }: GivenConfig, judgment: Judgment): readonly string[] {
+  // Tools list the replication factor with a topic's settings, and pass it to Kafka separately.
+  const isForTool = (key: string) => component === 'topic' && !base && key === 'replication.factor'
+  const isKnown = (key: string) => judgment.definitions.has(key) || isOtherKafkaKey(component, key) || isForTool(key)
+  return Object.keys(given).filter((key) => isOfOtherRelease(judgment, key) || !isKnown(key))
+}
+
+const judgments = new WeakMap<GivenConfig, Judgment>()
+
+function judgmentOf(config: GivenConfig): Judgment {
+  const known = judgments.get(config)
+  if (known) return known
+  const { component } = config
+  const kafka = recordedReleaseOf(config.kafka)
+  const judgment: Judgment = {
+    component,
+    kafka,
+    ...withBase(config),
+    definitions: allDefinitionsOf(component, kafka),
+    values: {},
+    invalid: new Set(),
+    rejections: [],
+    effective: {},
+    constant: {},
+    warns: [],
+    notes: [],
+  }
+  if (component === 'topic') rejectUnknownNames(judgment, unknownKeys(config, judgment))
+  parseValues(judgment)
+  if (definitionsOf(component, kafka).size > 0) rules[component](judgment)
+  // The configuration class is complete before a constructor starts.
+  judgment.rejections.sort((a, b) => Number(a.stage !== 'config') - Number(b.stage !== 'config'))
+  judgments.set(config, judgment)
+  return judgment
+}
+
+/** Unlike Kafka, it continues after a rejection, with the rules whose own inputs are valid. */
+export function verdictOf(config: GivenConfig): Verdict {
+  const judgment = judgmentOf(config)
+  const { rejections, later, effective, constant, warns, notes } = judgment
+  const accepted = Object.keys(effective).length > 0 ? 'accepted-adjusted' : 'accepted'
+  const verdict = rejections.length > 0 ? 'rejected' : accepted
+  const unknown = unknownKeys(config, judgment)
+  return { verdict, rejections, ...(later && { later }), effective, constant, unknown, warns, notes }
+}
+
+/** The adjusted, given or default value. Undefined if only other releases have the setting. acks=-1 is `all`. */
 export function valueIn(config: GivenConfig, key: string): string | undefined {
-  const definition = definitionOf(config.component, config.kafka, key)
-  const value = (verdictOf(config).effective[key] ?? config.given[key] ?? definition?.default)?.trim()
+  const judgment = judgmentOf(config)
+  if (isOfOtherRelease(judgment, key)) return undefined
+  const { effective, values, given, definitions } = judgment
+  const value = effective[key] ?? values[key] ?? given[key]?.trim() ?? definitions.get(key)?.default
   return key === 'acks' && value === '-1' ? 'all' : value
 }
 
-export const numberIn = (config: GivenConfig, key: string): number => Number(valueIn(config, key))
+/** NaN if the setting has no value, or the value is not an integer. */
+export function numberIn(config: GivenConfig, key: string): number {
+  const value = valueIn(config, key) ?? ''
+  return /^[+-]?\d+$/.test(value) ? Number(value) : Number.NaN
+}
