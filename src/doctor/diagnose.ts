@@ -93,7 +93,8 @@ async function examine(given: Configuration, to: string | undefined, context: Ru
   const unknown = unknownKeyFindings(config)
   if (verdictOf(config).verdict === 'rejected') return { findings: [...rejections, ...unknown], upgrade: [] }
   const setups = rejections.length > 0 ? baselinesOf(config, context) : []
-  const scenario = setups.map((setup) => scenarioOf(setup, { 'The fix': config })).find(Boolean)
+  // A later lab is more specific to the component: Requests follows Connections.
+  const scenario = setups.map((setup) => scenarioOf(setup, { 'The fix': config })).findLast(Boolean)
   const checked = await runChecks(config, context)
   return {
     findings: [...rejections.map((finding) => ({ scenario, ...finding })), ...checked, ...unknown],

@@ -49,9 +49,12 @@ export async function runChecks(
   return findings.map((finding) => ({ ...finding, severity: severityOf(finding, config) }))
 }
 
-/** The most severe first. A finding is left out if a more severe one has the same fix. */
-export function rankFindings(findings: readonly Finding[]): readonly Finding[] {
-  const sorted = bySeverity(findings)
-  const fixes = sorted.map(({ fix }) => fix && JSON.stringify(fix.changes))
-  return sorted.filter(({ fix, severity }, index) => !fix || sorted[fixes.indexOf(fixes[index])].severity === severity)
+/** Whether a finding adds nothing to an earlier one: it has the same fix, or says that the same check is fine. */
+function repeats({ id, severity, fix }: Finding, earlier: Finding): boolean {
+  if (severity === 'fine') return id.split('-')[0] === earlier.id && earlier.severity === 'broken'
+  return severity !== 'broken' && fix !== undefined && JSON.stringify(fix.changes) === JSON.stringify(earlier.fix?.changes)
 }
+
+/** The most severe first, without repetitions. */
+export const rankFindings = (findings: readonly Finding[]): readonly Finding[] =>
+  bySeverity(findings).filter((finding, index, all) => !all.slice(0, index).some((earlier) => repeats(finding, earlier)))
