@@ -28,7 +28,10 @@ function spellNew({ format, component, entries }: Section, key: string): Spellin
     const template = (models[0]?.template ?? '%k: %v').replace(/["']?%v["']?/, '"%v"')
     return { written: `"${key}"`, template }
   }
-  return models.map((model) => spellLike(model, key)).find(Boolean) ?? { ...models[0], written: key }
+  const spelling = models.map((model) => spellLike(model, key)).find(Boolean) ?? { ...models[0], written: key }
+  return format === 'json'
+    ? { ...spelling, template: `${spelling.template?.replace(/,$/, '') ?? '"%k": %v'},` }
+    : spelling
 }
 
 function signedLines(sign: string, { written, template = '%k=%v' }: Spelling, value: string): string {

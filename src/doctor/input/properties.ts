@@ -2,12 +2,10 @@
 
 import type { InputNote } from './types.ts'
 
-export type Property = { readonly key: string; readonly value: string; readonly line: number }
+type Property = { readonly key: string; readonly value: string; readonly line: number }
 
 const ESCAPES: { readonly [letter: string]: string } = { t: '\t', n: '\n', r: '\r', f: '\f' }
-const MALFORMED = 'Java refuses the whole file: \\u needs 4 hexadecimal digits. Write a backslash as \\\\.'
-
-export const linesOf = (text: string): string[] => text.split(/\r\n?|\n/)
+export const MALFORMED = 'Java refuses the whole file: \\u needs 4 hexadecimal digits. Write a backslash as \\\\.'
 
 /** Whether a line ends with an odd number of backslashes. */
 export function isContinued(line: string): boolean {
@@ -42,7 +40,10 @@ export function readProperties(text: string): { entries: readonly Property[]; no
   let joined = ''
   let line = 1
   // The added empty line ends a continuation at the end of the text.
-  for (const [index, written] of linesOf(text).concat('').entries()) {
+  for (const [index, written] of text
+    .split(/\r\n?|\n/)
+    .concat('')
+    .entries()) {
     const part = written.replace(/^[ \t\f]+/, '')
     if (joined === '') {
       if (part === '' || part[0] === '#' || part[0] === '!') continue

@@ -3,6 +3,7 @@
 import { formatCount } from '../../core/text/grammar.ts'
 import type { ConfigComponent } from '../../kafka/verdicts/types.ts'
 import type { AddNote } from './pair.ts'
+import { MALFORMED } from './properties.ts'
 import { guessRelease } from './release.ts'
 import { sectionsOf, selectGroups } from './sections.ts'
 import { settingsIn } from './settings.ts'
@@ -10,6 +11,7 @@ import { readPairs } from './syntax/detect.ts'
 import type { Input, InputNote } from './types.ts'
 
 const MAX_LENGTH = 20_000_000
+const MAX_LINES = 2_000_000
 const MAX_NOTES = 200
 const NOTHING_FOUND =
   'No Kafka settings were found. Use lines such as request.timeout.ms=30000, environment variables, YAML, JSON, code or a log.'
@@ -43,10 +45,13 @@ export function readInput(text: string, component?: ConfigComponent): Input {
   if (text.length > MAX_LENGTH)
     return unreadable('The file is larger than 20 MB. Use only the part with the Kafka settings.')
   const plain = text.replace(/\r\n?/g, '\n')
+  if (plain.split('\n', MAX_LINES + 1).length > MAX_LINES)
+    return unreadable('The file has more than 2 million lines. Use only the part with the Kafka settings.')
   const { note, list } = collectNotes()
   const groups = selectGroups(settingsIn(readPairs(plain, note), note), component, note)
   if (groups.length === 0 && /[\0\ufffd]/.test(text)) return unreadable('This is a binary file. Use a text file.')
   const guess = guessRelease(plain, groups)
+  if (list().some(({ says }) => says === MALFORMED)) return { sections: [], guess, notes: list() }
   const sections = sectionsOf(groups, guess.kafka, note)
   return { sections, guess, notes: sections.length > 0 ? list() : [{ line: 1, says: NOTHING_FOUND }, ...list()] }
 }

@@ -23,16 +23,28 @@ function scopesOf(pairs: readonly Pair[], note: AddNote): Pair[][] {
   const all = [...scopes.values()]
   for (const [{ line }] of all.slice(MAX_SCOPES))
     note(line, `Only the first ${MAX_SCOPES} configurations are checked. Check this one separately.`)
-  return all.slice(0, MAX_SCOPES).map((own) => [...(scopes.get(own[0].inherits) ?? []), ...own])
+  const read = all.slice(0, MAX_SCOPES)
+  // The common settings of a Helm chart need no section if a role has all of them. Spring Boot also runs without a profile.
+  const isCovered = (common: readonly Pair[]): boolean => {
+    const keys = new Set(common.map(({ key }) => key))
+    return (
+      !common[0].component &&
+      read.some((role) => role[0].inherits === common[0].scope && !role.some(({ key }) => keys.has(key)))
+    )
+  }
+  return read.filter((own) => !isCovered(own)).map((own) => [...(scopes.get(own[0].inherits) ?? []), ...own])
 }
 
 /** The groups of `wanted`. If there are none, the settings whose component the file does not name are read as that. */
 export function selectGroups(pairs: readonly Pair[], wanted: ConfigComponent | undefined, note: AddNote): Group[] {
   const scopes = scopesOf(pairs, note)
   const all = scopes.flatMap((scope) => groupsOf(scope, wanted, note))
-  const having = (test: (key: string) => boolean) => all.filter((group) => group.pairs.some(({ key }) => test(key)))
-  const checked = having((key) => isChecked(intendedKey(key) ?? key))
-  const groups = checked.length > 0 ? checked : having((key) => key.includes('.'))
+  const having = (test: (pair: Pair) => boolean) => all.filter((group) => group.pairs.some(test))
+  // An address alone does not tell which client uses it.
+  const checked = having(({ key, component }) =>
+    key === 'bootstrap.servers' ? component !== undefined : isChecked(intendedKey(key) ?? key),
+  )
+  const groups = checked.length > 0 ? checked : having(({ key }) => key.includes('.'))
   const matching = groups.filter(({ component }) => component === (wanted ?? component))
   if (!wanted || matching.length > 0 || groups.length === 0) return matching
   const unnamed = scopes.filter((scope) => scope.every(({ component }) => !component))

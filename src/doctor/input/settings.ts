@@ -43,7 +43,7 @@ function withoutPrefix(pair: Pair): Pair {
 /** `${NAME:5}` and `${NAME:-5}` have a default. Kafka's own `${env:NAME}` and `${file:path:key}` have none. */
 function withoutPlaceholder(pair: Pair): Pair {
   const value = pair.value?.trim() ?? ''
-  if (!/\$[{(]|\{\{|^\$\w|^#\{|^<[\w -]+>$|^@[\w.]+@$/.test(value)) return pair
+  if (!/\$[{(]|\{\{|^\$\w|^#\{|^<.*>$|^\*+$|^@[\w.]+@$/.test(value)) return pair
   const [, fallback] = /^\$\{(?!env:)[\w.-]+:([^${}:?]*)\}$/.exec(value) ?? []
   const isShell = !isSpringKey(pair.key)
   return { ...pair, value: isShell ? fallback?.replace(/^[-=]/, '') : fallback, writtenValue: value }

@@ -30,7 +30,7 @@ describe('formats', () => {
     [
       'a Helm role',
       'extraConfig: |\n  min.insync.replicas=2\ncontroller:\n  extraEnvVars:\n    - name: KAFKA_CFG_NODE_ID\n      value: "1"',
-      'Broker: min.insync.replicas=2; Broker 2: min.insync.replicas=2 node.id=1',
+      'Broker: min.insync.replicas=2 node.id=1',
     ],
     [
       "a chart's own names",
@@ -150,9 +150,14 @@ describe('notes', () => {
     ['producer:\n  acks: 1\n\tretries: 2', 3, 'not valid YAML'],
     ['a: &a\n  b: *a', 2, 'nested too deeply'],
     ['PK\u0003\u0004\0\0', 1, 'binary'],
+    ['acks: 1\nretries: 3 # few', 2, 'read as YAML'],
     ['', 1, 'No Kafka settings'],
   ])('%j has one for line %i: %s', (text, line, says) => {
     expect(readInput(text).notes).toContainEqual({ line, says: expect.stringContaining(says) })
+  })
+
+  test('a file that Java refuses is unreadable', () => {
+    expect(readInput('acks=1\nssl.keystore.location=C:\\users')).toMatchObject({ sections: [], notes: [{ line: 2 }] })
   })
 
   test('a setting after 10 MB of other text is read, and the notes are counted', () => {

@@ -54,7 +54,7 @@ function evaluate(expression: string): string | undefined {
 
 function keyOfConstant(constant: string): string {
   const name = constant
-    .replace(/_CONFIG$/, '')
+    .replace(/(?<!JAAS)_CONFIG$/, '')
     .replace(/(?<=SERIALIZER)_CLASS$/, '')
     .replace(/(?<=BUFFER)$/, '_BYTES')
   const key = name.toLowerCase().replaceAll('_', '.')

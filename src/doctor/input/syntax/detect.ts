@@ -62,6 +62,11 @@ export function readPairs(written: string, note: AddNote): Pair[] {
     return []
   }
   if (syntax === 'code') return readCode(text)
+  if (!/^[ {[-]/m.test(text)) {
+    const line = text.split('\n').findIndex((each) => /^[a-z.]+: +(["']|\S+ +#)/.test(each)) + 1
+    if (line > 0)
+      note(line, 'The file is read as YAML. In a properties file, quotes and comments are part of the value.')
+  }
   // An assignment that is not indented belongs to another file that was pasted along.
   const only = (isAssignment: boolean) =>
     text.replace(/^.+/gm, (line) => (ASSIGNMENT.test(line) === isAssignment ? line : ''))

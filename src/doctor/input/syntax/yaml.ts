@@ -26,11 +26,12 @@ function located({ path, name }: Leaf, kind: string): { key: string; path: reado
   return { key: key && squash(key) === squash(name) ? key : name, path }
 }
 
-/** Other software has `retries`, `timeoutMs` and `batchSize` too. */
+/** Other software has `retries`, `batchSize` and `replicationFactor` too. */
 function showsKafkaMap(key: string, { name, path }: Leaf): boolean {
+  if (name === 'replicas') return key !== name
   if (name.includes('.')) return isKafkaKey(key) || /^(producer|consumer|admin|kafka)\./.test(key)
-  const isCommon = /^(retries|(request\.)?timeout\.ms|batch\.size|(group|node)\.id)$/.test(key)
-  return isChecked(key) && (!isCommon || /kafka|producer|consumer/i.test(path.slice(-1).join()))
+  const isCommon = /^(retries|(request\.)?timeout\.ms|batch\.size|replication\.factor|(group|node)\.id)$/.test(key)
+  return isChecked(key) && (!isCommon || /(kafka|producer|consumer|topics,\d+)$/i.test(path.join()))
 }
 
 /** A file inside a block scalar, as in a ConfigMap. */
