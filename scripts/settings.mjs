@@ -17,6 +17,7 @@ const keys = [
   'metadata.max.age.ms',
   'retry.backoff.ms',
   'retry.backoff.max.ms',
+  'connections.max.idle.ms',
   'metadata.recovery.strategy',
   'metadata.recovery.rebootstrap.trigger.ms',
   'client.dns.lookup',

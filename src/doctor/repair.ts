@@ -42,7 +42,9 @@ function describeFirstRelease({ config, rejection }: Step): string {
   const last = releases.findLast((kafka) => !rejectionsOf({ ...config, kafka }).some((r) => r.involved[0] === key))
   if (last === undefined) return ''
   const { unknown } = verdictOf({ ...config, kafka: last })
-  return rejection.involved.some((each) => unknown.includes(each)) ? '' : ` Kafka ${last} still accepts this value.`
+  return ['enable.idempotence', ...rejection.involved].some((each) => unknown.includes(each))
+    ? ''
+    : ` Kafka ${last} still accepts this value.`
 }
 
 function describeRejection(step: Step): RichTextParts {

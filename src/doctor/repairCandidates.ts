@@ -5,7 +5,7 @@ import type { Rejection } from '../kafka/verdicts/types.ts'
 import { numberIn } from '../kafka/verdicts/verdict.ts'
 import type { Change, Configuration } from './check.ts'
 import { changeTo } from './trial.ts'
-import { intendedValue } from './units.ts'
+import { intendedValue, unitFixesOf } from './units.ts'
 import { suggestedKey } from './unknownKeys.ts'
 
 const REQUEST = 'request.timeout.ms'
@@ -65,20 +65,24 @@ function singleChanges(config: Configuration, { shape, involved }: Rejection): r
     case 'X6':
       return idempotenceChanges.filter(({ key }) => key in config.given)
     case 'ordering':
-      return involved.flatMap((key) => involved.map((other) => changeTo(key, number(other))))
+      // A value at its bound is valid but leaves no margin, so the default is the better fix.
+      return []
     default:
       return involved.slice(0, 1).flatMap((key) => valueChanges(config, key))
   }
 }
 
+function renamesOf(config: Configuration, key: string): Change[][] {
+  const meant = suggestedKey(config, key)
+  return meant === undefined || meant in config.given ? [] : [[{ key }, changeTo(meant, config.given[key])]]
+}
+
 /** The last candidates remove the settings, so that their defaults apply. */
 export function repairCandidates(config: Configuration, rejection: Rejection): (readonly Change[])[] {
-  const removals = rejection.involved.filter((key) => key in config.given).map((key) => ({ key }))
-  if (rejection.shape !== 'name-unknown')
-    return [...[...singleChanges(config, rejection), ...removals].map((change) => [change]), removals]
-  const renames = removals.flatMap(({ key }) => {
-    const meant = suggestedKey(config, key)
-    return meant === undefined || meant in config.given ? [] : [[{ key }, changeTo(meant, config.given[key])]]
-  })
-  return [...renames, removals]
+  const keys = rejection.involved.filter((key) => key in config.given)
+  const removals = keys.map((key) => ({ key }))
+  if (rejection.shape === 'name-unknown') return [...keys.flatMap((key) => renamesOf(config, key)), removals]
+  const given = Object.fromEntries(keys.map((key) => [key, config.given[key]]))
+  const singles = [...singleChanges(config, rejection), ...removals].map((change) => [change])
+  return [...unitFixesOf({ ...config, given }), ...singles, removals]
 }

@@ -25,3 +25,7 @@ export async function examine(id: string, config: Configuration): Promise<Outcom
   const check = checks.find(({ components }) => components.includes(config.component))
   return check?.examine(config, async (scenario) => tracesOf(scenario))
 }
+
+/** `acks=all -retries`, where `-` removes a key. Empty without a fix. */
+export const formatChanges = (fix: Outcome['fix']): string =>
+  (fix?.changes ?? []).map(({ key, value }) => (value === undefined ? `-${key}` : `${key}=${value}`)).join(' ')

@@ -72,6 +72,7 @@ const table = {
     unit: 'ms',
     slider: [1_000, 10 * MINUTE],
   },
+  'connections.max.idle.ms': { unit: 'ms', slider: [1_000, 10 * MINUTE], rare: true },
   'metadata.recovery.strategy': {
     unit: 'word',
     slider: noSlider,
@@ -180,9 +181,10 @@ export const settingKeys: readonly string[] = Object.keys(forms)
 
 /**
  * Setting these explicitly has an effect, even with the default value. Other settings follow them (X1), or Kafka
- * rejects what it would otherwise adjust (X2, X6). See validation.ts.
+ * rejects what it would otherwise adjust (X2, X6). See validation.ts. The idle timeout is simulated only if it is set.
  */
 const keysWithEffectWhenSet = [
+  'connections.max.idle.ms',
   'reconnect.backoff.ms',
   'delivery.timeout.ms',
   'enable.idempotence',

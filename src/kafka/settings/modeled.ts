@@ -25,6 +25,8 @@ export const modeledSettings: { readonly [key in SettingKey]: string } = {
     'The client waits this long after any metadata update, and before it retries a batch. Since 3.7, the wait doubles with each failure and with each response that has no new metadata, ±20% with jitter.',
   'retry.backoff.max.ms': 'The limit of the doubling, since 3.7. No retry backoff exceeds it.',
   'metadata.max.age.ms': 'A metadata update is due this long after the last successful one.',
+  'connections.max.idle.ms':
+    'If it is set, each poll closes the least recently active connection if that has been idle for strictly longer than this. It does not shorten a poll. A negative value disables it.',
   'metadata.recovery.strategy':
     'With rebootstrap, the client discards its known brokers when leastLoadedNode finds no node. It then starts again from the bootstrap servers.',
   'metadata.recovery.rebootstrap.trigger.ms':

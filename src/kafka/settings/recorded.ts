@@ -43,6 +43,7 @@ export const producerSettings: { readonly [key: string]: readonly Range[] } = {
   'metadata.max.age.ms': [{ from: '0.8.2.0', to: '4.4.0', type: 'long', default: 300000, min: 0 }],
   'retry.backoff.ms': [{ from: '0.8.2.0', to: '4.4.0', type: 'long', default: 100, min: 0 }],
   'retry.backoff.max.ms': [{ from: '3.7.0', to: '4.4.0', type: 'long', default: 1000, min: 0 }],
+  'connections.max.idle.ms': [{ from: '0.9.0.0', to: '4.4.0', type: 'long', default: 540000 }],
   'metadata.recovery.strategy': [
     { from: '3.8.0', to: '3.9.2', type: 'string', default: 'none', words: ['none', 'rebootstrap'], anyCase: true },
     {
@@ -212,6 +213,7 @@ export const otherClients: {
       'metadata.max.age.ms',
       'retry.backoff.ms',
       'retry.backoff.max.ms',
+      'connections.max.idle.ms',
       'metadata.recovery.strategy',
       'metadata.recovery.rebootstrap.trigger.ms',
       'client.dns.lookup',
@@ -254,6 +256,7 @@ export const otherClients: {
         { from: '0.11.0.0', to: '2.4.1', type: 'int', default: 120000, min: 0 },
         { from: '2.5.0', to: '4.4.0', type: 'int', default: 30000, min: 0 },
       ],
+      'connections.max.idle.ms': [{ from: '0.11.0.0', to: '4.4.0', type: 'long', default: 300000 }],
       retries: [
         { from: '0.11.0.0', to: '2.4.1', type: 'int', default: 5, min: 0 },
         { from: '2.5.0', to: '4.4.0', type: 'int', default: 2147483647, min: 0 },

@@ -65,6 +65,11 @@ const texts: { readonly [key in SettingKey]: SettingText } = {
     help: 'The age at which the client refreshes its metadata, even if no update was requested.',
     source: 'CommonClientConfigs',
   },
+  'connections.max.idle.ms': {
+    help: 'The client closes a connection that is idle for longer than this. It is simulated only if it is set.',
+    source: 'Selector.maybeCloseOldestConnection',
+    leavesOut: 'The default. Differences between releases: all follow the rule of Kafka 2.7 and 3.9.',
+  },
   'metadata.recovery.strategy': {
     help: 'What the client does when no known broker is available. With rebootstrap, it returns to the bootstrap servers. With none, it does not.',
     source: 'CommonClientConfigs; KIP-899, KIP-1102',

@@ -167,8 +167,8 @@ export const modeledTcp: readonly ModeledFact[] = [
   {
     title: 'Idle connections',
     models:
-      'Kafka sets SO_KEEPALIVE, so the kernel probes a connection that has received nothing for tcp_keepalive_time. It closes the connection if the last probe gets no response. No other modeled timeout closes an idle connection.',
-    leavesOut: 'connections.max.idle.ms, with which Kafka closes an idle connection after 9 min by default.',
+      'Kafka sets SO_KEEPALIVE, so the kernel probes a connection that has received nothing for tcp_keepalive_time. It closes the connection if the last probe gets no response. If connections.max.idle.ms is set, each poll closes at most 1 connection that has been idle for longer.',
+    leavesOut: 'The default of connections.max.idle.ms, with which Kafka closes an idle connection after 9 min.',
     held: 'tables',
   },
 ]
@@ -186,7 +186,7 @@ export const modeledClient: readonly ModeledFact[] = [
     title: 'Poll loop',
     models:
       'NetworkClient.poll runs its steps in Kafka’s order, with 1 select at a time. The shortest timeout decides how long a select waits. It returns on time or 1 ms late. Releases before 0.10.2 have a separate procedure.',
-    leavesOut: 'CPU time. connections.max.idle.ms. Telemetry (KIP-714).',
+    leavesOut: 'CPU time. Telemetry (KIP-714).',
     held: 'recordings of NetworkClient',
   },
   {
@@ -281,7 +281,7 @@ export const modeledCalls: readonly ModeledFact[] = [
 
 /** Limitations of the lab as a whole. */
 export const knownGaps: readonly string[] = [
-  'connections.max.idle.ms is not modeled. An idle connection stays open forever, while Kafka closes it after 9 min.',
+  'connections.max.idle.ms is modeled only if it is set. Otherwise, an idle connection stays open forever, while Kafka closes it after 9 min.',
   'Name resolution takes no time, never fails, and always returns the same addresses. Background resolution of bootstrap servers (4.4, off by default) is not modeled.',
   'Brokers have no quotas, so they never throttle a client. The client’s reaction to throttling is modeled and recorded.',
   'A broker takes the same time for every request. It responds to the requests of a connection in order.',

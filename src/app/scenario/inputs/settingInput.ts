@@ -26,6 +26,7 @@ const labels: { readonly [key: string]: string } = {
   'retry.backoff.ms': 'Retry backoff',
   'retry.backoff.max.ms': 'Max retry backoff',
   'metadata.max.age.ms': 'Max metadata age',
+  'connections.max.idle.ms': 'Idle timeout',
   'metadata.recovery.strategy': 'Recovery strategy',
   'metadata.recovery.rebootstrap.trigger.ms': 'Rebootstrap after',
   'client.dns.lookup': 'DNS lookup',

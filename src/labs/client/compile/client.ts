@@ -4,7 +4,7 @@
 import { FOREVER, instant, type Ms, ms, START } from '../../../core/time.ts'
 import { compileKernel } from '../../../kafka/kernel/timers.ts'
 import { type EffectiveSettings, settingDuration } from '../../../kafka/settings/effective.ts'
-import type { Component } from '../../../kafka/settings/types.ts'
+import type { Component, Value } from '../../../kafka/settings/types.ts'
 import { limits, type memberships, type Scenario, type Workload, type World } from '../../../scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../scenario/variantWorld.ts'
 import { componentOf } from '../../lab.ts'
@@ -32,12 +32,13 @@ export function compileClient(
   const needsId = workload.kind === 'send' && workload.newProducer && isIdempotent(value)
   const knowsTopic = leads || (produces && workload.topicKnown)
   const knowsBrokers = knowsTopic || workload.kind === 'refresh' || ('known' in workload && workload.known)
+  const component = componentOf(workload)
   const behavior = clientBehaviorOf(spec)
   const hosts = hostsOf(withApplicableFaults(behavior, world), scenario.until)
   return {
     until: instant(scenario.until),
     behavior,
-    config: clientConfig(value, componentOf(workload)),
+    config: { ...clientConfig(value, component), ...idleConfig(spec.config[component]?.['connections.max.idle.ms']) },
     selectOvershoot: ms(world.selectOvershootMs),
     asksApiVersions: behavior.procedure === 'poll since 0.10.2',
     hosts,
@@ -121,6 +122,10 @@ function clientConfig(value: EffectiveSettings, component: Component): ClientCon
     firstAddressOnly: (value('client.dns.lookup') ?? 'default') === 'default',
   }
 }
+
+/** Only an explicit idle timeout is simulated: the recordings and existing links have none. A negative one is off. */
+const idleConfig = (given: Value | undefined): Pick<ClientConfig, 'maxIdle'> =>
+  Number(given) >= 0 ? { maxIdle: settingDuration(given) } : {}
 
 /** Disables stall faults for a client without TLS and SASL (0.8.2), because it has no handshake that could stall. */
 function withApplicableFaults(behavior: ClientBehavior | LegacyBehavior, world: World): World {

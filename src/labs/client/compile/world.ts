@@ -18,6 +18,8 @@ export type ClientConfig = {
   readonly retryBackoff: Ms
   readonly retryBackoffMax: Ms
   readonly metadataMaxAge: Ms
+  /** connections.max.idle.ms. If absent, idle connections stay open. */
+  readonly maxIdle?: Ms
   readonly rebootstraps: boolean
   readonly rebootstrapTrigger: Ms
   readonly maxInFlight: number

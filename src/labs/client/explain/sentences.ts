@@ -229,6 +229,7 @@ function describeClose(trace: Trace, row: number): string {
   }
   if (hasRule(trace, row, rule.REBOOTSTRAP_TRIGGERED))
     return `${what} to rebootstrap. It got no metadata within metadata.recovery.rebootstrap.trigger.ms.`
+  if (hasRule(trace, row, rule.IDLE_EXPIRED)) return `${what}, because the connection has been idle for too long.`
   if (hasRule(trace, row, rule.CALLER_CLOSED)) return `${what} at the caller’s request.`
   return `${what}. ${clientRuleText(ruleOf(trace, row)).says}`.replace(/\. $/, '.')
 }

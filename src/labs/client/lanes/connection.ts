@@ -10,6 +10,7 @@ import { CLOSE, DROPPED, KERNEL_TIMEOUT, REFUSED, UNREACHABLE } from '../trace/e
 import {
   ARP_FAILED,
   DATA_GAVE_UP,
+  IDLE_EXPIRED,
   KEEPALIVE_GAVE_UP,
   REQUEST_TIMED_OUT,
   SETUP_TIMED_OUT,
@@ -174,6 +175,7 @@ export class ConnectionTrack {
     if (this.lostKind === DROPPED) return 'connection reset'
     if (this.lostKind !== CLOSE) return 'authentication failed'
     if (this.lostRule === REQUEST_TIMED_OUT) return 'request timeout'
+    if (this.lostRule === IDLE_EXPIRED) return 'idle timeout'
     return isTimeoutRule(this.lostRule) ? 'setup timeout' : 'closed'
   }
 

@@ -7,6 +7,7 @@ import { subjectAt, wordAt } from '../../../results/names.ts'
 import * as kind from '../trace/events.ts'
 import {
   DATA_GAVE_UP,
+  IDLE_EXPIRED,
   KEEPALIVE_GAVE_UP,
   REBOOTSTRAP_TRIGGERED,
   REQUEST_EXPIRED,
@@ -26,6 +27,7 @@ export type AttemptEnd =
   | 'unreachable'
   | 'reset'
   | 'rejected'
+  | 'idle timeout'
   | 'rebootstrap'
   | 'closed'
 
@@ -183,6 +185,7 @@ function endOf(trace: Trace, row: number, what: number): AttemptEnd | undefined 
   if (what !== kind.CLOSE) return undefined
   const why = ruleOf(trace, row)
   if (why === rules[SETUP_TIMED_OUT] || why === rules[SETUP_TIMED_OUT_LAZY]) return 'setup timeout'
+  if (why === rules[IDLE_EXPIRED]) return 'idle timeout'
   if (why === rules[REBOOTSTRAP_TRIGGERED]) return 'rebootstrap'
   return why === rules[REQUEST_TIMED_OUT] ? 'request timeout' : 'closed'
 }

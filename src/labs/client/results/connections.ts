@@ -171,6 +171,7 @@ function describeAttemptEnds(attempts: readonly ConnectionAttempt[]): Sentence[]
       'fails because the host is unreachable',
       'fail because the host is unreachable',
     ]),
+    endedBy(['idle timeout'], 'idle connection', passive('closed')),
     endedBy(['rebootstrap'], 'connection', passive('closed to rebootstrap')),
     endedBy(['reset', 'rejected', 'closed'], 'connection', passive('lost')),
   ]

@@ -152,7 +152,7 @@ function addAttempt(totals: WaitAccumulator, trace: Trace, attempt: ConnectionAt
   }
   const { end: how, endRow } = attempt
   const closed = how === 'setup timeout' || how === 'request timeout'
-  if (how === 'kernel' || how === 'rebootstrap' || how === 'unreachable')
+  if (how === 'kernel' || how === 'rebootstrap' || how === 'idle timeout' || how === 'unreachable')
     totals.addEnded(ruleOf(trace, endRow), attempt.endAt - at)
   else if (closed)
     addTimeout(

@@ -18,6 +18,7 @@ export const connectionSettings = [
   'retry.backoff.ms',
   'retry.backoff.max.ms',
   'metadata.max.age.ms',
+  'connections.max.idle.ms',
   'metadata.recovery.strategy',
   'metadata.recovery.rebootstrap.trigger.ms',
   'client.dns.lookup',

@@ -164,6 +164,10 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')> | NewProducerRuleId>
     source: 'KIP-19 draft',
     says: 'Only the request times out, and its connection stays open. The client discards a late response.',
   },
+  'idle-expired': {
+    source: 'Selector.maybeCloseOldestConnection',
+    says: 'Each poll closes at most 1 connection that has been idle for longer than connections.max.idle.ms.',
+  },
   'disconnect-seen': {
     source: 'NetworkClient.handleDisconnections',
     says: 'The selector reports that the connection is closed.',

@@ -99,3 +99,5 @@ export const METADATA_FORGOTTEN_BUG = rule('metadata-forgotten-bug', 'client')
 
 /** Nothing in the model ends this wait. What would end it in Kafka is not modeled. */
 export const UNBOUNDED_WAIT = defineRulesFrom(75)('nothing-ends', 'world')
+
+export const IDLE_EXPIRED = defineRulesFrom(76)('idle-expired', 'setting', 'connections.max.idle.ms')

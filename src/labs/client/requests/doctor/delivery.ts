@@ -38,7 +38,7 @@ const moreRetries = (config: Configuration): Change =>
 
 /** Delivery timeouts above `time` ms, in round numbers. */
 const longerDeliveries = (config: Configuration, time: number): Change[] =>
-  [5000, 15_000, 45_000]
+  [5000, 15_000, 25_000, 45_000]
     .map((margin) => Math.round((time + margin) / 5000) * 5000)
     .filter((delivery) => delivery > numberIn(config, DELIVERY))
     .map((delivery) => changeTo(DELIVERY, delivery))

@@ -4,6 +4,7 @@ import type { LabDoctor } from '../../../../doctor/check.ts'
 import { adminCallCheck, adminSetup } from './adminCall.ts'
 import { failoverCheck, failoverSetup, retriesCheck, retryTimeCheck, upgradeCheck } from './delivery.ts'
 import { idempotenceCheck, resendCheck } from './duplicates.ts'
+import { idleCheck } from './idle.ts'
 import { replicaLagCheck } from './replicaLag.ts'
 
 export const doctor: LabDoctor = {
@@ -14,6 +15,7 @@ export const doctor: LabDoctor = {
     resendCheck,
     idempotenceCheck,
     failoverCheck,
+    idleCheck,
     adminCallCheck,
     replicaLagCheck,
   ],

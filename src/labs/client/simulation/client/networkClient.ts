@@ -1,6 +1,6 @@
 // Models      one Kafka client's network layer: the poll loop, in Kafka's own order.
 // Kafka       clients/NetworkClient.poll and its handlers.
-// Leaves out  telemetry, connections.max.idle.ms, the asynchronous DNS bootstrap of 4.4.
+// Leaves out  telemetry, the asynchronous DNS bootstrap of 4.4.
 
 import type { Engine } from '../../../../core/engine/engine.ts'
 import type { RandomSource } from '../../../../core/engine/randomSource.ts'

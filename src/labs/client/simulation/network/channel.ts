@@ -1,6 +1,6 @@
 // A client socket and the data in transit on it.
 
-import { type Instant, later, type Ms, ms, NEVER } from '../../../../core/time.ts'
+import { elapsed, type Instant, later, type Ms, ms, NEVER } from '../../../../core/time.ts'
 import type { DataTimer } from '../../../../kafka/kernel/dataSchedule.ts'
 import type { SynSchedule } from '../../../../kafka/kernel/types.ts'
 import type { HostCondition, Leaders } from '../../compile/world.ts'
@@ -39,6 +39,8 @@ export type Channel = {
   /** The fault that made the path drop all packets of this connection, or -1. */
   cutBy: number
   lastAnswerAt: Instant
+  /** When the selector last connected, read or wrote. TCP's retransmissions and probes do not count. */
+  activeAt: Instant
   /**
    * When the client last received a packet, the number of keepalive probes since then, and when the keepalive timer
    * fires next.
@@ -144,6 +146,7 @@ export const freshChannel = (
   forgotten: undefined,
   cutBy: -1,
   lastAnswerAt: startedAt,
+  activeAt: startedAt,
   heardAt: startedAt,
   probes: 0,
   probesAt: 0,
@@ -154,6 +157,13 @@ export const freshChannel = (
   connectRow: row,
   row,
 })
+
+/** The least recently active channel, if it is idle for more than `maxIdle` (Selector.IdleExpiryManager). */
+export function expiredChannel(channels: Iterable<Channel>, maxIdle: Ms, now: Instant): Channel | undefined {
+  let oldest: Channel | undefined
+  for (const channel of channels) if (!oldest || channel.activeAt < oldest.activeAt) oldest = channel
+  return oldest && elapsed(oldest.activeAt, now) > maxIdle ? oldest : undefined
+}
 
 export type Direction = Stream['half']
 

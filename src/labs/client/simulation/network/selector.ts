@@ -1,6 +1,6 @@
 // Models      the client's selector, and the kernel's connection attempts.
 // Kafka       common/network/Selector (what one select reports); the kernel: RFC 9293, Linux tcp_retransmit_timer.
-// Leaves out  connections.max.idle.ms.
+// Leaves out  the default of connections.max.idle.ms.
 
 import { type Engine, RANK_NETWORK, RANK_WORLD } from '../../../../core/engine/engine.ts'
 import { elapsed, type Instant, type Ms, ms, NEVER, plus, START } from '../../../../core/time.ts'
@@ -9,24 +9,11 @@ import { attemptSchedule } from '../../../../kafka/kernel/synSchedule.ts'
 import { timersOf } from '../../../../kafka/kernel/timerWheel.ts'
 import type { SynSchedule } from '../../../../kafka/kernel/types.ts'
 import type { ClientWorld, HostCondition, Reset } from '../../compile/world.ts'
-import {
-  AUTH_FAILED,
-  CHANNEL_READY,
-  CONNECT,
-  CONNECTED,
-  DROPPED,
-  KERNEL_TIMEOUT,
-  RECEIVE,
-  REFUSED,
-  STALLED,
-  SYN,
-  UNREACHABLE,
-} from '../../trace/events.ts'
+import * as event from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
 import type { InFlightRequest } from '../client/inFlightRequests.ts'
 import type { TraceContext } from '../subjects.ts'
-import type { BrokerResponse, Channel } from './channel.ts'
-import { freshChannel } from './channel.ts'
+import { type BrokerResponse, type Channel, expiredChannel, freshChannel } from './channel.ts'
 import { Exchange } from './exchange.ts'
 import { Hosts } from './hosts.ts'
 import { apiWord } from './requestName.ts'
@@ -85,7 +72,7 @@ export class Selector {
       arrived: (answer: BrokerResponse) => this.queueResponse(answer),
       idle: (row: number) => this.handleIdleEvent(row),
       gone: (channel: Channel, why: number, cause: number, armedBy: number, error: number) =>
-        this.reportDisconnect(channel, DROPPED, why, cause, armedBy, error),
+        this.reportDisconnect(channel, event.DROPPED, why, cause, armedBy, error),
     }
     this.unreachables = new Reachability(timersOf(world.kernel.wheel))
     const { channels, hosts, unreachables } = this
@@ -95,7 +82,7 @@ export class Selector {
       this.tcpUp(channel, sentAt as Instant, cause),
     )
     this.onRefused = this.registerChannelHandler((channel, _, cause) =>
-      this.reportDisconnect(channel, REFUSED, rule.SYN_REFUSED, cause),
+      this.reportDisconnect(channel, event.REFUSED, rule.SYN_REFUSED, cause),
     )
     this.onGiveUp = this.registerChannelHandler((channel) => this.giveUp(channel))
     this.onIcmp = this.registerChannelHandler((channel, errno, cause) =>
@@ -114,7 +101,7 @@ export class Selector {
     const { engine, tracing, world } = this
     const startedAt = engine.now
     const attempt = this.sharedSynSchedule ?? attemptSchedule(world.kernel, startedAt)
-    const row = tracing.writer.row(startedAt, tracing.connection(node), CONNECT, rule.NO_RULE, cause, -1)
+    const row = tracing.writer.row(startedAt, tracing.connection(node), event.CONNECT, rule.NO_RULE, cause, -1)
     tracing.writer.field(address)
     tracing.writer.field(setupTimeout)
     tracing.writer.field(plus(startedAt, attempt.givesUpAfter))
@@ -171,6 +158,7 @@ export class Selector {
     const wrote = this.writes.length > 0
     for (const write of this.writes) {
       const { channel, request } = write
+      channel.activeAt = this.engine.now
       this.exchange.write(channel, request)
       if (request.produce?.acknowledged === false) this.written.push(write)
     }
@@ -197,6 +185,8 @@ export class Selector {
    * select.
    */
   endSelect(): void {
+    const { maxIdle } = this.world.config
+    if (maxIdle !== undefined) this.closeIdleChannel(maxIdle)
     if (this.arrived.length === 0) return
     const rest: BrokerResponse[] = []
     const handed = new Set<number>()
@@ -208,11 +198,23 @@ export class Selector {
     this.arrived = rest
   }
 
+  /** Selector.maybeCloseOldestConnection. Unlike other local closes, it is reported as a disconnect. */
+  private closeIdleChannel(maxIdle: Ms): void {
+    const { now } = this.engine
+    for (const channel of this.connected) channel.activeAt = now
+    for (const { channel } of this.arrived) channel.activeAt = now
+    const channel = expiredChannel(this.byNode.values(), maxIdle, now)
+    if (!channel) return
+    this.close(channel.node)
+    const row = this.recordEvent(channel, event.CLOSE, rule.IDLE_EXPIRED, channel.row)
+    this.disconnected.push({ node: channel.node, rejected: false, row })
+  }
+
   private deliverResponse(answer: BrokerResponse): void {
     const { channel, request } = answer
     const { writer } = this.tracing
     const subject = this.tracing.connection(channel.node)
-    answer.row = writer.row(this.engine.now, subject, RECEIVE, rule.NO_RULE, answer.row, request.sentRow)
+    answer.row = writer.row(this.engine.now, subject, event.RECEIVE, rule.NO_RULE, answer.row, request.sentRow)
     writer.field(apiWord(request.api))
     writer.field(request.correlation)
     this.received.push(answer)
@@ -272,7 +274,7 @@ export class Selector {
   }
 
   private reportReset(channel: Channel, cause: number): void {
-    this.reportDisconnect(channel, DROPPED, rule.CONNECTION_RESET, cause, -1, ECONNRESET)
+    this.reportDisconnect(channel, event.DROPPED, rule.CONNECTION_RESET, cause, -1, ECONNRESET)
   }
 
   /** Sends the n-th SYN of an attempt under the current conditions. */
@@ -287,7 +289,7 @@ export class Selector {
     const nextAt = next === undefined ? NEVER : plus(channel.startedAt, next)
     const why = fate === lost ? rule.SYN_LOST : fate === ignored ? rule.SYN_IGNORED : synRule(syns, nth)
     const cause = fate === answered ? channel.row : hosts.faultRow(fault, channel.row)
-    channel.row = tracing.writer.row(engine.now, tracing.connection(channel.node), SYN, why, cause, channel.row)
+    channel.row = tracing.writer.row(engine.now, tracing.connection(channel.node), event.SYN, why, cause, channel.row)
     tracing.writer.field(nth)
     tracing.writer.field(fate)
     tracing.writer.field(nextAt)
@@ -320,20 +322,20 @@ export class Selector {
 
   private failAttempt(channel: Channel, error: number, why: number, cause: number): void {
     if (channel.tcpUp) return
-    this.reportDisconnect(channel, UNREACHABLE, why, cause, channel.connectRow, error)
+    this.reportDisconnect(channel, event.UNREACHABLE, why, cause, channel.connectRow, error)
   }
 
   private giveUp(channel: Channel): void {
     // On a slow link, the SYN-ACK may have arrived between the last SYN and this timeout.
     if (channel.tcpUp) return
-    this.reportDisconnect(channel, KERNEL_TIMEOUT, rule.KERNEL_GAVE_UP, channel.row, channel.connectRow)
+    this.reportDisconnect(channel, event.KERNEL_TIMEOUT, rule.KERNEL_GAVE_UP, channel.row, channel.connectRow)
   }
 
   private tcpUp(channel: Channel, sentAt: Instant, cause: number): void {
     // On a slow link, more than one SYN may get a SYN-ACK.
     if (channel.tcpUp) return
     const { engine, hosts, world } = this
-    const row = this.recordEvent(channel, CONNECTED, rule.TCP_UP, cause)
+    const row = this.recordEvent(channel, event.CONNECTED, rule.TCP_UP, cause)
     const condition = hosts.conditionAt(channel, world.scripted ? channel.startedAt : engine.now)
     channel.tcpUp = true
     channel.roundTrip = elapsed(sentAt, engine.now)
@@ -341,7 +343,7 @@ export class Selector {
     this.connected.push(channel)
     this.exchange.begin(channel)
     if (condition.channel === 'stalls')
-      this.recordEvent(channel, STALLED, rule.HANDSHAKE_STALLS, hosts.faultRow(condition.by.channel, row))
+      this.recordEvent(channel, event.STALLED, rule.HANDSHAKE_STALLS, hosts.faultRow(condition.by.channel, row))
     else if (condition.channel === 'ready' && condition.handshake === 0) channel.ready = true
     else engine.schedule(plus(engine.now, condition.handshake), RANK_NETWORK, this.onHandshake, channel.id, 0, row)
     this.wake(row)
@@ -351,11 +353,12 @@ export class Selector {
     const { engine, hosts, world } = this
     const condition = hosts.conditionAt(channel, world.scripted ? channel.startedAt : engine.now)
     if (condition.channel === 'rejects') {
-      this.reportDisconnect(channel, AUTH_FAILED, rule.AUTHENTICATION, cause)
+      this.reportDisconnect(channel, event.AUTH_FAILED, rule.AUTHENTICATION, cause)
       return
     }
     channel.ready = true
-    this.wake(this.recordEvent(channel, CHANNEL_READY, rule.NO_RULE, cause))
+    channel.activeAt = engine.now
+    this.wake(this.recordEvent(channel, event.CHANNEL_READY, rule.NO_RULE, cause))
   }
 
   /** Removes the channel and queues a disconnect for the select to report. */
@@ -371,7 +374,7 @@ export class Selector {
     this.removeChannel(channel)
     const row = tracing.writer.row(engine.now, tracing.connection(channel.node), kind, why, cause, armedBy)
     if (error !== undefined) tracing.writer.field(error)
-    this.disconnected.push({ node: channel.node, rejected: kind === AUTH_FAILED, row })
+    this.disconnected.push({ node: channel.node, rejected: kind === event.AUTH_FAILED, row })
     this.wake(row)
   }
 

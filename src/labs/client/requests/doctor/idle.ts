@@ -1,0 +1,80 @@
+// Checks whether the client closes an idle connection before a load balancer or the broker does.
+
+import { formatDuration } from '../../../../core/text/duration.ts'
+import { type Check, type Configuration, defaultAssumptions, type Outcome } from '../../../../doctor/check.ts'
+import { changeTo, runTrial } from '../../../../doctor/trial.ts'
+import { settingOf } from '../../../../kafka/settings/settings.ts'
+import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
+import { REQUEST } from '../presets/parts.ts'
+import { describeFate, evidenceOf, fateOf, isDelivered, NOT_SIMULATED, recordSetup, settingIn } from './recordTrial.ts'
+
+const IDLE = 'connections.max.idle.ms'
+const keys = [IDLE]
+
+/** The broker's default of the same setting, in ms. */
+const BROKER_IDLE = 600_000
+
+/** All clients have the same selector, but only the lab's producer can be idle between two requests. */
+function asProducer(config: Configuration): Configuration {
+  const timeouts = Object.fromEntries([IDLE, REQUEST].map((key) => [key, String(numberIn(config, key))]))
+  return {
+    ...config,
+    component: 'producer',
+    given: { ...(config.component === 'producer' && config.given), ...timeouts },
+  }
+}
+
+const brokerClosesFirst = (config: Configuration): Outcome => ({
+  severity: 'notable',
+  keys,
+  sentence: [
+    'With ',
+    settingIn(config, IDLE),
+    `, a broker with default settings closes an idle connection first, after ${formatDuration(BROKER_IDLE)}. A request that is sent at that moment is lost.`,
+  ],
+  noRun: 'The idle timeout of the broker is not simulated.',
+  fix: { changes: [{ key: IDLE }], verifiedBy: 'rule' },
+})
+
+export const idleCheck: Check = {
+  id: 'M12',
+  title: 'Idle connections',
+  rule: 'A load balancer or NAT can drop an idle connection without telling the client. The next request then waits for request.timeout.ms. The client avoids this if it closes the connection first. A metadata refresh keeps only 1 connection active, so the run has none.',
+  source: 'Selector.maybeCloseOldestConnection',
+  components: ['producer', 'consumer', 'admin'],
+  async examine(config, run) {
+    const { idleLimit } = config.assumed
+    const isOfInterest = IDLE in config.given || idleLimit !== defaultAssumptions.idleLimit
+    if (!isOfInterest || !settingOf(config.kafka, IDLE)) return undefined
+    const value = numberIn(config, IDLE)
+    const idle = value < 0 ? Number.POSITIVE_INFINITY : value
+    if (Math.min(idle, idleLimit) >= BROKER_IDLE) return brokerClosesFirst(config)
+    const setting = settingIn(config, IDLE)
+    const drops = `a load balancer drops it (assumed: after ${formatDuration(idleLimit)}).`
+    if (idle <= idleLimit)
+      return { severity: 'fine', keys, sentence: [setting, ` closes an idle connection by the time ${drops}`] }
+    const setup = recordSetup(asProducer(config), {
+      title: 'A load balancer drops an idle connection',
+      idle: idleLimit,
+      lasts: 0,
+      faults: (at) => [{ at, kind: 'forget connections', node: 0, on: true }],
+    })
+    const trial = await runTrial(config, run, {
+      ...setup,
+      settings: (each) => ({ ...asProducer(each).given, 'metadata.max.age.ms': String(setup.until) }),
+      measure: fateOf,
+      isGood: (fate) => isDelivered(fate) && fate.attempts === 1,
+      candidates: [[changeTo(IDLE, Math.floor(0.75 * idleLimit))]],
+    })
+    const keeps = [setting, ` keeps an idle connection open until ${drops}`]
+    if (!trial) return { severity: 'notable', keys, sentence: keeps, noRun: NOT_SIMULATED }
+    const next =
+      config.component === 'producer' ? 'The next record' : 'In a producer with the same timeouts, the next record'
+    return {
+      severity: idle >= BROKER_IDLE ? 'risky' : 'notable',
+      keys,
+      sentence: [...keeps, ` ${next} ${describeFate(trial.before)}.`],
+      ...evidenceOf(trial),
+    }
+  },
+}
