@@ -175,6 +175,8 @@ export default defineConfig({
           groups: [
             { name: 'page', tags: ['$initial'] },
             { name: (id, graph) => (isInFirstLab(id, graph) ? 'page' : null), minShareCount: 2, test: isShared },
+            // Otherwise the first lab is split into a file for each combination of the scripts that import from it.
+            { name: (id, graph) => (isInFirstLab(id, graph) ? 'first-lab' : null), minShareCount: 2 },
           ],
         },
       },
