@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { band, chooseFromMenu, dropFile, expectAccessible, openLab } from './lab.ts'
+import { chooseFromMenu, dropFile, expectAccessible, openLab } from './lab.ts'
 import { contentsOf } from './link.ts'
 import { boxOf } from './measure.ts'
 
@@ -51,7 +51,7 @@ test('a finding leads to its run and back, and no secret leaves the text box', a
   await expectAccessible(page, '.doctor')
 
   await button(page, 'Show the run').first().click()
-  await expect(band(page, 'The fix')).toBeVisible()
+  await expect(page.locator('.band').last()).toContainText(/the fix/i)
   const stored = await page.evaluate(async () =>
     JSON.stringify([localStorage, sessionStorage, history.state, document.cookie, await indexedDB.databases()]),
   )

@@ -46,7 +46,7 @@ export function CheckOptions() {
         onChoose={(chosen) => editCheck({ component: chosen || undefined }, 0)}
       />
       <ReleaseChoice name="Kafka release" option="kafka" unset={`${input.guess.kafka} (guessed)`} />
-      {!kafka && <p className="doctor-note">{capitalize(input.guess.reason)}</p>}
+      {!kafka && <p className="doctor-note">{input.guess.reason}</p>}
       <ReleaseChoice name="Upgrade to" option="to" unset="No upgrade" after={kafka ?? input.guess.kafka} />
       <details className="more">
         <summary>Assumptions</summary>

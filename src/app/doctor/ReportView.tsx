@@ -1,6 +1,8 @@
+import { useEffect } from 'react'
 import { formatCount } from '../../core/text/grammar.ts'
 import { toMarkdown } from '../../doctor/formats/markdown.ts'
 import type { Report, SectionReport } from '../../doctor/report.ts'
+import { useScreenSize } from '../frame/screenSize.ts'
 import { useDoctor } from '../state/doctor.ts'
 import { Bars } from './Bars.tsx'
 import { CopyButton } from './CopyButton.tsx'
@@ -16,6 +18,8 @@ export function ReportView({ report }: { readonly report: Report }) {
     sections.find(({ section }) => section.title === title) ??
     sections.find(({ severity }) => severity === 'broken') ??
     sections.at(0)
+  // The component stays chosen when an edit fixes it.
+  useEffect(() => useDoctor.setState({ section: shown?.section.title }), [shown])
   return (
     <>
       {sections.length > 1 && (
@@ -52,7 +56,7 @@ export function ReportView({ report }: { readonly report: Report }) {
       ))}
       {notes.length > 0 && (
         <details className="card doctor-fold" open={!shown}>
-          <summary>{formatCount(notes.length, 'note')} on lines that were skipped or changed</summary>
+          <summary>{formatCount(notes.length, 'note')} on the text</summary>
           <ul className="doctor-list">
             {notes.map(({ line, says }, index) => (
               <li key={index}>
@@ -80,6 +84,14 @@ function SectionView({ shown, report }: { readonly shown: SectionReport; readonl
   const { findings, bars, upgrade } = shown
   const problems = findings.filter(({ severity }) => severity !== 'fine')
   const fine = findings.filter(({ severity }) => severity === 'fine')
+  // With less room, the bars would push the findings out of view.
+  const isWide = useScreenSize() === 'wide'
+  const glance = bars.length > 0 && (
+    <section className="card part">
+      <h4>Timeouts at a glance</h4>
+      <Bars groups={bars} />
+    </section>
+  )
   return (
     <>
       {report.to && (
@@ -91,18 +103,14 @@ function SectionView({ shown, report }: { readonly shown: SectionReport; readonl
           {upgrade.length === 0 && report.complete && <p>Nothing changes for the checked settings.</p>}
         </section>
       )}
-      {bars.length > 0 && (
-        <section className="card part">
-          <h4>Timeouts at a glance</h4>
-          <Bars groups={bars} />
-        </section>
-      )}
+      {isWide && glance}
       {problems.length > 0 && (
         <section className="card">
           <h4 className="unseen">Findings</h4>
           <Findings findings={problems} />
         </section>
       )}
+      {!isWide && glance}
       <div className="card">
         <details className="doctor-fold">
           <summary>What Kafka uses</summary>

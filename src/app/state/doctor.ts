@@ -34,11 +34,14 @@ export const useDoctor = create<DoctorState>()(() => ({ text: '', busy: false })
 
 let edits = 0
 let timer: ReturnType<typeof setTimeout> | undefined
+/** A long text is not read again when only a release or an assumption changes. */
+let currentInput: Input | undefined
 let runner: Runner | undefined
 
 /** Changes the text or an option, and checks again. */
 export function editCheck(change: Partial<Question>, delayMs = TYPING_PAUSE_MS): void {
   const edit = ++edits
+  if ('text' in change || 'component' in change) currentInput = undefined
   useDoctor.setState({ ...change, busy: true, error: undefined, openedRun: undefined })
   clearTimeout(timer)
   timer = setTimeout(() => void check(() => edit === edits), delayMs)
@@ -75,7 +78,8 @@ async function check(isCurrent: () => boolean): Promise<void> {
   }
   if (text.trim() === '') return finish()
   try {
-    const input = readInput(text, component)
+    currentInput ??= readInput(text, component)
+    const input = currentInput
     const options = { kafka, to, assumed }
     const report = quickReport(input, options)
     timer = setTimeout(() => useDoctor.setState({ input, report }), WAIT_FOR_RUNS_MS)
