@@ -10,6 +10,7 @@ import { suggestedKey } from './unknownKeys.ts'
 
 const REQUEST = 'request.timeout.ms'
 const DELIVERY = 'delivery.timeout.ms'
+const SESSION = 'session.timeout.ms'
 const LINGER = 'linger.ms'
 const IN_FLIGHT = 'max.in.flight.requests.per.connection'
 
@@ -19,18 +20,17 @@ const typeMaximums: { readonly [type: string]: string } = {
   long: '9223372036854775807',
 }
 
-/** The value that was probably meant, or the nearest valid one. A timeout of 0 is valid but rarely works. */
+/** The value that was probably meant, such as no limit. A minimum is valid but rarely works, so it is not offered. */
 function valueChanges(config: Configuration, key: string): Change[] {
   const text = config.given[key] ?? ''
-  const { type = '', min = 0, max, words = ['true', 'false'] } = definitionOf(config.component, config.kafka, key) ?? {}
+  const { type = '', max, words = ['true', 'false'] } = definitionOf(config.component, config.kafka, key) ?? {}
   const firstWord = /[\w-]+/.exec(text)?.[0].toLowerCase()
   const greatest = max ?? typeMaximums[type]
   return [
     intendedValue(key, text),
     words.find((word) => word.toLowerCase() === firstWord),
-    Number(text) >= Number(greatest) ? greatest : undefined,
-    Number(text) < min && min > (key.endsWith('.ms') ? 100 : 0) ? min : undefined,
-    key === 'acks' ? 'all' : undefined,
+    /timeout|max|retries/.test(key) && Number(text) >= Number(greatest) ? greatest : undefined,
+    ...(key.endsWith('acks') ? ['all', '-1'] : []),
   ].flatMap((value) => (value === undefined ? [] : [changeTo(key, value)]))
 }
 
@@ -57,9 +57,9 @@ function singleChanges(config: Configuration, { shape, involved }: Rejection): r
     case 'X2':
       return deliveryChanges(config)
     case 'X3':
-      return [changeTo(REQUEST, Math.max(number('session.timeout.ms'), number('fetch.max.wait.ms')) + 5000)]
+      return [changeTo(REQUEST, Math.max(number(SESSION), number('fetch.max.wait.ms')) + 5000)]
     case 'X4':
-      return [changeTo('heartbeat.interval.ms', Math.floor(number('session.timeout.ms') / 3))]
+      return number(SESSION) < 3 ? [] : [changeTo('heartbeat.interval.ms', Math.floor(number(SESSION) / 3))]
     case 'X5':
       return [changeTo(REQUEST, number('default.api.timeout.ms'))]
     case 'X6':
@@ -82,6 +82,7 @@ export function repairCandidates(config: Configuration, rejection: Rejection): (
   const keys = rejection.involved.filter((key) => key in config.given)
   const removals = keys.map((key) => ({ key }))
   if (rejection.shape === 'name-unknown') return [...keys.flatMap((key) => renamesOf(config, key)), removals]
+  if (rejection.shape === 'group-protocol') return [removals.filter(({ key }) => key !== 'group.protocol'), removals]
   const given = Object.fromEntries(keys.map((key) => [key, config.given[key]]))
   const singles = [...singleChanges(config, rejection), ...removals].map((change) => [change])
   return [...unitFixesOf({ ...config, given }), ...singles, removals]

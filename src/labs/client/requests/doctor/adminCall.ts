@@ -3,13 +3,14 @@
 import { formatDuration } from '../../../../core/text/duration.ts'
 import type { Check, Configuration, Setup } from '../../../../doctor/check.ts'
 import { apiTimeoutTexts } from '../../../../doctor/rejectionTexts.ts'
+import { settingIn } from '../../../../doctor/sentences.ts'
 import { runTrial } from '../../../../doctor/trial.ts'
 import { settingOf } from '../../../../kafka/settings/settings.ts'
 import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
 import { world } from '../../presets/world.ts'
 import { REQUEST } from '../presets/parts.ts'
 import { apiCallResult } from '../results/apiCall.ts'
-import { LONGEST_RUN, settingIn } from './recordTrial.ts'
+import { LONGEST_RUN } from './recordTrial.ts'
 
 const API = 'default.api.timeout.ms'
 

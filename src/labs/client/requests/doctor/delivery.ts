@@ -4,13 +4,14 @@ import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
 import type { Change, Check, Configuration, Setup } from '../../../../doctor/check.ts'
 import { deliveryTimeoutTexts } from '../../../../doctor/rejectionTexts.ts'
-import { changeTo, runTrial, scenarioOf, withChanges } from '../../../../doctor/trial.ts'
+import { settingIn } from '../../../../doctor/sentences.ts'
+import { changeTo, runTrial, scenarioOf, type TrialResult, withChanges } from '../../../../doctor/trial.ts'
 import { INT_MAX, settingOf } from '../../../../kafka/settings/settings.ts'
 import { releasesOf } from '../../../../kafka/verdicts/definitions.ts'
 import { numberIn, valueIn, verdictOf } from '../../../../kafka/verdicts/verdict.ts'
 import { compareVersions, minorOf } from '../../../../kafka/versions.ts'
 import { DELIVERY, LINGER, REQUEST } from '../presets/parts.ts'
-import { describeFate, evidenceOf, fateOf, isDelivered, recordSetup, settingIn } from './recordTrial.ts'
+import { describeFate, fateOf, isDelivered, type RecordFate, recordEvidenceOf, recordSetup } from './recordTrial.ts'
 
 const RETRIES = 'retries'
 
@@ -42,6 +43,14 @@ const longerDeliveries = (config: Configuration, time: number): Change[] =>
     .map((margin) => Math.round((time + margin) / 5000) * 5000)
     .filter((delivery) => delivery > numberIn(config, DELIVERY))
     .map((delivery) => changeTo(DELIVERY, delivery))
+
+/** Only releases without a delivery timeout get a number of retries, and they are not idempotent by default. */
+function retryEvidenceOf(trial: TrialResult<RecordFate>): ReturnType<typeof recordEvidenceOf> {
+  const evidence = recordEvidenceOf(trial)
+  if (!trial.fix?.changes.some(({ key, value }) => key === RETRIES && value !== undefined)) return evidence
+  const caution = ' Without idempotence, retries can duplicate or reorder records.'
+  return { ...evidence, withFix: [...(evidence.withFix ?? []), caution] }
+}
 
 export const upgradeCheck: Check = {
   ...deliveryTimeoutTexts,
@@ -93,7 +102,8 @@ export const retryTimeCheck: Check = {
     })
     if (!trial) return undefined
     const isFine = isDelivered(trial.before)
-    if (!isFine && trial.before.endedBy === RETRIES) return undefined
+    const isTight = numberIn(config, DELIVERY) - attemptTime(config) < FAILOVER
+    if (!isFine && !(isTight && trial.before.endedBy === DELIVERY)) return undefined
     const delivery = settingIn(config, DELIVERY)
     return {
       severity: isFine ? 'fine' : 'notable',
@@ -106,7 +116,7 @@ export const retryTimeCheck: Check = {
         settingIn(config, REQUEST),
         `. If the leader is unreachable and is replaced immediately, a record ${describeFate(trial.before)}.`,
       ],
-      ...evidenceOf(trial),
+      ...retryEvidenceOf(trial),
     }
   },
 }
@@ -149,7 +159,7 @@ export const retriesCheck: Check = {
         `A record ${describeFate(before)} and ${formatCount(before.attempts, 'attempt')}`,
         ...(isExhausted && isBounded ? [', before ', settingIn(config, DELIVERY), ' expires.'] : ['.']),
       ],
-      ...evidenceOf(trial),
+      ...retryEvidenceOf(trial),
     }
   },
 }
@@ -189,7 +199,7 @@ export const failoverCheck: Check = {
         ...blamed.flatMap((each) => [', because of ', settingIn(config, each)]),
         '.',
       ],
-      ...evidenceOf(trial),
+      ...retryEvidenceOf(trial),
     }
   },
 }

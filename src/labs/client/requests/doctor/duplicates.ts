@@ -4,6 +4,7 @@ import { formatDuration } from '../../../../core/text/duration.ts'
 import { formatCount } from '../../../../core/text/grammar.ts'
 import type { RichTextParts } from '../../../../core/text/richText.ts'
 import type { Change, Check, Configuration, Setup } from '../../../../doctor/check.ts'
+import { settingIn } from '../../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../../doctor/trial.ts'
 import { settingOf } from '../../../../kafka/settings/settings.ts'
 import { numberIn, valueIn } from '../../../../kafka/verdicts/verdict.ts'
@@ -11,7 +12,7 @@ import { isTrue } from '../../scenario/settings.ts'
 import { DELIVERY, LINGER, produceWorkload, produceWorld, REQUEST } from '../presets/parts.ts'
 import { joinWithAnd } from '../results/phrases.ts'
 import { recordIndexOf } from '../results/recordIndex.ts'
-import { describeFate, evidenceOf, fateOf, isDelivered, LONGEST_RUN, recordSetup, settingIn } from './recordTrial.ts'
+import { describeFate, fateOf, isDelivered, LONGEST_RUN, recordEvidenceOf, recordSetup } from './recordTrial.ts'
 
 const IDEMPOTENCE = 'enable.idempotence'
 const IN_FLIGHT = 'max.in.flight.requests.per.connection'
@@ -121,7 +122,7 @@ export const idempotenceCheck: Check = {
     const off = ['Idempotence is off ', ...describeWhyOff(config, isDefault, conflicts), '.']
     if (!trial?.fix)
       return {
-        severity: 'notable',
+        severity: !isDefault && trial && trial.before.copies <= 1 ? 'fine' : 'notable',
         keys,
         sentence: off,
         noRun: 'Idempotence alone does not change the result of a run with these settings.',
@@ -130,7 +131,7 @@ export const idempotenceCheck: Check = {
       severity: isDefault && trial.before.copies > 1 ? 'risky' : 'notable',
       keys,
       sentence: [...off, ` If the leader pauses for ${formatDuration(lasts)}, a record ${describeFate(trial.before)}.`],
-      ...evidenceOf(trial),
+      ...recordEvidenceOf(trial),
       withFix: ['The record succeeds and is written once.'],
     }
   },

@@ -2,11 +2,12 @@
 
 import { formatDuration } from '../../../../core/text/duration.ts'
 import { type Check, type Configuration, defaultAssumptions, type Outcome } from '../../../../doctor/check.ts'
+import { settingIn } from '../../../../doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../../doctor/trial.ts'
 import { settingOf } from '../../../../kafka/settings/settings.ts'
 import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
 import { REQUEST } from '../presets/parts.ts'
-import { describeFate, evidenceOf, fateOf, isDelivered, NOT_SIMULATED, recordSetup, settingIn } from './recordTrial.ts'
+import { describeFate, fateOf, isDelivered, NOT_SIMULATED, recordEvidenceOf, recordSetup } from './recordTrial.ts'
 
 const IDLE = 'connections.max.idle.ms'
 const keys = [IDLE]
@@ -74,7 +75,7 @@ export const idleCheck: Check = {
       severity: idle >= BROKER_IDLE ? 'risky' : 'notable',
       keys,
       sentence: [...keeps, ` ${next} ${describeFate(trial.before)}.`],
-      ...evidenceOf(trial),
+      ...recordEvidenceOf(trial),
     }
   },
 }

@@ -1,12 +1,10 @@
 // What the producer's checks share: a world in which a record meets a fault, and what becomes of that record.
 
 import { formatDuration } from '../../../../core/text/duration.ts'
-import { code, type RichTextPart } from '../../../../core/text/richText.ts'
 import { type Trace, timeOfRow } from '../../../../core/trace/trace.ts'
 import type { Configuration, Outcome, Setup } from '../../../../doctor/check.ts'
 import type { TrialResult } from '../../../../doctor/trial.ts'
-import type { GivenConfig } from '../../../../kafka/verdicts/types.ts'
-import { numberIn, valueIn } from '../../../../kafka/verdicts/verdict.ts'
+import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../../scenario/faults.ts'
 import { LINGER, produceWorkload, produceWorld, REQUEST, sendAt } from '../presets/parts.ts'
 import { attemptCountOf, endRule } from '../results/recordEnds.ts'
@@ -78,11 +76,11 @@ export function describeFate({ outcome, took, copies }: RecordFate): string {
   if (outcome === undefined) return `is still pending ${after}`
   if (outcome !== 'ok') return `fails with ${outcome} ${after}${copies > 0 ? ', although the broker writes it' : ''}`
   if (copies === 0) return 'is lost without an error'
-  return copies === 1 ? `is delivered ${after}` : `is written ${copies} times`
+  return copies === 1 ? `is delivered ${after}` : `is written ${copies === 2 ? 'twice' : `${copies} times`}`
 }
 
 /** The run and the fix of a trial, as parts of an outcome. */
-export const evidenceOf = ({
+export const recordEvidenceOf = ({
   scenario,
   fix,
   after,
@@ -91,6 +89,3 @@ export const evidenceOf = ({
   fix,
   withFix: after && [`The record ${describeFate(after)}.`],
 })
-
-/** `retries=3`, with the value that Kafka uses. */
-export const settingIn = (config: GivenConfig, key: string): RichTextPart => code(`${key}=${valueIn(config, key)}`)

@@ -3,18 +3,18 @@
 import { formatDuration } from '../../../../core/text/duration.ts'
 import type { Check, Configuration } from '../../../../doctor/check.ts'
 import { repair } from '../../../../doctor/repair.ts'
+import { settingIn } from '../../../../doctor/sentences.ts'
 import { runTrial } from '../../../../doctor/trial.ts'
 import { numberIn } from '../../../../kafka/verdicts/verdict.ts'
 import { REQUEST } from '../presets/parts.ts'
 import {
   describeFate,
-  evidenceOf,
   fateOf,
   isDelivered,
   LONGEST_RUN,
   NOT_SIMULATED,
+  recordEvidenceOf,
   recordSetup,
-  settingIn,
 } from './recordTrial.ts'
 
 const LAG = 'replica.lag.time.max.ms'
@@ -62,7 +62,7 @@ export const replicaLagCheck: Check = {
       severity: isDelivered(trial.before) ? 'notable' : 'risky',
       keys,
       sentence: [...blocks, ` A record of ${whose} ${describeFate(trial.before)}.`],
-      ...evidenceOf(trial),
+      ...recordEvidenceOf(trial),
     }
   },
 }
