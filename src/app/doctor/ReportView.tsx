@@ -19,7 +19,9 @@ export function ReportView({ report }: { readonly report: Report }) {
     sections.find(({ severity }) => severity === 'broken') ??
     sections.at(0)
   // The component stays chosen when an edit fixes it.
-  useEffect(() => useDoctor.setState({ section: shown?.section.title }), [shown])
+  useEffect(() => {
+    if (!useDoctor.getState().busy) useDoctor.setState({ section: shown?.section.title })
+  }, [shown])
   return (
     <>
       {sections.length > 1 && (
