@@ -180,6 +180,7 @@ const list = [
   'down',
   'steps',
   'INVALID_SESSION_TIMEOUT',
+  'committing',
 ] as const
 
 /** A string that a trace can contain. */

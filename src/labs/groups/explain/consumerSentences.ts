@@ -35,6 +35,7 @@ const withName =
 const activities: Record<kind.Activity, string> = {
   polling: 'polls for records',
   processing: 'processes a long batch and does not poll',
+  committing: 'waits in commitSync() and does not poll',
   joining: 'waits to join the group',
   waiting: 'reads nothing until the rebalance ends',
   paused: 'is paused',
@@ -89,6 +90,12 @@ const request: EventDescriber = (trace, row) => {
   return [`sends a heartbeat to ${leaves ? 'leave' : 'join'} the group`]
 }
 
+function reading(trace: Trace, row: number): EventText {
+  const isCommit = hasRule(trace, row, rule.SLOW_COMMIT)
+  if (!hasPartitions(trace, row)) return [isCommit ? 'waits in commitSync() and stops reading' : 'stops reading']
+  return [`${isCommit ? 'returns from commitSync() and ' : ''}reads ${partitionsAt(trace, row)}`]
+}
+
 const errorMeanings: { readonly [error: string]: string } = {
   REBALANCE_IN_PROGRESS: 'the group is rebalancing',
   UNKNOWN_MEMBER_ID: 'it is no longer a member',
@@ -111,10 +118,7 @@ function response(trace: Trace, row: number): EventText {
 /** By event kind. */
 export const consumerDescribers: readonly (readonly [number, EventDescriber])[] = [
   [kind.ACTIVITY, withName((trace, row) => [activities[wordAt(trace, row, 0) as kind.Activity]])],
-  [
-    kind.READING,
-    withName((trace, row) => [hasPartitions(trace, row) ? `reads ${partitionsAt(trace, row)}` : 'stops reading']),
-  ],
+  [kind.READING, withName(reading)],
   [kind.ASSIGNED, withName(assigned)],
   [kind.REVOKED, withName(revoked)],
   [kind.LOST, withName((trace, row) => [`calls onPartitionsLost for ${partitionsAt(trace, row)}`])],

@@ -16,6 +16,7 @@ import { StateColumns } from './states.ts'
 const styles: { readonly [activity in kind.Activity]: readonly [Tone, string] } = {
   polling: ['healthy', 'polling'],
   processing: ['setting', 'processing'],
+  committing: ['setting', 'commitSync()'],
   joining: ['plain', 'joining'],
   waiting: ['plain', 'waiting · rebalance'],
   paused: ['failed', 'paused'],

@@ -27,7 +27,8 @@ export class SessionTrack {
   restart(at: number, row: number, timeout: number): void {
     const left = this.teeth.deadline - at
     this.stop(at, left >= 0 && Number.isFinite(left + timeout) ? this.margins.of(left) : SESSION_TIMER)
-    if (Number.isFinite(timeout)) this.teeth.set(at, row, at + timeout)
+    if (!Number.isFinite(timeout)) return
+    this.teeth.set(at, row, at + timeout)
     this.changedAt = at
     this.startRow = row
   }

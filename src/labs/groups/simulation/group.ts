@@ -43,10 +43,15 @@ class Group implements GroupContext {
   changedAt = 0
   private readonly writer: TraceWriter
   private readonly drawCounts: readonly Map<string, number>[]
+  /** Until then, the group is stable and only its members read. Any change writes a row, which resets it. */
+  private settledUntil = 0
   private routineRows = 0
   private ended: 'until' | 'rows' | 'steps' | 'events an instant' | undefined
 
-  constructor(readonly world: GroupWorld) {
+  constructor(
+    readonly world: GroupWorld,
+    private readonly singlePolls: boolean,
+  ) {
     const byPartition = (): Float64Array => new Float64Array(world.partitions)
     this.clock = new Clock(instant(world.until), MAX_EVENTS_PER_INSTANT)
     this.writer = new TraceWriter('groups', subjectsOf(world), world.rowLimit, () => this.end('rows'))
@@ -104,6 +109,7 @@ class Group implements GroupContext {
     const row = this.writer.row(this.clock.scenarioTime, subject, kind, rule, cause, armedBy)
     for (const field of fields) this.writer.field(field)
     this.changedAt = this.now
+    this.settledUntil = 0
     return row
   }
 
@@ -133,11 +139,16 @@ class Group implements GroupContext {
     const { coordinator, clock, now } = this
     const { sessionTimeout, maxPollInterval } = this.world.config
     const sessionStart = coordinator.sessionStartOf(membership)
-    if (sessionStart === undefined || !coordinator.isSteady()) return now
+    if (sessionStart === undefined || this.singlePolls) return now
+    if (this.settledUntil <= now && coordinator.isSteady())
+      this.settledUntil = this.consumers.reduce((at, each) => Math.min(at, each.staleReadAt(coordinator)), Infinity)
     // A rebalance that starts now waits max.poll.interval.ms for this member.
-    let until = Math.min(sessionStart + sessionTimeout, now + maxPollInterval, now + clock.timeToScenarioEvent())
-    for (const consumer of this.consumers) until = Math.min(until, consumer.staleReadAt(coordinator))
-    return until
+    return Math.min(
+      this.settledUntil,
+      sessionStart + sessionTimeout,
+      now + maxPollInterval,
+      now + clock.timeToScenarioEvent(),
+    )
   }
 
   advance(entries: number): boolean {
@@ -161,9 +172,15 @@ class Group implements GroupContext {
   }
 }
 
-/** Creates a simulation that the caller advances in steps. `offsets` shows the offsets between the steps. */
-export function simulateGroup(world: GroupWorld): Simulation<GroupRun> & { readonly offsets: Offsets } {
-  const group = new Group(world)
+/**
+ * Creates a simulation that the caller advances in steps. `offsets` shows the offsets between the steps.
+ * `singlePolls` turns off fast-forwarding, which gives the same run in more steps.
+ */
+export function simulateGroup(
+  world: GroupWorld,
+  { singlePolls = false } = {},
+): Simulation<GroupRun> & { readonly offsets: Offsets } {
+  const group = new Group(world, singlePolls)
   return {
     offsets: group.offsets,
     advance: (entries) => group.advance(entries),

@@ -1,10 +1,9 @@
 // What holds for every group, protocol, seed and combination of faults.
 
 import fc from 'fast-check'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { runToEnd } from '../../../../src/core/engine/simulation.ts'
 import { causeOf, fieldOf, kindOf, namedWord, restFieldsOf, subjectOf } from '../../../../src/core/trace/trace.ts'
-import * as polls from '../../../../src/labs/groups/simulation/consumer/fastForward.ts'
 import { simulateGroup } from '../../../../src/labs/groups/simulation/group.ts'
 import { ACTIVITY, ASSIGNED, LOST, READING, REVOKED, STATE } from '../../../../src/labs/groups/trace/events.ts'
 import { type FaultRow, groupWorld, rowsOf, type Setup, traceOf } from './worlds.ts'
@@ -126,14 +125,13 @@ test('every event has an earlier cause, and a run in small steps has the same ev
 test('fast-forwarding changes no event and no offset', () =>
   fc.assert(
     fc.property(setups, fc.constantFrom(20, 50, 77, 100), (setup, recordEvery) => {
-      const outcome = () => {
-        const { trace, offsets } = runToEnd(simulateGroup(groupWorld({ ...setup, recordEvery, until: 15_000 })))
+      const outcome = (singlePolls: boolean) => {
+        const { trace, offsets } = runToEnd(
+          simulateGroup(groupWorld({ ...setup, recordEvery, until: 15_000 }), { singlePolls }),
+        )
         return { digest: trace.digest, offsets }
       }
-      const spy = vi.spyOn(polls, 'fastForward').mockReturnValue()
-      const withSinglePolls = outcome()
-      spy.mockRestore()
-      expect(outcome()).toEqual(withSinglePolls)
+      expect(outcome(false)).toEqual(outcome(true))
     }),
-    { numRuns: 40 },
+    { numRuns: 60 },
   ))

@@ -29,6 +29,7 @@ export function writeResponse(self: Process, { request, error, cause }: GroupRes
 function activityOf(self: Process): Activity {
   if (!self.running) return 'down'
   if (self.host.paused) return 'paused'
+  if (self.stalledBy) return 'committing'
   return self.longBatchRow >= 0 ? 'processing' : self.standing
 }
 
@@ -37,8 +38,7 @@ export function reportActivity(self: Process, rule: number, cause: number): void
   const activity = activityOf(self)
   if (activity !== self.activity) write(self, ACTIVITY, rule, cause, [word(activity)])
   self.activity = activity
-  const reading =
-    activity === 'polling' && !self.host.cutOff && !self.doubt && !self.stalledBy ? self.owned : NO_PARTITIONS
+  const reading = activity === 'polling' && !self.host.cutOff && !self.doubt ? self.owned : NO_PARTITIONS
   if (reading.length !== self.reading.length || reading.some((partition, n) => partition !== self.reading[n]))
     write(self, READING, rule, cause, reading)
   self.reading = reading
