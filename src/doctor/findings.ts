@@ -29,8 +29,9 @@ export const baselinesOf = (config: Configuration, { doctors }: RunContext): rea
 
 /** A risk that comes with Kafka's defaults is not a mistake of the file. */
 function severityOf({ severity, keys }: Finding, config: Configuration): Severity {
+  const defaults = { ...config, given: {} }
   const isDefault = (key: string): boolean =>
-    !Object.hasOwn(config.given, key) || valueIn(config, key) === valueIn({ ...config, given: {} }, key)
+    !Object.hasOwn(config.given, key) || valueIn(config, key) === valueIn(defaults, key)
   return severity === 'risky' && keys.every(isDefault) ? 'notable' : severity
 }
 
@@ -49,12 +50,15 @@ export async function runChecks(
   return findings.map((finding) => ({ ...finding, severity: severityOf(finding, config) }))
 }
 
-/** Whether a finding adds nothing to an earlier one: it has the same fix, or says that the same check is fine. */
-function repeats({ id, severity, fix }: Finding, earlier: Finding): boolean {
+/** Whether a finding adds nothing to an earlier one: it has the same lab and fix, or says that the same check is fine. */
+function repeats({ id, severity, fix, scenario }: Finding, earlier: Finding): boolean {
   if (severity === 'fine') return id.split('-')[0] === earlier.id && earlier.severity === 'broken'
-  return severity !== 'broken' && fix !== undefined && JSON.stringify(fix.changes) === JSON.stringify(earlier.fix?.changes)
+  if (severity === 'broken' || scenario?.lab !== earlier.scenario?.lab) return false
+  return fix !== undefined && JSON.stringify(fix.changes) === JSON.stringify(earlier.fix?.changes)
 }
 
 /** The most severe first, without repetitions. */
 export const rankFindings = (findings: readonly Finding[]): readonly Finding[] =>
-  bySeverity(findings).filter((finding, index, all) => !all.slice(0, index).some((earlier) => repeats(finding, earlier)))
+  bySeverity(findings).filter(
+    (finding, index, all) => !all.slice(0, index).some((earlier) => repeats(finding, earlier)),
+  )

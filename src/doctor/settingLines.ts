@@ -17,7 +17,8 @@ function statusOf(key: string, config: Configuration, verdict: Verdict): Status 
   if (rejections.length > 0) return { status: 'rejected', says: rejections.map(({ says }) => says).join(' ') }
   if (verdict.unknown.includes(key)) {
     const similar = suggestedKey(config, key)
-    return { status: 'unknown', says: `Kafka ignores it.${similar ? ` Did you mean ${similar}?` : ''}` }
+    const hint = similar ? `Did you mean ${similar}?` : 'Only a plugin or your own code can read it.'
+    return { status: 'unknown', says: `Kafka ignores it. ${hint}` }
   }
   const definition = definitionOf(config.component, config.kafka, key)
   if (!definition) return { status: 'not checked' }

@@ -83,8 +83,20 @@ test('an upgrade runs both releases, and lists only the changes between them', a
   const { upgrade } = await check('max.poll.records=100', { kafka: '2.8', to: '3.9' })
   const text = upgrade.map(({ sentence }) => toPlainText(sentence)).join('\n')
   expect(upgrade.map(({ scenario }) => scenario?.variants.map(({ kafka }) => kafka))).toContainEqual(['2.8', '3.9'])
+  expect(text).toMatch(/A consumer crashes.* 47 s/)
   expect(text).toContain('KIP-735')
   expect(text).not.toMatch(/KIP-429|KIP-848|behaves as in/)
+})
+
+test('an upgrade takes no credit for a repair, and a few milliseconds are not notable', async () => {
+  const { upgrade } = await check('delivery.timeout.ms=30000', { kafka: '3.9', to: '4.0' })
+  expect(JSON.stringify(upgrade)).not.toContain('Better in')
+  expect(upgrade.filter(({ kind, severity }) => kind === 'behavior' && severity !== 'fine')).toEqual([])
+})
+
+test('duplicates and lost records are both reported, although they have the same fix', async () => {
+  const { findings } = await check('acks=1')
+  expect(findings.flatMap(({ id, fix }) => (fix ? id : []))).toEqual(['M5', 'M14'])
 })
 
 test('an older release is not an upgrade', () => {

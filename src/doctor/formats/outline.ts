@@ -1,9 +1,9 @@
 // A report as a list of blocks. Text and Markdown differ only in how they write each kind of block.
 
-import { formatPreciseDuration } from '../../core/text/duration.ts'
 import { capitalize } from '../../core/text/grammar.ts'
 import { code, type RichTextParts, strong } from '../../core/text/richText.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
+import { formatLimit } from '../bars/parts.ts'
 import type { Fix, Severity } from '../check.ts'
 import type { Bar, Report, ReportedFinding, SectionReport, SettingLine } from '../report.ts'
 
@@ -43,29 +43,33 @@ function findingBlocks(finding: ReportedFinding): Block[] {
 
 function barItems({ label, key, ms, origin, conflict, inside }: Bar, depth: number): Item[] {
   const text = [
-    `${label}: ${ms === undefined ? 'no limit' : formatPreciseDuration(ms)}`,
+    `${label}: ${ms === undefined ? 'no limit' : formatLimit(ms)}`,
     ...(key ? [' (', code(key), origin === 'file' ? ')' : `, ${origin})`] : []),
     ...(conflict ? ['. ', strong('Conflict:'), ` ${conflict}`] : []),
   ]
   return [{ text, depth }, ...inside.flatMap((bar) => barItems(bar, depth + 1))]
 }
 
-function settingsTable(settings: readonly SettingLine[]): Block {
+function settingsTable(settings: readonly SettingLine[]): Block[] {
+  if (settings.length === 0) return []
   const rows = settings.map(({ line = '', key, given = '', used = '', status, says }) => [
     String(line),
     ...[key, given, used].map(code),
     `${capitalize(status)}${says ? `. ${says}` : ''}`,
   ])
   const header = ['Line', 'Setting', 'Given', 'Used', 'Status']
-  return { kind: 'table', rows: [header, ...rows].map((row) => row.map((cell) => [cell])) }
+  return [
+    { kind: 'heading', text: 'What Kafka uses' },
+    { kind: 'table', rows: [header, ...rows].map((row) => row.map((cell) => [cell])) },
+  ]
 }
 
 function sectionBlocks(report: SectionReport, { to, sections }: Report): Block[] {
   const { section, headline, verdict, findings, upgrade, bars, settings } = report
-  const errors = verdict.rejections.map(
-    ({ exception, says }, index) =>
-      `${index === 0 ? 'First error' : 'Also'}: ${exception.join(', caused by ')}. ${says}`,
-  )
+  const errors = verdict.rejections.map(({ exception, involved: [key], says }, index) => {
+    const subject = key && !says.includes(key) ? ` for ${key}` : ''
+    return `${index === 0 ? 'First error' : 'Also'}: ${exception.join(', caused by ')}${subject}. ${says}`
+  })
   const changes = upgrade.map(({ severity, line, sentence, scenario }) => ({
     text: severity === 'fine' ? sentence : [strong(labelOf(severity, line)), ' ', ...sentence],
     scenario,
@@ -89,8 +93,7 @@ function sectionBlocks(report: SectionReport, { to, sections }: Report): Block[]
       'What Kafka reports',
       [...errors, ...verdict.warns.map(({ says }) => `Warning: ${says}`)].map(plainItem),
     ),
-    { kind: 'heading', text: 'What Kafka uses' },
-    settingsTable(settings),
+    ...settingsTable(settings),
     ...titledList('Timeouts at a glance', timeouts),
     ...titledList('Checked and fine', fine),
   ]

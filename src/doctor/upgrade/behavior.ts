@@ -1,5 +1,6 @@
 // The behavior that an upgrade changes for a configuration, with runs of both releases.
 
+import { reportOf } from '../../export/report.ts'
 import { listedRelease } from '../../kafka/releases.ts'
 import { verdictOf } from '../../kafka/verdicts/verdict.ts'
 import { detailsOf, labOf } from '../../labs/lab.ts'
@@ -12,6 +13,9 @@ import { hasComponent, isNewer } from './releases.ts'
 
 /** Matches the sentences of release notes that are about the simulator, or say that nothing changed. */
 const NOT_A_CHANGE = /behaves? as in|\brecord(ed|ings)\b|not modeled|same results/
+
+/** Results that differ by less than this part count as the same. */
+const TOLERANCE = 0.2
 
 function releaseNotesOf(setup: Setup, from: string, to: string): readonly string[] {
   const releases = labOf(setup).form.releases.filter(({ draft }) => !draft)
@@ -34,13 +38,16 @@ async function compareRuns(
   const names = [`Kafka ${from.kafka}`, `Kafka ${to.kafka}${isFixed ? ' with the fix' : ''}`]
   const scenario = scenarioOf(setup, { [names[0]]: from, [names[1]]: to })
   if (!scenario) return []
-  const results = labOf(scenario).results.shortResults(scenario, await run(scenario))
-  const [before, after] = results.map(({ outcome, figure }) =>
-    outcome.includes(figure) ? outcome : [outcome, figure].filter(Boolean).join(', '),
-  )
-  const result = before === after ? `Both releases: ${before}.` : `${names[0]}: ${before}. ${names[1]}: ${after}.`
-  const severity = before === after ? 'fine' : 'notable'
-  return [{ kind: 'behavior', severity, sentence: [`${setup.title}. ${result}`], scenario }]
+  const traces = await run(scenario)
+  const { results } = labOf(scenario)
+  const [before, after] = results.shortResults(scenario, traces).map(({ kind }, index) => ({
+    kind,
+    figure: results.resultOf(traces[index], scenario, index).headline ?? 0,
+  }))
+  const isSimilar =
+    before.kind === after.kind && Math.abs(after.figure - before.figure) <= TOLERANCE * Math.abs(before.figure)
+  const sentence = [`${setup.title}. ${reportOf(scenario, traces).headline}.`]
+  return [{ kind: 'behavior', severity: isSimilar ? 'fine' : 'notable', sentence, scenario }]
 }
 
 /** The findings of the new release whose severity differs from that in the old one. */
@@ -67,9 +74,13 @@ export async function behaviorChanges(
   const setups = baselinesOf(config, context)
   const changes: UpgradeChange[] = []
   if (verdictOf(upgraded).verdict !== 'rejected') {
-    changes.push(...changedFindings(findings, await runChecks(upgraded, context), to))
+    // What the repair improves is not due to the release.
+    const isAsGiven = ({ keys }: Finding): boolean => keys.every((key) => upgraded.given[key] === config.given[key])
+    changes.push(...changedFindings(findings, (await runChecks(upgraded, context)).filter(isAsGiven), to))
+    const newSetups = baselinesOf(upgraded, context)
     for (const setup of setups) {
-      const compared = compareRuns(setup, config, upgraded, context.run)
+      const until = Math.max(setup.until, newSetups.find(({ lab }) => lab === setup.lab)?.until ?? 0)
+      const compared = compareRuns({ ...setup, until }, config, upgraded, context.run)
       changes.push(...((await compared.catch((error) => context.fail('Upgrade', error))) ?? []))
     }
   }

@@ -10,8 +10,18 @@ import { componentNames } from '../headline.ts'
 import type { UpgradeChange } from '../report.ts'
 import { changePoint, hasComponent } from './releases.ts'
 
+const copies = new WeakMap<GivenConfig, Map<string, GivenConfig>>()
+
+/** Always the same object for a release, because verdicts are cached by object. */
+function inRelease(config: GivenConfig, kafka: string): GivenConfig {
+  const byRelease = copies.get(config) ?? new Map([[config.kafka, config]])
+  const copy = byRelease.get(kafka) ?? { ...config, kafka }
+  copies.set(config, byRelease.set(kafka, copy))
+  return copy
+}
+
 function errorsIn(config: GivenConfig, kafka: string): readonly Rejection[] {
-  const { rejections, later } = verdictOf({ ...config, kafka })
+  const { rejections, later } = verdictOf(inRelease(config, kafka))
   return later ? [...rejections, later] : rejections
 }
 
@@ -35,9 +45,11 @@ function verdictChanges(config: GivenConfig, to: string): UpgradeChange[] {
   ]
 }
 
+const UNLIMITED = 'any value'
+
 function describeRange({ min, max, words }: Partial<Definition> = {}): string {
   if (words) return formatList(words.toSorted(), 'or')
-  if (min === undefined) return max === undefined ? 'any value' : `at most ${max}`
+  if (min === undefined) return max === undefined ? UNLIMITED : `at most ${max}`
   return max === undefined ? `at least ${min}` : `${min} to ${max}`
 }
 
@@ -52,15 +64,16 @@ function changesOfKey(config: GivenConfig, to: string, key: string, isAccepted: 
     const [formerly, now] = [config.kafka, to].map(factIn)
     if (now === formerly) return
     const { since } = changePoint(config.kafka, to, (kafka) => factIn(kafka) === now)
-    const sentence = [`From Kafka ${since}, `, ...sentenceOf(now || 'none', formerly || 'none')]
+    const sentence = [`From Kafka ${since}, `, ...sentenceOf(now ?? 'none', formerly ?? 'none')]
     changes.push({ kind, severity, keys: [key], sentence })
   }
   const definitionIn = (kafka: string) => definitionOf(config.component, kafka, key)
   const stateIn = (kafka: string): string => {
     const definition = definitionIn(kafka)
-    return definition ? (definition.deprecated ? 'deprecated' : 'in effect') : 'unknown'
+    return definition ? (definition.deprecated ? 'deprecated' : 'in effect') : 'no longer a setting'
   }
-  const usedIn = (kafka: string) => valueIn({ ...config, kafka }, key)?.replaceAll(/org\.apache\.[a-z.]+/g, '')
+  const usedIn = (kafka: string) =>
+    valueIn(inRelease(config, kafka), key)?.replaceAll(/org\.apache\.[a-z.]+/g, '') || undefined
   const isGiven = Object.hasOwn(config.given, key)
   if (isGiven) compare('verdict', 'notable', stateIn, (now) => [code(key), ` is ${now}.`])
   if (!definitionIn(config.kafka) || !definitionIn(to)) return changes
@@ -73,7 +86,8 @@ function changesOfKey(config: GivenConfig, to: string, key: string, isAccepted: 
       ` is ${now} instead of ${formerly}.`,
     ])
   const rangeIn = (kafka: string) => describeRange(definitionIn(kafka))
-  if (isGiven)
+  // A release that declares no range may still validate the value in another way.
+  if (isGiven && rangeIn(to) !== UNLIMITED)
     compare('range', 'fine', rangeIn, (now, formerly) => [code(key), ` must be ${now} (before: ${formerly}).`])
   return changes
 }
@@ -88,7 +102,7 @@ const waits = {
 const constantWaitChanges = (config: GivenConfig, to: string): UpgradeChange[] =>
   (['reconnect', 'setup', 'retry'] as const).flatMap((wait): UpgradeChange[] => {
     const [key, name] = waits[wait]
-    const waitIn = (kafka: string) => verdictOf({ ...config, kafka }).constant[wait]
+    const waitIn = (kafka: string) => verdictOf(inRelease(config, kafka)).constant[wait]
     const [formerly = valueIn(config, key), now] = [config.kafka, to].map(waitIn)
     if (now === undefined || formerly === undefined || Number(now) === Number(formerly)) return []
     const { since } = changePoint(config.kafka, to, (kafka) => waitIn(kafka) === now)
@@ -98,13 +112,13 @@ const constantWaitChanges = (config: GivenConfig, to: string): UpgradeChange[] =
 
 /** `to` must be newer than the release of the configuration. */
 export function settingChanges(config: GivenConfig, to: string): readonly UpgradeChange[] {
-  const isMissingIn = (kafka: string): boolean => !hasComponent({ ...config, kafka })
+  const isMissingIn = (kafka: string): boolean => !hasComponent(inRelease(config, kafka))
   if (isMissingIn(to)) {
     const { since } = changePoint(config.kafka, to, isMissingIn)
     const sentence = [`Kafka ${since} removes the ${componentNames[config.component]}. Use the Java client.`]
     return [{ kind: 'verdict', severity: 'broken', sentence }]
   }
-  const isAccepted = [config.kafka, to].every((kafka) => verdictOf({ ...config, kafka }).verdict !== 'rejected')
+  const isAccepted = [config.kafka, to].every((kafka) => verdictOf(inRelease(config, kafka)).verdict !== 'rejected')
   const verdicts = verdictChanges(config, to)
   const otherKeys = keysOf(config.component).filter((key) => verdicts.every(({ keys }) => keys?.[0] !== key))
   return [
