@@ -24,15 +24,18 @@ const mainFields = ['lab', 'world', 'variants', 'until', 'seed', 'v']
 const refuse = (what: string, hint: string): FileRead => ({ problems: [{ path: '', what, hint }] })
 
 /** Browsers and Node both have it, but this folder is compiled without their types. */
-declare const TextDecoder: new (label: string, options?: { fatal: boolean }) => { decode(bytes: Uint8Array): string }
+declare const TextDecoder: new (
+  label: string,
+  options?: { fatal: boolean; ignoreBOM: boolean },
+) => { decode(bytes: Uint8Array): string }
 
-/** Decodes UTF-8, UTF-16 as Windows PowerShell writes it, or else Windows-1252. */
-export function textOfFile(bytes: Uint8Array): string {
+/** Decodes UTF-8, UTF-16 as Windows PowerShell writes it, or else Windows-1252. `keepBom` applies to UTF-8. */
+export function textOfFile(bytes: Uint8Array, { keepBom = false } = {}): string {
   const [first, second] = bytes
   if ((first === 0xff && second === 0xfe) || second === 0) return new TextDecoder('utf-16le').decode(bytes)
   if ((first === 0xfe && second === 0xff) || first === 0) return new TextDecoder('utf-16be').decode(bytes)
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: keepBom }).decode(bytes)
   } catch {
     return new TextDecoder('windows-1252').decode(bytes)
   }

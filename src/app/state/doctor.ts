@@ -62,7 +62,7 @@ export async function checkFiles([file, another]: readonly File[]): Promise<void
   const bytes = await file
     .arrayBuffer()
     .catch(() => refuse(`${file.name} cannot be read. Check that it is not a folder.`))
-  if (bytes) checkText(textOfFile(new Uint8Array(bytes)))
+  if (bytes) checkText(textOfFile(new Uint8Array(bytes), { keepBom: true }))
 }
 
 async function check(isCurrent: () => boolean): Promise<void> {

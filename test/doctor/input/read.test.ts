@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { readInput } from '../../../src/doctor/input/read.ts'
 import type { ConfigComponent } from '../../../src/kafka/verdicts/types.ts'
+import { textOfFile } from '../../../src/scenario/file.ts'
 
 const read = (text: string, component?: ConfigComponent): string =>
   readInput(text, component)
@@ -142,7 +143,7 @@ test.each([
 describe('notes', () => {
   test.each([
     ['acks=1\r\n\r\nacks=0', 1, 'set again in line 3'],
-    ['\ufeffacks=1', 1, 'byte order mark'],
+    [textOfFile(Buffer.from('\ufeffacks=1'), { keepBom: true }), 1, 'byte order mark'],
     ['acks=1\nHello there', 2, 'not a known Kafka setting'],
     ['acks=1\nlinger.ms=${env:LINGER}', 2, 'is not in this file'],
     ['p.put("acks", "1");\np.put("linger.ms", linger());', 2, 'is not in this file'],

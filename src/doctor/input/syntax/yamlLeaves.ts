@@ -82,8 +82,9 @@ function flatten(root: unknown, lines: LineCounter, budget: { nodes: number }, n
       const isList = isSeq(node) && items.every((item) => isScalar(item) && !ASSIGNMENT.test(textOf(item)))
       if (name === '<<') for (const item of items) visit(item, { ...place, isMerged: true })
       else if (isScalar(node) || isList || !node) {
+        const indent = map.flow && positionOf(key).line === positionOf(map).line ? '' : indentOf(key)
         const comma = map.flow && key !== map.items.at(-1)?.key ? ',' : ''
-        const template = `${indentOf(key)}${quoted('%k', key)}: ${quoted('%v', node)}${comma}`
+        const template = `${indent}${quoted('%k', key)}: ${quoted('%v', node)}${comma}`
         const value = node ? items.filter(isScalar).map(textOf).join(',') : undefined
         const isBlock = isScalar(node) && node.type === 'BLOCK_LITERAL'
         add(place, key, { name, value, template, ...(isBlock && { blockIndent: indentOf(key, 2) }) })
