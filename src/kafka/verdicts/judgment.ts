@@ -52,12 +52,16 @@ export const itemsOf = (text = ''): readonly string[] => (text === '' ? [] : tex
 export type Refusal = Pick<Rejection, 'shape' | 'involved' | 'says'> &
   Partial<Pick<Rejection, 'stage' | 'keys' | 'exception'>> & { readonly throws?: string }
 
+/** A form shows its message beside the setting. A rejection is also shown alone, so it names the setting. */
+const sentenceOf = ({ says, involved: [key] }: Refusal): string =>
+  says.includes(key) ? says : `For ${key}, ${says.replace(/^(?!Kafka|KRaft)./, (first) => first.toLowerCase())}`
+
 /** Adds a rejection, unless it rests on an invalid value. Since 0.9, a constructor wraps what it throws. */
 export function reject(judgment: Judgment, refusal: Refusal): void {
   const { throws = 'ConfigException', stage = 'config', ...rest } = refusal
   if (rest.involved.some((key) => judgment.invalid.has(key))) return
   const exception = stage === 'constructor' && isSince(judgment, '0.9') ? ['KafkaException', throws] : [throws]
-  judgment.rejections.push({ stage, exception, keys: rest.involved, ...rest })
+  judgment.rejections.push({ stage, exception, keys: rest.involved, ...rest, says: sentenceOf(refusal) })
 }
 
 const violates = {

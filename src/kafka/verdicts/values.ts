@@ -122,7 +122,7 @@ function missingFault(judgment: Judgment, key: string, { required }: Definition)
   if (!required || !judgment.unset.includes(key)) return undefined
   return {
     shape: 'missing',
-    says: `Kafka requires ${key}.`,
+    says: `Kafka requires ${key}.${key === 'process.roles' ? ' Since 4.0, it does not support ZooKeeper.' : ''}`,
     ...(!hasConfigDef(judgment) && { throws: ILLEGAL_ARGUMENT }),
   }
 }

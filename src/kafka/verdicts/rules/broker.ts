@@ -28,9 +28,11 @@ const rangeOf = (judgment: Judgment, key: string): Partial<Refusal> =>
   hasConfigDef(judgment) ? {} : { shape: 'out-of-range', keys: [key] }
 
 function checkReplicaFetcher(judgment: Judgment): void {
+  const socket = [SOCKET, 'at least', WAIT] as const
+  if (hasConfigDef(judgment)) requireOrder(judgment, socket)
   // 0.8.2 compares the socket timeout before it has read the wait, which is then still 0.
-  if (hasConfigDef(judgment) || (isSince(judgment, '0.8.2') && numberOf(judgment, SOCKET) < 0))
-    requireOrder(judgment, [SOCKET, 'at least', WAIT])
+  else if (isSince(judgment, '0.8.2') && numberOf(judgment, SOCKET) < 0)
+    reject(judgment, { ...orderRefusal(judgment, socket), says: 'Kafka rejects values below 0.' })
   if (!isSince(judgment, '0.10.1'))
     requireOrder(judgment, [FETCH_BYTES, 'at least', 'message.max.bytes'], rangeOf(judgment, FETCH_BYTES))
   if (applyFormRules(judgment, 'topic').some(({ key }) => key === LAG))
@@ -79,7 +81,7 @@ function checkTimers(judgment: Judgment): void {
   const timers = ['controller.quorum.fetch.timeout.ms', 'controller.quorum.election.timeout.ms']
   const key = timers.find((each) => numberOf(judgment, each) < 0)
   if (!key) return
-  const says = 'The server fails when it first starts a timer with a negative length.'
+  const says = `The server fails when it first starts a timer with the negative ${key}.`
   judgment.later = {
     shape: 'negative-time',
     stage: 'timer',

@@ -93,6 +93,21 @@ function checkHeartbeat(judgment: Judgment, isTooLong: boolean): void {
     })
 }
 
+/** Since 4.2, the constructor waits for the network thread of the consumer protocol (ConsumerNetworkThread.start). */
+function checkStartupTimeout(judgment: Judgment): void {
+  const key = 'default.api.timeout.ms'
+  if (isClassic(judgment) || !isSince(judgment, '4.2') || numberOf(judgment, key) !== 0) return
+  const says = `With ${key}=0, the network thread has no time to start.`
+  reject(judgment, {
+    shape: 'below-minimum',
+    stage: 'constructor',
+    throws: 'TimeoutException',
+    keys: [],
+    involved: [key],
+    says,
+  })
+}
+
 function warnAboutIdleConnections(judgment: Judgment): void {
   const idle = numberOf(judgment, 'connections.max.idle.ms')
   const poll = numberOf(judgment, 'max.poll.interval.ms')
@@ -111,6 +126,7 @@ export function checkConsumer(judgment: Judgment): void {
   checkGroupId(judgment)
   if (broken.includes('X3')) rejectRequestTimeout(judgment)
   checkBootstrap(judgment)
+  checkStartupTimeout(judgment)
   if (!isClassic(judgment)) return
   if (hasGroup(judgment)) checkHeartbeat(judgment, broken.includes('X4'))
   if (isSince(judgment, '4.4')) warnAboutIdleConnections(judgment)

@@ -109,9 +109,17 @@ function checkControllerListener(judgment: Judgment): void {
   })
 }
 
+function checkAutoJoin(judgment: Judgment): void {
+  const key = 'controller.quorum.auto.join.enable'
+  if (textOf(judgment, key) !== 'true' || !isSet(judgment, ROLES) || rolesOf(judgment).includes('controller')) return
+  const says = `${key}=true requires the controller role.`
+  reject(judgment, { shape: 'roles', throws: ILLEGAL_ARGUMENT, involved: [key, ROLES], says })
+}
+
 export function checkQuorum(judgment: Judgment): void {
   if (!isKRaft(judgment) || !isSince(judgment, '3.0')) return
   checkQuorumIsKnown(judgment)
   checkMembership(judgment)
+  checkAutoJoin(judgment)
   checkControllerListener(judgment)
 }

@@ -28,7 +28,7 @@ export function rejectUnknownNames(judgment: Judgment, unknown: readonly string[
       shape: 'name-unknown',
       throws,
       involved: [key],
-      says: 'A topic has no such setting in this release.',
+      says: `${key} is not a topic setting in this release.`,
     })
 }
 

@@ -1,0 +1,21 @@
+// Replays the recorded configurations in every release.
+
+import { expect, test } from 'vitest'
+import { replayRecording } from '../../cli/replay/layers.ts'
+import { readRecordings } from '../../cli/replay/read.ts'
+
+const recordings = readRecordings(new URL('config-verdicts.jsonl.gz', import.meta.url).pathname)
+if (typeof recordings === 'string') throw new Error(recordings)
+
+test('every configuration has its recorded verdicts', { timeout: 60_000 }, () => {
+  expect(recordings).toHaveLength(773)
+  expect(recordings.map(replayRecording).filter(({ passed }) => !passed)).toEqual([])
+})
+
+test('a verdict that differs fails, and names the first such release', () => {
+  const verdicts = [{ from: '0.8.2.0', to: '4.4.0', verdict: 'accepted' }]
+  expect(replayRecording({ ...recordings[0], verdicts })).toMatchObject({ line: expect.stringContaining('0.11.0.0') })
+})
+
+test('a case without a release is unreadable', () =>
+  expect(replayRecording({ ...recordings[0], verdicts: [] })).toMatchObject({ aside: 'unreadable' }))
