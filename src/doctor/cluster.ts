@@ -1,6 +1,7 @@
 // What a file tells about the cluster.
 
 import type { GivenConfig } from '../kafka/verdicts/types.ts'
+import { compareVersions } from '../kafka/versions.ts'
 import type { Configuration } from './check.ts'
 
 /** The broker in the same file, or else one of the same release with default settings. */
@@ -11,5 +12,11 @@ export const brokerFor = ({ kafka, others }: Configuration): GivenConfig =>
 export const mayHaveRole = ({ given }: GivenConfig, role: 'broker' | 'controller'): boolean =>
   (given['process.roles'] || role).includes(role)
 
-export const usesZooKeeper = ({ given }: GivenConfig): boolean =>
-  'zookeeper.connect' in given && !given['process.roles']
+const KRAFT_KEY = /^(controller\.quorum|broker\.(heartbeat|session))\./
+
+/** A file that shows neither mode counts as KRaft from 3.3, when that became ready for production. */
+export function usesZooKeeper({ kafka, given }: GivenConfig): boolean {
+  if (given['process.roles']) return false
+  if ('zookeeper.connect' in given) return true
+  return compareVersions(kafka, '3.3') < 0 && !Object.keys(given).some((key) => KRAFT_KEY.test(key))
+}

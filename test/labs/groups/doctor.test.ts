@@ -49,6 +49,7 @@ testCheck('M15', [
     `${HEARTBEAT}=3000`,
   ],
   ['9 s in 2.8', consumer({ [HEARTBEAT]: 9000, ...manual }, '2.8'), 'risky', 'pause of 6 s', `${HEARTBEAT}=3000`],
+  ['a rejected session timeout', consumer({ [SESSION]: 5000 })],
   ['9 s in 3.0', consumer({ [HEARTBEAT]: 9000, ...manual }, '3.0'), 'fine'],
   ['the consumer protocol', consumer(newProtocol)],
 ])
@@ -88,6 +89,13 @@ testCheck('processing', [
   ['a cooperative consumer', consumer(cooperative), 'risky', 'no heartbeats', `${RECORDS}=410`],
   ['1 record is too slow', consumer({ [RECORDS]: 1 }, '4.4', 400_000), 'risky', '1 record', `${POLL}=804000`],
   ['0.10.0 does not limit a batch', consumer({}, '0.10.0'), 'risky', `${SESSION}=30000`, `${RECORDS}=130`],
+  [
+    'a rejected session timeout',
+    consumer({ [SESSION]: 5000, [RECORDS]: 5000 }),
+    'risky',
+    `assumes ${SESSION}=6000`,
+    `${RECORDS}=1400`,
+  ],
   ['0.9 cannot limit a batch', consumer({}, '0.9'), 'risky', `${SESSION}=30000`],
 ])
 

@@ -22,18 +22,24 @@ testCheck('M8', [
 
 testCheck('M9', [
   ['the default', controller('4.4'), 'fine'],
-  ['5 s', controller('3.9', { [FETCH]: 5000 }), 'fine'],
-  ['20 s', controller('3.9', { [FETCH]: 20_000 }), 'notable', '', `${FETCH}=5000`],
-  ['180 s outlast a producer', controller('4.4', { [FETCH]: 180_000 }), 'risky', 'producers time out', `${FETCH}=5000`],
+  ['13 s', controller('3.9', { [FETCH]: 13_000 }), 'fine'],
+  ['20 s', controller('3.9', { [FETCH]: 20_000 }), 'notable', '', `${FETCH}=10000`],
+  [
+    '180 s outlast a producer',
+    controller('4.4', { [FETCH]: 180_000 }),
+    'risky',
+    'producers time out',
+    `${FETCH}=10000`,
+  ],
   [
     'a split vote adds the election timeout',
     controller('4.4', { [FETCH]: 90_000, [ELECTION]: 20_000 }),
     'risky',
     '',
-    `${FETCH}=5000 ${ELECTION}=1000`,
+    `${FETCH}=10000 ${ELECTION}=1000`,
   ],
   ['no election completes', controller('4.4', { [ELECTION]: 20 }, 100), 'risky', 'or more', `${ELECTION}=1000`],
-  ['3.6 runs as 3.7', controller('3.6', { [FETCH]: 90_000 }), 'risky', 'uses Kafka 3.7', `${FETCH}=5000`],
+  ['3.6 runs as 3.7', controller('3.6', { [FETCH]: 90_000 }), 'risky', 'uses Kafka 3.7', `${FETCH}=10000`],
   ['a broker does not vote', controller('4.4', { 'process.roles': 'broker' })],
 ])
 
@@ -45,5 +51,6 @@ testCheck('M10', [
   ['2 attempts do not fit', controller('3.9', { [FETCH]: 1000 }, 100), 'notable', '', `${REQUEST}=1000 ${FETCH}=2000`],
   ['3.7 never retries in time', controller('3.7', { [REQUEST]: 1000 }), 'notable', 'no request timeout'],
   ['ZooKeeper needs no quorum', controller('3.9', { 'zookeeper.connect': 'host:2181' })],
+  ['a fragment for 3.2 is taken for ZooKeeper', controller('3.2')],
   ['2.7 has no quorum', controller('2.7')],
 ])

@@ -8,6 +8,7 @@ import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { amountOf, formatAmount } from '../results/measures.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
+import { exceededLimit } from './sessionLimits.ts'
 import {
   BEFORE_SENDING,
   faultAt,
@@ -31,7 +32,8 @@ export const heartbeatCheck: Check = {
   source: 'AbstractCoordinator.HeartbeatThread; the documentation of heartbeat.interval.ms',
   components: ['consumer'],
   async examine(config, run) {
-    if (!isClassic(config)) return undefined
+    // The fix for a rejected session timeout includes the heartbeat interval.
+    if (!isClassic(config) || exceededLimit(config)) return undefined
     const pair = [keys.heartbeatInterval, keys.sessionTimeout]
     const [interval, session] = pair.map((key) => numberIn(config, key))
     const fits = 3 * interval <= session

@@ -3,13 +3,25 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import type { Check, Outcome, Setup } from '../../../doctor/check.ts'
+import { brokerFor } from '../../../doctor/cluster.ts'
 import { evidenceOf, settingIn } from '../../../doctor/sentences.ts'
-import { changeTo, runTrial } from '../../../doctor/trial.ts'
+import { changeTo, runTrial, withChanges } from '../../../doctor/trial.ts'
+import { numberIn } from '../../../kafka/verdicts/verdict.ts'
 import { checkBatches, fixesFor, hasRecordLimit } from '../advice/batches.ts'
 import { formatAmount } from '../results/measures.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 import type { GroupWorld } from '../scenario/world.ts'
-import { groupSetup, keepsMembers, membershipTrial, NOT_SIMULATED, roundedDown, startsAt, worldFor } from './setup.ts'
+import { exceededLimit } from './sessionLimits.ts'
+import {
+  groupSetup,
+  keepsMembers,
+  membershipTrial,
+  NOT_SIMULATED,
+  roundedDown,
+  startsAt,
+  withSessionTimeout,
+  worldFor,
+} from './setup.ts'
 
 export const processingCheck: Check = {
   id: 'processing',
@@ -17,7 +29,9 @@ export const processingCheck: Check = {
   rule: 'A consumer that does not call poll() within max.poll.interval.ms loses its partitions. Before 0.10.1, the limit is session.timeout.ms. A backlog fills each batch up to max.poll.records.',
   source: 'AbstractCoordinator.HeartbeatThread; KIP-62',
   components: ['consumer'],
-  async examine(config, run) {
+  async examine(given, run) {
+    const limit = exceededLimit(given)
+    const config = limit ? withChanges(given, withSessionTimeout(given, numberIn(brokerFor(given), limit))) : given
     const world = worldFor(config)
     if (!world) return undefined
     const { verdict, limitKey } = checkBatches(world)
@@ -36,6 +50,9 @@ export const processingCheck: Check = {
         batch,
         settingIn(config, limitKey),
         ` allows ${formatDuration(Math.floor(maxPollInterval / records))} per record.${effect}`,
+        ...(limit && effect
+          ? [' This assumes ', settingIn(config, keys.sessionTimeout), ', which the broker accepts.']
+          : []),
       ],
     })
     if (verdict === 'enough') return { severity: 'fine', ...wording('') }
@@ -66,7 +83,8 @@ export const processingCheck: Check = {
       ...evidenceOf(
         result,
         NOT_SIMULATED,
-        (after) => `The consumers keep their partitions, and the run has ${formatAmount('duplicates', after)}.`,
+        (after) =>
+          `The consumers keep their partitions, and the run has ${formatAmount('duplicates', after)}.${world.config.protocol === 'cooperative' ? ' With cooperative rebalancing, a batch must also fit into the session timeout.' : ''}`,
       ),
     }
   },

@@ -10,7 +10,7 @@ import { isQuorumVoter } from './setup.ts'
 
 export const doctor: LabDoctor = {
   checks: [idleFetchCheck, failoverCheck, lostResponseCheck].map((check) =>
-    withNearestRelease(check, controllerReleases, '2.8'),
+    withNearestRelease(check, controllerReleases, isQuorumVoter),
   ),
   baseline: (config) => (isQuorumVoter(config) ? leaderStops(config) : undefined),
 }

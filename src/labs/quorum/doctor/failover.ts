@@ -18,7 +18,7 @@ import {
   quorumSetup,
 } from './setup.ts'
 
-const NOTABLE_ABOVE = 10_000
+const NOTABLE_ABOVE = 15_000
 const RISKY_FROM = 60_000
 /** The default of delivery.timeout.ms. */
 const PRODUCER_LIMIT = 120_000
@@ -28,7 +28,7 @@ export const leaderStops = (config: Configuration): Setup =>
   quorumSetup(
     config,
     'The active controller crashes',
-    numberIn(config, FETCH) + 6 * numberIn(config, ELECTION) + 12_000,
+    numberIn(config, FETCH) + 6 * numberIn(config, ELECTION) + NOTABLE_ABOVE,
     [{ kind: 'stop', node: 0, at: 2 * idleFetchTime(config), on: true }],
   )
 
@@ -78,7 +78,7 @@ function severityOf({ leaderless, isOngoing }: Pick<QuorumMeasure, 'leaderless' 
 function shorterTimeouts(config: Configuration): Change[][] {
   const needed = ceilToSeconds(5 * config.assumed.latency + 1)
   const election = numberIn(config, ELECTION) === needed ? [] : [changeTo(ELECTION, needed)]
-  return [5000, 3000]
+  return [10_000, 5000]
     .filter((ms) => ms > 2 * idleFetchTime(config))
     .map((ms) => (numberIn(config, FETCH) > ms ? [changeTo(FETCH, ms)] : []))
     .flatMap((lower) => (election.length > 0 ? [lower, [...lower, ...election]] : [lower]))

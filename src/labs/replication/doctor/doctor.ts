@@ -9,8 +9,6 @@ import { lastReplicaLosesLog, storesPartitions } from './setup.ts'
 import { uncleanElectionCheck } from './uncleanElection.ts'
 
 export const doctor: LabDoctor = {
-  checks: [minIsrCheck, acksCheck, uncleanElectionCheck].map((check) =>
-    withNearestRelease(check, partitionReleases, '0.10'),
-  ),
+  checks: [minIsrCheck, acksCheck, uncleanElectionCheck].map((check) => withNearestRelease(check, partitionReleases)),
   baseline: (config) => (storesPartitions(config) ? lastReplicaLosesLog() : undefined),
 }

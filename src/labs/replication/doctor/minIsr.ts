@@ -70,8 +70,10 @@ function tolerantSettings(config: Configuration): Change[] {
   ]
 }
 
-const reassignmentNote = (config: Configuration): string =>
-  factorOf(config) < 3 ? ' This needs 3 brokers, and existing topics need a partition reassignment.' : ''
+function reassignmentNote(config: Configuration): string {
+  if (givenFactor(config) === undefined) return ' This needs topics with 3 replicas. The default is 1.'
+  return factorOf(config) < 3 ? ' This needs 3 brokers, and existing topics need a partition reassignment.' : ''
+}
 
 /** Whether a write is accepted depends only on the number of spare replicas, so the run keeps that number. */
 async function noSpareReplica(config: Configuration, run: Runner): Promise<Tolerance> {
