@@ -39,9 +39,14 @@ const presetMeasures: { readonly [id: string]: Measure | undefined } = {
   'processed-twice': 'duplicates',
 }
 
-/** The measure of the scenario's preset. The unread time if there is no preset, or if that measure is 0 in all runs. */
+/**
+ * The measure of the scenario's preset, unless it is 0 in all runs. Without a preset, the removals if only some runs
+ * have any. Otherwise the unread time.
+ */
 export function mainMeasure(runs: readonly VariantRun[]): Measure {
-  const measure = presetMeasures[basePresetOf(runs[0].scenario)?.id ?? '']
+  const preset = basePresetOf(runs[0].scenario)
+  const withoutPreset = runs.some(({ timeouts }) => timeouts.length === 0) ? 'removals' : 'unread'
+  const measure = preset ? presetMeasures[preset.id] : withoutPreset
   return measure && runs.some((run) => amountOf(measure, run) > 0) ? measure : 'unread'
 }
 

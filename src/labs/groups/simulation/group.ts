@@ -24,8 +24,14 @@ import { skipSteadyTime } from './skip.ts'
 const RUN_ROW = 0
 /** The share of the row limit that routine rows may use. */
 const ROUTINE_SHARE = 0.2
-/** Polls and commits write no rows, so a run also has a limit of steps: this many queue entries per allowed row. */
+/** Polls and commits write no rows, so a run also has a limit of steps: at most this many per allowed row. */
 const ENTRIES_PER_ROW = 25
+/** The steps that take a few seconds. A poll visits each partition of its consumer, so many partitions allow fewer. */
+const MAX_STEPS = 4_000_000
+const MAX_PARTITION_VISITS = 100_000_000
+
+const stepLimitOf = ({ rowLimit, partitions, consumers }: GroupWorld): number =>
+  Math.min(ENTRIES_PER_ROW * rowLimit, MAX_STEPS, Math.floor((MAX_PARTITION_VISITS * consumers.length) / partitions))
 
 const subjectsOf = ({ consumers }: GroupWorld): Subject[] => [
   { kind: 'run', name: 'run' },
@@ -153,7 +159,7 @@ class Group implements GroupContext {
 
   advance(entries: number): boolean {
     const { clock } = this
-    const entryLimit = ENTRIES_PER_ROW * this.world.rowLimit
+    const entryLimit = stepLimitOf(this.world)
     if (clock.advance(Math.min(entries, entryLimit - clock.entries)) === 'jammed') this.end('events an instant')
     if (clock.entries >= entryLimit) this.end('steps')
     return this.ended !== undefined
