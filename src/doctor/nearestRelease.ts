@@ -1,6 +1,7 @@
 // Lets a check run for a release that its lab does not simulate.
 
 import { listedRelease, type Release } from '../kafka/releases.ts'
+import { definitionOf } from '../kafka/verdicts/definitions.ts'
 import { compareVersions } from '../kafka/versions.ts'
 import type { Check, Configuration } from './check.ts'
 
@@ -12,10 +13,12 @@ export const withNearestRelease = (
 ): Check => ({
   ...check,
   async examine(config, run) {
-    const { kafka } = config
+    const { component, kafka } = config
     const next = releases.find(({ id }) => compareVersions(id, kafka) > 0)
     if (!next || listedRelease(releases, kafka) || !applies(config)) return check.examine(config, run)
-    const outcome = await check.examine({ ...config, kafka: next.id }, run)
+    const isNew = (key: string) => definitionOf(component, next.id, key) && !definitionOf(component, kafka, key)
+    const given = Object.fromEntries(Object.entries(config.given).filter(([key]) => !isNew(key)))
+    const outcome = await check.examine({ ...config, given, kafka: next.id }, run)
     const note = ` The run uses ${next.name}, because the lab does not simulate ${kafka}.`
     return outcome?.scenario ? { ...outcome, sentence: [...outcome.sentence, note] } : outcome
   },

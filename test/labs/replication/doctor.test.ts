@@ -39,6 +39,13 @@ testCheck('M14', [
   ['acks=-1 waits for the ISR', configOf('producer', '2.8', { acks: -1 }), 'fine'],
   ['acks=0 loses a sent record', configOf('producer', '4.4', { acks: 0 }), 'notable', 'loses 1 sent', 'acks=all'],
   ['the default of 2.8 is 1', configOf('producer', '2.8', {}), 'notable', 'loses 1 acknowledged', 'acks=all'],
+  [
+    '2.0 ignores a setting of 2.1',
+    configOf('producer', '2.0', { 'delivery.timeout.ms': 1 }),
+    'notable',
+    'uses Kafka 2.1',
+    'acks=all',
+  ],
   ['the default of 3.0 is all', configOf('producer', '3.0', {}), 'fine'],
   [
     'the topic’s minimum is ignored',
