@@ -58,8 +58,7 @@ const ownersOf = (key: string): readonly string[] =>
 
 const sortedWords = (key: string): string => key.split('.').sort().join()
 
-/** The setting of this component and release that an unknown key probably means. */
-export function suggestedKey({ component, kafka }: Configuration, key: string): string | undefined {
+function findSuggestion({ component, kafka }: Configuration, key: string): string | undefined {
   const known = [...keysOf(component).filter((each) => definitionOf(component, kafka, each)), ...otherKeysOf(component)]
   const alias = librdkafkaKeys.get(key) ?? aliases.get(key)
   const related = [alias, `controller.${key}`, `log.${key}`, key.replace(/^log\./, ''), `default.${key}`]
@@ -70,6 +69,18 @@ export function suggestedKey({ component, kafka }: Configuration, key: string): 
   return matchWord(`${key}.ms`, known) ?? known.find((each) => sortedWords(each) === words) ?? similarWord(key, known)
 }
 
+/** A search takes about 2 ms, and a report needs its result several times. */
+const suggestions = new Map<string, string | undefined>()
+const MAX_SUGGESTIONS = 1000
+
+/** The setting of this component and release that an unknown key probably means. */
+export function suggestedKey(config: Configuration, key: string): string | undefined {
+  const id = `${config.component} ${config.kafka} ${key}`
+  if (suggestions.size > MAX_SUGGESTIONS) suggestions.clear()
+  if (!suggestions.has(id)) suggestions.set(id, findSuggestion(config, key))
+  return suggestions.get(id)
+}
+
 /** Where the key is a setting, as a sentence. Undefined if nowhere. */
 function describeHome({ component, kafka }: Configuration, key: string): string | undefined {
   if (keysOf(component).includes(key)) {
@@ -78,6 +89,7 @@ function describeHome({ component, kafka }: Configuration, key: string): string 
       ? `It exists from Kafka ${releases[0]}.`
       : `It was removed after Kafka ${releases.at(-1)}.`
   }
+  if (isOtherKafkaKey(component, key)) return 'It exists only in other releases.'
   if (librdkafkaKeys.has(key)) return 'It is a setting of clients that are built on librdkafka.'
   const owners = ownersOf(key)
   return owners.length > 0 ? `It is a setting of ${formatList(owners)}.` : undefined

@@ -17,6 +17,7 @@ test.each([
   ['producer', '4.4', { 'max.block.ms': 11_999 }, [10_000]],
   ['producer', '2.6', {}, [131_000]],
   ['producer', '4.4', { retries: 3 }, [700]],
+  ['consumer', '0.10.0', {}, []],
   ['producer', '0.9', {}, []],
   ['consumer', '4.4', { 'session.timeout.ms': 8999 }, [3000]],
   ['consumer', '4.4', { 'max.poll.interval.ms': 40_000 }, [50_000, 60_000]],

@@ -43,7 +43,7 @@ function sessionGroup(config: Configuration, key: string): readonly BarGroup[] {
   const inside = key === SESSION ? settingBar(config, 'Heartbeat', HEARTBEAT, { conflict }) : []
   return group(
     'Broker session',
-    'Without heartbeats, it lasts',
+    'A crashed broker keeps its session for',
     session,
     settingBar(config, 'Session', key, { inside }),
   )

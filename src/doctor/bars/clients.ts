@@ -17,6 +17,8 @@ const POLL = 'max.poll.interval.ms'
 const KERNEL_TIMEOUT = 131_000
 /** A typical time until a partition has a new leader, in ms. */
 const FAILOVER = 15_000
+/** As a count, Integer.MAX_VALUE means no limit. */
+const UNLIMITED = 2_147_483_647
 /** Jitter adds up to 20% (ClusterConnectionStates). */
 const MAX_JITTER = 1.2
 
@@ -45,6 +47,7 @@ function totalBackoff(config: Configuration, retries: number): number {
 /** Only if the retries can run out before `limit` ms. */
 function retriesBar(config: Configuration, limit: number): readonly Bar[] {
   const retries = usedNumber(config, 'retries')
+  if (retries === UNLIMITED) return []
   const ms = totalBackoff(config, retries)
   const conflict = hasSetting(config, DELIVERY) && ms < FAILOVER && 'Retries can run out during a failover'
   return ms > 0 && ms < limit
@@ -97,6 +100,7 @@ export const adminGroups = (config: Configuration): readonly BarGroup[] => callG
 
 function processingBar(config: Configuration, limit: number): readonly Bar[] {
   const records = usedNumber(config, 'max.poll.records')
+  if (records === UNLIMITED) return []
   const { timePerRecord } = config.assumed
   const ms = records * timePerRecord
   return derivedBar(`${formatCount(records, 'record')} at an assumed ${formatLimit(timePerRecord)}`, ms, {

@@ -15,8 +15,10 @@ const DAY = 86_400_000
 const LONGEST = 3650 * DAY
 
 /** Like `formatDuration`, but in days where minutes would be hard to read. */
-export const formatLimit = (ms: number): string =>
-  ms < 2 * DAY ? formatDuration(ms) : `${formatNumber(ms / DAY, ms % DAY === 0 ? 0 : 1)} days`
+export function formatLimit(ms: number): string {
+  if (ms > LONGEST) return 'more than 10 years'
+  return ms < 2 * DAY ? formatDuration(ms) : `${formatNumber(ms / DAY, ms % DAY === 0 ? 0 : 1)} days`
+}
 
 export const hasSetting = ({ component, kafka }: GivenConfig, key: string): boolean =>
   definitionOf(component, kafka, key) !== undefined
@@ -53,5 +55,5 @@ export function settingBar(
 export function group(title: string, does: string, ms: number, bars: readonly Bar[]): readonly BarGroup[] {
   if (bars.length === 0) return []
   if (!(ms >= 0)) return [{ title, worstCase: 'The worst case depends on an invalid value.', bars }]
-  return [{ title, worstCase: ms > LONGEST ? `${does} an unlimited time.` : `${does} up to ${formatLimit(ms)}.`, bars }]
+  return [{ title, worstCase: ms > LONGEST ? 'No timeout limits this.' : `${does} up to ${formatLimit(ms)}.`, bars }]
 }

@@ -85,7 +85,10 @@ export const bootstrapCheck: Check = {
       sentence,
       scenario,
       fix,
-      withFix: after?.send && [code('send()'), ` continues after ${formatDuration(after.send.waited)}.`],
+      withFix: after?.send && [
+        code('send()'),
+        ` gets its metadata in time, after ${formatDuration(after.send.waited)}.`,
+      ],
     }
   },
 }

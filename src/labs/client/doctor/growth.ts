@@ -1,10 +1,9 @@
 // Checks of the waits that double after each failure, from a base to a maximum.
 
-import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import type { RichTextParts } from '../../../core/text/richText.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
-import { hasSetting } from '../../../doctor/bars/parts.ts'
+import { formatLimit, hasSetting } from '../../../doctor/bars/parts.ts'
 import type { Check, Configuration, Outcome, Runner } from '../../../doctor/check.ts'
 import { settingIn } from '../../../doctor/sentences.ts'
 import { runTrial, type TrialResult } from '../../../doctor/trial.ts'
@@ -52,8 +51,7 @@ function pausesOf(trace: Trace): readonly number[] {
 
 const lastOf = (waits: readonly number[]): number => waits[waits.length - 1]
 const grows = (waits: readonly number[]): boolean => lastOf(waits) > 1.5 * waits[0]
-const rangeOf = (waits: readonly number[]): string =>
-  `from ${formatDuration(waits[0])} to ${formatDuration(lastOf(waits))}`
+const rangeOf = (waits: readonly number[]): string => `from ${formatLimit(waits[0])} to ${formatLimit(lastOf(waits))}`
 
 /** A run that is long enough for `ms`, within 5 s and 1 h. */
 const runLengthFor = (ms: number): number => Math.min(3_600_000, Math.max(5000, ms))
@@ -89,11 +87,11 @@ async function constantReconnect(config: Configuration, run: Runner, cause: Rich
     ],
   })
   const attempts = (pauses: readonly number[]) =>
-    `${formatCount(pauses.length + 1, 'attempt')} in ${formatDuration(until)}`
+    `${formatCount(pauses.length + 1, 'attempt')} in ${formatLimit(until)}`
   return notable(reconnect, trial, {
     cause: [...cause, ', so the backoff does not grow and has no jitter.'],
     before: (pauses) =>
-      `While a broker is down, a client waits ${formatDuration(pauses[0])} after each failure and makes ${attempts(pauses)}.`,
+      `While a broker is down, a client waits ${formatLimit(pauses[0])} after each failure and makes ${attempts(pauses)}.`,
     after: (pauses) => `The backoff grows ${rangeOf(pauses)}, and a client makes ${attempts(pauses)}.`,
   })
 }
@@ -157,7 +155,7 @@ const setupCheck: Check = {
     })
     return notable(setup, trial, {
       cause: [...describePair(config, setup), ', so the timeout does not grow and has no jitter.'],
-      before: ([first]) => `Every connection attempt gets ${formatDuration(first)}.`,
+      before: ([first]) => `Every connection attempt gets ${formatLimit(first)}.`,
       after: (timeouts) => `The timeout grows ${rangeOf(timeouts)}.`,
     })
   },
@@ -172,21 +170,21 @@ const retryCheck: Check = {
   async examine(config, run) {
     if (!hasSetting(config, retry[1])) return undefined
     const [base, max] = valuesOf(config, retry)
-    if (base === max || base === 0) return fine(retry, `The retry backoff is always ${formatDuration(base)}.`)
+    if (base === max || base === 0) return fine(retry, `The retry backoff is always ${formatLimit(base)}.`)
     if (base < max) return fine(retry, `The retry backoff may grow ${rangeOf([base, max])}.`)
     const trial = await runTrial(config, run, {
       ...connectionsOfAnyClient,
       // A long reconnect backoff would hide the retry backoff.
       settings: ({ given }) => Object.fromEntries(Object.entries(given).filter(([key]) => retry.includes(key))),
       title: 'A metadata update fails and is retried',
-      until: runLengthFor(3 * base),
+      until: runLengthFor(Math.min(3 * base, MAX_ATTEMPTS * (max + 50))),
       world: world(1, 0, { faults: [refuses], selectOvershootMs: 0 }),
       measure: pausesOf,
       isGood: ([first]) => first >= base,
       candidates: [[setTo(retry[1], base)]],
     })
     const describeRun = ([first]: readonly number[]) =>
-      `A client retries a failed metadata update after ${formatDuration(first)}.`
+      `A client retries a failed metadata update after ${formatLimit(first)}.`
     return notable(retry, trial, {
       cause: [...describePair(config, retry), ', so Kafka uses the maximum.'],
       before: describeRun,

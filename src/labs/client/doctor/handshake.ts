@@ -3,7 +3,7 @@
 import { formatDuration } from '../../../core/text/duration.ts'
 import { formatCount } from '../../../core/text/grammar.ts'
 import type { Trace } from '../../../core/trace/trace.ts'
-import { hasSetting } from '../../../doctor/bars/parts.ts'
+import { formatLimit, hasSetting } from '../../../doctor/bars/parts.ts'
 import type { Check, Configuration } from '../../../doctor/check.ts'
 import { settingIn } from '../../../doctor/sentences.ts'
 import { runTrial } from '../../../doctor/trial.ts'
@@ -18,7 +18,7 @@ function coveredBy({ kafka, assumed }: Configuration): { readonly what: string; 
   const behavior = clientBehaviorOf({ kafka })
   return 'checkingFrom' in behavior && behavior.checkingFrom === 'request queued'
     ? { what: 'TCP, TLS and SASL', ms: assumed.handshake }
-    : { what: 'the TCP handshake', ms: 2 * assumed.latency }
+    : { what: 'a TCP round trip (in this release, it does not apply to TLS and SASL)', ms: 2 * assumed.latency }
 }
 
 /** `successAt` is when the first successful attempt starts, in ms. */
@@ -53,7 +53,7 @@ export const handshakeCheck: Check = {
     const first = Number(verdictOf(config).constant.setup ?? base)
     const keys = first === base ? [SETUP, SETUP_MAX] : [SETUP_MAX, SETUP]
     const assumption = `the assumed ${formatDuration(ms)} for ${what}`
-    if (first >= ms) return fine(keys, `The setup timeout of ${formatDuration(first)} covers ${assumption}.`)
+    if (first >= ms) return fine(keys, `The setup timeout of ${formatLimit(first)} covers ${assumption}.`)
     // Jitter shortens a timeout by up to 20%.
     const enough = wholeSecondsAbove(ms / 0.8)
     const until = Math.min(300_000, 20 * enough)
