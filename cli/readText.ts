@@ -14,7 +14,12 @@ const readErrors: { readonly [code: string]: string } = {
 }
 
 /** Throws an InputError if it is empty, too large or unreadable. `source` and `expected` are for the message. */
-export async function readText(stream: AsyncIterable<Uint8Array>, source: string, expected: string): Promise<string> {
+export async function readText(
+  stream: AsyncIterable<Uint8Array>,
+  source: string,
+  expected: string,
+  options: { readonly keepBom?: boolean } = {},
+): Promise<string> {
   const chunks: Uint8Array[] = []
   let size = 0
   try {
@@ -27,7 +32,7 @@ export async function readText(stream: AsyncIterable<Uint8Array>, source: string
     const code = systemCodeOf(error)
     throw new InputError(`${source} cannot be read. ${readErrors[code] ?? `The error is ${code}.`}`)
   }
-  const text = textOfFile(Buffer.concat(chunks))
+  const text = textOfFile(Buffer.concat(chunks), options)
   if (text.trim() === '') throw new InputError(`${source} is empty. It must contain ${expected}.`)
   return text
 }

@@ -90,7 +90,7 @@ async function readConfiguration(
   terminal: Terminal,
 ): Promise<Input> {
   const [stream, source] = file === '-' ? [terminal.stdin(), STDIN] : [createReadStream(file), `The file '${file}'`]
-  const input = readInput(await readText(stream, source, 'Kafka settings'), component)
+  const input = readInput(await readText(stream, source, 'Kafka settings', { keepBom: true }), component)
   if (input.sections.length > 0) return input
   const notes = input.notes.map(({ line, says }) => `Line ${line}: ${says}`)
   throw new InputError([`${source} cannot be checked.`, ...notes].join('\n  '))

@@ -32,6 +32,10 @@ test.each([
   expect(await command(line, input)).toEqual({ code: 2, stdout: '', stderr: expect.stringContaining(message) })
 })
 
+test('a byte order mark is reported', async () => {
+  expect((await doctor('--kafka 3.9', `\uFEFF${SHORT_DELIVERY}`)).stdout).toMatch(/Line 1: .*byte order mark/)
+})
+
 test('an assumption changes the result', async () => {
   const text = 'process.roles=controller\ncontroller.quorum.fetch.timeout.ms=600'
   expect((await doctor('--latency 5', text)).code).toBe(0)

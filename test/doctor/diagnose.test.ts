@@ -47,6 +47,19 @@ test.each(['producer', 'consumer', 'admin', 'broker', 'topic'] as const)(
   },
 )
 
+test('a file of 40 lines has its answer within 100 ms, without the runs', () => {
+  const known = keysOf('broker').filter((key) => key.endsWith('.ms'))
+  const text = known.slice(0, 40).map((key) => `${key}=${definitionOf('broker', '4.4', key)?.default ?? 1000}`)
+  expect(text).toHaveLength(40)
+  const times = Array.from({ length: 8 }, () => {
+    const start = performance.now()
+    quickReport(readInput(text.join('\n')), { kafka: '4.4' })
+    return performance.now() - start
+  })
+  // The best time does not depend on other processes.
+  expect(Math.min(...times)).toBeLessThan(100)
+})
+
 test('each setting has its status, also one that the file does not set', () => {
   const input = readInput('request.timeout.ms=200000\nlingr.ms=1\nclient.id=a\nacks=all')
   expect(quickReport(input, { kafka: '4.4' }).sections[0].settings).toMatchObject([

@@ -36,7 +36,8 @@ function findingBlocks(finding: ReportedFinding): Block[] {
   if (fix && diff) blocks.push(paragraph(verification[fix.verifiedBy]), { kind: 'diff', text: diff })
   if (withFix) blocks.push(paragraph(...withFix))
   const items = [`Rule: ${rule}`, `Source: ${source}`].map(plainItem)
-  if (scenario) items.push({ text: [`Run: ${scenario.title}.`], scenario })
+  const isFixAlone = severity === 'broken' && fix?.verifiedBy === 'verdict'
+  if (scenario) items.push({ text: [`${isFixAlone ? 'Run with the fix' : 'Run'}: ${scenario.title}.`], scenario })
   else if (noRun) items.push(plainItem(noRun))
   return [...blocks, { kind: 'list', items }]
 }

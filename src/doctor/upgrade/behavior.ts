@@ -55,7 +55,7 @@ function changedFindings(before: readonly Finding[], after: readonly Finding[], 
   return after.flatMap(({ id, severity, keys, sentence, scenario }): UpgradeChange[] => {
     const formerly = before.find((finding) => finding.id === id)?.severity ?? 'fine'
     if (severity === formerly) return []
-    const trend = severities.indexOf(severity) < severities.indexOf(formerly) ? 'New' : 'Better'
+    const trend = severities.indexOf(severity) < severities.indexOf(formerly) ? 'Worse' : 'Better'
     const text = [`${trend} in Kafka ${to}: `, ...sentence]
     return [{ kind: 'behavior', severity, keys, sentence: text, ...(scenario && { scenario }) }]
   })
