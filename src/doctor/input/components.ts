@@ -11,6 +11,7 @@ export type Group = { readonly component: ConfigComponent; readonly pairs: reado
 /** In the order of preference. */
 const CLIENTS = ['producer', 'admin', 'consumer'] as const
 const CURRENT = [...CLIENTS, 'topic', 'broker'] as const
+const SCALA = ['old-producer', 'old-consumer'] as const
 /** One key of another component is a mistake, not a second configuration. */
 const MIN_OWN_KEYS = 2
 
@@ -21,6 +22,9 @@ function guessComponent(pairs: readonly Pair[], among: readonly ConfigComponent[
   if (!keys.includes('bootstrap.servers')) {
     if (keys.includes('metadata.broker.list') || keys.includes('producer.type')) return 'old-producer'
     if (keys.includes('zookeeper.connect') && keys.includes('group.id')) return 'old-consumer'
+    const scala = SCALA.find((each) => keys.every((key) => hasKey(each, key)))
+    const own = keys.filter((key) => !CURRENT.some((each) => hasKey(each, key)))
+    if (scala && own.length >= MIN_OWN_KEYS) return scala
   }
   const hint = pairs.findLast((pair) => pair.hint)?.hint
   const scores = among.map((each) => keys.filter((key) => hasKey(each, key)).length + (each === hint ? 0.5 : 0))
