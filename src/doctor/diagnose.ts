@@ -102,6 +102,16 @@ async function examine(given: Configuration, to: string | undefined, context: Ru
   }
 }
 
+/** A run that stops early could look harmless, so it counts as failed. */
+const completeRuns =
+  (run: Runner): Runner =>
+  async (scenario) => {
+    const traces = await run(scenario)
+    if (traces.some(({ ended }) => ended === 'rows' || ended === 'events an instant'))
+      throw new Error('the run reached an event limit')
+    return traces
+  }
+
 /**
  * The report with all runs, one after another. All labs must be loaded. A check that throws is listed in `failures`.
  * Rejects if a script cannot be fetched.
@@ -115,7 +125,7 @@ export async function fullReport(input: Input, options: Options, run: Runner): P
     const failedBefore = failures.length
     const fail = (title: string, error: unknown): undefined =>
       void failures.push(`${subject.section.title}: The check "${title}" failed (${String(error)}).`)
-    const found = await examine(subject.config, frame.to, { doctors, run, fail })
+    const found = await examine(subject.config, frame.to, { doctors, run: completeRuns(run), fail })
     sections.push(sectionReport(subject, found, { ...frame, complete: failures.length === failedBefore }))
   }
   return { ...frame, complete: true, sections, failures: [...new Set(failures)] }

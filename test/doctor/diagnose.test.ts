@@ -71,6 +71,18 @@ test('each setting has its status, also one that the file does not set', () => {
   ])
 })
 
+test('a run that reaches an event limit proves nothing', async () => {
+  const { failures } = await fullReport(readInput('max.poll.records=1'), {}, async (scenario) =>
+    (await runDirectly(scenario)).map((trace) => ({ ...trace, ended: 'rows' })),
+  )
+  expect(failures[0]).toContain('event limit')
+})
+
+test('a quorum request timeout of 0 is broken', async () => {
+  const { findings } = await check('controller.quorum.request.timeout.ms=0', { kafka: '4.0', to: '4.4' })
+  expect(findings[0]).toMatchObject({ id: 'M8', severity: 'broken', fix: { changes: [{ value: '1000' }] } })
+})
+
 test('a failed run is listed, and the headline claims no result', async () => {
   const { failures, sections } = await fullReport(readInput('acks=all'), {}, () =>
     Promise.reject(new Error('no worker')),

@@ -6,11 +6,11 @@ import { controllerReleases } from '../../../kafka/releases.ts'
 import { failoverCheck, leaderStops } from './failover.ts'
 import { idleFetchCheck } from './idleFetch.ts'
 import { lostResponseCheck } from './lostResponse.ts'
-import { isQuorumVoter } from './setup.ts'
+import { isQuorumVoter, requestsExpireAtOnce } from './setup.ts'
 
 export const doctor: LabDoctor = {
   checks: [idleFetchCheck, failoverCheck, lostResponseCheck].map((check) =>
     withNearestRelease(check, controllerReleases, isQuorumVoter),
   ),
-  baseline: (config) => (isQuorumVoter(config) ? leaderStops(config) : undefined),
+  baseline: (config) => (isQuorumVoter(config) && !requestsExpireAtOnce(config) ? leaderStops(config) : undefined),
 }

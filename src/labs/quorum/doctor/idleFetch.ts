@@ -19,6 +19,7 @@ import {
   NOT_SIMULATED,
   type QuorumMeasure,
   quorumSetup,
+  requestsExpireAtOnce,
 } from './setup.ts'
 
 /** A pause of the leader that the quorum should tolerate. Without latency, this gives the minimum of KIP-1236. */
@@ -32,6 +33,7 @@ export const idleFetchCheck: Check = {
   components: ['broker'],
   async examine(config, run) {
     if (!isQuorumVoter(config)) return undefined
+    if (requestsExpireAtOnce(config)) return withoutRun(config)
     const broken = idleFetchFits(config) ? undefined : await withoutFault(config, run)
     return broken ?? withPause(config, run)
   },
@@ -53,6 +55,14 @@ function stabilityTrial(config: Configuration, title: string, faults: readonly F
 }
 
 const describeFixed = (after: QuorumMeasure): string => `The run has ${formatDisruptions(after)}.`
+
+const withoutRun = (config: Configuration): Outcome => ({
+  severity: 'broken',
+  keys: [REQUEST],
+  sentence: [settingIn(config, REQUEST), ' does not disable the timeout. It leaves no time for any response.'],
+  noRun: NOT_SIMULATED,
+  fix: { changes: [changeTo(REQUEST, ceilToSeconds(idleFetchTime(config) + 1))], verifiedBy: 'rule' },
+})
 
 /** Undefined if the quorum is stable. A short request timeout does no harm before 3.8. */
 async function withoutFault(config: Configuration, run: Runner): Promise<Outcome | undefined> {

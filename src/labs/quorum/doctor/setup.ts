@@ -34,6 +34,9 @@ export const idleFetchTime = ({ assumed }: Configuration): number => MAX_FETCH_W
 export const idleFetchFits = (config: Configuration): boolean =>
   Math.min(numberIn(config, FETCH), numberIn(config, REQUEST)) > idleFetchTime(config)
 
+/** A run would then retry without a pause, until it reaches the event limit. */
+export const requestsExpireAtOnce = (config: Configuration): boolean => numberIn(config, REQUEST) <= 0
+
 export const ceilToSeconds = (ms: number): number => Math.ceil(ms / 1000) * 1000
 
 export const quorumSetup = (
