@@ -1,0 +1,27 @@
+import type { LaneGroup } from '../core/lanes/lane.ts'
+import type { Range } from '../core/range.ts'
+import type { Trace } from '../core/trace/trace.ts'
+import type { Compared } from '../results/result.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+
+/** A run as it is shown. Lists have one entry per variant. Times are in ms. */
+export type Snapshot = {
+  /** The scenario of the run, with the view. */
+  readonly scenario: Scenario
+  readonly traces: readonly Trace[]
+  /** All lanes. */
+  readonly groups: readonly LaneGroup[]
+  /** The visible lanes. */
+  readonly shown: readonly LaneGroup[]
+  readonly compared: Compared
+  readonly overlay: readonly [number, number] | undefined
+  readonly range: Range
+  readonly axis: 'elastic' | 'linear'
+  readonly cursor: number
+  readonly selected: { readonly variant: number; readonly row: number } | undefined
+  readonly allMessages: boolean
+  /** The link, with the result check. Undefined if the scenario is too long for a link. */
+  readonly url: string | undefined
+  /** YYYY-MM-DD. */
+  readonly date: string
+}
