@@ -1,7 +1,7 @@
 // Describes the effect of an edit: the previous results, whether anything changed, and which faults had no effect.
 
 import { sameEvents, wasFaultEncountered } from '../../results/faultEffect.ts'
-import { accessibleFaultLabel } from '../scenario/faultTexts.ts'
+import { accessibleFaultLabel } from '../../scenario/faultTexts.ts'
 import { shortResultsOf } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 

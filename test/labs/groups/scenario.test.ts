@@ -2,11 +2,11 @@
 
 import { describe, expect, test } from 'vitest'
 import { withSetting } from '../../../cli/setOption.ts'
-import { accessibleFaultLabel } from '../../../src/app/scenario/faultTexts.ts'
 import { settingInput } from '../../../src/app/scenario/inputs/settingInput.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { comparedVariant } from '../../../src/scenario/edit/compareRelease.ts'
 import { setNodeCount, updateFault } from '../../../src/scenario/edit/edit.ts'
+import { accessibleFaultLabel } from '../../../src/scenario/faultTexts.ts'
 import { fromValue } from '../../../src/scenario/file.ts'
 import { inputFromParams, linkParamsOf } from '../../../src/scenario/link/params.ts'
 import { parse } from '../../../src/scenario/parse/parse.ts'

@@ -13,13 +13,13 @@ import {
   switchNamed,
   switchValue,
 } from '../../../scenario/switches.ts'
+import { formatSwitchValue } from '../../../scenario/switchLabels.ts'
 import { Badge } from '../../controls/Badge.tsx'
 import { DottedName } from '../../controls/RichTextView.tsx'
 import { useScreenSize } from '../../frame/screenSize.ts'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 import { FormDialog } from './FormDialog.tsx'
-import { formatSwitchValue } from './switchLabels.ts'
 
 type Props = {
   /** The variant that the dialog was opened from. A narrow screen initially shows this one. */

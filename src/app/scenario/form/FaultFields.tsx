@@ -7,6 +7,7 @@ import { setFaultOverride } from '../../../scenario/edit/variantOverrides.ts'
 import { faultHasDuration, faultKindsIn, faultWordingOf, hostName } from '../../../scenario/faultFields.ts'
 import type { Fault } from '../../../scenario/faults.ts'
 import { faultLabel } from '../../../scenario/faults.ts'
+import { isFaultEnabledIn } from '../../../scenario/faultTexts.ts'
 import { type Parsed, parseField } from '../../../scenario/parse/fields.ts'
 import type { Node, Variant } from '../../../scenario/scenario.ts'
 import { Choice } from '../../controls/Choice.tsx'
@@ -16,7 +17,6 @@ import { formatFieldValue } from '../../controls/values.ts'
 import { edit } from '../../state/edits.ts'
 import { appState, useAppState } from '../../state/state.ts'
 import { applyInput } from '../../state/typing.ts'
-import { isFaultEnabledIn } from '../faultTexts.ts'
 
 type Props = {
   readonly fault: Fault

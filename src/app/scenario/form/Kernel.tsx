@@ -3,7 +3,7 @@ import { formatNumber } from '../../../core/text/number.ts'
 import { dataSchedule, retransmissionTimeout } from '../../../kafka/kernel/dataSchedule.ts'
 import { changedSysctls, hasSysctl, lostSysctls, setWheel } from '../../../kafka/kernel/edit.ts'
 import { keepaliveTimeout } from '../../../kafka/kernel/keepalive.ts'
-import { defaultKernelOf, kernelDefaults, kernelName, type LinuxKernel } from '../../../kafka/kernel/releases.ts'
+import { defaultKernelOf, kernelDefaults, type LinuxKernel } from '../../../kafka/kernel/releases.ts'
 import { type Sysctl, setSysctl, sysctlNames, sysctls, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
 import { compileKernel, synScheduleOf } from '../../../kafka/kernel/timers.ts'
 import { timersOf } from '../../../kafka/kernel/timerWheel.ts'
@@ -40,15 +40,6 @@ export const kernelResetValues = (kernel: Kernel): Pick<KernelBinding, 'usual' |
   usual: 'release' in kernel ? defaultKernelOf(kernel.release) : kernel,
   whose: 'release' in kernel ? `Default of ${kernelDefaults(kernel.release).label}` : '',
 })
-
-/** For example, `Linux 6.5 to 6.14, 2 changed` or `times out after 127 s`. */
-export function kernelSummary(kernel: Kernel): string {
-  if (!('release' in kernel))
-    return kernel.giveUpAfter === null ? 'never times out' : `times out after ${formatDuration(kernel.giveUpAfter)}`
-  const changed = changedSysctls(kernel).length + (kernel.wheel ? 1 : 0)
-  const label = kernelName(kernel.release)
-  return changed > 0 ? `${label}, ${changed} changed` : label
-}
 
 /** The main control for the kernel's connect timeout: tcp_syn_retries or a fixed duration. */
 export function ConnectTimeoutControl({ place }: { readonly place: KernelBinding }) {

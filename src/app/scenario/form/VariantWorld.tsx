@@ -1,15 +1,16 @@
 import { capitalize } from '../../../core/text/grammar.ts'
 import { letterOf } from '../../../core/text/letter.ts'
+import { kernelSummary } from '../../../kafka/kernel/summary.ts'
 import { labOf } from '../../../labs/lab.ts'
 import { resetWorldOverrides, setFaultOverride, setWorldOverrides } from '../../../scenario/edit/variantOverrides.ts'
+import { describeFault } from '../../../scenario/faultTexts.ts'
 import type { Scenario, Variant } from '../../../scenario/scenario.ts'
 import { NumberControl, NumberControlGroup } from '../../controls/NumberControl.tsx'
 import { Row } from '../../controls/Row.tsx'
 import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
-import { describeFault } from '../faultTexts.ts'
 import { FormDialog } from './FormDialog.tsx'
-import { ConnectTimeoutControl, type KernelBinding, KernelForm, kernelResetValues, kernelSummary } from './Kernel.tsx'
+import { ConnectTimeoutControl, type KernelBinding, KernelForm, kernelResetValues } from './Kernel.tsx'
 import { SeedControl } from './WorldFields.tsx'
 
 type Props = { readonly variant: Variant; readonly index: number }

@@ -1,17 +1,17 @@
 // Describes a variant's world and behavior overrides, for chips and suggested names.
 
 import { changedSysctls } from '../../../kafka/kernel/edit.ts'
+import { kernelSummary } from '../../../kafka/kernel/summary.ts'
 import { sysctlNames, sysctlsOf } from '../../../kafka/kernel/sysctls.ts'
 import type { Kernel } from '../../../kafka/kernel/types.ts'
 import { releaseById, releaseName } from '../../../kafka/releases.ts'
 import { setVariantFault } from '../../../scenario/edit/edit.ts'
 import { setWorldOverrides } from '../../../scenario/edit/variantOverrides.ts'
+import { describeFault } from '../../../scenario/faultTexts.ts'
 import { limits, type Scenario, type Variant } from '../../../scenario/scenario.ts'
 import { changedSwitches, releaseSwitchValue, setSwitch, switchNamed, switchValue } from '../../../scenario/switches.ts'
+import { formatSwitchValue, shortSwitchText } from '../../../scenario/switchLabels.ts'
 import type { Change } from '../../state/edits.ts'
-import { describeFault } from '../faultTexts.ts'
-import { kernelSummary } from './Kernel.tsx'
-import { formatSwitchValue, shortSwitchText } from './switchLabels.ts'
 
 type OverrideChip = {
   readonly key: string

@@ -5,6 +5,12 @@ import { labOf } from '../../../labs/lab.ts'
 import { addFault, copyFault, removeFault, setVariantFault, updateFault } from '../../../scenario/edit/edit.ts'
 import { faultHasDuration, faultKindsIn, faultWordingOf } from '../../../scenario/faultFields.ts'
 import { type Fault, type FaultKind, faultLabel } from '../../../scenario/faults.ts'
+import {
+  accessibleFaultLabel,
+  firstHealthyNode,
+  isFaultEnabledIn,
+  placementOfCopy,
+} from '../../../scenario/faultTexts.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { panToCenter } from '../../../timeline/axis/view.ts'
 import type { FaultActions } from '../../../timeline/faults/actions.ts'
@@ -12,7 +18,6 @@ import type { TimelineFault } from '../../../timeline/faults/band.ts'
 import type { FaultInterval } from '../../../timeline/faults/interval.ts'
 import { FaultLayer } from '../../../timeline/faults/layer.ts'
 import type { TimelineHandle } from '../../../timeline/Timeline.tsx'
-import { accessibleFaultLabel, firstHealthyNode, isFaultEnabledIn, placementOfCopy } from '../../scenario/faultTexts.ts'
 import { openFault } from '../../scenario/showFault.ts'
 import { type Change, cancelGesture, edit, endGesture } from '../../state/edits.ts'
 import { comparedIn } from '../../state/results.ts'

@@ -5,11 +5,11 @@ import {
   type KernelBinding,
   KernelForm,
   kernelResetValues,
-  kernelSummary,
 } from '../../../app/scenario/form/Kernel.tsx'
 import { OrphanedFaultsNotice, RunLengthControl, SeedControl } from '../../../app/scenario/form/WorldFields.tsx'
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
+import { kernelSummary } from '../../../kafka/kernel/summary.ts'
 import { setNodeCount, setSeed, setWorld } from '../../../scenario/edit/edit.ts'
 import { limits, type Workload, type World as WorldData } from '../../../scenario/scenario.ts'
 import { workloadTexts } from '../scenario/applicationTexts.ts'

@@ -1,12 +1,12 @@
 // Fault descriptions and helpers shared by the fault list and the timeline.
 
-import { formatPreciseDuration } from '../../core/text/duration.ts'
-import { formatOrdinal, withArticle } from '../../core/text/grammar.ts'
-import { labOf } from '../../labs/lab.ts'
-import { faultHasDuration, faultSubject, faultWordingOf, hostName } from '../../scenario/faultFields.ts'
-import type { Fault } from '../../scenario/faults.ts'
-import { faultLabel, messageLabel } from '../../scenario/faults.ts'
-import type { Node, Scenario, Variant } from '../../scenario/scenario.ts'
+import { formatPreciseDuration } from '../core/text/duration.ts'
+import { formatOrdinal, withArticle } from '../core/text/grammar.ts'
+import { labOf } from '../labs/lab.ts'
+import { faultHasDuration, faultSubject, faultWordingOf, hostName } from './faultFields.ts'
+import type { Fault } from './faults.ts'
+import { faultLabel, messageLabel } from './faults.ts'
+import type { Node, Scenario, Variant } from './scenario.ts'
 
 const formatFaultTime = (at: number): string => (at === 0 ? '0 s' : formatPreciseDuration(at))
 

@@ -1,7 +1,7 @@
 // The display labels of behavior switch values.
 
-import type { SwitchName } from '../../../scenario/scenario.ts'
-import { switchNamed } from '../../../scenario/switches.ts'
+import type { SwitchName } from './scenario.ts'
+import { switchNamed } from './switches.ts'
 
 /** Switch values are stored in links, so they never change. These labels replace the unclear ones. */
 const valueLabels: { readonly [value: string]: string } = {
