@@ -1,0 +1,93 @@
+// The inputs in which the variants of a scenario differ.
+
+import { formatMillis } from '../core/text/duration.ts'
+import { changedSysctls } from '../kafka/kernel/edit.ts'
+import { kernelSummary } from '../kafka/kernel/summary.ts'
+import { sysctlNames, sysctlsOf } from '../kafka/kernel/sysctls.ts'
+import type { Kernel } from '../kafka/kernel/types.ts'
+import { releaseName } from '../kafka/releases.ts'
+import { formerNames } from '../kafka/settings/settings.ts'
+import { effectiveValueOf } from '../kafka/settings/validation.ts'
+import { componentOf, labOf } from '../labs/lab.ts'
+import { settingValue } from '../results/settingValue.ts'
+import { describeFault } from '../scenario/faultTexts.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { changedSwitches, switchNamed, switchValue } from '../scenario/switches.ts'
+import { formatSwitchValue } from '../scenario/switchLabels.ts'
+import { seedOf, worldOf } from '../scenario/variantWorld.ts'
+
+export type Difference = {
+  readonly label: string
+  /** The label is the key of a setting or a sysctl. */
+  readonly isKey?: true
+  /** One value per variant. */
+  readonly values: readonly string[]
+}
+
+const MISSING = 'not available'
+
+/**
+ * Compares effective values, because defaults differ between releases. A single variant has its release, and the
+ * settings and switches that it sets.
+ */
+export function differencesOf(scenario: Scenario): Difference[] {
+  const { variants } = scenario
+  const release = { label: 'Release', values: variants.map(({ kafka }) => releaseName(kafka)) }
+  const rows = [release, ...settingRows(scenario), ...switchRows(scenario)]
+  if (variants.length === 1) return rows
+  return [...rows, ...worldRows(scenario)].filter(({ values }) => new Set(values).size > 1)
+}
+
+function settingRows(scenario: Scenario): Difference[] {
+  const { variants, world } = scenario
+  return labOf(scenario)
+    .form.settings.filter((key) => !Object.values(formerNames).includes(key))
+    .flatMap((key): Difference[] => {
+      const settings = variants.map((_, index) => settingValue(scenario, index, key))
+      const label = [...new Set(settings.flatMap((setting) => setting?.key ?? []))].join(' / ')
+      if (variants.length === 1 && !effectiveValueOf(variants[0], label, componentOf(world.workload))?.changed)
+        return []
+      return [{ label, isKey: true, values: settings.map((setting) => setting?.value ?? MISSING) }]
+    })
+}
+
+/** Only switches that a variant overrides. The others follow from the release. */
+const switchRows = ({ variants }: Scenario): Difference[] =>
+  [...new Set(variants.flatMap(changedSwitches))].map((name) => ({
+    label: switchNamed(name).label,
+    values: variants.map((variant) => formatSwitchValue(switchValue(variant, name) ?? MISSING)),
+  }))
+
+function worldRows(scenario: Scenario): Difference[] {
+  const { variants, world, lab } = scenario
+  const worlds = variants.map((_, index) => worldOf(scenario, index))
+  return [
+    ...kernelRows(worlds.map(({ kernel }) => kernel)),
+    { label: 'Latency', values: worlds.map(({ latency }) => formatMillis(latency)) },
+    { label: 'Jitter', values: worlds.map(({ jitter }) => formatSwitchValue(jitter)) },
+    { label: 'Random seed', values: variants.map((_, index) => String(seedOf(scenario, index))) },
+    ...world.faults.map((fault, index) => ({
+      label: `Fault: ${describeFault(fault, world.nodes, lab)}`,
+      values: worlds.map(({ faults }) => formatSwitchValue(faults[index].on)),
+    })),
+  ]
+}
+
+function kernelRows(kernels: readonly Kernel[]): Difference[] {
+  const linux = kernels.map((kernel) => ('release' in kernel ? kernel : undefined))
+  const changed = new Set(linux.flatMap((kernel) => (kernel ? changedSysctls(kernel) : [])))
+  return [
+    { label: 'Kernel', values: kernels.map(kernelSummary) },
+    ...[...changed].map(
+      (sysctl): Difference => ({
+        label: sysctlNames[sysctl],
+        isKey: true,
+        values: linux.map((kernel) => String((kernel && sysctlsOf(kernel)[sysctl]) ?? MISSING)),
+      }),
+    ),
+    {
+      label: 'Kernel timers',
+      values: linux.map((kernel) => (kernel?.wheel ? `late, HZ=${kernel.wheel.hz}` : 'on time')),
+    },
+  ]
+}
