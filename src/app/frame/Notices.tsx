@@ -1,12 +1,31 @@
+import { lazy } from 'react'
 import { formatNumber } from '../../core/text/number.ts'
 import { describeProblem } from '../../scenario/parse/reader.ts'
 import { limits, type Variant } from '../../scenario/scenario.ts'
 import { Icon } from '../controls/Icon.tsx'
+import { Lazy } from '../controls/Lazy.tsx'
 import { retryRun } from '../state/run.ts'
 import { type AppError, type AppState, type Run, setAppState, useAppState } from '../state/state.ts'
 
-/** Errors and warnings that apply to the whole page. */
+const ResultCheck = lazy(() => import('./ResultCheck.tsx'))
+
+/** The messages that apply to the whole page. */
 export function Notices() {
+  const received = useAppState((state) => state.received)
+  const run = useAppState((state) => state.run)
+  return (
+    <>
+      <ErrorsAndWarnings />
+      {received && received.scenario === run?.scenario && (
+        <Lazy>
+          <ResultCheck received={received} run={run} />
+        </Lazy>
+      )}
+    </>
+  )
+}
+
+function ErrorsAndWarnings() {
   const notice = useAppState((state) => state.notice)
   const run = useAppState((state) => state.run)
   const ends = run === undefined ? [] : earlyEndMessages(run)

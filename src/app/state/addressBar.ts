@@ -1,9 +1,11 @@
 // Keeps the URL and the app state in sync in both directions. A link contains the scenario and the view.
 
 import { clipRange, sameRange } from '../../core/range.ts'
+import type { CheckSource } from '../../export/compareCheck.ts'
 import { labs } from '../../labs/index.ts'
 import { loadAllLabPages, loadLabPage } from '../../labs/loadPage.ts'
 import { allPresets } from '../../scenario/findPreset.ts'
+import { checkIn, parseCheck } from '../../scenario/link/check.ts'
 import { type Decoded, decode, encode, labsInLink } from '../../scenario/link/link.ts'
 import { hasLink } from '../../scenario/link/pasted.ts'
 import { limits, type Scenario, type View } from '../../scenario/scenario.ts'
@@ -141,6 +143,7 @@ export async function openInitialUrl(): Promise<void> {
   const scenario = 'scenario' in decoded ? decoded.scenario : (decoded.kept ?? firstPreset())
   setAppState({ draft: { scenario: applyView(scenario), invalidInputs: {} } })
   if ('problem' in decoded) reportLinkError(decoded.problem)
+  else receiveCheck(checkIn(lastFragment), 'link')
 }
 
 /**
@@ -155,7 +158,7 @@ async function handleUrlChange(): Promise<void> {
   if (asked === CHECK) return openDialog('doctor')
   closeDialog('doctor')
   const decoded = await resolveLink(asked).catch(reportLoadError)
-  if (decoded && asked === lastFragment) openDecoded(decoded, openScenario)
+  if (decoded && asked === lastFragment) openDecoded(decoded, asked, openScenario)
 }
 
 /** Opens a link that is pasted outside a text field. */
@@ -164,28 +167,39 @@ async function handlePaste({ target, clipboardData }: ClipboardEvent): Promise<v
   const isField = target instanceof Element && target.matches('textarea, input:not([type=checkbox], [type=range])')
   if (isField || !hasLink(text)) return
   const decoded = await resolveLink(text).catch(reportLoadError)
-  if (decoded) openDecoded(decoded, navigateToScenario)
+  if (decoded) openDecoded(decoded, text, navigateToScenario)
 }
 
-function openDecoded(decoded: Decoded, open: (scenario: Scenario) => void): void {
-  const scenario = 'scenario' in decoded ? decoded.scenario : decoded.kept
-  if (scenario !== undefined) open(scenario)
-  if ('problem' in decoded) reportLinkError(decoded.problem)
+function openDecoded(decoded: Decoded, text: string, open: typeof openScenario): void {
+  if ('scenario' in decoded) return open(decoded.scenario, checkIn(text), 'link')
+  if (decoded.kept) open(decoded.kept, undefined, 'link')
+  reportLinkError(decoded.problem)
 }
+
+/** Attaches a result check to the scenario that was just opened. */
+const receiveCheck = (check: string | undefined, source: CheckSource): void =>
+  setAppState({ received: check ? { check, source, scenario: appState().draft.scenario } : undefined })
+
+/** A check from a file may be any text, so only an intact one goes into the URL. */
+const withCheck = (link: string, check = ''): string => (parseCheck(check) ? `${link}.${check}` : link)
 
 /** Opens another scenario and applies its view. */
-function openScenario(scenario: Scenario): void {
+function openScenario(scenario: Scenario, check: string | undefined, source: CheckSource): void {
   expectNewScenario()
   replaceScenario(withView(scenario, undefined))
   applyView(scenario)
+  receiveCheck(check, source)
 }
 
-/** Opens a scenario as a new browser history entry, so that Back returns to the current one. */
-export function navigateToScenario(scenario: Scenario): void {
+/**
+ * Opens a scenario as a new browser history entry, so that Back returns to the current one. `check` is the result check
+ * that came with it.
+ */
+export function navigateToScenario(scenario: Scenario, check?: string, source: CheckSource = 'file'): void {
   writeUrl()
-  history.pushState(null, '', `#${encode(scenario)}`)
+  history.pushState(null, '', `#${withCheck(encode(scenario), check)}`)
   lastFragment = fragment()
-  openScenario(scenario)
+  openScenario(scenario, check, source)
 }
 
 /** Opens a run of the configuration check, so that Back returns to the check. */
@@ -204,7 +218,9 @@ export function closeCheck(): void {
 function writeUrl(): void {
   clearTimeout(debounceTimer)
   if (fragment() === CHECK && usePanels.getState().dialog === 'doctor') return
-  const link = linkOf(appState())
+  const { received, draft } = appState()
+  // The sender's check stays until the first edit, so that it survives a reload.
+  const link = withCheck(linkOf(appState()), received?.scenario === draft.scenario ? received.check : undefined)
   if (!fitsLink(link) || link === lastFragment) return
   // The URL has just changed and its event has not been handled yet. Do not overwrite it.
   if (lastFragment !== undefined && fragment() !== lastFragment) return

@@ -3,6 +3,7 @@
 import { create } from 'zustand'
 import type { Problem } from '../../core/problem.ts'
 import type { Range } from '../../core/range.ts'
+import type { CheckSource } from '../../export/compareCheck.ts'
 import type { Compared } from '../../results/result.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { VariantOutput } from '../../worker/client.ts'
@@ -22,6 +23,9 @@ export type Run = {
   /** The number of accepted edits when the run was requested. */
   readonly edits: number
 }
+
+/** The result check that came with a link or file. It applies only to this very scenario object. */
+export type ReceivedCheck = { readonly check: string; readonly source: CheckSource; readonly scenario: Scenario }
 
 /** A scenario's headlines, by variant and seed. */
 export type SeedResults = {
@@ -63,6 +67,9 @@ export type AppState = {
   readonly before: Run | undefined
   readonly spread: SeedResults | undefined
   readonly notice: AppError | undefined
+  readonly received: ReceivedCheck | undefined
+  /** A new version of the page that waits for the user's consent. */
+  readonly update: ServiceWorker | undefined
   /** The visible time range. Undefined means the whole run. */
   readonly range: Range | undefined
   /**
@@ -134,6 +141,8 @@ export const initialAppState: AppState = {
   before: undefined,
   spread: undefined,
   notice: undefined,
+  received: undefined,
+  update: undefined,
   range: undefined,
   opens: undefined,
   trail: [],

@@ -5,7 +5,7 @@
 //   c1.z.rVbLbtswEPwVg2c5kGTHDpJT0UvRQw9FbwX….4f2a9c31     anything else: compressed JSON, and a checksum
 //
 // c1 is the codec. A new format needs a new codec, and c1 must keep working. test/scenario/links.fixture.json checks
-// that.
+// that. A digest of the results may follow a link (check.ts). Decoding ignores it.
 
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
 import type { Problem } from '../../core/problem.ts'

@@ -16,7 +16,9 @@ const ESCAPED_GAP = /(?:%20|%0[9AD])+/gi
 const ESCAPED_QUOTE = /(?:%3E){0,9}(?:%20|%0[9AD])/gi
 const AMPERSAND = /&(?:amp;|#38;|#x26;)+/g
 /** A parameter that somebody added by hand must not be dropped silently. */
-const ADDED_PARAMETER = /^&(?!utm_)[\w.]+=/
+const ADDED_PARAMETER = /^(?:\.r\d+-[0-9a-z]*)?&(?!utm_)[\w.]+=/
+/** The result check (check.ts) after a checksum or a preset's revision. */
+const RESULT_CHECK = /(\.[0-9a-f]{8}|^c1\.[\w-]+\.\d+)\.r\d+-[0-9a-z]*/
 
 const CHECKED_START = /c1\.(?:z\.|e\.[a-z0-9-]{1,32}\.\d+&[^=&%]{1,99}=)/g
 const PRESET_LINK = /(?<![a-z0-9])c ?1 ?\.([a-z0-9 -]{2,40})\. ?(\d{1,6})(?![a-z0-9])/g
@@ -31,15 +33,23 @@ export const hasLink = (text: string): boolean => linksIn(text).length > 0
 /** The different intact links in a text, without the #. If there is none, the first damaged link. */
 export function linksIn(text: string): readonly string[] {
   if (text.length > MAX_PASTED_LENGTH) return []
-  // In a redirect's address, the parameters after the link belong to the redirect.
-  const isRedirect = /%(25)?23c1/.test(text)
-  const intact = [...checkedLinks(text), ...presetLinks(text)]
-    .filter(({ after }) => isRedirect || !ADDED_PARAMETER.test(after))
-    .map(({ link }) => link)
+  const intact = intactLinks(text).map(({ link }) => link)
   if (intact.length > 0) return [...new Set(intact)]
   const unescaped = /c1\.e\.[\w.-]{1,40}%26/.test(text) ? unescapeOnce(text) : text
   const damaged = ANY_LINK.exec(unescaped.replace(AMPERSAND, '&'))
-  return damaged ? [damaged[0].replace(/(?<=\.\w{1,8})[.,;:!?']{1,3}$/, '')] : []
+  return damaged ? [damaged[0].replace(RESULT_CHECK, '$1').replace(/(?<=\.\w{1,8})[.,;:!?']{1,3}$/, '')] : []
+}
+
+/** The text after each intact link, without escapes and gaps. */
+export const textsAfterLinks = (text: string): readonly string[] =>
+  text.length > MAX_PASTED_LENGTH
+    ? []
+    : intactLinks(text).map(({ after }) => unescapeOnce(unescapeOnce(after)).replace(GAP, ''))
+
+function intactLinks(text: string): readonly Found[] {
+  // In a redirect's address, the parameters after the link belong to the redirect.
+  const isRedirect = /%(25)?23c1/.test(text)
+  return [...checkedLinks(text), ...presetLinks(text)].filter(({ after }) => isRedirect || !ADDED_PARAMETER.test(after))
 }
 
 /** Decodes only ASCII, so that a stray % in the text around a link does no harm. */

@@ -1,0 +1,31 @@
+import { useMemo } from 'react'
+import { compareCheck } from '../../export/compareCheck.ts'
+import { Icon } from '../controls/Icon.tsx'
+import { type ReceivedCheck, type Run, setAppState } from '../state/state.ts'
+import './resultCheck.css'
+
+const dismiss = (): void => setAppState({ received: undefined })
+
+/** Says whether a run has the results that its sender saw. Only a difference takes room on the page. */
+export default function ResultCheck({ received, run }: { readonly received: ReceivedCheck; readonly run: Run }) {
+  const { kind, text } = useMemo(() => {
+    const traces = run.answers.map(({ trace }) => trace)
+    return compareCheck(received.check, run.scenario, traces, received.source)
+  }, [received, run])
+  if (kind !== 'different')
+    return (
+      <div className="result-check">
+        <p role="status">{text}</p>
+      </div>
+    )
+  return (
+    <div className="notices">
+      <div className="notice warn" role="alert">
+        <p>{text}</p>
+        <button type="button" className="icon bare" aria-label="Close this notice" onClick={dismiss}>
+          <Icon name="remove" />
+        </button>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,45 @@
+// The corrected rules that changed results, oldest first. A result check stores the length of this list, so only append.
+
+import type { Scenario, Workload } from '../scenario/scenario.ts'
+
+type Correction = {
+  /** The name of its file in test/compat/corrections, if it has one. */
+  readonly id: string
+  /** What the simulation does now, in sentences for users. */
+  readonly text: string
+  /** The labs whose results can change. */
+  readonly labs: readonly string[]
+  /** Defaults to all workloads of these labs. */
+  readonly workloads?: readonly Workload['kind'][]
+}
+
+export const corrections: readonly Correction[] = [
+  {
+    id: 'close-and-idle-node',
+    text: 'A closed connection does not end the next poll. Up to Kafka 2.2, a client chooses the first idle connected broker. In 0.8.2, metadata without brokers fails the update.',
+    labs: ['client', 'requests'],
+  },
+  {
+    id: 'new-topic',
+    text: 'Before Kafka 2.5, a producer skips the metadata backoff only when it adds a topic.',
+    labs: ['requests'],
+    workloads: ['produce'],
+  },
+  {
+    id: 'first-update-and-address',
+    text: 'From Kafka 0.10.2, send() to a new topic requests metadata immediately. Before 2.1, a client uses only the first address of a host.',
+    labs: ['client', 'requests'],
+  },
+  {
+    id: 'calls',
+    text: 'An admin client rebootstraps, and a failed call clears the deadline of its broker. A new consumer requests metadata immediately.',
+    labs: ['requests'],
+    workloads: ['admin', 'consumer'],
+  },
+]
+
+/** The corrections after the first `revision` ones that can change a scenario's results. */
+export const correctionsSince = (revision: number, { lab, world }: Scenario): readonly Correction[] =>
+  corrections
+    .slice(revision)
+    .filter(({ labs, workloads }) => labs.includes(lab) && (workloads?.includes(world.workload.kind) ?? true))
