@@ -3,6 +3,7 @@
 
 import { assert } from '../core/assert.ts'
 import type { Simulation } from '../core/engine/simulation.ts'
+import type { Tone } from '../core/lanes/lane.ts'
 import type { LaneBuilder } from '../core/lanes/laneBuilder.ts'
 import type { RichTextParts } from '../core/text/richText.ts'
 import type { DecidedBy, RuleText } from '../core/trace/rules.ts'
@@ -40,6 +41,8 @@ export type Lab = {
   readonly formerPresets?: readonly Preset[]
   readonly results: LabResults
   readonly events: LabEvents
+  /** The legend of the timeline: a tone, and its meaning in one or two words. */
+  readonly legend: readonly (readonly [tone: Tone, meaning: string])[]
   /** A related lab that a scenario can be converted to, if any. */
   readonly sibling?: { readonly name: string; convert(scenario: Scenario): Scenario }
 }

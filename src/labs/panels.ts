@@ -2,7 +2,6 @@
 
 import type { ComponentType, ReactNode } from 'react'
 import type { Run } from '../app/state/state.ts'
-import type { Tone } from '../core/lanes/lane.ts'
 import type { updateFault } from '../scenario/edit/edit.ts'
 import type { Fault } from '../scenario/faults.ts'
 import type { Node } from '../scenario/scenario.ts'
@@ -23,8 +22,6 @@ export type LabPanels = {
   readonly Schedule?: ComponentType
   /** The lab's sections below the timeline. They are closed at first. */
   readonly sections: readonly Section[]
-  /** The legend of the timeline: a tone, and its meaning in one or two words. */
-  readonly legend: readonly (readonly [tone: Tone, meaning: string])[]
   readonly help: LabHelp
   /** The state at the cursor, shown next to the running timers. */
   readonly AtCursor?: ComponentType<{ readonly run: Run }>

@@ -1,14 +1,15 @@
 // Sends the scenario to the worker after each valid edit and stores the latest result. Reports progress in data
 // attributes of the root element.
 
+import { initialRange } from '../../results/view.ts'
 import { runInputsOf } from '../../scenario/compile.ts'
 import { configRejectionsOf } from '../../scenario/configRejections.ts'
 import { encode } from '../../scenario/link/link.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import { createWorkerClient, type WorkerResponse } from '../../worker/client.ts'
+import { comparedIn } from './results.ts'
 import { appState, type Run, setAppState } from './state.ts'
 import { selectionInNewRun } from './view/keepSelection.ts'
-import { initialRange } from './view/view.ts'
 
 /** The number of random seeds that a scenario is repeated with. */
 const SEEDS = 50
@@ -78,7 +79,7 @@ function receive(reply: WorkerResponse): void {
   const before = isNewScenario ? undefined : baselineRun(last, scenario)
   isNewScenario = false
   // Keep the range if the user has already chosen one.
-  const range = opens === 'to come' && appState().range === undefined ? initialRange(run) : undefined
+  const range = opens === 'to come' && appState().range === undefined ? initialRange(run, comparedIn(run)) : undefined
   const opening = opens === 'to come' && { opens: range, ...(range && { range }) }
   setAppState({ run, before, selected: here, ...opening, ...(notice?.kind === 'crash' && { notice: undefined }) })
 }

@@ -5,6 +5,8 @@ import type { Problem } from '../../core/problem.ts'
 import type { Range } from '../../core/range.ts'
 import type { CheckSource } from '../../export/compareCheck.ts'
 import type { Compared } from '../../results/result.ts'
+import type { ExpandedLane, Revealed } from '../../results/shownLanes.ts'
+import type { EventRef } from '../../results/view.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { VariantOutput } from '../../worker/client.ts'
 
@@ -33,9 +35,6 @@ export type SeedResults = {
   readonly headlines: readonly (readonly (number | undefined)[])[]
 }
 
-/** Identifies an event by its variant and trace row. */
-export type EventRef = { readonly variant: number; readonly row: number }
-
 /** An error that is shown as a page-level notice. */
 export type AppError =
   | { readonly kind: 'link'; readonly what: string }
@@ -46,13 +45,7 @@ export type AppError =
 /** Two variants drawn in one lane group, the upper one first. */
 export type Overlay = readonly [first: number, second: number]
 
-/** The id of the expanded lane and the index of the first inner lane shown. */
-export type ExpandedLane = { readonly lane: string; readonly first: number }
-
-/** A variant that was opened to show a selected event, and the ids of the detail lanes that this needed. */
-export type Revealed = { readonly variant: number; readonly lanes: readonly string[] }
-
-export type { Range }
+export type { EventRef, Range }
 
 export type AppState = {
   readonly draft: Draft

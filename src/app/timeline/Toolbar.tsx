@@ -1,7 +1,6 @@
 import { lazy } from 'react'
-import { type Tone, tones } from '../../core/lanes/lane.ts'
 import { formatPreciseDuration } from '../../core/text/duration.ts'
-import { panelsOf } from '../../labs/loadPage.ts'
+import { legendOf } from '../../results/legend.ts'
 import { Icon, type IconName } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
@@ -54,14 +53,11 @@ export function Toolbar({ run }: { readonly run: Run }) {
   )
 }
 
-/** The lab's colors that occur in the visible lanes. */
 function Legend({ run }: { readonly run: Run }) {
-  const tracks = useAppState(visibleLaneGroups).flatMap(({ lanes }) => lanes.flatMap((lane) => lane.tracks))
-  const isUsed = (tone: Tone): boolean => tracks.some((track) => track.tone.includes(tones.indexOf(tone)))
-  const entries = panelsOf(run.scenario)?.legend.filter(([tone]) => isUsed(tone))
+  const entries = legendOf(run.scenario, useAppState(visibleLaneGroups))
   return (
     <ul className="timelines-legend" aria-label="Legend">
-      {entries?.map(([tone, meaning]) => (
+      {entries.map(([tone, meaning]) => (
         <li key={meaning}>
           <i data-tone={tone} />
           {meaning}

@@ -1,6 +1,6 @@
 // The state that the timeline reads in each frame, without a React render.
 
-import { labOf } from '../../labs/lab.ts'
+import { chainOf } from '../../results/view.ts'
 import type { TimelineViewState, ViewStateSource } from '../../timeline/renderer.ts'
 import { memoizePerRun } from '../state/perRun.ts'
 import { appState, type EventRef, type Run, useAppState } from '../state/state.ts'
@@ -10,16 +10,12 @@ type Chain = TimelineViewState['chain']
 
 const chainsOf = memoizePerRun(() => new WeakMap<EventRef, Chain>())
 
-/** The rows of an event and its causes. */
-function chainOf(run: Run, event: EventRef): Chain {
+function cachedChain(run: Run, event: EventRef): Chain {
   const { variant, row } = event
   const trace = run.answers[variant]?.trace
   if (!trace || row < 0 || row >= trace.rows) return undefined
   const chains = chainsOf(run)
-  if (!chains.has(event)) {
-    const causes = labOf(trace).events.causes(trace, row, run.scenario, variant)
-    chains.set(event, { group: variant, rows: new Set([row, ...causes.map((cause) => cause.row)]) })
-  }
+  if (!chains.has(event)) chains.set(event, chainOf(run.scenario, trace, event))
   return chains.get(event)
 }
 
@@ -33,7 +29,7 @@ export const liveView: ViewStateSource = {
       cursor: cursorTime(state),
       selected: event && { group: event.variant, row: event.row },
       marked: markedRange(state),
-      chain: state.run && event && chainOf(state.run, event),
+      chain: state.run && event && cachedChain(state.run, event),
       allMessages: state.allMessages,
     }
   },

@@ -88,4 +88,11 @@ export const lab: Lab = {
   results,
   events,
   sibling: { name: 'requests', convert: (scenario) => convertToLab(scenario, 'requests') },
+  legend: [
+    ['kernel', 'kernel decides'],
+    ['setting', 'setting decides'],
+    ['backoff', 'backoff'],
+    ['healthy', 'connected'],
+    ['failed', 'failed'],
+  ],
 }

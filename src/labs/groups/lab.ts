@@ -48,4 +48,18 @@ const form: LabForm = {
   compile: groupWorldOf,
 }
 
-export const lab: Lab = { name: 'groups', form, behavior, faults, presets: groupPresets, results, events }
+export const lab: Lab = {
+  name: 'groups',
+  form,
+  behavior,
+  faults,
+  presets: groupPresets,
+  results,
+  events,
+  legend: [
+    ['healthy', 'reading'],
+    ['setting', 'processing'],
+    ['failed', 'not read'],
+    ['plain', 'joining'],
+  ],
+}

@@ -123,4 +123,11 @@ export const lab: Lab = {
   presets: quorumPresets,
   results,
   events,
+  legend: [
+    ['leads', 'leader'],
+    ['healthy', 'follower'],
+    ['seeks', 'candidate'],
+    ['setting', 'timer'],
+    ['failed', 'failed'],
+  ],
 }

@@ -126,4 +126,13 @@ export const lab: Lab = {
   formerPresets: formerPartitionPresets,
   results,
   events,
+  legend: [
+    ['leads', 'leader'],
+    ['healthy', 'in sync'],
+    ['seeks', 'eligible'],
+    ['backoff', 'out of sync'],
+    ['plain', 'down'],
+    ['setting', 'unacknowledged'],
+    ['failed', 'lost, failed'],
+  ],
 }

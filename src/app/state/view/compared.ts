@@ -1,10 +1,11 @@
 // The user's choice of the two variants that the headline, the open lanes and the overlay are about.
 
 import type { Compared } from '../../../results/result.ts'
+import { initialRange } from '../../../results/view.ts'
 import { comparedIn } from '../results.ts'
 import { appState, setAppState, useAppState } from '../state.ts'
 import { newVariantIndexes } from './keepSelection.ts'
-import { activeOverlay, initialRange, selectedEvent } from './view.ts'
+import { activeOverlay, selectedEvent } from './view.ts'
 
 /** The variant of a pair that was chosen last. */
 const chosenLast = new WeakMap<Compared, number>()

@@ -2,58 +2,22 @@
 
 import { clipRange } from '../../../core/range.ts'
 import { type Trace, timeOfRow } from '../../../core/trace/trace.ts'
-import { type InitialView, labOf } from '../../../labs/lab.ts'
+import { labOf } from '../../../labs/lab.ts'
 import { countBefore, notableRows } from '../../../results/notableEvents.ts'
 import type { Compared } from '../../../results/result.ts'
+import { initialEvent } from '../../../results/view.ts'
 import { memoizePerRun } from '../perRun.ts'
 import { comparedIn, tracesOf } from '../results.ts'
 import { type AppState, appState, type EventRef, type Overlay, type Range, type Run, setAppState } from '../state.ts'
-import { withRevealed } from './visibleLanes.ts'
+import { revealedFor } from './visibleLanes.ts'
 
 const defaultSelectionsOf = memoizePerRun(() => new WeakMap<Compared, EventRef>())
 
-/** The event that the user should see first. It belongs to one of the compared variants. */
 function defaultSelection(run: Run, compared: Compared): EventRef {
-  const known = defaultSelectionsOf(run).get(compared)
-  if (known !== undefined) return known
-  const [top] = topRankedVariants(run, compared)
-  const event =
-    top?.opens.row !== undefined
-      ? { variant: top.variant, row: top.opens.row }
-      : (labOf(run.scenario).results.firstEvent(run.scenario, tracesOf(run), compared) ?? {
-          variant: compared[0],
-          row: 0,
-        })
+  const event = defaultSelectionsOf(run).get(compared) ?? initialEvent(run, compared)
   defaultSelectionsOf(run).set(compared, event)
   return event
 }
-
-type RankedVariant = { readonly variant: number; readonly opens: InitialView }
-
-/** The compared variants whose suggested view has the highest rank, earliest first. Empty if the lab suggests none. */
-function topRankedVariants({ answers }: Run, compared: Compared): RankedVariant[] {
-  const all = answers.flatMap(({ opens }, variant) => (opens && compared.includes(variant) ? [{ variant, opens }] : []))
-  const rank = Math.max(...all.map(({ opens }) => opens.rank))
-  return all.filter(({ opens }) => opens.rank === rank).sort((a, b) => a.opens.at - b.opens.at)
-}
-
-/**
- * The initial visible range. It covers the suggested views of all top-ranked variants if they fit, else the first one.
- * Undefined means the whole run.
- */
-export function initialRange(run: Run, compared: Compared = comparedIn(run)): Range | undefined {
-  const { until } = run.scenario
-  const [first, ...others] = topRankedVariants(run, compared).map(({ opens }) => opens)
-  if (first === undefined) return undefined
-  const all = [first, ...others]
-  const from = Math.min(...all.map((opens) => opens.from))
-  const to = Math.max(...all.map((opens) => opens.to))
-  const part = to - from < until * MAX_INITIAL_FRACTION ? { from, to } : { from: first.from, to: first.to }
-  return part.to - part.from < until * MAX_INITIAL_FRACTION ? part : undefined
-}
-
-/** An initial range must be shorter than this fraction of the run. */
-const MAX_INITIAL_FRACTION = 0.6
 
 type SelectionState = Pick<AppState, 'run' | 'selected'> & Partial<Pick<AppState, 'compared'>>
 
@@ -88,7 +52,7 @@ export const activeOverlay = ({ run, overlay }: Pick<AppState, 'run' | 'overlay'
 /** Selects an event, shows its lane, moves the cursor to it and pauses playback. */
 export function selectEvent(variant: number, row: number): void {
   const selected = { variant, row }
-  setAppState({ selected, revealed: withRevealed(appState(), selected), playhead: undefined, playing: false })
+  setAppState({ selected, revealed: revealedFor(appState(), selected), playhead: undefined, playing: false })
 }
 
 /**

@@ -9,13 +9,6 @@ export const panels: LabPanels = {
   World: lazy(() => import('./World.tsx')),
   FaultFields: lazy(() => import('./FaultFields.tsx')),
   sections: [],
-  legend: [
-    ['kernel', 'kernel decides'],
-    ['setting', 'setting decides'],
-    ['backoff', 'backoff'],
-    ['healthy', 'connected'],
-    ['failed', 'failed'],
-  ],
   help: {
     subject: 'This lab simulates how a Kafka client connects to brokers that have faults, millisecond by millisecond',
     colors: [

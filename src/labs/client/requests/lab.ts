@@ -75,4 +75,12 @@ export const lab: Lab = {
     decided: decidedForRecords,
   },
   sibling: { name: 'client', convert: (scenario) => convertToLab(scenario, 'client') },
+  legend: [
+    ['kernel', 'kernel decides'],
+    ['setting', 'setting decides'],
+    ['plain', 'waiting'],
+    ['backoff', 'backoff'],
+    ['healthy', 'OK'],
+    ['failed', 'failed'],
+  ],
 }

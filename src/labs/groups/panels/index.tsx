@@ -36,12 +36,6 @@ export const panels: LabPanels = {
       Contents: lazy(() => import('./Advice.tsx')),
     },
   ],
-  legend: [
-    ['healthy', 'reading'],
-    ['setting', 'processing'],
-    ['failed', 'not read'],
-    ['plain', 'joining'],
-  ],
   help: {
     subject: 'This lab simulates a consumer group whose members crash, hang or restart, millisecond by millisecond',
     colors: [

@@ -21,13 +21,6 @@ export const panels: LabPanels = {
       Contents: lazy(() => import('./Margins.tsx')),
     },
   ],
-  legend: [
-    ['leads', 'leader'],
-    ['healthy', 'follower'],
-    ['seeks', 'candidate'],
-    ['setting', 'timer'],
-    ['failed', 'failed'],
-  ],
   help: {
     subject: 'This lab simulates a KRaft quorum whose nodes fail or lose messages, millisecond by millisecond',
     colors: [

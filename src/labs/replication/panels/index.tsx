@@ -28,15 +28,6 @@ export const panels: LabPanels = {
       Contents: lazy(() => import('./promises/Promises.tsx')),
     },
   ],
-  legend: [
-    ['leads', 'leader'],
-    ['healthy', 'in sync'],
-    ['seeks', 'eligible'],
-    ['backoff', 'out of sync'],
-    ['plain', 'down'],
-    ['setting', 'unacknowledged'],
-    ['failed', 'lost, failed'],
-  ],
   help: {
     subject: 'This lab runs one replicated partition through a schedule of steps, with the behavior of each release',
     colors: [

@@ -1,9 +1,11 @@
 // The initial view of a quorum scenario: the variant, the event and the time range.
 
 import { expect, test } from 'vitest'
+import { comparedIn } from '../../../../src/app/state/results.ts'
 import type { Run } from '../../../../src/app/state/state.ts'
-import { initialRange, selectedEvent } from '../../../../src/app/state/view/view.ts'
+import { selectedEvent } from '../../../../src/app/state/view/view.ts'
 import { openingViewOf } from '../../../../src/labs/quorum/results/openingView.ts'
+import { initialRange } from '../../../../src/results/view.ts'
 import { runPreset, variantRun } from '../../../support/quorum/run.ts'
 import { sentence } from '../../../support/results.ts'
 
@@ -19,7 +21,7 @@ function opened(link: string): string {
   const place = selectedEvent({ run, selected: undefined })
   const trace = place && traces[place.variant]
   if (!trace) throw new Error('nothing is selected')
-  const part = initialRange(run)
+  const part = initialRange(run, comparedIn(run))
   return `${'ABCD'.charAt(place.variant)}${part ? ` ${part.from}-${part.to}` : ''}: ${sentence(trace, place.row).split(/[:,.] /)[0]}`
 }
 

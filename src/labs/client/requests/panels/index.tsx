@@ -20,14 +20,6 @@ export const panels: LabPanels = {
     },
   ],
 
-  legend: [
-    ['kernel', 'kernel decides'],
-    ['setting', 'setting decides'],
-    ['plain', 'waiting'],
-    ['backoff', 'backoff'],
-    ['healthy', 'OK'],
-    ['failed', 'failed'],
-  ],
   help: {
     ...client.help,
     subject: 'This lab simulates a producer’s records, or one consumer or admin call, against brokers that have faults',

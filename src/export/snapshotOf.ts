@@ -1,0 +1,49 @@
+import { clipRange } from '../core/range.ts'
+import { timeOfRow } from '../core/trace/trace.ts'
+import { chooseCompared } from '../results/answer.ts'
+import type { Compared } from '../results/result.ts'
+import { shownLanes, withRevealed } from '../results/shownLanes.ts'
+import { initialEvent, initialRange, type ShownVariant } from '../results/view.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import type { Snapshot } from './snapshot.ts'
+
+/** A run as the page shows it after opening the scenario, which must have passed `parse`. */
+export function snapshotOf(
+  scenario: Scenario,
+  answers: readonly ShownVariant[],
+  stamp: Pick<Snapshot, 'url' | 'date'>,
+): Snapshot {
+  const { view = {}, until } = scenario
+  const run = { scenario, answers }
+  const traces = answers.map(({ trace }) => trace)
+  const groups = answers.map(({ group }) => group)
+  const pair = view.overlay ?? view.compared
+  const compared: Compared = pair ? [Math.min(...pair), Math.max(...pair)] : chooseCompared(scenario, traces)
+
+  const [variant, row] = view.selected ?? [0, Infinity]
+  const chosen = row < traces[variant].rows ? { variant, row } : undefined
+  const event = chosen ?? initialEvent(run, compared)
+  const selected = event.row < traces[event.variant].rows ? event : undefined
+
+  const opened = view.opened && { lane: view.opened[0], first: view.opened[1] }
+  const choice = { compared, allLanes: view.allLanes ?? false, opened, revealed: [] }
+  // A selection that only follows the playhead opens nothing.
+  const revealed = chosen && view.playhead === undefined ? withRevealed(groups[variant], choice, chosen) : []
+
+  const stored = view.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
+  const range = scenario.view ? stored : initialRange(run, compared)
+  return {
+    scenario,
+    traces,
+    groups,
+    shown: groups.map((group, index) => shownLanes(group, { ...choice, revealed }, index)),
+    compared,
+    overlay: view.overlay,
+    range: (range && clipRange(range, until)) ?? { from: 0, to: until },
+    axis: view.axis ?? 'elastic',
+    cursor: view.playhead ?? (selected ? timeOfRow(traces[selected.variant], selected.row) : 0),
+    selected,
+    allMessages: view.allMessages ?? false,
+    ...stamp,
+  }
+}
