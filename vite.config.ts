@@ -4,6 +4,7 @@ import { join, relative } from 'node:path'
 import react from '@vitejs/plugin-react'
 import { normalizePath, type Plugin, type Rolldown } from 'vite'
 import { defineConfig } from 'vitest/config'
+import { offline } from './scripts/offline/plugin.ts'
 import { labs } from './src/labs/index.ts'
 
 /**
@@ -138,7 +139,7 @@ const bindImportsOnce = (): Plugin => ({
 export default defineConfig({
   // Relative, so that the built folder runs from any path of any static host.
   base: './',
-  plugins: [react(), policy(), engine(), preloadLab(), compileHintFirst(), bindImportsOnce()],
+  plugins: [react(), policy(), engine(), preloadLab(), compileHintFirst(), offline(), bindImportsOnce()],
   server: { host: '127.0.0.1' },
   preview: { host: '127.0.0.1' },
   worker: {

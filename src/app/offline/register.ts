@@ -1,0 +1,42 @@
+// Registers the service worker (scripts/offline) and reports a new version in the app state.
+
+import { setAppState } from '../state/state.ts'
+import { WORKER_FILE } from './workerFile.ts'
+
+/** The first screen counts as complete once it is drawn and has loaded no file for this long. */
+const QUIET_MS = 1000
+
+/** Makes the built page available offline. If the browser lacks or refuses service workers, the page works online. */
+export function startOffline(): void {
+  if (import.meta.env.PROD) register().catch(() => undefined)
+}
+
+async function register(): Promise<void> {
+  const { serviceWorker } = navigator
+  // The first registration downloads all labs, which must not compete with the first screen.
+  if (!serviceWorker.controller) await firstScreenIdle()
+  const registration = await serviceWorker.register(WORKER_FILE)
+  const reportUpdate = (): void => {
+    const { active, waiting } = registration
+    if (active && waiting && serviceWorker.controller) setAppState({ update: waiting })
+  }
+  const watchInstallation = (): void => registration.installing?.addEventListener('statechange', reportUpdate)
+  registration.addEventListener('updatefound', watchInstallation)
+  watchInstallation()
+  reportUpdate()
+  document.addEventListener('visibilitychange', () => {
+    // This fails without a network.
+    if (!document.hidden) registration.update().catch(() => undefined)
+  })
+}
+
+async function firstScreenIdle(): Promise<void> {
+  const loadedFiles = (): number => performance.getEntriesByType('resource').length
+  let before: number | undefined
+  while (before !== loadedFiles()) {
+    if (document.documentElement.dataset.ready) before = loadedFiles()
+    await new Promise((resolve) => setTimeout(resolve, QUIET_MS))
+  }
+  // Safari has no idle callbacks.
+  if ('requestIdleCallback' in window) await new Promise((resolve) => requestIdleCallback(resolve))
+}
