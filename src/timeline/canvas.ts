@@ -12,6 +12,10 @@ const MAX_CACHED_WIDTHS = 5000
 /** The assumed width of a character when there is no canvas to measure it. */
 const FALLBACK_CHAR_WIDTH = 6.5
 
+/** The wanted device pixels per CSS pixel, or fewer if a canvas of this size in CSS pixels would be too large. */
+export const densityWithinLimit = (wanted: number, width: number, height: number): number =>
+  Math.min(wanted, Math.sqrt(MAX_PIXELS / Math.max(width * height, 1)))
+
 export class CanvasSurface {
   width = 0
   height = 0
@@ -36,8 +40,7 @@ export class CanvasSurface {
 
   /** Sets the size in CSS pixels, and the font size relative to the default. */
   resize(width: number, height: number, scale = 1): void {
-    const most = Math.sqrt(MAX_PIXELS / Math.max(width * height, 1))
-    const density = Math.min(this.isPrinting ? PRINT_DENSITY : window.devicePixelRatio || 1, most)
+    const density = densityWithinLimit(this.isPrinting ? PRINT_DENSITY : window.devicePixelRatio || 1, width, height)
     if (this.density !== density || this.scale !== scale) this.invalidateTheme()
     else if (this.width === width && this.height === height) return
     this.scale = scale
@@ -87,7 +90,7 @@ export class CanvasSurface {
     context.rect(clip, top, this.width - clip, bottom - top)
     context.clip()
     context.translate(left, 0)
-    draw({ canvas: context, theme, piles: this.piles, density })
+    draw({ canvas: context, newPath: () => new Path2D(), theme, piles: this.piles, density })
     context.restore()
   }
 

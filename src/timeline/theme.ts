@@ -3,6 +3,7 @@
 // colors, the kernel's waits also have dots and every bar has a border.
 
 import { type Tone, tones } from '../core/lanes/lane.ts'
+import type { Pen } from './pen.ts'
 
 export type FillStyle = string | CanvasPattern
 
@@ -55,24 +56,33 @@ export type ThemeOptions = {
 }
 
 /** Reads the CSS tokens that apply to an element. */
-export function themeOf(element: Element, canvas: Context2D, { density, scale, isPrinting }: ThemeOptions): Theme {
+export function themeOf(element: Element, canvas: CanvasRenderingContext2D, options: ThemeOptions): Theme {
   const style = getComputedStyle(element)
   const token = (name: string, otherwise = '#888') => style.getPropertyValue(`--${name}`).trim() || otherwise
+  const forced = token('forced-colors') === 'active' ? style : undefined
+  return themeFrom(token, tileMaker(canvas, options.density), options, forced)
+}
+
+/** Builds a theme from the values of tokens. `forced` has the colors of forced colors mode, if it is active. */
+export function themeFrom(
+  token: Token,
+  tile: Tile,
+  { scale, isPrinting }: Omit<ThemeOptions, 'density'>,
+  forced?: Pick<CSSStyleDeclaration, 'color' | 'backgroundColor'>,
+): Theme {
   // The browser does not force colors on a canvas, so whatever is drawn on the background uses the forced ones here.
-  const isForced = token('forced-colors') === 'active'
-  const ink: Token = (name) => (isForced ? style.color : token(name))
-  const faint: Token = (name) => (isForced ? '#8884' : token(name))
-  const tile = tileMaker(canvas, density)
+  const ink: Token = (name) => (forced ? forced.color : token(name))
+  const faint: Token = (name) => (forced ? '#8884' : token(name))
   const sans = token('sans', 'sans-serif')
   const lookOf = (tone: Tone): ToneStyle => {
     const look = toneStyleOf(tone, token, tile)
-    if (!isForced && !isPrinting) return look
+    if (!forced && !isPrinting) return look
     const fill = tone === 'kernel' ? tile(DOTS, (pen) => dots(pen, token('kernel'), token('kernel-ink'))) : look.fill
     return { ...look, fill, edge: ink('ink') }
   }
   return {
     looks: tones.map(lookOf),
-    card: isForced ? style.backgroundColor : token('card'),
+    card: forced ? forced.backgroundColor : token('card'),
     ink: ink('ink'),
     ink2: ink('ink2'),
     ink3: ink('ink3'),
@@ -91,9 +101,8 @@ export function themeOf(element: Element, canvas: Context2D, { density, scale, i
   }
 }
 
-type Token = (name: string) => string
-type Context2D = CanvasRenderingContext2D
-type Tile = (size: number, draw: (pen: Context2D) => void) => FillStyle
+type Token = (name: string, otherwise?: string) => string
+type Tile = (size: number, draw: (pen: Pen) => void) => FillStyle
 
 function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
   const plain = (fill: string, ink: string, strong = fill, pile = strong): ToneStyle => ({
@@ -148,7 +157,7 @@ function tileMaker(canvas: CanvasRenderingContext2D, density: number): Tile {
   }
 }
 
-function dots(pen: Context2D, surface: string, ink: string): void {
+function dots(pen: Pen, surface: string, ink: string): void {
   pen.fillStyle = surface
   pen.fillRect(0, 0, DOTS, DOTS)
   pen.fillStyle = ink
@@ -159,7 +168,7 @@ function dots(pen: Context2D, surface: string, ink: string): void {
 }
 
 /** Draws two crossing sets of thin lines, the pattern of the `collateral` tone. */
-function crossHatch(pen: Context2D, surface: string, ink: string): void {
+function crossHatch(pen: Pen, surface: string, ink: string): void {
   pen.fillStyle = surface
   pen.fillRect(0, 0, HATCH, HATCH)
   pen.globalAlpha = 0.25
@@ -170,7 +179,7 @@ function crossHatch(pen: Context2D, surface: string, ink: string): void {
 }
 
 /** Draws diagonal lines that rise to the right. They extend past the corners so that neighboring tiles join. */
-function hatch(pen: Context2D, ink: string, thickness: number): void {
+function hatch(pen: Pen, ink: string, thickness: number): void {
   pen.strokeStyle = ink
   pen.lineWidth = thickness
   pen.beginPath()

@@ -8,6 +8,7 @@ import { lowerBound, upperBound } from '../../core/binarySearch.ts'
 import { type Lane, tones } from '../../core/lanes/lane.ts'
 import { LABEL_RANK, type LabelRank, type LabelSlot, labelFormsOf } from '../labels.ts'
 import type { Box, GroupBox } from '../layout.ts'
+import type { Path } from '../pen.ts'
 import type { ShownTrack } from '../shownMessages.ts'
 import type { Theme } from '../theme.ts'
 import { type ArrowPath, arrowPathOf, lostFractionOf, pathFractionAt } from './arrowPath.ts'
@@ -108,7 +109,7 @@ export function arrowTracksOf(
 export const drawArrows: DrawArrows = (paint, { lanes, box, sayings }) => {
   const { apart, dense } = arrowTracksOf(paint, lanes, box)
   for (const [top, flights] of groupByEdge(dense)) drawDenseEdge(paint, flights, top)
-  const strokes = new ArrowBatch(box)
+  const strokes = new ArrowBatch(box, paint.newPath)
   const wishes: (() => void)[] = []
   for (const flight of apart) drawArrowTrack(paint, flight, { lanes, box, sayings }, strokes, wishes)
   strokes.draw(paint)
@@ -282,9 +283,9 @@ function requestLabel(
 
 type ArrowStyle = { readonly lost: boolean; readonly crowded: boolean; readonly hops: boolean; readonly quiet: boolean }
 type ColorPaths = {
-  readonly lines: Path2D
-  readonly crowd: Path2D
-  readonly heads: Path2D
+  readonly lines: Path
+  readonly crowd: Path
+  readonly heads: Path
   readonly ink: string
   readonly quiet: boolean
 }
@@ -292,9 +293,14 @@ type ColorPaths = {
 /** Batches the arrows into 3 paths per color, and all crosses into 1 path. A canvas call costs more than a line. */
 class ArrowBatch {
   private readonly styles: ColorPaths[] = []
-  readonly crosses = new Path2D()
+  readonly crosses: Path
 
-  constructor(private readonly box: Box) {}
+  constructor(
+    private readonly box: Box,
+    private readonly newPath: () => Path,
+  ) {
+    this.crosses = newPath()
+  }
 
   add(ink: string, { startX, endX, course, part }: ArrowGeometry, { lost, crowded, hops, quiet }: ArrowStyle): void {
     const pens = this.pathsOf(ink, quiet)
@@ -338,13 +344,13 @@ class ArrowBatch {
     // In forced colors, dashed and solid arrows have the same color.
     const known = this.styles.find((style) => style.ink === ink && style.quiet === quiet)
     if (known) return known
-    const pens = { lines: new Path2D(), crowd: new Path2D(), heads: new Path2D(), ink, quiet }
+    const pens = { lines: this.newPath(), crowd: this.newPath(), heads: this.newPath(), ink, quiet }
     this.styles.push(pens)
     return pens
   }
 }
 
-function addHead(path: Path2D, startX: number, startY: number, x: number, y: number): void {
+function addHead(path: Path, startX: number, startY: number, x: number, y: number): void {
   const angle = Math.atan2(y - startY, x - startX)
   path.moveTo(x, y)
   for (const turn of [-0.38, 0.38]) path.lineTo(x - HEAD * Math.cos(angle + turn), y - HEAD * Math.sin(angle + turn))

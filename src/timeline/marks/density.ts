@@ -4,6 +4,7 @@
 import { type Tone, tones } from '../../core/lanes/lane.ts'
 import { LABEL_RANK, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
+import type { Path } from '../pen.ts'
 import type { ToneStyle } from '../theme.ts'
 import { type DrawContext, type DrawMark, fillAnchoredAt, type LaneLabels } from './mark.ts'
 import { heightPerMark, meanCountsOf, stackOf } from './stacks.ts'
@@ -47,10 +48,10 @@ function fillBetween(
   floor: Float64Array,
   ceiling: Float64Array,
 ): void {
-  const { canvas } = paint
-  const edge = new Path2D()
+  const { canvas, newPath } = paint
+  const edge = newPath()
   canvas.fillStyle = look.fill
-  fillAnchoredAt(paint, at, (shift) => canvas.fill(areaBetween(edge, shift, floor, ceiling)))
+  fillAnchoredAt(paint, at, (shift) => canvas.fill(areaBetween(paint, edge, shift, floor, ceiling)))
   if (!look.edge) return
   canvas.strokeStyle = look.edge
   canvas.lineWidth = 1
@@ -62,8 +63,14 @@ function fillBetween(
 /**
  * Returns the path of the area, moved left by `shift` pixels. Also adds its upper edge to `edge`, without the shift.
  */
-function areaBetween(edge: Path2D, shift: number, floor: Float64Array, ceiling: Float64Array): Path2D {
-  const area = new Path2D()
+function areaBetween(
+  { newPath }: DrawContext,
+  edge: Path,
+  shift: number,
+  floor: Float64Array,
+  ceiling: Float64Array,
+): Path {
+  const area = newPath()
   for (let x = 0; x < floor.length; ) {
     if (floor[x] === ceiling[x]) {
       x++
@@ -85,7 +92,7 @@ function areaBetween(edge: Path2D, shift: number, floor: Float64Array, ceiling: 
  * Traces a step line along columns [from, to), offset by `by` pixels. It adds points only where the height changes,
  * because canvas calls are expensive.
  */
-function traceSteps(path: Path2D, heights: Float64Array, from: number, to: number, by: number): void {
+function traceSteps(path: Path, heights: Float64Array, from: number, to: number, by: number): void {
   for (let x = from; x < to; x++) {
     const y = heights[x] as number
     if (x === from || heights[x - 1] !== y) path.lineTo(by + x, y)
@@ -94,7 +101,7 @@ function traceSteps(path: Path2D, heights: Float64Array, from: number, to: numbe
 }
 
 /** Like `traceSteps`, but from right to left. */
-function traceStepsBack(path: Path2D, heights: Float64Array, from: number, to: number, by: number): void {
+function traceStepsBack(path: Path, heights: Float64Array, from: number, to: number, by: number): void {
   for (let x = to - 1; x >= from; x--) {
     const y = heights[x] as number
     if (x + 1 === to || heights[x + 1] !== y) path.lineTo(by + x + 1, y)

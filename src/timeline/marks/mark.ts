@@ -4,15 +4,17 @@ import type { Lane, Track } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { LabelPlacer } from '../labels.ts'
 import type { Box } from '../layout.ts'
+import type { Path, Pen } from '../pen.ts'
 import { PATTERN_PERIOD, type Theme } from '../theme.ts'
-import type { PixelColumns } from './pixelColumns.ts'
+import type { Piles } from './pixelColumns.ts'
 
 export type DrawContext = {
   /** The origin is at the left edge of the plot and the top of the first group. */
-  readonly canvas: CanvasRenderingContext2D
+  readonly canvas: Pen
+  readonly newPath: () => Path
   readonly axis: Axis
   readonly theme: Theme
-  readonly piles: PixelColumns
+  readonly piles: Piles
   /** Device pixels per CSS pixel. */
   readonly density: number
 }
@@ -45,7 +47,7 @@ export function fillAnchoredAt({ canvas, axis }: DrawContext, at: number, path: 
 /** Half the size of the cross that marks a lost message. */
 export const CROSS = 3
 
-export function addCross(path: Path2D, x: number, y: number): void {
+export function addCross(path: Path, x: number, y: number): void {
   path.moveTo(x - CROSS, y - CROSS)
   path.lineTo(x + CROSS, y + CROSS)
   path.moveTo(x + CROSS, y - CROSS)

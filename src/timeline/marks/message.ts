@@ -4,6 +4,7 @@
 import type { Track } from '../../core/lanes/lane.ts'
 import { LABEL_RANK, type LabelPlacer, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
+import type { Path, Pen } from '../pen.ts'
 import { addCross, CROSS, centerY, type DrawContext, type DrawMark, edgesOf, type LaneLabels, labelOf } from './mark.ts'
 import { anyLost, forEachVisibleMark, isDense } from './visibleMarks.ts'
 
@@ -53,7 +54,7 @@ function drawDense(
 }
 
 const drawArrows: DrawMark = (paint, lane, track, box, { words, rows }) => {
-  const strokes = new MessageBatch()
+  const strokes = new MessageBatch(paint.newPath)
   const y = rows.words ?? centerY(box)
   let lastWhole = Number.NEGATIVE_INFINITY
   let lastLine = Number.NEGATIVE_INFINITY
@@ -89,10 +90,17 @@ const drawArrows: DrawMark = (paint, lane, track, box, { words, rows }) => {
 
 /** Batches all messages of a track into 4 paths. A canvas call costs more than a line. */
 class MessageBatch {
-  private readonly lines = new Path2D()
-  private readonly crowd = new Path2D()
-  private readonly heads = new Path2D()
-  readonly crosses = new Path2D()
+  private readonly lines: Path
+  private readonly crowd: Path
+  private readonly heads: Path
+  readonly crosses: Path
+
+  constructor(newPath: () => Path) {
+    this.lines = newPath()
+    this.crowd = newPath()
+    this.heads = newPath()
+    this.crosses = newPath()
+  }
 
   add(ends: Ends, crowded: boolean): void {
     const line = crowded ? this.crowd : this.lines
@@ -110,13 +118,13 @@ class MessageBatch {
   }
 }
 
-function stroke(canvas: CanvasRenderingContext2D, path: Path2D, ink: string, thickness: number): void {
+function stroke(canvas: Pen, path: Path, ink: string, thickness: number): void {
   canvas.strokeStyle = ink
   canvas.lineWidth = thickness
   canvas.stroke(path)
 }
 
-function addHead(path: Path2D, { startX, startY, x, y }: Ends): void {
+function addHead(path: Path, { startX, startY, x, y }: Ends): void {
   const angle = Math.atan2(y - startY, x - startX)
   path.moveTo(x, y)
   for (const turn of [-0.45, 0.45]) path.lineTo(x - HEAD * Math.cos(angle + turn), y - HEAD * Math.sin(angle + turn))

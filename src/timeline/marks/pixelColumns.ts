@@ -3,8 +3,16 @@
 // many marks it has.
 
 import type { Box } from '../layout.ts'
+import type { Pen } from '../pen.ts'
 
-export class PixelColumns {
+/** A row of pixel columns. Each kind of pen has its own implementation. */
+export type Piles = {
+  begin(width: number): void
+  add(x: number, color: string): void
+  draw(canvas: Pen, box: Box): void
+}
+
+export class PixelColumns implements Piles {
   private readonly rowCanvas = document.createElement('canvas')
   private readonly context = this.rowCanvas.getContext('2d', { willReadFrequently: true }) ?? undefined
   private readonly colors = new Map<string, number>()

@@ -9,6 +9,7 @@ import type { Track } from '../../core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import { LABEL_RANK } from '../labels.ts'
 import type { Box } from '../layout.ts'
+import type { Path } from '../pen.ts'
 import { type DrawContext, type DrawMark, edgesOf, type LaneLabels, labelOf, snapToPixel } from './mark.ts'
 import { minTimeLeft } from './minTimeLeft.ts'
 import { forEachVisibleMark, isDense } from './visibleMarks.ts'
@@ -25,9 +26,9 @@ export const drawSawtooth: DrawMark = (paint, lane, track, box, saying) => {
 }
 
 const drawTeeth: DrawMark = (paint, lane, track, box, saying) => {
-  const { canvas, axis, theme } = paint
-  const area = new Path2D()
-  const edge = new Path2D()
+  const { canvas, axis, theme, newPath } = paint
+  const area = newPath()
+  const edge = newPath()
   const ground = box.top + box.height
   const y = yScaleOf(track, box)
   const add = (i: number) => addTooth(paint, track, i, y, ground, area, edge)
@@ -51,12 +52,12 @@ const drawTeeth: DrawMark = (paint, lane, track, box, saying) => {
  * Used when there are too many teeth to draw. Each column is solid up to the minimum time left and translucent up to
  * the maximum. Equal adjacent columns are merged.
  */
-function drawDense({ canvas, axis, theme }: DrawContext, track: Track, box: Box): void {
+function drawDense({ canvas, axis, theme, newPath }: DrawContext, track: Track, box: Box): void {
   const { least, most } = levelsOf(track, axis)
   const y = yScaleOf(track, box)
   const ground = box.top + box.height
-  const area = new Path2D()
-  const spread = new Path2D()
+  const area = newPath()
+  const spread = newPath()
   const heightAt = (levels: Float64Array, x: number) => Math.round(2 * y(levels[x] as number)) / 2
   for (let x = 0; x < least.length; ) {
     if ((most[x] as number) < 0) {
@@ -116,8 +117,8 @@ function addTooth(
   i: number,
   y: (left: number) => number,
   ground: number,
-  area: Path2D,
-  edge: Path2D,
+  area: Path,
+  edge: Path,
 ): void {
   const { axis } = paint
   const [left, right] = edgesOf(paint, track, i)

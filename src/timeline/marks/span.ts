@@ -3,9 +3,10 @@
 import type { Track } from '../../core/lanes/lane.ts'
 import { LABEL_RANK, type LabelPlacer, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
+import type { Pen } from '../pen.ts'
 import type { ToneStyle } from '../theme.ts'
 import { centerY, type DrawContext, type DrawMark, edgesOf, fillAnchoredAt, labelOf, snapToPixel } from './mark.ts'
-import type { PixelColumns } from './pixelColumns.ts'
+import type { Piles } from './pixelColumns.ts'
 import { forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
 
 /** Keeps a span of 1 ms visible. */
@@ -65,7 +66,7 @@ const drawBars: DrawMark = (paint, lane, track, box, { words, states }) => {
   piles.draw(canvas, box)
 }
 
-function fillColumns(piles: PixelColumns, left: number, right: number, color: string): void {
+function fillColumns(piles: Piles, left: number, right: number, color: string): void {
   for (let x = Math.round(left); x < Math.max(Math.round(right), left + 1); x++) piles.add(x, color)
 }
 
@@ -88,7 +89,7 @@ function fillSpan(paint: DrawContext, track: Track, i: number, look: ToneStyle, 
     outline(canvas, look.edge, { left, right: left + width, top, height }, [start, stop])
 }
 
-function outline(canvas: CanvasRenderingContext2D, ink: string, area: Area, [start, stop]: [number, number]): void {
+function outline(canvas: Pen, ink: string, area: Area, [start, stop]: [number, number]): void {
   canvas.strokeStyle = ink
   canvas.lineWidth = 1
   canvas.globalAlpha = 0.45

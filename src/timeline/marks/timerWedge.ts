@@ -3,6 +3,7 @@
 
 import type { Track } from '../../core/lanes/lane.ts'
 import type { Box } from '../layout.ts'
+import type { Path } from '../pen.ts'
 import type { ToneStyle } from '../theme.ts'
 import { centerY, type DrawContext, type DrawMark, edgesOf } from './mark.ts'
 import { forEachVisibleMark, isDense, topPriorityTone } from './visibleMarks.ts'
@@ -34,16 +35,16 @@ function drawDense(paint: DrawContext, track: Track, box: Box): void {
 }
 
 const drawIndividually: DrawMark = (paint, _lane, track, box) => {
-  const { canvas, axis, theme } = paint
+  const { canvas, axis, theme, newPath } = paint
   const ground = box.top + box.height
   // All wedges of one tone share their paths. A canvas call costs more than a line.
-  const paths = new Map<number, { readonly area: Path2D; readonly edge: Path2D }>()
+  const paths = new Map<number, { readonly area: Path; readonly edge: Path }>()
   forEachVisibleMark(track, axis, {
     one: (i) => {
       const [left, right] = edgesOf(paint, track, i)
       if (right - left < MIN_WIDTH) return
       const tone = track.tone[i] as number
-      const { area, edge } = paths.get(tone) ?? { area: new Path2D(), edge: new Path2D() }
+      const { area, edge } = paths.get(tone) ?? { area: newPath(), edge: newPath() }
       paths.set(tone, { area, edge })
       const from = track.from[i] as number
       const length = ((track.deadline ?? track.to)[i] as number) - from

@@ -150,8 +150,8 @@ const pointBox = (x: number, y: number): Box => ({
 })
 
 /** The outline of a mark, in pixels relative to the timeline body. Undefined if the mark is out of view. */
-function outlineOf(
-  { groups, layout }: SelectableContent,
+export function outlineOf(
+  { groups, layout }: Pick<SelectableContent, 'groups' | 'layout'>,
   { group, lane, track, index, head }: MarkRef,
   axis: Axis,
 ): Box | undefined {
