@@ -1,0 +1,34 @@
+// An image is a stack of blocks.
+
+import { type TextStyle, textElement } from './text.ts'
+import { element } from './xml.ts'
+
+/** A part of an image whose top is at y = 0. The height is in pixels. */
+export type Block = { readonly xml: string; readonly height: number }
+
+/** The space to the left and right of the content, in pixels. */
+export const MARGIN = 16
+/** In ems. */
+const LINE_HEIGHT = 1.35
+
+export const gap = (height: number): Block => ({ xml: '', height })
+
+export const moved = (xml: string, x: number, y: number): string =>
+  xml && (x || y) ? element('g', { transform: `translate(${x} ${y})` }, xml) : xml
+
+/** Places blocks below each other. */
+export function stack(blocks: readonly Block[]): Block {
+  const parts: string[] = []
+  let height = 0
+  for (const block of blocks) {
+    if (block.xml) parts.push(moved(block.xml, 0, height))
+    height += block.height
+  }
+  return { xml: parts.join('\n'), height }
+}
+
+export function textBlock(lines: readonly string[], style: TextStyle, x = MARGIN): Block {
+  const step = Math.round(style.size * LINE_HEIGHT)
+  const xml = lines.map((line, i) => textElement(line, x, (i + 0.5) * step, style)).join('\n')
+  return { xml, height: lines.length * step }
+}

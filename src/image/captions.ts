@@ -1,0 +1,58 @@
+// The text around the timeline of an image: headline, legend and source.
+
+import { tones } from '../core/lanes/lane.ts'
+import type { Snapshot } from '../export/snapshot.ts'
+import type { Summary } from '../export/summary.ts'
+import { version } from '../export/version.ts'
+import { legendOf } from '../results/legend.ts'
+import { type Block, gap, MARGIN, stack, textBlock } from './block.ts'
+import type { Sheet } from './sheet.ts'
+import { type TextStyle, textElement, textWidth, wrap } from './text.ts'
+import { element } from './xml.ts'
+
+const SWATCH = { width: 24, height: 14 }
+const LEGEND_ROW_HEIGHT = 22
+/** Nobody would type a longer link from a picture. */
+const MAX_PRINTED_URL_LENGTH = 300
+
+const paragraph = (text: string, style: TextStyle, { width }: Sheet): Block =>
+  textBlock(wrap(text, style, width - 2 * MARGIN), style)
+
+export function headlineBlock({ title, headline, reason }: Summary, sheet: Sheet): Block {
+  const { ink, ink2 } = sheet.palette
+  return stack([
+    paragraph(title, { size: 13, color: ink2 }, sheet),
+    gap(4),
+    paragraph(headline, { size: 19, isBold: true, color: ink }, sheet),
+    gap(4),
+    paragraph(reason, { size: 14, color: ink2 }, sheet),
+  ])
+}
+
+export function legendBlock({ scenario, shown }: Snapshot, { width, palette, theme }: Sheet): Block {
+  const style = { size: 12, color: palette.ink2 }
+  const indent = SWATCH.width + 6
+  const parts: string[] = []
+  let [x, y] = [MARGIN, 0]
+  for (const [tone, meaning] of legendOf(scenario, shown)) {
+    const entryWidth = indent + textWidth(meaning, style)
+    if (x + entryWidth > width - MARGIN) [x, y] = [MARGIN, y + LEGEND_ROW_HEIGHT]
+    const { fill, edge } = theme.looks[tones.indexOf(tone)]
+    parts.push(
+      element('rect', { x, y, ...SWATCH, rx: 3, fill: String(fill), stroke: edge, 'stroke-opacity': 0.45 }),
+      textElement(meaning, x + indent, y + SWATCH.height / 2, style),
+    )
+    x += Math.ceil(entryWidth) + MARGIN
+  }
+  return { xml: parts.join('\n'), height: y + LEGEND_ROW_HEIGHT }
+}
+
+/** The version, the date and the link. The link is also written out, because a PNG or a printout cannot be clicked. */
+export function sourceBlock({ url, date }: Snapshot, sheet: Sheet): Block {
+  const style = { size: 12, color: sheet.palette.ink3 }
+  const source = paragraph(`Simulated with Timeout Lab for Apache Kafka ${version} on ${date}`, style, sheet)
+  if (url === undefined) return source
+  const text = url.length > MAX_PRINTED_URL_LENGTH ? `${url.split('#')[0]}#… (the full link is too long to show)` : url
+  const { xml, height } = paragraph(text, { ...style, color: sheet.palette.act }, sheet)
+  return stack([source, { xml: element('a', { href: url }, xml), height }])
+}

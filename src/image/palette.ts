@@ -1,0 +1,57 @@
+// The color tokens of theme.css, for images, which have no style sheet. A test keeps the two equal.
+
+const light = {
+  card: '#fff',
+  ink: '#14171f',
+  ink2: '#4d5566',
+  ink3: '#626a7b',
+  line: '#dde1e9',
+  line2: '#eceff4',
+  edge: '#8b93a4',
+  act: '#2450d3',
+  'act-soft': '#e7edfd',
+  kernel: '#f0b252',
+  'kernel-ink': '#5b3a05',
+  config: '#7d9cf5',
+  'config-ink': '#0f2568',
+  ready: '#57b899',
+  'ready-ink': '#0b3b2d',
+  leads: '#7a5af0',
+  'leads-ink': '#fff',
+  'leads-line': '#6a45e6',
+  backoff: '#c6ccd8',
+  fail: '#c2263f',
+  'fail-soft': '#fbe6ea',
+  good: '#0e7350',
+  warn: '#8a5a00',
+}
+
+export type Palette = Readonly<typeof light>
+
+const dark: Palette = {
+  card: '#171b23',
+  ink: '#eef1f6',
+  ink2: '#b3bac8',
+  ink3: '#949db0',
+  line: '#2a303c',
+  line2: '#212632',
+  edge: '#6b7487',
+  act: '#8eaaff',
+  'act-soft': '#1d2847',
+  kernel: '#94600f',
+  'kernel-ink': '#fff3dc',
+  config: '#3f62cf',
+  'config-ink': '#eef2ff',
+  ready: '#23785d',
+  'ready-ink': '#e5fff5',
+  leads: '#6d52d6',
+  'leads-ink': '#f5f2ff',
+  'leads-line': '#a996ff',
+  backoff: '#3a4252',
+  fail: '#ff7d90',
+  'fail-soft': '#3a1d25',
+  good: '#5fd0a5',
+  warn: '#efbf6c',
+}
+
+export const palettes = { light, dark } as const

@@ -1,0 +1,51 @@
+// A run as a self-contained SVG image. It needs no DOM, so the page and the CLI write the same file.
+
+import type { Snapshot } from '../export/snapshot.ts'
+import { summaryOf } from '../export/summary.ts'
+import { gap, MARGIN, stack } from './block.ts'
+import { headlineBlock, legendBlock, sourceBlock } from './captions.ts'
+import { differencesBlock } from './differences.ts'
+import { sheetOf } from './sheet.ts'
+import { timelineBlock } from './timeline.ts'
+import { element, escapeXml } from './xml.ts'
+
+/** The text of an SVG file, and its size in pixels. */
+export type SvgImage = { readonly text: string; readonly width: number; readonly height: number }
+
+type SvgOptions = {
+  readonly theme?: 'light' | 'dark' | undefined
+  /** In pixels, at least 600. */
+  readonly width?: number | undefined
+}
+
+const DEFAULT_WIDTH = 1000
+/** Office programs use only the first name, so it is one that they know. */
+const FONT_FAMILY = "Arial, Helvetica, 'Liberation Sans', sans-serif"
+
+/** Draws the headline, the timeline as it is shown, the legend, the differences between the variants, and the link. */
+export function toSvg(snapshot: Snapshot, { theme = 'light', width = DEFAULT_WIDTH }: SvgOptions = {}): SvgImage {
+  const sheet = sheetOf(theme, width)
+  const summary = summaryOf(snapshot)
+  const { xml, height } = stack([
+    gap(MARGIN),
+    headlineBlock(summary, sheet),
+    gap(12),
+    timelineBlock(snapshot, summary, sheet),
+    gap(12),
+    legendBlock(snapshot, sheet),
+    differencesBlock(summary, sheet),
+    gap(12),
+    sourceBlock(snapshot, sheet),
+    gap(MARGIN),
+  ])
+  const content = [
+    element('title', {}, escapeXml(summary.title)),
+    element('desc', {}, escapeXml(summary.headline)),
+    element('defs', {}, sheet.patterns.join('\n')),
+    element('rect', { width, height, fill: sheet.palette.card }),
+    xml,
+  ]
+  const size = { width, height, viewBox: `0 0 ${width} ${height}` }
+  const root = { xmlns: 'http://www.w3.org/2000/svg', ...size, 'font-family': FONT_FAMILY }
+  return { text: `${element('svg', root, `\n${content.join('\n')}\n`)}\n`, width, height }
+}
