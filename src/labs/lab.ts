@@ -22,6 +22,7 @@ import type {
   ShortResult,
   VariantResult,
 } from '../results/result.ts'
+import type { Sequence } from '../results/sequence.ts'
 import type { Fault, FaultField, FaultKind, FaultWording, LosableMessage } from '../scenario/faults.ts'
 import type { Reader } from '../scenario/parse/reader.ts'
 import type { Preset } from '../scenario/preset.ts'
@@ -230,6 +231,8 @@ export type LabDetails = {
   notableOf(trace: Trace, row: number): string | undefined
   /** A short label for an event that a fault's edge can snap to. Undefined if it cannot snap to this event. */
   snapText(trace: Trace, row: number): string | undefined
+  /** The messages and notes for a sequence diagram. By default, they are read from the lanes. */
+  sequence?(trace: Trace): Sequence
   /** Writes a custom transcript. The default has one line per event. */
   transcript?(trace: Trace, line: (at: number, who: string, says: string) => void): void
 }

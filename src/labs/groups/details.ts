@@ -2,7 +2,8 @@
 
 import type { LabDetails } from '../lab.ts'
 import { eventDetails } from './explain/details.ts'
+import { sequence } from './explain/sequence.ts'
 import { releaseNotes } from './releaseNotes.ts'
 import { resultDetails } from './results/details.ts'
 
-export const details: LabDetails = { ...resultDetails, ...eventDetails, releaseNotes }
+export const details: LabDetails = { ...resultDetails, ...eventDetails, releaseNotes, sequence }

@@ -7,6 +7,7 @@ import type { LabDetails } from '../lab.ts'
 import { releaseNotes } from './releaseNotes.ts'
 import { describePartitionPreset } from './results/presetSummaries.ts'
 import { fullText, INITIAL_STATE_TEXT } from './results/sentences.ts'
+import { sequence } from './results/sequence.ts'
 import { topicOf, topics } from './results/topics.ts'
 import { replicationOf } from './scenario/edit.ts'
 import { scheduleInWords } from './scenario/scheduleText.ts'
@@ -28,6 +29,7 @@ export const details: LabDetails = {
   notable: [],
   notableOf: () => undefined,
   snapText: () => undefined,
+  sequence,
   transcript(trace, line) {
     for (let row = 0; row < trace.rows; row++)
       if (kindOf(trace, row) !== RUN) line(timeOfRow(trace, row), subjectAt(trace, row).name, fullText(trace, row))

@@ -81,13 +81,19 @@ const repeated: EventDescriber = (trace, row) => [
     : 'It starts at the committed offset.',
 ]
 
+/** Why a consumer sends the ConsumerGroupHeartbeat of a REQUEST row. */
+export function heartbeatPurpose(trace: Trace, row: number): 'acknowledge' | 'leave' | 'join' {
+  if (hasRule(trace, row, rule.ACKNOWLEDGE)) return 'acknowledge'
+  return hasRule(trace, row, rule.CLOSING) || hasRule(trace, row, rule.MAX_POLL_INTERVAL) ? 'leave' : 'join'
+}
+
 const request: EventDescriber = (trace, row) => {
   const api = wordAt(trace, row, 0)
   if (api !== 'ConsumerGroupHeartbeat')
     return [`sends ${api}${hasRule(trace, row, rule.PROCESSING) ? ' after its batch' : ''}`]
-  if (hasRule(trace, row, rule.ACKNOWLEDGE)) return ['acknowledges its assignment with a heartbeat']
-  const leaves = hasRule(trace, row, rule.CLOSING) || hasRule(trace, row, rule.MAX_POLL_INTERVAL)
-  return [`sends a heartbeat to ${leaves ? 'leave' : 'join'} the group`]
+  const purpose = heartbeatPurpose(trace, row)
+  if (purpose === 'acknowledge') return ['acknowledges its assignment with a heartbeat']
+  return [`sends a heartbeat to ${purpose} the group`]
 }
 
 function reading(trace: Trace, row: number): EventText {

@@ -1,0 +1,45 @@
+// Writes the result of a run as a Markdown card, for a pull request or a document.
+
+import { markdownLine, markdownLink, markdownTable } from '../core/text/markdown.ts'
+import { code, type RichTextPart, type RichTextParts, strong, toPlainText } from '../core/text/richText.ts'
+import { headlineOf } from '../results/answer.ts'
+import type { Snapshot } from './snapshot.ts'
+import { type Summary, summaryOf } from './summary.ts'
+import { version } from './version.ts'
+
+/** GitHub Flavored Markdown. Titles and names are shown as they were typed. */
+export function toMarkdownCard(snapshot: Snapshot): string {
+  const { scenario, traces, compared, url, date } = snapshot
+  const summary = summaryOf(snapshot)
+  const link = url === undefined ? 'The scenario is too long for a link' : markdownLink('Open this run', url)
+  const blocks = [
+    `### ${line([summary.headline])}`,
+    line(headlineOf(scenario, traces, compared).reason),
+    summary.title.trim() && line([`Scenario: ${summary.title}`]),
+    markdownTable(rowsOf(summary).map((row) => row.map((cell) => withoutAutolinks([cell])))),
+    `${link} · Simulated with Timeout Lab ${version} on ${date}`,
+  ]
+  return `${blocks.filter(Boolean).join('\n\n')}\n`
+}
+
+function rowsOf({ variants, differences }: Summary): RichTextPart[][] {
+  const outcomes = variants.map(({ outcome }) => outcome)
+  return [
+    ['Variant', ...variants.map(({ letter, name }) => `${letter}: ${name}`)],
+    ['Result', ...variants.map(({ figure }) => figure && strong(figure))],
+    ...(outcomes.some(Boolean) ? [['Outcome', ...outcomes]] : []),
+    ...differences.map(({ label, isKey, values }) => [isKey ? code(label) : label, ...values]),
+  ]
+}
+
+const line = (parts: RichTextParts): string => markdownLine(withoutAutolinks(parts)).trim()
+
+/** A word with an address, a mention, an issue number or an emoji code. */
+const AUTOLINK = /(\S*(?::\/\/|www\.|@\w|#\d|:[a-z_+]\w*:)\S*)/i
+
+/** GitHub links these words even if they are escaped, but not in code. */
+const withoutAutolinks = (parts: RichTextParts): RichTextParts =>
+  parts.flatMap((part) => {
+    const pieces = toPlainText([part]).split(AUTOLINK)
+    return pieces.length === 1 ? [part] : pieces.map((piece, i) => (i % 2 === 1 ? code(piece) : piece))
+  })

@@ -1,0 +1,52 @@
+// Reads the messages and notes of a sequence diagram from the lanes of a run.
+
+import { type Lane, type LaneGroup, type Track, tones } from '../../core/lanes/lane.ts'
+import { FAULT, HEALED, LIMIT } from '../../core/trace/eventKinds.ts'
+import { kindOf, subjectOf, type Trace } from '../../core/trace/trace.ts'
+import { subjectAt } from '../../results/names.ts'
+import { notableRows } from '../../results/notableEvents.ts'
+import type { Sequence, SequenceMessage } from '../../results/sequence.ts'
+
+const NOTED_KINDS = [FAULT, HEALED, LIMIT]
+
+/** The notes are the faults, the dots that the timeline shows by default, and each new leader. */
+export function sequenceOfLanes(trace: Trace, { lanes }: LaneGroup): Sequence {
+  const client = trace.subjects.findIndex(({ kind }) => kind === 'client')
+  const rows = new Set([
+    ...notableRows(trace).filter((row) => NOTED_KINDS.includes(kindOf(trace, row))),
+    ...lanes.flatMap((lane) => lane.tracks.flatMap((track) => notedRows(lane, track))),
+  ])
+
+  function endsOf({ way, other, row }: Track): readonly [from: number, to: number] {
+    if (other !== undefined)
+      return [subjectOf(trace, row[0]), trace.subjects.findIndex(({ name }) => name === lanes[other].name)]
+    const { host } = subjectAt(trace, row[0])
+    const broker = trace.subjects.findIndex((subject) => subject.kind === 'broker' && subject.host === host)
+    return way === 'back' ? [broker, client] : [client, broker]
+  }
+
+  return {
+    messages: lanes.flatMap(({ tracks, labels }) =>
+      tracks
+        .filter(({ mark }) => mark === 'message' || mark === 'arrow')
+        .flatMap((track) => messagesOf(track, labels, endsOf(track))),
+    ),
+    notes: [...rows].map((row) => ({
+      row,
+      // The caller, the connections and the partitions are parts of the client.
+      over: client < 0 || subjectAt(trace, row).kind === 'broker' ? subjectOf(trace, row) : client,
+    })),
+  }
+}
+
+function notedRows({ role }: Lane, { mark, detail, row, tone }: Track): number[] {
+  if (mark === 'dot' && !detail) return [...row]
+  return mark === 'span' && role === 'summary' ? [...row].filter((_, i) => tones[tone[i]] === 'leads') : []
+}
+
+const messagesOf = (track: Track, labels: Lane['labels'], [from, to]: readonly [number, number]): SequenceMessage[] =>
+  Array.from(track.row, (row, i) => {
+    const text = labels[track.label[i]]
+    const isResponse = track.way === 'back' || text.includes(' response')
+    return { at: track.from[i], row, from, to, text, isResponse, isLost: track.lost[i] > 0 }
+  })

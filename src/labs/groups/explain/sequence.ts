@@ -1,0 +1,99 @@
+// The messages between the consumers and their coordinator, for a sequence diagram.
+
+import { FAULT, HEALED, LIMIT } from '../../../core/trace/eventKinds.ts'
+import { INJECTED_FAULT } from '../../../core/trace/rules.ts'
+import { kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import { wordAt } from '../../../results/names.ts'
+import type { Sequence, SequenceMessage, SequenceNote } from '../../../results/sequence.ts'
+import * as kind from '../trace/events.ts'
+import * as rule from '../trace/rules.ts'
+import { heartbeatPurpose } from './consumerSentences.ts'
+import { hasKind, hasRule } from './rows.ts'
+
+const NOTED_KINDS = new Set([
+  FAULT,
+  HEALED,
+  LIMIT,
+  kind.ASSIGNED,
+  kind.LONG_BATCH,
+  kind.POLL_TIMEOUT,
+  kind.COMMIT_FAILED,
+  kind.REPEATED,
+  kind.REMOVED,
+  kind.TARGET,
+])
+
+export function sequence(trace: Trace): Sequence {
+  const messages = periodicHeartbeats(trace)
+  const notes: SequenceNote[] = []
+  for (let row = 0; row < trace.rows; row++) {
+    const what = kindOf(trace, row)
+    if (what === kind.REQUEST) messages.push(toCoordinator(trace, row, requestText(trace, row)))
+    else if (what === kind.RESPONSE) messages.push(response(trace, row))
+    else if (isNoted(trace, row))
+      notes.push({ row, over: what === kind.REMOVED ? kind.COORDINATOR_SUBJECT : subjectOf(trace, row) })
+  }
+  const remark =
+    'Commits and most routine heartbeat traffic are not shown. Responses and periodic heartbeats have the time at which they are handled.'
+  return { messages, notes, remark }
+}
+
+const isNoted = (trace: Trace, row: number): boolean =>
+  kindOf(trace, row) === kind.STATE
+    ? wordAt(trace, row, 0) === 'PreparingRebalance' || ruleOf(trace, row).owner === 'setting'
+    : NOTED_KINDS.has(kindOf(trace, row)) && !hasRule(trace, row, rule.AT_START)
+
+const toCoordinator = (trace: Trace, row: number, text: string): SequenceMessage => ({
+  at: timeOfRow(trace, row),
+  row,
+  from: subjectOf(trace, row),
+  to: kind.COORDINATOR_SUBJECT,
+  text,
+})
+
+function requestText(trace: Trace, row: number): string {
+  const api = wordAt(trace, row, 0)
+  return api === 'ConsumerGroupHeartbeat' ? `${api} to ${heartbeatPurpose(trace, row)}` : api
+}
+
+function response(trace: Trace, row: number): SequenceMessage {
+  const [api, error] = [wordAt(trace, row, 0), wordAt(trace, row, 1)]
+  const success = api === 'ConsumerGroupHeartbeat' ? ', new assignment' : ''
+  const message = toCoordinator(trace, row, `${api} response${error === 'NONE' ? success : `, ${error}`}`)
+  return { ...message, from: message.to, to: message.from, isResponse: true }
+}
+
+/**
+ * A periodic heartbeat has no REQUEST row, but it restarts the session timer. It is routine unless it is the last one
+ * before a session timeout or a heartbeat response.
+ */
+function periodicHeartbeats(trace: Trace): SequenceMessage[] {
+  const rows: number[] = []
+  const important = new Set<number | undefined>()
+  /** By consumer: its latest heartbeat, as a REQUEST row until that arrives. */
+  const latest = new Map<number, number>()
+  for (let row = 0; row < trace.rows; row++) {
+    const [what, consumer] = [kindOf(trace, row), subjectOf(trace, row)]
+    if (what === kind.REQUEST && isHeartbeat(trace, row)) latest.set(consumer, row)
+    else if (what === kind.SESSION && isHeartbeatArrival(trace, row)) {
+      if (!hasKind(trace, latest.get(consumer) ?? -1, kind.REQUEST)) rows.push(row)
+      latest.set(consumer, row)
+    } else if (followsHeartbeat(trace, row)) important.add(latest.get(consumer))
+  }
+  return rows.map((row) => ({ ...toCoordinator(trace, row, wordAt(trace, row, 0)), isRoutine: !important.has(row) }))
+}
+
+const isHeartbeat = (trace: Trace, row: number): boolean => wordAt(trace, row, 0).endsWith('Heartbeat')
+
+const followsHeartbeat = (trace: Trace, row: number): boolean =>
+  hasKind(trace, row, kind.RESPONSE)
+    ? isHeartbeat(trace, row)
+    : hasKind(trace, row, kind.REMOVED) && hasRule(trace, row, rule.SESSION_TIMEOUT)
+
+/** The start of the run and a move of the coordinator set the session timers without a heartbeat. */
+function isHeartbeatArrival(trace: Trace, row: number): boolean {
+  if (!isHeartbeat(trace, row) || hasRule(trace, row, rule.AT_START)) return false
+  for (let before = row - 1; before >= 0 && timeOfRow(trace, before) === timeOfRow(trace, row); before--)
+    if (hasKind(trace, before, kind.STATE) && hasRule(trace, before, INJECTED_FAULT)) return false
+  return true
+}

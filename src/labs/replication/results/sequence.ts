@@ -1,0 +1,61 @@
+// The Produce and Fetch traffic of a partition, for a sequence diagram.
+
+import { RUN } from '../../../core/trace/eventKinds.ts'
+import { fieldOf, kindOf, restFieldsOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../core/trace/trace.ts'
+import type { Sequence, SequenceMessage, SequenceNote } from '../../../results/sequence.ts'
+import * as kind from '../trace/events.ts'
+
+const WITHOUT_NOTE = new Set([
+  RUN,
+  kind.STEP,
+  kind.RECORD_APPENDED,
+  kind.REPLICA_FETCH,
+  kind.FOLLOWER_MARK,
+  kind.POSITIONS_FORGOTTEN,
+])
+
+export function sequence(trace: Trace): Sequence {
+  const messages: SequenceMessage[] = []
+  const notes: SequenceNote[] = []
+  let leader = trace.subjects.findIndex(({ host }) => host === 0)
+  for (let row = 0; row < trace.rows; row++) {
+    if (kindOf(trace, row) === kind.ELECTED) leader = subjectOf(trace, row)
+    messages.push(...messagesAt(trace, row, leader))
+    if (!WITHOUT_NOTE.has(kindOf(trace, row))) notes.push({ row, over: subjectOf(trace, row) })
+  }
+  return { messages, notes, remark: 'Only Produce and Fetch are drawn as messages.' }
+}
+
+function messagesAt(trace: Trace, row: number, leader: number): SequenceMessage[] {
+  const what = kindOf(trace, row)
+  const sender =
+    what === kind.REPLICA_FETCH
+      ? subjectOf(trace, row)
+      : trace.subjects.findIndex((subject) => subject.kind === 'producer')
+  const request = { at: timeOfRow(trace, row), row, from: sender, to: leader }
+  const response = { ...request, from: leader, to: sender, isResponse: true }
+  const records = restFieldsOf(trace, row)
+    .map((id) => `m${id}`)
+    .join(' ')
+  switch (what) {
+    case kind.RECORD_APPENDED:
+      return [{ ...request, text: `Produce m${fieldOf(trace, row, 0)}` }]
+    case kind.ACKNOWLEDGED:
+      // With acks=0, the leader does not respond.
+      return ruleOf(trace, row).id === 'sent-blindly' ? [] : [{ ...response, text: `Produce response, ${records}` }]
+    case kind.FAILED_AFTER_APPEND:
+      return [{ ...response, text: 'Produce response, NOT_ENOUGH_REPLICAS_AFTER_APPEND' }]
+    case kind.WRITE_REFUSED:
+      return [
+        { ...request, text: 'Produce' },
+        { ...response, text: 'Produce response, NOT_ENOUGH_REPLICAS' },
+      ]
+    case kind.REPLICA_FETCH:
+      return [
+        { ...request, text: `Fetch, offset ${fieldOf(trace, row, 0)}` },
+        { ...response, text: `Fetch response${records && `, ${records}`}`, isLost: fieldOf(trace, row, 1) === 1 },
+      ]
+    default:
+      return []
+  }
+}
