@@ -125,7 +125,7 @@ function describeEvent({ scenario, traces }: Snapshot, variant: number, row: num
 }
 
 function describeScope(
-  { traces, range, compared }: Snapshot,
+  { scenario, traces, range, compared }: Snapshot,
   all: readonly Section[],
   shown: readonly Section[],
 ): string {
@@ -136,7 +136,9 @@ function describeScope(
     ...(count('notes') > 0 ? [formatCount(count('notes'), 'note')] : []),
     ...traces.flatMap((_, variant) => (compared.includes(variant) ? [] : `variant ${letterOf(variant)}`)),
   ]
-  const [from, to] = [Math.max(Math.ceil(range.from), 0), Math.floor(range.to)].map((at) =>
+  // The axis of a lab with steps ends where the step after the last one would be.
+  const end = scenario.until - (labOf(scenario).events.steps ? 1 : 0)
+  const [from, to] = [Math.max(Math.ceil(range.from), 0), Math.min(Math.floor(range.to), end)].map((at) =>
     formatTraceInstant(traces[0], at),
   )
   return [
