@@ -22,20 +22,23 @@ async function firstScreen(): Promise<ReactNode> {
   await nextTask()
   initTheme()
   initLetterShortcuts()
-  try {
-    await openInitialUrl()
-  } catch (error) {
-    return <LoadError reason={error instanceof Error ? error.message : String(error)} />
-  }
+  const isEmbedded = new URLSearchParams(location.search).has('embed')
+  const [embed] = await Promise.all([isEmbedded && import('./app/embed/Embed.tsx'), openInitialUrl()])
   await nextTask()
   requestFirstRun()
-  startUrlSync()
+  if (!embed) startUrlSync()
   await firstResult
-  return <App />
+  return embed ? <embed.default /> : <App />
 }
 
-void firstScreen().then((screen) => {
-  const root = document.getElementById('root')
-  // A transition renders in short slices.
-  if (root) startTransition(() => createRoot(root).render(<StrictMode>{screen}</StrictMode>))
-})
+const loadError = (error: unknown): ReactNode => (
+  <LoadError reason={error instanceof Error ? error.message : String(error)} />
+)
+
+void firstScreen()
+  .catch(loadError)
+  .then((screen) => {
+    const root = document.getElementById('root')
+    // A transition renders in short slices.
+    if (root) startTransition(() => createRoot(root).render(<StrictMode>{screen}</StrictMode>))
+  })

@@ -6,6 +6,7 @@ import { Notices } from './frame/Notices.tsx'
 import { SidePanel } from './frame/SidePanel.tsx'
 import { usePrinting, useScreenSize } from './frame/screenSize.ts'
 import { listenForShortcuts } from './frame/shortcuts.ts'
+import { startOffline } from './offline/register.ts'
 import { Answer } from './results/Answer.tsx'
 import { Sections } from './sections/Sections.tsx'
 import { listenForDroppedFiles } from './state/files.ts'
@@ -26,6 +27,7 @@ export function App() {
   const printing = usePrinting()
   useEffect(() => listenForShortcuts(() => openDialog('help')), [])
   useEffect(listenForDroppedFiles, [])
+  useEffect(startOffline, [])
   return (
     <div className={`page ${size}`}>
       <SkipLinks />

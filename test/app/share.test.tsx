@@ -1,44 +1,105 @@
-import { render, screen } from '@testing-library/react'
+import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import Share from '../../src/app/frame/Share.tsx'
-import * as addressBar from '../../src/app/state/addressBar.ts'
-import { openLab } from '../support/page.ts'
+import * as links from '../../src/app/share/link.ts'
+import * as png from '../../src/app/share/png.ts'
+import ShareMenu from '../../src/app/share/ShareMenu.tsx'
+import { collectText, fileName } from '../../src/app/share/saveFile.ts'
+import { currentSnapshot } from '../../src/app/share/snapshot.ts'
+import { setAppState } from '../../src/app/state/state.ts'
+import { encode } from '../../src/scenario/link/link.ts'
+import { asked, openLab } from '../support/page.ts'
+
+const CHECKED_URL = /\/#c1\.two-dead\.1\.r\d[\w-]+$/
+let status = ''
 
 beforeEach(() => {
   openLab()
   // This installs a fake clipboard.
   userEvent.setup()
-  render(<Share />)
+  status = ''
+  render(
+    <ShareMenu
+      close={() => undefined}
+      onStatus={({ text }) => {
+        status = text
+      }}
+    />,
+  )
 })
 
-afterEach(() => vi.restoreAllMocks())
-
-const button = () => screen.getByRole('button', { name: 'Share' })
-
-test('Share says what the link contains, then copies it', async () => {
-  expect(button()).toHaveAccessibleDescription(/contains broker names and settings/)
-  await userEvent.click(button())
-  expect(await navigator.clipboard.readText()).toBe(`${location.origin}/${location.search}#c1.two-dead.1`)
-  expect(screen.getByRole('status')).toHaveTextContent(/^Link copied.*works only on this computer/)
+afterEach(() => {
+  vi.restoreAllMocks()
+  history.replaceState(null, '', '/')
 })
 
-test('Share points to the address bar if the browser refuses to copy', async () => {
+const entry = (name: string) => screen.getByLabelText(name)
+const choose = (name: string) => userEvent.click(entry(name))
+
+test('the link has a result check and not the query of the address', async () => {
+  history.replaceState(null, '', '/?from=chat')
+  expect(screen.getByText(/contains broker names and settings/)).toBeVisible()
+  await choose('Copy link')
+  expect(await navigator.clipboard.readText()).toMatch(CHECKED_URL)
+  expect(status).toMatch(/^Link copied.*works only on this computer/)
+})
+
+test('an edit that has not run is in the link, but not in the exported results', async () => {
+  const scenario = { ...asked(), seed: 77 }
+  act(() => setAppState({ draft: { scenario, invalidInputs: {} } }))
+  expect(screen.getByText(/Your last edit has not run/)).toBeVisible()
+  await choose('Copy link')
+  expect(await navigator.clipboard.readText()).toBe(`${location.origin}/#${encode(scenario)}`)
+  expect(currentSnapshot().url).toMatch(CHECKED_URL)
+})
+
+test('without a run, only the scenario can be shared', () => {
+  act(() => setAppState({ run: undefined }))
+  const enabled = [...document.querySelectorAll('button:enabled')].map((each) => each.getAttribute('aria-label'))
+  expect(enabled).toEqual(['Copy link', 'Copy embed code', 'Download scenario'])
+})
+
+test('text that the browser refuses to copy is shown and selected', async () => {
   vi.spyOn(navigator.clipboard, 'writeText').mockRejectedValue(new Error('denied'))
-  await userEvent.click(button())
-  expect(screen.getByRole('status')).toHaveTextContent('Copy the link from the address bar.')
+  await choose('Copy link')
+  const box = screen.getByRole<HTMLTextAreaElement>('textbox')
+  expect(box).toHaveFocus()
+  expect(box.value.slice(box.selectionStart, box.selectionEnd)).toMatch(CHECKED_URL)
 })
 
-test('Share warns about the length of a long link', async () => {
-  vi.spyOn(addressBar, 'linkOf').mockReturnValue('x'.repeat(1501))
-  await userEvent.click(button())
-  expect(screen.getByRole('status')).toHaveTextContent('1501 characters, too many for some chat programs')
+test('an image that the browser cannot copy is offered as a file', async () => {
+  await choose('Copy image')
+  expect(screen.getByRole('alert')).toHaveTextContent('did not allow copying the image')
+  expect(entry('Download PNG')).toHaveFocus()
 })
 
-test('Share offers a file if the scenario does not fit in a link', async () => {
-  vi.spyOn(addressBar, 'linkOf').mockReturnValue('x'.repeat(1_000_000))
+test('a download that fails says why', async () => {
+  vi.spyOn(png, 'toPng').mockRejectedValue(new Error('Out of memory'))
+  await choose('Download PNG')
+  expect(status).toBe('Download PNG failed: Out of memory')
+})
+
+test('a long link comes with a warning', async () => {
+  vi.spyOn(links, 'sharedLink').mockReturnValue('x'.repeat(1501))
+  await choose('Copy link')
+  expect(status).toContain('1501 characters, too many for some chat programs')
+})
+
+test.each(['Copy link', 'Copy embed code'])('%s offers a file if the scenario does not fit in a link', async (name) => {
+  vi.spyOn(links, 'sharedLink').mockReturnValue('x'.repeat(8001))
   const write = vi.spyOn(navigator.clipboard, 'writeText')
-  await userEvent.click(button())
-  expect(screen.getByText('Save as a file')).toBeInTheDocument()
+  await choose(name)
+  expect(entry('Download scenario')).toHaveFocus()
   expect(write).not.toHaveBeenCalled()
+  expect(currentSnapshot().url).toBeUndefined()
+})
+
+test.each([
+  ['Größe: a/b?', 'größe-a-b.svg'],
+  ['…', 'timeout-lab.svg'],
+  ['x'.repeat(61), `${'x'.repeat(60)}.svg`],
+])('the title %s gives the file name %s', (title, name) => expect(fileName(title, '.svg')).toBe(name))
+
+test('a long file has all of its parts', async () => {
+  expect((await collectText(Array(25_000).fill('ab'))).size).toBe(50_000)
 })

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { chooseFromMenu, dropFile, expectAccessible, openLab } from './lab.ts'
+import { chooseFromMenu, copyFromShare, dropFile, expectAccessible, openLab } from './lab.ts'
 import { contentsOf } from './link.ts'
 import { boxOf } from './measure.ts'
 
@@ -55,9 +55,8 @@ test('a finding leads to its run and back, and no secret leaves the text box', a
   const stored = await page.evaluate(async () =>
     JSON.stringify([localStorage, sessionStorage, history.state, document.cookie, await indexedDB.databases()]),
   )
-  const texts = [markdown, report, stored, page.url(), await copied(page, 'Share'), await page.content(), ...sent].join(
-    '\n',
-  )
+  const shared = await copyFromShare(page, 'Copy link')
+  const texts = [markdown, report, stored, page.url(), shared, await page.content(), ...sent].join('\n')
   const unpacked = [...texts.matchAll(/#(c1\.[^\s)]+)/g)].map(([, link]) => contentsOf(link))
   expect(unpacked.join()).toContain('retries')
   expect(texts + unpacked.join()).not.toContain(SECRET)

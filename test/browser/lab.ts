@@ -38,6 +38,20 @@ export async function chooseFromMenu(page: Page, name: string): Promise<void> {
   await page.getByRole('group', { name: 'Menu', exact: true }).getByRole('button', { name }).click()
 }
 
+/** Clicks an entry of the Share menu and waits until the menu has closed. */
+export async function chooseFromShare(page: Page, name: string): Promise<void> {
+  const menu = page.getByRole('group', { name: 'Share', exact: true })
+  if (!(await menu.isVisible())) await page.getByRole('button', { name: 'Share', exact: true }).click()
+  await menu.getByRole('button', { name, exact: true }).click()
+  await menu.waitFor({ state: 'detached' })
+}
+
+/** The text that an entry of the Share menu copies. It needs the clipboard permissions. */
+export async function copyFromShare(page: Page, name: string): Promise<string> {
+  await chooseFromShare(page, name)
+  return page.evaluate(() => navigator.clipboard.readText())
+}
+
 /** Opens the "All settings" dialog and returns it. Its "Done" button closes it. */
 export async function openAllSettings(page: Page): Promise<Locator> {
   const link = page.getByRole('button', { name: 'All settings', exact: true })

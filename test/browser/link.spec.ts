@@ -1,6 +1,6 @@
 import { deflateRawSync } from 'node:zlib'
 import { expect, type Page, test } from '@playwright/test'
-import { figure, headline, NEW, openLab, openViewMenu, pictured } from './lab.ts'
+import { copyFromShare, figure, headline, NEW, openLab, openViewMenu, pictured } from './lab.ts'
 
 const setupTimeout = (page: Page) => page.getByRole('textbox', { name: 'Setup timeout' })
 
@@ -15,9 +15,8 @@ test('a shared link restores the scenario and the view', async ({ page, context 
   await page.keyboard.press('.')
   const shown = await figure(page, NEW).textContent()
   const playhead = await page.locator('.clock').textContent()
-  await page.getByRole('button', { name: 'Share' }).click()
+  const link = await copyFromShare(page, 'Copy link')
   await expect(page.getByText(/^Link copied\./)).toBeVisible()
-  const link = await page.evaluate(() => navigator.clipboard.readText())
   expect(link).toContain('#c1.e.two-dead.')
   expect(link.length).toBeLessThan(300)
 

@@ -1,14 +1,15 @@
+import type { ReactNode } from 'react'
 import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { PresetPicker } from '../presets/PresetPicker.tsx'
 import { useHeadline } from './useHeadline.ts'
 import './answer.css'
 
 /** The top of the page: the scenario's title, the headline of the run, and what decides. */
-export function Answer() {
+export function Answer({ top = <PresetPicker /> }: { readonly top?: ReactNode }) {
   const headline = useHeadline()
   return (
     <div className="answer">
-      <PresetPicker />
+      {top}
       <h1>
         {headline?.sentence.map((part, index) =>
           typeof part === 'string' ? (

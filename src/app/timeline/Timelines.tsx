@@ -12,6 +12,7 @@ import { type Run, useAppState } from '../state/state.ts'
 import { followVariants } from '../state/view/compared.ts'
 import { activeOverlay, seek, selectEvent, setVisibleRange } from '../state/view/view.ts'
 import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
+import { Breadcrumbs } from './Breadcrumbs.tsx'
 import { describeCursor } from './cursor/cursorText.ts'
 import { followPlayhead } from './cursor/followPlayhead.ts'
 import { Footer } from './Footer.tsx'
@@ -37,7 +38,8 @@ export function Timelines() {
   )
 }
 
-function RunTimeline({ run }: { readonly run: Run }) {
+/** The lanes and their footer. An embedded timeline has no Why panel and no tools that edit. */
+export function RunTimeline({ run, isEmbedded }: { readonly run: Run; readonly isEmbedded?: boolean }) {
   const { scenario } = run
   const timeline = useRef<TimelineHandle>(null)
   useEffect(() => (timeline.current ? connect(timeline.current) : undefined), [])
@@ -78,10 +80,14 @@ function RunTimeline({ run }: { readonly run: Run }) {
           onSelect={selectEvent}
           onDrawn={() => reportDrawn(run)}
           tool={openerOf}
-          onWhy={narrow ? showWhy : undefined}
+          onWhy={narrow && !isEmbedded ? showWhy : undefined}
         />
       </div>
-      <Footer run={run} timeline={timeline} />
+      {isEmbedded ? (
+        <Breadcrumbs run={run} onLeave={() => timeline.current?.focus()} />
+      ) : (
+        <Footer run={run} timeline={timeline} />
+      )}
     </>
   )
 }

@@ -53,7 +53,7 @@ export function Toolbar({ run }: { readonly run: Run }) {
   )
 }
 
-function Legend({ run }: { readonly run: Run }) {
+export function Legend({ run }: { readonly run: Run }) {
   const entries = legendOf(run.scenario, useAppState(visibleLaneGroups))
   return (
     <ul className="timelines-legend" aria-label="Legend">

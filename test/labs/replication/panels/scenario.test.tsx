@@ -1,6 +1,6 @@
-import { render, screen, waitFor } from '@testing-library/react'
+import { act, render, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { beforeAll, beforeEach, expect, test } from 'vitest'
+import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { listEvents, noFilter } from '../../../../src/app/events/eventList.ts'
 import Share from '../../../../src/app/frame/Share.tsx'
 import { Why } from '../../../../src/app/results/Why.tsx'
@@ -145,7 +145,9 @@ test('sharing warns about an invalid schedule', async () => {
     </>,
   )
   await user.click(screen.getByRole('button', { name: /^Share/ }))
-  expect(await screen.findByText(/^Link copied/)).toBeVisible()
+  await act(() => vi.dynamicImportSettled())
+  await screen.findByText('Copy link')
+  expect(screen.queryByText(/For invalid fields/)).toBeNull()
   await user.type(screen.getByRole('textbox', { name: 'Schedule' }), '; oops')
   await user.click(screen.getByRole('button', { name: /^Share/ }))
   expect(await screen.findByText(/For invalid fields/)).toBeVisible()

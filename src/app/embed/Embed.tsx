@@ -1,0 +1,42 @@
+import { useEffect } from 'react'
+import { Notices } from '../frame/Notices.tsx'
+import { Answer } from '../results/Answer.tsx'
+import { useAppState } from '../state/state.ts'
+import { RunTimeline } from '../timeline/Timelines.tsx'
+import { Legend } from '../timeline/Toolbar.tsx'
+import './embed.css'
+
+/** The page for an iframe (`?embed`): the headline and the timeline. Nothing in it edits the scenario or the URL. */
+export default function Embed() {
+  const run = useAppState((state) => state.run)
+  const title = useAppState((state) => state.draft.scenario.title)
+  useEffect(followLink, [])
+  const top = (
+    <p className="embed-top">
+      <span>{title}</span>
+      <a href={location.origin + location.pathname + location.hash} target="_blank" rel="noopener">
+        Open in Timeout Lab
+      </a>
+    </p>
+  )
+  return (
+    <main className="embed card">
+      <Notices />
+      <Answer top={top} />
+      {run && (
+        <section className="timelines" aria-label="Timeline">
+          <h2 className="unseen">Timeline</h2>
+          <Legend run={run} />
+          <RunTimeline run={run} isEmbedded />
+        </section>
+      )}
+    </main>
+  )
+}
+
+/** A browser does not reload a frame if the host page changes only the fragment of its `src`. */
+function followLink(): () => void {
+  const reload = (): void => location.reload()
+  addEventListener('hashchange', reload)
+  return () => removeEventListener('hashchange', reload)
+}

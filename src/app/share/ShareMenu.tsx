@@ -1,0 +1,93 @@
+import { type Ref, useId, useState } from 'react'
+import { useDetails } from '../controls/useDetails.ts'
+import { type AppState, appState, useAppState } from '../state/state.ts'
+import { type Copy, copies, type NotCopied } from './copies.ts'
+import { type Download, downloads, type Entry } from './downloads.ts'
+import { fileName, saveFile } from './saveFile.ts'
+import './share.css'
+
+export type Status = { readonly text: string; readonly isPending?: boolean }
+type Props = { readonly close: () => void; readonly onStatus: (status: Status) => void }
+
+/** The contents of the Share menu. If nothing could be copied, it shows another way instead. */
+export default function ShareMenu({ close, onStatus }: Props) {
+  const [notCopied, setNotCopied] = useState<NotCopied>()
+  const warning = useAppState(editWarning)
+  const finish = (status: Status): void => {
+    close()
+    onStatus(status)
+  }
+  const copy = async (entry: Copy): Promise<void> => {
+    const outcome = await entry.copy()
+    if ('problem' in outcome) setNotCopied(outcome)
+    else finish({ text: outcome.confirmation })
+  }
+  const download = async ({ source, ending, contents }: Download): Promise<void> => {
+    const name = fileName(appState()[source]?.scenario.title ?? '', ending)
+    finish({ text: `Preparing ${name}…`, isPending: true })
+    saveFile(name, await contents())
+    onStatus({ text: `Download started: ${name}` })
+  }
+  const choose = (entry: Copy | Download): void =>
+    void ('copy' in entry ? copy(entry) : download(entry)).catch((error: unknown) =>
+      finish({ text: `${entry.label} failed: ${error instanceof Error ? error.message : String(error)}` }),
+    )
+  const item = (entry: Copy | Download) => <Item key={entry.label} entry={entry} onClick={() => choose(entry)} />
+  if (notCopied) return <Alternative {...notCopied} onDownload={choose} />
+  return (
+    <>
+      <p className="share-text quiet">
+        What you share contains broker names and settings. Nothing is sent to a server.
+      </p>
+      {warning && <p className="notice warn">{warning}</p>}
+      {copies.map(item)}
+      <hr />
+      {downloads.map(item)}
+    </>
+  )
+}
+
+function editWarning({ draft, run }: AppState): string | undefined {
+  if (run && run.scenario !== draft.scenario)
+    return 'Your last edit has not run. Only the link, the embed code and the scenario file include it.'
+  return Object.keys(draft.invalidInputs).length > 0 ? 'For invalid fields, the last valid value is shared.' : undefined
+}
+
+type ItemProps = { readonly entry: Entry; readonly onClick: () => void; readonly ref?: Ref<HTMLButtonElement> }
+
+function Item({ entry: { label, purpose, source, needsDetails }, onClick, ref }: ItemProps) {
+  const id = useId()
+  const lab = useAppState((state) => state[source]?.scenario.lab)
+  const details = useDetails(needsDetails ? lab : undefined)
+  const disabled = lab === undefined || (needsDetails && !details)
+  return (
+    <button type="button" aria-label={label} aria-describedby={id} disabled={disabled} onClick={onClick} ref={ref}>
+      {label} <small id={id}>{purpose}</small>
+    </button>
+  )
+}
+
+const focus = (element: HTMLElement | null): void => element?.focus()
+
+function Alternative({ problem, instead, onDownload }: NotCopied & { readonly onDownload: (entry: Download) => void }) {
+  return (
+    <>
+      <p className="share-text" role="alert">
+        {problem}
+      </p>
+      {typeof instead === 'string' ? (
+        <textarea
+          className="mono"
+          aria-label="Text to copy"
+          readOnly
+          rows={6}
+          value={instead}
+          ref={focus}
+          onFocus={({ target }) => target.select()}
+        />
+      ) : (
+        <Item entry={instead} onClick={() => onDownload(instead)} ref={focus} />
+      )}
+    </>
+  )
+}

@@ -1,0 +1,74 @@
+// The entries of the Share menu that copy. Safari allows that only during the click, so nothing is awaited before.
+
+import { formatNumber } from '../../core/text/number.ts'
+import { toMarkdownCard } from '../../export/markdown.ts'
+import { toMermaid } from '../../export/mermaid.ts'
+import { limits } from '../../scenario/scenario.ts'
+import { copyToClipboard } from '../controls/clipboard.ts'
+import { fitsLink } from '../state/addressBar.ts'
+import { appState } from '../state/state.ts'
+import { currentImage, type Download, type Entry, pngDownload, scenarioDownload } from './downloads.ts'
+import { embedCode } from './embedCode.ts'
+import { lengthWarning, localWarning, sharedLink, urlOf } from './link.ts'
+import { toPng } from './png.ts'
+import { currentSnapshot } from './snapshot.ts'
+
+/** Why nothing was copied, and the text to copy by hand or the file to download instead. */
+export type NotCopied = { readonly problem: string; readonly instead: string | Download }
+type Outcome = { readonly confirmation: string } | NotCopied
+export type Copy = Entry & { readonly copy: () => Promise<Outcome> }
+
+export const copies: readonly Copy[] = [
+  {
+    label: 'Copy link',
+    purpose: 'For others to open this view and change it',
+    source: 'draft',
+    copy: () => withLink((link) => copyText(urlOf(link), ['Link copied.', lengthWarning(link), localWarning()])),
+  },
+  { label: 'Copy image', purpose: 'For a chat or a document', source: 'run', copy: copyImage },
+  { label: 'Copy as Markdown', purpose: 'A table of the results for a pull request', source: 'run', copy: copyCard },
+  {
+    label: 'Copy as Mermaid',
+    purpose: 'A sequence diagram for a design document',
+    source: 'run',
+    needsDetails: true,
+    copy: () => copyText(toMermaid(currentSnapshot()), ['Diagram copied. Paste it into a mermaid code block.']),
+  },
+  {
+    label: 'Copy embed code',
+    purpose: 'An <iframe> for a wiki or a blog',
+    source: 'draft',
+    copy: () => withLink((link) => copyText(embedCode(appState(), link), ['Embed code copied.', localWarning()])),
+  },
+]
+
+async function copyText(text: string, sentences: readonly (string | undefined)[]): Promise<Outcome> {
+  return (await copyToClipboard(text)) === 'copied'
+    ? { confirmation: sentences.filter(Boolean).join(' ') }
+    : { problem: 'The browser did not allow copying. Copy the selected text.', instead: text }
+}
+
+async function withLink(copy: (link: string) => Promise<Outcome>): Promise<Outcome> {
+  const link = sharedLink(appState())
+  if (fitsLink(link)) return copy(link)
+  return {
+    problem: `This scenario needs ${formatNumber(link.length)} characters. A link can have ${formatNumber(limits.linkLength)}. Send it as a file, which opens from the list of scenarios.`,
+    instead: scenarioDownload,
+  }
+}
+
+function copyCard(): Promise<Outcome> {
+  const snapshot = currentSnapshot()
+  const warning = snapshot.url === undefined ? 'The scenario is too long for a link.' : localWarning()
+  return copyText(toMarkdownCard(snapshot), ['Markdown copied.', warning])
+}
+
+async function copyImage(): Promise<Outcome> {
+  const image = currentImage()
+  try {
+    await navigator.clipboard.write([new ClipboardItem({ 'image/png': toPng(image) })])
+    return { confirmation: 'Image copied.' }
+  } catch {
+    return { problem: 'The browser did not allow copying the image.', instead: pngDownload }
+  }
+}

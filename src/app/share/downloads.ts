@@ -1,0 +1,74 @@
+// The entries of the Share menu that download a file.
+
+import { toCsv } from '../../export/csv.ts'
+import type { Format } from '../../export/formats.ts'
+import { toJson } from '../../export/json.ts'
+import { type SvgImage, toSvg } from '../../image/svg.ts'
+import { fileText } from '../state/files.ts'
+import { appState } from '../state/state.ts'
+import { toPng } from './png.ts'
+import { collectText } from './saveFile.ts'
+import { currentSnapshot } from './snapshot.ts'
+
+export type Entry = {
+  readonly label: string
+  readonly purpose: string
+  /** Whether it exports the scenario as edited, or the run that is shown. */
+  readonly source: 'draft' | 'run'
+  /** Whether the lab's details must be loaded. */
+  readonly needsDetails?: boolean
+}
+
+export type Download = Entry & { readonly ending: string; readonly contents: () => Blob | Promise<Blob> }
+
+/** Excel needs it to read a file as UTF-8. */
+const BYTE_ORDER_MARK = '\ufeff'
+
+export const currentImage = (): SvgImage => toSvg(currentSnapshot(), { theme: appState().theme })
+
+function eventsAs(format: Format): Promise<Blob> {
+  const { scenario, traces } = currentSnapshot()
+  return collectText(format(scenario, traces, { events: true }))
+}
+
+export const pngDownload: Download = {
+  label: 'Download PNG',
+  purpose: 'For slides, at twice the size',
+  source: 'run',
+  ending: '.png',
+  contents: () => toPng(currentImage()),
+}
+
+export const scenarioDownload: Download = {
+  label: 'Download scenario',
+  purpose: 'For a repository or the command line',
+  source: 'draft',
+  ending: '.json',
+  contents: () => new Blob([fileText()], { type: 'application/json' }),
+}
+
+export const downloads: readonly Download[] = [
+  {
+    label: 'Download SVG',
+    purpose: 'For print, sharp at any size',
+    source: 'run',
+    ending: '.svg',
+    contents: () => new Blob([currentImage().text], { type: 'image/svg+xml' }),
+  },
+  pngDownload,
+  scenarioDownload,
+  {
+    label: 'Download events as CSV',
+    purpose: 'For a spreadsheet',
+    source: 'run',
+    ending: '-events.csv',
+    contents: async () => new Blob([BYTE_ORDER_MARK, await eventsAs(toCsv)], { type: 'text/csv' }),
+  },
+  {
+    label: 'Download events as JSON',
+    purpose: 'For scripts, with scenario and results',
+    source: 'run',
+    ending: '-events.json',
+    contents: async () => new Blob([await eventsAs(toJson)], { type: 'application/json' }),
+  },
+]

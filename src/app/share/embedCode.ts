@@ -1,0 +1,17 @@
+import { escapeXml } from '../../image/xml.ts'
+import { layoutOf } from '../../timeline/layout.ts'
+import type { AppState } from '../state/state.ts'
+import { activeOverlay } from '../state/view/view.ts'
+import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
+import { urlOf } from './link.ts'
+
+/** The room for title, headline, legend, axis and zoom history in a frame that is 800 px wide, in pixels. */
+const HEIGHT_AROUND_LANES = 280
+
+/** The HTML that shows a link in another page. */
+export function embedCode(state: AppState, link: string): string {
+  const src = escapeXml(urlOf(link, '?embed'))
+  const title = escapeXml(`Timeout Lab: ${state.draft.scenario.title || 'Untitled scenario'}`)
+  const height = layoutOf(visibleLaneGroups(state), { overlay: activeOverlay(state) }).height + HEIGHT_AROUND_LANES
+  return `<iframe src="${src}" title="${title}" width="100%" height="${height}" style="border:0" loading="lazy"></iframe>`
+}

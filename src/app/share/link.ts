@@ -1,0 +1,28 @@
+// The link that the Share menu hands out.
+
+import { formatNumber } from '../../core/text/number.ts'
+import { checkedLink } from '../../export/resultCheck.ts'
+import { fitsLink, linkOf, scenarioWithView } from '../state/addressBar.ts'
+import { tracesOf } from '../state/results.ts'
+import type { AppState } from '../state/state.ts'
+
+/** Chat applications start to truncate or reject links at about this length. */
+const LONG_LINK_LENGTH = 1500
+
+/** The link without the leading #. It has a result check if the scenario has run and the check fits. */
+export function sharedLink(state: AppState): string {
+  const { run, draft } = state
+  const checked = run?.scenario === draft.scenario && checkedLink(scenarioWithView(state), tracesOf(run))
+  return checked && fitsLink(checked) ? checked : linkOf(state)
+}
+
+/** The URL of a link. The query of the current address is not passed on. */
+export const urlOf = (link: string, query = ''): string => `${location.origin}${location.pathname}${query}#${link}`
+
+export const lengthWarning = (link: string): string | undefined =>
+  link.length > LONG_LINK_LENGTH
+    ? `It has ${formatNumber(link.length)} characters, too many for some chat programs.`
+    : undefined
+
+export const localWarning = (): string | undefined =>
+  ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname) ? 'The link works only on this computer.' : undefined

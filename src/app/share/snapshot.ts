@@ -1,0 +1,34 @@
+import { assert } from '../../core/assert.ts'
+import type { Snapshot } from '../../export/snapshot.ts'
+import { fitsLink, scenarioWithView } from '../state/addressBar.ts'
+import { comparedIn, tracesOf } from '../state/results.ts'
+import { appState } from '../state/state.ts'
+import { activeOverlay, cursorTime, selectedEvent, visibleRange } from '../state/view/view.ts'
+import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
+import { sharedLink, urlOf } from './link.ts'
+
+/** The run that is shown, with its own link. Edits that have not run are left out. Throws if there is no run. */
+export function currentSnapshot(): Snapshot {
+  const { run } = appState()
+  assert(run !== undefined, 'there is no run to export')
+  const state = { ...appState(), draft: { scenario: run.scenario, invalidInputs: {} } }
+  const link = sharedLink(state)
+  return {
+    scenario: scenarioWithView(state),
+    traces: tracesOf(run),
+    groups: run.answers.map(({ group }) => group),
+    shown: visibleLaneGroups(state),
+    compared: comparedIn(run, state.compared),
+    overlay: activeOverlay(state),
+    range: visibleRange(state),
+    axis: state.axis,
+    cursor: cursorTime(state),
+    selected: selectedEvent(state),
+    allMessages: state.allMessages,
+    url: fitsLink(link) ? urlOf(link) : undefined,
+    date: localDate(new Date()),
+  }
+}
+
+const localDate = (now: Date): string =>
+  new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
