@@ -23,7 +23,7 @@ export function compareCheck(
 ): Comparison {
   const sent = parseCheck(check)
   if (sent?.variants.length !== traces.length)
-    return { kind: 'unchecked', text: `Results not checked: the ${source} was changed.` }
+    return { kind: 'unchecked', text: `Results not checked: the ${source} was cut or edited.` }
   const comparable = variantDigestsOf(scenario, traces)
     .map((now, index) => ({ now, before: sent.variants[index], name: `“${variantName(scenario, index)}”` }))
     .filter(({ now, before }) => now !== TOO_LONG && before !== TOO_LONG)

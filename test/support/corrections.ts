@@ -6,10 +6,16 @@ import { corpus } from './corpus.ts'
 const folder = new URL('../compat/corrections/', import.meta.url)
 const files = existsSync(folder) ? readdirSync(folder).sort() : []
 
+/** Each file's name without its number, and its digests by the index of the link. */
+export const recordedCorrections = files.map((file): { id: string; digests: Record<number, number[]> } => ({
+  id: file.replace(/^\d+-|\.json$/g, ''),
+  digests: JSON.parse(readFileSync(new URL(file, folder), 'utf8')).digests,
+}))
+
 /** The digests that each link of the corpus must give now, by its index. */
 export const expectedDigests: number[][] = Object.assign(
   corpus.map(({ rows }) => rows),
-  ...files.map((file) => JSON.parse(readFileSync(new URL(file, folder), 'utf8')).digests),
+  ...recordedCorrections.map(({ digests }) => digests),
 )
 
 const changed: Record<number, number[]> = {}

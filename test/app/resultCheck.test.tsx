@@ -1,0 +1,74 @@
+import { act, fireEvent, render, screen } from '@testing-library/react'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { Notices } from '../../src/app/frame/Notices.tsx'
+import { navigateToScenario, openInitialUrl, startUrlSync } from '../../src/app/state/addressBar.ts'
+import { edit } from '../../src/app/state/edits.ts'
+import { undo } from '../../src/app/state/undo.ts'
+import { toggleAxis } from '../../src/app/state/view/view.ts'
+import { checkedLink, checkOf } from '../../src/export/resultCheck.ts'
+import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
+import { setUntil } from '../../src/scenario/edit/edit.ts'
+import { encode } from '../../src/scenario/link/link.ts'
+import { openLab } from '../support/page.ts'
+import { tracesOf } from '../support/run.ts'
+
+const { scenario } = defaultPreset
+const traces = tracesOf(scenario)
+const check = checkOf(scenario, traces)
+const link = checkedLink(scenario, traces)
+
+const message = async (role = 'status') => (await screen.findByRole(role, {}, { timeout: 20_000 })).textContent
+
+let stop: () => void
+
+beforeEach(async () => {
+  history.replaceState(null, '', location.pathname)
+  openLab()
+  await openInitialUrl()
+  stop = startUrlSync()
+  render(<Notices />)
+})
+
+afterEach(() => {
+  stop()
+  vi.useRealTimers()
+})
+
+test('a link in the address bar is checked', async () => {
+  location.hash = link
+  expect(await message()).toBe('Same results as when the link was made.')
+})
+
+test('a pasted link is checked', async () => {
+  fireEvent.paste(document.body, { clipboardData: { getData: () => `see ${link} please` } })
+  expect(await message()).toBe('Same results as when the link was made.')
+  expect(location.hash).toBe(`#${link}`)
+})
+
+test('the check outlasts a change of the view, goes with an edit and returns with undo', async () => {
+  act(() => navigateToScenario(scenario, check))
+  expect(await message()).toBe('Same results as when the file was made.')
+  vi.useFakeTimers()
+  const after = (action: () => void) => {
+    act(action)
+    vi.runOnlyPendingTimers()
+    return { shown: screen.queryByRole('status') !== null, inUrl: location.hash.endsWith(check) }
+  }
+  expect(after(toggleAxis)).toEqual({ shown: true, inUrl: true })
+  expect(after(() => edit((draft) => setUntil(draft, 5000)))).toEqual({ shown: false, inUrl: false })
+  expect(after(undo)).toEqual({ shown: true, inUrl: true })
+  expect(after(() => navigateToScenario(scenario))).toEqual({ shown: false, inUrl: false })
+})
+
+test('a difference is a notice that can be closed', async () => {
+  act(() => navigateToScenario(setUntil(scenario, 5000), check))
+  expect(await message('alert')).toContain('The results have changed')
+  fireEvent.click(screen.getByRole('button', { name: 'Close this notice' }))
+  expect(screen.queryByRole('alert')).toBeNull()
+})
+
+test('a damaged check in a file stays out of the URL', async () => {
+  act(() => navigateToScenario(scenario, 'x&seed=2'))
+  expect(await message()).toContain('Results not checked')
+  expect(location.hash).toBe(`#${encode(scenario)}`)
+})

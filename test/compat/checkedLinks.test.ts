@@ -1,0 +1,58 @@
+// Links of every lab with their result checks, one for each length of the list of corrections. A recorded check is never
+// replaced, so results cannot change without a new correction that covers them.
+
+import { readFileSync, writeFileSync } from 'node:fs'
+import { assert, expect, test } from 'vitest'
+import { compareCheck } from '../../src/export/compareCheck.ts'
+import { corrections, correctionsSince } from '../../src/export/corrections.ts'
+import { checkOf } from '../../src/export/resultCheck.ts'
+import { loadedLabs } from '../../src/labs/lab.ts'
+import { checkIn, parseCheck } from '../../src/scenario/link/check.ts'
+import { decode } from '../../src/scenario/link/link.ts'
+import type { Scenario } from '../../src/scenario/scenario.ts'
+import { corpus } from '../support/corpus.ts'
+import { recordedCorrections } from '../support/corrections.ts'
+import { tracesOf } from '../support/run.ts'
+
+const file = new URL('checkedLinks.json', import.meta.url)
+const checksByLink: Record<string, string[]> = JSON.parse(readFileSync(file, 'utf8'))
+
+const ADD_A_ROW = 'If a rule was corrected, append a row that covers it to src/export/corrections.ts'
+
+function scenarioOf(link: string): Scenario {
+  const decoded = decode(link)
+  assert('scenario' in decoded, link)
+  return decoded.scenario
+}
+
+const revisionOf = (check: string): number => parseCheck(check)?.revision ?? Number.POSITIVE_INFINITY
+const isCurrent = (check: string): boolean => revisionOf(check) === corrections.length
+
+test.each(Object.entries(checksByLink))('the digests of link %# change only with a correction', (link, checks) => {
+  const scenario = scenarioOf(link)
+  const traces = tracesOf(scenario)
+  for (const check of checks) {
+    expect(scenarioOf(`${link}.${check}`)).toEqual(scenario)
+    expect(checkIn(`${link}.${check}`)).toBe(check)
+    const { kind, text } = compareCheck(check, scenario, traces)
+    const isExplained = kind === 'different' && correctionsSince(revisionOf(check), scenario).length > 0
+    expect(kind === 'same' || isExplained, `${link}: ${text} ${ADD_A_ROW}`).toBe(true)
+  }
+  if (process.env.CORRECTED_RULE && !checks.some(isCurrent)) {
+    checks.push(checkOf(scenario, traces))
+    writeFileSync(file, JSON.stringify(checksByLink))
+  }
+  expect(checks.filter(isCurrent), 'Record the digests of the new correction (docs/development.md)').toHaveLength(1)
+})
+
+test('the checked links cover every workload of every lab', () => {
+  const covered = Object.keys(checksByLink).map((link) => scenarioOf(link).world.workload.kind)
+  expect(new Set(covered)).toEqual(new Set(loadedLabs().flatMap(({ form }) => form.workloads)))
+})
+
+test.each(recordedCorrections)('the correction $id has a row that covers the links it changed', ({ id, digests }) => {
+  for (const index of Object.keys(digests)) {
+    const covering = correctionsSince(0, corpus[Number(index)].scenario).map((correction) => correction.id)
+    expect(covering, ADD_A_ROW).toContain(id)
+  }
+})

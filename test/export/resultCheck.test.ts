@@ -1,0 +1,111 @@
+import { describe, expect, test } from 'vitest'
+import type { Trace } from '../../src/core/trace/trace.ts'
+import { compareCheck } from '../../src/export/compareCheck.ts'
+import { corrections } from '../../src/export/corrections.ts'
+import { checkedLink, checkOf, variantDigestsOf } from '../../src/export/resultCheck.ts'
+import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
+import { loadedLabs } from '../../src/labs/lab.ts'
+import { runInputsOf } from '../../src/scenario/compile.ts'
+import { setSetting } from '../../src/scenario/edit/edit.ts'
+import { checkIn, formatCheck } from '../../src/scenario/link/check.ts'
+import { decode, encode } from '../../src/scenario/link/link.ts'
+import { limits } from '../../src/scenario/scenario.ts'
+import { run, tracesOf } from '../support/run.ts'
+
+const { scenario } = defaultPreset
+const traces = tracesOf(scenario)
+const check = checkOf(scenario, traces)
+const faster = setSetting(scenario, 1, 'socket.connection.setup.timeout.ms', 3000)
+
+test('the check of 2 variants is short', () => {
+  expect(checkedLink(scenario, traces)).toMatch(/^c1\.two-dead\.\d+\.r\d+-[0-9a-z]{12}$/)
+})
+
+test.each(loadedLabs())('in $name, names and the event limit do not affect the check', ({ presets }) => {
+  const original = presets[0].scenario
+  const variants = original.variants.map((variant) => ({ ...variant, name: 'Other' }))
+  const renamed = { ...original, title: 'Other', variants }
+  const headless = runInputsOf(renamed, limits.rowsHeadless).map((input) => run(input).trace)
+  expect(checkOf(renamed, headless)).toBe(checkOf(original, tracesOf(original)))
+})
+
+describe.each([
+  ['c1.two-dead.', scenario],
+  ['c1.e.', faster],
+  ['c1.z.', { ...faster, title: '語'.repeat(120) }],
+])('after a link that starts with %s', (start, shared) => {
+  const link = encode(shared)
+  const url = `https://example.org/#${link}.${check}`
+
+  test.each([
+    ['a URL', url],
+    ['a sentence', `Open ${url} and tell me.`],
+    ['Markdown', `[run](<${url}>).`],
+    ['a redirect', `https://example.org/?to=${encodeURIComponent(url)}&id=1`],
+    ['a wrapped quote', `> ${url.slice(0, -7)}\n> ${url.slice(-7)}\n> thanks`],
+    ['a wrapped address', `${url.slice(0, -7)}%20${url.slice(-7)}`],
+  ])('the check is found in %s', (_, text) => {
+    expect(link).toContain(start)
+    expect(decode(text)).toEqual({ scenario: shared })
+    expect(checkIn(text)).toBe(check)
+  })
+
+  test('a cut check opens the scenario and reports no difference, even if words follow', () => {
+    for (let cut = 1; cut <= check.length; cut++) {
+      const text = `${url.slice(0, -cut)} is the run that we discussed`
+      expect(decode(text)).toEqual({ scenario: shared })
+      expect(compareCheck(checkIn(text) ?? '', scenario, traces).kind).toBe('unchecked')
+    }
+  })
+
+  test('a parameter after the check is not dropped silently', () => {
+    expect(decode(`${url}&seed=2`)).toHaveProperty('problem')
+    expect(decode(`${url}&seed=2`)).toEqual(decode(`${link}&seed=2`))
+  })
+
+  test('the check is optional', () => expect(checkIn(link)).toBeUndefined())
+})
+
+test('a link that was edited by hand opens as it does without its check', () => {
+  const edited = encode(faster).replace('=3000', '=4000')
+  expect(decode(`${edited}.${check}`)).toEqual(decode(edited))
+  expect(checkIn(`${edited}.${check}`)).toBeUndefined()
+})
+
+describe('the comparison', () => {
+  const compare = (revision: number, sent: readonly Trace[]) =>
+    compareCheck(formatCheck({ revision, variants: variantDigestsOf(scenario, sent) }), scenario, traces)
+  const changed = [{ ...traces[0], digest: 1 }, tracesOf(faster)[1]]
+
+  test.each([0, corrections.length, 999])('finds equal results the same after %i corrections', (revision) => {
+    expect(compare(revision, traces)).toEqual({ kind: 'same', text: 'Same results as when the link was made.' })
+  })
+
+  test('says what differs in each variant', () => {
+    const { kind, text } = compare(corrections.length, changed)
+    expect(kind).toBe('different')
+    expect(text).toContain('figure differs for “Kafka 2.7”. Some events differ for “Kafka 2.6”. No corrected rule')
+  })
+
+  test('names only later corrections that can affect the scenario', () => {
+    const { text } = compare(1, changed)
+    const named = corrections.slice(0, 4).filter((correction) => text.includes(correction.text))
+    expect(named.map(({ id }) => id)).toEqual(['first-update-and-address'])
+  })
+
+  test('asks for an update if the sender had more corrections', () => {
+    expect(compare(corrections.length + 2, changed).text).toContain('2 more corrected rules. Update Timeout Lab')
+  })
+
+  test('skips runs beyond the event limit of the page', () => {
+    const stopped: Trace = { ...changed[0], ended: 'rows' }
+    const long = { ...changed[1], rows: limits.rows + 1 }
+    expect(compare(0, [stopped, long])).toEqual({ kind: 'unchecked', text: 'Results not checked: too many events.' })
+    expect(compare(0, [stopped, traces[1]]).text).toBe('1 run unchanged, 1 too long to check.')
+    expect(compare(0, [stopped, changed[1]]).kind).toBe('different')
+  })
+
+  test('does not use a check of another number of variants', () => {
+    expect(compare(0, traces.slice(0, 1)).kind).toBe('unchecked')
+  })
+})
