@@ -7,6 +7,7 @@ import { Lazy } from '../controls/Lazy.tsx'
 import { retryRun } from '../state/run.ts'
 import { type AppError, type AppState, type Run, setAppState, useAppState } from '../state/state.ts'
 
+const UpdateNotice = lazy(() => import('../offline/UpdateNotice.tsx'))
 const ResultCheck = lazy(() => import('./ResultCheck.tsx'))
 
 /** The messages that apply to the whole page. */
@@ -28,11 +29,17 @@ export function Notices() {
 function ErrorsAndWarnings() {
   const notice = useAppState((state) => state.notice)
   const run = useAppState((state) => state.run)
+  const hasUpdate = useAppState((state) => state.update !== undefined)
   const ends = run === undefined ? [] : earlyEndMessages(run)
-  if (notice === undefined && ends.length === 0) return null
+  if (notice === undefined && ends.length === 0 && !hasUpdate) return null
   return (
     <div className="notices">
       {notice && <ErrorNotice notice={notice} />}
+      {hasUpdate && (
+        <Lazy>
+          <UpdateNotice />
+        </Lazy>
+      )}
       {ends.length > 0 && (
         <p className="notice warn" role="status">
           {ends.join(' ')}
