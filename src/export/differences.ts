@@ -40,15 +40,21 @@ export function differencesOf(scenario: Scenario): Difference[] {
 
 function settingRows(scenario: Scenario): Difference[] {
   const { variants, world } = scenario
-  return labOf(scenario)
-    .form.settings.filter((key) => !Object.values(formerNames).includes(key))
-    .flatMap((key): Difference[] => {
-      const settings = variants.map((_, index) => settingValue(scenario, index, key))
-      const label = [...new Set(settings.flatMap((setting) => setting?.key ?? []))].join(' / ')
-      if (variants.length === 1 && !effectiveValueOf(variants[0], label, componentOf(world.workload))?.changed)
-        return []
-      return [{ label, isKey: true, values: settings.map((setting) => setting?.value ?? MISSING) }]
-    })
+  const { form } = labOf(scenario)
+  const unused = variants.map((_, index) => form.settingMarks?.(scenario, index).filter(({ isUnused }) => isUnused))
+  const keys = form.settings.filter((key) => !Object.values(formerNames).includes(key))
+  return keys.flatMap((key): Difference[] => {
+    const settings = variants.map((_, index) => settingValue(scenario, index, key))
+    const marks = unused.map((each) => each?.find((mark) => mark.key === key))
+    const label = [...new Set(settings.flatMap((setting) => setting?.key ?? []))].join(' / ')
+    const isListed =
+      variants.length === 1
+        ? effectiveValueOf(variants[0], label, componentOf(world.workload))?.changed
+        : settings.some((setting) => setting?.value !== settings[0]?.value)
+    if (!isListed || settings.every((setting, index) => !setting || marks[index])) return []
+    const values = settings.map((setting, index) => (setting ? (marks[index]?.text ?? setting.value) : MISSING))
+    return [{ label, isKey: true, values }]
+  })
 }
 
 /** Only switches that a variant overrides. The others follow from the release. */

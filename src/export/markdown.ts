@@ -34,8 +34,8 @@ function rowsOf({ variants, differences }: Summary): RichTextPart[][] {
 
 const line = (parts: RichTextParts): string => markdownLine(withoutAutolinks(parts)).trim()
 
-/** A word with an address, a mention, an issue number or an emoji code. */
-const AUTOLINK = /(\S*(?::\/\/|www\.|@\w|#\d|:[a-z_+]\w*:)\S*)/i
+/** A word with an address, a mention, an issue number or an emoji code. It has no backslash, because `\|` in code can end a cell. */
+const AUTOLINK = /([^\s\\]*(?::\/\/|www\.|@\w|#\d|:[a-z_+]\w*:)[^\s\\]*)/i
 
 /** GitHub links these words even if they are escaped, but not in code. */
 const withoutAutolinks = (parts: RichTextParts): RichTextParts =>

@@ -117,11 +117,13 @@ const labelOf = ({ text, isLost }: SequenceMessage): string =>
 /** What happened, and the setting or sysctl that decided it. */
 function describeEvent({ scenario, traces }: Snapshot, variant: number, row: number): string {
   const { events } = labOf(scenario)
-  const [{ says }] = events.causes(traces[variant], row, scenario, variant)
+  const text = toPlainText(events.causes(traces[variant], row, scenario, variant)[0].says)
   const { setting } = events.decided(traces[variant], row, scenario, variant)
   // Without a setting in its own rule, an event only follows from an earlier timeout.
-  const decides = setting && ruleOf(traces[variant], row).setting
-  return toPlainText(says) + (decides ? ` (${setting.key}=${setting.value})` : '')
+  if (!setting || !ruleOf(traces[variant], row).setting) return text
+  const property = `${setting.key}=${setting.value}`
+  if (text.includes(property)) return text
+  return text.includes(setting.key) ? text.replace(setting.key, property) : `${text.replace(/\.$/, '')} (${property}).`
 }
 
 function describeScope(
@@ -157,10 +159,10 @@ const escapeText = (text: string): string =>
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .replace(/[#;<>&%`$"@\\]|:(?! )|(?<=wrap):/gi, (character) => `#${character.charCodeAt(0)};`)
 
-/** Escapes a text, and breaks it at spaces into lines of about `width` characters. */
+/** Escapes a text, and breaks it at spaces into lines of about `width` characters. No line starts with a unit or a single digit. */
 function wrap(text: string, width: number): string {
   const lines: string[] = []
-  for (const word of text.trim().split(/ +(?!m?s\b)/)) {
+  for (const word of text.trim().split(/ +(?!m?s\b|\d\b)/)) {
     const last = lines.at(-1)
     if (last !== undefined && last.length + word.length < Math.max(width, GAP_WIDTH))
       lines[lines.length - 1] += ` ${word}`

@@ -39,8 +39,9 @@ export function sequenceOfLanes(trace: Trace, { lanes }: LaneGroup): Sequence {
   }
 }
 
-function notedRows({ role }: Lane, { mark, detail, row, tone }: Track): number[] {
-  if (mark === 'dot' && !detail) return [...row]
+function notedRows({ role, inside }: Lane, { mark, detail, row, tone }: Track): number[] {
+  // The success of each batch would only repeat its response.
+  if (mark === 'dot' && !detail) return [...row].filter((_, i) => !inside || tones[tone[i]] !== 'healthy')
   return mark === 'span' && role === 'summary' ? [...row].filter((_, i) => tones[tone[i]] === 'leads') : []
 }
 

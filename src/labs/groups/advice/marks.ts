@@ -24,7 +24,7 @@ export function settingMarks(scenario: Scenario, variant: number): readonly Sett
 }
 
 const unused = (settings: readonly string[], needs: string): SettingMark[] =>
-  settings.map((key) => ({ key, text: NOT_USED, says: `This setting applies only with ${needs}.` }))
+  settings.map((key) => ({ key, text: NOT_USED, says: `This setting applies only with ${needs}.`, isUnused: true }))
 
 /** A mark if a session timeout in ms is outside the release's default group.min/max.session.timeout.ms. */
 export function sessionTimeoutMarks(kafka: string, timeout: number): SettingMark[] {

@@ -21,7 +21,7 @@ function partitionsAt(trace: Trace, row: number): string {
   return `${length === 1 ? 'partition' : 'partitions'} ${formatList(partitions.map(String))}`
 }
 
-const hasPartitions = (trace: Trace, row: number): boolean => restFieldsOf(trace, row).length > 0
+export const hasPartitions = (trace: Trace, row: number): boolean => restFieldsOf(trace, row).length > 0
 const recordsAt = (trace: Trace, row: number): string => formatCount(fieldOf(trace, row, 0), 'record')
 
 /** Turns a text that starts with a verb into one about the consumer. */

@@ -7,14 +7,13 @@ import { wordAt } from '../../../results/names.ts'
 import type { Sequence, SequenceMessage, SequenceNote } from '../../../results/sequence.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
-import { heartbeatPurpose } from './consumerSentences.ts'
+import { hasPartitions, heartbeatPurpose } from './consumerSentences.ts'
 import { hasKind, hasRule } from './rows.ts'
 
 const NOTED_KINDS = new Set([
   FAULT,
   HEALED,
   LIMIT,
-  kind.ASSIGNED,
   kind.LONG_BATCH,
   kind.POLL_TIMEOUT,
   kind.COMMIT_FAILED,
@@ -34,14 +33,17 @@ export function sequence(trace: Trace): Sequence {
       notes.push({ row, over: what === kind.REMOVED ? kind.COORDINATOR_SUBJECT : subjectOf(trace, row) })
   }
   const remark =
-    'Commits and most routine heartbeat traffic are not shown. Responses and periodic heartbeats have the time at which they are handled.'
+    'Commits, routine heartbeat responses and heartbeats in skipped time are not shown. Responses and periodic heartbeats have the time at which they are handled.'
   return { messages, notes, remark }
 }
 
-const isNoted = (trace: Trace, row: number): boolean =>
-  kindOf(trace, row) === kind.STATE
-    ? wordAt(trace, row, 0) === 'PreparingRebalance' || ruleOf(trace, row).owner === 'setting'
-    : NOTED_KINDS.has(kindOf(trace, row)) && !hasRule(trace, row, rule.AT_START)
+function isNoted(trace: Trace, row: number): boolean {
+  const what = kindOf(trace, row)
+  if (what === kind.STATE) return wordAt(trace, row, 0) === 'PreparingRebalance' || ruleOf(trace, row).owner === 'setting'
+  if (what !== kind.ASSIGNED && what !== kind.REVOKED) return NOTED_KINDS.has(what)
+  // In an eager rebalance, each JoinGroup implies a revocation.
+  return hasPartitions(trace, row) && !hasRule(trace, row, rule.AT_START) && !hasRule(trace, row, rule.EAGER_REVOKE)
+}
 
 const toCoordinator = (trace: Trace, row: number, text: string): SequenceMessage => ({
   at: timeOfRow(trace, row),
