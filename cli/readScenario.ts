@@ -3,8 +3,10 @@
 import { createReadStream, existsSync } from 'node:fs'
 import { formatList } from '../src/core/text/grammar.ts'
 import { similarWord } from '../src/core/text/spelling.ts'
-import { fromFile } from '../src/scenario/file.ts'
+import type { CheckSource } from '../src/export/compareCheck.ts'
+import { readExport, readFileText } from '../src/export/reopen.ts'
 import { allPresets } from '../src/scenario/findPreset.ts'
+import { checkIn } from '../src/scenario/link/check.ts'
 import { decode } from '../src/scenario/link/link.ts'
 import { hasLink } from '../src/scenario/link/pasted.ts'
 import { describeProblem } from '../src/scenario/parse/reader.ts'
@@ -13,9 +15,22 @@ import type { Scenario } from '../src/scenario/scenario.ts'
 import { InputError, type Terminal, UsageError } from './command.ts'
 import { readText, STDIN } from './readText.ts'
 
-export const SCENARIO_HELP = "A SCENARIO is a preset's name, a link in quotes, a file, or - for standard input."
+export const SCENARIO_HELP =
+  "A SCENARIO is a preset's name, a link in quotes, a file (also exported CSV or JSON), or - for standard input."
 
 const EXPECTED = "a scenario, a link or a preset's name"
+
+/** A scenario, and the result check that came with it. */
+export type Opened = {
+  readonly scenario: Scenario
+  readonly check?: string | undefined
+  readonly source?: CheckSource
+}
+
+const isExport = (text: string): boolean => readExport(text) !== undefined
+
+const readInput = (stream: AsyncIterable<Uint8Array>, source: string): Promise<string> =>
+  readText(stream, source, EXPECTED, { isEnough: isExport })
 
 function presetNamed(text: string): Preset | undefined {
   const name = text.trim().toLowerCase()
@@ -27,7 +42,7 @@ export const namesScenario = (text: string): boolean =>
   presetNamed(text) !== undefined || hasLink(text) || existsSync(text)
 
 /** Reads the only argument. Throws a UsageError if there is not exactly one. */
-export function readOnlyScenario(args: readonly string[], terminal: Terminal): Promise<Scenario> {
+export function readOnlyScenario(args: readonly string[], terminal: Terminal): Promise<Opened> {
   if (args.length === 1) return readScenario(args[0], terminal)
   const hint =
     args.length === 0
@@ -37,22 +52,22 @@ export function readOnlyScenario(args: readonly string[], terminal: Terminal): P
 }
 
 /** A preset comes before a file of the same name. Throws an InputError, also for a link that is readable in part. */
-export async function readScenario(argument: string, terminal: Terminal): Promise<Scenario> {
+export async function readScenario(argument: string, terminal: Terminal): Promise<Opened> {
   if (argument === '-') return parseText(await readStdin(terminal), STDIN, terminal)
   const preset = presetNamed(argument)
-  if (preset) return preset.scenario
+  if (preset) return { scenario: preset.scenario }
   if (existsSync(argument)) {
     const source = `The file '${argument}'`
-    return parseText(await readText(createReadStream(argument), source, EXPECTED), source, terminal)
+    return parseText(await readInput(createReadStream(argument), source), source, terminal)
   }
-  if (argument.includes('{')) return parseText(argument, 'The text', terminal)
+  if (argument.includes('{') || isExport(argument)) return parseText(argument, 'The text', terminal)
   if (hasLink(argument) || /#|:\/\/|^c\d+\.(?!json)/.test(argument)) return parseLink(argument)
   if (/[./\\]/.test(argument)) throw new InputError(`The file '${argument}' cannot be read. It does not exist.`)
   throw unknownPreset(argument)
 }
 
 /** All of stdin. Throws an InputError if it is empty, too large or unreadable. */
-export const readStdin = (terminal: Terminal): Promise<string> => readText(terminal.stdin(), STDIN, EXPECTED)
+export const readStdin = (terminal: Terminal): Promise<string> => readInput(terminal.stdin(), STDIN)
 
 /** Whether a text has a scenario on each line, as opposed to one file or one link that spans several lines. */
 export function isList(text: string): boolean {
@@ -60,6 +75,7 @@ export function isList(text: string): boolean {
     .trim()
     .split('\n')
     .map((line) => line.trim())
+  if (lines.length > 1 && isExport(text)) return false
   if (lines.length === 1 || !(text.includes('{') || hasLink(text))) return true
   const entries = lines.filter((line) => isObject(line) || (!/^(?:\/\/|# )/.test(line) && namesScenario(line)))
   // Next to a complete link, a single word is a misspelled name and not the rest of the link.
@@ -75,19 +91,19 @@ function openBraces(line: string): number {
   return outsideStrings.split('{').length - outsideStrings.split('}').length
 }
 
-function parseText(text: string, source: string, terminal: Terminal): Scenario {
+function parseText(text: string, source: string, terminal: Terminal): Opened {
   const preset = presetNamed(text)
-  if (preset) return preset.scenario
-  if (!text.includes('{') && hasLink(text)) return parseLink(text)
-  const read = fromFile(text)
+  if (preset) return { scenario: preset.scenario }
+  if (!text.includes('{') && !isExport(text) && hasLink(text)) return parseLink(text)
+  const read = readFileText(text)
   for (const warning of read.warnings ?? []) terminal.warn(describeProblem(warning))
-  if ('scenario' in read) return read.scenario
+  if ('scenario' in read) return { scenario: read.scenario, check: read.check, source: 'file' }
   throw new InputError([`${source} is not a valid scenario.`, ...read.problems.map(describeProblem)].join('\n  '))
 }
 
-function parseLink(link: string): Scenario {
+function parseLink(link: string): Opened {
   const decoded = decode(link)
-  if ('scenario' in decoded) return decoded.scenario
+  if ('scenario' in decoded) return { scenario: decoded.scenario, check: checkIn(link), source: 'link' }
   throw new InputError(decoded.problem)
 }
 

@@ -1,6 +1,8 @@
 // Reads a file or stdin as text.
 
+import { textOfStart } from '../src/export/reopen.ts'
 import { textOfFile } from '../src/scenario/file.ts'
+import { limits } from '../src/scenario/scenario.ts'
 import { InputError, systemCodeOf } from './command.ts'
 
 /** Enough for a list of many thousand scenarios. */
@@ -13,12 +15,18 @@ const readErrors: { readonly [code: string]: string } = {
   EACCES: 'You have no permission to read it.',
 }
 
+type ReadOptions = {
+  readonly keepBom?: boolean
+  /** Whether the start of an input that is too large can stand for all of it. */
+  readonly isEnough?: (start: string) => boolean
+}
+
 /** Throws an InputError if it is empty, too large or unreadable. `source` and `expected` are for the message. */
 export async function readText(
   stream: AsyncIterable<Uint8Array>,
   source: string,
   expected: string,
-  options: { readonly keepBom?: boolean } = {},
+  options: ReadOptions = {},
 ): Promise<string> {
   const chunks: Uint8Array[] = []
   let size = 0
@@ -26,7 +34,10 @@ export async function readText(
     for await (const chunk of stream) {
       chunks.push(chunk)
       size += chunk.length
-      if (size > MAX_INPUT_MB * 1_000_000) throw new InputError(`${source} is larger than ${MAX_INPUT_MB} MB.`)
+      if (size <= MAX_INPUT_MB * 1_000_000) continue
+      const start = textOfStart(Buffer.concat(chunks, limits.fileBytes))
+      if (options.isEnough?.(start)) return start
+      throw new InputError(`${source} is larger than ${MAX_INPUT_MB} MB.`)
     }
   } catch (error) {
     const code = systemCodeOf(error)

@@ -10,6 +10,7 @@ import { describeProblem, Reader } from '../src/scenario/parse/reader.ts'
 import type { Scenario } from '../src/scenario/scenario.ts'
 import type { OptionValues } from './arguments.ts'
 import { InputError, type Terminal } from './command.ts'
+import type { Opened } from './readScenario.ts'
 import { withSetting } from './setOption.ts'
 import { withKernel, withReleases } from './versionOptions.ts'
 
@@ -27,10 +28,10 @@ export const scenarioOptions = {
 
 type Values = OptionValues<typeof scenarioOptions>
 
-/** The scenario with the options applied. Throws an InputError that lists all problems. */
-export function applyOptions(scenario: Scenario, values: Values, terminal: Terminal): Scenario {
-  const changed = withOptions(scenario, values, terminal.warn)
-  if ('scenario' in changed) return changed.scenario
+/** Applies the options. A changed scenario loses its result check. Throws an InputError that lists all problems. */
+export function applyOptions(opened: Opened, values: Values, terminal: Terminal): Opened {
+  const changed = withOptions(opened.scenario, values, terminal.warn)
+  if ('scenario' in changed) return changed.scenario === opened.scenario ? opened : changed
   throw new InputError([...new Set(changed.problems.map(describeProblem))].join('\n'))
 }
 

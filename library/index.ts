@@ -1,10 +1,11 @@
 // The library (docs/library.md). Later releases keep everything that this file exports.
 
+import { readFileText } from '../src/export/reopen.ts'
 import { reportOf } from '../src/export/report.ts'
 import type { ReportOptions, RunReport } from '../src/export/types.ts'
 import { runScenario } from '../src/runs/runScenario.ts'
 import { KEEP_WORDING } from '../src/scenario/currentWording.ts'
-import { fromFile, fromValue, textOfFile } from '../src/scenario/file.ts'
+import { fromValue, textOfFile } from '../src/scenario/file.ts'
 import { allPresets, presetOf } from '../src/scenario/findPreset.ts'
 import { decode, encode } from '../src/scenario/link/link.ts'
 import { describeProblem } from '../src/scenario/parse/reader.ts'
@@ -33,7 +34,7 @@ export const presets: readonly Preset[] = allPresets().map(({ id, title, questio
   copyOf({ id, title, question, scenario }),
 )
 
-/** Reads a scenario file, given as text, bytes or an object, and adds the defaults. Throws a `ScenarioError`. */
+/** Reads a scenario file or an export, as text, bytes or an object, and adds the defaults. Throws a `ScenarioError`. */
 export function parse(input: string | Uint8Array | object, options?: ParseOptions): Scenario {
   return copyOf(read(input instanceof Uint8Array ? textOfFile(input) : input, options))
 }
@@ -71,7 +72,7 @@ function scenarioOf(input: ScenarioInput): ParsedScenario {
 }
 
 function read(input: string | object, { onWarning = printWarning }: ParseOptions = {}): ParsedScenario {
-  const parsed = typeof input === 'string' ? fromFile(input) : fromValue(input)
+  const parsed = typeof input === 'string' ? readFileText(input) : fromValue(input)
   for (const warning of parsed.warnings ?? []) onWarning(warning)
   if ('problems' in parsed) throw new ScenarioError(parsed.problems)
   return parsed.scenario

@@ -45,6 +45,8 @@ export async function buildLib() {
           chunkFileNames: '[name]-[hash].js',
           postBanner: ({ fileName }) => (fileName === 'cli.js' ? '#!/usr/bin/env node' : ''),
           comments: false,
+          // For the size limit of the package. Callers see the names of classes, such as ScenarioError.
+          minify: { compress: true, mangle: { keepNames: { class: true, function: false } }, codegen: true },
         },
       },
     },

@@ -1,15 +1,17 @@
+import { checkOf } from '../../src/export/resultCheck.ts'
+import { parseCheck } from '../../src/scenario/link/check.ts'
 import { encode, MAX_DECODE_LENGTH } from '../../src/scenario/link/link.ts'
-import { limits, type Scenario } from '../../src/scenario/scenario.ts'
+import { limits } from '../../src/scenario/scenario.ts'
 import { describeOptions, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, InputError, type Terminal } from '../command.ts'
-import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
+import { baseOption, urlOf } from '../pageAddress.ts'
+import { type Opened, readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
-import { addressAt, DEFAULT_PORT } from '../server.ts'
-
-const DEFAULT_BASE = addressAt(DEFAULT_PORT)
+import { simulate } from '../simulate.ts'
 
 const options = {
-  base: { value: 'URL', help: `the address of the page (default: ${DEFAULT_BASE})` },
+  base: baseOption,
+  results: { help: 'runs the scenario and adds a digest, so that the page can confirm the results' },
   ...scenarioOptions,
 } as const
 
@@ -20,19 +22,19 @@ export const link: Command = {
   help: `Prints the link of a scenario. The part after # holds the whole scenario.\n${SCENARIO_HELP}\n\n${describeOptions(options)}`,
   async run(args, terminal) {
     const { values, positionals } = parseArguments(args, options)
-    const scenario = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
-    const [base] = (values.base ?? DEFAULT_BASE).split('#')
-    terminal.write(`${base}#${fragmentOf(scenario, terminal)}\n`)
+    const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
+    const check = values.results ? checkOf(scenario, await simulate(scenario, limits.rows, terminal)) : undefined
+    terminal.write(`${urlOf(fragmentOf({ scenario, check }, terminal), values.base)}\n`)
     return EXIT.fine
   },
 }
 
 /** The part of a link after the #. Throws an InputError if it is too long to be opened. */
-export function fragmentOf(scenario: Scenario, terminal: Terminal): string {
+export function fragmentOf({ scenario, check }: Opened, terminal: Terminal): string {
   const fragment = encode(scenario)
   const size = `The link of this scenario has ${fragment.length} characters.`
   if (fragment.length > MAX_DECODE_LENGTH)
     throw new InputError(`${size} The limit is ${MAX_DECODE_LENGTH}. Open the scenario as a file in the page.`)
   if (fragment.length > limits.linkLength) terminal.warn(`${size} Some programs cut it off. Share a file instead.`)
-  return fragment
+  return check && parseCheck(check) ? `${fragment}.${check}` : fragment
 }

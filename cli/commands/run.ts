@@ -1,24 +1,15 @@
-import type { Trace } from '../../src/core/trace/trace.ts'
-import { formats } from '../../src/export/formats.ts'
-import { loadEngine } from '../../src/labs/loadEngine.ts'
-import { formatTraceInstant, variantName } from '../../src/results/names.ts'
-import { runInputsOf } from '../../src/scenario/compile.ts'
-import { limits, type Scenario } from '../../src/scenario/scenario.ts'
-import { choiceOf, describeOptions, parseArguments } from '../arguments.ts'
+import { compareCheck } from '../../src/export/compareCheck.ts'
+import { describeOptions, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, type Terminal } from '../command.ts'
+import { outputOf, outputOptions } from '../output.ts'
 import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
+import { simulate } from '../simulate.ts'
 
-/** The number of queue entries to handle between progress reports. */
-const ENTRIES_PER_SLICE = 20_000
 const CHARACTERS_PER_WRITE = 65_536
 const LONG_OUTPUT = 5_000_000
 
-const options = {
-  events: { help: 'includes the events. CSV then has a row per event instead of per variant.' },
-  format: { value: [...formats.keys()].join('|'), help: 'the output format (default: text)' },
-  ...scenarioOptions,
-} as const
+const options = { ...outputOptions, ...scenarioOptions } as const
 
 export const run: Command = {
   name: 'run',
@@ -27,29 +18,13 @@ export const run: Command = {
   help: `Runs all variants of a scenario and prints the result.\n${SCENARIO_HELP}\n\n${describeOptions(options)}`,
   async run(args, terminal) {
     const { values, positionals } = parseArguments(args, options)
-    const format = choiceOf('--format', values.format ?? 'text', formats)
-    const scenario = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
-    await writeParts(format(scenario, await simulate(scenario, terminal), values), terminal)
+    const { format, settings } = outputOf(values, terminal.warn)
+    const { scenario, check, source } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
+    const traces = await simulate(scenario, format.rowLimit, terminal)
+    await writeParts(await format.write(scenario, traces, settings), terminal)
+    if (check !== undefined) terminal.warn(compareCheck(check, scenario, traces, source).text)
     return EXIT.fine
   },
-}
-
-async function simulate(scenario: Scenario, terminal: Terminal): Promise<Trace[]> {
-  const engine = await loadEngine(scenario.lab)
-  return runInputsOf(scenario, limits.rowsHeadless).map((input, variant) => {
-    const name = variantName(scenario, variant)
-    const simulation = engine.begin(input)
-    while (!simulation.advance(ENTRIES_PER_SLICE))
-      terminal.progress(`${name}: ${Math.floor((100 * simulation.now()) / scenario.until)}% simulated`)
-    const { trace } = simulation.finish()
-    if (trace.ended === 'rows' || trace.ended === 'events an instant')
-      terminal.warn(`${name}: The run reaches an event limit and stops at ${formatTraceInstant(trace, trace.until)}.`)
-    if (trace.ended === 'steps')
-      terminal.warn(
-        `${name}: The run has too many polls and requests, and stops at ${formatTraceInstant(trace, trace.until)}.`,
-      )
-    return trace
-  })
 }
 
 /** Writes at the reader's pace, and stops when the reader closes the pipe. */

@@ -31,7 +31,7 @@ ${describeOptions(scenarioOptions)}`,
         warn: (message: string) => terminal.warn(place ? `${place}: ${message}` : message),
       }
       try {
-        const read = applyOptions(await readScenario(text, located), values, located)
+        const read = applyOptions(await readScenario(text, located), values, located).scenario
         terminal.write(place ? `${JSON.stringify(toStored(read))}\n` : toFile(read))
       } catch (error) {
         if (!(error instanceof InputError)) throw error

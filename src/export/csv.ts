@@ -3,29 +3,43 @@
 import type { Trace } from '../core/trace/trace.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { eventReportsOf, reportOf } from './report.ts'
+import { checkedLink } from './resultCheck.ts'
 import type { ReportOptions, RunReport } from './types.ts'
 
 type Cell = string | number
 
-/** The header and the rows, each with its CRLF. */
-export function toCsv(scenario: Scenario, traces: readonly Trace[], { events }: ReportOptions): Iterable<string> {
+type Table = { readonly header: readonly string[]; readonly rows: Iterable<readonly Cell[]> }
+
+/** The header and the rows, each with its CRLF. Only the first row has the version and the scenario's link. */
+export function* toCsv(scenario: Scenario, traces: readonly Trace[], { events }: ReportOptions): Iterable<string> {
   const report = reportOf(scenario, traces)
-  return events ? eventRows(report, traces) : resultRows(report)
-}
-
-function* resultRows({ variants }: RunReport): Iterable<string> {
-  yield formatRow(['variant', 'kafka', 'result_ms', 'result_count', 'figure', 'outcome', 'details', 'digest'])
-  for (const { name, kafka, result, digest } of variants) {
-    const { value = '', unit, figure, outcome, details } = result
-    yield formatRow([name, kafka, ...(unit === 'ms' ? [value, ''] : ['', value]), figure, outcome, details, digest])
+  const { header, rows } = events ? eventTable(report, traces) : resultTable(report)
+  yield formatRow([...header, 'version', 'scenario'])
+  let origin: readonly Cell[] | undefined = [report.version, checkedLink(scenario, traces)]
+  for (const row of rows) {
+    yield formatRow([...row, ...(origin ?? ['', ''])])
+    origin = undefined
   }
+  if (origin) yield formatRow([...header.map(() => ''), ...origin])
 }
 
-function* eventRows({ variants, timeUnit }: RunReport, traces: readonly Trace[]): Iterable<string> {
-  yield formatRow(['variant', 'index', timeUnit === 'ms' ? 'time_ms' : 'step', 'component', 'kind', 'text'])
+const resultTable = ({ variants }: RunReport): Table => ({
+  header: ['variant', 'kafka', 'result_ms', 'result_count', 'figure', 'outcome', 'details', 'digest'],
+  rows: variants.map(({ name, kafka, result, digest }) => {
+    const { value = '', unit, figure, outcome, details } = result
+    return [name, kafka, ...(unit === 'ms' ? [value, ''] : ['', value]), figure, outcome, details, digest]
+  }),
+})
+
+const eventTable = (report: RunReport, traces: readonly Trace[]): Table => ({
+  header: ['variant', 'index', report.timeUnit === 'ms' ? 'time_ms' : 'step', 'component', 'kind', 'text'],
+  rows: eventRows(report, traces),
+})
+
+function* eventRows({ variants }: RunReport, traces: readonly Trace[]): Table['rows'] {
   for (const [variant, { name }] of variants.entries())
     for (const { index, at, component, kind, text } of eventReportsOf(traces[variant]))
-      yield formatRow([name, index, at, component, kind, text])
+      yield [name, index, at, component, kind, text]
 }
 
 const formatRow = (cells: readonly Cell[]): string => `${cells.map(formatCell).join(',')}\r\n`

@@ -1,6 +1,7 @@
 // A run as JSON: its report, indented, with each event on one line.
 
 import type { Trace } from '../core/trace/trace.ts'
+import { toStored } from '../scenario/currentWording.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { eventReportsOf, reportOf } from './report.ts'
 import type { ReportOptions } from './types.ts'
@@ -12,7 +13,8 @@ const INSIDE_EVENT_LIST = /(?<=\n {6}"events": \[)(?=\]\n {4}\})/
 export function* toJson(scenario: Scenario, traces: readonly Trace[], { events }: ReportOptions): Iterable<string> {
   const report = reportOf(scenario, traces)
   const variants = report.variants.map((variant) => ({ ...variant, ...(events && { events: [] }) }))
-  const [head, ...tails] = `${JSON.stringify({ ...report, variants }, null, 2)}\n`.split(INSIDE_EVENT_LIST)
+  const stored = { ...report, scenario: toStored(scenario), variants }
+  const [head, ...tails] = `${JSON.stringify(stored, null, 2)}\n`.split(INSIDE_EVENT_LIST)
   yield head
   for (const [variant, tail] of tails.entries()) {
     let separator = ''

@@ -9,6 +9,7 @@ import { notableRows } from '../results/notableEvents.ts'
 import type { ShortResult } from '../results/result.ts'
 import { formatFigure, normalizeSpaces, resultParagraphs } from '../results/transcript.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { checkOf } from './resultCheck.ts'
 import type { EventReport, ReportOptions, ResultReport, RunReport } from './types.ts'
 import { version } from './version.ts'
 
@@ -23,6 +24,7 @@ export function reportOf(
   const short = lab.results.shortResults(scenario, traces)
   return {
     version,
+    check: checkOf(scenario, traces),
     scenario,
     headline: normalizeSpaces(headlineText(headline)),
     reason: normalizeSpaces(toPlainText(headline.reason)),

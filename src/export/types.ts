@@ -3,6 +3,8 @@
 export type RunReport<Scenario = unknown> = {
   /** The version of Timeout Lab that ran the scenario. */
   readonly version: string
+  /** A short digest of the results. When the report is opened again, the new results are compared with it. */
+  readonly check: string
   readonly scenario: Scenario
   /** The answer in one sentence. */
   readonly headline: string

@@ -1,6 +1,5 @@
 // Scenario files, for scenarios that are too long for a link.
 
-import { formatNumber } from '../../core/text/number.ts'
 import { loadAllLabPages } from '../../labs/loadPage.ts'
 import { toFile } from '../../scenario/file/write.ts'
 import { limits } from '../../scenario/scenario.ts'
@@ -13,22 +12,18 @@ const CONFIGURATION_FILE = /\.(properties|env|ya?ml|conf|config|cfg)$|^\.env\./i
 const refuse = (what: string, hint: string): void =>
   setAppState({ notice: { kind: 'file', opened: false, problems: [{ path: '', what, hint }] } })
 
-/** Opens a scenario file. Reports all of its problems and ignored keys. */
+/** Opens a scenario file or an export. Reports all of its problems and ignored keys. */
 export async function openFile(file: File): Promise<void> {
-  if (file.size > limits.fileBytes)
-    return refuse(
-      `This file has ${formatNumber(file.size)} bytes.`,
-      `The limit is ${formatNumber(limits.fileBytes)} bytes.`,
-    )
   // The file's lab is not known until it is parsed.
-  const loaded = await Promise.all([import('../../scenario/file.ts'), loadAllLabPages()]).catch(reportLoadError)
+  const loaded = await Promise.all([import('../../export/reopen.ts'), loadAllLabPages()]).catch(reportLoadError)
   if (!loaded) return
-  const bytes = await file.arrayBuffer().catch(() => refuse('It cannot be read.', 'Check that it is not a folder.'))
+  const start = file.slice(0, limits.fileBytes)
+  const bytes = await start.arrayBuffer().catch(() => refuse('It cannot be read.', 'Check that it is not a folder.'))
   if (!bytes) return
-  const [{ fromFile, textOfFile }] = loaded
-  const read = fromFile(textOfFile(new Uint8Array(bytes)))
+  const [{ readFileStart }] = loaded
+  const read = readFileStart(new Uint8Array(bytes), file.size)
   const opened = 'scenario' in read
-  if (opened) navigateToScenario(read.scenario)
+  if (opened) navigateToScenario(read.scenario, read.check)
   const problems = [...(opened ? [] : read.problems), ...(read.warnings ?? [])]
   if (problems.length > 0) setAppState({ notice: { kind: 'file', opened, problems } })
 }
