@@ -101,9 +101,12 @@ export type LabForm = {
 export type RunInput = object
 
 export type SettingMark = {
-readonly key: string; readonly text: string; readonly says: string
-/** The setting has no effect in this variant. */
-readonly isUnused?: true }
+  readonly key: string
+  readonly text: string
+  readonly says: string
+  /** The setting has no effect in this variant. */
+  readonly isUnused?: true
+}
 
 /** Kafka's behavior as named switches, with one set of values per release. */
 export type LabBehavior = {
