@@ -127,7 +127,7 @@ test('the embed code shows the run in another page, at 800 and 320 px', async ({
   }
   await expect.poll(() => root.evaluate((html) => html.scrollHeight - html.clientHeight)).toBe(0)
 
-  await canvas.hover()
+  await frame.locator('.timeline-body').hover()
   await page.mouse.wheel(0, 50)
   await page.waitForFunction(() => scrollY > 0)
   await expect(frame.locator('input, .header, .timelines-tools')).toHaveCount(0)
