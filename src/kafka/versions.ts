@@ -17,10 +17,21 @@ export const patchesOf = (version: string): string[] =>
 /** The first two parts of a version: `3.5` for `3.5.1`. */
 export const minorOf = (version: string): string => version.split('.', 2).join('.')
 
+const parsed = new Map<string, readonly number[]>()
+
+/** A verdict compares the same few versions many times. */
+function partsOf(version: string): readonly number[] {
+  const known = parsed.get(version)
+  if (known) return known
+  const parts = version.split('.').map(Number)
+  parsed.set(version, parts)
+  return parts
+}
+
 /** Compares two versions. Negative if `a` is older. A missing part counts as 0. */
 export function compareVersions(a: string, b: string): number {
-  const left = a.split('.').map(Number)
-  const right = b.split('.').map(Number)
+  const left = partsOf(a)
+  const right = partsOf(b)
   for (let i = 0; i < left.length || i < right.length; i++) {
     const difference = (left[i] ?? 0) - (right[i] ?? 0)
     if (difference !== 0) return difference
