@@ -7,10 +7,10 @@ import { recordedReleases } from '../../src/kafka/verdicts/recorded.ts'
 import { configComponents, type GivenConfig, type Settings } from '../../src/kafka/verdicts/types.ts'
 import { valueIn, verdictOf } from '../../src/kafka/verdicts/verdict.ts'
 import { canonicalJson, type Difference, type Recording } from './recording.ts'
-import { fieldsOf, isObject, listOf, object, oneOf, optional, satisfying, text } from './shape.ts'
+import { fieldsOf, listOf, object, oneOf, optional, satisfying, text } from './shape.ts'
 
 type Input = Pick<GivenConfig, 'component' | 'base' | 'unset'> & { readonly props?: Settings; readonly text?: string }
-type Range = { readonly from: string; readonly to: string; readonly kafkaMessage?: string; readonly constant?: object }
+type Range = { readonly from: string; readonly to: string; readonly kafkaMessage?: string }
 
 const releasesIn = (from: unknown, to: unknown): readonly string[] =>
   recordedReleases.slice(recordedReleases.indexOf(String(from)), recordedReleases.indexOf(String(to)) + 1)
@@ -42,17 +42,17 @@ function typed([key, value]: readonly [string, string]): readonly [string, unkno
 }
 
 /**
- * The recordings lack the retry backoff of an admin client. They also miss constant waits with group.protocol=consumer,
- * where another thread creates the network client. There, a wait is compared only if it is recorded.
+ * Whether the recordings hold this wait. They lack the retry backoff of an admin client, which has no Metadata. With
+ * group.protocol=consumer, they lack the waits of the NetworkClient, which only the background thread holds.
  */
-function isObserved(config: GivenConfig, wait: string, { constant }: Range): boolean {
+function isObserved(config: GivenConfig, wait: string): boolean {
   if (config.component === 'admin') return wait !== 'retry'
   const protocol = definitionOf(config.component, config.kafka, 'group.protocol') && valueIn(config, 'group.protocol')
-  return protocol?.toLowerCase() !== 'consumer' || (isObject(constant) && wait in constant)
+  return protocol?.toLowerCase() !== 'consumer' || wait === 'retry'
 }
 
 /** The verdict in the format of the recordings. */
-function asRecorded(config: GivenConfig, range: Range): object {
+function asRecorded(config: GivenConfig): object {
   const { verdict, rejections, effective, constant, unknown, warns, later } = verdictOf(config)
   if (verdict === 'rejected') {
     const { stage, exception, keys, shape } = rejections[0]
@@ -60,7 +60,7 @@ function asRecorded(config: GivenConfig, range: Range): object {
     const isRecognized = (key: string) => hasConfigDef(config) || key in config.given || config.unset?.includes(key)
     return { verdict, stage, exception, keys: keys.filter(isRecognized), shape }
   }
-  const waits = Object.entries(constant).filter(([wait]) => isObserved(config, wait, range))
+  const waits = Object.entries(constant).filter(([wait]) => isObserved(config, wait))
   const parts = Object.entries({
     effective: Object.fromEntries(Object.entries(effective).map(typed)),
     constant: Object.fromEntries(waits.map(typed)),
@@ -77,8 +77,13 @@ export function replayConfig(recording: Recording): Difference | undefined {
   for (const [index, range] of (recording.verdicts as readonly Range[]).entries()) {
     const { from, to, kafkaMessage: _, ...expected } = range
     const expectedJson = canonicalJson(expected)
+    // Sorting the fields is slow, and most releases repeat the verdict before them.
+    let matched = ''
     for (const kafka of releasesIn(from, to)) {
-      const got = asRecorded({ ...input, kafka, given }, range)
+      const got = asRecorded({ ...input, kafka, given })
+      const json = JSON.stringify(got)
+      if (json === matched) continue
+      matched = json
       if (canonicalJson(got) !== expectedJson) return { what: 'verdicts', index, expected: { kafka, ...expected }, got }
     }
   }

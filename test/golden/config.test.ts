@@ -17,5 +17,14 @@ test('a verdict that differs fails, and names the first such release', () => {
   expect(replayRecording({ ...recordings[0], verdicts })).toMatchObject({ line: expect.stringContaining('0.11.0.0') })
 })
 
+test('a constant wait that a case leaves out fails, also with the consumer protocol', () => {
+  const props = { 'group.protocol': 'consumer', 'retry.backoff.ms': '1000' }
+  const input = { component: 'consumer', base: 'plain', props }
+  const verdicts = [{ from: '4.4.0', to: '4.4.0', verdict: 'accepted' }]
+  expect(replayRecording({ ...recordings[0], input, verdicts })).toMatchObject({
+    line: expect.stringContaining('"retry":1000'),
+  })
+})
+
 test('a case without a release is unreadable', () =>
   expect(replayRecording({ ...recordings[0], verdicts: [] })).toMatchObject({ aside: 'unreadable' }))
