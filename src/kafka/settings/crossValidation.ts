@@ -260,10 +260,9 @@ function checkConsumerRequestTimeout(context: ValidationContext): void {
 }
 
 /** X4: a consumer's heartbeat.interval.ms must be less than session.timeout.ms. The broker's pair has the same rule. */
-function checkHeartbeatInterval(context: ValidationContext): void {
-  if (!releaseHasSetting(context, HEARTBEAT)) return
-  const group = context.component === 'group' && releaseHasSetting(context, PROTOCOL_KEY) ? context.given : {}
+function checkHeartbeatInterval(context: ValidationContext, group: Properties): void {
   const [heartbeat, session] = [HEARTBEAT, SESSION].map((key) => keyUnderProtocol(key, group))
+  if (!releaseHasSetting(context, heartbeat)) return
   if (effectiveNumber(context, heartbeat) < effectiveNumber(context, session)) return
   const key = isSet(context, heartbeat) ? heartbeat : session
   context.fields.push({ ...rejectedField(key, 'X4', 'heartbeat too long', heartbeat, session), rule: 'X4' })
@@ -318,6 +317,7 @@ const acksIn = (context: ValidationContext): string => normalizedValue(context, 
 export function applyRules(context: ValidationContext): void {
   if (context.component === 'topic') {
     checkReplicaLagTime(context)
+    if (isReleaseAtLeast(context, '4.0.0')) checkHeartbeatInterval(context, { [PROTOCOL_KEY]: 'consumer' })
     noteReplicationPitfalls(context)
     return
   }
@@ -330,7 +330,8 @@ export function applyRules(context: ValidationContext): void {
   checkIdempotence(context)
   checkAdminApiTimeout(context)
   checkConsumerRequestTimeout(context)
-  checkHeartbeatInterval(context)
+  const hasProtocol = context.component === 'group' && releaseHasSetting(context, PROTOCOL_KEY)
+  checkHeartbeatInterval(context, hasProtocol ? context.given : {})
   if (releaseHasSetting(context, SETUP)) noteNonPositiveSetupTimeout(context, SETUP)
   if (releaseHasSetting(context, DRAFT_SETUP)) noteNonPositiveSetupTimeout(context, DRAFT_SETUP)
   if (isSet(context, DNS) && context.given[DNS] === 'default' && isReleaseAtLeast(context, '2.6.0'))

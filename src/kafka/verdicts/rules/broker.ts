@@ -21,6 +21,8 @@ const WAIT = 'replica.fetch.wait.max.ms'
 const LAG = 'replica.lag.time.max.ms'
 const FETCH_BYTES = 'replica.fetch.max.bytes'
 const COMMIT_ACKS = 'offsets.commit.required.acks'
+const GROUP_HEARTBEAT = 'group.consumer.heartbeat.interval.ms'
+const GROUP_SESSION = 'group.consumer.session.timeout.ms'
 const IDLE = 'connections.max.idle.ms'
 
 /** 0.8 reports some orderings as the range of one setting. */
@@ -61,8 +63,8 @@ function checkConsumerGroups(judgment: Judgment): void {
     requireOrder(judgment, [key, 'at least', min])
     requireOrder(judgment, [key, 'at most', max])
   }
-  if (isSince(judgment, '4.0'))
-    requireOrder(judgment, ['group.consumer.heartbeat.interval.ms', 'less than', 'group.consumer.session.timeout.ms'])
+  if (applyFormRules(judgment, 'topic').some(({ rule }) => rule === 'X4'))
+    reject(judgment, orderRefusal(judgment, [GROUP_HEARTBEAT, 'less than', GROUP_SESSION]))
 }
 
 function warnAboutBrokerSession(judgment: Judgment): void {
