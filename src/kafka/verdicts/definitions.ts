@@ -11,7 +11,8 @@ export function recordedReleaseOf(kafka: string): string {
   return recordedReleases.findLast((each) => compareVersions(each, exact) <= 0) ?? recordedReleases[0]
 }
 
-const isWithin = (release: string, from: string, to: string): boolean =>
+/** Both ends are included. */
+export const isWithin = (release: string, from: string, to: string): boolean =>
   compareVersions(from, release) <= 0 && compareVersions(release, to) <= 0
 
 /** The recorded releases that have a component, oldest first. */

@@ -31,8 +31,9 @@ const isOfOtherRelease = ({ component, definitions }: Judgment, key: string): bo
 function unknownKeys({ component, given, base }: GivenConfig, judgment: Judgment): readonly string[] {
   // Tools list the replication factor with a topic's settings, and pass it to Kafka separately.
   const isForTool = (key: string) => component === 'topic' && !base && key === 'replication.factor'
-  const isKnown = (key: string) => judgment.definitions.has(key) || isOtherKafkaKey(component, key) || isForTool(key)
-  return Object.keys(given).filter((key) => isOfOtherRelease(judgment, key) || !isKnown(key))
+  const isKnown = (key: string) =>
+    judgment.definitions.has(key) || isOtherKafkaKey(component, key, judgment.kafka) || isForTool(key)
+  return Object.keys(given).filter((key) => !isKnown(key))
 }
 
 const judgments = new WeakMap<GivenConfig, Judgment>()
