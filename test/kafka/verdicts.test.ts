@@ -45,10 +45,42 @@ test.each<[ConfigComponent, string, string, string]>([
   ['topic', '0.10.2.0', 'retention.bytes=0', 'ordering'],
   ['old-producer', '1.1', 'queue.buffering.max.messages=0 producer.type=x', 'ordering not-in-list'],
   ['old-consumer', '1.1', 'socket.timeout.ms=99 group.id=a/b auto.offset.reset=earliest', 'ordering form not-in-list'],
+  ['old-producer', '0.8.1', 'compression.codec=3', 'not-in-list'],
+  ['old-producer', '0.8.2', 'compression.codec=3', ''],
+  ['old-producer', '1.1', 'compression.codec=GZIP', ''],
+  ['old-consumer', '0.8.1', 'offsets.storage=x', ''],
+  ['old-consumer', '0.8.2', 'offsets.storage=x', 'not-in-list'],
+  ['broker', '3.0', 'process.roles=controller listeners=A://:1,C://:2 controller.listener.names=C', ''],
+  ['broker', '3.1', 'process.roles=controller listeners=A://:1,C://:2 controller.listener.names=C', 'roles'],
+  ['broker', '4.4', 'process.roles=broker listeners=A://:1,C://:2 controller.listener.names=C', 'roles'],
+  ['broker', '4.4', 'process.roles=broker,controller listeners=A://:1 controller.listener.names=C', 'roles'],
+  ['broker', '4.4', 'process.roles=controller listeners= controller.listener.names=', ''],
+  ['broker', '3.9', 'group.consumer.min.session.timeout.ms=1 group.consumer.session.timeout.ms=5000', ''],
+  ['broker', '4.0', 'group.consumer.min.session.timeout.ms=1 group.consumer.session.timeout.ms=5000', 'ordering'],
 ])('a %s of %s with %s has the errors "%s"', (component, kafka, text, shapes) => {
   const { rejections } = verdictOf(configOf(component, kafka, text))
   expect(rejections.map(({ shape }) => shape).join(' ')).toBe(shapes)
   for (const { says, involved } of rejections) expect(says).toContain(involved[0])
+})
+
+test.each<[ConfigComponent, string, string, boolean]>([
+  ['producer', '4.4', 'ssl.truststore.location', true],
+  ['producer', '4.4', 'ssl.trustore.location', false],
+  ['consumer', '2.2', 'client.rack', false],
+  ['consumer', '2.3', 'client.rack', true],
+  ['broker', '4.4', 'log.retention.hour', false],
+  ['broker', '4.4', 'inter.broker.protocol.version', false],
+  ['broker', '4.4', 'listener.name.internal.ssl.keystore.location', true],
+  ['topic', '2.7', 'remote.storage.enable', false],
+  ['topic', '4.4', 'remote.storage.enable', true],
+  ['topic', '4.4', 'remote.storage.enabled', false],
+])('a %s of %s knows %s: %s', (component, kafka, key, isKnown) =>
+  expect(verdictOf(configOf(component, kafka, `${key}=`)).unknown).toEqual(isKnown ? [] : [key]),
+)
+
+test('since 3.1, Kafka names broker.id for a node.id that is not a number', () => {
+  const named = (kafka: string) => verdictOf(configOf('broker', kafka, 'node.id=x')).rejections[0].keys
+  expect(['3.0', '3.1'].flatMap(named)).toEqual(['node.id', 'broker.id'])
 })
 
 test('a transactional ID names the setting that disables idempotence', () => {

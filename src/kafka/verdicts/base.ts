@@ -10,6 +10,8 @@ const kraft = (roles: string, voter: number): Settings => ({
   [ROLES]: roles,
   'node.id': '1',
   [VOTERS]: `${voter}@host:9093`,
+  listeners: roles.replace('broker', 'PLAINTEXT://host:9092').replace('controller', 'CONTROLLER://host:9093'),
+  'controller.listener.names': 'CONTROLLER',
 })
 
 /** The values that rules read. Without a base, no value is assumed, so none can conflict with a given one. */

@@ -1,4 +1,4 @@
-// The settings that rules depend on or that an upgrade removes, although the recordings have no definition of them.
+// The settings that rules depend on, although the recordings have no definition of them.
 
 import { definitionsOf } from './definitions.ts'
 import { isSince } from './judgment.ts'
@@ -34,16 +34,15 @@ const rows: { readonly [component in ConfigComponent]?: readonly Row[] } = {
     ['controller.listener.names', { type: 'string' }, '2.8', '4.2'],
     ['controller.listener.names', required, '4.2'],
   ],
-  topic: [
-    ['segment.bytes', { type: 'int', default: '1073741824' }],
-    ['message.format.version', { type: 'string' }, '0.10', '4.0'],
-    ['message.timestamp.difference.max.ms', { type: 'string' }, '0.10', '4.0'],
-    ['message.downconversion.enable', { type: 'string' }, '2.0', '4.0'],
+  topic: [['segment.bytes', { type: 'int', default: '1073741824' }]],
+  'old-producer': [
+    ['client.id', { type: 'string' }],
+    ['compression.codec', { type: 'string', default: 'none', anyCase: true }],
   ],
-  'old-producer': [['client.id', { type: 'string' }]],
   'old-consumer': [
     ['zookeeper.connect', required],
     ['client.id', { type: 'string' }],
+    ['offsets.storage', { type: 'string', default: 'zookeeper', anyCase: true }, '0.8.2'],
   ],
 }
 

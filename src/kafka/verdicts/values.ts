@@ -79,11 +79,14 @@ function configDefFault(judgment: Judgment, key: string, definition: Definition,
   if (rule === 'NonEmptyString' && text === '') return { shape: 'empty', says: 'The value must not be empty.' }
   if (rule?.startsWith('ControllerQuorum')) return quorumAddressFault(judgment, key, text)
   const fault = basicFault(key, type === 'boolean' ? { type, words: booleans, anyCase: true } : definition, text)
+  // KafkaConfig.populateSynonyms copies node.id to broker.id, which is parsed first.
+  const isCopied = key === 'node.id' && isSince(judgment, '3.1') && !('broker.id' in judgment.given)
+  const named = isCopied && fault?.shape === 'not-a-number' ? 'broker.id' : key
   // The message quotes the value before the key, and the value can name other settings.
   return (
     fault && {
       ...fault,
-      keys: [...new Set([...text.split(/[^\w.]+/).filter((word) => judgment.definitions.has(word)), key])],
+      keys: [...new Set([...text.split(/[^\w.]+/).filter((word) => judgment.definitions.has(word)), named])],
     }
   )
 }

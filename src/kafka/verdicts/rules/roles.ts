@@ -12,13 +12,13 @@ import {
   requireOrder,
   textOf,
 } from '../judgment.ts'
+import { checkControllerListener, checkControllerOnlyListeners } from './listeners.ts'
 
 const ROLES = 'process.roles'
 const NODE = 'node.id'
 const BROKER = 'broker.id'
 const ZOOKEEPER = 'zookeeper.connect'
 const BOOTSTRAP = 'controller.quorum.bootstrap.servers'
-const LISTENER_NAMES = 'controller.listener.names'
 
 export const isKRaft = (judgment: Judgment): boolean =>
   isSince(judgment, '2.8') && !judgment.unset.includes(ROLES) && textOf(judgment, ROLES) !== ''
@@ -94,21 +94,6 @@ function checkMembership(judgment: Judgment): void {
   })
 }
 
-/** Only the presence of the listeners is checked, because their values are host names. */
-function checkControllerListener(judgment: Judgment): void {
-  const ofBroker = isSince(judgment, '3.1') ? [LISTENER_NAMES] : []
-  const needed = rolesOf(judgment).includes('controller') ? [LISTENER_NAMES, 'listeners'] : ofBroker
-  const involved = needed.filter((key) => judgment.unset.includes(key))
-  if (involved.length === 0) return
-  reject(judgment, {
-    shape: 'roles',
-    throws: ILLEGAL_ARGUMENT,
-    keys: [LISTENER_NAMES],
-    involved,
-    says: `KRaft requires ${involved.join(' and ')}.`,
-  })
-}
-
 function checkAutoJoin(judgment: Judgment): void {
   const key = 'controller.quorum.auto.join.enable'
   if (textOf(judgment, key) !== 'true' || !isSet(judgment, ROLES) || rolesOf(judgment).includes('controller')) return
@@ -119,6 +104,7 @@ function checkAutoJoin(judgment: Judgment): void {
 export function checkQuorum(judgment: Judgment): void {
   if (!isKRaft(judgment) || !isSince(judgment, '3.0')) return
   checkQuorumIsKnown(judgment)
+  checkControllerOnlyListeners(judgment)
   checkMembership(judgment)
   checkAutoJoin(judgment)
   checkControllerListener(judgment)

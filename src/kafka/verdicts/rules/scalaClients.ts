@@ -18,7 +18,16 @@ function checkCharacters(judgment: Judgment, key: string, named = key): void {
   reject(judgment, { shape: 'form', throws: INVALID_CONFIG, keys: [named], involved: [key], says })
 }
 
+/** A codec is given by its name or its number. */
+function checkCodec(judgment: Judgment): void {
+  const key = 'compression.codec'
+  const codecs = ['none', 'gzip', 'snappy', ...(isSince(judgment, '0.8.2') ? ['lz4'] : [])]
+  if (/^\+?\d+$/.test(textOf(judgment, key) ?? '') && numberOf(judgment, key) < codecs.length) return
+  requireWord(judgment, key, codecs, { throws: 'UnknownCodecException', keys: [] })
+}
+
 export function checkOldProducer(judgment: Judgment): void {
+  checkCodec(judgment)
   checkCharacters(judgment, 'client.id')
   requireOrder(judgment, ['batch.num.messages', 'at most', 'queue.buffering.max.messages'], {
     throws: INVALID_CONFIG,
@@ -35,4 +44,5 @@ export function checkOldConsumer(judgment: Judgment): void {
   // The group ID is the default client ID.
   checkCharacters(judgment, 'group.id', 'client.id' in judgment.given ? 'group.id' : 'client.id')
   requireWord(judgment, 'auto.offset.reset', ['smallest', 'largest'], { throws: INVALID_CONFIG })
+  requireWord(judgment, 'offsets.storage', ['zookeeper', 'kafka'], { throws: INVALID_CONFIG })
 }
