@@ -1,6 +1,7 @@
 // An image is a stack of blocks.
 
-import { type TextStyle, textElement } from './text.ts'
+import type { Sheet } from './sheet.ts'
+import { type TextStyle, textElement, wrap } from './text.ts'
 import { element } from './xml.ts'
 
 /** A part of an image whose top is at y = 0. The height is in pixels. */
@@ -32,3 +33,7 @@ export function textBlock(lines: readonly string[], style: TextStyle, x = MARGIN
   const xml = lines.map((line, i) => textElement(line, x, (i + 0.5) * step, style)).join('\n')
   return { xml, height: lines.length * step }
 }
+
+/** A text that is wrapped to the width of the image. */
+export const paragraph = (text: string, style: TextStyle, { width }: Sheet): Block =>
+  textBlock(wrap(text, style, width - 2 * MARGIN), style)

@@ -1,33 +1,18 @@
-// The text around the timeline of an image: headline, legend and source.
+// The legend and the source of an image.
 
 import { tones } from '../core/lanes/lane.ts'
 import type { Snapshot } from '../export/snapshot.ts'
-import type { Summary } from '../export/summary.ts'
 import { version } from '../export/version.ts'
 import { legendOf } from '../results/legend.ts'
-import { type Block, gap, MARGIN, stack, textBlock } from './block.ts'
+import { type Block, MARGIN, paragraph, stack } from './block.ts'
 import type { Sheet } from './sheet.ts'
-import { type TextStyle, textElement, textWidth, wrap } from './text.ts'
+import { textElement, textWidth } from './text.ts'
 import { element } from './xml.ts'
 
 const SWATCH = { width: 24, height: 14 }
 const LEGEND_ROW_HEIGHT = 22
 /** Nobody would type a longer link from a picture. */
 const MAX_PRINTED_URL_LENGTH = 300
-
-const paragraph = (text: string, style: TextStyle, { width }: Sheet): Block =>
-  textBlock(wrap(text, style, width - 2 * MARGIN), style)
-
-export function headlineBlock({ title, headline, reason }: Summary, sheet: Sheet): Block {
-  const { ink, ink2 } = sheet.palette
-  return stack([
-    paragraph(title, { size: 13, color: ink2 }, sheet),
-    gap(4),
-    paragraph(headline, { size: 19, isBold: true, color: ink }, sheet),
-    gap(4),
-    paragraph(reason, { size: 14, color: ink2 }, sheet),
-  ])
-}
 
 export function legendBlock({ scenario, shown }: Snapshot, { width, palette, theme }: Sheet): Block {
   const style = { size: 12, color: palette.ink2 }

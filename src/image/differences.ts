@@ -18,7 +18,7 @@ export function differencesBlock({ variants, differences }: Summary, { width, pa
   const room = width - 2 * MARGIN
   const letters = variants.map(({ letter }) => letter)
   const rows = [[HEADING, ...letters], ...differences.map(({ label, values }) => [label, ...values])]
-  const widths = columnWidths(rows, bold, room)
+  const widths = columnWidths(rows, style, room)
   const blocks = widths
     ? rows.map((cells, i) => tableRow(cells, widths, i === 0 ? bold : style))
     : [
@@ -37,7 +37,7 @@ export function differencesBlock({ variants, differences }: Summary, { width, pa
 
 /** Each column gets its longest word, and a share of the remaining room. Undefined if the words do not fit. */
 function columnWidths(rows: readonly string[][], style: TextStyle, room: number): number[] | undefined {
-  const widest = (texts: string[]): number => COLUMN_GAP + Math.max(...texts.map((text) => textWidth(text, style))) + 1
+  const widest = (texts: string[]): number => COLUMN_GAP + Math.max(...texts.map((text) => textWidth(text, style)))
   const sum = (values: number[]): number => values.reduce((a, b) => a + b, 0)
   const columns = rows[0].map((_, i) => rows.map((cells) => cells[i]))
   const least = columns.map((cells) => widest(cells.flatMap((cell) => cell.split(' '))))
@@ -51,7 +51,7 @@ function columnWidths(rows: readonly string[][], style: TextStyle, room: number)
 function tableRow(cells: readonly string[], widths: readonly number[], style: TextStyle): Block {
   let x = MARGIN
   const blocks = cells.map((cell, i) => {
-    const block = textBlock(wrap(cell, style, widths[i] - COLUMN_GAP), style, x)
+    const block = textBlock(wrap(cell, style, widths[i] - COLUMN_GAP / 2), style, x)
     x += widths[i]
     return block
   })

@@ -55,3 +55,6 @@ const dark: Palette = {
 }
 
 export const palettes = { light, dark } as const
+
+/** The palette's color for each tone of a result, as in theme.css. */
+export const TONE_COLORS = { kernel: 'warn', setting: 'config-ink', good: 'good', bad: 'fail', plain: 'ink' } as const

@@ -3,8 +3,9 @@
 import type { Snapshot } from '../export/snapshot.ts'
 import { summaryOf } from '../export/summary.ts'
 import { gap, MARGIN, stack } from './block.ts'
-import { headlineBlock, legendBlock, sourceBlock } from './captions.ts'
+import { legendBlock, sourceBlock } from './captions.ts'
 import { differencesBlock } from './differences.ts'
+import { headlineBlock } from './headline.ts'
 import { sheetOf } from './sheet.ts'
 import { timelineBlock } from './timeline.ts'
 import { element, escapeXml } from './xml.ts'
@@ -28,7 +29,7 @@ export function toSvg(snapshot: Snapshot, { theme = 'light', width = DEFAULT_WID
   const summary = summaryOf(snapshot)
   const { xml, height } = stack([
     gap(MARGIN),
-    headlineBlock(summary, sheet),
+    headlineBlock(snapshot, summary, sheet),
     gap(12),
     timelineBlock(snapshot, summary, sheet),
     gap(12),
@@ -39,7 +40,7 @@ export function toSvg(snapshot: Snapshot, { theme = 'light', width = DEFAULT_WID
     gap(MARGIN),
   ])
   const content = [
-    element('title', {}, escapeXml(summary.title)),
+    element('title', {}, escapeXml(summary.title || summary.headline)),
     element('desc', {}, escapeXml(summary.headline)),
     element('defs', {}, sheet.patterns.join('\n')),
     element('rect', { width, height, fill: sheet.palette.card }),

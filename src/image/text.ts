@@ -37,7 +37,7 @@ export function wrap(text: string, font: Font, width: number): string[] {
     if (lines.length > 0 && textWidth(joined, font) <= width) lines[lines.length - 1] = joined
     else lines.push(part)
   }
-  for (const word of text.split(BREAK).filter(Boolean)) {
+  for (const word of text ? text.split(BREAK) : []) {
     const parts = textWidth(word, font) <= width ? [word] : [...word]
     for (const [i, part] of parts.entries()) append(part, i === 0 ? ' ' : '')
   }

@@ -44,10 +44,11 @@ export function timelineBlock(snapshot: Snapshot, summary: Summary, sheet: Sheet
     steps && (steps.labels?.(scenario) ?? []),
   )
   const scene = { groups, layout, marking, top: 0, bottom: layout.height }
+  // The reader cannot move the playhead away from a label, so it is behind the lanes.
   const plot = [
-    lanes(scene, axis, sheet),
     markedRange(snapshot, axis, layout.height, sheet),
     playhead(snapshot, axis, layout.height, sheet),
+    lanes(scene, axis, sheet),
   ]
   const body = [
     moved(plot.join('\n'), layout.left, 0),
@@ -84,8 +85,8 @@ function axisLabels({ ticks, cuts }: AxisLabels, { palette }: Sheet): string {
 /** A line with a triangle on top. Empty if the playhead is out of view. */
 function playhead({ cursor }: Snapshot, { view, x }: Axis, height: number, { palette }: Sheet): string {
   if (cursor < view.from || cursor > view.to) return ''
-  const d = `M${Math.round(x(cursor)) - 6} -8h12l-5.25 7V${height}h-1.5V-1Z`
-  return element('path', { class: 'playhead', d, fill: palette.act })
+  const d = `M${Math.round(x(cursor)) - 6} -8h12l-5 7V${height}h-2V-1Z`
+  return element('path', { class: 'playhead', d, fill: palette.act, opacity: 0.55 })
 }
 
 function markedRange({ scenario }: Snapshot, axis: Axis, height: number, { palette }: Sheet): string {

@@ -5,12 +5,11 @@ import type { Snapshot } from '../export/snapshot.ts'
 import type { Summary } from '../export/summary.ts'
 import type { LaneBox, Layout } from '../timeline/layout.ts'
 import { MARGIN, moved, stack, textBlock } from './block.ts'
+import { TONE_COLORS } from './palette.ts'
 import type { Sheet } from './sheet.ts'
 import { type TextStyle, textWidth, wrap, wrapAtMost } from './text.ts'
 import { element } from './xml.ts'
 
-/** The palette's color for each tone of a result, as in theme.css. */
-const TONE_COLORS = { kernel: 'warn', setting: 'config-ink', good: 'good', bad: 'fail', plain: 'ink' } as const
 const LETTER_WIDTH = 20
 const GAP = 12
 /** A band has room for this many lines. */
@@ -43,7 +42,7 @@ function band(variant: Summary['variants'][number], { header }: Layout, { width,
     const { xml, height } = textBlock(lines, style, x)
     return moved(xml, 0, (header - height) / 2)
   }
-  const figure = wrapAtMost(variant.figure, figureStyle, 0.4 * width, BAND_LINES)
+  const figure = wrapAtMost(variant.figure, figureStyle, width / 2, BAND_LINES)
   const [left, right] = [MARGIN + LETTER_WIDTH, width - MARGIN - widthOf(figure) - GAP]
   const name = wrapAtMost(variant.name, nameStyle, right - left, BAND_LINES)
   const outcome = wrap(variant.outcome, outcomeStyle, right - left - widthOf(name) - GAP)
