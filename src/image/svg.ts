@@ -20,7 +20,7 @@ type SvgOptions = {
 }
 
 const DEFAULT_WIDTH = 1000
-/** Office programs use only the first name, so it is one that they know. */
+/** Named fonts, because `system-ui` is for browsers. */
 const FONT_FAMILY = "Arial, Helvetica, 'Liberation Sans', sans-serif"
 
 /** Draws the headline, the timeline as it is shown, the legend, the differences between the variants, and the link. */

@@ -90,7 +90,7 @@ export class SvgPen extends SvgPath implements Pen {
     this.elements.push(textElement(text, x, y, { ...fontOf(this.font), color: this.fillStyle }, this.placement()))
   }
 
-  /** Draws a halo as a box. A stroked copy would double the text, and office programs ignore `paint-order`. */
+  /** Draws a halo as a box. A stroked copy would double the text, and not all programs support `paint-order`. */
   strokeText(text: string, x: number, y: number): void {
     const font = fontOf(this.font)
     const box = new SvgPath()

@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest'
+import type { Snapshot } from '../../src/export/snapshot.ts'
+import { summaryOf } from '../../src/export/summary.ts'
+import { palettes } from '../../src/image/palette.ts'
+import { toSvg } from '../../src/image/svg.ts'
+import { loadedLabs } from '../../src/labs/lab.ts'
+import { legendOf } from '../../src/results/legend.ts'
+import { runNamed, shownRun } from '../export/shownRun.ts'
+
+function parsed(...args: Parameters<typeof toSvg>): Document {
+  const svg = new DOMParser().parseFromString(toSvg(...args).text, 'image/svg+xml')
+  expect(svg.documentElement.tagName).toBe('svg')
+  return svg
+}
+
+const textOf = (svg: Document): string => [...svg.querySelectorAll('text')].map((text) => text.textContent).join(' ')
+const twoDead = shownRun('two-dead-of-three')
+const drawn = (changes: Partial<Snapshot>): Document => parsed({ ...twoDead, ...changes })
+
+for (const { name, presets } of loadedLabs()) {
+  test(`the image of the ${name} lab has its results, lanes, legend, differences and link as text`, () => {
+    const snapshot = shownRun(presets[0].id)
+    const { title, headline, variants, differences } = summaryOf(snapshot)
+    const expected = [
+      [title, headline, snapshot.url, snapshot.date],
+      variants.flatMap((variant) => [variant.name, variant.figure]),
+      differences.flatMap(({ label, values }) => [label, ...values]),
+      snapshot.shown.flatMap(({ lanes }) => lanes.map((lane) => lane.name)),
+      legendOf(snapshot.scenario, snapshot.shown).map(([, meaning]) => meaning),
+    ].flat()
+    for (const width of [600, 1000]) {
+      const text = textOf(parsed(snapshot, { width }))
+      for (const part of expected) expect(text).toContain(part)
+    }
+    const { text } = toSvg({ ...snapshot, shown: snapshot.groups, allMessages: true })
+    expect(text).not.toMatch(/NaN|undefined|Infinity|style|var\(/)
+    for (const [, id] of text.matchAll(/url\(#(.*?)\)/g)) expect(text).toContain(`id="${id}"`)
+  })
+}
+
+test('the image follows the range, the axis and the overlay', () => {
+  expect(textOf(drawn({}))).toMatch(/skips.*TimeoutException/)
+  expect(textOf(drawn({ axis: 'linear' }))).not.toContain('skips')
+  expect(textOf(drawn({ range: { from: 0, to: 5000 } }))).not.toContain('TimeoutException')
+  expect(textOf(drawn({ overlay: [0, 1] }))).toContain('B: Broker 1')
+})
+
+test('the playhead, the selection and the marked range are drawn only if they are in view', () => {
+  const scenario = { ...twoDead.scenario, view: { brush: [9000, 12_000] as const } }
+  const marks = '.playhead, .selected, .marked'
+  expect(drawn({ scenario }).querySelectorAll(marks)).toHaveLength(3)
+  expect(drawn({ scenario, range: { from: 0, to: 5000 } }).querySelectorAll(marks)).toHaveLength(0)
+})
+
+test.each(['light', 'dark'] as const)('the %s image has an opaque background', (theme) => {
+  expect(parsed(twoDead, { theme }).querySelector('svg > rect')?.getAttribute('fill')).toBe(palettes[theme].card)
+})
+
+test('typed text stays text', () => {
+  const typed = '=1+1|<b>x</b> &amp; "]]>'
+  const svg = parsed(runNamed(`${typed}\u0001\ud800\uffff`))
+  expect(svg.querySelector('b')).toBeNull()
+  expect(textOf(svg)).toContain(typed)
+})
+
+test('a long link is shortened in the text and complete in its target', () => {
+  const url = `https://example.org/#${'a=1&'.repeat(100)}`
+  const link = drawn({ url }).querySelector('a')
+  expect(link?.getAttribute('href')).toBe(url)
+  expect(link?.textContent).toContain('too long to show')
+  expect(drawn({ url: undefined }).querySelector('a')).toBeNull()
+})
