@@ -68,6 +68,12 @@ test('a busy range has 60 messages, lost and delivered, and counts the others', 
   expect(lines.at(-1)).toContain(`Left out: ${total - 60} messages`)
 })
 
+test('a batch has a note only if it fails', async () => {
+  const text = (await linesOf(shownRun('late-answer'))).join('\n')
+  expect(text).toContain('Batch 5 fails')
+  expect(text).not.toContain('is acknowledged')
+})
+
 test('a producer with acks=0 gets no response', async () => {
   const lines = await linesOf({ ...shownRun('kafka-1555-case-1'), compared: [0] })
   expect(messagesIn(lines).filter((line) => line.includes('[producer]'))).toEqual([

@@ -14,7 +14,7 @@ export function sequenceOfLanes(trace: Trace, { lanes }: LaneGroup): Sequence {
   const client = trace.subjects.findIndex(({ kind }) => kind === 'client')
   const rows = new Set([
     ...notableRows(trace).filter((row) => NOTED_KINDS.includes(kindOf(trace, row))),
-    ...lanes.flatMap((lane) => lane.tracks.flatMap((track) => notedRows(lane, track))),
+    ...lanes.flatMap((lane) => lane.tracks.flatMap((track) => notedRows(trace, lane, track))),
   ])
 
   function endsOf({ way, other, row }: Track): readonly [from: number, to: number] {
@@ -39,9 +39,10 @@ export function sequenceOfLanes(trace: Trace, { lanes }: LaneGroup): Sequence {
   }
 }
 
-function notedRows({ role, inside }: Lane, { mark, detail, row, tone }: Track): number[] {
+function notedRows(trace: Trace, { role }: Lane, { mark, detail, row, tone }: Track): number[] {
   // The success of each batch would only repeat its response.
-  if (mark === 'dot' && !detail) return [...row].filter((_, i) => !inside || tones[tone[i]] !== 'healthy')
+  if (mark === 'dot' && !detail)
+    return [...row].filter((each, i) => tones[tone[i]] !== 'healthy' || subjectAt(trace, each).kind !== 'partition')
   return mark === 'span' && role === 'summary' ? [...row].filter((_, i) => tones[tone[i]] === 'leads') : []
 }
 
